@@ -57,8 +57,9 @@ var doors = map[string][]string{
 	"node/domain/screen":   {},
 	"node/catalog":         {"cluster/envelope", "node/domain", "node/domain/clock"},
 	"node/charset":         {},
-	"node/sheet":           {"node/charset", "node/domain"},
-	"node/docx":            {},
+	"node/chart":           {},
+	"node/sheet":           {"node/charset", "node/chart", "node/domain"},
+	"node/docx":            {"node/chart"},
 	"node/extract":         {"node/charset", "node/sheet"},
 	"node/photo":           {},
 	"node/report":          {"node/domain"},
@@ -137,9 +138,9 @@ var doors = map[string][]string{
 // node/service puts them together, and nobody else enters them.
 var layers = []string{
 	"errs", "health", "records",
-	"countylink diskspace media passwords printing timesource wire",
+	"countylink diskspace figure media passwords printing timesource wire",
 	"window",
-	"policy sessions", "route", "ledger", "lookup", "custody", "files", "matter", "view", "feature",
+	"policy sessions", "route", "ledger", "lookup", "custody", "files", "matter", "tally", "view", "feature",
 }
 
 // ground are the packages of node that every layer may use.
@@ -151,6 +152,7 @@ var ground = []string{
 	"node/catalog",
 	"node/certs",
 	"node/charset",
+	"node/chart",
 	"node/domain",
 	"node/domain/clock",
 	"node/domain/screen",

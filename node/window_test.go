@@ -315,7 +315,6 @@ func TestFaultManyReports(t *testing.T) {
 	defer func() { w.stop() }()
 	box := newCountyBox(t, townA)
 	until(t, "the box does not go by the new rules", func() bool { return box.Box.Level() == 2 })
-	quiet := box.creates(t, 50)
 	w.connect(t, box)
 	at := "http://" + w.people + "/" + townA + "/send"
 	tickets := make([]string, many)
@@ -337,7 +336,9 @@ func TestFaultManyReports(t *testing.T) {
 			}
 		})
 	}
-	busy := box.creates(t, 50)
+	for i := range 50 {
+		box.report(t, fmt.Sprint("巡查", i))
+	}
 	all.Wait()
 	if failed.Load() > 0 {
 		t.Errorf("%d were not taken", failed.Load())
@@ -354,7 +355,6 @@ func TestFaultManyReports(t *testing.T) {
 			t.Errorf("report %d is there %d times", i, n)
 		}
 	}
-	t.Logf("%d reports; the slowest of 50 creates took %v before and %v meanwhile", many, quiet, busy)
 }
 
 // eventIDs are those of all events that a duty officer sees.
@@ -398,17 +398,6 @@ func read(t *testing.T, at string) string {
 		t.Fatal(err)
 	}
 	return string(page)
-}
-
-// creates has a grid member report so often, and gives the longest time of one.
-func (b *countyBox) creates(t *testing.T, times int) (longest time.Duration) {
-	t.Helper()
-	for i := range times {
-		began := time.Now()
-		b.report(t, fmt.Sprint("巡查", i))
-		longest = max(longest, time.Since(began))
-	}
-	return longest
 }
 
 func (b *countyBox) eachEvent(t *testing.T, do func(api.RecordRow)) {

@@ -59,29 +59,9 @@ func Parse(name string, data []byte) (*domain.Definition, error) {
 		return nil, err
 	}
 	v := &validator{file: name, base: base, ownSteps: -1}
-	if len(data) > maxSource {
-		return nil, Errors{
-			v.at(
-				nil,
-				fmt.Sprintf("定义超过 %d KiB,请精简", maxSource>>10),
-				fmt.Sprintf("The definition exceeds %d KiB. Shorten it.", maxSource>>10),
-			),
-		}
-	}
-	tree, err := parser.ParseBytes(bytes.TrimPrefix(data, []byte("\ufeff")), 0) // Notepad's mark
-	if err != nil {
-		return nil, Errors{v.yamlError(err)}
-	}
-	if len(tree.Docs) != 1 || tree.Docs[0].Body == nil {
-		return nil, Errors{v.at(nil, "文件应正好含有一个定义", "The file must hold exactly one definition.")}
-	}
-	v.places = map[string]*token.Position{}
-	if pos := v.locate("", tree.Docs[0].Body); pos != nil {
-		return nil, Errors{v.at(pos, "不支持 YAML 锚点和别名，请写全", "YAML anchors and aliases are not supported. Write it out.")}
-	}
 	var doc document
-	if err := yaml.NewDecoder(bytes.NewReader(data), yaml.Strict()).Decode(&doc); err != nil {
-		return nil, Errors{v.yamlError(err)}
+	if err := v.decode(data, &doc); err != nil {
+		return nil, err
 	}
 	v.expand(&doc)
 	v.def = &doc.Definition
@@ -92,6 +72,40 @@ func Parse(name string, data []byte) (*domain.Definition, error) {
 	}
 	domain.Prepare(v.def)
 	return v.def, nil
+}
+
+// Decode reads other YAML that people write as strictly as Parse reads a kind. Every
+// error it returns is an Errors.
+func Decode(name string, data []byte, into any) error {
+	return (&validator{file: name}).decode(data, into)
+}
+
+func (v *validator) decode(data []byte, into any) error {
+	data = bytes.TrimPrefix(data, []byte("\ufeff")) // Notepad's mark
+	if len(data) > maxSource {
+		return Errors{
+			v.at(
+				nil,
+				fmt.Sprintf("定义超过 %d KiB,请精简", maxSource>>10),
+				fmt.Sprintf("The definition exceeds %d KiB. Shorten it.", maxSource>>10),
+			),
+		}
+	}
+	tree, err := parser.ParseBytes(data, 0)
+	if err != nil {
+		return Errors{v.yamlError(err)}
+	}
+	if len(tree.Docs) != 1 || tree.Docs[0].Body == nil {
+		return Errors{v.at(nil, "文件应正好含有一个定义", "The file must hold exactly one definition.")}
+	}
+	v.places = map[string]*token.Position{}
+	if pos := v.locate("", tree.Docs[0].Body); pos != nil {
+		return Errors{v.at(pos, "不支持 YAML 锚点和别名，请写全", "YAML anchors and aliases are not supported. Write it out.")}
+	}
+	if err := yaml.NewDecoder(bytes.NewReader(data), yaml.Strict()).Decode(into); err != nil {
+		return Errors{v.yamlError(err)}
+	}
+	return nil
 }
 
 // yamlError turns an error of the YAML library into one with a place.

@@ -1,7 +1,7 @@
 // Package docx writes papers as word-processing documents (ECMA-376,
 // transitional), A4 in the layout of official papers: what staff open in WPS,
 // Word or LibreOffice to change or to print with page numbers from any PC.
-// It writes paragraphs and tables in fixed styles, and nothing else.
+// It writes paragraphs, tables and bar charts in fixed styles, and nothing else.
 package docx
 
 import (
@@ -11,6 +11,8 @@ import (
 	"io"
 	"slices"
 	"strings"
+
+	"github.com/fengqiao/fengqiao/node/chart"
 )
 
 // Width is that of the text on the page, in twentieths of a point: A4 less
@@ -46,7 +48,7 @@ type Document struct {
 	Blocks []Block
 }
 
-// Block is a Paragraph or a Table.
+// Block is a Paragraph, a Table or a Chart.
 type Block interface{ write(*writer) }
 
 // Turn ends the upright pages: all that follows lies across.
@@ -84,23 +86,28 @@ type Cell struct {
 // Write writes the document; the same document gives the same bytes.
 func Write(w io.Writer, d Document) error {
 	archive := zip.NewWriter(w)
-	for _, part := range []struct{ name, content string }{
-		{"[Content_Types].xml", contentTypes}, {"_rels/.rels", packageRelations}, {"docProps/core.xml", core(d)},
-		{"word/document.xml", body(d)}, {"word/_rels/document.xml.rels", documentRelations}, {"word/styles.xml", styles},
+	charts := chart.Pack("word", d.charts())
+	for _, part := range append([][2]string{
+		{"[Content_Types].xml", charts.Types(contentTypes)}, {"_rels/.rels", packageRelations}, {"docProps/core.xml", core(d)},
+		{"word/document.xml", body(d)}, {"word/_rels/document.xml.rels", charts.Relations(documentRelations, "")},
+		{"word/styles.xml", styles},
 		{"word/settings.xml", settings}, {"word/header1.xml", header(d)}, {"word/footer1.xml", footer(d)},
-	} {
-		f, err := archive.Create(part.name)
+	}, charts...) {
+		f, err := archive.Create(part[0])
 		if err != nil {
 			return err
 		}
-		if _, err := io.WriteString(f, xml.Header+part.content); err != nil {
+		if _, err := io.WriteString(f, xml.Header+part[1]); err != nil {
 			return err
 		}
 	}
 	return archive.Close()
 }
 
-type writer struct{ strings.Builder }
+type writer struct {
+	strings.Builder
+	charts int // written so far
+}
 
 func (w *writer) f(format string, a ...any) { fmt.Fprintf(w, format, a...) }
 
@@ -194,7 +201,8 @@ func body(d Document) string {
 			}
 		}
 	}
-	Paragraph{Style: CellText}.write(w) // a body ends with a paragraph
+	// A body ends with a paragraph; one of a full line could begin an empty page.
+	w.WriteString(`<w:p><w:pPr><w:spacing w:line="20" w:lineRule="exact"/></w:pPr></w:p>`)
 	if slices.Contains(d.Blocks, Block(Turn{})) {
 		w.WriteString(across)
 	} else {

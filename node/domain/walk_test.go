@@ -248,6 +248,27 @@ func walkArchive(t testing.TB, w *world) *walker {
 	return walk(t, w, "case_archive").do("open", system, nil).do("stop", system, nil).in("stopped", town).do("reopen", system, nil)
 }
 
+func walkFigures(t testing.TB, w *world) *walker {
+	return walk(t, w, "figure_set").do("adopt", system, open{"lines": []string{"figures: []"}}).in("adopted", town)
+}
+
+func walkAssessment(t testing.TB, w *world) *walker {
+	k := walk(t, w, "assessment").do("issue", leader, nil, "title", "scheme").do("revise", leader, nil, "scheme")
+	k.refused(envelope.Unauthorised, domain.ReasonPermission, "freeze", duty, nil, "rows", "scores")
+	return k.do("freeze", leader, nil, "rows", "scores").in("frozen", "")
+}
+
+func walkPledge(t testing.TB, w *world) *walker {
+	about := open{"assessor": town, "year": int64(2026), "assessed": "grid"}
+	return walk(t, w, "assessment_entry").do("enter", member, about, "title", "entry").in("entered", "")
+}
+
+func walkRewards(t testing.TB, w *world) *walker {
+	k := walk(t, w, "reward_list").do("begin", duty, nil, "title").do("draw", duty, nil, "lines")
+	k.refused(envelope.Unauthorised, domain.ReasonPermission, "publish", duty, nil)
+	return k.do("publish", leader, nil).do("pay", duty, nil, "voucher").in("paid", "")
+}
+
 func walkAccount(t testing.TB, w *world) *walker {
 	k := walk(
 		t,
@@ -334,6 +355,7 @@ func walkEntry(kind string, values open, texts ...string) func(testing.TB, *worl
 var walks = map[string]func(testing.TB, *world) *walker{
 	"event": walkEvent, "mediation": walkMediation, "mediation oral": walkOral, "mediation failed": walkFailed,
 	"petition": walkPetition, "hazard": walkHazard, "notice": walkNotice, "shift": walkShift, "duty log": walkDutyLog, "report": walkReport,
+	"figure_set": walkFigures, "assessment": walkAssessment, "assessment_entry": walkPledge, "reward_list": walkRewards,
 	"incident": walkIncident, "errand": walkErrand,
 	"alarm": walkAlarm, "import": walkImport, "account": walkAccount, "organisation": walkOrganisation, "calendar": walkCalendar,
 	"definition": walkDefinition, "outline": walkOutline, "case_archive": walkArchive, "window": walkWindow, "plan": walkPlan,

@@ -46,7 +46,7 @@ type Column struct {
 	Unit   string
 	Change bool                         // against another month
 	counts func(c *Case, m Month) int64 // nil for ratios
-	ratio  func(f *Facts, row []Figure) Figure
+	ratio  func(row, all *Sums) Figure
 }
 
 // Counts reports whether cases stand behind the figures of the column.
@@ -113,28 +113,28 @@ var Columns = []Column{
 		Title:  domain.Text{ZH: "受理环比", EN: "Against last month"},
 		Unit:   Permil,
 		Change: true,
-		ratio:  func(f *Facts, row []Figure) Figure { return change(row[1], f.Earlier) },
+		ratio:  func(row, _ *Sums) Figure { return row.change(row.Earlier) },
 	},
 	{
 		Key:    "year_change",
 		Title:  domain.Text{ZH: "受理同比", EN: "Against last year"},
 		Unit:   Permil,
 		Change: true,
-		ratio:  func(f *Facts, row []Figure) Figure { return change(row[1], f.LastYear) },
+		ratio:  func(row, _ *Sums) Figure { return row.change(row.LastYear) },
 	},
 	{
 		Key:    "month_more",
 		Title:  domain.Text{ZH: "环比增减（件）", EN: "More than last month"},
 		Unit:   Count,
 		Change: true,
-		ratio:  func(f *Facts, row []Figure) Figure { return f.more(row[1], f.Earlier, f.all().Earlier) },
+		ratio:  func(row, all *Sums) Figure { return row.more(row.Earlier, all.Earlier) },
 	},
 	{
 		Key:    "year_more",
 		Title:  domain.Text{ZH: "同比增减（件）", EN: "More than last year"},
 		Unit:   Count,
 		Change: true,
-		ratio:  func(f *Facts, row []Figure) Figure { return f.more(row[1], f.LastYear, f.all().LastYear) },
+		ratio:  func(row, all *Sums) Figure { return row.more(row.LastYear, all.LastYear) },
 	},
 	{Key: "share", Title: domain.Text{ZH: "受理占比", EN: "Share of all accepted"}, Unit: Permil, ratio: share},
 	{Key: "crime", Title: domain.Text{ZH: "防止民转刑（件）", EN: "Crimes prevented"}, Unit: Count, counts: one(crime)},
@@ -150,6 +150,24 @@ var Columns = []Column{
 		Title:  domain.Text{ZH: "防止群体性上访（人）", EN: "People in them"},
 		Unit:   Count,
 		counts: func(c *Case, m Month) int64 { return only(petition(c, m), c.people()) },
+	},
+	{
+		Key:    "screened",
+		Title:  domain.Text{ZH: "排查发现", EN: "Found by screening"},
+		Unit:   Count,
+		counts: one(func(c *Case, m Month) bool { return accepted(c, m) && c.Screened }),
+	},
+	{
+		Key:    "mediated",
+		Title:  domain.Text{ZH: "调解数", EN: "Mediated"},
+		Unit:   Count,
+		counts: one(func(c *Case, m Month) bool { return m.has(c.Ended) }),
+	},
+	{
+		Key:    "diverted",
+		Title:  domain.Text{ZH: "转其他途径", EN: "Led to another remedy"},
+		Unit:   Count,
+		counts: one(func(c *Case, m Month) bool { return m.has(c.Ended) && !agreed(c, m) && c.Diverted }),
 	},
 }
 
@@ -191,37 +209,27 @@ func from(source string) func(*Case, Month) bool {
 }
 
 // successRate is of what ended in the month.
-func successRate(f *Facts, _ []Figure) Figure {
-	var good, all int64
-	for i := range f.Cases {
-		all += only(f.Month.has(f.Cases[i].Ended), 1)
-		good += only(agreed(&f.Cases[i], f.Month), 1)
-	}
-	return permil(good, all)
-}
+func successRate(row, _ *Sums) Figure { return permil(row.Of["success"], row.Of["mediated"]) }
 
 // change is how much more was accepted than in another month.
-func change(now Figure, then []Case) Figure {
-	return permil(int64(now)-int64(len(then)), int64(len(then)))
+func (s *Sums) change(then int64) Figure {
+	if then < few {
+		return None
+	}
+	return permil(s.Of["new"]-then, then)
 }
 
 // more is the change in cases. Of a month from which there is no case at all,
 // the box knows nothing.
-func (f *Facts) more(now Figure, then, all []Case) Figure {
-	if len(all) == 0 {
+func (s *Sums) more(then, all int64) Figure {
+	if all == 0 {
 		return None
 	}
-	return now - Figure(len(then))
+	return Figure(s.Of["new"] - then)
 }
 
 // share is that of the row in what all of them accepted.
-func share(f *Facts, row []Figure) Figure {
-	whole := int64(0)
-	for i := range f.all().Cases {
-		whole += only(accepted(&f.all().Cases[i], f.Month), 1)
-	}
-	return permil(int64(row[1]), whole)
-}
+func share(row, all *Sums) Figure { return permil(row.Of["new"], all.Of["new"]) }
 
 // permil rounds half away from zero.
 func permil(part, whole int64) Figure {
@@ -233,18 +241,4 @@ func permil(part, whole int64) Figure {
 		half = -half
 	}
 	return Figure((2000*part + half) / (2 * whole))
-}
-
-func (f *Facts) figures() []Figure {
-	out := make([]Figure, len(Columns))
-	for i, column := range Columns {
-		if column.ratio != nil {
-			out[i] = column.ratio(f, out)
-			continue
-		}
-		for j := range f.Cases {
-			out[i] += Figure(column.counts(&f.Cases[j], f.Month))
-		}
-	}
-	return out
 }

@@ -75,26 +75,25 @@ const mostSpots = 10
 
 // Prevent counts the events of a month against those of the month before.
 func Prevent(now, before []Event) Prevention {
-	p := Prevention{Spots: []Spot{}}
-	spots := map[string]*Spot{}
+	var hours [Days][Bands]int64
+	is, was := map[string]int64{}, map[string]int64{}
 	for i := range now {
 		day, band := now[i].Slot()
-		p.Hours[day][band]++
-		if v := now[i].Village; v != "" {
-			if spots[v] == nil {
-				spots[v] = &Spot{Code: v}
-			}
-			spots[v].Now++
-		}
+		hours[day][band]++
+		is[now[i].Village]++
 	}
 	for i := range before {
-		if s := spots[before[i].Village]; s != nil {
-			s.Before++
-		}
+		was[before[i].Village]++
 	}
-	for _, s := range spots {
-		if s.Now > 1 {
-			p.Spots = append(p.Spots, *s)
+	return PreventionOf(hours, is, was)
+}
+
+// PreventionOf is Prevent for events that are counted already, by hour and by village.
+func PreventionOf(hours [Days][Bands]int64, now, before map[string]int64) Prevention {
+	p := Prevention{Hours: hours, Spots: []Spot{}}
+	for village, n := range now {
+		if village != "" && n > 1 {
+			p.Spots = append(p.Spots, Spot{Code: village, Now: n, Before: before[village]})
 		}
 	}
 	slices.SortFunc(p.Spots, func(a, b Spot) int {

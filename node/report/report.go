@@ -6,7 +6,6 @@ package report
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -36,6 +35,8 @@ type Case struct {
 	People     int64  `json:"people,omitempty"`     // whom it concerns, where somebody counted them
 	Crime      bool   `json:"crime,omitempty"`      // prevented: 防止民转刑
 	Petition   bool   `json:"petition,omitempty"`   // prevented: 防止群体性上访
+	Screened   bool   `json:"screened,omitempty"`   // 排查发现
+	Diverted   bool   `json:"diverted,omitempty"`   // the parties were told of other remedies
 }
 
 func (c *Case) people() int64 { return cmp.Or(c.People, c.Parties) }
@@ -64,6 +65,8 @@ func CaseOf(r *domain.Record, due int64) (Case, bool) {
 		People:     r.Int("people_count"),
 		Crime:      r.Open["prevented_crime"] == true,
 		Petition:   r.Open["prevented_petition"] == true,
+		Screened:   r.Open["screened"] == true,
+		Diverted:   len(r.List("remedies")) > 0,
 	}
 	if r.Merged() { // its parent counts
 		return c, false
@@ -153,14 +156,6 @@ type Facts struct {
 	Cases    []Case
 	Earlier  []Case
 	LastYear []Case
-	whole    *Facts // of which these are one row; nil for all
-}
-
-func (f *Facts) all() *Facts {
-	if f.whole != nil {
-		return f.whole
-	}
-	return f
 }
 
 // Group says in which row a case stands.
@@ -210,31 +205,22 @@ type Table struct {
 // Tabulate counts the month. codes are rows that stand there also with
 // nothing to say: a zero is a report too.
 func (f *Facts) Tabulate(group Group, codes []string) Table {
-	of := map[string]*Facts{}
-	for _, code := range codes {
-		of[code] = &Facts{Month: f.Month, whole: f}
-	}
-	split := func(cases []Case, to func(*Facts) *[]Case) {
-		for i := range cases {
-			code := group(&cases[i])
-			if of[code] == nil {
-				of[code] = &Facts{Month: f.Month, whole: f}
-				codes = append(codes, code)
+	rows := Rows{}
+	for i := range f.Cases {
+		sums := rows.At(group(&f.Cases[i]))
+		for _, column := range Columns {
+			if column.Counts() {
+				sums.Of[column.Key] += column.counts(&f.Cases[i], f.Month)
 			}
-			list := to(of[code])
-			*list = append(*list, cases[i])
 		}
 	}
-	codes = slices.Clone(codes)
-	split(f.Cases, func(f *Facts) *[]Case { return &f.Cases })
-	split(f.Earlier, func(f *Facts) *[]Case { return &f.Earlier })
-	split(f.LastYear, func(f *Facts) *[]Case { return &f.LastYear })
-	slices.SortFunc(codes, strings.Compare)
-	t := Table{Total: Row{Figures: f.figures()}, Rows: make([]Row, len(codes))}
-	for i, code := range codes {
-		t.Rows[i] = Row{Code: code, Figures: of[code].figures()}
+	for i := range f.Earlier {
+		rows.At(group(&f.Earlier[i])).Earlier++
 	}
-	return t
+	for i := range f.LastYear {
+		rows.At(group(&f.LastYear[i])).LastYear++
+	}
+	return rows.Table(codes)
 }
 
 // Leave shows rows of which nobody knows anything as gaps, never as zeros.

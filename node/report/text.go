@@ -133,9 +133,12 @@ func sources(r Row) []string {
 	return []string{"按来源分：" + strings.Join(parts, "、") + "。"}
 }
 
-// Title names a column.
+// Title names a column; cases without a source have none.
 func Title(column string) domain.Text {
-	return Columns[slices.IndexFunc(Columns, func(c Column) bool { return c.Key == column })].Title
+	if at := slices.IndexFunc(Columns, func(c Column) bool { return c.Key == column }); at >= 0 {
+		return Columns[at].Title
+	}
+	return domain.Text{}
 }
 
 func quiet(places Table, names Names) []string {
@@ -184,7 +187,8 @@ func handling(r Row) []string {
 func rises(types Table, names Names) []string {
 	var out []string
 	for _, r := range types.Rows {
-		if r.Of("new") >= 3 && r.Of("month_change") >= 200 {
+		now, more := r.Of("new"), r.Of("month_more")
+		if now >= 3 && (r.Of("month_change") >= 200 || more > 0 && more < now && 5*more >= now-more) {
 			out = append(out, fmt.Sprintf("%s受理 %d 件%s。", names.Of(r.Code), r.Of("new"), against("环比", r, "month")))
 		}
 	}

@@ -165,7 +165,9 @@ func newTestBoxIn(t testing.TB, dir string, older bool) *testBox {
 }
 
 // found settles the box as a new township's.
-func (b *testBox) found(older bool) {
+func (b *testBox) found(older bool) { b.foundFor(township, "枫桥镇", older) }
+
+func (b *testBox) foundFor(code, name string, older bool) {
 	b.t.Helper()
 	admins := []policy.NewAccount{}
 	for _, role := range []string{domain.RoleSystemAdmin, domain.RoleSecurityAdmin, domain.RoleAuditAdmin} {
@@ -175,11 +177,11 @@ func (b *testBox) found(older bool) {
 				Username: role,
 				Name:     "管理员",
 				Password: "correct-horse-9",
-				Grants:   []domain.Grant{{Role: role, Organisation: township}},
+				Grants:   []domain.Grant{{Role: role, Organisation: code}},
 			},
 		)
 	}
-	if _, err := b.Found(context.Background(), Founding{Code: b.SetupCode(), Organisation: township, Name: "枫桥镇", Recipient: "age1test",
+	if _, err := b.Found(context.Background(), Founding{Code: b.SetupCode(), Organisation: code, Name: name, Recipient: "age1test",
 		Admins: admins, OlderCounty: older}); err != nil {
 		b.t.Fatal(err)
 	}

@@ -6,9 +6,11 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/custody"
 	"github.com/fengqiao/fengqiao/node/internal/feature/account"
 	"github.com/fengqiao/fengqiao/node/internal/feature/archive"
+	"github.com/fengqiao/fengqiao/node/internal/feature/assessment"
 	"github.com/fengqiao/fengqiao/node/internal/feature/cases"
 	"github.com/fengqiao/fengqiao/node/internal/feature/citizens"
 	"github.com/fengqiao/fengqiao/node/internal/feature/duty"
+	"github.com/fengqiao/fengqiao/node/internal/feature/figures"
 	"github.com/fengqiao/fengqiao/node/internal/feature/lists"
 	"github.com/fengqiao/fengqiao/node/internal/feature/notices"
 	"github.com/fengqiao/fengqiao/node/internal/feature/papers"
@@ -16,6 +18,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/feature/registers"
 	"github.com/fengqiao/fengqiao/node/internal/feature/reports"
 	"github.com/fengqiao/fengqiao/node/internal/feature/responses"
+	"github.com/fengqiao/fengqiao/node/internal/feature/rewards"
 	"github.com/fengqiao/fengqiao/node/internal/feature/search"
 	"github.com/fengqiao/fengqiao/node/internal/feature/upkeep"
 	"github.com/fengqiao/fengqiao/node/internal/feature/wall"
@@ -79,6 +82,9 @@ func newBox(o Options) *Box {
 	notices.New(v)
 	registers.New(v)
 	cases.New(v)
+	figures.New(v)
+	assessment.New(v)
+	rewards.New(v)
 	b.Added.Loops = append(
 		b.Added.Loops,
 		ledger.Loop{Every: ledger.TendEvery, Run: b.tend},

@@ -152,7 +152,7 @@ func TestStatisticsAreFiledAgain(t *testing.T) {
 		{"01", "99", "01"}, {"0599", "99", "06"}, {"1004", "99", "05"}, {"0102", "99", "99"}, {"1301", "99", "99"}, {"0201", "03", "03"},
 		{"0201", "", "02"},
 	} {
-		if got := b.StatisticsOf(&report.Case{Type: c.dispute, Statistics: c.stored}); got != c.want {
+		if got := b.Tally.StatisticsOf(&report.Case{Type: c.dispute, Statistics: c.stored}); got != c.want {
 			t.Errorf("%s stored as %q counts as %s, want %s", c.dispute, c.stored, got, c.want)
 		}
 	}

@@ -3,11 +3,15 @@ package sheet
 import (
 	"archive/zip"
 	"bufio"
+	"bytes"
 	"encoding/xml"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/fengqiao/fengqiao/node/chart"
 )
 
 // A workbook of one sheet is six small parts. They are written here and not
@@ -77,6 +81,7 @@ type Book struct {
 	Above  []string // lines over the header: title, unit, period
 	Header []string
 	Rows   Output
+	Charts []chart.Bars // stand below the rows
 }
 
 // Write writes the workbook.
@@ -85,11 +90,42 @@ func (b Book) Write(w io.Writer) error {
 		return errSheetName()
 	}
 	z := zip.NewWriter(w)
+	b.Charts = slices.DeleteFunc(slices.Clone(b.Charts), func(c chart.Bars) bool { return len(c.Names) == 0 })
 	book := `<workbook ` + mainSpace + ` xmlns:r="` + relSpace + `"><sheets><sheet name="` + escape(
 		b.Sheet,
 	) + `" sheetId="1" r:id="rId1"/></sheets></workbook>`
-	for _, part := range [][2]string{{"[Content_Types].xml", contentTypes}, {"_rels/.rels", packageRels}, {"xl/workbook.xml", book},
-		{"xl/_rels/workbook.xml.rels", workbookRels}, {"xl/styles.xml", styleSheet}} {
+	err := writeParts(z, [][2]string{{"[Content_Types].xml", b.types()}, {"_rels/.rels", packageRels}, {"xl/workbook.xml", book},
+		{"xl/_rels/workbook.xml.rels", workbookRels}, {"xl/styles.xml", styleSheet}})
+	if err != nil {
+		return err
+	}
+	if err := b.writeSheet(z); err != nil {
+		return err
+	}
+	return z.Close()
+}
+
+// Bytes is the workbook of a few rows.
+func (b Book) Bytes(rows [][]Cell) ([]byte, error) {
+	b.Rows = func(yield func([]Cell, error) bool) {
+		for _, row := range rows {
+			if !yield(row, nil) {
+				return
+			}
+		}
+	}
+	var file bytes.Buffer
+	err := b.Write(&file)
+	return file.Bytes(), err
+}
+
+// Figure is the cell of a number that is kept in units of its last decimal place.
+func Figure(n int64, places int, style Style) Cell {
+	return Cell{Text: Decimal(n, places), Kind: Number, Style: style}
+}
+
+func writeParts(z *zip.Writer, parts [][2]string) error {
+	for _, part := range parts {
 		out, err := z.Create(part[0])
 		if err != nil {
 			return err
@@ -98,10 +134,7 @@ func (b Book) Write(w io.Writer) error {
 			return err
 		}
 	}
-	if err := b.writeSheet(z); err != nil {
-		return err
-	}
-	return z.Close()
+	return nil
 }
 
 // Name makes a name for a sheet, which may not be any text.
@@ -138,8 +171,11 @@ func (b Book) writeSheet(z *zip.Writer) error {
 		return err
 	}
 	out.begin(nil)
-	out.end()
-	return out.Flush()
+	out.end(len(b.Charts) > 0)
+	if err := out.Flush(); err != nil {
+		return err
+	}
+	return writeParts(z, b.drawing(out.rows))
 }
 
 // sheetWriter writes rows behind the formats of their columns, which the first
@@ -152,6 +188,7 @@ type sheetWriter struct {
 	header []Cell // until it is written
 	merges []merge
 	last   map[int]int // of them, by column
+	rows   int         // written
 }
 
 func (w *sheetWriter) row(row int, cells []Cell) error {
@@ -191,6 +228,7 @@ func (w *sheetWriter) begin(first []Cell) {
 }
 
 func (w *sheetWriter) cells(row int, cells []Cell) error {
+	w.rows = row
 	w.WriteString(`<row r="` + itoa(row) + `">`)
 	for i, c := range cells {
 		switch {
@@ -214,7 +252,7 @@ func (w *sheetWriter) merge(row, column int) {
 	w.merges = append(w.merges, merge{top: row - 1, bottom: row, left: column, right: column})
 }
 
-func (w *sheetWriter) end() {
+func (w *sheetWriter) end(drawing bool) {
 	w.WriteString(`</sheetData>`)
 	if len(w.merges) > 0 {
 		w.WriteString(`<mergeCells count="` + itoa(len(w.merges)) + `">`)
@@ -222,6 +260,9 @@ func (w *sheetWriter) end() {
 			w.WriteString(`<mergeCell ref="` + columnName(m.left) + itoa(m.top) + `:` + columnName(m.right) + itoa(m.bottom) + `"/>`)
 		}
 		w.WriteString(`</mergeCells>`)
+	}
+	if drawing {
+		w.WriteString(`<drawing xmlns:r="` + relSpace + `" r:id="rId1"/>`)
 	}
 	w.WriteString(`</worksheet>`)
 }

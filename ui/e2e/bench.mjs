@@ -3,13 +3,14 @@
 // something misses its target.
 import { chromium } from 'playwright-core'
 import { startDemo } from './box.mjs'
-import { desk, list, wall } from './frames.mjs'
+import { flood } from './flood.mjs'
+import { desk, leader, list, wall } from './frames.mjs'
 import { heap } from './heap.mjs'
 import { person } from './kit.mjs'
 import { weak } from './screen.mjs'
 import { still } from './still.mjs'
 
-const parts = { heap, wall, still, desk, list }
+const parts = { heap, wall, still, desk, list, leader, flood }
 const wanted = process.env.PARTS?.split(',') ?? Object.keys(parts)
 let missed = 0
 const report = (what, target, measured, ok) => {
@@ -17,7 +18,7 @@ const report = (what, target, measured, ok) => {
   console.log(`| ${what} | ${target} | ${measured} | ${ok ? '✓' : '✕ missed'} |`)
 }
 
-const { url, stop } = await startDemo()
+const { url, window, stop } = await startDemo()
 // The wrapper that Debian puts before the browser asks for a GPU.
 const launch = (...flags) =>
   chromium.launch({
@@ -33,7 +34,7 @@ try {
     // pages stand still while one waits
     await duty('POST', `/records/${a.id}/steps/clear`, { seen: a.version, inputs: { reason: 'handled' } })
   console.log('| | target | measured | |\n|---|---|---|---|')
-  for (const name of wanted) await parts[name]({ launch, url, duty, admin, report })
+  for (const name of wanted) await parts[name]({ launch, url, window, duty, admin, report })
 } finally {
   await stop()
 }

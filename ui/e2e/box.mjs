@@ -24,5 +24,5 @@ export async function startDemo() {
     await stop()
     throw e
   }
-  return { url: JSON.parse(readFileSync(ready, 'utf8')).url, stop }
+  return { ...JSON.parse(readFileSync(ready, 'utf8')), stop }
 }

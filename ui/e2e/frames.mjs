@@ -159,6 +159,20 @@ async function built(browser, slower) {
 }
 const ms = (list) => `${Math.round(median(list))} ms`
 
+export async function leader({ launch, url, report }) {
+  const browser = await launch()
+  for (const path of ['/app/leader', '/m#leader']) {
+    const largest = []
+    for (let i = 0; i < 3; i++) {
+      const seen = await opened(browser, url, 4, path, '.glance svg')
+      largest.push(seen.largest)
+      await seen.page.context().close()
+    }
+    report(`${path}, CPU ×4: LCP`, '≤ 2.5 s', `${ms(largest)}; reference ${ms([await built(browser, 4)])}`, median(largest) <= 2500)
+  }
+  await browser.close()
+}
+
 export async function desk({ launch, url, report }) {
   const browser = await launch()
   for (const slower of [1, 4, 6]) {

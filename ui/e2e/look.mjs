@@ -15,6 +15,10 @@ const pages = [
       '/app/records',
       '/app/overview',
       '/app/reports',
+      '/app/leader',
+      '/app/analysis',
+      '/app/assessment',
+      '/app/rewards',
       '/app/search?q=a',
       '/app/duty',
       '/app/duty/now',
@@ -34,6 +38,7 @@ const pages = [
 
 // The parts that all pages are made of are looked at in the dark theme too.
 const dark = [
+  '/app/leader',
   '/app',
   '/app/new',
   '/app/duty',
@@ -203,7 +208,8 @@ function chinese() {
   const own = 'nav a, nav p, h1, h2, h3, th, label, button:not(.facets button), .el-form-item__label, [role=tab], .tools, .bell b'
   const data =
     '.rows, .el-tree, td, tbody th, .incoming, .onduty dd, .who, .brand b, .demo, .el-radio-group, ' +
-    '.el-select__selected-item, .alarm, .list button, .page [lang=zh-CN]'
+    '.el-select__selected-item, .alarm, .list button, .page [lang=zh-CN], button.bar, .findings .bare, .units, ' +
+    '.score h2, .score h3, .schemes [aria-pressed]'
   const place = '枫桥镇'
   const seen = new Set()
   for (const e of document.querySelectorAll(own)) {

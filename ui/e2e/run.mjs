@@ -12,6 +12,7 @@ import { countyTests } from './county.mjs'
 import { deskTests } from './desk.mjs'
 import { dutyTests } from './duty.mjs'
 import { eraseTests } from './erase.mjs'
+import { figureTests } from './figures.mjs'
 import { assert, patience, until } from './kit.mjs'
 import { lookTests } from './look.mjs'
 import { mediationTests } from './mediation.mjs'
@@ -25,7 +26,7 @@ import { wallTests } from './wall.mjs'
 import { windowTests } from './window.mjs'
 
 // A walk waits more than it works, so two boxes are walked at a time.
-const halves = ['desk,traces,mediation,duty,registers,examples,report,erase,admin,window', 'look,browsers,wall,night,setup,county']
+const halves = ['desk,traces,mediation,duty,registers,examples,report,erase,admin,window,figures', 'look,browsers,wall,night,setup,county']
 // From 32,768 on the system gives ports to whoever dials.
 const port = Number(process.env.PORT ?? 20_000 + (process.pid % 12_000))
 if (!process.env.WALKS) {
@@ -153,6 +154,7 @@ const walks = {
   registers: () => registerTests(kit),
   examples: () => exampleTests(kit),
   report: () => reportTests(kit),
+  figures: () => figureTests(kit),
   erase: () => eraseTests(kit),
   admin: () => adminTests(kit),
   look: () => lookTests(kit),

@@ -66,6 +66,9 @@ func SeedPlace(ctx context.Context, dir string, p Place) ([]Login, error) {
 		)
 	}
 	s.play()
+	if p == County {
+		s.assess(domain.LevelTownship, "乡镇（街道）")
+	}
 	return s.logins, errors.Join(s.err, box.Close())
 }
 

@@ -105,6 +105,7 @@ func (s *seeder) seed(progress func(string)) {
 	s.library()
 	s.supervision()
 	s.play()
+	s.assessments()
 }
 
 func (s *seeder) keep(err error) {

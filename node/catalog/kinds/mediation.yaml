@@ -2,7 +2,7 @@
 # Thirteen places of the dossier; place 1 has two forms,
 # place 8 three: written, oral, or the notice that mediation has ended.
 id: mediation
-version: 4
+version: 5
 level: 2
 title: {zh: 调解案件, en: Mediation case}
 family: mediation
@@ -116,6 +116,7 @@ fields:
   - {key: former_mediators, title: {zh: 调解员（无账号）, en: Mediators without an account}, type: text, sensitivity: team, max: 200}
   # Of old registers: the day of a mediation that came to no agreement.
   - {key: mediated_on, title: {zh: 调解日期, en: Mediated on}, type: date}
+  - {key: screened, title: {zh: 排查发现, en: Found by screening}, type: bool}
 
 states:
   - {id: registered, title: {zh: 待受理, en: Registered}, tone: active}

@@ -126,3 +126,10 @@ func (e *InputError) OrNil() error {
 	}
 	return e
 }
+
+// Wrong refuses one input with a sentence.
+func Wrong(path, code, zh, en string) error {
+	var e InputError
+	e.Add(path, code, zh, en)
+	return &e
+}

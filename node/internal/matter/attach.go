@@ -45,35 +45,42 @@ func (b *Matters) DeclareFileLost(ctx context.Context, c policy.Caller, id envel
 // Attach seals an upload into blobs/ and adds it to the record. The file is
 // durable before the operation is.
 func (b *Matters) Attach(ctx context.Context, c policy.Caller, id envelope.RecordID, u files.Upload) (*domain.Record, error) {
+	r, _, err := b.attach(ctx, c, id, u)
+	return r, err
+}
+
+func (b *Matters) attach(
+	ctx context.Context, c policy.Caller, id envelope.RecordID, u files.Upload,
+) (after *domain.Record, file envelope.Hash, err error) {
 	p := b.Policy.Load()
 	r, def, err := b.Visible(p, c.Subject, id)
 	if err != nil {
-		return nil, err
+		return nil, file, err
 	}
 	step, ok := def.Step(records.StepAttach)
 	if !ok {
-		return nil, errs.ErrNotFound
+		return nil, file, errs.ErrNotFound
 	}
 	if err := b.Storage.Space.Take(files.MaxFile); err != nil {
-		return nil, err
+		return nil, file, err
 	}
 	d := &Draft{Caller: c, Def: def, Ref: r.Definition, Step: step, Record: id}
 	if err := b.mayAttach(p, c, d, r, u); err != nil {
-		return nil, err
+		return nil, file, err
 	}
 	s, err := b.SealerFor(id, def.ID, r, r.Custodian)
 	if err != nil {
-		return nil, err
+		return nil, file, err
 	}
-	file, err := b.DraftFile(d, s, u)
+	file, err = b.DraftFile(d, s, u)
 	if err != nil {
-		return nil, diskspace.AsFull(err)
+		return nil, file, diskspace.AsFull(err)
 	}
-	after, err := b.Submit(ctx, d)
+	after, err = b.Submit(ctx, d)
 	if err == nil {
 		_ = b.WeighAll(b.Policy.Load(), after) // what fails here is said when the store has it
 	}
-	return after, errors.Join(err, b.Unneeded(id, file, err))
+	return after, file, errors.Join(err, b.Unneeded(id, file, err))
 }
 
 // Unneeded removes a file whose operation was refused, or was the repetition

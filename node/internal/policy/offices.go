@@ -160,7 +160,7 @@ func (p *Policy) MatterKinds() []string {
 func (p *Policy) Registers() []string {
 	var out []string
 	for _, def := range p.Kinds() {
-		if def.Family == domain.FamilyRegister {
+		if IsRegister(def) {
 			out = append(out, def.ID)
 		}
 	}
@@ -193,6 +193,12 @@ func (p *Policy) TableKinds() []string {
 	kinds := p.MatterKinds()
 	slices.SortStableFunc(kinds, func(a, b string) int { return later(a) - later(b) })
 	return append(kinds, p.Registers()...)
+}
+
+// IsRegister reports whether people keep a kind as a register. One of the release without
+// columns only has a register's rights: its ability alone keeps and shows it.
+func IsRegister(def *domain.Definition) bool {
+	return def.Family == domain.FamilyRegister && (len(def.Columns) > 0 || strings.Contains(def.ID, "/"))
 }
 
 func IsMatter(def *domain.Definition) bool {
@@ -271,4 +277,12 @@ func (p *Policy) Petitions() []string {
 func (p *Policy) IsCasework(kind string) bool {
 	def, _, ok := p.Kind(kind)
 	return ok && IsMatter(def) && def.Family != domain.FamilyNotice
+}
+
+// UnitsAt are the organisations of one level that belong to a tenant; of a county also its townships.
+func (p *Policy) UnitsAt(tenant, level string) []string {
+	return slices.DeleteFunc(p.Within(tenant)[1:], func(code string) bool {
+		o := p.ByCode[code]
+		return o == nil || o.Closed || o.Level != level || p.TenantOf(o.Parent) != tenant
+	})
 }

@@ -90,6 +90,8 @@ func (b Block) word(keep bool) (out []docx.Block) {
 	case "grid", "figures":
 		heading()
 		out = append(out, b.GridTable())
+	case "chart":
+		out = append(out, docx.Chart(b.Chart))
 	case "sign":
 		out = append(out, b.signTable())
 	case "seal":

@@ -4,6 +4,9 @@ import (
 	"bytes"
 	_ "embed"
 	"html/template"
+	"slices"
+
+	"github.com/fengqiao/fengqiao/node/chart"
 )
 
 //go:embed paper.html
@@ -29,12 +32,27 @@ type Form struct {
 
 // Block is a part of a form; Kind says which of the values it shows.
 type Block struct {
-	Kind       string // plain, text, small, right, heading, value, pairs, grid, sign, seal
+	Kind       string // plain, text, small, right, heading, value, pairs, grid, chart, sign, seal
 	Text, Date string
 	Lines      []string
 	Head       []string
 	Rows       [][]string
 	Pairs      [][]Pair
+	Chart      chart.Bars
+}
+
+// Bar is one of a chart, with its length in per cent of the longest.
+type Bar struct {
+	Name      string
+	N, Length int64
+}
+
+// Bars are those of the block's chart.
+func (b Block) Bars() (out []Bar) {
+	for i, n := range b.Chart.Values {
+		out = append(out, Bar{b.Chart.Names[i], n, 100 * n / max(1, slices.Max(b.Chart.Values))})
+	}
+	return out
 }
 
 type Pair struct{ Title, Value string }

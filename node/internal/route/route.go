@@ -27,6 +27,12 @@ const (
 	Delete = http.MethodDelete
 )
 
+// Media types of what offices open.
+const (
+	MediaWord  = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
+	MediaExcel = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+)
+
 // Repeat says what a write does when it is sent again with its
 // Idempotency-Key; every write names one.
 type Repeat string

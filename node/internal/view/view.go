@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/internal/sessions"
+	"github.com/fengqiao/fengqiao/node/internal/tally"
 	"github.com/fengqiao/fengqiao/node/store"
 )
 
@@ -22,12 +23,13 @@ type Views struct {
 	HeardOf  atomic.Pointer[HeardOf]
 	presence Presence
 	Sessions sessions.Store
+	Tally    *tally.Tally
 	Routes   []route.Route // that abilities bring
 }
 
 // New stands on the layer below, and adds its work there.
 func New(below *matter.Matters) *Views {
-	b := &Views{Matters: below}
+	b := &Views{Matters: below, Tally: tally.New(below)}
 	b.prepare()
 	return b
 }

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 // A page that serves phones too, with the title that the console gives it.
-import { defineAsyncComponent } from 'vue'
+import { computed, defineAsyncComponent } from 'vue'
 import type { Page } from '../shared/features'
 import PageHead from './parts/PageHead.vue'
 
 const props = defineProps<{ page: Page }>()
-const View = defineAsyncComponent(props.page.view)
+const View = computed(() => defineAsyncComponent(props.page.view))
 </script>
 
 <template>

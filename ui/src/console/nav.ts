@@ -35,6 +35,7 @@ export function entries(session: ReturnType<typeof useSession>, toDecide = 0): {
       ]
   return [
     { title: t('nav.matters'), items: [...matters, ...featured(session, 'matters')] },
+    { title: t('nav.figures'), items: featured(session, 'figures') },
     { title: t('nav.admin'), items: featured(session, 'admin') },
   ].filter((g) => g.items.length)
 }

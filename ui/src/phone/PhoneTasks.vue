@@ -5,7 +5,7 @@ import BadgeTag from '../shared/BadgeTag.vue'
 import CardTag from '../shared/CardTag.vue'
 import ClockTag from '../shared/ClockTag.vue'
 import ErasingList from '../shared/ErasingList.vue'
-import { shortTime, t } from '../shared/i18n'
+import { say, shortTime, t } from '../shared/i18n'
 import { notable } from '../shared/state'
 import PeopleLine from '../shared/PeopleLine.vue'
 import SceneBox from '../features/responses/SceneBox.vue'
@@ -16,8 +16,10 @@ import { useDecisions } from '../shared/stores/decisions'
 import { useSession } from '../shared/stores/session'
 import { useWorkbench } from '../shared/stores/workbench'
 import PhonePosition from '../features/duty/PhonePosition.vue'
+import { pages } from '../features/figures'
 import DueList from '../features/registers/DueList.vue'
 
+const [glance] = pages
 const workbench = useWorkbench()
 const decisions = useDecisions()
 const bell = useBell()
@@ -31,6 +33,7 @@ const runs = computed(() => queues.value.some((q) => q.items.some((r) => r.scene
 <template>
   <p v-if="bell.blocked && bell.waiting.length" class="note silent">▲ {{ t('alarm.silent') }}</p>
   <p><a class="new" href="#new">＋ {{ t('nav.new') }}</a></p>
+  <p v-if="session.has('leader', 'county_officer')" class="desk"><a class="btn whole" href="#leader">{{ say(glance.title) }} ›</a></p>
   <p v-if="session.runsDesk" class="desk">
     <a class="btn" href="#now">{{ t('now.title') }}</a> <a class="btn" href="#handover">{{ t('duty.handover') }}</a>
     <a class="btn danger" href="#relief">{{ t('relief.title') }}</a>
@@ -94,7 +97,7 @@ h1 { margin-bottom: 8px; font-size: 18px; }
 h1 small { margin-left: 6px; font-size: 14px; }
 .silent { margin-bottom: 12px; }
 .desk { display: grid; grid-template-columns: 1fr 1fr; gap: 10px; margin-top: 12px; }
-.desk .danger { grid-column: 1 / -1; }
+.desk .danger, .desk .whole { grid-column: 1 / -1; }
 .desk a, .next { text-align: center; text-decoration: none; line-height: 28px; }
 .grave { border: 2px solid var(--red); }
 .grave b a { color: inherit; }

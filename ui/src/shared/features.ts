@@ -13,7 +13,7 @@ export interface Page {
   title?: { zh: string; en: string }
   /** at is where its link stands in the console: with the person's name, or in a
    *  group of the menu, there with an icon and by its place. */
-  at?: 'person' | 'matters' | 'admin'
+  at?: 'person' | 'matters' | 'figures' | 'admin'
   place?: number
   icon?: Component
   /** initials of the Chinese title, for the command palette. */

@@ -175,6 +175,91 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/analysis": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The routine and preventive analysis of a kind in a month */
+        get: operations["getAnalysis"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/analysis/docx": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The routine and preventive analysis of a kind in a month, as docx */
+        get: operations["getAnalysisDocx"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/analysis/paper": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The routine and preventive analysis of a kind in a month, as paper */
+        get: operations["getAnalysisPaper"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/analysis/sheet": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The routine and preventive analysis of a kind in a month, as sheet */
+        get: operations["getAnalysisSheet"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/analysis/tasks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Make a matter of a finding, once */
+        post: operations["makeTask"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/archive": {
         parameters: {
             query?: never;
@@ -187,6 +272,109 @@ export interface paths {
         put?: never;
         /** Open or stop the county's archive of mediation */
         post: operations["openArchive"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/assessments": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The assessments that the caller runs or takes part in */
+        get: operations["listAssessments"];
+        put?: never;
+        /** Issue or revise the scheme of a year and a level */
+        post: operations["issueAssessment"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/assessments/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Scores, line by line, as frozen or as counted now */
+        get: operations["getAssessment"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/assessments/{id}/changes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The matters of a unit that count otherwise than when it was frozen */
+        get: operations["listAssessmentChanges"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/assessments/{id}/entries": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Pledge, score by hand, object, or decide an objection */
+        post: operations["enterInAssessment"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/assessments/{id}/freeze": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Fix scores and rows, or open them again */
+        post: operations["freezeAssessment"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/assessments/{id}/sheet": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The same as a workbook */
+        get: operations["getAssessmentSheet"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -536,6 +724,74 @@ export interface paths {
         put?: never;
         /** Check or adopt a kind written in YAML */
         post: operations["putDefinition"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/digest": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The week of a grid or village */
+        get: operations["getDigest"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/digest/docx": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The week of a grid or village, as docx */
+        get: operations["getDigestDocx"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/digest/paper": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The week of a grid or village, as paper */
+        get: operations["getDigestPaper"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/digest/sheet": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The week of a grid or village, as sheet */
+        get: operations["getDigestSheet"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -920,6 +1176,58 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/figures": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** What each figure counts */
+        get: operations["listFigures"];
+        put?: never;
+        /** Replace the county's own figures by a YAML text */
+        post: operations["adoptFigures"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/figures/parts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** One figure in some days, and its parts */
+        get: operations["getFigure"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/figures/rows": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The matters behind a figure; every figure names this query */
+        get: operations["listFigureRows"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/health": {
         parameters: {
             query?: never;
@@ -1068,6 +1376,23 @@ export interface paths {
         put?: never;
         /** Take an import back; rows worked on since stay and are listed */
         post: operations["undoImport"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/leader": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The week, where it burns, who is late, and the rates */
+        get: operations["getLeaderPage"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -1864,6 +2189,58 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/rewards": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The months of two years that are over; outside the centre those that were published */
+        get: operations["listRewards"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/rewards/{month}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Who gets what for a month */
+        get: operations["getRewards"];
+        put?: never;
+        /** Draw the list up, strike a line, approve and publish it, or note that it was paid */
+        post: operations["stepRewards"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/rewards/{month}/sheet": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The table for the treasury */
+        get: operations["getRewardSheet"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/search": {
         parameters: {
             query?: never;
@@ -2305,6 +2682,36 @@ export interface components {
             items: components["schemas"]["Alarm"][];
             raised: number;
         };
+        Analysis: {
+            findings: components["schemas"]["AnalysisFinding"][];
+            places?: components["schemas"]["AnalysisPlace"][];
+            scope: components["schemas"]["FigureScope"];
+            sections: components["schemas"]["AnalysisSection"][];
+            title: string;
+            totals: components["schemas"]["FigureValue"][];
+        };
+        AnalysisFinding: {
+            key: string;
+            rows: string;
+            task?: string;
+            text: string;
+        };
+        AnalysisPlace: {
+            code: string;
+            name: string;
+        };
+        AnalysisSection: {
+            bars?: components["schemas"]["FigureValue"][];
+            hours?: components["schemas"]["FigureHours"];
+            lines?: string[];
+            title: string;
+        };
+        AnalysisTask: {
+            key?: string;
+            kind?: string;
+            month?: string;
+            of?: string;
+        };
         Announcement: {
             text: string;
             title: string;
@@ -2321,6 +2728,71 @@ export interface components {
             clock?: string;
             kind: string;
             limit?: string;
+        };
+        AssessedUnit: {
+            excused: string;
+            own: boolean;
+            today?: null | number;
+        };
+        Assessment: {
+            entries: components["schemas"]["AssessmentEntry"][];
+            frozen: boolean;
+            head: components["schemas"]["AssessmentHead"];
+            judges: boolean;
+            result: components["schemas"]["AssessmentResult"];
+            revised: number;
+            scheme: components["schemas"]["Scheme"];
+            units: components["schemas"]["AssessedUnit"][];
+            version: string;
+        };
+        AssessmentChange: {
+            figure: string;
+            is: string;
+            row: components["schemas"]["RecordRow"];
+            was: string;
+        };
+        AssessmentChanges: {
+            items: components["schemas"]["AssessmentChange"][];
+            others: number;
+        };
+        AssessmentEntry: {
+            at: number;
+            by: string;
+            id: string;
+            said: components["schemas"]["AssessmentInput"];
+            waits: boolean;
+        };
+        AssessmentFreeze: {
+            reopen?: string;
+            version?: string;
+        };
+        AssessmentHead: {
+            assessor: string;
+            id: string;
+            level: string;
+            objections: number;
+            title: string;
+        };
+        AssessmentInput: {
+            amount: number;
+            answers?: string;
+            rule: number;
+            unit: string;
+            /** @enum {string} */
+            what: "pledge" | "points" | "objection" | "upheld" | "rejected";
+            words: string;
+        };
+        AssessmentList: {
+            figures: components["schemas"]["SchemeFigure"][];
+            in_force: boolean;
+            items: components["schemas"]["AssessmentHead"][];
+            levels: string[];
+            model: components["schemas"]["Scheme"];
+        };
+        AssessmentResult: {
+            as_of: number;
+            cover: components["schemas"]["Cover"];
+            scores: components["schemas"]["Score"][];
         };
         AuditEntry: {
             action: string;
@@ -2845,6 +3317,63 @@ export interface components {
             message: string;
             pointer?: string;
         };
+        FigureCatalogue: {
+            author: string;
+            items: components["schemas"]["FigureEntry"][];
+            own: string;
+            writes: boolean;
+        };
+        FigureEntry: {
+            by: string[];
+            id: string;
+            kinds: string[];
+            least: number;
+            own: boolean;
+            says: string;
+            stock: boolean;
+            title: string;
+        };
+        FigureHours: {
+            bands: string[];
+            days: components["schemas"]["PreventionDay"][];
+            rows: string;
+        };
+        FigureParts: {
+            parts: components["schemas"]["FigureValue"][];
+            scope: components["schemas"]["FigureScope"];
+            total: components["schemas"]["FigureValue"];
+        };
+        FigureRow: {
+            adds?: string;
+            row: components["schemas"]["RecordRow"];
+            spoil?: boolean;
+        };
+        FigureRows: {
+            as_of: number;
+            hidden: number;
+            items: components["schemas"]["FigureRow"][];
+            more: boolean;
+            says: string;
+        };
+        FigureScope: {
+            as_of: number;
+            behind: boolean;
+            county: boolean;
+            cover: components["schemas"]["Cover"];
+            name: string;
+            of: string;
+        };
+        FigureValue: {
+            before?: null | number;
+            change?: string;
+            code: string;
+            n: number;
+            of?: null | number;
+            rows: string;
+            says?: string;
+            text: string;
+            title: string;
+        };
         File: {
             at: number;
             by: string;
@@ -3072,6 +3601,32 @@ export interface components {
             record: string;
             state?: string;
             who: components["schemas"]["Knower"][];
+        };
+        LeaderLate: {
+            ages: components["schemas"]["FigureValue"][];
+            all: components["schemas"]["FigureValue"];
+        };
+        LeaderPage: {
+            hours: components["schemas"]["FigureHours"];
+            late: components["schemas"]["LeaderLate"][];
+            mediators: components["schemas"]["FigureValue"][];
+            now: components["schemas"]["FigureValue"][];
+            places: components["schemas"]["LeaderPlace"][];
+            rates: components["schemas"]["FigureValue"][];
+            rising: components["schemas"]["FigureValue"][];
+            scope: components["schemas"]["FigureScope"];
+            week: components["schemas"]["LeaderWeek"][];
+        };
+        LeaderPlace: {
+            lat: number;
+            lng: number;
+            open: components["schemas"]["FigureValue"];
+            overdue: number;
+            unknown: boolean;
+        };
+        LeaderWeek: {
+            days: number[];
+            value: components["schemas"]["FigureValue"];
         };
         LevelRaise: {
             level?: number;
@@ -3307,6 +3862,9 @@ export interface components {
             id: string;
             last: number;
             signed_in: boolean;
+        };
+        OwnFigures: {
+            text: string;
         };
         OwnSignOut: {
             device?: string;
@@ -3791,6 +4349,58 @@ export interface components {
             until: number;
             value: string;
         };
+        RewardLine: {
+            alike: boolean;
+            amount: number;
+            case: boolean;
+            /** @enum {string} */
+            grade: "report" | "danger" | "important" | "simple" | "ordinary" | "difficult" | "major";
+            matter: string;
+            number: string;
+            person: string;
+            struck?: string;
+        };
+        RewardList: {
+            approved_by?: string;
+            drawn_by?: string;
+            head: components["schemas"]["RewardMonth"];
+            keeps: boolean;
+            people: components["schemas"]["RewardPerson"][];
+            spent: number;
+            tariff: components["schemas"]["Tariff"];
+            total: number;
+            until?: number;
+            version: string;
+            voucher?: string;
+        };
+        RewardMonth: {
+            month: string;
+            /** @enum {string} */
+            state: "none" | "drawn" | "published" | "paid";
+            waits: boolean;
+        };
+        RewardMonths: {
+            in_force: boolean;
+            items: components["schemas"]["RewardMonth"][];
+        };
+        RewardPerson: {
+            account: string;
+            cases: number;
+            earned: number;
+            lines: components["schemas"]["RewardLine"][];
+            name: string;
+            paid: number;
+            reports: number;
+            unit: string;
+        };
+        RewardStep: {
+            matter?: string;
+            /** @enum {string} */
+            step: "draw" | "strike" | "publish" | "pay";
+            tariff?: components["schemas"]["Tariff"];
+            version: string;
+            words?: string;
+        };
         Roster: {
             items: components["schemas"]["Shift"][];
             loads?: components["schemas"]["DutyLoad"][];
@@ -3800,6 +4410,60 @@ export interface components {
             others?: components["schemas"]["Contact"][];
             phone?: string;
             place?: string;
+        };
+        Scheme: {
+            items: components["schemas"]["SchemeItem"][];
+            /** @enum {string} */
+            level: "township" | "station" | "village" | "grid";
+            title: string;
+            year: number;
+        };
+        SchemeFigure: {
+            id: string;
+            rate: boolean;
+            title: string;
+        };
+        SchemeInput: {
+            scheme: components["schemas"]["Scheme"];
+            version?: string;
+        };
+        SchemeItem: {
+            full: number;
+            rules: components["schemas"]["SchemeRule"][];
+            title: string;
+        };
+        SchemeRule: {
+            cap: number;
+            figure?: string;
+            /** @enum {string} */
+            how: "short" | "threshold" | "each" | "hand";
+            key: number;
+            points: number;
+            target: number;
+            title?: string;
+        };
+        Score: {
+            cards: string[];
+            items: components["schemas"]["ScoreItem"][];
+            name: string;
+            points: number;
+            unit: string;
+            unrated: boolean;
+        };
+        ScoreItem: {
+            full: number;
+            lines: components["schemas"]["ScoreLine"][];
+            points: number;
+            title: string;
+        };
+        ScoreLine: {
+            pledge?: null | number;
+            points: number;
+            rows?: string;
+            rule: components["schemas"]["SchemeRule"];
+            title: components["schemas"]["Text"];
+            value: string;
+            why: components["schemas"]["Text"];
         };
         SearchHit: {
             committee?: string;
@@ -3971,6 +4635,17 @@ export interface components {
             with: string;
             with_id: string;
         };
+        Tariff: {
+            budget: number;
+            cap: number;
+            danger: number;
+            difficult: number;
+            important: number;
+            major: number;
+            ordinary: number;
+            report: number;
+            simple: number;
+        };
         TaskUnit: {
             arrived_at?: number;
             code: string;
@@ -3980,6 +4655,10 @@ export interface components {
             phone?: string;
             signed_at?: number;
             signed_by?: string;
+        };
+        Text: {
+            en: string;
+            zh: string;
         };
         Timeline: {
             from: number;
@@ -4666,6 +5345,174 @@ export interface operations {
             };
         };
     };
+    getAnalysis: {
+        parameters: {
+            query?: {
+                of?: string;
+                kind?: string;
+                month?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Analysis"];
+                };
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getAnalysisDocx: {
+        parameters: {
+            query?: {
+                of?: string;
+                kind?: string;
+                month?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/vnd.openxmlformats-officedocument.wordprocessingml.document": string;
+                };
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getAnalysisPaper: {
+        parameters: {
+            query?: {
+                of?: string;
+                kind?: string;
+                month?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getAnalysisSheet: {
+        parameters: {
+            query?: {
+                of?: string;
+                kind?: string;
+                month?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                };
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    makeTask: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AnalysisTask"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AnalysisFinding"];
+                };
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     getArchive: {
         parameters: {
             query?: never;
@@ -4718,6 +5565,238 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ArchiveState"];
+                };
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listAssessments: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AssessmentList"];
+                };
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    issueAssessment: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SchemeInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AssessmentHead"];
+                };
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getAssessment: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Assessment"];
+                };
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listAssessmentChanges: {
+        parameters: {
+            query?: {
+                unit?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AssessmentChanges"];
+                };
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    enterInAssessment: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AssessmentInput"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    freezeAssessment: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AssessmentFreeze"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getAssessmentSheet: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
                 };
             };
             /** @description Problem */
@@ -5670,6 +6749,134 @@ export interface operations {
             };
         };
     };
+    getDigest: {
+        parameters: {
+            query?: {
+                place?: string;
+                day?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Analysis"];
+                };
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getDigestDocx: {
+        parameters: {
+            query?: {
+                place?: string;
+                day?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/vnd.openxmlformats-officedocument.wordprocessingml.document": string;
+                };
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getDigestPaper: {
+        parameters: {
+            query?: {
+                place?: string;
+                day?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getDigestSheet: {
+        parameters: {
+            query?: {
+                place?: string;
+                day?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                };
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     listDisplays: {
         parameters: {
             query?: never;
@@ -6511,6 +7718,150 @@ export interface operations {
             };
         };
     };
+    listFigures: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FigureCatalogue"];
+                };
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    adoptFigures: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OwnFigures"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FigureCatalogue"];
+                };
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getFigure: {
+        parameters: {
+            query?: {
+                figure?: string;
+                of?: string;
+                tenant?: string;
+                kind?: string;
+                from?: string;
+                to?: string;
+                by?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FigureParts"];
+                };
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listFigureRows: {
+        parameters: {
+            query?: {
+                figure?: string;
+                of?: string;
+                tenant?: string;
+                kind?: string;
+                from?: string;
+                to?: string;
+                by?: string;
+                code?: string;
+                type?: string;
+                aim?: string;
+                below?: boolean;
+                skip?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FigureRows"];
+                };
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     getHealth: {
         parameters: {
             query?: never;
@@ -6830,6 +8181,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Import"];
+                };
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getLeaderPage: {
+        parameters: {
+            query?: {
+                of?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LeaderPage"];
                 };
             };
             /** @description Problem */
@@ -8639,6 +10021,133 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Report"];
+                };
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listRewards: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RewardMonths"];
+                };
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getRewards: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                month: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RewardList"];
+                };
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    stepRewards: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                month: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RewardStep"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getRewardSheet: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                month: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
                 };
             };
             /** @description Problem */

@@ -153,6 +153,7 @@ export interface Kind {
   version: number
   title: Text
   family: string
+  columns?: string[]
   fields: Field[]
   states: KindState[]
   steps: StepDef[]

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
@@ -44,7 +45,7 @@ func (b *Registers) choices(c *route.Call, _ route.None) (RegisterChoices, error
 	wanted := b.withParents(strings.Split(c.Query("fits"), ","))
 	for _, id := range p.Offered(strings.Split(c.Query("from"), ",")) {
 		def, _, known := p.Kind(id)
-		if !known || def.Family != domain.FamilyRegister || retired(def) || !b.reads(c.Caller, def, custodian) {
+		if !known || !policy.IsRegister(def) || retired(def) || !b.reads(c.Caller, def, custodian) {
 			continue
 		}
 		found, err := b.found(c.Context, def, custodian, c.Query("q"), func(e *entry) bool { return e.open })

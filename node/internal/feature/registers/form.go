@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 )
@@ -143,7 +144,7 @@ func formOf(def *domain.Definition, lang string) RegisterForm {
 
 func (b *Registers) form(c *route.Call, _ route.None) (RegisterForm, error) {
 	def, _, known := b.Policy.Load().Kind(c.Query("register"))
-	if !known || def.Family != domain.FamilyRegister {
+	if !known || !policy.IsRegister(def) {
 		return RegisterForm{}, errs.ErrNotFound
 	}
 	return formOf(def, c.Caller.Lang), nil
@@ -153,7 +154,7 @@ func (b *Registers) form(c *route.Call, _ route.None) (RegisterForm, error) {
 func (b *Registers) putForm(c *route.Call, in FormInput) (out FormResult, err error) {
 	p := b.Policy.Load()
 	like, _, known := p.Kind(cmp.Or(in.Form.ID, in.Form.Like))
-	if !known || like.Family != domain.FamilyRegister {
+	if !known || !policy.IsRegister(like) {
 		return out, errs.ErrNotFound
 	}
 	w := &formWriter{form: &in.Form, like: like, id: in.Form.ID, version: like.Version + 1}

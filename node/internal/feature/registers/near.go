@@ -86,7 +86,7 @@ func (b *Registers) layer(c *route.Call, _ route.None) (PlaceList, error) {
 
 func (b *Registers) places(c *route.Call, kind, custodian string) ([]RegisterPlace, error) {
 	def, _, known := b.Policy.Load().Kind(kind)
-	if !known || def.Family != domain.FamilyRegister || !hasPlaces(def) || !b.reads(c.Caller, def, custodian) {
+	if !known || !policy.IsRegister(def) || !hasPlaces(def) || !b.reads(c.Caller, def, custodian) {
 		return nil, nil
 	}
 	found, err := b.found(c.Context, def, custodian, "", func(e *entry) bool { return e.open && e.lng != 0 })
@@ -142,7 +142,7 @@ func (b *Registers) open(c *route.Call, in PictureInput) (out OpenedPicture, err
 		return out, wrong
 	}
 	values, err := b.PlainValues(r, fieldLink)
-	if err != nil || def.Family != domain.FamilyRegister {
+	if err != nil || !policy.IsRegister(def) {
 		return out, cmp.Or(err, errs.ErrNotFound)
 	}
 	link, err := url.Parse(records.Text(values[fieldLink]))

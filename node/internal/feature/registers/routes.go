@@ -179,7 +179,7 @@ func (b *Registers) entries(c *route.Call, _ route.None) (RegisterPage, error) {
 	p := b.Policy.Load()
 	custodian := p.HomeOf(c.Caller, b.Organisation())
 	def, _, known := p.Kind(c.Query("register"))
-	if !known || def.Family != domain.FamilyRegister || !b.reads(c.Caller, def, custodian) {
+	if !known || !policy.IsRegister(def) || !b.reads(c.Caller, def, custodian) {
 		return out, errs.ErrNotFound
 	}
 	now, _ := b.Clock.Now()

@@ -1,25 +1,19 @@
 package reports
 
 import (
-	"bytes"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
 	"errors"
-	"fmt"
-	"io"
 	"maps"
-	"math"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
-	"github.com/fengqiao/fengqiao/node/internal/files"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -30,10 +24,9 @@ import (
 )
 
 const (
-	inFigures      = "figures" // of the step that signs: hash of the attachment that freezes them
-	StateDraft     = "draft"
-	StateSigned    = "signed"
-	clockMediation = "mediate"
+	inFigures   = "figures" // of the step that signs: hash of the attachment that freezes them
+	StateDraft  = "draft"
+	StateSigned = "signed"
 )
 
 // Frozen is what a signature fixes: the figures and the facts behind them.
@@ -103,9 +96,8 @@ func (b *Reports) draftReport(ctx context.Context, custodian string, m report.Mo
 	return err
 }
 
-// disputes feeds the lists of the monthly report: mediation cases by when
-// they were accepted, and by when they ended or as still being mediated;
-// events about disputes by when they happened.
+// disputes lists mediation cases by when they were accepted. Release 1f844c2 makes
+// its report of the other lists too, and an upgrade can be taken back.
 func disputes(d *ledger.Deriver, _ *policy.Policy, _ string) {
 	if d.Apart() {
 		return
@@ -131,77 +123,10 @@ func disputes(d *ledger.Deriver, _ *policy.Policy, _ string) {
 	}
 }
 
-// reportFacts gathers the cases of an organisation and those below it.
-func (b *Reports) reportFacts(p *policy.Policy, org string, m report.Month) (report.Facts, error) {
-	f := report.Facts{Month: m}
-	for _, part := range []struct {
-		list     string
-		from, to int64
-		into     *[]report.Case
-	}{
-		{"ro", 0, m.To(), &f.Cases}, {"re", m.From(), math.MaxInt64, &f.Cases},
-		{"ra", m.Add(-1).From(), m.From(), &f.Earlier}, {"ra", m.Add(-12).From(), m.Add(-11).From(), &f.LastYear},
-	} {
-		err := b.EachBetween(records.KeyOf(part.list), part.from, part.to, func(r *domain.Record) error {
-			c, ok, err := b.disputeOf(p, r)
-			if ok && c.Accepted < m.To() && domain.Within(p, c.Custodian, org) {
-				*part.into = append(*part.into, c)
-			}
-			return err
-		})
-		if err != nil {
-			return f, err
-		}
-	}
-	return f, nil
-}
-
-// reportEvents gathers the events about disputes of a month.
-func (b *Reports) reportEvents(p *policy.Policy, org string, m report.Month) (out []report.Event, err error) {
-	err = b.EachBetween(records.KeyOf("rv"), m.From(), m.To(), func(r *domain.Record) error {
-		if e, ok := report.EventOf(r); ok && domain.Within(p, e.Of, org) {
-			out = append(out, e)
-		}
-		return nil
-	})
-	return out, err
-}
-
-func (b *Reports) disputeOf(p *policy.Policy, r *domain.Record) (report.Case, bool, error) {
-	def, ok := p.Definition(r.Definition)
-	if !ok {
-		return report.Case{}, false, nil
-	}
-	deadlines, err := b.Deadlines(p, def, r)
-	if err != nil {
-		return report.Case{}, false, err
-	}
-	due := int64(0)
-	if i := slices.IndexFunc(deadlines, func(d policy.Deadline) bool { return d.Clock == clockMediation }); i >= 0 {
-		due = deadlines[i].Due
-	}
-	c, ok := report.CaseOf(r, due)
-	c.Statistics = b.StatisticsOf(&c)
-	return c, ok, nil
-}
-
-// StatisticsOf is the ministry's type of a case. Where people chose none the
-// box has filed it; release 1f844c2 filed as other what was entered by the first
-// level of its type, or as the rest of one, so these are filed again.
-func (b *Reports) StatisticsOf(c *report.Case) string {
-	const other = "99"
-	filed := len(c.Type) == 2 || strings.HasSuffix(c.Type, other) || strings.HasPrefix(c.Type, "10")
-	if m, ok := b.Kinds.Embedded.Mapping(matter.MappingMOJ); ok && (c.Statistics == "" || c.Statistics == other && filed) {
-		return m.Map(c.Type)
-	}
-	return c.Statistics
-}
-
 // monthly is a report on its way to a reader.
 type monthly struct {
 	org    string
 	month  report.Month
-	facts  report.Facts
 	record *domain.Record // nil while the month runs
 	def    *domain.Definition
 	county bool // its places are townships
@@ -232,8 +157,8 @@ func (m *monthly) group(table string) report.Group {
 // over: the month has ended, so that its report can be written.
 func (m *monthly) over(now int64) bool { return m.month.To() <= now }
 
-// monthly counts a month, and reads what was fixed of it.
-func (v *viewer) monthly(month string) (*monthly, error) {
+// monthly counts a month, with its rows where these are wanted, and reads what was fixed of it.
+func (v *viewer) monthly(month string, rows bool) (*monthly, error) {
 	if !v.MayReport() {
 		return nil, errs.ErrForbidden
 	}
@@ -251,9 +176,6 @@ func (v *viewer) monthly(month string) (*monthly, error) {
 	} else if !errors.Is(err, errs.ErrNotFound) {
 		return nil, err
 	}
-	if out.facts, err = v.Box.reportFacts(v.Policy, out.org, m); err != nil {
-		return nil, err
-	}
 	o := v.Policy.ByCode[out.org]
 	out.county = o != nil && o.Level == domain.LevelCounty
 	level := domain.LevelVillage
@@ -266,16 +188,7 @@ func (v *viewer) monthly(month string) (*monthly, error) {
 			codes = append(codes, code)
 		}
 	}
-	statistics, sources := out.facts.Tabulate(report.ByStatistics, v.statisticsCodes()), out.facts.Tabulate(report.BySource, report.Sources)
-	out.now = Frozen{Format: 1, Organisation: out.org, Month: m.String(), CountedAt: v.Now, Cases: out.facts.Cases,
-		Places: out.facts.Tabulate(
-			out.group("places"),
-			codes,
-		), Types: out.facts.Tabulate(report.ByType, nil), Statistics: &statistics, Sources: &sources}
-	for _, c := range report.Columns {
-		out.now.Columns = append(out.now.Columns, c.Key)
-	}
-	if err := v.prevent(out); err != nil {
+	if err := v.count(out, codes, rows); err != nil {
 		return nil, err
 	}
 	if out.county {
@@ -283,9 +196,10 @@ func (v *viewer) monthly(month string) (*monthly, error) {
 			return nil, err
 		}
 	}
-	if r != nil && r.State == StateSigned {
-		out.signed, out.hash, err = v.frozenFigures(r)
+	if r == nil || r.State != StateSigned {
+		return out, nil
 	}
+	out.signed, out.hash, err = v.frozenFigures(r)
 	return out, err
 }
 
@@ -297,18 +211,6 @@ func (v *viewer) statisticsCodes() (out []string) {
 		}
 	}
 	return out
-}
-
-// prevent counts when and where disputes came up.
-func (v *viewer) prevent(m *monthly) error {
-	events, err := v.Box.reportEvents(v.Policy, m.org, m.month)
-	if err != nil {
-		return err
-	}
-	before, err := v.Box.reportEvents(v.Policy, m.org, m.month.Add(-1))
-	p := report.Prevent(events, before)
-	m.now.Events, m.now.Prevention = events, &p
-	return err
 }
 
 // leaveGaps names the townships whose figures of the month the county lacks,
@@ -333,16 +235,8 @@ func (v *viewer) frozenFigures(r *domain.Record) (*Frozen, string, error) {
 			named = records.Text(e.Inputs[inFigures])
 		}
 	}
-	at := slices.IndexFunc(r.Files, func(f domain.File) bool { return hex.EncodeToString(f.Hash[:]) == named })
-	if at < 0 {
-		return nil, "", errs.ErrNoCopy
-	}
-	in, err := v.Box.OpenBlob(v.Policy, r, r.Files[at])
+	data, err := v.Box.Fixed(r, named)
 	if err != nil {
-		return nil, "", err
-	}
-	data, err := io.ReadAll(in)
-	if err = errors.Join(err, in.Close()); err != nil {
 		return nil, "", err
 	}
 	sum, f := sha256.Sum256(data), &Frozen{}
@@ -413,7 +307,7 @@ func (b *Reports) countedMonths(p *policy.Policy, before int64) (out []report.Mo
 // one whose cases were imported, for people to write and sign.
 func (b *Reports) BeginReport(ctx context.Context, c policy.Caller, month string) (api.Report, error) {
 	v := b.viewer(c)
-	m, err := v.monthly(month)
+	m, err := v.monthly(month, false)
 	if err != nil {
 		return api.Report{}, err
 	}
@@ -442,7 +336,7 @@ func (v *viewer) reportMonth(r *domain.Record) api.ReportMonth {
 // Report gives a month as it was signed, or as a count of now makes it.
 func (b *Reports) Report(c policy.Caller, month string) (api.Report, error) {
 	v := b.viewer(c)
-	m, err := v.monthly(month)
+	m, err := v.monthly(month, false)
 	if err != nil {
 		return api.Report{}, err
 	}
@@ -523,7 +417,7 @@ func (v *viewer) report(m *monthly) (api.Report, error) {
 	}}
 	sections := report.Analyse(shown.Places, shown.Types, places, types)
 	if out.Cover = shown.Cover; out.Cover != nil {
-		sections[0].Lines = append(sections[0].Lines, gaps(out.Cover)...)
+		sections[0].Lines = append(sections[0].Lines, view.Gaps(out.Cover)...)
 	}
 	if p := shown.Prevention; p != nil {
 		out.Prevention = v.prevention(p)
@@ -536,17 +430,6 @@ func (v *viewer) report(m *monthly) (api.Report, error) {
 		)
 	}
 	return out, nil
-}
-
-// gaps say whom the figures of a county lack.
-func gaps(c *api.Cover) (lines []string) {
-	if len(c.Silent) > 0 {
-		lines = append(lines, fmt.Sprintf("%s断线，数据截至 %s。", strings.Join(c.Silent, "、"), records.ClockTime(c.AsOf)))
-	}
-	if len(c.Missing) > 0 {
-		lines = append(lines, fmt.Sprintf("%s未联网，不在统计之内。", strings.Join(c.Missing, "、")))
-	}
-	return lines
 }
 
 func (v *viewer) prevention(p *report.Prevention) *api.Prevention {
@@ -634,6 +517,9 @@ func (f *Frozen) Compare(signed *api.ReportTable, now report.Table) int {
 				is[i] = nil
 				continue
 			}
+			if report.Columns[i].Change && is[i] == nil { // release 1f844c2 signed per cent of few cases too
+				is[i] = was[i]
+			}
 			if (was[i] == nil) != (is[i] == nil) || was[i] != nil && *was[i] != *is[i] {
 				changed++
 			}
@@ -657,7 +543,7 @@ func (f *Frozen) Compare(signed *api.ReportTable, now report.Table) int {
 // week and column a part of the day; or spots, row a village.
 func (b *Reports) ReportCases(c policy.Caller, month, table, row, column string) (api.RecordPage, error) {
 	v := b.viewer(c)
-	m, err := v.monthly(month)
+	m, err := v.monthly(month, true)
 	if err != nil {
 		return api.RecordPage{}, err
 	}
@@ -687,7 +573,7 @@ func (b *Reports) ReportCases(c policy.Caller, month, table, row, column string)
 
 // behind names the records that a figure counts.
 func (m *monthly) behind(table, row, column string) (ids []string) {
-	facts, events := m.facts, m.now.Events
+	facts, events := report.Facts{Month: m.month, Cases: m.now.Cases}, m.now.Events
 	if m.signed != nil {
 		facts.Cases, events = m.signed.Cases, m.signed.Events
 	}
@@ -706,7 +592,7 @@ func (m *monthly) behind(table, row, column string) (ids []string) {
 // SignReport freezes the figures and signs. seen is the record as the signer
 // saw it.
 func (b *Reports) SignReport(ctx context.Context, c policy.Caller, month, seen string) (api.Report, error) {
-	m, err := b.viewer(c).monthly(month)
+	m, err := b.viewer(c).monthly(month, true)
 	if err != nil {
 		return api.Report{}, err
 	}
@@ -721,24 +607,11 @@ func (b *Reports) SignReport(ctx context.Context, c policy.Caller, month, seen s
 		wrong.Add("measures", "required", "请写明下一步措施", "Say what is done next.")
 		return api.Report{}, &wrong
 	}
-	data, err := json.Marshal(m.now)
+	figures, err := b.AttachFixed(ctx, c, m.record.ID, "figures-"+month+".json", m.now)
 	if err != nil {
 		return api.Report{}, err
 	}
-	attach := c
-	attach.Key = "" // the request's key is the signature's
-	r, err := b.Attach(
-		ctx,
-		attach,
-		m.record.ID,
-		files.Upload{Name: "figures-" + month + ".json", Media: "text/plain", Body: bytes.NewReader(data)},
-	)
-	if err != nil {
-		return api.Report{}, err
-	}
-	added := slices.IndexFunc(r.Files, func(f domain.File) bool { return !files.HoldsFile(m.record, f.Hash) })
-	figures := hex.EncodeToString(r.Files[added].Hash[:])
-	if _, err := b.Step(ctx, c, r.ID, "sign", seen, matter.Input{Inputs: map[string]any{inFigures: figures}}); err != nil {
+	if _, err := b.Step(ctx, c, m.record.ID, "sign", seen, matter.Input{Inputs: map[string]any{inFigures: figures}}); err != nil {
 		return api.Report{}, err
 	}
 	return b.Report(c, month)

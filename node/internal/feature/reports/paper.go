@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/chart"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/printing"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -61,7 +62,8 @@ func (b *Reports) reportPrintout(c policy.Caller, month string) (printing.Printo
 // analysisOf is what people sign.
 func analysisOf(r *api.Report, title string) printing.Form {
 	out := printing.Form{Title: title, Organisation: r.Organisation, Draft: r.State != StateSigned}
-	for _, s := range r.Sections {
+	charts := map[int]api.ReportTable{1: r.Types, 2: r.Places} // below the sections on these
+	for i, s := range r.Sections {
 		out.Blocks = append(out.Blocks, printing.Block{Kind: "heading", Text: s.Title})
 		lines := slices.DeleteFunc(append(slices.Clone(s.Lines), strings.Split(s.Text, "\n")...), func(l string) bool { return l == "" })
 		if len(lines) == 0 {
@@ -73,10 +75,26 @@ func analysisOf(r *api.Report, title string) printing.Form {
 		for _, line := range lines {
 			out.Blocks = append(out.Blocks, printing.Block{Kind: "text", Text: line})
 		}
+		if bars := chartOf(r, charts[i]); len(bars.Names) > 1 {
+			out.Blocks = append(out.Blocks, printing.Block{Kind: "chart", Chart: bars})
+		}
 	}
 	out.Blocks = append(out.Blocks, printing.Block{Kind: "sign", Lines: []string{"分析人", "签发人"}})
 	if !out.Draft {
 		out.Blocks = append(out.Blocks, printing.Block{Kind: "seal", Text: r.Organisation, Date: records.ChineseDate(r.SignedAt)})
+	}
+	return out
+}
+
+// chartOf shows the rows in which most was accepted.
+func chartOf(r *api.Report, t api.ReportTable) chart.Bars {
+	const most = 5
+	column := columnOf(r.Columns, "new")
+	rows := slices.DeleteFunc(slices.Clone(t.Rows), func(row api.ReportRow) bool { return figureOf(row, column) == 0 })
+	slices.SortStableFunc(rows, func(a, b api.ReportRow) int { return cmp.Compare(figureOf(b, column), figureOf(a, column)) })
+	out := chart.Bars{Title: t.Title}
+	for _, row := range rows[:min(len(rows), most)] {
+		out.Add(row.Title, figureOf(row, column))
 	}
 	return out
 }
@@ -237,7 +255,7 @@ func FigureCell(c api.ReportColumn, n *int64) sheet.Cell {
 	case c.Change:
 		style = sheet.More
 	}
-	return sheet.Cell{Text: sheet.Decimal(*n, places), Kind: sheet.Number, Style: style}
+	return sheet.Figure(*n, places, style)
 }
 
 // ReportSheet writes the tables as a workbook.
@@ -250,7 +268,8 @@ func (b *Reports) ReportSheet(w io.Writer, c policy.Caller, month string) error 
 	for _, c := range r.Columns {
 		header = append(header, c.Title)
 	}
-	return sheet.WriteXLSX(w, r.Month, header, func(yield func([]sheet.Cell, error) bool) {
+	charts := []chart.Bars{chartOf(&r, r.Types), chartOf(&r, r.Places)}
+	return sheet.Book{Sheet: r.Month, Header: header, Charts: charts, Rows: func(yield func([]sheet.Cell, error) bool) {
 		for i, t := range tablesOf(&r) {
 			if i > 0 && !yield([]sheet.Cell{{Text: t.Title}}, nil) {
 				return
@@ -265,5 +284,5 @@ func (b *Reports) ReportSheet(w io.Writer, c policy.Caller, month string) error 
 				}
 			}
 		}
-	})
+	}}.Write(w)
 }

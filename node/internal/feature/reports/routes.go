@@ -12,9 +12,6 @@ import (
 const (
 	get  = http.MethodGet
 	post = http.MethodPost
-
-	mediaWord  = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
-	mediaExcel = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 )
 
 // forReaders: the figures of a centre are read by whoever answers for them.
@@ -48,9 +45,9 @@ func (b *Reports) routes() []route.Route {
 			Summary: "Draft what the public shall read of a signed month, for somebody else to approve"}), b.announce),
 		route.New(forReaders(route.Route{Method: get, Path: "/reports/:month/paper", ID: "getReportPaper", Answers: "text/html",
 			Summary: "The report to print on A4"}), b.paper),
-		route.New(forReaders(route.Route{Method: get, Path: "/reports/:month/docx", ID: "getReportFile", Answers: mediaWord,
+		route.New(forReaders(route.Route{Method: get, Path: "/reports/:month/docx", ID: "getReportFile", Answers: route.MediaWord,
 			Summary: "The same as a word-processing document"}), b.word),
-		route.New(forReaders(route.Route{Method: get, Path: "/reports/:month/sheet", ID: "getReportSheet", Answers: mediaExcel,
+		route.New(forReaders(route.Route{Method: get, Path: "/reports/:month/sheet", ID: "getReportSheet", Answers: route.MediaExcel,
 			Summary: "Its tables as a workbook"}), b.workbook),
 	}
 }

@@ -155,7 +155,7 @@ const current = (to: string) => (to === '/' ? route.path === '/' : route.path.st
 .brand b { display: block; font-size: 17px; }
 .brand span { font-size: 13px; }
 .group { padding: 12px 10px 4px; font-size: 12px; color: #a9c3e2; }
-nav a { display: flex; align-items: center; gap: 10px; padding: 9px 10px; border-radius: 6px; color: #e4edf8; text-decoration: none; }
+nav a { display: flex; align-items: center; gap: 10px; padding: 5px 10px; border-radius: 6px; color: #e4edf8; text-decoration: none; }
 nav a:hover { background: rgba(255, 255, 255, .08); }
 nav a.current { background: var(--card); color: var(--brand); font-weight: 600; }
 .count { padding: 0 7px; border-radius: 9px; background: #ffd166; color: #3d2b00; font-size: 13px; line-height: 18px; }

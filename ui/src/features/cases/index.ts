@@ -5,7 +5,7 @@ export const pages: Page[] = [
   {
     path: 'practice',
     title: { zh: '类案比较', en: 'Compare practice' },
-    at: 'matters',
+    at: 'figures',
     place: 4,
     icon: ScaleToOriginal,
     initials: 'labj',

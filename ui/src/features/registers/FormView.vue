@@ -17,7 +17,8 @@ type Form = components['schemas']['RegisterForm']
 
 const reference = useReference()
 const session = useSession()
-const all = computed(() => reference.catalogue?.kinds.filter((k) => k.family === 'register') ?? [])
+const all = computed(() =>
+  reference.catalogue?.kinds.filter((k) => k.family === 'register' && (k.columns || k.id.includes('/'))) ?? [])
 const own = (id: string) => id.startsWith(`${session.session?.box.organisation}/`)
 const form = ref<Form>()
 const text = ref('')

@@ -6,6 +6,8 @@ import { useRoute, useRouter } from 'vue-router'
 import LoadState from '../../console/parts/LoadState.vue'
 import PageHead from '../../console/parts/PageHead.vue'
 import { api } from '../../shared/api'
+import BarList from '../../shared/BarList.vue'
+import { onBehind } from '../../shared/behind'
 import { DraftKeeper, drafts } from '../../shared/drafts'
 import { dateTime } from '../../shared/format'
 import { useResource, useTask } from '../../shared/resource'
@@ -89,6 +91,14 @@ const tables = computed(() => {
   const ids: Counted[] = ['places', 'types', 'statistics', 'sources']
   return ids.map((id): [Counted, ReportTable | undefined] => [id, data.value?.[id]]).filter((t): t is [Counted, ReportTable] => !!t[1])
 })
+/** bars stand below the sections on types and places, as on paper. */
+function bars(section: number) {
+  const table = ([undefined, 'types', 'places'] as const)[section]
+  const column = data.value!.columns.findIndex((c) => c.key === 'new')
+  const all = (table ? data.value![table].rows : []).map((r) => ({ ...r, n: r.figures[column] ?? 0, rows: `${table}/${r.code}` }))
+  return all.filter((b) => b.n).sort((a, b) => b.n - a.n).slice(0, 5).map((b) => ({ ...b, text: String(b.n) }))
+}
+onBehind((b) => open(...(b.rows.split('/') as [Counted, string]), 'new', b.title))
 const left = computed(() => unused(data.value?.columns ?? [], tables.value.map(([, table]) => table)))
 </script>
 
@@ -131,9 +141,10 @@ const left = computed(() => unused(data.value?.columns ?? [], tables.value.map((
         </template>
       </p>
       <p v-if="data.drift" class="drift">{{ t('drift', { n: data.drift }) }}</p>
-      <section v-for="s in data.sections" :key="s.title" class="part" lang="zh-CN">
+      <section v-for="(s, i) in data.sections" :key="s.title" class="part" lang="zh-CN">
         <h3>{{ s.title }}</h3>
         <p v-for="line in s.lines" :key="line">{{ line }}</p>
+        <BarList v-if="bars(i).length > 1" :bars="bars(i)" />
         <template v-if="s.field">
           <el-input
             v-if="data.may_write"

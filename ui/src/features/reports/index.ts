@@ -5,7 +5,7 @@ export const pages: Page[] = [{
   path: 'reports',
   more: '/:month?',
   title: { zh: '月度报告', en: 'Monthly report' },
-  at: 'matters',
+  at: 'figures',
   place: 5,
   icon: DataAnalysis,
   initials: 'ydbg',

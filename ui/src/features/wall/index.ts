@@ -5,7 +5,7 @@ export const pages: Page[] = [
   {
     path: 'overview',
     title: { zh: '各地情况', en: 'By place' },
-    at: 'matters',
+    at: 'figures',
     place: 3,
     icon: MapLocation,
     initials: 'gdqk',

@@ -1,0 +1,179 @@
+package figures
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/figure"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+	"github.com/fengqiao/fengqiao/node/internal/tally"
+	"github.com/fengqiao/fengqiao/node/report"
+)
+
+// Analysis is a report of which every sentence follows from figures.
+type Analysis struct {
+	Title    string            `json:"title"`
+	Scope    FigureScope       `json:"scope"`
+	Totals   []FigureValue     `json:"totals"`
+	Sections []AnalysisSection `json:"sections"`
+	Findings []AnalysisFinding `json:"findings"`
+	Places   []AnalysisPlace   `json:"places,omitempty"` // of which the reader may have a digest; this is the first
+}
+
+// AnalysisSection has sentences, a chart, or both.
+type AnalysisSection struct {
+	Title string        `json:"title"`
+	Lines []string      `json:"lines,omitempty"`
+	Bars  []FigureValue `json:"bars,omitempty"`
+	Hours *FigureHours  `json:"hours,omitempty"`
+}
+
+// add leaves out a section with nothing to say.
+func (a *Analysis) add(title string, bars []FigureValue, lines ...string) {
+	if len(bars)+len(lines) > 0 {
+		a.Sections = append(a.Sections, AnalysisSection{Title: title, Bars: bars, Lines: lines})
+	}
+}
+
+func (b *Figures) analysis(c *route.Call) (Analysis, error) {
+	return b.analyse(c, AnalysisTask{Of: c.Query("of"), Kind: c.Query("kind"), Month: c.Query("month")})
+}
+
+func (b *Figures) analyse(c *route.Call, of AnalysisTask) (out Analysis, err error) {
+	err = b.readWhole(c, of.Of, func(r *reading) error {
+		kind := cmp.Or(of.Kind, records.KindEvent)
+		month, ok := report.ParseMonth(cmp.Or(of.Month, report.MonthOf(r.Now).String()))
+		if !ok || month.From() > r.Now || month.From() < 0 || !r.Policy.IsCasework(kind) {
+			return errs.ErrNotFound
+		}
+		a := &analyst{reading: r, month: month, out: &out}
+		a.q = tally.Query{Figure: "reported", Kind: kind, Period: a.days(0)}
+		out = Analysis{Scope: r.scope(a.q.To), Findings: []AnalysisFinding{},
+			Title: r.Say(month.Title()+r.KindTitle(kind)+"分析研判", r.KindTitle(kind)+": analysis of "+month.String())}
+		a.routine()
+		return errors.Join(a.preventive(), a.findTasks())
+	})
+	return out, err
+}
+
+// analyst writes the analysis of one kind in one month.
+type analyst struct {
+	*reading
+	month report.Month
+	q     tally.Query // what was reported
+	out   *Analysis
+}
+
+// days are those of a month so many later. One that runs is compared with as many days of another.
+func (a *analyst) days(later int) figure.Period {
+	own, other := figure.PeriodOf(a.month), figure.PeriodOf(a.month.Add(later))
+	if a.today < own.To {
+		other.To = min(other.To, other.From+a.today-own.From)
+	}
+	return other
+}
+
+func (a *analyst) ask(id string) tally.Query {
+	return tally.Query{Figure: id, Kind: a.q.Kind, Period: a.q.Period}
+}
+
+func (a *analyst) bars(by figure.By) []FigureValue {
+	return a.split(a.q, by, mostBars, new(a.days(-1)))
+}
+
+func (a *analyst) routine() {
+	for _, q := range []tally.Query{a.q, a.ask("closed")} {
+		a.out.Totals = append(a.out.Totals, a.total(q).against(a.Sum(during(q, a.days(-1))).N))
+	}
+	for _, f := range a.All {
+		if q := a.ask(f.ID); f.IsRate() && f.Concerns(q.Kind) && (a.Current || !f.Own) && a.Sum(q).Of > 0 {
+			a.out.Totals = append(a.out.Totals, a.total(q))
+		}
+	}
+	a.out.add(a.Say("总体情况", "Overall"), nil, a.overall(), a.forecast())
+	a.out.add(a.Say("分类情况", "By type"), a.bars(figure.ByType))
+	a.out.add(a.Say("区域分布", "By place"), a.bars(a.places()))
+	a.out.add(a.Say("超期环节", "Deadlines missed"), a.split(a.ask("missed"), figure.ByUnit, mostBars, new(a.days(-1))))
+	a.findRising(figure.ByType)
+	a.findRising(a.places())
+}
+
+func (a *analyst) overall() string {
+	now, closed := a.out.Totals[0], a.out.Totals[1]
+	if now.N+closed.N == 0 {
+		return a.Say("本月没有新增和办结（零报告）。", "Nothing was reported or closed.")
+	}
+	out := a.sayf("新增 %d 件，上月同期 %d 件（%s）", "%d reported, against %d in the same days of last month (%s)", now.N, *now.Before, now.Change)
+	if year := a.Sum(during(a.q, a.days(-12))).N; year > 0 {
+		out += a.sayf("，去年同期 %d 件（%s）", " and %d last year (%s)", year, figure.Change(now.N, year))
+	}
+	return out + a.sayf("；办结 %d 件。", "; %d closed.", closed.N)
+}
+
+// forecast guesses the first month that is not over when this one is read.
+func (a *analyst) forecast() string {
+	next := a.month.Add(1)
+	if next.From() > a.Now {
+		next = a.month
+	}
+	var months []int64
+	for m := next.Add(-figure.MonthsNeeded - 1); m.From() < next.From(); m = m.Add(1) {
+		if n := a.Sum(during(a.q, figure.PeriodOf(m))).N; n > 0 || months != nil {
+			months = append(months, n)
+		}
+	}
+	switch f, ok := figure.Predict(months[min(1, len(months)):]); { // the first may be a part of one
+	case !ok:
+		return a.sayf("满 %d 个整月的数据后提供季节预测。", "A seasonal forecast needs %d whole months.", figure.MonthsNeeded)
+	case !f.Better:
+		return a.Say("不作预测：近半年里，直接看去年同月更准。", "No forecast: in the last half year, last year's own month was the better guess.")
+	default:
+		return a.sayf("预计%s约 %d 件。近半年这样预测平均差 %d 件，只看去年同月差 %d 件。",
+			"%s may bring about %d. In the last half year such a guess was off by %d, last year's own month by %d.",
+			a.Say(next.Title(), next.String()), f.N, f.Off, f.LastYear)
+	}
+}
+
+// leastSpot matters at one spot are more than chance.
+const leastSpot = 3
+
+func (a *analyst) preventive() error {
+	given := func(by figure.By, least int64) []FigureValue {
+		return slices.DeleteFunc(a.bars(by), func(v FigureValue) bool { return v.Code == "" || v.N < least })
+	}
+	a.times()
+	spots := given(figure.BySpot, leastSpot)
+	a.out.add(a.Say("村内多发点", "Hot spots within villages"), spots)
+	a.out.add(a.Say("多发网格", "By grid"), given(figure.ByGrid, leastSpot))
+	for _, v := range spots {
+		_, _, village := spotOf(v.Code)
+		a.find(figure.BySpot, v, village, a.sayf("%s一带集中发生 %d 件", "%s: %d at one spot", v.Title, v.N))
+	}
+	a.out.add(a.Say("民生领域", "Livelihood topics"), given(figure.ByTopic, 1))
+	if !slices.Contains(a.Policy.Petitions(), a.q.Kind) {
+		return nil
+	}
+	return a.sharedAims()
+}
+
+// leastHours matters make a sentence about their hours.
+const leastHours = 10
+
+func (a *analyst) times() {
+	s := AnalysisSection{Title: a.Say("时间规律", "When it happens"), Hours: new(a.hours(a.q.Kind, a.q.Period))}
+	days, bands, all := make([]int64, report.Days), make([]int64, report.Bands), int64(0)
+	for day, d := range s.Hours.Days {
+		for band, n := range d.Counts {
+			days[day], bands[band], all = days[day]+n, bands[band]+n, all+n
+		}
+	}
+	if all >= leastHours {
+		day, band := slices.Index(days, slices.Max(days)), slices.Index(bands, slices.Max(bands))
+		s.Lines = []string{a.sayf("较多发生在 %s（%d 件）和%s（%d 件）。", "Most at %s (%d) and on %s (%d).",
+			s.Hours.Bands[band], bands[band], s.Hours.Days[day].Title, days[day])}
+		a.out.Sections = append(a.out.Sections, s)
+	}
+}

@@ -1,0 +1,63 @@
+// Package figures shows the figures of the catalogue: each by itself with its rows, the
+// leader's page, and the analyses.
+package figures
+
+import (
+	"embed"
+	"slices"
+
+	"github.com/fengqiao/fengqiao/node/catalog"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+)
+
+//go:embed kinds
+var kinds embed.FS
+
+func init() { catalog.Bring(kinds) }
+
+// Figures is what the box does for them.
+type Figures struct{ *view.Views }
+
+// New adds the ability to the layer below.
+func New(below *view.Views) {
+	b := &Figures{below}
+	b.Routes = slices.Concat(b.Routes, b.routes(),
+		b.printed(route.Route{Right: route.Reports, Path: "/analysis", ID: "getAnalysis", Query: texts("of", "kind", "month"),
+			Summary: "The routine and preventive analysis of a kind in a month"}, b.analysis),
+		b.printed(route.Route{Right: digests, Path: "/digest", ID: "getDigest", Query: texts("place", "day"),
+			Summary: "The week of a grid or village"}, b.digest))
+}
+
+var (
+	catalogues = route.Right{Permission: "figures", Who: append([]string{domain.RoleSystemAdmin}, route.Reports.Who...)}
+	digests    = route.Right{Permission: "digest", Who: append([]string{domain.RoleGridMember, domain.RoleVillageCadre}, route.Reports.Who...)}
+)
+
+func texts(names ...string) (out []route.Param) {
+	for _, name := range names {
+		out = append(out, route.Param{Name: name, Kind: route.Text, Max: 80})
+	}
+	return out
+}
+
+func (b *Figures) routes() []route.Route {
+	query := texts("figure", "of", "tenant", "kind", "from", "to", "by")
+	return []route.Route{
+		route.New(route.Route{Right: catalogues, Method: route.Get, Path: "/figures", ID: "listFigures",
+			Summary: "What each figure counts"}, b.catalogue),
+		route.New(route.Route{Right: route.System, Method: route.Post, Path: "/figures", ID: "adoptFigures", Repeat: route.Answer,
+			Summary: "Replace the county's own figures by a YAML text"}, b.adopt),
+		route.New(route.Route{Right: route.Reports, Method: route.Get, Path: "/figures/parts", ID: "getFigure", Query: query,
+			Summary: "One figure in some days, and its parts"}, b.parts),
+		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/figures/rows", ID: "listFigureRows",
+			Query: slices.Concat(query, texts("code", "type", "aim"),
+				[]route.Param{{Name: "below", Kind: route.Boolean}, {Name: "skip", Kind: route.Whole, Max: mostSkipped}}),
+			Summary: "The matters behind a figure; every figure names this query"}, b.rows),
+		route.New(route.Route{Right: route.Reports, Method: route.Get, Path: "/leader", ID: "getLeaderPage", Query: texts("of"),
+			Summary: "The week, where it burns, who is late, and the rates"}, b.leader),
+		route.New(route.Route{Right: route.Reports, Method: route.Post, Path: "/analysis/tasks", ID: "makeTask", Repeat: route.Harmless,
+			Summary: "Make a matter of a finding, once"}, b.task),
+	}
+}

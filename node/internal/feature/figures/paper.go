@@ -1,0 +1,105 @@
+package figures
+
+import (
+	"strings"
+
+	"github.com/fengqiao/fengqiao/node/chart"
+	"github.com/fengqiao/fengqiao/node/internal/printing"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+	"github.com/fengqiao/fengqiao/node/sheet"
+)
+
+// printed offers an analysis as data, to print, and as the files of an office.
+func (b *Figures) printed(data route.Route, analyse func(*route.Call) (Analysis, error)) []route.Route {
+	data.Method = route.Get
+	as := func(name, media, ending string, write func(*Analysis, printing.Printout) ([]byte, error)) route.Route {
+		r := data
+		r.Path, r.ID, r.Answers, r.Summary = r.Path+"/"+strings.ToLower(name), r.ID+name, media, r.Summary+", as "+strings.ToLower(name)
+		return route.New(r, func(c *route.Call, _ route.None) (f route.File, err error) {
+			c.Caller.Lang = "zh" // papers are Chinese whatever the screen speaks
+			a, err := analyse(c)
+			if err != nil {
+				return f, err
+			}
+			now, _ := b.Clock.Now()
+			p := printing.Printout{Title: a.Scope.Name + a.Title, By: b.StaffName(c.Caller.User), At: records.ClockTime(now),
+				State: "统计时间 " + records.ClockTime(a.Scope.AsOf)}
+			if p.Sheets = []printing.Form{{Title: p.Title, Blocks: a.blocks()}}; ending != "" {
+				f.Name = p.Title + ending
+			}
+			f.Body, err = write(&a, p)
+			return f, err
+		})
+	}
+	return []route.Route{
+		route.New(data, func(c *route.Call, _ route.None) (Analysis, error) { return analyse(c) }),
+		as("Paper", "text/html", "", func(_ *Analysis, p printing.Printout) ([]byte, error) { return p.Page() }),
+		as("Docx", route.MediaWord, ".docx", func(_ *Analysis, p printing.Printout) ([]byte, error) { return p.Word() }),
+		as("Sheet", route.MediaExcel, ".xlsx", (*Analysis).workbook),
+	}
+}
+
+func (a *Analysis) blocks() []printing.Block {
+	var totals []string
+	for _, v := range a.Totals {
+		totals = append(totals, v.Title+" "+v.Text)
+	}
+	out := []printing.Block{{Kind: "text", Text: strings.Join(totals, "，") + "。"}}
+	for _, line := range view.Gaps(&a.Scope.Cover) {
+		out = append(out, printing.Block{Kind: "small", Text: line})
+	}
+	for _, s := range a.Sections {
+		out = append(out, printing.Block{Kind: "heading", Text: s.Title})
+		if len(s.Lines) > 0 {
+			out = append(out, printing.Block{Kind: "text", Text: strings.Join(s.Lines, "")})
+		}
+		if len(s.Bars) > 0 {
+			out = append(out, printing.Block{Kind: "chart", Chart: s.chart()})
+		}
+	}
+	var found []string
+	for _, f := range a.Findings {
+		found = append(found, f.Text)
+	}
+	if found != nil {
+		out = append(out, printing.Block{Kind: "value", Text: "需要提前布置", Lines: []string{strings.Join(found, "；") + "。"}})
+	}
+	return out
+}
+
+func (s *AnalysisSection) chart() chart.Bars {
+	out := chart.Bars{Title: s.Title}
+	for _, v := range s.Bars {
+		out.Add(v.Title, v.N)
+	}
+	return out
+}
+
+func (a *Analysis) workbook(p printing.Printout) ([]byte, error) {
+	book := sheet.Book{Sheet: "分析", Above: append([]string{p.Title, p.State}, view.Gaps(&a.Scope.Cover)...),
+		Header: []string{"部分", "项目", "本期", "上期"}}
+	var rows [][]sheet.Cell
+	for _, s := range append([]AnalysisSection{{Title: "总体", Bars: a.Totals}}, a.Sections...) {
+		for _, v := range s.Bars {
+			rows = append(rows, append([]sheet.Cell{{Text: s.Title}, {Text: v.Title}}, v.cells()...))
+		}
+	}
+	for _, s := range a.Sections {
+		book.Charts = append(book.Charts, s.chart())
+	}
+	return book.Bytes(rows)
+}
+
+func (v FigureValue) cells() []sheet.Cell {
+	switch {
+	case v.Before != nil:
+		return []sheet.Cell{sheet.Figure(v.N, 0, sheet.Whole), sheet.Figure(*v.Before, 0, sheet.Whole)}
+	case v.Of == nil:
+		return []sheet.Cell{sheet.Figure(v.N, 0, sheet.Whole)}
+	case strings.HasSuffix(v.Text, "%"):
+		return []sheet.Cell{sheet.Figure(1_000_000*v.N / *v.Of, 6, sheet.Percent)}
+	}
+	return []sheet.Cell{{Text: v.Text}}
+}

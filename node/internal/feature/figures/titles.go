@@ -1,0 +1,72 @@
+package figures
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/figure"
+	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/report"
+)
+
+func (r *reading) sayf(zh, en string, values ...any) string {
+	return health.Say(zh, en, values...).In(r.Lang)
+}
+
+// title names a part.
+func (r *reading) title(by figure.By, p part) string {
+	def, _, known := r.Policy.Kind(p.kind)
+	switch {
+	case p.code == "":
+		return r.Say("未填写", "Not given")
+	case by == figure.ByType && known:
+		return r.FieldLabel(def, def.Search.Type, p.code)
+	case by == figure.BySource && slices.Contains(report.Sources, p.code):
+		return report.Title(p.code).In(r.Lang)
+	case by == figure.BySource && known:
+		return r.FieldLabel(def, "source", p.code)
+	case by == figure.ByTopic:
+		return r.Label("dispute_type", p.code)
+	case by == figure.ByStatistics:
+		return r.Label(matter.TableMOJ, p.code)
+	case by == figure.ByPerson:
+		return r.AccountName(p.code)
+	case by == figure.BySpot:
+		return r.spotTitle(p.code)
+	case by == figure.ByHour:
+		slot, _ := strconv.Atoi(p.code) // the box wrote it
+		return report.DayTitle(slot/report.Bands).In(r.Lang) + " " + report.BandTitle(slot%report.Bands).In(r.Lang)
+	}
+	return r.Policy.Name(p.code)
+}
+
+func spotOf(code string) (lng, lat int64, village string) {
+	_, _ = fmt.Sscanf(code, "%d,%d,%s", &lng, &lat, &village) // the box wrote it, perhaps without a village
+	return lng, lat, village
+}
+
+var bearings = []domain.Text{
+	{ZH: "东", EN: "east"}, {ZH: "东北", EN: "north-east"}, {ZH: "北", EN: "north"}, {ZH: "西北", EN: "north-west"},
+	{ZH: "西", EN: "west"}, {ZH: "西南", EN: "south-west"}, {ZH: "南", EN: "south"}, {ZH: "东南", EN: "south-east"},
+}
+
+// spotTitle says a hot spot as people would: so far in such a direction from its village.
+func (r *reading) spotTitle(code string) string {
+	lng, lat, village := spotOf(code)
+	o := r.Policy.ByCode[village]
+	if o == nil || o.Lng == 0 {
+		return strings.TrimSpace(fmt.Sprintf("%s %.3f°E %.3f°N", r.Policy.Name(village), float64(lng)/1e6, float64(lat)/1e6))
+	}
+	metres := (policy.Metres(o.Lng, o.Lat, lng, lat) + 50) / 100 * 100
+	if metres <= 100 {
+		return r.sayf("%s中心", "Centre of %s", o.Name)
+	}
+	eighths := int(math.Round(math.Atan2(float64(lat-o.Lat), float64(lng-o.Lng)) / (math.Pi / 4)))
+	return r.sayf("%s%s约 %d 米", "%[3]d m %[2]s of %[1]s", o.Name, bearings[(eighths+8)%8].In(r.Lang), metres)
+}

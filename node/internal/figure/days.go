@@ -1,0 +1,24 @@
+package figure
+
+import (
+	"github.com/fengqiao/fengqiao/node/domain/clock"
+	"github.com/fengqiao/fengqiao/node/report"
+)
+
+// Day is the smallest period of a figure.
+type Day = clock.Day
+
+// Monday begins the week of a day.
+func Monday(d Day) Day { return d - (d+3)%7 }
+
+// Period is some days, with the first and the last.
+type Period struct{ From, To Day }
+
+// PeriodOf is a month.
+func PeriodOf(m report.Month) Period { return Period{clock.DayOf(m.From()), clock.DayOf(m.To()) - 1} }
+
+// Has reports whether a day lies in it.
+func (p Period) Has(d Day) bool { return p.From <= d && d <= p.To }
+
+// Back is the period so many days earlier.
+func (p Period) Back(days Day) Period { return Period{p.From - days, p.To - days} }

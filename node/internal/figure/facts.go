@@ -1,0 +1,247 @@
+package figure
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/domain/clock"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/report"
+)
+
+// Facts are what one matter adds to the figures: codes and times, nothing of a citizen.
+type Facts struct {
+	_                   struct{} `cbor:",toarray"`
+	Kind, Type, Topic   string
+	Village, Grid, Spot string
+	Source, Statistics  string
+	People              []string // accounts that handle it
+	Marks               []Mark
+}
+
+// Mark is one thing that counts.
+type Mark struct {
+	_            struct{} `cbor:",toarray"`
+	Figure       string
+	At, N        int64
+	Tenant, Unit string
+}
+
+// Codes are the parts in which a mark stands: one, but for several people.
+func (x *Facts) Codes(m *Mark, by By) []string {
+	code := ""
+	switch by {
+	case ByPerson:
+		if len(x.People) > 0 {
+			return x.People
+		}
+	case ByHour:
+		code = Hour((&report.Event{At: m.At}).Slot())
+	case ByUnit:
+		code = m.Unit
+	case ByVillage:
+		code = x.Village
+	case ByGrid:
+		code = x.Grid
+	case ByType:
+		code = x.Type
+	case ByTopic:
+		code = x.Topic
+	case BySpot:
+		code = x.Spot
+	case BySource:
+		code = x.Source
+	case ByStatistics:
+		code = x.Statistics
+	}
+	return []string{code}
+}
+
+// Hour is the code of a band of hours on a day of the week.
+func Hour(day, band int) string { return strconv.Itoa(day*report.Bands + band) }
+
+// Hours lays sums by hour out as a week.
+func Hours(sums map[string]int64) (week [report.Days][report.Bands]int64) {
+	for day := range week {
+		for band := range week[day] {
+			week[day][band] = sums[Hour(day, band)]
+		}
+	}
+	return week
+}
+
+// Matter is a record with what the rules in force say of it.
+type Matter struct {
+	*domain.Record
+	Def    *domain.Definition
+	Rules  domain.Rules
+	CameUp int64
+	Due    int64 // the nearest deadline that runs, 0 for none
+	Rounds []Round
+	Case   *report.Case // of a mediation that was accepted
+
+	steps []*domain.Entry // that nobody took back
+}
+
+// Facts reads a matter.
+func (c *Catalogue) Facts(m Matter) Facts {
+	for i := range m.Steps {
+		if e := &m.Steps[i]; e.Effect != domain.Undo {
+			m.steps = append(m.steps, e)
+		} else if len(m.steps) > 0 {
+			m.steps = m.steps[:len(m.steps)-1]
+		}
+	}
+	x := m.codes()
+	for _, f := range c.All {
+		if !f.IsRate() && m.fits(f) {
+			x.Marks = append(x.Marks, m.marks(f)...)
+		}
+	}
+	return x
+}
+
+// spotSize is the edge of a hot spot in millionths of a degree: some 300 m.
+const spotSize = 3000
+
+func (m *Matter) codes() Facts {
+	x := Facts{
+		Kind: m.Def.ID, Type: m.Text(m.Def.Search.Type), Topic: m.Text("dispute_type"), Source: m.Text("source"),
+		Village: m.Text(domain.FieldVillage), Grid: m.Text("grid"), People: m.List(domain.FieldAssigned),
+	}
+	if f, ok := m.Def.FieldAt(m.Def.Search.Type); ok && f.Table == "dispute_type" {
+		x.Topic = x.Type
+	}
+	x.Topic = x.Topic[:min(len(x.Topic), 2)]
+	if o, _ := m.Rules.Organisation(m.Reporter); x.Grid == "" && o.Level == domain.LevelGrid && o.Parent == cmp.Or(x.Village, o.Parent) {
+		x.Grid = m.Reporter
+	}
+	// Where a protected matter happened would tell whose it is.
+	if lng, lat := m.Int("point/lng"), m.Int("point/lat"); lng != 0 && !m.Erased && !domain.Restricted(m.Def, m.Record) {
+		x.Spot = fmt.Sprintf("%d,%d,%s", lng/spotSize*spotSize+spotSize/2, lat/spotSize*spotSize+spotSize/2, x.Village)
+	}
+	if m.Case != nil {
+		x.Source, x.Statistics = report.BySource(m.Case), m.Case.Statistics
+	}
+	return x
+}
+
+// Concerns reports whether matters of a kind can count.
+func (f *Figure) Concerns(kind string) bool {
+	return len(f.Kinds) == 0 || slices.Contains(f.Kinds, kind)
+}
+
+func (m *Matter) fits(f *Figure) bool {
+	if !f.Concerns(m.Def.ID) || f.of != nil && !m.fits(f.of) {
+		return false
+	}
+	if f.Where != nil {
+		if _, holds := domain.Check([]domain.Condition{*f.Where}, m.Record); !holds {
+			return false
+		}
+	}
+	return (len(f.Passed) == 0 || m.first(f.Passed, false) != nil) && m.first(f.Unless, false) == nil
+}
+
+// first finds the first of some steps, or of those into some states. A merge that was
+// ended is none.
+func (m *Matter) first(names []string, second bool) *domain.Entry {
+	for _, e := range m.steps {
+		named := slices.Contains(names, e.Step) || slices.Contains(names, e.To)
+		if named && (!second || e.Actor.User != m.CreatedBy) && (e.Effect != domain.MergeInto || m.Merged()) {
+			return e
+		}
+	}
+	return nil
+}
+
+const whoReporter = "reporter"
+
+func (m *Matter) marks(f *Figure) (out []Mark) {
+	root := f
+	for root.of != nil {
+		root = root.of
+	}
+	n := int64(1)
+	if root.Sum != "" {
+		n = m.Int(root.Sum)
+	}
+	add := func(at, n int64, tenant, unit string) {
+		if at > 0 && n != 0 {
+			out = append(out, Mark{Figure: f.ID, At: at, N: n, Tenant: tenant, Unit: unit})
+		}
+	}
+	switch {
+	case m.Merged() && root.At != AtReported: // what it was merged into counts
+	case root.column != nil:
+		if m.Case != nil {
+			root.column.Moments(m.Case, func(at, n int64) { add(at, n, m.Custodian, m.unit(root)) })
+		}
+	case root.OfClocks():
+		for _, r := range m.Rounds {
+			if at, unit, ok := m.judge(root, r); ok {
+				add(at, n, cmp.Or(domain.CustodianOf(m.Rules, unit), m.Custodian), unit)
+			}
+		}
+	case root.At == AtSettled && m.first(root.Steps, false) == nil:
+		at, unit := m.firstMissed()
+		add(at, n, cmp.Or(domain.CustodianOf(m.Rules, unit), m.Custodian), unit)
+	default:
+		add(m.moment(root), n, m.Custodian, m.unit(root))
+	}
+	return out
+}
+
+// always is the moment of what counts whenever one asks.
+const always = 1
+
+func (m *Matter) moment(f *Figure) int64 {
+	open := records.IsOpen(m.Def, m.Record)
+	switch {
+	case f.At == AtReported:
+		return m.CameUp
+	case f.At == AtOccurred && m.Import != "":
+		return m.Int("occurred_at")
+	case f.At == AtOccurred:
+		return cmp.Or(m.Int("occurred_at"), m.CreatedAt)
+	case f.At == AtClosed:
+		return records.ClosedAt(m.Def, m.Record)
+	case f.At == AtOpen && open:
+		return always
+	case f.At == AtDue && open:
+		return m.Due
+	case f.At == AtDate:
+		if day, err := clock.ParseDay(m.Text(f.Date)); err == nil {
+			return day.Start()
+		}
+		return m.Int(f.Date)
+	case f.At == AtStep || f.At == AtSettled:
+		if e := m.first(f.Steps, f.Second); e != nil {
+			return e.At
+		}
+	}
+	return 0
+}
+
+// unit is for whom a matter counts. Work that is done goes back to the centre, and stays
+// that of who did it.
+func (m *Matter) unit(f *Figure) string {
+	committee := m.Text(domain.FieldCommittee)
+	switch {
+	case f.Who == whoReporter:
+		return m.Reporter
+	case committee != "":
+		return committee
+	case f.Stock():
+		return m.Holder
+	}
+	for _, e := range slices.Backward(m.steps) {
+		if e.From != e.To && slices.Contains([]string{"resolved", "self_resolved", "replied", "rectified"}, e.To) {
+			return e.Actor.Organisation
+		}
+	}
+	return m.Holder
+}

@@ -1,0 +1,186 @@
+# The figures of the release. The manual's page on figures has the keys; the columns of
+# the monthly table of disputes stand behind these as dispute_<column>.
+figures:
+  - id: reported
+    title: {zh: 新增, en: Reported}
+    says: {zh: 登记的事项；导入的按其发生日期, en: Matters that were entered; imported ones on their own day}
+    at: reported
+    who: reporter
+    by: [village, grid, type, topic, spot]
+  - id: happened
+    title: {zh: 发生时段, en: When it happens}
+    says: {zh: 按发生时间，未填的按登记时间, en: "By when it happened, else by when it was entered"}
+    at: occurred
+    by: [hour]
+  - id: closed
+    title: {zh: 办结, en: Closed}
+    says: {zh: 已结束的事项，按结束当天, en: Matters on the day on which they ended}
+    at: closed
+    by: [unit, village, grid]
+  - id: open
+    title: {zh: 在办, en: Open}
+    says: {zh: 此刻尚未结束的事项, en: Matters that are open now}
+    at: open
+    by: [unit, village, grid]
+  - id: overdue
+    title: {zh: 超期在办, en: Overdue}
+    says: {zh: 此刻已过期限的在办事项，算在当前承办单位, en: "Open matters past a deadline, with whoever has them"}
+    at: due
+    by: [unit, village, grid]
+    better: less
+  - id: emergencies
+    title: {zh: 特急在办, en: Emergencies}
+    says: {zh: 在办的特急件和应急响应, en: "Open emergencies, and responses that run"}
+    of: open
+    where: {any: [{field: urgency, in: [emergency]}, {all: [{present: plan}, {present: level}]}]}
+  - id: awaiting
+    title: {zh: 待批准, en: To approve}
+    says: {zh: 已申请延期或中止、尚未决定的事项, en: Requests for more time or a pause that nobody has decided}
+    of: open
+    where: {not: {rule: nothing_asked/1}}
+
+  - id: deadlines
+    title: {zh: 到期环节, en: Deadlines}
+    says: {zh: 已完成或已到期的限时环节，算在当时的承办单位, en: "Deadlines met or missed, with whoever had the matter then"}
+    at: deadline
+  - id: kept
+    title: {zh: 按期完成, en: Met}
+    says: {zh: 期限内完成的环节，按完成当天, en: "Deadlines that were met, on that day"}
+    at: kept
+  - id: missed
+    title: {zh: 超期次数, en: Missed}
+    says: {zh: 到期未完成的环节，算在到期时的承办单位, en: "Deadlines that were missed, with whoever had the matter then"}
+    at: missed
+    better: less
+  - id: excused
+    title: {zh: 不计超期, en: Counted for nobody}
+    says:
+      zh: 到期时正等别人接收、协办或批准，或到手时期限已所剩不足五分之一
+      en: Missed while waiting for another to take over, help or approve, or received with less than a fifth of the time left
+    at: excused
+  - id: on_time
+    title: {zh: 按期率, en: On time}
+    says: {zh: 按期完成 ÷ 到期环节, en: Met ÷ deadlines}
+    part: kept
+    whole: deadlines
+    better: more
+
+  - id: resolved
+    title: {zh: 报结, en: Resolved}
+    says: {zh: 承办单位报告办结的事件, en: Events that a unit reported as resolved}
+    kinds: [event]
+    at: step
+    steps: [resolved, self_resolved]
+  - id: redone
+    title: {zh: 发回重办, en: Sent back}
+    says: {zh: 报结后被发回重办的事件, en: Resolved events that were sent back}
+    of: resolved
+    passed: [reopen, call_back]
+  - id: redo_rate
+    title: {zh: 发回重办率, en: Share sent back}
+    says: {zh: 发回重办 ÷ 报结, en: Sent back ÷ resolved}
+    part: redone
+    whole: resolved
+    better: less
+  - id: verified
+    title: {zh: 核实的上报, en: Verified reports}
+    says: {zh: 经上报人以外的人核实的事件和隐患, en: Events and hazards that somebody other than the reporter verified}
+    kinds: [event, hazard]
+    at: step
+    steps: [verify, pass]
+    second: true
+    who: reporter
+    where: {state: [verified, closed, archived]}
+
+  - id: requests
+    title: {zh: 应回复的诉求, en: Requests to answer}
+    says:
+      zh: 信访件和群众经网络、热线、电话、窗口反映的事件，从答复或超期时算起
+      en: Petitions, and events that citizens brought themselves, from when they were answered or became late
+    kinds: [event, petition]
+    at: settled
+    steps: [reply, resolved, self_resolved]
+    where: {any: [{present: channel}, {field: source, in: [public, web, hotline, phone, window]}]}
+    unless: [import, withdrawn, rejected, not_accepted, filed_only]
+  - id: replied
+    title: {zh: 已回复, en: Answered}
+    says: {zh: 群众诉求中已答复或已报结的, en: Requests that were answered or resolved}
+    of: requests
+    passed: [reply, resolved, self_resolved]
+  - id: promised
+    title: {zh: 应落实, en: To carry out}
+    says:
+      zh: 已回复的诉求，不含还在办理、等待核实的，也不含只作解释或不予支持的信访
+      en: Answered requests, but for those still in hand or waiting to be verified, and petitions that were not granted
+    of: replied
+    passed: [verified, reopen, implement, closed]
+    where: {not: {field: decision, in: [explain, refuse]}}
+  - id: implemented
+    title: {zh: 已落实, en: Carried out}
+    says: {zh: 应落实的诉求中经核实且未注明未化解的，或已登记落实的, en: "Of these, what was verified as solved, or noted as carried out"}
+    of: promised
+    where:
+      any:
+        - {field: implemented, in: ["true"]}
+        - all: [{absent: channel}, {state: [verified, closed, archived]}, {not: {field: solved, in: ["false"]}}]
+  - id: rated
+    title: {zh: 已评价, en: Rated}
+    says: {zh: 群众诉求中有评价的，不含无法联系, en: Requests with a rating}
+    of: requests
+    where: {field: rating, in: [satisfied, fair, dissatisfied]}
+  - id: satisfied
+    title: {zh: 满意, en: Satisfied}
+    says: {zh: 评价为满意或基本满意的, en: Rated as satisfied or fair}
+    of: rated
+    where: {field: rating, in: [satisfied, fair]}
+  - id: reply_rate
+    title: {zh: 回复率, en: Answer rate}
+    says: {zh: 已回复 ÷ 应回复；期限内还在办的不算, en: Answered ÷ to answer; what is still in time does not count}
+    part: replied
+    whole: requests
+    better: more
+  - id: implement_rate
+    title: {zh: 落实率, en: Follow-through}
+    says: {zh: 已落实 ÷ 应落实, en: Carried out ÷ to carry out}
+    part: implemented
+    whole: promised
+    better: more
+  - id: satisfaction
+    title: {zh: 满意率, en: Satisfaction}
+    says: {zh: 满意 ÷ 已评价, en: Satisfied ÷ rated}
+    part: satisfied
+    whole: rated
+    better: more
+
+  - id: hazards
+    title: {zh: 应整改隐患, en: Hazards to put right}
+    says: {zh: 隐患，从整改完成或超期时算起；不含移送执法的, en: "Hazards, from when they were put right or became late; not those referred"}
+    kinds: [hazard]
+    at: settled
+    steps: [rectified]
+    unless: [dropped, referred]
+  - id: rectified
+    title: {zh: 已整改, en: Put right}
+    says: {zh: 应整改的隐患中已整改、复查未被退回的, en: Hazards that were put right and have not failed their recheck}
+    of: hazards
+    where: {state: [rectified, closed]}
+  - id: rectify_rate
+    title: {zh: 隐患整改率, en: Hazards put right}
+    says: {zh: 已整改 ÷ 应整改, en: Put right ÷ to put right}
+    part: rectified
+    whole: hazards
+    better: more
+
+  - id: quarrels
+    title: {zh: 矛盾纠纷类事件, en: Events about disputes}
+    says: {zh: 矛盾劝解类或填有纠纷类别的事件，按发生时间, en: "Events about a dispute, by when they happened"}
+    kinds: [event]
+    at: occurred
+    where: {any: [{field: type, in: ["02"]}, {present: dispute_type}]}
+    by: [village, hour]
+  - id: mediation_success
+    title: {zh: 调解成功率, en: Mediation success}
+    says: {zh: 调解成功 ÷ 调解数, en: Agreed ÷ mediated}
+    part: dispute_success
+    whole: dispute_mediated
+    better: more

@@ -1,0 +1,158 @@
+package tally
+
+import (
+	"encoding/binary"
+	"errors"
+	"hash/crc32"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain/clock"
+	"github.com/fengqiao/fengqiao/node/internal/figure"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/store"
+)
+
+// book is the file of one edition. Its rows:
+//
+//	h                                    the head
+//	r record                             its facts, so that a change takes back what it added
+//	c figure by tenant day kind code     a sum, and of how many marks
+//	l tenant time record                 which figures may have a mark then
+type book struct {
+	*store.Annex
+	head
+}
+
+type head struct {
+	_       struct{} `cbor:",toarray"`
+	Edition string
+	Figures []string
+	Change  uint64 // of the store, up to which all is counted
+	AsOf    int64  // when it last had everything
+}
+
+const headKey = "h"
+
+func factsKey(id envelope.RecordID) []byte { return append([]byte("r"), id[:]...) }
+
+func sumKey(id string, by figure.By, tenant string, day figure.Day) []byte {
+	return binary.BigEndian.AppendUint32(records.KeyOf("c", id, string(by), tenant), uint32(max(day, 0)))
+}
+
+func listKey(tenant string, at int64, id envelope.RecordID) []byte {
+	return records.At(records.KeyOf("l", tenant), max(at, 0), id)
+}
+
+// bit stands for a figure in the list; several may share one.
+func bit(id string) uint64 { return 1 << (crc32.ChecksumIEEE([]byte(id)) % 64) }
+
+func openBook(path string) (*book, error) {
+	file, err := store.OpenAnnex(path)
+	if err != nil {
+		return nil, err
+	}
+	b := &book{Annex: file}
+	if err := file.View(func(v store.AnnexView) error { return decode(v, []byte(headKey), &b.head) }); err != nil {
+		return nil, errors.Join(err, file.Close())
+	}
+	return b, nil
+}
+
+// decode leaves into as it is where there is no such row.
+func decode(v store.AnnexView, key []byte, into any) error {
+	raw, err := v.Get(key)
+	if err != nil || raw == nil {
+		return err
+	}
+	return envelope.Unmarshal(raw, into)
+}
+
+// sum keeps the number of marks too: a day on which as much left a stock as entered it
+// still has rows.
+type sum struct{ n, marks int64 }
+
+func sumOf(raw []byte) sum {
+	n, read := binary.Varint(raw)
+	marks, _ := binary.Varint(raw[read:])
+	return sum{n, marks}
+}
+
+// batch is what some changed records do to a book.
+type batch struct {
+	figures *figure.Catalogue
+	rows    map[string][]byte
+	sums    map[string]sum
+}
+
+// enter replaces what some records added, and moves the head on.
+func (b *book) enter(c *figure.Catalogue, changed map[envelope.RecordID]figure.Facts, h head) (err error) {
+	w := batch{c, map[string][]byte{}, map[string]sum{}}
+	if w.rows[headKey], err = envelope.Marshal(h); err != nil {
+		return err
+	}
+	err = b.View(func(v store.AnnexView) error {
+		for id, now := range changed {
+			if err := w.replace(v, id, &now); err != nil {
+				return err
+			}
+		}
+		return w.addUp(v)
+	})
+	if err == nil {
+		err = b.Put(w.rows)
+	}
+	if err == nil {
+		b.head = h
+	}
+	return err
+}
+
+func (w *batch) replace(v store.AnnexView, id envelope.RecordID, now *figure.Facts) (err error) {
+	var was figure.Facts
+	if err := decode(v, factsKey(id), &was); err != nil {
+		return err
+	}
+	w.count(&was, -1)
+	w.count(now, 1)
+	for _, m := range was.Marks {
+		w.rows[string(listKey(m.Tenant, m.At, id))], w.rows[string(factsKey(id))] = nil, nil
+	}
+	for _, m := range now.Marks {
+		key := string(listKey(m.Tenant, m.At, id))
+		bits, _ := binary.Uvarint(w.rows[key])
+		w.rows[key] = binary.AppendUvarint(nil, bits|bit(m.Figure))
+	}
+	if len(now.Marks) > 0 {
+		w.rows[string(factsKey(id))], err = envelope.Marshal(now)
+	}
+	return err
+}
+
+func (w *batch) count(x *figure.Facts, sign int64) {
+	for _, m := range x.Marks {
+		for _, by := range append([]figure.By{figure.Total}, w.figures.Figure(m.Figure).By...) {
+			for _, code := range x.Codes(&m, by) {
+				key := string(sumKey(m.Figure, by, m.Tenant, clock.DayOf(m.At))) + x.Kind + "\x00" + code
+				s := w.sums[key]
+				w.sums[key] = sum{s.n + sign*m.N, s.marks + sign}
+			}
+		}
+	}
+}
+
+func (w *batch) addUp(v store.AnnexView) error {
+	for key, more := range w.sums {
+		if more == (sum{}) {
+			continue
+		}
+		raw, err := v.Get([]byte(key))
+		if err != nil {
+			return err
+		}
+		w.rows[key] = nil
+		if s := sumOf(raw); s.marks+more.marks > 0 {
+			w.rows[key] = binary.AppendVarint(binary.AppendVarint(nil, s.n+more.n), s.marks+more.marks)
+		}
+	}
+	return nil
+}

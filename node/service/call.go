@@ -1,0 +1,48 @@
+package service
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+)
+
+// Call takes a route that an ability brings, by its operationId in the OpenAPI document,
+// for a program that has the box open itself. params are those of path and query; in and
+// out are as their JSON would be, and may be nil.
+func (b *Box) Call(ctx context.Context, c Caller, operation string, params map[string]string, in, out any) error {
+	at := slices.IndexFunc(b.Routes(), func(r route.Route) bool { return r.ID == operation })
+	if at < 0 {
+		return errs.ErrNotFound
+	}
+	r := b.Routes()[at]
+	holds := func(role string) bool { return policy.HasRole(c.Grants, role) }
+	if r.Permission == route.Session || !slices.ContainsFunc(r.Who, holds) { // a program has no session
+		return errs.ErrForbidden
+	}
+	answer, err := r.Take(&route.Call{Context: ctx, Caller: c, Request: inProcess(params)}, func(body any) error { return recode(in, body) })
+	if err != nil || out == nil {
+		return err
+	}
+	return recode(answer, out)
+}
+
+func recode(from, to any) error {
+	text, err := json.Marshal(from)
+	if err != nil {
+		return err
+	}
+	return json.Unmarshal(text, to)
+}
+
+type inProcess map[string]string
+
+func (p inProcess) Param(name string) string { return p[name] }
+func (p inProcess) Query(name string) string { return p[name] }
+func (inProcess) Address() string            { return "" }
+func (inProcess) Display() string            { return "" }
+func (inProcess) Box() api.Box               { return api.Box{} }

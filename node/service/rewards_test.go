@@ -1,0 +1,91 @@
+package service
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/feature/rewards"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+	"github.com/fengqiao/fengqiao/node/sheet"
+)
+
+func TestRewardsFromReportToTreasury(t *testing.T) {
+	b := newTestBox(t)
+	settled := func(who, verifier string) *domain.Record {
+		r := b.made(who, "event", "record", map[string]any{"title": "井盖", "type": "01", "village": village, "result": "已盖好"})
+		return b.step(verifier, r, "verify", matter.Input{})
+	}
+	struck, late := settled("grid", "duty"), settled("grid", "duty")
+	for _, people := range [][2]string{{"grid", "duty"}, {"grid", "duty"}, {"grid", "grid"}, {"duty", "leader"}, {"cadre", "duty"}} {
+		settled(people[0], people[1])
+	}
+	late = b.step("duty", late, "reopen", matter.Input{Inputs: map[string]any{"reason": "incomplete"}, Note: "没盖好"})
+	b.report("grid", "没人核实")
+	b.fails(b.dispute("没调成"))
+	b.clock.advance(31 * 24 * time.Hour)
+	month := "month=2026-03"
+	list := func(who string) rewards.RewardList {
+		return called[rewards.RewardList](b, who, "getRewards", month, nil)
+	}
+	take := func(who, refusal string, in rewards.RewardStep) {
+		t.Helper()
+		if in.Version = list(who).Version; refusal != "" {
+			b.turnedDown(refusal, who, "stepRewards", month, in)
+		} else {
+			called[any](b, who, "stepRewards", month, in)
+		}
+	}
+	publish, pay := rewards.RewardStep{Step: "publish"}, rewards.RewardStep{Step: "pay", Words: "记-0042"}
+	take("leader", "", rewards.RewardStep{Step: "draw"})
+	take("leader", "second_person", publish)
+	take("leader", "", rewards.RewardStep{Step: "strike", Matter: struck.ID.String(), Words: "重复"})
+	take("duty", "", rewards.RewardStep{Step: "draw", Tariff: &rewards.Tariff{Report: 1000, Cap: 1500, Budget: 2499}})
+	take("leader", "over_budget", publish)
+	hits, err := b.Store.Scan(records.KeyOf("k", "reward_list"), nil, false, 2)
+	if err != nil || len(hits) != 1 {
+		t.Fatal(hits, err)
+	}
+	if _, err := b.Step(context.Background(), b.people["leader"], hits[0].ID, "publish", "", matter.Input{}); err == nil {
+		t.Error("the steps of a record lead past the checks")
+	}
+	if err := b.tries("grid", "getRewards", month, nil, nil); !errors.Is(err, errs.ErrNotFound) {
+		t.Errorf("read before it is published: %v", err)
+	}
+	take("duty", "", rewards.RewardStep{Step: "draw", Tariff: &rewards.Tariff{Report: 1000, Cap: 1500, Budget: 3000}})
+	take("leader", "", publish)
+	take("duty", "too_early", pay)
+	if l := list("grid"); l.Total != 2500 || len(l.People) != 2 || len(l.People[0].Lines) != 0 || len(l.People[1].Lines) != 3 ||
+		l.People[1].Earned != 2000 || !l.People[1].Lines[2].Alike {
+		t.Errorf("%+v", l)
+	}
+	file := called[route.File](b, "duty", "getRewardSheet", month, nil).Body
+	table, err := sheet.Read(bytes.NewReader(file), int64(len(file)), sheet.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for row, err := range table.Rows() {
+		if err != nil || row.Cells[0].Text == "测试grid" && !strings.HasPrefix(row.Cells[6].Text, "15") {
+			t.Errorf("%+v %v", row, err)
+		}
+	}
+	late = b.step("duty", b.must(late.ID), "resolve", matter.Input{Fields: map[string]any{"result": "盖好了"}})
+	b.step("duty", late, "verify", matter.Input{})
+	b.clock.advance(31 * 24 * time.Hour)
+	take("duty", "", pay)
+
+	month = "month=2026-04" // has what came late for March, and nothing twice
+	take("duty", "", rewards.RewardStep{Step: "draw"})
+	if l := list("duty"); l.Total != 1000 || l.Spent != 2500 || l.People[0].Lines[0].Matter != late.ID.String() {
+		t.Errorf("%+v", l)
+	}
+	take("leader", "over_budget", publish)
+	b.check()
+}

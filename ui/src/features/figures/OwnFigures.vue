@@ -1,0 +1,57 @@
+<script setup lang="ts">
+// A county adds figures by YAML.
+import { ref, watch } from 'vue'
+import PageHead from '../../console/parts/PageHead.vue'
+import { api } from '../../shared/api'
+import { DraftKeeper, drafts } from '../../shared/drafts'
+import PlainLoad from '../../shared/PlainLoad.vue'
+import { useResource, useTask } from '../../shared/resource'
+import { example, t } from './words'
+
+const keeper = new DraftKeeper('figures', 'figures')
+const text = ref('')
+const { data, problem, load } = useResource(async () => {
+  const [all, [draft]] = await Promise.all([api.get('/figures'), drafts('figures')])
+  text.value = (draft?.data as { text: string } | undefined)?.text ?? all.own
+  return all
+})
+const adopted = ref(false)
+watch(text, () => { adopted.value = false })
+const { busy, problem: refused, run } = useTask()
+const adopt = () => run(async () => {
+  data.value = await api.post('/figures', { body: { text: text.value } })
+  adopted.value = true
+  await keeper.forget()
+})
+</script>
+
+<template>
+  <PageHead />
+  <PlainLoad v-if="!data" :problem="problem" @retry="load" />
+  <div v-else class="panels">
+    <form class="card pile" @submit.prevent="adopt">
+      <p v-if="!data.writes" class="note">{{ t('elsewhere', { name: data.author }) }}</p>
+      <label class="field">
+        YAML
+        <textarea v-model="text" rows="22" spellcheck="false" :readonly="!data.writes" @input="keeper.save({ text })" />
+      </label>
+      <p v-if="refused" class="error" role="alert">{{ refused }}</p>
+      <p v-if="adopted" class="green" role="status">✓ {{ t('adopted') }}</p>
+      <p v-if="data.writes" class="row">
+        <button type="submit" class="btn main" :disabled="busy">{{ t('adopt') }}</button>
+        <button v-if="!text" type="button" class="btn" @click="text = example">{{ t('example') }}</button>
+      </p>
+    </form>
+    <section class="card pile">
+      <h2>{{ t('figures') }}</h2>
+      <p v-for="f in [...data.items].sort((a, b) => +b.own - +a.own)" :key="f.id" :class="{ blue: f.own }">
+        <b>{{ f.title }}</b> <code>{{ f.id }}</code> <span class="soft small">{{ f.says }}</span>
+      </p>
+    </section>
+  </div>
+</template>
+
+<style scoped src="./panels.css" />
+<style scoped>
+.field textarea { font: 14px/1.5 monospace; }
+</style>

@@ -1,0 +1,35 @@
+<script setup lang="ts">
+import { api } from '../../shared/api'
+import { chosen } from '../../shared/place'
+import PlainLoad from '../../shared/PlainLoad.vue'
+import { useResource } from '../../shared/resource'
+import RewardList from './RewardList.vue'
+import { t } from './words'
+
+const month = chosen('rewards', '')
+const { data, problem, load } = useResource(async () => {
+  const months = await api.get('/rewards')
+  if (!months.items.some((m) => m.month === month.value)) month.value = months.items[0]?.month ?? ''
+  return months
+})
+</script>
+
+<template>
+  <PlainLoad v-if="!data" :problem="problem" @retry="load" />
+  <p v-else-if="!data.in_force" class="note">{{ t('notInForce') }}</p>
+  <p v-else-if="!month" class="card soft">{{ t('noList') }}</p>
+  <div v-else class="pile rewards">
+    <p class="row">
+      <span class="field">
+        <select v-model="month" :aria-label="t('month')">
+          <option v-for="m in data.items" :key="m.month" :value="m.month">{{ m.month }} {{ t(m.state) }}</option>
+        </select>
+      </span>
+    </p>
+    <RewardList :key="month" :month="month" @changed="load" />
+  </div>
+</template>
+
+<style scoped>
+.rewards { max-width: 900px; }
+</style>

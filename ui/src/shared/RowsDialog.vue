@@ -1,0 +1,86 @@
+<script setup lang="ts">
+// The matters behind a figure; several are urged or supervised at once.
+import { computed, ref } from 'vue'
+import { api, sentence } from './api'
+import { dateTime } from './format'
+import { href } from './place'
+import PlainDialog from './PlainDialog.vue'
+import PlainLoad from './PlainLoad.vue'
+import { useFurther, useResource, useTask } from './resource'
+import RowList from './RowList.vue'
+import { useSession } from './stores/session'
+import type { Row } from './types'
+import type { Behind } from './behind'
+import { t } from './i18n'
+
+const props = defineProps<{ behind: Behind }>()
+const emit = defineEmits<{ close: [] }>()
+const session = useSession()
+const page = (skip: number) => api.get('/figures/rows', { query: { ...Object.fromEntries(new URLSearchParams(props.behind.rows)), skip } })
+const { data, problem, load } = useResource(() => page(0))
+const { pages, more, problem: stuck } = useFurther(data, (all) => page(all.flatMap((p) => p.items).length))
+const items = computed(() => new Map(pages.value.flatMap((p) => p.items).map((i) => [i.row.id, i])))
+const rows = computed(() => [...items.value.values()].map((i) => i.row))
+const hidden = computed(() => pages.value.reduce((n, p) => n + p.hidden, 0))
+
+const running = computed(() => rows.value.filter((r) => r.clock && r.clock.state !== 'stopped' && !r.withheld))
+const presses = computed(() => running.value.length > 0 && session.has('duty_officer', 'leader', 'county_officer'))
+const selected = ref<string[]>([])
+const note = ref('')
+const outcome = ref<{ what: string; n: number; refused: string[] }>()
+const { busy, run } = useTask()
+const press = (what: 'urge' | 'supervise') => run(async () => {
+  const done = { what: t(`figure.${what}`), n: 0, refused: [] as string[] }
+  for (const r of rows.value.filter((r) => selected.value.includes(r.id))) {
+    const [step, inputs] = what === 'urge' ? ['urge', {}] : ['card', { colour: 'normal' }]
+    await api.post('/records/{id}/steps/{step}', { path: { id: r.id, step }, body: { inputs, note: note.value } })
+      .then(() => done.n++, (e) => done.refused.push((r.number || r.heading) + t('mark.colon') + sentence(e)))
+  }
+  outcome.value = done
+  selected.value = []
+  await load()
+})
+</script>
+
+<template>
+  <PlainDialog :title="behind.title" wide @close="emit('close')">
+    <PlainLoad v-if="!data" :problem="problem" @retry="load" />
+    <div v-else class="pile">
+      <p class="soft small">{{ data.says }} · {{ t('common.asof') }} {{ dateTime(data.as_of) }}</p>
+      <div v-if="presses" class="row press">
+        <button type="button" class="btn" @click="selected = selected.length ? [] : running.map((r) => r.id)">
+          {{ selected.length ? t('bulk.none') : t('figure.all') }}
+        </button>
+        <span class="field grow">
+          <input v-model="note" maxlength="500" :aria-label="t('figure.demand')" :placeholder="t('figure.demand')">
+        </span>
+        <button type="button" class="btn" :disabled="busy || !selected.length" @click="press('urge')">{{ t('figure.urge') }}</button>
+        <button type="button" class="btn main" :disabled="busy || !selected.length" @click="press('supervise')">
+          {{ t('figure.supervise') }} {{ selected.length || '' }}
+        </button>
+      </div>
+      <div v-if="outcome" role="status">
+        <p v-if="outcome.n" class="green">✓ {{ t('bulk.done', { what: outcome.what, n: outcome.n }) }}</p>
+        <p v-for="why in outcome.refused" :key="why" class="red">● {{ why }}</p>
+      </div>
+      <RowList
+        :selected="presses ? selected : undefined" :rows="rows" :href="(r: Row) => href(`r/${r.id}`)" :empty="t('figure.noRows')"
+        @update:selected="selected = $event ?? []"
+      >
+        <template #default="{ row }">
+          <span v-if="items.get(row.id)?.adds" class="tag" :class="items.get(row.id)?.spoil ? 'red' : 'plain'">
+            {{ items.get(row.id)?.adds }}
+          </span>
+        </template>
+      </RowList>
+      <p v-if="hidden" class="soft small">{{ t('figure.hidden', { n: hidden }) }}</p>
+      <p v-if="stuck" class="error" role="alert">{{ stuck }}</p>
+      <button v-if="pages[pages.length - 1].more" type="button" class="btn" @click="more">{{ t('common.more') }}</button>
+    </div>
+  </PlainDialog>
+</template>
+
+<style scoped>
+.press { position: sticky; top: -16px; z-index: 1; padding: 8px; border-radius: 6px; background: var(--brand-pale); }
+.press .field { min-width: 170px; }
+</style>
