@@ -490,3 +490,21 @@ func TestHangingDiskEndsTheLeader(t *testing.T) {
 		g.end()
 	})
 }
+
+// A member whose log is empty behind its state is sent the leader's first entries. Kept,
+// they would leave a gap before those that follow its state.
+func TestOldEntriesDoNotBeginAnEmptyLog(t *testing.T) {
+	virtual(t, func(t *testing.T, g *group) {
+		a, b, c, base := stage(t, g)
+		defer b.close()
+		defer c.close()
+		k := Position{Index: base.Index + 5, Term: 3}
+		b.accept(t, 3, leaderState(t, g, k))
+		b.append(t, 3, Position{}, k.Index, &raft.Log{Index: 1, Term: 1, Type: raft.LogNoop})
+		next := &raft.Log{Index: k.Index + 1, Term: 3, Type: raft.LogCommand, Data: []byte("next")}
+		if !b.append(t, 3, k, k.Index, next).Success || string(a.entry(t, k.Index+1).Data) != "next" {
+			t.Error("it does not go on")
+		}
+		g.close()
+	})
+}

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -128,11 +129,13 @@ func (t *transport) receive(rpc raft.RPC) {
 // goOn has raft take a request that begins where its log does not reach back to.
 // All that is applied here was agreed, so the leader has the same; raft would ask
 // for ever older entries, and never go on. It happens to a member whose log began
-// behind a state that it had, when the first answer is lost.
+// behind a state that it had, when the first answer is lost. Into an empty log raft
+// would write the old entries, and leave a gap behind them.
 func (t *transport) goOn(req *raft.AppendEntriesRequest) {
 	first, err := t.e.log.FirstIndex()
 	at := t.e.machine.position()
-	if err != nil || first == 0 || req.PrevLogEntry == 0 && len(req.Entries) == 0 || req.PrevLogEntry >= first || req.PrevLogEntry > at.Index {
+	first = cmp.Or(first, at.Index)
+	if err != nil || req.PrevLogEntry == 0 && len(req.Entries) == 0 || req.PrevLogEntry >= first || req.PrevLogEntry > at.Index {
 		return
 	}
 	known := min(int(at.Index-req.PrevLogEntry), len(req.Entries))
