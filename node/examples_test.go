@@ -4,6 +4,9 @@ import (
 	"context"
 	"errors"
 	"maps"
+	"os"
+	"path/filepath"
+	"slices"
 	"testing"
 	"time"
 
@@ -98,5 +101,32 @@ func TestTypicalCaseReachesTheCounty(t *testing.T) {
 	}
 	if reads(grid, mine.ID) != "" {
 		t.Error("a grid member reads it")
+	}
+
+	image := t.TempDir()
+	b.stop(t)
+	if err := errors.Join(os.RemoveAll(filepath.Join(b.dir, "control.sock")), os.CopyFS(image, os.DirFS(b.dir))); err != nil {
+		t.Fatal(err)
+	}
+	b.start(t)
+	later, err := a.Box.Create(ctx, mediator, "typical_case", "", service.Input{Fields: fields})
+	if err == nil {
+		_, err = a.Box.Step(ctx, justice, later.ID, "issue", "", service.Input{})
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	converge(t, time.Minute, county, a, b)
+	b.stop(t)
+	b.dir = image
+	b.start(t)
+	until(t, "a box from an old image does not read what was issued since", func() bool { return reads(other, later.ID) == "相邻排水" })
+	if err := county.County().Remove(ctx, townB, false); err != nil {
+		t.Fatal(err)
+	}
+	until(t, "the removed box does not know", func() bool { return status(t, b).Removed })
+	until(t, "what is issued still goes to it", func() bool { return !slices.Contains(a.Box.Policy.Load().MemberTenants(), townB) })
+	if reads(other, later.ID) != "相邻排水" {
+		t.Error("a township that left has lost what it had")
 	}
 }

@@ -249,7 +249,8 @@ func walkArchive(t testing.TB, w *world) *walker {
 }
 
 func walkFigures(t testing.TB, w *world) *walker {
-	return walk(t, w, "figure_set").do("adopt", system, open{"lines": []string{"figures: []"}}).in("adopted", town)
+	return walk(t, w, "figure_set").do("adopt", system, open{"lines": []string{"figures: []"}}).
+		do("note", system, nil, "_note").in("adopted", town)
 }
 
 func walkAssessment(t testing.TB, w *world) *walker {
@@ -260,7 +261,7 @@ func walkAssessment(t testing.TB, w *world) *walker {
 
 func walkPledge(t testing.TB, w *world) *walker {
 	about := open{"assessor": town, "year": int64(2026), "assessed": "grid"}
-	return walk(t, w, "assessment_entry").do("enter", member, about, "title", "entry").in("entered", "")
+	return walk(t, w, "assessment_entry").do("enter", member, about, "title", "entry").do("note", leader, nil, "_note").in("entered", "")
 }
 
 func walkRewards(t testing.TB, w *world) *walker {
@@ -361,6 +362,12 @@ var walks = map[string]func(testing.TB, *world) *walker{
 	"definition": walkDefinition, "outline": walkOutline, "case_archive": walkArchive, "window": walkWindow, "plan": walkPlan,
 	"expert":      walkEntry("expert", open{"type": "lawyer", "ground": "contract"}, "phone"),
 	"association": walkEntry("association", open{"type": "rescue"}, "phone"),
+	"volunteer":   walkEntry("volunteer", open{"agreed_on": "2026-01-05"}, "phone"),
+	"grid_team":   walkEntry("grid_team", open{"grid": town, "ground": "office"}, "phone"),
+	"activity": func(t testing.TB, w *world) *walker {
+		k := walk(t, w, "activity").do("add", duty, open{"held_on": "2026-01-05", "hours": int64(3)}, "title", "association")
+		return k.do("close", duty, nil).in("closed", town)
+	},
 	"force":       walkEntry("force", open{"type": "store"}, "phone"),
 	"shelter":     walkEntry("shelter", open{"type": "hall", "room": int64(200), "village": village}, "phone"),
 	"site":        walkEntry("site", open{"type": "enterprise", "village": village}, "phone"),

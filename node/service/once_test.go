@@ -164,7 +164,7 @@ func TestRepeatedInTheDark(t *testing.T) {
 					level == 2 && (other.Parent != first.ID || !slices.Contains(one.Children, second.ID)) {
 					t.Errorf("box %d: %+v, %+v, %v", i, one, other, err)
 				}
-				if found, err := box.Store.Scan(records.KeyOf("n", ledger.FoldNumber(second.Number)), nil, false, 10); err != nil ||
+				if found, err := box.Store.Scan(records.KeyOf("n", records.FoldNumber(second.Number)), nil, false, 10); err != nil ||
 					!slices.ContainsFunc(found, func(h store.Hit) bool { return h.ID == second.ID }) {
 					t.Errorf("box %d: %s finds %v, %v", i, second.Number, found, err)
 				}

@@ -356,3 +356,65 @@ func TestProposals(t *testing.T) {
 	}
 	b.check()
 }
+
+func TestAGridChangesHands(t *testing.T) {
+	b := newTestBox(t)
+	b.hire("next", domain.RoleGridMember, village)
+	team := b.made("cadre", "grid_team", "", map[string]any{"title": "一网格", "grid": village, "account": b.who("grid"),
+		"phone": "13800001234", "words": "后山、桥头", "ground": "office", "team/0/name": "王医生"})
+	r := b.made("duty", "event", "register", map[string]any{"title": "桥头路灯不亮", "type": "01"})
+	proposed := called[registers.ProposalList](b, "duty", "listProposals", "asks=to&record="+r.ID.String(), nil).Items
+	if len(proposed) != 1 {
+		t.Fatalf("%+v", proposed)
+	}
+	b.step("duty", r, "dispatch", matter.Input{Inputs: proposed[0].Values, Fields: map[string]any{"assigned": []any{b.who("grid")}}})
+	to := func(who string) matter.Input {
+		return matter.Input{Fields: map[string]any{"account": b.who(who), "phone": "13800001235"}}
+	}
+	var wrong *errs.InputError
+	if _, err := b.Step(t.Context(), b.people["cadre"], team.ID, "hand_over", "", to("station")); !errors.As(err, &wrong) {
+		t.Errorf("handed to somebody who cannot see its matters: %v", err)
+	}
+	b.step("cadre", team, "hand_over", to("next"))
+	if r = b.step("next", b.must(r.ID), "sign", matter.Input{}); !slices.Equal(r.List("assigned"), []string{b.who("next")}) {
+		t.Errorf("it is with %v", r.List("assigned"))
+	}
+	b.check()
+}
+
+// TestAVolunteerFromConsentToErasure: entered twice and merged, with the hours of both;
+// erased, and named nowhere any more.
+func TestAVolunteerFromConsentToErasure(t *testing.T) {
+	b := newTestBox(t)
+	club := b.made("duty", "association", "", map[string]any{"title": "救援队", "type": "rescue", "phone": "13800001234"})
+	if b.enter("duty", "volunteer", map[string]any{"title": "赵小满", "phone": "13800001230"}) == nil {
+		t.Error("listed without having agreed")
+	}
+	var twice, activities []*domain.Record
+	for i := range int64(2) {
+		twice = append(twice, b.made("duty", "volunteer", "", map[string]any{"title": "赵小满", "phone": fmt.Sprint(13800001230 + i),
+			"agreed_on": "2026-01-05", "association/id": club.ID.String()}))
+		activities = append(activities, b.made("duty", "activity", "", map[string]any{"title": fmt.Sprint("巡河", i), "hours": 2 + i,
+			"held_on": "2026-02-01", "association/id": club.ID.String(), "helpers/0/name/id": twice[i].ID.String()}))
+	}
+	b.step("duty", twice[1], "merge_into", matter.Input{Inputs: map[string]any{"record": twice[0].ID.String(),
+		"reason": firstOf(b, "merge_reason")}})
+	for _, entry := range []*domain.Record{club, twice[0]} {
+		if uses := called[registers.UseList](b, "duty", "listRegisterUses", "entry="+entry.ID.String(), nil); uses.Hours != 5 {
+			t.Errorf("%+v", uses)
+		}
+	}
+	if offered := called[registers.RegisterChoices](b, "duty", "listRegisterChoices", "from=force&q=zxm", nil); offered.Found != 1 {
+		t.Errorf("a response is offered %+v", offered)
+	}
+	b.eraseNow(b.step("duty", b.must(twice[0].ID), "close", matter.Input{}))
+	if err := b.DestroyErased(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	for _, r := range activities {
+		if view, err := b.View(b.people["duty"], r.ID); err != nil || view.Fields["helpers/0/name"].V != "（已销毁）" {
+			t.Errorf("%+v %v", view.Fields, err)
+		}
+	}
+	b.check()
+}

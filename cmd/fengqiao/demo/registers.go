@@ -3,6 +3,8 @@ package demo
 import (
 	"fmt"
 	"maps"
+
+	"github.com/fengqiao/fengqiao/node/domain"
 )
 
 // registers fill what matters choose from: who gives advice, who helps, where
@@ -68,9 +70,26 @@ func (s *seeder) registers() {
 		entry("site", c.title, kind, map[string]any{"risk": c.kind, "contact": s.person(), "workers": workers})
 	}
 	s.answering()
+	s.helpers()
 	s.admissions()
 	s.errands()
 	s.plans()
+}
+
+// helpers are the team of a grid, and volunteers with what they did.
+func (s *seeder) helpers() {
+	v := s.villages[0]
+	s.life(s.morning(40), "village", "grid_team", "add", object{"title": v.Name + "第一网格（演示）", "grid": v.Code + "001", "village": v.Code,
+		"account": s.people["grid"].User.String(), "phone": s.phone(), "words": "老街、桥上", "ground": "office",
+		"team/0/name": s.person(), "team/0/post": "网格长", "team/1/name": s.person(), "team/1/post": "社区民警"}, nil)
+	club := object{"title": "护河队（演示）", "type": "charity", "phone": s.phone()}
+	s.life(s.morning(30), "duty", "association", "add", club, nil, func(club *domain.Record) {
+		member := object{"title": s.person() + "（演示）", "association/id": club.ID.String(), "phone": s.phone(), "agreed_on": s.date(-30)}
+		s.life(s.morning(20), "duty", "volunteer", "add", member, nil, func(member *domain.Record) {
+			s.life(s.morning(5), "duty", "activity", "add", object{"title": "清理河道（演示）", "association/id": club.ID.String(),
+				"held_on": s.date(-6), "hours": int64(3), "people": int64(12), "helpers/0/name/id": member.ID.String()}, nil)
+		})
+	})
 }
 
 // admissions are what units want grid members to do, and committees who mediates what.

@@ -19,7 +19,7 @@ func shippedFigures(t *testing.T) (*Catalogue, *catalog.Catalogue, Kinds) {
 		t.Fatal(err)
 	}
 	var kinds Kinds
-	for _, id := range []string{"event", "hazard", "petition", "mediation"} {
+	for _, id := range []string{"event", "hazard", "petition", "mediation", "incident"} {
 		k, _ := embedded.Kind(id)
 		kinds = append(kinds, k.Definition)
 	}

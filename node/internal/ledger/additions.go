@@ -21,6 +21,7 @@ type additions struct {
 	Carried  []func(*Load)                                                               // the store's file has these groups
 	Shows    func(envelope.RecordID) bool                                                // somebody looks at how far a record got
 	Left     func(account envelope.RecordID) error                                       // somebody signs in at another box from now on
+	Erasing  []func(envelope.RecordID) error                                             // the keys of a record are destroyed
 	Health   []func() []health.Check                                                     // what people should know of the box
 }
 

@@ -183,6 +183,9 @@ func (d *Deriver) lists() {
 	d.Key(records.KeyOf("k", kind), d.made)
 	d.Key(records.KeyOf("c", r.Custodian, kind), math.MaxInt64-r.ChangedAt)
 	d.Key(records.KeyOf("s", r.Custodian, kind, r.State), math.MaxInt64-r.ChangedAt)
+	if said := records.Wishes(d.Def, r); len(said) > 0 {
+		d.Key(records.KeyOf("e", r.Custodian), said[0].At)
+	}
 	if d.Def.Family == domain.FamilyRegister { // nobody's work: it stands in no list of that
 		if d.Open {
 			d.Key(records.KeyOf("o", r.Custodian, kind), d.due)
@@ -192,7 +195,7 @@ func (d *Deriver) lists() {
 	d.Key(records.KeyOf("u", r.CreatedBy.String()), d.made)
 	for _, n := range append([]string{r.Number}, r.Aliases...) {
 		if n != "" {
-			d.Key(records.KeyOf("n", FoldNumber(n)), 0)
+			d.Key(records.KeyOf("n", records.FoldNumber(n)), 0)
 		}
 	}
 	if v := r.Text(domain.FieldVillage); v != "" {
@@ -207,9 +210,6 @@ func (d *Deriver) lists() {
 	d.copies()
 	if d.Apart() {
 		d.Key(records.KeyOf("g", r.Custodian), r.CreatedAt)
-	}
-	if said := records.Wishes(d.Def, r); len(said) > 0 {
-		d.Key(records.KeyOf("e", r.Custodian), said[0].At)
 	}
 	if !d.Open {
 		return
@@ -318,24 +318,6 @@ func (b *Ledger) persons(d *Deriver) error {
 // MatchOf hashes a number; ID cards and phones cannot be confused by form.
 func MatchOf(key seal.Key, value string) string {
 	return seal.Match(key, "number", domain.NormalNumber(value))
-}
-
-// FoldNumber is the form in which case numbers are found: any bracket
-// style, full or half width.
-func FoldNumber(n string) string {
-	out := make([]rune, 0, len(n))
-	for _, r := range n {
-		switch {
-		case r >= '！' && r <= '～':
-			r = r - '！' + '!'
-		}
-		switch r {
-		case '〔', '〕', '[', ']', '(', ')', '【', '】', '［', '］', ' ', '　':
-			continue
-		}
-		out = append(out, r)
-	}
-	return string(out)
 }
 
 // Imported reports whether a record counts: rows of an import stay out of

@@ -210,5 +210,18 @@ func (b *Ledger) Open(r *domain.Record, f envelope.SealedField) (string, error) 
 	if err != nil {
 		return "", err
 	}
+	if id, chosen := r.Open[f.Path+domain.RefID].(string); chosen && b.erased(id) {
+		return "", errs.ErrErased // the name of an entry goes with it, wherever it was chosen
+	}
 	return c.Open(r.Definition.ID, f)
+}
+
+// erased is false for an entry that this box does not have.
+func (b *Ledger) erased(entry string) bool {
+	id, err := envelope.ParseRecordID(entry)
+	if err != nil {
+		return false
+	}
+	r, err := b.Record(id)
+	return err == nil && (r.Erased || r.Merged() && b.erased(r.Parent.String()))
 }

@@ -100,11 +100,11 @@ func (s Series) Sequence(number string) (n int64, ok bool) {
 		return 0, false
 	}
 	_, after, _ = strings.Cut(after, "}")
-	rest, ok := strings.CutPrefix(FoldNumber(number), FoldNumber(records.FormatNumber(before, s.Abbr, s.Year, 0)))
+	rest, ok := strings.CutPrefix(records.FoldNumber(number), records.FoldNumber(records.FormatNumber(before, s.Abbr, s.Year, 0)))
 	if !ok {
 		return 0, false
 	}
-	if rest, ok = strings.CutSuffix(rest, FoldNumber(records.FormatNumber(after, s.Abbr, s.Year, 0))); !ok {
+	if rest, ok = strings.CutSuffix(rest, records.FoldNumber(records.FormatNumber(after, s.Abbr, s.Year, 0))); !ok {
 		return 0, false
 	}
 	n, err := strconv.ParseInt(rest, 10, 64)

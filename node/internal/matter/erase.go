@@ -104,6 +104,11 @@ func (b *Matters) eraseKeys(pending []store.Erasing) error {
 		}
 		b.Keys.Forget(e.Record)
 		b.Names.Delete(e.Record)
+		for _, forget := range b.Added.Erasing {
+			if err := forget(e.Record); err != nil {
+				return err
+			}
+		}
 	}
 	return nil
 }

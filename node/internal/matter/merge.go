@@ -77,7 +77,7 @@ func (b *Matters) named(c policy.Caller, d *Draft) (envelope.RecordID, error) {
 			return id, rerr
 		}
 		for _, number := range []string{text, Beside(r.Number, text)} {
-			hits, serr := b.Store.Scan(records.KeyOf("n", ledger.FoldNumber(number)), nil, false, 1)
+			hits, serr := b.Store.Scan(records.KeyOf("n", records.FoldNumber(number)), nil, false, 1)
 			if serr != nil {
 				return id, serr
 			}
@@ -106,7 +106,7 @@ var (
 // Beside is the whole number of which people say the last digits alone, in the
 // row of a number that stands: 222 or 00222 beside 枫事〔2026〕00225号.
 func Beside(number, short string) string {
-	said := shortForm.FindStringSubmatch(ledger.FoldNumber(short))
+	said := shortForm.FindStringSubmatch(records.FoldNumber(short))
 	at := lastDigits.FindStringSubmatchIndex(number)
 	if said == nil || at == nil {
 		return ""

@@ -92,7 +92,7 @@ func (b *Matters) renumber(ctx context.Context, id envelope.RecordID, now int64)
 	if err != nil || r.Number == "" {
 		return err
 	}
-	hits, err := b.Store.Scan(records.KeyOf("n", ledger.FoldNumber(r.Number)), nil, false, 100)
+	hits, err := b.Store.Scan(records.KeyOf("n", records.FoldNumber(r.Number)), nil, false, 100)
 	if err != nil {
 		return err
 	}

@@ -14,7 +14,7 @@ import (
 
 // ref reads what was chosen from a register: the id of an entry, at the path of
 // the field with domain.RefID, becomes its name of today. That name stands in the
-// matter whatever the entry becomes. Words without an id are taken as they are.
+// matter until the entry is erased. Words without an id are taken as they are.
 func (rd *Reader) ref(path string, f *domain.Field, v any) {
 	field, chosen := strings.CutSuffix(path, domain.RefID)
 	if !chosen {

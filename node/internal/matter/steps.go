@@ -363,7 +363,11 @@ func (b *Matters) Fill(p *policy.Policy, d *Draft, existing *domain.Record, in I
 	if existing != nil && d.Def.ID == records.KindOrganisation {
 		keepFormerName(existing, &d.Values)
 	}
-	s, err := b.SealerFor(d.Record, d.Def.ID, existing, p.TenantOf(p.Creator(d.Caller, d.Step).Organisation))
+	tenant := p.TenantOf(p.Creator(d.Caller, d.Step).Organisation)
+	if existing == nil && slices.Contains(d.Def.Shared, d.Step.To) { // the county reads it from the first
+		existing = &domain.Record{ID: d.Record, Definition: d.Ref, State: d.Step.To, Custodian: tenant}
+	}
+	s, err := b.SealerFor(d.Record, d.Def.ID, existing, tenant)
 	if err != nil {
 		return err
 	}

@@ -43,3 +43,21 @@ func FormatNumber(pattern, abbr string, year int, n int64) string {
 		pattern = after
 	}
 }
+
+// FoldNumber is the form in which case numbers are found: any bracket
+// style, full or half width.
+func FoldNumber(n string) string {
+	out := make([]rune, 0, len(n))
+	for _, r := range n {
+		switch {
+		case r >= '！' && r <= '～':
+			r = r - '！' + '!'
+		}
+		switch r {
+		case '〔', '〕', '[', ']', '(', ')', '【', '】', '［', '］', ' ', '　':
+			continue
+		}
+		out = append(out, r)
+	}
+	return string(out)
+}

@@ -4709,6 +4709,7 @@ export interface components {
             text: string;
         };
         UseList: {
+            hours?: number;
             items: components["schemas"]["RecordRow"][];
             more?: boolean;
         };

@@ -13,7 +13,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
-	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -769,7 +768,7 @@ func dateAgreement(v map[string]any) {
 
 func matterRow(in *intake, l *list, v map[string]any, people []string, wrong *errs.InputError) matter.Input {
 	number := records.Text(v[numberColumn])
-	in.once(wrong, numberColumn, ledger.FoldNumber(number))
+	in.once(wrong, numberColumn, records.FoldNumber(number))
 	if number != "" && in.box.numberTaken(number) {
 		wrong.Add(
 			numberColumn,
@@ -812,7 +811,7 @@ func fillRoles(v map[string]any) {
 }
 
 func (b *Lists) numberTaken(number string) bool {
-	hits, err := b.Store.Scan(records.KeyOf("n", ledger.FoldNumber(number)), nil, false, 1)
+	hits, err := b.Store.Scan(records.KeyOf("n", records.FoldNumber(number)), nil, false, 1)
 	return err == nil && len(hits) > 0
 }
 

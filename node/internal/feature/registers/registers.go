@@ -3,12 +3,22 @@
 package registers
 
 import (
+	"embed"
+	"slices"
 	"sync"
 
+	"github.com/fengqiao/fengqiao/node/catalog"
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
+
+//go:embed kinds
+var kinds embed.FS
+
+func init() { catalog.Bring(kinds) }
 
 // Registers of a box.
 type Registers struct {
@@ -21,7 +31,13 @@ type Registers struct {
 func New(below *view.Views) *Registers {
 	b := &Registers{Views: below, pools: map[string]*pool{}}
 	b.Routes = append(b.Routes, b.routes()...)
-	b.Added.Lists = append(b.Added.Lists, ledger.Lists{Part: "registers", Version: 1, Of: uses})
-	b.Abilities = append(b.Abilities, matter.Ability{Guard: b.guardTwice})
+	b.Added.Lists = append(b.Added.Lists, ledger.Lists{Part: "registers", Version: 2, Of: uses, Feeds: wantedErased})
+	b.Abilities = append(b.Abilities, matter.Ability{Guard: b.guardTwice, Beside: b.handOver})
+	b.Added.Erasing = append(b.Added.Erasing, b.strike)
 	return b
+}
+
+// wantedErased are the records of which version 1 left entries off the list of what is to be erased.
+func wantedErased(r *domain.Record) bool {
+	return slices.ContainsFunc(r.Appended, func(e domain.Entry) bool { return records.SaysOfErasing(&e) != "" })
 }

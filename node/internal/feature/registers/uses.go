@@ -1,24 +1,31 @@
 package registers
 
 import (
+	"errors"
 	"strings"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
-	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 // UseList is where an entry was chosen.
 type UseList struct {
 	Items []api.RecordRow `json:"items"`
-	More  bool            `json:"more,omitempty"` // than stand here
+	More  bool            `json:"more,omitempty"`  // than stand here
+	Hours int64           `json:"hours,omitempty"` // of all activities that name it
 }
 
-const mostUses = 20
+const (
+	mostUses     = 20
+	kindActivity = "activity"
+)
 
 // uses lists a matter under each entry that it chose.
 func uses(d *ledger.Deriver, _ *policy.Policy, _ string) {
@@ -41,27 +48,72 @@ func (b *Registers) uses(c *route.Call, _ route.None) (UseList, error) {
 		return out, err
 	}
 	viewer := b.Viewer(c.Caller)
-	rows := b.Sweep(true, records.KeyOf("use", c.Query("entry")))
+	id, err := envelope.ParseRecordID(c.Query("entry"))
+	if err != nil {
+		return out, errs.ErrNotFound
+	}
+	rows, err := b.usesOf(id)
+	if err != nil {
+		return out, err
+	}
 	for {
 		hit, more, err := rows.Next()
 		if err != nil || !more {
 			return out, err
 		}
-		f, visible, err := b.Find(c.Caller, view.Query{}, hit.ID)
+		r, def, err := b.Visible(viewer.Policy, c.Caller.Subject, hit.ID)
+		if errors.Is(err, errs.ErrNotFound) {
+			continue
+		}
 		if err != nil {
 			return out, err
 		}
-		if !visible {
+		if def.ID == kindActivity && records.IsOpen(def, r) {
+			out.Hours += r.Int("hours")
+		}
+		if out.More = len(out.Items) == mostUses; out.More {
 			continue
 		}
-		if len(out.Items) == mostUses {
-			out.More = true
-			return out, nil
-		}
-		row, err := viewer.Row(f)
+		row, err := viewer.Row(lookup.Found{Record: r, Def: def, Sight: domain.SightOf(viewer.Policy, c.Caller.Subject, def, r)})
 		if err != nil {
 			return out, err
 		}
 		out.Items = append(out.Items, row)
+	}
+}
+
+// usesOf goes through what chose an entry, or one that was merged into it, the newest first.
+func (b *Registers) usesOf(id envelope.RecordID) (*lookup.Sweep, error) {
+	r, err := b.Record(id)
+	if err != nil {
+		return nil, err
+	}
+	lists := [][]byte{records.KeyOf("use", id.String())}
+	for _, child := range r.Children {
+		lists = append(lists, records.KeyOf("use", child.String()))
+	}
+	return b.Sweep(true, lists...), nil
+}
+
+// strike has search and registers read again what chose an entry that was erased, so
+// that its name finds nothing.
+func (b *Registers) strike(entry envelope.RecordID) error {
+	rows, err := b.usesOf(entry)
+	if err != nil {
+		return err
+	}
+	var ids []envelope.RecordID
+	for {
+		hit, more, err := rows.Next()
+		if err != nil || !more && ids == nil {
+			return err
+		}
+		if !more {
+			b.mu.Lock()
+			clear(b.pools)
+			b.mu.Unlock()
+			return b.RefreshAs(ids, true)
+		}
+		ids = append(ids, hit.ID)
 	}
 }

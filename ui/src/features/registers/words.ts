@@ -1,6 +1,7 @@
 import { dictionary } from '../../shared/i18n'
 
 export const t = dictionary({
+  served: { zh: '志愿服务累计 {n} 小时', en: '{n} hours of voluntary work in all' },
   which: { zh: '选择台账', en: 'Register' },
   hint: { zh: '名称、电话、村名、拼音或首字母', en: 'Name, telephone, village, pinyin or initials' },
   add: { zh: '新增', en: 'Add' },
