@@ -78,7 +78,7 @@ LONG_IN = $(addprefix ./,$(sort $(dir $(shell git grep -l 'testing.Short()' -- '
 test-go: ## Go tests, most of them with the race detector
 	$(BEGIN)
 	$(GO) vet ./...
-	$(GO) test -race -short -parallel 4 -timeout 15m $$($(GO) list ./... | grep -v -e node/extract -e packaging/released)
+	$(GO) test -race -short -parallel 4 -timeout 30m $$($(GO) list ./... | grep -v -e node/extract -e packaging/released)
 	$(GO) test ./node/extract ./packaging/released/...
 	$(GO) test -timeout 15m -run '^($(LONG))$$' $(LONG_IN)
 	$(GO) test -run '^Test(I|Simulation|Custody)' ./cluster/order ./node/domain
@@ -177,6 +177,7 @@ bench-large: bin/bench ## a box of a million records, made once (minutes, 16 GB 
 	bin/bench lists -binary $(BIN) -dir $(BENCH)
 	bin/bench ready -binary $(BIN) -dir $(BENCH) -runs 3
 	bin/bench memory -binary $(BIN) -dir $(BENCH)
+	FENGQIAO_RECORDS=1000000 $(GO) test -run '^$$' -bench Figures -timeout 30m ./node/service
 
 # AT=1f844c2 measures the sources of that commit, without the times
 measures: ## how large the sources are, what an ability touches, how long tests take

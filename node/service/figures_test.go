@@ -177,7 +177,7 @@ func TestFiguresAreCountedAnew(t *testing.T) {
 	for name, harm := range map[string]func([]byte) []byte{
 		"as it was": func(file []byte) []byte { return file },
 		"cut short": func(file []byte) []byte { return file[:5000] },
-		"changed":   func(file []byte) []byte { return bytes.ReplaceAll(file, []byte("event\x00"), []byte("evenu\x00")) },
+		"changed":   func(file []byte) []byte { return bytes.ReplaceAll(file, []byte("event"), []byte("evenu")) },
 	} {
 		if n := b.figureOf("lamps").N; n != 1 {
 			t.Fatalf("before it is %s: %d", name, n)

@@ -96,7 +96,7 @@ func (c *inventedCounty) event(town string, at int64, takes time.Duration, ratin
 }
 
 func (c *inventedCounty) put(r *domain.Record) {
-	if c.rows = append(c.rows, store.Row{Record: r}); len(c.rows) == 5000 {
+	if c.rows = append(c.rows, store.Row{Record: r}); len(c.rows) == 20_000 {
 		c.flush()
 	}
 }

@@ -394,7 +394,7 @@ func TestAVolunteerFromConsentToErasure(t *testing.T) {
 	for i := range int64(2) {
 		twice = append(twice, b.made("duty", "volunteer", "", map[string]any{"title": "赵小满", "phone": fmt.Sprint(13800001230 + i),
 			"agreed_on": "2026-01-05", "association/id": club.ID.String()}))
-		activities = append(activities, b.made("duty", "activity", "", map[string]any{"title": fmt.Sprint("巡河", i), "hours": 2 + i,
+		activities = append(activities, b.made("duty", "volunteering", "", map[string]any{"title": fmt.Sprint("巡河", i), "hours": 2 + i,
 			"held_on": "2026-02-01", "association/id": club.ID.String(), "helpers/0/name/id": twice[i].ID.String()}))
 	}
 	b.step("duty", twice[1], "merge_into", matter.Input{Inputs: map[string]any{"record": twice[0].ID.String(),

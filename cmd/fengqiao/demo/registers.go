@@ -86,7 +86,7 @@ func (s *seeder) helpers() {
 	s.life(s.morning(30), "duty", "association", "add", club, nil, func(club *domain.Record) {
 		member := object{"title": s.person() + "（演示）", "association/id": club.ID.String(), "phone": s.phone(), "agreed_on": s.date(-30)}
 		s.life(s.morning(20), "duty", "volunteer", "add", member, nil, func(member *domain.Record) {
-			s.life(s.morning(5), "duty", "activity", "add", object{"title": "清理河道（演示）", "association/id": club.ID.String(),
+			s.life(s.morning(5), "duty", "volunteering", "add", object{"title": "清理河道（演示）", "association/id": club.ID.String(),
 				"held_on": s.date(-6), "hours": int64(3), "people": int64(12), "helpers/0/name/id": member.ID.String()}, nil)
 		})
 	})

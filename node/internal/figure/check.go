@@ -63,7 +63,7 @@ func wrong(zh, en string, values ...any) *domain.Text { return new(health.Say(zh
 // mistake stands at the line that names the figure.
 func mistake(text []byte, f *Figure, why domain.Text) *catalog.Error {
 	e := &catalog.Error{File: "figures.yaml", Reason: why}
-	if all := regexp.MustCompile(`id:\s*["']?`+regexp.QuoteMeta(f.ID)+`\b`).FindAllIndex(text, -1); all != nil {
+	if all := regexp.MustCompile(`id:\s*["']?`+regexp.QuoteMeta(f.ID)+`["']?\s*([,}\n#]|$)`).FindAllIndex(text, -1); all != nil {
 		e.Line, e.Column = 1+bytes.Count(text[:all[len(all)-1][0]], []byte("\n")), 1
 	}
 	return e

@@ -16,7 +16,7 @@ import (
 //
 //	h                                    the head
 //	r record                             its facts, so that a change takes back what it added
-//	c figure by tenant day kind code     a sum, and of how many marks
+//	c figure by days tenant              a block of sums
 //	l tenant time record                 which figures may have a mark then
 type book struct {
 	*store.Annex
@@ -35,8 +35,9 @@ const headKey = "h"
 
 func factsKey(id envelope.RecordID) []byte { return append([]byte("r"), id[:]...) }
 
-func sumKey(id string, by figure.By, tenant string, day figure.Day) []byte {
-	return binary.BigEndian.AppendUint32(records.KeyOf("c", id, string(by), tenant), uint32(max(day, 0)))
+// blocksKey begins the blocks of all tenants that have a day.
+func blocksKey(id string, by figure.By, day figure.Day) []byte {
+	return binary.BigEndian.AppendUint32(records.KeyOf("c", id, string(by)), uint32(max(day, 0)/blockDays))
 }
 
 func listKey(tenant string, at int64, id envelope.RecordID) []byte {
@@ -67,26 +68,22 @@ func decode(v store.AnnexView, key []byte, into any) error {
 	return envelope.Unmarshal(raw, into)
 }
 
-// sum keeps the number of marks too: a day on which as much left a stock as entered it
-// still has rows.
-type sum struct{ n, marks int64 }
-
-func sumOf(raw []byte) sum {
-	n, read := binary.Varint(raw)
-	marks, _ := binary.Varint(raw[read:])
-	return sum{n, marks}
-}
-
 // batch is what some changed records do to a book.
 type batch struct {
 	figures *figure.Catalogue
 	rows    map[string][]byte
-	sums    map[string]sum
+	blocks  map[blockName]block // what is added to each
+}
+
+type blockName struct {
+	figure, tenant string
+	by             figure.By
+	first          figure.Day
 }
 
 // enter replaces what some records added, and moves the head on.
 func (b *book) enter(c *figure.Catalogue, changed map[envelope.RecordID]figure.Facts, h head) (err error) {
-	w := batch{c, map[string][]byte{}, map[string]sum{}}
+	w := batch{c, map[string][]byte{}, map[blockName]block{}}
 	if w.rows[headKey], err = envelope.Marshal(h); err != nil {
 		return err
 	}
@@ -131,28 +128,30 @@ func (w *batch) replace(v store.AnnexView, id envelope.RecordID, now *figure.Fac
 func (w *batch) count(x *figure.Facts, sign int64) {
 	for _, m := range x.Marks {
 		for _, by := range append([]figure.By{figure.Total}, w.figures.Figure(m.Figure).By...) {
+			day := clock.DayOf(m.At)
+			name := blockName{m.Figure, m.Tenant, by, day - day%blockDays}
+			if w.blocks[name] == nil {
+				w.blocks[name] = block{}
+			}
 			for _, code := range x.Codes(&m, by) {
-				key := string(sumKey(m.Figure, by, m.Tenant, clock.DayOf(m.At))) + x.Kind + "\x00" + code
-				s := w.sums[key]
-				w.sums[key] = sum{s.n + sign*m.N, s.marks + sign}
+				w.blocks[name].add(slot{day - name.first, x.Kind, code}, sum{sign * m.N, sign})
 			}
 		}
 	}
 }
 
 func (w *batch) addUp(v store.AnnexView) error {
-	for key, more := range w.sums {
-		if more == (sum{}) {
+	for name, more := range w.blocks {
+		if len(more) == 0 {
 			continue
 		}
-		raw, err := v.Get([]byte(key))
+		key := append(blocksKey(name.figure, name.by, name.first), name.tenant...)
+		raw, err := v.Get(key)
 		if err != nil {
 			return err
 		}
-		w.rows[key] = nil
-		if s := sumOf(raw); s.marks+more.marks > 0 {
-			w.rows[key] = binary.AppendVarint(binary.AppendVarint(nil, s.n+more.n), s.marks+more.marks)
-		}
+		eachSum(raw, more.add)
+		w.rows[string(key)] = more.encode()
 	}
 	return nil
 }

@@ -1,11 +1,9 @@
 package tally
 
 import (
-	"bytes"
 	"context"
 	"encoding/binary"
 	"errors"
-	"maps"
 	"net/url"
 	"slices"
 
@@ -25,8 +23,7 @@ type Reader struct {
 	file    store.AnnexView
 	counted []string
 	heard   map[string]int64
-	tenants []string
-	ahead   map[string][]figure.Facts // by tenant, see notYet
+	ahead   map[string][]early // by figure
 	err     error
 }
 
@@ -52,9 +49,9 @@ func (t *Tally) Read(ctx context.Context, heard map[string]int64, read func(*Rea
 	}
 	err = t.shown.View(func(file store.AnnexView) error {
 		var h head
-		r := &Reader{Catalogue: e.Catalogue, file: file, heard: heard, ahead: map[string][]figure.Facts{}}
+		r := &Reader{Catalogue: e.Catalogue, file: file, heard: heard}
 		r.err = decode(file, []byte(headKey), &h)
-		r.AsOf, r.counted, r.tenants = h.AsOf, h.Figures, slices.Sorted(maps.Keys(heard))
+		r.AsOf, r.counted = h.AsOf, h.Figures
 		if r.Current = behind == nil && h.Change >= change && h.Edition == e.name; r.Current {
 			r.AsOf, _ = t.box.Clock.Now()
 		}
@@ -143,12 +140,24 @@ func (r *Reader) Sum(q Query) (v figure.Value) {
 
 // Sums adds it up by a key, and leaves out what comes to nothing.
 func Sums[K comparable](r *Reader, q Query, key func(Cell) K) map[K]figure.Value {
-	out := map[K]figure.Value{}
+	sums := map[K]*figure.Value{}
+	var last K // cells of one tenant follow one another
+	var sum *figure.Value
 	r.Each(q, func(c Cell) {
-		k := key(c)
-		out[k] = out[k].Plus(c.Value)
+		if k := key(c); sum == nil || k != last {
+			if last, sum = k, sums[k]; sum == nil {
+				sum = new(figure.Value)
+				sums[k] = sum
+			}
+		}
+		*sum = sum.Plus(c.Value)
 	})
-	maps.DeleteFunc(out, func(_ K, v figure.Value) bool { return v == figure.Value{} })
+	out := make(map[K]figure.Value, len(sums))
+	for k, v := range sums {
+		if *v != (figure.Value{}) {
+			out[k] = *v
+		}
+	}
 	return out
 }
 
@@ -181,10 +190,9 @@ func (r *Reader) Each(q Query, visit func(Cell)) {
 			visit(c)
 		})
 	default:
-		for _, tenant := range r.tenants {
-			if q.Tenant == "" || q.Tenant == tenant {
-				r.cells(f, q, tenant, visit)
-			}
+		r.cells(f, q, visit)
+		if f.Timed() {
+			r.takeOffNotYet(q, visit)
 		}
 	}
 }
@@ -208,51 +216,61 @@ func (r *Reader) keep(err error) {
 	}
 }
 
-func (q *Query) takes(kind, code string) bool {
-	return (q.Kind == "" || q.Kind == kind) && (q.Codes == nil || slices.Contains(q.Codes, code))
+func (q *Query) takes(tenant, kind, code string) bool {
+	return (q.Tenant == "" || q.Tenant == tenant) && (q.Kind == "" || q.Kind == kind) && (q.Codes == nil || slices.Contains(q.Codes, code))
 }
 
 func (r *Reader) until(tenant string) int64 { return min(r.heard[tenant], r.AsOf) }
 
-func (r *Reader) cells(f *figure.Figure, q Query, tenant string, visit func(Cell)) {
-	last := clock.DayOf(r.until(tenant))
-	if f.Timed() {
-		q.To = min(q.To, last)
-	}
-	from := sumKey(f.ID, q.By, tenant, q.From)
-	r.keep(r.file.Each(from, sumKey(f.ID, q.By, tenant, q.To+1), func(key, value []byte) {
-		rest, end := string(key[len(from):]), bytes.IndexByte(key[len(from):], 0)
-		if kind, code := rest[:end], rest[end+1:]; q.takes(kind, code) {
-			visit(Cell{tenant, kind, code, figure.Day(binary.BigEndian.Uint32(key[len(from)-4:])), figure.Value{N: sumOf(value).n}})
+func (r *Reader) cells(f *figure.Figure, q Query, visit func(Cell)) {
+	from, timed := blocksKey(f.ID, q.By, q.From), f.Timed()
+	r.keep(r.file.Each(from, blocksKey(f.ID, q.By, q.To+blockDays), func(key, value []byte) {
+		if _, ours := r.heard[string(key[len(from):])]; !ours {
+			return
 		}
+		tenant, first, days := string(key[len(from):]), blockDays*figure.Day(binary.BigEndian.Uint32(key[len(from)-4:])), q.Period
+		if timed {
+			days.To = min(days.To, clock.DayOf(r.until(tenant)))
+		}
+		eachSum(value, func(at slot, s sum) {
+			if days.Has(first+at.day) && q.takes(tenant, at.kind, at.code) {
+				visit(Cell{tenant, at.kind, at.code, first + at.day, figure.Value{N: s.n}})
+			}
+		})
 	}))
-	if !f.Timed() || !q.Has(last) {
-		return
+}
+
+// takeOffNotYet visits, below zero, what the sums of each tenant's last known day have
+// and whose time has not come.
+func (r *Reader) takeOffNotYet(q Query, visit func(Cell)) {
+	if r.ahead == nil {
+		r.ahead = map[string][]early{}
+		for tenant := range r.heard {
+			r.lookAhead(tenant)
+		}
 	}
-	for _, x := range r.notYet(tenant) {
-		for _, m := range x.Marks {
-			for _, code := range x.Codes(&m, q.By) {
-				if m.Figure == f.ID && q.takes(x.Kind, code) {
-					visit(Cell{tenant, x.Kind, code, last, figure.Value{N: -m.N}})
-				}
+	for _, e := range r.ahead[q.Figure] {
+		for _, code := range e.Codes(e.Mark, q.By) {
+			if day := clock.DayOf(e.At); q.Has(day) && q.takes(e.Tenant, e.Kind, code) {
+				visit(Cell{e.Tenant, e.Kind, code, day, figure.Value{N: -e.N}})
 			}
 		}
 	}
 }
 
-// notYet are the marks that the sums of a tenant's last known day have, and whose time
-// has not come.
-func (r *Reader) notYet(tenant string) []figure.Facts {
-	out, known := r.ahead[tenant]
-	if known {
-		return out
-	}
-	from, to := r.until(tenant)+1, (clock.DayOf(r.until(tenant)) + 1).Start()
-	for _, l := range r.listed(tenant, from, to, ^uint64(0)) {
+type early struct {
+	*figure.Facts
+	*figure.Mark
+}
+
+func (r *Reader) lookAhead(tenant string) {
+	until := r.until(tenant)
+	for _, l := range r.listed(tenant, until+1, clock.DayOf(until).End(), ^uint64(0)) {
 		x := r.facts(l.id)
-		x.Marks = slices.DeleteFunc(x.Marks, func(m figure.Mark) bool { return m.Tenant != tenant || m.At != l.at })
-		out = append(out, x)
+		for i, m := range x.Marks {
+			if m.Tenant == tenant && m.At == l.at {
+				r.ahead[m.Figure] = append(r.ahead[m.Figure], early{&x, &x.Marks[i]})
+			}
+		}
 	}
-	r.ahead[tenant] = out
-	return out
 }

@@ -57,7 +57,7 @@ func (r *Reader) candidates(f *figure.Figure, q Query) iter.Seq[envelope.RecordI
 	return func(yield func(envelope.RecordID) bool) {
 		for _, day := range slices.SortedFunc(maps.Keys(days), func(a, b figure.Day) int { return way * cmp.Compare(a, b) }) {
 			var all []listed
-			for _, tenant := range days[day] {
+			for _, tenant := range slices.Sorted(slices.Values(days[day])) {
 				all = append(all, r.listed(tenant, day.Start(), (day+1).Start(), bits)...)
 			}
 			slices.SortStableFunc(all, func(a, b listed) int { return way * cmp.Compare(a.at, b.at) })
@@ -83,9 +83,9 @@ func (r *Reader) row(f *figure.Figure, q Query, id envelope.RecordID) Row {
 
 func (r *Reader) counts(q Query, x *figure.Facts, m *figure.Mark) bool {
 	_, ours := r.heard[m.Tenant]
-	return ours && cmp.Or(q.Tenant, m.Tenant) == m.Tenant && q.Has(clock.DayOf(m.At)) &&
+	return ours && q.Has(clock.DayOf(m.At)) &&
 		(!r.Figure(m.Figure).Timed() || m.At <= r.until(m.Tenant)) &&
-		slices.ContainsFunc(x.Codes(m, q.By), func(code string) bool { return q.takes(x.Kind, code) })
+		slices.ContainsFunc(x.Codes(m, q.By), func(code string) bool { return q.takes(m.Tenant, x.Kind, code) })
 }
 
 type listed struct {

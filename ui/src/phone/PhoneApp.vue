@@ -93,6 +93,7 @@ onBeforeUnmount(() => window.removeEventListener('hashchange', moved))
 .lost { padding: 0 6px; border-radius: 4px; background: #fff; color: var(--red); font-size: 14px; }
 .notice { padding: 10px 14px; background: var(--amber-pale); color: var(--amber); font-weight: 600; }
 .phone { max-width: 720px; margin: 0 auto; padding: 12px 12px 40px; }
+.phone > h1 { margin-bottom: 8px; }
 .own { display: flex; flex-wrap: wrap; gap: 0 12px; justify-content: center; padding: 20px 0; }
 .own a { padding: 10px; }
 .closed { visibility: hidden; }

@@ -12,7 +12,7 @@ const length = (n: number, of?: number | null) => `${Math.min(100, (100 * n) / (
 
 <template>
   <p v-if="!bars.length" class="soft">{{ empty ?? t('figure.noRows') }}</p>
-  <div v-else>
+  <div v-else class="bars">
     <button
       v-for="b in bars" :key="b.rows" type="button" class="bare bar" :title="b.change && t('figure.before', { n: b.before ?? 0 })"
       @click="open(b)"
@@ -28,6 +28,7 @@ const length = (n: number, of?: number | null) => `${Math.min(100, (100 * n) / (
 </template>
 
 <style scoped>
+.bars { max-width: 720px; }
 .bar { display: grid; grid-template-columns: 5fr 4fr 6.4em; gap: 10px; align-items: center; width: 100%; min-height: 32px; }
 .track { position: relative; height: 12px; border-radius: 3px; background: var(--inset); }
 i { display: block; height: 100%; border-radius: 3px; background: var(--brand); }

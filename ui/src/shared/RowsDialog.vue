@@ -82,5 +82,8 @@ const press = (what: 'urge' | 'supervise') => run(async () => {
 
 <style scoped>
 .press { position: sticky; top: -16px; z-index: 1; padding: 8px; border-radius: 6px; background: var(--brand-pale); }
-.press .field { min-width: 170px; }
+@media (max-width: 640px) {
+  .press .field { flex-basis: 100%; order: -1; }
+  .press .btn { flex: 1; }
+}
 </style>

@@ -74,7 +74,7 @@ func (b *Figures) adopt(c *route.Call, in OwnFigures) (out FigureCatalogue, err 
 	if b.Tally.Author() != b.Organisation() {
 		return out, errs.ErrForbidden
 	}
-	text := strings.NewReplacer("\ufeff", "", "\r\n", "\n", "\r", "\n").Replace(in.Text)
+	text := strings.NewReplacer("\ufeff", "", "\u00a0", " ", "\t", "  ", "\r\n", "\n", "\r", "\n").Replace(in.Text)
 	lines := strings.Split(strings.TrimRight(text, "\n "), "\n")
 	if i := slices.IndexFunc(lines, func(l string) bool { return len(l) > domain.MaxLabelLine }); i >= 0 {
 		return out, errs.Wrong("text", "long_line", fmt.Sprintf("第 %d 行太长，请分行", i+1), fmt.Sprintf("Line %d is too long. Break it.", i+1))

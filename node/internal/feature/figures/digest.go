@@ -37,8 +37,9 @@ func (b *Figures) digest(c *route.Call) (out Analysis, err error) {
 }
 
 func (r *reading) ownPlaces(first string) (out []AnalysisPlace) {
-	for _, code := range slices.Concat(r.Policy.UnitsAt(r.of, domain.LevelVillage), r.Policy.UnitsAt(r.of, domain.LevelGrid)) {
-		switch p := (AnalysisPlace{code, r.Policy.Name(code)}); {
+	for _, code := range r.Policy.Within(r.of) {
+		switch o, p := r.Policy.ByCode[code], (AnalysisPlace{code, r.placeName(code)}); {
+		case o == nil || o.Closed || o.Level != domain.LevelVillage && o.Level != domain.LevelGrid:
 		case !r.whole && !r.answersFor(code):
 		case code == first:
 			out = slices.Insert(out, 0, p)

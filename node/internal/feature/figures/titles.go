@@ -43,7 +43,15 @@ func (r *reading) title(by figure.By, p part) string {
 		slot, _ := strconv.Atoi(p.code) // the box wrote it
 		return report.DayTitle(slot/report.Bands).In(r.Lang) + " " + report.BandTitle(slot%report.Bands).In(r.Lang)
 	}
-	return r.Policy.Name(p.code)
+	return r.placeName(p.code)
+}
+
+// placeName has the township too where that is not the reader's: many have a 司法所.
+func (r *reading) placeName(code string) string {
+	if tenant := r.Policy.TenantOf(code); tenant != r.of && tenant != code && tenant != "" {
+		return r.Policy.Name(tenant) + " " + r.Policy.Name(code)
+	}
+	return r.Policy.Name(code)
 }
 
 func spotOf(code string) (lng, lat int64, village string) {

@@ -24,7 +24,7 @@ type UseList struct {
 
 const (
 	mostUses     = 20
-	kindActivity = "activity"
+	kindActivity = "volunteering"
 )
 
 // uses lists a matter under each entry that it chose.

@@ -78,4 +78,8 @@ function begin(l: Line, what: Said['what'], answers?: string) {
 h3 { padding: 6px 8px; border-radius: 4px; background: var(--inset); }
 .line { display: grid; gap: 6px; padding: 7px 8px; border-bottom: 1px solid var(--line); }
 .why { flex: 1 1 200px; }
+@media (max-width: 640px) {
+  .line > p:first-child > :first-child { flex: 1; }
+  .line > p:first-child .why { flex-basis: 100%; order: 1; }
+}
 </style>

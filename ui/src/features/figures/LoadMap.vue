@@ -3,7 +3,7 @@
 import { computed } from 'vue'
 import BarList from '../../shared/BarList.vue'
 import { useBehind, type Schemas } from '../../shared/behind'
-import { cells, height, width } from './cells'
+import { cells, frame } from './cells'
 import { heat, shades } from './heat'
 import { t } from './words'
 
@@ -19,7 +19,7 @@ const others = computed(() => props.places.filter((p) => !p.lng && p.open.n).map
 
 <template>
   <template v-if="drawn.length">
-    <svg :viewBox="`0 0 ${width} ${height}`" role="group" :aria-label="t('where')" :font-size="Math.min(16, 72 / Math.sqrt(drawn.length))">
+    <svg :viewBox="frame(drawn)" role="group" :aria-label="t('where')" :font-size="Math.min(16, 72 / Math.sqrt(drawn.length))">
       <path
         v-for="c in drawn" :key="c.open.code" :d="c.path" :class="{ idle: !c.open.n }" :fill="c.background" role="button"
         :tabindex="c.open.n ? 0 : -1" @click="open(c.open)" @keydown.enter.space.prevent="open(c.open)"

@@ -1,27 +1,30 @@
 <script setup lang="ts">
 // A county adds figures by YAML.
-import { ref, watch } from 'vue'
+import { ref } from 'vue'
 import PageHead from '../../console/parts/PageHead.vue'
 import { api } from '../../shared/api'
-import { DraftKeeper, drafts } from '../../shared/drafts'
 import PlainLoad from '../../shared/PlainLoad.vue'
 import { useResource, useTask } from '../../shared/resource'
 import { example, t } from './words'
 
-const keeper = new DraftKeeper('figures', 'figures')
+// Administrators have no drafts at the box; the text is public, so the tab may keep it.
+const draft = 'figures'
 const text = ref('')
 const { data, problem, load } = useResource(async () => {
-  const [all, [draft]] = await Promise.all([api.get('/figures'), drafts('figures')])
-  text.value = (draft?.data as { text: string } | undefined)?.text ?? all.own
+  const all = await api.get('/figures')
+  text.value = sessionStorage.getItem(draft) ?? all.own
   return all
 })
 const adopted = ref(false)
-watch(text, () => { adopted.value = false })
+function typed() {
+  adopted.value = false
+  sessionStorage.setItem(draft, text.value)
+}
 const { busy, problem: refused, run } = useTask()
 const adopt = () => run(async () => {
   data.value = await api.post('/figures', { body: { text: text.value } })
   adopted.value = true
-  await keeper.forget()
+  sessionStorage.removeItem(draft)
 })
 </script>
 
@@ -33,7 +36,7 @@ const adopt = () => run(async () => {
       <p v-if="!data.writes" class="note">{{ t('elsewhere', { name: data.author }) }}</p>
       <label class="field">
         YAML
-        <textarea v-model="text" rows="22" spellcheck="false" :readonly="!data.writes" @input="keeper.save({ text })" />
+        <textarea v-model="text" rows="22" spellcheck="false" :readonly="!data.writes" @input="typed" />
       </label>
       <p v-if="refused" class="error" role="alert">{{ refused }}</p>
       <p v-if="adopted" class="green" role="status">✓ {{ t('adopted') }}</p>

@@ -2,17 +2,25 @@
 import { Delaunay } from 'd3-delaunay'
 
 type Point = [number, number]
+interface Cell { path: string; corners: Point[]; x: number; y: number }
 export const [width, height] = [560, 440]
 
 /** cells gives each place its outline and the middle of it, always the same. */
-export function cells(places: { lng: number; lat: number }[]): { path: string; x: number; y: number }[] {
+export function cells(places: { lng: number; lat: number }[]): Cell[] {
   const flat = Math.cos((places[0].lat / 1e6) * (Math.PI / 180))
   const room = Math.sqrt((width * height) / Math.max(places.length, 6)) * 0.66
   // Places at one point are moved apart by a hair, and from there as all others.
   let points = places.map((p, i): Point => [p.lng * flat + Math.cos(i), -p.lat + Math.sin(i)])
   for (let round = 0; round < 60; round++) points = apart(fit(points, room * 0.7), room)
   const voronoi = Delaunay.from([...points, ...shore(points, room * 1.1)]).voronoi([0, 0, width, height])
-  return points.map(([x, y], i) => ({ path: voronoi.renderCell(i), x, y }))
+  return points.map(([x, y], i) => ({ path: voronoi.renderCell(i), corners: voronoi.cellPolygon(i) as Point[], x, y }))
+}
+
+/** frame is the part of the picture that the cells take, as a view box. */
+export function frame(all: Cell[]): string {
+  const [xs, ys] = [0, 1].map((axis) => all.flatMap((c) => c.corners.map((p) => p[axis])))
+  const [left, top] = [Math.min(...xs), Math.min(...ys)]
+  return [left, top, Math.max(...xs) - left, Math.max(...ys) - top].join(' ')
 }
 
 /** fit fills the picture up to a margin. */

@@ -1,6 +1,6 @@
 # 志愿服务活动: what an association did, and who took part. Their pages add the hours up;
 # nobody is ranked by them.
-id: activity
+id: volunteering
 version: 1
 level: 2
 title: {zh: 志愿服务活动, en: Activities of volunteers}
