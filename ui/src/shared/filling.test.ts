@@ -1,7 +1,8 @@
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { entered, nextDue, written } from './filling'
 import { notYet, ofEach } from './gates'
 import { following, monthLater } from './group'
+import { setServerTime } from './live'
 import type { DocumentType, Field, Kind } from './types'
 
 const field = (key: string, type: Field['type'], more = {}): Field => ({ key, type, title: { zh: key, en: key }, ...more })
@@ -20,14 +21,13 @@ describe('a form fills in what is known', () => {
     expect(entered([{ field: sessions, required: false }], {})).toEqual({})
   })
   it('takes over into a document what was entered of the same occasion, and has today as its day', () => {
-    vi.useFakeTimers({ now: Date.UTC(2026, 11, 22, 17) }) // the 23rd in UTC+8
+    setServerTime(Date.UTC(2026, 11, 22, 17)) // the 23rd in UTC+8
     const record = { fields: [sessions.fields![0], sessions.fields![1], field('signed_on', 'date', { required: true })] } as DocumentType
     const said = { 'sessions/0/held_at': 1, 'sessions/0/content': '首次', 'sessions/1/held_at': 2, 'sessions/1/content': '再次' }
     const standing = { facts: 'x', ...said }
     expect(written(kind, record, 0, standing)).toEqual({ held_at: 1, content: '首次', signed_on: '2026-12-23' })
     expect(written(kind, record, 5, standing).content).toBe('再次')
     expect(written(kind, { fields: [field('facts', 'text'), field('name', 'text')] } as DocumentType, 0, standing)).toEqual({ facts: 'x' })
-    vi.useRealTimers()
   })
   it('goes on with instalments a month later, each with the same sum', () => {
     expect(['2026-12-15', '2027-01-31', '2027-02-28', '2028-01-30', '2026-04-30'].map(monthLater))
