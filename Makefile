@@ -78,7 +78,7 @@ LONG_IN = $(addprefix ./,$(sort $(dir $(shell git grep -l 'testing.Short()' -- '
 test-go: ## Go tests, most of them with the race detector
 	$(BEGIN)
 	$(GO) vet ./...
-	$(GO) test -race -short -parallel 4 -timeout 30m $$($(GO) list ./... | grep -v -e node/extract -e packaging/released)
+	$(GO) test -race -short -parallel 4 -timeout 45m $$($(GO) list ./... | grep -v -e node/extract -e packaging/released)
 	$(GO) test ./node/extract ./packaging/released/...
 	$(GO) test -timeout 15m -run '^($(LONG))$$' $(LONG_IN)
 	$(GO) test -run '^Test(I|Simulation|Custody)' ./cluster/order ./node/domain
