@@ -407,9 +407,23 @@ func TestAVolunteerFromConsentToErasure(t *testing.T) {
 	if offered := called[registers.RegisterChoices](b, "duty", "listRegisterChoices", "from=force&q=zxm", nil); offered.Found != 1 {
 		t.Errorf("a response is offered %+v", offered)
 	}
+	named := func() (exported, indexed bool) {
+		text, err := b.indexed(activities[0].ID)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return strings.Contains(string(b.exported("volunteering")), "赵小满"), strings.Contains(fmt.Sprint(text), "救援队")
+	}
+	if exported, indexed := named(); !exported || !indexed {
+		t.Errorf("before erasing: exported %v, indexed %v", exported, indexed)
+	}
+	b.eraseNow(b.step("duty", b.must(club.ID), "close", matter.Input{}))
 	b.eraseNow(b.step("duty", b.must(twice[0].ID), "close", matter.Input{}))
 	if err := b.DestroyErased(t.Context()); err != nil {
 		t.Fatal(err)
+	}
+	if exported, indexed := named(); exported || indexed {
+		t.Errorf("after erasing: exported %v, indexed %v", exported, indexed)
 	}
 	for _, r := range activities {
 		if view, err := b.View(b.people["duty"], r.ID); err != nil || view.Fields["helpers/0/name"].V != "（已销毁）" {
