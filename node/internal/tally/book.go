@@ -4,6 +4,8 @@ import (
 	"encoding/binary"
 	"errors"
 	"hash/crc32"
+	"maps"
+	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain/clock"
@@ -17,6 +19,7 @@ import (
 //	h                                    the head
 //	r record                             its facts, so that a change takes back what it added
 //	c figure by days tenant              a block of sums
+//	p figure by days                     those of all tenants together
 //	l tenant time record                 which figures may have a mark then
 type book struct {
 	*store.Annex
@@ -29,6 +32,7 @@ type head struct {
 	Figures []string
 	Change  uint64 // of the store, up to which all is counted
 	AsOf    int64  // when it last had everything
+	Tenants []string
 }
 
 const headKey = "h"
@@ -36,8 +40,12 @@ const headKey = "h"
 func factsKey(id envelope.RecordID) []byte { return append([]byte("r"), id[:]...) }
 
 // blocksKey begins the blocks of all tenants that have a day.
-func blocksKey(id string, by figure.By, day figure.Day) []byte {
-	return binary.BigEndian.AppendUint32(records.KeyOf("c", id, string(by)), uint32(max(day, 0)/blockDays))
+func blocksKey(id string, by figure.By, day figure.Day, pooled bool) []byte {
+	rows := "c"
+	if pooled {
+		rows = "p"
+	}
+	return binary.BigEndian.AppendUint32(records.KeyOf(rows, id, string(by)), uint32(max(day, 0)/blockDays))
 }
 
 func listKey(tenant string, at int64, id envelope.RecordID) []byte {
@@ -76,7 +84,7 @@ type batch struct {
 }
 
 type blockName struct {
-	figure, tenant string
+	figure, tenant string // no tenant: the pool
 	by             figure.By
 	first          figure.Day
 }
@@ -84,6 +92,14 @@ type blockName struct {
 // enter replaces what some records added, and moves the head on.
 func (b *book) enter(c *figure.Catalogue, changed map[envelope.RecordID]figure.Facts, h head) (err error) {
 	w := batch{c, map[string][]byte{}, map[blockName]block{}}
+	h.Tenants = slices.Clone(b.Tenants)
+	for _, x := range changed {
+		for _, m := range x.Marks {
+			if !slices.Contains(h.Tenants, m.Tenant) {
+				h.Tenants = append(h.Tenants, m.Tenant)
+			}
+		}
+	}
 	if w.rows[headKey], err = envelope.Marshal(h); err != nil {
 		return err
 	}
@@ -140,12 +156,31 @@ func (w *batch) count(x *figure.Facts, sign int64) {
 	}
 }
 
+// pools are the blocks of all tenants together. A figure that hangs on the time has none:
+// each tenant is read up to when it was heard.
+func (w *batch) pools() map[blockName]block {
+	pools := map[blockName]block{}
+	for name, more := range w.blocks {
+		if w.figures.Figure(name.figure).Timed() {
+			continue
+		}
+		if name.tenant = ""; pools[name] == nil {
+			pools[name] = block{}
+		}
+		for at, s := range more {
+			pools[name].add(at, s)
+		}
+	}
+	return pools
+}
+
 func (w *batch) addUp(v store.AnnexView) error {
+	maps.Copy(w.blocks, w.pools())
 	for name, more := range w.blocks {
 		if len(more) == 0 {
 			continue
 		}
-		key := append(blocksKey(name.figure, name.by, name.first), name.tenant...)
+		key := append(blocksKey(name.figure, name.by, name.first, name.tenant == ""), name.tenant...)
 		raw, err := v.Get(key)
 		if err != nil {
 			return err

@@ -17,7 +17,7 @@ import (
 const KindSet = "figure_set"
 
 // version is raised with every change of code that counts a record otherwise.
-const version = 1
+const version = 2
 
 // edition is all that the sums depend on beside the records.
 type edition struct {

@@ -23,6 +23,7 @@ type Reader struct {
 	file    store.AnnexView
 	counted []string
 	heard   map[string]int64
+	all     bool               // heard names every tenant that has anything
 	ahead   map[string][]early // by figure
 	err     error
 }
@@ -52,6 +53,7 @@ func (t *Tally) Read(ctx context.Context, heard map[string]int64, read func(*Rea
 		r := &Reader{Catalogue: e.Catalogue, file: file, heard: heard}
 		r.err = decode(file, []byte(headKey), &h)
 		r.AsOf, r.counted = h.AsOf, h.Figures
+		r.all = !slices.ContainsFunc(h.Tenants, func(tenant string) bool { return !r.reads(tenant) })
 		if r.Current = behind == nil && h.Change >= change && h.Edition == e.name; r.Current {
 			r.AsOf, _ = t.box.Clock.Now()
 		}
@@ -91,6 +93,7 @@ type Query struct {
 	Kind   string // "": all
 	By     figure.By
 	Codes  []string // of By; nil: all
+	pooled bool
 }
 
 // Cell is the smallest part of a figure.
@@ -114,6 +117,13 @@ func (q Query) Part(by figure.By, codes ...string) Query {
 	return q
 }
 
+// Pooled lets the cells of a query leave out their tenant, so that a county reads as few
+// of them as a township.
+func (q Query) Pooled() Query {
+	q.pooled = true
+	return q
+}
+
 // Link is the query of the route that lists the rows, for an organisation. Several
 // codes are a unit and those below it.
 func (q Query) Link(of string) string {
@@ -134,7 +144,7 @@ func (q Query) Link(of string) string {
 
 // Sum adds a figure up.
 func (r *Reader) Sum(q Query) (v figure.Value) {
-	r.Each(q, func(c Cell) { v = v.Plus(c.Value) })
+	r.Each(q.Pooled(), func(c Cell) { v = v.Plus(c.Value) })
 	return v
 }
 
@@ -164,7 +174,7 @@ func Sums[K comparable](r *Reader, q Query, key func(Cell) K) map[K]figure.Value
 // Counts adds a count up by its codes.
 func (r *Reader) Counts(q Query) map[string]int64 {
 	out := map[string]int64{}
-	for code, v := range Sums(r, q, Code) {
+	for code, v := range Sums(r, q.Pooled(), Code) {
 		out[code] = v.N
 	}
 	return out
@@ -222,10 +232,17 @@ func (q *Query) takes(tenant, kind, code string) bool {
 
 func (r *Reader) until(tenant string) int64 { return min(r.heard[tenant], r.AsOf) }
 
+func (r *Reader) reads(tenant string) bool {
+	_, ok := r.heard[tenant]
+	return ok
+}
+
 func (r *Reader) cells(f *figure.Figure, q Query, visit func(Cell)) {
-	from, timed := blocksKey(f.ID, q.By, q.From), f.Timed()
-	r.keep(r.file.Each(from, blocksKey(f.ID, q.By, q.To+blockDays), func(key, value []byte) {
-		if _, ours := r.heard[string(key[len(from):])]; !ours {
+	timed := f.Timed()
+	pooled := q.pooled && r.all && q.Tenant == "" && !timed
+	from := blocksKey(f.ID, q.By, q.From, pooled)
+	r.keep(r.file.Each(from, blocksKey(f.ID, q.By, q.To+blockDays, pooled), func(key, value []byte) {
+		if !pooled && !r.reads(string(key[len(from):])) {
 			return
 		}
 		tenant, first, days := string(key[len(from):]), blockDays*figure.Day(binary.BigEndian.Uint32(key[len(from)-4:])), q.Period

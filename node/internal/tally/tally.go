@@ -26,6 +26,7 @@ const (
 	fileNext  = "figures.next"
 
 	followEvery = 30 * time.Second
+	patience    = 30     // seconds that counting stands back while people write without a pause
 	together    = 1000   // changes in one transaction
 	awaited     = 20_000 // changes for which a reader waits; behind more it gets what there is
 )
@@ -69,7 +70,9 @@ func (t *Tally) follow(ctx context.Context) error {
 		case <-ctx.Done():
 			return t.close()
 		case <-time.After(pause):
-			t.box.Quiet(ctx)
+			for range patience {
+				t.box.Quiet(ctx)
+			}
 			left = t.round(0)
 		case read := <-t.asks:
 			left = t.round(awaited)

@@ -5,7 +5,7 @@ import WorkbenchView from './views/WorkbenchView.vue'
 /** featured is the page of an ability that lives in a folder of its own. */
 const featured = (page: Page): RouteRecordRaw => ({
   path: `/${page.path}${page.more ?? ''}`,
-  component: page.phone ? () => import('./FeaturePage.vue') : page.view,
+  component: page.phone ? async () => (await Promise.all([import('./FeaturePage.vue'), page.view()]))[0] : page.view,
   props: page.phone ? { page } : undefined,
   meta: { page },
 })

@@ -75,7 +75,7 @@ func (r *reading) week(id string) LeaderWeek {
 	now := figure.Period{From: figure.Monday(r.today), To: r.today}
 	first := now.From - week
 	days, before := make([]int64, r.today-first+1), int64(0)
-	r.Each(r.Over(id, figure.Period{From: first, To: r.today}), func(c tally.Cell) {
+	r.Each(r.Over(id, figure.Period{From: first, To: r.today}).Pooled(), func(c tally.Cell) {
 		if days[c.Day-first] += c.N; now.Back(week).Has(c.Day) {
 			before += c.N
 		}

@@ -122,9 +122,9 @@ func (r *reading) sums(q tally.Query, by figure.By) map[part]figure.Value {
 	case byTownship:
 		return tally.Sums(r.Reader, q, func(c tally.Cell) part { return part{q.Kind, c.Tenant} })
 	case figure.ByType, figure.BySource:
-		return tally.Sums(r.Reader, q.Part(by), func(c tally.Cell) part { return part{c.Kind, c.Code} })
+		return tally.Sums(r.Reader, q.Part(by).Pooled(), func(c tally.Cell) part { return part{c.Kind, c.Code} })
 	}
-	return tally.Sums(r.Reader, q.Part(by), func(c tally.Cell) part { return part{q.Kind, c.Code} })
+	return tally.Sums(r.Reader, q.Part(by).Pooled(), func(c tally.Cell) part { return part{q.Kind, c.Code} })
 }
 
 func (r *reading) showPart(q tally.Query, by figure.By, p part, v figure.Value) FigureValue {

@@ -43,7 +43,11 @@ func (v *viewer) count(m *monthly, places []string, rows bool) error {
 
 func sums(r *tally.Reader, m report.Month, by figure.By, row func(tally.Cell) string) report.Rows {
 	of := func(column string, m report.Month) map[string]figure.Value {
-		return tally.Sums(r, r.Over(figure.OfColumn(column), figure.PeriodOf(m)).Part(by), row)
+		q := r.Over(figure.OfColumn(column), figure.PeriodOf(m)).Part(by)
+		if by != figure.Total { // else its rows are the townships
+			q = q.Pooled()
+		}
+		return tally.Sums(r, q, row)
 	}
 	out := report.Rows{}
 	for _, column := range report.Columns {
