@@ -166,7 +166,7 @@ func (f *windowFlags) child(ctx context.Context, log *slog.Logger) {
 			run.Stderr = os.Stderr
 			run.Cancel = func() error { return run.Process.Signal(syscall.SIGTERM) }
 			run.WaitDelay = 15 * time.Second
-			err = run.Run()
+			err = runBehind(run)
 		}
 		if ctx.Err() == nil {
 			log.Error("the window ended and begins again", "err", err)

@@ -18,7 +18,7 @@ const report = (what, target, measured, ok) => {
   console.log(`| ${what} | ${target} | ${measured} | ${ok ? '✓' : '✕ missed'} |`)
 }
 
-const { url, window, stop } = await startDemo()
+const { url, window, stop } = await startDemo({ served: wanted.includes('flood') })
 // The wrapper that Debian puts before the browser asks for a GPU.
 const launch = (...flags) =>
   chromium.launch({

@@ -1,25 +1,34 @@
 // A real box with the demo township, for measurements.
 import { spawn } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { until } from './kit.mjs'
 
-/** startDemo gives the address of a fresh box and what ends it. */
-export async function startDemo() {
+/** startDemo gives the address of a fresh box and what ends it. With served it runs as a
+ *  township's does, its window in a process of its own. */
+export async function startDemo({ served = false } = {}) {
   const bin = process.env.FENGQIAO ?? fileURLToPath(new URL('../../bin/fengqiao', import.meta.url))
   const listen = process.env.LISTEN ?? `127.0.0.1:${20_000 + (process.pid % 12_000)}`
   const root = mkdtempSync(join(tmpdir(), 'fengqiao-bench-'))
   const ready = join(root, 'ready.json')
-  const box = spawn(bin, ['demo', '--data', join(root, 'demo'), '--once-ready-file', ready, '--listen', listen], { stdio: 'ignore' })
+  let box = spawn(bin, ['demo', '--data', join(root, 'demo'), '--once-ready-file', ready, '--listen', listen], { stdio: 'ignore' })
+  const end = () => new Promise((r) => (box.exitCode !== null || box.signalCode ? r() : box.once('exit', r).kill('SIGTERM')))
   const stop = async () => {
-    box.kill('SIGTERM')
-    await new Promise((r) => (box.exitCode !== null || box.signalCode ? r() : box.once('exit', r)))
+    await end()
     rmSync(root, { recursive: true, force: true })
   }
   try {
     await until('the demo is ready', () => existsSync(ready), 90_000)
+    if (served) {
+      const { url, window } = JSON.parse(readFileSync(ready, 'utf8'))
+      await end()
+      const data = join(root, 'demo', 'box')
+      renameSync(join(root, 'demo', 'window'), join(data, 'window'))
+      box = spawn(bin, ['serve', '--data', data, '--listen', listen, '--window', new URL(window).host], { stdio: 'ignore' })
+      for (const at of [`${url}/readyz`, window]) await until(`${at} answers`, async () => (await fetch(at).catch(() => null))?.ok)
+    }
   } catch (e) {
     await stop()
     throw e
