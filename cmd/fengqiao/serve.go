@@ -132,7 +132,7 @@ func ownCertificate(dir string, hosts []string) (*node.TLS, error) {
 // same live data whether much or little was allocated since. What the unit says
 // in the variables of the runtime holds instead.
 const (
-	gcPercent   = 200
+	gcPercent   = 400
 	memoryLimit = 300 << 20
 )
 

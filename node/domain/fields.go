@@ -50,7 +50,10 @@ func addItem(seen map[int]bool, group, path string) {
 // FieldAt finds the definition of a path: a field, an item's field
 // (parties/0/name) or a dossier document's (documents/agreement/0/terms).
 func (d *Definition) FieldAt(path string) (*Field, bool) {
-	parts := strings.Split(path, "/")
+	parts := make([]string, 0, 4) // on the stack: every value of every step is looked up
+	for part := range strings.SplitSeq(path, "/") {
+		parts = append(parts, part)
+	}
 	if parts[0] == "documents" && len(parts) == 4 {
 		doc, ok := d.Document(parts[1])
 		if !ok || !isItem(parts[2]) {

@@ -330,7 +330,7 @@ func members(v any, depth int) (n int, err error) {
 	case []any:
 		under = v
 	case map[string]any:
-		n, under = len(v), slices.Collect(maps.Values(v))
+		n, under = len(v), slices.AppendSeq(make([]any, 0, len(v)), maps.Values(v))
 	default:
 		return 0, nil
 	}

@@ -73,10 +73,13 @@ func (c ContentKey) id() envelope.KeyID {
 
 // scope is record, organisation and part in fixed bytes.
 func (c ContentKey) scope() []byte {
-	b := append([]byte{}, c.Record[:]...)
+	b := append(make([]byte, 0, usualData), c.Record[:]...)
 	b = append(b, c.Part)
 	return appendText(b, c.Organisation)
 }
+
+// usualData is room for the associated data of nearly every seal.
+const usualData = 96
 
 func appendText(b []byte, s string) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(len(s)))
@@ -85,7 +88,8 @@ func appendText(b []byte, s string) []byte {
 
 // fieldData ties a sealed value to its place: record, kind, path and part.
 func fieldData(record envelope.RecordID, definition, path string, part uint8) []byte {
-	b := append([]byte("fengqiao/field/1\x00"), record[:]...)
+	b := append(make([]byte, 0, usualData), "fengqiao/field/1\x00"...)
+	b = append(b, record[:]...)
 	b = append(b, part)
 	b = appendText(b, definition)
 	return appendText(b, path)
@@ -108,10 +112,11 @@ func (c ContentKey) Open(definition string, f envelope.SealedField) (string, err
 
 // Seal encrypts with XChaCha20-Poly1305: algorithm, 24-byte nonce, ciphertext.
 func Seal(key Key, plain, data []byte) []byte {
-	nonce := make([]byte, chacha20poly1305.NonceSizeX)
-	fill(nonce)
-	out := append([]byte{envelope.XChaCha20Poly1305}, nonce...)
-	return aead(key).Seal(out, nonce, plain, data)
+	const head = 1 + chacha20poly1305.NonceSizeX
+	out := make([]byte, head, head+len(plain)+chacha20poly1305.Overhead)
+	out[0] = envelope.XChaCha20Poly1305
+	fill(out[1:])
+	return aead(key).Seal(out, out[1:], plain, data)
 }
 
 // Open decrypts what Seal wrote.

@@ -4,7 +4,6 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"math"
-	"slices"
 	"strings"
 	"time"
 
@@ -46,7 +45,11 @@ const (
 // KeyOf joins the parts of a prefix; every part ends with a zero byte, so
 // that no part can run into the next.
 func KeyOf(parts ...string) []byte {
-	var b []byte
+	size := len(parts)
+	for _, p := range parts {
+		size += len(p)
+	}
+	b := make([]byte, 0, size)
 	for _, p := range parts {
 		b = append(b, p...)
 		b = append(b, sep)
@@ -55,7 +58,7 @@ func KeyOf(parts ...string) []byte {
 }
 
 func At(prefix []byte, when int64, id envelope.RecordID) []byte {
-	b := binary.BigEndian.AppendUint64(slices.Clip(prefix), uint64(when))
+	b := binary.BigEndian.AppendUint64(append(make([]byte, 0, len(prefix)+8+len(id)), prefix...), uint64(when))
 	return append(b, id[:]...)
 }
 
