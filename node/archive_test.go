@@ -3,6 +3,9 @@ package node_test
 import (
 	"context"
 	"errors"
+	"fmt"
+	"os"
+	"slices"
 	"testing"
 	"time"
 
@@ -106,4 +109,82 @@ func TestCountyReadsWhatTownshipsFiled(t *testing.T) {
 		}
 		return false
 	})
+}
+
+// TestFaultLargeArchive: 5,000 filed cases are all found at the county. It says how long a
+// search takes there and at home.
+func TestFaultLargeArchive(t *testing.T) {
+	if os.Getenv("FENGQIAO_FAULTS") != "full" {
+		t.Skip("part of make faults")
+	}
+	const cases = 5000
+	county, a := newCountyBox(t, countyCode), newCountyBox(t, townA)
+	officer := county.person(t, "xianji", domain.Grant{Role: domain.RoleCountyOfficer, Organisation: countyCode})
+	system := county.person(t, "xitong", domain.Grant{Role: domain.RoleSystemAdmin, Organisation: countyCode})
+	justice := a.person(t, "sifa", domain.Grant{Role: domain.RoleJusticeOfficer, Organisation: townA})
+	federate(t, county, a)
+	until(t, "the county does not go by the new rules", func() bool { return a.Box.Level() == 2 })
+	if _, err := county.Box.Create(t.Context(), system, "case_archive", "", service.Input{}); err != nil {
+		t.Fatal(err)
+	}
+	for i := range cases {
+		fields := map[string]any{"title": "排水纠纷", "type": "0101", "source": "application", "committee": townA,
+			"facts": fmt.Sprintf("第 %d 户的雨水倒灌进邻居的地窖", i)}
+		if _, err := a.Box.Create(t.Context(), a.Box.Technician(), "mediation", "import", service.Input{Fields: fields}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	search := func(b *countyBox, who service.Caller) (int64, time.Duration) {
+		began := time.Now()
+		out, err := b.Box.Search(t.Context(), who, service.SearchQuery{Text: "倒灌"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return int64(out.Total), time.Since(began)
+	}
+	until(t, "the county does not find all", func() bool {
+		found, _ := search(county, officer)
+		return a.Box.Supervise(t.Context()) == nil && found == cases
+	})
+	var there, home []time.Duration
+	for range 201 {
+		_, x := search(county, officer)
+		_, y := search(a, justice)
+		there, home = append(there, x), append(home, y)
+	}
+	slices.Sort(there)
+	slices.Sort(home)
+	t.Logf("p50 of a search: %v at the county, %v at home", there[100], home[100])
+}
+
+// TestTwoTownshipsAddTheSame: of what both put into the shared library apart, each is
+// offered its own, and a third the older one.
+func TestTwoTownshipsAddTheSame(t *testing.T) {
+	t.Parallel()
+	county, a, b := newCountyBox(t, countyCode), newCountyBox(t, townA), newCountyBox(t, townB)
+	boxes, answers := []*countyBox{county, a, b}, map[*countyBox]string{}
+	leaders := map[*countyBox]service.Caller{}
+	for _, box := range boxes {
+		leaders[box] = box.person(t, "lingdao", domain.Grant{Role: domain.RoleLeader, Organisation: box.Box.Organisation()})
+	}
+	federate(t, county, a, b)
+	until(t, "the county does not go by the new rules", func() bool { return a.Box.Level() == 2 && b.Box.Level() == 2 })
+	converge(t, time.Minute, boxes...)
+	for _, box := range boxes[1:] {
+		r, err := box.Box.Create(t.Context(), leaders[box], "reference", "", service.Input{Fields: map[string]any{
+			"title": "民法典第二百九十条", "class": "law", "content": "相邻用水、排水"}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		answers[box] = r.ID.String()
+		converge(t, time.Minute, boxes...)
+	}
+	answers[county] = answers[a]
+	for box, want := range answers {
+		var page struct{ Items []struct{ ID string } }
+		err := box.Box.Call(t.Context(), leaders[box], "listRegisterEntries", map[string]string{"register": "reference"}, nil, &page)
+		if err != nil || len(page.Items) != 1 || page.Items[0].ID != want {
+			t.Errorf("%s lists %v, not %s: %v", box.Box.Organisation(), page.Items, want, err)
+		}
+	}
 }

@@ -7,14 +7,16 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 )
 
+const lastInMenu = 9
+
 // register checks what registers alone have: who reads an entry, its name, and
 // what no two entries share.
 func (v *validator) register() {
 	d := v.def
 	if d.Family != domain.FamilyRegister {
-		if len(d.Readers)+len(d.Unique)+len(d.Beside)+len(d.Proposes)+len(d.Shared) > 0 {
-			v.bad("readers", "readers、unique、beside、proposes 和 shared 只用于台账（family: register）",
-				"Only a register has readers, unique, beside, proposes and shared.")
+		if len(d.Readers)+len(d.Unique)+len(d.Beside)+len(d.Proposes)+len(d.Shared) > 0 || d.Menu != 0 {
+			v.bad("readers", "readers、unique、beside、menu、proposes 和 shared 只用于台账（family: register）",
+				"Only a register has readers, unique, beside, menu, proposes and shared.")
 		}
 		return
 	}
@@ -40,6 +42,9 @@ func (v *validator) register() {
 		if _, ok := d.State(state); !ok {
 			v.bad(fmt.Sprintf("shared[%d]", i), "没有状态 "+state, "There is no state "+state+".")
 		}
+	}
+	if d.Menu < 0 || d.Menu > lastInMenu {
+		v.bad("menu", "menu 是菜单里的位置，1 至 9", "menu is a place in the menu, from 1 to 9.")
 	}
 	if d.Restricted != nil {
 		v.bad("restricted", "台账由 readers 决定谁能看，不设 restricted", "Who reads a register is said by readers, not by restricted.")

@@ -76,6 +76,8 @@ type Definition struct {
 	// Beside names another register: wherever a matter chooses from that one, it
 	// chooses from this one as well.
 	Beside string `yaml:"beside" json:"beside,omitempty"`
+	// Menu gives a register a line of its own in the menu of matters, at this place.
+	Menu int `yaml:"menu" json:"menu,omitempty"`
 	// Proposes says for what a step asks which field of a fitting entry answers:
 	// assigned with an account, to with a unit.
 	Proposes map[string]string `yaml:"proposes" json:"proposes,omitempty"`

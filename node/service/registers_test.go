@@ -432,3 +432,43 @@ func TestAVolunteerFromConsentToErasure(t *testing.T) {
 	}
 	b.check()
 }
+
+func (b *testBox) entries(register, show string) []registers.RegisterEntry {
+	b.t.Helper()
+	page, err := ask[registers.RegisterPage](b, "duty", "listRegisterEntries", map[string]string{"register": register, "show": show})
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	return page.Items
+}
+
+// TestEnteredTwice: what came to stand twice past the guard is offered once, and stands
+// before the desk until it is merged.
+func TestEnteredTwice(t *testing.T) {
+	b := newTestBox(t)
+	enter := func() *domain.Record {
+		b.clock.advance(time.Minute)
+		r, err := b.Create(t.Context(), b.people["duty"], "force", "", matter.Input{Fields: map[string]any{
+			"title": "镇防汛仓库", "type": "store", "phone": "13800001234", "village": township}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return r
+	}
+	first := b.step("duty", enter(), "close", matter.Input{})
+	b.entries("force", "")
+	second := enter()
+	b.step("duty", first, "reopen", matter.Input{})
+	if due := b.entries("force", "due"); len(due) != 1 || due[0].ID != second.ID.String() || due[0].Twin != first.ID.String() {
+		t.Errorf("to be merged: %+v", due)
+	}
+	offered, err := ask[registers.RegisterChoices](b, "grid", "listRegisterChoices", map[string]string{"from": "force"})
+	if err != nil || len(offered.Items) != 1 || offered.Items[0].ID != first.ID.String() {
+		t.Errorf("offered: %+v, %v", offered, err)
+	}
+	b.clock.advance(time.Minute)
+	b.step("duty", second, "merge_into", matter.Input{Inputs: map[string]any{"record": first.ID.String(), "reason": "same_matter"}})
+	if all := b.entries("force", ""); len(all) != 1 || all[0].Twin != "" {
+		t.Errorf("after the merge: %+v", all)
+	}
+}

@@ -4,6 +4,7 @@ import { DocumentAdd, DocumentChecked, House, Tickets } from '@element-plus/icon
 import type { Component } from 'vue'
 import { pages, type Page } from '../shared/features'
 import { say, t } from '../shared/i18n'
+import { useReference } from '../shared/stores/reference'
 import type { useSession } from '../shared/stores/session'
 
 export interface Entry {
@@ -16,9 +17,22 @@ export interface Entry {
   count?: number
 }
 
+/** registers are those that ask for a line of their own. */
+function registers(session: ReturnType<typeof useSession>): Page[] {
+  const all = pages.find((p) => p.path === 'registers')!
+  return (useReference().catalogue?.kinds ?? [])
+    .filter((k) => k.menu && session.has(...(k.readers ?? []), ...k.steps.flatMap((s) => (s.effect === 'amend' ? s.roles : []))))
+    .map((k) => ({ ...all, path: `registers?register=${k.id}`, title: k.title, place: k.menu, initials: '' }))
+}
+
+/** currentOf is the line that stands for an address: the longest that it begins with. */
+export const currentOf = (lines: Entry[], address: string) =>
+  lines.map((e) => e.to).filter((to) => address.startsWith(to) && /^([/?&#]|$)/.test(address.slice(to.length)))
+    .sort((a, b) => b.length - a.length)[0]
+
 /** featured are the pages of abilities that live in folders of their own. */
 const featured = (session: ReturnType<typeof useSession>, at: Page['at']): Entry[] =>
-  pages.filter((p) => p.at === at && p.may?.(session)).sort((a, b) => (a.place ?? 0) - (b.place ?? 0))
+  [...pages, ...registers(session)].filter((p) => p.at === at && p.may?.(session)).sort((a, b) => (a.place ?? 0) - (b.place ?? 0))
     .map((p) => ({ to: `/${p.path}`, initials: p.initials ?? '', text: say(p.title), icon: p.icon }))
 
 /** personal stand with the person's name. */

@@ -4167,6 +4167,7 @@ export interface components {
             state_title: string;
             step?: string;
             title: string;
+            twin?: string;
         };
         RegisterForm: {
             beside?: string;
@@ -4175,6 +4176,7 @@ export interface components {
             id?: string;
             keepers: string[];
             like: string;
+            menu?: number;
             readers: string[];
             retired?: boolean;
             title: string;

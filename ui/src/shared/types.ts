@@ -163,6 +163,9 @@ export interface Kind {
   search: { type?: string }
   /** tables of its own, beside the catalogue's. */
   tables?: { id: string; codes: Option[] }[]
+  /** menu is the place of a register's own line in the menu, for its readers and keepers. */
+  menu?: number
+  readers?: string[]
   /** proposes says of a register what a form asks, and which field of an entry answers. */
   proposes?: Record<string, string>
 }

@@ -48,7 +48,7 @@ func (b *Registers) choices(c *route.Call, _ route.None) (RegisterChoices, error
 		if !known || !policy.IsRegister(def) || retired(def) || !b.reads(c.Caller, def, custodian) {
 			continue
 		}
-		found, err := b.found(c.Context, def, custodian, c.Query("q"), func(e *entry) bool { return e.open })
+		found, err := b.found(c.Context, def, custodian, c.Query("q"), func(e *entry) bool { return e.open && e.twin == nil })
 		if err != nil {
 			return out, err
 		}

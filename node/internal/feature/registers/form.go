@@ -26,6 +26,7 @@ type RegisterForm struct {
 	Readers []string    `json:"readers" required:"true" maxItems:"12"`
 	Days    int64       `json:"days" required:"true" minimum:"7" maximum:"1095"` // until somebody looks at an entry again
 	Beside  string      `json:"beside,omitempty" maxLength:"80"`                 // matters offer it where they offer this one
+	Menu    int         `json:"menu,omitempty" minimum:"0" maximum:"9"`          // its place in the menu; 0 for none
 	Fields  []FormField `json:"fields" required:"true" maxItems:"40"`
 	Retired bool        `json:"retired,omitempty"` // entries are read, and no more is entered or changed
 }
@@ -105,7 +106,7 @@ const usualDays = 180 // where a register says nothing
 
 // formOf describes a register that there is.
 func formOf(def *domain.Definition, lang string) RegisterForm {
-	out := RegisterForm{ID: def.ID, Like: def.ID, Title: def.Title.In(lang), Beside: def.Beside, Fields: []FormField{}}
+	out := RegisterForm{ID: def.ID, Like: def.ID, Title: def.Title.In(lang), Beside: def.Beside, Menu: def.Menu, Fields: []FormField{}}
 	out.Readers = append([]string{}, def.Readers...)
 	for _, s := range def.Steps {
 		if s.Effect == domain.Amend {

@@ -35,6 +35,7 @@ type formText struct {
 	ID, Title              string
 	Version                uint32
 	Beside                 string
+	Menu                   int
 	Keepers, Readers       []string
 	Hands                  []string // keepers beside desk and leaders
 	Importers              []string
@@ -48,7 +49,7 @@ type formText struct {
 func (w *formWriter) write() string {
 	f := w.form
 	desk := []string{domain.RoleDutyOfficer, domain.RoleLeader}
-	out := formText{ID: quoted(w.id), Title: w.title(f.Title), Version: w.version, Beside: f.Beside, Days: f.Days}
+	out := formText{ID: quoted(w.id), Title: w.title(f.Title), Version: w.version, Beside: f.Beside, Menu: f.Menu, Days: f.Days}
 	out.Keepers = slices.Compact(slices.Sorted(slices.Values(append(desk, f.Keepers...))))
 	out.Hands = slices.DeleteFunc(slices.Clone(out.Keepers), func(role string) bool { return slices.Contains(desk, role) })
 	out.Readers = slices.Compact(slices.Sorted(slices.Values(append(slices.Clone(f.Readers), out.Keepers...))))

@@ -25,7 +25,8 @@ type pool struct {
 	home    string // tenant whose people read it
 	mu      sync.Mutex
 	entries map[envelope.RecordID]*entry
-	unique  map[string]envelope.RecordID // of entries in use, by what no two may share
+	same    map[string][]*entry          // those in use, by what no two may share
+	moved   []string                     // keys of same that changed since twins were paired
 	claims  map[string]envelope.RecordID // of entries that were just written and stand in no list yet
 }
 
@@ -47,6 +48,8 @@ type entry struct {
 	values  map[string]any // of its fields, codes as they are
 	words   string         // by which it is found, in small letters
 	key     string         // what no other entry may share
+	created int64
+	twin    *entry // the one that answers, where two boxes entered the same apart
 }
 
 func (b *Registers) pool(custodian, kind string) *pool {
@@ -57,7 +60,7 @@ func (b *Registers) pool(custodian, kind string) *pool {
 		b.pools[key] = &pool{
 			home:    custodian,
 			entries: map[envelope.RecordID]*entry{},
-			unique:  map[string]envelope.RecordID{},
+			same:    map[string][]*entry{},
 			claims:  map[string]envelope.RecordID{},
 		}
 	}
@@ -69,6 +72,7 @@ func (b *Registers) pool(custodian, kind string) *pool {
 // after a change of this box's own.
 func (b *Registers) refresh(p *pool, def *domain.Definition, custodian string, recent bool) error {
 	there := map[envelope.RecordID]bool{}
+	defer p.pairTwins()
 	rows := b.Sweep(false, b.listsOf(def, custodian)...)
 	for {
 		hit, more, err := rows.Next()
@@ -90,8 +94,11 @@ func (b *Registers) refresh(p *pool, def *domain.Definition, custodian string, r
 			return err
 		}
 	}
-	maps.DeleteFunc(p.entries, func(id envelope.RecordID, _ *entry) bool { return !there[id] })
-	maps.DeleteFunc(p.unique, func(_ string, id envelope.RecordID) bool { return !there[id] })
+	for id := range p.entries {
+		if !there[id] {
+			p.drop(id)
+		}
+	}
 	maps.DeleteFunc(p.claims, func(_ string, id envelope.RecordID) bool { return there[id] })
 	return nil
 }
@@ -112,8 +119,11 @@ func (b *Registers) listsOf(def *domain.Definition, custodian string) [][]byte {
 }
 
 func (p *pool) drop(id envelope.RecordID) {
-	if old := p.entries[id]; old != nil && p.unique[old.key] == id {
-		delete(p.unique, old.key)
+	if old := p.entries[id]; old != nil && old.open && old.key != "" {
+		p.moved = append(p.moved, old.key)
+		if p.same[old.key] = slices.DeleteFunc(p.same[old.key], func(e *entry) bool { return e == old }); len(p.same[old.key]) == 0 {
+			delete(p.same, old.key)
+		}
 	}
 	delete(p.entries, id)
 }
@@ -136,19 +146,19 @@ func (b *Registers) reread(p *pool, id envelope.RecordID, changed int64) error {
 		return err
 	}
 	if r.Custodian != p.home { // others look after it
-		e.from, e.due, e.key = r.Custodian, records.NoDue, ""
+		e.from, e.due = r.Custodian, records.NoDue
 	}
 	p.drop(id)
 	e.changed = changed
 	p.entries[id] = e
 	if e.open && e.key != "" {
-		p.unique[e.key] = id
+		p.same[e.key], p.moved = append(p.same[e.key], e), append(p.moved, e.key)
 	}
 	return nil
 }
 
 func (b *Registers) entryOf(def *domain.Definition, r *domain.Record) (*entry, error) {
-	e := &entry{id: r.ID, state: r.State, open: records.IsOpen(def, r), due: records.NoDue, hand: r.Reporter}
+	e := &entry{id: r.ID, state: r.State, open: records.IsOpen(def, r), due: records.NoDue, hand: r.Reporter, created: r.CreatedAt}
 	for _, step := range r.Steps {
 		if !step.Actor.User.IsZero() {
 			e.hand = step.Actor.Organisation
@@ -208,12 +218,12 @@ func uniqueKey(def *domain.Definition, values map[string]any) string {
 }
 
 // find gives the entries that hold every word, those first whose name begins
-// with what was typed.
+// with what was typed. Another tenant's twin is left out.
 func (p *pool) find(typed string, wanted func(*entry) bool) []*entry {
 	words := strings.Fields(strings.ToLower(typed))
 	var out []*entry
 	for _, e := range p.entries {
-		if wanted(e) && !slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(e.words, w) }) {
+		if (e.twin == nil || e.from == "") && wanted(e) && !slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(e.words, w) }) {
 			out = append(out, e)
 		}
 	}

@@ -3,9 +3,11 @@
 package registers
 
 import (
+	"context"
 	"embed"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -34,7 +36,25 @@ func New(below *view.Views) *Registers {
 	b.Added.Lists = append(b.Added.Lists, ledger.Lists{Part: "registers", Version: 2, Of: uses, Feeds: wantedErased})
 	b.Abilities = append(b.Abilities, matter.Ability{Guard: b.guardTwice, Beside: b.handOver})
 	b.Added.Erasing = append(b.Added.Erasing, b.strike)
+	b.Added.Loops = append(b.Added.Loops, ledger.Loop{Every: time.Minute, Run: b.readAhead})
 	return b
+}
+
+// readAhead reads after a start or an import what the first keystroke would wait for.
+func (b *Registers) readAhead(ctx context.Context) error {
+	p := b.Policy.Load()
+	for _, tenant := range p.SeatsOf(b.ID.Origin(), b.Organisation()) {
+		for _, id := range p.Registers() {
+			def, _, _ := p.Kind(id)
+			pool := b.pool(tenant, id)
+			pool.mu.Lock()
+			err := b.refresh(pool, def, tenant, false)
+			if pool.mu.Unlock(); err != nil || ctx.Err() != nil {
+				return err
+			}
+		}
+	}
+	return nil
 }
 
 // wantedErased are the records of which version 1 left entries off the list of what is to be erased.

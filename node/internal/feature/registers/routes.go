@@ -54,6 +54,7 @@ type RegisterEntry struct {
 	Late       bool     `json:"late,omitempty"`    // that time is over
 	Keeper     string   `json:"keeper,omitempty"`  // unit that looks at it then
 	Step       string   `json:"step,omitempty"`    // by which the caller says that it is still right
+	Twin       string   `json:"twin,omitempty"`    // the entry that says the same, into which this one is to be merged
 }
 
 const (
@@ -140,7 +141,7 @@ func (b *Registers) list(c *route.Call, _ route.None) (RegisterList, error) {
 		item := Register{ID: id, Title: def.Title.In(c.Caller.Lang), Entries: len(found),
 			MayAdd: mayAdd(c.Caller, def), Places: hasPlaces(def), Retired: retired(def)}
 		for _, e := range found {
-			if e.due <= now && !item.Retired {
+			if e.isDue(now) && !item.Retired {
 				item.Due++
 			}
 		}
@@ -148,6 +149,8 @@ func (b *Registers) list(c *route.Call, _ route.None) (RegisterList, error) {
 	}
 	return out, nil
 }
+
+func (e *entry) isDue(now int64) bool { return e.due <= now || e.twin != nil }
 
 func mayAdd(c policy.Caller, def *domain.Definition) bool {
 	for _, g := range c.Grants {
@@ -186,7 +189,7 @@ func (b *Registers) entries(c *route.Call, _ route.None) (RegisterPage, error) {
 	found, err := b.found(c.Context, def, custodian, c.Query("q"), func(e *entry) bool {
 		switch c.Query("show") {
 		case "due":
-			return e.open && e.due <= now
+			return e.open && e.isDue(now)
 		case "closed":
 			return !e.open
 		}
@@ -208,6 +211,9 @@ func (b *Registers) entries(c *route.Call, _ route.None) (RegisterPage, error) {
 		line := RegisterEntry{ID: e.id.String(), Title: e.title, Closed: !e.open, StateTitle: view.StateTitle(def, e.state)}
 		if e.due != records.NoDue {
 			line.LookBy, line.Late = e.due, e.due <= now
+		}
+		if e.twin != nil {
+			line.Twin = e.twin.id.String()
 		}
 		keepers.say(&line, c.Caller, e)
 		for _, column := range out.Columns {

@@ -1,7 +1,10 @@
 package registers
 
 import (
+	"bytes"
+	"cmp"
 	"maps"
+	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -37,7 +40,7 @@ func (b *Registers) guardTwice(t *matter.Turn, d *matter.Draft, r *domain.Record
 		values[text.Path] = text.Value
 	}
 	key := uniqueKey(d.Def, values)
-	same, there := pool.unique[key]
+	same, there := pool.own(key)
 	if !there {
 		same, there = b.claimed(pool, key)
 	}
@@ -50,6 +53,31 @@ func (b *Registers) guardTwice(t *matter.Turn, d *matter.Draft, r *domain.Record
 	title := records.Text(values[domain.FieldTitle])
 	wrong.Add(d.Def.Unique[0], "twice", "“"+title+"”已在台账中，请修改原有条目",
 		"“"+title+"” stands in the register already. Change that entry.")
+}
+
+// pairTwins lets one entry answer for those that boxes entered apart: one's own before
+// another tenant's, then the oldest.
+func (p *pool) pairTwins() {
+	for _, key := range p.moved {
+		twins := p.same[key]
+		slices.SortFunc(twins, func(x, y *entry) int {
+			return cmp.Or(cmp.Compare(min(len(x.from), 1), min(len(y.from), 1)), cmp.Compare(x.created, y.created), bytes.Compare(x.id[:], y.id[:]))
+		})
+		for i, e := range twins {
+			if e.twin = nil; i > 0 {
+				e.twin = twins[0]
+			}
+		}
+	}
+	p.moved = nil
+}
+
+// own is the tenant's entry that has a key.
+func (p *pool) own(key string) (id envelope.RecordID, there bool) {
+	if all := p.same[key]; len(all) > 0 && all[0].from == "" {
+		return all[0].id, true
+	}
+	return id, false
 }
 
 // claimed finds an entry that was written a moment ago. One whose request was

@@ -16,7 +16,7 @@ import SheetOffer from '../../features/duty/SheetOffer.vue'
 import { here } from '../here'
 import { keysOf, letters, shortcutOf } from '../keys'
 import { CommandPalette, HelpOverlay } from '../later'
-import { entries, personal } from '../nav'
+import { currentOf, entries, personal } from '../nav'
 import { nextTheme, theme } from '../theme'
 import BellBar from './BellBar.vue'
 
@@ -69,7 +69,8 @@ function again() {
 }
 
 const own = computed(() => personal(session)[0])
-const current = (to: string) => (to === '/' ? route.path === '/' : route.path.startsWith(to))
+const menu = computed(() => entries(session, decisions.count))
+const current = computed(() => currentOf(menu.value.flatMap((g) => g.items), route.fullPath))
 </script>
 
 <template>
@@ -81,14 +82,14 @@ const current = (to: string) => (to === '/' ? route.path === '/' : route.path.st
         <span><b>{{ session.session!.box.organisation_name }}</b>{{ t('app.name') }}</span>
       </p>
       <nav :aria-label="t('nav.main')">
-        <template v-for="group in entries(session, decisions.count)" :key="group.title">
+        <template v-for="group in menu" :key="group.title">
           <p class="group">{{ group.title }}</p>
           <RouterLink
             v-for="e in group.items"
             :key="e.to"
             :to="e.to"
-            :class="{ current: current(e.to) }"
-            :aria-current="current(e.to) ? 'page' : undefined"
+            :class="{ current: current === e.to }"
+            :aria-current="current === e.to ? 'page' : undefined"
           >
             <el-icon :size="18" aria-hidden="true"><component :is="e.icon" /></el-icon>
             <span class="grow">{{ e.text }}</span>

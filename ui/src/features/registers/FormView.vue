@@ -26,6 +26,7 @@ const done = ref('')
 const errors = ref<Record<string, string>>({})
 const { busy, problem, run } = useTask()
 
+const places = { menuNone: 0, menuFirst: 1, menuBehind: 4, menuLast: 9 }
 const desk = ['duty_officer', 'leader'] // see to every register
 const office = (role: string) => !role.endsWith('_admin') && role !== 'county_officer'
 const roles = computed(() => reference.table('role').filter((r) => office(r.code)))
@@ -98,6 +99,12 @@ function move(i: number, by: number) {
         {{ t('formBeside') }}
         <el-select v-model="form.beside" clearable>
           <el-option v-for="k in all.filter((x) => !own(x.id))" :key="k.id" :value="k.id" :label="say(k.title)" />
+        </el-select>
+      </label>
+      <label>
+        {{ t('formMenu') }}
+        <el-select id="r-menu" :model-value="form.menu ?? 0" @change="(place: number) => (form!.menu = place)">
+          <el-option v-for="(place, name) in places" :key="name" :value="place" :label="t(name)" />
         </el-select>
       </label>
     </div>

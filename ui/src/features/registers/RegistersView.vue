@@ -10,6 +10,7 @@ import PageHead from '../../console/parts/PageHead.vue'
 import { api } from '../../shared/api'
 import { dateTime } from '../../shared/format'
 import { useResource, useTask } from '../../shared/resource'
+import { useSession } from '../../shared/stores/session'
 import { useWorkbench } from '../../shared/stores/workbench'
 import { t } from './words'
 
@@ -17,6 +18,7 @@ type Show = 'open' | 'due' | 'closed'
 
 const route = useRoute()
 const router = useRouter()
+const session = useSession()
 const workbench = useWorkbench()
 const tick = () => workbench.tick
 const registers = useResource(() => api.get('/registers'), [tick])
@@ -47,10 +49,11 @@ function added() {
   adding.value = false
   void again()
 }
-const confirm = (id: string, step: string) => run(async () => {
-  await api.post('/records/{id}/steps/{step}', { path: { id, step }, body: {} })
+const confirm = (id: string, step: string, inputs = {}) => run(async () => {
+  await api.post('/records/{id}/steps/{step}', { path: { id, step }, body: { inputs } })
   await again()
 })
+const merge = (id: string, record: string) => confirm(id, 'merge_into', { record, reason: 'same_matter' })
 </script>
 
 <template>
@@ -111,12 +114,16 @@ const confirm = (id: string, step: string) => run(async () => {
               <template v-else>{{ cell }}</template>
             </td>
             <td class="num">
-              <b v-if="e.late" class="amber">▲ {{ t('late') }}</b>
+              <b v-if="e.twin" class="amber">▲ {{ t('twin') }}</b>
+              <b v-else-if="e.late" class="amber">▲ {{ t('late') }}</b>
               <template v-else-if="e.look_by">{{ dateTime(e.look_by).slice(0, 10) }}</template>
             </td>
             <td>
               {{ e.keeper }}
-              <el-button v-if="e.step" size="small" :loading="busy" @click="confirm(e.id, e.step)">✓ {{ t('confirm') }}</el-button>
+              <el-button v-if="e.twin && session.has('duty_officer', 'leader')" size="small" :loading="busy" @click="merge(e.id, e.twin)">
+                {{ t('mergeTwin') }}
+              </el-button>
+              <el-button v-else-if="e.step" size="small" :loading="busy" @click="confirm(e.id, e.step)">✓ {{ t('confirm') }}</el-button>
             </td>
           </tr>
         </tbody>
