@@ -26,7 +26,8 @@ const (
 	fileNext  = "figures.next"
 
 	followEvery = 30 * time.Second
-	patience    = 30     // seconds that counting stands back while people write without a pause
+	patience    = 30     // seconds that counting stands back while changes pour in
+	pouring     = 100    // changes a second
 	together    = 1000   // changes in one transaction
 	awaited     = 20_000 // changes for which a reader waits; behind more it gets what there is
 )
@@ -64,15 +65,14 @@ func (t *Tally) health() []health.Check {
 
 // follow counts now and then, and when somebody wants to read, until the box closes.
 func (t *Tally) follow(ctx context.Context) error {
+	var seen look
 	for pause := followEvery; ; {
 		var left uint64
 		select {
 		case <-ctx.Done():
 			return t.close()
 		case <-time.After(pause):
-			for range patience {
-				t.box.Quiet(ctx)
-			}
+			t.standBack(ctx, &seen)
 			left = t.round(0)
 		case read := <-t.asks:
 			left = t.round(awaited)
@@ -80,6 +80,31 @@ func (t *Tally) follow(ctx context.Context) error {
 		}
 		if pause = followEvery; left > 0 {
 			pause = time.Millisecond
+		}
+	}
+}
+
+// look is how far the store was at a time.
+type look struct {
+	head uint64
+	at   time.Time
+}
+
+// standBack waits while people, an import or the county's order keep the box busy.
+func (t *Tally) standBack(ctx context.Context, last *look) {
+	for range patience {
+		head, err := t.box.Store.Head()
+		calm := err != nil || float64(head-last.head) < max(1, pouring*time.Since(last.at).Seconds()) // the round says what failed
+		if *last = (look{head, time.Now()}); calm {
+			return
+		}
+		select {
+		case <-time.After(time.Second):
+		case <-ctx.Done():
+			return
+		case read := <-t.asks:
+			t.round(awaited)
+			close(read)
 		}
 	}
 }
