@@ -131,8 +131,13 @@ bin/bench: $(BIN) $(shell git ls-files packaging/bench 2>/dev/null)
 
 BENCH ?= tmp/bench
 
-judges: build setup-e2e ## what others judge, fetched for it: Lighthouse on the pages of the public window
-	cd packaging/judges && npm ci --silent && node window.mjs
+JUDGES := khal slapd sip-tester poppler-utils poppler-data ruby ruby-httparty ruby-rspec libmoo-perl libmoox-types-mooselike-perl \
+	libxml-simple-perl libwww-perl libdatetime-format-w3cdtf-perl libpath-tiny-perl libtry-tiny-perl
+
+# OPEN311_VALIDATOR and FIXMYSTREET name checkouts of SeeClickFix/open311-validator and mysociety/fixmystreet
+judges: build setup-e2e ## what others judge, fetched for it: the public window, and the door for machines
+	@dpkg -s $(JUDGES) >/dev/null 2>&1 || DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $(JUDGES) >/dev/null
+	cd packaging/judges && npm ci --silent --ignore-scripts && node door.mjs && node window.mjs
 
 bench: bin/bench setup-e2e ## durable creates beside PocketBase, accepted to drawn, packages; figures go to packaging/bench/README.md
 	bin/bench create -binary $(BIN) -dir $(BENCH) $(if $(BEFORE),-before $(BEFORE))

@@ -137,10 +137,10 @@ var doors = map[string][]string{
 // those of lower rows; abilities, all in one row, know nothing of one another.
 // node/service puts them together, and nobody else enters them.
 var layers = []string{
-	"errs", "health", "records",
+	"errs", "health", "records", "pdf",
 	"countylink diskspace figure media passwords printing timesource wire",
 	"window",
-	"policy sessions", "route", "ledger", "lookup", "custody", "files", "matter", "tally", "view", "feature",
+	"policy sessions", "route", "ledger", "lookup", "custody", "files", "matter", "tally", "view", "door", "feature",
 }
 
 // ground are the packages of node that every layer may use.
@@ -207,6 +207,10 @@ var owners = map[string][]string{
 	"github.com/klauspost/compress": {"backup", "cluster/link"},
 	"github.com/beevik/ntp":         {"node/internal/timesource"},
 	"github.com/boombuler/barcode":  {"node"},
+	"github.com/emiago/sipgo":       {"node/internal/feature/telephone"},
+	"github.com/arran4/golang-ical": {"node/internal/feature/sharing"},
+	"github.com/coreos/go-oidc":     {"node/internal/feature/people"},
+	"github.com/go-ldap":            {"node/internal/feature/people"},
 	"github.com/yuin/goldmark":      {"ui/manual"},
 	"github.com/klippa-app":         {"node/extract"},
 	"github.com/tetratelabs/wazero": {"node/extract"},

@@ -100,6 +100,7 @@ type Box struct {
 	Line             string `json:"line"`               // one sentence on the state of box and county link
 	LineBad          bool   `json:"line_bad,omitempty"` // somebody should look, or telephone
 	County           bool   `json:"county"`             // it is in one
+	Provider         string `json:"provider,omitempty"` // name of an OpenID provider by which people may sign in
 }
 
 // Option is a choice of a code table.

@@ -360,6 +360,19 @@ var walks = map[string]func(testing.TB, *world) *walker{
 	"incident": walkIncident, "errand": walkErrand,
 	"alarm": walkAlarm, "import": walkImport, "account": walkAccount, "organisation": walkOrganisation, "calendar": walkCalendar,
 	"definition": walkDefinition, "outline": walkOutline, "case_archive": walkArchive, "window": walkWindow, "plan": walkPlan,
+	"system": func(t testing.TB, w *world) *walker {
+		k := walk(t, w, "system").refused(envelope.Unauthorised, domain.ReasonPermission, "create", system, open{"name": "12345"})
+		k.do("create", box, open{"name": "12345"}, "key", "settings", "signing").do("revoke", box, nil).in("revoked", town)
+		return k.do("renew", box, nil, "key", "signing").in("active", town)
+	},
+	"sign_in": func(t testing.TB, w *world) *walker {
+		return walk(t, w, "sign_in").do("create", box, nil, "settings").do("end", box, nil).do("change", box, nil).in("active", town)
+	},
+	"handoff": func(t testing.TB, w *world) *walker {
+		k := walk(t, w, "handoff").do("create", box, open{"to": "court"}, "title").do("packed", box, nil, "digests")
+		return k.do("received", box, nil, "receipt").in("received", town)
+	},
+	"sensor":      walkEntry("sensor", open{"type": "water", "village": village}, "device"),
 	"expert":      walkEntry("expert", open{"type": "lawyer", "ground": "contract"}, "phone"),
 	"association": walkEntry("association", open{"type": "rescue"}, "phone"),
 	"volunteer":   walkEntry("volunteer", open{"agreed_on": "2026-01-05"}, "phone"),

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/klippa-app/go-pdfium"
+	"github.com/klippa-app/go-pdfium/references"
 	"github.com/klippa-app/go-pdfium/requests"
 	"github.com/klippa-app/go-pdfium/webassembly"
 	"github.com/tetratelabs/wazero"
@@ -48,43 +49,58 @@ func (m *machine) close() error {
 	return m.pool.Close()
 }
 
-// pdf reads the text layer, page by page.
-func (r *Reader) pdf(ctx context.Context, file []byte) (text string, err error) {
+// work is done on an open PDF.
+type work func(pdfium.Pdfium, references.FPDF_DOCUMENT) error
+
+// with opens a PDF in the machine.
+func (r *Reader) with(ctx context.Context, file []byte, do work) (err error) {
 	if r.machine == nil {
 		if r.machine, err = newMachine(); err != nil {
-			return "", err
+			return err
 		}
 	}
 	m := r.machine
 	defer context.AfterFunc(ctx, m.end)()
-	text, err = m.read(ctx, file)
-	if err != nil { // whatever state it is in now
+	if err = m.run(ctx, file, do); err != nil { // whatever state it is in now
 		err = fmt.Errorf("%w: %w", ErrUnreadable, err)
 		if closed := r.Close(); ctx.Err() == nil {
 			err = errors.Join(err, closed)
 		}
 	}
-	return text, err
+	return err
 }
 
-func (m *machine) read(ctx context.Context, file []byte) (_ string, err error) {
+func (m *machine) run(ctx context.Context, file []byte, do work) (err error) {
 	p, err := m.pool.GetInstanceWithContext(ctx)
 	if err != nil {
-		return "", err
+		return err
 	}
 	defer func() { err = errors.Join(err, p.Close()) }()
 	doc, err := p.OpenDocument(&requests.OpenDocument{File: &file})
 	if err != nil {
-		return "", err
+		return err
 	}
-	pages, err := p.FPDF_GetPageCount(&requests.FPDF_GetPageCount{Document: doc.Document})
+	return do(p, doc.Document)
+}
+
+func (r *Reader) pdf(ctx context.Context, file []byte) (text string, err error) {
+	err = r.with(ctx, file, func(p pdfium.Pdfium, doc references.FPDF_DOCUMENT) (err error) {
+		text, err = textOf(p, doc)
+		return err
+	})
+	return text, err
+}
+
+// textOf reads the text layer, page by page.
+func textOf(p pdfium.Pdfium, doc references.FPDF_DOCUMENT) (string, error) {
+	pages, err := p.FPDF_GetPageCount(&requests.FPDF_GetPageCount{Document: doc})
 	if err != nil {
 		return "", err
 	}
 	var out strings.Builder
 	for i := range min(pages.PageCount, maxPages) {
 		page, err := p.GetPageText(
-			&requests.GetPageText{Page: requests.Page{ByIndex: &requests.PageByIndex{Document: doc.Document, Index: i}}},
+			&requests.GetPageText{Page: requests.Page{ByIndex: &requests.PageByIndex{Document: doc, Index: i}}},
 		)
 		if err != nil || out.Len() > MaxText*4 {
 			return out.String(), err

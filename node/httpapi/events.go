@@ -79,6 +79,9 @@ func (c *call) events(wall bool) error {
 		if !wall && !e.Record.IsZero() {
 			out.ID = e.Record.String()
 		}
+		if e.N == 0 { // no change of the store, as a call: a stream does not resume there
+			return send("", "change", out)
+		}
 		name := "change"
 		if e.Alarm {
 			name = "alarm"

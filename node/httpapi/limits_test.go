@@ -144,8 +144,10 @@ func TestDocumentDescribesEveryWrite(t *testing.T) {
 					func(p struct{ Name, In string }) bool { return p.Name == name && p.In == "header" },
 				)
 			}
-			if write := method != "get"; write != (op.Repeat != "") || write != has("Idempotency-Key") ||
-				write && op.Permission != "none" != has("X-CSRF-Token") {
+			write := method != "get"
+			ofPeople := write && op.Permission != "key" // a system's repetition is known by its content
+			if write != (op.Repeat != "") || ofPeople != has("Idempotency-Key") || ofPeople && op.Permission != "none" != has("X-CSRF-Token") ||
+				write && !ofPeople != (op.Repeat == "content") {
 				t.Errorf("%s %s: repeat %q, parameters %+v", method, path, op.Repeat, op.Parameters)
 			}
 			if op.Permission == "" || op.Responses["default"] == nil {

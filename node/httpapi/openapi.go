@@ -17,6 +17,7 @@ import (
 	"golang.org/x/text/message"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/route"
 )
 
 // document builds the OpenAPI 3.1 document from the routes. Schemas come
@@ -43,10 +44,13 @@ func (g *registry) document() ([]byte, error) {
 		"info": map[string]any{
 			"title":       "Fengqiao",
 			"version":     "1",
-			"description": "Interface of one township box. Errors are RFC 9457 problems; every write carries an Idempotency-Key.",
+			"description": "Interface of one township box. Errors are RFC 9457 problems; every write of a person carries an Idempotency-Key.",
+			"contact":     map[string]any{"url": "https://github.com/fengqiao/fengqiao"},
 		},
 		"paths":      paths,
-		"components": map[string]any{"schemas": d.schemas},
+		"servers":    []any{map[string]any{"url": apiBase}},
+		"tags":       tags(g.routes),
+		"components": map[string]any{"schemas": d.schemas, "securitySchemes": securitySchemes, "responses": problemAnswers()},
 	}
 	var out bytes.Buffer
 	enc := json.NewEncoder(&out)
@@ -70,8 +74,11 @@ func (d *documentBuilder) operation(r *Route, params []string) (map[string]any, 
 	for _, p := range r.Query {
 		list = append(list, describe(p))
 	}
+	op["security"], op["tags"] = security(r), []string{strings.Split(r.Path, "/")[1]}
 	if r.writes() {
 		op["x-repeat"] = string(r.Repeat)
+	}
+	if r.writes() && r.Permission != route.Key {
 		list = append(
 			list,
 			header("Idempotency-Key", map[string]any{"type": "string", "minLength": 8, "maxLength": 64, "pattern": "^[A-Za-z0-9_-]+$"}),
@@ -104,15 +111,11 @@ func (d *documentBuilder) operation(r *Route, params []string) (map[string]any, 
 		}
 		answer["content"] = map[string]any{"application/json": map[string]any{"schema": ref}}
 	}
-	op["responses"] = map[string]any{
-		fmt.Sprint(r.Status): answer,
-		"default": map[string]any{
-			"description": "Problem",
-			"content": map[string]any{
-				"application/problem+json": map[string]any{"schema": map[string]any{"$ref": "#/components/schemas/Problem"}},
-			},
-		},
+	answers := map[string]any{fmt.Sprint(r.Status): answer, "default": problemAnswer("Problem")}
+	for _, status := range refusals(r, len(params) > 0) {
+		answers[fmt.Sprint(status)] = map[string]any{"$ref": "#/components/responses/" + fmt.Sprint(status)}
 	}
+	op["responses"], op["description"] = answers, r.Summary+". "+whoMay(r)
 	return op, nil
 }
 
@@ -235,8 +238,8 @@ func compile(document []byte, routes []*Route) (*schemas, error) {
 }
 
 // check gives what is wrong with a body, in the order of its fields.
-func (s *schemas) check(route string, body any, lang string) []api.FieldProblem {
-	schema, ok := s.byRoute[route]
+func (s *schemas) check(id string, body any, lang string) []api.FieldProblem {
+	schema, ok := s.byRoute[id]
 	if !ok {
 		return nil
 	}

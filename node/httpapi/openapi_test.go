@@ -2,6 +2,8 @@ package httpapi
 
 import (
 	"bytes"
+	"encoding/json"
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -50,6 +52,28 @@ var severities = map[string]string{
 	"response-property-enum-value-added":                  "info",
 }
 
+// releasedDocument says as security what the release said as x-permission alone.
+func releasedDocument(t *testing.T) string {
+	var doc map[string]any
+	text, err := os.ReadFile(filepath.Join("testdata", "openapi-"+released.Commit+".json"))
+	if err = errors.Join(err, json.Unmarshal(text, &doc)); err != nil {
+		t.Fatal(err)
+	}
+	doc["components"].(map[string]any)["securitySchemes"] = securitySchemes
+	for _, path := range doc["paths"].(map[string]any) {
+		for _, op := range path.(map[string]any) {
+			op := op.(map[string]any)
+			op["security"] = security(&Route{Permission: Permission(op["x-permission"].(string))})
+		}
+	}
+	file := filepath.Join(t.TempDir(), "released.json")
+	text, err = json.Marshal(doc)
+	if err = errors.Join(err, os.WriteFile(file, text, 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	return file
+}
+
 // TestOpenAPIKeepsTheReleased: whoever wrote a program for the release that
 // is in the field can use it with today's box.
 func TestOpenAPIKeepsTheReleased(t *testing.T) {
@@ -65,7 +89,7 @@ func TestOpenAPIKeepsTheReleased(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	old, today := filepath.Join(here, "testdata", "openapi-"+released.Commit+".json"), filepath.Join(here, "openapi.json")
+	old, today := releasedDocument(t), filepath.Join(here, "openapi.json")
 	out, err := exec.Command("go", "tool", "-C", "../../packaging/oasdiff", "oasdiff", "breaking",
 		"--format", "singleline", "--fail-on", "WARN", "--severity-levels", file, old, today).CombinedOutput()
 	if err != nil {

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -374,6 +375,13 @@ func (c *call) answer(err error) problem {
 			)
 		}
 		return p
+	}
+	var turned *route.TurnedAway
+	if errors.As(err, &turned) {
+		if turned.Status == http.StatusUnauthorized {
+			c.Header("WWW-Authenticate", `Basic realm="fengqiao"`)
+		}
+		return problem{status: turned.Status, code: turned.Code, zh: turned.ZH, en: turned.EN, retry: turned.Retry}
 	}
 	var refusal *service.Refusal
 	if errors.As(err, &refusal) {

@@ -5,6 +5,7 @@ package httpapi
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -96,6 +97,7 @@ type Route struct {
 	Limit      int64  // bytes of the body; 0 is a megabyte
 	offered    bool   // by an ability, to the roles of who alone
 	who        []string
+	foreign    bool // speaks a protocol of others, and reads the request itself
 	in, out    reflect.Type
 	handler    func(*call) (any, error)
 }
@@ -159,7 +161,7 @@ func offer(g *registry, o route.Route) {
 	r := Route{Method: o.Method, Path: o.Path, ID: o.ID, Summary: o.Summary, Permission: o.Permission, Status: o.Status,
 		Repeat: o.Repeat, Query: o.Query, Locked: o.Locked, Packed: o.Packed, Accepts: o.Accepts, Limit: o.Limit, Answers: o.Answers,
 		in: o.In, out: o.Out, offered: true, who: o.Who}
-	if o.Accepts != "" {
+	if r.foreign = o.In == reflect.TypeFor[*http.Request](); r.foreign || o.Accepts != "" {
 		r.in = reflect.TypeFor[none]()
 	}
 	if o.Answers != "" || o.Out.Kind() == reflect.Interface {
@@ -175,6 +177,8 @@ func offer(g *registry, o route.Route) {
 			c.send(out)
 		case route.Content:
 			return nil, c.ranges(out)
+		case route.Stream:
+			c.pour(out)
 		}
 		return out, nil
 	}
@@ -188,6 +192,10 @@ func (c *call) into(v any) (err error) {
 	case *[]byte:
 		*v, err = c.read()
 		return err
+	case **http.Request:
+		c.Request.Body = http.MaxBytesReader(c.Writer, c.Request.Body, c.route.limit())
+		*v = c.Request
+		return nil
 	case *io.Reader:
 		if c.Request.ContentLength > c.route.limit() {
 			return c.tooLarge()
@@ -206,17 +214,33 @@ func (c *call) ranges(f route.Content) error {
 	return nil
 }
 
-// send gives what is no JSON, and is kept nowhere on the way.
-func (c *call) send(f route.File) {
+// named says of an answer that it is kept nowhere on the way, and with a name that it is saved.
+func (c *call) named(name string) {
 	c.Header("Cache-Control", "no-store")
-	if f.Name != "" {
-		c.Header("Content-Disposition", "attachment; filename*=UTF-8''"+escape(f.Name))
+	if name != "" {
+		c.Header("Content-Disposition", "attachment; filename*=UTF-8''"+escape(name))
 	}
-	media := c.route.Answers
+}
+
+// pour gives a stream. One that fails breaks the line, so that nobody takes it for whole.
+func (c *call) pour(f route.Stream) {
+	c.named(f.Name)
+	c.Header("Content-Type", c.route.Answers)
+	c.Writer.WriteHeaderNow()
+	if err := f.Write(c.Writer); err != nil {
+		c.server.log.Warn("a file was not sent whole", "id", c.requestID, "route", c.route.ID, "err", err)
+		panic(http.ErrAbortHandler)
+	}
+}
+
+// send gives what is no JSON.
+func (c *call) send(f route.File) {
+	c.named(f.Name)
+	media := cmp.Or(f.Media, c.route.Answers)
 	if strings.HasPrefix(media, "text/") {
 		media += "; charset=utf-8"
 	}
-	c.Data(c.route.Status, media, f.Body)
+	c.Data(cmp.Or(f.Status, c.route.Status), media, f.Body)
 }
 
 func (g *registry) register(r Route) {

@@ -7,6 +7,7 @@ import (
 	"crypto/rand"
 	"crypto/subtle"
 	"encoding/json"
+	"errors"
 	"io"
 	"io/fs"
 	"log/slog"
@@ -20,6 +21,7 @@ import (
 	"github.com/gin-gonic/gin"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -184,6 +186,19 @@ func addressOf(r *http.Request) string {
 	return a.String()
 }
 
+// Credential is the key of another system: as a bearer token, or for gateways and calendars,
+// which know no other way, as the password of basic authentication.
+func (c *call) Credential() string {
+	if _, key, ok := c.Request.BasicAuth(); ok {
+		return key
+	}
+	scheme, key, _ := strings.Cut(c.GetHeader("Authorization"), " ")
+	if !strings.EqualFold(scheme, "Bearer") {
+		return ""
+	}
+	return strings.TrimSpace(key)
+}
+
 // origin is where somebody signs in from.
 func (c *call) origin() service.Origin {
 	device, _ := c.Cookie(cookieDevice) // a browser without one is new
@@ -208,7 +223,11 @@ func (s *Server) guard(c *gin.Context) {
 	)
 	start := time.Now()
 	defer func() {
-		if r := recover(); r != nil {
+		r := recover()
+		if err, _ := r.(error); errors.Is(err, http.ErrAbortHandler) {
+			panic(r)
+		}
+		if r != nil {
 			s.log.Error("panic", "id", id, "panic", r, "stack", string(debug.Stack()))
 			if !c.Writer.Written() {
 				s.refuse(c, errInternal)
@@ -348,6 +367,12 @@ var (
 )
 
 func (c *call) admit() error {
+	if c.route.Permission == route.Key {
+		if c.caller.Lang = c.lang(); c.route.foreign {
+			return nil
+		}
+		return c.checkQuery()
+	}
 	if c.route.Permission == PermNone || c.route.Permission == PermWall && c.Display() != "" {
 		return c.form()
 	}
@@ -427,7 +452,7 @@ func (c *call) setSession(s *service.Session) {
 // there.
 func (c *call) cookie(name, value string, life time.Duration, path string) {
 	c.SetSameSite(http.SameSiteStrictMode)
-	c.SetCookie(name, value, int(life.Seconds()), path, "", c.server.o.Secure || c.Request.TLS != nil, true)
+	c.SetCookie(name, value, int(life.Seconds()), path, "", c.secure(), true)
 }
 
 func itoa(n int) string { return strconv.Itoa(n) }

@@ -10,7 +10,11 @@ import (
 func sessionRoutes(g *registry) {
 	add(g, Route{Method: get, Path: "/box", ID: "getBox", Permission: PermNone, Status: 200,
 		Summary: "Which box answers, and whether it is set up"},
-		func(c *call, _ none) (api.Box, error) { return c.Box(), nil })
+		func(c *call, _ none) (b api.Box, err error) {
+			b = c.Box()
+			b.Provider, err = c.server.box.ProviderName()
+			return b, err
+		})
 	add(g, Route{Method: get, Path: "/session", ID: "getSession", Permission: PermSession, Status: 200, Locked: true,
 		Summary: "Who is signed in"},
 		func(c *call, _ none) (api.Session, error) { return c.describe(), nil })
@@ -24,6 +28,12 @@ func sessionRoutes(g *registry) {
 		func(c *call, in api.BreakGlass) (api.Session, error) {
 			return c.begin(c.server.box.BreakGlass(c.ctx(), in.Code, in.Name, c.origin()))
 		})
+	raw(g, Route{Method: get, Path: "/session/provider", ID: "goToProvider", Permission: PermNone, Status: 302,
+		Query: []Param{{Name: "page", Kind: text, Max: 3, Enum: []string{"app", "m"}}}, Summary: "Begin to sign in by OpenID Connect"},
+		(*call).toProvider)
+	raw(g, Route{Method: get, Path: providerReturn, ID: "returnFromProvider", Permission: PermNone, Status: 302,
+		Query:   []Param{{Name: "code", Kind: text, Max: 4000}, {Name: "state", Kind: text, Max: 100}},
+		Summary: "Where the provider sends people back to"}, (*call).fromProvider)
 	add(g, Route{Method: del, Path: "/session", ID: "signOut", Permission: PermSession, Status: 204, Repeat: RepeatHarmless,
 		Locked: true, Summary: "Sign out"},
 		func(c *call, _ none) (none, error) {

@@ -18,6 +18,8 @@ import (
 // routes that no ability brings and that are not about one record. What they
 // then see is walked in TestI23Isolation.
 var permitted = map[string][]string{
+	"GET /session/provider":         everyone,
+	"GET /session/provider/return":  everyone,
 	"GET /box":                      everyone,
 	"GET /session":                  everyone,
 	"POST /session":                 everyone,
@@ -289,6 +291,8 @@ func TestEveryRouteAndRole(t *testing.T) {
 					w.walkObject(route, name, o)
 				}
 			}
+		case byKey(route):
+			w.walkByKey(route)
 		case general:
 			w.walk(route, roles)
 		default:
@@ -336,7 +340,8 @@ func (w *world) walk(route string, roles []string) {
 }
 
 // open are the routes that ask for no session.
-var open = []string{"GET /box", "POST /session", "POST /session/break-glass", "GET /setup", "POST /setup", "POST /setup/clock"}
+var open = []string{"GET /box", "POST /session", "POST /session/break-glass", "GET /setup", "POST /setup", "POST /setup/clock",
+	"GET /session/provider", "GET /session/provider/return"}
 
 // TestLockedSession: it answers what opens it, what rings and what walls
 // show, and nothing else.
@@ -351,8 +356,8 @@ func TestLockedSession(t *testing.T) {
 	answers := append([]string{"GET /session", "PUT /session/lock", "DELETE /session", "GET /alarms", "GET /events", "GET /workbench",
 		"GET /wall/snapshot", "GET /wall/events", "GET /wall/outlines", "GET /wall/basemap", "POST /wall/beat"}, open...)
 	for _, route := range w.routes() {
-		if route == "DELETE /session" {
-			continue // the others need it
+		if route == "DELETE /session" || byKey(route) {
+			continue // the others need it; no session counts at the door
 		}
 		method, path, _ := strings.Cut(route, " ")
 		status, body := c.do(method, path, probe(method))
@@ -364,6 +369,21 @@ func TestLockedSession(t *testing.T) {
 		}
 		if bytes.Contains(body, []byte(`"seal"`)) {
 			t.Errorf("%s of a locked session tells the key of its person", route)
+		}
+	}
+}
+
+func byKey(route string) bool {
+	return strings.Contains(route, " /door/") || strings.Contains(route, " /open311/")
+}
+
+// walkByKey: no person's session opens the door for machines.
+func (w *world) walkByKey(route string) {
+	w.Helper()
+	method, path, _ := strings.Cut(route, " ")
+	for _, role := range everyone {
+		if status, body := w.clients[role].do(method, path, probe(method)); !slices.Contains([]int{401, 403, 404}, status) {
+			w.Errorf("%s as %s: %d %s", route, role, status, body)
 		}
 	}
 }

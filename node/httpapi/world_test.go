@@ -138,7 +138,9 @@ func theWorld(t *testing.T) *world {
 }
 
 // makeWorld founds a box and signs its people in.
-func makeWorld(t *testing.T, dir string) *world {
+func makeWorld(t *testing.T, dir string) *world { return makeWorldAt(t, dir, nil) }
+
+func makeWorldAt(t *testing.T, dir string, clock service.Clock) *world {
 	must := func(err error) {
 		t.Helper()
 		if err != nil {
@@ -147,7 +149,7 @@ func makeWorld(t *testing.T, dir string) *world {
 	}
 	must(node.Init(dir))
 	var n *node.Node
-	n, err := node.New(node.Options{Dir: dir, Fatal: func(err error) { panic(err) }})
+	n, err := node.New(node.Options{Dir: dir, Clock: clock, Fatal: func(err error) { panic(err) }})
 	must(err)
 	w := &world{T: t, node: n, clients: map[string]*client{}, objects: map[string]*object{}}
 	w.server = httptest.NewServer(n.Handler())

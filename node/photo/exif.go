@@ -47,6 +47,12 @@ func upright(exif []byte) []byte {
 	}
 }
 
+// Turns are the quarters by which a JPEG is turned clockwise to stand upright.
+func Turns(jpeg []byte) int {
+	_, tiff, _ := bytes.Cut(jpeg[:min(len(jpeg), 1<<16)], []byte("Exif\x00\x00"))
+	return map[uint16]int{6: 1, 3: 2, 8: 3}[orientation(tiff)]
+}
+
 // orientation reads the side that is up, 0 where the data do not say.
 func orientation(tiff []byte) uint16 {
 	var order binary.ByteOrder = binary.BigEndian

@@ -44,5 +44,6 @@ type inProcess map[string]string
 func (p inProcess) Param(name string) string { return p[name] }
 func (p inProcess) Query(name string) string { return p[name] }
 func (inProcess) Address() string            { return "" }
+func (inProcess) Credential() string         { return "" }
 func (inProcess) Display() string            { return "" }
 func (inProcess) Box() api.Box               { return api.Box{} }

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/internal/custody"
+	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/feature/account"
 	"github.com/fengqiao/fengqiao/node/internal/feature/archive"
 	"github.com/fengqiao/fengqiao/node/internal/feature/assessment"
@@ -11,8 +12,11 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/feature/citizens"
 	"github.com/fengqiao/fengqiao/node/internal/feature/duty"
 	"github.com/fengqiao/fengqiao/node/internal/feature/figures"
+	"github.com/fengqiao/fengqiao/node/internal/feature/handoff"
 	"github.com/fengqiao/fengqiao/node/internal/feature/lists"
 	"github.com/fengqiao/fengqiao/node/internal/feature/notices"
+	"github.com/fengqiao/fengqiao/node/internal/feature/open311"
+	"github.com/fengqiao/fengqiao/node/internal/feature/outbox"
 	"github.com/fengqiao/fengqiao/node/internal/feature/papers"
 	"github.com/fengqiao/fengqiao/node/internal/feature/people"
 	"github.com/fengqiao/fengqiao/node/internal/feature/registers"
@@ -20,6 +24,11 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/feature/responses"
 	"github.com/fengqiao/fengqiao/node/internal/feature/rewards"
 	"github.com/fengqiao/fengqiao/node/internal/feature/search"
+	"github.com/fengqiao/fengqiao/node/internal/feature/sensors"
+	"github.com/fengqiao/fengqiao/node/internal/feature/sharing"
+	"github.com/fengqiao/fengqiao/node/internal/feature/systems"
+	"github.com/fengqiao/fengqiao/node/internal/feature/telephone"
+	"github.com/fengqiao/fengqiao/node/internal/feature/tickets"
 	"github.com/fengqiao/fengqiao/node/internal/feature/upkeep"
 	"github.com/fengqiao/fengqiao/node/internal/feature/wall"
 	"github.com/fengqiao/fengqiao/node/internal/files"
@@ -85,6 +94,15 @@ func newBox(o Options) *Box {
 	figures.New(v)
 	assessment.New(v)
 	rewards.New(v)
+	d := door.New(v)
+	systems.New(d)
+	sensors.New(d)
+	tickets.New(d)
+	outbox.New(d)
+	telephone.New(d)
+	sharing.New(d)
+	open311.New(d, b.citizensPart)
+	handoff.New(d, b.papersPart)
 	b.Added.Loops = append(
 		b.Added.Loops,
 		ledger.Loop{Every: ledger.TendEvery, Run: b.tend},

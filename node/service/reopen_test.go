@@ -74,7 +74,8 @@ func TestCalledBackAndNotSettled(t *testing.T) {
 		}
 		now := b.clock.now.Load()
 		r = b.step("duty", r, "call_back", matter.Input{Inputs: map[string]any{"reason": "relapse"}, Note: "当事人说又砌高了"})
-		if r.State != "in_progress" || r.Holder != township+"-S01" || r.Definition.Version != newest.Version || offered() {
+		under := map[bool]uint32{true: newest.Version, false: version}[version < 4] // which has the step itself
+		if r.State != "in_progress" || r.Holder != township+"-S01" || r.Definition.Version != under || offered() {
 			t.Errorf("%d: %s with %s under %d", version, r.State, r.Holder, r.Definition.Version)
 		}
 		clocks, err := b.Deadlines(b.Policy.Load(), newest, r)

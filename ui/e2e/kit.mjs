@@ -121,16 +121,16 @@ export async function takeCall(p, subject, caller) {
 /** person signs in and speaks to the box as the console does. */
 export async function person(url, username, password = 'fengqiao-2026') {
   let headers = {}
+  const send = (path, request, type = 'application/octet-stream') => fetch(`${url}/api/v1${path}`, {
+    ...request,
+    headers: { ...headers, 'Content-Type': type, 'Idempotency-Key': `e2e-${Math.random().toString(36).slice(2)}` },
+  })
   const call = async (method, path, body, type = 'application/json') => {
-    const r = await fetch(`${url}/api/v1${path}`, {
-      method,
-      body: body === undefined || typeof body === 'string' ? body : JSON.stringify(body),
-      headers: { ...headers, 'Content-Type': type, 'Idempotency-Key': `e2e-${Math.random().toString(36).slice(2)}` },
-    })
+    const r = await send(path, { method, body: body === undefined || typeof body === 'string' ? body : JSON.stringify(body) }, type)
     const text = await r.text()
     return { status: r.status, headers: r.headers, body: text ? JSON.parse(text) : undefined }
   }
   const s = await call('POST', '/session', { username, password })
   headers = { Cookie: s.headers.getSetCookie().map((c) => c.split(';')[0]).join('; '), 'X-CSRF-Token': s.body.csrf }
-  return call
+  return Object.assign(call, { fetch: send })
 }

@@ -29,9 +29,10 @@ const pages = [
   ],
   [
     'sysadmin',
-    ['/app/admin/organisations', '/app/admin/county', '/app/admin/calendar', '/app/admin/kinds', '/app/admin/displays', '/app/admin/roles'],
+    ['/app/admin/organisations', '/app/admin/county', '/app/admin/calendar', '/app/admin/kinds', '/app/admin/displays', '/app/admin/roles',
+      '/app/admin/systems'],
   ],
-  ['secadmin', ['/app/admin/accounts']],
+  ['secadmin', ['/app/admin/accounts', '/app/admin/sign-in']],
   ['justice', ['/app/practice', '/app/registers?register=typical_case']],
   ['auditor', ['/app/admin/audit']],
 ]

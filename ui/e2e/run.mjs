@@ -10,6 +10,7 @@ import { adminTests } from './admin.mjs'
 import { browserTests, launch } from './browsers.mjs'
 import { countyTests } from './county.mjs'
 import { deskTests } from './desk.mjs'
+import { doorTests } from './door.mjs'
 import { dutyTests } from './duty.mjs'
 import { eraseTests } from './erase.mjs'
 import { figureTests } from './figures.mjs'
@@ -26,7 +27,10 @@ import { wallTests } from './wall.mjs'
 import { windowTests } from './window.mjs'
 
 // A walk waits more than it works, so two boxes are walked at a time.
-const halves = ['desk,traces,mediation,duty,registers,examples,report,erase,admin,window,figures', 'look,browsers,wall,night,setup,county']
+const halves = [
+  'desk,traces,mediation,duty,registers,examples,report,erase,admin,window,figures,door',
+  'look,browsers,wall,night,setup,county',
+]
 // From 32,768 on the system gives ports to whoever dials.
 const port = Number(process.env.PORT ?? 20_000 + (process.pid % 12_000))
 if (!process.env.WALKS) {
@@ -155,6 +159,7 @@ const walks = {
   examples: () => exampleTests(kit),
   report: () => reportTests(kit),
   figures: () => figureTests(kit),
+  door: () => doorTests(kit),
   erase: () => eraseTests(kit),
   admin: () => adminTests(kit),
   look: () => lookTests(kit),

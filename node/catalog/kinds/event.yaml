@@ -1,12 +1,13 @@
 # 事件: what grid members, villages, the public and sensors report, and how
 # a township deals with it.
 id: event
-version: 4
+version: 5
 level: 1
 title: {zh: 事件, en: Event}
 family: event
 number: {step: report,
-  also: [report_village, register, record, go_on_reported, go_on_accepted, go_on_dispatched, go_on_in_progress, go_on_resolved],
+  also: [report_village, register, record, take_in,
+    go_on_reported, go_on_accepted, go_on_dispatched, go_on_in_progress, go_on_resolved],
   pattern: "{abbr}事〔{year}〕{seq:5}号", per: [year]}
 
 fields:
@@ -55,6 +56,7 @@ fields:
   - {key: followed, title: {zh: 群众可查进度, en: Followed by a citizen}, type: bool}
   - {key: receipt, title: {zh: 查询凭证, en: Receipt}, type: text, sensitivity: secret, max: 200}
   - {key: forwarded_to, title: {zh: 转送到, en: Forwarded to}, type: code, table: event_discipline}
+  - {key: external_due, title: {zh: 来源系统要求的期限, en: Deadline of the source}, type: time, future: true}
 
 states:
   - {id: reported, title: {zh: 待受理, en: Reported}, tone: active}
@@ -79,6 +81,8 @@ clocks:
   - {id: handle, title: {zh: 办理, en: Handling}, profile: event_handle, urgency: urgency, cards: true, extensions: 2}
   - {id: feedback, title: {zh: 首次反馈, en: First feedback}, profile: event_feedback, when: {field: urgency, in: [emergency]}, cards: true}
   - {id: verify, title: {zh: 核实, en: Verification}, profile: event_verify, urgency: urgency, cards: true}
+  - {id: outer, title: {zh: 来源系统期限, en: Deadline of the source}, profile: event_handle, until: external_due, cards: true,
+      when: {present: external_due}}
   - {id: closing, title: {zh: 自动结案, en: Closes by itself}, profile: event_closing, then: close}
 
 tables:
@@ -216,7 +220,7 @@ steps:
     where: [holder]
     inputs:
       - {key: reason, title: {zh: 原因, en: Reason}, type: code, table: reject_reason, required: true}
-    stop: [accept, handle, feedback]
+    stop: [accept, handle, feedback, outer]
     note: required
   - id: file_only
     title: {zh: 备案, en: File only}
@@ -225,7 +229,7 @@ steps:
     to: filed_only
     roles: [duty_officer, village_cadre, county_officer]
     where: [holder]
-    stop: [accept, handle, feedback]
+    stop: [accept, handle, feedback, outer]
     note: optional
   - id: withdraw
     title: {zh: 撤回上报, en: Withdraw}
@@ -236,7 +240,7 @@ steps:
     where: [reporter]
     inputs:
       - {key: reason, title: {zh: 原因, en: Reason}, type: code, table: withdraw_reason, required: true}
-    stop: [accept]
+    stop: [accept, outer]
     note: optional
 
   # What an informer brought is seen by those whom this names, and by nobody else.
@@ -259,7 +263,7 @@ steps:
     needs: [{field: restricted, in: [informer]}]
     fields: [{key: forwarded_to, required: true}]
     holder: custodian
-    stop: [accept, sign, handle, feedback, verify, closing]
+    stop: [accept, sign, handle, feedback, verify, closing, outer]
     note: required
 
   # Moving it.
@@ -374,6 +378,33 @@ steps:
     roles: [box]
     fields: [{key: followed, required: true}, {key: receipt, required: true}]
 
+  # What other systems and devices bring.
+  - id: take_in
+    title: {zh: 外部系统转入, en: Brought by another system}
+    effect: create
+    to: reported
+    roles: [box]
+    holder: custodian
+    start: [accept, outer]
+  - id: signal
+    title: {zh: 外部系统补充, en: Added by another system}
+    effect: note
+    from: ["*"]
+    roles: [box]
+    note: required
+  - id: outer_changed
+    title: {zh: 外部系统更新, en: Changed by another system}
+    effect: move
+    roles: [box]
+    fields: [{key: external_due}, {key: urgency}, {key: warning}]
+    note: optional
+  - id: pass_on
+    title: {zh: 转属地办理, en: Offered to where it happened}
+    effect: offer
+    roles: [box]
+    inputs:
+      - {key: reason, title: {zh: 移交原因, en: Reason}, type: code, table: offer_reason, required: true}
+
   # Ending it.
   - id: resolve
     title: {zh: 办结, en: Resolve}
@@ -384,7 +415,7 @@ steps:
     where: [holder]
     fields: [{key: result, required: true}, {key: method}, {key: solved}, {key: people_count}, {key: scale}]
     holder: custodian
-    stop: [handle, feedback]
+    stop: [handle, feedback, outer]
     start: [verify]
     note: optional
   - id: self_resolve
@@ -396,7 +427,7 @@ steps:
     where: [holder, reporter]
     fields: [{key: result, required: true}, {key: method}, {key: solved}]
     holder: custodian
-    stop: [accept, handle, feedback]
+    stop: [accept, handle, feedback, outer]
     start: [verify]
     note: optional
   - id: verify
@@ -452,7 +483,7 @@ steps:
     fields: [{key: retention}]
     holder: custodian
     gate: closing
-    stop: [accept, sign, handle, feedback, verify, closing]
+    stop: [accept, sign, handle, feedback, verify, closing, outer]
     note: optional
   - id: archive
     title: {zh: 归档, en: Archive}
@@ -544,6 +575,7 @@ search:
 restricted: {field: restricted, in: [minor, domestic_violence, sexual, informer]}
 alarms:
   - {step: report, reason: emergency, level: 1, when: {field: urgency, in: [emergency]}}
+  - {step: take_in, reason: emergency, level: 1, when: {field: urgency, in: [emergency]}}
   - {step: report_village, reason: emergency, level: 1, when: {field: urgency, in: [emergency]}}
   - {step: register, reason: emergency, level: 1, when: {field: urgency, in: [emergency]}}
   - {step: return, reason: difficult, level: 3, when: {rule: returned_often/1}}

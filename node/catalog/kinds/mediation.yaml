@@ -2,7 +2,7 @@
 # Thirteen places of the dossier; place 1 has two forms,
 # place 8 three: written, oral, or the notice that mediation has ended.
 id: mediation
-version: 5
+version: 6
 level: 2
 title: {zh: 调解案件, en: Mediation case}
 family: mediation
@@ -509,6 +509,21 @@ steps:
     roles: [justice_officer]
     where: [custodian]
     fields: [{key: assigned, required: true}, {key: committee}]
+    note: required
+  - id: arrange # stands in the calendar of mediations
+    title: {zh: 约定调解时间, en: Arrange a session}
+    effect: move
+    from: [accepted, assigned, mediating]
+    roles: [mediator, justice_officer]
+    where: [assigned, custodian]
+    inputs:
+      - {key: meet_at, title: {zh: 时间, en: Time}, type: time, future: true, required: true}
+    note: optional
+  - id: signal
+    title: {zh: 外部系统补充, en: Added by another system}
+    effect: note
+    from: ["*"]
+    roles: [box]
     note: required
   - id: session
     title: {zh: 记录调解, en: Record a session}

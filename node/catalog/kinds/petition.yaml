@@ -2,7 +2,7 @@
 # regulations of 2022 （信访工作条例）. Each level may also be a
 # record of its own, linked to the one before. YAML alone.
 id: petition
-version: 5
+version: 6
 level: 2
 title: {zh: 信访事项, en: Petition}
 family: petition
@@ -77,6 +77,7 @@ fields:
       - {key: vote, title: {zh: 对诉求的意见, en: On the request}, type: code, table: hearing_vote}
   - {key: hearing_result, title: {zh: 听证结论, en: Conclusion of the hearing}, type: code, table: petition_decision}
   - {key: hearing_text, title: {zh: 听证查明和建议, en: What the hearing found}, type: text, sensitivity: team, max: 4000, lines: 5}
+  - {key: external_due, title: {zh: 来源系统要求的期限, en: Deadline of the source}, type: time, future: true}
 
 states:
   - {id: received, title: {zh: 已收到, en: Received}, tone: active}
@@ -114,6 +115,8 @@ clocks:
       when: {state: [reviewed]}, then: lapse}
   - {id: rereview, title: {zh: 复核, en: Re-review}, profile: petition_review, cards: true}
   - {id: hearing, title: {zh: 举行听证, en: Hearing}, profile: petition_hearing, until: hearing_at}
+  - {id: outer, title: {zh: 来源系统期限, en: Deadline of the source}, profile: event_handle, until: external_due, cards: true,
+      when: {present: external_due}}
 
 profiles:
   - id: petition_hearing
@@ -300,7 +303,7 @@ steps:
     needs: [{field: class, in: [accusation]}]
     fields: [{key: forwarded_to, required: true}]
     holder: custodian
-    stop: [register, object, inform, handle, settle, serve, ask_review, review, ask_rereview, rereview]
+    stop: [register, object, inform, handle, settle, serve, ask_review, review, ask_rereview, rereview, outer]
     note: required
   - id: transfer
     title: {zh: 转送交办, en: Transfer}
@@ -348,7 +351,7 @@ steps:
     where: [holder]
     inputs:
       - {key: reason, title: {zh: 原因, en: Reason}, type: code, table: petition_reject_reason, required: true}
-    stop: [register, object, inform, settle]
+    stop: [register, object, inform, settle, outer]
     note: required
   - id: contact
     title: {zh: 联系信访人, en: Contact the petitioner}
@@ -401,7 +404,7 @@ steps:
       {key: replied_on, required: true}, {key: public_reply}]
     gate: replying
     holder: custodian
-    stop: [handle, settle]
+    stop: [handle, settle, outer]
     start: [serve]
   - id: serve
     title: {zh: 登记送达, en: Served}
@@ -524,6 +527,34 @@ steps:
     fields: [{key: retention, required: true}]
 
   # Whoever works at the office where it lies works on it, and who took it down urges.
+
+  # What other systems and devices bring.
+  - id: take_in
+    title: {zh: 外部系统转入, en: Brought by another system}
+    effect: create
+    to: received
+    roles: [box]
+    holder: custodian
+    start: [register, outer]
+  - id: signal
+    title: {zh: 外部系统补充, en: Added by another system}
+    effect: note
+    from: ["*"]
+    roles: [box]
+    note: required
+  - id: outer_changed
+    title: {zh: 外部系统更新, en: Changed by another system}
+    effect: move
+    roles: [box]
+    fields: [{key: external_due}, {key: urgency}]
+    note: optional
+  - id: pass_on
+    title: {zh: 转属地办理, en: Offered to where it happened}
+    effect: offer
+    roles: [box]
+    inputs:
+      - {key: reason, title: {zh: 移交原因, en: Reason}, type: code, table: offer_reason, required: true}
+
   - id: attach
     title: {zh: 添加附件, en: Attach}
     effect: attach
@@ -579,4 +610,5 @@ restricted:
     - {field: restricted, in: [minor, domestic_violence, sexual]}
 alarms:
   - {step: receive, reason: group_petition, level: 2, when: {items: petitioners, count: 5}}
+  - {step: take_in, reason: emergency, level: 1, when: {field: urgency, in: [emergency]}}
   - {step: receive, reason: emergency, level: 1, when: {field: urgency, in: [emergency]}} # art. 25: major and urgent matters at once

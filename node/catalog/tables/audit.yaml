@@ -70,6 +70,18 @@ tables:
       - {code: erase_agreed, zh: 同意清除个人信息, en: Erasing agreed to}
       - {code: erase_stopped, zh: 停止清除, en: Erasing stopped}
       - {code: erase_done, zh: 密钥已销毁, en: Keys destroyed}
+      - {code: system_connect, zh: 接入外部系统, en: Connected a system}
+      - {code: system_change, zh: 修改外部系统, en: Changed a system}
+      - {code: system_key, zh: 换发密钥, en: Gave a new key}
+      - {code: system_revoke, zh: 吊销密钥, en: Revoked a key}
+      - {code: system_approve, zh: 同意向外部系统送出数据, en: Agreed to what goes to a system}
+      - {code: system_withhold, zh: 停止向外部系统送出数据, en: Stopped what goes to a system}
+      - {code: outbox_file, zh: 导出待送数据, en: Exported what waits for a system}
+      - {code: outbox_give_up, zh: 放弃送出, en: Gave up sending}
+      - {code: dataset_fetch, zh: 外部系统取走数据集, en: A system fetched a data set}
+      - {code: handoff_package, zh: 生成移送材料包, en: Made a hand-off package}
+      - {code: handoff_receipt, zh: 登记移送回执, en: Entered a receipt}
+      - {code: sign_in_ways, zh: 修改统一登录, en: Changed the ways to sign in}
   - id: audit_result
     title: {zh: 结果, en: Result}
     codes:
@@ -103,3 +115,5 @@ tables:
       - {code: walls, zh: 大屏声音, en: Sound of walls}
       - {code: county, zh: 县级集群, en: County}
       - {code: window, zh: 群众窗口, en: Public window}
+      - {code: systems, zh: 外部系统, en: Other systems}
+      - {code: directory, zh: 统一登录, en: Directory}

@@ -58,6 +58,10 @@ tables:
       - {code: unsigned, zh: 任务没有签收, en: Task not signed for}
       - {code: added, zh: 群众补充了情况, en: The citizen added something}
       - {code: to_publish, zh: 待批准向群众公开, en: To be approved for the public}
+      - {code: silent, zh: 感知设备没有信号, en: A device is silent}
+      - {code: sensor_test, zh: 感知设备测试告警, en: Test of a device}
+      - {code: outer_added, zh: 来源系统补充了情况, en: The source added something}
+      - {code: no_receipt, zh: 移送的材料还没有回执, en: No receipt for a package}
       - {code: manual, zh: 人工告警, en: Raised by hand}
   - id: alarm_clear_reason
     title: {zh: 解除原因, en: Reason to clear}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/seal"
 )
 
@@ -117,6 +118,9 @@ func NotifiedTenants(p *Policy, r *domain.Record) (tenants []string) {
 	}
 	for _, a := range r.Assists {
 		targets = append(targets, a.Organisation)
+	}
+	if len(r.Steps) > 0 && r.Steps[0].Step == records.StepTakeIn { // who had it from another system answers that
+		targets = append(targets, r.Reporter)
 	}
 	for _, target := range targets {
 		if tenant := p.notifiedTenant(target); tenant != "" && tenant != r.Custodian && !slices.Contains(tenants, tenant) {

@@ -23,6 +23,7 @@ const AsidePrefix = "aside/" // in local.db, by operation
 
 const (
 	StepAttach = "attach"
+	StepTakeIn = "take_in" // by the box, of what another system brings
 	StepNote   = "note"
 	StepAmend  = "amend"
 )
@@ -57,6 +58,7 @@ const (
 // Kinds of events that name no record.
 const (
 	KindLine   = "line"   // what the line on top says
+	KindCall   = "call"   // the telephone rings
 	KindCounty = "county" // a line to another box came up or went down
 )
 
@@ -77,6 +79,7 @@ const ReasonTwice = "twice" // on disk
 
 const (
 	KindMediation = "mediation"
+	KindPetition  = "petition"
 	KindEvent     = "event"
 	KindReport    = "report"
 )

@@ -9,6 +9,10 @@ type Permission string
 // they have changed their first password.
 const Session Permission = "session"
 
+// Key is asked for by routes of other systems. They have no session and no
+// Idempotency-Key: their ability checks the key, and knows a repetition by its content.
+const Key Permission = "key"
+
 // Right says who may take a route: the capability, and the roles that have it,
 // written by hand. Nobody else may. Whose matters it opens is decided behind it.
 type Right struct {

@@ -48,6 +48,8 @@ const (
 	// full value), or its answer may not be kept (the emergency sheet). The key
 	// is asked for and not remembered.
 	Harmless Repeat = "harmless"
+	// ByContent: what another system sends names itself, as a ticket does by its number.
+	ByContent Repeat = "content"
 )
 
 // Param is a query parameter with its limits.
@@ -72,6 +74,15 @@ const (
 type File struct {
 	Name string
 	Body []byte
+	// Media and Status stand for those of the route, where a protocol of others has several.
+	Media  string
+	Status int
+}
+
+// Stream is a file that is too large to be held, and is written as it is sent.
+type Stream struct {
+	Name  string
+	Write func(io.Writer) error
 }
 
 // Content is such an answer that is read in ranges, and closed when it was sent.
@@ -79,6 +90,16 @@ type Content struct {
 	io.ReadSeekCloser
 	Changed time.Time
 }
+
+// TurnedAway is a refusal that an ability words itself.
+type TurnedAway struct {
+	Status int
+	Code   string
+	ZH, EN string
+	Retry  int // seconds
+}
+
+func (e *TurnedAway) Error() string { return "route: " + e.Code }
 
 // None is the body or the answer of routes without one.
 type None struct{}
@@ -97,6 +118,7 @@ type Request interface {
 	Query(name string) string // that the route describes
 	Address() string          // of the client
 	Display() string          // the token of a wall, "" for everybody else
+	Credential() string       // the key that another system shows
 	Box() api.Box             // which box answers
 }
 
@@ -134,8 +156,9 @@ type Route struct {
 }
 
 // New makes a route whose document follows from the types of its handler. One
-// that takes a file has it whole as []byte or as it comes as io.Reader; an
-// answer of type any is described nowhere.
+// that takes a file has it whole as []byte or as it comes as io.Reader, one
+// of a foreign protocol the *http.Request;
+// an answer of type any is described nowhere.
 func New[In, Out any](r Route, take func(*Call, In) (Out, error)) Route {
 	r.In, r.Out, r.Status = reflect.TypeFor[In](), reflect.TypeFor[Out](), cmp.Or(r.Status, http.StatusOK)
 	r.Take = func(c *Call, body func(any) error) (any, error) {

@@ -277,6 +277,9 @@ func (b *Views) MayHear(c policy.Caller, e ledger.Event) bool {
 		return true
 	}
 	v := b.Viewer(c)
+	if e.Kind == records.KindCall {
+		return policy.HasRole(c.Grants, domain.RoleDutyOfficer)
+	}
 	if _, _, err := b.Visible(v.Policy, c.Subject, e.Record); err == nil || !e.Alarm {
 		return err == nil
 	}

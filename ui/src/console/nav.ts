@@ -6,6 +6,7 @@ import { pages, type Page } from '../shared/features'
 import { say, t } from '../shared/i18n'
 import { useReference } from '../shared/stores/reference'
 import type { useSession } from '../shared/stores/session'
+import * as icons from './icons'
 
 export interface Entry {
   to: string
@@ -33,7 +34,7 @@ export const currentOf = (lines: Entry[], address: string) =>
 /** featured are the pages of abilities that live in folders of their own. */
 const featured = (session: ReturnType<typeof useSession>, at: Page['at']): Entry[] =>
   [...pages, ...registers(session)].filter((p) => p.at === at && p.may?.(session)).sort((a, b) => (a.place ?? 0) - (b.place ?? 0))
-    .map((p) => ({ to: `/${p.path}`, initials: p.initials ?? '', text: say(p.title), icon: p.icon }))
+    .map((p) => ({ to: `/${p.path}`, initials: p.initials ?? '', text: say(p.title), icon: p.icon && icons[p.icon] }))
 
 /** personal stand with the person's name. */
 export const personal = (session: ReturnType<typeof useSession>) => featured(session, 'person')

@@ -3,7 +3,9 @@ import { lang, otherLang, t } from '../shared/i18n'
 import { useSignIn } from '../shared/signin'
 
 defineProps<{ over?: boolean }>()
-const { organisation, username, password, fresh, again, pin, mode, locked, notice, busy, problem, submit, verb } = useSignIn()
+const {
+  organisation, provider, username, password, fresh, again, pin, mode, locked, notice, busy, problem, submit, verb,
+} = useSignIn()
 </script>
 
 <template>
@@ -38,6 +40,7 @@ const { organisation, username, password, fresh, again, pin, mode, locked, notic
       </template>
       <p v-if="problem" class="error" role="alert">{{ problem }}</p>
       <button type="submit" class="btn main" :disabled="busy">{{ verb }}</button>
+      <a v-if="provider" class="btn" href="/api/v1/session/provider?page=m">{{ t('sign.provider', { name: provider }) }}</a>
       <button type="button" class="btn link" @click="otherLang">{{ lang === 'en' ? '中文' : 'English' }}</button>
     </form>
   </component>

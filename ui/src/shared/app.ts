@@ -4,7 +4,7 @@
 import { onBeforeUnmount, onMounted, ref, watch } from 'vue'
 import { api, ApiError, sentence } from './api'
 import { lang } from './i18n'
-import { follow, setServerTime, startClock } from './live'
+import { calls, follow, setServerTime, startClock } from './live'
 import { belongsTo, followPerson, isOwner } from './person'
 import { useReference } from './stores/reference'
 import { useSession } from './stores/session'
@@ -45,7 +45,7 @@ export function useApp(refresh: () => unknown, opening: () => Promise<unknown> =
       await Promise.all([reference.load(!session.isAdmin), opening(), refresh()])
       ready.value = true
       if (stop) return
-      stop = follow('/api/v1/events', later, back, session.session.user.id)
+      stop = follow('/api/v1/events', (e) => (e.kind === 'call' ? calls.value++ : later()), back, session.session.user.id)
       later() // what changed while the page was loading
     } catch (e) {
       if (e instanceof ApiError && e.problem.status === 401) session.signInNeeded = true

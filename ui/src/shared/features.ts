@@ -2,6 +2,7 @@
 // folder's index.ts lists stands in the console, and on the phone where it says
 // so; nothing else names it.
 import type { Component } from 'vue'
+import type * as icons from '../console/icons'
 import type { useSession } from './stores/session'
 
 export interface Page {
@@ -15,7 +16,7 @@ export interface Page {
    *  group of the menu, there with an icon and by its place. */
   at?: 'person' | 'matters' | 'figures' | 'admin'
   place?: number
-  icon?: Component
+  icon?: keyof typeof icons
   /** initials of the Chinese title, for the command palette. */
   initials?: string
   /** may tells who finds the link; the server decides what the page shows. */

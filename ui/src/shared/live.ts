@@ -42,6 +42,9 @@ export const notice = ref<{ zh: string, en: string } | null>(null)
 /** presence is who else has a record open that is open here, as told last. */
 export const presence = shallowRef<{ id: string; others: Present[] } | null>(null)
 
+/** calls grows when the telephone of the desk rings. */
+export const calls = ref(0)
+
 const opening = 5_000 // ms until a page that nobody answers says so
 const silence = 35_000 // ms; a line that lives gives a sign every fifteen seconds
 const pauses = [1, 2, 4, 8, 15, 30]

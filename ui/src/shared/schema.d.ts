@@ -11,7 +11,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Since when one's password holds, and where one is signed in */
+        /**
+         * Since when one's password holds, and where one is signed in
+         * @description Since when one's password holds, and where one is signed in. For whoever is signed in.
+         */
         get: operations["getOwnAccount"];
         put?: never;
         post?: never;
@@ -30,7 +33,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** End one's sessions on another device, or on all others */
+        /**
+         * End one's sessions on another device, or on all others
+         * @description End one's sessions on another device, or on all others. For whoever is signed in.
+         */
         post: operations["signOutElsewhere"];
         delete?: never;
         options?: never;
@@ -45,10 +51,16 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Every account */
+        /**
+         * Every account
+         * @description Every account. For security_admin.
+         */
         get: operations["listAccounts"];
         put?: never;
-        /** Make an account; gives its first password once */
+        /**
+         * Make an account; gives its first password once
+         * @description Make an account; gives its first password once. For security_admin.
+         */
         post: operations["createAccount"];
         delete?: never;
         options?: never;
@@ -65,7 +77,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Account: disable, for cause or not */
+        /**
+         * Account: disable, for cause or not
+         * @description Account: disable, for cause or not. For security_admin.
+         */
         post: operations["disableAccount"];
         delete?: never;
         options?: never;
@@ -82,7 +97,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Account: enable */
+        /**
+         * Account: enable
+         * @description Account: enable. For security_admin.
+         */
         post: operations["enableAccount"];
         delete?: never;
         options?: never;
@@ -99,7 +117,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Replace an account's roles */
+        /**
+         * Replace an account's roles
+         * @description Replace an account's roles. For security_admin.
+         */
         post: operations["setGrants"];
         delete?: never;
         options?: never;
@@ -116,7 +137,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Account: password */
+        /**
+         * Account: password
+         * @description Account: password. For security_admin.
+         */
         post: operations["passwordAccount"];
         delete?: never;
         options?: never;
@@ -133,7 +157,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Account: unlock */
+        /**
+         * Account: unlock
+         * @description Account: unlock. For security_admin.
+         */
         post: operations["unlockAccount"];
         delete?: never;
         options?: never;
@@ -148,7 +175,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Alarms that stand */
+        /**
+         * Alarms that stand
+         * @description Alarms that stand. For system_admin, security_admin, audit_admin, grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["listAlarms"];
         put?: never;
         post?: never;
@@ -167,7 +197,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Take on all alarms up to a time, but for emergencies */
+        /**
+         * Take on all alarms up to a time, but for emergencies
+         * @description Take on all alarms up to a time, but for emergencies. For duty_officer, leader.
+         */
         post: operations["acknowledgeAlarms"];
         delete?: never;
         options?: never;
@@ -182,7 +215,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The routine and preventive analysis of a kind in a month */
+        /**
+         * The routine and preventive analysis of a kind in a month
+         * @description The routine and preventive analysis of a kind in a month. For duty_officer, leader, county_officer.
+         */
         get: operations["getAnalysis"];
         put?: never;
         post?: never;
@@ -199,7 +235,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The routine and preventive analysis of a kind in a month, as docx */
+        /**
+         * The routine and preventive analysis of a kind in a month, as docx
+         * @description The routine and preventive analysis of a kind in a month, as docx. For duty_officer, leader, county_officer.
+         */
         get: operations["getAnalysisDocx"];
         put?: never;
         post?: never;
@@ -216,7 +255,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The routine and preventive analysis of a kind in a month, as paper */
+        /**
+         * The routine and preventive analysis of a kind in a month, as paper
+         * @description The routine and preventive analysis of a kind in a month, as paper. For duty_officer, leader, county_officer.
+         */
         get: operations["getAnalysisPaper"];
         put?: never;
         post?: never;
@@ -233,7 +275,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The routine and preventive analysis of a kind in a month, as sheet */
+        /**
+         * The routine and preventive analysis of a kind in a month, as sheet
+         * @description The routine and preventive analysis of a kind in a month, as sheet. For duty_officer, leader, county_officer.
+         */
         get: operations["getAnalysisSheet"];
         put?: never;
         post?: never;
@@ -252,7 +297,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Make a matter of a finding, once */
+        /**
+         * Make a matter of a finding, once
+         * @description Make a matter of a finding, once. For duty_officer, leader, county_officer.
+         */
         post: operations["makeTask"];
         delete?: never;
         options?: never;
@@ -267,10 +315,16 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Whether the county keeps an archive of mediation, and who read what in it */
+        /**
+         * Whether the county keeps an archive of mediation, and who read what in it
+         * @description Whether the county keeps an archive of mediation, and who read what in it. For county_officer, leader, justice_officer, system_admin.
+         */
         get: operations["getArchive"];
         put?: never;
-        /** Open or stop the county's archive of mediation */
+        /**
+         * Open or stop the county's archive of mediation
+         * @description Open or stop the county's archive of mediation. For system_admin.
+         */
         post: operations["openArchive"];
         delete?: never;
         options?: never;
@@ -285,10 +339,16 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The assessments that the caller runs or takes part in */
+        /**
+         * The assessments that the caller runs or takes part in
+         * @description The assessments that the caller runs or takes part in. For station_officer, justice_officer, petition_officer, village_cadre, grid_member, duty_officer, leader, county_officer.
+         */
         get: operations["listAssessments"];
         put?: never;
-        /** Issue or revise the scheme of a year and a level */
+        /**
+         * Issue or revise the scheme of a year and a level
+         * @description Issue or revise the scheme of a year and a level. For leader, county_officer.
+         */
         post: operations["issueAssessment"];
         delete?: never;
         options?: never;
@@ -303,7 +363,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Scores, line by line, as frozen or as counted now */
+        /**
+         * Scores, line by line, as frozen or as counted now
+         * @description Scores, line by line, as frozen or as counted now. For station_officer, justice_officer, petition_officer, village_cadre, grid_member, duty_officer, leader, county_officer.
+         */
         get: operations["getAssessment"];
         put?: never;
         post?: never;
@@ -320,7 +383,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The matters of a unit that count otherwise than when it was frozen */
+        /**
+         * The matters of a unit that count otherwise than when it was frozen
+         * @description The matters of a unit that count otherwise than when it was frozen. For station_officer, justice_officer, petition_officer, village_cadre, grid_member, duty_officer, leader, county_officer.
+         */
         get: operations["listAssessmentChanges"];
         put?: never;
         post?: never;
@@ -339,7 +405,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Pledge, score by hand, object, or decide an objection */
+        /**
+         * Pledge, score by hand, object, or decide an objection
+         * @description Pledge, score by hand, object, or decide an objection. For station_officer, justice_officer, petition_officer, village_cadre, grid_member, duty_officer, leader, county_officer.
+         */
         post: operations["enterInAssessment"];
         delete?: never;
         options?: never;
@@ -356,7 +425,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Fix scores and rows, or open them again */
+        /**
+         * Fix scores and rows, or open them again
+         * @description Fix scores and rows, or open them again. For leader, county_officer.
+         */
         post: operations["freezeAssessment"];
         delete?: never;
         options?: never;
@@ -371,7 +443,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The same as a workbook */
+        /**
+         * The same as a workbook
+         * @description The same as a workbook. For station_officer, justice_officer, petition_officer, village_cadre, grid_member, duty_officer, leader, county_officer.
+         */
         get: operations["getAssessmentSheet"];
         put?: never;
         post?: never;
@@ -388,7 +463,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who read and revealed what */
+        /**
+         * Who read and revealed what
+         * @description Who read and revealed what. For audit_admin.
+         */
         get: operations["listAudit"];
         put?: never;
         post?: never;
@@ -405,7 +483,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who wrote what: operations by step and record, without content */
+        /**
+         * Who wrote what: operations by step and record, without content
+         * @description Who wrote what: operations by step and record, without content. For audit_admin.
+         */
         get: operations["listWrites"];
         put?: never;
         post?: never;
@@ -422,13 +503,25 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The backup of each night, and how the last one went */
+        /**
+         * The backup of each night, and how the last one went
+         * @description The backup of each night, and how the last one went. For system_admin.
+         */
         get: operations["getNightly"];
-        /** Name where the backup of each night goes; the first is made at once */
+        /**
+         * Name where the backup of each night goes; the first is made at once
+         * @description Name where the backup of each night goes; the first is made at once. For system_admin.
+         */
         put: operations["setNightly"];
-        /** Make the next backup now */
+        /**
+         * Make the next backup now
+         * @description Make the next backup now. For system_admin.
+         */
         post: operations["hurryNightly"];
-        /** Make no backup by night any more; the archives stay */
+        /**
+         * Make no backup by night any more; the archives stay
+         * @description Make no backup by night any more; the archives stay. For system_admin.
+         */
         delete: operations["endNightly"];
         options?: never;
         head?: never;
@@ -442,12 +535,21 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The base map that walls show */
+        /**
+         * The base map that walls show
+         * @description The base map that walls show. For system_admin.
+         */
         get: operations["getBaseMap"];
-        /** Import a base map (PMTiles with image tiles) */
+        /**
+         * Import a base map (PMTiles with image tiles)
+         * @description Import a base map (PMTiles with image tiles). For system_admin.
+         */
         put: operations["setBaseMap"];
         post?: never;
-        /** Draw without a base map again */
+        /**
+         * Draw without a base map again
+         * @description Draw without a base map again. For system_admin.
+         */
         delete: operations["removeBaseMap"];
         options?: never;
         head?: never;
@@ -461,7 +563,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Which box answers, and whether it is set up */
+        /**
+         * Which box answers, and whether it is set up
+         * @description Which box answers, and whether it is set up. For anybody.
+         */
         get: operations["getBox"];
         put?: never;
         post?: never;
@@ -478,11 +583,37 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Years of the work calendar */
+        /**
+         * Years of the work calendar
+         * @description Years of the work calendar. For whoever is signed in.
+         */
         get: operations["listCalendar"];
         put?: never;
-        /** Import a year (holiday-cn JSON) */
+        /**
+         * Import a year (holiday-cn JSON)
+         * @description Import a year (holiday-cn JSON). For system_admin.
+         */
         post: operations["importCalendar"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/calls": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Who rang in the last minutes, the last first
+         * @description Who rang in the last minutes, the last first. For duty_officer.
+         */
+        get: operations["listCalls"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -496,7 +627,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Kinds, code tables, roles */
+        /**
+         * Kinds, code tables, roles
+         * @description Kinds, code tables, roles. For whoever is signed in.
+         */
         get: operations["getCatalogue"];
         put?: never;
         post?: never;
@@ -513,9 +647,15 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The time source and how the clock stands to it */
+        /**
+         * The time source and how the clock stands to it
+         * @description The time source and how the clock stands to it. For system_admin.
+         */
         get: operations["getClock"];
-        /** Choose the time source, or say that a person compared the clock */
+        /**
+         * Choose the time source, or say that a person compared the clock
+         * @description Choose the time source, or say that a person compared the clock. For system_admin.
+         */
         put: operations["setClock"];
         post?: never;
         delete?: never;
@@ -531,10 +671,16 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** How the county stands, as this box knows it */
+        /**
+         * How the county stands, as this box knows it
+         * @description How the county stands, as this box knows it. For system_admin, security_admin, audit_admin, duty_officer, leader.
+         */
         get: operations["getCounty"];
         put?: never;
-        /** Make a county, with this box as its own */
+        /**
+         * Make a county, with this box as its own
+         * @description Make a county, with this box as its own. For system_admin.
+         */
         post: operations["foundCounty"];
         delete?: never;
         options?: never;
@@ -551,7 +697,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Hand the lead to another voter */
+        /**
+         * Hand the lead to another voter
+         * @description Hand the lead to another voter. For system_admin.
+         */
         post: operations["transferCountyLead"];
         delete?: never;
         options?: never;
@@ -568,7 +717,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Take a box out of the county */
+        /**
+         * Take a box out of the county
+         * @description Take a box out of the county. For system_admin.
+         */
         post: operations["removeCountyBox"];
         delete?: never;
         options?: never;
@@ -585,7 +737,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Give an organisation's seat to a box */
+        /**
+         * Give an organisation's seat to a box
+         * @description Give an organisation's seat to a box. For system_admin.
+         */
         post: operations["moveCountySeat"];
         delete?: never;
         options?: never;
@@ -601,7 +756,10 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Let a box vote on the county's order, or take its vote */
+        /**
+         * Let a box vote on the county's order, or take its vote
+         * @description Let a box vote on the county's order, or take its vote. For system_admin.
+         */
         put: operations["setCountyVote"];
         post?: never;
         delete?: never;
@@ -619,7 +777,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Come into the county that a token names, with all records */
+        /**
+         * Come into the county that a token names, with all records
+         * @description Come into the county that a token names, with all records. For system_admin.
+         */
         post: operations["joinCounty"];
         delete?: never;
         options?: never;
@@ -635,7 +796,10 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Bring newer rules into force: in the county, or on a box that lives alone */
+        /**
+         * Bring newer rules into force: in the county, or on a box that lives alone
+         * @description Bring newer rules into force: in the county, or on a box that lives alone. For system_admin.
+         */
         put: operations["raiseLevel"];
         post?: never;
         delete?: never;
@@ -651,10 +815,16 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What the county lacks as one sealed file, to be carried there */
+        /**
+         * What the county lacks as one sealed file, to be carried there
+         * @description What the county lacks as one sealed file, to be carried there. For duty_officer, leader.
+         */
         get: operations["getStick"];
         put?: never;
-        /** Take in such a file; it may be taken again, and anywhere */
+        /**
+         * Take in such a file; it may be taken again, and anywhere
+         * @description Take in such a file; it may be taken again, and anywhere. For duty_officer, leader.
+         */
         post: operations["putStick"];
         delete?: never;
         options?: never;
@@ -671,8 +841,31 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Let one box of an organisation come in; the token is shown once */
+        /**
+         * Let one box of an organisation come in; the token is shown once
+         * @description Let one box of an organisation come in; the token is shown once. For system_admin.
+         */
         post: operations["createCountyToken"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/datasets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * What is shared, by whom, and who takes it
+         * @description What is shared, by whom, and who takes it. For system_admin, duty_officer, leader.
+         */
+        get: operations["listDataSets"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -686,7 +879,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What boxes did apart and a person must decide */
+        /**
+         * What boxes did apart and a person must decide
+         * @description What boxes did apart and a person must decide. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["listDecisions"];
         put?: never;
         post?: never;
@@ -705,7 +901,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Say that one looked at what the county does not hold to any more since a recovery */
+        /**
+         * Say that one looked at what the county does not hold to any more since a recovery
+         * @description Say that one looked at what the county does not hold to any more since a recovery. For duty_officer, leader.
+         */
         post: operations["settleLostDecision"];
         delete?: never;
         options?: never;
@@ -722,7 +921,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Check or adopt a kind written in YAML */
+        /**
+         * Check or adopt a kind written in YAML
+         * @description Check or adopt a kind written in YAML. For system_admin.
+         */
         post: operations["putDefinition"];
         delete?: never;
         options?: never;
@@ -737,7 +939,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The week of a grid or village */
+        /**
+         * The week of a grid or village
+         * @description The week of a grid or village. For grid_member, village_cadre, duty_officer, leader, county_officer.
+         */
         get: operations["getDigest"];
         put?: never;
         post?: never;
@@ -754,7 +959,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The week of a grid or village, as docx */
+        /**
+         * The week of a grid or village, as docx
+         * @description The week of a grid or village, as docx. For grid_member, village_cadre, duty_officer, leader, county_officer.
+         */
         get: operations["getDigestDocx"];
         put?: never;
         post?: never;
@@ -771,7 +979,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The week of a grid or village, as paper */
+        /**
+         * The week of a grid or village, as paper
+         * @description The week of a grid or village, as paper. For grid_member, village_cadre, duty_officer, leader, county_officer.
+         */
         get: operations["getDigestPaper"];
         put?: never;
         post?: never;
@@ -788,7 +999,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The week of a grid or village, as sheet */
+        /**
+         * The week of a grid or village, as sheet
+         * @description The week of a grid or village, as sheet. For grid_member, village_cadre, duty_officer, leader, county_officer.
+         */
         get: operations["getDigestSheet"];
         put?: never;
         post?: never;
@@ -805,10 +1019,16 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Displays that may show the wall */
+        /**
+         * Displays that may show the wall
+         * @description Displays that may show the wall. For duty_officer, leader, system_admin.
+         */
         get: operations["listDisplays"];
         put?: never;
-        /** Allow a display; gives its address once */
+        /**
+         * Allow a display; gives its address once
+         * @description Allow a display; gives its address once. For system_admin.
+         */
         post: operations["createDisplay"];
         delete?: never;
         options?: never;
@@ -824,10 +1044,16 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Name a display, say what it shows and how it is built */
+        /**
+         * Name a display, say what it shows and how it is built
+         * @description Name a display, say what it shows and how it is built. For system_admin.
+         */
         put: operations["changeDisplay"];
         post?: never;
-        /** Take a display's right away */
+        /**
+         * Take a display's right away
+         * @description Take a display's right away. For system_admin.
+         */
         delete: operations["deleteDisplay"];
         options?: never;
         head?: never;
@@ -842,7 +1068,10 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Have a display show another layout */
+        /**
+         * Have a display show another layout
+         * @description Have a display show another layout. For duty_officer, leader, system_admin.
+         */
         put: operations["switchDisplay"];
         post?: never;
         delete?: never;
@@ -859,7 +1088,10 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Have a display keep quiet for at most half an hour; a new emergency is heard all the same */
+        /**
+         * Have a display keep quiet for at most half an hour; a new emergency is heard all the same
+         * @description Have a display keep quiet for at most half an hour; a new emergency is heard all the same. For duty_officer, leader, system_admin.
+         */
         put: operations["muteDisplay"];
         post?: never;
         delete?: never;
@@ -877,7 +1109,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Have a display sound once; its page answers under the time given */
+        /**
+         * Have a display sound once; its page answers under the time given
+         * @description Have a display sound once; its page answers under the time given. For duty_officer, leader, system_admin.
+         */
         post: operations["tryDisplay"];
         delete?: never;
         options?: never;
@@ -894,8 +1129,251 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Import a list of divisions (CSV or XLSX) */
+        /**
+         * Import a list of divisions (CSV or XLSX)
+         * @description Import a list of divisions (CSV or XLSX). For system_admin.
+         */
         post: operations["importDivisions"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/door/alarms": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * A reading, an alarm, a test, or only a sign of life of a device
+         * @description A reading, an alarm, a test, or only a sign of life of a device. For a system whose key allows it.
+         */
+        post: operations["signal"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/door/calendars/duty.ics": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Who is on duty, as iCalendar
+         * @description Who is on duty, as iCalendar. For a system whose key allows it.
+         */
+        get: operations["fetchDutyCalendar"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/door/calendars/mediations.ics": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Sessions that were arranged, by number and committee alone
+         * @description Sessions that were arranged, by number and committee alone. For a system whose key allows it.
+         */
+        get: operations["fetchMediationCalendar"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/door/calls": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * The telephone rings
+         * @description The telephone rings. For a system whose key allows it.
+         */
+        post: operations["tellCall"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/door/datasets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The data sets that the system may fetch
+         * @description The data sets that the system may fetch. For a system whose key allows it.
+         */
+        get: operations["listOwnDataSets"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/door/datasets/{set}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * A data set as it stands now: entries in use, or matters that changed in the last days, 31 as a rule
+         * @description A data set as it stands now: entries in use, or matters that changed in the last days, 31 as a rule. For a system whose key allows it.
+         */
+        get: operations["fetchDataSet"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/door/handoffs/{id}/receipt": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Say that a package was received or is returned, with the digest of its SHA256SUMS
+         * @description Say that a package was received or is returned, with the digest of its SHA256SUMS. For a system whose key allows it.
+         */
+        post: operations["sendHandoffReceipt"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/door/outbox": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * What waits for the system, in its columns, until it says that it has it
+         * @description What waits for the system, in its columns, until it says that it has it. For a system whose key allows it.
+         */
+        get: operations["fetchOutbox"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/door/outbox/receipts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Say what was taken, and what was refused and why
+         * @description Say what was taken, and what was refused and why. For a system whose key allows it.
+         */
+        post: operations["confirmOutbox"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/door/tickets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Bring tickets in the system's own columns; the same again adds what is new, or nothing
+         * @description Bring tickets in the system's own columns; the same again adds what is new, or nothing. For a system whose key allows it.
+         */
+        post: operations["bringTickets"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/door/tickets/file": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Bring a CSV file or workbook of tickets
+         * @description Bring a CSV file or workbook of tickets. For a system whose key allows it.
+         */
+        post: operations["bringTicketFile"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/dossiers/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * All papers, pictures and scans of a matter as one PDF, with contents and page numbers
+         * @description All papers, pictures and scans of a matter as one PDF, with contents and page numbers. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        get: operations["getDossier"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -909,7 +1387,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One's own drafts */
+        /**
+         * One's own drafts
+         * @description One's own drafts. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["listDrafts"];
         put?: never;
         post?: never;
@@ -927,10 +1408,16 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Keep what is being typed */
+        /**
+         * Keep what is being typed
+         * @description Keep what is being typed. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         put: operations["saveDraft"];
         post?: never;
-        /** Forget a draft */
+        /**
+         * Forget a draft
+         * @description Forget a draft. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         delete: operations["deleteDraft"];
         options?: never;
         head?: never;
@@ -944,7 +1431,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who is on duty */
+        /**
+         * Who is on duty
+         * @description Who is on duty. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["getDuty"];
         put?: never;
         post?: never;
@@ -961,7 +1451,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who knew what at a moment, of the emergencies and responses that ran */
+        /**
+         * Who knew what at a moment, of the emergencies and responses that ran
+         * @description Who knew what at a moment, of the emergencies and responses that ran. For duty_officer, leader.
+         */
         get: operations["getKnew"];
         put?: never;
         post?: never;
@@ -978,7 +1471,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What runs, who is out, what was said in the last hour */
+        /**
+         * What runs, who is out, what was said in the last hour
+         * @description What runs, who is out, what was said in the last hour. For duty_officer, leader.
+         */
         get: operations["getSituation"];
         put?: never;
         post?: never;
@@ -995,7 +1491,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Open matters, phones and blank forms on paper, for when the screens are dark */
+        /**
+         * Open matters, phones and blank forms on paper, for when the screens are dark
+         * @description Open matters, phones and blank forms on paper, for when the screens are dark. For duty_officer, leader.
+         */
         get: operations["getOutageSheet"];
         put?: never;
         post?: never;
@@ -1012,7 +1511,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The same as a word-processing document */
+        /**
+         * The same as a word-processing document
+         * @description The same as a word-processing document. For duty_officer, leader.
+         */
         get: operations["getOutageFile"];
         put?: never;
         post?: never;
@@ -1030,10 +1532,16 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Share where one's phone is now; only the last place is kept, in memory */
+        /**
+         * Share where one's phone is now; only the last place is kept, in memory
+         * @description Share where one's phone is now; only the last place is kept, in memory. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         put: operations["sharePosition"];
         post?: never;
-        /** Share it no longer */
+        /**
+         * Share it no longer
+         * @description Share it no longer. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         delete: operations["hidePosition"];
         options?: never;
         head?: never;
@@ -1047,7 +1555,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shifts of a period */
+        /**
+         * Shifts of a period
+         * @description Shifts of a period. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["getRoster"];
         put?: never;
         post?: never;
@@ -1064,7 +1575,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What a leaving shift hands on */
+        /**
+         * What a leaving shift hands on
+         * @description What a leaving shift hands on. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["getHandover"];
         put?: never;
         post?: never;
@@ -1081,7 +1595,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What happened between two times, on matters, alarms and in the log; who opened what; what decisions were taken on */
+        /**
+         * What happened between two times, on matters, alarms and in the log; who opened what; what decisions were taken on
+         * @description What happened between two times, on matters, alarms and in the log; who opened what; what decisions were taken on. For duty_officer, leader.
+         */
         get: operations["getTimeline"];
         put?: never;
         post?: never;
@@ -1098,7 +1615,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The same on paper */
+        /**
+         * The same on paper
+         * @description The same on paper. For duty_officer, leader.
+         */
         get: operations["printTimeline"];
         put?: never;
         post?: never;
@@ -1115,7 +1635,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The same as a workbook */
+        /**
+         * The same as a workbook
+         * @description The same as a workbook. For duty_officer, leader.
+         */
         get: operations["exportTimeline"];
         put?: never;
         post?: never;
@@ -1132,7 +1655,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What somebody wants erased: to agree to, to stop, or to hear of */
+        /**
+         * What somebody wants erased: to agree to, to stop, or to hear of
+         * @description What somebody wants erased: to agree to, to stop, or to hear of. For whoever is signed in.
+         */
         get: operations["listErasings"];
         put?: never;
         post?: never;
@@ -1149,7 +1675,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Changes as they happen (SSE) */
+        /**
+         * Changes as they happen (SSE)
+         * @description Changes as they happen (SSE). For system_admin, security_admin, audit_admin, grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["streamEvents"];
         put?: never;
         post?: never;
@@ -1166,7 +1695,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Typical cases of the caller whose original was erased, to keep or withdraw */
+        /**
+         * Typical cases of the caller whose original was erased, to keep or withdraw
+         * @description Typical cases of the caller whose original was erased, to keep or withdraw. For county_officer, leader, justice_officer.
+         */
         get: operations["listOrphans"];
         put?: never;
         post?: never;
@@ -1183,10 +1715,16 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What each figure counts */
+        /**
+         * What each figure counts
+         * @description What each figure counts. For system_admin, duty_officer, leader, county_officer.
+         */
         get: operations["listFigures"];
         put?: never;
-        /** Replace the county's own figures by a YAML text */
+        /**
+         * Replace the county's own figures by a YAML text
+         * @description Replace the county's own figures by a YAML text. For system_admin.
+         */
         post: operations["adoptFigures"];
         delete?: never;
         options?: never;
@@ -1201,7 +1739,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One figure in some days, and its parts */
+        /**
+         * One figure in some days, and its parts
+         * @description One figure in some days, and its parts. For duty_officer, leader, county_officer.
+         */
         get: operations["getFigure"];
         put?: never;
         post?: never;
@@ -1218,10 +1759,77 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The matters behind a figure; every figure names this query */
+        /**
+         * The matters behind a figure; every figure names this query
+         * @description The matters behind a figure; every figure names this query. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["listFigureRows"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/handoffs": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Where the papers of a matter went
+         * @description Where the papers of a matter went. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        get: operations["listHandoffs"];
+        put?: never;
+        /**
+         * Hand the papers of a matter to another authority
+         * @description Hand the papers of a matter to another authority. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        post: operations["handOff"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/handoffs/{id}/package": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Cover sheet, dossier, attachments and their hashes
+         * @description Cover sheet, dossier, attachments and their hashes. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        get: operations["getHandoffPackage"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/handoffs/{id}/receipt": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Enter the receipt that came back, or void the hand-off
+         * @description Enter the receipt that came back, or void the hand-off. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        post: operations["enterHandoffReceipt"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1235,7 +1843,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** How the box is */
+        /**
+         * How the box is
+         * @description How the box is. For system_admin, security_admin, audit_admin, duty_officer, leader.
+         */
         get: operations["getHealth"];
         put?: never;
         post?: never;
@@ -1252,10 +1863,16 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What one may import, and the jobs of it */
+        /**
+         * What one may import, and the jobs of it
+         * @description What one may import, and the jobs of it. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         */
         get: operations["listImports"];
         put?: never;
-        /** Upload a table (CSV or XLSX) of one of the kinds that listImports names */
+        /**
+         * Upload a table (CSV or XLSX) of one of the kinds that listImports names
+         * @description Upload a table (CSV or XLSX) of one of the kinds that listImports names. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         */
         post: operations["beginImport"];
         delete?: never;
         options?: never;
@@ -1270,7 +1887,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** An empty list with its headings, as a workbook */
+        /**
+         * An empty list with its headings, as a workbook
+         * @description An empty list with its headings, as a workbook. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         */
         get: operations["getImportTemplate"];
         put?: never;
         post?: never;
@@ -1287,7 +1907,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One import; first passwords of people are given once */
+        /**
+         * One import; first passwords of people are given once
+         * @description One import; first passwords of people are given once. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         */
         get: operations["getImport"];
         put?: never;
         post?: never;
@@ -1306,7 +1929,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Bring all rows, or none; a long job answers while it runs */
+        /**
+         * Bring all rows, or none; a long job answers while it runs
+         * @description Bring all rows, or none; a long job answers while it runs. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         */
         post: operations["commitImport"];
         delete?: never;
         options?: never;
@@ -1322,7 +1948,10 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** The attachments of the rows as one ZIP; tries every row again */
+        /**
+         * The attachments of the rows as one ZIP; tries every row again
+         * @description The attachments of the rows as one ZIP; tries every row again. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         */
         put: operations["putImportFiles"];
         post?: never;
         delete?: never;
@@ -1339,7 +1968,10 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Set the columns and try every row */
+        /**
+         * Set the columns and try every row
+         * @description Set the columns and try every row. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         */
         put: operations["mapImport"];
         post?: never;
         delete?: never;
@@ -1355,7 +1987,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The table with its wrong cells marked, to be mended and brought again */
+        /**
+         * The table with its wrong cells marked, to be mended and brought again
+         * @description The table with its wrong cells marked, to be mended and brought again. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         */
         get: operations["getImportMistakes"];
         put?: never;
         post?: never;
@@ -1374,7 +2009,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Take an import back; rows worked on since stay and are listed */
+        /**
+         * Take an import back; rows worked on since stay and are listed
+         * @description Take an import back; rows worked on since stay and are listed. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         */
         post: operations["undoImport"];
         delete?: never;
         options?: never;
@@ -1389,7 +2027,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The week, where it burns, who is late, and the rates */
+        /**
+         * The week, where it burns, who is late, and the rates
+         * @description The week, where it burns, who is late, and the rates. For duty_officer, leader, county_officer.
+         */
         get: operations["getLeaderPage"];
         put?: never;
         post?: never;
@@ -1406,12 +2047,21 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The lists that are moving in together, with their totals */
+        /**
+         * The lists that are moving in together, with their totals
+         * @description The lists that are moving in together, with their totals. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         */
         get: operations["getMoveIn"];
         put?: never;
-        /** Add a table, a workbook or a ZIP of them; one of the same name is replaced */
+        /**
+         * Add a table, a workbook or a ZIP of them; one of the same name is replaced
+         * @description Add a table, a workbook or a ZIP of them; one of the same name is replaced. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         */
         post: operations["addToMoveIn"];
-        /** Forget what was not brought */
+        /**
+         * Forget what was not brought
+         * @description Forget what was not brought. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         */
         delete: operations["forgetMoveIn"];
         options?: never;
         head?: never;
@@ -1427,7 +2077,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Try every list, each as if those before it stood; writes nothing */
+        /**
+         * Try every list, each as if those before it stood; writes nothing
+         * @description Try every list, each as if those before it stood; writes nothing. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         */
         post: operations["checkMoveIn"];
         delete?: never;
         options?: never;
@@ -1444,7 +2097,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Bring the lists that the caller may, in order, each whole or not at all; answers while it runs */
+        /**
+         * Bring the lists that the caller may, in order, each whole or not at all; answers while it runs
+         * @description Bring the lists that the caller may, in order, each whole or not at all; answers while it runs. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         */
         post: operations["commitMoveIn"];
         delete?: never;
         options?: never;
@@ -1460,8 +2116,55 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Say what list a table is, or leave it out */
+        /**
+         * Say what list a table is, or leave it out
+         * @description Say what list a table is, or leave it out. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         */
         put: operations["chooseMoveInList"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/open311/{resource}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * GeoReport v2: discovery, services, requests or servicerequestupdates, with .xml or .json
+         * @description GeoReport v2: discovery, services, requests or servicerequestupdates, with .xml or .json. For a system whose key allows it.
+         */
+        get: operations["getOpen311"];
+        put?: never;
+        /**
+         * GeoReport v2: a new request, or with servicerequestupdates more on one
+         * @description GeoReport v2: a new request, or with servicerequestupdates more on one. For a system whose key allows it.
+         */
+        post: operations["postOpen311"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/open311/{resource}/{item}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * GeoReport v2: one service or request
+         * @description GeoReport v2: one service or request. For a system whose key allows it.
+         */
+        get: operations["getOpen311Item"];
+        put?: never;
         post?: never;
         delete?: never;
         options?: never;
@@ -1476,10 +2179,16 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The organisation tree */
+        /**
+         * The organisation tree
+         * @description The organisation tree. For whoever is signed in.
+         */
         get: operations["listOrganisations"];
         put?: never;
-        /** Make an organisation; steps on its record change it */
+        /**
+         * Make an organisation; steps on its record change it
+         * @description Make an organisation; steps on its record change it. For system_admin.
+         */
         post: operations["createOrganisation"];
         delete?: never;
         options?: never;
@@ -1494,12 +2203,21 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Outlines that the wall's map shows */
+        /**
+         * Outlines that the wall's map shows
+         * @description Outlines that the wall's map shows. For system_admin.
+         */
         get: operations["getOutlines"];
         put?: never;
-        /** Import outlines of villages and grids (GeoJSON) */
+        /**
+         * Import outlines of villages and grids (GeoJSON)
+         * @description Import outlines of villages and grids (GeoJSON). For system_admin.
+         */
         post: operations["importOutlines"];
-        /** Bring the schematic map back */
+        /**
+         * Bring the schematic map back
+         * @description Bring the schematic map back. For system_admin.
+         */
         delete: operations["removeOutlines"];
         options?: never;
         head?: never;
@@ -1513,7 +2231,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What an organisation and each place below it has in hand, with the time up to which each was heard */
+        /**
+         * What an organisation and each place below it has in hand, with the time up to which each was heard
+         * @description What an organisation and each place below it has in hand, with the time up to which each was heard. For duty_officer, leader, county_officer.
+         */
         get: operations["getOverview"];
         put?: never;
         post?: never;
@@ -1530,7 +2251,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Colleagues to pick, by role */
+        /**
+         * Colleagues to pick, by role
+         * @description Colleagues to pick, by role. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["listPeople"];
         put?: never;
         post?: never;
@@ -1547,7 +2271,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** How townships settled disputes of one type: figures alone */
+        /**
+         * How townships settled disputes of one type: figures alone
+         * @description How townships settled disputes of one type: figures alone. For county_officer, leader, justice_officer.
+         */
         get: operations["comparePractice"];
         put?: never;
         post?: never;
@@ -1564,10 +2291,16 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A list of records */
+        /**
+         * A list of records
+         * @description A list of records. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["listRecords"];
         put?: never;
-        /** Report a new matter */
+        /**
+         * Report a new matter
+         * @description Report a new matter. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         post: operations["createRecord"];
         delete?: never;
         options?: never;
@@ -1582,7 +2315,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One record */
+        /**
+         * One record
+         * @description One record. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["getRecord"];
         put?: never;
         post?: never;
@@ -1601,7 +2337,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Enter a call with a matter that stands, in place of a new one */
+        /**
+         * Enter a call with a matter that stands, in place of a new one
+         * @description Enter a call with a matter that stands, in place of a new one. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         post: operations["addCall"];
         delete?: never;
         options?: never;
@@ -1616,7 +2355,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Ended matters like this one, and how they ended */
+        /**
+         * Ended matters like this one, and how they ended
+         * @description Ended matters like this one, and how they ended. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["listSimilarCases"];
         put?: never;
         post?: never;
@@ -1633,7 +2375,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What happened since a version */
+        /**
+         * What happened since a version
+         * @description What happened since a version. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["getChanges"];
         put?: never;
         post?: never;
@@ -1650,7 +2395,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What may be the same matter, and why */
+        /**
+         * What may be the same matter, and why
+         * @description What may be the same matter, and why. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["listDuplicates"];
         put?: never;
         post?: never;
@@ -1667,7 +2415,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** An ended case, or advice given on a case, in words that name nobody: for a typical case or guidance */
+        /**
+         * An ended case, or advice given on a case, in words that name nobody: for a typical case or guidance
+         * @description An ended case, or advice given on a case, in words that name nobody: for a typical case or guidance. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["draftExample"];
         put?: never;
         post?: never;
@@ -1685,7 +2436,10 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Attach a file (raw body) */
+        /**
+         * Attach a file (raw body)
+         * @description Attach a file (raw body). For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         put: operations["attachFile"];
         post?: never;
         delete?: never;
@@ -1701,7 +2455,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Read an attachment; logged. Pictures and videos come without place, time and camera, unless the original is asked for */
+        /**
+         * Read an attachment; logged. Pictures and videos come without place, time and camera, unless the original is asked for
+         * @description Read an attachment; logged. Pictures and videos come without place, time and camera, unless the original is asked for. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["getFile"];
         put?: never;
         post?: never;
@@ -1720,7 +2477,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Say that an attachment, which no box has any more, will never be had again */
+        /**
+         * Say that an attachment, which no box has any more, will never be had again
+         * @description Say that an attachment, which no box has any more, will never be had again. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         post: operations["declareFileLost"];
         delete?: never;
         options?: never;
@@ -1735,7 +2495,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who can be sent to a matter, nearest first; for those who run the centre */
+        /**
+         * Who can be sent to a matter, nearest first; for those who run the centre
+         * @description Who can be sent to a matter, nearest first; for those who run the centre. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["listNear"];
         put?: never;
         post?: never;
@@ -1752,7 +2515,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A paper to print on A4 */
+        /**
+         * A paper to print on A4
+         * @description A paper to print on A4. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["getPaper"];
         put?: never;
         post?: never;
@@ -1769,7 +2535,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The same paper as a word-processing document */
+        /**
+         * The same paper as a word-processing document
+         * @description The same paper as a word-processing document. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["getPaperFile"];
         put?: never;
         post?: never;
@@ -1788,7 +2557,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Say that the record is open here, and learn where else */
+        /**
+         * Say that the record is open here, and learn where else
+         * @description Say that the record is open here, and learn where else. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         post: operations["markPresence"];
         delete?: never;
         options?: never;
@@ -1805,7 +2577,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Draft what the public shall read of a matter, for somebody else to approve */
+        /**
+         * Draft what the public shall read of a matter, for somebody else to approve
+         * @description Draft what the public shall read of a matter, for somebody else to approve. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         post: operations["announceRecord"];
         delete?: never;
         options?: never;
@@ -1822,7 +2597,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Give a citizen who telephoned what follows the matter at the window */
+        /**
+         * Give a citizen who telephoned what follows the matter at the window
+         * @description Give a citizen who telephoned what follows the matter at the window. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         post: operations["giveReceipt"];
         delete?: never;
         options?: never;
@@ -1839,7 +2617,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** See the full value of a masked field, with a reason that is logged */
+        /**
+         * See the full value of a masked field, with a reason that is logged
+         * @description See the full value of a masked field, with a reason that is logged. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         post: operations["reveal"];
         delete?: never;
         options?: never;
@@ -1856,7 +2637,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Take a step on a record */
+        /**
+         * Take a step on a record
+         * @description Take a step on a record. For system_admin, security_admin, audit_admin, grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         post: operations["takeStep"];
         delete?: never;
         options?: never;
@@ -1873,7 +2657,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Take one's own newest step on a record back, within two minutes and before anybody built on it */
+        /**
+         * Take one's own newest step on a record back, within two minutes and before anybody built on it
+         * @description Take one's own newest step on a record back, within two minutes and before anybody built on it. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         post: operations["undoStep"];
         delete?: never;
         options?: never;
@@ -1888,7 +2675,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The registers that one reads, and how many entries are to be looked at again */
+        /**
+         * The registers that one reads, and how many entries are to be looked at again
+         * @description The registers that one reads, and how many entries are to be looked at again. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["listRegisters"];
         put?: never;
         post?: never;
@@ -1905,7 +2695,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Entries to choose from for a field, those that fit the matter first, with the reason */
+        /**
+         * Entries to choose from for a field, those that fit the matter first, with the reason
+         * @description Entries to choose from for a field, those that fit the matter first, with the reason. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["listRegisterChoices"];
         put?: never;
         post?: never;
@@ -1922,7 +2715,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Entries that the caller is to look at again, the oldest first */
+        /**
+         * Entries that the caller is to look at again, the oldest first
+         * @description Entries that the caller is to look at again, the oldest first. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["listDueEntries"];
         put?: never;
         post?: never;
@@ -1939,7 +2735,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Entries of a register by words, pinyin or initials */
+        /**
+         * Entries of a register by words, pinyin or initials
+         * @description Entries of a register by words, pinyin or initials. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["listRegisterEntries"];
         put?: never;
         post?: never;
@@ -1956,10 +2755,16 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A register as a form, to change it or to begin another one */
+        /**
+         * A register as a form, to change it or to begin another one
+         * @description A register as a form, to change it or to begin another one. For system_admin.
+         */
         get: operations["getRegisterForm"];
         put?: never;
-        /** Check a form, or make a register of it */
+        /**
+         * Check a form, or make a register of it
+         * @description Check a form, or make a register of it. For system_admin.
+         */
         post: operations["putRegisterForm"];
         delete?: never;
         options?: never;
@@ -1974,7 +2779,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What registers have close to a matter, the nearest of each */
+        /**
+         * What registers have close to a matter, the nearest of each
+         * @description What registers have close to a matter, the nearest of each. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["listNearPlaces"];
         put?: never;
         post?: never;
@@ -1993,7 +2801,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Open the picture of a camera; the audit keeps who looked and what for */
+        /**
+         * Open the picture of a camera; the audit keeps who looked and what for
+         * @description Open the picture of a camera; the audit keeps who looked and what for. For duty_officer, leader.
+         */
         post: operations["openPicture"];
         delete?: never;
         options?: never;
@@ -2008,7 +2819,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The entries of a register on the map */
+        /**
+         * The entries of a register on the map
+         * @description The entries of a register on the map. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["listRegisterPlaces"];
         put?: never;
         post?: never;
@@ -2025,7 +2839,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who should have a matter, as registers know it, with the reason */
+        /**
+         * Who should have a matter, as registers know it, with the reason
+         * @description Who should have a matter, as registers know it, with the reason. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["listProposals"];
         put?: never;
         post?: never;
@@ -2042,7 +2859,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Matters that chose an entry, newest first, as far as one reads them */
+        /**
+         * Matters that chose an entry, newest first, as far as one reads them
+         * @description Matters that chose an entry, newest first, as far as one reads them. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["listRegisterUses"];
         put?: never;
         post?: never;
@@ -2059,7 +2879,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Months that have a report */
+        /**
+         * Months that have a report
+         * @description Months that have a report. For duty_officer, leader, county_officer.
+         */
         get: operations["listReports"];
         put?: never;
         post?: never;
@@ -2076,10 +2899,16 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A month's tables and analysis, as signed or as counted now */
+        /**
+         * A month's tables and analysis, as signed or as counted now
+         * @description A month's tables and analysis, as signed or as counted now. For duty_officer, leader, county_officer.
+         */
         get: operations["getReport"];
         put?: never;
-        /** Begin the report of a month that is over and has none */
+        /**
+         * Begin the report of a month that is over and has none
+         * @description Begin the report of a month that is over and has none. For duty_officer, leader, county_officer.
+         */
         post: operations["beginReport"];
         delete?: never;
         options?: never;
@@ -2094,7 +2923,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The cases that a figure counts, at most 200 */
+        /**
+         * The cases that a figure counts, at most 200
+         * @description The cases that a figure counts, at most 200. For duty_officer, leader, county_officer.
+         */
         get: operations["listReportCases"];
         put?: never;
         post?: never;
@@ -2111,7 +2943,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The same as a word-processing document */
+        /**
+         * The same as a word-processing document
+         * @description The same as a word-processing document. For duty_officer, leader, county_officer.
+         */
         get: operations["getReportFile"];
         put?: never;
         post?: never;
@@ -2128,7 +2963,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The report to print on A4 */
+        /**
+         * The report to print on A4
+         * @description The report to print on A4. For duty_officer, leader, county_officer.
+         */
         get: operations["getReportPaper"];
         put?: never;
         post?: never;
@@ -2147,7 +2985,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Draft what the public shall read of a signed month, for somebody else to approve */
+        /**
+         * Draft what the public shall read of a signed month, for somebody else to approve
+         * @description Draft what the public shall read of a signed month, for somebody else to approve. For duty_officer, leader, county_officer.
+         */
         post: operations["announceReport"];
         delete?: never;
         options?: never;
@@ -2162,7 +3003,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Its tables as a workbook */
+        /**
+         * Its tables as a workbook
+         * @description Its tables as a workbook. For duty_officer, leader, county_officer.
+         */
         get: operations["getReportSheet"];
         put?: never;
         post?: never;
@@ -2181,7 +3025,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Freeze the figures and sign */
+        /**
+         * Freeze the figures and sign
+         * @description Freeze the figures and sign. For duty_officer, leader, county_officer.
+         */
         post: operations["signReport"];
         delete?: never;
         options?: never;
@@ -2196,7 +3043,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The months of two years that are over; outside the centre those that were published */
+        /**
+         * The months of two years that are over; outside the centre those that were published
+         * @description The months of two years that are over; outside the centre those that were published. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["listRewards"];
         put?: never;
         post?: never;
@@ -2213,10 +3063,16 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who gets what for a month */
+        /**
+         * Who gets what for a month
+         * @description Who gets what for a month. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["getRewards"];
         put?: never;
-        /** Draw the list up, strike a line, approve and publish it, or note that it was paid */
+        /**
+         * Draw the list up, strike a line, approve and publish it, or note that it was paid
+         * @description Draw the list up, strike a line, approve and publish it, or note that it was paid. For duty_officer, leader, county_officer.
+         */
         post: operations["stepRewards"];
         delete?: never;
         options?: never;
@@ -2231,7 +3087,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The table for the treasury */
+        /**
+         * The table for the treasury
+         * @description The table for the treasury. For duty_officer, leader, county_officer.
+         */
         get: operations["getRewardSheet"];
         put?: never;
         post?: never;
@@ -2248,10 +3107,16 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Search everything that the caller may see */
+        /**
+         * Search everything that the caller may see
+         * @description Search everything that the caller may see. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["search"];
         put?: never;
-        /** The same; what is looked for stands in the body, so that no address tells it */
+        /**
+         * The same; what is looked for stands in the body, so that no address tells it
+         * @description The same; what is looked for stands in the body, so that no address tells it. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         post: operations["searchFor"];
         delete?: never;
         options?: never;
@@ -2268,8 +3133,51 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Build the search index again; health says how far it is */
+        /**
+         * Build the search index again; health says how far it is
+         * @description Build the search index again; health says how far it is. For system_admin.
+         */
         post: operations["rebuildIndex"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/sensors/state": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * What the device of an entry or event said last, and what it proposes
+         * @description What the device of an entry or event said last, and what it proposes. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        get: operations["getSensorState"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/sensors/warnings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Draft the public warning of an event, for another person to approve
+         * @description Draft the public warning of an event, for another person to approve. For duty_officer, leader.
+         */
+        post: operations["draftWarning"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2283,12 +3191,21 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who is signed in */
+        /**
+         * Who is signed in
+         * @description Who is signed in. For whoever is signed in.
+         */
         get: operations["getSession"];
         put?: never;
-        /** Sign in */
+        /**
+         * Sign in
+         * @description Sign in. For anybody.
+         */
         post: operations["signIn"];
-        /** Sign out */
+        /**
+         * Sign out
+         * @description Sign out. For whoever is signed in.
+         */
         delete: operations["signOut"];
         options?: never;
         head?: never;
@@ -2304,7 +3221,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Sign in with a code of the emergency sheet */
+        /**
+         * Sign in with a code of the emergency sheet
+         * @description Sign in with a code of the emergency sheet. For anybody.
+         */
         post: operations["breakGlass"];
         delete?: never;
         options?: never;
@@ -2320,7 +3240,10 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Lock the session of a PC that nobody sits at, or open it again */
+        /**
+         * Lock the session of a PC that nobody sits at, or open it again
+         * @description Lock the session of a PC that nobody sits at, or open it again. For whoever is signed in.
+         */
         put: operations["lockSession"];
         post?: never;
         delete?: never;
@@ -2338,8 +3261,51 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Change one's own password */
+        /**
+         * Change one's own password
+         * @description Change one's own password. For whoever is signed in.
+         */
         post: operations["changePassword"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/session/provider": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Begin to sign in by OpenID Connect
+         * @description Begin to sign in by OpenID Connect. For anybody.
+         */
+        get: operations["goToProvider"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/session/provider/return": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Where the provider sends people back to
+         * @description Where the provider sends people back to. For anybody.
+         */
+        get: operations["returnFromProvider"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -2353,10 +3319,16 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What the first-run wizard needs */
+        /**
+         * What the first-run wizard needs
+         * @description What the first-run wizard needs. For anybody.
+         */
         get: operations["getSetup"];
         put?: never;
-        /** Found the box */
+        /**
+         * Found the box
+         * @description Found the box. For anybody.
+         */
         post: operations["found"];
         delete?: never;
         options?: never;
@@ -2373,8 +3345,35 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Ask a time server, before the box is founded */
+        /**
+         * Ask a time server, before the box is founded
+         * @description Ask a time server, before the box is founded. For anybody.
+         */
         post: operations["probeClock"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/sign-in": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The OpenID provider and the directory by which people may sign in
+         * @description The OpenID provider and the directory by which people may sign in. For security_admin.
+         */
+        get: operations["getSignInWays"];
+        /**
+         * Set them; both are tried first
+         * @description Set them; both are tried first. For security_admin.
+         */
+        put: operations["putSignInWays"];
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -2390,8 +3389,187 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Earlier matters of the caller and likely duplicates */
+        /**
+         * Earlier matters of the caller and likely duplicates
+         * @description Earlier matters of the caller and likely duplicates. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         post: operations["findSimilar"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/systems": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Other systems and devices, and what is wrong with them
+         * @description Other systems and devices, and what is wrong with them. For system_admin, duty_officer, leader.
+         */
+        get: operations["listSystems"];
+        put?: never;
+        /**
+         * Connect a system; its key is shown this once
+         * @description Connect a system; its key is shown this once. For system_admin.
+         */
+        post: operations["createSystem"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/systems/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Change what it may do; what goes out otherwise wants a leader's word again
+         * @description Change what it may do; what goes out otherwise wants a leader's word again. For system_admin.
+         */
+        put: operations["changeSystem"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/systems/{id}/approval": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Agree to what goes out to it, or take that back
+         * @description Agree to what goes out to it, or take that back. For leader.
+         */
+        put: operations["approveSystem"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/systems/{id}/key": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Give it a new key, which ends the old one
+         * @description Give it a new key, which ends the old one. For system_admin.
+         */
+        post: operations["renewSystemKey"];
+        /**
+         * Revoke its key; nothing comes in or goes out any more
+         * @description Revoke its key; nothing comes in or goes out any more. For system_admin, duty_officer, leader.
+         */
+        delete: operations["revokeSystemKey"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/systems/{id}/outbox": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * How much waits for a system, and what it refused
+         * @description How much waits for a system, and what it refused. For duty_officer, leader.
+         */
+        get: operations["getOutbox"];
+        put?: never;
+        /**
+         * Send again, give up, or say that the last workbook was handed in
+         * @description Send again, give up, or say that the last workbook was handed in. For duty_officer, leader.
+         */
+        post: operations["decideOutbox"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/systems/{id}/outbox/file": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * What waits, as a workbook in the system's columns
+         * @description What waits, as a workbook in the system's columns. For duty_officer, leader.
+         */
+        get: operations["getOutboxFile"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/systems/{id}/tickets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The last files of a system, and what could not be read
+         * @description The last files of a system, and what could not be read. For system_admin, duty_officer, leader.
+         */
+        get: operations["listTicketBatches"];
+        put?: never;
+        /**
+         * Bring the file that a system exported
+         * @description Bring the file that a system exported. For duty_officer, leader.
+         */
+        post: operations["uploadTickets"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/systems/{id}/uses": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * When its key was used, from where, and what came of it
+         * @description When its key was used, from where, and what came of it. For system_admin, duty_officer, leader.
+         */
+        get: operations["listSystemUses"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -2405,7 +3583,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The base map (PMTiles), read in ranges */
+        /**
+         * The base map (PMTiles), read in ranges
+         * @description The base map (PMTiles), read in ranges. For duty_officer, leader, system_admin.
+         */
         get: operations["readBaseMap"];
         put?: never;
         post?: never;
@@ -2424,7 +3605,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** What a wall says of itself */
+        /**
+         * What a wall says of itself
+         * @description What a wall says of itself. For duty_officer, leader, system_admin.
+         */
         post: operations["wallBeat"];
         delete?: never;
         options?: never;
@@ -2439,7 +3623,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Changes for the wall (SSE) */
+        /**
+         * Changes for the wall (SSE)
+         * @description Changes for the wall (SSE). For duty_officer, leader, system_admin.
+         */
         get: operations["streamWall"];
         put?: never;
         post?: never;
@@ -2456,9 +3643,15 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What walls show in each layout */
+        /**
+         * What walls show in each layout
+         * @description What walls show in each layout. For duty_officer, leader, system_admin.
+         */
         get: operations["getLayouts"];
-        /** Put other layouts in force; one mistake refuses all */
+        /**
+         * Put other layouts in force; one mistake refuses all
+         * @description Put other layouts in force; one mistake refuses all. For system_admin.
+         */
         put: operations["setLayouts"];
         post?: never;
         delete?: never;
@@ -2474,7 +3667,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Outlines of villages and grids (GeoJSON) */
+        /**
+         * Outlines of villages and grids (GeoJSON)
+         * @description Outlines of villages and grids (GeoJSON). For duty_officer, leader, system_admin.
+         */
         get: operations["getWallOutlines"];
         put?: never;
         post?: never;
@@ -2491,7 +3687,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Everything that the wall shows of the box's house, or of a township below it; no personal data */
+        /**
+         * Everything that the wall shows of the box's house, or of a township below it; no personal data
+         * @description Everything that the wall shows of the box's house, or of a township below it; no personal data. For duty_officer, leader, system_admin.
+         */
         get: operations["getWall"];
         put?: never;
         post?: never;
@@ -2508,12 +3707,21 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The window for the public */
+        /**
+         * The window for the public
+         * @description The window for the public. For system_admin, duty_officer, leader.
+         */
         get: operations["getWindow"];
-        /** Connect the organisation with a window that invites it */
+        /**
+         * Connect the organisation with a window that invites it
+         * @description Connect the organisation with a window that invites it. For system_admin.
+         */
         put: operations["pairWindow"];
         post?: never;
-        /** Bring nothing in from the window any more */
+        /**
+         * Bring nothing in from the window any more
+         * @description Bring nothing in from the window any more. For system_admin.
+         */
         delete: operations["endWindow"];
         options?: never;
         head?: never;
@@ -2527,7 +3735,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The codes that lead there, one for each village */
+        /**
+         * The codes that lead there, one for each village
+         * @description The codes that lead there, one for each village. For system_admin, duty_officer, leader.
+         */
         get: operations["getWindowCodes"];
         put?: never;
         post?: never;
@@ -2546,7 +3757,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Somebody has seen which messages are missing */
+        /**
+         * Somebody has seen which messages are missing
+         * @description Somebody has seen which messages are missing. For system_admin.
+         */
         post: operations["sawWindowGaps"];
         delete?: never;
         options?: never;
@@ -2561,9 +3775,15 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What the window shall know, to be taken there on a stick */
+        /**
+         * What the window shall know, to be taken there on a stick
+         * @description What the window shall know, to be taken there on a stick. For system_admin, duty_officer, leader.
+         */
         get: operations["writeWindowStick"];
-        /** Enter what people sent, from a stick */
+        /**
+         * Enter what people sent, from a stick
+         * @description Enter what people sent, from a stick. For system_admin, duty_officer, leader.
+         */
         put: operations["readWindowStick"];
         post?: never;
         delete?: never;
@@ -2579,7 +3799,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What the caller must do now */
+        /**
+         * What the caller must do now
+         * @description What the caller must do now. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
         get: operations["getWorkbench"];
         put?: never;
         post?: never;
@@ -2839,6 +4062,7 @@ export interface components {
             line_bad?: boolean;
             organisation: string;
             organisation_name: string;
+            provider?: string;
             server_time: number;
             setup_needed: boolean;
             version: string;
@@ -3104,6 +4328,17 @@ export interface components {
         Credentials: {
             password: string;
             username: string;
+        };
+        DataSet: {
+            cycle: string;
+            fields: string[];
+            id: string;
+            owner: string;
+            takers?: string[];
+            title: string;
+        };
+        DataSets: {
+            items: components["schemas"]["DataSet"][];
         };
         DecidedStep: {
             choices: components["schemas"]["Choice"][];
@@ -3447,6 +4682,26 @@ export interface components {
         GrantsInput: {
             grants: components["schemas"]["GrantInput"][];
         };
+        Handoff: {
+            at: number;
+            id: string;
+            office: string;
+            receipt?: string;
+            /** @enum {string} */
+            state: "sent" | "received" | "returned" | "void";
+            state_title: string;
+        };
+        HandoffList: {
+            items: components["schemas"]["Handoff"][];
+            may: boolean;
+        };
+        HandoffReceipt: {
+            digest?: string;
+            note?: string;
+            number?: string;
+            /** @enum {string} */
+            outcome: "received" | "returned" | "void";
+        };
         Handover: {
             alarms: components["schemas"]["Alarm"][];
             changed: string[];
@@ -3574,6 +4829,14 @@ export interface components {
             sums: components["schemas"]["ImportSum"][];
             types: components["schemas"]["ImportCount"][];
             years: components["schemas"]["ImportCount"][];
+        };
+        IncomingCall: {
+            at: number;
+            n: number;
+            phone: string;
+        };
+        IncomingCalls: {
+            items: components["schemas"]["IncomingCall"][];
         };
         Invitation: {
             apart?: boolean;
@@ -3754,6 +5017,12 @@ export interface components {
             organisation_name: string;
             phone?: string;
         };
+        NewHandoff: {
+            office: string;
+            /** @enum {string} */
+            to: "court" | "police" | "procuratorate" | "legal_aid";
+            why: string;
+        };
         NextStep: {
             step: string;
             title: string;
@@ -3824,6 +5093,55 @@ export interface components {
         };
         OrphanList: {
             items: components["schemas"]["Orphan"][];
+        };
+        OtherSystem: {
+            approved: boolean;
+            columns: string[];
+            id: string;
+            settings: components["schemas"]["SystemSettings"];
+            /** @enum {string} */
+            state: "active" | "unapproved" | "over" | "revoked";
+            troubles: string[];
+            used_at: number;
+            version: string;
+        };
+        OutboxDecision: {
+            /** @enum {string} */
+            do: "again" | "give_up" | "handed_in";
+            matter?: string;
+        };
+        OutboxItem: {
+            id: string;
+            receipt: string;
+            row: {
+                [key: string]: string;
+            };
+        };
+        OutboxItems: {
+            items: components["schemas"]["OutboxItem"][];
+        };
+        OutboxReceipt: {
+            receipt: string;
+            refused?: string;
+        };
+        OutboxReceipts: {
+            receipts: components["schemas"]["OutboxReceipt"][];
+        };
+        OutboxRefusal: {
+            at: number;
+            id: string;
+            number: string;
+            why: string;
+        };
+        OutboxState: {
+            in_file: number;
+            refused: components["schemas"]["OutboxRefusal"][];
+            waiting: number;
+        };
+        OuterTickets: {
+            tickets: {
+                [key: string]: unknown;
+            }[];
         };
         Outlines: {
             areas: number;
@@ -4403,6 +5721,9 @@ export interface components {
             version: string;
             words?: string;
         };
+        Ringing: {
+            from: string;
+        };
         Roster: {
             items: components["schemas"]["Shift"][];
             loads?: components["schemas"]["DutyLoad"][];
@@ -4506,6 +5827,16 @@ export interface components {
             took_ms: number;
             total: number;
         };
+        SensorState: {
+            heard_at: number;
+            id: string;
+            notice?: string;
+            plan?: string;
+            plan_title?: string;
+            reading?: string;
+            title: string;
+            warning?: string;
+        };
         Session: {
             box: components["schemas"]["Box"];
             break_glass: boolean;
@@ -4576,6 +5907,29 @@ export interface components {
             state: string;
             swap?: components["schemas"]["SwapRequest"];
         };
+        SignInWays: {
+            claim?: string;
+            client?: string;
+            client_secret?: string;
+            directory?: string;
+            entry?: string;
+            issuer?: string;
+            provider?: string;
+            root?: string;
+        };
+        Signal: {
+            alarm?: boolean;
+            device: string;
+            test?: boolean;
+            text?: string;
+            value?: null | number;
+        };
+        SignalOutcome: {
+            id?: string;
+            number?: string;
+            /** @enum {string} */
+            outcome: "heard" | "test" | "new" | "graver" | "grouped";
+        };
         Similar: {
             addable?: string[];
             cases: components["schemas"]["SimilarCase"][];
@@ -4637,6 +5991,51 @@ export interface components {
             with: string;
             with_id: string;
         };
+        SystemApproval: {
+            agreed: boolean;
+            seen: string;
+        };
+        SystemKey: {
+            id: string;
+            key: string;
+            signing: string;
+        };
+        SystemList: {
+            items: components["schemas"]["OtherSystem"][];
+            keys_in: string[];
+            keys_out: string[];
+            ready: boolean;
+        };
+        SystemSettings: {
+            address?: string;
+            columns_in?: string[];
+            columns_out?: string[];
+            folder?: string;
+            from?: string[];
+            kinds?: string[];
+            may: string[];
+            name: string;
+            pace: number;
+            /** @enum {string} */
+            sends?: "" | "answers" | "reported" | "closed" | "changes";
+            sets?: string[];
+            sip_account?: string;
+            sip_listen?: string;
+            sip_password?: string;
+            /** @enum {string} */
+            source?: "" | "hotline" | "police" | "petition" | "superior" | "department";
+            until: string;
+        };
+        SystemUse: {
+            address: string;
+            at: number;
+            count: number;
+            result: string;
+            use: string;
+        };
+        SystemUses: {
+            items: components["schemas"]["SystemUse"][];
+        };
         Tariff: {
             budget: number;
             cap: number;
@@ -4661,6 +6060,28 @@ export interface components {
         Text: {
             en: string;
             zh: string;
+        };
+        TicketBatch: {
+            added: number;
+            at: number;
+            file?: string;
+            new: number;
+            problem?: components["schemas"]["Text"];
+            refused: number;
+            rows: components["schemas"]["TicketOutcome"][];
+            same: number;
+        };
+        TicketBatches: {
+            items: components["schemas"]["TicketBatch"][];
+        };
+        TicketOutcome: {
+            id?: string;
+            number?: string;
+            /** @enum {string} */
+            outcome: "new" | "added" | "same" | "refused";
+            outer_number?: string;
+            row: number;
+            why?: components["schemas"]["Text"];
         };
         Timeline: {
             from: number;
@@ -4969,7 +6390,89 @@ export interface components {
             queues: components["schemas"]["Queue"][];
         };
     };
-    responses: never;
+    responses: {
+        /** @description The request cannot be read */
+        400: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description No session or key, or one that has ended */
+        401: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description Not for this role or key */
+        403: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description Not there, or not to be seen by the caller */
+        404: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description Not possible as things stand */
+        409: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description The body is too large */
+        413: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description Values are wrong; errors names them */
+        422: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description Too fast; see Retry-After */
+        429: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description The box is catching up or stopping; see Retry-After */
+        503: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+    };
     parameters: never;
     requestBodies: never;
     headers: never;
@@ -4995,6 +6498,9 @@ export interface operations {
                     "application/json": components["schemas"]["OwnAccount"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5031,6 +6537,14 @@ export interface operations {
                     "application/json": components["schemas"]["OwnAccount"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5060,6 +6574,9 @@ export interface operations {
                     "application/json": components["schemas"]["AccountList"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5096,6 +6613,14 @@ export interface operations {
                     "application/json": components["schemas"]["Account"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5134,6 +6659,15 @@ export interface operations {
                     "application/json": components["schemas"]["Account"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5168,6 +6702,15 @@ export interface operations {
                     "application/json": components["schemas"]["Account"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5206,6 +6749,15 @@ export interface operations {
                     "application/json": components["schemas"]["Account"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5240,6 +6792,15 @@ export interface operations {
                     "application/json": components["schemas"]["Account"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5274,6 +6835,15 @@ export interface operations {
                     "application/json": components["schemas"]["Account"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5303,6 +6873,9 @@ export interface operations {
                     "application/json": components["schemas"]["AlarmList"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5337,6 +6910,14 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5370,6 +6951,10 @@ export interface operations {
                     "application/json": components["schemas"]["Analysis"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5403,6 +6988,10 @@ export interface operations {
                     "application/vnd.openxmlformats-officedocument.wordprocessingml.document": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5436,6 +7025,10 @@ export interface operations {
                     "text/html": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5469,6 +7062,10 @@ export interface operations {
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5505,6 +7102,14 @@ export interface operations {
                     "application/json": components["schemas"]["AnalysisFinding"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5534,6 +7139,9 @@ export interface operations {
                     "application/json": components["schemas"]["ArchiveState"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5570,6 +7178,14 @@ export interface operations {
                     "application/json": components["schemas"]["ArchiveState"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5599,6 +7215,9 @@ export interface operations {
                     "application/json": components["schemas"]["AssessmentList"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5635,6 +7254,14 @@ export interface operations {
                     "application/json": components["schemas"]["AssessmentHead"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5666,6 +7293,10 @@ export interface operations {
                     "application/json": components["schemas"]["Assessment"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5699,6 +7330,11 @@ export interface operations {
                     "application/json": components["schemas"]["AssessmentChanges"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5735,6 +7371,15 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5771,6 +7416,15 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5802,6 +7456,10 @@ export interface operations {
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5837,6 +7495,10 @@ export interface operations {
                     "application/json": components["schemas"]["AuditPage"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5868,6 +7530,10 @@ export interface operations {
                     "application/json": components["schemas"]["AuditPage"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5897,6 +7563,9 @@ export interface operations {
                     "application/json": components["schemas"]["Nightly"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5933,6 +7602,14 @@ export interface operations {
                     "application/json": components["schemas"]["Nightly"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5963,6 +7640,14 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -5993,6 +7678,14 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6022,6 +7715,9 @@ export interface operations {
                     "application/json": components["schemas"]["BaseMap"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6056,6 +7752,14 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6086,6 +7790,14 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6115,6 +7827,7 @@ export interface operations {
                     "application/json": components["schemas"]["Box"];
                 };
             };
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6144,6 +7857,9 @@ export interface operations {
                     "application/json": components["schemas"]["CalendarList"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6180,6 +7896,46 @@ export interface operations {
                     "application/json": components["schemas"]["CalendarList"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listCalls: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["IncomingCalls"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6209,6 +7965,9 @@ export interface operations {
                     "application/json": components["schemas"]["Catalogue"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6238,6 +7997,9 @@ export interface operations {
                     "application/json": components["schemas"]["ClockState"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6274,6 +8036,14 @@ export interface operations {
                     "application/json": components["schemas"]["ClockState"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6303,6 +8073,9 @@ export interface operations {
                     "application/json": components["schemas"]["County"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6337,6 +8110,14 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6369,6 +8150,15 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6405,6 +8195,15 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6441,6 +8240,15 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6477,6 +8285,15 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6511,6 +8328,14 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6545,6 +8370,14 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6574,6 +8407,9 @@ export interface operations {
                     "application/octet-stream": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6608,6 +8444,14 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6644,6 +8488,46 @@ export interface operations {
                     "application/json": components["schemas"]["CountyToken"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listDataSets: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DataSets"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6673,6 +8557,9 @@ export interface operations {
                     "application/json": components["schemas"]["DecisionList"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6705,6 +8592,15 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6741,6 +8637,14 @@ export interface operations {
                     "application/json": components["schemas"]["DefinitionResult"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6773,6 +8677,10 @@ export interface operations {
                     "application/json": components["schemas"]["Analysis"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6805,6 +8713,10 @@ export interface operations {
                     "application/vnd.openxmlformats-officedocument.wordprocessingml.document": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6837,6 +8749,10 @@ export interface operations {
                     "text/html": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6869,6 +8785,10 @@ export interface operations {
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6898,6 +8818,9 @@ export interface operations {
                     "application/json": components["schemas"]["DisplayList"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6934,6 +8857,14 @@ export interface operations {
                     "application/json": components["schemas"]["Display"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -6972,6 +8903,15 @@ export interface operations {
                     "application/json": components["schemas"]["Display"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7004,6 +8944,15 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7040,6 +8989,15 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7076,6 +9034,15 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7110,6 +9077,15 @@ export interface operations {
                     "application/json": components["schemas"]["Display"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7150,6 +9126,467 @@ export interface operations {
                     "application/json": components["schemas"]["DivisionCounts"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    signal: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Signal"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignalOutcome"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    fetchDutyCalendar: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/calendar": string;
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    fetchMediationCalendar: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/calendar": string;
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    tellCall: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Ringing"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listOwnDataSets: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DataSets"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    fetchDataSet: {
+        parameters: {
+            query?: {
+                days?: number;
+            };
+            header?: never;
+            path: {
+                set: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    sendHandoffReceipt: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HandoffReceipt"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Handoff"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    fetchOutbox: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OutboxItems"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    confirmOutbox: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OutboxReceipts"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    bringTickets: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OuterTickets"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TicketBatch"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    bringTicketFile: {
+        parameters: {
+            query?: {
+                name?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TicketBatch"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getDossier: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": string;
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7179,6 +9616,9 @@ export interface operations {
                     "application/json": components["schemas"]["DraftList"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7215,6 +9655,15 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7247,6 +9696,15 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7276,6 +9734,9 @@ export interface operations {
                     "application/json": components["schemas"]["DutyNow"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7307,6 +9768,10 @@ export interface operations {
                     "application/json": components["schemas"]["Knew"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7336,6 +9801,9 @@ export interface operations {
                     "application/json": components["schemas"]["Situation"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7365,6 +9833,9 @@ export interface operations {
                     "text/html": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7394,6 +9865,9 @@ export interface operations {
                     "application/vnd.openxmlformats-officedocument.wordprocessingml.document": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7428,6 +9902,14 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7458,6 +9940,14 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7490,6 +9980,10 @@ export interface operations {
                     "application/json": components["schemas"]["Roster"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7521,6 +10015,10 @@ export interface operations {
                     "application/json": components["schemas"]["Handover"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7555,6 +10053,10 @@ export interface operations {
                     "application/json": components["schemas"]["Timeline"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7589,6 +10091,10 @@ export interface operations {
                     "text/html": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7623,6 +10129,10 @@ export interface operations {
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7652,6 +10162,9 @@ export interface operations {
                     "application/json": components["schemas"]["ErasingList"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7681,6 +10194,9 @@ export interface operations {
                     "text/event-stream": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7710,6 +10226,9 @@ export interface operations {
                     "application/json": components["schemas"]["OrphanList"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7739,6 +10258,9 @@ export interface operations {
                     "application/json": components["schemas"]["FigureCatalogue"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7775,6 +10297,14 @@ export interface operations {
                     "application/json": components["schemas"]["FigureCatalogue"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7812,6 +10342,10 @@ export interface operations {
                     "application/json": components["schemas"]["FigureParts"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7854,6 +10388,173 @@ export interface operations {
                     "application/json": components["schemas"]["FigureRows"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listHandoffs: {
+        parameters: {
+            query: {
+                record: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HandoffList"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    handOff: {
+        parameters: {
+            query: {
+                record: string;
+            };
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewHandoff"];
+            };
+        };
+        responses: {
+            /** @description Created */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Handoff"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getHandoffPackage: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    enterHandoffReceipt: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HandoffReceipt"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Handoff"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7883,6 +10584,9 @@ export interface operations {
                     "application/json": components["schemas"]["Health"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7912,6 +10616,9 @@ export interface operations {
                     "application/json": components["schemas"]["ImportList"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7951,6 +10658,14 @@ export interface operations {
                     "application/json": components["schemas"]["Import"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -7982,6 +10697,10 @@ export interface operations {
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8013,6 +10732,10 @@ export interface operations {
                     "application/json": components["schemas"]["Import"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8047,6 +10770,15 @@ export interface operations {
                     "application/json": components["schemas"]["Import"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8083,6 +10815,15 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8121,6 +10862,15 @@ export interface operations {
                     "application/json": components["schemas"]["Import"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8152,6 +10902,10 @@ export interface operations {
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8186,6 +10940,15 @@ export interface operations {
                     "application/json": components["schemas"]["Import"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8217,6 +10980,10 @@ export interface operations {
                     "application/json": components["schemas"]["LeaderPage"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8246,6 +11013,9 @@ export interface operations {
                     "application/json": components["schemas"]["MoveIn"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8284,6 +11054,14 @@ export interface operations {
                     "application/json": components["schemas"]["MoveIn"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8314,6 +11092,14 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8346,6 +11132,14 @@ export interface operations {
                     "application/json": components["schemas"]["MoveIn"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8378,6 +11172,14 @@ export interface operations {
                     "application/json": components["schemas"]["MoveIn"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8416,6 +11218,132 @@ export interface operations {
                     "application/json": components["schemas"]["MoveIn"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getOpen311: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                resource: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/xml": string;
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    postOpen311: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                resource: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/x-www-form-urlencoded": string;
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/xml": string;
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getOpen311Item: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                resource: string;
+                item: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/xml": string;
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8445,6 +11373,9 @@ export interface operations {
                     "application/json": components["schemas"]["OrganisationList"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8481,6 +11412,14 @@ export interface operations {
                     "application/json": components["schemas"]["Organisation"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8510,6 +11449,9 @@ export interface operations {
                     "application/json": components["schemas"]["Outlines"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8546,6 +11488,14 @@ export interface operations {
                     "application/json": components["schemas"]["Outlines"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8576,6 +11526,14 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8607,6 +11565,10 @@ export interface operations {
                     "application/json": components["schemas"]["Overview"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8638,6 +11600,10 @@ export interface operations {
                     "application/json": components["schemas"]["PersonList"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8670,6 +11636,10 @@ export interface operations {
                     "application/json": components["schemas"]["Practice"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8718,6 +11688,10 @@ export interface operations {
                     "application/json": components["schemas"]["RecordPage"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8754,6 +11728,14 @@ export interface operations {
                     "application/json": components["schemas"]["Registered"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8785,6 +11767,10 @@ export interface operations {
                     "application/json": components["schemas"]["Record"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8823,6 +11809,15 @@ export interface operations {
                     "application/json": components["schemas"]["Record"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8854,6 +11849,10 @@ export interface operations {
                     "application/json": components["schemas"]["SimilarCases"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8887,6 +11886,11 @@ export interface operations {
                     "application/json": components["schemas"]["Changes"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8918,6 +11922,10 @@ export interface operations {
                     "application/json": components["schemas"]["DuplicateList"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8951,6 +11959,11 @@ export interface operations {
                     "application/json": components["schemas"]["Example"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -8990,6 +12003,15 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9024,6 +12046,11 @@ export interface operations {
                     "application/octet-stream": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9059,6 +12086,15 @@ export interface operations {
                     "application/json": components["schemas"]["Record"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9090,6 +12126,10 @@ export interface operations {
                     "application/json": components["schemas"]["NearList"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9122,6 +12162,10 @@ export interface operations {
                     "text/html": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9154,6 +12198,10 @@ export interface operations {
                     "application/vnd.openxmlformats-officedocument.wordprocessingml.document": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9192,6 +12240,15 @@ export interface operations {
                     "application/json": components["schemas"]["Presence"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9230,6 +12287,15 @@ export interface operations {
                     "application/json": components["schemas"]["Drafted"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9264,6 +12330,15 @@ export interface operations {
                     "application/json": components["schemas"]["Receipt"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9302,6 +12377,15 @@ export interface operations {
                     "application/json": components["schemas"]["Revealed"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9341,6 +12425,15 @@ export interface operations {
                     "application/json": components["schemas"]["Record"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9379,6 +12472,15 @@ export interface operations {
                     "application/json": components["schemas"]["Record"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9408,6 +12510,9 @@ export interface operations {
                     "application/json": components["schemas"]["RegisterList"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9441,6 +12546,10 @@ export interface operations {
                     "application/json": components["schemas"]["RegisterChoices"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9470,6 +12579,9 @@ export interface operations {
                     "application/json": components["schemas"]["DueEntries"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9504,6 +12616,10 @@ export interface operations {
                     "application/json": components["schemas"]["RegisterPage"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9535,6 +12651,10 @@ export interface operations {
                     "application/json": components["schemas"]["RegisterForm"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9571,6 +12691,14 @@ export interface operations {
                     "application/json": components["schemas"]["FormResult"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9602,6 +12730,10 @@ export interface operations {
                     "application/json": components["schemas"]["PlaceList"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9638,6 +12770,14 @@ export interface operations {
                     "application/json": components["schemas"]["OpenedPicture"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9669,6 +12809,10 @@ export interface operations {
                     "application/json": components["schemas"]["PlaceList"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9701,6 +12845,10 @@ export interface operations {
                     "application/json": components["schemas"]["ProposalList"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9732,6 +12880,10 @@ export interface operations {
                     "application/json": components["schemas"]["UseList"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9761,6 +12913,9 @@ export interface operations {
                     "application/json": components["schemas"]["ReportList"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9792,6 +12947,10 @@ export interface operations {
                     "application/json": components["schemas"]["Report"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9826,6 +12985,15 @@ export interface operations {
                     "application/json": components["schemas"]["Report"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9861,6 +13029,11 @@ export interface operations {
                     "application/json": components["schemas"]["RecordPage"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9892,6 +13065,10 @@ export interface operations {
                     "application/vnd.openxmlformats-officedocument.wordprocessingml.document": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9923,6 +13100,10 @@ export interface operations {
                     "text/html": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9957,6 +13138,15 @@ export interface operations {
                     "application/json": components["schemas"]["Drafted"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -9988,6 +13178,10 @@ export interface operations {
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10026,6 +13220,15 @@ export interface operations {
                     "application/json": components["schemas"]["Report"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10055,6 +13258,9 @@ export interface operations {
                     "application/json": components["schemas"]["RewardMonths"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10086,6 +13292,10 @@ export interface operations {
                     "application/json": components["schemas"]["RewardList"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10122,6 +13332,15 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10153,6 +13372,10 @@ export interface operations {
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10198,6 +13421,10 @@ export interface operations {
                     "application/json": components["schemas"]["SearchResult"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10234,6 +13461,14 @@ export interface operations {
                     "application/json": components["schemas"]["SearchResult"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10264,6 +13499,91 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getSensorState: {
+        parameters: {
+            query: {
+                record: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SensorState"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    draftWarning: {
+        parameters: {
+            query: {
+                record: string;
+            };
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Drafted"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10293,6 +13613,9 @@ export interface operations {
                     "application/json": components["schemas"]["Session"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10328,6 +13651,12 @@ export interface operations {
                     "application/json": components["schemas"]["Session"];
                 };
             };
+            400: components["responses"]["400"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10358,6 +13687,14 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10393,6 +13730,12 @@ export interface operations {
                     "application/json": components["schemas"]["Session"];
                 };
             };
+            400: components["responses"]["400"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10429,6 +13772,14 @@ export interface operations {
                     "application/json": components["schemas"]["Session"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10463,6 +13814,77 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    goToProvider: {
+        parameters: {
+            query?: {
+                page?: "" | "app" | "m";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Found */
+            302: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    returnFromProvider: {
+        parameters: {
+            query?: {
+                code?: string;
+                state?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Found */
+            302: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10492,6 +13914,7 @@ export interface operations {
                     "application/json": components["schemas"]["SetupState"];
                 };
             };
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10527,6 +13950,12 @@ export interface operations {
                     "application/json": components["schemas"]["Sheet"];
                 };
             };
+            400: components["responses"]["400"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10562,6 +13991,88 @@ export interface operations {
                     "application/json": components["schemas"]["ClockMeasure"];
                 };
             };
+            400: components["responses"]["400"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getSignInWays: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignInWays"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    putSignInWays: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SignInWays"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignInWays"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10598,6 +14109,506 @@ export interface operations {
                     "application/json": components["schemas"]["Similar"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listSystems: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SystemList"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    createSystem: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SystemSettings"];
+            };
+        };
+        responses: {
+            /** @description Created */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SystemKey"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    changeSystem: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SystemSettings"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OtherSystem"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    approveSystem: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SystemApproval"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OtherSystem"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    renewSystemKey: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SystemKey"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    revokeSystemKey: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OtherSystem"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getOutbox: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OutboxState"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    decideOutbox: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OutboxDecision"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OutboxState"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getOutboxFile: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listTicketBatches: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TicketBatches"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    uploadTickets: {
+        parameters: {
+            query?: {
+                name?: string;
+            };
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TicketBatch"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listSystemUses: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SystemUses"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10627,6 +14638,9 @@ export interface operations {
                     "application/octet-stream": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10661,6 +14675,14 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10690,6 +14712,9 @@ export interface operations {
                     "text/event-stream": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10719,6 +14744,9 @@ export interface operations {
                     "application/json": components["schemas"]["WallLayouts"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10755,6 +14783,14 @@ export interface operations {
                     "application/json": components["schemas"]["WallLayouts"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10784,6 +14820,9 @@ export interface operations {
                     "application/geo+json": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10816,6 +14855,10 @@ export interface operations {
                     "application/json": components["schemas"]["WallSnapshot"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10845,6 +14888,9 @@ export interface operations {
                     "application/json": components["schemas"]["Window"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10881,6 +14927,14 @@ export interface operations {
                     "application/json": components["schemas"]["Window"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10913,6 +14967,14 @@ export interface operations {
                     "application/json": components["schemas"]["Window"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10942,6 +15004,9 @@ export interface operations {
                     "application/json": components["schemas"]["Codes"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -10974,6 +15039,14 @@ export interface operations {
                     "application/json": components["schemas"]["Window"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -11003,6 +15076,9 @@ export interface operations {
                     "application/octet-stream": string;
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -11039,6 +15115,14 @@ export interface operations {
                     "application/json": components["schemas"]["Brought"];
                 };
             };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {
@@ -11068,6 +15152,9 @@ export interface operations {
                     "application/json": components["schemas"]["Workbench"];
                 };
             };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
             /** @description Problem */
             default: {
                 headers: {

@@ -24,8 +24,13 @@ export function useSignIn() {
   const { busy, problem, run } = useTask()
   /** organisation is whose box this is. A demonstration's start page names who signs in. */
   const organisation = ref('')
+  /** provider is another server that may say who somebody is; it sends back why it did not. */
+  const provider = ref<string>()
+  const why = new URLSearchParams(location.search).get('provider')
+  if (why) problem.value = t(why === 'away' ? 'sign.providerAway' : 'sign.providerRefused')
   void api.get('/box', { anonymous: true }).then((box) => {
     organisation.value = box.organisation_name
+    provider.value = box.provider
     const [, user, word] = /^#demo=([^:]+):(.+)$/.exec(location.hash) ?? []
     if (!box.demo || !user || username.value) return
     username.value = user
@@ -73,5 +78,5 @@ export function useSignIn() {
   const notice = computed(() => (locked.value ? t('sign.locked', { name: store.session!.user.name }) : t('sign.kept')))
   const submit = () => run(ways[mode.value])
   const verb = computed(() => t(mode.value === 'change' ? 'sign.change' : locked.value ? 'sign.open' : 'sign.in'))
-  return { organisation, username, password, fresh, again, code, name, pin, mode, locked, notice, busy, problem, submit, verb }
+  return { organisation, provider, username, password, fresh, again, code, name, pin, mode, locked, notice, busy, problem, submit, verb }
 }

@@ -5,12 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"slices"
 	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/files"
@@ -191,20 +189,12 @@ func (b *Citizens) report(ctx context.Context, caller policy.Caller, id envelope
 	if _, err := b.Record(id); !errors.Is(err, errs.ErrNotFound) {
 		return err
 	}
-	fields, err := b.fields(a)
-	if err != nil {
-		return err
-	}
 	open := map[string]any{domain.InStart: a.at} // the citizen waits since then
-	_, err = b.CreateWith(ctx, caller, id, records.KindEvent, "report", matter.Input{Fields: fields}, open)
-	var wrong *errs.InputError
-	if errors.As(err, &wrong) { // what does not fit its field stands in the text
-		_, err = b.CreateWith(ctx, caller, id, records.KindEvent, "report", matter.Input{Fields: setAside(fields, wrong)}, open)
-	}
+	_, err := b.TakeIn(ctx, caller, id, records.KindEvent, "report", b.fields(a), open)
 	return err
 }
 
-func (b *Citizens) fields(a *arrival) (map[string]any, error) {
+func (b *Citizens) fields(a *arrival) map[string]any {
 	kind, ok := wishes[a.Wish]
 	if !ok {
 		kind = wishes["request"]
@@ -222,24 +212,7 @@ func (b *Citizens) fields(a *arrival) (map[string]any, error) {
 	if a.Point != nil && b.near(a.tenant, *a.Point) {
 		f["point"] = map[string]any{"lng": a.Point.Lng, "lat": a.Point.Lat}
 	}
-	maps.DeleteFunc(f, func(_ string, v any) bool { return v == "" })
-	reason, err := protection(a.Text)
-	if reason != "" {
-		f[records.FieldRestricted] = reason
-	}
-	return f, err
-}
-
-// protection is why a text is for few eyes. Nobody is at the form who could say so, so
-// the box does, and a person may lift it.
-func protection(text string) (string, error) {
-	cues, err := catalog.Cues()
-	for i := range cues {
-		if cues[i].Told(text) != "" {
-			return cues[i].Reason, nil
-		}
-	}
-	return "", err
+	return f
 }
 
 // farthest is how far from its township a place may lie, in 1e-6 degree: about 50 km.
@@ -252,21 +225,6 @@ func (b *Citizens) near(tenant string, at wire.Point) bool {
 		return true
 	}
 	return max(at.Lng-o.Lng, o.Lng-at.Lng, at.Lat-o.Lat, o.Lat-at.Lat) < farthest
-}
-
-// setAside takes the fields that were refused into the text, so that nothing is lost.
-func setAside(fields map[string]any, wrong *errs.InputError) map[string]any {
-	out := maps.Clone(fields)
-	for _, w := range wrong.Fields {
-		path, _, _ := strings.Cut(w.Path, "/")
-		if said, is := out[path].(string); is && path != "content" && path != "title" {
-			out["content"] = fmt.Sprintf("%s\n%s", out["content"], said)
-		}
-		if !slices.Contains([]string{"content", "title", "type"}, path) {
-			delete(out, path)
-		}
-	}
-	return out
 }
 
 // attach adds the pictures of a message. Each counts once by its key.

@@ -94,6 +94,14 @@ func (b *Citizens) siteOf(tenant string) (wire.Site, error) {
 	return site, errors.Join(err, failed)
 }
 
+// PublishedNews are the notices of a tenant that two people approved for the public.
+func (b *Citizens) PublishedNews(tenant string) ([]wire.News, error) {
+	if err := b.Listed(); err != nil {
+		return nil, err
+	}
+	return b.published(b.Policy.Load(), tenant, kindNotice, publishedAt)
+}
+
 // inForceSince is since when a village goes by a covenant, 0 where it does not.
 func inForceSince(r *domain.Record) int64 {
 	if r.State != stateActive {

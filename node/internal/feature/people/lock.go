@@ -61,7 +61,7 @@ func (b *People) openByPassword(ctx context.Context, s *Session, in api.LockInpu
 		return err
 	}
 	defer leave()
-	if !b.passwordFits(acc, in.Password) {
+	if b.wayIn(ctx, acc, acc.Username, in.Password) == "" {
 		b.Guard.Fail(visit, time.Now())
 		return errors.Join(errs.ErrCredentials, b.NoteFor(s.User, audit.Entry{Action: "sign_in", Result: "failed", Address: s.Address}))
 	}

@@ -2,6 +2,8 @@
 package people
 
 import (
+	"sync/atomic"
+
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
@@ -10,7 +12,8 @@ import (
 type People struct {
 	*view.Views
 
-	Guard *Guard
+	Guard         *Guard
+	directoryAway atomic.Int64 // Unix ms of when it last did not answer; 0 since it did
 }
 
 // New stands on the layer below, and adds its work there.
@@ -24,4 +27,6 @@ func (b *People) prepare() {
 	b.Guard = NewGuard()
 	b.Added.Left = func(account envelope.RecordID) error { return b.Sessions.EndOf(account, "") }
 	b.Routes = append(b.Routes, b.routes()...)
+	b.Routes = append(b.Routes, b.wayRoutes()...)
+	b.Added.Health = append(b.Added.Health, b.checkDirectory)
 }

@@ -32,23 +32,33 @@ type (
 
 // SignIn checks a password and opens a session.
 func (b *People) SignIn(ctx context.Context, username, password string, from Origin) (*Session, error) {
-	acc, err := b.identify(ctx, username, password, from)
+	acc, way, err := b.identifyBy(ctx, username, password, from)
 	if err != nil {
 		return nil, err
 	}
+	return b.begin(acc, plainName(username), way, from)
+}
+
+// begin opens the session of somebody who is known. The box's own first password need not be
+// changed by whoever came in without it.
+func (b *People) begin(acc *policy.Account, name, way string, from Origin) (*Session, error) {
 	s := &Session{User: acc.ID, Address: from.Address}
 	r, err := b.Record(acc.ID)
 	if err != nil {
 		return nil, err
 	}
-	s.MustChange, _ = r.Open["must_change"].(bool)
-	if err := b.Sessions.Trust(s, plainName(username), from); err != nil {
+	s.MustChange = r.Open["must_change"] == true && way == wayOwn
+	if err := b.Sessions.Trust(s, name, from); err != nil {
 		return nil, err
 	}
 	if err := b.Sessions.Open(s, sessionLife); err != nil {
 		return nil, err
 	}
-	return s, b.NoteFor(s.User, audit.Entry{Action: "sign_in", Result: "ok", Address: from.Address})
+	entry := audit.Entry{Action: "sign_in", Result: "ok", Address: from.Address}
+	if way != wayOwn {
+		entry.Details = map[string]string{"by": way}
+	}
+	return s, b.NoteFor(s.User, entry)
 }
 
 func plainName(username string) string { return strings.ToLower(strings.TrimSpace(username)) }
@@ -56,6 +66,11 @@ func plainName(username string) string { return strings.ToLower(strings.TrimSpac
 // identify finds the account that a name and its password open. Wrong name and
 // wrong password give the same answer in the same time.
 func (b *People) identify(ctx context.Context, username, password string, from Origin) (*policy.Account, error) {
+	acc, _, err := b.identifyBy(ctx, username, password, from)
+	return acc, err
+}
+
+func (b *People) identifyBy(ctx context.Context, username, password string, from Origin) (*policy.Account, string, error) {
 	username = plainName(username)
 	p := b.Policy.Load()
 	acc := p.SignsIn(username)
@@ -65,26 +80,34 @@ func (b *People) identify(ctx context.Context, username, password string, from O
 	visit := b.Visit(username, from)
 	leave, err := b.Guard.Enter(ctx, visit, time.Now())
 	if err != nil {
-		return nil, err
+		return nil, "", err
 	}
 	defer leave()
-	if !b.passwordFits(acc, password) {
+	way := b.wayIn(ctx, acc, username, password)
+	if way == "" {
 		b.Guard.Fail(visit, time.Now())
 		failed := audit.Entry{Action: "sign_in", Result: "failed", Address: from.Address}
 		if acc != nil { // what else was typed may be somebody's password
 			failed.Details = map[string]string{"username": acc.Username}
 		}
 		_, tenant, _ := strings.Cut(username, "@")
-		return nil, errors.Join(cmp.Or(p.Elsewhere(tenant), errs.ErrCredentials), b.Note(failed))
+		return nil, "", errors.Join(cmp.Or(p.Elsewhere(tenant), errs.ErrCredentials), b.Note(failed))
 	}
-	if !acc.Active() || b.keptOut(p, acc) {
-		return nil, errs.ErrDisabled
-	}
-	if !p.SignsInHere(acc) {
-		return nil, p.Elsewhere(acc.Tenant)
+	if err := b.mayEnter(p, acc); err != nil {
+		return nil, "", err
 	}
 	b.Guard.clear(visit)
-	return acc, nil
+	return acc, way, nil
+}
+
+func (b *People) mayEnter(p *policy.Policy, acc *policy.Account) error {
+	if !acc.Active() || b.keptOut(p, acc) {
+		return errs.ErrDisabled
+	}
+	if !p.SignsInHere(acc) {
+		return cmp.Or(p.Elsewhere(acc.Tenant), errs.ErrCredentials)
+	}
+	return nil
 }
 
 // Visit is an attempt by somebody from somewhere, as the guard counts it.

@@ -223,7 +223,8 @@ func (p *pool) find(typed string, wanted func(*entry) bool) []*entry {
 	words := strings.Fields(strings.ToLower(typed))
 	var out []*entry
 	for _, e := range p.entries {
-		if (e.twin == nil || e.from == "") && wanted(e) && !slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(e.words, w) }) {
+		if (e.twin == nil || e.from == "") && wanted(e) && !slices.ContainsFunc(words,
+			func(w string) bool { return !strings.Contains(e.words, w) }) {
 			out = append(out, e)
 		}
 	}

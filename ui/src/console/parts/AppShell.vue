@@ -5,7 +5,7 @@ import { computed, onBeforeUnmount, onMounted, ref, watch } from 'vue'
 import { RouterLink, useRoute, useRouter } from 'vue-router'
 import { renewed } from '../../shared/app'
 import { dateTime, hourMinute, lang, otherLang, t } from '../../shared/i18n'
-import { connected, heard, line, lineBad, lost, notice, serverNow } from '../../shared/live'
+import { calls, connected, heard, line, lineBad, lost, notice, serverNow } from '../../shared/live'
 import { manual } from '../../shared/manual'
 import { signOut } from '../../shared/person'
 import { stale, unheard } from '../../shared/resource'
@@ -15,7 +15,7 @@ import { useWorkbench } from '../../shared/stores/workbench'
 import SheetOffer from '../../features/duty/SheetOffer.vue'
 import { here } from '../here'
 import { keysOf, letters, shortcutOf } from '../keys'
-import { CommandPalette, HelpOverlay } from '../later'
+import { CallBar, CommandPalette, HelpOverlay } from '../later'
 import { currentOf, entries, personal } from '../nav'
 import { nextTheme, theme } from '../theme'
 import BellBar from './BellBar.vue'
@@ -139,6 +139,7 @@ const current = computed(() => currentOf(menu.value.flatMap((g) => g.items), rou
       </main>
     </div>
     <SheetOffer />
+    <CallBar v-if="calls" />
     <HelpOverlay v-if="help" v-model="help" />
     <CommandPalette v-if="palette" @close="palette = false" />
   </div>

@@ -7,7 +7,9 @@ import { useSignIn } from '../../shared/signin'
 import { useBell } from '../../shared/stores/bell'
 
 defineProps<{ over?: boolean }>()
-const { organisation, username, password, fresh, again, code, name, pin, mode, locked, notice, busy, problem, submit, verb } = useSignIn()
+const {
+  organisation, provider, username, password, fresh, again, code, name, pin, mode, locked, notice, busy, problem, submit, verb,
+} = useSignIn()
 const bell = useBell()
 const form = ref<HTMLFormElement>()
 const focusFirst = () => nextTick(() => form.value?.querySelector<HTMLInputElement>('input')?.focus())
@@ -78,6 +80,11 @@ watch(mode, focusFirst)
       </template>
       <p v-if="problem" class="error" role="alert">{{ problem }}</p>
       <el-button type="primary" size="large" native-type="submit" :loading="busy">{{ verb }}</el-button>
+      <el-button
+        v-if="provider && (mode === 'password' || mode === 'open')" tag="a" size="large" class="by" href="/api/v1/session/provider"
+      >
+        {{ t('sign.provider', { name: provider }) }}
+      </el-button>
       <p class="row">
         <el-button v-if="mode === 'password'" link @click="mode = 'glass'">{{ t('sign.glass') }}</el-button>
         <el-button v-if="mode === 'glass'" link @click="mode = 'password'">{{ t('common.back') }}</el-button>
@@ -104,4 +111,5 @@ header { display: flex; gap: 12px; align-items: center; }
 h1 small { display: block; color: var(--soft); font-size: 15px; font-weight: 500; }
 label { display: grid; gap: 4px; font-weight: 600; }
 label > * { font-weight: 400; }
+.by { margin: 0; text-decoration: none; }
 </style>

@@ -20,6 +20,7 @@ import EmptyState from '../parts/EmptyState.vue'
 import EntryDialog from '../parts/EntryDialog.vue'
 import FieldInput from '../parts/FieldInput.vue'
 import PageHead from '../parts/PageHead.vue'
+import { caller } from '../../features/door/caller'
 import DraftProposal from '../../features/registers/DraftProposal.vue'
 import { firstPlan, planValues, usePlan } from '../../features/responses/plan'
 import CasesPanel from '../../features/search/CasesPanel.vue'
@@ -88,7 +89,15 @@ onMounted(async () => {
   // What an informer said is not the subject of a response, which everybody reads.
   if (accuses(reference.kind(began.kind), valuesOf(began.fields))) return
   for (const path of ['title', 'village'] as const) if (began[path] && !values.value[path]) intake.set(path, began[path])
+  // What a device proposes.
+  for (const path of ['plan', 'level']) if (route.query[path]) intake.set(path, route.query[path])
 })
+watch([caller, kindID], ([phone]) => {
+  if (phone === undefined || kindID.value !== 'event') return
+  intake.set('reporter_phone', phone)
+  intake.set('source', 'phone')
+  caller.value = undefined
+}, { immediate: true, flush: 'post' })
 watch(kindID, focusFirst)
 </script>
 

@@ -22,6 +22,8 @@ import ExampleLink from '../../features/cases/ExampleLink.vue'
 import ReadersCard from '../../features/cases/ReadersCard.vue'
 import PublicCard from '../../features/window/PublicCard.vue'
 import ReceiptCard from '../../features/window/ReceiptCard.vue'
+import HandoffCard from '../../features/door/HandoffCard.vue'
+import SensorCard from '../../features/door/SensorCard.vue'
 import EndDialog from '../../features/responses/EndDialog.vue'
 import DossierPanel from '../../features/papers/DossierPanel.vue'
 import FactsPanel from '../record/FactsPanel.vue'
@@ -141,10 +143,12 @@ const fileAction = computed(() => record.value?.actions.find((a) => a.effect ===
         <NearPanel v-if="sends" :id="record.id">
           <RouterLink v-if="!incident" :to="response">{{ t('incident.start') }}</RouterLink>
         </NearPanel>
+        <SensorCard v-if="record.kind === 'sensor' || record.fields.source?.v === 'iot'" :record="record" />
         <ReceiptCard :record="record" />
         <PublicCard :record="record" />
         <NearPlaces v-if="sends" :id="record.id" />
         <PapersPanel :record="record" :documents="kind?.documents ?? []" />
+        <HandoffCard v-if="record.papers?.length && !session.isAdmin" :id="record.id" />
         <LinksPanel :record="record" />
         <UsesPanel v-if="kind?.family === 'register'" :id="record.id" />
         <SamePanel v-if="record.actions.some((a) => a.effect === 'merge_into')" :record="record" @done="r.load" />

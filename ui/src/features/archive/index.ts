@@ -1,10 +1,9 @@
-import { FolderOpened } from '@element-plus/icons-vue'
 import type { Page } from '../../shared/features'
 
 const inCounty: NonNullable<Page['may']> = (s) => !!s.session?.box.county
 const archive: Omit<Page, 'path' | 'at' | 'place' | 'may'> = {
   title: { zh: '县级调解档案库', en: 'Mediation archive' },
-  icon: FolderOpened,
+  icon: 'FolderOpened',
   initials: 'dak',
   manual: 'mediation',
   view: () => import('./ArchiveView.vue'),

@@ -1,4 +1,3 @@
-import { Medal } from '@element-plus/icons-vue'
 import type { Page } from '../../shared/features'
 
 const roles = ['leader', 'county_officer', 'duty_officer', 'station_officer', 'justice_officer', 'petition_officer']
@@ -8,7 +7,7 @@ export const pages: Page[] = [{
   title: { zh: '考核', en: 'Assessment' },
   at: 'figures',
   place: 6,
-  icon: Medal,
+  icon: 'Medal',
   initials: 'kh',
   may: (session) => session.has(...roles, 'village_cadre', 'grid_member'),
   phone: true,

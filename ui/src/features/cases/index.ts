@@ -1,4 +1,3 @@
-import { ScaleToOriginal } from '@element-plus/icons-vue'
 import type { Page } from '../../shared/features'
 
 export const pages: Page[] = [
@@ -7,7 +6,7 @@ export const pages: Page[] = [
     title: { zh: '类案比较', en: 'Compare practice' },
     at: 'figures',
     place: 4,
-    icon: ScaleToOriginal,
+    icon: 'ScaleToOriginal',
     initials: 'labj',
     may: (session) => session.has('county_officer', 'leader', 'justice_officer'),
     manual: 'mediation',

@@ -1,4 +1,3 @@
-import { Connection } from '@element-plus/icons-vue'
 import type { Page } from '../../shared/features'
 
 export const pages: Page[] = [
@@ -7,7 +6,7 @@ export const pages: Page[] = [
     title: { zh: '县级联网', en: 'County' },
     at: 'admin',
     place: 9,
-    icon: Connection,
+    icon: 'Connection',
     initials: 'xjlw',
     may: (session) => session.isAdmin || session.runsDesk,
     manual: 'county',

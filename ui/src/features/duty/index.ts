@@ -1,4 +1,3 @@
-import { Bell } from '@element-plus/icons-vue'
 import type { Page } from '../../shared/features'
 
 export const pages: Page[] = [
@@ -7,7 +6,7 @@ export const pages: Page[] = [
     title: { zh: '值班', en: 'Duty' },
     at: 'matters',
     place: 2,
-    icon: Bell,
+    icon: 'Bell',
     initials: 'zb',
     may: (session) => !session.isAdmin,
     manual: 'duty',

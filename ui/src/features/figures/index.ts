@@ -1,4 +1,3 @@
-import { Histogram, Odometer, PieChart } from '@element-plus/icons-vue'
 import type { Page } from '../../shared/features'
 
 const centre = ['duty_officer', 'leader', 'county_officer']
@@ -9,7 +8,7 @@ export const pages: Page[] = [
     title: { zh: '领导看板', en: 'At a glance' },
     at: 'figures',
     place: 0,
-    icon: Odometer,
+    icon: 'Odometer',
     initials: 'ldkb',
     may: (session) => session.has(...centre),
     phone: true,
@@ -21,7 +20,7 @@ export const pages: Page[] = [
     title: { zh: '分析研判', en: 'Analyses' },
     at: 'figures',
     place: 5,
-    icon: PieChart,
+    icon: 'PieChart',
     initials: 'fxyp',
     may: (session) => session.has(...centre, 'grid_member', 'village_cadre'),
     phone: true,
@@ -33,7 +32,7 @@ export const pages: Page[] = [
     title: { zh: '自定义指标', en: 'Own figures' },
     at: 'admin',
     place: 5,
-    icon: Histogram,
+    icon: 'Histogram',
     initials: 'zdyzb',
     may: (session) => session.has('system_admin'),
     manual: 'figures',

@@ -1,4 +1,3 @@
-import { Upload } from '@element-plus/icons-vue'
 import type { Page } from '../../shared/features'
 
 export const pages: Page[] = [
@@ -7,7 +6,7 @@ export const pages: Page[] = [
     title: { zh: '导入', en: 'Import' },
     at: 'matters',
     place: 4,
-    icon: Upload,
+    icon: 'Upload',
     initials: 'dr',
     may: (session) => session.has('duty_officer', 'leader', 'justice_officer', 'petition_officer', 'system_admin', 'security_admin'),
     manual: 'lists',

@@ -1,4 +1,3 @@
-import { Avatar, Key } from '@element-plus/icons-vue'
 import type { Page } from '../../shared/features'
 
 export const pages: Page[] = [
@@ -7,7 +6,7 @@ export const pages: Page[] = [
     title: { zh: '账号', en: 'Accounts' },
     at: 'admin',
     place: 1,
-    icon: Avatar,
+    icon: 'Avatar',
     initials: 'zh',
     may: (session) => session.has('security_admin'),
     manual: 'administration',
@@ -18,7 +17,7 @@ export const pages: Page[] = [
     title: { zh: '角色权限', en: 'Roles' },
     at: 'admin',
     place: 8,
-    icon: Key,
+    icon: 'Key',
     initials: 'js',
     may: (session) => session.isAdmin,
     manual: 'administration',

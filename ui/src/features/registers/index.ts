@@ -1,4 +1,3 @@
-import { Notebook, Place, SetUp } from '@element-plus/icons-vue'
 import type { Page } from '../../shared/features'
 
 export const pages: Page[] = [
@@ -7,7 +6,7 @@ export const pages: Page[] = [
     title: { zh: '台账', en: 'Registers' },
     at: 'matters',
     place: 4,
-    icon: Notebook,
+    icon: 'Notebook',
     initials: 'tz',
     may: (session) => !session.isAdmin,
     manual: 'registers',
@@ -18,7 +17,7 @@ export const pages: Page[] = [
     title: { zh: '地图', en: 'Map' },
     at: 'matters',
     place: 3,
-    icon: Place,
+    icon: 'Place',
     initials: 'dt',
     may: (session) => !session.isAdmin,
     manual: 'registers',
@@ -29,7 +28,7 @@ export const pages: Page[] = [
     title: { zh: '台账设置', en: 'Own registers' },
     at: 'admin',
     place: 5,
-    icon: SetUp,
+    icon: 'SetUp',
     initials: 'tzsz',
     may: (session) => session.has('system_admin'),
     manual: 'registers',

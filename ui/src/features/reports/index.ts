@@ -1,4 +1,3 @@
-import { DataAnalysis } from '@element-plus/icons-vue'
 import type { Page } from '../../shared/features'
 
 export const pages: Page[] = [{
@@ -7,7 +6,7 @@ export const pages: Page[] = [{
   title: { zh: '月度报告', en: 'Monthly report' },
   at: 'figures',
   place: 5,
-  icon: DataAnalysis,
+  icon: 'DataAnalysis',
   initials: 'ydbg',
   may: (session) => session.has('duty_officer', 'leader', 'county_officer'),
   view: () => import('./ReportsView.vue'),

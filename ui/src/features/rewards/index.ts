@@ -1,4 +1,3 @@
-import { Coin } from '@element-plus/icons-vue'
 import type { Page } from '../../shared/features'
 
 export const pages: Page[] = [{
@@ -6,7 +5,7 @@ export const pages: Page[] = [{
   title: { zh: '奖补', en: 'Rewards' },
   at: 'figures',
   place: 6,
-  icon: Coin,
+  icon: 'Coin',
   initials: 'jb',
   may: (session) => !session.isAdmin,
   phone: true,

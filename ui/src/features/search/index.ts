@@ -1,4 +1,3 @@
-import { Search } from '@element-plus/icons-vue'
 import type { Page } from '../../shared/features'
 
 export const pages: Page[] = [
@@ -7,7 +6,7 @@ export const pages: Page[] = [
     title: { zh: '搜索', en: 'Search' },
     at: 'matters',
     place: 1,
-    icon: Search,
+    icon: 'Search',
     initials: 'ss',
     may: (session) => !session.isAdmin,
     view: () => import('./SearchView.vue'),

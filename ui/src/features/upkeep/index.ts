@@ -1,4 +1,3 @@
-import { Calendar, Collection, Cpu, OfficeBuilding, Timer, View } from '@element-plus/icons-vue'
 import type { Page } from '../../shared/features'
 
 export const pages: Page[] = [
@@ -7,7 +6,7 @@ export const pages: Page[] = [
     title: { zh: '组织', en: 'Organisations' },
     at: 'admin',
     place: 2,
-    icon: OfficeBuilding,
+    icon: 'OfficeBuilding',
     initials: 'zz',
     may: (session) => session.has('system_admin'),
     manual: 'administration',
@@ -18,7 +17,7 @@ export const pages: Page[] = [
     title: { zh: '工作日历', en: 'Work calendar' },
     at: 'admin',
     place: 3,
-    icon: Calendar,
+    icon: 'Calendar',
     initials: 'gzrl',
     may: (session) => session.has('system_admin'),
     manual: 'administration',
@@ -29,7 +28,7 @@ export const pages: Page[] = [
     title: { zh: '事项种类', en: 'Kinds' },
     at: 'admin',
     place: 4,
-    icon: Collection,
+    icon: 'Collection',
     initials: 'sxzl',
     may: (session) => session.has('system_admin'),
     manual: 'kinds',
@@ -40,7 +39,7 @@ export const pages: Page[] = [
     title: { zh: '时间源', en: 'Time source' },
     at: 'admin',
     place: 6,
-    icon: Timer,
+    icon: 'Timer',
     initials: 'sjy',
     may: (session) => session.has('system_admin'),
     manual: 'install',
@@ -51,7 +50,7 @@ export const pages: Page[] = [
     title: { zh: '审计', en: 'Audit' },
     at: 'admin',
     place: 7,
-    icon: View,
+    icon: 'View',
     initials: 'sj',
     may: (session) => session.has('audit_admin'),
     manual: 'administration',
@@ -62,7 +61,7 @@ export const pages: Page[] = [
     title: { zh: '本机状态', en: 'Box health' },
     at: 'admin',
     place: 10,
-    icon: Cpu,
+    icon: 'Cpu',
     initials: 'bjzt',
     may: (session) => session.isAdmin || session.runsDesk,
     manual: 'backup',

@@ -1,4 +1,3 @@
-import { MapLocation, Monitor } from '@element-plus/icons-vue'
 import type { Page } from '../../shared/features'
 
 export const pages: Page[] = [
@@ -7,7 +6,7 @@ export const pages: Page[] = [
     title: { zh: '各地情况', en: 'By place' },
     at: 'figures',
     place: 3,
-    icon: MapLocation,
+    icon: 'MapLocation',
     initials: 'gdqk',
     may: (session) => session.has('duty_officer', 'leader', 'county_officer'),
     view: () => import('./OverviewView.vue'),
@@ -17,7 +16,7 @@ export const pages: Page[] = [
     title: { zh: '大屏', en: 'Displays' },
     at: 'admin',
     place: 5,
-    icon: Monitor,
+    icon: 'Monitor',
     initials: 'dp',
     may: (session) => session.has('system_admin') || session.runsDesk,
     manual: 'wall',

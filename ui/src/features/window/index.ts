@@ -1,9 +1,8 @@
-import { ChatLineSquare } from '@element-plus/icons-vue'
 import type { Page } from '../../shared/features'
 
 const shared = {
   title: { zh: '群众窗口', en: 'Public window' },
-  icon: ChatLineSquare,
+  icon: 'ChatLineSquare' as const,
   initials: 'qzck',
   manual: 'window',
   view: () => import('./WindowView.vue'),

@@ -72,6 +72,9 @@ const en: Record<keyof typeof zh, string> = {
   'sign.in': 'Sign in',
   'sign.user': 'User name',
   'sign.password': 'Password',
+  'sign.provider': 'Sign in with {name}',
+  'sign.providerAway': 'The provider does not answer. Use your name and password of this box.',
+  'sign.providerRefused': 'The provider did not vouch for you, or no account here has that name.',
   'sign.glass': 'Emergency sign-in',
   'sign.glassHint':
     'Sign in with a one-time code of the emergency sheet: duty officer for two hours. The three administrators are alarmed.',

@@ -1,0 +1,139 @@
+// Package door is what all abilities share that deal with other systems: who they are,
+// whether their key opens, how fast they may be, and the log of what they did.
+package door
+
+import (
+	"cmp"
+	"embed"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/fengqiao/fengqiao/node/catalog"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+)
+
+//go:embed kinds
+var kinds embed.FS
+
+func init() { catalog.Bring(kinds) }
+
+// KindSystem holds one other system.
+const KindSystem = "system"
+
+// Door of a box.
+type Door struct {
+	*view.Views
+	paces    paces
+	uses     uses
+	troubles sync.Map        // what keeps a part of a system from working, by part
+	watching []chan struct{} // set before the box opens
+
+	mu      sync.Mutex
+	systems []*System
+	listed  *policy.Policy // under which they were read
+	stale   atomic.Bool
+}
+
+// New stands on the layer below, and adds its work there.
+func New(below *view.Views) *Door {
+	b := &Door{Views: below}
+	b.Added.Carried = append(b.Added.Carried, b.carried)
+	b.Added.Health = append(b.Added.Health, b.check)
+	b.Added.Loops = append(b.Added.Loops, ledger.Loop{Every: 5 * time.Second, Run: b.keepUses})
+	return b
+}
+
+// Watch gives a channel that wakes a loop when systems have changed.
+func (b *Door) Watch() chan struct{} {
+	b.watching = append(b.watching, make(chan struct{}, 1))
+	return b.watching[len(b.watching)-1]
+}
+
+func (b *Door) carried(l *ledger.Load) {
+	for _, row := range l.Batch.Rows {
+		if row.Record.Definition.ID == KindSystem {
+			b.Changed()
+			return
+		}
+	}
+}
+
+// Changed has the systems read again.
+func (b *Door) Changed() {
+	b.stale.Store(true)
+	for _, c := range b.watching {
+		ledger.Signal(c)
+	}
+}
+
+// Systems are those of the tenants whose seat the box has, revoked ones too. Nobody
+// changes them.
+func (b *Door) Systems() ([]*System, error) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if p := b.Policy.Load(); b.stale.Swap(false) || b.listed != p {
+		all, err := b.readSystems(p)
+		if b.listed = nil; err != nil {
+			return nil, err
+		}
+		b.systems, b.listed = all, p
+	}
+	return b.systems, nil
+}
+
+func (b *Door) readSystems(p *policy.Policy) (all []*System, err error) {
+	for _, tenant := range p.SeatsOf(b.ID.Origin(), b.Organisation()) {
+		err := b.Each(tenant, KindSystem, func(r *domain.Record) (bool, error) {
+			s, err := b.SystemOf(r)
+			if s != nil {
+				all = append(all, s)
+			}
+			return true, err
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	slices.SortFunc(all, func(x, y *System) int { return cmp.Compare(x.Since, y.Since) })
+	return all, nil
+}
+
+// Working are the systems that are in use now, and pass a test.
+func (b *Door) Working(wanted func(*System) bool) ([]*System, error) {
+	all, err := b.Systems()
+	now := b.Now()
+	return slices.DeleteFunc(slices.Clone(all), func(s *System) bool { return s.Revoked || s.Over(now) || !wanted(s) }), err
+}
+
+// Each visits a tenant's records of a kind, what changed last first, while visit wants more.
+func (b *Door) Each(tenant, kind string, visit func(*domain.Record) (bool, error)) error {
+	if err := b.Listed(); err != nil {
+		return err
+	}
+	rows := b.Sweep(false, records.KeyOf("c", tenant, kind))
+	for {
+		hit, more, err := rows.Next()
+		if err != nil || !more {
+			return err
+		}
+		r, err := b.Record(hit.ID)
+		if err == nil {
+			more, err = visit(r)
+		}
+		if err != nil || !more {
+			return err
+		}
+	}
+}
+
+// Now is the time of the box.
+func (b *Door) Now() time.Time {
+	now, _ := b.Clock.Now()
+	return time.UnixMilli(now).In(records.Local)
+}

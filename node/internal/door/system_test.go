@@ -1,0 +1,24 @@
+package door
+
+import (
+	"encoding/json"
+	"testing"
+)
+
+// TestStoredSample: settings as they stand in journals keep every name, and a key and a
+// ticket keep their records.
+func TestStoredSample(t *testing.T) {
+	const stored = `{"name":"12345","may":["tickets"],"until":"2027-12-26","pace":600,"from":["10.1.0.0/16"],"source":"hotline",` +
+		`"columns_in":["GDBH=number"],"folder":"/srv/12345","sends":"answers","kinds":["event"],"columns_out":["DFNR=result"],` +
+		`"address":"https://example.org/in","sets":["events"],"sip_listen":"10.1.0.9:5060","sip_account":"8009@10.1.0.2","sip_password":"s"}`
+	s := System{Tenant: "330681109"}
+	if err := json.Unmarshal([]byte(stored), &s.SystemSettings); err != nil {
+		t.Fatal(err)
+	}
+	if again, err := json.Marshal(s.SystemSettings); err != nil || string(again) != stored {
+		t.Errorf("%s, %v", again, err)
+	}
+	if got := s.TicketID("sx 2026-1").String() + " " + hashOf("fq_00_A")[:16]; got != "A9SYmFiyRw43_zcwc0_hsQ 2c108283e1aff82b" {
+		t.Error(got)
+	}
+}

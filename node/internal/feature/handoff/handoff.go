@@ -1,0 +1,298 @@
+// Package handoff gives the papers of a matter to a court, the police, the procuratorate or
+// legal aid, as one archive that shows any change, and waits for their receipt.
+package handoff
+
+import (
+	"cmp"
+	"context"
+	"embed"
+	"errors"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/audit"
+	"github.com/fengqiao/fengqiao/node/catalog"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+)
+
+//go:embed kinds
+var kinds embed.FS
+
+func init() { catalog.Bring(kinds) }
+
+const (
+	kind       = "handoff"
+	stateSent  = "sent"
+	receiptDue = 7 * 24 * time.Hour
+)
+
+// Binder makes one PDF of a matter.
+type Binder interface {
+	Dossier(context.Context, policy.Caller, envelope.RecordID) (route.File, error)
+}
+
+// Handoffs of a box.
+type Handoffs struct {
+	*door.Door
+	papers   Binder
+	reminded sync.Map   // the last hour in which that was looked at, by tenant
+	mu       sync.Mutex // over reading one and taking its next step
+}
+
+// New stands on the layer below, and adds its work there.
+func New(below *door.Door, papers Binder) *Handoffs {
+	b := &Handoffs{Door: below, papers: papers}
+	about := []route.Param{{Name: "record", Kind: route.Text, Max: 40, Required: true}}
+	b.Routes = append(
+		b.Routes,
+		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/handoffs", ID: "listHandoffs", Query: about,
+			Summary: "Where the papers of a matter went"}, b.list),
+		route.New(route.Route{Right: route.Matters, Method: route.Post, Path: "/handoffs", ID: "handOff", Query: about,
+			Status: http.StatusCreated, Repeat: route.Answer, Summary: "Hand the papers of a matter to another authority"}, b.create),
+		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/handoffs/:id/package", ID: "getHandoffPackage",
+			Answers: "application/zip", Summary: "Cover sheet, dossier, attachments and their hashes"}, route.About(b.pack)),
+		route.New(route.Route{Right: route.Matters, Method: route.Post, Path: "/handoffs/:id/receipt", ID: "enterHandoffReceipt",
+			Repeat: route.Harmless, Summary: "Enter the receipt that came back, or void the hand-off"}, route.About(b.entered)),
+		door.Route(below, door.Receipts, route.Route{Method: route.Post, Path: "/door/handoffs/:id/receipt", ID: "sendHandoffReceipt",
+			Summary: "Say that a package was received or is returned, with the digest of its SHA256SUMS"}, b.received),
+	)
+	b.Abilities = append(b.Abilities, matter.Ability{Due: b.remind})
+	return b
+}
+
+// HandoffList is of one matter.
+type HandoffList struct {
+	Items []Handoff `json:"items"`
+	May   bool      `json:"may"` // the caller may hand it off
+}
+
+// Handoff is one.
+type Handoff struct {
+	ID         string `json:"id"`
+	Office     string `json:"office"`
+	At         int64  `json:"at"`
+	State      string `json:"state" enum:"sent,received,returned,void"`
+	StateTitle string `json:"state_title"`
+	Receipt    string `json:"receipt,omitempty"`
+}
+
+// NewHandoff says where papers go.
+type NewHandoff struct {
+	To     string `json:"to" required:"true" enum:"court,police,procuratorate,legal_aid"`
+	Office string `json:"office" required:"true" minLength:"1" maxLength:"60"`
+	Why    string `json:"why" required:"true" minLength:"1" maxLength:"500"`
+}
+
+// HandoffReceipt is what came back.
+type HandoffReceipt struct {
+	Outcome string `json:"outcome" required:"true" enum:"received,returned,void"`
+	Number  string `json:"number,omitempty" maxLength:"60"`
+	Note    string `json:"note,omitempty" maxLength:"500"`
+	Digest  string `json:"digest,omitempty" maxLength:"64"` // a system names it; its first 16 characters will do
+}
+
+func idOf(r *domain.Record, n int) envelope.RecordID {
+	return door.ID(kind, r.Custodian, r.ID.String(), strconv.Itoa(n))
+}
+
+func matterOf(h *domain.Record) (id envelope.RecordID) {
+	if len(h.Links) > 0 {
+		id = h.Links[0].Record
+	}
+	return id
+}
+
+// digests are those of the packages that were made.
+func (b *Handoffs) digests(id envelope.RecordID) (*domain.Record, []string, error) {
+	h, err := b.Record(id)
+	if err != nil {
+		return nil, nil, err
+	}
+	values, err := b.PlainValues(h, "digests")
+	return h, strings.Fields(records.Text(values["digests"])), err
+}
+
+// teamReads finds a matter that a person reads in full.
+func (b *Handoffs) teamReads(c policy.Caller, name string) (*domain.Record, *domain.Definition, error) {
+	id, err := envelope.ParseRecordID(name)
+	if err != nil {
+		return nil, nil, errs.ErrNotFound
+	}
+	p := b.Policy.Load()
+	r, def, err := b.Visible(p, c.Subject, id)
+	if err == nil && (domain.SightOf(p, c.Subject, def, r) < domain.SightTeam || !p.IsCasework(def.ID) || len(def.Papers) == 0) {
+		err = errs.ErrForbidden
+	}
+	return r, def, err
+}
+
+// mayHandOff: an accusation goes to discipline inspection alone, by its own step.
+func (b *Handoffs) mayHandOff(c policy.Caller, def *domain.Definition, r *domain.Record) bool {
+	p := b.Policy.Load()
+	_, _, known := p.Kind(kind)
+	return known && !r.Erased && !domain.Accuses(def, r) && b.Sits(r.Custodian) && p.TenantOfCaller(c) == r.Custodian &&
+		slices.ContainsFunc(c.Grants, func(g domain.Grant) bool { return g.Role != domain.RoleGridMember && g.Role != domain.RoleVillageCadre })
+}
+
+func (b *Handoffs) list(c *route.Call, _ route.None) (HandoffList, error) {
+	r, def, err := b.teamReads(c.Caller, c.Query("record"))
+	if errors.Is(err, errs.ErrForbidden) {
+		return HandoffList{Items: []Handoff{}}, nil
+	}
+	if err != nil {
+		return HandoffList{}, err
+	}
+	out := HandoffList{Items: []Handoff{}, May: b.mayHandOff(c.Caller, def, r)}
+	for {
+		h, err := b.Find(idOf(r, len(out.Items)))
+		if err != nil || h == nil {
+			return out, err
+		}
+		shown, err := b.show(c, h)
+		if out.Items = append(out.Items, shown); err != nil {
+			return out, err
+		}
+	}
+}
+
+func (b *Handoffs) show(c *route.Call, h *domain.Record) (Handoff, error) {
+	def, _ := b.Policy.Load().Definition(h.Definition)
+	values, err := b.PlainValues(h, "title", "receipt")
+	return Handoff{ID: h.ID.String(), Office: records.Text(values["title"]), At: h.CreatedAt, State: h.State,
+		StateTitle: b.Viewer(c.Caller).StateTitle(def, h.State), Receipt: records.Text(values["receipt"])}, err
+}
+
+// create writes the hand-off and, in the person's name, why: both stand or neither.
+func (b *Handoffs) create(c *route.Call, in NewHandoff) (out Handoff, err error) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	all, err := b.list(c, route.None{})
+	if err != nil || !all.May {
+		return out, cmp.Or(err, errs.ErrForbidden)
+	}
+	r, _, err := b.teamReads(c.Caller, c.Query("record"))
+	if err != nil {
+		return out, err
+	}
+	fields := map[string]any{"title": in.Office, "to": in.To}
+	h, unmade := b.DraftCreate(b.BoxCallerFor(r.Custodian), idOf(r, len(all.Items)), kind, "", matter.Input{Fields: fields})
+	note, err := b.DraftStep(c.Caller, r.ID, "note", "", matter.Input{Note: "向" + in.Office + "移送材料：" + in.Why})
+	if err = cmp.Or(unmade, err); err != nil {
+		return out, err
+	}
+	h.Open = map[string]any{domain.InRecord: r.ID.String(), domain.InRelation: "source"}
+	made, err := b.SubmitAll(c.Context, []*matter.Draft{h, note})
+	if err != nil {
+		return out, err
+	}
+	return b.show(c, made[0])
+}
+
+// open finds a hand-off, and its matter for somebody who may hand that off.
+func (b *Handoffs) open(c policy.Caller, id envelope.RecordID) (h, r *domain.Record, err error) {
+	if h, err = b.Record(id); err != nil || h.Definition.ID != kind {
+		return nil, nil, cmp.Or(err, errs.ErrNotFound)
+	}
+	r, def, err := b.teamReads(c, matterOf(h).String())
+	if err == nil && !b.mayHandOff(c, def, r) {
+		err = errs.ErrForbidden
+	}
+	return h, r, err
+}
+
+func (b *Handoffs) entered(c *route.Call, id envelope.RecordID, in HandoffReceipt) (Handoff, error) {
+	if _, _, err := b.open(c.Caller, id); err != nil {
+		return Handoff{}, err
+	}
+	c.Caller.Key = ""
+	return b.close(c, id, in, c.Caller, "note")
+}
+
+func (b *Handoffs) received(c door.Call, in HandoffReceipt) (Handoff, error) {
+	id, err := c.Record()
+	if err != nil {
+		return Handoff{}, err
+	}
+	h, err := b.Record(id)
+	if err != nil || h.Definition.ID != kind || h.Custodian != c.System.Tenant {
+		return Handoff{}, cmp.Or(err, errs.ErrNotFound)
+	}
+	if in.Outcome == "void" || in.Digest == "" {
+		return Handoff{}, errs.Wrong("digest", "required", "请给出校验码，并说明收下还是退回", "Name the digest, and whether it is received or returned.")
+	}
+	return b.close(c.Call, id, in, b.BoxCallerFor(h.Custodian), door.StepSignal)
+}
+
+func (b *Handoffs) close(c *route.Call, id envelope.RecordID, in HandoffReceipt, by policy.Caller, step string) (Handoff, error) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	h, made, err := b.digests(id)
+	if err != nil {
+		return Handoff{}, err
+	}
+	digest := strings.ToLower(strings.Join(strings.Fields(in.Digest), ""))
+	if digest != "" && !slices.Contains(made, digest[:min(len(digest), short)]) {
+		return Handoff{}, errs.Wrong("digest", "other_package", "校验码与发出的材料包不符，材料可能被改动", "This is the digest of no package that was made.")
+	}
+	if h.State != in.Outcome { // else it is said again
+		number := matter.Input{Fields: map[string]any{"receipt": in.Number}}
+		if h, err = b.Step(c.Context, b.BoxCallerFor(h.Custodian), id, in.Outcome, "", number); err != nil {
+			return Handoff{}, err
+		}
+		err = errors.Join(b.tell(c.Context, h, in, by, step), b.NoteFor(by.User, audit.Entry{Action: "handoff_receipt", ObjectKind: kind,
+			Object: matterOf(h).String(), Result: "ok", Address: c.Address(), Details: map[string]string{"outcome": in.Outcome}}))
+	}
+	out, failed := b.show(c, h)
+	return out, errors.Join(err, failed)
+}
+
+// tell writes the receipt into the matter, where its kind has a step for that, and ends the reminder.
+func (b *Handoffs) tell(ctx context.Context, h *domain.Record, in HandoffReceipt, by policy.Caller, step string) error {
+	shown, err := b.show(&route.Call{}, h)
+	if err != nil {
+		return err
+	}
+	note := strings.TrimSpace("向" + shown.Office + "移送的材料：" + shown.StateTitle + " " + in.Number + " " + in.Note)
+	_, err = b.Step(ctx, by, matterOf(h), step, "", matter.Input{Note: note})
+	if errors.Is(err, errs.ErrNotFound) || errors.As(err, new(*errs.Refusal)) {
+		err = nil
+	}
+	ring, failed := b.Find(reminder(h).ID())
+	if ring != nil && ring.State != "cleared" {
+		_, failed = b.Step(ctx, b.BoxCallerFor(h.Custodian), ring.ID, "clear", "", matter.Input{Inputs: map[string]any{"reason": "handled"}})
+	}
+	return errors.Join(err, failed)
+}
+
+func reminder(h *domain.Record) matter.Alarm {
+	return matter.Alarm{Reason: "no_receipt", Level: 4, Record: matterOf(h), Clock: h.ID.String(), For: h.Custodian}
+}
+
+// remind rings once for what has had no receipt for a week.
+func (b *Handoffs) remind(ctx context.Context, tenant string, now int64) error {
+	hour := now / time.Hour.Milliseconds()
+	if last, _ := b.reminded.Swap(tenant, hour); last == hour {
+		return nil
+	}
+	return b.Each(tenant, kind, func(h *domain.Record) (bool, error) {
+		if h.State != stateSent || now < h.CreatedAt+receiptDue.Milliseconds() {
+			return true, nil
+		}
+		ring, err := b.Find(reminder(h).ID())
+		if err == nil && ring == nil {
+			err = b.Raise(ctx, reminder(h))
+		}
+		return true, err
+	})
+}

@@ -1,0 +1,103 @@
+package open311
+
+import (
+	"cmp"
+	"encoding/binary"
+	"math"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/wire"
+)
+
+const mostChars = 1700
+
+type receipt struct {
+	ID     string `xml:"service_request_id" json:"service_request_id"`
+	Notice string `xml:"service_notice" json:"service_notice"`
+}
+
+func idOf(s *door.System, number string) envelope.RecordID {
+	return door.ID("open311", s.ID.String(), number)
+}
+
+func (a *asking) text(name string) string { return door.Plain(a.form.FormValue(name), math.MaxInt) }
+
+func (a *asking) description() (string, error) {
+	text := strings.TrimSpace(a.text("description") + "\n" + a.text("media_url")) // the box fetches nothing
+	if n := len([]rune(text)); a.text("description") == "" || n > mostChars {
+		return "", wrong("description 应有 1 至 1700 字", "A description has 1 to 1700 characters.")
+	}
+	return text, nil
+}
+
+// number is the sender's own, or else the same for the same report on one day.
+func (a *asking) number(now time.Time) string {
+	same := []string{now.Format(time.DateOnly)}
+	for _, name := range []string{"service_code", "description", "lat", "long", "address_string", "phone", "email"} {
+		same = append(same, a.text(name))
+	}
+	return door.Plain(cmp.Or(a.text("attribute[fixmystreet_id]"), door.ID(same...).String()), 60)
+}
+
+func (b *Open311) report(a *asking) (any, error) {
+	at := offerOf(a.text("service_code"))
+	if at < 0 {
+		return nil, wrong("service_code 不在 services 之内", "The service_code is none of services.")
+	}
+	text, err := a.description()
+	if err != nil {
+		return nil, err
+	}
+	number := a.number(b.Now())
+	fields := map[string]any{"title": wire.TitleOf(text), "content": text, "type": offers[at].kind, "line": offers[at].line,
+		"urgency": "online", "source": "public", "scale": "01", "place": door.Plain(a.text("address_string"), 120), "followed": true,
+		"reporter_name": door.Plain(a.text("last_name")+a.text("first_name"), 40), "reporter_phone": door.Plain(a.text("phone"), 40),
+		door.FieldNumber: number}
+	lng, noLng := strconv.ParseFloat(a.text("long"), 64)
+	lat, noLat := strconv.ParseFloat(a.text("lat"), 64)
+	if noLng == nil && noLat == nil && math.Abs(lng) <= 180 && math.Abs(lat) <= 90 {
+		fields["point"] = map[string]any{"lng": int64(lng * 1e6), "lat": int64(lat * 1e6)}
+	} else if fields["place"] == "" && a.text("address_id") == "" {
+		return nil, wrong("请给出 lat 和 long，或 address_string", "Give lat and long, or an address_string.")
+	}
+	b.entering.Lock()
+	defer b.entering.Unlock()
+	r, err := b.Find(idOf(a.system, number))
+	if err == nil && r == nil {
+		r, err = b.TakeIn(a.Context, b.BoxCallerFor(a.tenant), idOf(a.system, number), records.KindEvent, door.StepTakeIn, fields, nil)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return list{"service_requests", "request", []receipt{{r.ID.String(), r.Number}}}, nil
+}
+
+// add brings what the reporter said later, once.
+func (b *Open311) add(a *asking) (any, error) {
+	text, err := a.description()
+	if err != nil {
+		return nil, err
+	}
+	var out []update
+	err = b.eachOwn(a, 0, []string{a.text("service_request_id")}, func(r *domain.Record) error {
+		id := door.ID("added", r.ID.String(), a.text("update_id"), text)
+		box := b.BoxCallerFor(a.tenant)
+		box.Key, out = id.String(), []update{{ID: id.String()}}
+		if _, err := b.Step(a.Context, box, r.ID, "told_more", "", matter.Input{Note: text}); err != nil {
+			return err
+		}
+		round := int64(binary.BigEndian.Uint32(id[:]))
+		return b.Raise(a.Context, matter.Alarm{Reason: "added", Level: 3, Record: r.ID, Round: round, Target: r.Holder, For: r.Custodian})
+	})
+	if out == nil {
+		return nil, cmp.Or[error](err, errNone)
+	}
+	return list{"service_request_updates", "request_update", out}, err
+}

@@ -1,0 +1,213 @@
+package outbox
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/netip"
+	"net/url"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"sync"
+	"syscall"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope/disk"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/sheet"
+)
+
+const (
+	firstPause   = 5 * time.Second
+	longestPause = 30 * time.Minute
+	answerWithin = 20 * time.Second
+	folderOut    = "out"
+	postedAtOnce = 50
+)
+
+// line is how the way to one system stands.
+type line struct {
+	sync.Mutex // held while something is on its way
+	failures   int
+	since      time.Time // of the first of them
+	next       time.Time
+}
+
+func (b *Outbox) lineTo(s *door.System) *line {
+	l, _ := b.lines.LoadOrStore(s.ID.String()+s.Address+s.Folder, new(line))
+	return l.(*line)
+}
+
+// deliver sends what waits, beside the others: a slow system holds up itself alone.
+func (b *Outbox) deliver(ctx context.Context, s *door.System) {
+	l := b.lineTo(s)
+	if s.Address == "" && s.Folder == "" || !l.TryLock() {
+		return
+	}
+	b.Lifecycle.Work.Go(func() {
+		defer l.Unlock()
+		if b.Now().Before(l.next) {
+			return
+		}
+		send := b.post
+		if s.Address == "" {
+			send = b.write
+		}
+		if err := send(ctx, s, l.failures); ctx.Err() == nil {
+			b.Trouble(s, "outbox", l.note(b.Now(), err))
+		}
+	})
+}
+
+// note pauses after a failure, each time twice as long, and says so.
+func (l *line) note(now time.Time, err error) domain.Text {
+	if err == nil {
+		l.failures = 0
+		return domain.Text{}
+	}
+	if l.failures++; l.failures == 1 {
+		l.since = now
+	}
+	l.next = now.Add(min(firstPause<<min(l.failures-1, 16), longestPause))
+	return health.Say("从 %s 起送不出去（%v），%s 再试", "Nothing goes out since %s (%v); next try at %s.",
+		l.since.Format("01-02 15:04"), err, l.next.Format("15:04"))
+}
+
+// post begins with another item after each failure, so that one which the system cannot
+// digest does not keep all behind it.
+func (b *Outbox) post(ctx context.Context, s *door.System, failures int) error {
+	items, err := b.next(s, postedAtOnce)
+	if err != nil {
+		return err
+	}
+	for i := range items {
+		if now, err := b.System(s.ID); err != nil || now != s { // it may be revoked
+			return err
+		}
+		it := items[(i+failures)%len(items)]
+		why, err := b.postOne(ctx, s, it)
+		if b.Used(s, "", door.Outbox, err); err != nil {
+			return err
+		}
+		if err := b.done(s, it.matter, it.digest, why); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// postOne gives why the system refuses this item; an error is the system's, not the item's.
+func (b *Outbox) postOne(ctx context.Context, s *door.System, it *item) (why string, err error) {
+	body, err := json.Marshal(it.row(s))
+	if err != nil {
+		return "", err
+	}
+	request, err := http.NewRequestWithContext(ctx, http.MethodPost, s.Address, bytes.NewReader(body))
+	if err != nil {
+		return "", err
+	}
+	request.Header.Set("Content-Type", "application/json; charset=utf-8")
+	if err := sign(request.Header, s.Signing, it.id(s), time.Now(), body); err != nil {
+		return "", err
+	}
+	answer, err := client.Do(request)
+	if failed := new(url.Error); errors.As(err, &failed) {
+		return "", failed.Err // the address may hold a token
+	}
+	defer answer.Body.Close()
+	said, err := io.ReadAll(io.LimitReader(answer.Body, 2000))
+	switch status := answer.StatusCode; {
+	case status/100 == 2, status == http.StatusConflict: // it has it
+		return "", nil
+	case status == http.StatusBadRequest, status == http.StatusUnprocessableEntity, status == http.StatusRequestEntityTooLarge:
+		return cmp.Or(reasonOf(said), answer.Status), err
+	}
+	return "", fmt.Errorf("HTTP %d", answer.StatusCode)
+}
+
+// reasonOf takes the sentence out of JSON, as platforms answer.
+func reasonOf(said []byte) string {
+	var usual struct{ Detail, Message, Msg, Error string }
+	if json.Unmarshal(said, &usual) != nil {
+		usual.Error = ""
+	}
+	return strings.TrimSpace(cmp.Or(usual.Detail, usual.Message, usual.Msg, usual.Error, strings.ToValidUTF8(string(said), "")))
+}
+
+// sign follows Standard Webhooks.
+func sign(h http.Header, secret, id string, now time.Time, body []byte) error {
+	key, err := base64.StdEncoding.DecodeString(strings.TrimPrefix(secret, "whsec_"))
+	at := strconv.FormatInt(now.Unix(), 10)
+	mac := hmac.New(sha256.New, key)
+	fmt.Fprintf(mac, "%s.%s.%s", id, at, body)
+	h.Set("Webhook-Id", id)
+	h.Set("Webhook-Timestamp", at)
+	h.Set("Webhook-Signature", "v1,"+base64.StdEncoding.EncodeToString(mac.Sum(nil)))
+	return err
+}
+
+// client goes where the administrator said and nowhere else: no redirect, no proxy, and no
+// address at which a machine tells its own secrets.
+var client = &http.Client{
+	Timeout:       answerWithin,
+	CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+	Transport: &http.Transport{IdleConnTimeout: time.Minute, DialContext: (&net.Dialer{
+		Control: func(_, address string, _ syscall.RawConn) error { return dialable(address) },
+	}).DialContext},
+}
+
+func dialable(address string) error {
+	at, err := netip.ParseAddrPort(address)
+	if ip := at.Addr().Unmap(); err == nil && (ip.IsLinkLocalUnicast() || ip.IsMulticast() || ip.IsUnspecified()) {
+		return errors.New("not the address of a system")
+	}
+	return err
+}
+
+// write puts one file into the folder, whole or not at all. After a crash it has the same name.
+func (b *Outbox) write(_ context.Context, s *door.System, _ int) error {
+	items, err := b.next(s, mostInFile)
+	if err != nil || len(items) == 0 {
+		return err
+	}
+	var file bytes.Buffer
+	header, rows := tableOf(s, items)
+	if err := sheet.WriteCSV(&file, header, rows); err != nil {
+		return err
+	}
+	dir, sum := filepath.Join(s.Folder, folderOut), sha256.Sum256(file.Bytes())
+	if err := os.Mkdir(dir, 0o770); err != nil && !errors.Is(err, os.ErrExist) {
+		return err
+	}
+	path := filepath.Join(dir, fmt.Sprintf("%s-%x.csv", b.Now().Format("20060102"), sum[:6]))
+	if err := disk.WriteFile(path, file.Bytes()); err != nil {
+		return err
+	}
+	if err := os.Chmod(path, 0o660); err != nil && !errors.Is(err, os.ErrPermission) { // a stick knows no rights
+		return err
+	}
+	b.Used(s, "", door.Outbox, nil)
+	return b.allDone(s, items)
+}
+
+func (b *Outbox) allDone(s *door.System, items []*item) error {
+	for _, it := range items {
+		if err := b.done(s, it.matter, it.digest, ""); err != nil {
+			return err
+		}
+	}
+	return nil
+}

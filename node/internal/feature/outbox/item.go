@@ -1,0 +1,143 @@
+package outbox
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"slices"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/sheet"
+)
+
+// item is a matter in the columns of a system.
+type item struct {
+	matter envelope.RecordID
+	cells  []string
+	digest string
+}
+
+// id is the same whenever the same is sent, so that the other side knows a repetition.
+func (it *item) id(s *door.System) string {
+	if s.Sends == door.SendsReported || s.Sends == door.SendsClosed {
+		return it.matter.String()
+	}
+	return it.matter.String() + "_" + it.digest
+}
+
+func (it *item) row(s *door.System) map[string]string {
+	out := map[string]string{}
+	for i, c := range s.Out() {
+		out[c.Heading] = it.cells[i]
+	}
+	return out
+}
+
+// itemOf is nil for a matter that is not for the system, or not now.
+func (b *Outbox) itemOf(s *door.System, id envelope.RecordID) (*item, error) {
+	r, err := b.Find(id)
+	if err != nil || r == nil || r.Erased || r.Refused {
+		return nil, err
+	}
+	def, known := b.Policy.Load().Definition(r.Definition)
+	if !known {
+		return nil, nil
+	}
+	say := b.matterFor
+	if s.Sends == door.SendsAnswers {
+		say = b.answerFor
+	}
+	values, err := say(s, def, r)
+	if err != nil || values == nil {
+		return nil, err
+	}
+	it := &item{matter: id}
+	for _, c := range s.Out() {
+		value, fixed := c.Fixed()
+		if !fixed {
+			value = values[c.Key]
+		}
+		it.cells = append(it.cells, value)
+	}
+	ended, _ := b.Ending(def, r) // an answer after a ticket was sent back is another one
+	sum := sha256.Sum256(fmt.Appendf(nil, "%q%d", it.cells, ended.At))
+	if s.Sends == door.SendsAnswers { // verifying and filing change the state, not the answer
+		sum = sha256.Sum256(fmt.Appendf(nil, "%q%d", values["result"], ended.At))
+	}
+	it.digest = hex.EncodeToString(sum[:8])
+	return it, nil
+}
+
+func (b *Outbox) matterFor(s *door.System, def *domain.Definition, r *domain.Record) (map[string]string, error) {
+	if r.Custodian != s.Tenant || !slices.Contains(s.Kinds, def.ID) || r.Import != "" && !records.IsOpen(def, r) || door.Withheld(def, r) {
+		return nil, nil
+	}
+	if counts, err := b.Imported(r); err != nil || !counts {
+		return nil, err
+	}
+	if s.Sends == door.SendsClosed && (records.ClosedAt(def, r) < s.Since || records.IsOpen(def, r) || r.Merged()) ||
+		s.Sends == door.SendsReported && r.CreatedAt < s.Since {
+		return nil, nil
+	}
+	return b.Values(def, r, s.Sends != door.SendsChanges)
+}
+
+// answerFor is there when the work on a ticket of the system is over.
+func (b *Outbox) answerFor(s *door.System, def *domain.Definition, r *domain.Record) (map[string]string, error) {
+	if len(r.Steps) == 0 || r.Steps[0].Step != door.StepTakeIn {
+		return nil, nil
+	}
+	number, err := b.outerNumber(r)
+	if err != nil || s.TicketID(number) != r.ID {
+		return nil, err
+	}
+	lead, err := b.Leading(r)
+	if err != nil || !b.Done(lead) {
+		return nil, err
+	}
+	leadDef, _ := b.Policy.Load().Definition(lead.Definition)
+	withheld := door.Withheld(def, r) || door.Withheld(leadDef, lead)
+	values, err := b.Values(leadDef, lead, !withheld)
+	if withheld {
+		values = map[string]string{"number": values["number"], "state": values["state"], "done_at": values["done_at"],
+			"unit": values["township"], "result": "此件限制知悉，办理结果请电话联系承办单位"}
+	}
+	if lead != r { // its words are another caller's
+		values["title"], values["content"] = "", ""
+	}
+	values["outer_number"] = number
+	return values, err
+}
+
+// outerNumber is the one that a ticket came with, whatever people made of it since.
+func (b *Outbox) outerNumber(r *domain.Record) (string, error) {
+	viewer := b.Viewer(b.BoxCaller())
+	for _, e := range r.Steps {
+		if at := slices.IndexFunc(e.WasSealed, func(f envelope.SealedField) bool { return f.Path == door.FieldNumber }); at >= 0 {
+			return viewer.OpenOrErased(r, e.WasSealed[at])
+		}
+	}
+	values, err := b.PlainValues(r, door.FieldNumber)
+	return records.Text(values[door.FieldNumber]), err
+}
+
+// tableOf has a row for each item.
+func tableOf(s *door.System, items []*item) (header []string, rows sheet.Output) {
+	for _, c := range s.Out() {
+		header = append(header, c.Heading)
+	}
+	return header, func(yield func([]sheet.Cell, error) bool) {
+		for _, it := range items {
+			cells := make([]sheet.Cell, len(it.cells))
+			for i, text := range it.cells {
+				cells[i].Text = text
+			}
+			if !yield(cells, nil) {
+				return
+			}
+		}
+	}
+}

@@ -1,0 +1,234 @@
+package outbox
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/audit"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+	"github.com/fengqiao/fengqiao/node/seal"
+	"github.com/fengqiao/fengqiao/node/sheet"
+)
+
+const (
+	mostFetched = 200
+	mostInFile  = 5000
+	mostCounted = 10_000
+)
+
+func (b *Outbox) routes() []route.Route {
+	return []route.Route{
+		door.Route(b.Door, door.Outbox, route.Route{Method: route.Get, Path: "/door/outbox", ID: "fetchOutbox",
+			Summary: "What waits for the system, in its columns, until it says that it has it"}, b.fetch),
+		door.Route(b.Door, door.Outbox, route.Route{Method: route.Post, Path: "/door/outbox/receipts", ID: "confirmOutbox",
+			Summary: "Say what was taken, and what was refused and why"}, b.confirm),
+		route.New(route.Route{Right: route.Desk, Method: route.Get, Path: "/systems/:id/outbox", ID: "getOutbox",
+			Summary: "How much waits for a system, and what it refused"}, door.About(b.Door, b.show)),
+		route.New(route.Route{Right: route.Desk, Method: route.Get, Path: "/systems/:id/outbox/file", ID: "getOutboxFile",
+			Answers: route.MediaExcel, Summary: "What waits, as a workbook in the system's columns"}, door.About(b.Door, b.file)),
+		route.New(route.Route{Right: route.Desk, Method: route.Post, Path: "/systems/:id/outbox", ID: "decideOutbox", Repeat: route.Harmless,
+			Summary: "Send again, give up, or say that the last workbook was handed in"}, door.About(b.Door, b.decide)),
+	}
+}
+
+// OutboxItems wait.
+type OutboxItems struct {
+	Items []OutboxItem `json:"items"`
+}
+
+// OutboxItem is one matter.
+type OutboxItem struct {
+	Receipt string            `json:"receipt"` // to be named in confirmOutbox
+	ID      string            `json:"id"`      // the same for a repetition
+	Row     map[string]string `json:"row"`
+}
+
+// OutboxReceipts say what a system made of items.
+type OutboxReceipts struct {
+	Receipts []OutboxReceipt `json:"receipts" required:"true" maxItems:"200"`
+}
+
+// OutboxReceipt is of one.
+type OutboxReceipt struct {
+	Receipt string `json:"receipt" required:"true" maxLength:"60"`
+	Refused string `json:"refused,omitempty" maxLength:"2000"` // why
+}
+
+// OutboxState is what the desk sees.
+type OutboxState struct {
+	Waiting int             `json:"waiting"`
+	InFile  int             `json:"in_file"` // of the last workbook, which nobody has said to have handed in
+	Refused []OutboxRefusal `json:"refused"`
+}
+
+// OutboxRefusal is a matter that the system did not take.
+type OutboxRefusal struct {
+	ID     string `json:"id"`
+	Number string `json:"number"`
+	At     int64  `json:"at"`
+	Why    string `json:"why"`
+}
+
+// OutboxDecision is a person's.
+type OutboxDecision struct {
+	Do     string `json:"do" required:"true" enum:"again,give_up,handed_in"`
+	Matter string `json:"matter,omitempty" maxLength:"40"` // that was refused; without one, again tries at once
+}
+
+func (b *Outbox) current(c door.Call, most int) ([]*item, error) {
+	if !sends(c.System) || c.System.Revoked {
+		return nil, nil
+	}
+	if err := errors.Join(b.Settled(c.Context), b.gather(c.Context, c.System)); err != nil {
+		return nil, err
+	}
+	return b.next(c.System, most)
+}
+
+func (b *Outbox) fetch(c door.Call, _ route.None) (OutboxItems, error) {
+	out := OutboxItems{[]OutboxItem{}}
+	items, err := b.current(c, mostFetched)
+	for _, it := range items {
+		out.Items = append(out.Items, OutboxItem{it.receipt(), it.id(c.System), it.row(c.System)})
+	}
+	return out, err
+}
+
+func (it *item) receipt() string { return it.matter.String() + "." + it.digest }
+
+func (b *Outbox) confirm(c door.Call, in OutboxReceipts) (route.None, error) {
+	for _, r := range in.Receipts {
+		name, digest, _ := strings.Cut(r.Receipt, ".")
+		id, err := envelope.ParseRecordID(name)
+		if err != nil {
+			return route.None{}, errs.Wrong("receipts", "unknown", "没有这个回执号："+r.Receipt, "There is no such receipt: "+r.Receipt)
+		}
+		waits, err := b.Kept(bucket, keyOf(c.System, waiting, id[:]...), new(row))
+		if err == nil && waits {
+			err = b.done(c.System, id, digest, r.Refused)
+		}
+		if err != nil {
+			return route.None{}, err
+		}
+	}
+	return route.None{}, nil
+}
+
+func (b *Outbox) show(c door.Call, _ route.None) (OutboxState, error) {
+	out := OutboxState{Refused: []OutboxRefusal{}}
+	if _, err := b.current(c, 0); err != nil {
+		return out, err
+	}
+	var inFile []OutboxReceipt
+	_, unkept := b.Kept(bucket, keyOf(c.System, filed), &inFile)
+	waits, unread := b.rows(c.System, waiting, mostCounted)
+	rows, err := b.rows(c.System, refused, mostFetched)
+	out.Waiting, out.InFile = len(waits), len(inFile)
+	for _, r := range rows {
+		one, failed := b.refusal(c, r)
+		out.Refused, err = append(out.Refused, one), errors.Join(err, failed)
+	}
+	slices.SortFunc(out.Refused, func(x, y OutboxRefusal) int { return cmp.Compare(y.At, x.At) })
+	return out, errors.Join(err, unkept, unread)
+}
+
+// refusal has the system's words, which may quote the matter, for those who read it.
+func (b *Outbox) refusal(c door.Call, r row) (OutboxRefusal, error) {
+	out := OutboxRefusal{ID: r.Matter.String(), At: r.At}
+	f, err := b.Viewer(c.Caller).Found(r.Matter)
+	if errors.Is(err, errs.ErrNotFound) || err == nil && f.Sight == domain.SightNone {
+		return out, nil
+	}
+	if err != nil {
+		return out, err
+	}
+	if out.Number = f.Record.Number; f.Sight < domain.SightText {
+		return out, nil
+	}
+	why, err := seal.Open(b.sealKey(), r.Why, r.Matter[:])
+	out.Why = string(why)
+	return out, err
+}
+
+// file changes no list: a download may be lost. Its rows are noted for handed_in.
+func (b *Outbox) file(c door.Call, _ route.None) (route.File, error) {
+	items, err := b.current(c, mostInFile)
+	if err != nil {
+		return route.File{}, err
+	}
+	var file bytes.Buffer
+	receipts := make([]OutboxReceipt, len(items))
+	for i, it := range items {
+		receipts[i].Receipt = it.receipt()
+	}
+	header, rows := tableOf(c.System, items)
+	err = errors.Join(
+		sheet.WriteXLSX(&file, sheet.Name(c.System.Name), header, rows),
+		b.Keep(bucket, keyOf(c.System, filed), receipts, time.Time{}),
+		b.noted(c, "outbox_file", strconv.Itoa(len(items))),
+	)
+	return route.File{Name: c.System.Name + b.Now().Format("-20060102-1504.xlsx"), Body: file.Bytes()}, err
+}
+
+func (b *Outbox) noted(c door.Call, action, what string) error {
+	return b.NoteFor(c.Caller.User, audit.Entry{Action: action, ObjectKind: door.KindSystem, Object: c.System.ID.String(), Result: "ok",
+		Address: c.Address(), Details: map[string]string{"what": what}})
+}
+
+func (b *Outbox) decide(c door.Call, in OutboxDecision) (out OutboxState, err error) {
+	switch {
+	case in.Do == "handed_in":
+		err = b.handedIn(c)
+	case in.Matter != "":
+		err = b.decideRefused(c, in)
+	case in.Do == "again":
+		if l := b.lineTo(c.System); l.TryLock() { // else it is being tried
+			l.next = time.Time{}
+			l.Unlock()
+		}
+	default:
+		err = errs.Wrong("matter", "required", "请指明是哪一件", "Name the matter.")
+	}
+	if ledger.Signal(b.wake); err != nil {
+		return out, err
+	}
+	return b.show(c, route.None{})
+}
+
+func (b *Outbox) handedIn(c door.Call) error {
+	var in OutboxReceipts
+	if _, err := b.Kept(bucket, keyOf(c.System, filed), &in.Receipts); err != nil {
+		return err
+	}
+	if _, err := b.confirm(c, in); err != nil {
+		return err
+	}
+	return b.Local.Delete(bucket, keyOf(c.System, filed))
+}
+
+func (b *Outbox) decideRefused(c door.Call, in OutboxDecision) error {
+	id, err := envelope.ParseRecordID(in.Matter)
+	if err != nil {
+		return errs.ErrNotFound
+	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	var was row
+	if there, err := b.Kept(bucket, keyOf(c.System, refused, id[:]...), &was); err != nil || !there {
+		return err
+	}
+	if in.Do == "again" {
+		return b.move(c.System, waiting, row{Matter: id})
+	}
+	return errors.Join(b.move(c.System, settled, row{Matter: id, Digest: was.Digest}), b.noted(c, "outbox_give_up", in.Matter))
+}

@@ -1,0 +1,132 @@
+package people
+
+import (
+	"cmp"
+	"context"
+	"crypto/subtle"
+	"encoding/base64"
+	"errors"
+	"net/http"
+
+	"github.com/coreos/go-oidc/v3/oidc"
+	"golang.org/x/oauth2"
+
+	"github.com/fengqiao/fengqiao/node/audit"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+	"github.com/fengqiao/fengqiao/node/seal"
+)
+
+var (
+	errProviderAway = &route.TurnedAway{Status: http.StatusBadGateway, Code: "away", ZH: "连不上统一登录", EN: "The provider does not answer."}
+	errNotVouched   = &route.TurnedAway{Status: http.StatusUnauthorized, Code: "refused", ZH: "统一登录没有通过", EN: "The provider did not vouch."}
+	errNoAccount    = &route.TurnedAway{Status: http.StatusForbidden, Code: "no_account", ZH: "本机没有这个账号", EN: "There is no such account."}
+)
+
+// ProviderName is "" where people cannot sign in by OpenID Connect.
+func (b *People) ProviderName() (string, error) {
+	w, err := b.ways()
+	if w.Issuer == "" {
+		return "", err
+	}
+	return w.Provider, err
+}
+
+// provider asks it anew each time: people sign in once a day.
+func (w *SignInWays) provider(ctx context.Context) (context.Context, *oidc.Provider, error) {
+	ctx = oidc.ClientContext(ctx, &http.Client{Timeout: serverAnswers,
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+		Transport:     &http.Transport{TLSClientConfig: w.trust(""), DisableKeepAlives: true}})
+	p, err := oidc.NewProvider(ctx, w.Issuer)
+	return ctx, p, err
+}
+
+// flow is one browser's way there and back.
+type flow struct {
+	oauth2.Config
+	ctx                    context.Context
+	provider               *oidc.Provider
+	claim                  string
+	state, nonce, verifier string
+}
+
+// flowOf derives all from the secret that the browser keeps, so that the box keeps nothing.
+func (b *People) flowOf(ctx context.Context, back, secret string) (*flow, error) {
+	w, err := b.ways()
+	if err != nil || w.Issuer == "" {
+		return nil, cmp.Or[error](err, errProviderAway)
+	}
+	ctx, p, err := w.provider(ctx)
+	if err != nil {
+		b.Log.Warn("the OpenID provider does not answer", "err", err)
+		return nil, errProviderAway
+	}
+	derive := func(purpose string) string {
+		return base64.RawURLEncoding.EncodeToString(seal.MAC(seal.Derive(b.ID.BoxKey(), "oidc"), []byte(purpose), []byte(secret)))
+	}
+	config := oauth2.Config{ClientID: w.Client, ClientSecret: w.ClientSecret, Endpoint: p.Endpoint(), RedirectURL: back,
+		Scopes: []string{oidc.ScopeOpenID, "profile"}}
+	return &flow{config, ctx, p, cmp.Or(w.Claim, "preferred_username"), derive("state"), derive("nonce"), derive("verifier")}, nil
+}
+
+// ProviderAddress is where a browser signs in, to come back to back.
+func (b *People) ProviderAddress(ctx context.Context, back, secret string) (string, error) {
+	f, err := b.flowOf(ctx, back, secret)
+	if err != nil {
+		return "", err
+	}
+	return f.AuthCodeURL(f.state, oidc.Nonce(f.nonce), oauth2.S256ChallengeOption(f.verifier)), nil
+}
+
+// SignInByProvider opens a session for whom the provider vouches.
+func (b *People) SignInByProvider(ctx context.Context, back, secret, state, code string, from Origin) (*Session, error) {
+	if secret == "" || code == "" {
+		return nil, errNotVouched
+	}
+	f, err := b.flowOf(ctx, back, secret)
+	if err != nil {
+		return nil, err
+	}
+	if subtle.ConstantTimeCompare([]byte(state), []byte(f.state)) != 1 {
+		return nil, errNotVouched
+	}
+	name, err := f.name(code)
+	if err != nil {
+		b.Log.Warn("the OpenID provider did not vouch", "err", err)
+		return nil, errNotVouched
+	}
+	p := b.Policy.Load()
+	acc := p.SignsIn(name)
+	if !b.vouchable(acc) {
+		failed := audit.Entry{Action: "sign_in", Result: "failed", Address: from.Address, Details: map[string]string{"by": wayProvider}}
+		return nil, errors.Join(errNoAccount, b.Note(failed))
+	}
+	if err := b.mayEnter(p, acc); err != nil {
+		return nil, err
+	}
+	return b.begin(acc, name, wayProvider, from)
+}
+
+// name is the user name that the provider gives for a code.
+func (f *flow) name(code string) (string, error) {
+	token, err := f.Exchange(f.ctx, code, oauth2.VerifierOption(f.verifier))
+	if err != nil {
+		return "", err
+	}
+	raw, _ := token.Extra("id_token").(string)
+	id, err := f.provider.VerifierContext(f.ctx, &oidc.Config{ClientID: f.ClientID}).Verify(f.ctx, raw)
+	if err != nil {
+		return "", err
+	}
+	if id.Nonce != f.nonce {
+		return "", errors.New("the token is of another sign-in")
+	}
+	var claims map[string]any
+	if err = id.Claims(&claims); err == nil && claims[f.claim] == nil { // providers may keep a profile out of the token
+		var info *oidc.UserInfo
+		if info, err = f.provider.UserInfo(f.ctx, oauth2.StaticTokenSource(token)); err == nil && info.Subject == id.Subject {
+			err = info.Claims(&claims)
+		}
+	}
+	name, _ := claims[f.claim].(string)
+	return plainName(name), err
+}

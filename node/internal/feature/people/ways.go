@@ -1,0 +1,197 @@
+package people
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"crypto/tls"
+	"crypto/x509"
+	"embed"
+	"encoding/json"
+	"errors"
+	"net/netip"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/audit"
+	"github.com/fengqiao/fengqiao/node/catalog"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+)
+
+// Another server may say who somebody is. What they may do is said by the account of the
+// same name here, whose own password goes on working.
+
+//go:embed kinds
+var kinds embed.FS
+
+func init() { catalog.Bring(kinds) }
+
+const kindSignIn = "sign_in"
+
+// Ways in.
+const (
+	wayOwn       = "own"
+	wayDirectory = "ldap"
+	wayProvider  = "oidc"
+)
+
+// SignInWays are stored as JSON: a name here stays.
+type SignInWays struct {
+	Provider     string `json:"provider,omitempty" maxLength:"20"` // on the button
+	Issuer       string `json:"issuer,omitempty" maxLength:"400"`
+	Client       string `json:"client,omitempty" maxLength:"200"`
+	ClientSecret string `json:"client_secret,omitempty" maxLength:"400"` // never shown; empty keeps it
+	Claim        string `json:"claim,omitempty" maxLength:"60"`          // that has the user name; preferred_username
+	Directory    string `json:"directory,omitempty" maxLength:"200"`
+	Entry        string `json:"entry,omitempty" maxLength:"400"` // a person's, with {name}
+	Root         string `json:"root,omitempty" maxLength:"7000"` // PEM that vouches for both
+}
+
+func (b *People) wayRoutes() []route.Route {
+	security := route.Right{Permission: "accounts", Who: []string{domain.RoleSecurityAdmin}}
+	return []route.Route{
+		route.New(route.Route{Right: security, Method: route.Get, Path: "/sign-in", ID: "getSignInWays",
+			Summary: "The OpenID provider and the directory by which people may sign in"}, b.showWays),
+		route.New(route.Route{Right: security, Method: route.Put, Path: "/sign-in", ID: "putSignInWays", Repeat: route.Harmless,
+			Summary: "Set them; both are tried first"}, b.putWays),
+	}
+}
+
+func (b *People) waysID() envelope.RecordID {
+	sum := sha256.Sum256([]byte("fengqiao/sign-in/1\x00" + b.Organisation()))
+	return envelope.RecordID(sum[:16])
+}
+
+func (b *People) ways() (w SignInWays, err error) {
+	r, err := b.Record(b.waysID())
+	if errors.Is(err, errs.ErrNotFound) {
+		return w, nil
+	}
+	if err != nil {
+		return w, err
+	}
+	values, err := b.PlainValues(r, "settings")
+	return w, errors.Join(err, json.Unmarshal([]byte(cmp.Or(records.Text(values["settings"]), "{}")), &w))
+}
+
+func (b *People) showWays(*route.Call, route.None) (SignInWays, error) {
+	w, err := b.ways()
+	w.ClientSecret = ""
+	return w, err
+}
+
+func (b *People) putWays(c *route.Call, in SignInWays) (SignInWays, error) {
+	p := b.Policy.Load()
+	if p.HomeOf(c.Caller, b.Organisation()) != b.Organisation() {
+		return in, errs.ErrForbidden // a guest's
+	}
+	if _, _, known := p.Kind(kindSignIn); !known {
+		return in, errs.Wrong("", "newer_rules", "请先在“县级联网”页启用新规则", "Bring the newer rules into force first, on the page County.")
+	}
+	was, err := b.ways()
+	if in.ClientSecret == "" && in.Issuer == was.Issuer {
+		in.ClientSecret = was.ClientSecret
+	}
+	if err = cmp.Or(err, in.check()); err == nil {
+		err = in.try(c.Context)
+	}
+	if err == nil {
+		err = b.keepWays(c.Context, in)
+	}
+	if err != nil {
+		return SignInWays{}, err
+	}
+	in.ClientSecret = ""
+	return in, b.NoteFor(c.Caller.User, audit.Entry{Action: "sign_in_ways", Result: "ok", Address: c.Address(),
+		Details: map[string]string{"issuer": in.Issuer, "directory": in.Directory}})
+}
+
+func (b *People) keepWays(ctx context.Context, w SignInWays) error {
+	text, err := json.Marshal(w)
+	if err != nil {
+		return err
+	}
+	b.directoryAway.Store(0)
+	in, step := matter.Input{Fields: map[string]any{"settings": string(text)}}, "change"
+	if w.Issuer == "" && w.Directory == "" {
+		step = "end"
+	}
+	if _, err = b.Record(b.waysID()); errors.Is(err, errs.ErrNotFound) {
+		_, err = b.CreateWith(ctx, b.BoxCaller(), b.waysID(), kindSignIn, "", in, nil)
+	} else if err == nil {
+		_, err = b.Step(ctx, b.BoxCaller(), b.waysID(), step, "", in)
+	}
+	return err
+}
+
+func (w *SignInWays) check() error {
+	var wrong errs.InputError
+	unless := func(well bool, path, zh, en string) {
+		if !well {
+			wrong.Add(path, "invalid", zh, en)
+		}
+	}
+	unless(w.Root == "" || x509.NewCertPool().AppendCertsFromPEM([]byte(w.Root)), "root", "这不是 PEM 格式的证书", "This is no certificate in PEM.")
+	if w.Issuer != "" {
+		at, err := url.Parse(w.Issuer)
+		unless(err == nil && (at.Scheme == "https" || at.Scheme == "http" && onThisMachine(at)), "issuer",
+			"地址应以 https:// 开头", "The address begins with https://.")
+		unless(w.Client != "", "client", "请填写", "This is required.")
+		unless(w.Provider != "", "provider", "请填写", "This is required.")
+	}
+	if w.Directory != "" {
+		at, err := url.Parse(w.Directory)
+		unless(err == nil && (at.Scheme == "ldaps" || at.Scheme == "ldap"), "directory",
+			"地址应以 ldaps:// 或 ldap:// 开头", "The address begins with ldaps:// or ldap://.")
+		unless(strings.Contains(w.Entry, "{name}"), "entry", "请用 {name} 标出用户名的位置", "Mark the place of the user name with {name}.")
+	}
+	return wrong.OrNil()
+}
+
+func onThisMachine(at *url.URL) bool {
+	ip, err := netip.ParseAddr(at.Hostname())
+	return err == nil && ip.IsLoopback()
+}
+
+// try finds a slip while whoever made it is still there.
+func (w *SignInWays) try(ctx context.Context) error {
+	var wrong errs.InputError
+	if w.Issuer != "" {
+		if _, _, err := w.provider(ctx); err != nil {
+			wrong.Add("issuer", "unreachable", "连不上："+err.Error(), "It does not answer: "+err.Error())
+		}
+	}
+	if w.Directory != "" {
+		line, err := w.dial()
+		if err == nil {
+			err = line.Close()
+		}
+		if err != nil {
+			wrong.Add("directory", "unreachable", "连不上："+err.Error(), "It does not answer: "+err.Error())
+		}
+	}
+	return wrong.OrNil()
+}
+
+func (w *SignInWays) trust(server string) *tls.Config {
+	config := &tls.Config{ServerName: server, MinVersion: tls.VersionTLS12}
+	if w.Root != "" {
+		config.RootCAs = x509.NewCertPool()
+		config.RootCAs.AppendCertsFromPEM([]byte(w.Root))
+	}
+	return config
+}
+
+// vouchable: administrators and the emergency account have their own passwords alone, so that
+// whoever runs another server does not run the box.
+func (b *People) vouchable(acc *policy.Account) bool {
+	return acc != nil && acc.Tenant == b.Organisation() && acc.Username != records.BreakGlassUser &&
+		!slices.ContainsFunc(domain.AdminRoles(), func(role string) bool { return policy.HasRole(acc.Grants, role) })
+}

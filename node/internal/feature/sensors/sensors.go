@@ -1,0 +1,114 @@
+// Package sensors makes events of what devices signal, by the rule that each has in its
+// entry of the register.
+package sensors
+
+import (
+	"embed"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/catalog"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+)
+
+//go:embed kinds
+var kinds embed.FS
+
+func init() { catalog.Bring(kinds) }
+
+const kindSensor = "sensor"
+
+// Sensors of a box.
+type Sensors struct {
+	*door.Door
+	stale   atomic.Bool
+	mu      sync.Mutex
+	listed  map[string]map[string]*sensor // by tenant and device
+	states  map[envelope.RecordID]*state
+	unknown sync.Map  // stranger by system
+	began   time.Time // a device was not silent while the box was off
+}
+
+// New stands on the layer below, and adds its work there.
+func New(below *door.Door) *Sensors {
+	b := &Sensors{Door: below, listed: map[string]map[string]*sensor{}, states: map[envelope.RecordID]*state{}}
+	about := []route.Param{{Name: "record", Kind: route.Text, Max: 40, Required: true}}
+	b.Routes = append(
+		b.Routes,
+		door.Route(below, door.Alarms, route.Route{Method: route.Post, Path: "/door/alarms", ID: "signal",
+			Summary: "A reading, an alarm, a test, or only a sign of life of a device"}, b.signal),
+		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/sensors/state", ID: "getSensorState", Query: about,
+			Summary: "What the device of an entry or event said last, and what it proposes"}, b.show),
+		route.New(route.Route{Right: route.Desk, Method: route.Post, Path: "/sensors/warnings", ID: "draftWarning", Query: about,
+			Repeat: route.Harmless, Summary: "Draft the public warning of an event, for another person to approve"}, b.warn),
+	)
+	b.Abilities = append(b.Abilities, matter.Ability{Guard: b.guardThresholds, Due: b.watch})
+	b.Added.Carried = append(b.Added.Carried, b.carried)
+	return b
+}
+
+// sensor is an entry of the register.
+type sensor struct {
+	*domain.Record
+	values map[string]any
+	*state
+}
+
+func (s *sensor) text(key string) string { return records.Text(s.values[key]) }
+
+// state is what a device did lately. The box that has the seat knows it.
+type state struct {
+	sync.Mutex
+	heard, noted time.Time
+	value        *float64
+	round        int   // of its event
+	repeats      int   // since the last note
+	held         int   // the level that it has not left since its event began
+	rung         int64 // since when it was silent when that rang
+	silent       bool  // an alarm may stand
+}
+
+func (b *Sensors) carried(l *ledger.Load) {
+	for _, row := range l.Batch.Rows {
+		if kind := row.Record.Definition.ID; kind == kindSensor || kind == records.KindImport { // whose rows count when it ends
+			b.stale.Store(true)
+		}
+	}
+}
+
+// of gives the sensors in use of a tenant, by device.
+func (b *Sensors) of(tenant string) (map[string]*sensor, error) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.stale.Swap(false) {
+		clear(b.listed)
+	}
+	if b.began.IsZero() {
+		b.began = b.Now()
+	}
+	if b.listed[tenant] != nil {
+		return b.listed[tenant], nil
+	}
+	all := map[string]*sensor{}
+	err := b.Each(tenant, kindSensor, func(r *domain.Record) (bool, error) {
+		values, err := b.PlainValues(r, append([]string{"title", "device", "place", "unit", "advice", "contact", "phone"}, colours[1:]...)...)
+		if b.states[r.ID] == nil {
+			b.states[r.ID] = &state{silent: true}
+		}
+		if r.State == "active" && !r.Erased {
+			all[deviceKey(records.Text(values["device"]))] = &sensor{r, values, b.states[r.ID]}
+		}
+		return true, err
+	})
+	if err == nil {
+		b.listed[tenant] = all
+	}
+	return all, err
+}

@@ -1,0 +1,247 @@
+// Package systems is where the administrator gives other systems their keys, and a
+// leader agrees to what goes out to them.
+package systems
+
+import (
+	"cmp"
+	"crypto/rand"
+	"encoding/base64"
+	"encoding/json"
+	"net/http"
+	"reflect"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/audit"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+)
+
+// Systems of a box.
+type Systems struct{ *door.Door }
+
+const mostSystems = 200
+
+// New stands on the layer below, and adds its work there.
+func New(below *door.Door) *Systems {
+	b := &Systems{below}
+	leader := route.Right{Permission: "approve_systems", Who: []string{domain.RoleLeader}}
+	b.Routes = append(
+		b.Routes,
+		route.New(route.Route{Right: door.Sees, Method: route.Get, Path: "/systems", ID: "listSystems",
+			Summary: "Other systems and devices, and what is wrong with them"}, b.list),
+		route.New(route.Route{Right: route.System, Method: route.Post, Path: "/systems", ID: "createSystem", Status: http.StatusCreated,
+			Repeat: route.Harmless, Summary: "Connect a system; its key is shown this once"}, b.create),
+		route.New(route.Route{Right: route.System, Method: route.Put, Path: "/systems/:id", ID: "changeSystem", Repeat: route.Harmless,
+			Summary: "Change what it may do; what goes out otherwise wants a leader's word again"}, door.About(below, b.change)),
+		route.New(route.Route{Right: route.System, Method: route.Post, Path: "/systems/:id/key", ID: "renewSystemKey", Repeat: route.Harmless,
+			Summary: "Give it a new key, which ends the old one"}, door.About(below, b.renew)),
+		route.New(route.Route{Right: door.Sees, Method: route.Delete, Path: "/systems/:id/key", ID: "revokeSystemKey", Repeat: route.Harmless,
+			Summary: "Revoke its key; nothing comes in or goes out any more"}, door.About(below, b.revoke)),
+		route.New(route.Route{Right: leader, Method: route.Put, Path: "/systems/:id/approval", ID: "approveSystem", Repeat: route.Harmless,
+			Summary: "Agree to what goes out to it, or take that back"}, door.About(below, b.approve)),
+		route.New(route.Route{Right: door.Sees, Method: route.Get, Path: "/systems/:id/uses", ID: "listSystemUses",
+			Summary: "When its key was used, from where, and what came of it"}, door.About(below, b.uses)),
+	)
+	return b
+}
+
+// SystemList is all that a page needs.
+type SystemList struct {
+	Items   []OtherSystem `json:"items"`
+	Ready   bool          `json:"ready"` // the rules that know systems are in force
+	KeysIn  []string      `json:"keys_in"`
+	KeysOut []string      `json:"keys_out"`
+}
+
+// OtherSystem is one, without its secrets.
+type OtherSystem struct {
+	ID       string              `json:"id"`
+	Version  string              `json:"version"`
+	Settings door.SystemSettings `json:"settings"`
+	State    string              `json:"state" enum:"active,unapproved,over,revoked"`
+	Approved bool                `json:"approved"`
+	Columns  []string            `json:"columns"` // that go out, for who agrees to it
+	UsedAt   int64               `json:"used_at"`
+	Troubles []string            `json:"troubles"`
+}
+
+// SystemKey is shown once.
+type SystemKey struct {
+	ID      string `json:"id"`
+	Key     string `json:"key"`
+	Signing string `json:"signing"` // with which the system checks what is posted to it
+}
+
+// SystemApproval is a leader's word on the version that they read.
+type SystemApproval struct {
+	Agreed bool   `json:"agreed" required:"true"`
+	Seen   string `json:"seen" required:"true" maxLength:"200"`
+}
+
+// SystemUses is the log of a key.
+type SystemUses struct {
+	Items []door.SystemUse `json:"items"`
+}
+
+func (b *Systems) home(c *route.Call) string {
+	return b.Policy.Load().HomeOf(c.Caller, b.Organisation())
+}
+
+func (b *Systems) list(c *route.Call, _ route.None) (SystemList, error) {
+	out := SystemList{Items: []OtherSystem{}, KeysIn: door.KeysIn, KeysOut: door.KeysOut}
+	_, _, out.Ready = b.Policy.Load().Kind(door.KindSystem)
+	all, err := b.Door.Systems()
+	for _, s := range all {
+		if s.Tenant != b.home(c) {
+			continue
+		}
+		shown, err := b.show(c, s.ID)
+		if err != nil {
+			return out, err
+		}
+		out.Items = append(out.Items, shown)
+	}
+	return out, err
+}
+
+func (b *Systems) show(c *route.Call, id envelope.RecordID) (out OtherSystem, err error) {
+	r, err := b.Record(id) // first: a version is never newer than what is shown with it
+	if err != nil {
+		return out, err
+	}
+	s, err := b.SystemOf(r)
+	if err != nil {
+		return out, err
+	}
+	out = OtherSystem{ID: id.String(), Version: lookup.Version(r), Settings: s.SystemSettings, State: "active", Approved: s.Approved,
+		Troubles: []string{}, Columns: []string{}}
+	for _, column := range s.Out() {
+		out.Columns = append(out.Columns, column.Shown(c.Caller.Lang))
+	}
+	out.Settings.SIPPassword = ""
+	switch {
+	case s.Revoked:
+		out.State = "revoked"
+	case s.Over(b.Now()):
+		out.State = "over"
+	case s.Reads() && !s.Approved:
+		out.State = "unapproved"
+	}
+	troubles, err := b.Troubles(s)
+	for _, why := range troubles {
+		out.Troubles = append(out.Troubles, why.In(c.Caller.Lang))
+	}
+	if err != nil {
+		return out, err
+	}
+	used, err := b.Uses(s)
+	if len(used) > 0 {
+		out.UsedAt = used[0].At
+	}
+	return out, err
+}
+
+func (b *Systems) create(c *route.Call, in door.SystemSettings) (out SystemKey, err error) {
+	if _, _, ready := b.Policy.Load().Kind(door.KindSystem); !ready {
+		return out, errs.Wrong("", "newer_rules", "请先在“县级联网”页启用新规则", "Bring the newer rules into force first, on the page County.")
+	}
+	id := matter.NewRecordID()
+	fields, err := b.fieldsOf(id, b.home(c), &in)
+	if err != nil {
+		return out, err
+	}
+	out = newSecrets(id, fields)
+	if _, err := b.CreateWith(c.Context, b.BoxCallerFor(b.home(c)), id, door.KindSystem, "", matter.Input{Fields: fields}, nil); err != nil {
+		return SystemKey{}, err
+	}
+	return out, b.noted(c, id, "system_connect")
+}
+
+func (b *Systems) fieldsOf(id envelope.RecordID, tenant string, in *door.SystemSettings) (map[string]any, error) {
+	if err := b.check(id, tenant, in); err != nil {
+		return nil, err
+	}
+	text, err := json.Marshal(in)
+	return map[string]any{"name": in.Name, "settings": string(text)}, err
+}
+
+// newSecrets draws both, and puts what is kept of them into fields.
+func newSecrets(id envelope.RecordID, fields map[string]any) SystemKey {
+	signing := make([]byte, 32)
+	rand.Read(signing)
+	out := SystemKey{ID: id.String(), Signing: "whsec_" + base64.StdEncoding.EncodeToString(signing)}
+	out.Key, fields["key"] = door.NewKey(id)
+	fields["signing"] = out.Signing
+	return out
+}
+
+func (b *Systems) change(c door.Call, in door.SystemSettings) (OtherSystem, error) {
+	if in.SIPPassword == "" && in.SIPAccount == c.System.SIPAccount {
+		in.SIPPassword = c.System.SIPPassword
+	}
+	fields, err := b.fieldsOf(c.System.ID, c.System.Tenant, &in)
+	if err != nil {
+		return OtherSystem{}, err
+	}
+	fields["approved"] = c.System.Approved && reflect.DeepEqual(outward(in), outward(c.System.SystemSettings))
+	return b.step(c, "change", "", "system_change", fields)
+}
+
+// outward is what a leader agrees to: what goes out, and where.
+func outward(s door.SystemSettings) door.SystemSettings {
+	s.Name, s.Until, s.Pace, s.ColumnsIn = "", "", 0, nil
+	s.SIPListen, s.SIPAccount, s.SIPPassword = "", "", ""
+	return s
+}
+
+func (b *Systems) renew(c door.Call, _ route.None) (SystemKey, error) {
+	fields := map[string]any{}
+	out := newSecrets(c.System.ID, fields)
+	if _, err := b.step(c, "renew", "", "system_key", fields); err != nil {
+		return SystemKey{}, err
+	}
+	return out, nil
+}
+
+func (b *Systems) revoke(c door.Call, _ route.None) (OtherSystem, error) {
+	if c.System.Revoked {
+		return b.show(c.Call, c.System.ID)
+	}
+	return b.step(c, "revoke", "", "system_revoke", map[string]any{"approved": false}) // a new key wants a new word
+}
+
+func (b *Systems) approve(c door.Call, in SystemApproval) (OtherSystem, error) {
+	action := map[bool]string{true: "system_approve", false: "system_withhold"}[in.Agreed]
+	if now, err := b.show(c.Call, c.System.ID); err != nil || now.Version != in.Seen && in.Agreed {
+		return OtherSystem{}, cmp.Or(err, errs.Wrong("seen", "changed", "设置刚被改过，请看过之后再同意", "It was changed just now. Read it again."))
+	}
+	if !in.Agreed {
+		in.Seen = ""
+	}
+	return b.step(c, "change", in.Seen, action, map[string]any{"approved": in.Agreed})
+}
+
+func (b *Systems) step(c door.Call, step, seen, action string, fields map[string]any) (OtherSystem, error) {
+	if _, err := b.Step(c.Context, b.BoxCallerFor(c.System.Tenant), c.System.ID, step, seen, matter.Input{Fields: fields}); err != nil {
+		return OtherSystem{}, err
+	}
+	if err := b.noted(c.Call, c.System.ID, action); err != nil {
+		return OtherSystem{}, err
+	}
+	return b.show(c.Call, c.System.ID)
+}
+
+func (b *Systems) noted(c *route.Call, id envelope.RecordID, action string) error {
+	b.Changed()
+	return b.NoteFor(c.Caller.User, audit.Entry{Action: action, ObjectKind: door.KindSystem, Object: id.String(), Result: "ok",
+		Address: c.Address()})
+}
+
+func (b *Systems) uses(c door.Call, _ route.None) (out SystemUses, err error) {
+	out.Items, err = b.Uses(c.System)
+	return out, err
+}

@@ -1,0 +1,109 @@
+// Package telephone tells the desk who rings: a gateway says so by a request, or the box
+// rings along as a SIP extension that never answers. Calls stay in memory.
+package telephone
+
+import (
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+)
+
+// Telephone of a box.
+type Telephone struct {
+	*door.Door
+	mu         sync.Mutex
+	calls      []IncomingCall
+	last       int64
+	extensions map[envelope.RecordID]*extension // of the loop alone
+}
+
+const (
+	shownFor  = 5 * time.Minute
+	oneRing   = 30 * time.Second // gateways tell of every ring
+	mostCalls = 50
+)
+
+// New stands on the layer below, and adds its work there.
+func New(below *door.Door) *Telephone {
+	b := &Telephone{Door: below, extensions: map[envelope.RecordID]*extension{}}
+	desk := route.Right{Permission: "calls", Who: []string{domain.RoleDutyOfficer}}
+	b.Routes = append(
+		b.Routes,
+		door.Route(below, door.Calls, route.Route{Method: route.Post, Path: "/door/calls", ID: "tellCall",
+			Summary: "The telephone rings"}, b.told),
+		route.New(route.Route{Right: desk, Method: route.Get, Path: "/calls", ID: "listCalls",
+			Summary: "Who rang in the last minutes, the last first"}, b.list),
+	)
+	b.Added.Loops = append(b.Added.Loops, ledger.Loop{Every: 30 * time.Second, Wake: b.Watch(), Run: b.connect})
+	return b
+}
+
+// Ringing is what a gateway says.
+type Ringing struct {
+	From string `json:"from" required:"true" maxLength:"40"`
+}
+
+// IncomingCall is one that rang.
+type IncomingCall struct {
+	N      int64  `json:"n"` // grows
+	At     int64  `json:"at"`
+	Phone  string `json:"phone"` // "" where it is withheld
+	tenant string
+}
+
+// IncomingCalls are the last.
+type IncomingCalls struct {
+	Items []IncomingCall `json:"items"`
+}
+
+func (b *Telephone) told(c door.Call, in Ringing) (route.None, error) {
+	b.ring(c.System, in.From)
+	return route.None{}, nil
+}
+
+// phoneOf reads a number as exchanges give it: with the country, or a mobile from
+// elsewhere with a zero before it.
+func phoneOf(from string) string {
+	digits := strings.Map(func(r rune) rune { return map[bool]rune{true: r, false: -1}[r >= '0' && r <= '9' || r == '+'] }, from)
+	for _, country := range []string{"+86", "0086", "86", "0"} {
+		rest, cut := strings.CutPrefix(digits, country)
+		switch {
+		case cut && len(rest) == 11 && rest[0] == '1' && rest[1] != '0':
+			return rest
+		case cut && len(country) > 2:
+			return "0" + strings.TrimPrefix(rest, "0")
+		}
+	}
+	return digits
+}
+
+func (b *Telephone) ring(s *door.System, from string) {
+	call := IncomingCall{At: b.Now().UnixMilli(), Phone: phoneOf(from), tenant: s.Tenant}
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if slices.ContainsFunc(b.calls, func(c IncomingCall) bool {
+		return c.Phone == call.Phone && c.tenant == call.tenant && call.At-c.At < oneRing.Milliseconds()
+	}) {
+		return
+	}
+	b.last = max(b.last+1, call.At)
+	call.N = b.last
+	b.calls = append([]IncomingCall{call}, b.calls[:min(len(b.calls), mostCalls-1)]...)
+	b.Flow.Hub.Publish([]ledger.Event{{Kind: records.KindCall}})
+}
+
+func (b *Telephone) list(c *route.Call, _ route.None) (IncomingCalls, error) {
+	home, since := b.Policy.Load().HomeOf(c.Caller, b.Organisation()), b.Now().Add(-shownFor).UnixMilli()
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	all := append([]IncomingCall{}, b.calls...)
+	return IncomingCalls{slices.DeleteFunc(all, func(c IncomingCall) bool { return c.tenant != home || c.At < since })}, nil
+}

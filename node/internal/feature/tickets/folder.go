@@ -1,0 +1,106 @@
+package tickets
+
+import (
+	"context"
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/health"
+)
+
+const (
+	lookEvery = 5 * time.Second
+	// resting is how long a file must lie unchanged: it may be just being copied.
+	resting = 3 * time.Second
+	// folderRefused keeps what could not be read whole. What was is removed: it has
+	// people's data in the open.
+	folderRefused = "refused"
+)
+
+var endings = []string{".csv", ".txt", ".tsv", ".xlsx", ".xls", ".et"}
+
+// stamp is a file as it has been since a time.
+type stamp struct {
+	size           int64
+	changed, since time.Time
+}
+
+func (b *Tickets) lookIntoFolders(ctx context.Context) error {
+	systems, err := b.Working(func(s *door.System) bool { return s.Folder != "" && s.Can(door.Tickets) })
+	there := map[string]stamp{}
+	for _, s := range systems {
+		var why domain.Text
+		if err := b.lookInto(ctx, s, there); err != nil && ctx.Err() == nil {
+			var path *fs.PathError
+			if errors.As(err, &path) {
+				err = path.Err // names of files may be people's
+			}
+			why = health.Say("文件夹里的工单收不进来（%v）", "Tickets in its folder are not brought in (%v).", err)
+		}
+		b.Trouble(s, "folder", why)
+	}
+	b.looked = there
+	return err
+}
+
+func (b *Tickets) lookInto(ctx context.Context, s *door.System, there map[string]stamp) error {
+	folder, err := os.OpenRoot(s.Folder)
+	if err != nil {
+		return err
+	}
+	defer folder.Close()
+	entries, err := fs.ReadDir(folder.FS(), ".")
+	for _, e := range entries {
+		name := e.Name()
+		info, gone := e.Info()
+		if gone != nil || !e.Type().IsRegular() || strings.IndexAny(name, ".~") == 0 ||
+			!slices.Contains(endings, strings.ToLower(filepath.Ext(name))) {
+			continue
+		}
+		path := filepath.Join(s.Folder, name)
+		seen := b.looked[path]
+		if seen.size != info.Size() || !seen.changed.Equal(info.ModTime()) {
+			seen = stamp{info.Size(), info.ModTime(), time.Now()}
+		}
+		if there[path] = seen; time.Since(seen.since) >= resting {
+			err = errors.Join(err, b.take(ctx, s, folder, info))
+		}
+	}
+	return err
+}
+
+func (b *Tickets) take(ctx context.Context, s *door.System, folder *os.Root, was fs.FileInfo) error {
+	name := was.Name()
+	out, err := b.bringFrom(ctx, s, folder, was)
+	if err != nil {
+		return err
+	}
+	if now, err := folder.Stat(name); err != nil || now.Size() != was.Size() || !now.ModTime().Equal(was.ModTime()) {
+		return err // more came meanwhile
+	}
+	if out.Problem == nil && out.Refused == 0 {
+		return folder.Remove(name)
+	}
+	if err := folder.MkdirAll(folderRefused, 0o770); err != nil {
+		return err
+	}
+	return folder.Rename(name, filepath.Join(folderRefused, b.Now().Format("20060102-150405-")+name))
+}
+
+func (b *Tickets) bringFrom(ctx context.Context, s *door.System, folder *os.Root, info fs.FileInfo) (TicketBatch, error) {
+	if info.Size() > mostBytes {
+		return b.bring(ctx, s, door.Plain(info.Name(), 80), nil, new(health.Say("文件超过 32 MB，请拆分", "The file exceeds 32 MB. Split it.")))
+	}
+	file, err := folder.ReadFile(info.Name())
+	if err != nil {
+		return TicketBatch{}, err
+	}
+	return b.bringFile(ctx, s, info.Name(), file)
+}

@@ -1,0 +1,161 @@
+// Programs of others use the door for machines of a demo township.
+import { execFile, spawn } from 'node:child_process'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import Provider from 'oidc-provider'
+import { Webhook } from 'standardwebhooks'
+import { startDemo } from '../../ui/e2e/box.mjs'
+import { launch } from '../../ui/e2e/browsers.mjs'
+import { assert, person, until } from '../../ui/e2e/kit.mjs'
+
+const here = import.meta.dirname
+const root = mkdtempSync(join(tmpdir(), 'fengqiao-judges-'))
+const { url, stop } = await startDemo()
+const port = (n) => Number(new URL(url).port) + 20 + n
+const [admin, security, leader, duty, justice] = await Promise.all(
+  ['sysadmin', 'secadmin', 'leader', 'duty', 'justice'].map((name) => person(url, name)),
+)
+const run = async (program, args, options) => (await promisify(execFile)(program, args, { timeout: 120_000, ...options })).stdout
+const well = ({ status, body }) => (assert(status < 300, JSON.stringify(body)), body)
+function written(name, text) {
+  writeFileSync(join(root, name), text)
+  return join(root, name)
+}
+async function connect(name, settings) {
+  const until = new Date(Date.now() + 30 * 86_400_000).toISOString().slice(0, 10)
+  const made = well(await admin('POST', '/systems', { name, may: [], pace: 600, until, ...settings }))
+  const seen = well(await leader('GET', '/systems')).items.find((s) => s.id === made.id).version
+  well(await leader('PUT', `/systems/${made.id}/approval`, { agreed: true, seen }))
+  return made
+}
+const open311 = `${url}/api/v1/open311`
+const reporter = await connect('Open311', { may: ['open311'] })
+const given = (name) => process.env[name] ?? assert(false, `${name} names no checkout`)
+
+const judges = {
+  async 'spectral finds nothing in the OpenAPI document'() {
+    await run('npx', ['spectral', 'lint', '-F', 'warn', '-r', 'spectral.yaml', '../../node/httpapi/openapi.json'], { cwd: here })
+  },
+
+  async 'the validator of SeeClickFix passes Open311, but for its two rules that refuse a charset'() {
+    const cwd = given('OPEN311_VALIDATOR')
+    const begin = 'require "rspec/expectations"; RSpec::Expectations::Syntax.enable_should; load "bin/open311-validate"'
+    const said = await run('ruby', ['-I.', '-rostruct', '-e', begin, '--', '-u', `${open311}/discovery`, '-p', 'true'], { cwd })
+    const failures = said.split('\n').filter((line) => line.includes('FAILED') && !line.includes('should be mime type'))
+    assert(!failures.length && said.match(/PASSED/g).length >= 20, said)
+  },
+
+  async 'the client of FixMyStreet sends a report and reads its updates'() {
+    const library = join(given('FIXMYSTREET'), 'perllib')
+    const client = (what) => run('perl', ['-I', library, join(here, 'fixmystreet.pl'), what, `${open311}/`, reporter.key])
+    const id = await client('send')
+    assert(well(await duty('GET', `/records/${id}`)).title === '桥栏杆断了', 'the report is another')
+    well(await duty('POST', `/records/${id}/steps/reply`, { note: '明天修' }))
+    assert((await client('read')) === `${id} OPEN 明天修\n`, await client('read'))
+  },
+
+  async 'khal reads the calendar'() {
+    const { key } = await connect('日历', { may: ['calendars'] })
+    const feed = await fetch(`${url}/api/v1/door/calendars/duty.ics`, { headers: { Authorization: `Basic ${btoa(`x:${key}`)}` } })
+    mkdirSync(join(root, 'calendar'))
+    const config = written('khal.conf', `[calendars]\n[[duty]]\npath = ${root}/calendar\n[sqlite]\npath = ${root}/khal.db\n`)
+    await run('khal', ['-c', config, 'import', '--batch', written('duty.ics', await feed.text())])
+    assert((await run('khal', ['-c', config, 'list', 'today', '2d'])).includes('值班：演示'), 'nobody is on duty today')
+  },
+
+  async 'the library of Standard Webhooks believes what is posted'() {
+    const heard = []
+    const server = createServer(async (request, answer) => {
+      heard.push([Buffer.concat(await request.toArray()), request.headers])
+      answer.end()
+    }).listen(port(0), '127.0.0.1')
+    const { signing } = await connect('webhook', { sends: 'changes', kinds: ['event'], address: `http://127.0.0.1:${port(0)}` })
+    well(await duty('POST', '/records', { kind: 'event', fields: { title: '虚构', type: '01' } }))
+    await until('a post', () => heard.length).finally(() => server.close())
+    assert(new Webhook(signing).verify(...heard[0]).state, 'no state')
+  },
+
+  async 'SIPp has the box register, rings it, and lifts elsewhere'() {
+    const sipp = (scenario, ...args) => run('sipp', ['-sf', join(here, scenario), '-i', '127.0.0.1', '-m', '1', '-nostdin', ...args])
+    const registered = sipp('registrar.xml', '-p', String(port(1)))
+    const sip = { sip_listen: `127.0.0.1:${port(2)}`, sip_account: `8009@127.0.0.1:${port(1)}`, sip_password: 'secret' }
+    await connect('电话', { may: ['calls'], from: ['127.0.0.1'], ...sip })
+    await registered
+    await sipp('call.xml', '-p', String(port(3)), sip.sip_listen)
+    assert(well(await duty('GET', '/calls')).items[0].phone === '13905850123', 'somebody else rang')
+  },
+
+  async 'OpenLDAP lets a person in over TLS, and own passwords work when it is gone'() {
+    const [key, certificate, directory] = [join(root, 'key.pem'), join(root, 'root.pem'), `ldaps://127.0.0.1:${port(4)}`]
+    const pem = await run('openssl', ['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-keyout', key, '-subj', '/CN=directory',
+      '-addext', 'subjectAltName=IP:127.0.0.1'])
+    written('root.pem', pem)
+    const config = written('slapd.conf', `include /etc/ldap/schema/core.schema\nmodulepath /usr/lib/ldap\nmoduleload back_mdb
+TLSCertificateFile ${certificate}\nTLSCertificateKeyFile ${key}\ndatabase mdb\nsuffix "o=zhuji"\ndirectory ${root}\n`)
+    await run('/usr/sbin/slapadd', ['-f', config, '-l', written('people.ldif',
+      'dn: o=zhuji\nobjectClass: organization\n\ndn: cn=duty,o=zhuji\nobjectClass: person\nsn: duty\nuserPassword: of-the-directory\n')])
+    const slapd = spawn('/usr/sbin/slapd', ['-d', '0', '-f', config, '-h', directory])
+    try {
+      const ways = { directory, entry: 'cn={name},o=zhuji' }
+      await until('slapd', async () => (await security('PUT', '/sign-in', { ...ways, root: pem })).status === 200)
+      assert((await security('PUT', '/sign-in', ways)).status === 422, 'a certificate that nobody vouches for is believed')
+      well(await (await person(url, 'duty', 'of-the-directory'))('GET', '/workbench'))
+    } finally {
+      await new Promise((ended) => slapd.once('exit', ended).kill())
+    }
+    well(await (await person(url, 'duty'))('GET', '/workbench'))
+  },
+
+  async 'a certified OpenID provider signs a person in, in a browser'() {
+    const issuer = `http://127.0.0.2:${port(5)}` // another site
+    const server = new Provider(issuer, {
+      clients: [{ client_id: 'box', client_secret: 'secret', redirect_uris: [`${url}/api/v1/session/provider/return`] }],
+      claims: { profile: ['preferred_username'] },
+      findAccount: (_, name) => ({ accountId: name, claims: () => ({ sub: name, preferred_username: name }) }),
+    }).listen(port(5), '127.0.0.2')
+    const browser = await launch()
+    try {
+      well(await security('PUT', '/sign-in', { provider: '政务账号', issuer, client: 'box', client_secret: 'secret' }))
+      const page = await browser.newPage({ locale: 'zh-CN' })
+      await page.route((to) => !to.hostname.startsWith('127.'), (font) => font.abort())
+      await page.goto(`${url}/app`)
+      await page.getByText('用政务账号登录').click()
+      await page.fill('[name=login]', 'leader')
+      await page.fill('[name=password]', 'any')
+      await page.click('[type=submit]')
+      await page.getByRole('button', { name: 'Continue' }).click()
+      await page.locator('.who', { hasText: '领导' }).waitFor()
+    } finally {
+      server.close()
+      await browser.close()
+    }
+  },
+
+  async 'Poppler reads a dossier with a scan in it, and sha256sum a package'() {
+    const { id } = well(await justice('GET', '/records?kind=mediation&state=archived&queue=all')).items[0]
+    const fetched = async (name, path) => written(name, Buffer.from(await (await justice.fetch(path)).arrayBuffer()))
+    const text = (file) => run('pdftotext', [file, '-'])
+    const scan = await (await justice.fetch(`/dossiers/${id}`)).arrayBuffer()
+    const pages = (await text(written('scan.pdf', Buffer.from(scan)))).split('\f').length - 1
+    assert((await justice.fetch(`/records/${id}/files?name=scan.pdf`, { method: 'PUT', body: scan })).ok, 'the scan is not attached')
+    const whole = await text(await fetched('dossier.pdf', `/dossiers/${id}`))
+    assert(whole.split('\f').length - 1 === 2 * pages && whole.includes('卷内目录'), 'pages are lacking')
+    assert(whole.includes(`- ${2 * pages - 2} -`), 'the last page of the scan has no number')
+    const made = well(await justice('POST', `/handoffs?record=${id}`, { to: 'court', office: '枫桥人民法庭', why: '司法确认' }))
+    await run('python3', ['-m', 'zipfile', '-e', await fetched('package.zip', `/handoffs/${made.id}/package`), join(root, 'package')])
+    await run('sha256sum', ['-c', 'SHA256SUMS'], { cwd: join(root, 'package') })
+  },
+}
+
+let failed = 0
+for (const [name, judge] of Object.entries(judges).filter(([name]) => name.includes(process.env.TESTS ?? ''))) {
+  const why = await judge().then(() => '', (e) => `${e.message} ${e.stdout?.slice(-3000) ?? ''}`)
+  console.log(why ? `FAIL ${name}: ${why}` : `ok   ${name}`)
+  failed += why ? 1 : 0
+}
+await stop()
+rmSync(root, { recursive: true, force: true })
+process.exit(failed ? 1 : 0)

@@ -1,0 +1,77 @@
+<script setup lang="ts">
+// The whole file of a matter: as one PDF, or as a package for another authority, whose
+// receipt is waited for.
+import { reactive, ref } from 'vue'
+import { api, download } from '../../shared/api'
+import { date } from '../../shared/format'
+import { useResource, useTask } from '../../shared/resource'
+import type { components } from '../../shared/schema'
+import { t } from './words'
+
+type Schemas = components['schemas']
+
+const props = defineProps<{ id: string }>()
+const { data, load } = useResource(() => api.get('/handoffs', { query: { record: props.id } }), [() => props.id])
+const { busy, problem, run } = useTask()
+const offices = ['court', 'police', 'procuratorate', 'legal_aid'] as const
+const form = ref<Schemas['NewHandoff']>()
+const receipt = reactive({ of: '', number: '', digest: '' })
+const tones = { sent: 'amber', received: 'green', returned: 'red', void: 'plain' }
+
+const pack = (id: string) => download(`/handoffs/${id}/package`)
+const handOff = () => run(async () => {
+  const made = await api.post('/handoffs', { query: { record: props.id }, body: form.value })
+  form.value = undefined
+  await load()
+  await pack(made.id)
+})
+const close = (outcome: Schemas['HandoffReceipt']['outcome']) => run(async () => {
+  await api.post('/handoffs/{id}/receipt', { path: { id: receipt.of }, body: { outcome, number: receipt.number, digest: receipt.digest } })
+  Object.assign(receipt, { of: '', number: '', digest: '' })
+  await load()
+})
+</script>
+
+<template>
+  <section v-if="data && (data.may || data.items.length)" class="card pile handoff">
+    <h2>{{ t('wholeFile') }}</h2>
+    <div v-for="h in data.items" :key="h.id" class="pile">
+      <p class="row">
+        <span class="grow"><b>{{ h.office }}</b> <small class="soft num">{{ date(h.at) }} {{ h.receipt }}</small></span>
+        <span class="tag" :class="tones[h.state]">{{ h.state_title }}</span>
+        <template v-if="h.state === 'sent' && data.may">
+          <el-button size="small" :disabled="busy" @click="run(() => pack(h.id))">{{ t('package') }}</el-button>
+          <el-button size="small" @click="receipt.of = h.id">{{ t('enterReceipt') }}</el-button>
+        </template>
+      </p>
+      <form v-if="receipt.of === h.id" class="pile" @submit.prevent="close('received')">
+        <label class="field">{{ t('receiptNumber') }} <input v-model="receipt.number" maxlength="60"></label>
+        <label class="field">{{ t('digest') }} <input v-model="receipt.digest" maxlength="64"></label>
+        <p class="row">
+          <button type="submit" class="btn main" :disabled="busy">{{ t('wasReceived') }}</button>
+          <button type="button" class="btn" :disabled="busy" @click="close('returned')">{{ t('wasReturned') }}</button>
+          <button type="button" class="btn" :disabled="busy" @click="close('void')">{{ t('void') }}</button>
+        </p>
+      </form>
+    </div>
+    <form v-if="form" class="pile" @submit.prevent="handOff">
+      <p class="chips">
+        <button v-for="to in offices" :key="to" type="button" class="btn" :aria-pressed="form.to === to" @click="form.to = to">
+          {{ t(to) }}
+        </button>
+      </p>
+      <label class="field">{{ t('office') }} <input v-model="form.office" required maxlength="60"></label>
+      <label class="field">{{ t('why') }} <input v-model="form.why" required maxlength="500"></label>
+      <p class="row">
+        <button type="submit" class="btn main" :disabled="busy">{{ t('makePackage') }}</button>
+        <button type="button" class="btn" @click="form = undefined">{{ t('common.cancel') }}</button>
+      </p>
+    </form>
+    <p v-else-if="data.may" class="row">
+      <el-button :disabled="busy" @click="run(() => download(`/dossiers/${id}`))">{{ t('asPDF') }}</el-button>
+      <el-button @click="form = { to: 'court', office: '', why: '' }">{{ t('handOff') }}</el-button>
+    </p>
+    <p v-if="busy" class="soft" role="status">{{ t('binding') }}</p>
+    <p v-if="problem" class="error" role="alert">{{ problem }}</p>
+  </section>
+</template>

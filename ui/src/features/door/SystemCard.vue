@@ -1,0 +1,84 @@
+<script setup lang="ts">
+// One system: how it stands, and what each role does about it.
+import { computed, ref } from 'vue'
+import { api } from '../../shared/api'
+import { shortTime } from '../../shared/format'
+import { say } from '../../shared/i18n'
+import { useTask } from '../../shared/resource'
+import type { components } from '../../shared/schema'
+import { useReference } from '../../shared/stores/reference'
+import { useSession } from '../../shared/stores/session'
+import OutboxPanel from './OutboxPanel.vue'
+import { does, type System } from './presets'
+import TicketFiles from './TicketFiles.vue'
+import UseLog from './UseLog.vue'
+import { t } from './words'
+
+type Schemas = components['schemas']
+
+const props = defineProps<{ system: System; sets: Schemas['DataSet'][]; tick: number }>()
+const emit = defineEmits<{ changed: []; edit: []; key: [given: Schemas['SystemKey']] }>()
+const session = useSession()
+const reference = useReference()
+const s = computed(() => props.system.settings)
+const path = { id: props.system.id }
+const logged = ref(false)
+const { busy, problem, run } = useTask()
+const tones = { active: 'green', unapproved: 'amber', over: 'red', revoked: 'plain' }
+const lives = computed(() => ['active', 'unapproved'].includes(props.system.state))
+
+/** outward is what a leader agrees to. */
+const outward = computed(() => [
+  ...(s.value.sends && s.value.sends !== 'answers' ? s.value.kinds ?? [] : []).map((k) => say(reference.kind(k)?.title)),
+  ...props.sets.filter((set) => s.value.may.includes('datasets') && s.value.sets?.includes(set.id)).map((set) => set.title),
+  ...props.system.columns,
+].join(t('mark.and')))
+const change = (what: () => Promise<unknown>) => run(() => what().finally(() => emit('changed')))
+const approve = (agreed: boolean) => change(() => api.put('/systems/{id}/approval', { path, body: { agreed, seen: props.system.version } }))
+const revoke = () => change(() => api.del('/systems/{id}/key', { path }))
+const renew = () => change(async () => emit('key', await api.post('/systems/{id}/key', { path })))
+</script>
+
+<template>
+  <section class="card pile one" :aria-label="s.name">
+    <header class="row">
+      <h2>{{ s.name }}</h2>
+      <span class="tag" :class="tones[system.state]">{{ t(system.state) }}</span>
+      <span class="soft grow">{{ does(s).join(' · ') }}</span>
+      <small class="soft num">{{ system.used_at ? t('usedAt', { time: shortTime(system.used_at) }) : t('unused') }}</small>
+    </header>
+    <p v-for="why in system.troubles" :key="why" class="note">▲ {{ why }}</p>
+    <p v-if="lives && (outward || s.may.includes('calendars'))" class="row" :class="{ note: !system.approved }">
+      <span class="grow wrap">
+        {{ t(system.approved ? 'goesOut' : 'wouldGoOut') }}{{ outward }}
+        <template v-if="s.sends && (s.address || s.folder)"> → <code>{{ s.address || s.folder }}</code></template>
+      </span>
+      <el-button v-if="session.has('leader')" :type="system.approved ? '' : 'primary'" :disabled="busy" @click="approve(!system.approved)">
+        {{ t(system.approved ? 'withhold' : 'approve') }}
+      </el-button>
+    </p>
+    <TicketFiles
+      v-if="s.may.includes('tickets')" :id="system.id" :brings="lives && session.runsDesk" :tick="tick" @brought="emit('changed')"
+    />
+    <OutboxPanel
+      v-if="s.sends && system.state === 'active' && session.runsDesk" :id="system.id" :by-hand="!s.address && !s.folder" :tick="tick"
+    />
+    <p class="row">
+      <el-button size="small" :aria-expanded="logged" @click="logged = !logged">{{ t('log') }}</el-button>
+      <template v-if="session.has('system_admin')">
+        <el-button size="small" @click="emit('edit')">{{ t('edit') }}</el-button>
+        <el-popconfirm :title="t('renewAsk')" width="260" @confirm="renew">
+          <template #reference><el-button size="small" :disabled="busy">{{ t('renew') }}</el-button></template>
+        </el-popconfirm>
+      </template>
+      <el-popconfirm v-if="system.state !== 'revoked'" :title="t('revokeAsk')" width="260" @confirm="revoke">
+        <template #reference><el-button size="small" :disabled="busy">{{ t('revoke') }}</el-button></template>
+      </el-popconfirm>
+      <small class="soft num">{{ t('until') }} {{ s.until }}</small>
+    </p>
+    <UseLog v-if="logged" :id="system.id" :tick="tick" />
+    <p v-if="problem" class="error" role="alert">{{ problem }}</p>
+  </section>
+</template>
+
+<style scoped src="./door.css" />

@@ -1,0 +1,104 @@
+<script setup lang="ts">
+// What a system may do. Only what belongs to the ticked uses is asked for.
+import { computed, ref } from 'vue'
+import { fieldErrors } from '../../shared/api'
+import { say } from '../../shared/i18n'
+import { useTask } from '../../shared/resource'
+import type { components } from '../../shared/schema'
+import { useReference } from '../../shared/stores/reference'
+import LinesField from './LinesField.vue'
+import { outgoing, sources, uses, type Settings } from './presets'
+import TextField from './TextField.vue'
+import { t } from './words'
+
+type Schemas = components['schemas']
+
+const props = defineProps<{
+  settings: Settings
+  list: Schemas['SystemList']
+  sets: Schemas['DataSet'][]
+  save: (settings: Settings) => Promise<void>
+}>()
+const emit = defineEmits<{ close: [] }>()
+const s = ref<Settings>({ kinds: [], sets: [], sends: '', ...JSON.parse(JSON.stringify(props.settings)) })
+const errors = ref<Record<string, string>>({})
+const { busy, problem, run } = useTask()
+const reference = useReference()
+const kinds = computed(() => reference.catalogue?.kinds.filter((k) => ['event', 'mediation', 'petition'].includes(k.family)) ?? [])
+const may = (use: string) => s.value.may.includes(use)
+
+const submit = () => run(() => props.save(s.value).catch((e: unknown) => {
+  errors.value = fieldErrors(e)
+  throw e
+}))
+</script>
+
+<template>
+  <form class="card pile system" @submit.prevent="submit">
+    <div class="across">
+      <TextField v-model="s.name" :label="t('name')" :problem="errors.name" required />
+      <TextField v-model="s.until" type="date" :label="t('until')" :problem="errors.until" required />
+      <TextField v-model="s.pace" type="number" :label="t('pace')" :problem="errors.pace" required />
+    </div>
+    <fieldset>
+      <legend>{{ t('may') }}</legend>
+      <el-checkbox-group v-model="s.may">
+        <el-checkbox v-for="use in uses" :key="use" :value="use">{{ t(use) }}</el-checkbox>
+      </el-checkbox-group>
+    </fieldset>
+    <div class="across">
+      <label class="field">
+        {{ t('sends') }}
+        <select v-model="s.sends">
+          <option value="">{{ t('nothing') }}</option>
+          <option v-for="(word, what) in outgoing" :key="what" :value="what">{{ t(word) }}</option>
+        </select>
+      </label>
+      <label v-if="may('tickets') || s.sends === 'answers'" class="field">
+        {{ t('source') }}
+        <select v-model="s.source" required>
+          <option v-for="(word, code) in sources" :key="code" :value="code">{{ t(word) }}</option>
+        </select>
+      </label>
+    </div>
+    <fieldset v-if="s.sends && s.sends !== 'answers'">
+      <legend>{{ t('kinds') }}</legend>
+      <el-checkbox-group v-model="s.kinds">
+        <el-checkbox v-for="k in kinds" :key="k.id" :value="k.id">{{ say(k.title) }}</el-checkbox>
+      </el-checkbox-group>
+    </fieldset>
+    <fieldset v-if="may('datasets')">
+      <legend>{{ t('datasets') }}</legend>
+      <el-checkbox-group v-model="s.sets">
+        <el-checkbox v-for="set in sets" :key="set.id" :value="set.id">{{ set.title }}</el-checkbox>
+      </el-checkbox-group>
+    </fieldset>
+    <div v-if="s.sends || may('tickets')" class="across">
+      <TextField v-if="s.sends" v-model="s.address" :label="t('address')" example="https://" :problem="errors.address" />
+      <TextField v-model="s.folder" :label="t('folder')" example="/srv/12345" :problem="errors.folder" />
+    </div>
+    <div v-if="may('calls')" class="across">
+      <TextField v-model="s.sip_listen" :label="t('sipListen')" example="192.168.1.10:5060" :problem="errors.sip_listen" />
+      <TextField v-model="s.sip_account" :label="t('sipAccount')" example="8009@192.168.1.2" :problem="errors.sip_account" />
+      <TextField v-model="s.sip_password" type="password" :label="t('sipPassword')" />
+    </div>
+    <div class="across">
+      <LinesField v-model="s.from" :label="t('from')" example="10.1.2.3" :problem="errors.from" />
+      <LinesField
+        v-if="may('tickets')" v-model="s.columns_in" :label="t('columnsIn')" example="GDBH=number" :problem="errors.columns_in"
+        :hint="list.keys_in.join(' ')"
+      />
+      <LinesField
+        v-if="s.sends" v-model="s.columns_out" :label="t('columnsOut')" example="DFNR=result" :problem="errors.columns_out"
+        :hint="list.keys_out.join(' ')"
+      />
+    </div>
+    <p v-if="problem" class="error" role="alert">{{ problem }}</p>
+    <p class="row">
+      <el-button type="primary" native-type="submit" :loading="busy">{{ t('save') }}</el-button>
+      <el-button @click="emit('close')">{{ t('common.cancel') }}</el-button>
+    </p>
+  </form>
+</template>
+
+<style scoped src="./door.css" />
