@@ -16,7 +16,7 @@ export const pages: Page[] = [
     title: { zh: '统一登录', en: 'Ways to sign in' },
     at: 'admin',
     place: 5,
-    icon: 'Key',
+    icon: 'Unlock',
     initials: 'tydl',
     may: (session) => session.has('security_admin'),
     manual: 'systems',
