@@ -82,12 +82,16 @@ func (b *Files) noteFiles(l *ledger.Load) {
 		ledger.Signal(b.Patrols) // others are to keep them now
 	}
 	p := b.Policy.Load()
+	bare := make(map[envelope.RecordID]bool, len(l.Batch.Rows))
 	for _, row := range l.Batch.Rows {
-		if len(row.Record.Files) > 0 && !row.Record.Erased {
+		if bare[row.Record.ID] = len(row.Record.Files) == 0; !bare[row.Record.ID] && !row.Record.Erased {
 			b.noteFilesOf(p, row.Record)
 		}
 	}
-	for id := range l.Batch.Shadows {
+	for id, s := range l.Batch.Shadows {
+		if bare[id] && (s == nil || len(s.Refused) == 0) && len(b.Lone.others(id, nil)) == 0 {
+			continue // most are so; reading them back would cost a township that catches up a fifth of its pace
+		}
 		switch r, err := b.Record(id); {
 		case err == nil:
 			b.noteFilesOf(p, r)
