@@ -166,6 +166,9 @@ func Route[In, Out any](b *Door, use string, r route.Route, take func(Call, In) 
 	described := route.New(r, func(*route.Call, In) (out Out, err error) { return out, errs.ErrForbidden })
 	described.Take = func(c *route.Call, body func(any) error) (out any, err error) {
 		s, err := b.Admit(c.Credential(), c.Address(), use)
+		if err == nil && r.Method == route.Get {
+			err = b.Settled(c.Context) // lists have what was answered a moment ago
+		}
 		if err == nil {
 			out, err = route.New(r, func(c *route.Call, in In) (Out, error) { return take(Call{c, s}, in) }).Take(c, body)
 		}

@@ -171,6 +171,9 @@ func (b *Open311) eachOwn(a *asking, since int64, named []string, visit func(*do
 	if len(named) > 0 {
 		return nil
 	}
+	if err := b.Settled(a.Context); err != nil {
+		return err
+	}
 	return b.Each(a.tenant, records.KindEvent, func(r *domain.Record) (bool, error) {
 		err := ifOwn(r)
 		for _, id := range r.Children {

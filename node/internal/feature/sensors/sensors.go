@@ -29,6 +29,7 @@ const kindSensor = "sensor"
 type Sensors struct {
 	*door.Door
 	stale   atomic.Bool
+	looked  atomic.Uint64 // how far the store was when a stranger was last looked for
 	mu      sync.Mutex
 	listed  map[string]map[string]*sensor // by tenant and device
 	states  map[envelope.RecordID]*state

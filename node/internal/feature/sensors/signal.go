@@ -83,6 +83,9 @@ func (b *Sensors) find(c door.Call, device string) (*sensor, error) {
 		if err := b.Settled(c.Context); err != nil {
 			return nil, err
 		}
+		if through, _ := b.Flow.Carrier.Counts(); b.looked.Swap(through) != through {
+			b.stale.Store(true) // the store has an entry before its followers hear of it
+		}
 	}
 	why := health.Say("设备 %s 不在“感知设备”台账里，它的信号没有人收到", "The device %s is not in the register of sensors: nobody hears it.",
 		door.Plain(device, 60))
