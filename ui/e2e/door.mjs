@@ -48,9 +48,9 @@ export async function doorTests({ url, context, signIn, test }) {
     await duty.goto(`${url}/app`)
     await duty.locator('.bench .rows a').first().waitFor()
     const fields = { title: '上回的来电（虚构）', type: '01', urgency: 'urgent', reporter_phone: '13905850888' }
-    const heard = duty.waitForResponse(/workbench/) // so the stream is open
     await desk('POST', '/records', { kind: 'event', fields })
-    await heard
+    const loads = () => performance.getEntriesByType('resource').filter((e) => e.name.includes('/api/v1/workbench')).length
+    await until('the stream is open, and has the workbench read again', async () => await duty.evaluate(loads) > 1)
     const rang = Date.now()
     await post('calls', { from: '+8613905850888' })
     await duty.locator('.intake').getByText('上回的来电（虚构）').first().waitFor()
