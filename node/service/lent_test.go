@@ -75,10 +75,9 @@ func TestSeatGoesHome(t *testing.T) {
 	noted := a.step("duty", kept, "note", matter.Input{Note: "回来以后的说明"})
 	written := a.reportHere("回来以后的")
 	c.live(a)
-	newest, _ := a.ID.Keys(township) // 1 was lent; a round that meets the seat's leaving may renew once more
 	for _, batch := range c.log[before:] {
 		for _, raw := range batch.KeyFrames {
-			if f, err := envelope.DecodeKeyFrame(raw); err != nil || f.Reader == township && f.Version != max(2, newest.Version) {
+			if f, err := envelope.DecodeKeyFrame(raw); err != nil || f.Reader == township && f.Version != 2 {
 				t.Errorf("sealed with version %d, %v", f.Version, err)
 			}
 		}
@@ -111,6 +110,30 @@ func TestSeatGoesHome(t *testing.T) {
 		t.Errorf("restored, it seals with version %d", k.Version)
 	}
 	c.converged()
+}
+
+// TestKeysAreRenewedOnceTheSeatIsBack: a box notes that its keys are lent before
+// it shows that its seat has left, and a crash may leave it there. New keys at
+// that point would hide its late work from the box that stands in.
+func TestKeysAreRenewedOnceTheSeatIsBack(t *testing.T) {
+	c, countyBox, a, _ := federation(t)
+	sealsWith := func(when string, want uint32) {
+		t.Helper()
+		c.attends(a, a)
+		if k, _ := a.ID.Keys(township); k.Version != want {
+			t.Errorf("%s it seals with version %d, want %d", when, k.Version, want)
+		}
+	}
+	if err := a.ID.SetExtra(map[string]string{ledger.ExtraLent: "2"}); err != nil {
+		t.Fatal(err)
+	}
+	sealsWith("while the seat is leaving", 1)
+	c.hosts(countyBox, a, 2)
+	c.everywhere()
+	sealsWith("while it is away", 1)
+	c.seat(township, a, 3)
+	c.everywhere()
+	sealsWith("when it is back", 2)
 }
 
 // TestLateWorkIsDecidedWhereTheSeatIs: what a township did unseen while another

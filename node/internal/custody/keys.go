@@ -120,7 +120,7 @@ func (b *Custody) RenewKeys() error {
 		}
 		version = said.Version
 	}
-	if version == mine.Version && b.KeyTerm(ledger.ExtraLent) <= b.KeyTerm(extraRenewed) {
+	if version == mine.Version && !b.backFromLoan(p.Seat(own).Term) {
 		return nil
 	}
 	incarnation, last := b.Said()
@@ -131,6 +131,13 @@ func (b *Custody) RenewKeys() error {
 			ledger.ExtraSince: ledger.AnsweredText(incarnation, last),
 		},
 	)
+}
+
+// backFromLoan reports whether the keys were lent under a term before this one
+// and not renewed since. The loan is noted before the seat is seen to leave.
+func (b *Custody) backFromLoan(term uint64) bool {
+	lent := b.KeyTerm(ledger.ExtraLent)
+	return b.KeyTerm(extraRenewed) < lent && lent < term
 }
 
 // LeaveGuests ends what the box did for tenants whose seat has left it: their

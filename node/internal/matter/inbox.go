@@ -22,7 +22,7 @@ type Arrivals struct {
 	jobs     map[envelope.RecordID]bool // imports of others, whose rows count now or no longer do
 	Numbered map[envelope.RecordID]bool // see mayShare
 
-	attending sync.Mutex // one round at a time: a second would renew keys that the first has renewed
+	attending sync.Mutex // one round at a time: of two that renew the keys at once, the second would fail
 }
 
 func (a *Arrivals) Add(to *map[envelope.RecordID]bool, id envelope.RecordID) {
