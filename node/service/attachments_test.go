@@ -252,6 +252,83 @@ func TestStandInKeepsASecondCopy(t *testing.T) {
 	})
 }
 
+// slowCarriage gets no answer to what others have until it is let go.
+type slowCarriage struct {
+	*carriage
+	letGo          chan struct{}
+	asked, fetched atomic.Int32
+}
+
+func (w *slowCarriage) Has(ctx context.Context, box envelope.Hash, files []envelope.Attachment) ([]bool, error) {
+	w.asked.Add(1)
+	select {
+	case <-w.letGo:
+	case <-ctx.Done():
+	}
+	return w.carriage.Has(ctx, box, files)
+}
+
+func (w *slowCarriage) Fetch(ctx context.Context, box envelope.Hash, a envelope.Attachment, path string) error {
+	err := w.carriage.Fetch(ctx, box, a, path)
+	if err == nil {
+		w.fetched.Add(1)
+	}
+	return err
+}
+
+// TestAttachmentThatAReaderBroughtStays: somebody opens a file while the box
+// still asks who has it. It crosses the line once, and its text is searched.
+func TestAttachmentThatAReaderBroughtStays(t *testing.T) {
+	c, countyBox, a, _ := connected(t)
+	line := &slowCarriage{carriage: &carriage{c: c, self: countyBox}, letGo: make(chan struct{})}
+	countyBox.ConnectCarriage(line)
+	r := a.step("duty", a.reportHere("急着看的"), "accept", matter.Input{})
+	text := files.Upload{Name: "笔录.txt", Media: "text/plain", Body: bytes.NewReader([]byte("双方同意修复围墙"))}
+	r, err := a.Attach(context.Background(), a.people["duty"], r.ID, text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	f := r.Files[0]
+	a.step("duty", r, "offer", offerTo("330681"))
+	c.live(a)
+	c.everywhere()
+	comes(t, "the county's box does not ask for it", func() bool { return line.asked.Load() > 0 })
+	if _, err := countyBox.read("duty", r, f); err != nil {
+		t.Fatal(err)
+	}
+	comes(t, "its text is not read", func() bool {
+		_, err := os.Stat(countyBox.TextPath(f.Hash))
+		return err == nil
+	})
+	close(line.letGo)
+	comes(t, "the copy is not counted", func() bool {
+		known, err := countyBox.CopiesOf(f.Hash)
+		return err == nil && known.On(countyBox.ID.Origin())
+	})
+	if n := line.fetched.Load(); n != 1 {
+		t.Errorf("it was fetched %d times", n)
+	}
+}
+
+// flipBit damages a file in place. One that is written anew is short for a
+// moment, and the box would fetch it again for that.
+func flipBit(t *testing.T, path string) {
+	t.Helper()
+	body, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	file, err := os.OpenFile(path, os.O_WRONLY, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	at := len(body) / 2
+	_, err = file.WriteAt([]byte{body[at] ^ 4}, int64(at))
+	if err := errors.Join(err, file.Close()); err != nil {
+		t.Fatal(err)
+	}
+}
+
 // TestDamagedAttachmentIsMended: a flipped bit is found by a check, by a
 // tour and by whoever reads, and a good copy comes from another box.
 func TestDamagedAttachmentIsMended(t *testing.T) {
@@ -280,14 +357,7 @@ func TestDamagedAttachmentIsMended(t *testing.T) {
 		},
 	} {
 		path := a.BlobPath(f.Hash)
-		body, err := os.ReadFile(path)
-		if err != nil {
-			t.Fatal(err)
-		}
-		body[len(body)/2] ^= 4
-		if err := os.WriteFile(path, body, 0o600); err != nil {
-			t.Fatal(err)
-		}
+		flipBit(t, path)
 		find()
 		comes(t, name+": no good copy comes back", func() bool {
 			body, err := a.read("duty", r, f)

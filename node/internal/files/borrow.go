@@ -107,6 +107,9 @@ func (b *Files) lent(p *policy.Policy, r *domain.Record, f domain.File) (*os.Fil
 			return nil, errors.Join(err, errs.ErrNoCopy)
 		}
 		b.Queue.Add(r.ID)
+		if err := b.arrived(a); err != nil {
+			b.Log.Warn("the text of an attachment is not searched", "record", r.ID, "err", err)
+		}
 		return os.Open(b.BlobPath(f.Hash))
 	}
 	in, err := os.Open(b.ArrivingPath(f.Hash))

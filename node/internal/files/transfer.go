@@ -361,6 +361,9 @@ func (b *Files) obtain(ctx context.Context, c *care, boxes []envelope.Hash, now 
 		return nil
 	}
 	defer b.fetching.end(c.file.Hash)
+	if c.here = b.HasFile(c.file); c.here { // a reader brought it while the others were asked
+		return nil
+	}
 	path := b.ArrivingPath(c.file.Hash)
 	if err := disk.MkdirAll(filepath.Dir(path)); err != nil {
 		return err
@@ -380,8 +383,7 @@ func (b *Files) obtain(ctx context.Context, c *care, boxes []envelope.Hash, now 
 			if c.here, err = b.shelve(c.name); !c.here || err != nil {
 				return err
 			}
-			b.duties.end(c.file.Hash)
-			return b.MarkUnread(c.name.Record)
+			return b.arrived(c.name)
 		case errors.Is(err, envelope.ErrOtherBytes):
 			b.Log.Warn("another box's copy of an attachment is damaged", "box", box, "file", hex.EncodeToString(c.file.Hash[:]))
 			c.copies.note(box, false, true, now)
@@ -392,6 +394,12 @@ func (b *Files) obtain(ctx context.Context, c *care, boxes []envelope.Hash, now 
 		c.silent = true
 	}
 	return nil
+}
+
+// arrived ends the wait for an attachment, and has its text read.
+func (b *Files) arrived(a envelope.Attachment) error {
+	b.duties.end(a.Hash)
+	return b.MarkUnread(a.Record)
 }
 
 // keepCare keeps what was heard, unless the record was erased meanwhile.
