@@ -320,6 +320,7 @@ func TestSpoolIsMadeAgainWhenTheLogHasLeftIt(t *testing.T) {
 	virtual(t, func(t *testing.T, g *group) {
 		g.options = func(o *Options) { o.TrailingLogs = 5 }
 		g.found("a")
+		g.propose("first") // a leader may have applied nothing yet, and no log goes on from that
 		a := g.members["a"]
 		old, err := a.e.snapshots.spooled()
 		if err != nil {
