@@ -102,7 +102,7 @@ func (v *validator) decode(data []byte, into any) error {
 	if pos := v.locate("", tree.Docs[0].Body); pos != nil {
 		return Errors{v.at(pos, "不支持 YAML 锚点和别名，请写全", "YAML anchors and aliases are not supported. Write it out.")}
 	}
-	if err := yaml.NewDecoder(bytes.NewReader(data), yaml.Strict()).Decode(into); err != nil {
+	if err := yaml.NodeToValue(tree.Docs[0].Body, into, yaml.Strict()); err != nil {
 		return Errors{v.yamlError(err)}
 	}
 	return nil

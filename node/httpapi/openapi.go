@@ -23,7 +23,7 @@ import (
 // document builds the OpenAPI 3.1 document from the routes. Schemas come
 // from the Go types by reflection, inputs are closed to unknown fields.
 func (g *registry) document() ([]byte, error) {
-	d := &documentBuilder{schemas: map[string]any{}, types: map[string]reflect.Type{}}
+	d := &documentBuilder{schemas: map[string]any{}, types: map[string]reflect.Type{}, inputs: map[string]bool{}}
 	paths := map[string]map[string]any{}
 	for _, r := range g.routes {
 		path, params := openPath(r.Path)
@@ -38,6 +38,11 @@ func (g *registry) document() ([]byte, error) {
 	}
 	if _, err := d.ref(reflect.TypeFor[api.Problem](), false); err != nil {
 		return nil, err
+	}
+	for name, schema := range d.schemas {
+		if !d.inputs[name] {
+			openEnums(schema)
+		}
 	}
 	doc := map[string]any{
 		"openapi": "3.1.0",
@@ -63,6 +68,7 @@ func (g *registry) document() ([]byte, error) {
 type documentBuilder struct {
 	types   map[string]reflect.Type
 	schemas map[string]any
+	inputs  map[string]bool // the schemas that some request uses
 }
 
 func (d *documentBuilder) operation(r *Route, params []string) (map[string]any, error) {
@@ -205,9 +211,25 @@ func (d *documentBuilder) keep(name string, s sjson.Schema, input bool) {
 	}
 	delete(m, "definitions")
 	if input {
-		m["additionalProperties"] = false
+		m["additionalProperties"], d.inputs[name] = false, true
 	}
 	d.schemas[name] = m
+}
+
+// openEnums declares that the lists of values in the schema of an answer may grow.
+// A client must accept a value that it does not know. A schema that a request uses keeps closed lists.
+func openEnums(schema any) {
+	object, ok := schema.(map[string]any)
+	if !ok {
+		return
+	}
+	if values, ok := object["enum"].([]any); ok {
+		object["x-extensible-enum"] = values
+		delete(object, "enum")
+	}
+	for _, part := range object {
+		openEnums(part)
+	}
 }
 
 // schemas validates request bodies by the very document that is served.

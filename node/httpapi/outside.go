@@ -24,7 +24,7 @@ func (s *Server) outside() {
 	read("/livez", func(c *gin.Context) { c.String(http.StatusOK, "ok\n") })
 	read("/readyz", s.readyz)
 	read("/metrics", s.serveMetrics)
-	read("/openapi.json", func(c *gin.Context) { c.Data(http.StatusOK, "application/json", s.document) })
+	read("/openapi.json", func(c *gin.Context) { c.Data(http.StatusOK, "application/json", servedDocument) })
 	read("/ca.crt", s.rootCertificate)
 	for route, file := range entries {
 		read(route, s.page(file))

@@ -73,7 +73,6 @@ type Server struct {
 	o        Options
 	registry *registry
 	schemas  *schemas
-	document []byte
 	engine   *gin.Engine
 	metrics  *metrics
 	origins  *http.CrossOriginProtection
@@ -104,10 +103,7 @@ func New(o Options) (*Server, error) {
 		pace:     newPace(),
 	}
 	var err error
-	if s.document, err = s.registry.document(); err != nil {
-		return nil, err
-	}
-	if s.schemas, err = compile(s.document, s.registry.routes); err != nil {
+	if s.schemas, err = requestSchemas(); err != nil {
 		return nil, err
 	}
 	s.metrics = newMetrics(o.Box)
