@@ -13,8 +13,10 @@ import (
 // TestUpgradeIsTakenBack: today's release opened a box of the one in the
 // field, and people wrote. The old program starts again on the same directory
 // and has all of it.
-func TestUpgradeIsTakenBack(t *testing.T) {
-	program, dir := released.Program(t), unpack(t, samples)
+func TestUpgradeIsTakenBack(t *testing.T) { eachRelease(t, takeBack) }
+
+func takeBack(t *testing.T, release released.Release) {
+	program, dir := release.Program(t), unpack(t, samplesOf(release.Commit))
 	for _, box := range []string{"lone", "county", "town", "replaced"} {
 		t.Run(box, func(t *testing.T) {
 			t.Parallel()
@@ -29,8 +31,8 @@ func TestUpgradeIsTakenBack(t *testing.T) {
 			step(duty, r, "note", nil, nil, "升级后的备注")
 			if box != "county" { // which has no such desk
 				var callouts struct{ Waits bool }
-				if duty.Do("GET", "/callouts", nil, &callouts); !callouts.Waits {
-					t.Error("the desk is not told that nobody is called out before the newer rules")
+				if duty.Do("GET", "/callouts", nil, &callouts); callouts.Waits != (release.Level < 2) {
+					t.Errorf("call-outs need level 2; at level %d the desk is told that they wait: %t", release.Level, callouts.Waits)
 				}
 			}
 			written := shown(t, server.URL)
@@ -46,7 +48,9 @@ func TestUpgradeIsTakenBack(t *testing.T) {
 				old.Tool("check", "--deep")
 				old.Stop()
 				if box == "replaced" {
-					return // the old release does not start such a box without its store
+					// Without its store, 1f844c2 does not start such a box, and de1ca4a5
+					// shows unsent work only after the county has it.
+					return
 				}
 				if err := os.Remove(filepath.Join(home, "store.db")); err != nil {
 					t.Fatal(err)

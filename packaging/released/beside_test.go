@@ -3,45 +3,30 @@ package released_test
 import (
 	"encoding/json"
 	"errors"
+	"fmt"
 	"net/http"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"strings"
 	"testing"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/packaging/released"
 )
-
-// today builds the program of this release.
-func today(t *testing.T) string {
-	t.Helper()
-	built := filepath.Join(t.TempDir(), "fengqiao")
-	cmd := exec.Command("go", "build", "-trimpath", "-o", built, "./cmd/fengqiao")
-	cmd.Dir, cmd.Env = filepath.Join("..", ".."), append(os.Environ(), "CGO_ENABLED=0")
-	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-	return built
-}
 
 // TestTwoReleasesInOneCounty: a county changes its release box by box. The
 // released program as township beside today's county, and as county beside
 // today's township: matters go both ways, both have equal bases, neither
 // ends, and each box can go back until the last one was updated.
-func TestTwoReleasesInOneCounty(t *testing.T) {
-	now, before := today(t), released.Program(t)
+func TestTwoReleasesInOneCounty(t *testing.T) { eachRelease(t, upgradeBoxByBox) }
+
+func upgradeBoxByBox(t *testing.T, release released.Release) {
+	now, before := today(t), release.Program(t)
 	for name, programs := range map[string][2]string{"older township": {now, before}, "older county": {before, now}} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			place := freeAddress(t)
-			county, town := foundAs(t, programs[0], countyCode), foundAs(t, programs[1], townCode)
-			county.Tool("county", "create", "--listen", place, "--address", place)
-			town.Tool("join", tokenOf(county.Tool("county", "token", "--for", townCode)))
-			agree(t, county, town)
+			county, town := mixedCounty(t, release, programs[0], programs[1])
 			handOver(t, county, town, "两个版本")
-			if _, err := county.Try("", "county", "level", "2"); err == nil {
+			if _, err := county.Try("", "county", "level", fmt.Sprint(release.Level+1)); err == nil {
 				t.Error("rules came into force that a box does not know")
 			}
 
@@ -54,18 +39,18 @@ func TestTwoReleasesInOneCounty(t *testing.T) {
 				agree(t, county, town)
 				handOver(t, county, town, "换了版本")
 			}
-			wait(t, "the level is not proposed", func() bool { return standsAt(t, county).NextLevel == 2 })
-			county.Tool("county", "level", "2")
-			wait(t, "the township does not hear of it", func() bool { return standsAt(t, town).Level == 2 })
+			if level := standsAt(t, county).Level; level != release.Level {
+				t.Fatalf("the upgrade alone took the county from level %d to %d", release.Level, level)
+			}
+			if release.Level == envelope.Level {
+				return // Today's code has no newer rules than this release.
+			}
+			wait(t, "the level is not proposed", func() bool { return standsAt(t, county).NextLevel == envelope.Level })
+			county.Tool("county", "level", fmt.Sprint(envelope.Level))
+			wait(t, "the township does not hear of it", func() bool { return standsAt(t, town).Level == envelope.Level })
 			handOver(t, county, town, "新规则")
 		})
 	}
-}
-
-// foundAs is a box with its people that a program founds.
-func foundAs(t *testing.T, program, organisation string) *released.Box {
-	b, _ := foundBy(t, program, filepath.Join(t.TempDir(), organisation), organisation)
-	return b
 }
 
 func standsAt(t *testing.T, b *released.Box) api.County {

@@ -20,16 +20,17 @@ import (
 // line was cut reaches the county after both have today's release, by the
 // line or on a stick that the release wrote.
 func TestReleasedCountyGoesOn(t *testing.T) {
-	for _, way := range []string{"line", "stick"} {
-		t.Run(way, func(t *testing.T) {
-			t.Parallel()
-			goOn(t, way == "stick")
-		})
-	}
+	eachRelease(t, func(t *testing.T, release released.Release) {
+		for _, way := range []string{"line", "stick"} {
+			t.Run(way, func(t *testing.T) {
+				t.Parallel()
+				goOn(t, unpack(t, samplesOf(release.Commit)), way == "stick")
+			})
+		}
+	})
 }
 
-func goOn(t *testing.T, stick bool) {
-	dir := unpack(t, samples)
+func goOn(t *testing.T, dir string, stick bool) {
 	home, clock, place := filepath.Join(dir, "county"), timeOf(t, dir), freeAddress(t)
 	listen(t, home, place)
 	county := open(t, home, clock, nil)

@@ -58,17 +58,18 @@ func TestMakeSamples(t *testing.T) {
 // found makes a box and its people: a duty officer, and in a township also a
 // grid member, a mediator, a petition officer and a leader.
 func found(t *testing.T, dir, organisation string) (*released.Box, api.Sheet) {
-	return foundBy(t, released.Program(t), dir, organisation)
+	return foundBy(t, released.Program(t), dir, organisation, false)
 }
 
-func foundBy(t *testing.T, program, dir, organisation string) (*released.Box, api.Sheet) {
+// foundBy founds a box with any program. With olderCounty, which 1f844c2 does not know, the box starts at rules level 1.
+func foundBy(t *testing.T, program, dir, organisation string, olderCounty bool) (*released.Box, api.Sheet) {
 	b := released.New(t, program, dir)
 	b.Tool("init")
 	b.Start()
 	b.Tool("import", "divisions", written(t, "divisions.csv", divisions))
 	code := regexp.MustCompile(`setup code: (\S+)`).FindStringSubmatch(b.Tool("setup-code"))[1]
 	in := api.SetupInput{Code: code, Organisation: organisation, TimeChecked: true, TimeSource: "own",
-		OlderCounty: program != released.Program(t)} // which the released program never asked
+		OlderCounty: olderCounty}
 	for _, role := range []string{"system_admin", "security_admin", "audit_admin"} {
 		in.Admins = append(in.Admins, api.SetupAdmin{Role: role, Username: role, Name: "示例管理员", Password: password})
 	}
@@ -160,6 +161,7 @@ func makeLone(t *testing.T, to string) {
 		map[string]any{"title": "示例来信", "channel": "letter", "class": "suggestion", "content": "反映示例情况"},
 	)
 
+	addFeatures(t, to, b)
 	finish(t, to, "lone", b)
 	b.Start()
 	b.Tool("backup", "create", "--to", to)
@@ -300,8 +302,8 @@ func finish(t *testing.T, to, name string, b *released.Box) {
 	}
 	b.Tool("export", "--to", filepath.Join(to, name+"-lists"))
 	b.Stop()
-	for _, made := range []string{"control.sock", "ballast"} { // anew at every start
-		if err := os.Remove(filepath.Join(b.Dir, made)); err != nil {
+	for _, made := range []string{"control.sock", "ballast", "ui"} { // anew at every start
+		if err := os.RemoveAll(filepath.Join(b.Dir, made)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -313,6 +315,7 @@ func finish(t *testing.T, to, name string, b *released.Box) {
 // pack writes everything into one archive: much of what boxes have is equal.
 func pack(t *testing.T, from string) {
 	t.Helper()
+	samples := samplesOf(released.Commit)
 	f, err := os.Create(samples)
 	if err != nil {
 		t.Fatal(err)

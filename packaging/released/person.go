@@ -40,7 +40,7 @@ func SignIn(t testing.TB, url, name, password string) *Person {
 }
 
 // Do asks the box for something, which must work. In is JSON, or a file as it
-// is; out may be nil.
+// is; out may be nil, or a *[]byte that takes the answer as it is.
 func (p *Person) Do(method, path string, in, out any) {
 	p.t.Helper()
 	if err := p.Try(method, path, in, out); err != nil {
@@ -81,6 +81,10 @@ func (p *Person) Try(method, path string, in, out any) error {
 		return fmt.Errorf("%s %s: %s: %s", method, path, res.Status, text)
 	}
 	if out == nil {
+		return nil
+	}
+	if file, ok := out.(*[]byte); ok {
+		*file = text
 		return nil
 	}
 	return json.Unmarshal(text, out)

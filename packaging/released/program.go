@@ -12,52 +12,62 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"sync"
 	"syscall"
 	"testing"
 )
 
-// Program gives the release as a program. It is built from the git history,
-// without pages, and kept in the user's cache.
+// Program gives the newest release as a program, see Build.
 func Program(t testing.TB) string {
 	t.Helper()
-	cache, err := os.UserCacheDir()
+	return Release{Commit: Commit}.Program(t)
+}
+
+// Program returns the path of the release's binary, see Build.
+func (r Release) Program(t testing.TB) string {
+	t.Helper()
+	built, err := Build(r.Commit)
 	if err != nil {
-		t.Fatal(err)
-	}
-	built := filepath.Join(cache, "fengqiao", "released", Commit)
-	if _, err := os.Stat(built); err == nil {
-		return built
-	} else if !errors.Is(err, fs.ErrNotExist) {
-		t.Fatal(err)
-	}
-	dir := t.TempDir()
-	if err := errors.Join(Sources(Commit, dir), os.MkdirAll(filepath.Dir(built), 0o700)); err != nil {
-		t.Fatal(err)
-	}
-	// Under another name until it is whole: tests may build it at once.
-	made, err := os.MkdirTemp(filepath.Dir(built), "making-")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer os.RemoveAll(made)
-	cmd := exec.Command(
-		"go",
-		"build",
-		"-trimpath",
-		"-ldflags",
-		"-s -w -X main.version="+Commit,
-		"-o",
-		filepath.Join(made, "fengqiao"),
-		"./cmd/fengqiao",
-	)
-	cmd.Dir, cmd.Env = dir, append(os.Environ(), "CGO_ENABLED=0")
-	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Fatalf("release %s cannot be built: %v\n%s", Commit, err, out)
-	}
-	if err := os.Rename(filepath.Join(made, "fengqiao"), built); err != nil {
 		t.Fatal(err)
 	}
 	return built
+}
+
+// building keeps parallel tests from compiling the same release several times.
+var building sync.Mutex
+
+// Build compiles a commit from the git history and returns the path of the
+// binary, which is kept in the user's cache.
+func Build(commit string) (string, error) {
+	building.Lock()
+	defer building.Unlock()
+	cache, err := os.UserCacheDir()
+	if err != nil {
+		return "", err
+	}
+	built := filepath.Join(cache, "fengqiao", "released", commit)
+	if _, err := os.Stat(built); !errors.Is(err, fs.ErrNotExist) {
+		return built, err
+	}
+	if err := os.MkdirAll(filepath.Dir(built), 0o700); err != nil {
+		return "", err
+	}
+	// The binary gets its name only when it is complete, since another process may build it too.
+	dir, err := os.MkdirTemp(filepath.Dir(built), "making-")
+	if err != nil {
+		return "", err
+	}
+	defer os.RemoveAll(dir)
+	if err := Sources(commit, dir); err != nil {
+		return "", err
+	}
+	cmd := exec.Command("go", "build", "-buildvcs=false", "-trimpath", "-ldflags", "-s -w -X main.version="+commit,
+		"-o", "fengqiao", "./cmd/fengqiao")
+	cmd.Dir, cmd.Env = dir, append(os.Environ(), "CGO_ENABLED=0")
+	if out, err := cmd.CombinedOutput(); err != nil {
+		return "", fmt.Errorf("release %s cannot be built: %w\n%s", commit, err, out)
+	}
+	return built, os.Rename(filepath.Join(dir, "fengqiao"), built)
 }
 
 // Box is a box that a program serves, in a process of its own.

@@ -1,5 +1,5 @@
-// Package released has the release that is in the field: its commit, and its
-// sources from the git history. Tests hold today's code against it.
+// Package released knows the releases that are in the field, and builds them
+// from the git history. Tests hold today's code against each of them.
 package released
 
 import (
@@ -10,8 +10,22 @@ import (
 	"strings"
 )
 
-// Commit is the release whose promises hold.
-const Commit = "1f844c2"
+// Commit is the newest release.
+const Commit = "de1ca4a5"
+
+// Release is a version whose promises hold.
+type Release struct {
+	Commit string
+	Level  uint16 // the newest rules level that it knows
+}
+
+// Releases returns every release, the oldest first.
+func Releases() []Release {
+	return []Release{
+		{Commit: "1f844c2", Level: 1},
+		{Commit: "de1ca4a5", Level: 2},
+	}
+}
 
 // Sources writes the files of a commit into an empty directory.
 func Sources(commit, dir string) error {

@@ -29,9 +29,20 @@ import (
 	"github.com/fengqiao/fengqiao/packaging/released"
 )
 
-// samples are boxes of the release as they lay on the disk, with what their
-// people saw and exported. TestMakeSamples made them.
-const samples = "testdata/" + released.Commit + ".tar.zst"
+// samplesOf names the archive with boxes of a release as they lay on the disk,
+// and with what their people saw and exported. TestMakeSamples made it.
+func samplesOf(commit string) string { return "testdata/" + commit + ".tar.zst" }
+
+// eachRelease runs a parallel subtest for every release.
+func eachRelease(t *testing.T, test func(*testing.T, released.Release)) {
+	t.Parallel()
+	for _, release := range released.Releases() {
+		t.Run(release.Commit, func(t *testing.T) {
+			t.Parallel()
+			test(t, release)
+		})
+	}
+}
 
 // unpack gives a directory with what an archive of samples has.
 func unpack(t *testing.T, archive string) string {
@@ -105,17 +116,12 @@ func open(t *testing.T, dir string, clock service.Clock, dial func(context.Conte
 // sign in, and they see and export the same; also when the store is made
 // again from the journal.
 func TestReleasedBoxesOpenWhole(t *testing.T) {
-	archives, err := filepath.Glob("testdata/*.tar.zst")
-	if err != nil || len(archives) == 0 {
-		t.Fatal(archives, err)
-	}
-	for _, archive := range archives {
-		t.Run(filepath.Base(archive), func(t *testing.T) { openWhole(t, unpack(t, archive)) })
-	}
+	eachRelease(t, func(t *testing.T, release released.Release) { openWhole(t, unpack(t, samplesOf(release.Commit))) })
 }
 
-func openWhole(t *testing.T, dir string) {
-	clock := timeOf(t, dir)
+// restoreLone restores the backup of the lone box into the folder "restored".
+func restoreLone(t *testing.T, dir string) {
+	t.Helper()
 	key, err := os.ReadFile(filepath.Join(dir, "lone.key"))
 	if err != nil {
 		t.Fatal(err)
@@ -123,6 +129,11 @@ func openWhole(t *testing.T, dir string) {
 	if _, err := node.Restore(t.Context(), filepath.Join(dir, "lone.fqb"), string(key), filepath.Join(dir, "restored"), nil); err != nil {
 		t.Fatal(err)
 	}
+}
+
+func openWhole(t *testing.T, dir string) {
+	clock := timeOf(t, dir)
+	restoreLone(t, dir)
 	for box, like := range map[string]string{"lone": "lone", "restored": "lone", "county": "county", "town": "town",
 		"replaced": "replaced"} {
 		t.Run(box, func(t *testing.T) {

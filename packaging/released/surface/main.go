@@ -1,7 +1,7 @@
 // Surface writes, as a Go test, what the packages of a release export. The
 // test compiles as long as whoever built upon that release can go on:
 //
-//	go run ./packaging/released/surface 1f844c2 > packaging/released/surface/surface_test.go
+//	go run ./packaging/released/surface de1ca4a5 > packaging/released/surface/release_de1ca4a5_test.go
 package main
 
 import (
@@ -38,6 +38,15 @@ func main() {
 }
 
 func write(commit string) ([]byte, error) {
+	packages, err := loadRelease(commit)
+	if err != nil {
+		return nil, err
+	}
+	return file(commit, packages)
+}
+
+// loadRelease compiles a commit and returns its public packages.
+func loadRelease(commit string) ([]*types.Package, error) {
 	dir, err := os.MkdirTemp("", "fengqiao-surface-")
 	if err != nil {
 		return nil, err
@@ -46,11 +55,7 @@ func write(commit string) ([]byte, error) {
 	if err := released.Sources(commit, dir); err != nil {
 		return nil, err
 	}
-	packages, err := load(dir)
-	if err != nil {
-		return nil, err
-	}
-	return file(commit, packages)
+	return load(dir)
 }
 
 // listed is what `go list` says of a package.
@@ -61,8 +66,8 @@ type listed struct {
 
 // load compiles a module and gives what others can import of it.
 func load(dir string) ([]*types.Package, error) {
-	cmd := exec.Command("go", "list", "-export", "-deps", "-json=ImportPath,Name,Export,DepOnly", "./...")
-	cmd.Dir, cmd.Stderr = dir, os.Stderr
+	cmd := exec.Command("go", "list", "-trimpath", "-export", "-deps", "-json=ImportPath,Name,Export,DepOnly", "./...")
+	cmd.Dir, cmd.Stderr, cmd.Env = dir, os.Stderr, append(os.Environ(), "CGO_ENABLED=0")
 	out, err := cmd.Output()
 	if err != nil {
 		return nil, err
@@ -77,7 +82,7 @@ func load(dir string) ([]*types.Package, error) {
 			return nil, err
 		}
 		compiled[p.ImportPath] = p.Export
-		if !p.DepOnly && p.Name != "main" && !slices.Contains(strings.Split(p.ImportPath, "/"), "internal") {
+		if !p.DepOnly && p.Name != "main" && !isInternal(p.ImportPath) && !strings.Contains(p.ImportPath, "/node_modules/") {
 			open = append(open, p.ImportPath)
 		}
 	}
@@ -93,7 +98,11 @@ func load(dir string) ([]*types.Package, error) {
 
 // file is the whole test.
 func file(commit string, packages []*types.Package) ([]byte, error) {
-	w := &writer{names: map[string]string{}, taken: map[string]bool{"old": true, "now": true}}
+	w := &writer{names: map[string]string{}, taken: map[string]bool{"old": true, "now": true},
+		release: strings.ToUpper(commit), aliases: publicAliases(packages), public: map[string]*types.Package{}}
+	for _, p := range packages {
+		w.public[p.Path()] = p
+	}
 	for _, p := range packages {
 		fmt.Fprintf(&w.body, "\n// %s\n", p.Path())
 		for _, name := range p.Scope().Names() {
@@ -116,11 +125,8 @@ func file(commit string, packages []*types.Package) ([]byte, error) {
 			fmt.Fprintf(&out, "\t%s %q\n", w.names[p], p)
 		}
 	}
-	fmt.Fprint(
-		&out,
-		")\n\n// Only constants without a type fit into these.\n"+
-			"type (\n\taText string\n\taNumber int64\n\taSize uint64\n\taFloat float64\n\taFlag bool\n)\n",
-	)
+	fmt.Fprint(&out, ")\n")
 	out.Write(w.body.Bytes())
+	out.Write(w.helpers.Bytes())
 	return format.Source(out.Bytes())
 }

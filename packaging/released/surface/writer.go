@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"go/constant"
 	"go/types"
-	"regexp"
 	"strings"
 )
 
@@ -16,6 +15,12 @@ type writer struct {
 	body  bytes.Buffer
 	names map[string]string // of imported packages, by path
 	taken map[string]bool
+
+	release string                    // makes the names of helper functions unique
+	aliases map[string]string         // see publicAliases
+	public  map[string]*types.Package // by import path
+	helpers bytes.Buffer              // see holds
+	count   int                       // of helpers
 }
 
 // name is how the test calls a package.
@@ -31,19 +36,28 @@ func (w *writer) name(p *types.Package) string {
 	return n
 }
 
-func (w *writer) text(t types.Type) string { return types.TypeString(t, w.name) }
-
-// holds asks that an expression keeps its type. Where that cannot be written
-// outside its package, the name alone must stay.
-func (w *writer) holds(expression string, t types.Type) string {
-	if text := w.text(t); !small.MatchString(text) {
-		return "var _ " + text + " = " + expression
+// text writes a type that must have no unnameable part.
+func (w *writer) text(t types.Type) string {
+	text, params := w.spell(t)
+	if len(params) > 0 {
+		panic(fmt.Sprintf("%v cannot be written outside the module", t))
 	}
-	return "_ = " + expression
+	return text
 }
 
-// small is a type that its package keeps to itself.
-var small = regexp.MustCompile(`\w\.[a-z_]`)
+// holds asks that an expression keeps its type. Where the type has parts that
+// an outside program cannot name, the expression is passed to a generic helper
+// whose type parameters stand for those parts; everything else must still match.
+func (w *writer) holds(expression string, t types.Type) string {
+	text, params := w.spell(t)
+	if len(params) == 0 {
+		return "var _ " + text + " = " + expression
+	}
+	w.count++
+	helper := fmt.Sprintf("shape%sN%d", w.release, w.count)
+	fmt.Fprintf(&w.helpers, "func %s[%s any](%s) {}\n", helper, strings.Join(params, ", "), text)
+	return helper + "(" + expression + ")"
+}
 
 func (w *writer) line(format string, args ...any) { fmt.Fprintf(&w.body, format+"\n", args...) }
 
@@ -95,8 +109,8 @@ func (w *writer) function(name string, s *types.Signature) {
 
 func (w *writer) typeName(name string, o *types.TypeName) {
 	t := o.Type()
-	if o.IsAlias() {
-		w.line("func _(now *%s) { %s }", name, w.holds("now", types.NewPointer(types.Unalias(t))))
+	if t = types.Unalias(t); o.IsAlias() && w.aliases[qualified(t)] != o.Pkg().Path()+"."+o.Name() {
+		w.line("func _(now *%s) { %s }", name, w.holds("now", types.NewPointer(t)))
 		return
 	}
 	if params := t.(*types.Named).TypeParams(); params.Len() > 0 {
@@ -112,7 +126,7 @@ func (w *writer) typeName(name string, o *types.TypeName) {
 		w.interfaceType(name, u)
 		return
 	case *types.Struct:
-		w.structType(name, u)
+		w.structType(name, t, u)
 	default:
 		w.line("func _(now *%s) { _ = (%s)(now) }", name, w.text(types.NewPointer(u)))
 	}
@@ -142,14 +156,19 @@ func (w *writer) interfaceType(name string, i *types.Interface) {
 }
 
 // structType fills a struct by the names of its fields, and asks each for
-// its exact type.
-func (w *writer) structType(name string, s *types.Struct) {
+// its exact type. A field of an embedded struct is held if its type has a public name.
+func (w *writer) structType(name string, t types.Type, s *types.Struct) {
 	var fill []string
 	w.line("func _(now *%s) {", name)
 	for f := range s.Fields() {
 		if f.Exported() {
 			w.line("%s", w.holds("&now."+f.Name(), types.NewPointer(f.Type())))
 			fill = append(fill, f.Name()+": now."+f.Name())
+		}
+	}
+	for _, f := range promotedFields(t) {
+		if _, params := w.spell(f.Type()); len(params) == 0 {
+			w.line("%s", w.holds("&now."+f.Name(), types.NewPointer(f.Type())))
 		}
 	}
 	w.line("_ = %s{%s}\n}", name, strings.Join(fill, ", "))

@@ -39,7 +39,8 @@ func (t *Table) Output() sheet.Output {
 
 // Exports lists what Export gives, in the order in which an empty box takes
 // it: what others refer to stands first, and last the kinds that no import
-// brings.
+// brings. A list's position is part of its file name, so a list that a new
+// release ships must be appended after all of these.
 func (b *Lists) Exports() []string {
 	p := b.Policy.Load()
 	out, others := []string{ListDivisions}, []string{}

@@ -64,15 +64,6 @@ import (
 	"time"
 )
 
-// Only constants without a type fit into these.
-type (
-	aText   string
-	aNumber int64
-	aSize   uint64
-	aFloat  float64
-	aFlag   bool
-)
-
 // github.com/fengqiao/fengqiao/backup
 func _(now *backup.DamageError) {
 	var _ *string = &now.Reason
@@ -563,6 +554,10 @@ func _(now *envelope.Replayed) {
 	var _ *envelope.Position = &now.At
 	var _ *int = &now.Erasing
 	var _ *[]byte = &now.Frames
+	var _ *[][]byte = &now.Ops
+	var _ *[][]byte = &now.KeyFrames
+	var _ *uint64 = &now.First
+	var _ *envelope.Head = &now.Head
 	_ = envelope.Replayed{Group: now.Group, Signature: now.Signature, At: now.At, Erasing: now.Erasing, Frames: now.Frames}
 }
 func _(now *envelope.Request) {
@@ -947,6 +942,8 @@ func _(now *engine.Entry) {
 	var _ *engine.Position = &now.Position
 	var _ *[]byte = &now.Command
 	var _ *[]byte = &now.Configuration
+	var _ *uint64 = &now.Index
+	var _ *uint64 = &now.Term
 	_ = engine.Entry{Position: now.Position, Command: now.Command, Configuration: now.Configuration}
 }
 func _() { var _ func(engine.Entry, engine.Position) bool = engine.Entry.Before }
@@ -965,6 +962,8 @@ const _ aNumber = engine.MaxUnkept
 func _(now *engine.Meta) {
 	var _ *engine.Position = &now.Position
 	var _ *engine.Configuration = &now.Configuration
+	var _ *uint64 = &now.Index
+	var _ *uint64 = &now.Term
 	_ = engine.Meta{Position: now.Position, Configuration: now.Configuration}
 }
 func _() { var _ func(engine.Meta, engine.Position) bool = engine.Meta.Before }
@@ -1031,6 +1030,10 @@ func _(now *engine.Snapshot) {
 		io.ReaderAt
 		io.Closer
 	} = &now.Data
+	var _ *engine.Position = &now.Position
+	var _ *uint64 = &now.Index
+	var _ *uint64 = &now.Term
+	var _ *engine.Configuration = &now.Configuration
 	_ = engine.Snapshot{Meta: now.Meta, Size: now.Size, Data: now.Data}
 }
 func _() { var _ func(engine.Snapshot, engine.Position) bool = engine.Snapshot.Before }
@@ -1302,6 +1305,10 @@ func _() { var _ func(order.Store, envelope.OpID, envelope.Hash) (bool, error) =
 func _(now *order.Held) {
 	var _ *string = &now.Custodian
 	var _ *order.Seat = &now.Seat
+	var _ *envelope.Hash = &now.Origin
+	var _ *uint64 = &now.Term
+	var _ *uint64 = &now.Index
+	var _ *envelope.Hash = &now.Standby
 	_ = order.Held{Custodian: now.Custodian, Seat: now.Seat}
 }
 func _() { var _ map[order.Held]bool }
@@ -1309,6 +1316,10 @@ func _(now *order.Known) {
 	var _ *envelope.Hash = &now.Origin
 	var _ *uint32 = &now.Incarnation
 	var _ *order.Chain = &now.Chain
+	var _ *uint64 = &now.Seq
+	var _ *envelope.Hash = &now.Head
+	var _ *uint64 = &now.Index
+	var _ *uint64 = &now.Forks
 	_ = order.Known{Origin: now.Origin, Incarnation: now.Incarnation, Chain: now.Chain}
 }
 func _() { var _ map[order.Known]bool }
@@ -1510,6 +1521,13 @@ func _(now *cluster.BoxStatus) {
 	var _ *uint64 = &now.Lag
 	var _ *bool = &now.Behind
 	var _ *cluster.Told = &now.Vitals
+	var _ *envelope.Member = &now.Box
+	var _ *order.Standing = &now.Standing
+	var _ *uint64 = &now.Joined
+	var _ *uint64 = &now.Ended
+	var _ *uint32 = &now.Incarnation
+	var _ *uint64 = &now.Term
+	var _ **envelope.Continuation = &now.Old
 	_ = cluster.BoxStatus{Member: now.Member, Voter: now.Voter, Leads: now.Leads, Self: now.Self, Seats: now.Seats, Line: now.Line, Told: now.Told, Lag: now.Lag, Behind: now.Behind, Vitals: now.Vitals}
 }
 func _() { var _ func(cluster.BoxStatus) bool = cluster.BoxStatus.InReach }
@@ -1848,6 +1866,13 @@ func _(now *cluster.Token) { var _ *pki.Token = now }
 func _(now *cluster.Told) {
 	var _ *cluster.Vitals = &now.Vitals
 	var _ *time.Time = &now.At
+	var _ *uint64 = &now.Free
+	var _ *uint64 = &now.Total
+	var _ *uint64 = &now.Out
+	var _ *uint64 = &now.In
+	var _ *uint64 = &now.Applied
+	var _ *int64 = &now.Oldest
+	var _ *cluster.Upkeep = &now.Upkeep
 	_ = cluster.Told{Vitals: now.Vitals, At: now.At}
 }
 func _() { var _ map[cluster.Told]bool }
@@ -2927,6 +2952,9 @@ func _(now *api.Overview) {
 	var _ *int64 = &now.Yellow
 	var _ *int64 = &now.Red
 	var _ *[]api.WallPlace = &now.Places
+	var _ *int64 = &now.AsOf
+	var _ *[]string = &now.Silent
+	var _ *[]string = &now.Missing
 	_ = api.Overview{Of: now.Of, OfName: now.OfName, Now: now.Now, Day: now.Day, Cover: now.Cover, Sum: now.Sum, Yellow: now.Yellow, Red: now.Red, Places: now.Places}
 }
 func _(now *api.PaperRef) {
@@ -3050,6 +3078,33 @@ func _(now *api.Record) {
 	var _ *[]api.Present = &now.Presence
 	var _ **api.Erasure = &now.Erasure
 	var _ **api.Undoable = &now.Undo
+	var _ *string = &now.ID
+	var _ *string = &now.Kind
+	var _ *string = &now.KindTitle
+	var _ *string = &now.Number
+	var _ *string = &now.Title
+	var _ *string = &now.Heading
+	var _ *string = &now.Custodian
+	var _ *string = &now.CustodianName
+	var _ *string = &now.State
+	var _ *string = &now.StateTitle
+	var _ *string = &now.Tone
+	var _ *string = &now.Holder
+	var _ *string = &now.HolderName
+	var _ *string = &now.Village
+	var _ *string = &now.Urgency
+	var _ *string = &now.Type
+	var _ *string = &now.TypeText
+	var _ *int64 = &now.CreatedAt
+	var _ *int64 = &now.ChangedAt
+	var _ **api.Clock = &now.Clock
+	var _ *string = &now.Card
+	var _ *int64 = &now.Urged
+	var _ *int64 = &now.Returns
+	var _ *bool = &now.Mine
+	var _ *bool = &now.Unread
+	var _ *api.Badge = &now.Badge
+	var _ **api.NextStep = &now.Next
 	_ = api.Record{RecordRow: now.RecordRow, DefinitionVersion: now.DefinitionVersion, Reporter: now.Reporter, ReporterName: now.ReporterName, Sight: now.Sight, Version: now.Version, Fields: now.Fields, Timeline: now.Timeline, Clocks: now.Clocks, Actions: now.Actions, Files: now.Files, Documents: now.Documents, Dossier: now.Dossier, Assists: now.Assists, Copies: now.Copies, Cards: now.Cards, Asked: now.Asked, OfferedTo: now.OfferedTo, Links: now.Links, Children: now.Children, Parent: now.Parent, Aliases: now.Aliases, Papers: now.Papers, Suspended: now.Suspended, Dispatch: now.Dispatch, Presence: now.Presence, Erasure: now.Erasure, Undo: now.Undo}
 }
 func _(now *api.RecordPage) {
@@ -3098,6 +3153,33 @@ func _() { var _ map[api.Refused]bool }
 func _(now *api.Registered) {
 	var _ *api.RecordRow = &now.RecordRow
 	var _ *string = &now.Version
+	var _ *string = &now.ID
+	var _ *string = &now.Kind
+	var _ *string = &now.KindTitle
+	var _ *string = &now.Number
+	var _ *string = &now.Title
+	var _ *string = &now.Heading
+	var _ *string = &now.Custodian
+	var _ *string = &now.CustodianName
+	var _ *string = &now.State
+	var _ *string = &now.StateTitle
+	var _ *string = &now.Tone
+	var _ *string = &now.Holder
+	var _ *string = &now.HolderName
+	var _ *string = &now.Village
+	var _ *string = &now.Urgency
+	var _ *string = &now.Type
+	var _ *string = &now.TypeText
+	var _ *int64 = &now.CreatedAt
+	var _ *int64 = &now.ChangedAt
+	var _ **api.Clock = &now.Clock
+	var _ *string = &now.Card
+	var _ *int64 = &now.Urged
+	var _ *int64 = &now.Returns
+	var _ *bool = &now.Mine
+	var _ *bool = &now.Unread
+	var _ *api.Badge = &now.Badge
+	var _ **api.NextStep = &now.Next
 	_ = api.Registered{RecordRow: now.RecordRow, Version: now.Version}
 }
 func _() { var _ map[api.Registered]bool }
@@ -3119,6 +3201,10 @@ func _(now *api.Report) {
 	var _ **api.Cover = &now.Cover
 	var _ **api.Prevention = &now.Prevention
 	var _ *int = &now.Drift
+	var _ *string = &now.Month
+	var _ *string = &now.State
+	var _ *int64 = &now.SignedAt
+	var _ *string = &now.SignedBy
 	_ = api.Report{ReportMonth: now.ReportMonth, Title: now.Title, Organisation: now.Organisation, AsOf: now.AsOf, Record: now.Record, Version: now.Version, Hash: now.Hash, MayWrite: now.MayWrite, MaySign: now.MaySign, MayReopen: now.MayReopen, Columns: now.Columns, Places: now.Places, Types: now.Types, Sections: now.Sections, Cover: now.Cover, Prevention: now.Prevention, Drift: now.Drift}
 }
 func _(now *api.ReportColumn) {
@@ -3457,6 +3543,17 @@ func _(now *api.WallIncident) {
 	var _ *[]api.WallIncidentStep = &now.Steps
 	var _ *int64 = &now.Tasks
 	var _ *int64 = &now.Done
+	var _ *string = &now.ID
+	var _ *int64 = &now.At
+	var _ *string = &now.KindTitle
+	var _ *string = &now.TypeText
+	var _ *string = &now.Urgency
+	var _ *string = &now.Village
+	var _ *string = &now.VillageName
+	var _ *string = &now.StateTitle
+	var _ *string = &now.Tone
+	var _ *int64 = &now.Lng
+	var _ *int64 = &now.Lat
 	_ = api.WallIncident{WallEvent: now.WallEvent, HolderName: now.HolderName, Steps: now.Steps, Tasks: now.Tasks, Done: now.Done}
 }
 func _(now *api.WallIncidentStep) {
@@ -3563,6 +3660,9 @@ func _(now *api.WallSnapshot) {
 	var _ *int64 = &now.ToDecide
 	var _ *string = &now.Outline
 	var _ *string = &now.BaseMap
+	var _ *int64 = &now.AsOf
+	var _ *[]string = &now.Silent
+	var _ *[]string = &now.Missing
 	_ = api.WallSnapshot{Seq: now.Seq, ServerTime: now.ServerTime, Cover: now.Cover, Box: now.Box, Of: now.Of, OfName: now.OfName, Screen: now.Screen, Sections: now.Sections, Places: now.Places, Live: now.Live, Duty: now.Duty, Roster: now.Roster, Cards: now.Cards, Alarms: now.Alarms, AlarmsRaised: now.AlarmsRaised, AlarmsTaken: now.AlarmsTaken, Incident: now.Incident, Mediation: now.Mediation, ToDecide: now.ToDecide, Outline: now.Outline, BaseMap: now.BaseMap}
 }
 func _(now *api.WallToday) {
@@ -4773,12 +4873,20 @@ func _(now *catalog.Row) {
 	var _ *domain.Code = &now.Code
 	var _ *string = &now.Pinyin
 	var _ *string = &now.Initials
+	var _ *string = &now.Parent
+	var _ *string = &now.ZH
+	var _ *string = &now.EN
+	var _ *bool = &now.Hidden
+	var _ *domain.Text = &now.Note
 	_ = catalog.Row{Code: now.Code, Pinyin: now.Pinyin, Initials: now.Initials}
 }
 func _() { var _ map[catalog.Row]bool }
 func _() { var _ func(string) (string, string) = catalog.Spell }
 func _(now *catalog.Table) {
 	var _ *domain.Table = &now.Table
+	var _ *string = &now.ID
+	var _ *domain.Text = &now.Title
+	var _ *[]domain.Code = &now.Codes
 	_ = catalog.Table{Table: now.Table}
 }
 func _() { var _ func(*catalog.Table, string) (*domain.Code, bool) = (*catalog.Table).Code }
@@ -6044,6 +6152,8 @@ func _(now *service.Caller) {
 	var _ *string = &now.Key
 	var _ *string = &now.Lang
 	var _ *bool = &now.Away
+	var _ *envelope.RecordID = &now.User
+	var _ *[]domain.Grant = &now.Grants
 	_ = service.Caller{Subject: now.Subject, Key: now.Key, Lang: now.Lang, Away: now.Away}
 }
 func _(now service.Carriage) {
@@ -6383,6 +6493,10 @@ func _(now *service.JournalOptions) {
 	var _ *envelope.Position = &now.From
 	var _ *bool = &now.Whole
 	var _ *func(path string, groups int) = &now.Mended
+	var _ *string = &now.Dir
+	var _ *string = &now.History
+	var _ *string = &now.Mirror
+	var _ *envelope.Hash = &now.Origin
 	_ = service.JournalOptions{JournalFiles: now.JournalFiles, Incarnation: now.Incarnation, Sign: now.Sign, From: now.From, Whole: now.Whole, Mended: now.Mended}
 }
 func _(now service.Journals) {
@@ -6800,7 +6914,7 @@ func _(now *httpapi.Options) {
 }
 func _(now *httpapi.Param) {
 	var _ *string = &now.Name
-	_ = &now.Kind
+	shape1F844C2N1(&now.Kind)
 	var _ *int = &now.Max
 	var _ *[]string = &now.Enum
 	var _ *bool = &now.Required
@@ -7108,4 +7222,5 @@ func _() { var _ func() = lossyfs.Serve }
 func _() { var _ func(testing.TB) *lossyfs.FS = lossyfs.Start }
 
 // github.com/fengqiao/fengqiao/packaging/histories
-func _() { var _ func(func(seed uint64)) int = histories.Run }
+func _()                         { var _ func(func(seed uint64)) int = histories.Run }
+func shape1F844C2N1[T1 any](*T1) {}
