@@ -67,11 +67,12 @@ var doors = map[string][]string{
 	"node/seal":            {"cluster/envelope"},
 	"node/identity":        {"cluster/envelope", "cluster/envelope/disk", "node/seal"},
 	"node/store":           {"cluster/envelope", "cluster/envelope/disk", "node/domain"},
-	"packaging/lossyfs":    {}, // loses unsynced writes; tests alone mount it
-	"packaging/histories":  {}, // runs the simulations of tests
-	"packaging/licences":   {}, // lists whose work a release holds
-	"packaging/test/ports": {}, // where tests may listen
-	"packaging/released":   {}, // finds the release in the field; tests hold today's code against it
+	"packaging/lossyfs":    {},                       // loses unsynced writes; tests alone mount it
+	"packaging/histories":  {"packaging/test/scale"}, // runs the simulations of tests
+	"packaging/licences":   {},                       // lists whose work a release holds
+	"packaging/test/ports": {},                       // where tests may listen
+	"packaging/test/scale": {},                       // sizes and seeds of tests
+	"packaging/released":   {},                       // finds the release in the field; tests hold today's code against it
 	"node/audit":           {"cluster/envelope", "cluster/envelope/disk", "cluster/envelope/frame"},
 	"node/certs":           {},
 	"node/service": {
@@ -117,6 +118,7 @@ var doors = map[string][]string{
 		"node/store",
 	},
 
+	"packaging/released/program": {"packaging/released"}, // builds a release
 	"packaging/released/surface": {"packaging/released"}, // writes down what a release exports
 
 	"cmd/fengqiao": {"*"},
@@ -140,7 +142,7 @@ var layers = []string{
 	"errs", "health", "records", "pdf",
 	"countylink diskspace figure media passwords printing thumbnail timesource wire",
 	"muster window",
-	"policy sessions", "route", "ledger", "lookup", "custody", "files", "matter", "tally", "view", "door rounds", "feature",
+	"policy sessions", "route", "ledger", "lookup", "custody", "files", "matter", "tally", "view", "door rounds", "feature", "fixture",
 }
 
 // ground are the packages of node that every layer may use.

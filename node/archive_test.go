@@ -114,6 +114,7 @@ func TestCountyReadsWhatTownshipsFiled(t *testing.T) {
 // TestFaultLargeArchive: 5,000 filed cases are all found at the county. It says how long a
 // search takes there and at home.
 func TestFaultLargeArchive(t *testing.T) {
+	t.Parallel()
 	if os.Getenv("FENGQIAO_FAULTS") != "full" {
 		t.Skip("part of make faults")
 	}

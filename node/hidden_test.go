@@ -4,10 +4,8 @@ import (
 	"encoding/json"
 	"errors"
 	"math/rand/v2"
-	"os"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -16,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/packaging/test/scale"
 )
 
 // Words of which texts are made. No heading holds one.
@@ -328,18 +327,11 @@ func difference(a, b string) string {
 // what it was, to the letter: hits, their order, counts, facets, what may
 // have been meant, similar matters and why.
 func TestWhatIsHiddenDoesNotExist(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("takes minutes with the race detector")
 	}
-	seed := uint64(time.Now().UnixNano())
-	if s := os.Getenv("FENGQIAO_SEED"); s != "" {
-		var err error
-		if seed, err = strconv.ParseUint(s, 10, 64); err != nil {
-			t.Fatal(err)
-		}
-	}
-	t.Logf("FENGQIAO_SEED=%d", seed)
-	c := &crowd{town: newTown(t), Rand: rand.New(rand.NewPCG(seed, 23))}
+	c := &crowd{town: newTown(t), Rand: scale.Rand(t)}
 	for range 240 {
 		c.write()
 	}

@@ -16,6 +16,7 @@ var invariantTest = regexp.MustCompile(`(?m)^func Test(I\d\d)\w*\(`)
 // named after it, and stands in the table with the fault that it was seen to
 // find.
 func TestInvariants(t *testing.T) {
+	t.Parallel()
 	design, err := os.ReadFile("../cluster/DESIGN.md")
 	if err != nil {
 		t.Fatal(err)

@@ -13,7 +13,7 @@ import (
 func TestLevelComesIntoForceInACounty(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
-	county, a := newOlderBox(t, countyCode), newOlderBox(t, townA)
+	county, a := newCountyBoxAt(t, countyCode, 1), newCountyBoxAt(t, townA, 1)
 	federate(t, county, a)
 	converge(t, time.Minute, county, a)
 	there, err := a.County().Status("zh")
@@ -34,5 +34,22 @@ func TestLevelComesIntoForceInACounty(t *testing.T) {
 	everybodyKnows(t, []*domain.Record{before, after}, county, a)
 	if here, err = county.County().Status("zh"); err != nil || here.Level != 2 || here.NextLevel != 0 {
 		t.Errorf("%+v, %v", here, err)
+	}
+}
+
+// TestCountyStaysAtLevelTwo: boxes that were set up at the level of de1ca4a5 keep it
+// when they form a county and restart, whichever level today's code knows.
+func TestCountyStaysAtLevelTwo(t *testing.T) {
+	t.Parallel()
+	county, a := newCountyBoxAt(t, countyCode, 2), newCountyBoxAt(t, townA, 2)
+	federate(t, county, a)
+	converge(t, time.Minute, county, a)
+	a.stop(t)
+	a.start(t)
+	report := a.report(t, "二级规则")
+	converge(t, time.Minute, county, a)
+	everybodyKnows(t, []*domain.Record{report}, county, a)
+	if here, there := county.Box.Level(), a.Box.Level(); here != 2 || there != 2 {
+		t.Errorf("the county is at level %d and the township at %d", here, there)
 	}
 }

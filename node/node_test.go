@@ -22,6 +22,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/certs"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -40,37 +41,16 @@ func founded(t testing.TB, dir string) (*node.Node, service.Caller, string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	f := service.Founding{Code: n.Box.SetupCode(), Organisation: township, Name: "枫桥镇", Recipient: key.Recipient().String()}
-	for _, role := range []string{domain.RoleSystemAdmin, domain.RoleSecurityAdmin, domain.RoleAuditAdmin} {
-		f.Admins = append(
-			f.Admins,
-			service.NewAccount{
-				Username: role,
-				Name:     "管理员",
-				Password: "correct-horse-9",
-				Grants:   []domain.Grant{{Role: role, Organisation: township}},
-			},
-		)
-	}
-	if _, err := n.Box.Found(t.Context(), f); err != nil {
-		t.Fatal(err)
-	}
-	g := domain.Grant{Role: domain.RoleDutyOfficer, Organisation: township}
-	r, _, err := n.Box.CreateAccount(
-		t.Context(),
-		n.Box.Technician(),
-		service.NewAccount{Username: "duty", Name: "值班", Grants: []domain.Grant{g}},
-	)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return n, service.Caller{Subject: domain.Subject{User: r.ID, Grants: []domain.Grant{g}}, Lang: "zh"}, key.String()
+	people := fixture.Found(t, n.Box, fixture.Spec{Organisation: township, Name: "枫桥镇", Recipient: key.Recipient().String(),
+		Accounts: map[string]service.NewAccount{"duty": fixture.Account("duty", "值班", domain.RoleDutyOfficer, township)}})
+	return n, people["duty"], key.String()
 }
 
 // TestRestoreWithSheetAndStickAlone: an equal box under a new incarnation,
 // every sealed value and attachment readable, and it goes on working. The
 // archive is made while people write.
 func TestRestoreWithSheetAndStickAlone(t *testing.T) {
+	t.Parallel()
 	dir, stick := filepath.Join(t.TempDir(), "box"), t.TempDir()
 	n, duty, secret := founded(t, dir)
 	in := service.Input{Fields: map[string]any{"title": "封存也能读", "type": "01", "people/0/name": "王小明"}}

@@ -14,6 +14,7 @@ import (
 // TestPlainIsSentOn: whoever types the address without https:// arrives, with
 // whatever they sent, also while others hold a line and say nothing.
 func TestPlainIsSentOn(t *testing.T) {
+	t.Parallel()
 	s := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		body, err := io.ReadAll(r.Body)
 		fmt.Fprint(w, r.Proto, " ", r.Host, r.URL.RequestURI(), " ", string(body), err)

@@ -13,6 +13,7 @@ import (
 // beyond, are kept, found one character at a time, masked by character, sorted
 // by their sound, and printed.
 func TestRareCharacters(t *testing.T) {
+	t.Parallel()
 	w := newTown(t)
 	box, duty := w.node.Box, w.people["duty"]
 	r := w.report(

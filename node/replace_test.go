@@ -117,14 +117,18 @@ func TestDeadBoxIsReplaced(t *testing.T) {
 	everybodyKnows(t, []*domain.Record{before, after}, county, fresh)
 
 	// Its store is made anew, as an upgrade may do it: from the inherited keys and
-	// the county's order, with nothing agreed on alone.
+	// the county's order, with nothing agreed on alone. Work that the county has
+	// not heard of yet reaches it when the line is back.
+	fresh.line.set(true)
+	unsent := fresh.report(t, "断线时上报的")
 	fresh.stop(t)
 	if err := os.Remove(filepath.Join(fresh.dir, "store.db")); err != nil {
 		t.Fatal(err)
 	}
 	fresh.start(t)
+	fresh.line.set(false)
 	converge(t, time.Minute, county, fresh)
-	everybodyKnows(t, []*domain.Record{before, after}, county, fresh)
+	everybodyKnows(t, []*domain.Record{before, after, unsent}, county, fresh)
 
 	// The old box was not dead. It says on every page that another took its
 	// place, and one command brings its work to that one.

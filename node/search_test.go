@@ -16,6 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 	"github.com/fengqiao/fengqiao/node/store"
 )
@@ -41,7 +42,7 @@ type town struct {
 func newTown(t *testing.T) *town {
 	t.Helper()
 	w := &town{t: t}
-	w.dir, w.people = cast(t, "town", func(dir string) map[string]service.Caller { return foundTown(t, dir) })
+	w.dir, w.people = fixture.Clone(t, "town", func(dir string) fixture.People { return foundTown(t, dir) })
 	var err error
 	if w.node, err = node.New(node.Options{Dir: w.dir, Clock: &w.clock}); err != nil {
 		t.Fatal(err)
@@ -150,6 +151,7 @@ func found(out api.SearchResult) []string {
 // and facets are those records that hold the word in a class of text that
 // the person may read there, as the record page itself decides.
 func TestSearchShowsWhatIsSeen(t *testing.T) {
+	t.Parallel()
 	w := newTown(t)
 	person := map[string]any{"people/0/name": "王小明", "people/0/phone": phone, "people/0/idcard": idcard}
 	event := func(title, village string, more map[string]any) map[string]any {
@@ -288,6 +290,7 @@ func noTraceOf(t *testing.T, dir string, secrets ...string) {
 // TestSearchFollows: what was answered is found at once, a change moves it,
 // and what is erased or restricted is gone at once, from counts as well.
 func TestSearchFollows(t *testing.T) {
+	t.Parallel()
 	w := newTown(t)
 	r := w.report("duty", "event", map[string]any{"title": "河道垃圾", "type": "01", "village": villageA, "content": "桥下堆放"})
 	time.Sleep(2 * time.Millisecond) // a later time of creation
@@ -351,6 +354,7 @@ func (w *town) step(who string, id envelope.RecordID, step string, in service.In
 // what it says, and nobody else does; numbers of persons are found in full
 // and not shown. Of an erased record no text is left.
 func TestSearchOfAttachments(t *testing.T) {
+	t.Parallel()
 	w := newTown(t)
 	r := w.report("cadre", "event", map[string]any{"title": "路灯", "type": "01", "village": villageA})
 	gbk, err := simplifiedchinese.GBK.NewEncoder().String("当事人称屋檐滴水多年，联系电话" + phone + "。")
@@ -417,6 +421,7 @@ func TestSearchOfAttachments(t *testing.T) {
 // TestRenamedVillageIsFound by its new name soon, by the former one still,
 // and nothing else is touched.
 func TestRenamedVillageIsFound(t *testing.T) {
+	t.Parallel()
 	w := newTown(t)
 	here := w.report("cadre", "event", map[string]any{"title": "路灯", "type": "01", "village": villageA})
 	w.report("other cadre", "event", map[string]any{"title": "路灯", "type": "01", "village": villageB})
@@ -450,6 +455,7 @@ func TestRenamedVillageIsFound(t *testing.T) {
 // resemble it are listed with what they share and how they ended, examples of
 // its type and guidance on it; to those alone who may read them.
 func TestSimilarCases(t *testing.T) {
+	t.Parallel()
 	w := newTown(t)
 	about := func(facts string) map[string]any {
 		return map[string]any{
@@ -525,6 +531,7 @@ func TestSimilarCases(t *testing.T) {
 // TestSearchOfImports: imported rows are found once their job is done, and
 // not after it was undone.
 func TestSearchOfImports(t *testing.T) {
+	t.Parallel()
 	w := newTown(t)
 	duty := w.people["duty"]
 	job, err := w.node.Box.BeginImport(
@@ -562,6 +569,7 @@ func TestSearchOfImports(t *testing.T) {
 // TestSearchCountsManyHits: beyond the hits that are judged one by one,
 // totals and facets come from the index and are as exact.
 func TestSearchCountsManyHits(t *testing.T) {
+	t.Parallel()
 	w := newTown(t)
 	const each = 230
 	for i := range each {
@@ -599,6 +607,7 @@ func TestSearchCountsManyHits(t *testing.T) {
 
 // TestSearchLimits: every limit is told with a sentence.
 func TestSearchLimits(t *testing.T) {
+	t.Parallel()
 	w := newTown(t)
 	for name, q := range map[string]service.SearchQuery{
 		"long": {Text: strings.Repeat("长", 101)}, "words": {Text: "一 二 三 四 五 六 七 八 九"}, "deep": {Text: "一", Offset: 1001},
@@ -624,6 +633,7 @@ func TestSearchLimits(t *testing.T) {
 // TestSearchRebuilds: the index is thrown away and lost, and comes back by
 // itself; meanwhile the answer says how far it is.
 func TestSearchRebuilds(t *testing.T) {
+	t.Parallel()
 	w := newTown(t)
 	for i := range 30 {
 		w.report("duty", "event", map[string]any{"title": fmt.Sprintf("路灯不亮%d", i), "type": "01", "village": villageA})
@@ -684,6 +694,7 @@ func TestSearchRebuilds(t *testing.T) {
 // TestSimilar: earlier matters of the same person and likely duplicates,
 // to those alone who may know of them.
 func TestSimilar(t *testing.T) {
+	t.Parallel()
 	w := newTown(t)
 	draft := map[string]any{"title": "村口路灯不亮了", "type": "01", "village": villageA, "people/0/name": "王小明", "people/0/phone": phone}
 	first := w.report(
@@ -767,6 +778,7 @@ func TestSimilar(t *testing.T) {
 // TestSameInOtherWords: a call about what another person has told rings while it
 // is typed, and one about another bridge does not.
 func TestSameInOtherWords(t *testing.T) {
+	t.Parallel()
 	w := newTown(t)
 	draft := func(title, village, urgency string) api.Similar {
 		t.Helper()
@@ -836,6 +848,7 @@ func TestSameInOtherWords(t *testing.T) {
 // TestMediatorBearsAPartysName: however the name is written, for a member of the
 // committee too, and not for a part of a name.
 func TestMediatorBearsAPartysName(t *testing.T) {
+	t.Parallel()
 	w := newTown(t)
 	hire := func(username, name, org string) string {
 		t.Helper()

@@ -306,6 +306,7 @@ func TestMergedAndAdded(t *testing.T) {
 // TestFaultManyReports: a whole county reports at once, with pictures and from lines
 // that send some forms twice. None is lost, none is doubled, and officers work on.
 func TestFaultManyReports(t *testing.T) {
+	t.Parallel()
 	many, picture := 40, jpegOf(t, 20<<10)
 	if os.Getenv("FENGQIAO_FAULTS") == "full" {
 		many, picture = 10_000, jpegOf(t, 300<<10)

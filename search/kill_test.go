@@ -4,12 +4,13 @@ import (
 	"bufio"
 	"context"
 	"fmt"
-	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"testing"
 	"time"
+
+	"github.com/fengqiao/fengqiao/packaging/test/scale"
 )
 
 // rounds is a source of many changes on few documents: change i gives
@@ -52,6 +53,7 @@ func TestKilledChild(t *testing.T) {
 // place in the index and the documents in it agree, and following goes on
 // from there.
 func TestKillLosesNothing(t *testing.T) {
+	random := scale.Rand(t)
 	dir := filepath.Join(t.TempDir(), "index")
 	last := uint64(0)
 	for range cases(t, 20) {
@@ -66,7 +68,7 @@ func TestKillLosesNothing(t *testing.T) {
 		}
 		for lines := bufio.NewScanner(out); lines.Scan() && lines.Text() != "open"; {
 		}
-		time.Sleep(time.Duration(20+rand.IntN(200)) * time.Millisecond)
+		time.Sleep(time.Duration(20+random.IntN(200)) * time.Millisecond)
 		if err := child.Process.Kill(); err != nil {
 			t.Fatal(err)
 		}

@@ -19,6 +19,7 @@ import (
 	"flag"
 
 	"github.com/fengqiao/fengqiao/cluster/pki"
+	"github.com/fengqiao/fengqiao/packaging/test/scale"
 )
 
 var update = flag.Bool("update", false, "write golden files that are missing")
@@ -292,6 +293,7 @@ func TestNothingBeginsOnAnEndedConnection(t *testing.T) {
 // comes back within the time of a burst or two, and the transfer gets what
 // it is allowed.
 func TestBulkLeavesTheLineToHeartbeats(t *testing.T) {
+	random := scale.Rand(t)
 	for _, line := range []shape{
 		{rate: 1_000_000 / 8, delay: 25 * time.Millisecond, buffer: 256 << 10},
 		{rate: 20_000_000 / 8, delay: 25 * time.Millisecond, buffer: 256 << 10},
@@ -328,7 +330,7 @@ func TestBulkLeavesTheLineToHeartbeats(t *testing.T) {
 				_, err = io.ReadFull(heartbeat, b)
 				noError(t, err)
 				worst = max(worst, time.Since(sent)-2*line.delay)
-				time.Sleep(500*time.Millisecond + rand.N(100*time.Millisecond))
+				time.Sleep(500*time.Millisecond + time.Duration(random.IntN(100))*time.Millisecond)
 			}
 			share := float64(wi.carried.Load()-before) / time.Since(start).Seconds() / float64(line.rate)
 			t.Logf("%d bytes/s: a heartbeat waited at most %s, bulk took %.0f %%", line.rate, worst, 100*share)

@@ -18,6 +18,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope/frame"
+	"github.com/fengqiao/fengqiao/packaging/test/scale"
 )
 
 const server = "box-1/7f3a"
@@ -559,6 +560,7 @@ func TestLostSegmentIsMissed(t *testing.T) {
 // TestDamageIsFoundAndNamed flips bits in all that was written: every entry
 // and promise reads as it was, or is an error. In an entry the error names it.
 func TestDamageIsFoundAndNamed(t *testing.T) {
+	random := scale.Rand(t)
 	s, path := fresh(t, Options{})
 	logs := entries(1, 40, 3, 150)
 	for at := 0; at < len(logs); at += 4 {
@@ -612,7 +614,7 @@ func TestDamageIsFoundAndNamed(t *testing.T) {
 		}
 	}
 	for _, w := range logs { // the last append too, which a crash could have cut
-		if got, _ := flip(path, file, int64(bytes.Index(whole, w.Data)+rand.IntN(len(w.Data)))); len(got) != 1 || got[0] != w.Index {
+		if got, _ := flip(path, file, int64(bytes.Index(whole, w.Data)+random.IntN(len(w.Data)))); len(got) != 1 || got[0] != w.Index {
 			t.Errorf("damage at entry %d is named %v", w.Index, got)
 		}
 		restore()

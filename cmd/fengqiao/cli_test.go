@@ -10,7 +10,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"net"
 	"net/http"
 	"os"
@@ -27,6 +26,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/control"
 	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/packaging/test/scale"
 )
 
 // asProgram makes the test binary the program itself, so that these tests
@@ -474,6 +474,7 @@ func TestProgramKilledInAnImport(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes minutes with the race detector")
 	}
+	random := scale.Rand(t)
 	const rows = 3000
 	dir, s, _ := newBox(t, file(t, "d.csv", divisionsCSV))
 	mustTool(t, "import", "people", "--data", dir, file(t, "p.csv", "登录名,姓名,角色,单位\nduty01,赵值班,值班员,枫桥镇\n"))
@@ -494,7 +495,7 @@ func TestProgramKilledInAnImport(t *testing.T) {
 			strings.NewReader(b.String()), new(api.Import))
 	}()
 	<-writing
-	time.Sleep(time.Duration(rand.IntN(300)) * time.Millisecond)
+	time.Sleep(time.Duration(random.IntN(300)) * time.Millisecond)
 	s.stop(syscall.SIGKILL)
 	t.Logf("the import ended with %v", <-ended)
 	count := func() int { return bytes.Count(exported(t, dir)["06-event.csv"], []byte("\n")) - 1 }

@@ -33,6 +33,7 @@ type doorway struct {
 
 // TestDoor has one box for all that comes and goes by the door for machines.
 func TestDoor(t *testing.T) {
+	t.Parallel()
 	onOneBox(t, []doorPart{
 		{"keys", doorway.keys}, {"sensors", doorway.sensors}, {"flood", doorway.flood}, {"silence", doorway.silence},
 		{"tickets", doorway.tickets}, {"files", doorway.ticketFiles}, {"petitions", doorway.petitions}, {"folder", doorway.folder},

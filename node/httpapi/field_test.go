@@ -16,6 +16,7 @@ import (
 
 // TestField has one box for those who work on foot, and the wall that shows them.
 func TestField(t *testing.T) {
+	t.Parallel()
 	onOneBox(t, []doorPart{
 		{"rounds", doorway.rounds}, {"late", doorway.lateRound}, {"along", doorway.along}, {"pictures", doorway.pictures},
 		{"pairing", doorway.pairing}, {"outlook", doorway.outlook}, {"layouts", doorway.layoutsBack},

@@ -178,6 +178,7 @@ func permittedRole(route string) string {
 // no client would send. Nothing is answered by a failure of the box.
 func TestNoBodyBreaksARoute(t *testing.T) {
 	w := theWorld(t)
+	schemaOf := w.bodySchemas()
 	long := strings.Repeat("长", 200_000)
 	bodies := map[string]string{
 		"nothing": "", "binary": "\x00\xff\xfe\x80\x01\x02", "UTF-16": "\xff\xfea\x00b\x00", "null": "null", "a number": "7",
@@ -205,13 +206,12 @@ func TestNoBodyBreaksARoute(t *testing.T) {
 				}
 			}
 		}
-		w.mistyped(route, method, path, role)
+		w.mistyped(route, method, path, role, schemaOf(route))
 	}
 }
 
 // mistyped sends every property of the described body with every other type.
-func (w *world) mistyped(route, method, path, role string) {
-	schema := w.schemaOf(route)
+func (w *world) mistyped(route, method, path, role string, schema map[string]any) {
 	address := strings.NewReplacer(":id", w.objects["the village's event"].id, ":step", "note").Replace(path)
 	for name := range schema {
 		for _, v := range []any{nil, 0, -1, 1.5, 1 << 52, true, "", "x", strings.Repeat("长", 5000), []any{}, []any{nil}, []any{1, "x"},
@@ -261,10 +261,9 @@ func (w *world) mistyped(route, method, path, role string) {
 	}
 }
 
-// schemaOf gives the properties of a route's described body.
-func (w *world) schemaOf(route string) map[string]any {
+// bodySchemas reads the served document once, and returns a function that gives the properties of a route's body.
+func (w *world) bodySchemas() func(route string) map[string]any {
 	w.Helper()
-	method, path, _ := strings.Cut(route, " ")
 	var doc struct {
 		Paths map[string]map[string]struct {
 			RequestBody struct {
@@ -289,14 +288,17 @@ func (w *world) schemaOf(route string) map[string]any {
 	if err := json.NewDecoder(res.Body).Decode(&doc); err != nil {
 		w.Fatal(err)
 	}
-	parts := strings.Split(path, "/")
-	for i, p := range parts {
-		if strings.HasPrefix(p, ":") {
-			parts[i] = "{" + p[1:] + "}"
+	return func(route string) map[string]any {
+		method, path, _ := strings.Cut(route, " ")
+		parts := strings.Split(path, "/")
+		for i, p := range parts {
+			if strings.HasPrefix(p, ":") {
+				parts[i] = "{" + p[1:] + "}"
+			}
 		}
+		content := doc.Paths[strings.Join(parts, "/")][strings.ToLower(method)].RequestBody.Content["application/json"]
+		return doc.Components.Schemas[strings.TrimPrefix(content.Schema.Ref, "#/components/schemas/")].Properties
 	}
-	content := doc.Paths[strings.Join(parts, "/")][strings.ToLower(method)].RequestBody.Content["application/json"]
-	return doc.Components.Schemas[strings.TrimPrefix(content.Schema.Ref, "#/components/schemas/")].Properties
 }
 
 // TestLargeUploadIsRefusedUnread: 200 MB are refused by their length, and

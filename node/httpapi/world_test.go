@@ -22,6 +22,7 @@ import (
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -36,7 +37,7 @@ const (
 	station2  = township + "-S02"
 	committee = township + "-C01"
 	second    = township + "-C02"
-	password  = "correct-horse-9"
+	password  = fixture.Password
 )
 
 // The roles, each held by one person of the same name.
@@ -153,65 +154,19 @@ func makeWorldAt(t *testing.T, dir string, clock service.Clock) *world {
 	must(err)
 	w := &world{T: t, node: n, clients: map[string]*client{}, objects: map[string]*object{}}
 	w.server = httptest.NewServer(n.Handler())
-	ctx := context.Background()
-	_, err = n.Box.ImportDivisions(ctx, []service.Division{
-		{Code: county, Name: "诸暨市", Level: domain.LevelCounty},
-		{
-			Code:   township,
-			Name:   "枫桥镇",
-			Level:  domain.LevelTownship,
-			Parent: county,
-			Abbr:   "枫",
-		}, {Code: far, Name: "店口镇", Level: domain.LevelTownship, Parent: county, Abbr: "店"},
-		{
-			Code:   village,
-			Name:   "枫源村",
-			Level:  domain.LevelVillage,
-			Parent: township,
-		}, {Code: village2, Name: "枫溪村", Level: domain.LevelVillage, Parent: township},
+	fixture.Found(t, n.Box, fixture.Spec{Organisation: township, Divisions: fixture.Divisions([]service.Division{
+		{Code: village, Name: "枫源村", Level: domain.LevelVillage, Parent: township},
+		{Code: village2, Name: "枫溪村", Level: domain.LevelVillage, Parent: township},
 		{Code: grid, Name: "枫源第一网格", Level: domain.LevelGrid, Parent: village},
-		{
-			Code:   station,
-			Name:   "执法队",
-			Level:  domain.LevelStation,
-			Parent: township,
-		}, {Code: station2, Name: "民政办", Level: domain.LevelStation, Parent: township},
-		{
-			Code:   committee,
-			Name:   "枫桥镇调委会",
-			Level:  domain.LevelCommittee,
-			Parent: township,
-			Abbr:   "枫",
-		}, {Code: second, Name: "医疗纠纷调委会", Level: domain.LevelCommittee, Parent: township, Abbr: "医"},
-	})
-	must(err)
-	f := service.Founding{Code: n.Box.SetupCode(), Organisation: township, Recipient: "r"}
-	for _, role := range admins {
-		f.Admins = append(
-			f.Admins,
-			service.NewAccount{
-				Username: role,
-				Name:     "管理员",
-				Password: password,
-				Grants:   []domain.Grant{{Role: role, Organisation: township}},
-			},
-		)
-	}
-	_, err = n.Box.Found(ctx, f)
-	must(err)
+		{Code: station, Name: "执法队", Level: domain.LevelStation, Parent: township},
+		{Code: station2, Name: "民政办", Level: domain.LevelStation, Parent: township},
+		{Code: committee, Name: "枫桥镇调委会", Level: domain.LevelCommittee, Parent: township, Abbr: "枫"},
+		{Code: second, Name: "医疗纠纷调委会", Level: domain.LevelCommittee, Parent: township, Abbr: "医"},
+	}...)})
 	for _, p := range people {
-		r, _, err := n.Box.CreateAccount(
-			ctx,
-			n.Box.Technician(),
-			service.NewAccount{
-				Username: p.name,
-				Name:     "测试人员",
-				Password: password,
-				Grants:   []domain.Grant{{Role: p.role, Organisation: p.org}},
-			},
-		)
-		must(err)
-		must(n.Box.KeepPassword(ctx, r.ID))
+		account := fixture.Account(p.name, "测试人员", p.role, p.org)
+		account.Password = password
+		must(n.Box.KeepPassword(t.Context(), fixture.Hire(t, n.Box, account).User))
 		w.signIn(p.name)
 	}
 	for _, role := range admins {

@@ -41,6 +41,7 @@ func (b *testBox) signIn(name, secret, browser, device string) *sessions.Session
 
 // TestPeopleSeeWhereTheyAreSignedIn, and end what they do not know.
 func TestPeopleSeeWhereTheyAreSignedIn(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	secret := b.password("duty01")
 	here, phone := b.signIn("duty01", secret, "Edge · Windows", ""), b.signIn("duty01", secret, "微信 WeChat · Android", "")
@@ -86,6 +87,7 @@ func TestPeopleSeeWhereTheyAreSignedIn(t *testing.T) {
 
 // TestSessionOfTheReleaseBefore: it names no browser, and can be ended too.
 func TestSessionOfTheReleaseBefore(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	here := b.signIn("duty01", b.password("duty01"), "Edge", "")
 	until := time.Now().Add(time.Hour)
@@ -105,6 +107,7 @@ func TestSessionOfTheReleaseBefore(t *testing.T) {
 }
 
 func TestBrowsersHaveNames(t *testing.T) {
+	t.Parallel()
 	for agent, want := range map[string]string{
 		"Mozilla/5.0 (Windows NT 10.0; Win64; x64) AppleWebKit/537.36 (KHTML, " +
 			"like Gecko) Chrome/120.0 Safari/537.36 Edg/120.0": "Edge · Windows",

@@ -72,6 +72,7 @@ func (b *testBox) who(name string) string { return b.people[name].User.String() 
 
 // TestAccusationGoesToNobodyAccused: who knows of one once it is taken down.
 func TestAccusationGoesToNobodyAccused(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.hire("petition", domain.RolePetitionOfficer, township)
 	b.hire("petition2", domain.RolePetitionOfficer, township)
@@ -106,6 +107,7 @@ func TestAccusationGoesToNobodyAccused(t *testing.T) {
 // TestNobodyIsNamedBeforeTheAccused: programs of the first release do not ask
 // who is accused. Their steps are taken, and bring the matter to nobody.
 func TestNobodyIsNamedBeforeTheAccused(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.hire("petition", domain.RolePetitionOfficer, township)
 	r, err := b.accuse("petition", "petition", nil, nil)
@@ -146,6 +148,7 @@ func refusedFor(err error, path string) bool {
 
 // TestNobodyHandsAnAccusationToTheAccused: whatever the step.
 func TestNobodyHandsAnAccusationToTheAccused(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	b.hire("petition", domain.RolePetitionOfficer, township)
@@ -215,6 +218,7 @@ func TestNobodyHandsAnAccusationToTheAccused(t *testing.T) {
 
 // TestAccusationHasSomebody: it is not lost with those who may know of it.
 func TestAccusationHasSomebody(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	b.hire("petition", domain.RolePetitionOfficer, township)
@@ -284,6 +288,7 @@ func TestAccusationHasSomebody(t *testing.T) {
 // TestOldAccusationsAreForThoseWhoKnowThem: what an earlier version of a kind
 // made comes under the one in force, and stays with those who work on it.
 func TestOldAccusationsAreForThoseWhoKnowThem(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	b.hire("petition", domain.RolePetitionOfficer, township)
@@ -353,6 +358,7 @@ func forwarded(level, note string) matter.Input {
 // discipline inspection above it; who knew of the matter reads it afterwards, and
 // nobody else.
 func TestAccusationGoesPastTheAccused(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.hire("petition", domain.RolePetitionOfficer, township)
 	for name, c := range map[string]struct {
@@ -387,6 +393,7 @@ func TestAccusationGoesPastTheAccused(t *testing.T) {
 
 // TestConflictsAreSaid: while somebody writes, in the types that JSON brings.
 func TestConflictsAreSaid(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.hire("petition", domain.RolePetitionOfficer, township)
 	ctx := context.Background()
@@ -410,6 +417,7 @@ func TestConflictsAreSaid(t *testing.T) {
 
 // TestAccusationLeavesNoTrace: the accused reads figures, numbers and alarms too.
 func TestAccusationLeavesNoTrace(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	b.hire("petition", domain.RolePetitionOfficer, township)

@@ -12,6 +12,7 @@ import (
 // TestAcknowledgedIsNobodysWork: an emergency that somebody clicked away rings
 // again when nobody took it up, and calls the second person anew.
 func TestAcknowledgedIsNobodysWork(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.emergency()
 	ring, err := b.Record(matter.Alarm{Reason: "emergency", Record: r.ID}.ID())
@@ -43,6 +44,7 @@ func TestAcknowledgedIsNobodysWork(t *testing.T) {
 
 // TestSilentCrewRings: like an emergency, also after somebody clicked it away.
 func TestSilentCrewRings(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.emergency()
 	b.clock.advance(time.Minute)

@@ -10,6 +10,7 @@ import (
 // TestWordsStandAboveTheMatter: whoever has a matter reads first why it came, who
 // urges and why it came back, until they have answered; nobody else does.
 func TestWordsStandAboveTheMatter(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	to := func(note string) matter.Input {
 		return matter.Input{Inputs: map[string]any{"to": township + "-S01"}, Note: note}

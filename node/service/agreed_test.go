@@ -37,6 +37,7 @@ func (l *countyLog) Say(context.Context, envelope.Control) error { return nil }
 // and roles over the county count when the county has agreed, or not at all;
 // what is a township's own needs nobody.
 func TestI14CountyAgreesOnWhatHoldsForAll(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, b := federation(t)
 	log := &countyLog{county: c}
 	countyBox.ConnectLog(log)
@@ -100,6 +101,7 @@ func TestI14CountyAgreesOnWhatHoldsForAll(t *testing.T) {
 // and what did not hold at its place, because somebody was before it or a
 // recovery lost it, stands before who may decide anew.
 func TestDecisionWithoutEffectIsShown(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, b := federation(t)
 	r := c.offered(a, other)
 	recall := matter.Input{Inputs: map[string]any{"to": other}, Note: "请邻镇办"}

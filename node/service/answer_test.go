@@ -11,6 +11,7 @@ import (
 // TestTheCountyUrgesAndIsAnswered: what the county asks rings in the township and
 // stands on the leak; the answer lets the county's officer read what was done.
 func TestTheCountyUrgesAndIsAnswered(t *testing.T) {
+	t.Parallel()
 	c, top, a, _ := federation(t)
 	ctx := context.Background()
 	leak := a.reportHere("水渠盖板缺失")

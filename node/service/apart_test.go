@@ -17,6 +17,7 @@ import (
 // an account and made one whose name somebody else got there. The first stays
 // out and the second is not lost, until the security administrator decides.
 func TestAccountsKeptApart(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := federation(t)
 	ctx, from := context.Background(), people.Origin{Address: "10.0.0.1"}
 	grants := []domain.Grant{{Role: domain.RoleDutyOfficer, Organisation: township}}
@@ -107,6 +108,7 @@ func TestAccountsKeptApart(t *testing.T) {
 
 // TestLastAdministratorOfAHouse: those of other tenants do not take their place.
 func TestLastAdministratorOfAHouse(t *testing.T) {
+	t.Parallel()
 	_, _, a, _ := federation(t)
 	auditor, _ := a.AccountByName(domain.RoleAuditAdmin)
 	var wrong *errs.InputError

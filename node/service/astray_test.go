@@ -78,6 +78,7 @@ func (c *county) unheard(countyBox, a *testBox, force bool) *domain.Record {
 // township added before it heard that its matter was gone. It stands before
 // whoever has the matter, with its words, and before those who wrote it.
 func TestWordsThatWentAstray(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, b := federation(t)
 	for _, force := range []bool{true, false} {
 		r := c.unheard(countyBox, a, force)
@@ -139,6 +140,7 @@ func TestWordsThatWentAstray(t *testing.T) {
 // TestFileThatWentAstray: what was attached without effect lies on two disks, and
 // whoever decides on it reads it first. Once it is left, nothing waits for it.
 func TestFileThatWentAstray(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := connected(t)
 	r := c.unheard(countyBox, a, true)
 	card := countyBox.decision("duty", r.ID)
@@ -172,6 +174,7 @@ func saidIn(e api.TimelineEntry) (string, bool) {
 // TestAcceptanceThatDoesNotStand: the other township took a matter over whose offer
 // was withdrawn. Its people read what they said, and put it away.
 func TestAcceptanceThatDoesNotStand(t *testing.T) {
+	t.Parallel()
 	c, _, a, b := federation(t)
 	r := c.offered(a, other)
 	accept := quoting(r)
@@ -200,6 +203,7 @@ func TestAcceptanceThatDoesNotStand(t *testing.T) {
 // TestWordsUnderANewKey: the county instructs a township that has handed the
 // matter on meanwhile. What it wrote was sealed for the one that had it.
 func TestWordsUnderANewKey(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, b := federation(t)
 	r := a.step("duty", a.reportHere("要移交的事"), "accept", matter.Input{})
 	c.live(a)
@@ -225,6 +229,7 @@ func TestWordsUnderANewKey(t *testing.T) {
 
 // TestWordsAreLeft: whoever has the matter may leave them, and says why.
 func TestWordsAreLeft(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := federation(t)
 	r := c.unheard(countyBox, a, true)
 	card := countyBox.decision("duty", r.ID)
@@ -264,6 +269,7 @@ func (c *county) raise() {
 
 // TestWordsFollowTheMatter: from level 2 on they count wherever it lies by then.
 func TestWordsFollowTheMatter(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := federation(t)
 	c.raise()
 	for _, force := range []bool{true, false} {
@@ -289,6 +295,7 @@ func TestWordsFollowTheMatter(t *testing.T) {
 // TestLateEmergency: a response was begun at a box that no longer had the seat.
 // Its words stand at the new one; from level 2 on the response can be adopted.
 func TestLateEmergency(t *testing.T) {
+	t.Parallel()
 	for _, level := range []uint16{1, 2} {
 		c, countyBox, a, _ := federation(t)
 		if level > 1 {
@@ -327,6 +334,7 @@ func TestLateEmergency(t *testing.T) {
 // TestKeysGoWhileTheStoreIsBehind: the box that stood in works on, though what was
 // answered last is sealed for the tenant that has left.
 func TestKeysGoWhileTheStoreIsBehind(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := federation(t)
 	c.hosts(countyBox, a, 2)
 	d := countyBox.reportFor(a, "最后一分钟登记的")
@@ -346,6 +354,7 @@ func TestKeysGoWhileTheStoreIsBehind(t *testing.T) {
 // that stood in for it, before that heard that the seat is at home again, stands
 // there: to be adopted, or at the first level to be read and entered.
 func TestSeatGoesHomeWhilePeopleWrite(t *testing.T) {
+	t.Parallel()
 	for _, level := range []uint16{1, 2} {
 		c, countyBox, a, _ := federation(t)
 		old := a.step("duty", a.reportHere("出借之前"), "accept", matter.Input{})

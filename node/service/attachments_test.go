@@ -172,6 +172,7 @@ func (b *testBox) read(who string, r *domain.Record, f domain.File) ([]byte, err
 // offered the matter too, and reads it after taking over; copies are counted,
 // also after a restart; nobody else has one.
 func TestAttachmentsFollowTheMatter(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, b := connected(t)
 	r := a.step("duty", a.reportHere("带扫描件的事"), "accept", matter.Input{})
 	f := a.attach("duty", r)
@@ -214,6 +215,7 @@ func TestAttachmentsFollowTheMatter(t *testing.T) {
 // the second copy of what is attached; when it is back the copy moves there,
 // and what is counted is true all the while.
 func TestStandInKeepsASecondCopy(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, b := connected(t)
 	home, own, near := countyBox.ID.Origin(), a.ID.Origin(), b.ID.Origin()
 	now, _ := a.clock.Now()
@@ -279,6 +281,7 @@ func (w *slowCarriage) Fetch(ctx context.Context, box envelope.Hash, a envelope.
 // TestAttachmentThatAReaderBroughtStays: somebody opens a file while the box
 // still asks who has it. It crosses the line once, and its text is searched.
 func TestAttachmentThatAReaderBroughtStays(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := connected(t)
 	line := &slowCarriage{carriage: &carriage{c: c, self: countyBox}, letGo: make(chan struct{})}
 	countyBox.ConnectCarriage(line)
@@ -332,6 +335,7 @@ func flipBit(t *testing.T, path string) {
 // TestDamagedAttachmentIsMended: a flipped bit is found by a check, by a
 // tour and by whoever reads, and a good copy comes from another box.
 func TestDamagedAttachmentIsMended(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := connected(t)
 	r := a.step("duty", a.reportHere("会坏的"), "accept", matter.Input{})
 	f := a.attach("duty", r)
@@ -373,6 +377,7 @@ func TestDamagedAttachmentIsMended(t *testing.T) {
 // TestErasedAttachmentsGoEverywhere, with a box that was away later, and
 // none comes back.
 func TestErasedAttachmentsGoEverywhere(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := connected(t)
 	r := a.step("duty", a.reportHere("要销毁的"), "file_only", matter.Input{})
 	f := a.attach("duty", r)
@@ -396,6 +401,7 @@ func TestErasedAttachmentsGoEverywhere(t *testing.T) {
 // TestI18SurplusCopyIsRemoved once those who keep it have theirs, and not
 // before.
 func TestI18SurplusCopyIsRemoved(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, b := connected(t)
 	r := a.step("duty", a.reportHere("退回的"), "accept", matter.Input{})
 	f := a.attach("duty", r)
@@ -439,6 +445,7 @@ func TestI18SurplusCopyIsRemoved(t *testing.T) {
 // TestFileOfAStandingStepStays, whatever became of the request after it: the
 // client may have gone while an alarm was to be raised.
 func TestFileOfAStandingStepStays(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.report("grid", "附件")
 	f := b.attach("duty", r)
@@ -453,6 +460,7 @@ func TestFileOfAStandingStepStays(t *testing.T) {
 // TestMissingAttachment: when no box has it any more people are told what to
 // do, and one of them declares it lost.
 func TestMissingAttachment(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := connected(t)
 	r := a.step("duty", a.reportHere("都丢了的"), "accept", matter.Input{})
 	f := a.attach("duty", r)

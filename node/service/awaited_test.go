@@ -48,6 +48,7 @@ func (b *testBox) reportBench() (*domain.Record, error) {
 // what the county's order has just brought. What it answered by then, it shows
 // from the first moment of its next start.
 func TestKilledWithANewKind(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := federation(t)
 	a.check()
 	a.close()
@@ -97,6 +98,7 @@ func TestKilledWithANewKind(t *testing.T) {
 // county's order is in the own journal, the kind is not. It is there again as
 // soon as the kind is, though it has no place yet, and its number is taken.
 func TestLostStoreReadsTheCountysKinds(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := federation(t)
 	c.agreeOnBench(countyBox)
 	r, err := a.reportBench()

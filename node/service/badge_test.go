@@ -20,6 +20,7 @@ func badgeOf(t *testing.T, b *testBox, r *domain.Record) string {
 // TestBadgeFollowsTheNewestWord: from this box alone to the boxes that it is
 // for, and from the beginning with the next word.
 func TestBadgeFollowsTheNewestWord(t *testing.T) {
+	t.Parallel()
 	c, _, a, b := federation(t)
 	reach := &testReach{boxes: 1}
 	b.ConnectReach(reach)
@@ -63,6 +64,7 @@ func TestBadgeFollowsTheNewestWord(t *testing.T) {
 // TestAnOfferSaysWhetherItArrived: while the other house is cut off it has nothing, and
 // who offers has to telephone.
 func TestAnOfferSaysWhetherItArrived(t *testing.T) {
+	t.Parallel()
 	c, _, a, _ := federation(t)
 	reach := &testReach{boxes: 1}
 	a.ConnectReach(reach)

@@ -27,6 +27,7 @@ func heardUntil(t *testing.T, events <-chan []ledger.Event, wanted func(ledger.E
 // when its badge becomes another, and when the line does, though nobody did
 // anything about the matter.
 func TestStreamsTellHowFarThingsGot(t *testing.T) {
+	t.Parallel()
 	c, _, a, _ := federation(t)
 	reach := &testReach{boxes: 1}
 	a.ConnectReach(reach)

@@ -28,6 +28,7 @@ func tiles(west, south, east, north int32) []byte {
 // TestBaseMap: taken when it is whole and shows the place, read in parts,
 // carried by backups with the layouts, and gone when it is removed.
 func TestBaseMap(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	admin := b.people["duty"]
 	var wrong *errs.InputError

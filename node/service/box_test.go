@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"io/fs"
-	"maps"
 	"os"
 	"path/filepath"
 	"runtime/debug"
@@ -19,6 +19,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/diskspace"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/feature/lists"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -66,125 +67,74 @@ type testBox struct {
 
 func newTestBox(t testing.TB) *testBox {
 	t.Helper()
-	return cast(t, "one", func() *testBox { return newTestBoxIn(t, t.TempDir(), false) })
+	return newTestBoxAt(t, envelope.Level)
 }
 
-// newOlderTestBox was founded for a county whose boxes have an earlier release.
-func newOlderTestBox(t testing.TB) *testBox {
+// newTestBoxAt returns a box with the given rules level in force.
+func newTestBoxAt(t testing.TB, level uint16) *testBox {
 	t.Helper()
-	return cast(t, "older", func() *testBox { return newTestBoxIn(t, t.TempDir(), true) })
+	spec := townshipSpec()
+	spec.Level = level
+	return cloneBox(t, fmt.Sprint("level ", level), spec)
 }
 
-// mould is a founded box as it lies on disk, and its people. Each is founded
-// once; boxes of one mould have one identity.
-type mould struct {
-	files  map[string][]byte
-	people map[string]policy.Caller
-}
-
-var moulds = map[string]*mould{}
-
-// cast gives a box like the one that found makes.
-func cast(t testing.TB, name string, found func() *testBox) *testBox {
+// cloneBox opens a copy of the named box, which is set up once from spec.
+func cloneBox(t testing.TB, name string, spec fixture.Spec) *testBox {
 	t.Helper()
-	if moulds[name] == nil {
-		moulds[name] = found().mould()
-	}
-	m := moulds[name]
-	b := &testBox{t: t, dir: t.TempDir(), clock: newTestClock(), people: maps.Clone(m.people)}
-	for file, content := range m.files {
-		path := filepath.Join(b.dir, file)
-		if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, content, 0o600)); err != nil {
-			t.Fatal(err)
-		}
+	b := &testBox{t: t, clock: newTestClock()}
+	b.dir, b.people = fixture.Clone(t, name, func(dir string) fixture.People {
+		original := unfoundedIn(t, dir)
+		defer original.close()
+		return fixture.Found(t, original.Box, spec)
+	})
+	b.open()
+	t.Cleanup(b.close)
+	return b
+}
+
+// newTestBoxIn sets a box up in dir itself, for tests that watch or harm that directory.
+func newTestBoxIn(t testing.TB, dir string) *testBox {
+	t.Helper()
+	b := unfoundedIn(t, dir)
+	b.people = fixture.Found(t, b.Box, townshipSpec())
+	return b
+}
+
+func unfoundedIn(t testing.TB, dir string) *testBox {
+	t.Helper()
+	b := &testBox{t: t, dir: dir, clock: newTestClock(), people: fixture.People{}}
+	if err := ledger.Init(b.dir); err != nil {
+		t.Fatal(err)
 	}
 	b.open()
 	t.Cleanup(b.close)
 	return b
 }
 
-// mould closes the box and takes its files.
-func (b *testBox) mould() *mould {
-	b.t.Helper()
-	b.close()
-	m := &mould{files: map[string][]byte{}, people: b.people}
-	err := filepath.WalkDir(b.dir, func(path string, d fs.DirEntry, err error) error {
-		if err != nil || d.IsDir() {
-			return err
-		}
-		name, err := filepath.Rel(b.dir, path)
-		if err == nil {
-			m.files[name], err = os.ReadFile(path)
-		}
-		return err
-	})
-	if err != nil {
-		b.t.Fatal(err)
-	}
-	return m
-}
-
-func newTestBoxIn(t testing.TB, dir string, older bool) *testBox {
-	t.Helper()
-	b := &testBox{t: t, dir: dir, clock: newTestClock(), people: map[string]policy.Caller{}}
-	if err := ledger.Init(b.dir); err != nil {
-		t.Fatal(err)
-	}
-	b.open()
-	t.Cleanup(func() { b.close() })
-	ctx := context.Background()
-	_, err := b.ImportDivisions(ctx, []lists.Division{
-		{Code: "330681", Name: "诸暨市", Level: domain.LevelCounty},
-		{Code: township, Name: "枫桥镇", Level: domain.LevelTownship, Parent: "330681", Abbr: "枫", Lng: 120_400_000, Lat: 29_790_000},
-		{Code: other, Name: "店口镇", Level: domain.LevelTownship, Parent: "330681", Abbr: "店"},
-		{Code: village, Name: "枫源村", Level: domain.LevelVillage, Parent: township, Lng: 120_410_000, Lat: 29_780_000},
-		{Code: township + "-S01", Name: "司法所", Level: domain.LevelStation, Parent: township},
-		{Code: township + "-C01", Name: "枫桥镇人民调解委员会", Level: domain.LevelCommittee, Parent: township, Abbr: "枫"},
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	b.found(older)
-	for name, g := range map[string]domain.Grant{
-		"grid": {Role: domain.RoleGridMember, Organisation: village}, "cadre": {Role: domain.RoleVillageCadre, Organisation: village},
-		"duty": {Role: domain.RoleDutyOfficer, Organisation: township}, "leader": {Role: domain.RoleLeader, Organisation: township},
+func townshipSpec() fixture.Spec {
+	divisions := fixture.Divisions(
+		lists.Division{Code: village, Name: "枫源村", Level: domain.LevelVillage, Parent: township, Lng: 120_410_000, Lat: 29_780_000},
+		lists.Division{Code: township + "-S01", Name: "司法所", Level: domain.LevelStation, Parent: township},
+		lists.Division{Code: township + "-C01", Name: "枫桥镇人民调解委员会", Level: domain.LevelCommittee, Parent: township, Abbr: "枫"},
+	)
+	divisions[1].Lng, divisions[1].Lat = 120_400_000, 29_790_000 // the township itself
+	return fixture.Spec{Organisation: township, Name: "枫桥镇", Divisions: divisions, Accounts: accountsFor(map[string]domain.Grant{
+		"grid":     {Role: domain.RoleGridMember, Organisation: village},
+		"cadre":    {Role: domain.RoleVillageCadre, Organisation: village},
+		"duty":     {Role: domain.RoleDutyOfficer, Organisation: township},
+		"leader":   {Role: domain.RoleLeader, Organisation: township},
 		"station":  {Role: domain.RoleStationOfficer, Organisation: township + "-S01"},
 		"mediator": {Role: domain.RoleMediator, Organisation: township + "-C01"},
-	} {
-		r, _, err := b.CreateAccount(
-			ctx,
-			b.Technician(),
-			policy.NewAccount{Username: name + "01", Name: "测试" + name, Grants: []domain.Grant{g}},
-		)
-		if err != nil {
-			t.Fatal(err)
-		}
-		b.people[name] = policy.Caller{Subject: domain.Subject{User: r.ID, Grants: []domain.Grant{g}}, Lang: "zh"}
-	}
-	return b
+	})}
 }
 
-// found settles the box as a new township's.
-func (b *testBox) found(older bool) { b.foundFor(township, "枫桥镇", older) }
-
-func (b *testBox) foundFor(code, name string, older bool) {
-	b.t.Helper()
-	admins := []policy.NewAccount{}
-	for _, role := range []string{domain.RoleSystemAdmin, domain.RoleSecurityAdmin, domain.RoleAuditAdmin} {
-		admins = append(
-			admins,
-			policy.NewAccount{
-				Username: role,
-				Name:     "管理员",
-				Password: "correct-horse-9",
-				Grants:   []domain.Grant{{Role: role, Organisation: code}},
-			},
-		)
+// accountsFor names one account after each key: "duty" signs in as duty01.
+func accountsFor(grants map[string]domain.Grant) map[string]policy.NewAccount {
+	accounts := map[string]policy.NewAccount{}
+	for key, g := range grants {
+		accounts[key] = fixture.Account(key+"01", "测试"+key, g.Role, g.Organisation)
 	}
-	if _, err := b.Found(context.Background(), Founding{Code: b.SetupCode(), Organisation: code, Name: name, Recipient: "age1test",
-		Admins: admins, OlderCounty: older}); err != nil {
-		b.t.Fatal(err)
-	}
+	return accounts
 }
 
 func (b *testBox) open() {
@@ -265,6 +215,7 @@ func (b *testBox) check() {
 }
 
 func TestEventWalksFromVillageToClose(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.report("duty", "村口路灯不亮")
 	if r.Number == "" || r.State != "reported" && r.State != "accepted" {
@@ -284,6 +235,7 @@ func TestEventWalksFromVillageToClose(t *testing.T) {
 }
 
 func TestRestartKeepsEverything(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	var ids []envelope.RecordID
 	for range 20 {
@@ -306,6 +258,7 @@ func TestRestartKeepsEverything(t *testing.T) {
 
 // TestLostStoreIsRebuilt: history and journal hold everything.
 func TestLostStoreIsRebuilt(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.report("duty", "河道垃圾")
 	number := r.Number
@@ -341,6 +294,7 @@ func TestLostStoreIsRebuilt(t *testing.T) {
 }
 
 func TestIdempotencyKey(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	c := b.people["duty"]
 	c.Key = "key-1"
@@ -367,6 +321,7 @@ func TestIdempotencyKey(t *testing.T) {
 }
 
 func TestTwoOfficersOnOneRecord(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.report("duty", "噪音扰民")
 	amend := matter.Input{
@@ -391,6 +346,7 @@ func firstCode(t *testing.T, b *testBox, table string) string {
 }
 
 func TestBadInputIsNamed(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	cases := map[string]any{
 		"title": string(make([]rune, 61)), "type": "no-such", "village": "999", "people_count": int64(-1),
@@ -412,6 +368,7 @@ func TestBadInputIsNamed(t *testing.T) {
 }
 
 func TestRecordOfAnotherTownshipIsUnknown(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.report("duty", "秘密")
 	foreign := policy.Caller{
@@ -464,6 +421,7 @@ func TestMemoryIsGivenBackOnceAfterWork(t *testing.T) {
 // TestPausedProcessIsNoHangingDisk: however long the process was stopped, the
 // disk has had one moment of its time.
 func TestPausedProcessIsNoHangingDisk(t *testing.T) {
+	t.Parallel()
 	b := newBox(ledger.Options{Stall: time.Hour}) // no timer fires by itself
 	c := b.Stalled("journal")
 	for n := range diskspace.Moments {

@@ -108,6 +108,7 @@ func (b *testBox) commit1(id string) api.Import {
 // as Chinese Windows packs them, sealed like every attachment, and taken
 // back with the rows.
 func TestScansComeWithTheList(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	gbk, err := simplifiedchinese.GB18030.NewEncoder().String("扫描\\卷二\\协议书、笔录.pdf")
 	if err != nil {
@@ -203,6 +204,7 @@ const oneRow = "编号,事件名称,事件大类,发生村（社区）,附件\n�
 // TestBadArchives are refused whole with a sentence, and the job stays as
 // it was.
 func TestBadArchives(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	bomb := strings.Repeat("\x00", 4<<20)
 	many := make([]entry, 70)
@@ -254,6 +256,7 @@ func TestBadArchives(t *testing.T) {
 
 // TestWrongNamesOfScans: told by row and column, and nothing is written.
 func TestWrongNamesOfScans(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	two := zipOf(t, entry{name: "甲/a.pdf", body: scan}, entry{name: "乙/a.pdf", body: scan})
 	for name, c := range map[string]struct {
@@ -313,6 +316,7 @@ func noise(n int) string {
 
 // TestLostArchiveUndoesTheImport: rows without their scans do not stay.
 func TestLostArchiveUndoesTheImport(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	job, err := b.beginWith("duty", oneRow+"旧2,第二件,民生服务,枫源村,\n", zipOf(t, entry{name: "a.pdf", body: scan + noise(200<<10)}))
 	if err != nil || job.State != "checked" {

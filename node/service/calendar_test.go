@@ -15,6 +15,7 @@ import (
 // TestCalendarIsAskedFor of the system administrator from December on, until it
 // is there; the box's state says so, and clocks that run into that year.
 func TestCalendarIsAskedFor(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.withPetitionOfficer()
 	admin := b.systemAdmin()

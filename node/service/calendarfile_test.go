@@ -15,6 +15,7 @@ import (
 // TestCalendarFiles: names of holidays as Notepad saves them; a year that is
 // not published yet is refused, so that its deadlines stay marked.
 func TestCalendarFiles(t *testing.T) {
+	t.Parallel()
 	b, ctx := newTestBox(t), context.Background()
 	c := b.admin(domain.RoleSystemAdmin)
 	file := `{"year":2027,"papers":["国办发明电〔2026〕1号"],"days":[{"name":"元旦","date":"2027-01-01","isOffDay":true}]}`

@@ -24,6 +24,7 @@ import (
 // TestLaterWorkYields: to people for a moment, and to the county's order as
 // long as that takes all that the box can do.
 func TestLaterWorkYields(t *testing.T) {
+	t.Parallel()
 	for _, c := range []struct {
 		in, lag uint64
 		want    time.Duration
@@ -121,6 +122,7 @@ func (b *testBox) work(before []*domain.Record) {
 // stay so with every transaction of the carrier, and after a kill between
 // any two of them.
 func TestStartServesWhatTheStoreLacks(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	var before []*domain.Record
 	for i := range 10 {
@@ -181,6 +183,7 @@ func TestStartServesWhatTheStoreLacks(t *testing.T) {
 // TestListsShowWhatIsAnswered, though the store's file lags behind for as
 // long as it likes.
 func TestListsShowWhatIsAnswered(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.check()
 	b.close()
@@ -212,6 +215,7 @@ func TestListsShowWhatIsAnswered(t *testing.T) {
 // state was carried in, the newer one is read; when all is carried in,
 // memory holds none of it.
 func TestCarrierForgetsNothingNewer(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.check()
 	b.close()

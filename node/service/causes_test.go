@@ -43,6 +43,7 @@ func (b *testBox) later(d time.Duration) {
 // TestEachRedCardRings: a crew that says nothing is heard, though the matter had
 // a red card before.
 func TestEachRedCardRings(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.emergency()
 	for _, stage := range []struct {
@@ -70,6 +71,7 @@ func TestEachRedCardRings(t *testing.T) {
 
 // TestAlarmEndsWithItsCause: nobody is rung for what is taken up or put away.
 func TestAlarmEndsWithItsCause(t *testing.T) {
+	t.Parallel()
 	for name, c := range map[string]struct {
 		do    func(t *testing.T, b *testBox, r *domain.Record)
 		state string
@@ -111,6 +113,7 @@ func TestAlarmEndsWithItsCause(t *testing.T) {
 
 // TestAcceptedEmergencyStaysInView, whoever else looks after its alarm in that moment.
 func TestAcceptedEmergencyStaysInView(t *testing.T) {
+	t.Parallel()
 	ctx := context.Background()
 	for name, beside := range map[string]func(*testBox, envelope.RecordID) error{
 		"the box": func(b *testBox, _ envelope.RecordID) error { return b.Supervise(ctx) },
@@ -156,6 +159,7 @@ func untilAccepted(b *testBox, id envelope.RecordID) error {
 // TestAlarmNamesItsMatter: to those who may open it; a restricted one by number
 // and type alone.
 func TestAlarmNamesItsMatter(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.emergency()
 	look := func(who, matter, place string, opens bool) {
@@ -184,6 +188,7 @@ func TestAlarmNamesItsMatter(t *testing.T) {
 // TestCalledWhenAPageRang: the page of the person called says so on the alarm;
 // until then the desk reads whom to telephone.
 func TestCalledWhenAPageRang(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	now, _ := b.clock.Now()
 	_, err := b.Create(
@@ -224,6 +229,7 @@ func TestCalledWhenAPageRang(t *testing.T) {
 // TestBecomesAnEmergency: a matter that turns out to be one rings like a new one,
 // whatever told of it, and falls silent when that was a mistake.
 func TestBecomesAnEmergency(t *testing.T) {
+	t.Parallel()
 	grave := matter.Input{Fields: map[string]any{"urgency": "emergency"}, Inputs: map[string]any{"reason": "supplement"}}
 	for name, c := range map[string]struct {
 		do    func(b *testBox, r *domain.Record)
@@ -259,6 +265,7 @@ func TestBecomesAnEmergency(t *testing.T) {
 
 // TestEmergencyStaysOneNextDoor: whoever takes one over has it in view until it is over.
 func TestEmergencyStaysOneNextDoor(t *testing.T) {
+	t.Parallel()
 	c, _, a, b := federation(t)
 	r := c.offered(a, other)
 	grave := matter.Input{Fields: map[string]any{"urgency": "emergency"}, Inputs: map[string]any{"reason": "supplement"}}

@@ -15,6 +15,7 @@ import (
 // TestCertificateIsWatched: people hear of what is to be done long before
 // browsers refuse the box, and a root that serves well asks for nothing.
 func TestCertificateIsWatched(t *testing.T) {
+	t.Parallel()
 	now := time.Now()
 	years := now.AddDate(5, 0, 0)
 	for words, s := range map[string]certs.State{
@@ -42,6 +43,7 @@ func TestCertificateIsWatched(t *testing.T) {
 
 // TestClockInDoubt may be right, or behind what the box has written.
 func TestClockInDoubt(t *testing.T) {
+	t.Parallel()
 	wall, quality := time.Date(2026, 3, 1, 0, 0, 0, 0, time.UTC), envelope.TimeSuspect
 	k := timesource.NewTimekeeper(
 		clockFunc(func() (int64, envelope.TimeQuality) { return wall.UnixMilli(), quality }),

@@ -30,6 +30,7 @@ func (m *machine) pass(d time.Duration) { m.running += d; m.set(d) }
 func (m *machine) set(d time.Duration) { m.wall += d.Milliseconds() }
 
 func TestClockSetBackADay(t *testing.T) {
+	t.Parallel()
 	m := &machine{wall: time.Date(2026, 3, 2, 9, 0, 0, 0, records.Local).UnixMilli()}
 	c := m.clock()
 	want := func(what string, q envelope.TimeQuality) {
@@ -57,6 +58,7 @@ func TestClockSetBackADay(t *testing.T) {
 // TestClockAtBoot: a clock whose battery died reads before the release; one
 // that was set back while the box was off, before the box's newest step.
 func TestClockAtBoot(t *testing.T) {
+	t.Parallel()
 	dead := &machine{wall: time.Date(1970, 1, 1, 0, 5, 0, 0, time.UTC).UnixMilli()}
 	if _, q := dead.clock().Now(); q != envelope.TimeUnknown {
 		t.Errorf("a dead clock: %v", q)

@@ -71,6 +71,7 @@ func refusedAs(err error, code string) bool {
 }
 
 func TestErasingTakesTwoAndAWeek(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	r := b.closed("误收的信息")
@@ -100,6 +101,7 @@ func TestErasingTakesTwoAndAWeek(t *testing.T) {
 }
 
 func TestErasingIsStopped(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.closed("不应清除")
 	b.eraseBoth(r)
@@ -125,6 +127,7 @@ func TestErasingIsStopped(t *testing.T) {
 // TestErasingIsRefused to whom the matter names, while it is open, and for a
 // retention that runs.
 func TestErasingIsRefused(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.deputy()
 	retention := matter.Input{Inputs: map[string]any{"reason": "retention"}, Note: "期满"}
@@ -153,6 +156,7 @@ func TestErasingIsRefused(t *testing.T) {
 
 // TestErasingOutlastsWhatHappens to the box and to who agreed.
 func TestErasingOutlastsWhatHappens(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.closed("待清除")
 	b.eraseBoth(r)
@@ -192,6 +196,7 @@ func TestErasingOutlastsWhatHappens(t *testing.T) {
 
 // TestRestoredBoxWaitsAnew: it may not know that the erasing was stopped.
 func TestRestoredBoxWaitsAnew(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.closed("待清除")
 	b.eraseBoth(r)
@@ -213,6 +218,7 @@ func TestRestoredBoxWaitsAnew(t *testing.T) {
 
 // TestWhoHearsOfErasing: who may agree, who registered it, the auditor.
 func TestWhoHearsOfErasing(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.deputy()
 	b.step("leader", b.closed("误收"), "erase", byRequest)

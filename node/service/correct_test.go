@@ -19,6 +19,7 @@ import (
 // before stays in the timeline, state and clocks as they were. Neighbours of the
 // first level read it.
 func TestClosedMatterIsCorrected(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.withPetitionOfficer()
 	ctx := context.Background()
@@ -93,6 +94,7 @@ func TestClosedMatterIsCorrected(t *testing.T) {
 // TestArchivedMatterIsCorrected by those who may open the archive, and a matter
 // that is still worked on by its own step alone.
 func TestArchivedMatterIsCorrected(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	in := matter.Input{Fields: map[string]any{"title": "村口路灯"}, Inputs: map[string]any{"reason": "typo"}}

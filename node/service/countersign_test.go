@@ -15,6 +15,7 @@ import (
 // TestCountersign: a security administrator other than the caller, by their
 // own password; nobody else, and it stands in the audit.
 func TestCountersign(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	person := func(name, role string) (policy.Caller, api.Credentials) {

@@ -5,20 +5,17 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
-	"os"
-	"strconv"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/feature/lists"
-	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
-	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/store"
+	"github.com/fengqiao/fengqiao/packaging/test/scale"
 )
 
 // county is a model of the county's log: what boxes propose gets an index,
@@ -303,43 +300,7 @@ func newBoxOf(t testing.TB, org, level string) *testBox { return newBoxNamed(t, 
 // newBoxNamed is one of several boxes of an organisation.
 func newBoxNamed(t testing.TB, name, org, level string) *testBox {
 	t.Helper()
-	return cast(t, name, func() *testBox { return foundBox(t, org, level) })
-}
-
-func foundBox(t testing.TB, org, level string) *testBox {
-	t.Helper()
-	b := &testBox{t: t, dir: t.TempDir(), clock: newTestClock(), people: map[string]policy.Caller{}}
-	if err := ledger.Init(b.dir); err != nil {
-		t.Fatal(err)
-	}
-	b.open()
-	t.Cleanup(func() { b.close() })
-	ctx := context.Background()
-	divisions := []lists.Division{{Code: "330681", Name: "诸暨市", Level: domain.LevelCounty},
-		{Code: township, Name: "枫桥镇", Level: domain.LevelTownship, Parent: "330681", Abbr: "枫"},
-		{Code: other, Name: "店口镇", Level: domain.LevelTownship, Parent: "330681", Abbr: "店"}}
-	if level == domain.LevelTownship {
-		divisions = append(divisions, lists.Division{Code: org + "001", Name: "某村", Level: domain.LevelVillage, Parent: org})
-	}
-	if _, err := b.ImportDivisions(ctx, divisions); err != nil {
-		t.Fatal(err)
-	}
-	admins := []policy.NewAccount{}
-	for _, role := range []string{domain.RoleSystemAdmin, domain.RoleSecurityAdmin, domain.RoleAuditAdmin} {
-		admins = append(
-			admins,
-			policy.NewAccount{
-				Username: role,
-				Name:     "管理员",
-				Password: "correct-horse-9",
-				Grants:   []domain.Grant{{Role: role, Organisation: org}},
-			},
-		)
-	}
-	if _, err := b.Found(ctx, Founding{Code: b.SetupCode(), Organisation: org, Name: org, Recipient: "age1test",
-		Admins: admins}); err != nil {
-		t.Fatal(err)
-	}
+	spec := fixture.CountyMember(org)
 	grants := map[string]domain.Grant{
 		"duty":     {Role: domain.RoleDutyOfficer, Organisation: org},
 		"leader":   {Role: domain.RoleLeader, Organisation: org},
@@ -350,18 +311,8 @@ func foundBox(t testing.TB, org, level string) *testBox {
 	} else {
 		grants["grid"] = domain.Grant{Role: domain.RoleGridMember, Organisation: org + "001"}
 	}
-	for name, g := range grants {
-		r, _, err := b.CreateAccount(
-			ctx,
-			b.Technician(),
-			policy.NewAccount{Username: name + "01", Name: "测试" + name, Grants: []domain.Grant{g}},
-		)
-		if err != nil {
-			t.Fatal(err)
-		}
-		b.people[name] = policy.Caller{Subject: domain.Subject{User: r.ID, Grants: []domain.Grant{g}}, Lang: "zh"}
-	}
-	return b
+	spec.Accounts = accountsFor(grants)
+	return cloneBox(t, name, spec)
 }
 
 func (b *testBox) reportHere(title string) *domain.Record {
@@ -387,6 +338,7 @@ func newTestCounty(t testing.TB) (c *county, countyBox, a, b *testBox) {
 // TestBoxesThatWorkedAloneConverge: three boxes with work of their own
 // come together, go on, and have equal bases.
 func TestBoxesThatWorkedAloneConverge(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, b := newTestCounty(t)
 	old := a.reportHere("联网前的事")
 	older := b.reportHere("店口旧事")
@@ -415,12 +367,14 @@ func TestBoxesThatWorkedAloneConverge(t *testing.T) {
 // order and are killed at any moment; each comes back with the views that it
 // had, and in the end all are equal.
 func TestI12ViewsAreMadeAgain(t *testing.T) {
-	seed := rand.Uint64()
-	if s := os.Getenv("FENGQIAO_SEED"); s != "" {
-		seed, _ = strconv.ParseUint(s, 10, 64)
+	t.Parallel()
+	for _, raised := range []bool{false, true} {
+		t.Run(fmt.Sprint("level raised ", raised), func(t *testing.T) { viewsAreMadeAgain(t, raised) })
 	}
-	t.Logf("FENGQIAO_SEED=%d", seed)
-	r := rand.New(rand.NewPCG(seed, 1))
+}
+
+func viewsAreMadeAgain(t *testing.T, raised bool) {
+	r := scale.Rand(t)
 	c, countyBox, a, b := newTestCounty(t)
 	var open []*domain.Record
 	for range 5 {
@@ -429,7 +383,7 @@ func TestI12ViewsAreMadeAgain(t *testing.T) {
 	c.join(countyBox)
 	c.join(a)
 	c.join(b)
-	if seed%2 == 0 { // a box that was killed goes by the first level again
+	if raised { // a box that was killed goes by the first level again
 		c.raise()
 	}
 	kills := 0

@@ -11,6 +11,7 @@ import (
 // TestLineIsTrueAndCalm: what is under way for a moment makes no noise; what
 // waits behind a cut line is told to the last piece.
 func TestLineIsTrueAndCalm(t *testing.T) {
+	t.Parallel()
 	now := time.Unix(100_000, 0)
 	cut := now.Add(-2*time.Hour - 13*time.Minute - time.Second)
 	for _, c := range []struct {
@@ -42,6 +43,7 @@ func TestLineIsTrueAndCalm(t *testing.T) {
 // TestWhoIsCutOff: a box that cannot be reached is named with its time; one that
 // starts anew, a line that blinks and a tenant without a box are not.
 func TestWhoIsCutOff(t *testing.T) {
+	t.Parallel()
 	now := time.Unix(1_000_000, 0)
 	began := now.Add(-24 * time.Hour)
 	heard := func(ago time.Duration) int64 { return now.Add(-ago).UnixMilli() }
@@ -82,6 +84,7 @@ func TestWhoIsCutOff(t *testing.T) {
 // TestCutOffIsSaidWithItsTelephone: at the county for each township, at the
 // township for the county.
 func TestCutOffIsSaidWithItsTelephone(t *testing.T) {
+	t.Parallel()
 	_, top, a, _ := federation(t)
 	for code, phone := range map[string]string{"330681": "0575-87000001", township: "0575-87000002"} {
 		for _, b := range []*testBox{top, a} {

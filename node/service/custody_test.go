@@ -103,6 +103,7 @@ func quoting(r *domain.Record) matter.Input {
 // TestHandover: an offer keeps record and duty with the sender until an
 // acceptance stands; returned, it may be offered again.
 func TestHandover(t *testing.T) {
+	t.Parallel()
 	c, _, a, b := federation(t)
 	r := c.offered(a, other)
 	if seen := c.same(r.ID, "accepted", township); seen.Offer == nil || badgeOf(t, b, seen) != "offered" {
@@ -167,6 +168,7 @@ func TestHandover(t *testing.T) {
 // wins, and an acceptance that did not see a step of the sender does not
 // stand.
 func TestHandoverRaces(t *testing.T) {
+	t.Parallel()
 	c, _, a, b := federation(t)
 	race := func(sender func(r *domain.Record) *domain.Record, first, second *testBox) (envelope.RecordID, envelope.Verdict) {
 		r := c.offered(a, other)
@@ -225,6 +227,7 @@ func TestHandoverRaces(t *testing.T) {
 // TestRecall: the county takes a matter from a township that is cut off.
 // What that did unseen comes late, is shown, and adopted or left.
 func TestRecall(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, b := federation(t)
 	r := a.step("duty", a.reportHere("久拖不决"), "accept", matter.Input{})
 	c.live(a)
@@ -330,6 +333,7 @@ func TestRecall(t *testing.T) {
 // TestSeatMoves: what a dead box had said to nobody comes late, a report
 // among it, and the new seat takes it up under a number of its own.
 func TestSeatMoves(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := federation(t)
 	known := a.step("duty", a.reportHere("已上报县里"), "accept", matter.Input{})
 	c.live(a)
@@ -402,6 +406,7 @@ func TestSeatMoves(t *testing.T) {
 // TestMergeStandsWhole: the county recalls one of two records that a
 // township merges unseen; then neither half stands.
 func TestMergeStandsWhole(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := federation(t)
 	child := a.step("duty", a.reportHere("先报的"), "accept", matter.Input{})
 	parent := a.step("duty", a.reportHere("后报的"), "accept", matter.Input{})
@@ -449,6 +454,7 @@ func TestMergeStandsWhole(t *testing.T) {
 // merged record, and never on an erased one; it can be read by the
 // custodian.
 func TestAppendedElsewhere(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := federation(t)
 	r := a.step("duty", a.reportHere("县里批示"), "accept", matter.Input{})
 	parent := a.step("duty", a.reportHere("主事项"), "accept", matter.Input{})
@@ -501,6 +507,7 @@ func TestAppendedElsewhere(t *testing.T) {
 // what it wrote at the box that could not know counts and is listed, what
 // it writes knowing does not.
 func TestAfterTheDisabling(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, b := federation(t)
 	r := a.step("duty", a.reportHere("停用前"), "accept", matter.Input{})
 	c.live(a)
@@ -546,6 +553,7 @@ func TestAfterTheDisabling(t *testing.T) {
 // for cause stands; what comes later does not count, and is put
 // before whoever is in charge.
 func TestDisabledForCause(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := federation(t)
 	r := a.step("duty", a.reportHere("违规停用前"), "accept", matter.Input{})
 	before := lastAppended(a, a.step("duty", r, "note", matter.Input{Note: "县里已收到"}))
@@ -584,6 +592,7 @@ func TestDisabledForCause(t *testing.T) {
 // TestCountySupervises: the county urges a township and shows it a card, which
 // the township cannot lift.
 func TestCountySupervises(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := federation(t)
 	r := a.step("duty", a.reportHere("县里督办的事"), "accept", matter.Input{})
 	c.live(a)
@@ -623,6 +632,7 @@ func TestCountySupervises(t *testing.T) {
 // TestContentIsGranted: a foreign record is known by its codes; an offer and
 // a recall bring its content, and nothing else does.
 func TestContentIsGranted(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, b := federation(t)
 	r := a.step("duty", a.reportHere("只有本镇能看"), "accept", matter.Input{})
 	c.live(a)
@@ -685,6 +695,7 @@ func TestContentIsGranted(t *testing.T) {
 // TestCopyIsReadWhereItGoes: by the office that it names, with what is added
 // later, and by nobody else in its area.
 func TestCopyIsReadWhereItGoes(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, b := federation(t)
 	r := a.step("duty", a.reportHere("请县里知悉"), "accept", matter.Input{})
 	r = a.step("duty", r, "copy", matter.Input{Inputs: map[string]any{"targets": []any{"330681"}}})
@@ -711,6 +722,7 @@ func TestCopyIsReadWhereItGoes(t *testing.T) {
 // TestAccusationGoesUp to a person there who is not accused, and is seen there
 // by nobody else.
 func TestAccusationGoesUp(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, b := federation(t)
 	r, err := a.accuse("duty", "event", []any{township}, map[string]any{"village": township + "001"})
 	if err != nil {
@@ -776,6 +788,7 @@ func (b *testBox) waitingFor(who string, r *domain.Record, note string, deps ...
 // it, with all that its box says of the record behind it, across a restart;
 // its author sees it all the while.
 func TestWaiting(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, b := federation(t)
 	r := a.step("duty", a.reportHere("孤岛"), "accept", matter.Input{})
 	c.live(a)

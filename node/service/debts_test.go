@@ -68,6 +68,7 @@ func (b *testBox) titleAt(who policy.Caller, id envelope.RecordID) string {
 // TestStandInSealsForTheHouse: what people of a township write at the box that
 // stands in for it is read at home, whatever it is.
 func TestStandInSealsForTheHouse(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := federation(t)
 	c.hosts(countyBox, a, 2)
 	r := countyBox.submitted(countyBox.reportFor(a, "代办期间上报的"))
@@ -105,6 +106,7 @@ func TestStandInSealsForTheHouse(t *testing.T) {
 // its people where they work for now: those alone, under names of its own, and
 // with passwords that open.
 func TestStandInKeepsTheHousesAccounts(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := federation(t)
 	c.hosts(countyBox, a, 2)
 	ctx, security := context.Background(), a.people["security"]
@@ -146,6 +148,7 @@ func TestStandInKeepsTheHousesAccounts(t *testing.T) {
 // TestOwedContentIsGranted: a box finds in its journal what it wrote for
 // another tenant under keys that this never got, and grants it once.
 func TestOwedContentIsGranted(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := federation(t)
 	c.hosts(countyBox, a, 2)
 	d := countyBox.reportFor(a, "只有代办的机器能看")
@@ -179,6 +182,7 @@ func TestOwedContentIsGranted(t *testing.T) {
 // TestOfferedRightAfterJoining: a matter is offered to a tenant that has said no
 // key yet. Its content follows by itself.
 func TestOfferedRightAfterJoining(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := newTestCounty(t)
 	r := a.step("duty", a.reportHere("入网当天移交"), "accept", matter.Input{})
 	c.join(countyBox)
@@ -215,6 +219,7 @@ func TestOfferedRightAfterJoining(t *testing.T) {
 // TestOfferedBeforeTheCounty: what a township offered to the county and copied to a
 // neighbour while it lived alone is read there once all have come in.
 func TestOfferedBeforeTheCounty(t *testing.T) {
+	t.Parallel()
 	c, top, a, b := newTestCounty(t)
 	offered := a.step("duty", a.reportHere("跨镇河道"), "offer", offerTo(top.Organisation()))
 	copied := a.step("duty", a.reportHere("桥面开裂"), "copy", matter.Input{Inputs: map[string]any{"targets": []string{other}}})

@@ -15,6 +15,7 @@ import (
 // TestLayouts: the release's until others are brought, one mistake refuses
 // all, and who worked on an older version does not overwrite a newer one.
 func TestLayouts(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	admin := b.people["duty"]
 	own := b.Layouts()
@@ -50,6 +51,7 @@ func TestLayouts(t *testing.T) {
 
 // TestDisplays: each shows its own layout, on its own wall.
 func TestDisplays(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	admin := b.people["duty"]
 	wide := api.Geometry{Columns: 3, Rows: 1, Bezel: 3500, Pitch: 900, Seat: 800}
@@ -113,6 +115,7 @@ func TestDisplays(t *testing.T) {
 
 // TestVisitors: what their pages do not show does not leave the box for them.
 func TestVisitors(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	const inside = "只给内部"
 	snapshot := func(layout string) string {

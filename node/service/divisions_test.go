@@ -11,6 +11,7 @@ import (
 // TestDivisionsAreShownFirst: a dry run says what each column means and what
 // would change, and changes nothing.
 func TestDivisionsAreShownFirst(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx, admin := context.Background(), b.admin(domain.RoleSystemAdmin)
 	table := []byte("区划号,叫法,哪一级,电话\n330681,诸暨市,县级市,\n330681109,枫桥镇,街道办,0575\n330681109299,新村,村,\n合计,3,,\n")

@@ -18,6 +18,7 @@ import (
 // picture whom it is about; the original is there for who asks for it, and the
 // audit says so.
 func TestDownload(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	duty := b.people["duty"]
 	r := b.report("duty", "晒谷场有人受伤")
@@ -66,6 +67,7 @@ func TestDownload(t *testing.T) {
 
 // TestMediaByContent: a file is what it holds, whatever a PC calls it.
 func TestMediaByContent(t *testing.T) {
+	t.Parallel()
 	const ole, zip = "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", "PK\x03\x04"
 	for _, c := range []struct{ name, claimed, head, want string }{
 		{"照片.heic", "", "\x00\x00\x00\x18ftypheic\x00\x00\x00\x00mif1heic", "image/heic"},

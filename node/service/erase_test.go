@@ -205,6 +205,7 @@ func (b *eraseBox) whole(kept oneMatter) {
 // TestErasingDestroysKeys: a stop before any stage ends, with the next
 // start, where none would have.
 func TestErasingDestroysKeys(t *testing.T) {
+	t.Parallel()
 	b := newEraseBox(t)
 	kept := b.matter("留存")
 	lingered := false // a draft in a freed page, which whatever else the box writes may take
@@ -257,6 +258,7 @@ func TestErasingDestroysKeys(t *testing.T) {
 // TestErasedStaysErased: in a store made again from the journal, and in a
 // box restored from a snapshot that was taken afterwards.
 func TestErasedStaysErased(t *testing.T) {
+	t.Parallel()
 	b := newEraseBox(t)
 	b.reopen("")
 	kept, m := b.matter("留存"), b.matter("张某的纠纷")
@@ -328,6 +330,7 @@ func TestErasedStaysErased(t *testing.T) {
 // TestErasedRecordSaysWhatIsLeft: until when backups hold it, how many are
 // known that were made before, and in the end nothing.
 func TestErasedRecordSaysWhatIsLeft(t *testing.T) {
+	t.Parallel()
 	b := newEraseBox(t)
 	m := b.matter("张某的纠纷")
 	for _, name := range []string{"stick.fqb", "safe.fqb"} {
@@ -388,6 +391,7 @@ func TestErasedRecordSaysWhatIsLeft(t *testing.T) {
 
 // TestErasedKeyIsForgottenInMemory: what was read before stays in no cache.
 func TestErasedKeyIsForgottenInMemory(t *testing.T) {
+	t.Parallel()
 	b := newEraseBox(t)
 	b.reopen("")
 	m := b.matter("张某的纠纷")

@@ -9,6 +9,7 @@ import (
 
 // TestErrand: papers go to the window and come back; no original stays behind.
 func TestErrand(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	now, _ := b.clock.Now()
 	promised := time.UnixMilli(now).AddDate(0, 0, 20).Format(time.DateOnly)

@@ -32,6 +32,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/passwords"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/packaging/test/scale"
 )
 
 // The child writes with eight writers and says what was acknowledged; the
@@ -394,20 +395,22 @@ func memoryDir(t *testing.T) string {
 // and counters equal a recount, whenever the process is killed. Every
 // second time it is killed inside an open group.
 func TestFaultKill(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("takes minutes with the race detector")
 	}
+	random := scale.Rand(t)
 	rounds := 20
 	if fullFaults() {
 		rounds = 200
 	}
-	b := newTestBoxIn(t, memoryDir(t), false)
+	b := newTestBoxIn(t, memoryDir(t))
 	b.close()
 	all := newAcks()
 	inside := 0
 	for round := range rounds {
 		if round%2 == 1 {
-			c := startChild(t, order{Dir: b.dir, Small: true, Gate: gates[round/2%len(gates)], After: 1 + rand.IntN(60)}, all)
+			c := startChild(t, order{Dir: b.dir, Small: true, Gate: gates[round/2%len(gates)], After: 1 + random.IntN(60)}, all)
 			if !c.heard("inside") {
 				t.Fatalf("the child ended by itself: %s", c.stderr.String())
 			}
@@ -418,7 +421,7 @@ func TestFaultKill(t *testing.T) {
 			if !c.heard("ready") {
 				t.Fatalf("the child did not start: %s", c.stderr.String())
 			}
-			time.AfterFunc(time.Duration(rand.IntN(200))*time.Millisecond, func() { c.cmd.Process.Kill() })
+			time.AfterFunc(time.Duration(random.IntN(200))*time.Millisecond, func() { c.cmd.Process.Kill() })
 			c.heard("")
 			if c.cmd.Wait() == nil {
 				t.Fatal("the child ended by itself")
@@ -560,9 +563,11 @@ func (b *testBox) verifyJournal() {
 // store, audit, identity or an attachment is found by opening or by check,
 // or changes nothing: then the box is equal by content.
 func TestFaultFlippedByte(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("takes minutes with the race detector")
 	}
+	random := scale.Rand(t)
 	b := newTestBox(t)
 	r := b.report("duty", "翻转")
 	b.step("duty", r, "accept", matter.Input{})
@@ -597,7 +602,7 @@ func TestFaultFlippedByte(t *testing.T) {
 				tries = inStore
 			}
 			for range tries {
-				if b.flip(path, want) {
+				if b.flip(random, path, want) {
 					found++
 				}
 			}
@@ -622,7 +627,7 @@ func TestFaultFlippedByte(t *testing.T) {
 
 // flip turns one bit of a file over, in a copy of the box, and reports
 // whether it was found. Room that is zeroed ahead is left out.
-func (b *testBox) flip(path, want string) bool {
+func (b *testBox) flip(random *rand.Rand, path, want string) bool {
 	b.t.Helper()
 	good, err := os.ReadFile(path)
 	if err != nil {
@@ -633,8 +638,8 @@ func (b *testBox) flip(path, want string) bool {
 	defer os.RemoveAll(dir)
 	name, _ := filepath.Rel(b.dir, path)
 	bad := bytes.Clone(good)
-	at := rand.IntN(used)
-	bad[at] ^= 1 << rand.IntN(8)
+	at := random.IntN(used)
+	bad[at] ^= 1 << random.IntN(8)
 	if err := os.WriteFile(filepath.Join(dir, name), bad, 0o600); err != nil {
 		b.t.Fatal(err)
 	}
@@ -657,6 +662,10 @@ var keptParts = []string{"journal", "history", "audit", "blobs", "identity"}
 // copied gives a copy of the box without what is not looked at.
 func (b *testBox) copied() string {
 	b.t.Helper()
+	if b.Box != nil { // Housekeeping must not move a segment from the journal to the history meanwhile.
+		b.Storage.Segments.Lock()
+		defer b.Storage.Segments.Unlock()
+	}
 	dir := b.t.TempDir()
 	for _, part := range keptParts {
 		if _, err := os.Stat(filepath.Join(b.dir, part)); errors.Is(err, fs.ErrNotExist) {
@@ -704,6 +713,7 @@ func (b *testBox) contents() string {
 // TestFaultClock: a dead clock gives no number and no card; a clock set
 // back disturbs no order.
 func TestFaultClock(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("takes minutes with the race detector")
 	}

@@ -110,6 +110,7 @@ func (b *testBox) recount(days fig.Period) {
 // TestFiguresAreWhatTheRecordsSay: people work by chance for some weeks. At every look the
 // sums and their rows are a recount, and the wall says the same.
 func TestFiguresAreWhatTheRecordsSay(t *testing.T) {
+	t.Parallel()
 	b, dice := newTestBox(t), rand.New(rand.NewPCG(21, 1))
 	moves := []struct {
 		who, step string
@@ -166,6 +167,7 @@ func TestFiguresAreWhatTheRecordsSay(t *testing.T) {
 }
 
 func TestFiguresAreCountedAnew(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.people["system"] = b.systemAdmin()
 	b.report("duty", "路灯")
@@ -196,6 +198,7 @@ func TestFiguresAreCountedAnew(t *testing.T) {
 }
 
 func TestFiguresTellNobodyTooMuch(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	own := b.report("grid", "路灯")
 	for _, reason := range []string{"minor", "informer"} {
@@ -217,6 +220,7 @@ func TestFiguresTellNobodyTooMuch(t *testing.T) {
 }
 
 func TestAnalysisFindsAimsAndSpots(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	for range 3 {
 		for _, respondent := range []string{"某某建设有限公司", "王建国"} {
@@ -257,6 +261,7 @@ func TestAnalysisFindsAimsAndSpots(t *testing.T) {
 }
 
 func TestRatesLeaveOutWhatIsStillInTime(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	rates := func(want string) {
 		t.Helper()

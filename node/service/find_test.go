@@ -29,6 +29,7 @@ func (f failingFinder) Status() search.FinderStatus {
 // TestSearchSaysWhatFails: a damaged index, a search without end, a caller
 // who left, and no index at all are told apart.
 func TestSearchSaysWhatFails(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	if _, err := b.Search(t.Context(), b.people["duty"], search.SearchQuery{Text: "路灯"}); !errors.Is(err, errs.ErrBehind) {
 		t.Errorf("without an index: %v", err)

@@ -9,12 +9,14 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/feature/wall"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/packaging/test/scale"
 )
 
-// TestFloodOfAlarms: among ten thousand alarms the emergency comes first, then
+// TestFloodOfAlarms: among thousands of alarms the emergency comes first, then
 // the newest; all are counted, and taken on at once but for the emergency.
 func TestFloodOfAlarms(t *testing.T) {
-	const many = 10_000
+	t.Parallel()
+	many := scale.Pick[int64](2_000, 10_000)
 	b, ctx := newTestBox(t), context.Background()
 	desk := b.people["duty"]
 	if err := b.Raise(ctx, matter.Alarm{Reason: "emergency", Level: 1}); err != nil {

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
@@ -30,18 +29,6 @@ func (b *Box) SetupCode() string {
 	defer b.SetupMu.Unlock()
 	b.Setup = matter.Setup{Code: rand.Text()[:8], Until: time.Now().Add(matter.SetupCodeLife)}
 	return b.Setup.Code
-}
-
-// Founding is what the first-run wizard gives.
-type Founding struct {
-	Code         string // of the terminal
-	Organisation string // township (or county) code
-	Name         string
-	CountyName   string
-	Recipient    string // public half of the emergency key
-	Admins       []policy.NewAccount
-	Clock        api.ClockInput // zero: not chosen
-	OlderCounty  bool           // it will join a county whose boxes have an earlier release
 }
 
 // Found settles the box: organisation, kinds, the three administrators and

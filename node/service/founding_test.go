@@ -14,20 +14,12 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/feature/lists"
 	"github.com/fengqiao/fengqiao/node/internal/feature/people"
-	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
-	"github.com/fengqiao/fengqiao/node/internal/policy"
 )
 
 func unfounded(t *testing.T) *testBox {
 	t.Helper()
-	b := &testBox{t: t, dir: t.TempDir(), clock: newTestClock(), people: map[string]policy.Caller{}}
-	if err := ledger.Init(b.dir); err != nil {
-		t.Fatal(err)
-	}
-	b.open()
-	t.Cleanup(b.close)
-	return b
+	return unfoundedIn(t, t.TempDir())
 }
 
 func wizard(b *testBox, organisation string) api.SetupInput {
@@ -42,6 +34,7 @@ func wizard(b *testBox, organisation string) api.SetupInput {
 // leaves a wizard that goes on for the same organisation, and a sheet that
 // fits.
 func TestFoundingCutOff(t *testing.T) {
+	t.Parallel()
 	b := unfounded(t)
 	ctx := context.Background()
 	f := Founding{Organisation: township, Name: "枫桥镇", Recipient: "age1lost"}
@@ -70,6 +63,7 @@ func TestFoundingCutOff(t *testing.T) {
 }
 
 func TestFoundingNeedsClockAndCode(t *testing.T) {
+	t.Parallel()
 	b := unfounded(t)
 	ctx := context.Background()
 	in := wizard(b, township)
@@ -103,6 +97,7 @@ func TestFoundingNeedsClockAndCode(t *testing.T) {
 // TestNewSheet: the new codes work, the old ones do not, and the key opens
 // what is sealed from now on.
 func TestNewSheet(t *testing.T) {
+	t.Parallel()
 	b := unfounded(t)
 	ctx := context.Background()
 	if _, err := b.NewSheet(ctx); !errors.Is(err, errs.ErrNotSetUp) {

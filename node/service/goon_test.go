@@ -22,6 +22,7 @@ const movedEvents = `编号,事件名称,事件大类,状态,受理日期,发生
 // TestOpenMattersGoOn: what another system had open stands here as it stood there,
 // and what was over is history.
 func TestOpenMattersGoOn(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	job := b.bring(b.people["duty"], records.KindEvent, "事件.csv", movedEvents)
 	if n := job.Totals; n == nil || n.Rows != 3 || n.Open != 2 || n.Ended != 1 || n.Overdue != 1 || n.First != "2025-11-03" ||
@@ -83,6 +84,7 @@ func TestOpenMattersGoOn(t *testing.T) {
 // TestEveryStageIsReached: each word of an open stage leads to it, and an export
 // brings it back.
 func TestEveryStageIsReached(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	heads := map[string]string{
 		records.KindEvent:     "事件名称,事件大类\n路灯,其他",
@@ -123,6 +125,7 @@ func TestEveryStageIsReached(t *testing.T) {
 // year. The box goes on behind them, whatever brackets they were written with, and
 // none stands on two matters.
 func TestNumbersGoOnBehindImported(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	next := func(want string) {
 		t.Helper()

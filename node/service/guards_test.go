@@ -14,6 +14,7 @@ import (
 )
 
 func TestHandoverIsMeasuredAndSignedByAnother(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	now := b.clock.now.Load()
@@ -116,6 +117,7 @@ func TestHandoverIsMeasuredAndSignedByAnother(t *testing.T) {
 }
 
 func TestRedCardVoidsAnExtension(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.report("duty", "延期")
 	r = b.step("duty", r, "accept", matter.Input{})
@@ -140,6 +142,7 @@ func TestRedCardVoidsAnExtension(t *testing.T) {
 }
 
 func TestStatisticsTypeFollowsTheDispute(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r, err := b.Create(
 		context.Background(),

@@ -36,6 +36,7 @@ func (b *testBox) tried(who, list, table string) (*lists.ImportJob, api.Import) 
 // TestListsAsOfficesKeepThem: ordinary registers of old cases go in right, or
 // say why not.
 func TestListsAsOfficesKeepThem(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	cases := func(more, values string) string {
 		return "案件名称,纠纷类别,调解委员会," + more + "\n界址,邻里," + township + "-C01," + values + "\n"
@@ -79,6 +80,7 @@ func TestListsAsOfficesKeepThem(t *testing.T) {
 }
 
 func TestEventsAsOfficesKeepThem(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	at := func(s string) string { return "事件名称,事件大类," + s + "\n" }
 	for _, c := range []struct{ table, field, want string }{
@@ -98,6 +100,7 @@ func TestEventsAsOfficesKeepThem(t *testing.T) {
 
 // TestHazardsAndEmergenciesAsOfficesKeepThem: their registers have headings of their own.
 func TestHazardsAndEmergenciesAsOfficesKeepThem(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	hazards := "隐患名称,隐患类型,隐患等级,发现日期,存在问题,整改措施,整改结果\n灭火器过期,消防,一般隐患,2024-3-5,压力不足,更换,已更换\n"
 	emergencies := "事件名称,灾种,响应等级,发生时间,死亡人数,转移人数\n后山滑坡,总体应急预案,四级,2024年7月3日下午2点,0人,12人\n"
@@ -124,6 +127,7 @@ func TestHazardsAndEmergenciesAsOfficesKeepThem(t *testing.T) {
 // TestRostersAsOfficesKeepThem: a column for each shift, names with numbers,
 // hours without their day.
 func TestRostersAsOfficesKeepThem(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	name := b.StaffName(b.people["duty"].User)
 	j, job := b.tried(
@@ -154,6 +158,7 @@ func TestRostersAsOfficesKeepThem(t *testing.T) {
 // TestPhonesOfOthersStayTheirs: the number behind a person without a field is
 // neither published nor taken for another's.
 func TestPhonesOfOthersStayTheirs(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	_, job := b.tried(domain.RoleSystemAdmin, lists.ListCommittees, "代码,名称,主任,电话,所属乡镇,简称\n"+township+"-C31,枫源村调委会,王某,13800138000,枫桥镇,枫源\n")
 	if job.Columns[3].Field != "" || job.Columns[3].Proposed != "phone" || len(job.Notes) != 1 || !strings.Contains(job.Notes[0], "主任、电话") {
@@ -167,6 +172,7 @@ func TestPhonesOfOthersStayTheirs(t *testing.T) {
 
 // TestPeopleWithoutUserNames sign in with the number that they know by heart.
 func TestPeopleWithoutUserNames(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	j, job := b.tried(domain.RoleSecurityAdmin, lists.ListPeople, "姓名,手机,角色,单位\n张伟,13800138000,村主任,枫源村\n李强,,网格员,枫源村\n李强,,网格员,枫源村\n")
 	if len(j.Rows) != 3 || j.Rows[0].In.Fields["username"] != "13800138000" || j.Rows[1].In.Fields["username"] != "liqiang" ||
@@ -177,6 +183,7 @@ func TestPeopleWithoutUserNames(t *testing.T) {
 
 // TestOneAnswerForAWord serves the whole column, and the file of next month.
 func TestOneAnswerForAWord(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	duty := b.people["duty"]
 	table := "案件名称,纠纷类别,调解委员会\n甲,张家长李家短," + township + "-C01\n乙,张家长李家短," + township + "-C01\n"
@@ -196,6 +203,7 @@ func TestOneAnswerForAWord(t *testing.T) {
 
 // TestOneValueForATable: the register of one committee has no column for it.
 func TestOneValueForATable(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	duty := b.people["duty"]
 	table := "案件名称,纠纷类别\n甲,邻里\n"
@@ -220,6 +228,7 @@ func TestOneValueForATable(t *testing.T) {
 
 // TestCrowdsAreNamed: a register that names one of five says so.
 func TestCrowdsAreNamed(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	_, job := b.tried("duty", records.KindMediation, "案件名称,纠纷类别,调解委员会,受理日期,调解结果,申请人,被申请人\n界址,邻里,"+township+"-C01,2024-03-05,失败,李某等5人,王某\n")
 	if job.State != "checked" || len(job.Notes) == 0 || !strings.HasPrefix(job.Notes[0], "有 1 处写着“等…人”") {
@@ -230,6 +239,7 @@ func TestCrowdsAreNamed(t *testing.T) {
 // TestRetiredMediators: registers of ten years name people who never had an
 // account; their names stay.
 func TestRetiredMediators(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	duty := b.people["duty"]
 	_, job := b.tried("duty", records.KindMediation, "案件名称,纠纷类别,调解委员会,调解员\n界址,邻里,"+township+"-C01,王老根、duty01\n")
@@ -250,6 +260,7 @@ func TestRetiredMediators(t *testing.T) {
 // TestAnswersFindTheirWord: one with marks that are written in two widths, and
 // one entry of several in a cell.
 func TestAnswersFindTheirWord(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	for _, c := range []struct{ who, list, table, field, word, meaning string }{
 		{"duty", records.KindMediation, "案件名称,纠纷类别,调解委员会\n甲,家长里短（其他）," + township + "-C01\n", "type", "家长里短(其他)", "01"},
@@ -275,6 +286,7 @@ func TestAnswersFindTheirWord(t *testing.T) {
 
 // TestSameAsAbove: whatever people write for it, the value of the row above.
 func TestSameAsAbove(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	for _, sign := range []string{"同上", "〃", "同前"} {
 		j, job := b.tried("duty", records.KindEvent, "事件名称,事件大类,发生村（社区）\n路灯,其他,枫源村\n"+sign+",其他,"+sign+"\n")

@@ -39,6 +39,7 @@ func drawnTable(t *testing.T, rows [][]any, picture []byte) []byte {
 }
 
 func TestPicturesBecomeAttachments(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	var picture bytes.Buffer
 	if err := png.Encode(&picture, image.NewGray(image.Rect(0, 0, 4, 4))); err != nil {

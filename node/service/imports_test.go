@@ -46,6 +46,7 @@ func (b *testBox) listed() int {
 }
 
 func TestImportAndUndo(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	id := b.importFile("event", oldEvents)
 	if n := b.listed(); n != 2 {
@@ -72,6 +73,7 @@ func TestImportAndUndo(t *testing.T) {
 }
 
 func TestImportWithAWrongRowWritesNothing(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	duty := b.people["duty"]
 	bad := oldEvents + "枫旧〔2019〕003号,坏行,没有这类,枫源村,多少,x\n"
@@ -93,6 +95,7 @@ func TestImportWithAWrongRowWritesNothing(t *testing.T) {
 // TestRunningImportIsNotUndone: what a start owes is made up later, and takes no
 // import that runs for one that a crash cut off.
 func TestRunningImportIsNotUndone(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.Lifecycle.Unsettled.Store(true)
 	b.ImportJobs.Running.Lock()
@@ -107,6 +110,7 @@ func TestRunningImportIsNotUndone(t *testing.T) {
 
 // TestImportCutByACrash: rows of a job that never finished do not exist.
 func TestImportCutByACrash(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	duty := b.people["duty"]
 	job, err := b.BeginImport(duty, "event", "old.csv", []byte(oldEvents))
@@ -179,6 +183,7 @@ func (b *testBox) exportedBook(kind string) []byte {
 
 // TestExportImportExport gives the same bytes from another box.
 func TestExportImportExport(t *testing.T) {
+	t.Parallel()
 	a := newTestBox(t)
 	a.importFile("event", oldEvents)
 	first := a.exported("event")
@@ -192,6 +197,7 @@ func TestExportImportExport(t *testing.T) {
 // TestUndoneListsComeAgain: an import that was taken back leaves nothing in the
 // way of the same file.
 func TestUndoneListsComeAgain(t *testing.T) {
+	t.Parallel()
 	b, ctx := newTestBox(t), context.Background()
 	root, duty := b.Technician(), b.people["duty"]
 	for _, c := range []struct {
@@ -233,6 +239,7 @@ func TestUndoneListsComeAgain(t *testing.T) {
 // TestOwnKindIsExported: a kind that a township made itself is a list like the
 // others, also where nothing imports it.
 func TestOwnKindIsExported(t *testing.T) {
+	t.Parallel()
 	b, ctx := newTestBox(t), context.Background()
 	if out, err := b.PutDefinition(ctx, b.systemAdmin(), api.DefinitionInput{YAML: manualKind(t)}); err != nil || !out.Adopted {
 		t.Fatalf("%+v %v", out, err)

@@ -15,6 +15,7 @@ import (
 // TestMistakesComeBackMended: the workbook with marked cells holds all that gives
 // the table its meaning, and is refused until every mark is mended.
 func TestMistakesComeBackMended(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	leader := b.people["leader"]
 	begin := func(name string, file []byte) api.Import {
@@ -112,6 +113,7 @@ func rowsOf(rows [][]sheet.Cell) sheet.Output { return (&lists.Table{Rows: rows}
 // TestTemplatesFilledIn: every column of every list's template is known when the
 // workbook comes back, in both languages, and what is marked * is enough.
 func TestTemplatesFilledIn(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.withPetitionOfficer()
 	for _, c := range []struct {

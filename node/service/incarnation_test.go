@@ -68,6 +68,7 @@ func (c *county) everybodyHas(records ...*domain.Record) {
 // on under numbers that the county has for something else. What it forgot
 // comes back, and what it said since is said again.
 func TestI16RestoredBehindItsBack(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := newTestCounty(t)
 	c.join(countyBox)
 	c.join(a)
@@ -98,6 +99,7 @@ func TestI16RestoredBehindItsBack(t *testing.T) {
 // the box says it again, and another has one that a copy of the box has said
 // before.
 func TestWhoSawWhatIsSaidAgainGoesOn(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := newTestCounty(t)
 	c.join(countyBox)
 	c.join(a)
@@ -162,6 +164,7 @@ func (b *testBox) saidAgain() (n uint64) {
 // TestSayingAgainGoesOnAfterACrash: the identity names what is to be said,
 // and a start says the rest.
 func TestSayingAgainGoesOnAfterACrash(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := newTestCounty(t)
 	c.join(countyBox)
 	c.join(a)
@@ -208,6 +211,7 @@ func TestSayingAgainGoesOnAfterACrash(t *testing.T) {
 // TestWhatTwoLivesSayAgainCountsOnce: two copies of a box say the same again,
 // and each goes on with its own.
 func TestWhatTwoLivesSayAgainCountsOnce(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := newTestCounty(t)
 	c.join(countyBox)
 	c.join(a)
@@ -252,6 +256,7 @@ func entriesOf(log []envelope.Batch) (all [][]envelope.Entry) {
 // TestTheLostComesInAfterAll: a fork that a recovery let in again, behind
 // what says the same.
 func TestTheLostComesInAfterAll(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := newTestCounty(t)
 	c.join(countyBox)
 	c.join(a)
@@ -274,6 +279,7 @@ func TestTheLostComesInAfterAll(t *testing.T) {
 // matters. The earlier keeps its own, the other gets a new one and is found
 // by both; what follows goes on behind all of them.
 func TestNumberGivenTwice(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := newTestCounty(t)
 	c.join(countyBox)
 	c.join(a)
@@ -319,6 +325,7 @@ func until(t *testing.T, done func() bool) {
 // what it makes of journal and order, so that making that anew signs nobody out
 // and takes no draft away.
 func TestR06LocalStateOutlivesTheStore(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	s, err := b.SignIn(ctx, domain.RoleSystemAdmin, "correct-horse-9", people.Origin{Address: "10.0.0.1"})

@@ -11,6 +11,7 @@ import (
 // TestPapersInformPeople: what citizens get in their hands says who has their
 // data, and whom to ask; before a telephone was entered there is room for it.
 func TestPapersInformPeople(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.withPetitionOfficer()
 	r, err := b.Create(
@@ -47,6 +48,7 @@ func TestPapersInformPeople(t *testing.T) {
 // TestOpinionNamesTheRequest: the law wants it in the letter, also where the form had
 // only what people told.
 func TestOpinionNamesTheRequest(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.withPetitionOfficer()
 	r, err := b.Create(t.Context(), b.people["petition"], "petition", "", matter.Input{Fields: map[string]any{

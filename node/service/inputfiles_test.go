@@ -48,6 +48,7 @@ func shownAs(cell, format string) func(*excelize.File) error {
 // TestFilesOfOffices: headings of two rows, and what a workbook makes of dates and
 // numbers.
 func TestFilesOfOffices(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	const committee = township + "-C01"
 	merged := func(f *excelize.File) error {
@@ -89,6 +90,7 @@ func TestFilesOfOffices(t *testing.T) {
 // TestPlainRegister: what the headings of an ordinary register say goes into fields of
 // that meaning, or is named as left out.
 func TestPlainRegister(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	_, job := b.tried("duty", records.KindMediation, "案件名称,纠纷类别,调解委员会,受理日期,调解日期,履行日期,备注\n界址,邻里,"+township+
 		"-C01,2024-03-01,2024-03-05,2024-03-09,已回访\n")
@@ -111,6 +113,7 @@ func TestPlainRegister(t *testing.T) {
 
 // TestHeaderWithoutRows is no empty success.
 func TestHeaderWithoutRows(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	_, job := b.tried(domain.RoleSecurityAdmin, lists.ListPeople, "登录名,姓名,手机,角色,单位\n")
 	if job.State == "checked" || len(job.Errors) != 1 || !strings.Contains(job.Errors[0].Message, "没有数据") {
@@ -120,6 +123,7 @@ func TestHeaderWithoutRows(t *testing.T) {
 
 // TestOutlinesByShortNames: map offices leave 村 out, and write their headings in capitals.
 func TestOutlinesByShortNames(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	file := strings.NewReplacer("枫源村", "枫源", `"name"`, `"NAME"`).Replace(outlines)
 	if got, err := b.ImportOutlines(t.Context(), b.admin(domain.RoleSystemAdmin), []byte(file)); err != nil || got.Areas != 1 {

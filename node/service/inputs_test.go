@@ -16,6 +16,7 @@ import (
 // TestInputsOfOffices: small tables that once were stored wrong or refused, each
 // with the value that is right, or with the reason why it stays out.
 func TestInputsOfOffices(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	const secret, system = domain.RoleSecurityAdmin, domain.RoleSystemAdmin
 	event := func(more, values string) string {
@@ -80,6 +81,7 @@ func TestInputsOfOffices(t *testing.T) {
 // TestSamplesNameOffices: what a column will hold is shown in words, and a code of
 // an office is not hidden as if it were somebody's ID card.
 func TestSamplesNameOffices(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	_, job := b.tried(domain.RoleSecurityAdmin, lists.ListPeople, "登录名,姓名,手机,角色,单位\nzhangwei,张伟,13800020001,网格员,枫源村\n")
 	if job.Samples[4][0] != "枫源村" || job.Samples[2][0] != "138****0001" {
@@ -97,6 +99,7 @@ func TestSamplesNameOffices(t *testing.T) {
 
 // TestTemplatesAreToldApart by their names: an office fetches several.
 func TestTemplatesAreToldApart(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	seen := map[string]bool{}
 	for _, id := range []string{lists.ListPeople, lists.ListStations, lists.ListRosters, records.KindEvent, records.KindMediation} {
@@ -111,6 +114,7 @@ func TestTemplatesAreToldApart(t *testing.T) {
 // TestNumbersArePastedIntoForms: what is copied along with a number counts neither
 // against its length nor as its value.
 func TestNumbersArePastedIntoForms(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	for _, c := range []struct{ field, typed, want string }{
 		{"people/0/idcard", "110105 19491231 002Ｘ", "11010519491231002X"},

@@ -23,6 +23,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/feature/assessment"
 	"github.com/fengqiao/fengqiao/node/internal/feature/figures"
 	"github.com/fengqiao/fengqiao/node/internal/feature/lists"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -63,10 +64,7 @@ func newInventedCounty(t testing.TB) *inventedCounty {
 		c.towns, reach.lines[town] = append(c.towns, town), countylink.TenantLink{Live: true}
 		tree = append(tree, lists.Division{Code: town, Name: fmt.Sprintf("第%d镇", i), Level: domain.LevelTownship, Parent: code})
 	}
-	if _, err := c.ImportDivisions(context.Background(), tree); err != nil {
-		t.Fatal(err)
-	}
-	c.foundFor(code, "某县", false)
+	fixture.Found(t, c.Box, fixture.Spec{Organisation: code, Name: "某县", Divisions: tree})
 	c.hire("leader", domain.RoleLeader, code)
 	c.ConnectReach(reach)
 	return c
@@ -122,6 +120,7 @@ func noonOf(year, month, day int) int64 {
 // TestAYearOf31Townships: township i is late with i of its 50 matters. After the freeze one
 // rating is corrected and one matter arrives late.
 func TestAYearOf31Townships(t *testing.T) {
+	t.Parallel()
 	c := newInventedCounty(t)
 	var corrected *domain.Record
 	for i, town := range c.towns {
@@ -174,6 +173,7 @@ func TestAYearOf31Townships(t *testing.T) {
 
 // TestAMonthKnownBeforehand: the k-th of the ministry's 15 types has k times the same cases.
 func TestAMonthKnownBeforehand(t *testing.T) {
+	t.Parallel()
 	c := newInventedCounty(t)
 	types, _ := c.Kinds.Embedded.Table(matter.TableMOJ)
 	type fields = map[string]any
@@ -267,6 +267,7 @@ func BenchmarkFigures(b *testing.B) {
 
 // TestNoFreezeWhileCutOff: a township's work and objections may still be on the way.
 func TestNoFreezeWhileCutOff(t *testing.T) {
+	t.Parallel()
 	_, top, _, _ := federation(t)
 	scheme := called[assessment.AssessmentList](top, "leader", "listAssessments", "", nil).Model
 	scheme.Level = domain.LevelTownship

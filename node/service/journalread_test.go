@@ -11,6 +11,7 @@ import (
 // TestWhatIsBeingWrittenIsNoDamage: whoever walks through the journal of a
 // running box meets a group that is half written, and stops before it.
 func TestWhatIsBeingWrittenIsNoDamage(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.report("duty", "已答复的事")
 	path, end := b.Storage.Journal.End()

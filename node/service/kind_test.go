@@ -52,6 +52,7 @@ func (b *testBox) systemAdmin() policy.Caller {
 // TestManualKindIsAdoptedAndWalked: no code, and yet a number, a deadline, a
 // card, a list, words for its codes, and a second version.
 func TestManualKindIsAdoptedAndWalked(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	admin := b.systemAdmin()
@@ -128,6 +129,7 @@ func TestManualKindIsAdoptedAndWalked(t *testing.T) {
 
 // TestWrongKindsNameTheirLines, as a person meets them on the page.
 func TestWrongKindsNameTheirLines(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	text := manualKind(t)
 	for _, c := range []struct{ old, new, zh string }{
@@ -160,6 +162,7 @@ func TestWrongKindsNameTheirLines(t *testing.T) {
 // TestMisreadKindIsRefused: a release that reads the lines of a kind
 // otherwise than they were adopted does not start, and says which it is.
 func TestMisreadKindIsRefused(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	if _, err := b.PutDefinition(ctx, b.systemAdmin(), api.DefinitionInput{YAML: manualKind(t)}); err != nil {
@@ -258,6 +261,7 @@ func releaseWith(t *testing.T, kept bool) *catalog.Catalogue {
 // before any definition stands in the order. A release that raises it makes
 // a lost store again from the journal, and goes on under the new version.
 func TestRaisedPolicyKindsReadOldJournals(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.report("duty", "旧版本登记")
 	b.close()

@@ -13,6 +13,7 @@ import (
 // petition when nobody asks for a review in time; what people must still
 // decide is left to them.
 func TestClocksThatEndInAStep(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.withPetitionOfficer()
 	ctx := context.Background()

@@ -36,6 +36,7 @@ func (c *county) attends(boxes ...*testBox) {
 // home alone, and what they write does not open with the keys that were lent.
 // What the county took over meanwhile stays readable there.
 func TestSeatGoesHome(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := federation(t)
 	ctx := context.Background()
 	old := a.step("duty", a.reportHere("出借之前"), "accept", matter.Input{})
@@ -116,6 +117,7 @@ func TestSeatGoesHome(t *testing.T) {
 // it shows that its seat has left, and a crash may leave it there. New keys at
 // that point would hide its late work from the box that stands in.
 func TestKeysAreRenewedOnceTheSeatIsBack(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := federation(t)
 	sealsWith := func(when string, want uint32) {
 		t.Helper()
@@ -140,6 +142,7 @@ func TestKeysAreRenewedOnceTheSeatIsBack(t *testing.T) {
 // box stands in for it is put before its people there, once, and before nobody
 // who could not decide on it.
 func TestLateWorkIsDecidedWhereTheSeatIs(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := federation(t)
 	r := a.step("duty", a.reportHere("断线时办理的"), "accept", matter.Input{})
 	c.heal()

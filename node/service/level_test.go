@@ -52,7 +52,8 @@ func raised(text string) string {
 // TestUpgradeCanBeTakenBack: what a new release brings beyond the level in
 // force waits until a person raises that, and so does what people add.
 func TestUpgradeCanBeTakenBack(t *testing.T) {
-	b := newOlderTestBox(t)
+	t.Parallel()
+	b := newTestBoxAt(t, 1)
 	ctx := context.Background()
 	if err := b.ID.SetExtra(map[string]string{ledger.ExtraLevel: ""}); err != nil { // founded by the first release
 		t.Fatal(err)
@@ -90,6 +91,7 @@ func TestUpgradeCanBeTakenBack(t *testing.T) {
 // TestKindsComeWithTheirLevel: the county's box brings them when the level comes
 // into force, and nobody starts it anew for that.
 func TestKindsComeWithTheirLevel(t *testing.T) {
+	t.Parallel()
 	_, top, _, _ := federation(t)
 	top.close()
 	top.openAs(ledger.Options{Kinds: releaseWithLevel(t, "event")})
@@ -109,6 +111,7 @@ func TestKindsComeWithTheirLevel(t *testing.T) {
 
 // TestNewBoxForAnOlderCounty goes by the rules that this county has.
 func TestNewBoxForAnOlderCounty(t *testing.T) {
+	t.Parallel()
 	b := &testBox{t: t, dir: t.TempDir(), clock: newTestClock(), people: map[string]policy.Caller{}}
 	if err := ledger.Init(b.dir); err != nil {
 		t.Fatal(err)
@@ -139,6 +142,7 @@ func TestNewBoxForAnOlderCounty(t *testing.T) {
 // county's order. The box applies nothing from there on and says why; its
 // people work on.
 func TestUnreadableKindStopsApplyingAlone(t *testing.T) {
+	t.Parallel()
 	c, top, town, _ := federation(t)
 	ctx := context.Background()
 	if _, err := top.AdoptDefinition(ctx, top.BoxCaller(),

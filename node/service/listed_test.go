@@ -14,6 +14,7 @@ import (
 // TestPetitionersAreCounted: a petition has as many petitioners as it lists until
 // somebody types another number, on the page, on paper and in the table.
 func TestPetitionersAreCounted(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.hire("petition", domain.RolePetitionOfficer, township)
 	r, err := b.Create(context.Background(), b.people["petition"], "petition", "", matter.Input{Fields: map[string]any{

@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/feature/lists"
 	"github.com/fengqiao/fengqiao/node/internal/feature/people"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -68,6 +69,7 @@ func (b *testBox) bringAll(stations, committees, people, rosters string) []api.I
 }
 
 func TestListsOfMasterData(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	jobs := b.bringAll(stationsCSV, committeesCSV, peopleCSV, rostersCSV)
 	first := jobs[2].FirstPasswords
@@ -108,6 +110,7 @@ func TestListsOfMasterData(t *testing.T) {
 // of people, by a role held there; they open and work on its cases, others' they do not
 // see, and the list gives them back.
 func TestCommitteeMembersAreAList(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.bringAll(stationsCSV, committeesCSV, peopleCSV, rostersCSV)
 	ctx := context.Background()
@@ -152,6 +155,7 @@ func TestCommitteeMembersAreAList(t *testing.T) {
 
 // TestUndoOfPeople: who has not signed in yet is withdrawn, who has stays.
 func TestUndoOfPeople(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	jobs := b.bringAll(stationsCSV, committeesCSV, peopleCSV, rostersCSV)
 	ctx, sec := context.Background(), b.admin(domain.RoleSecurityAdmin)
@@ -190,6 +194,7 @@ func TestUndoOfPeople(t *testing.T) {
 }
 
 func TestWhoMayBringWhat(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	for id, may := range map[string][]string{lists.ListStations: {domain.RoleSystemAdmin}, lists.ListCommittees: {domain.RoleSystemAdmin},
 		lists.ListPeople:  {domain.RoleSecurityAdmin},
@@ -212,6 +217,7 @@ func TestWhoMayBringWhat(t *testing.T) {
 }
 
 func TestWrongRowsOfLists(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.bringAll(stationsCSV, committeesCSV, peopleCSV, rostersCSV)
 	sys, sec, duty := b.admin(domain.RoleSystemAdmin), b.admin(domain.RoleSecurityAdmin), b.people["duty"]
@@ -245,6 +251,7 @@ func TestWrongRowsOfLists(t *testing.T) {
 
 // TestSameFileTwice: the numbers of old matters are not doubled.
 func TestSameFileTwice(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.importFile("event", oldEvents)
 	job, err := b.BeginImport(b.people["duty"], "event", "old.csv", []byte(oldEvents))
@@ -258,6 +265,7 @@ func TestSameFileTwice(t *testing.T) {
 
 // TestOldMattersKeepTheirDay: an import of today is no news of today.
 func TestOldMattersKeepTheirDay(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.bring(b.people["duty"], "event", "old.csv", "编号,事件名称,事件大类,发生村（社区）,发生时间\n旧1,老井塌陷,民生服务,枫源村,2026-02-20 10:00\n旧2,年久失修,民生服务,枫源村,\n")
 	for day, want := range map[string]int64{"20260220": 1, "20260302": 0} {
@@ -282,6 +290,7 @@ func TestOldMattersKeepTheirDay(t *testing.T) {
 // TestRegisterOfOldCases: the two sides of a register become parties, a
 // township of the past is found.
 func TestRegisterOfOldCases(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	if _, err := b.ImportDivisions(context.Background(),
 		[]lists.Division{{Code: other, Name: "店口镇", Level: domain.LevelTownship, Parent: "330681", Aliases: []string{"阮市镇"}}}); err != nil {
@@ -308,6 +317,7 @@ func TestRegisterOfOldCases(t *testing.T) {
 // TestOldPetitions come like cases: the kind names the columns, and old
 // lists need not say how a petition came in. No clock starts, nothing rings.
 func TestOldPetitions(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.withPetitionOfficer()
 	const old = "编号,信访事项,信访目的,反映情况,信访人1姓名,信访人1身份证号,信访人2姓名,信访人3姓名,信访人4姓名,信访人5姓名,承办人,处理意见,答复日期,紧急程度\n" +
@@ -336,6 +346,7 @@ func TestOldPetitions(t *testing.T) {
 // TestImportTakesWhatItsStepNames: a kind names the fields that a list may
 // bring.
 func TestImportTakesWhatItsStepNames(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	kind := strings.Replace(
 		manualKind(t),
@@ -363,6 +374,7 @@ func TestImportTakesWhatItsStepNames(t *testing.T) {
 
 // TestEverythingExportedComesBack: export, an empty box, import, export.
 func TestEverythingExportedComesBack(t *testing.T) {
+	t.Parallel()
 	a := newTestBox(t)
 	a.bringAll(stationsCSV, committeesCSV, peopleCSV, rostersCSV)
 	a.importFile("event", oldEvents)
@@ -391,7 +403,7 @@ func bringEverything(t *testing.T, files, want map[string][]byte) {
 	}
 	b.open()
 	t.Cleanup(func() { b.close() })
-	b.found(false)
+	fixture.Found(t, b.Box, fixture.Spec{Organisation: township, Name: "枫桥镇"})
 	for _, id := range b.Exports() {
 		c := b.Technician()
 		switch id {
@@ -418,6 +430,7 @@ func bringEverything(t *testing.T, files, want map[string][]byte) {
 // TestFormerNamesAreKept when a place is renamed, unless somebody gives them.
 // What a crash left to be listed is listed by the next start.
 func TestFormerNamesAreKept(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	rename := func(d lists.Division) []string {
 		t.Helper()

@@ -15,6 +15,7 @@ import (
 // TestRaisedListsAreDerivedAgain: an ability learns to list more, and records
 // of before stand there too, without a new store.
 func TestRaisedListsAreDerivedAgain(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.report("grid", "两家争水")
 	key := records.KeyOf("zz-test")
@@ -56,6 +57,7 @@ func TestRaisedListsAreDerivedAgain(t *testing.T) {
 // TestListsOfAnEarlierReleaseAreDerivedAgain: it counted a matter's time otherwise, and no ability
 // feeds on that matter. Its due time is today's without a step on it, and no check calls it damage.
 func TestListsOfAnEarlierReleaseAreDerivedAgain(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.report("grid", "两家争水")
 	if err := b.CarriedIn(context.Background()); err != nil {

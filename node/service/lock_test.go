@@ -13,6 +13,7 @@ import (
 // TestLock: a PIN opens a locked session alone, three wrong ones leave it to
 // the password, and so does a PIN that anybody would guess.
 func TestLock(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	password := b.password("duty01")

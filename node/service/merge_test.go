@@ -14,6 +14,7 @@ import (
 // TestMergeHasBothHalves: the parent takes the child's earlier deadline,
 // undoing gives both back, and neither half stands alone.
 func TestMergeHasBothHalves(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	child := b.step("duty", b.report("duty", "先报的"), "accept", matter.Input{})
 	b.clock.advance(26 * time.Hour)
@@ -76,6 +77,7 @@ func TestMergeHasBothHalves(t *testing.T) {
 
 // TestMergeByShortNumber: people say 222 and mean this year's.
 func TestMergeByShortNumber(t *testing.T) {
+	t.Parallel()
 	for short, want := range map[string]string{"222": "枫事〔2026〕00222号", "00222": "枫事〔2026〕00222号", " ２２２号": "枫事〔2026〕00222号",
 		"123456": "枫事〔2026〕123456号", "大桥": "", "": ""} {
 		if got := matter.Beside("枫事〔2026〕00225号", short); got != want {
@@ -103,6 +105,7 @@ func TestMergeByShortNumber(t *testing.T) {
 
 // TestMergedIsAsUrgent: what was an emergency does not end under a lesser one.
 func TestMergedIsAsUrgent(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	urgent := func(title, urgency string) *domain.Record {
 		r, err := b.Create(

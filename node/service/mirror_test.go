@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/packaging/test/scale"
 )
 
 // openWith opens the box under a choice of the second disk.
@@ -66,12 +67,12 @@ func segmentsOf(t *testing.T, root string) []string {
 }
 
 // flipIn changes a byte of what is written in a file.
-func flipIn(t *testing.T, path string) {
+func flipIn(t *testing.T, random *rand.Rand, path string) {
 	t.Helper()
 	body, err := os.ReadFile(path)
 	if err == nil {
 		used := len(bytes.TrimRight(body, "\x00"))
-		body[rand.IntN(used)] ^= 0x10
+		body[random.IntN(used)] ^= 0x10
 		err = os.WriteFile(path, body, 0o600)
 	}
 	if err != nil {
@@ -91,6 +92,8 @@ func (b *testBox) mustCheck(whole bool) CheckReport {
 // TestSecondDisk: remembered, healed from and into, refused where it is not
 // mounted, and left by a person's decision alone.
 func TestSecondDisk(t *testing.T) {
+	t.Parallel()
+	random := scale.Rand(t)
 	b, mirror := newMirroredBox(t)
 	titles := map[envelope.RecordID]string{}
 	report := func(title string) { titles[b.report("duty", title).ID] = title }
@@ -112,7 +115,7 @@ func TestSecondDisk(t *testing.T) {
 		}
 		b.close()
 		segments := segmentsOf(t, side)
-		flipIn(t, segments[len(segments)-1])
+		flipIn(t, random, segments[len(segments)-1])
 		b.mustCheck(false)
 		b.open()
 		holds()
@@ -121,7 +124,7 @@ func TestSecondDisk(t *testing.T) {
 		b.open()
 	}
 	b.close()
-	flipIn(t, segmentsOf(t, mirror)[0]) // an old one is found by check, and healed when a person asks
+	flipIn(t, random, segmentsOf(t, mirror)[0]) // an old one is found by check, and healed when a person asks
 	if r := b.mustCheck(false); !strings.Contains(strings.Join(r.Problems, "\n"), "--journal-mirror "+mirror) {
 		t.Errorf("check does not say what to do: %v", r.Problems)
 	}
@@ -164,6 +167,7 @@ func TestSecondDisk(t *testing.T) {
 
 // TestErasingReachesTheSecondDisk.
 func TestErasingReachesTheSecondDisk(t *testing.T) {
+	t.Parallel()
 	b, mirror := newMirroredBox(t)
 	r := b.report("duty", "要销毁的内容")
 
@@ -202,14 +206,16 @@ func TestErasingReachesTheSecondDisk(t *testing.T) {
 // open group, and after each the newest segment lost or changed on one of
 // the disks.
 func TestFaultKillWithTwoDisks(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("takes minutes with the race detector")
 	}
+	random := scale.Rand(t)
 	rounds := 6
 	if fullFaults() {
 		rounds = 60
 	}
-	b := newTestBoxIn(t, memoryDir(t), false)
+	b := newTestBoxIn(t, memoryDir(t))
 	mirror := memoryDir(t)
 	if err := b.openWith(mirror); err != nil {
 		t.Fatal(err)
@@ -217,7 +223,7 @@ func TestFaultKillWithTwoDisks(t *testing.T) {
 	b.close()
 	all := newAcks()
 	for round := range rounds {
-		c := startChild(t, order{Dir: b.dir, Small: true, Gate: gates[round%len(gates)], After: 1 + rand.IntN(60)}, all)
+		c := startChild(t, order{Dir: b.dir, Small: true, Gate: gates[round%len(gates)], After: 1 + random.IntN(60)}, all)
 		if !c.heard("inside") {
 			t.Fatalf("the child ended by itself: %s", c.stderr.String())
 		}
@@ -227,7 +233,7 @@ func TestFaultKillWithTwoDisks(t *testing.T) {
 		segments := segmentsOf(t, side)
 		newest := segments[len(segments)-1]
 		if round%4 < 2 {
-			flipIn(t, newest)
+			flipIn(t, random, newest)
 		} else if err := os.Remove(newest); err != nil {
 			t.Fatal(err)
 		}
@@ -241,6 +247,7 @@ func TestFaultKillWithTwoDisks(t *testing.T) {
 // TestServiceMayNotWriteThere: a unit keeps the service from most places, and
 // the sentence says which lines open one.
 func TestServiceMayNotWriteThere(t *testing.T) {
+	t.Parallel()
 	err := &os.PathError{Op: "open", Path: "/data2/mirror/fengqiao-journal-mirror", Err: syscall.EROFS}
 	if got := ledger.MirrorSentence(err, "/data2/mirror").Error(); !strings.Contains(got, "ReadWritePaths=/data2/mirror\n") {
 		t.Error(got)

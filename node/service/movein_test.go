@@ -72,6 +72,7 @@ func (b *testBox) brought(callers ...policy.Caller) api.MoveIn {
 // TestMoveIn: all lists of a system are tried together, nothing is written before
 // somebody says so, and each comes in whole, by whoever may bring it.
 func TestMoveIn(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	duty, security, system := b.people["duty"], b.admin(domain.RoleSecurityAdmin), b.admin(domain.RoleSystemAdmin)
 	before := b.written()
@@ -153,6 +154,7 @@ func (b *testBox) written() uint64 {
 // TestExportsMoveIn: what one box exported is known by another, and what is to be read
 // alone stays out.
 func TestExportsMoveIn(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.bring(b.people["duty"], records.KindEvent, "事件.csv", movedEvents)
 	for i, id := range b.Exports() {
@@ -175,6 +177,7 @@ func TestExportsMoveIn(t *testing.T) {
 // TestMoveStopsWhereItIsWrong: lists before a wrong one stay, and the move goes on
 // behind them when it is mended.
 func TestMoveStopsWhereItIsWrong(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	root, duty := b.Technician(), b.people["duty"]
 	wrong := "编号,事件名称,事件大类,状态\n旧-1,路灯,其他,谁知道呢\n"
@@ -205,6 +208,7 @@ func TestMoveStopsWhereItIsWrong(t *testing.T) {
 // TestMoveByOneAdministrator: whoever brings the files sees every list tried, also
 // those that others will bring. A list without a row is no obstacle.
 func TestMoveByOneAdministrator(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	files := maps.Clone(oldSystem)
 	files["空表.csv"] = "事件名称,事件大类,状态\n"

@@ -56,6 +56,7 @@ type (
 	FinderStatus    = search.FinderStatus
 	FinderWord      = search.FinderWord
 	Found           = lookup.Found
+	Founding        = policy.Founding
 	HouseLine       = countylink.TenantLink
 	Input           = matter.Input
 	InputError      = errs.InputError

@@ -61,6 +61,7 @@ func (b *testBox) aNight() (response, crew, waiting, lamp *domain.Record) {
 // TestHandoverBeginsWithWhatRuns: the response is handed on, what runs is named
 // apart, and the count is that of the list.
 func TestHandoverBeginsWithWhatRuns(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	shift := b.onDuty("duty")
@@ -121,6 +122,7 @@ func TestHandoverBeginsWithWhatRuns(t *testing.T) {
 // TestWhoIsSentSeesTheScene: place and telephone at once while it is theirs, under
 // an entry of the audit for each person, and no longer.
 func TestWhoIsSentSeesTheScene(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	_, crew, _, _ := b.aNight()
 	b.step("station", crew, "sign", matter.Input{})
@@ -161,6 +163,7 @@ func TestWhoIsSentSeesTheScene(t *testing.T) {
 // TestSceneHasEveryCaller: calls that were joined or merged bring their telephones to
 // whoever is sent, since the second caller may be the one who is trapped.
 func TestSceneHasEveryCaller(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	call := func(title, phone string) *domain.Record {
 		r, err := b.Create(context.Background(), b.people["duty"], "event", "register", matter.Input{Fields: map[string]any{
@@ -199,6 +202,7 @@ func TestSceneHasEveryCaller(t *testing.T) {
 // TestWhoHasATaskSeesTheScene: a unit that a response sends reads where the emergency
 // is that it began from, and whom to call there, until its task is done.
 func TestWhoHasATaskSeesTheScene(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	event, err := b.Create(context.Background(), b.people["duty"], "event", "register", matter.Input{Fields: map[string]any{
 		"title": "母子被困屋顶", "type": "01", "urgency": "emergency", "village": village, "place": "大溪 12 号", "reporter_phone": "13800001234"}})
@@ -229,6 +233,7 @@ func TestWhoHasATaskSeesTheScene(t *testing.T) {
 
 // TestSituation: what runs, who is out and where, what was said.
 func TestSituation(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	response, crew, waiting, _ := b.aNight()
 	s, err := b.Situation(context.Background(), b.people["duty"])
@@ -254,6 +259,7 @@ func TestSituation(t *testing.T) {
 // TestToldAfterwards: a call at 23:52 that is entered at 00:40 stands where it
 // belongs, with both times.
 func TestToldAfterwards(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	_, crew, _, _ := b.aNight()
 	called, _ := b.clock.Now()
@@ -292,6 +298,7 @@ func TestToldAfterwards(t *testing.T) {
 // TestOutageSheetHasEverything: what runs and who is out first, with place and
 // telephones, and it is due when a response begins and an hour after.
 func TestOutageSheetHasEverything(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	due := func() int64 {
 		t.Helper()
@@ -347,6 +354,7 @@ func (b *testBox) noted(action, record, reason string) (n int) {
 // TestWhoSetOutForAResponse is out until its task is done, on the page and on
 // the sheet for a power cut.
 func TestWhoSetOutForAResponse(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	r := b.respond()
@@ -391,6 +399,7 @@ func TestWhoSetOutForAResponse(t *testing.T) {
 // TestWhoKnewWhat: an inquiry reads who had an emergency before them, who had been
 // told and had not looked, and on which picture was decided.
 func TestWhoKnewWhat(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	r := b.respond()

@@ -58,6 +58,7 @@ func (b *testBox) backupAlarms() (open []api.Alarm) {
 // TestBackupOfTheNight: once a night, the first at once; a failure is tried
 // again and stands before people until it is mended; each night has its own.
 func TestBackupOfTheNight(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	s := &sticks{}
 	b.ConnectArchivist(s)
@@ -120,6 +121,7 @@ func TestBackupOfTheNight(t *testing.T) {
 
 // TestHangingStickIsNoticed: it gives neither an archive nor an error.
 func TestHangingStickIsNoticed(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.ConnectArchivist(&sticks{})
 	if _, err := b.SetNightly(b.Technician(), api.NightlyInput{Dir: t.TempDir(), Keep: 1, OwnDisk: true}); err != nil {
@@ -146,6 +148,7 @@ func TestHangingStickIsNoticed(t *testing.T) {
 // TestRestoredBoxAsksWhereTo: no archive holds the choice, so that a restored
 // box does not write to the old one's stick.
 func TestRestoredBoxAsksWhereTo(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.ConnectArchivist(&sticks{})
 	if _, err := b.SetNightly(b.Technician(), api.NightlyInput{Dir: t.TempDir(), Keep: 1, OwnDisk: true}); err != nil {
@@ -165,6 +168,7 @@ func TestRestoredBoxAsksWhereTo(t *testing.T) {
 }
 
 func TestPlacesForBackups(t *testing.T) {
+	t.Parallel()
 	got := upkeep.PlacesOf(
 		"/dev/sda1 / ext4 rw 0 0\n/dev/sdb1 /media/U\\040盘 vfat rw 0 0\n/dev/sdc1 /mnt/disk2 ext4 rw 0 0\n" +
 			"/dev/sdd1 /mnt/disk2 ext4 rw 0 0\n/dev/sr0 /media/cd iso9660 ro,nosuid 0 0\nproc /proc proc rw 0 0\n",

@@ -12,6 +12,7 @@ import (
 // TestNoticeGoesToItsAddressees: who publishes a notice says to whom, and they have
 // it at once.
 func TestNoticeGoesToItsAddressees(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r, err := b.Create(context.Background(), b.people["duty"], "notice", "draft", matter.Input{Fields: map[string]any{
 		"title": "寒潮期间每日零报告", "class": firstOf(b, "notice_class"), "content": "每日17时前报告。"}})
@@ -38,6 +39,7 @@ func TestNoticeGoesToItsAddressees(t *testing.T) {
 // TestNoticeIsCopiedAfterwards: programs written for the first release publish a
 // notice, and then send it.
 func TestNoticeIsCopiedAfterwards(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r, err := b.Create(context.Background(), b.people["duty"], "notice", "draft", matter.Input{Fields: map[string]any{
 		"title": "寒潮期间每日零报告", "class": firstOf(b, "notice_class"), "content": "每日17时前报告。"}})

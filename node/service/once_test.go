@@ -37,6 +37,7 @@ func (b *testBox) reportAs(key string) (*domain.Record, error) {
 // TestRepeatedAfterAnOlderDisk: the first answer got lost, and so did the
 // disk. What the county or a neighbour has of the request answers it.
 func TestRepeatedAfterAnOlderDisk(t *testing.T) {
+	t.Parallel()
 	for _, way := range []string{"order", "neighbour", "history"} {
 		t.Run(way, func(t *testing.T) {
 			c, _, a, _ := federation(t)
@@ -95,6 +96,7 @@ func TestRepeatedAfterAnOlderDisk(t *testing.T) {
 // TestRepeatedAtTheNextBox: the box that took the report is dead. The one in its
 // place follows the county's history, and knows the request by its key.
 func TestRepeatedAtTheNextBox(t *testing.T) {
+	t.Parallel()
 	c, _, a, _ := federation(t)
 	first, err := a.reportAs("report-1")
 	if err != nil {
@@ -129,6 +131,7 @@ func (c *county) level(level uint16) {
 // it was taken. Both have their place in the end, and are made one matter; beside
 // boxes of the first level people are asked to.
 func TestRepeatedInTheDark(t *testing.T) {
+	t.Parallel()
 	for level, tells := range map[uint16]string{1: "same_report", 2: "joined"} {
 		t.Run(tells, func(t *testing.T) {
 			c, _, a, _ := federation(t)
@@ -178,6 +181,7 @@ func TestRepeatedInTheDark(t *testing.T) {
 // its effect once, everywhere, and what was done on top of them stands; also
 // where the box says more than it had said, so that its numbers are its own.
 func TestStepsRepeatedInTheDark(t *testing.T) {
+	t.Parallel()
 	for name, more := range map[string]int{"under numbers of before": 0, "under new numbers": 4} {
 		t.Run(name, func(t *testing.T) { stepsRepeated(t, more) })
 	}
@@ -244,6 +248,7 @@ func (b *testBox) rings(reason string, about *domain.Record) bool {
 // same request has it again, though the step fits the matter no more. One that
 // did not count at its place is refused, each time.
 func TestRecallSentAgain(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, b := federation(t)
 	countyBox.ConnectLog(&countyLog{county: c})
 	ctx := context.Background()
@@ -314,6 +319,7 @@ func (l *behind) Agree(ctx context.Context, command []byte) error {
 // TestRecallWaitsForItsMatter: a neighbour brought a matter that the county has
 // not ordered. A recall waits for that, or is refused and changes nothing.
 func TestRecallWaitsForItsMatter(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := federation(t)
 	countyBox.ConnectLog(&countyLog{county: c})
 	seq := a.Flow.Overlay.Answered()
@@ -397,6 +403,7 @@ func (c *county) twice(a *testBox, meanwhile func(first *domain.Record)) (first,
 // matter which another township has by now, or gives the later one away. The
 // earlier keeps it, and whoever has the later gives the new one.
 func TestNumberOfAMatterThatWentOn(t *testing.T) {
+	t.Parallel()
 	for _, went := range []string{"first", "second"} {
 		t.Run(went, func(t *testing.T) {
 			c, _, a, b := federation(t)
@@ -428,6 +435,7 @@ func TestNumberOfAMatterThatWentOn(t *testing.T) {
 // its own too. By the rules of the first level it keeps the one that it has, and
 // nobody is told of another.
 func TestNumberOfAMergedMatter(t *testing.T) {
+	t.Parallel()
 	for _, level := range []uint16{1, 2} {
 		t.Run(strconv.Itoa(int(level)), func(t *testing.T) {
 			c, _, a, _ := federation(t)
@@ -486,6 +494,7 @@ func (l *forgetful) Agree(ctx context.Context, command []byte) error {
 // TestWhatTheCountyAgreesOnIsDoneOnce: the answer is lost on its way, and whoever
 // asks again under the same key has what they asked for, once.
 func TestWhatTheCountyAgreesOnIsDoneOnce(t *testing.T) {
+	t.Parallel()
 	c, top, _, _ := federation(t)
 	top.ConnectLog(&forgetful{countyLog{county: c}, map[string]int{}})
 	ctx := context.Background()

@@ -34,6 +34,7 @@ func (b *testBox) newCase(more map[string]any) *domain.Record {
 // event, in the same breath and linked both ways; repeated with the same
 // key there is still one.
 func TestEscalationOpensAnEvent(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	r := b.newCase(nil)
@@ -73,6 +74,7 @@ func TestEscalationOpensAnEvent(t *testing.T) {
 // TestOpeningsSuitTheirKinds: what a kind of the release opens can be
 // written, which no validator of one kind alone can see.
 func TestOpeningsSuitTheirKinds(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	n := 0
 	for _, def := range b.Policy.Load().Kinds() {
@@ -102,6 +104,7 @@ func TestOpeningsSuitTheirKinds(t *testing.T) {
 }
 
 func TestDifferentKindsAreNotMerged(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	event := b.step("duty", b.report("duty", "同一件事"), "accept", matter.Input{})
 	hazard, err := b.Create(
@@ -130,6 +133,7 @@ func TestDifferentKindsAreNotMerged(t *testing.T) {
 
 // TestNewCalendarMovesDueTimes: the lists follow in the background.
 func TestNewCalendarMovesDueTimes(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	r := b.step("duty", b.report("duty", "路灯"), "accept", matter.Input{})
@@ -183,6 +187,7 @@ func TestNewCalendarMovesDueTimes(t *testing.T) {
 
 // TestManualCardAfterRedIsRefused, as in the provincial system.
 func TestManualCardAfterRedIsRefused(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.step("duty", b.report("duty", "超期"), "accept", matter.Input{})
 	card := func(colour string) error {
@@ -207,6 +212,7 @@ func TestManualCardAfterRedIsRefused(t *testing.T) {
 
 // TestAmendedTypeMovesTheStatisticsType unless a person chose it.
 func TestAmendedTypeMovesTheStatisticsType(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.newCase(nil)
 	r = b.step("mediator", r, "amend", matter.Input{Fields: map[string]any{"type": "0101"}, Inputs: map[string]any{"reason": "typo"}})
@@ -226,6 +232,7 @@ func TestAmendedTypeMovesTheStatisticsType(t *testing.T) {
 
 // TestBadExtensionIsRefusedInWords: what is no limit never reaches a clock.
 func TestBadExtensionIsRefusedInWords(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.step("duty", b.report("duty", "延期"), "accept", matter.Input{})
 	var wrong *errs.InputError
@@ -244,6 +251,7 @@ func TestBadExtensionIsRefusedInWords(t *testing.T) {
 
 // TestReturnedTwiceIsDifficult: the desk hears of what nobody will take.
 func TestReturnedTwiceIsDifficult(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.step("duty", b.report("duty", "没人管的事"), "accept", matter.Input{})
 	for i := range 2 {

@@ -45,6 +45,7 @@ func (b *testBox) all(who string, q view.Query) (out []lookup.Found) {
 // TestOverviewOpensItsRows: every figure of the county, of a township and of
 // a village counts as many matters as the list behind it shows.
 func TestOverviewOpensItsRows(t *testing.T) {
+	t.Parallel()
 	c, top, a, b := federation(t)
 	b.clock.advance(time.Minute / 2)
 	for range 3 { // in turn
@@ -121,6 +122,7 @@ func TestOverviewOpensItsRows(t *testing.T) {
 // TestOverviewNamesWhoIsMissing: a sum is as old as the oldest in it, and
 // says whom it lacks.
 func TestOverviewNamesWhoIsMissing(t *testing.T) {
+	t.Parallel()
 	c, top, a, _ := federation(t)
 	a.reportHere("水渠盖板缺失")
 	c.heal()
@@ -152,6 +154,7 @@ func TestOverviewNamesWhoIsMissing(t *testing.T) {
 // that another tenant took over is in no figure of the village and in no list,
 // and one that came from elsewhere stands apart.
 func TestVillagesAddUp(t *testing.T) {
+	t.Parallel()
 	c, _, a, b := federation(t)
 	village := view.Query{Town: township, Village: township + "001"}
 	figures := func(when string, open, reported, rest int64) {
@@ -194,6 +197,7 @@ func TestVillagesAddUp(t *testing.T) {
 // those who run its desk. They learn of a restricted one its number, type, state and
 // clock, and of an accusation nothing; whom it names finds it among all matters.
 func TestFiguresAndTheirRows(t *testing.T) {
+	t.Parallel()
 	c, top, a, _ := federation(t)
 	file := func(more map[string]any) *domain.Record {
 		t.Helper()
@@ -286,6 +290,7 @@ func TestFiguresAndTheirRows(t *testing.T) {
 
 // TestMergedIsNotDone: a matter that was merged into another is done with that one.
 func TestMergedIsNotDone(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	goesOn, again := b.report("duty", "路灯不亮"), b.report("duty", "路灯坏了")
 	b.step("duty", again, "merge_into", matter.Input{Inputs: map[string]any{"record": goesOn.ID.String(), "reason": "same_matter"}})

@@ -179,6 +179,7 @@ func (b *testBox) prints(r *domain.Record) (n, masked int) {
 // team, masked for those who may only read, and each print logged. With
 // FENGQIAO_PAPERS=DIR the pages are kept for the eye.
 func TestEveryPaperPrints(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.withPetitionOfficer()
 	keep := os.Getenv("FENGQIAO_PAPERS")
@@ -226,6 +227,7 @@ func TestEveryPaperPrints(t *testing.T) {
 
 // TestAgreementSaysEverything that the law wants in it (人民调解法 art. 29).
 func TestAgreementSaysEverything(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r, _ := b.whole("mediation")
 	page := b.printed("mediator", r, "agreement.0")
@@ -245,6 +247,7 @@ func TestAgreementSaysEverything(t *testing.T) {
 
 // TestMaskedPaper: who may read the matter, but is not on it.
 func TestMaskedPaper(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	r, _ := b.whole("mediation")
@@ -282,6 +285,7 @@ func TestMaskedPaper(t *testing.T) {
 // TestDrafts: the watermark until a document is filed or a matter closed;
 // no letter and no other number has one.
 func TestDrafts(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.newCase(nil)
 	if page := b.printed("mediator", r, "agreement"); !strings.Contains(page, `class="sheet draft"`) || !strings.Contains(page, "赵甲一") {

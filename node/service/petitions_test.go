@@ -11,6 +11,7 @@ import (
 // TestFirstPetitions: the box knows a first petition by the number of who brings it,
 // and whoever answers for petitions has them apart until they are answered.
 func TestFirstPetitions(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.hire("petitions", domain.RolePetitionOfficer, township)
 	bring := func(who, phone string, more map[string]any) *domain.Record {

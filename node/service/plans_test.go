@@ -17,6 +17,7 @@ import (
 // TestOwnPlans: the newest plan of the tenant goes before the proposal of the
 // release, and withdrawn the one before it counts again.
 func TestOwnPlans(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	flood := func() catalog.Plan {
 		t.Helper()
@@ -67,6 +68,7 @@ func TestOwnPlans(t *testing.T) {
 // TestOwnPlanTypes: a leader adds a type that no release knows; responses take it
 // by its name while it is in force, and no other name.
 func TestOwnPlanTypes(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	const dam = "水库溃坝预案"

@@ -3,7 +3,6 @@ package service
 import (
 	"context"
 	"errors"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"testing"
@@ -16,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 	"github.com/fengqiao/fengqiao/packaging/lossyfs"
+	"github.com/fengqiao/fengqiao/packaging/test/scale"
 )
 
 func init() { servers = append(servers, lossyfs.Serve) }
@@ -40,18 +40,20 @@ func lossy(t *testing.T) *lossyfs.FS {
 // is there, nothing is half applied, and counters equal a recount. A third
 // of the cuts fall inside an open group, a third into the start.
 func TestFaultPowerCut(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("takes minutes with the race detector")
 	}
+	random := scale.Rand(t)
 	disk := lossy(t)
 	cuts := 6
 	if fullFaults() {
 		cuts = 60
 	}
-	b := newTestBoxIn(t, filepath.Join(disk.Dir, "box"), false)
+	b := newTestBoxIn(t, filepath.Join(disk.Dir, "box"))
 	b.close()
 	all := newAcks()
-	seed := rand.Int64N(1 << 40)
+	seed := random.Int64N(1 << 40)
 	disk.Cut(seed)
 	b.verify(all) // founded for good
 	for n := range cuts {
@@ -59,7 +61,7 @@ func TestFaultPowerCut(t *testing.T) {
 		disk.ShortWrites(n%5 == 4)
 		o := order{Dir: b.dir, Small: true}
 		if n%3 == 1 {
-			o.Gate, o.After = gates[n/3%len(gates)], 1+rand.IntN(40)
+			o.Gate, o.After = gates[n/3%len(gates)], 1+random.IntN(40)
 		}
 		c := startChild(t, o, all)
 		switch n % 3 {
@@ -68,13 +70,13 @@ func TestFaultPowerCut(t *testing.T) {
 				t.Fatalf("the child did not start: %s", c.stderr.String())
 			}
 			c.listen()
-			time.Sleep(time.Duration(rand.IntN(400)) * time.Millisecond)
+			time.Sleep(time.Duration(random.IntN(400)) * time.Millisecond)
 		case 1:
 			if !c.heard("inside") {
 				t.Fatalf("the child ended by itself: %s", c.stderr.String())
 			}
 		case 2:
-			time.Sleep(time.Duration(rand.IntN(300)) * time.Millisecond)
+			time.Sleep(time.Duration(random.IntN(300)) * time.Millisecond)
 		}
 		disk.Cut(seed)
 		c.kill()
@@ -91,11 +93,13 @@ func TestFaultPowerCut(t *testing.T) {
 // with nothing answered, one of audit, drafts or an attachment is told to
 // the asker; what it lost was never acknowledged.
 func TestFaultSyncFails(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("takes minutes with the race detector")
 	}
+	random := scale.Rand(t)
 	disk := lossy(t)
-	b := newTestBoxIn(t, filepath.Join(disk.Dir, "box"), false)
+	b := newTestBoxIn(t, filepath.Join(disk.Dir, "box"))
 	b.close()
 	all := newAcks()
 	for _, suffix := range []string{".seg", "store.db", ".log", "local.db", ".seg"} {
@@ -103,13 +107,13 @@ func TestFaultSyncFails(t *testing.T) {
 		if !c.heard("ready") {
 			t.Fatalf("the child did not start: %s", c.stderr.String())
 		}
-		disk.FailSync(suffix, 3+rand.IntN(10))
+		disk.FailSync(suffix, 3+random.IntN(10))
 		late := time.AfterFunc(20*time.Second, func() { c.cmd.Process.Kill() })
 		c.heard("")
 		if c.cmd.Wait(); !late.Stop() {
 			t.Fatalf("%s: the child went on after a failed sync", suffix)
 		}
-		disk.Cut(rand.Int64())
+		disk.Cut(random.Int64())
 		b.verify(all)
 	}
 	if len(all.records) == 0 {
@@ -120,11 +124,13 @@ func TestFaultSyncFails(t *testing.T) {
 // TestFaultHangingWrite: a disk that does not answer ends the process at
 // the ceiling, not when the disk comes back.
 func TestFaultHangingWrite(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("takes minutes with the race detector")
 	}
+	random := scale.Rand(t)
 	disk := lossy(t)
-	b := newTestBoxIn(t, filepath.Join(disk.Dir, "box"), false)
+	b := newTestBoxIn(t, filepath.Join(disk.Dir, "box"))
 	b.close()
 	all := newAcks()
 	const ceiling, hang = time.Second, time.Minute
@@ -139,18 +145,19 @@ func TestFaultHangingWrite(t *testing.T) {
 	if c.cmd.Wait(); !late.Stop() {
 		t.Fatal("the child waited for the disk")
 	}
-	disk.Cut(rand.Int64())
+	disk.Cut(random.Int64())
 	b.verify(all)
 }
 
 // TestFaultFullDisk: a disk that fills up refuses writes with a sentence,
 // goes on reading, also after a restart, and takes writes again by itself.
 func TestFaultFullDisk(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("takes minutes with the race detector")
 	}
 	disk := lossy(t)
-	b := newTestBoxIn(t, filepath.Join(disk.Dir, "box"), false)
+	b := newTestBoxIn(t, filepath.Join(disk.Dir, "box"))
 	first := b.report("duty", "满盘之前")
 	b.check()
 	if err := b.Storage.Space.Tend(); err != nil {
@@ -221,11 +228,12 @@ func TestFaultFullDisk(t *testing.T) {
 // write, the journal refuses, the store waits with what was answered, and
 // the process lives.
 func TestFaultStoreWaitsForRoom(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("takes minutes with the race detector")
 	}
 	disk := lossy(t)
-	b := newTestBoxIn(t, filepath.Join(disk.Dir, "box"), false)
+	b := newTestBoxIn(t, filepath.Join(disk.Dir, "box"))
 	for range 3 {
 		b.report("duty", "先有几件")
 	}

@@ -12,6 +12,7 @@ import (
 // TestProtectionTravels to what a restricted matter opens, is merged with or
 // linked to, in both directions, and to nothing else.
 func TestProtectionTravels(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	with := func(restricted string) *domain.Record {
 		r, err := b.Create(
@@ -65,6 +66,7 @@ func TestProtectionTravels(t *testing.T) {
 // TestOpenedMatterIsRestricted as the one is from which the risk is reported to
 // the police, and the desk knows of it all the same.
 func TestOpenedMatterIsRestricted(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	for _, c := range []struct{ field, code, want string }{
 		{"violence_check", "confirmed", "domestic_violence"}, {"restricted", "minor", "minor"}, {"restricted", "informer", "informer"},
@@ -95,6 +97,7 @@ func TestOpenedMatterIsRestricted(t *testing.T) {
 
 // TestRestrictedOnPaper stands by number and type alone: paper lies about.
 func TestRestrictedOnPaper(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	secret, err := b.Create(
 		t.Context(),
@@ -116,6 +119,7 @@ func TestRestrictedOnPaper(t *testing.T) {
 
 // TestProtectionIsProposed by an ID card or by words, until somebody chose.
 func TestProtectionIsProposed(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t) // in March 2026
 	for name, c := range map[string]struct {
 		fields map[string]any
@@ -142,6 +146,7 @@ func TestProtectionIsProposed(t *testing.T) {
 // TestPetitionIsProposedToBeProtected: as an accusation where it tells of one, and
 // as an event would be where it tells of a child or of violence at home.
 func TestPetitionIsProposedToBeProtected(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	for _, c := range []struct{ title, class, idcard, path, code string }{
 		{"举报村干部侵占", "", "", "class", "accusation"},
@@ -169,6 +174,7 @@ func TestPetitionIsProposedToBeProtected(t *testing.T) {
 
 // TestProtectedPetition is seen by those who work on it.
 func TestProtectedPetition(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.withPetitionOfficer()
 	r, err := b.Create(

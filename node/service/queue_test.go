@@ -12,6 +12,7 @@ import (
 // when a line comes up or somebody fetches it, a change meanwhile is not forgotten, and a box that
 // gives enough is waited for and not asked.
 func TestQueue(t *testing.T) {
+	t.Parallel()
 	a, now := files.NewQueue(), time.Now()
 	old, fresh, box := envelope.RecordID{1}, envelope.RecordID{2}, envelope.Sum([]byte("box"))
 	next := func(want envelope.RecordID, after time.Duration) {

@@ -209,6 +209,7 @@ func offices(def *domain.Definition) []string {
 // TestSight), accusations (TestAccusationsAreForThoseNamed), what was merged, imported
 // or erased, people with several roles, and other boxes (TestNeighboursOpenIt…).
 func TestWhoeverIsNamedCanOpenIt(t *testing.T) {
+	t.Parallel()
 	b := newReaching(t)
 	if _, err := b.AdoptDefinition(context.Background(), b.systemAdmin(), []byte(manualKind(t))); err != nil {
 		t.Fatal(err)
@@ -342,6 +343,7 @@ func planFor(step *domain.Step) map[string]any {
 // TestSentToPeopleWhoCanWorkOnIt: whatever kind is sent to whatever office,
 // somebody there can go on with it, or it is refused with a reason.
 func TestSentToPeopleWhoCanWorkOnIt(t *testing.T) {
+	t.Parallel()
 	b := newReaching(t)
 	ctx := context.Background()
 	for _, def := range b.Policy.Load().Kinds() {
@@ -461,6 +463,7 @@ func (b *testBox) anything(def *domain.Definition, path string) any {
 // TestNeighboursOpenWhatIsSentToThem: between boxes too, whoever is told of a
 // matter, offered one or asked to help reads it with its files, of every kind.
 func TestNeighboursOpenWhatIsSentToThem(t *testing.T) {
+	t.Parallel()
 	for name, raised := range map[string]bool{"older rules": false, "newer rules": true} {
 		t.Run(name, func(t *testing.T) {
 			c, top, a, b := connected(t)
@@ -554,6 +557,7 @@ func TestNeighboursOpenWhatIsSentToThem(t *testing.T) {
 // TestNeighboursOpenItInEveryState: at whatever stage a matter is passed on, who runs
 // the centre next door reads it, and a grid member there does not.
 func TestNeighboursOpenItInEveryState(t *testing.T) {
+	t.Parallel()
 	c, top, a, b := newTestCounty(t)
 	ctx := context.Background()
 	if _, err := a.ImportDivisions(ctx,
@@ -633,6 +637,7 @@ func (b *testBox) sends(r *domain.Record, step string, in matter.Input) (*domain
 // TestWhoReportedOrSentARestrictedMatterFollowsIt: they see its codes, urge, and
 // add what they learn; they read nothing of it, and do nothing else.
 func TestWhoReportedOrSentARestrictedMatterFollowsIt(t *testing.T) {
+	t.Parallel()
 	b := newReaching(t)
 	ctx := context.Background()
 	r, err := b.Create(
@@ -687,6 +692,7 @@ func TestWhoReportedOrSentARestrictedMatterFollowsIt(t *testing.T) {
 
 // TestWhoHelpsIsToldSo: with its own work, once, and as help for others.
 func TestWhoHelpsIsToldSo(t *testing.T) {
+	t.Parallel()
 	b := newReaching(t)
 	r := b.step("sender", b.report("sender", "河道漂浮物"), "accept", matter.Input{})
 	r = b.step("sender", r, "dispatch", matter.Input{Inputs: map[string]any{"to": policeHere}})
@@ -705,6 +711,7 @@ func TestWhoHelpsIsToldSo(t *testing.T) {
 
 // TestVillageAcceptsAPetition that was sent to it.
 func TestVillageAcceptsAPetition(t *testing.T) {
+	t.Parallel()
 	b := newReaching(t)
 	r, err := b.accuse("petitions", "petition", nil, map[string]any{"class": "claim"})
 	if err != nil {
@@ -721,6 +728,7 @@ func TestVillageAcceptsAPetition(t *testing.T) {
 // TestNobodyThere: what nobody could read is refused; where nobody has an account
 // the page gives the telephone.
 func TestNobodyThere(t *testing.T) {
+	t.Parallel()
 	b := newReaching(t)
 	ctx := context.Background()
 	_, log := b.begun(b.Policy.Load().Definitions[b.Policy.Load().Current[records.KindDutyLog]])
@@ -747,6 +755,7 @@ func TestNobodyThere(t *testing.T) {
 // TestOldCopiesAreReadable: a notice that an earlier release copied without its
 // keys is granted, once.
 func TestOldCopiesAreReadable(t *testing.T) {
+	t.Parallel()
 	c, top, a, _ := federation(t)
 	r, err := top.Create(
 		context.Background(),
@@ -792,6 +801,7 @@ func TestOldCopiesAreReadable(t *testing.T) {
 
 // TestLongQueueShowsWhatHasJustCome: pages ring for it.
 func TestLongQueueShowsWhatHasJustCome(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	sent := func(urgency string) (r *domain.Record) {
 		r, err := b.Create(
@@ -824,6 +834,7 @@ func TestLongQueueShowsWhatHasJustCome(t *testing.T) {
 // is worked on there; the desk that had it sees how it goes, urges and adds what
 // it hears. What the county has goes to a township by an offer too.
 func TestWhoHandedItOverFollowsIt(t *testing.T) {
+	t.Parallel()
 	c, top, a, b := federation(t)
 	c.raise()
 	ctx := context.Background()

@@ -12,6 +12,7 @@ import (
 // read when somebody there opens it, then signed for and on site; another
 // dispatch begins anew.
 func TestDispatchReceipts(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	r := b.step("duty", b.report("duty", "水渠盖板缺失"), "accept", matter.Input{})

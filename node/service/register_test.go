@@ -39,6 +39,7 @@ func row(t *testing.T, table *api.ReportTable, code string) api.ReportRow {
 // TestRegisterCountsInItsMonth: a case counts when it was accepted, a failed one
 // too, under the ministry's types; its month is found, written and signed.
 func TestRegisterCountsInItsMonth(t *testing.T) {
+	t.Parallel()
 	b, ctx := newTestBox(t), context.Background()
 	duty, leader := b.people["duty"], b.people["leader"]
 	b.importFile(records.KindMediation, b.register())
@@ -110,6 +111,7 @@ func (b *testBox) addsUp(month, column, want string) {
 // TestRegisterSaysWhatItMeans: what no report can count, and words that were read
 // as something else, are told before anything is written.
 func TestRegisterSaysWhatItMeans(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	duty := b.people["duty"]
 	job, err := b.BeginImport(
@@ -132,6 +134,7 @@ func TestRegisterSaysWhatItMeans(t *testing.T) {
 // TestNoDateIsTakenForAnother: a kind without a date of acceptance leaves the
 // column out.
 func TestNoDateIsTakenForAnother(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	l, err := b.ListOf(b.Policy.Load(), records.KindMediation, nil)
 	if err != nil {
@@ -147,6 +150,7 @@ func TestNoDateIsTakenForAnother(t *testing.T) {
 // TestStatisticsAreFiledAgain: what 1f844c2 filed as other without being asked
 // counts under its own type, what a person chose stays.
 func TestStatisticsAreFiledAgain(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	for _, c := range []struct{ dispute, stored, want string }{
 		{"01", "99", "01"}, {"0599", "99", "06"}, {"1004", "99", "05"}, {"0102", "99", "99"}, {"1301", "99", "99"}, {"0201", "03", "03"},
@@ -161,6 +165,7 @@ func TestStatisticsAreFiledAgain(t *testing.T) {
 // TestSignedBeforeKeepsItsColumns: a report that an earlier release signed has the
 // figures that it had; what it never counted is no difference.
 func TestSignedBeforeKeepsItsColumns(t *testing.T) {
+	t.Parallel()
 	const known = 20 // columns of release 1f844c2
 	now := report.Table{
 		Rows:  []report.Row{{Code: "a", Figures: make([]report.Figure, len(report.Columns))}},

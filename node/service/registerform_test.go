@@ -37,6 +37,7 @@ func put[Out, In any](b *testBox, who, id string, in In) (out Out, err error) {
 // with one that exists; entries go in, matters choose them, and when the form
 // changes so do the entries that stand in it.
 func TestRegisterFromAForm(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.people["sys"] = b.admin(domain.RoleSystemAdmin)
 	form, err := ask[registers.RegisterForm](b, "sys", "getRegisterForm", map[string]string{"register": "association"})
@@ -140,6 +141,7 @@ func TestRegisterFromAForm(t *testing.T) {
 
 // TestEveryRegisterAsAForm: each register of the release can be copied.
 func TestEveryRegisterAsAForm(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.people["sys"] = b.admin(domain.RoleSystemAdmin)
 	for _, id := range b.Policy.Load().Registers() {
@@ -158,6 +160,7 @@ func TestEveryRegisterAsAForm(t *testing.T) {
 // TestCameras: what stands near an event is found with it. The address of a camera's
 // picture is in no answer but the one that the audit knows of.
 func TestCameras(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	link := "https://192.0.2.1/live"
 	camera := map[string]any{"title": "大桥路口", "type": "road", "village": village, "unit": "指挥中心", "phone": "13800001234", "link": link,

@@ -49,6 +49,7 @@ func (b *testBox) enter(who, kind string, fields map[string]any) error {
 // TestRegisters: an entry is found by its letters while somebody types, stands
 // once, is read by all who work for the township, and asks to be looked at again.
 func TestRegisters(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	shelter := func(name, room string) map[string]any {
 		n := map[string]int64{"": 1, "200": 200}[room]
@@ -89,6 +90,7 @@ func TestRegisters(t *testing.T) {
 // TestChosenFromARegister: what a matter chose stands in it by name, whatever the
 // entry becomes; words that name no entry are words.
 func TestChosenFromARegister(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	site := func(name, place string) string {
 		t.Helper()
@@ -190,6 +192,7 @@ func BenchmarkRegisterChoices(b *testing.B) {
 // TestDueEntries: an entry is looked at again by the village where it stands, else
 // by who had it in hand last, else by the desk; one press moves the date on.
 func TestDueEntries(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	add := func(who, kind, title, place string, more map[string]any) {
 		t.Helper()
@@ -252,6 +255,7 @@ func TestDueEntries(t *testing.T) {
 // press says that it is right; what a station wants of grids waits for the desk, is
 // read by grid members once admitted, and ends by itself.
 func TestTermsAndAdmissions(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	add := func(who, kind string, fields map[string]any) {
 		t.Helper()
@@ -304,6 +308,7 @@ func TestTermsAndAdmissions(t *testing.T) {
 // TestProposals: a case is proposed to the mediator who knows such disputes and has
 // least in hand, an event to the unit that answers for it.
 func TestProposals(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	duty := func(kind string, fields map[string]any) {
 		t.Helper()
@@ -358,6 +363,7 @@ func TestProposals(t *testing.T) {
 }
 
 func TestAGridChangesHands(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.hire("next", domain.RoleGridMember, village)
 	team := b.made("cadre", "grid_team", "", map[string]any{"title": "一网格", "grid": village, "account": b.who("grid"),
@@ -385,6 +391,7 @@ func TestAGridChangesHands(t *testing.T) {
 // TestAVolunteerFromConsentToErasure: entered twice and merged, with the hours of both;
 // erased, and named nowhere any more.
 func TestAVolunteerFromConsentToErasure(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	club := b.made("duty", "association", "", map[string]any{"title": "救援队", "type": "rescue", "phone": "13800001234"})
 	if b.enter("duty", "volunteer", map[string]any{"title": "赵小满", "phone": "13800001230"}) == nil {
@@ -445,6 +452,7 @@ func (b *testBox) entries(register, show string) []registers.RegisterEntry {
 // TestEnteredTwice: what came to stand twice past the guard is offered once, and stands
 // before the desk until it is merged.
 func TestEnteredTwice(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	enter := func() *domain.Record {
 		b.clock.advance(time.Minute)

@@ -38,6 +38,7 @@ func (j scarceJournal) Append(g envelope.Group) (envelope.Position, error) {
 // TestSayingAgainGoesOnWhenThereIsRoom: a full disk stops it, and whoever asks
 // later has the rest said.
 func TestSayingAgainGoesOnWhenThereIsRoom(t *testing.T) {
+	t.Parallel()
 	ctx := context.Background()
 	c, countyBox, a, _ := newTestCounty(t)
 	c.join(countyBox)

@@ -51,6 +51,7 @@ func pass(t *testing.T, from, to *testBox, after uint64) {
 // agreed on before the county has ordered it, and then it stands everywhere,
 // whatever order it came in.
 func TestIslandWorksTogether(t *testing.T) {
+	t.Parallel()
 	for name, answerFirst := range map[string]bool{"in order": false, "the answer first": true} {
 		t.Run(name, func(t *testing.T) {
 			c, _, a, b := federation(t)
@@ -129,6 +130,7 @@ func (c *county) rest() {
 // TestRelayedAndOrderedConverge: what is relayed, ordered and written in any
 // mixture ends in the same state on every box.
 func TestRelayedAndOrderedConverge(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, b := federation(t)
 	for seed := range uint64(3) {
 		rng := rand.New(rand.NewPCG(seed, 7))
@@ -168,6 +170,7 @@ func TestRelayedAndOrderedConverge(t *testing.T) {
 // TestWithdrawnIsGone: the county knows something else under the numbers of
 // what was shown.
 func TestWithdrawnIsGone(t *testing.T) {
+	t.Parallel()
 	c, _, a, b := federation(t)
 	from := a.Flow.Overlay.Answered()
 	r := a.reportHere("只在旧盘上的事")

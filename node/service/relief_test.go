@@ -35,6 +35,7 @@ func (b *testBox) onDuty(who string) *domain.Record {
 // TestColleagueTakesOver: at once, over every alarm; the leader is told, and
 // nobody else can say that the leader was.
 func TestColleagueTakesOver(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	b.hire("colleague", domain.RoleDutyOfficer, township)
@@ -77,6 +78,7 @@ func TestColleagueTakesOver(t *testing.T) {
 // TestSignedInPlaceOfSomebody: whoever signs for a colleague who cannot may take
 // over as well, and the leader hears of it.
 func TestSignedInPlaceOfSomebody(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.hire("colleague", domain.RoleDutyOfficer, township)
 	shift := b.onDuty("duty")
@@ -96,6 +98,7 @@ func TestSignedInPlaceOfSomebody(t *testing.T) {
 
 // TestPlannedShiftsAreRenewed: those of an earlier version can be taken over too.
 func TestPlannedShiftsAreRenewed(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.hire("colleague", domain.RoleDutyOfficer, township)
 	ctx := context.Background()

@@ -45,6 +45,7 @@ func (b *testBox) closedUnder(version uint32) *domain.Record {
 // TestCalledBackAndNotSettled: a closed event goes back to who handled it, with
 // a clock that begins now, also one that ended under an earlier version.
 func TestCalledBackAndNotSettled(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	newest, _, _ := b.Policy.Load().Kind("event")
 	for version := uint32(1); version <= newest.Version; version++ {

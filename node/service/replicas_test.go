@@ -10,6 +10,7 @@ import (
 // TestBuddy: what the county's box alone would have is spread over the other
 // members, and stays where it is when one of them goes.
 func TestBuddy(t *testing.T) {
+	t.Parallel()
 	m := &policy.Membership{}
 	for _, name := range []string{"county", "a", "b", "c"} {
 		m.Boxes = append(m.Boxes, policy.MemberBox{Origin: envelope.Sum([]byte(name))})

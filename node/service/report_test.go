@@ -58,6 +58,7 @@ func figure(t *testing.T, r api.ReportRow, column string) int64 {
 // TestMonthlyReport: the box begins it by itself, people write and sign it,
 // and what was signed stands while the records go on.
 func TestMonthlyReport(t *testing.T) {
+	t.Parallel()
 	b, ctx := newTestBox(t), context.Background()
 	leader, duty := b.people["leader"], b.people["duty"]
 	ended, open := b.dispute("采光纠纷"), b.dispute("排水纠纷")

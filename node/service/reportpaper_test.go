@@ -16,6 +16,7 @@ import (
 // TestFigures: paper rounds a figure, the workbook keeps it, and both show a
 // change with its sign.
 func TestFigures(t *testing.T) {
+	t.Parallel()
 	amount, rate, growth := api.ReportColumn{
 		Unit: report.Fen,
 	}, api.ReportColumn{
@@ -49,6 +50,7 @@ func TestFigures(t *testing.T) {
 // TestPaperNamesWhatIsZero: rows and columns without anything are no part
 // of the signed tables, and are named all the same.
 func TestPaperNamesWhatIsZero(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	duty := b.people["duty"]
 	b.fails(b.dispute("采光纠纷"))
@@ -77,6 +79,7 @@ func TestPaperNamesWhatIsZero(t *testing.T) {
 // TestFiguresStandOnOneLine: headings and names wrap, numbers never do, and a
 // table is as wide as the page.
 func TestFiguresStandOnOneLine(t *testing.T) {
+	t.Parallel()
 	head := []string{"", "上期结转", "本期受理", "主动调解", "申请调解", "委托移送", "调解成功", "成功率", "书面协议", "协议金额（万元）", "受理环比"}
 	numbers := []string{"12", "1234", "567", "89", "1234", "999", "100.0%", "1020", "12345.67", "-15.5%"}
 	for _, b := range []printing.Block{

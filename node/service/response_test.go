@@ -60,6 +60,7 @@ func (b *testBox) mineOf(who string) []api.RecordRow {
 // TestResponseReachesItsUnits: whoever works for a unit that a task names finds
 // it, reads the response, signs and ticks off what is theirs, and nothing else.
 func TestResponseReachesItsUnits(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.respond()
 	rows := b.mineOf("station")
@@ -143,6 +144,7 @@ func TestResponseReachesItsUnits(t *testing.T) {
 
 // TestResponseEndsWithNames: nothing that is open is left to nobody.
 func TestResponseEndsWithNames(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.respond()
 	if _, err := b.Create(context.Background(), b.people["grid"], "event", "",
@@ -206,6 +208,7 @@ func TestResponseEndsWithNames(t *testing.T) {
 // TestReportRingsAtTheCounty: a report opens the response to the county and
 // rings there until somebody takes it by name; only then its clock stops.
 func TestReportRingsAtTheCounty(t *testing.T) {
+	t.Parallel()
 	for _, level := range []uint16{1, 2} {
 		c, countyBox, a, _ := federation(t)
 		if level > 1 {
@@ -295,6 +298,7 @@ func TestReportRingsAtTheCounty(t *testing.T) {
 // TestToldByTelephone: what the county heard while the line was down it has in
 // writing as soon as the line is up, without another word of the township.
 func TestToldByTelephone(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := federation(t)
 	r, err := a.Create(context.Background(), a.people["duty"], records.KindIncident, "",
 		matter.Input{Fields: map[string]any{"title": "山洪", "plan": "flood", "level": "2", "tasks/0/task": "请求冲锋舟"}})
@@ -317,6 +321,7 @@ func TestToldByTelephone(t *testing.T) {
 // TestWallKeepsEmergencies: what runs stays on the wall, with or without an
 // alarm, and tasks stand with the emergency that they belong to alone.
 func TestWallKeepsEmergencies(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	fire := b.emergency()
 	b.clock.advance(time.Minute)
@@ -355,6 +360,7 @@ func TestWallKeepsEmergencies(t *testing.T) {
 // TestRunningResponsesAreRenewed: one that runs under the rules of an earlier
 // release follows those of this one, so that its tasks reach the units too.
 func TestRunningResponsesAreRenewed(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	versions := b.Kinds.Embedded.Versions()
@@ -394,6 +400,7 @@ func TestRunningResponsesAreRenewed(t *testing.T) {
 // TestPostsAreAskedOnce: posts of a plan are found by the names of units; where
 // none answers, people say which it is, and the next response knows.
 func TestPostsAreAskedOnce(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	post := func(name string) api.Post {
 		t.Helper()
@@ -423,6 +430,7 @@ func TestPostsAreAskedOnce(t *testing.T) {
 // TestNeighbourSignsForItsTask: a task may name the county or another township;
 // who works there signs for it, and the desk sees who did.
 func TestNeighbourSignsForItsTask(t *testing.T) {
+	t.Parallel()
 	c, top, a, b := federation(t)
 	c.raise()
 	r, err := a.Create(context.Background(), a.people["duty"], records.KindIncident, "", matter.Input{Fields: map[string]any{
@@ -474,6 +482,7 @@ func TestNeighbourSignsForItsTask(t *testing.T) {
 
 // TestEveryOfficeTicksOffItsTask: on a box alone too, whatever the role of its people.
 func TestEveryOfficeTicksOffItsTask(t *testing.T) {
+	t.Parallel()
 	b := newReaching(t)
 	petitionDesk := b.people["tasked"].Grants[0].Organisation
 	b.hire("letters", domain.RolePetitionOfficer, petitionDesk)
@@ -501,6 +510,7 @@ func TestEveryOfficeTicksOffItsTask(t *testing.T) {
 // TestTownshipsTaskIsItsOffices: what names the township itself stands at everybody
 // who works for it as a whole, entered there or at a station of it, and at nobody else.
 func TestTownshipsTaskIsItsOffices(t *testing.T) {
+	t.Parallel()
 	b := newReaching(t)
 	b.hire("letters", domain.RolePetitionOfficer, stationThere)
 	r, err := b.Create(context.Background(), b.people["sender"], records.KindIncident, "", matter.Input{Fields: map[string]any{
@@ -537,6 +547,7 @@ func TestTownshipsTaskIsItsOffices(t *testing.T) {
 // name, with the task and the telephone, again after it was acknowledged, until
 // it signs; a later task that it leaves alone rings anew.
 func TestSilentUnitRings(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	if _, err := b.Step(ctx, b.systemAdmin(), b.Policy.Load().ByCode[stationCode].Record, "amend", "",
@@ -602,6 +613,7 @@ func TestSilentUnitRings(t *testing.T) {
 // TestFiveNumbersAreRead: with time and source on the page of the situation, the
 // leader's first page and the wall, which has the office in place of a name.
 func TestFiveNumbersAreRead(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.respond()
 	b.clock.advance(time.Hour)

@@ -10,6 +10,7 @@ import (
 // TestADraftDoesNotOutliveItsMatter: a matter is sent under the id of its
 // draft, and the draft may reach the box behind it.
 func TestADraftDoesNotOutliveItsMatter(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	c := b.people["duty"]
 	for _, id := range []string{"sent", "typed"} {

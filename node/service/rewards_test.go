@@ -18,6 +18,7 @@ import (
 )
 
 func TestRewardsFromReportToTreasury(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	settled := func(who, verifier string) *domain.Record {
 		r := b.made(who, "event", "record", map[string]any{"title": "井盖", "type": "01", "village": village, "result": "已盖好"})

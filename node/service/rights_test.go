@@ -47,6 +47,7 @@ func (b *testBox) admin(role string) policy.Caller {
 // duty officer, from elsewhere or from the same address, closes their own
 // place and nobody else's.
 func TestNobodyLocksOutTheDutyOfficer(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	password := b.password("duty01")
@@ -102,6 +103,7 @@ func timeOf(c *testClock) time.Time { return time.UnixMilli(c.now.Load()) }
 // TestFloodOfStrangersLeavesTheDeskASlot: one password of an unknown
 // browser is checked at a time, and those that wait are few.
 func TestFloodOfStrangersLeavesTheDeskASlot(t *testing.T) {
+	t.Parallel()
 	g := people.NewGuard()
 	now := newTestClock()
 	at := func() (out people.Visit) { return people.Visit{Name: "duty", From: "a", Address: "a"} }
@@ -146,6 +148,7 @@ func TestFloodOfStrangersLeavesTheDeskASlot(t *testing.T) {
 }
 
 func TestBreakGlass(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	id, _ := b.AccountByName(records.BreakGlassUser)
@@ -208,6 +211,7 @@ func TestBreakGlass(t *testing.T) {
 }
 
 func TestAdministrators(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	t.Run("see no casework", func(t *testing.T) { seeNoCasework(t, b) })
 	t.Run("keep a tree of organisations", func(t *testing.T) { treeStaysATree(t, b) })
@@ -353,6 +357,7 @@ func treeStaysATree(t *testing.T, b *testBox) {
 // TestRevealIsLoggedFirst: a value whose reading cannot be witnessed is not
 // given.
 func TestRevealIsLoggedFirst(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.report("duty", "留痕")
 	got, err := b.Reveal(b.people["duty"], r.ID, "people/0/name", "contact", "10.0.0.1")

@@ -44,6 +44,7 @@ func (b *testBox) createUnder(who, kind string, version uint32, fields map[strin
 // received, and who asked in time is heard also when that is entered late. It
 // holds for matters of earlier versions too.
 func TestPetitionersHaveThirtyDaysFromReceipt(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	b.withPetitionOfficer()
 	ctx := context.Background()
@@ -130,6 +131,7 @@ func TestPetitionersHaveThirtyDaysFromReceipt(t *testing.T) {
 // TestEnforcementRunsFromTheLastDayOfPerformance: of the whole, or of the last
 // instalment, and never before the ruling was served.
 func TestEnforcementRunsFromTheLastDayOfPerformance(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	p := b.Policy.Load()
 	const confirmed = "2026-03-02"

@@ -13,6 +13,7 @@ import (
 // TestRecordIDsFollowTime: records made later lie behind earlier ones, and
 // those of one millisecond differ.
 func TestRecordIDsFollowTime(t *testing.T) {
+	t.Parallel()
 	earlier, seen := matter.NewRecordID(), map[envelope.RecordID]bool{}
 	time.Sleep(2 * time.Millisecond)
 	for range 10_000 {
@@ -26,6 +27,7 @@ func TestRecordIDsFollowTime(t *testing.T) {
 
 // TestNumbersFollowTheirPattern, and are read back from it.
 func TestNumbersFollowTheirPattern(t *testing.T) {
+	t.Parallel()
 	for pattern, want := range map[string]string{
 		"〔{year}〕{abbr}人调{seq:4}号": "〔2026〕枫人调0012号",
 		"{abbr}{seq}":              "枫12",

@@ -55,6 +55,7 @@ func (b *testBox) says(check, part string) bool {
 // people see it; another box keeps it for the one that is full, and gives it up
 // once that has room.
 func TestKeeperWithoutRoomPassesTheDutyOn(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, b := connected(t)
 	c.reopen(countyBox, cramped())
 	c.reopen(b, cramped())
@@ -100,6 +101,7 @@ func TestKeeperWithoutRoomPassesTheDutyOn(t *testing.T) {
 // the disk has no room to keep it; they and the administrator read why it is
 // not there.
 func TestSmallDiskHidesNoFile(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, b := connected(t)
 	c.reopen(b, cramped())
 	r := a.step("duty", a.reportHere("带扫描件移交"), "accept", matter.Input{})

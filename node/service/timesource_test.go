@@ -82,6 +82,7 @@ func (b *testBox) clockIs(what string, want envelope.TimeQuality, ok bool, words
 // TestTimeSource: the box holds its clock against the server that was
 // chosen, says how far it is off, and gives no number under a wrong one.
 func TestTimeSource(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	server := newTimeServer(t, b.clock)
@@ -147,6 +148,7 @@ func TestTimeSource(t *testing.T) {
 // TestWizardChoosesTheSource: what was chosen holds, and a clock that its
 // source contradicts founds no box.
 func TestWizardChoosesTheSource(t *testing.T) {
+	t.Parallel()
 	b := unfounded(t)
 	ctx := context.Background()
 	server := newTimeServer(t, b.clock)
@@ -177,6 +179,7 @@ func TestWizardChoosesTheSource(t *testing.T) {
 // TestSystemFollowsAnotherServer: the box says which service of the system
 // follows what else, where that can be read, and is silent where it cannot.
 func TestSystemFollowsAnotherServer(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	server := newTimeServer(t, b.clock)
 	host, _, err := net.SplitHostPort(server.address)
@@ -230,6 +233,7 @@ func TestSystemFollowsAnotherServer(t *testing.T) {
 // TestSourceIsLeftAlone: one that is silent is asked ever more rarely, one that
 // refuses hardly at all, and people hear why there is no time.
 func TestSourceIsLeftAlone(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	server := newTimeServer(t, b.clock)
 	k := timesource.NewTimekeeper(b.clock, func(key string) string {

@@ -15,6 +15,7 @@ import (
 // TestUnitToldByTelephone: what the desk told a unit by telephone ends its alarm
 // and stands as what it is, and the unit may still sign for its task.
 func TestUnitToldByTelephone(t *testing.T) {
+	t.Parallel()
 	b, ctx := newTestBox(t), context.Background()
 	r := b.respond()
 	b.clock.advance(6 * time.Minute)
@@ -69,6 +70,7 @@ func TestUnitToldByTelephone(t *testing.T) {
 // TestCrewToldByTelephone: the alarm over a silent crew ends when the desk has
 // reached it, and the crew signs for the matter afterwards.
 func TestCrewToldByTelephone(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.emergency()
 	b.clock.advance(time.Minute)

@@ -28,6 +28,7 @@ func nextOf(t *testing.T, b *testBox, who string, id envelope.RecordID) string {
 // TestUndo: a step sent to a station comes back while nobody there has
 // touched it, for two minutes, and only to who took it.
 func TestUndo(t *testing.T) {
+	t.Parallel()
 	b, ctx := newTestBox(t), context.Background()
 	r := b.report("grid", "路灯不亮")
 	if got := nextOf(t, b, "duty", r.ID); got != "accept" {

@@ -20,6 +20,7 @@ import (
 // TestI11OwnWordStaysVisible: what a box answered is in every later read,
 // whatever of it and of others comes to its place meanwhile.
 func TestI11OwnWordStaysVisible(t *testing.T) {
+	t.Parallel()
 	c, countyBox, a, _ := federation(t)
 	r := a.step("duty", a.reportHere("看得见"), "accept", matter.Input{})
 	c.live(a)

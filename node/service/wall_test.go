@@ -54,6 +54,7 @@ func (b *testBox) emergency() *domain.Record {
 // TestWallFigures: the figures equal what was entered, and the snapshot
 // holds neither text nor names.
 func TestWallFigures(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	duty, err := b.Create(
 		context.Background(),
@@ -127,6 +128,7 @@ func TestWallFigures(t *testing.T) {
 // TestWallAlarm: raised with its place, silent once somebody acknowledged
 // it; a restricted matter is neither named nor placed.
 func TestWallAlarm(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	r := b.emergency()
 	w := b.wall()
@@ -163,6 +165,7 @@ const outlines = `{"type":"FeatureCollection","features":[{"type":"Feature","pro
 "geometry":{"type":"Polygon","coordinates":[[[120.4,29.8],[120.41,29.8],[120.41,29.81],[120.4,29.8]]]}}]}`
 
 func TestOutlines(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	admin := policy.Caller{
@@ -213,6 +216,7 @@ func TestOutlines(t *testing.T) {
 // heard of them; one that has no box is a gap, and none below a township
 // looks at another.
 func TestCountyWall(t *testing.T) {
+	t.Parallel()
 	c, top, a, _ := federation(t)
 	for range 3 {
 		a.reportHere("水渠盖板缺失")

@@ -24,6 +24,7 @@ func (b *testBox) hears(c policy.Caller) (told, agree bool) {
 // TestAccusationIsErased by two people of whom one knows of it; the other reads
 // nothing. The accused neither hears of it nor agrees.
 func TestAccusationIsErased(t *testing.T) {
+	t.Parallel()
 	for _, second := range []string{"petition", "deputy"} {
 		t.Run(second, func(t *testing.T) {
 			b := newTestBox(t)
@@ -73,6 +74,7 @@ func TestAccusationIsErased(t *testing.T) {
 
 // TestAuditorIsTheSecondPerson where a tenant has one leader, and nowhere else.
 func TestAuditorIsTheSecondPerson(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	auditor := b.admin(domain.RoleAuditAdmin)
 	r := b.step("leader", b.closed("误收"), "erase", byRequest)

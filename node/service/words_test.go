@@ -21,6 +21,7 @@ var audited = regexp.MustCompile(`Action: "([a-z_]+)"`)
 // TestEveryAuditedActionHasAWord: people read the audit and the health page
 // in words, so that a new action or check needs its line in tables/audit.yaml.
 func TestEveryAuditedActionHasAWord(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	files, err := filepath.Glob("../*/*.go")
 	if err != nil || len(files) == 0 {
@@ -51,6 +52,7 @@ func TestEveryAuditedActionHasAWord(t *testing.T) {
 
 // TestYesCarriesItsLabel: a bare "yes" in a timeline tells nothing.
 func TestYesCarriesItsLabel(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	def, _, _ := b.Policy.Load().Kind(records.KindShift)
 	at := slices.IndexFunc(def.Steps, func(s domain.Step) bool { return records.InputField(&s, "equipment_ok") != nil })
@@ -66,6 +68,7 @@ func TestYesCarriesItsLabel(t *testing.T) {
 
 // TestStepsNameWhatTheyWereGiven: no reader knows ids and codes.
 func TestStepsNameWhatTheyWereGiven(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	a := b.report("grid", "路口积水")
 	def, _, _ := b.Policy.Load().Kind("event")
@@ -90,6 +93,7 @@ func TestStepsNameWhatTheyWereGiven(t *testing.T) {
 // TestTerminalIsNamed: the audit says where a technician stood in the
 // reader's words.
 func TestTerminalIsNamed(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	if err := b.ConfirmClock(); err != nil {
 		t.Fatal(err)
@@ -103,6 +107,7 @@ func TestTerminalIsNamed(t *testing.T) {
 // TestLogIsCalledByItsContent: a line that says no more than "call" makes
 // the reader open every entry; those who may not read it see its codes.
 func TestLogIsCalledByItsContent(t *testing.T) {
+	t.Parallel()
 	b, ctx := newTestBox(t), context.Background()
 	long := strings.Repeat("汛", 70)
 	r, err := b.Create(ctx, b.people["duty"], "duty_log", "", matter.Input{Fields: map[string]any{"kind": "call", "content": long}})
@@ -122,6 +127,7 @@ func TestLogIsCalledByItsContent(t *testing.T) {
 
 // TestAuditNamesItsObjects: by numbers and codes, never by sealed text.
 func TestAuditNamesItsObjects(t *testing.T) {
+	t.Parallel()
 	b, ctx := newTestBox(t), context.Background()
 	page, err := b.AuditPage(b.admin(domain.RoleAuditAdmin), "create_account", "", 0, 0, "")
 	if err != nil || len(page.Items) == 0 ||

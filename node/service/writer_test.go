@@ -14,6 +14,7 @@ import (
 // TestRefusalWaitsForItsCause: of two who accept one matter in one moment the second
 // is not told that it is accepted, when the disk does not take the first one's step.
 func TestRefusalWaitsForItsCause(t *testing.T) {
+	t.Parallel()
 	ctx, b, disk := context.Background(), newTestBox(t), new(scarce)
 	b.close()
 	b.openAs(ledger.Options{Journals: disk})

@@ -15,6 +15,7 @@ import (
 // TestWritesReachBehindARestore: the audit of writes goes on with the
 // operations of the box's earlier life, down to its first.
 func TestWritesReachBehindARestore(t *testing.T) {
+	t.Parallel()
 	b := newTestBox(t)
 	ctx := context.Background()
 	for range view.WritesPage {

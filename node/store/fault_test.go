@@ -6,7 +6,6 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"strings"
@@ -15,6 +14,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/packaging/test/scale"
 )
 
 // used is a store with every bucket filled and pages of every sort.
@@ -86,6 +86,7 @@ func TestFaultFlippedBit(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes minutes with the race detector")
 	}
+	random := scale.Rand(t)
 	path := used(t)
 	s := open(t, path)
 	want := contents(t, s)
@@ -100,9 +101,9 @@ func TestFaultFlippedBit(t *testing.T) {
 	found := 0
 	n := flips(400)
 	for i := range n {
-		bit := rand.IntN(len(good) * 8)
+		bit := random.IntN(len(good) * 8)
 		if i%4 == 3 { // headers are few and decide about whole pages
-			bit = rand.IntN(len(good)/os.Getpagesize())*os.Getpagesize()*8 + rand.IntN(16*8)
+			bit = random.IntN(len(good)/os.Getpagesize())*os.Getpagesize()*8 + random.IntN(16*8)
 		}
 		bad := bytes.Clone(good)
 		bad[bit/8] ^= 1 << (bit % 8)

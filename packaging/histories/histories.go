@@ -3,7 +3,10 @@
 //
 //	FENGQIAO_SEED=n       this history alone
 //	FENGQIAO_HISTORIES=n  so many, from a fresh seed on
+//	FENGQIAO_SIZE=full    the usual number, from a fresh seed on
 //	FENGQIAO_FAULTS=full  ten times as many as usual
+//
+// Without any of these, the usual number runs from seed 1 on.
 package histories
 
 import (
@@ -12,6 +15,8 @@ import (
 	"runtime"
 	"strconv"
 	"sync"
+
+	"github.com/fengqiao/fengqiao/packaging/test/scale"
 )
 
 // usual is how many histories make one test run. The race detector takes
@@ -41,7 +46,7 @@ func Run(one func(seed uint64)) int {
 
 // chosen says which histories are to be run.
 func chosen() (seed uint64, n int) {
-	seed, n = rand.Uint64(), usual
+	seed, n = scale.Pick(1, rand.Uint64()), usual
 	switch {
 	case raceEnabled:
 		n = raced
@@ -49,7 +54,7 @@ func chosen() (seed uint64, n int) {
 		n = 10 * usual
 	}
 	if v, err := strconv.Atoi(os.Getenv("FENGQIAO_HISTORIES")); err == nil {
-		n = v
+		seed, n = rand.Uint64(), v
 	}
 	if v, err := strconv.ParseUint(os.Getenv("FENGQIAO_SEED"), 10, 64); err == nil {
 		seed, n = v, 1

@@ -1,0 +1,12 @@
+package node_test
+
+import (
+	"testing"
+
+	"github.com/fengqiao/fengqiao/node/internal/passwords"
+)
+
+func TestMain(m *testing.M) {
+	passwords.NewHashes = passwords.ArgonCost{Time: 1, Memory: 8} // The tests of node/httpapi sign in at full cost.
+	m.Run()
+}
