@@ -167,7 +167,7 @@ export async function lookTests({ url, context, signIn, test }) {
     await p.waitForTimeout(250)
   }
   async function faults(p, where, themes = dark.includes(where) ? ['dark', 'light'] : ['light']) {
-    await p.evaluate(axe)
+    if (!(await p.evaluate(() => 'axe' in window))) await p.evaluate(axe)
     const out = await lost(p, where)
     for (const theme of themes) {
       const violations = await p.evaluate(async (theme) => {

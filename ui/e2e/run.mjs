@@ -1,199 +1,79 @@
-// Walks the product as its people do, in a real browser against a real box.
-// Closes with one line: N passed, N failed. WALKS=desk,duty takes some of
-// them while working on one, and TESTS='two officers|by keyboard' some of theirs.
+// Runs the browser tests. The demo is seeded once; workers take walks from a queue,
+// and each walk gets its own copy of the demo, its own box and its own browser.
+//
+//   WALKS=desk,duty        only these walks
+//   TESTS='a call|by key'  only tests whose name matches
+//   TRACE=1                record Playwright traces, and keep those of failures in tmp/walks
+//   WORKERS=1              how many walks run at once
+//   SEED_WITH=path         seed the demo with another binary, such as a release, whose rules level it then keeps
 import { fork, spawn } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { once } from 'node:events'
+import { cpSync, existsSync, mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { adminTests } from './admin.mjs'
-import { browserTests, launch } from './browsers.mjs'
-import { countyTests } from './county.mjs'
-import { deskTests } from './desk.mjs'
-import { doorTests } from './door.mjs'
-import { dutyTests } from './duty.mjs'
-import { eraseTests } from './erase.mjs'
-import { figureTests } from './figures.mjs'
-import { fieldTests } from './field.mjs'
-import { assert, patience, until } from './kit.mjs'
-import { lookTests } from './look.mjs'
-import { mediationTests } from './mediation.mjs'
-import { nightTests } from './night.mjs'
-import { outboxTests } from './outbox.mjs'
-import { registerTests } from './registers.mjs'
-import { exampleTests } from './examples.mjs'
-import { reportTests } from './report.mjs'
-import { setupTests } from './setup.mjs'
-import { traceTests } from './traces.mjs'
-import { wallTests } from './wall.mjs'
-import { windowTests } from './window.mjs'
+import { patience, until } from './kit.mjs'
 
-// A walk waits more than it works, so two boxes are walked at a time.
-const halves = [
-  'desk,traces,mediation,duty,registers,examples,report,erase,admin,window,figures,door,field,outbox',
-  'look,browsers,wall,night,setup,county',
+// The longest come first, so that the workers finish at about the same time.
+const allWalks = [
+  'wall', 'look', 'desk', 'county', 'field', 'night', 'browsers', 'duty', 'mediation', 'outbox',
+  'registers', 'admin', 'window', 'door', 'traces', 'setup', 'examples', 'erase', 'figures', 'report',
 ]
-// From 32,768 on the system gives ports to whoever dials.
-const port = Number(process.env.PORT ?? 20_000 + (process.pid % 12_000))
-if (!process.env.WALKS) {
-  const sums = await Promise.all(
-    halves.map(
-      (walks, i) =>
-        new Promise((done) => {
-          let sum = { passed: 0, failed: 1 } // of one that dies
-          fork(import.meta.filename, { env: { ...process.env, WALKS: walks, PORT: port + 100 * i } })
-            .on('message', (m) => (sum = m))
-            .on('exit', () => done(sum))
-        }),
-    ),
-  )
-  const [passed, failed] = ['passed', 'failed'].map((k) => sums.reduce((n, s) => n + s[k], 0))
-  console.log(`e2e: ${passed} passed, ${failed} failed`)
-  process.exit(failed ? 1 : 0)
-}
+const queue = process.env.WALKS?.split(',') ?? [...allWalks]
+const unknown = queue.filter((walk) => !allWalks.includes(walk))
+if (unknown.length) throw new Error(`there is no walk ${unknown.join(', ')}; there are ${allWalks.join(', ')}`)
 
-const bin = fileURLToPath(new URL('../../bin/fengqiao', import.meta.url))
+const workers = Number(process.env.WORKERS ?? 3)
+// The system hands out ports from 32,768 on, so the boxes stay below that.
+const firstPort = Number(process.env.PORT ?? 20_000 + (process.pid % 12_000))
 const root = mkdtempSync(join(tmpdir(), 'fengqiao-e2e-'))
-const password = 'fengqiao-2026'
-let box
-let passed = 0
-let failed = 0
+process.once('exit', () => rmSync(root, { recursive: true, force: true }))
 
-async function start(args, port) {
-  const child = spawn(bin, [...args, '--listen', `127.0.0.1:${port}`], { stdio: ['ignore', 'pipe', 'inherit'] })
-  let out = ''
-  child.stdout.on('data', (d) => (out += d))
-  return { child, output: () => out }
-}
-const ended = (p) => new Promise((r) => (p.child.exitCode !== null ? r() : p.child.once('exit', r)))
-
-const ready = join(root, 'ready.json')
-const demo = ['demo', '--data', join(root, 'demo'), '--once-ready-file', ready, '--every', '0'] // only the walks report
-box = await start(demo, port)
-await until('the demo is ready', () => existsSync(ready) || box.child.exitCode !== null, 5 * patience)
-const { url, logins, window } = JSON.parse(readFileSync(ready, 'utf8'))
-
-const browser = await launch(process.env.BROWSER)
-const foreign = []
-async function context(options = {}) {
-  const c = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'zh-CN', ...options })
-  c.setDefaultTimeout(patience)
-  await c.tracing.start({ snapshots: true })
-  c.on('request', (r) => {
-    if (!r.url().startsWith(url) && !/^(data|blob):/.test(r.url()) && !/^https?:\/\/127\./.test(r.url())) foreign.push(r.url())
-  })
-  return c
-}
-const errors = []
-async function signIn(c, user, path) {
-  const p = await c.newPage()
-  p.on('pageerror', (e) => errors.push(`${user}: ${e.message}`))
-  p.on('console', (m) => { if (/Content Security Policy|TypeError/.test(m.text())) errors.push(`${user}: ${m.text()}`) })
-  await p.goto(url + path)
-  await p.fill('input[autocomplete=username]', user)
-  await p.fill('input[type=password]', password)
-  await p.keyboard.press('Enter')
-  return p
-}
-const traces = fileURLToPath(new URL('../../tmp/walks/', import.meta.url))
-/** trace ends what is recorded of the open pages, and keeps it where it shows a
- *  failure: npx playwright-core show-trace FILE. */
-async function trace(name) {
-  for (const [i, c] of browser.contexts().entries()) {
-    const path = name && join(traces, `${name.replace(/\W+/g, '-')}-${i}.zip`)
-    const kept = c.tracing
-      .stopChunk({ path })
-      .then(() => c.tracing.startChunk())
-      .then(
-        () => path,
-        () => undefined,
-      ) // of a page that hangs there is none
-    const saved = await Promise.race([kept, pause(5000)])
-    if (saved) console.log(`     trace: ${saved}`)
-  }
-}
-const only = new RegExp(process.env.TESTS ?? '')
-const pause = (ms) => new Promise((r) => setTimeout(r, ms))
-async function test(name, f) {
-  if (!only.test(name)) return
-  const began = Date.now()
+/** Seeds a demo township, stops its box and returns its directory. */
+async function seedDemo() {
+  const bin = process.env.SEED_WITH ?? fileURLToPath(new URL('../../bin/fengqiao', import.meta.url))
+  const [data, ready] = [join(root, 'seeded'), join(root, 'ready.json')]
+  // On port 0 the demo opens no portal, so each copy pairs with a portal of its own.
+  const args = ['demo', '--data', data, '--once-ready-file', ready, '--every', '0', '--listen', '127.0.0.1:0']
+  const box = spawn(bin, args, { stdio: ['ignore', 'ignore', 'inherit'] })
+  const ended = once(box, 'exit')
   try {
-    await f()
-    passed++
-    console.log(`ok   ${name} (${Date.now() - began} ms)`)
-    await trace()
-  } catch (e) {
-    failed++
-    console.log(`FAIL ${name}: ${e.message}`)
-    for (const p of browser.contexts().flatMap((c) => c.pages())) {
-      const says = await Promise.race([
-        pause(3000).then(() => ['does not answer']),
-        p
-          .evaluate(() => [
-            document.visibilityState,
-            document.activeElement?.id,
-            ...[...document.querySelectorAll('.error, .failed, [role=alert], [role=dialog]')].map((n) => n.innerText.slice(0, 200)),
-          ])
-          .catch((e) => [e.message]),
-      ])
-      console.log(`     ${p.url()}: ${says.filter(Boolean).join(' | ')}`)
-    }
-    await trace(name)
+    await until('the demo is seeded', () => existsSync(ready) || box.exitCode !== null, 5 * patience)
+  } finally {
+    box.kill('SIGTERM')
   }
+  const [code] = await ended
+  if (code !== 0) throw new Error(`seeding the demo ended with ${code}`)
+  return data
 }
 
-const desk = await context()
-const kit = { url, password, logins, context, signIn, test, desk }
-const wallBox = {
-  freeze: (on) => box.child.kill(on ? 'SIGSTOP' : 'SIGCONT'),
-  kill: async () => { box.child.kill('SIGKILL'); await ended(box) },
-  start: async () => {
-    box = await start(demo, port)
-    await until('the server is back', async () => (await fetch(url + '/readyz').catch(() => null))?.ok)
-  },
-}
-const walks = {
-  desk: () => deskTests(kit),
-  traces: () => traceTests(kit),
-  mediation: () => mediationTests(kit),
-  duty: () => dutyTests(kit),
-  registers: () => registerTests(kit),
-  examples: () => exampleTests(kit),
-  report: () => reportTests(kit),
-  figures: () => figureTests(kit),
-  door: () => doorTests(kit),
-  field: () => fieldTests(kit),
-  outbox: () => outboxTests(kit),
-  erase: () => eraseTests(kit),
-  admin: () => adminTests(kit),
-  look: () => lookTests(kit),
-  window: () => windowTests({ ...kit, window }),
-  browsers: () => browserTests({ url, password, test }),
-  wall: () => wallTests({ url, password, context, test, assert, until, box: wallBox }),
-  night: () => nightTests({ url, context, signIn, test, box: wallBox }),
-  setup: () => setupTests({ bin, root, port: port + 1, context, test, start, ended }),
-  // The demo township goes on as one of the county's.
-  county: async () => {
-    box.child.kill('SIGTERM')
-    await ended(box)
-    await countyTests({ bin, data: join(root, 'demo'), port: port + 2, password, context, test, ended })
-  },
-}
-for (const name of process.env.WALKS.split(',')) {
-  await walks[name]()
-  // Pages that stay open read again at every change, and would take the telephone from those of the next walk.
-  await Promise.all([...desk.pages(), ...browser.contexts().filter((c) => c !== desk)].map((open) => open.close()))
+/** Runs one walk and returns the results of its tests. A walk that crashes counts as one failure. */
+async function runWalk(walk, seeded, port) {
+  const began = Date.now()
+  const dir = mkdtempSync(join(root, `${walk}-`))
+  cpSync(seeded, join(dir, 'demo'), { recursive: true, filter: (file) => !statSync(file).isSocket() })
+  let results = [{ name: `the walk ${walk} runs to its end`, passed: false, ms: 0 }]
+  const child = fork(fileURLToPath(new URL('walk.mjs', import.meta.url)), [walk, dir, String(port)])
+  child.on('message', (message) => (results = message))
+  await once(child, 'close')
+  rmSync(dir, { recursive: true, force: true })
+  console.log(`walk ${walk} took ${Math.round((Date.now() - began) / 1000)} s`)
+  return results
 }
 
-await test('no page asked another host, no script failed', async () => {
-  assert(foreign.length === 0, foreign.join(' '))
-  assert(errors.length === 0, errors.join(' | '))
-})
+const seeded = await seedDemo()
+const results = []
+await Promise.all(
+  Array.from({ length: workers }, async (_, worker) => {
+    while (queue.length) results.push(...(await runWalk(queue.shift(), seeded, firstPort + 100 * worker)))
+  }),
+)
 
-await browser.close()
-box.child.kill('SIGTERM')
-await ended(box)
-rmSync(root, { recursive: true, force: true })
-console.log(`e2e ${process.env.WALKS}: ${passed} passed, ${failed} failed`)
-if (process.send) await new Promise((sent) => process.send({ passed, failed }, sent))
-process.exit(failed ? 1 : 0)
+console.log('The slowest browser tests:')
+const slowest = results.toSorted((a, b) => b.ms - a.ms).slice(0, 20)
+for (const { name, ms } of slowest) console.log(`${(ms / 1000).toFixed(1).padStart(7)} s  ${name}`)
+const failures = results.filter((result) => !result.passed)
+for (const { name } of failures) console.log(`FAILED: ${name}`)
+if (failures.length && !process.env.TRACE) console.log('TRACE=1 records what the browser saw.')
+console.log(`e2e: ${results.length - failures.length} passed, ${failures.length} failed`)
+process.exitCode = failures.length || !results.length ? 1 : 0
