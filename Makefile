@@ -3,7 +3,7 @@
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
 
-VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
+VERSION ?= $(shell packaging/version.sh)
 GO      ?= go
 BIN     := bin/fengqiao
 LDFLAGS := -s -w -X main.version=$(VERSION)
@@ -12,11 +12,17 @@ UISRC   := $(shell git ls-files ui ':!ui/manual' 2>/dev/null)
 MANUAL  := $(shell git ls-files ui/manual 2>/dev/null)
 DEMO    ?= tmp/demo
 
-.PHONY: help run dev build ui pages api deb clean vuln measures setup-e2e test test-lint test-go test-ui test-e2e test-deb
-.PHONY: faults judges bench bench-ui bench-county bench-search bench-large
+# The binary, the tests and the linters use one build setting, so that they share Go's build cache.
+export CGO_ENABLED := 0
+export GOFLAGS     += -trimpath
+
+.PHONY: help run dev build ui pages api deb clean vuln measures setup-e2e
+.PHONY: test test-full test-lint test-go test-race test-ui test-e2e test-deb
+.PHONY: faults faults-possible faults-box faults-county-1 faults-county-2 judges
+.PHONY: bench bench-ui bench-county bench-search bench-large
 
 help: ## show this list
-	@awk -F':.*## ' '/^[a-z0-9-]+:.*## /{printf "  %-12s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	@awk -F':.*## ' '/^[a-z0-9-]+:.*## /{printf "  %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 run: build ## build everything and start a demo county of five boxes
 	@$(BIN) demo-county --data $(DEMO)
@@ -44,12 +50,18 @@ ui/dist/.built: ui/node_modules/.installed ui/public/licences.txt $(UISRC)
 	cd ui && npm run build
 	@touch $@
 
-$(BIN): ui/dist/.built $(GOFILES) $(MANUAL) go.mod go.sum
-	CGO_ENABLED=0 $(GO) build -trimpath -ldflags '$(LDFLAGS)' -o $@ ./cmd/fengqiao
+$(BIN): ui/dist/.built $(GOFILES) $(MANUAL) node/httpapi/openapi.json go.mod go.sum
+	$(GO) build -ldflags '$(LDFLAGS)' -o $@ ./cmd/fengqiao
 
-test: test-lint test-go test-ui test-e2e test-deb ## every test: Go with -race, UI units, browser end to end
+PARTS := test-lint test-go test-race test-ui test-e2e test-deb
+
+test: $(PARTS) ## the gate: every test once, small sizes, fixed seeds, the race detector on concurrent code
+	@echo; cat $(PARTS:%=tmp/took-%)
 	@echo "all tests passed"
 	@$(CAN_CUT) || echo "NOT TESTED: loss of unsynced writes, full and hanging disks; that needs /dev/fuse and root"
+
+test-full: ## the same at full sizes, with new seeds, and with the race detector on every package
+	FENGQIAO_SIZE=full RAPID_SEED=0 $(MAKE) test
 
 # whether this machine lets the tests mount a file system of their own
 CAN_CUT := [ "$$(id -u)" = 0 ] && (exec 3<>/dev/fuse) 2>/dev/null
@@ -62,26 +74,31 @@ export RAPID_SEED ?= 1
 BEGIN = @mkdir -p tmp && date +%s > tmp/began-$@
 TOOK  = @s=$$(( $$(date +%s) - $$(cat tmp/began-$@) )); printf '%s took %d:%02d\n' $@ $$((s / 60)) $$((s % 60)) | tee tmp/took-$@
 
-test-lint: ## the form of Go sources, and what their readers find
+MODULES := $(dir $(shell git ls-files '*go.mod' 2>/dev/null))
+tool     = $$($(GO) tool -C packaging/lint -n $(1))
+
+test-lint: ## format and linters of Go; every Go module is tidy and compiles
 	$(BEGIN)
 	@test -z "$$(gofmt -l $(GOFILES))" || { gofmt -l $(GOFILES); exit 1; }
-	$$($(GO) tool -C packaging/lint -n staticcheck) ./...
-	$$($(GO) tool -C packaging/lint -n go-errorlint) ./...
+	for module in $(MODULES); do $(GO) -C $$module mod tidy -diff && $(GO) -C $$module list -export all >/dev/null || exit 1; done
+	$(GO) vet ./...
+	$(GO) -C packaging/bench vet ./...
+	$(call tool,staticcheck) ./...
+	$(GO) vet -vettool=$(call tool,go-errorlint) ./...
 	$(TOOK)
 
-# tests that are left out of the race detector: those that ask testing.Short
-LONG    = $(shell git grep -hp 'testing.Short()' -- '*_test.go' | sed -n 's/^func \(Test[A-Za-z0-9]*\).*/\1/p' | paste -sd'|')
-LONG_IN = $(addprefix ./,$(sort $(dir $(shell git grep -l 'testing.Short()' -- '*_test.go'))))
+# Many tests wait for elections and timers, so more of them run at once than there are cores.
+GOTEST = $(call tool,gotestsum) --format pkgname --format-hide-empty-pkg --hide-summary skipped --jsonfile tmp/$@.json -- -count=1
 
-# Without the detector: real processes, kills, power cuts, the reader of PDFs,
-# searches by random people, and 2,000 histories each of order and custody.
-test-go: ## Go tests, most of them with the race detector
+test-go: ## every Go test once, without the race detector
 	$(BEGIN)
-	$(GO) vet ./...
-	$(GO) test -race -short -parallel 4 -timeout 45m $$($(GO) list ./... | grep -v -e node/extract -e packaging/released)
-	$(GO) test ./node/extract ./packaging/released/...
-	$(GO) test -timeout 15m -run '^($(LONG))$$' $(LONG_IN)
-	$(GO) test -run '^Test(I|Simulation|Custody)' ./cluster/order ./node/domain
+	$(GOTEST) -p 3 -parallel 4 -timeout 30m ./...
+	@echo "The slowest Go tests:"; $(call tool,gotestsum) tool slowest --num 20 --jsonfile tmp/$@.json
+	$(TOOK)
+
+test-race: ## the race detector, on what packaging/test/race.sh selects
+	$(BEGIN)
+	CGO_ENABLED=1 packaging/test/race.sh $(GOTEST)
 	$(TOOK)
 
 test-ui: ui/dist/.built ## UI types, lint, keys and units; two builds are equal, and pages.zip is the same
@@ -98,34 +115,49 @@ test-e2e: build setup-e2e ## browser end to end against a real box
 	cd ui && npm run e2e
 	$(TOOK)
 
-test-deb: build ## the package: install, upgrade, remove, data kept
+RELEASES = $(shell sed -n 's/.*{Commit: "\([0-9a-f]*\)", Level.*/\1/p' packaging/released/released.go)
+
+test-deb: build ## the package: install, upgrade from each release, remove, data kept
 	$(BEGIN)
-	packaging/test/deb.sh
+	packaging/test/version.sh
+	for release in $(or $(RELEASES),$(error released.go names no release)); do packaging/test/deb.sh $$release || exit 1; done
 	$(TOOK)
 
 bin/faults: $(BIN) $(shell git ls-files packaging/faults 2>/dev/null)
-	CGO_ENABLED=0 $(GO) build -o $@ ./packaging/faults
+	$(GO) build -o $@ ./packaging/faults
 
 # the same sources as a later release, whose rules are one level newer and
 # which brings a kind that needs them
 bin/newer: $(BIN) packaging/faults/newer.sh
-	CGO_ENABLED=0 $(GO) build -overlay "$$(packaging/faults/newer.sh tmp/newer)" -trimpath \
+	$(GO) build -overlay "$$(packaging/faults/newer.sh tmp/newer)" \
 		-ldflags '-s -w -X main.version=$(VERSION)-newer' -o $@ ./cmd/fengqiao
 
 PROFILE ?= full
 
 # 200 kills, 60 power cuts, full and hanging disks, thousands of flipped bits,
 # counties of real boxes on bad lines; what came of it stands in tmp/faults.jsonl.
-faults: bin/faults bin/newer setup-e2e ## kills, power cuts, bad disks and lines; needs /dev/fuse, /dev/net/tun and root
+faults: faults-box faults-county-1 faults-county-2 ## kills, power cuts, bad disks and lines; needs /dev/fuse, /dev/net/tun and root
+
+faults-possible:
 	@$(CAN_CUT) || { echo "make faults: loss of unsynced writes needs /dev/fuse and root; without them nothing is proved" >&2; exit 1; }
+
+faults-box: faults-possible build setup-e2e ## the part of `faults` that runs as Go and browser tests
+	$(BEGIN)
 	$(GO) test -count=1 -timeout 10m ./cluster/... ./node/audit ./node/identity ./packaging/lossyfs
 	FENGQIAO_FAULTS=full $(GO) test -count=1 -timeout 30m ./cluster/order ./cluster/history ./cluster/raftstore ./node/domain
 	FENGQIAO_FAULTS=full $(GO) test -count=1 -timeout 60m -v -run 'Fault|OnlyVoter' ./node/store ./node/service ./node
-	FENGQIAO_HURRY=1 $(GO) test -count=1 -race -short -timeout 60m ./node/service
+	FENGQIAO_HURRY=1 CGO_ENABLED=1 $(GO) test -count=1 -race -short -timeout 60m ./node/service
 	FENGQIAO_SEARCH_CASES=600 $(GO) test -count=1 -timeout 30m -run 'Damage' ./search
 	FENGQIAO_SEARCH_CASES=200 $(GO) test -count=1 -timeout 30m -run 'Kill' ./search
 	cd ui && FENGQIAO_FAULTS=full WALKS=night,outbox,county npm run e2e
-	bin/faults -profile $(PROFILE) -newer bin/newer -ledger tmp/faults.jsonl
+	$(TOOK)
+
+faults-county-1: ## the first half of the county scenarios of `faults`
+faults-county-2: ## the second half
+faults-county-1 faults-county-2: faults-county-%: faults-possible bin/faults bin/newer
+	$(BEGIN)
+	bin/faults -profile $(PROFILE) -half $* -newer bin/newer -ledger tmp/faults.jsonl
+	$(TOOK)
 
 bin/bench: $(BIN) $(shell git ls-files packaging/bench 2>/dev/null)
 	cd packaging/bench && $(GO) build -o ../../$@ .

@@ -32,6 +32,7 @@ type options struct {
 	ledger  string
 	profile string
 	only    string
+	half    int
 	seed    uint64
 	writers int
 	keep    bool
@@ -55,6 +56,7 @@ func main() {
 	)
 	flag.StringVar(&o.profile, "profile", "short", "short, hour or full")
 	flag.StringVar(&o.only, "only", "", "scenarios, separated by commas; all when empty")
+	flag.IntVar(&o.half, "half", 0, "1 or 2 runs every other scenario, starting with the first or the second; 0 runs all")
 	flag.Uint64Var(&o.seed, "seed", 1, "of chance in lines and times")
 	flag.IntVar(&o.writers, "writers", 4, "HTTP writers at each box")
 	flag.BoolVar(&o.keep, "keep", false, "keep the directories of shards that passed")
@@ -78,6 +80,9 @@ func run(ctx context.Context, o options) error {
 	if !ok {
 		return fmt.Errorf("there is no profile %q", o.profile)
 	}
+	if o.half < 0 || o.half > 2 {
+		return fmt.Errorf("there is no half %d", o.half)
+	}
 	var err error
 	if o.binary, err = filepath.Abs(o.binary); err != nil {
 		return err
@@ -96,7 +101,10 @@ func run(ctx context.Context, o options) error {
 		return err
 	}
 	var failed []error
-	for _, s := range scenarios {
+	for i, s := range scenarios {
+		if o.half != 0 && o.half != 1+i%2 {
+			continue
+		}
 		if o.only != "" && !slices.Contains(strings.Split(o.only, ","), s.name) {
 			continue
 		}

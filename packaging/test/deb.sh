@@ -17,6 +17,7 @@ fail() {
 	echo "deb: $1" >&2
 	exit 1
 }
+installed() { dpkg-query -W -f '${Version}' fengqiao; }
 served= was=
 clean() {
 	[ -z "$served" ] || kill "$served" 2>/dev/null || true
@@ -27,13 +28,15 @@ clean() {
 trap clean EXIT
 
 export DEB_COMPRESS=none
-# The upgrade comes from the package of the release in the field, around today's program.
-released="$(sed -n 's/^const Commit = "\(.*\)"$/\1/p' packaging/released/released.go)"
+version="$(packaging/version.sh)"
+new="$(packaging/deb/build.sh "$version")"
+# The upgrade comes from the package of the given release, under the version that it had, around today's program.
+released="${1:?usage: deb.sh COMMIT}"
 was="$(mktemp -d)"
 git archive "$released" packaging LICENSE | tar -x -C "$was"
 install -D bin/fengqiao "$was/bin/fengqiao"
-old="$was/$("$was/packaging/deb/build.sh" 0.1.0)"
-new="$(packaging/deb/build.sh 0.2.0)"
+install -D ui/public/licences.txt "$was/ui/public/licences.txt"
+old="$was/$("$was/packaging/deb/build.sh" "$released")"
 dpkg -i "$old" >/dev/null
 fengqiao --version | grep -q fengqiao || fail "the installed program does not run"
 fengqiao init --data "$data" >/dev/null # as root, as the package says
@@ -56,8 +59,8 @@ enabled() { [ -L /etc/systemd/system/multi-user.target.wants/fengqiao.service ];
 systemctl disable fengqiao.service 2>/dev/null # as people do for a box whose seat has moved
 before="$(sha256sum "$data/identity/box.json")"
 [ "$(stat -c %a "$data")" = 700 ] || fail "others may read $data"
-dpkg -i "$new" >/dev/null
-dpkg -s fengqiao | grep -q '^Version: 0.2.0' || fail "the upgrade did not take"
+dpkg --refuse-downgrade -i "$new" >/dev/null
+[ "$(installed)" = "$version" ] || fail "the upgrade did not take"
 [ "$before" = "$(sha256sum "$data/identity/box.json")" ] || fail "the upgrade touched the data"
 [ -f /usr/lib/systemd/system/fengqiao.service ] || fail "the unit is gone"
 enabled && fail "the upgrade enabled what people had disabled"
@@ -77,4 +80,4 @@ if command -v systemd-analyze >/dev/null; then
 	[ -z "$said" ] || fail "the units: $said"
 	systemd-analyze security --offline=yes packaging/systemd/fengqiao.service 2>/dev/null | tail -1
 fi
-echo "deb: installed, upgraded, removed; data kept"
+echo "deb: installed, upgraded from $released, removed; data kept"
