@@ -134,10 +134,8 @@ func (c *county) checkKilled(b *testBox) {
 	if err := b.Store.Copy(behind); err != nil {
 		c.t.Fatal(err)
 	}
-	want := b.views()         // the journal is ahead of the copied store
-	b.Storage.Segments.Lock() // housekeeping moves segments
+	want := b.views() // the journal is ahead of the copied store
 	killed.dir = b.copied()
-	b.Storage.Segments.Unlock()
 	if err := os.Rename(behind, filepath.Join(killed.dir, "store.db")); err != nil {
 		c.t.Fatal(err)
 	}
