@@ -67,6 +67,7 @@ export async function wallTests({ url, password, context, test, assert, until, b
     const changed = await admin('PUT', '/wall/layouts', own)
     assert(changed.body.version === own.version + 1, JSON.stringify(changed.body))
     await wall.locator('h1', { hasText: '调解案件' }).waitFor()
+    await wall.keyboard.press('ArrowRight') // The next layout must begin with its first page wherever this one stands.
     await admin('PUT', '/wall/layouts', {
       ...changed.body,
       layouts: changed.body.layouts

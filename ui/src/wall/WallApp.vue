@@ -44,6 +44,8 @@ const pages = computed(() => {
 const frame = useFrame(() => pages.value, visitors)
 const rotation = useRotation(() => ({ held: alarms.value.length > 0,
   seconds: data.screen?.seconds ?? 30, count: frame.value.sheets.length }))
+// A changed layout begins with its first page, not at the position that the old one had reached.
+watch(() => JSON.stringify(data.screen?.pages), rotation.restart)
 // An emergency takes the wall until a minute after somebody took it on; visitors see nothing of it.
 const emergency = useLinger(() => alarms.value.some((a) => a.level === 1))
 const taken = computed(() => (emergency.value && data.incident ? frame.value.sheets.find((s) => s.id === 'incident') : undefined))

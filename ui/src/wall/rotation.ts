@@ -22,6 +22,8 @@ export function useRotation(o: () => { held: boolean; seconds: number; count: nu
     const { count } = o()
     state.value = { at: (at + count) % Math.max(1, count), since: performance.now(), heldAt: performance.now() }
   }
+  /** restart shows the first page for its full time. */
+  const restart = () => { state.value = { ...state.value, at: 0, since: performance.now() } }
   const press = (e: KeyboardEvent) => { if (keys[e.key]) go(state.value.at + keys[e.key]) }
   let timer = 0
   onMounted(() => {
@@ -34,7 +36,7 @@ export function useRotation(o: () => { held: boolean; seconds: number; count: nu
     window.removeEventListener('keydown', press)
     window.removeEventListener('pointerdown', touch)
   })
-  return { at: computed(() => state.value.at % Math.max(1, o().count)), go }
+  return { at: computed(() => state.value.at % Math.max(1, o().count)), go, restart }
 }
 
 /** useLinger stays true for a while after something ended. */

@@ -117,6 +117,6 @@ const figures = computed(() => {
 h2 { margin-bottom: 8px; }
 .checks { list-style: none; padding: 0; display: grid; gap: 4px; }
 .figures { display: grid; grid-template-columns: repeat(auto-fill, minmax(170px, 1fr)); gap: var(--gap); }
-.value { font-size: 20px; font-weight: 600; }
+.value { font-size: 20px; font-weight: 600; overflow-wrap: break-word; }
 .bars { display: grid; gap: 8px; }
 </style>
