@@ -35,6 +35,15 @@ type errands struct {
 	words   []word
 	roaming map[string]bool // records whose last step is nobody's alone
 	moving  chan move
+	open    []unanswered
+}
+
+// unanswered is a request for a new matter that its sender gave up on. A box that
+// was paused may still carry it out later.
+type unanswered struct {
+	desk  *desk
+	key   string
+	input api.CreateInput
 }
 
 // move is a matter that the county is to take: one that it is offered, or by
@@ -100,10 +109,7 @@ func (ws *writers) during(b *box, f func()) bool {
 }
 
 func (w *world) oneErrand(d *desk, n int) {
-	a, err := d.errand(
-		"/records",
-		api.CreateInput{Kind: "event", Step: "register", Fields: map[string]any{"title": fmt.Sprint("移交测试", n), "type": "01"}},
-	)
+	a, err := w.begin(d, fmt.Sprint("移交测试", n))
 	if err != nil {
 		return
 	}
@@ -125,12 +131,39 @@ func (w *world) oneErrand(d *desk, n int) {
 	w.say(d, a.ID) // it may be the county's by now
 }
 
+// begin registers the matter of an errand, and remembers the request if it got no answer.
+func (w *world) begin(d *desk, title string) (answer, error) {
+	request := unanswered{d, rand.Text(), api.CreateInput{Kind: "event", Step: "register",
+		Fields: map[string]any{"title": title, "type": "01"}}}
+	a, err := d.errandWithKey("/records", request.key, request.input)
+	if errors.Is(err, errNone) {
+		w.errands.mu.Lock()
+		defer w.errands.mu.Unlock()
+		w.errands.open = append(w.errands.open, request)
+	}
+	return a, err
+}
+
+// repeatUnanswered sends each such request again under its idempotency key, after the
+// writers have ended. The answer names the one matter that may exist for it. Without
+// an answer, the checker reports any matter that the first attempt left behind.
+func (w *world) repeatUnanswered() {
+	for _, request := range w.errands.open {
+		w.writers.during(request.desk.box, func() {
+			a, err := request.desk.errandWithKey("/records", request.key, request.input)
+			if errors.Is(err, errSignedOut) {
+				a, err = request.desk.errandWithKey("/records", request.key, request.input)
+			}
+			if err == nil {
+				w.errands.roam(a.ID)
+			}
+		})
+	}
+}
+
 // merge puts a second report to the matter.
 func (w *world) merge(d *desk, parent answer) {
-	child, err := d.errand(
-		"/records",
-		api.CreateInput{Kind: "event", Step: "register", Fields: map[string]any{"title": "同一件事", "type": "01"}},
-	)
+	child, err := w.begin(d, "同一件事")
 	if err != nil {
 		return
 	}
@@ -204,8 +237,11 @@ func (w *world) take(d *desk, a move) bool {
 const errandLimit = 15 * time.Second
 
 // errand writes until there is an answer, which may be a refusal.
-func (d *desk) errand(path string, in any) (a answer, err error) {
-	key := rand.Text()
+func (d *desk) errand(path string, in any) (answer, error) {
+	return d.errandWithKey(path, rand.Text(), in)
+}
+
+func (d *desk) errandWithKey(path, key string, in any) (a answer, err error) {
 	for end := time.Now().Add(errandLimit); time.Now().Before(end); time.Sleep(100 * time.Millisecond) {
 		if err = d.signIn(); err == nil {
 			err = d.send(path, key, in, &a)

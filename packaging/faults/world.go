@@ -306,6 +306,7 @@ func (w *world) finish() error {
 		return err
 	}
 	w.writers.finish()
+	w.repeatUnanswered()
 	took, err := w.converge(convergeLimit + time.Duration(len(w.writers.acknowledged()))*time.Millisecond*10)
 	w.figures["converged_s"] = took.Seconds()
 	if err == nil && w.scenario.again {
