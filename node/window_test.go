@@ -204,9 +204,7 @@ func TestWindowThroughABadDay(t *testing.T) {
 	box.start(t)
 	w.report(t, townA, "树倒了")
 	until(t, "the restored box fetches nothing", has("路灯坏了", "树倒了"))
-	if !strings.Contains(healthOf(t, box), "2-2") {
-		t.Errorf("nobody is told of the report that the old image lacks: %s", healthOf(t, box))
-	}
+	until(t, "nobody is told of the report that the old image lacks", func() bool { return strings.Contains(healthOf(t, box), "2-2") })
 	w.stop()
 }
 
