@@ -5,6 +5,7 @@ import (
 	"io"
 	"iter"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -89,13 +90,13 @@ func unprotect(s string) string {
 	return s
 }
 
-// eachRow gives header and rows with their numbers, each checked to be
-// readable again without loss.
+// eachRow gives header and rows with their numbers, each made fit to be read again.
 func eachRow(header []string, rows Output, f func(row int, cells []Cell) error) error {
 	cells := make([]Cell, len(header))
 	for i, h := range header {
 		cells[i] = Cell{Text: h}
 	}
+	cells = withoutUnwritable(cells)
 	if err := writable(1, cells); err != nil {
 		return err
 	}
@@ -110,6 +111,7 @@ func eachRow(header []string, rows Output, f func(row int, cells []Cell) error) 
 		if n++; n > formatRows {
 			return tooManyRows(formatRows)
 		}
+		cells = withoutUnwritable(cells)
 		if err := writable(n, cells); err != nil {
 			return err
 		}
@@ -124,21 +126,30 @@ func writable(row int, cells []Cell) error {
 	for i, c := range cells {
 		text := cellText{limit: maxCellChars - 1} // an apostrophe may come before it
 		text.addString(c.Text)
-		switch {
-		case text.units > text.limit:
+		if text.units > text.limit {
 			return cellTooLong(row, i+1, text.limit, c.Text)
-		case !utf8.ValidString(c.Text) || strings.ContainsFunc(c.Text, unwritable):
-			return cellError(
-				row,
-				i+1,
-				"",
-				"bad_characters",
-				"这一格含有不可见的控制字符，无法导出",
-				"The cell holds control characters and cannot be exported.",
-			)
 		}
 	}
 	return nil
+}
+
+// withoutUnwritable puts □ in the place of each character that a table cannot hold, so that one
+// broken character never stops an export. The caller's cells are left as they are.
+func withoutUnwritable(cells []Cell) []Cell {
+	broken := func(c Cell) bool { return strings.ContainsFunc(c.Text, unwritable) }
+	if !slices.ContainsFunc(cells, broken) {
+		return cells
+	}
+	cells = slices.Clone(cells)
+	for i := range cells {
+		cells[i].Text = strings.Map(func(r rune) rune {
+			if unwritable(r) {
+				return '□'
+			}
+			return r
+		}, cells[i].Text)
+	}
+	return cells
 }
 
 // unwritable characters have no place in XML or are not text.

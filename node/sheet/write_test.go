@@ -244,17 +244,38 @@ func TestBooks(t *testing.T) {
 	}
 }
 
-func TestUnwritableCells(t *testing.T) {
-	for _, bad := range []string{"a\x00", "a\x1b", "\xff", "\ufffe", strings.Repeat("长", maxCellChars)} {
+func TestUnwritableCharactersAreReplaced(t *testing.T) {
+	for _, bad := range []string{"\x00", "\x1b", "\xff", "\ufffd", "\ufffe", "\uffff"} {
 		for _, w := range writers {
-			var wrong *CellError
-			err := w.write(io.Discard, []string{"a", "b"}, output([][]Cell{{{Text: "x"}, {Text: bad}}}))
-			if !errors.As(err, &wrong) || wrong.Cell() != "B2" {
-				t.Errorf("%s: %q gave %v", w.name, shorten(bad), err)
+			var file bytes.Buffer
+			if err := w.write(&file, []string{"a", "b"}, output([][]Cell{{{Text: "x"}, {Text: "王" + bad + "反映"}}})); err != nil {
+				t.Fatalf("%s: %q gave %v", w.name, bad, err)
 			}
-			if err != nil && strings.Contains(err.Error(), bad) {
-				t.Errorf("%s: the value is in the error %q", w.name, err)
+			table, err := Read(bytes.NewReader(file.Bytes()), int64(file.Len()), Options{Header: 1})
+			if err != nil {
+				t.Fatal(err)
 			}
+			var got []string
+			for row, err := range table.Rows() {
+				if err != nil {
+					t.Fatal(err)
+				}
+				got = append(got, row.Cells[1].Text)
+			}
+			if !slices.Equal(got, []string{"王□反映"}) {
+				t.Errorf("%s: %q was read as %q", w.name, bad, got)
+			}
+		}
+	}
+}
+
+func TestOverlongCell(t *testing.T) {
+	long := strings.Repeat("长", maxCellChars)
+	for _, w := range writers {
+		var wrong *CellError
+		err := w.write(io.Discard, []string{"a", "b"}, output([][]Cell{{{Text: "x"}, {Text: long}}}))
+		if !errors.As(err, &wrong) || wrong.Cell() != "B2" || strings.Contains(err.Error(), long) {
+			t.Errorf("%s gave %.80v", w.name, err)
 		}
 	}
 }

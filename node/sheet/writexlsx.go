@@ -284,7 +284,7 @@ func cellXML(ref string, c Cell) string {
 
 func escape(s string) string {
 	var b strings.Builder
-	// A strings.Builder never fails, and writable has refused what
+	// A strings.Builder never fails, and eachRow has replaced what
 	// EscapeText would replace.
 	xml.EscapeText(&b, []byte(s))
 	return b.String()
