@@ -142,7 +142,8 @@ var layers = []string{
 	"errs", "health", "records", "pdf",
 	"countylink diskspace figure media passwords printing thumbnail timesource wire",
 	"muster window",
-	"policy sessions", "route", "ledger", "lookup", "custody", "files", "matter", "tally", "view", "door rounds", "feature", "fixture",
+	"policy sessions", "route", "ledger", "lookup", "custody", "files", "matter", "tally", "view", "intake", "door rounds",
+	"feature", "fixture",
 }
 
 // ground are the packages of node that every layer may use.

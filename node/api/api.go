@@ -494,8 +494,17 @@ type Record struct {
 	Response  *Response   `json:"response,omitempty"` // of an emergency
 	// Addressed are the newest words of others to the reader's office: until it has
 	// written something itself, or why it is shown a matter of others.
-	Addressed    []Addressed `json:"addressed,omitempty"`
-	OfferedPhone string      `json:"offered_phone,omitempty"` // of the house to which it is offered
+	Addressed    []Addressed  `json:"addressed,omitempty"`
+	OfferedPhone string       `json:"offered_phone,omitempty"` // of the house to which it is offered
+	Notes        []RecordNote `json:"notes,omitempty"`
+}
+
+// RecordNote is something that the reader should know about a matter, with a button if one press settles it.
+type RecordNote struct {
+	ID     string    `json:"id"`
+	Text   string    `json:"text"`
+	Urgent bool      `json:"urgent,omitempty"`
+	Button *NextStep `json:"button,omitempty"` // a step that takes no input
 }
 
 // Addressed is what somebody said to an office about a matter.
@@ -557,10 +566,10 @@ type Erasure struct {
 	Confirm []Unconfirmed `json:"confirm"`
 }
 
-// Unconfirmed is a place that may still hold what was erased: this box, or
+// Unconfirmed is a place that may still hold what was erased: this box, a copy, or
 // archives, of which Count are known. Text says it in the reader's language.
 type Unconfirmed struct {
-	What  string `json:"what" enum:"box,archives"`
+	What  string `json:"what" enum:"box,archives,copies"`
 	Text  string `json:"text"`
 	Count int    `json:"count,omitempty"`
 }

@@ -1,8 +1,9 @@
-# Words that propose 限制知悉 while somebody writes down a matter. A person
-# decides. Of each sentence the expressions in `but` are left out first; then
-# one of `words` proposes the reason, with one of `near` in the same sentence
-# where the cue has any. The first cue that fits counts. All are regular
-# expressions, in which ~ stands for any of `near`.
+# Words that suggest 限制知悉. On a form they propose it; in what comes from
+# outside they hold it for the desk. A person decides either way. Of each
+# sentence the expressions in `but` are left out first; then one of `words`
+# gives the reason, with one of `near` in the same sentence where the cue has
+# any. Informer outranks the other reasons, of which the first that fits counts.
+# All are regular expressions, in which ~ stands for any of `near`.
 - reason: sexual
   words: [性侵, 强奸, 猥亵, 性骚扰, 性虐待, 偷拍女, 裸照, '摸.{0,6}(下身|胸部|屁股|私处)']
   but: [防性侵, 防范性侵, 预防性侵, 性侵防范, 性侵预防, 性侵宣传, 防性骚扰, 预防性骚扰]
@@ -26,9 +27,19 @@
   words: [殴打, 毒打, 暴打, 打伤, 打骂, 挨打, 被打, 虐待, '[打揍踢踹掐抽][了着过]?[我他她]?(自己|自家|家里)?的?~', '~[^，,]{0,4}被[^，,]{0,6}[打揍踢踹掐]']
   near: [孩子, 小孩, 儿童, 幼儿, 女孩, 男孩, 学生, 娃]
   but: ['打[我他她]?~?的?(电话|手机)']
+# 举报 alone is the everyday word for a complaint. It counts where an office or its people are its object.
 - reason: informer
-  words: [举报, 检举, 揭发]
-  but: [举报电话, 举报热线, 举报箱, 举报信箱, 举报平台, 举报奖励, 举报奖金, 举报方式, 举报渠道, 举报途径, 举报宣传, 有奖举报, 欢迎举报, 鼓励举报, 无人举报, 没有人举报, 未接到举报]
+  words: [检举, 揭发]
+  but: [检举箱, 检举信箱, 检举电话]
+- reason: informer
+  words: ['(举报|控告|状告|要告)[^，,：:向到给]{0,8}~']
+  near: [村委, 居委, 支书, 书记, 主任, 村长, 干部, 镇政府, 镇长, 乡长, 所长, 站长, 队长, 网格员, 民警, 协警, 执法队, 城管, 会计, 值班员, 值班人员, 工作人员]
+  but: ['举报(电话|热线|箱|信箱|平台|奖|方式|渠道|途径|宣传)', '举报[后过了]', '(请|要求|希望|建议)~', '班主任']
+# The reporter asks not to be known.
+- reason: informer
+  words: ['(要求|请|希望|务必|[给为替帮]我)[^，,]{0,4}保密', '(别|不要|不能|不想)让[^，,]{0,8}知道是我', '(别|不要|请勿)(透露|泄露|告诉)[^，,]{0,6}(我|身份|姓名|电话)',
+    '(怕|担心)[^，,]{0,4}报复']
+  but: ['(不|无需|没有?)(要求|需要|用)?保密']
 # An office or its people are said to enrich themselves. Who merely reports it is left out.
 - reason: informer
   words: [贪污, 受贿, 索贿, 挪用, 侵占, 私分, 私吞, 回扣, 好处费, 红包, 吃拿卡要, 优亲厚友, 冒领, 截留, 克扣, 中饱私囊, 以权谋私, 徇私, 送礼, 塞钱, 多吃多占, 多拿, 关系户, '偷偷[^，,]{0,3}卖',

@@ -147,7 +147,7 @@ func (d doorway) open311() {
 	more := url.Values{"api_key": {m.Key}, "service_request_id": {id}, "description": {"有人摔了"}, "update_id": {"7"}}
 	ask(200, "POST", "servicerequestupdates.xml", more)
 	ask(200, "POST", "servicerequestupdates.xml", more)
-	if ask(200, "POST", "requests.xml", report).Requests[0].ID != id || len(notes(d.record(duty, id))) != 1 {
+	if ask(200, "POST", "requests.xml", report).Requests[0].ID != id || len(notes(d.record(duty, id))) != 2 { // one keeps the "?"
 		d.Error("what is sent again counts twice")
 	}
 	more.Set("api_key", other.Key)

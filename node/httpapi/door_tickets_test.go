@@ -273,7 +273,9 @@ func (d doorway) platform() {
 	m := d.connect(values{"sends": "reported", "kinds": []string{"event"}, "address": server.URL})
 	a.signing = m.Signing
 	event := func(title, village, restricted string) string {
-		return d.create(duty, "event", values{"title": title, "type": "01", "village": village, "restricted": restricted})
+		id := d.create(duty, "event", values{"title": title, "type": "01", "village": village, "restricted": restricted})
+		d.step(duty, id, "accept", service.Input{}) // its texts go from then on
+		return id
 	}
 	first, homeless := event("甲", village, ""), event("乙", "", "")
 	event("丙", village, "minor")

@@ -277,8 +277,12 @@ func (c *call) tooLarge() error {
 		return problem{status: http.StatusRequestEntityTooLarge, code: "file_too_large",
 			zh: fmt.Sprintf("文件超过 %d MB，请压缩或拆分后再传", n), en: fmt.Sprintf("The file exceeds %d MB. Compress or split it.", n)}
 	}
+	size := fmt.Sprintf("%d KB", c.route.limit()>>10)
+	if c.route.limit() >= 1<<20 {
+		size = fmt.Sprintf("%d MB", c.route.limit()>>20)
+	}
 	return problem{status: http.StatusRequestEntityTooLarge, code: "body_too_large",
-		zh: "内容太大，请缩短或改用附件", en: "The content is too large. Shorten it or attach a file."}
+		zh: fmt.Sprintf("内容超过 %s，请缩短、分批或改用附件", size), en: fmt.Sprintf("The content exceeds %s. Shorten or split it, or attach a file.", size)}
 }
 
 // errCut: the line broke, or the client went away.
@@ -295,7 +299,12 @@ func (c *call) body(into any) error {
 	if err != nil {
 		return err
 	}
-	value, err := parse(data)
+	var value any
+	if c.route.Permission == route.Key {
+		value, data, err = parseLoosely(data, reflect.TypeOf(into))
+	} else {
+		value, err = parse(data)
+	}
 	if err != nil {
 		return badJSON(err)
 	}
@@ -326,7 +335,26 @@ const maxNesting = 16
 // since readers would disagree on which one counts, and what is nested or
 // counted beyond reason, or is no UTF-8, of which the decoder would make other
 // words.
-func parse(data []byte) (v any, err error) {
+func parse(data []byte) (v any, err error) { return parseWith(data, plainNumber) }
+
+// parseLoosely reads what another system sent, and returns it as the route's type has it.
+// Long numbers are taken, since other systems use them as ids.
+func parseLoosely(data []byte, into reflect.Type) (value any, fitted []byte, err error) {
+	value, err = parseWith(bytes.TrimPrefix(data, []byte("\ufeff")), func(n json.Number) error {
+		if _, err := n.Float64(); err != nil || len(n) > 64 {
+			return errors.New("number out of range")
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, nil, err
+	}
+	value = route.Loosen(value, into)
+	fitted, err = json.Marshal(value)
+	return value, fitted, err
+}
+
+func parseWith(data []byte, checkNumber func(json.Number) error) (v any, err error) {
 	if !utf8.Valid(data) {
 		return nil, errors.New("not UTF-8")
 	}
@@ -338,7 +366,7 @@ func parse(data []byte) (v any, err error) {
 	if _, err := dec.Token(); !errors.Is(err, io.EOF) {
 		return nil, errors.New("more follows")
 	}
-	kept, err := members(v, 0)
+	kept, err := members(v, 0, checkNumber)
 	if err == nil && kept != colons(data) {
 		err = errors.New("a key stands twice")
 	}
@@ -346,11 +374,11 @@ func parse(data []byte) (v any, err error) {
 }
 
 // members counts the keys of all objects in a value.
-func members(v any, depth int) (n int, err error) {
+func members(v any, depth int, checkNumber func(json.Number) error) (n int, err error) {
 	var under []any
 	switch v := v.(type) {
 	case json.Number:
-		return 0, plainNumber(v)
+		return 0, checkNumber(v)
 	case []any:
 		under = v
 	case map[string]any:
@@ -362,7 +390,7 @@ func members(v any, depth int) (n int, err error) {
 		return 0, errors.New("nested too deeply")
 	}
 	for _, item := range under {
-		more, err := members(item, depth+1)
+		more, err := members(item, depth+1, checkNumber)
 		if err != nil {
 			return 0, err
 		}

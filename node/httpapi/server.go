@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"context"
 	"crypto/rand"
@@ -437,6 +438,16 @@ func (c *call) Display() string {
 	}
 	return token
 }
+
+// Browser returns the cookie by which a wall's browser is known. A browser without one is given one
+// for its next request.
+func (c *call) Browser() string {
+	value, _ := c.Cookie(cookieBrowser)
+	c.cookie(cookieBrowser, cmp.Or(value, rand.Text()), 365*24*time.Hour, "/") // renewed, since browsers cap its life
+	return value
+}
+
+const cookieBrowser = "fq_browser"
 
 func (c *call) setSession(s *service.Session) {
 	c.cookie(cookieSession, s.Token, time.Until(time.UnixMilli(s.Expires)), "/")

@@ -17,9 +17,12 @@ func (d doorway) screen() *client {
 	return &client{T: d.T, server: d.server, http: http.DefaultClient}
 }
 
+// wallBrowser is the cookie by which the box knows the browser of a display.
+const wallBrowser = "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
+
 func (d doorway) seenBy(token, path string) (int, []byte) {
 	d.Helper()
-	return d.screen().with("GET", path, nil, map[string]string{"Cookie": "fq_display=" + token})
+	return d.screen().with("GET", path, nil, map[string]string{"Cookie": "fq_display=" + token + "; fq_browser=" + wallBrowser})
 }
 
 func (d doorway) pairing() {

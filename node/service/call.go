@@ -46,4 +46,5 @@ func (p inProcess) Query(name string) string { return p[name] }
 func (inProcess) Address() string            { return "" }
 func (inProcess) Credential() string         { return "" }
 func (inProcess) Display() string            { return "" }
+func (inProcess) Browser() string            { return "" }
 func (inProcess) Box() api.Box               { return api.Box{} }

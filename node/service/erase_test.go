@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"github.com/fengqiao/fengqiao/node/internal/feature/account"
 	"io"
 	"io/fs"
 	"os"
@@ -25,7 +26,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
-	"github.com/fengqiao/fengqiao/node/internal/view"
 	"github.com/fengqiao/fengqiao/node/seal"
 )
 
@@ -75,7 +75,7 @@ func (b *eraseBox) matter(title string) oneMatter {
 	for _, version := range []string{"draft written over", "draft"} {
 		c, id := b.people["duty"], "d-"+r.ID.String()
 		err := b.SaveDraft(c, id, "step", map[string]string{"record": r.ID.String(), "note": version})
-		sealed, ok, err2 := b.Local.Get(records.BucketDrafts, view.DraftKey(c, id))
+		sealed, ok, err2 := b.Local.Get(records.BucketDrafts, account.DraftKey(c, id))
 		if err := errors.Join(err, err2); err != nil || !ok {
 			b.t.Fatal(err)
 		}

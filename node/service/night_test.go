@@ -210,7 +210,7 @@ func TestWhoHasATaskSeesTheScene(t *testing.T) {
 		t.Fatal(err)
 	}
 	r := b.respond()
-	b.step("duty", r, "link", matter.Input{Inputs: map[string]any{"record": event.ID.String(), "relation": "follows"}})
+	r = b.step("duty", r, "link", matter.Input{Inputs: map[string]any{"record": event.ID.String(), "relation": "follows"}})
 	scene := func() *api.Scene {
 		t.Helper()
 		seen, err := b.View(b.people["station"], r.ID)

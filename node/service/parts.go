@@ -1,8 +1,11 @@
 package service
 
 import (
+	"context"
 	"time"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/custody"
 	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/feature/account"
@@ -35,6 +38,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/feature/upkeep"
 	"github.com/fengqiao/fengqiao/node/internal/feature/wall"
 	"github.com/fengqiao/fengqiao/node/internal/files"
+	"github.com/fengqiao/fengqiao/node/internal/intake"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -57,6 +61,7 @@ type (
 	upkeepPart    = upkeep.Upkeep
 	responsesPart = responses.Responses
 	citizensPart  = citizens.Citizens
+	accountPart   = account.Account
 )
 
 // Box is one running box.
@@ -72,6 +77,7 @@ type Box struct {
 	*upkeepPart
 	*responsesPart
 	*citizensPart
+	*accountPart
 }
 
 // newBox puts the layers on one another, and every ability on top.
@@ -89,8 +95,9 @@ func newBox(o Options) *Box {
 		upkeep.New(v),
 		responses.New(v),
 		citizens.New(v),
+		account.New(v),
 	}
-	account.New(v)
+	intake.Register(v)
 	archive.New(v)
 	notices.New(v)
 	registers.New(v)
@@ -125,4 +132,12 @@ func (b *Box) Routes() []route.Route {
 		b = newBox(Options{})
 	}
 	return b.viewPart.Routes
+}
+
+// TakeIn begins a matter that comes from outside. A value that fits no field is kept as text,
+// and what may be confidential is held for the desk.
+func (b Box) TakeIn(
+	ctx context.Context, c Caller, id envelope.RecordID, kind, step string, fields, open map[string]any,
+) (*domain.Record, error) {
+	return intake.Of(b.viewPart.Matters).TakeIn(ctx, c, intake.Report{ID: id, Kind: kind, Step: step, Fields: fields, Open: open})
 }

@@ -334,16 +334,10 @@ func TestWallKeepsEmergencies(t *testing.T) {
 	if w.Incident.ID != fire.ID.String() || w.Incident.Tasks != 0 {
 		t.Errorf("tasks of the flood stand with the fire: %+v", w.Incident)
 	}
-	b.step("duty", flood, "link", matter.Input{Inputs: map[string]any{"record": fire.ID.String(), "relation": "follows"}})
-	if w = b.wall(); len(w.Running) != 1 || w.Incident.ID != fire.ID.String() || w.Incident.Tasks != 4 || len(w.Incident.Units) != 3 {
+	flood = b.step("duty", flood, "link", matter.Input{Inputs: map[string]any{"record": fire.ID.String(), "relation": "follows"}})
+	if w = b.wall(); len(w.Running) != 1 || w.Incident.ID != flood.ID.String() || w.Incident.Tasks != 4 || len(w.Incident.Units) != 3 {
 		t.Errorf("the response to the fire: %+v %+v", w.Running, w.Incident)
 	}
-	b.step(
-		"duty",
-		fire,
-		"accept",
-		matter.Input{Fields: map[string]any{"line": firstCode(t, b, "business_line"), "grade": firstCode(t, b, "event_grade")}},
-	)
 	if w = b.wall(); len(w.Running) != 1 || len(w.Alarms) != 0 {
 		t.Errorf("acknowledged: %+v %+v", w.Running, w.Alarms)
 	}

@@ -54,6 +54,7 @@ tables:
       - {code: set_base_map, zh: 更换大屏底图, en: Base map of walls set}
       - {code: remove_base_map, zh: 去掉大屏底图, en: Base map of walls removed}
       - {code: create_display, zh: 授权大屏, en: Display allowed}
+      - {code: bind_display, zh: 大屏绑定浏览器, en: Display bound to its browser}
       - {code: change_display, zh: 调整大屏, en: Display changed}
       - {code: mute_display, zh: 大屏静音, en: Display muted}
       - {code: try_display, zh: 测试大屏声音, en: Sound of a display tried}

@@ -61,6 +61,9 @@ tables:
       - {code: silent, zh: 感知设备没有信号, en: A device is silent}
       - {code: sensor_test, zh: 感知设备测试告警, en: Test of a device}
       - {code: outer_added, zh: 来源系统补充了情况, en: The source added something}
+      - {code: graver, zh: 预警或紧急程度升级, en: The warning level or urgency rose}
+      - {code: input_refused, zh: 外部系统发来的内容被拒收，请查看“外部系统”, en: "A request of another system was refused, see Other systems"}
+      - {code: answer_waits, zh: 工单答复还没有送出，请查看“外部系统”, en: "Answers to tickets have not left, see Other systems"}
       - {code: no_receipt, zh: 移送的材料还没有回执, en: No receipt for a package}
       - {code: manual, zh: 人工告警, en: Raised by hand}
   - id: alarm_clear_reason

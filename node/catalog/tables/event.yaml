@@ -123,4 +123,19 @@ tables:
       - {code: source, zh: 告警来源, en: Source of the alarm}
       - {code: public, zh: 向群众公开的事项, en: Told to the public}
       - {code: published, zh: 给群众的公告, en: Notice to the public}
+      - {code: addition, zh: 补充的原件, en: Added to, hidden: true}
+      - {code: same_number, zh: 工单编号相同的另一件, en: Another ticket with this number, hidden: true}
+      - {code: warning, zh: 预警的事件, en: Warning about, hidden: true}
       - {code: other, zh: 其他, en: Other}
+  - id: step_mark # what a note or a restatement stands for, where a kind has no step for it
+    title: {zh: 标记, en: Mark}
+    codes:
+      - {code: hold_lifted, zh: 解除保密, en: Hold lifted}
+      - {code: reporter, zh: 反映人信息, en: About the reporter}
+      - {code: reporter_released, zh: 提供反映人信息, en: Reporter released}
+      - {code: level_rose, zh: 来源报来更高的等级, en: The source reports a higher level}
+      - {code: level_followed, zh: 随预警等级更新, en: Updated with the warning level}
+      - {code: facts_carried, zh: 带入事件的情况, en: Facts carried over from the event}
+      - {code: called_again, zh: 再次来电, en: Called again}
+      - {code: on_wall, zh: 上墙, en: Shown on the wall}
+      - {code: off_wall, zh: 撤下大屏, en: Taken off the wall}

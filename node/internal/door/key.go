@@ -1,6 +1,8 @@
 package door
 
 import (
+	"cmp"
+	"context"
 	"crypto/rand"
 	"crypto/sha256"
 	"crypto/subtle"
@@ -16,6 +18,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 )
 
@@ -169,11 +172,31 @@ func Route[In, Out any](b *Door, use string, r route.Route, take func(Call, In) 
 		if err == nil && r.Method == route.Get {
 			err = b.Settled(c.Context) // lists have what was answered a moment ago
 		}
+		var unread error
 		if err == nil {
-			out, err = route.New(r, func(c *route.Call, in In) (Out, error) { return take(Call{c, s}, in) }).Take(c, body)
+			out, err = route.New(r, func(c *route.Call, in In) (Out, error) { return take(Call{c, s}, in) }).Take(c, func(into any) error {
+				unread = body(into)
+				return unread
+			})
+		}
+		if unread != nil {
+			b.Used(s, c.Address(), use, errUnread)
+			return nil, cmp.Or(b.ringRefused(c.Context, s), unread)
 		}
 		b.Used(s, c.Address(), use, err)
 		return out, err
 	}
 	return described
+}
+
+// errUnread stands in the log for a body that could not be read.
+var errUnread = &route.TurnedAway{Code: "invalid_input"}
+
+// ringRefused tells the desk, once an hour, that something a system sent was not taken.
+func (b *Door) ringRefused(ctx context.Context, s *System) error {
+	alarm := matter.Alarm{Reason: "input_refused", Level: 3, Record: s.ID, Round: b.Now().Unix() / 3600, For: s.Tenant}
+	if standing, err := b.Find(alarm.ID()); standing != nil || err != nil {
+		return err
+	}
+	return b.Raise(ctx, alarm)
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/intake"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
@@ -57,10 +58,7 @@ func (b *Door) Done(r *domain.Record) bool {
 }
 
 // Over reports whether the work on a matter is over in a state.
-func Over(def *domain.Definition, state string) bool {
-	s, known := def.State(state)
-	return known && (s.Closed || s.Tone == "good") || state == "resolved" || state == "self_resolved"
-}
+func Over(def *domain.Definition, state string) bool { return intake.Over(def, state) }
 
 // Plain is text of another system as a field takes it, cut to a length.
 func Plain(text string, most int) string {

@@ -73,6 +73,15 @@ type System struct {
 	Approved bool   // by a leader: what it reads
 	Signing  string // of what is posted to it
 	key      string // hash
+	// TextsWait: a matter's texts go after it was accepted, and without its people's names. It is
+	// set when a system is connected, so that those of earlier releases keep their behaviour.
+	TextsWait bool
+}
+
+// StoredSettings is the JSON in the record of a system.
+type StoredSettings struct {
+	SystemSettings
+	TextsWait bool `json:"texts_wait,omitempty"`
 }
 
 // Can reports whether the administrator allowed a use.
@@ -103,5 +112,8 @@ func (b *Door) SystemOf(r *domain.Record) (*System, error) {
 	}
 	s := &System{ID: r.ID, Tenant: r.Custodian, Since: r.CreatedAt, Revoked: r.State != "active", Approved: r.Open["approved"] == true,
 		Signing: records.Text(values["signing"]), key: records.Text(values["key"])}
-	return s, json.Unmarshal([]byte(records.Text(values["settings"])), &s.SystemSettings)
+	var stored StoredSettings
+	err = json.Unmarshal([]byte(records.Text(values["settings"])), &stored)
+	s.SystemSettings, s.TextsWait = stored.SystemSettings, stored.TextsWait
+	return s, err
 }

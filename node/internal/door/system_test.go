@@ -22,3 +22,11 @@ func TestStoredSample(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestStoredSampleWithWaitingTexts(t *testing.T) {
+	var settings StoredSettings
+	err := json.Unmarshal([]byte(`{"name":"平台","may":[],"until":"2027-12-26","pace":600,"sends":"reported","texts_wait":true}`), &settings)
+	if err != nil || !settings.TextsWait || settings.Sends != SendsReported {
+		t.Errorf("%+v, %v", settings, err)
+	}
+}

@@ -173,11 +173,29 @@ func (b *Door) Troubles(s *System) (out []domain.Text, err error) {
 		out = append(out, health.Say("密钥 %s 到期", "The key runs out on %s.", s.Until))
 	}
 	used, err := b.Uses(s)
+	if n := refusedSince(used, now.Add(-refusalsShown).UnixMilli()); n > 0 {
+		out = append(out, health.Say("最近有 %d 次请求被拒收，原因见使用记录", "%d recent requests were refused; the log says why.", n))
+	}
 	if places := placesOf(used, now.AddDate(0, 0, -1).UnixMilli()); len(places) > 1 && len(s.From) == 0 {
 		out = append(out, health.Say("一天内有几个地址用了这把密钥：%s。请限定地址，或换发密钥",
 			"Several addresses used this key within a day: %s. Name those that may, or give a new key.", strings.Join(places, ", ")))
 	}
 	return out, err
+}
+
+// refusalsShown is how long a refused request stands among the troubles of its system.
+const refusalsShown = 12 * time.Hour
+
+// refusedSince counts the requests with the right key that brought something and were refused.
+// An unknown device has a trouble of its own, which ends when it is entered.
+func refusedSince(used []SystemUse, since int64) (n int64) {
+	for _, u := range used {
+		brings := slices.Contains([]string{Alarms, Tickets, Calls, Receipts, Open311}, u.Use)
+		if brings && u.At >= since && !slices.Contains([]string{"ok", errKey.Code, errRevoked.Code, errOver.Code, "unknown_device"}, u.Result) {
+			n += u.Count
+		}
+	}
+	return n
 }
 
 // placesOf are the addresses that had the right key. Calendars are read from many phones.

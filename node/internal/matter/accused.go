@@ -204,6 +204,10 @@ func (c *handing) offices() {
 func (c *handing) sent(to string) {
 	switch {
 	case len(c.accused) == 0 && c.before.ID.IsZero(): // taken, and nobody there knows of it
+	case len(c.accused) == 0 && c.by.Role == domain.RoleBox && to == c.p.AboveTenant(c.before.Custodian): // nobody here may read it
+	case len(c.accused) == 0 && records.Held(c.def, c.before):
+		c.wrong.Add("to", "not_asked", "此件暂按保密处理，请先解除保密，或办“回避和知悉人员”",
+			"This matter is held for the desk. Lift the hold, or say who is accused.")
 	case len(c.accused) == 0:
 		c.wrong.Add("to", "not_asked", "还没有登记是否涉及本地单位和人员，请先办“回避和知悉人员”", "Nobody has said yet who is accused. Say that first.")
 	case c.accused.Reaches(c.p, to):
@@ -361,6 +365,8 @@ func (b *Matters) nameNext(ctx context.Context, r *domain.Record) (bool, error) 
 	switch late := records.IsOpen(def, r) && r.HighestCard() != ""; {
 	case len(able) == 0:
 		why = "原知悉人员已不在岗，系统指定下一人"
+	case records.Held(def, r): // its readers follow the roster
+		return true, nil
 	case len(able) == 1 && late:
 		why = "临近期限或已逾期，系统增加一人"
 	case !slices.ContainsFunc(named, accused):
@@ -395,7 +401,19 @@ func (b *Matters) mentions(p *policy.Policy, def *domain.Definition, r *domain.R
 	for _, v := range values {
 		fmt.Fprintln(&said, v)
 	}
-	has := func(name string) bool { return name != "" && strings.Contains(said.String(), name) }
+	return Mentions(b, r.Custodian, said.String()), nil
+}
+
+// roleWords are how people speak of those who hold a role, without their names.
+var roleWords = map[string][]string{
+	domain.RoleLeader:      {"镇长", "乡长", "镇领导", "镇书记", "党委书记", "街道主任", "街道书记"},
+	domain.RoleDutyOfficer: {"值班员", "值班人员", "值班干部"},
+}
+
+// Mentions returns a test of whether a text names an account's person, office or role at a tenant.
+func Mentions(b *Matters, tenant, text string) func(account string) bool {
+	p := b.Policy.Load()
+	has := func(name string) bool { return name != "" && strings.Contains(text, name) }
 	return func(account string) bool {
 		id, err := envelope.ParseRecordID(account)
 		acc := p.Accounts[id]
@@ -403,12 +421,11 @@ func (b *Matters) mentions(p *policy.Policy, def *domain.Definition, r *domain.R
 			return true
 		}
 		name, _ := b.PersonalName(id)
-		return has(name) ||
-			slices.ContainsFunc(
-				acc.Grants,
-				func(g domain.Grant) bool { return g.Organisation != r.Custodian && has(p.Name(g.Organisation)) },
-			)
-	}, nil
+		return has(name) || slices.ContainsFunc(acc.Grants, func(g domain.Grant) bool {
+			return p.TenantOf(g.Organisation) == tenant &&
+				(slices.ContainsFunc(roleWords[g.Role], has) || g.Organisation != tenant && has(p.Name(g.Organisation)))
+		})
+	}
 }
 
 // restateAccusations brings matters of earlier versions of their kind, which do

@@ -150,7 +150,8 @@ func (b *Matters) Raise(ctx context.Context, a Alarm) error {
 }
 
 // rings: an alarm is for the whole desk. Of a matter that accuses somebody here,
-// or may, only those hear whom it names: it comes in with them.
+// or may, only those hear whom it names: it comes in with them. An emergency from outside
+// always rings, and so does a matter that is held for the desk; the others hear its number.
 func (b *Matters) rings(a Alarm) (bool, error) {
 	r, err := b.Record(a.Record)
 	if errors.Is(err, errs.ErrNotFound) {
@@ -160,7 +161,7 @@ func (b *Matters) rings(a Alarm) (bool, error) {
 		return false, err
 	}
 	def, known := b.Policy.Load().Definition(r.Definition)
-	if !known || !domain.Accuses(def, r) {
+	if !known || !domain.Accuses(def, r) || records.Held(def, r) || a.Level == 1 && records.FromOutside(r) {
 		return true, nil
 	}
 	of, err := b.AccusedOf(r)
@@ -348,7 +349,8 @@ func (b *Matters) card(ctx context.Context, def *domain.Definition, r *domain.Re
 	colour := dl.Colour(now)
 	c, ok := def.Clock(dl.Clock)
 	step, issues := records.StepOf(def, domain.IssueCard)
-	if colour == "" || !ok || !c.Cards || !issues || records.HasCard(r, dl.Clock, dl.Round, colour) {
+	if colour == "" || !ok || !c.Cards || !issues || records.HasCard(r, dl.Clock, dl.Round, colour) ||
+		dl.Clock == "accept" && records.Responded(r) { // a leader may start a response but not accept its event
 		return nil
 	}
 	open := map[string]any{domain.InClock: dl.Clock, domain.InRound: dl.Round, domain.InColour: colour}

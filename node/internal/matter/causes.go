@@ -43,13 +43,17 @@ const (
 func causeOf(ring *domain.Record, def *domain.Definition, r *domain.Record) cause {
 	reason, offered := ring.Text("reason"), r.Offer != nil && r.Offer.To == ring.Custodian
 	switch {
-	case reason == records.ReasonRelieved && ring.State == "acknowledged":
-		return causeTaken // the leader knows
+	case (reason == records.ReasonRelieved || reason == ReasonGraver) && ring.State == "acknowledged":
+		return causeTaken // it only had to be heard
 	case !slices.Contains(caused, reason), reason == "offered" && offered:
 		return causeStands
 	case reason == "offered", r.Custodian != ring.Custodian, !records.IsOpen(def, r),
 		reason == reasonEmergency && ringsByUrgency(def) && !records.IsEmergency(r): // corrected
 		return causeGone
+	case records.Responded(r) && slices.ContainsFunc(r.Appended, func(e domain.Entry) bool {
+		return e.Effect == domain.LinkTo && e.At >= ring.CreatedAt
+	}):
+		return causeTaken
 	case slices.ContainsFunc(r.Steps, func(e domain.Entry) bool {
 		return !e.Actor.User.IsZero() && slices.Contains(takingUp, e.Effect) &&
 			(e.At > ring.CreatedAt || grewGrave(def, e) && graveAlarm(r, e).ID() == ring.ID)
@@ -71,6 +75,9 @@ func ruleRound(e domain.Entry) int64 {
 // reasonEmergency is why the gravest alarm of a matter rings, as a code.
 const reasonEmergency = "emergency"
 
+// ReasonGraver rings for a higher warning level that is no emergency, or whose matter lies elsewhere.
+const ReasonGraver = "graver"
+
 // ringsByUrgency: the kind has its emergencies ring as they are reported.
 func ringsByUrgency(def *domain.Definition) bool {
 	return slices.ContainsFunc(def.Alarms, func(a domain.AlarmRule) bool {
@@ -80,11 +87,12 @@ func ringsByUrgency(def *domain.Definition) bool {
 
 // grewGrave reports whether a step made an emergency of a matter that was none, by
 // a second call, a merge, a correction, or as it was accepted or sent out; or whether
-// it brought one to another house, where none rings yet.
+// it brought one to another house, where none rings yet, or raised its warning level.
 func grewGrave(def *domain.Definition, e domain.Entry) bool {
 	became := e.Effect != domain.Create && slices.Contains(e.Changed, records.FieldUrgency) &&
 		e.Was[records.FieldUrgency] != records.UrgencyEmergency
-	return (became || e.Effect == domain.TakeOver) && ringsByUrgency(def)
+	rose := e.Effect == domain.Move && e.Actor.Role == domain.RoleBox && slices.Contains(e.Changed, "warning")
+	return (became || rose || e.Effect == domain.TakeOver) && ringsByUrgency(def)
 }
 
 func graveAlarm(r *domain.Record, e domain.Entry) Alarm {

@@ -269,7 +269,7 @@ func (t *Turn) guardErasing(d *Draft, r *domain.Record) error {
 		var wrong errs.InputError
 		wrong.Add("step", "unknown_field", "清除请用“清除个人信息”办理", "Take the step that erases instead.")
 		return &wrong
-	case d.Step.Effect != domain.Erase || r == nil:
+	case d.Step.Effect != domain.Erase || r == nil || d.isCopy:
 		return nil
 	}
 	now, _ := t.Box.Clock.Now()
@@ -335,7 +335,8 @@ func (b *Matters) eraseAgreed(ctx context.Context, def *domain.Definition, r *do
 	by := c.Asked.Actor
 	caller := policy.Caller{Subject: domain.Subject{User: by.User, Grants: []domain.Grant{{Role: by.Role, Organisation: by.Organisation}}}}
 	step, _ := records.StepOf(def, domain.Erase)
-	d, err := b.DraftStep(caller, r.ID, step, "", Input{Inputs: map[string]any{"reason": c.Asked.Inputs["reason"]}, Note: "两人同意，七日内无人停止"})
+	in := Input{Inputs: map[string]any{"reason": c.Asked.Inputs["reason"]}, Note: "两人同意，七日内无人停止"}
+	d, err := b.DraftStep(caller, r.ID, step, "", in)
 	if err != nil {
 		return err
 	}
@@ -343,6 +344,9 @@ func (b *Matters) eraseAgreed(ctx context.Context, def *domain.Definition, r *do
 		_, err = b.agree(ctx, d)
 		return err
 	}
-	_, err = b.Submit(ctx, d)
+	copies, err := b.eraseCopies(caller, r.ID, in)
+	if err == nil {
+		_, err = b.SubmitAll(ctx, append([]*Draft{d}, copies...))
+	}
 	return err
 }

@@ -256,7 +256,11 @@ func (b *Matters) Erasure(r *domain.Record, lang string) (*api.Erasure, error) {
 				In(lang),
 		})
 	}
-	return out, nil
+	outside, err := CopiesOutside(b, r)
+	for _, text := range outside {
+		out.Confirm = append(out.Confirm, api.Unconfirmed{What: "copies", Text: text.In(lang)})
+	}
+	return out, err
 }
 
 // ErasingCheck is said only while there is something to say.

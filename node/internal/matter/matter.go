@@ -44,6 +44,7 @@ func New(below *files.Files) *Matters {
 func (b *Matters) prepare() {
 	b.arrived = make(chan struct{}, 1)
 	b.Added.Loads = append(b.Added.Loads, b.loadWatches)
+	b.Added.Lists = append(b.Added.Lists, originIndex)
 	b.Added.Carried = append(b.Added.Carried, b.arrive)
 	b.Added.Guards = append(b.Added.Guards, b.guardSent)
 	b.Added.Health = append(b.Added.Health, b.ErasingCheck, b.NamedCheck)

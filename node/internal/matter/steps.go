@@ -33,6 +33,10 @@ type Ability struct {
 	Due func(ctx context.Context, custodian string, now int64) error
 	// Inbox attends to what came from other boxes.
 	Inbox func(context.Context) error
+	// Steps are taken like those of a kind, but the feature carries them out.
+	Steps map[string]func(context.Context, policy.Caller, envelope.RecordID) (*domain.Record, error)
+	// Copies are what the feature makes of a matter's content.
+	Copies []Copy
 }
 
 // LateWords enter what somebody wrote without effect into a matter, or end the asking
@@ -110,6 +114,7 @@ type Draft struct {
 	key    string // of a decision: what tells it apart from others
 	n, m   uint16
 	first  *Draft // of the same record: what has to stand before this
+	isCopy bool   // it erases a copy together with its matter, whose consent counts
 }
 
 // Create reports a new matter of a kind. step is "" for the kind's first
@@ -137,11 +142,16 @@ func (b *Matters) CreateWith(
 	if b.countyAgrees(d, nil) {
 		return b.agree(ctx, d)
 	}
-	others, err := b.alongside(c, d, nil)
+	return CreateAll(ctx, b, d, nil)
+}
+
+// CreateAll writes a new record and further steps on it as one atomic request.
+func CreateAll(ctx context.Context, b *Matters, d *Draft, more []*Draft) (*domain.Record, error) {
+	others, err := b.alongside(d.Caller, d, nil)
 	if err != nil {
 		return nil, err
 	}
-	records, err := b.SubmitAll(ctx, append([]*Draft{d}, others...))
+	records, err := b.SubmitAll(ctx, slices.Concat([]*Draft{d}, others, more))
 	if err != nil {
 		return nil, err
 	}
@@ -204,6 +214,11 @@ func (b *Matters) StepWith(
 	}
 	if step == records.StepStopErasing {
 		return b.stopErasing(ctx, c, id, in)
+	}
+	for _, a := range b.Abilities {
+		if take := a.Steps[step]; take != nil {
+			return take(ctx, c, id)
+		}
 	}
 	if step == StepCorrect {
 		return b.correct(ctx, c, id, seen, in, mac)

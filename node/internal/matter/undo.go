@@ -30,6 +30,11 @@ func (b *Matters) Undoable(
 		if ok && last.Step == domain.StepReport && domain.IsResponse(def) {
 			return nil, envelope.Actor{}, 0 // the county may be reading it
 		}
+		if ok && slices.ContainsFunc(r.Appended, func(e domain.Entry) bool {
+			return e.Actor.User == c.User && e.Effect == domain.Note && e.At > last.At
+		}) {
+			return nil, envelope.Actor{}, 0 // undo means what one did last, and a note stays
+		}
 		if ok && p.Granted(as) && now < last.At+UndoWithin.Milliseconds() {
 			return last, as, last.At + UndoWithin.Milliseconds()
 		}

@@ -118,6 +118,7 @@ type Request interface {
 	Query(name string) string // that the route describes
 	Address() string          // of the client
 	Display() string          // the token of a wall, "" for everybody else
+	Browser() string          // the cookie that tells a wall's browser from others; one that has none is given one, and "" is returned
 	Credential() string       // the key that another system shows
 	Box() api.Box             // which box answers
 }

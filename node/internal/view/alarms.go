@@ -79,7 +79,7 @@ func (v *Viewer) nameMatter(a *api.Alarm, source, unit string) error {
 	}
 	r, def, err := v.Box.Visible(v.Policy, v.Caller.Subject, id)
 	if errors.Is(err, errs.ErrNotFound) {
-		return nil
+		return v.nameReaders(a, id)
 	}
 	if err != nil {
 		return err
@@ -104,6 +104,22 @@ func (v *Viewer) nameMatter(a *api.Alarm, source, unit string) error {
 		return err
 	}
 	return v.nameUnit(a, f, unit)
+}
+
+// nameReaders gives the number of a confidential matter that the viewer may not open, and whom to tell.
+func (v *Viewer) nameReaders(a *api.Alarm, id envelope.RecordID) error {
+	r, err := v.Box.Record(id)
+	if errors.Is(err, errs.ErrNotFound) || v.Caller.Away {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	if def, known := v.Policy.Definition(r.Definition); known && domain.Accuses(def, r) && v.Policy.Runs(v.Caller, r.Custodian) {
+		readers := v.targets(domain.Named(def, r))
+		a.Matter = r.Number + v.Say(" 限制知悉，请提醒 "+readers, " Restricted. Remind "+readers)
+	}
+	return nil
 }
 
 // nameUnit says which unit has not signed for what, and whom to call there.

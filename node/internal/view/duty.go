@@ -280,15 +280,15 @@ func (b *Views) MayHear(c policy.Caller, e ledger.Event) bool {
 	if e.Kind == records.KindCall {
 		return policy.HasRole(c.Grants, domain.RoleDutyOfficer)
 	}
-	if _, _, err := b.Visible(v.Policy, c.Subject, e.Record); err == nil || !e.Alarm {
-		return err == nil
+	if _, _, err := b.Visible(v.Policy, c.Subject, e.Record); err == nil {
+		return true
 	}
 	r, err := b.Record(e.Record)
 	if err != nil {
 		return false
 	}
 	def, ok := v.Policy.Definition(r.Definition)
-	return ok && v.hears(def, r)
+	return ok && (e.Alarm && v.hears(def, r) || v.sawBefore(def, r))
 }
 
 // ByNeed puts responses first, then emergencies, the newest first.

@@ -30,14 +30,17 @@ type shown struct {
 }
 
 // sentOut finds the newest dispatch of an open matter; nil when it lies where
-// it was.
+// it was, or the dispatch was taken back or returned.
 func sentOut(def *domain.Definition, r *domain.Record) *domain.Entry {
 	if !records.IsOpen(def, r) {
 		return nil
 	}
-	for i := range slices.Backward(r.Steps) {
-		if r.Steps[i].To == stateDispatched && r.Steps[i].Target != "" {
-			return &r.Steps[i]
+	for _, e := range slices.Backward(records.StandingSteps(r)) {
+		if e.Step == "return" {
+			return nil
+		}
+		if e.To == stateDispatched && e.Target != "" {
+			return &e
 		}
 	}
 	return nil
@@ -92,7 +95,7 @@ func (v *Viewer) dispatch(def *domain.Definition, r *domain.Record) (*api.Dispat
 		out.ReadBy = v.Box.StaffName(s.By)
 	}
 	told := int64(0)
-	for _, e := range records.AllEntries(r) {
+	for _, e := range slices.Concat(records.StandingSteps(r), r.Appended) {
 		switch {
 		case e.At < sent.At:
 		case e.Step == records.StepSign:

@@ -300,7 +300,7 @@ func (v *Viewer) Plain(def *domain.Definition, r *domain.Record, path string) (s
 }
 
 func (v *Viewer) OpenOrErased(r *domain.Record, f envelope.SealedField) (string, error) {
-	value, err := v.Box.Open(r, f)
+	value, err := v.Open(r, f)
 	switch {
 	case errors.Is(err, errs.ErrErased):
 		return v.Say("（已销毁）", "(erased)"), nil
@@ -355,6 +355,8 @@ func (v *Viewer) Sealed(f lookup.Found, field *domain.Field, s envelope.SealedFi
 		return &api.Value{V: []string(of), Text: v.accusedText(of)}, err
 	case field.Sensitivity == domain.SenseSecret:
 		return nil, nil
+	case v.withholds(f.Def, f.Record, s.Path):
+		return &api.Value{Hidden: true}, nil
 	case field.Type == domain.TypePoint && f.Sight < domain.SightTeam:
 		return nil, nil // the open form, snapped to 100 m, is theirs
 	case f.Sight < domain.SightText && field.Sensitivity != domain.SenseIdentity, field.Mask == "" && f.Sight < domain.SightText:
@@ -459,6 +461,11 @@ func (v *Viewer) record(f lookup.Found) (out api.Record, err error) {
 	if out.Erasing, err = v.erasing(f, matter.ConsentOn(v.Policy, def, r)); err != nil {
 		return out, err
 	}
+	for _, annotate := range v.Box.Annotate {
+		if err := annotate(v, f, &out); err != nil {
+			return out, err
+		}
+	}
 	out.Erasure, err = v.Box.Erasure(r, v.Lang)
 	return out, err
 }
@@ -523,6 +530,9 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 	} else if matter.Restricts(e) {
 		t.Title = v.Say("随相关事项限制知悉", "Restricted as a matter that belongs to it")
 	}
+	if mark := records.MarkOf(e); mark != "" && v.Box.HasCode(nil, "step_mark", mark) {
+		t.Title, e.Inputs = v.Label("step_mark", mark), nil
+	}
 	t.Inputs = v.Inputs(f.Def, step, e)
 	for _, s := range e.Sealed {
 		if s.Part != seal.Full || s.Path != domain.InNote {
@@ -540,7 +550,7 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 		if f.Sight < domain.SightTeam && !own {
 			text = domain.MaskText(text)
 		}
-		t.Note = &api.Value{V: text}
+		t.Note = &api.Value{V: text, Hidden: text == ""}
 	}
 	var err error
 	t.Changed, err = v.changed(f, e)
@@ -590,7 +600,8 @@ func (v *Viewer) Inputs(def *domain.Definition, step *domain.Step, e domain.Entr
 	}
 	out := map[string]api.Value{}
 	for name, value := range e.Inputs {
-		if "_"+name == domain.InRecord && !v.sees(fmt.Sprint(value)) || slices.Contains(unsaid, "_"+name) {
+		if "_"+name == domain.InRecord && !v.sees(fmt.Sprint(value)) || slices.Contains(unsaid, "_"+name) ||
+			"_"+name == domain.InStep && e.Effect == domain.LinkTo {
 			continue
 		}
 		out[name] = api.Value{V: value, Text: v.inputText(def, step, name, value)}

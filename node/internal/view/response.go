@@ -390,8 +390,9 @@ func (v *Viewer) Unsettled(def *domain.Definition, r *domain.Record) ([]unsettle
 		l := unsettledLine{Path: path}
 		switch path {
 		case "people_to":
-			l.Zh = fmt.Sprintf("失踪 %d 人，被困 %d 人", r.Int("missing"), r.Int("trapped"))
-			l.En = fmt.Sprintf("%d missing, %d trapped", r.Int("missing"), r.Int("trapped"))
+			missing := cmp.Or(v.FieldText(def, "missing", r.Open["missing"]), "—")
+			trapped := cmp.Or(v.FieldText(def, "trapped", r.Open["trapped"]), "—")
+			l.Zh, l.En = "失踪 "+missing+" 人，被困 "+trapped+" 人", missing+" missing, "+trapped+" trapped"
 		case "matters_to":
 			l.Zh, l.En = fmt.Sprintf("%d 件特急事件没有人受理", waiting), fmt.Sprintf("%d emergencies that nobody accepted", waiting)
 		default:
@@ -421,7 +422,7 @@ func (v *Viewer) unaccepted(r *domain.Record) (n int, err error) {
 		if err != nil {
 			return 0, err
 		}
-		if e.Text("urgency") == "emergency" && e.Import == "" {
+		if e.Text("urgency") == "emergency" && e.Import == "" && !records.Responded(e) {
 			n++
 		}
 	}

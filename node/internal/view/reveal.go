@@ -1,7 +1,6 @@
 package view
 
 import (
-	"encoding/json"
 	"errors"
 	"slices"
 	"time"
@@ -12,7 +11,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/diskspace"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
-	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -34,7 +32,7 @@ func (b *Views) Reveal(c policy.Caller, id envelope.RecordID, path, reason, addr
 	if !ok || field.Mask == "" {
 		return api.Revealed{}, errs.ErrNotFound
 	}
-	if domain.SightOf(p, c.Subject, def, r) < domain.SightTeam {
+	if domain.SightOf(p, c.Subject, def, r) < domain.SightTeam || b.Viewer(c).withholds(def, r, path) {
 		return api.Revealed{}, errs.ErrForbidden
 	}
 	if !b.HasCode(nil, "reveal_reason", reason) {
@@ -100,7 +98,7 @@ func (v *Viewer) openAtOnce(f lookup.Found) (map[string]string, error) {
 	out := map[string]string{}
 	for _, s := range f.Record.Sealed {
 		field, ok := f.Def.FieldAt(s.Path)
-		if !ok || s.Part != seal.Full || !slices.Contains(maskedAtOnce, field.Mask) {
+		if !ok || s.Part != seal.Full || !slices.Contains(maskedAtOnce, field.Mask) || v.withholds(f.Def, f.Record, s.Path) {
 			continue
 		}
 		text, err := v.OpenOrErased(f.Record, s)
@@ -134,92 +132,4 @@ func (v *Viewer) noteAtOnce(f lookup.Found) error {
 		return err
 	}
 	return diskspace.AsFull(v.Box.Local.Put(bucketAtOnce, key, []byte{1}, time.Now().Add(atOnceNoted)))
-}
-
-// DraftKey is the user and the id that the form chose.
-func DraftKey(c policy.Caller, id string) []byte { return append(c.User[:], id...) }
-
-// SaveDraft keeps what a person is typing, sealed, on this box only.
-func (b *Views) SaveDraft(c policy.Caller, id, form string, data any) error {
-	if err := envelope.CheckIdentifier(id); err != nil {
-		return errs.ErrNotFound
-	}
-	now, _ := b.Clock.Now()
-	body, err := json.Marshal(api.Draft{ID: id, Form: form, SavedAt: now, Data: data})
-	if err != nil {
-		return err
-	}
-	if len(body) > records.MaxDraft {
-		return &errs.InputError{
-			Fields: []errs.FieldError{
-				{Path: "data", Code: "too_long", Message: domain.Text{ZH: "草稿太大，未能保存到本机", EN: "The draft is too large to keep."}},
-			},
-		}
-	}
-	key := DraftKey(c, id)
-	if err := b.dropOldestDraft(c, id); err != nil {
-		return err
-	}
-	return diskspace.AsFull(
-		b.Local.Put(
-			records.BucketDrafts,
-			key,
-			seal.Seal(seal.Derive(b.ID.BoxKey(), "draft"), body, key),
-			time.Now().Add(records.DraftLife),
-		),
-	)
-}
-
-// dropOldestDraft makes room for a new draft where a person keeps too many.
-func (b *Views) dropOldestDraft(c policy.Caller, but string) error {
-	kept, err := b.Drafts(c)
-	if err != nil || len(kept.Items) < records.MaxDrafts {
-		return err
-	}
-	oldest := kept.Items[0]
-	for _, d := range kept.Items {
-		if d.ID == but {
-			return nil
-		}
-		if d.SavedAt < oldest.SavedAt {
-			oldest = d
-		}
-	}
-	return b.DeleteDraft(c, oldest.ID)
-}
-
-// Drafts lists the caller's drafts.
-func (b *Views) Drafts(c policy.Caller) (api.DraftList, error) {
-	out := api.DraftList{Items: []api.Draft{}}
-	rows, err := b.Local.Scan(records.BucketDrafts, c.User[:], records.MaxDrafts)
-	if err != nil {
-		return out, err
-	}
-	for _, row := range rows {
-		body, err := seal.Open(seal.Derive(b.ID.BoxKey(), "draft"), row.Value, row.Key)
-		if err != nil {
-			return out, err
-		}
-		var d api.Draft
-		if err := json.Unmarshal(body, &d); err != nil {
-			return out, err
-		}
-		// A matter is sent under the id of its draft. What stands of that still
-		// came behind its end, or the page died in between.
-		if _, sent, err := b.Claim(ledger.RequestKey(policy.Caller{Subject: c.Subject, Key: d.ID})); err != nil {
-			return out, err
-		} else if sent {
-			if err := b.DeleteDraft(c, d.ID); err != nil {
-				return out, err
-			}
-			continue
-		}
-		out.Items = append(out.Items, d)
-	}
-	return out, nil
-}
-
-// DeleteDraft forgets a draft.
-func (b *Views) DeleteDraft(c policy.Caller, id string) error {
-	return b.Local.Delete(records.BucketDrafts, DraftKey(c, id))
 }

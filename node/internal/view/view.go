@@ -7,6 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/health"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/internal/sessions"
@@ -27,7 +28,8 @@ type Views struct {
 	Listeners sessions.Listeners
 	Sessions  sessions.Store
 	Tally     *tally.Tally
-	Routes    []route.Route // that abilities bring
+	Routes    []route.Route                                    // that abilities bring
+	Annotate  []func(*Viewer, lookup.Found, *api.Record) error // what abilities add to the page of a matter
 }
 
 // New stands on the layer below, and adds its work there.
@@ -42,6 +44,6 @@ func (b *Views) prepare() {
 	b.Added.Health = append(b.Added.Health, b.CalendarCheck, func() []health.Check { return []health.Check{b.CountyCheck()} })
 	b.Sessions.Local = func() *store.Local { return b.Local }
 	b.Late = matter.LateWords{Enter: b.enters, PutAside: b.putAside}
-	b.Abilities = append(b.Abilities, matter.Ability{Inbox: b.ringPressed})
+	b.Abilities = append(b.Abilities, matter.Ability{Inbox: b.ringPressed, Copies: []matter.Copy{{Name: "phones"}}})
 	b.Added.Loops = append(b.Added.Loops, ledger.Loop{Every: pulseEvery, Wake: nil, Run: b.beat})
 }

@@ -3,6 +3,7 @@ package window
 import (
 	"context"
 	"crypto/ed25519"
+	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"net/http"
@@ -23,9 +24,12 @@ func (w *Window) boxes() http.Handler {
 	mux.HandleFunc("POST "+wire.PathFetched, w.known(w.fetched))
 	mux.HandleFunc("PUT "+wire.PathSite, w.known(w.site))
 	mux.HandleFunc("PUT "+wire.PathAnswers, w.known(w.answers))
+	mux.HandleFunc("POST "+wire.PathForget, w.known(w.forget))
 	mux.HandleFunc("GET "+wire.PathWaiting, w.own(w.waits))
 	mux.HandleFunc("POST "+wire.PathReturn, w.own(w.returned))
+	start := rand.Text()
 	return http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
+		out.Header().Set(wire.HeaderStart, start)
 		out.Header().Set(wire.HeaderClock, strconv.FormatInt(w.now().UnixMilli(), 10))
 		limit := int64(maxFromBox)
 		if r.URL.Path == wire.PathReturn {
@@ -187,7 +191,7 @@ func (w *Window) fetched(out http.ResponseWriter, r *http.Request, code string) 
 	if err != nil {
 		return err
 	}
-	if err := w.store.fetched(code, upTo); err != nil {
+	if err := w.store.fetched(code, upTo, r.URL.Query().Get("head")); err != nil {
 		return err
 	}
 	out.WriteHeader(http.StatusNoContent)
@@ -215,6 +219,18 @@ func (w *Window) answers(out http.ResponseWriter, r *http.Request, code string) 
 		return err
 	}
 	if err := w.store.answer(code, all); err != nil {
+		return err
+	}
+	out.WriteHeader(http.StatusNoContent)
+	return nil
+}
+
+func (w *Window) forget(out http.ResponseWriter, r *http.Request, code string) error {
+	var matters []string
+	if err := json.NewDecoder(r.Body).Decode(&matters); err != nil {
+		return err
+	}
+	if err := w.store.forgetMatters(code, matters); err != nil {
 		return err
 	}
 	out.WriteHeader(http.StatusNoContent)

@@ -12,16 +12,23 @@ import (
 // limits count what one address does in an hour. Whole villages share an address on
 // mobile networks, so honest people never meet them.
 type limits struct {
-	mu   sync.Mutex
-	hour int64
-	seen map[string]int
+	mu         sync.Mutex
+	hour       int64
+	seen       map[string]int
+	reading    map[string]int // forms that are being read, by address
+	readingAll int
 }
 
 const (
-	crowded  = 300   // messages of one address, from which on forms have to lie open longer
-	perHour  = 5_000 // from which on none is taken
-	guesses  = 60    // receipts of one address that were not found
-	maxAddrs = 100_000
+	crowded = 300   // messages of one address, from which on forms have to lie open longer
+	perHour = 5_000 // from which on none is taken
+	guesses = 60    // receipts of one address that were not found, from which on it is answered slowly
+	// guessesOfNumber is how often wrong words are tried for one receipt until that one is closed for the hour.
+	guessesOfNumber = 30
+	slowAnswer      = time.Second
+	atOnce          = 1000 // forms that are read at the same time
+	atOnceOfOne     = 100  // of one address
+	maxAddrs        = 100_000
 )
 
 // take counts one more and reports whether it is within the limit.
@@ -40,6 +47,30 @@ func (l *limits) reached(what, address string, limit int) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.seen[what+address] >= limit
+}
+
+// beginReading counts a form whose body is read, or reports false if there are too many.
+func (l *limits) beginReading(address string) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.readingAll >= atOnce || l.reading[address] >= atOnceOfOne {
+		return false
+	}
+	if l.reading == nil {
+		l.reading = map[string]int{}
+	}
+	l.reading[address]++
+	l.readingAll++
+	return true
+}
+
+func (l *limits) endReading(address string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.readingAll--
+	if l.reading[address]--; l.reading[address] == 0 {
+		delete(l.reading, address)
+	}
 }
 
 // addressOf is who asks: what a proxy beside the window says, else the other end. Of

@@ -43,17 +43,23 @@ func (p *page) Known() (known []wire.News) {
 
 const mostKnown = 5
 
+// Warnings are those in force, the gravest first.
+func (p *page) Warnings() []wire.News {
+	grave := func(n wire.News) int {
+		return slices.Index([]string{"red", "orange", "yellow", "blue", "plain"}, n.Warning)
+	}
+	warnings := slices.DeleteFunc(slices.Clone(p.Town.News), func(n wire.News) bool { return !n.Warns() })
+	slices.SortStableFunc(warnings, func(a, b wire.News) int { return grave(a) - grave(b) })
+	return warnings
+}
+
 // answered is what somebody sent from the page of a piece of news.
 func (w *Window) answered(p *page, r *http.Request) error {
 	if err := w.news(p, r); err != nil {
 		return err
 	}
 	n, _ := p.Data.(wire.News)
-	s, err := w.open(r)
-	if s != nil {
-		defer s.close()
-		p.Values = s.fields
-	}
+	s, err := w.open(p, r)
 	if err != nil {
 		return err
 	}
@@ -106,7 +112,12 @@ func (w *Window) begin(p *page, r *http.Request, s *sent, m *wire.Message) error
 	m.Number, m.Answer = receipt.Number, key[:]
 	first := &wire.Answer{Title: wire.TitleOf(m.Text), State: wire.StateSent, Phone: p.Town.Phone, Lines: []wire.Line{
 		{At: w.now().UnixMilli(), What: domain.Text{ZH: "已提交", EN: "Sent"}, Said: m.Text}}}
-	if err := w.send(p.Code, form, m, s.pictures, first, key); err != nil {
+	again, err := w.sendOnce(p.Code, form, m, s.pictures, first, key)
+	if err == nil && again && len(s.pictures) > 0 { // somebody went back for a picture; the same pictures change nothing
+		more := &wire.Message{Act: wire.ActMore, Number: m.Number, Lang: m.Lang, Confidential: m.Confidential}
+		err = w.send(p.Code, form.withPictures(s.pictures), more, s.pictures, first, key)
+	}
+	if err != nil {
 		return err
 	}
 	p.Name, p.Title, p.Data = "sent", p.T("已经提交", "It was sent"), receipt

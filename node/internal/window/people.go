@@ -46,6 +46,10 @@ type page struct {
 	Ticket     string
 	Values     map[string]string
 	Data       any
+
+	Kept      string // token of the pictures of a form that came back
+	KeptNames []string
+	sent      *sent
 }
 
 // T says one of two languages.
@@ -58,6 +62,14 @@ func (p *page) T(zh, en string) string {
 
 // In reads a text of both.
 func (p *page) In(t domain.Text) string { return t.In(p.Lang) }
+
+// Again returns what was typed into a field of the form that came back with a fault.
+func (p *page) Again(act, field string) string {
+	if p.Fault == "" || p.Values["act"] != act {
+		return ""
+	}
+	return p.Values[field]
+}
 
 // Wishes lists what people may come for.
 func (p *page) Wishes() []wire.Wish { return wire.Wishes }
@@ -118,11 +130,15 @@ func (w *Window) show(do func(*page, *http.Request) error) http.HandlerFunc {
 		switch {
 		case errors.As(err, &wrong):
 			status, p.Fault = http.StatusUnprocessableEntity, p.T(wrong.zh, wrong.en)
+			w.keepPictures(p)
 		case errors.Is(err, errNoPage):
 			status, p.Name, p.Title = http.StatusNotFound, "lost", p.T("没有这个页面", "There is no such page")
 		case err != nil:
 			w.log.Error("a page failed", "path", r.URL.Path, "err", err)
 			status, p.Name, p.Title = http.StatusInternalServerError, "failed", p.T("没有发送成功", "It was not sent")
+		}
+		if p.sent != nil {
+			p.sent.close()
 		}
 		var body bytes.Buffer
 		if err := templates.ExecuteTemplate(&body, "page", p); err != nil {
@@ -267,11 +283,7 @@ func (p *page) asForm() {
 
 // take is a form that somebody sent.
 func (w *Window) take(p *page, r *http.Request) error {
-	s, err := w.open(r)
-	if s != nil {
-		defer s.close()
-		p.Values = s.fields
-	}
+	s, err := w.open(p, r)
 	p.asForm()
 	if err != nil {
 		return err
@@ -283,8 +295,12 @@ func (w *Window) take(p *page, r *http.Request) error {
 	return w.begin(p, r, s, m)
 }
 
-// open reads a body; what it holds is the caller's to close.
-func (w *Window) open(r *http.Request) (*sent, error) {
+// open reads a body into the page, which closes what it holds.
+func (w *Window) open(p *page, r *http.Request) (*sent, error) {
+	if !w.limits.beginReading(addressOf(r)) {
+		return nil, &fault{"现在提交的人太多，请过一会儿再试，或直接打电话", "Too many people are sending now. Try again shortly, or telephone."}
+	}
+	defer w.limits.endReading(addressOf(r))
 	if !w.limits.take("send ", addressOf(r), perHour, w.now()) {
 		return nil, &fault{"这个网络今天提交得太多，请过一小时再试，或直接打电话", "Too much was sent from this network. Try again in an hour, or telephone."}
 	}
@@ -297,6 +313,7 @@ func (w *Window) open(r *http.Request) (*sent, error) {
 		return nil, errNoPage
 	}
 	s, err := w.receive(parts)
+	p.sent, p.Values = s, s.fields
 	var large *http.MaxBytesError
 	if errors.As(err, &large) {
 		err = &fault{"照片和视频合计超过 200 MB，请少选几张，其余可以稍后补充", "The pictures are larger than 200 MB together. Choose fewer."}
@@ -318,7 +335,7 @@ func (w *Window) ticketOf(p *page, r *http.Request, s *sent) (ticket, error) {
 	if form == nil || open < least || s.fields["website"] != "" {
 		return nil, &fault{"请稍等几秒，再按一次“提交”", "Please wait some seconds and press “Send” once more."}
 	}
-	return form, nil
+	return form.withWords(s), nil
 }
 
 var (
@@ -329,7 +346,8 @@ var (
 )
 
 func (w *Window) report(p *page, s *sent) (m *wire.Message, err error) {
-	m = &wire.Message{Act: wire.ActReport, Wish: s.fields["wish"], Lang: p.Lang, Point: pointOf(s.fields["point"])}
+	m = &wire.Message{Act: wire.ActReport, Wish: s.fields["wish"], Lang: p.Lang, Point: pointOf(s.fields["point"]),
+		Confidential: s.fields["confidential"] != ""}
 	for _, f := range []struct {
 		into  *string
 		name  string
@@ -386,15 +404,11 @@ func (w *Window) ask(p *page, _ *http.Request) error {
 // receipt shows how far a matter got, and takes what its owner adds.
 func (w *Window) receipt(p *page, r *http.Request) error {
 	p.Name, p.Title = "ask", p.T("查进度", "How far is it?")
-	s, err := w.open(r)
-	if s != nil {
-		defer s.close()
-		p.Values = s.fields
+	s, refused := w.open(p, r)
+	if refused != nil && (s == nil || s.fields["act"] == "" || !errors.As(refused, new(*fault))) {
+		return refused
 	}
-	if err != nil {
-		return err
-	}
-	h, err := w.find(addressOf(r), s.fields["number"], s.fields["words"])
+	h, err := w.find(r, s.fields["number"], s.fields["words"])
 	if err != nil {
 		return err
 	}
@@ -406,23 +420,31 @@ func (w *Window) receipt(p *page, r *http.Request) error {
 	if h.State == wire.StateNotices {
 		p.Name = "notices"
 	}
-	if act := s.fields["act"]; act != "" {
-		err = w.act(p, r, s, act, &h)
+	if act := s.fields["act"]; act != "" && refused == nil {
+		return w.act(p, r, s, act, &h)
 	}
-	return err
+	return refused
 }
 
 // find opens a receipt. A wrong number and wrong words are answered alike, and take as
 // long.
-func (w *Window) find(address, typed, words string) (h held, err error) {
+func (w *Window) find(r *http.Request, typed, words string) (h held, err error) {
 	lost := &fault{"没有找到。请核对 12 位编号和四个词，写同音字也可以",
 		"It was not found. Check the 12 digits and the four words; Latin letters will do."}
-	if w.limits.reached("guess ", address, guesses) {
-		return h, &fault{"查询次数太多，请过一小时再试，或直接打电话", "Too many questions. Try again in an hour, or telephone."}
-	}
 	h.Number, h.Words = numberOf(typed), wire.Heard(words)
 	if h.Number == "" || h.Words == "" {
 		return h, lost
+	}
+	if w.limits.reached("number ", h.Number, guessesOfNumber) {
+		return h, &fault{"这个编号查询错的次数太多，请过一小时再试，或直接打电话", "Too many wrong tries for this number. Try again in an hour, or telephone."}
+	}
+	address := addressOf(r)
+	if w.limits.reached("guess ", address, guesses) { // a whole village may share it, so it is only slowed
+		select {
+		case <-time.After(slowAnswer):
+		case <-r.Context().Done():
+			return h, lost
+		}
 	}
 	h.key = h.Receipt.Key(passwords.Key)
 	var known bool
@@ -434,6 +456,7 @@ func (w *Window) find(address, typed, words string) (h held, err error) {
 	}
 	if !known || err != nil {
 		w.limits.take("guess ", address, guesses, w.now())
+		w.limits.take("number ", h.Number, guessesOfNumber, w.now())
 		return h, lost
 	}
 	if h.Gone = h.of.Gone; h.Gone && h.State == wire.StateSent {
@@ -448,7 +471,7 @@ func (w *Window) act(p *page, r *http.Request, s *sent, act string, h *held) err
 	if err != nil {
 		return err
 	}
-	m := &wire.Message{Act: act, Number: h.Number, Matter: h.Matter, Lang: p.Lang}
+	m := &wire.Message{Act: act, Number: h.Number, Matter: h.Matter, Lang: p.Lang, Confidential: s.fields["confidential"] != ""}
 	if m.Text, err = s.text("text", maxText, wordsOfText); err != nil {
 		return err
 	}
@@ -480,5 +503,5 @@ func (w *Window) act(p *page, r *http.Request, s *sent, act string, h *held) err
 	if n := len(h.Lines); n == 0 || h.Lines[n-1].What != line.What || h.Lines[n-1].Said != line.Said { // or sent again
 		h.Lines = append(h.Lines, line)
 	}
-	return w.send(h.of.Tenant, form, m, s.pictures, &h.Answer, h.key)
+	return w.send(h.of.Tenant, form.withPictures(s.pictures), m, s.pictures, &h.Answer, h.key)
 }

@@ -2,6 +2,7 @@ package window
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/hmac"
 	"crypto/rand"
 	"crypto/sha256"
@@ -10,9 +11,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"mime/multipart"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -36,8 +39,8 @@ const (
 )
 
 // ticket tells one sending of a form from another. It was given out by this window
-// with the page; number and words of the receipt follow from it, so that a form which
-// a bad line sends forty times has one.
+// with the page; number and words of the receipt follow from it and from what was typed, so
+// that a form which a bad line sends forty times has one, and other words have another.
 type ticket []byte
 
 const ticketRandom = 16
@@ -78,6 +81,25 @@ func (w *Window) readTicket(s string) (ticket, time.Duration) {
 
 func (t ticket) derive(purpose string) []byte { return wire.ReceiptPart(t, purpose) }
 
+// withWords binds a ticket to what was typed into its form.
+func (t ticket) withWords(s *sent) ticket {
+	sum := sha256.New()
+	for _, name := range slices.Sorted(maps.Keys(s.fields)) {
+		if name != "form" && name != "kept" {
+			fmt.Fprintf(sum, "%q%q", name, s.fields[name])
+		}
+	}
+	return t.derive(fmt.Sprintf("words %x", sum.Sum(nil)))[:ticketRandom]
+}
+
+// withPictures binds a ticket to the pictures of its form.
+func (t ticket) withPictures(pictures []picture) ticket {
+	for _, p := range pictures {
+		t = t.derive(fmt.Sprintf("picture %x", p.sum))[:ticketRandom]
+	}
+	return t
+}
+
 // numberOf reads a number as people type it; "" where it is none.
 func numberOf(typed string) string {
 	digits := strings.Map(func(r rune) rune {
@@ -115,38 +137,63 @@ type picture struct {
 	wire.Picture
 	file *os.File
 	at   *seal.BlobAt
+	sum  [sha256.Size]byte
+	kept bool // it outlives its request, see kept.go
 }
 
 func (s *sent) close() {
 	for _, p := range s.pictures {
-		_ = p.file.Close() // it has no name: nothing is left
+		if !p.kept {
+			_ = p.file.Close() // it has no name: nothing is left
+		}
 	}
 }
 
-// receive reads a form from the line.
+// knownField matches the fields that some page has.
+var knownField = regexp.MustCompile(
+	`^(form|website|kept|wish|text|village|place|point|name|phone|confidential|number|words|act|rating|notice|plan|q\d{1,3})$`)
+
+const (
+	maxParts      = 300 // a self-check has one for each question
+	maxFieldBytes = 64 << 10
+)
+
+var errLargeForm = &fault{"提交的内容太多，请缩短后再试", "The form is too large. Shorten it and try again."}
+
+// receive reads a form from the line. A picture that is refused does not keep the fields behind it
+// from being read, so that the form can come back whole.
 func (w *Window) receive(parts *multipart.Reader) (s *sent, err error) {
 	s = &sent{fields: map[string]string{}}
-	for {
+	var refused error
+	for n, size := 0, 0; n < maxParts && size <= maxFieldBytes; n++ {
 		part, err := parts.NextPart()
 		if errors.Is(err, io.EOF) {
-			return s, nil
+			return s, cmp.Or(w.addKept(s), refused)
 		}
 		if err != nil {
 			return s, err
 		}
-		if part.FileName() == "" {
-			value, err := io.ReadAll(io.LimitReader(part, 4*maxText+1))
-			if err != nil {
+		if part.FileName() != "" {
+			if err = w.receivePicture(s, part); errors.As(err, new(*fault)) {
+				refused = cmp.Or(refused, err)
+			} else if err != nil {
 				return s, err
 			}
-			s.fields[part.FormName()] = strings.TrimSpace(strings.ToValidUTF8(string(value), ""))
 			continue
 		}
-		if err := w.receivePicture(s, part); err != nil {
+		value, err := io.ReadAll(io.LimitReader(part, 4*maxText+1))
+		if size += len(value); err != nil {
 			return s, err
 		}
+		if knownField.MatchString(part.FormName()) {
+			s.fields[part.FormName()] = strings.TrimSpace(strings.ToValidUTF8(string(value), ""))
+		}
 	}
+	return s, errLargeForm
 }
+
+var errManyPictures = &fault{fmt.Sprintf("最多可以附 %d 张照片，其余可以在收到编号后补充", maxPictures),
+	fmt.Sprintf("At most %d pictures fit. Add the others when you have your number.", maxPictures)}
 
 func (w *Window) receivePicture(s *sent, part *multipart.Part) error {
 	head := make([]byte, 512)
@@ -158,23 +205,23 @@ func (w *Window) receivePicture(s *sent, part *multipart.Part) error {
 		return nil // no picture was chosen
 	}
 	if len(s.pictures) == maxPictures {
-		return &fault{fmt.Sprintf("最多可以附 %d 张照片，其余可以在收到编号后补充", maxPictures),
-			fmt.Sprintf("At most %d pictures fit. Add the others when you have your number.", maxPictures)}
+		return errManyPictures
 	}
 	kind, err := media.MediaOf(part.FileName(), part.Header.Get("Content-Type"), head[:n])
 	if err != nil || !strings.HasPrefix(kind, "image/") && !strings.HasPrefix(kind, "video/") {
 		return &fault{"“" + short(part.FileName()) + "”不是照片或短视频，请重新选择", "“" + short(part.FileName()) + "” is no picture or film. Choose again."}
 	}
-	p, err := w.store.hold(io.MultiReader(bytes.NewReader(head[:n]), io.LimitReader(part, maxPicture)))
+	sum := sha256.New()
+	p, err := w.store.hold(io.TeeReader(io.MultiReader(bytes.NewReader(head[:n]), io.LimitReader(part, maxPicture)), sum))
 	if err != nil {
 		return err
 	}
-	s.pictures = append(s.pictures, p)
 	if p.at.Size() > maxPicture {
+		_ = p.file.Close() // it has no name: nothing is left
 		return &fault{"“" + short(part.FileName()) + "”超过 60 MB，请拍小一些，或只选照片", "“" + short(part.FileName()) + "” is larger than 60 MB."}
 	}
-	last := &s.pictures[len(s.pictures)-1]
-	last.Name, last.Media, last.Size = short(part.FileName()), kind, p.at.Size()
+	p.Name, p.Media, p.Size, p.sum = short(part.FileName()), kind, p.at.Size(), [sha256.Size]byte(sum.Sum(nil))
+	s.pictures = append(s.pictures, p)
 	return nil
 }
 
@@ -214,26 +261,33 @@ func (s *store) hold(in io.Reader) (p picture, err error) {
 }
 
 // send seals a message to its organisation and keeps it.
-func (w *Window) send(tenant string, form ticket, m *wire.Message, pictures []picture, shown *wire.Answer, key seal.Key) (err error) {
+func (w *Window) send(tenant string, form ticket, m *wire.Message, pictures []picture, shown *wire.Answer, key seal.Key) error {
+	_, err := w.sendOnce(tenant, form, m, pictures, shown, key)
+	return err
+}
+
+// sendOnce also reports whether the form was sent before, in which case nothing is kept.
+func (w *Window) sendOnce(
+	tenant string, form ticket, m *wire.Message, pictures []picture, shown *wire.Answer, key seal.Key,
+) (again bool, err error) {
 	for _, p := range pictures {
 		m.Files = append(m.Files, p.Picture)
 	}
 	out := &message{tenant: tenant, number: m.Number, at: w.now().UnixMilli(), form: form.derive("form"), key: seal.NewKey(),
-		first: m.Act == wire.ActReport || m.Act == wire.ActOpinion}
+		withPictures: form.withPictures(pictures).derive("form"), first: m.Act == wire.ActReport || m.Act == wire.ActOpinion}
 	if m.Act == wire.ActOpinion {
 		out.until = w.now().Add(opinionLife).UnixMilli()
 	}
 	if out.answer, err = shown.Seal(key, m.Number); err != nil {
-		return err
+		return false, err
 	}
 	if err := w.store.seal(out, m, pictures); err != nil {
-		return err
+		return false, err
 	}
-	if _, err := w.store.keep(out); err != nil {
-		return err
+	if again, err = w.store.keep(out); err == nil {
+		w.came.ring()
 	}
-	w.came.ring()
-	return nil
+	return again, err
 }
 
 // seal writes the body. Nothing of it is ever on the disk in the open.

@@ -85,7 +85,9 @@ func (w *Window) follow(in *wire.Return, key ed25519.PublicKey) error {
 	case in.At <= t.Told:
 		return nil // it was here before, or a newer one was
 	}
-	if err := errors.Join(w.store.answer(in.Tenant, in.Answers), w.store.fetched(in.Tenant, in.Fetched)); err != nil {
+	err = errors.Join(w.store.answer(in.Tenant, in.Answers), w.store.forgetMatters(in.Tenant, in.Forget),
+		w.store.fetched(in.Tenant, in.Fetched, in.Head))
+	if err != nil {
 		return err
 	}
 	return w.store.change(in.Tenant, func(t *tenant) error {

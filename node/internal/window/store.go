@@ -1,6 +1,7 @@
 package window
 
 import (
+	"cmp"
 	"crypto/ecdh"
 	"crypto/ed25519"
 	"crypto/sha256"
@@ -61,6 +62,7 @@ type receipt struct {
 	Gone   bool   `json:"gone"`   // a box has it
 	Answer []byte `json:"answer"` // sealed under the words
 	Until  int64  `json:"until"`  // 0: while the matter runs
+	Matter string `json:"matter,omitempty"`
 }
 
 func openStore(dir string) (*store, error) {
@@ -164,7 +166,9 @@ func (s *store) keep(m *message) (again bool, err error) {
 		if err := s.stamp(tx, m, &t); err != nil {
 			return err
 		}
-		return errors.Join(write(tx, bucketTenants, []byte(m.tenant), t), tx.Bucket(bucketForms).Put(m.form, stampOf(m.at)))
+		forms := tx.Bucket(bucketForms)
+		return errors.Join(write(tx, bucketTenants, []byte(m.tenant), t), forms.Put(m.form, stampOf(m.at)),
+			forms.Put(m.withPictures, stampOf(m.at)))
 	})
 	if err != nil || again {
 		if e := os.Remove(m.file); !errors.Is(e, fs.ErrNotExist) { // it may have its place already
@@ -240,10 +244,22 @@ func (s *store) eachHead(visit func(tenant string, seq uint64)) error {
 	})
 }
 
+// isOwnHead reports whether a box names a message that waits here. After the window went back to
+// an older disk, the same number stands for another message. An earlier release names no hash.
+func isOwnHead(tx *bbolt.Tx, tenant string, seq uint64, hash string) (bool, error) {
+	var signed wire.Signed
+	waits, err := read(tx, bucketHeads, headKey(tenant, seq), &signed)
+	own := signed.Hash()
+	return waits && (hash == "" || hash == hex.EncodeToString(own[:])), err
+}
+
 // fetched forgets what a box has in its journal.
-func (s *store) fetched(tenant string, upTo uint64) error {
+func (s *store) fetched(tenant string, upTo uint64, head string) error {
 	var done []uint64
 	err := s.db.Update(func(tx *bbolt.Tx) error {
+		if own, err := isOwnHead(tx, tenant, upTo, head); err != nil || !own {
+			return err
+		}
 		prefix := string(headKey(tenant, 0)[:len(tenant)+1])
 		c := tx.Bucket(bucketHeads).Cursor()
 		for k, raw := c.Seek(headKey(tenant, 0)); k != nil && strings.HasPrefix(string(k), prefix); k, raw = c.Next() {
@@ -308,7 +324,7 @@ func (s *store) answer(tenant string, all []wire.Sealed) error {
 			if _, err := read(tx, bucketReceipts, []byte(a.Number), &r); err != nil {
 				return err
 			}
-			r.Tenant, r.Answer, r.Until = tenant, a.Answer, a.Until // whoever has the matter now
+			r.Tenant, r.Answer, r.Until, r.Matter = tenant, a.Answer, a.Until, a.Matter // whoever has the matter now
 			if err := write(tx, bucketReceipts, []byte(a.Number), r); err != nil {
 				return err
 			}
@@ -317,26 +333,44 @@ func (s *store) answer(tenant string, all []wire.Sealed) error {
 	})
 }
 
+// forgetMatters deletes the receipts of a tenant's erased matters.
+func (s *store) forgetMatters(tenant string, matters []string) error {
+	if len(matters) == 0 {
+		return nil
+	}
+	erased := map[string]bool{}
+	for _, id := range matters {
+		erased[id] = true
+	}
+	return s.db.Update(func(tx *bbolt.Tx) error {
+		return sweep(tx.Bucket(bucketReceipts), func(number, raw []byte) (bool, error) {
+			var r receipt
+			err := json.Unmarshal(raw, &r)
+			return r.Tenant == tenant && erased[cmp.Or(r.Matter, wire.RecordID(s.id, string(number)).String())], err
+		})
+	})
+}
+
 // forget removes what has had its time: receipts after their end, and forms that
 // nobody sends again.
 func (s *store) forget(now time.Time) error {
 	return s.db.Update(func(tx *bbolt.Tx) error {
-		over := func(raw []byte) (bool, error) {
+		over := func(_, raw []byte) (bool, error) {
 			var r receipt
 			err := json.Unmarshal(raw, &r)
 			return r.Until > 0 && r.Until < now.UnixMilli(), err
 		}
-		old := func(at []byte) (bool, error) {
+		old := func(_, at []byte) (bool, error) {
 			return int64(binary.BigEndian.Uint64(at)) < now.Add(-formLife).UnixMilli(), nil
 		}
 		return errors.Join(sweep(tx.Bucket(bucketReceipts), over), sweep(tx.Bucket(bucketForms), old))
 	})
 }
 
-func sweep(b *bbolt.Bucket, ended func([]byte) (bool, error)) error {
+func sweep(b *bbolt.Bucket, ended func(key, value []byte) (bool, error)) error {
 	var keys [][]byte
 	err := b.ForEach(func(k, v []byte) error {
-		ended, err := ended(v)
+		ended, err := ended(k, v)
 		if ended {
 			keys = append(keys, k)
 		}
@@ -380,6 +414,7 @@ type message struct {
 	tenant, number string
 	at             int64
 	form           []byte // hash of what tells one sending of a form from another
+	withPictures   []byte // the same with its pictures
 	file           string // whole and on the disk
 	body           envelope.Hash
 	size           int64

@@ -33,6 +33,7 @@ type Window struct {
 	log    *slog.Logger
 	came   *bell // something was sent
 	limits limits
+	kept   keptPictures
 	space  *diskspace.Watch
 	now    func() time.Time
 }
@@ -74,6 +75,7 @@ func Serve(ctx context.Context, o Options) error {
 	for {
 		select {
 		case <-tidy.C:
+			w.kept.tidy(w.now())
 			if err := w.store.forget(w.now()); err != nil {
 				o.Log.Error("what has had its time stays", "err", err)
 			}

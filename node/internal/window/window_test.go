@@ -228,7 +228,7 @@ func TestFromReportToRating(t *testing.T) {
 	if _, page := d.post(t, "/receipt", ask); !strings.Contains(page, "还在网站这里") || !strings.Contains(page, "&lt;b&gt;小心") {
 		t.Errorf("before the office has it: %s", page)
 	}
-	if err := d.client.Fetched(ctx, h.Seq); err != nil {
+	if err := d.client.Fetched(ctx, h.Seq, heads[0].Hash()); err != nil {
 		t.Fatal(err)
 	}
 	if _, page := d.post(t, "/receipt", ask); strings.Contains(page, "还在网站这里") {

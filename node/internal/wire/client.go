@@ -13,6 +13,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 )
 
 // Client is a box that speaks to a window.
@@ -22,6 +24,7 @@ type Client struct {
 	Tenant  string // for whom a client with the window's own key asks
 	http    http.Client
 	skew    time.Duration
+	start   string
 }
 
 // ErrReplaced: another box has the seat of the organisation.
@@ -29,6 +32,9 @@ var ErrReplaced = errors.New("wire: the window knows a newer box of this organis
 
 // ErrUnknown: the window does not know the organisation, or not by this key.
 var ErrUnknown = errors.New("wire: the window does not know this organisation")
+
+// ErrNotOffered: the window has no such path, as one of an earlier release lacks some.
+var ErrNotOffered = errors.New("wire: the window does not offer this")
 
 // Dial opens a connection to an address.
 type Dial func(ctx context.Context, network, address string) (net.Conn, error)
@@ -54,6 +60,9 @@ func (c *Client) Close() { c.http.CloseIdleConnections() }
 // Skew is how far the clock of the window was ahead of this one.
 func (c *Client) Skew() time.Duration { return c.skew }
 
+// Start names the start of the window that answered last; "" for an earlier release.
+func (c *Client) Start() string { return c.start }
+
 func (c *Client) ask(ctx context.Context, method, path string, body any) (*http.Response, error) {
 	raw, err := json.Marshal(body)
 	if err != nil {
@@ -72,6 +81,7 @@ func (c *Client) ask(ctx context.Context, method, path string, body any) (*http.
 	if ms, err := strconv.ParseInt(answer.Header.Get(HeaderClock), 10, 64); err == nil {
 		c.skew = time.Until(time.UnixMilli(ms))
 	}
+	c.start = answer.Header.Get(HeaderStart)
 	if answer.StatusCode < http.StatusMultipleChoices {
 		return answer, nil
 	}
@@ -82,6 +92,8 @@ func (c *Client) ask(ctx context.Context, method, path string, body any) (*http.
 		err = errors.Join(ErrUnknown, err)
 	case http.StatusConflict:
 		err = errors.Join(ErrReplaced, err)
+	case http.StatusNotFound:
+		err = errors.Join(ErrNotOffered, err)
 	}
 	return nil, errors.Join(err, fmt.Errorf("wire: %s %s: %s %s", method, path, answer.Status, strings.TrimSpace(string(why))))
 }
@@ -143,11 +155,19 @@ func (c *Client) Body(ctx context.Context, seq uint64) (io.ReadCloser, error) {
 	return answer.Body, nil
 }
 
-// Fetched tells that everything up to a number is in the journal.
-func (c *Client) Fetched(ctx context.Context, upTo uint64) error {
+// Fetched tells that everything up to a message is in the journal. The hash of its head keeps a
+// window that went back to an older disk from deleting other messages with the same numbers.
+func (c *Client) Fetched(ctx context.Context, upTo uint64, head envelope.Hash) error {
 	ctx, cancel := context.WithTimeout(ctx, soon)
 	defer cancel()
-	return c.do(ctx, http.MethodPost, fmt.Sprintf("%s?to=%d", PathFetched, upTo), nil, nil)
+	return c.do(ctx, http.MethodPost, fmt.Sprintf("%s?to=%d&head=%x", PathFetched, upTo, head[:]), nil, nil)
+}
+
+// Forget has the window delete the receipts of erased matters.
+func (c *Client) Forget(ctx context.Context, matters []string) error {
+	ctx, cancel := context.WithTimeout(ctx, soon)
+	defer cancel()
+	return c.do(ctx, http.MethodPost, PathForget, matters, nil)
 }
 
 // Show puts what the organisation shows.

@@ -34,10 +34,12 @@ const (
 	PathFetched  = "/fetched"
 	PathSite     = "/site"
 	PathAnswers  = "/answers"
+	PathForget   = "/forget"
 	PathWaiting  = "/waiting" // these two for the window's own key
 	PathReturn   = "/return"
 	HeaderTerm   = "Fengqiao-Term"   // of the seat
 	HeaderClock  = "Fengqiao-Clock"  // of the window, Unix ms
+	HeaderStart  = "Fengqiao-Start"  // changes whenever the window starts
 	HeaderTenant = "Fengqiao-Tenant" // for whom the window's own key asks
 )
 

@@ -73,6 +73,8 @@ type Return struct {
 	Pairing *Pairing `json:"pairing,omitempty"` // until the window has been heard
 	Site    Site     `json:"site"`
 	Answers []Sealed `json:"answers"`
+	Head    string   `json:"head,omitempty"`   // hash of the message that Fetched counts to, in hex
+	Forget  []string `json:"forget,omitempty"` // erased matters
 }
 
 type signedReturn struct {

@@ -48,6 +48,8 @@ type Message struct {
 	Rating  string    `json:"rating,omitempty"` // code of the table rating
 	Lang    string    `json:"lang,omitempty"`
 	Files   []Picture `json:"files,omitempty"` // what follows, in this order
+
+	Confidential bool `json:"confidential,omitempty"` // the sender ticked that it is about an official
 }
 
 // Point is a place in 1e-6 degree (WGS 84).
@@ -224,8 +226,9 @@ type Site struct {
 	Phone    string    `json:"phone,omitempty"`
 	Villages []Village `json:"villages"`
 	Offices  []Office  `json:"offices"`
-	News     []News    `json:"news"`  // the newest first
-	Rules    []News    `json:"rules"` // that villages gave themselves
+	News     []News    `json:"news"`            // the newest first
+	Rules    []News    `json:"rules"`           // that villages gave themselves
+	Holds    bool      `json:"holds,omitempty"` // its box keeps a confidential message for the desk; an earlier release does not
 }
 
 // Office is whom people call.
@@ -255,6 +258,14 @@ type News struct {
 	About   string `json:"about,omitempty"`   // matter that others may join, while it runs
 	Village string `json:"village,omitempty"` // where that is
 	Others  int    `json:"others,omitempty"`  // how many reported it
+
+	Warning     string `json:"warning,omitempty"`      // of a warning in force: red, orange, yellow, blue or plain
+	WarningEnds int64  `json:"warning_ends,omitempty"` // Unix ms; 0 while its event runs
+}
+
+// Warns reports whether the news is a warning in force.
+func (n News) Warns() bool {
+	return n.Warning != "" && (n.WarningEnds == 0 || n.WarningEnds > time.Now().UnixMilli())
 }
 
 // Asks reports whether opinions are taken now.
@@ -267,7 +278,8 @@ func (n News) LastDay() int64 { return n.Until - 1 }
 type Sealed struct {
 	Number string `json:"number"`
 	Answer []byte `json:"answer"`
-	Until  int64  `json:"until,omitempty"` // Unix ms; then the window forgets it
+	Until  int64  `json:"until,omitempty"`  // Unix ms; then the window forgets it
+	Matter string `json:"matter,omitempty"` // by which it is found when the matter is erased
 }
 
 // Keys of an organisation towards windows. They follow from a secret that whoever

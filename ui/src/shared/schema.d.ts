@@ -5935,6 +5935,7 @@ export interface components {
             links?: components["schemas"]["Link"][];
             mine: boolean;
             next?: components["schemas"]["NextStep"];
+            notes?: components["schemas"]["RecordNote"][];
             number?: string;
             offered_phone?: string;
             offered_to?: string;
@@ -5969,6 +5970,12 @@ export interface components {
             village?: string;
             withheld?: boolean;
             word?: components["schemas"]["Word"];
+        };
+        RecordNote: {
+            button?: components["schemas"]["NextStep"];
+            id: string;
+            text: string;
+            urgent?: boolean;
         };
         RecordPage: {
             as_of: number;
@@ -6728,7 +6735,7 @@ export interface components {
             count?: number;
             text: string;
             /** @enum {string} */
-            what: "box" | "archives";
+            what: "box" | "archives" | "copies";
         };
         UndoInput: {
             seen: string;

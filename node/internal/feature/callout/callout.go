@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/muster"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
@@ -38,7 +39,14 @@ const lookEvery = 5 * time.Second
 func New(below *door.Door) {
 	b := &Callouts{Door: below, changed: make(chan struct{}, 1), called: make(chan struct{}, 1)}
 	b.Routes = append(append(b.Routes, b.routes()...), b.gatewayRoutes()...)
-	b.Abilities = append(b.Abilities, matter.Ability{Guard: onlyByItsPage})
+	b.Abilities = append(b.Abilities, matter.Ability{Guard: onlyByItsPage, Copies: []matter.Copy{{
+		Name: "call-outs",
+		Is:   func(r *domain.Record) bool { return r.Definition.ID == muster.Kind },
+		Reads: func(c policy.Caller, r *domain.Record) bool { // who is called has to know what for
+			person := muster.Of(r).Person(c.User.String())
+			return person != nil && person.Called > 0
+		},
+	}}})
 	b.Added.Carried = append(b.Added.Carried, b.carried)
 	b.Added.Health = append(b.Added.Health, b.check)
 	b.Added.Loops = append( // two, so that a gateway that hangs keeps no page from ringing

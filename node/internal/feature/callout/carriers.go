@@ -17,9 +17,12 @@ import (
 	"net/smtp"
 	"net/textproto"
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/fengqiao/fengqiao/node/internal/door"
 )
 
 const patience = 10 * time.Second // with a gateway, for one message
@@ -66,10 +69,27 @@ func (p poster) Send(ctx context.Context, m Message) error {
 	switch {
 	case answer.StatusCode/100 != 2:
 		return fmt.Errorf("HTTP %d", answer.StatusCode)
-	case err == nil && !bytes.Contains(said, []byte(p.Success)):
-		return fmt.Errorf("HTTP %d without %q", answer.StatusCode, p.Success)
+	case err != nil:
+		return err
 	}
-	return err
+	refusal := door.RefusalIn(said)
+	switch {
+	case p.Success != "" && bytes.Contains(said, []byte(p.Success)), p.Success == "" && refusal == nil:
+		return nil
+	case refusal != nil:
+		return fmt.Errorf("HTTP %d, %s", answer.StatusCode, p.reason(refusal.Code+" "+refusal.Message))
+	}
+	return fmt.Errorf("HTTP %d without %q", answer.StatusCode, p.Success)
+}
+
+var longNumber = regexp.MustCompile(`\d{7,}`)
+
+// reason returns a gateway's own words without telephone numbers and the secret.
+func (p poster) reason(said string) string {
+	if p.Secret != "" {
+		said = strings.ReplaceAll(said, p.Secret, "***")
+	}
+	return door.Plain(longNumber.ReplaceAllString(said, "***"), 200)
 }
 
 // filled escapes the values as the template's first character asks: JSON, XML or a form.

@@ -29,7 +29,7 @@ type Gateway struct {
 	SMS     GatewayWay `json:"sms"`
 	Voice   GatewayWay `json:"voice"`
 	User    string     `json:"user,omitempty" maxLength:"100"`
-	Secret  string     `json:"secret,omitempty" maxLength:"400"`  // never shown; empty keeps it while the addresses stay
+	Secret  string     `json:"secret,omitempty" maxLength:"400"`  // never shown; empty keeps it while the servers stay
 	From    string     `json:"from,omitempty" maxLength:"100"`    // of mails
 	Success string     `json:"success,omitempty" maxLength:"100"` // stands in the answer of a gateway that always says 200
 	Replies bool       `json:"replies,omitempty"`                 // it brings back what people reply
@@ -102,6 +102,37 @@ func (g Gateway) check() error {
 	return wrong.OrNil()
 }
 
+// keepSecret carries the stored secret over while it goes only to servers that had it. If the
+// gateway moves to other servers altogether, the secret ends. A mix of both needs it typed again.
+func (g *Gateway) keepSecret(was Gateway) error {
+	if g.Secret != "" || was.Secret == "" {
+		return nil
+	}
+	known := 0
+	for _, server := range g.servers() {
+		if slices.Contains(was.servers(), server) {
+			known++
+		}
+	}
+	if known > 0 && known < len(g.servers()) {
+		return errs.Wrong("secret", "required", "新地址是另一台服务器，请重新填写密钥；短信和语音共用这一个",
+			"The new address is another server. Type the secret again; messages and calls share it.")
+	}
+	if known > 0 {
+		g.Secret = was.Secret
+	}
+	return nil
+}
+
+func (g Gateway) servers() (servers []string) {
+	for _, name := range g.ways() {
+		if at, err := url.Parse(g.way(name).Address); err == nil {
+			servers = append(servers, at.Scheme+"://"+at.Host)
+		}
+	}
+	return servers
+}
+
 func isMailbox(s string) bool {
 	a, err := mail.ParseAddress(s)
 	return err == nil && a.Address == s
@@ -140,10 +171,7 @@ func (b *Callouts) putGateway(c *route.Call, in Gateway) (Gateway, error) {
 	}
 	tenant := p.TenantOfCaller(c.Caller)
 	was, err := b.gateway(tenant)
-	if in.Secret == "" && in.SMS.Address == was.SMS.Address && in.Voice.Address == was.Voice.Address {
-		in.Secret = was.Secret
-	}
-	if err = cmp.Or(err, in.check()); err == nil {
+	if err = cmp.Or(err, in.check(), in.keepSecret(was)); err == nil {
 		err = b.keepGateway(c.Context, tenant, in)
 	}
 	if err != nil {

@@ -142,8 +142,8 @@ func (b *Callouts) head(c policy.Caller, r *domain.Record) (CalloutHead, error) 
 	if c.Away {
 		return out, nil
 	}
-	values, err := b.PlainValues(r, domain.FieldTitle)
-	out.Title = records.Text(values[domain.FieldTitle])
+	title, err := v.Plain(def, r, domain.FieldTitle)
+	out.Title = title
 	return out, err
 }
 

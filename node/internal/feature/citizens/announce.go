@@ -1,6 +1,8 @@
 package citizens
 
 import (
+	"slices"
+
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -13,7 +15,7 @@ import (
 
 // Relations between a matter and the notice by which the public hears of it.
 const (
-	relationPublic    = "public"
+	relationPublic    = records.RelationPublic
 	relationPublished = "published"
 )
 
@@ -35,6 +37,9 @@ func (b *Citizens) announce(c *route.Call, id envelope.RecordID, in Announcement
 		var wrong errs.InputError
 		wrong.Add("", "not_public", why.ZH, why.EN)
 		return out, &wrong
+	}
+	if _, numbers := domain.SplitNumbers(in.Title + "\n" + in.Text); slices.ContainsFunc(numbers, domain.ValidIDCard) {
+		return out, errs.Wrong("text", "id_card", "公开的内容里有身份证号，请删去", "The text holds an ID card number. Take it out.")
 	}
 	fields := map[string]any{domain.FieldTitle: in.Title, fieldContent: in.Text, "class": "information", "stage": "progress"}
 	link := map[string]any{domain.InRecord: id.String(), domain.InRelation: relationPublic}

@@ -12,6 +12,8 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/intake"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/wire"
 	"github.com/fengqiao/fengqiao/node/seal"
@@ -53,6 +55,11 @@ func (b *Citizens) tellOne(ctx context.Context, tenant string, l *line) error {
 		return err
 	}
 	defer client.Close()
+	if l.mustRetell() {
+		b.mu.Lock()
+		l.shown, l.opened = "", false
+		b.mu.Unlock()
+	}
 	if err := b.show(ctx, client, tenant, l); err != nil {
 		return err
 	}
@@ -67,7 +74,7 @@ func (b *Citizens) tellOne(ctx context.Context, tenant string, l *line) error {
 			return err
 		}
 	}
-	return b.answer(ctx, client, tenant)
+	return b.answer(ctx, client, tenant, l)
 }
 
 // all notes every matter of an organisation that somebody follows.
@@ -98,14 +105,20 @@ func (b *Citizens) everySite(tenant string) error {
 }
 
 // answer puts what changed. What a window did not take is put again.
-func (b *Citizens) answer(ctx context.Context, client *wire.Client, tenant string) error {
+func (b *Citizens) answer(ctx context.Context, client *wire.Client, tenant string, l *line) error {
 	for {
-		ids, answers, err := b.untold(tenant)
-		if err != nil || len(answers) == 0 {
-			return err
+		ids, answers, erased, err := b.untold(tenant)
+		if err == nil && len(answers)+len(erased) == 0 {
+			return nil
 		}
-		if err := client.Answer(ctx, answers); err != nil {
-			b.again(ids)
+		if err == nil && len(answers) > 0 {
+			err = client.Answer(ctx, answers)
+		}
+		if err == nil {
+			err = l.forget(ctx, client, erased)
+		}
+		if err != nil {
+			b.again(append(ids, erased...))
 			return err
 		}
 	}
@@ -120,7 +133,7 @@ func (b *Citizens) again(ids []envelope.RecordID) {
 }
 
 // untold takes some matters of a tenant whose answers are to be put.
-func (b *Citizens) untold(tenant string) (ids []envelope.RecordID, answers []wire.Sealed, failed error) {
+func (b *Citizens) untold(tenant string) (ids []envelope.RecordID, answers []wire.Sealed, erased []envelope.RecordID, failed error) {
 	b.mu.Lock()
 	waiting := make([]envelope.RecordID, 0, len(b.stale))
 	for id := range b.stale {
@@ -130,12 +143,12 @@ func (b *Citizens) untold(tenant string) (ids []envelope.RecordID, answers []wir
 	for _, id := range waiting {
 		r, err := b.Record(id)
 		if err != nil && !errors.Is(err, errs.ErrNotFound) {
-			return ids, answers, err
+			return ids, answers, erased, err
 		}
 		if err == nil && r.Custodian != tenant {
 			speaks, err := b.speaksFor(tenant, r)
 			if err != nil {
-				return ids, answers, err
+				return ids, answers, erased, err
 			}
 			if !speaks {
 				continue // another of this box's organisations, or another box, tells it
@@ -147,9 +160,13 @@ func (b *Citizens) untold(tenant string) (ids []envelope.RecordID, answers []wir
 		if err != nil {
 			continue
 		}
+		if r.Erased {
+			erased = append(erased, id)
+			continue
+		}
 		sealed, ok, err := b.sealed(r)
 		if err != nil {
-			return ids, answers, err
+			return ids, answers, erased, err
 		}
 		if ok {
 			ids, answers = append(ids, id), append(answers, sealed)
@@ -158,7 +175,7 @@ func (b *Citizens) untold(tenant string) (ids []envelope.RecordID, answers []wir
 			break
 		}
 	}
-	return ids, answers, nil
+	return ids, answers, erased, nil
 }
 
 // speaksFor reports whether a tenant tells how another's matter goes: it had the matter
@@ -187,7 +204,7 @@ func (b *Citizens) sealed(r *domain.Record) (out wire.Sealed, ok bool, err error
 		return out, false, err
 	}
 	answer.Title, _ = values[domain.FieldTitle].(string)
-	out.Number = number
+	out.Number, out.Matter = number, r.ID.String()
 	if out.Answer, err = answer.Seal(key, number); err != nil {
 		return out, false, err
 	}
@@ -230,11 +247,35 @@ func (b *Citizens) answerOf(r *domain.Record) (a wire.Answer, err error) {
 			a.Lines = append(a.Lines, line)
 		}
 	}
-	if r.Merged() {
+	if err = b.addHeld(r, &a); err == nil && r.Merged() {
 		err = b.follow(r, &a)
 	}
 	slices.SortStableFunc(a.Lines, func(x, y wire.Line) int { return cmp.Compare(x.At, y.At) })
 	return a, err
+}
+
+// addHeld adds what the reporter sent that is held apart from the matter, and the answers to that.
+func (b *Citizens) addHeld(r *domain.Record, a *wire.Answer) error {
+	return matter.EachMadeFrom(b.Matters, r.ID, func(held *domain.Record) error {
+		def, known := b.Policy.Load().Definition(held.Definition)
+		if _, relation := records.Origin(held); !known || relation != records.RelationAddition || !isFollowed(held) || held.Erased {
+			return nil
+		}
+		for _, e := range held.Steps {
+			if e.Step != stepReply && (e.Effect != domain.Create || intake.PassedOn(held)) {
+				continue
+			}
+			line, _, err := b.lineOf(def, held, &e)
+			if err != nil {
+				return err
+			}
+			if e.Effect == domain.Create {
+				line.What, line.By = domain.Text{ZH: "您补充了情况，由指挥室单独办理", EN: "You added something, which the desk handles apart"}, ""
+			}
+			a.Lines = append(a.Lines, line)
+		}
+		return nil
+	})
 }
 
 // follow adds how the matter goes into which this one was merged: its states since, and

@@ -46,7 +46,10 @@ func New(below *view.Views) *Citizens {
 	b := &Citizens{Views: below, paired: make(chan struct{}, 1), touched: make(chan struct{}, 1), lines: map[string]*line{},
 		stale: map[envelope.RecordID]struct{}{}}
 	b.Routes = append(b.Routes, b.routes()...)
-	b.Abilities = append(b.Abilities, matter.Ability{Guard: anotherApproves, Beside: b.asksApproval})
+	b.Abilities = append(b.Abilities, matter.Ability{Guard: anotherApproves, Beside: b.asksApproval, Copies: []matter.Copy{
+		{Name: "notices", Is: func(r *domain.Record) bool { return r.Definition.ID == kindNotice }, Outside: b.wasPublic},
+		{Name: "portal receipts", Outside: b.receiptStands},
+	}})
 	b.Added.Lists = append(b.Added.Lists, ledger.Lists{Part: "citizens", Version: 1, Of: followed, Feeds: isFollowed})
 	b.Added.Carried = append(b.Added.Carried, b.changed)
 	b.Added.Health = append(b.Added.Health, b.check)
@@ -93,8 +96,11 @@ func (b *Citizens) changed(l *ledger.Load) {
 			b.stale[child] = struct{}{}
 			some = true
 		}
+		if origin, relation := records.Origin(r); relation == records.RelationAddition { // it stands on that receipt
+			b.stale[origin] = struct{}{}
+		}
 		switch {
-		case isFollowed(r):
+		case isFollowed(r), r.Erased && r.Definition.ID == kindSite:
 			b.stale[r.ID] = struct{}{}
 			if e, ok := lastSaid(r); ok && e.Op.Origin != b.ID.Origin() && b.Sits(r.Custodian) {
 				b.added = append(b.added, r)
@@ -131,6 +137,28 @@ type line struct {
 	ahead  time.Duration // its clock
 	opened bool          // all answers were looked through since the start
 	day    string        // on which enterprises were last told
+
+	start     string                     // of the window, as it last said
+	retell    bool                       // it started anew, perhaps from an older disk
+	forgotten map[envelope.RecordID]bool // erased matters whose receipts it has deleted
+}
+
+// startedAnew notes the start that a window names, and reports whether it is another than before.
+func (l *line) startedAnew(start string) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	anew := l.start != start
+	if l.start = start; anew {
+		l.retell, l.forgotten = true, nil
+	}
+	return anew
+}
+
+func (l *line) mustRetell() (retell bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	retell, l.retell = l.retell, false
+	return retell
 }
 
 func (l *line) note(err error, ahead time.Duration) {

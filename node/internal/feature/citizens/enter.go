@@ -1,17 +1,21 @@
 package citizens
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/files"
+	"github.com/fengqiao/fengqiao/node/internal/intake"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -42,43 +46,69 @@ func (b *Citizens) enter(ctx context.Context, a *arrival) error {
 	case wire.ActOpinion:
 		return b.opinion(ctx, caller, a)
 	}
-	id, ok, err := b.about(a)
+	id, r, ok, err := b.about(a)
 	if err != nil || !ok {
 		return err
 	}
+	switch {
+	case a.Act != wire.ActRead && a.Act != wire.ActCheck:
+		return b.add(ctx, caller, id, r, a)
+	case r == nil || r.Definition.ID != kindSite:
+		return nil
+	case a.Act == wire.ActCheck:
+		return b.selfChecked(ctx, caller, r, a)
+	}
+	return b.siteRead(ctx, caller, r, a)
+}
+
+// add enters what the holder of a receipt sent later. r is nil if this box lacks the matter.
+func (b *Citizens) add(ctx context.Context, caller policy.Caller, id envelope.RecordID, r *domain.Record, a *arrival) (err error) {
+	in := intake.Of(b.Matters)
+	more := intake.Addition{Key: a.key("more"), Step: stepMore, Texts: []string{cmp.Or(a.Text, "补充照片")}, Confidential: a.Confidential}
 	switch a.Act {
-	case wire.ActRead, wire.ActCheck:
-		site, err := b.Record(id)
-		if err != nil || site.Definition.ID != kindSite {
-			return err
-		}
-		if a.Act == wire.ActCheck {
-			return b.selfChecked(ctx, caller, site, a)
-		}
-		return b.siteRead(ctx, caller, site, a)
+	case wire.ActWithdraw:
+		more.Texts[0] = "请求撤回。" + a.Text
 	case wire.ActRate:
-		caller.Key = a.key("rate")
-		in := matter.Input{Fields: map[string]any{"rating": a.Rating, "rating_text": a.Text}}
-		_, err := b.Step(ctx, caller, id, "rate", "", in)
-		return unlessLate(err)
-	default:
-		note := a.Text
-		if a.Act == wire.ActWithdraw {
-			note = strings.TrimSpace("请求撤回。" + note)
-		} else if note == "" {
-			note = "补充照片"
-		}
-		caller.Key = a.key("more")
-		r, err := b.Step(ctx, caller, id, stepMore, "", matter.Input{Note: note})
-		if err != nil {
-			return unlessLate(err)
-		}
-		if err := b.ringMore(ctx, r); err != nil { // somebody has to read it, also after the end
+		more.Texts[0] = "评价：" + b.Viewer(policy.Caller{Lang: "zh"}).Label("rating", a.Rating) + "。" + a.Text
+		if entered, err := b.rate(ctx, caller, r, a, more); entered || err != nil {
 			return err
 		}
 	}
-	return b.attach(ctx, id, a)
+	if r == nil {
+		r, err = in.AddToUnknown(ctx, caller, id, more)
+	} else {
+		r, err = in.Add(ctx, caller, r, more)
+	}
+	if err != nil {
+		return unlessLate(err)
+	}
+	return b.attach(ctx, r.ID, a)
 }
+
+// rate enters a rating and reports whether that was all of it. A remark that has to be held, and a
+// rating that this box may not write, are entered as an addition.
+func (b *Citizens) rate(ctx context.Context, caller policy.Caller, r *domain.Record, a *arrival, remark intake.Addition) (bool, error) {
+	if r == nil {
+		return false, nil
+	}
+	held, err := intake.Of(b.Matters).Holds(r, remark)
+	if err != nil {
+		return false, err
+	}
+	fields := map[string]any{"rating": a.Rating}
+	control := strings.ContainsFunc(a.Text, func(r rune) bool { return r != '\n' && unicode.IsControl(r) })
+	fits := !held && !control && len([]rune(a.Text)) <= longestRemark
+	if fits {
+		fields["rating_text"] = a.Text
+	}
+	caller.Key = a.key("rate")
+	if _, err = b.Step(ctx, caller, r.ID, "rate", "", matter.Input{Fields: fields}); errors.Is(err, errs.ErrKeyReused) {
+		return true, nil // it came before
+	}
+	return err == nil && fits, unlessLate(err)
+}
+
+const longestRemark = 500 // characters of a rating's remark
 
 const (
 	stepMore    = "told_more"
@@ -123,6 +153,13 @@ func (b *Citizens) join(ctx context.Context, id envelope.RecordID, a *arrival) e
 	if err != nil {
 		return err
 	}
+	r, err := b.Record(id)
+	if err != nil {
+		return err
+	}
+	if def, known := b.Policy.Load().Definition(r.Definition); !known || domain.Restricted(def, r) {
+		return nil // it is held for the desk, and the published matter is not
+	}
 	if !slices.Contains(parent.Children, id) { // or the message came before
 		if err := b.Join(ctx, id, into); err != nil {
 			return unlessLate(err)
@@ -144,38 +181,45 @@ func (b *Citizens) opinion(ctx context.Context, caller policy.Caller, a *arrival
 	if err != nil {
 		return err
 	}
-	caller.Key = a.key("opinion")
-	_, err = b.Step(ctx, caller, id, stepOpinion, "", matter.Input{Note: a.Text})
+	in, said := intake.Of(b.Matters), intake.Addition{Key: a.key("opinion"), Step: stepOpinion, Texts: []string{a.Text}}
+	if held, err := in.Holds(r, said); err != nil {
+		return err
+	} else if held {
+		_, err = in.Add(ctx, caller, r, said)
+		return unlessLate(err)
+	}
+	caller.Key = said.Key
+	_, err = b.Step(ctx, caller, id, stepOpinion, "", matter.Input{Note: cmp.Or(door.Plain(a.Text, matter.MaxNote), "（没有文字）")})
 	return unlessLate(err)
 }
 
-// about finds the matter of whoever has the receipt. The window only says which that
-// is; the matter itself knows the number.
-func (b *Citizens) about(a *arrival) (id envelope.RecordID, ok bool, err error) {
+// about finds the matter of whoever has the receipt. The window only says which that is; the matter
+// itself knows the number. r is nil for a matter that has not reached this box.
+func (b *Citizens) about(a *arrival) (id envelope.RecordID, r *domain.Record, ok bool, err error) {
 	id = wire.RecordID(a.window, a.Number)
 	if a.Matter != "" {
 		said, wrong := envelope.ParseRecordID(a.Matter)
 		if wrong != nil {
-			return id, false, nil // no box wrote that
+			return id, nil, false, nil // no box wrote that
 		}
 		id = said
 	}
-	r, err := b.Record(id)
+	r, err = b.Record(id)
 	if errors.Is(err, errs.ErrNotFound) {
-		return id, false, nil
+		return id, nil, true, nil
 	}
 	if err != nil {
-		return id, false, err
+		return id, nil, false, err
 	}
 	values, err := b.PlainValues(r, fieldReceipt)
 	secret, _ := values[fieldReceipt].(string)
 	number, _, _ := readSecret(secret)
-	return id, number != "" && number == a.Number, err
+	return id, r, number != "" && number == a.Number, err
 }
 
 // key names one part of a message for ever, so that it counts once.
 func (a *arrival) key(part string) string {
-	return fmt.Sprintf("window/%s/%d/%s", a.window, a.seq, part)
+	return fmt.Sprintf("window/%s/%s/%s", a.window, a.name, part)
 }
 
 // unlessLate: the matter was erased, or has moved on. Nobody can do anything about
@@ -193,7 +237,8 @@ func (b *Citizens) report(ctx context.Context, caller policy.Caller, id envelope
 		return err
 	}
 	open := map[string]any{domain.InStart: a.at} // the citizen waits since then
-	_, err := b.TakeIn(ctx, caller, id, records.KindEvent, "report", b.fields(a), open)
+	_, err := intake.Of(b.Matters).TakeIn(ctx, caller,
+		intake.Report{ID: id, Kind: records.KindEvent, Step: "report", Fields: b.fields(a), Open: open, Confidential: a.Confidential})
 	return err
 }
 
@@ -242,7 +287,7 @@ func (b *Citizens) attach(ctx context.Context, id envelope.RecordID, a *arrival)
 			b.Log.Warn("a citizen's file was left out", "record", id, "err", err)
 			err = nil
 		}
-		if err != nil {
+		if err := unlessLate(err); err != nil {
 			return err
 		}
 		if _, err := io.Copy(io.Discard, one); err != nil {

@@ -2,14 +2,20 @@ package citizens
 
 import (
 	"context"
+	"crypto/ed25519"
 	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
+	"slices"
+	"strconv"
 	"sync"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/intake"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/wire"
 	"github.com/fengqiao/fengqiao/node/seal"
 )
@@ -37,6 +43,7 @@ func (b *Citizens) listenAll(ctx context.Context, lines map[string]*line) (again
 			defer stop()
 			if err := b.listen(ctx, tenant, l); err != nil && ctx.Err() == nil {
 				l.note(err, 0)
+				b.detour.since.Store(0) // the county's box may have no window either
 				b.Log.Warn("the window for the public is not reached", "organisation", tenant, "err", err)
 			}
 		})
@@ -61,39 +68,56 @@ func (b *Citizens) listen(ctx context.Context, tenant string, l *line) error {
 	if err != nil {
 		return err
 	}
-	if err := client.Fetched(ctx, b.lastOf(tenant, l.at).seq); err != nil { // it may not have heard it
-		return err
-	}
-	l.note(nil, client.Skew())
-	for ctx.Err() == nil {
-		last := b.lastOf(tenant, l.at)
-		heads, err := client.Messages(ctx, last.seq)
+	// The window deletes what was fetched, so everything that waits there is asked for. Its
+	// numbers say nothing once it went back to an older disk.
+	for next := client.Lying; ctx.Err() == nil; next = client.Messages {
+		heads, err := next(ctx, 0)
 		if err != nil {
 			return err
 		}
 		l.note(nil, client.Skew())
-		for _, signed := range heads {
-			head, err := signed.Open(window)
-			if err != nil {
-				return err
-			}
-			body, err := client.Body(ctx, head.Seq)
-			if err != nil {
-				return err
-			}
-			if err := errors.Join(b.bring(ctx, tenant, head, client.Skew().Milliseconds(), body), body.Close()); err != nil {
-				return err
-			}
-			last.missed(head)
-			last.seq, last.head = head.Seq, signed.Hash()
+		if l.startedAnew(client.Start()) {
+			ledger.Signal(b.touched)
 		}
-		if len(heads) > 0 {
-			if err := errors.Join(b.remember(tenant, l.at, last), client.Fetched(ctx, last.seq)); err != nil {
-				return err
-			}
+		if err := b.bringAll(ctx, client, tenant, l.at, window, heads); err != nil {
+			return err
 		}
 	}
 	return nil
+}
+
+// bringAll enters the messages that wait, and tells the window that it may delete them.
+func (b *Citizens) bringAll(
+	ctx context.Context, client *wire.Client, tenant string, at pairing, window ed25519.PublicKey, heads []wire.Signed,
+) error {
+	if len(heads) == 0 {
+		return nil
+	}
+	last := b.lastOf(tenant, at)
+	known := last.among(heads)
+	var head wire.Head
+	for i, signed := range heads {
+		var err error
+		if head, err = signed.Open(window); err != nil {
+			return err
+		}
+		if i < known {
+			continue
+		}
+		body, err := client.Body(ctx, head.Seq)
+		if err != nil {
+			return err
+		}
+		fresh, err := b.bring(ctx, tenant, head, client.Skew().Milliseconds(), body)
+		if err := errors.Join(err, body.Close()); err != nil {
+			return err
+		}
+		last.advance(head, signed, fresh)
+	}
+	if err := b.remember(tenant, at, last); err != nil {
+		return err
+	}
+	return client.Fetched(ctx, head.Seq, heads[len(heads)-1].Hash())
 }
 
 // place is how far the box read a window's chain.
@@ -103,12 +127,21 @@ type place struct {
 	gaps string // numbers that somebody fetched and this box does not know
 }
 
-// missed notes what lies between the last message that the box knows and the next.
-func (p *place) missed(next wire.Head) {
-	if p.seq == 0 || next.Before == p.head {
-		return // a box that begins anew cannot know
+// among returns how many of the heads lie at or before the place, by its hash.
+func (p *place) among(heads []wire.Signed) int {
+	return slices.IndexFunc(heads, func(s wire.Signed) bool { return s.Hash() == p.head }) + 1
+}
+
+// advance moves to a message, and notes the numbers that lie between it and the last one. A fresh
+// message with a lower number comes from a window that went back to an older disk.
+func (p *place) advance(next wire.Head, signed wire.Signed, fresh bool) {
+	if !fresh && next.Seq <= p.seq {
+		return
 	}
-	p.gaps += fmt.Sprintf(" %d-%d", p.seq+1, next.Seq-1)
+	if p.seq != 0 && next.Seq > p.seq+1 { // a box that begins anew cannot know
+		p.gaps += fmt.Sprintf(" %d-%d", p.seq+1, next.Seq-1)
+	}
+	p.seq, p.head = next.Seq, signed.Hash()
 }
 
 // extraWindow names in box.json how far a window's messages were brought in.
@@ -133,29 +166,57 @@ func (b *Citizens) remember(tenant string, at pairing, p place) error {
 	return b.ID.SetExtra(map[string]string{extraWindow + tenant: read, extraGaps + tenant: p.gaps})
 }
 
-// bring opens one message and enters it.
-func (b *Citizens) bring(ctx context.Context, tenant string, head wire.Head, ahead int64, body io.Reader) error {
+// bring opens one message and enters it; fresh is false if the box had it before.
+func (b *Citizens) bring(ctx context.Context, tenant string, head wire.Head, ahead int64, body io.Reader) (fresh bool, err error) {
 	keys, err := b.keys(tenant)
 	if err != nil {
-		return err
+		return false, err
 	}
 	key, err := head.BodyKey(keys.Open)
 	if err != nil {
-		return err
+		return false, err
 	}
 	plain, err := seal.OpenBlob(body, key)
 	if err != nil {
-		return err
+		return false, err
 	}
 	m, err := wire.ReadMessage(plain)
 	if err != nil {
-		return err
+		return false, err
 	}
-	a := &arrival{tenant: tenant, window: head.Window, seq: head.Seq, at: head.At - ahead, Message: m, files: plain}
-	if err := b.enter(ctx, a); err != nil {
-		return errors.Join(errNotEntered, err)
+	a := &arrival{tenant: tenant, window: head.Window, seq: head.Seq, name: hex.EncodeToString(head.Body[:12]), at: head.At - ahead,
+		Message: m, files: plain}
+	known, err := b.recognise(a)
+	if err == nil {
+		err = b.enter(ctx, a)
 	}
-	return nil
+	if err != nil {
+		return false, errors.Join(errNotEntered, err)
+	}
+	return !known, nil
+}
+
+// recognise reports whether a message was entered before. Release de1ca4a5 named the parts of a
+// message by its number, so a message that it entered keeps that name.
+func (b *Citizens) recognise(a *arrival) (known bool, err error) {
+	byHash := a.name
+	for _, a.name = range []string{byHash, strconv.FormatUint(a.seq, 10)} {
+		for _, part := range []string{"more", "rate", "opinion", "site_read", "file 0"} {
+			claim, claimed, err := b.Claim(ledger.RequestKey(policy.Caller{Key: a.key(part)}))
+			if err != nil || claimed && (a.name == byHash || claim.At >= a.at) {
+				return true, err
+			}
+		}
+	}
+	a.name = byHash
+	id := intake.AdditionID(a.key("more"))
+	if a.Act == wire.ActReport {
+		id = wire.RecordID(a.window, a.Number)
+	}
+	if _, err = b.Record(id); errors.Is(err, errs.ErrNotFound) {
+		return a.Act == wire.ActCheck, nil // a self-check leaves no key, and counts once by its period
+	}
+	return true, err
 }
 
 // errNotEntered: a message waits at the window since the box cannot take it.
@@ -165,7 +226,8 @@ var errNotEntered = errors.New("citizens: a message cannot be entered")
 type arrival struct {
 	tenant, window string
 	seq            uint64
-	at             int64 // by the clock of this box
+	name           string // the same whenever the same message comes
+	at             int64  // by the clock of this box
 	*wire.Message
 	files io.Reader
 }

@@ -169,7 +169,7 @@ func (b *Citizens) saw(c *route.Call, _ route.None) (Window, error) {
 }
 
 // silent is how long a window may say nothing before somebody should look.
-const silent = 15 * time.Minute
+const silent = 2 * time.Minute
 
 // check says whether what people send arrives.
 func (b *Citizens) check() []health.Check {
@@ -187,6 +187,8 @@ func (b *Citizens) check() []health.Check {
 		return []health.Check{{Name: "window", Text: health.Say("来件%s已取走而本机没有", "Messages%s were fetched and are not here", gaps)}}
 	case l.fault != nil && time.Since(time.UnixMilli(l.heard)) > silent:
 		return []health.Check{{Name: "window", Text: health.Say("连不上", "not reached")}}
+	case l.fault != nil:
+		return []health.Check{{Name: "window", OK: true, Text: health.Say("刚才没有连上，正在重试", "not reached just now, trying again")}}
 	}
 	return []health.Check{{Name: "window", OK: true, Text: health.Say("已连接", "connected")}}
 }

@@ -72,7 +72,8 @@ func phoneOf(o *policy.Organisation) string {
 
 func (b *Citizens) siteOf(tenant string) (wire.Site, error) {
 	p := b.Policy.Load()
-	site := wire.Site{Name: p.Name(tenant), Phone: phoneOf(p.ByCode[tenant]), Villages: []wire.Village{}, Offices: []wire.Office{}}
+	site := wire.Site{Name: p.Name(tenant), Phone: phoneOf(p.ByCode[tenant]), Holds: true,
+		Villages: []wire.Village{}, Offices: []wire.Office{}}
 	if o := p.ByCode[tenant]; o != nil && o.Parent != "" {
 		site.Region = p.Name(o.Parent)
 	}
@@ -113,7 +114,8 @@ func inForceSince(r *domain.Record) int64 {
 // published are the records of a kind that the public may read, with the time from
 // which each is public; 0 for one that is not.
 func (b *Citizens) published(p *policy.Policy, tenant, kind string, since func(*domain.Record) int64) ([]wire.News, error) {
-	out := []wire.News{}
+	out, subjects := []wire.News{}, map[string]envelope.RecordID{}
+	defer func() { keepNewestWarning(out, subjects) }()
 	rows := b.Sweep(false, records.KeyOf("c", tenant, kind)) // what changed last comes first
 	for len(out) < mostNews {
 		hit, more, err := rows.Next()
@@ -128,14 +130,21 @@ func (b *Citizens) published(p *policy.Policy, tenant, kind string, since func(*
 		if at == 0 || r.Erased {
 			continue
 		}
-		values, err := b.PlainValues(r, domain.FieldTitle, fieldContent)
-		if err != nil {
+		about, withheld, err := b.subjectOf(r)
+		values, failed := b.PlainValues(r, domain.FieldTitle, fieldContent)
+		if err = errors.Join(err, failed); err != nil {
 			return out, err
+		}
+		if withheld {
+			continue
+		}
+		if about != nil {
+			subjects[r.ID.String()] = about.ID
 		}
 		n := wire.News{ID: r.ID.String(), Stage: r.Text("stage"), At: at, By: p.Name(cmp.Or(r.Text(domain.FieldVillage), r.Custodian))}
 		n.Title, _ = values[domain.FieldTitle].(string)
 		n.Text, _ = values[fieldContent].(string)
-		if err := b.answerable(p, r, &n); err != nil {
+		if err := errors.Join(b.answerable(p, r, &n), b.markWarning(&n, r, about)); err != nil {
 			return out, err
 		}
 		out = append(out, n)

@@ -3,6 +3,7 @@ package citizens
 import (
 	"context"
 	"encoding/base64"
+	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
@@ -73,25 +74,29 @@ func (b *Citizens) FromWindowStick(ctx context.Context, file io.Reader) (out Bro
 		return out, err
 	}
 	last := b.lastOf(tenant, at)
-	for _, signed := range bundle.Heads {
+	known := last.among(bundle.Heads)
+	for i, signed := range bundle.Heads {
 		head, err := signed.Open(window)
 		if err != nil {
 			return out, damaged("这个文件被改动过，或来自另一个窗口", "This file was changed, or comes from another window.")
 		}
 		body := io.LimitReader(file, head.Size)
-		if head.Seq > last.seq {
-			if err := b.bring(ctx, tenant, head, 0, body); err != nil {
+		fresh := false
+		if i >= known {
+			if fresh, err = b.bring(ctx, tenant, head, 0, body); err != nil {
 				if !errors.Is(err, seal.ErrUnreadable) && !errors.Is(err, io.ErrUnexpectedEOF) {
 					return out, err
 				}
 				b.Log.Warn("a message on a stick cannot be read", "number", head.Seq, "err", err)
 				return out, damaged("第 %d 件读不出来，前面的已经登记。请重新拷贝后再读", "Message %d cannot be read; those before it are entered. Copy it again.", head.Seq)
 			}
-			last.missed(head)
-			last.seq, last.head = head.Seq, signed.Hash()
+			fresh = fresh || head.Seq > last.seq
+			last.advance(head, signed, fresh)
 			if err := b.remember(tenant, at, last); err != nil {
 				return out, err
 			}
+		}
+		if fresh {
 			out.Entered++
 		} else {
 			out.Known++
@@ -115,8 +120,9 @@ func (b *Citizens) ToWindowStick() ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	last := b.lastOf(tenant, at)
 	out := wire.Return{Tenant: tenant, At: time.Now().UnixMilli(), Term: b.Policy.Load().Seat(tenant).Term,
-		Fetched: b.lastOf(tenant, at).seq, Answers: []wire.Sealed{}}
+		Fetched: last.seq, Head: hex.EncodeToString(last.head[:]), Answers: []wire.Sealed{}}
 	if out.Site, err = b.siteOf(tenant); err != nil {
 		return nil, err
 	}
@@ -132,6 +138,9 @@ func (b *Citizens) ToWindowStick() ([]byte, error) {
 	}
 	for list, since := range map[string]int64{"fw": time.Now().Add(-keptFor).UnixMilli(), "fs": 0} {
 		err := b.EachBetween(records.KeyOf(list, tenant), since, math.MaxInt64, func(r *domain.Record) error {
+			if r.Erased {
+				out.Forget = append(out.Forget, r.ID.String())
+			}
 			sealed, ok, err := b.sealed(r)
 			if ok {
 				out.Answers = append(out.Answers, sealed)

@@ -9,11 +9,14 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 // Many call about one thing. A call that is entered with the matter that stands
@@ -88,8 +91,45 @@ func (b *Duty) AddCall(ctx context.Context, c policy.Caller, id envelope.RecordI
 			return err
 		}
 	}
-	_, err = b.Step(ctx, c, id, records.StepNote, "", matter.Input{Note: strings.TrimSpace(note)})
+	again := map[string]any{domain.InRelation: records.MarkCalledAgain}
+	if r, err = b.StepWith(ctx, c, id, records.StepNote, "", matter.Input{Note: strings.TrimSpace(note)}, again); err != nil {
+		return err
+	}
+	return b.ringHolder(ctx, v, def, r)
+}
+
+// ringHolder urges the unit that has a matter, which rings on its pages and phones.
+func (b *Duty) ringHolder(ctx context.Context, v *viewer, def *domain.Definition, r *domain.Record) error {
+	urge, known := def.Step("urge")
+	if !known || v.Mine(r) || !v.Offers(def, urge, r) {
+		return nil
+	}
+	c := v.Caller
+	if c.Key != "" {
+		c.Key += "#urge"
+	}
+	_, err := b.Step(ctx, c, r.ID, urge.ID, "", matter.Input{Note: v.Say("又有来电，请尽快处理", "Another call came. Please act soon.")})
 	return err
+}
+
+// annotateCalls says on an open matter how often people called about it.
+func annotateCalls(v *view.Viewer, f lookup.Found, out *api.Record) error {
+	calls, last := 1, int64(0)
+	for _, e := range f.Record.Appended {
+		if records.MarkOf(e) == records.MarkCalledAgain {
+			calls, last = calls+1, max(last, e.At)
+		}
+	}
+	if calls == 1 || !records.IsOpen(f.Def, f.Record) {
+		return nil
+	}
+	text := v.Say(fmt.Sprintf("第 %d 次来电已记入", calls), fmt.Sprintf("Call %d was entered", calls))
+	if slices.ContainsFunc(f.Record.Appended, func(e domain.Entry) bool { return e.Effect == domain.Urge && e.At >= last }) {
+		holder := v.Policy.Name(f.Record.Holder)
+		text += v.Say("，已提醒"+holder, ", and "+holder+" was alerted")
+	}
+	out.Notes = append(out.Notes, api.RecordNote{ID: "called_again", Urgent: true, Text: text + " · " + records.ClockTime(last)})
+	return nil
 }
 
 // knows reports whether a matter has the caller's telephone already: who calls twice

@@ -23,6 +23,7 @@ func New(below *view.Views) *Duty {
 
 func (b *Duty) prepare() {
 	b.Abilities = append(b.Abilities, matter.Ability{Beside: b.tellLeader, Guard: guardShift, Measure: b.measured, Due: b.renewShifts},
-		matter.Ability{Beside: b.comeOn})
+		matter.Ability{Beside: b.comeOn, Copies: []matter.Copy{{Name: "duty timeline"}}})
+	b.Annotate = append(b.Annotate, annotateCalls)
 	b.Routes = append(b.Routes, b.routes()...)
 }

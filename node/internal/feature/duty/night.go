@@ -214,6 +214,8 @@ func (v *viewer) moment(f lookup.Found, e domain.Entry) (api.Moment, error) {
 	}
 	if !domain.Restricted(f.Def, f.Record) && !domain.Accuses(f.Def, f.Record) {
 		m.PlaceName = v.Policy.Name(f.Record.Text(domain.FieldVillage))
+	} else {
+		m.Text = "" // the timeline is printed and handed round
 	}
 	m.Matter, err = v.CalledMatter(f)
 	return m, err

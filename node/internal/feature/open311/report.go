@@ -2,7 +2,6 @@ package open311
 
 import (
 	"cmp"
-	"encoding/binary"
 	"math"
 	"strconv"
 	"strings"
@@ -11,7 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/door"
-	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/intake"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/wire"
 )
@@ -71,7 +70,8 @@ func (b *Open311) report(a *asking) (any, error) {
 	defer b.entering.Unlock()
 	r, err := b.Find(idOf(a.system, number))
 	if err == nil && r == nil {
-		r, err = b.TakeIn(a.Context, b.BoxCallerFor(a.tenant), idOf(a.system, number), records.KindEvent, door.StepTakeIn, fields, nil)
+		r, err = intake.Of(b.Matters).TakeIn(a.Context, b.BoxCallerFor(a.tenant),
+			intake.Report{ID: idOf(a.system, number), Kind: records.KindEvent, Step: door.StepTakeIn, Fields: fields})
 	}
 	if err != nil {
 		return nil, err
@@ -88,13 +88,10 @@ func (b *Open311) add(a *asking) (any, error) {
 	var out []update
 	err = b.eachOwn(a, 0, []string{a.text("service_request_id")}, func(r *domain.Record) error {
 		id := door.ID("added", r.ID.String(), a.text("update_id"), text)
-		box := b.BoxCallerFor(a.tenant)
-		box.Key, out = id.String(), []update{{ID: id.String()}}
-		if _, err := b.Step(a.Context, box, r.ID, "told_more", "", matter.Input{Note: text}); err != nil {
-			return err
-		}
-		round := int64(binary.BigEndian.Uint32(id[:]))
-		return b.Raise(a.Context, matter.Alarm{Reason: "added", Level: 3, Record: r.ID, Round: round, Target: r.Holder, For: r.Custodian})
+		out = []update{{ID: id.String()}}
+		_, err := intake.Of(b.Matters).Add(a.Context, b.BoxCallerFor(a.tenant), r,
+			intake.Addition{Key: id.String(), Step: intake.StepToldMore, Texts: []string{text}})
+		return err
 	})
 	if out == nil {
 		return nil, cmp.Or[error](err, errNone)

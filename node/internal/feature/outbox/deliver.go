@@ -27,6 +27,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/sheet"
 )
 
@@ -99,7 +100,11 @@ func (b *Outbox) post(ctx context.Context, s *door.System, failures int) error {
 		}
 		it := items[(i+failures)%len(items)]
 		why, err := b.postOne(ctx, s, it)
-		if b.Used(s, "", door.Outbox, err); err != nil {
+		result := err
+		if why != "" {
+			result = &route.TurnedAway{Code: "refused"}
+		}
+		if b.Used(s, "", door.Outbox, result); err != nil {
 			return err
 		}
 		if err := b.done(s, it.matter, it.digest, why); err != nil {
@@ -128,10 +133,19 @@ func (b *Outbox) postOne(ctx context.Context, s *door.System, it *item) (why str
 		return "", failed.Err // the address may hold a token
 	}
 	defer answer.Body.Close()
-	said, err := io.ReadAll(io.LimitReader(answer.Body, 2000))
+	said, err := io.ReadAll(io.LimitReader(answer.Body, 1<<16))
 	switch status := answer.StatusCode; {
-	case status/100 == 2, status == http.StatusConflict: // it has it
+	case status == http.StatusConflict: // it has it
 		return "", nil
+	case status/100 == 2:
+		refusal := door.RefusalIn(said)
+		if refusal == nil {
+			return "", err
+		}
+		if refusal.AboutSender() { // it is sent again, like one that got this status
+			return "", fmt.Errorf("HTTP %d, %s", status, refusal.Code)
+		}
+		return strings.TrimSpace(refusal.Code + " " + refusal.Message), nil
 	case status == http.StatusBadRequest, status == http.StatusUnprocessableEntity, status == http.StatusRequestEntityTooLarge:
 		return cmp.Or(reasonOf(said), answer.Status), err
 	}

@@ -5,10 +5,12 @@ import (
 	"encoding/hex"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/sheet"
 )
@@ -22,6 +24,9 @@ type item struct {
 
 // id is the same whenever the same is sent, so that the other side knows a repetition.
 func (it *item) id(s *door.System) string {
+	if withoutTexts(it.digest) {
+		return it.matter.String() + "_entry"
+	}
 	if s.Sends == door.SendsReported || s.Sends == door.SendsClosed {
 		return it.matter.String()
 	}
@@ -67,9 +72,31 @@ func (b *Outbox) itemOf(s *door.System, id envelope.RecordID) (*item, error) {
 	if s.Sends == door.SendsAnswers { // verifying and filing change the state, not the answer
 		sum = sha256.Sum256(fmt.Appendf(nil, "%q%d", values["result"], ended.At))
 	}
-	it.digest = hex.EncodeToString(sum[:8])
+	if it.digest = hex.EncodeToString(sum[:8]); textsWait(s, def, r) {
+		it.digest = entryPrefix + it.digest
+	}
 	return it, nil
 }
+
+// entryPrefix marks the digest of a row that was sent on entry, before its texts.
+const entryPrefix = "e-"
+
+func withoutTexts(digest string) bool { return strings.HasPrefix(digest, entryPrefix) }
+
+// unaccepted are the states in which a matter waits for somebody to read and accept it.
+var unaccepted = []string{"reported", "received", "registered", "applied"}
+
+// textsWait reports whether a matter goes to a system without its texts for now.
+func textsWait(s *door.System, def *domain.Definition, r *domain.Record) bool {
+	hasTexts := slices.ContainsFunc(s.Out(), func(c door.Column) bool { return slices.Contains(textKeys, c.Key) })
+	waits := s.TextsWait && s.Sends == door.SendsReported && hasTexts
+	return waits && !slices.ContainsFunc(records.StandingSteps(r), func(e domain.Entry) bool {
+		state, known := def.State(e.To)
+		return known && !state.Closed && !slices.Contains(unaccepted, e.To)
+	})
+}
+
+var textKeys = []string{"title", "content", "result"}
 
 func (b *Outbox) matterFor(s *door.System, def *domain.Definition, r *domain.Record) (map[string]string, error) {
 	if r.Custodian != s.Tenant || !slices.Contains(s.Kinds, def.ID) || r.Import != "" && !records.IsOpen(def, r) || door.Withheld(def, r) {
@@ -82,7 +109,17 @@ func (b *Outbox) matterFor(s *door.System, def *domain.Definition, r *domain.Rec
 		s.Sends == door.SendsReported && r.CreatedAt < s.Since {
 		return nil, nil
 	}
-	return b.Values(def, r, s.Sends != door.SendsChanges)
+	values, err := b.Values(def, r, s.Sends != door.SendsChanges)
+	for _, key := range textKeys {
+		switch {
+		case err != nil || values[key] == "" || !s.TextsWait:
+		case textsWait(s, def, r):
+			values[key] = ""
+		default:
+			values[key], err = lookup.ReplacePeople(b.Lookup, def, r, values[key], "当事人", func(string) bool { return true })
+		}
+	}
+	return values, err
 }
 
 // answerFor is there when the work on a ticket of the system is over.
@@ -91,7 +128,11 @@ func (b *Outbox) answerFor(s *door.System, def *domain.Definition, r *domain.Rec
 		return nil, nil
 	}
 	number, err := b.outerNumber(r)
-	if err != nil || s.TicketID(number) != r.ID {
+	first, relation := records.Origin(r)
+	if relation != records.RelationSameNumber {
+		first = r.ID
+	}
+	if err != nil || s.TicketID(number) != first {
 		return nil, err
 	}
 	lead, err := b.Leading(r)

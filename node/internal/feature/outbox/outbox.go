@@ -16,6 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/seal"
 )
 
@@ -42,14 +43,16 @@ const (
 	settled state = 's' // sent, or given up by a person
 	cursor  state = 'c' // how far the store's changes were looked through
 	filed   state = 'f' // what the last workbook has
+	ringing state = 'a' // the alarm over answers that wait
 )
 
 // row is a matter in one of the lists.
 type row struct {
-	Matter envelope.RecordID `json:"-"`
-	Digest string            `json:"digest,omitempty"` // of what was said
-	At     int64             `json:"at"`
-	Why    []byte            `json:"why,omitempty"` // in the words of who refused it, sealed
+	Matter  envelope.RecordID `json:"-"`
+	Digest  string            `json:"digest,omitempty"` // of what was said
+	At      int64             `json:"at"`
+	GivenUp bool              `json:"given_up,omitempty"`
+	Why     []byte            `json:"why,omitempty"` // in the words of who refused it, sealed
 }
 
 // New stands on the layer below, and adds its work there.
@@ -58,6 +61,8 @@ func New(below *door.Door) *Outbox {
 	b.Routes = append(b.Routes, b.routes()...)
 	b.Added.Loops = append(b.Added.Loops, ledger.Loop{Every: every, Wake: b.wake, Run: b.work})
 	b.Added.Erasing = append(b.Added.Erasing, b.forget)
+	b.Annotate = append(b.Annotate, b.annotate)
+	b.Abilities = append(b.Abilities, matter.Ability{Due: b.ringWaiting, Copies: []matter.Copy{{Name: "outbox", Outside: b.sentTo}}})
 	return b
 }
 
@@ -173,7 +178,8 @@ func (b *Outbox) queueItem(s *door.System, it *item) error {
 	for _, in := range []state{settled, refused, waiting} {
 		var was row
 		there, err := b.Kept(bucket, keyOf(s, in, it.matter[:]...), &was)
-		if err != nil || there && (was.Digest == it.digest || in == waiting || in == settled && once) {
+		textsFollow := withoutTexts(was.Digest) && !withoutTexts(it.digest)
+		if err != nil || there && (was.Digest == it.digest || in == waiting || in == settled && once && !textsFollow) {
 			return err
 		}
 	}

@@ -230,5 +230,5 @@ func (b *Outbox) decideRefused(c door.Call, in OutboxDecision) error {
 	if in.Do == "again" {
 		return b.move(c.System, waiting, row{Matter: id})
 	}
-	return errors.Join(b.move(c.System, settled, row{Matter: id, Digest: was.Digest}), b.noted(c, "outbox_give_up", in.Matter))
+	return errors.Join(b.move(c.System, settled, row{Matter: id, Digest: was.Digest, GivenUp: true}), b.noted(c, "outbox_give_up", in.Matter))
 }

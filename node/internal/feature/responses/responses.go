@@ -29,6 +29,7 @@ func incidents(r *domain.Record) bool { return r.Definition.ID == records.KindIn
 
 func (b *Responses) prepare() {
 	b.Added.Lists = append(b.Added.Lists, ledger.Lists{Part: "responses", Version: 3, Of: listsOfResponse, Feeds: incidents})
-	b.Abilities = append(b.Abilities, matter.Ability{Beside: b.reaching, Inbox: b.attendResponses, Due: b.RingUnsigned})
+	b.Abilities = append(b.Abilities, matter.Ability{Beside: b.reaching, Inbox: b.attendResponses, Due: b.RingUnsigned},
+		matter.Ability{Beside: b.takeUpEvent})
 	b.Added.Loops = append(b.Added.Loops, ledger.Loop{Every: ledger.TendEvery, Wake: nil, Run: b.RenewResponses})
 }

@@ -160,7 +160,7 @@ func (v *viewer) read(def *domain.Definition, r *domain.Record, sight domain.Sig
 		if p.Class > sight {
 			continue
 		}
-		if p.Text, err = v.Box.Open(r, s); ledger.Unreadable(err) {
+		if p.Text, err = v.Open(r, s); ledger.Unreadable(err) || err == nil && p.Text == "" {
 			continue
 		} else if err != nil {
 			return nil, nil, err
@@ -204,7 +204,7 @@ func (v *viewer) notes(def *domain.Definition, r *domain.Record) (out []view.Pas
 			if s.Part != seal.Full || s.Path != domain.InNote {
 				continue
 			}
-			text, err := v.Box.Open(r, s)
+			text, err := v.Open(r, s)
 			if ledger.Unreadable(err) {
 				continue
 			}

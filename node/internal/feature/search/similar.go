@@ -138,6 +138,9 @@ func (b *Search) Duplicates(ctx context.Context, c policy.Caller, id envelope.Re
 	if err != nil {
 		return out, err
 	}
+	if v.Policy.WithholdsReporter(c, r) { // other matters of the same person would tell who it is
+		maps.DeleteFunc(fields, func(path string, _ any) bool { return lookup.IdentifiesReporter(def, r, path) })
+	}
 	earlier, err := v.samePersons(def, fields, id.String())
 	if err != nil {
 		return out, err
@@ -170,7 +173,8 @@ func (v *viewer) samePersons(def *domain.Definition, fields map[string]any, self
 				if err != nil {
 					return nil, err
 				}
-				if after = h.Key; ok && !seen[h.ID] && f.Sight >= domain.SightTeam && h.ID.String() != self {
+				if after = h.Key; ok && !seen[h.ID] && f.Sight >= domain.SightTeam && h.ID.String() != self &&
+					!v.Policy.WithholdsReporter(v.Caller, f.Record) {
 					seen[h.ID] = true
 					out = append(out, f)
 				}

@@ -70,11 +70,14 @@ type state struct {
 	sync.Mutex
 	heard, noted time.Time
 	value        *float64
-	round        int   // of its event
-	repeats      int   // since the last note
-	held         int   // the level that it has not left since its event began
-	rung         int64 // since when it was silent when that rang
-	silent       bool  // an alarm may stand
+	event        envelope.RecordID         // that it gave rise to last
+	repeats      int                       // since the last note
+	held         int                       // the level at which it stands; 0 below all thresholds
+	measured     bool                      // it has sent a reading since the box began
+	alarming     bool                      // it said alarm
+	peaked       [plainAlarm + 1]time.Time // when it last rang for reaching a level again
+	rung         int64                     // since when it was silent when that rang
+	silent       bool                      // an alarm may stand
 }
 
 func (b *Sensors) carried(l *ledger.Load) {

@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/internal/intake"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
@@ -55,9 +56,8 @@ func (b *Sensors) signal(c door.Call, in Signal) (out SignalOutcome, err error) 
 	case in.Test:
 		return SignalOutcome{Outcome: "test"}, b.Raise(c.Context, s.alarm("sensor_test", 4, s.heard.Unix()/60))
 	case level == 0:
-		if out.Outcome = "heard"; in.Value != nil {
-			s.held = 0
-		}
+		out.Outcome = "heard"
+		s.keep(in, level)
 	default:
 		out, err = b.alarmed(c.Context, s, in, level)
 	}
@@ -98,26 +98,55 @@ func (s *sensor) alarm(reason string, level, round int64) matter.Alarm {
 	return matter.Alarm{Reason: reason, Level: level, Record: s.ID, Round: round, For: s.Custodian}
 }
 
-func (s *sensor) eventID(round int) envelope.RecordID {
+// numberedEvent is the id that release de1ca4a5 gives to a device's events, counted from 1.
+func (s *sensor) numberedEvent(round int) envelope.RecordID {
 	return door.ID("sensor", s.ID.String(), strconv.Itoa(round))
 }
 
-// latest is the matter that a device's last event is dealt with in; nil before the first.
-func (b *Sensors) latest(s *sensor) (r *domain.Record, err error) {
-	for {
-		next, err := b.Find(s.eventID(s.round + 1))
-		if err != nil {
-			return nil, err
-		}
-		if next == nil {
-			break
-		}
-		s.round++
-	}
-	if r, err = b.Find(s.eventID(s.round)); err != nil || r == nil {
+// recentEvents is how many of a device's newest events are looked through for one that runs.
+const recentEvents = 20
+
+// latest is the matter in which a device's running or last event is dealt with; nil before the first.
+func (b *Sensors) latest(s *sensor) (last *domain.Record, err error) {
+	ids, err := b.eventsOf(s)
+	if err != nil {
 		return nil, err
 	}
-	return b.Leading(r)
+	for _, id := range ids {
+		r, err := b.Find(id)
+		if r != nil {
+			r, err = b.Leading(r)
+		}
+		if err != nil || r != nil && !b.Done(r) {
+			return r, err
+		}
+		last = cmp.Or(last, r)
+	}
+	return last, nil
+}
+
+// eventsOf lists the newest events of a device, beginning with the one that this process made last.
+func (b *Sensors) eventsOf(s *sensor) (ids []envelope.RecordID, err error) {
+	if !s.event.IsZero() {
+		ids = append(ids, s.event)
+	}
+	if err := b.Listed(); err != nil {
+		return nil, err
+	}
+	hits, err := b.Store.Scan(matter.MadeFromKey(s.ID), nil, true, recentEvents)
+	for _, hit := range hits {
+		ids = append(ids, hit.ID)
+	}
+	if len(ids) > 0 || err != nil {
+		return ids, err
+	}
+	for round := 1; ; round++ { // the index is still being built after an upgrade
+		r, err := b.Find(s.numberedEvent(round))
+		if r == nil {
+			return ids, err
+		}
+		ids = []envelope.RecordID{r.ID}
+	}
 }
 
 func (b *Sensors) alarmed(ctx context.Context, s *sensor, in Signal, level int) (SignalOutcome, error) {
@@ -130,37 +159,72 @@ func (b *Sensors) alarmed(ctx context.Context, s *sensor, in Signal, level int) 
 	case r == nil || b.Done(r) && !b.lingers(s, r, level):
 		outcome = "new"
 		r, err = b.report(ctx, s, in, level)
-	case !b.Done(r) && r.Custodian == s.Custodian && s.graver(r, in, level):
-		outcome = "graver"
-		r, err = b.Step(ctx, b.BoxCallerFor(s.Custodian), r.ID, door.StepChanged, "",
-			matter.Input{Fields: s.gravity(r, in, level), Note: s.says(in, level)})
+	case !b.Done(r) && (s.graver(r, in, level) || s.peaksAgain(level)):
+		outcome, err = "graver", b.escalate(ctx, s, r, in, level)
 	default:
 		s.repeats++
 	}
 	if err != nil {
 		return SignalOutcome{}, err
 	}
-	if s.held = min(cmp.Or(s.held, level), level); outcome != "grouped" {
-		s.noted, s.held = s.heard, level
+	if s.keep(in, level); outcome != "grouped" {
+		s.noted = s.heard
 	}
 	return SignalOutcome{outcome, r.ID.String(), r.Number}, nil
 }
 
+// keep notes the level at which a device stands, so that reaching a higher one counts again.
+func (s *sensor) keep(in Signal, level int) {
+	if in.Value != nil || level != 0 && s.held == 0 {
+		s.held, s.measured = level, s.measured || in.Value != nil
+	}
+	s.alarming = in.Alarm || s.alarming && in.Value == nil
+}
+
+func (s *sensor) rises(level int) bool { return s.held == 0 || level < s.held }
+
+func (b *Sensors) escalate(ctx context.Context, s *sensor, r *domain.Record, in Signal, level int) error {
+	e := intake.Escalation{Urgency: s.urgencyOf(in, level), Note: s.says(in, level)}
+	if level != plainAlarm {
+		e.Warning = strconv.Itoa(level)
+	}
+	again := !s.graver(r, in, level)
+	err := intake.Of(b.Matters).Escalate(ctx, b.BoxCallerFor(s.Custodian), r, e)
+	if err == nil && again {
+		s.peaked[level] = s.heard
+	}
+	return err
+}
+
 // lingers reports whether a signal is still that of an event which people have ended: the
-// water has neither fallen nor risen since, or the smoke has not cleared yet.
+// water has not risen since, or the smoke has not cleared yet.
 func (b *Sensors) lingers(s *sensor, r *domain.Record, level int) bool {
 	if level != plainAlarm {
-		return s.held != 0 && level >= s.held
+		unheard := intake.Pending(r).Warning // it was ended at another box before the higher level arrived
+		return !s.rises(level) && (unheard == "" || strconv.Itoa(level) > unheard)
 	}
 	def, _ := b.Policy.Load().Definition(r.Definition)
 	ended, _ := b.Ending(def, r)
 	return b.Now().Sub(time.UnixMilli(ended.At)) < afterEnd
 }
 
-// graver: than the event, and than the device was since it began, so that people may
-// lower what they have looked at.
+// graver: than the event, and than the device was before, so that people may lower what
+// they have looked at.
 func (s *sensor) graver(r *domain.Record, in Signal, level int) bool {
-	return (s.held == 0 || level < s.held) && len(s.gravity(r, in, level)) > 0
+	reported, pending := &domain.Record{Open: map[string]any{"warning": r.Text("warning"), "urgency": r.Text("urgency")}}, intake.Pending(r)
+	if pending.Warning != "" {
+		reported.Open["warning"] = min(pending.Warning, cmp.Or(r.Text("warning"), pending.Warning))
+	}
+	if records.Graver(pending.Urgency, r.Text("urgency")) {
+		reported.Open["urgency"] = pending.Urgency
+	}
+	return (s.rises(level) || in.Alarm && !s.alarming) && len(s.gravity(reported, in, level)) > 0
+}
+
+// peaksAgain reports whether a device reaches a level that it had left. One that wavers around
+// a threshold rings once in ten minutes.
+func (s *sensor) peaksAgain(level int) bool {
+	return level != plainAlarm && s.measured && s.rises(level) && s.heard.Sub(s.peaked[level]) >= noteEvery
 }
 
 // gravity are the values of an event that a signal raises.
@@ -200,7 +264,12 @@ func (b *Sensors) report(ctx context.Context, s *sensor, in Signal, level int) (
 	}
 	link := map[string]any{domain.InRecord: s.ID.String(), domain.InRelation: relationSource}
 	s.repeats = 0
-	return b.TakeIn(ctx, b.BoxCallerFor(s.Custodian), s.eventID(s.round+1), records.KindEvent, door.StepTakeIn, fields, link)
+	r, err := intake.Of(b.Matters).TakeIn(ctx, b.BoxCallerFor(s.Custodian),
+		intake.Report{ID: matter.NewRecordID(), Kind: records.KindEvent, Step: door.StepTakeIn, Fields: fields, Open: link})
+	if err == nil {
+		s.event = r.ID
+	}
+	return r, err
 }
 
 const relationSource = "source"

@@ -100,7 +100,8 @@ func (b *Sensors) warn(c *route.Call, _ route.None) (out api.Drafted, err error)
 	text := fmt.Sprintf("%s 起，%s%s。可能影响%s及周边。\n%s\n%s发布", b.Now().Format("1月2日 15:04"), village, what, village,
 		cmp.Or(s.text("advice"), "请远离危险区域，听从村干部和工作人员的安排。"), v.Policy.Name(r.Custodian))
 	fields := map[string]any{"title": village + what, "content": text, "class": "warning", "stage": "warning", "urgency": urgencies[level]}
+	about := map[string]any{domain.InRecord: r.ID.String(), domain.InRelation: records.RelationWarning}
 	c.Caller.Key = ""
-	_, err = b.CreateWith(c.Context, c.Caller, noticeID(r), "notice", "announce", matter.Input{Fields: fields}, nil)
+	_, err = b.CreateWith(c.Context, c.Caller, noticeID(r), "notice", "announce", matter.Input{Fields: fields}, about)
 	return out, err
 }

@@ -150,7 +150,7 @@ func (b *Systems) create(c *route.Call, in door.SystemSettings) (out SystemKey, 
 		return out, errs.Wrong("", "newer_rules", "请先在“县级联网”页启用新规则", "Bring the newer rules into force first, on the page County.")
 	}
 	id := matter.NewRecordID()
-	fields, err := b.fieldsOf(id, b.home(c), &in)
+	fields, err := b.fieldsOf(id, b.home(c), &in, true)
 	if err != nil {
 		return out, err
 	}
@@ -161,11 +161,11 @@ func (b *Systems) create(c *route.Call, in door.SystemSettings) (out SystemKey, 
 	return out, b.noted(c, id, "system_connect")
 }
 
-func (b *Systems) fieldsOf(id envelope.RecordID, tenant string, in *door.SystemSettings) (map[string]any, error) {
+func (b *Systems) fieldsOf(id envelope.RecordID, tenant string, in *door.SystemSettings, textsWait bool) (map[string]any, error) {
 	if err := b.check(id, tenant, in); err != nil {
 		return nil, err
 	}
-	text, err := json.Marshal(in)
+	text, err := json.Marshal(door.StoredSettings{SystemSettings: *in, TextsWait: textsWait})
 	return map[string]any{"name": in.Name, "settings": string(text)}, err
 }
 
@@ -183,7 +183,7 @@ func (b *Systems) change(c door.Call, in door.SystemSettings) (OtherSystem, erro
 	if in.SIPPassword == "" && in.SIPAccount == c.System.SIPAccount {
 		in.SIPPassword = c.System.SIPPassword
 	}
-	fields, err := b.fieldsOf(c.System.ID, c.System.Tenant, &in)
+	fields, err := b.fieldsOf(c.System.ID, c.System.Tenant, &in, c.System.TextsWait)
 	if err != nil {
 		return OtherSystem{}, err
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/internal/intake"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/wire"
@@ -46,25 +47,24 @@ func (b *Tickets) enter(ctx context.Context, s *door.System, t *ticket) (TicketO
 
 // enterOnce does what is still to be done for a ticket, also where a crash cut that short.
 func (b *Tickets) enterOnce(ctx context.Context, s *door.System, t *ticket) (r *domain.Record, outcome string, err error) {
-	id := s.TicketID(t.text["number"])
-	if r, err = b.Find(id); err != nil {
-		return nil, "", err
+	id, open, err := b.matterOf(s, t)
+	if err == nil {
+		r, err = b.Find(id)
 	}
-	if outcome = "same"; r != nil && r.Erased {
-		return r, outcome, nil
+	if outcome = "same"; err != nil || r != nil && r.Erased {
+		return r, outcome, err
 	}
 	village, tenant := b.whereOf(s, t)
 	if r == nil {
 		kind, fields := t.fields(s, village)
-		since := map[string]any{domain.InStart: min(cmp.Or(t.at, b.Now().UnixMilli()), b.Now().UnixMilli())}
-		if r, err = b.TakeIn(ctx, b.BoxCallerFor(s.Tenant), id, kind, door.StepTakeIn, fields, since); err != nil {
-			return nil, "", err
-		}
+		open[domain.InStart] = min(cmp.Or(t.at, b.Now().UnixMilli()), b.Now().UnixMilli())
 		outcome = "new"
-	}
-	added, err := b.add(ctx, s, r, t, outcome == "new")
-	if added && outcome == "same" {
-		outcome = "added"
+		r, err = intake.Of(b.Matters).TakeIn(ctx, b.BoxCallerFor(s.Tenant), intake.Report{ID: id, Kind: kind, Step: door.StepTakeIn,
+			Fields: fields, Open: open, Notes: append(pieces(t.text["content"])[1:], pieces(t.rest(s, village))...),
+			Private:      pieces(strings.Join(t.private, "\n")),
+			Confidential: t.confidential()})
+	} else if added, failed := b.add(ctx, s, r, t); failed != nil || added {
+		outcome, err = "added", failed
 	}
 	if err == nil && tenant != s.Tenant && len(r.Steps) == 1 {
 		to := matter.Input{Inputs: map[string]any{"to": tenant, "reason": "down"}}
@@ -100,24 +100,13 @@ func (b *Tickets) whereOf(s *door.System, t *ticket) (village, tenant string) {
 	return village, s.Tenant
 }
 
-// urgency is "" where the ticket does not say it, or says that it is usual.
-func (t *ticket) urgency() string {
-	switch word := strings.ToLower(t.text["urgency"]); {
-	case strings.Contains(word, "特急") || word == "emergency":
-		return records.UrgencyEmergency
-	case strings.Contains(word, "急") && !strings.ContainsAny(word, "非不") || word == "urgent":
-		return "urgent"
-	}
-	return ""
-}
-
 // terms are what the source may change its mind about, as a line of the text.
 func (t *ticket) terms() string {
 	var said []string
 	if t.due != 0 {
 		said = append(said, "办理期限："+time.UnixMilli(t.due).In(records.Local).Format("2006-01-02 15:04"))
 	}
-	if t.urgency() != "" {
+	if t.urgency() != "" || t.unknownUrgency() {
 		said = append(said, "紧急程度："+door.Plain(t.text["urgency"], 20))
 	}
 	return strings.Join(said, "；")
@@ -186,68 +175,4 @@ func (t *ticket) rest(s *door.System, village string) string {
 		}
 	}
 	return strings.Join(lines, "\n")
-}
-
-// add writes to a matter what it has never had, so that yesterday's file neither says a
-// thing twice nor brings an old deadline back. Other columns count the first time alone:
-// exports number and date their rows anew.
-func (b *Tickets) add(ctx context.Context, s *door.System, r *domain.Record, t *ticket, fresh bool) (added bool, err error) {
-	had, err := b.allSaid(r)
-	if err != nil {
-		return false, err
-	}
-	box, notes := b.BoxCallerFor(s.Tenant), pieces(t.text["content"])
-	if fresh {
-		had, notes = "", append(notes[1:], pieces(t.rest(s, r.Text(domain.FieldVillage)))...)
-	} else if terms := t.terms(); !strings.Contains(had, terms) {
-		notes = append(notes, terms)
-		if err := b.changeTerms(ctx, s, r, t); err != nil {
-			return false, err
-		}
-	}
-	for _, note := range notes {
-		if strings.Contains(had, note) {
-			continue
-		}
-		if r, err = b.Step(ctx, box, r.ID, door.StepSignal, "", matter.Input{Note: note}); err != nil {
-			return added, err
-		}
-		added = true
-	}
-	if added && !fresh {
-		err = b.ring(ctx, r)
-	}
-	return added, err
-}
-
-// changeTerms: of a matter that has ended or gone elsewhere people read it in the note.
-func (b *Tickets) changeTerms(ctx context.Context, s *door.System, r *domain.Record, t *ticket) error {
-	fields := map[string]any{}
-	if t.due != 0 {
-		fields["external_due"] = t.due
-	}
-	if records.Graver(t.urgency(), r.Text("urgency")) {
-		fields["urgency"] = t.urgency()
-	}
-	if len(fields) == 0 || r.Custodian != s.Tenant || b.Done(r) {
-		return nil
-	}
-	_, err := b.Step(ctx, b.BoxCallerFor(s.Tenant), r.ID, door.StepChanged, "", matter.Input{Fields: fields})
-	return err
-}
-
-// allSaid are the words that the source gave, also those that people have corrected since.
-func (b *Tickets) allSaid(r *domain.Record) (string, error) {
-	values, err := b.PlainValues(r, "content")
-	all := []string{records.Text(values["content"])}
-	viewer := b.Viewer(b.BoxCaller())
-	for _, e := range slices.Concat(r.Steps, r.Appended) {
-		for _, f := range slices.Concat(e.WasSealed, e.Sealed) {
-			if f.Path == "content" || f.Path == domain.InNote && e.Step == door.StepSignal {
-				words, failed := viewer.OpenOrErased(r, f)
-				all, err = append(all, words), errors.Join(err, failed)
-			}
-		}
-	}
-	return strings.Join(all, "\n"), err
 }

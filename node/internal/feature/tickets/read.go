@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -24,7 +25,10 @@ type ticket struct {
 	text    map[string]string
 	at, due int64
 	more    []string     // what no key has, with its heading
+	private []string     // the same, where it may say who the caller is
 	wrong   *domain.Text // it cannot be taken
+	// runningNumber: its number looks like that of a row, which another ticket has tomorrow.
+	runningNumber bool
 }
 
 const (
@@ -32,13 +36,13 @@ const (
 	mostChars = 32_000
 )
 
-// headings are what hotlines, police and petition offices call their columns.
+// headings are what hotlines, police and petition offices call their columns, the most exact first.
 var headings = map[string]string{
-	"number":   "工单编号 工单号 受理编号 诉求编号 流水号 接警单编号 接警单号 警情编号 信访编号 信访件编号 事项编号 编号 单号",
+	"number":   "工单编号 工单号 受理编号 诉求编号 接警单编号 接警单号 警情编号 信访编号 信访件编号 事项编号 留言编号 流水号 编号 单号",
 	"title":    "标题 工单标题 诉求标题 主题 事项名称 概况",
-	"content":  "内容 诉求内容 工单内容 反映内容 来电内容 问题描述 报警内容 简要警情 信访内容 主要诉求",
-	"name":     "来电人 反映人 诉求人 报警人 信访人 姓名 来电人姓名 市民姓名 联系人",
-	"phone":    "联系电话 来电号码 报警电话 手机号 电话 联系方式",
+	"content":  "内容 诉求内容 工单内容 反映内容 来电内容 问题描述 报警内容 简要警情 信访内容 主要诉求 市民诉求 留言详情",
+	"name":     "来电人 反映人 诉求人 报警人 信访人 来电人姓名 诉求人姓名 反映人姓名 报警人姓名 信访人姓名 市民姓名 姓名 联系人",
+	"phone":    "联系电话 来电号码 报警电话 诉求人手机号 诉求人电话 来电人电话 反映人电话 报警人电话 手机号 手机号码 电话号码 电话 联系方式",
 	"idcard":   "身份证号 证件号码",
 	"place":    "事发地址 事发地点 发生地点 警情地址 详细地址 地址",
 	"village":  "村社 村（社区） 所属村社 所属社区 行政村",
@@ -47,6 +51,8 @@ var headings = map[string]string{
 	"urgency":  "紧急程度 工单级别 优先级",
 	"at":       "受理时间 来电时间 派单时间 报警时间 登记时间 信访日期",
 	"due":      "办理期限 截止时间 要求完成时间 办结时限 限办日期 到期时间",
+
+	"confidential": "是否保密 是否要求保密 要求保密 保密 保密标识",
 }
 
 // fieldsOf knows the system's own headings beside the usual ones.
@@ -74,6 +80,10 @@ func mappingOf(s *door.System, header []string, fields []sheet.Field) (m sheet.M
 	for _, own := range door.Columns(s.ColumnsIn) {
 		named[own.Heading] = own.Key
 	}
+	exact := mostExact(header, headings["number"])
+	if exact != "" && named[exact] == "" && !slices.Contains(slices.Collect(maps.Values(named)), "number") {
+		named[exact] = "number" // and not a running number that stands before it
+	}
 	rest := slices.Clone(header)
 	for i, h := range header {
 		if key, is := named[strings.TrimSpace(h)]; is {
@@ -88,6 +98,16 @@ func mappingOf(s *door.System, header []string, fields []sheet.Field) (m sheet.M
 		}
 	}
 	return m, ignored
+}
+
+// mostExact returns the first of the usual headings that a table has, or "".
+func mostExact(header []string, usual string) string {
+	for _, name := range strings.Fields(usual) {
+		if slices.ContainsFunc(header, func(h string) bool { return strings.TrimSpace(h) == name }) {
+			return name
+		}
+	}
+	return ""
 }
 
 // readFile gives the rows, or why none can be read. header is its row, 0 where nobody knows.
@@ -137,14 +157,23 @@ func brokenOff(file []byte) bool {
 	return err == nil && len(all) > 1 && !bytes.HasSuffix(file, []byte("\n")) && len(all[len(all)-1]) < len(all[len(all)-2])
 }
 
+var shortNumber = regexp.MustCompile(`^\d{1,4}$`)
+
 func ticketOf(header []string, m sheet.Mapping, ignored []bool, row sheet.Row, read sheet.Record) ticket {
 	t := ticket{row: row.Number, text: map[string]string{}}
 	for i, key := range m {
 		cell, value := door.Plain(cmp.Or(row.Cells[i].Shown, row.Cells[i].Text), mostChars), read.Values[key]
+		exact, byMachine := machineTime(cell)
 		switch at, isTime := value.(int64); {
 		case ignored[i] || cell == "":
+		case key == "due" && byMachine:
+			t.due = exact
+		case key == "at" && byMachine:
+			t.at = exact
+		case value == nil && (personalHeading.MatchString(header[i]) || domain.MaskText(cell) != cell):
+			t.private = append(t.private, cmp.Or(header[i], "其他")+"："+cell)
 		case value == nil:
-			t.more = append(t.more, cmp.Or(header[i], "其他")+"："+domain.MaskText(cell))
+			t.more = append(t.more, cmp.Or(header[i], "其他")+"："+cell)
 		case key == "due" && isTime:
 			if t.due = at; !strings.ContainsAny(cell, ":：时点") { // a day lasts to its end
 				t.due += (24*time.Hour - time.Minute).Milliseconds()
@@ -154,6 +183,9 @@ func ticketOf(header []string, m sheet.Mapping, ignored []bool, row sheet.Row, r
 		default:
 			t.text[key] = door.Plain(records.Text(value), mostChars)
 		}
+	}
+	if column := slices.Index(m, "number"); column >= 0 {
+		t.runningNumber = strings.TrimSpace(header[column]) == "编号" && shortNumber.MatchString(t.text["number"])
 	}
 	for _, e := range read.Errors {
 		if e.Column > 0 && (m[e.Column-1] == "number" || m[e.Column-1] == "content") {
@@ -198,7 +230,10 @@ func cellOf(value any) string {
 	if value == nil {
 		return ""
 	}
-	text := door.Plain(fmt.Sprint(value), mostChars)
+	text := door.Plain(fmt.Sprint(value), mostChars+1)
+	if len([]rune(text)) > mostChars {
+		return door.Plain(text, mostChars-30) + "\n（原文过长，以下省略，请到来源系统查看）"
+	}
 	if at, err := time.Parse(time.RFC3339, text); err == nil {
 		return at.In(records.Local).Format(time.DateTime)
 	}

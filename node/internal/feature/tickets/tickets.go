@@ -33,6 +33,7 @@ type Tickets struct {
 
 const (
 	mostBytes     = 32 << 20
+	mostJSON      = 8 << 20
 	bucketBatches = "door_batches"
 	batchesKept   = 90 * 24 * time.Hour
 	batchesShown  = 20
@@ -50,7 +51,7 @@ func New(below *door.Door) *Tickets {
 	byDesk.Right, byDesk.Repeat = route.Desk, route.Harmless
 	b.Routes = append(
 		b.Routes,
-		door.Route(below, door.Tickets, route.Route{Method: route.Post, Path: "/door/tickets", ID: "bringTickets",
+		door.Route(below, door.Tickets, route.Route{Method: route.Post, Path: "/door/tickets", ID: "bringTickets", Limit: mostJSON,
 			Summary: "Bring tickets in the system's own columns; the same again adds what is new, or nothing"}, b.post),
 		door.Route(below, door.Tickets, byKey, b.upload),
 		route.New(byDesk, door.About(below, b.upload)),

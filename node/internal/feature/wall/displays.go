@@ -94,6 +94,7 @@ type display struct {
 	Tried    int64        `json:"tried,omitempty"`
 	Address  string       `json:"address,omitempty"` // from which it may call; "" is anywhere
 	Room     bool         `json:"room,omitempty"`
+	Browser  string       `json:"browser,omitempty"` // hash of the cookie of its browser, see binding.go
 }
 
 // mute is somebody's word that a display keeps quiet for a while.
@@ -104,6 +105,9 @@ type mute struct {
 }
 
 func (d *display) set(in api.DisplayInput) {
+	if in.Room && !d.Room {
+		d.Browser = unbound
+	}
 	d.Address, d.Room = strings.TrimSpace(in.Address), in.Room
 	d.Name, d.Layout, d.Geometry = strings.TrimSpace(in.Name), cmp.Or(in.Layout, d.Layout, screen.Normal), in.Geometry
 }

@@ -21,3 +21,10 @@ func TestStoredSample(t *testing.T) {
 		t.Errorf("%s, %v", again, err)
 	}
 }
+
+func TestStoredSampleWithBoundDisplay(t *testing.T) {
+	var d display
+	if err := json.Unmarshal([]byte(`{"id":"d1","name":"指挥室","room":true,"browser":"first"}`), &d); err != nil || d.Browser != unbound {
+		t.Errorf("%+v, %v", d, err)
+	}
+}

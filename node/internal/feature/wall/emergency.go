@@ -137,7 +137,7 @@ func (v *wallView) incidentOf(def *domain.Definition, r *domain.Record, response
 	out := &api.WallIncident{WallEvent: v.wallEvent(def, r), HolderName: v.Policy.Name(r.Holder), Steps: []api.WallIncidentStep{},
 		Units: []api.WallTask{}, People: []api.PeopleCount{}}
 	for _, e := range slices.Backward(r.Steps) {
-		if step, ok := def.Step(e.Step); ok && len(out.Steps) < WallRows {
+		if step, ok := def.Step(e.Step); ok && len(out.Steps) < WallRows && records.MarkOf(e) == "" {
 			out.Steps = append(
 				out.Steps,
 				api.WallIncidentStep{At: e.At, Title: step.Title.In(v.Lang), Office: v.Policy.Name(e.Actor.Organisation)},

@@ -16,7 +16,8 @@ import (
 )
 
 // The command room's own wall shows what everybody there knows or has to: who is on duty, and
-// what an emergency is. Nothing of a restricted matter, and no number of a citizen.
+// what an emergency is. Nothing of a restricted matter, and no number of a citizen. Title, address
+// and picture need the desk's word, see scene.go.
 
 const pictureEdge = 900 // px
 
@@ -24,7 +25,7 @@ const pictureEdge = 900 // px
 // browser is while somebody of the desk is at it.
 func (b *Wall) inRoom(c *route.Call, layout string) bool {
 	if d, ok := b.displayOf(c.Display()); ok {
-		return d.Room && d.Layout != screen.Visitor
+		return d.Room && d.Layout != screen.Visitor && b.inOwnBrowser(c, d)
 	}
 	return layout != screen.Visitor && !c.Caller.Away && b.Policy.Load().Runs(c.Caller, b.Organisation())
 }
@@ -61,6 +62,9 @@ func (v *wallView) crew(s *api.Shift) (out []api.WallPerson) {
 
 // addScene says what it is and where, with the first picture of it or of what it began from.
 func (v *wallView) addScene(out *api.WallIncident, r *domain.Record) (err error) {
+	if shown, err := v.Box.sceneShown(r); err != nil || !shown {
+		return err
+	}
 	if out.Title, err = v.words(r, domain.FieldTitle); err != nil || out.Title == "" {
 		return err
 	}
@@ -86,6 +90,9 @@ func (v *viewer) pictureOf(id envelope.RecordID) (*domain.Record, domain.File, e
 		return nil, domain.File{}, err
 	}
 	def, shown, err := v.shownOnWall(r)
+	if err == nil && shown {
+		shown, err = v.Box.sceneShown(r)
+	}
 	at := slices.IndexFunc(r.Files, func(f domain.File) bool { return f.Media == "image/jpeg" && f.Document == "" && v.Box.HasFile(f) })
 	if err != nil || !shown || !records.Runs(def, r) || r.Custodian != v.Box.Organisation() || at < 0 {
 		return nil, domain.File{}, cmp.Or(err, errs.ErrNotFound)

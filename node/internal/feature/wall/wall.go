@@ -2,10 +2,16 @@
 package wall
 
 import (
+	"context"
 	"sync"
 	"sync/atomic"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
@@ -32,5 +38,10 @@ func (b *Wall) prepare() {
 	b.outlooks.asked = make(chan struct{}, 1)
 	b.Added.Loops = append(b.Added.Loops, ledger.Loop{Every: outlookEvery, Wake: b.outlooks.asked, Run: b.renewOutlooks})
 	b.Added.Health = append(b.Added.Health, b.WallCheck)
+	b.Annotate = append(b.Annotate, b.annotateScene)
+	b.Abilities = append(b.Abilities, matter.Ability{Copies: []matter.Copy{{Name: "wall"}},
+		Steps: map[string]func(context.Context, policy.Caller, envelope.RecordID) (*domain.Record, error){
+			records.MarkOnWall: b.marking(records.MarkOnWall, "标题、地点和照片上墙"), records.MarkOffWall: b.marking(records.MarkOffWall, "标题、地点和照片撤下大屏"),
+		}})
 	b.Routes = append(b.Routes, b.routes()...)
 }

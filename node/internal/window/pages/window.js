@@ -2,12 +2,15 @@
 // place, and keeps what was typed while a page is loaded again.
 (function () {
   'use strict'
-  var longest = 1920
+  var pixels = 1920 * 1440 // by area, so that a long screenshot stays readable
+  var longest = 16000 // what a canvas takes
 
   function shrink(file) {
     if (!/^image\/(jpeg|png|webp)$/.test(file.type) || file.size < 400000 || !window.createImageBitmap) return Promise.resolve(file)
     return createImageBitmap(file).then(function (image) {
-      var scale = Math.min(1, longest / Math.max(image.width, image.height))
+      var scale = Math.min(1, Math.sqrt(pixels / (image.width * image.height)))
+      scale = Math.max(scale, Math.min(1, 720 / Math.min(image.width, image.height)))
+      scale = Math.min(scale, longest / Math.max(image.width, image.height))
       var canvas = document.createElement('canvas')
       canvas.width = Math.round(image.width * scale)
       canvas.height = Math.round(image.height * scale)
@@ -20,15 +23,39 @@
     }).catch(function () { return file })
   }
 
+  // Each choice adds to the pictures before it, and a list shows what will be sent.
   document.querySelectorAll('input[type=file]').forEach(function (input) {
+    try { new DataTransfer() } catch (e) { return } // an old browser sends its last choice as it is
+    var form = input.form
+    var chosen = []
+    var list = document.createElement('ul')
+    list.className = 'chosen'
+    input.parentNode.after(list)
+
+    function show() {
+      var all = new DataTransfer()
+      list.textContent = ''
+      chosen.forEach(function (file) {
+        all.items.add(file)
+        var item = list.appendChild(document.createElement('li'))
+        item.appendChild(document.createElement('span')).textContent = file.name
+        var remove = item.appendChild(document.createElement('button'))
+        remove.type = 'button'
+        remove.textContent = input.dataset.remove
+        remove.addEventListener('click', function () {
+          chosen.splice(chosen.indexOf(file), 1)
+          show()
+        })
+      })
+      input.files = all.files
+    }
+
     input.addEventListener('change', function () {
-      var form = input.form
-      form.shrinking = Promise.all(Array.prototype.map.call(input.files, shrink)).then(function (files) {
-        if (!window.DataTransfer) return
-        var all = new DataTransfer()
-        files.forEach(function (file) { all.items.add(file) })
-        input.files = all.files
-      }).catch(function () {}) // the pictures go as they are
+      var fresh = Array.prototype.filter.call(input.files, function (file) { return chosen.indexOf(file) < 0 })
+      form.shrinking = Promise.resolve(form.shrinking).then(function () { return Promise.all(fresh.map(shrink)) }).then(function (files) {
+        chosen = chosen.concat(files)
+        show()
+      })
     })
   })
 
@@ -45,6 +72,7 @@
   })
   window.addEventListener('pageshow', function () { // also when somebody comes back
     document.querySelectorAll('form').forEach(function (form) { form.sending = false })
+    document.querySelectorAll('[aria-busy]').forEach(function (button) { button.removeAttribute('aria-busy') })
   })
 
   var kept = document.querySelector('form[data-keep]')

@@ -1,0 +1,98 @@
+package citizens
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/wire"
+)
+
+// This file takes a restricted or erased matter off the portal, and says what is still there.
+
+// forget has the window delete the receipts of erased matters. One of an earlier release cannot,
+// and the matter's page goes on saying so.
+func (l *line) forget(ctx context.Context, client *wire.Client, erased []envelope.RecordID) error {
+	if len(erased) == 0 {
+		return nil
+	}
+	ids := make([]string, len(erased))
+	for i, id := range erased {
+		ids[i] = id.String()
+	}
+	if err := client.Forget(ctx, ids); errors.Is(err, wire.ErrNotOffered) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.forgotten == nil {
+		l.forgotten = map[envelope.RecordID]bool{}
+	}
+	for _, id := range erased {
+		l.forgotten[id] = true
+	}
+	return nil
+}
+
+// receiptStands says that the portal has not confirmed the deletion of an erased matter's receipt.
+func (b *Citizens) receiptStands(r *domain.Record) ([]domain.Text, error) {
+	if !r.Erased || !isFollowed(r) || time.Since(time.UnixMilli(r.ChangedAt)) > keptFor {
+		return nil, nil
+	}
+	at, paired, err := b.pairingOf(r.Custodian)
+	if err != nil || !paired {
+		return nil, err
+	}
+	if at.address == byStick {
+		return []domain.Text{{ZH: "群众窗口上的进度页，要等清除之后的答复用 U 盘带去才删除",
+			EN: "Its page at the portal is deleted when answers taken after the erasure get there on a stick."}}, nil
+	}
+	b.mu.Lock()
+	l := b.lines[r.Custodian]
+	b.mu.Unlock()
+	if l != nil {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		if l.forgotten[r.ID] {
+			return nil, nil
+		}
+	}
+	return []domain.Text{{ZH: "群众窗口还没有确认删除进度页；连上后自动删除，旧版本的窗口要先升级",
+		EN: "The portal has not confirmed that its page is deleted. That happens once it is reached; " +
+			"an older portal needs an upgrade first."}}, nil
+}
+
+// wasPublic says that a notice about a matter was public before the matter was restricted or erased.
+func (b *Citizens) wasPublic(r *domain.Record) (out []domain.Text, err error) {
+	err = matter.EachMadeFrom(b.Matters, r.ID, func(notice *domain.Record) error {
+		if notice.Definition.ID == kindNotice && slices.ContainsFunc(notice.Steps, func(e domain.Entry) bool { return e.Step == stepPublish }) {
+			out = append(out, domain.Text{ZH: "公告 " + notice.Number + " 曾向群众公开，现已停止；别人看到或转发的收不回",
+				EN: "Notice " + notice.Number + " was public and is withdrawn now. What people read or passed on cannot be called back."})
+		}
+		return nil
+	})
+	return out, err
+}
+
+// subjectOf returns the matter that a notice is about, or nil, and whether that is restricted or erased.
+func (b *Citizens) subjectOf(notice *domain.Record) (about *domain.Record, withheld bool, err error) {
+	id, relation := records.Origin(notice)
+	if relation != records.RelationPublic && relation != records.RelationWarning {
+		return nil, false, nil
+	}
+	if about, err = b.Record(id); errors.Is(err, errs.ErrNotFound) {
+		return nil, false, nil
+	} else if err != nil {
+		return nil, false, err
+	}
+	def, known := b.Policy.Load().Definition(about.Definition)
+	return about, !known || about.Erased || domain.Restricted(def, about), nil
+}

@@ -1,0 +1,132 @@
+package outbox
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+)
+
+// This file tells people what has left the box and what has not.
+
+// waitsQuietly is how long an answer may wait for a system that the box posts to or that fetches.
+const waitsQuietly = 10 * time.Minute
+
+func answers(s *door.System) bool { return s.Sends == door.SendsAnswers }
+
+// annotate says on a finished ticket that its answer has not left. The source's deadline is not met until it has.
+func (b *Outbox) annotate(v *view.Viewer, f lookup.Found, out *api.Record) error {
+	r := f.Record
+	if !records.FromOutside(r) || !v.Policy.Runs(v.Caller, r.Reporter) {
+		return nil
+	}
+	systems, err := b.Working(answers)
+	for _, s := range systems {
+		why, failed := b.whyUnsent(s, r.ID)
+		if err = errors.Join(err, failed); why.ZH == "" {
+			continue
+		}
+		text := v.Say("给“"+s.Name+"”的答复", "The answer to “"+s.Name+"” ") + why.In(v.Lang)
+		if due := r.Int("external_due"); due > 0 {
+			text += v.Say("对方期限 ", " Its deadline is ") + records.ClockTime(due)
+		}
+		out.Notes = append(out.Notes, api.RecordNote{ID: "answer_waits", Text: text, Urgent: true})
+		out.Clocks = slices.DeleteFunc(out.Clocks, func(c api.Clock) bool { return c.ID == "outer" })
+	}
+	return err
+}
+
+// whyUnsent returns the end of a sentence on why a system lacks a matter's answer, or no text.
+func (b *Outbox) whyUnsent(s *door.System, id envelope.RecordID) (why domain.Text, err error) {
+	it, err := b.itemOf(s, id)
+	if it == nil || err != nil {
+		return why, err
+	}
+	var sent, turnedDown row
+	_, err = b.Kept(bucket, keyOf(s, settled, id[:]...), &sent)
+	_, failed := b.Kept(bucket, keyOf(s, refused, id[:]...), &turnedDown)
+	switch {
+	case sent.Digest == it.digest && sent.GivenUp:
+		why = domain.Text{ZH: "被对方拒收，已放弃送出。", EN: "was refused, and sending it was given up."}
+	case sent.Digest == it.digest:
+	case turnedDown.Digest == it.digest:
+		why = domain.Text{ZH: "被对方拒收，请到“外部系统”处理。", EN: "was refused. See Other systems."}
+	case !s.Approved:
+		why = domain.Text{ZH: "还没有送出：领导还没有同意向它送出数据。", EN: "has not left: no leader has agreed to that yet."}
+	default:
+		why = domain.Text{ZH: "还没有送出，请到“外部系统”查看。", EN: "has not left. See Other systems."}
+	}
+	return why, errors.Join(err, failed)
+}
+
+// ringWaiting rings once for each system whose answers wait for a person, and ends the alarm when none does.
+func (b *Outbox) ringWaiting(ctx context.Context, tenant string, now int64) error {
+	systems, err := b.Working(func(s *door.System) bool { return answers(s) && s.Approved && s.Tenant == tenant })
+	for _, s := range systems {
+		err = errors.Join(err, b.ringFor(ctx, s, now))
+	}
+	return err
+}
+
+func (b *Outbox) ringFor(ctx context.Context, s *door.System, now int64) error {
+	stuck, err := b.stuck(s, now)
+	var alarmID envelope.RecordID
+	rings, failed := b.Kept(bucket, keyOf(s, ringing), &alarmID)
+	if err = errors.Join(err, failed); err != nil || stuck == rings {
+		return err
+	}
+	if stuck {
+		alarm := matter.Alarm{Reason: "answer_waits", Level: 3, Record: s.ID, Round: now, For: s.Tenant}
+		if err := b.Raise(ctx, alarm); err != nil {
+			return err
+		}
+		return b.Keep(bucket, keyOf(s, ringing), alarm.ID(), time.Time{})
+	}
+	alarm, err := b.Find(alarmID)
+	if alarm != nil && alarm.State != "cleared" {
+		_, err = b.Step(ctx, b.BoxCallerFor(s.Tenant), alarmID, "clear", "", matter.Input{Inputs: map[string]any{"reason": "handled"}})
+	}
+	if err != nil {
+		return err
+	}
+	return b.Local.Delete(bucket, keyOf(s, ringing))
+}
+
+// stuck reports whether an answer was refused, has waited long, or can only be handed in by a person.
+func (b *Outbox) stuck(s *door.System, now int64) (bool, error) {
+	turnedDown, err := b.rows(s, refused, 1)
+	waits, failed := b.rows(s, waiting, mostFetched)
+	if err = errors.Join(err, failed); err != nil || len(turnedDown) > 0 || len(waits) == 0 {
+		return len(turnedDown) > 0, err
+	}
+	used, err := b.Uses(s)
+	byHand := s.Address == "" && s.Folder == "" && !slices.ContainsFunc(used, func(u door.SystemUse) bool { return u.Use == door.Outbox })
+	return byHand || slices.ContainsFunc(waits, func(r row) bool { return now-r.At > waitsQuietly.Milliseconds() }), err
+}
+
+// sentTo names the systems that got a matter's texts, which nothing calls back.
+func (b *Outbox) sentTo(r *domain.Record) (out []domain.Text, err error) {
+	systems, err := b.Systems()
+	for _, s := range systems {
+		var sent row
+		there, failed := b.Kept(bucket, keyOf(s, settled, r.ID[:]...), &sent)
+		if err = errors.Join(err, failed); !there || sent.GivenUp || withoutTexts(sent.Digest) || s.Sends == door.SendsChanges {
+			continue
+		}
+		if !answers(s) || r.Erased { // the source knows its own ticket
+			out = append(out, health.Say("此件已于 %s 送到“%s”，本机收不回，请联系对方处理。",
+				"This matter went out on %s to “%s”. The box cannot call it back; ask there.", records.ClockTime(sent.At), s.Name))
+		}
+	}
+	return out, err
+}

@@ -1,0 +1,91 @@
+package responses
+
+import (
+	"errors"
+	"maps"
+	"strings"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+)
+
+// takeUpEvent drafts what follows when a response is linked to the event that it began with: the
+// event is accepted and linked back, and the response gets the facts that nobody typed again.
+func (b *Responses) takeUpEvent(c policy.Caller, d *matter.Draft, response *domain.Record) ([]*matter.Draft, error) {
+	if response == nil || !domain.IsResponse(d.Def) || d.Step.Effect != domain.LinkTo || d.Values.Open[domain.InRelation] != "follows" {
+		return nil, nil
+	}
+	id, err := envelope.ParseRecordID(records.Text(d.Values.Open[domain.InRecord]))
+	if err != nil {
+		return nil, nil // the link itself is refused
+	}
+	p := b.Policy.Load()
+	event, def, err := b.Visible(p, c.Subject, id)
+	if errors.Is(err, errs.ErrNotFound) || err == nil && (def.ID != records.KindEvent || !records.IsOpen(def, event)) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	drafts, err := b.carryFacts(c, d.Def, response, def, event)
+	for _, name := range []string{"link", "accept"} {
+		step, known := def.Step(name)
+		if err != nil || !known || !b.viewer(c).Offers(def, step, event) || !b.viewer(c).Possible(def, step, event) {
+			continue
+		}
+		var next *matter.Draft
+		if next, err = b.DraftStep(c, id, name, "", matter.Input{}); err != nil {
+			break
+		}
+		if drafts = append(drafts, next); name == "link" {
+			next.Open = records.ResponseLink(response.ID)
+		}
+	}
+	return drafts, err
+}
+
+// carryFacts drafts the values of an event that its response lacks. Every unit reads a response,
+// so it gets no text of a restricted event.
+func (b *Responses) carryFacts(
+	c policy.Caller, responseDef *domain.Definition, response *domain.Record, def *domain.Definition, event *domain.Record,
+) ([]*matter.Draft, error) {
+	v := b.viewer(c)
+	if domain.Restricted(def, event) || !b.Sits(response.Custodian) || domain.SightOf(v.Policy, c.Subject, def, event) < domain.SightTeam {
+		return nil, nil
+	}
+	fields, err := b.PlainValues(event, "content", "place", domain.FieldVillage, "occurred_at")
+	if err != nil {
+		return nil, err
+	}
+	if text := records.Text(fields["content"]); text != "" && records.FromOutside(event) {
+		text, err = lookup.ReplacePeople(b.Lookup, def, event, text, "反映人", func(path string) bool {
+			return lookup.IdentifiesReporter(def, event, path)
+		})
+		if fields["content"] = domain.MaskText(text); err != nil {
+			return nil, err
+		}
+	}
+	if fields["occurred_at"] == nil {
+		fields["occurred_at"] = event.CreatedAt
+	}
+	v.Lang = "zh" // it is read out to the county
+	fields["source"] = strings.TrimSpace(v.FieldLabel(def, "source", event.Text("source")) + " " + event.Number)
+	maps.DeleteFunc(fields, func(path string, value any) bool {
+		_, known := responseDef.FieldAt(path)
+		return !known || response.Has(path) || value == ""
+	})
+	if len(fields) == 0 {
+		return nil, nil
+	}
+	d, err := b.DraftStep(b.BoxCallerFor(response.Custodian), response.ID, records.StepRestate, "", matter.Input{Fields: fields})
+	if err != nil {
+		return nil, err
+	}
+	d.Open = map[string]any{domain.InRelation: records.MarkFactsCarried}
+	return []*matter.Draft{d}, nil
+}

@@ -1,0 +1,170 @@
+package tickets
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/intake"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/seal"
+)
+
+// This file handles a ticket whose number the box knows already.
+
+// known is everything that a source said of a matter, also what people have corrected since.
+type known struct{ words, phones, names string }
+
+func (b *Tickets) knownOf(r *domain.Record) (k known, err error) {
+	viewer := b.Viewer(b.BoxCaller())
+	read := func(into *string, f envelope.SealedField) {
+		text, failed := viewer.OpenOrErased(r, f)
+		*into, err = *into+text+"\n", errors.Join(err, failed)
+	}
+	values := slices.Clone(r.Sealed)
+	for _, e := range records.AllEntries(r) {
+		values = append(values, e.WasSealed...)
+		for _, f := range e.Sealed {
+			switch {
+			case f.Path != domain.InNote || e.Step != door.StepSignal:
+			case records.MarkOf(e) == records.MarkReporter:
+				read(&k.phones, f)
+			default:
+				read(&k.words, f)
+			}
+		}
+	}
+	for _, f := range values {
+		switch {
+		case f.Part != seal.Full:
+		case f.Path == "content" || f.Path == domain.FieldTitle:
+			read(&k.words, f)
+		case strings.HasSuffix(f.Path, "phone"):
+			read(&k.phones, f)
+		case strings.HasSuffix(f.Path, "name"):
+			read(&k.names, f)
+		}
+	}
+	return k, err
+}
+
+var digitRuns = regexp.MustCompile(`\d{7,}`)
+
+// phonesIn returns the telephone numbers of a text by their last digits, without any prefix.
+func phonesIn(text string) (phones []string) {
+	for line := range strings.Lines(text) {
+		for _, run := range digitRuns.FindAllString(domain.NormalNumber(line), -1) {
+			phones = append(phones, run[len(run)-7:])
+		}
+	}
+	return phones
+}
+
+func (k known) hasPhoneOf(t *ticket) bool {
+	return slices.ContainsFunc(phonesIn(t.text["phone"]), func(phone string) bool { return slices.Contains(phonesIn(k.phones), phone) })
+}
+
+// anotherCaller returns what tells a ticket from the matter that has its number, or "" for a follow-up.
+func (k known) anotherCaller(t *ticket) string {
+	phones, name := phonesIn(t.text["phone"]), t.text["name"]
+	switch {
+	case strings.Contains(k.words, pieces(t.text["content"])[0]), k.hasPhoneOf(t):
+		return ""
+	case len(phones) > 0 && len(phonesIn(k.phones)) > 0:
+		return phones[0]
+	case name != "" && strings.Trim(k.names, "匿名\n") != "" && !strings.Contains(k.names, name):
+		return name
+	case t.runningNumber:
+		return t.text["content"]
+	}
+	return ""
+}
+
+// matterOf returns the id of a ticket's matter and the inputs with which it would be made. Another
+// caller under a known number gets a matter of their own, linked to the first.
+func (b *Tickets) matterOf(s *door.System, t *ticket) (envelope.RecordID, map[string]any, error) {
+	id := s.TicketID(t.text["number"])
+	first, err := b.Find(id)
+	if first == nil || first.Erased {
+		return id, map[string]any{}, err
+	}
+	k, err := b.knownOf(first)
+	caller := k.anotherCaller(t)
+	if caller == "" || err != nil {
+		return id, map[string]any{}, err
+	}
+	link := map[string]any{domain.InRecord: id.String(), domain.InRelation: records.RelationSameNumber}
+	return door.ID("ticket caller", id.String(), caller), link, nil
+}
+
+// additionOf returns what a matter has never had, so that yesterday's file neither says a thing
+// twice nor brings an old deadline back. Other columns count the first time alone: exports number
+// and date their rows anew.
+func (b *Tickets) additionOf(r *domain.Record, t *ticket) (a intake.Addition, newTerms bool, err error) {
+	k, err := b.knownOf(r)
+	if err != nil {
+		return a, false, err
+	}
+	def, _ := b.Policy.Load().Definition(r.Definition)
+	a = intake.Addition{Step: intake.StepSignal, Urgency: t.urgency(),
+		Confidential: t.confidential() && !intake.WasLifted(r) && !domain.Accuses(def, r)}
+	said := append(pieces(t.text["content"]), t.terms())
+	if a.Confidential {
+		said = append(said, "来源系统要求保密")
+	}
+	held, err := intake.Of(b.Matters).Holds(r, intake.Addition{Texts: []string{t.text["title"]}})
+	if held {
+		said = append(said, t.text["title"])
+	}
+	a.Texts = slices.DeleteFunc(said, func(text string) bool { return strings.Contains(k.words, text) })
+	if len(phonesIn(t.text["phone"])) > 0 && !k.hasPhoneOf(t) {
+		a.Private = []string{strings.TrimSpace("联系电话：" + t.text["phone"] + " " + t.text["name"])}
+	}
+	a.Key = door.ID(slices.Concat([]string{"ticket addition", r.ID.String()}, a.Texts, a.Private)...).String()
+	return a, !strings.Contains(k.words, t.terms()), err
+}
+
+func (b *Tickets) add(ctx context.Context, s *door.System, r *domain.Record, t *ticket) (added bool, err error) {
+	a, newTerms, err := b.additionOf(r, t)
+	if err != nil || len(a.Texts)+len(a.Private) == 0 {
+		return false, err
+	}
+	if apart, err := b.Find(intake.AdditionID(a.Key)); apart != nil || err != nil {
+		return false, err
+	}
+	in := intake.Of(b.Matters)
+	held, err := in.Holds(r, a)
+	if err == nil && newTerms {
+		err = b.changeTerms(ctx, s, r, t, held)
+	}
+	if err == nil {
+		_, err = in.Add(ctx, b.BoxCallerFor(s.Tenant), r, a)
+	}
+	return err == nil, err
+}
+
+// changeTerms gives a new deadline to the ticket's own matter, and a higher urgency to the one that
+// people work on. An addition that is held carries its urgency itself.
+func (b *Tickets) changeTerms(ctx context.Context, s *door.System, r *domain.Record, t *ticket, held bool) error {
+	lead, err := b.Leading(r)
+	if err != nil {
+		return err
+	}
+	box, due := b.BoxCallerFor(s.Tenant), cmp.Or(lead.Int("external_due"), t.due)
+	if t.due != 0 && lead.Custodian == s.Tenant && !b.Done(lead) && (lead.ID == r.ID || t.due <= due) {
+		if lead, err = b.Step(ctx, box, lead.ID, door.StepChanged, "", matter.Input{Fields: map[string]any{"external_due": t.due}}); err != nil {
+			return err
+		}
+	}
+	if held || !records.Graver(t.urgency(), lead.Text("urgency")) {
+		return nil
+	}
+	return intake.Of(b.Matters).Escalate(ctx, box, lead, intake.Escalation{Urgency: t.urgency(), Note: "来源系统改为" + t.text["urgency"]})
+}

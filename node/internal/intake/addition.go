@@ -1,0 +1,250 @@
+package intake
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/files"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+)
+
+// Addition is something that a reporter or a source adds to a matter later.
+type Addition struct {
+	Key          string   // the same whenever the same addition comes again
+	Step         string   // StepToldMore or StepSignal
+	Texts        []string // each becomes a note
+	Private      []string // the same, where it identifies the reporter
+	Urgency      string   // if the source gave one
+	Confidential bool
+}
+
+func (a Addition) text() string { return cleanText(strings.Join(a.Texts, "\n")) }
+
+// AdditionID is the matter that an addition becomes if it is kept apart from its own.
+func AdditionID(key string) envelope.RecordID {
+	sum := sha256.Sum256([]byte("fengqiao/addition/1\x00" + key))
+	return envelope.RecordID(sum[:16])
+}
+
+// Add writes an addition to its matter and rings there. An addition that the matter's readers
+// may not see becomes a held matter of its own, which hides it from every page, paper and
+// release at once. Add returns the record that has it, which also takes its pictures.
+func (in Intake) Add(ctx context.Context, box policy.Caller, r *domain.Record, a Addition) (*domain.Record, error) {
+	if apart, err := in.matters.Record(AdditionID(a.Key)); !errors.Is(err, errs.ErrNotFound) {
+		return apart, err
+	}
+	lead, err := in.leading(r)
+	if err != nil {
+		return nil, err
+	}
+	if r.Merged() && in.restricted(r) && !in.restricted(lead) {
+		a.Confidential = true
+	}
+	for _, to := range []*domain.Record{r, lead} {
+		held, err := in.Holds(to, a)
+		if err != nil {
+			return nil, err
+		}
+		if held {
+			return in.keepApart(ctx, box, r.ID, r, a)
+		}
+	}
+	return in.write(ctx, box, r, a)
+}
+
+func (in Intake) restricted(r *domain.Record) bool {
+	def, known := in.matters.Policy.Load().Definition(r.Definition)
+	return known && domain.Restricted(def, r)
+}
+
+// AddToUnknown enters an addition whose matter this box does not have, so that the desk reads it.
+func (in Intake) AddToUnknown(ctx context.Context, box policy.Caller, id envelope.RecordID, a Addition) (*domain.Record, error) {
+	if apart, err := in.matters.Record(AdditionID(a.Key)); !errors.Is(err, errs.ErrNotFound) {
+		return apart, err
+	}
+	return in.keepApart(ctx, box, id, &domain.Record{}, a)
+}
+
+// Holds reports whether an addition has to be kept from the readers of a matter.
+func (in Intake) Holds(r *domain.Record, a Addition) (bool, error) {
+	def, known := in.matters.Policy.Load().Definition(r.Definition)
+	if !known {
+		return false, errs.ErrUnknownKind
+	}
+	if domain.Accuses(def, r) { // its readers were chosen one by one
+		return slices.ContainsFunc(domain.Named(def, r), matter.Mentions(in.matters, r.Custodian, a.text())), nil
+	}
+	reason, err := in.reasonToHold(r.Custodian, a.text(), a.Confidential)
+	return reason == matter.Informed || reason != "" && !domain.Restricted(def, r), err
+}
+
+// write adds the texts to a matter and, if that was merged, to the one that people work on.
+func (in Intake) write(ctx context.Context, box policy.Caller, r *domain.Record, a Addition) (*domain.Record, error) {
+	m := in.matters
+	lead, err := in.leading(r)
+	if err != nil {
+		return nil, err
+	}
+	var parts []string
+	for _, text := range a.Texts {
+		parts = append(parts, chunks(text, longestPart)...)
+	}
+	note := func(id envelope.RecordID, step, key, text string, open map[string]any) {
+		if box.Key = key; err == nil {
+			_, err = m.StepWith(ctx, box, id, step, "", matter.Input{Note: text}, open)
+		}
+	}
+	for i, text := range a.Private {
+		private := map[string]any{domain.InRelation: records.MarkReporter}
+		note(r.ID, StepSignal, fmt.Sprintf("%s/private %d", a.Key, i), chunks(text, longestPart)[0], private)
+	}
+	for i, text := range parts {
+		key := a.Key + strings.TrimSuffix(fmt.Sprint("/", i), "/0")
+		if lead.ID != r.ID { // as a signal, since the leading matter's reporter reads only their own additions
+			note(lead.ID, StepSignal, key+"/merged", "归并件 "+r.Number+" 的补充："+text, nil)
+		}
+		note(r.ID, a.Step, key, text, nil)
+	}
+	if err != nil || len(parts) == 0 {
+		return lead, err
+	}
+	return lead, in.ringAdded(ctx, lead.ID, a.Step)
+}
+
+// longestPart leaves room in a note for the words that stand before it.
+const longestPart = matter.MaxNote - 100
+
+// ringAdded tells the desk that has a matter of the last addition, if that desk is at this box.
+func (in Intake) ringAdded(ctx context.Context, id envelope.RecordID, step string) error {
+	m := in.matters
+	r, err := m.Record(id)
+	if err != nil {
+		return err
+	}
+	reason := map[string]string{StepToldMore: "added", StepSignal: "outer_added"}[step]
+	for _, e := range slices.Backward(r.Appended) {
+		if (e.Step == StepToldMore || e.Step == StepSignal) && e.Op.Origin == m.ID.Origin() {
+			return m.Raise(ctx, matter.Alarm{Reason: reason, Level: 3, Record: id, Round: ledger.OpRound(e.Op), Target: r.Holder, For: r.Custodian})
+		}
+	}
+	return nil
+}
+
+func (in Intake) keepApart(
+	ctx context.Context, box policy.Caller, id envelope.RecordID, r *domain.Record, a Addition,
+) (*domain.Record, error) {
+	fields, err := in.matters.PlainValues(r, "reporter_name", "reporter_phone", domain.FieldVillage, "source")
+	if err != nil {
+		return nil, err
+	}
+	title := "补充（原件不在本机）"
+	if r.Number != "" {
+		title = "对 " + r.Number + " 的补充"
+	}
+	maps.Copy(fields, map[string]any{domain.FieldTitle: title, fieldContent: a.text(), "type": "01", "line": "appeal", "scale": "01",
+		"urgency": cmp.Or(a.Urgency, "online"), "followed": a.Step == StepToldMore})
+	report := Report{ID: AdditionID(a.Key), Kind: records.KindEvent, Step: records.StepTakeIn, Fields: fields, Private: a.Private,
+		Confidential: a.Confidential, Open: map[string]any{domain.InRecord: id.String(), domain.InRelation: records.RelationAddition}}
+	if report.about, err = in.accusedIn(r); err != nil {
+		return nil, err
+	}
+	report.Confidential = report.Confidential || report.about != ""
+	box.Key = ""
+	return in.TakeIn(ctx, box, report)
+}
+
+// accusedIn returns a text that names everybody whom a matter accuses or may accuse, or "".
+func (in Intake) accusedIn(r *domain.Record) (string, error) {
+	p := in.matters.Policy.Load()
+	def, known := p.Definition(r.Definition)
+	if !known || !domain.Accuses(def, r) {
+		return "", nil
+	}
+	text, err := in.textOf(def, r)
+	accused, failed := in.matters.AccusedOf(r)
+	for _, id := range accused {
+		text += "\n" + in.matters.TargetName(p, id)
+	}
+	return text, errors.Join(err, failed)
+}
+
+// addedTo returns the matter that a record is an addition to, or nil.
+func (in Intake) addedTo(r *domain.Record) (*domain.Record, error) {
+	id, relation := records.Origin(r)
+	if relation != records.RelationAddition {
+		return nil, nil
+	}
+	origin, err := in.matters.Record(id)
+	if errors.Is(err, errs.ErrNotFound) {
+		return nil, nil
+	}
+	return origin, err
+}
+
+func (in Intake) accusedInOrigin(r *domain.Record) (string, error) {
+	origin, err := in.addedTo(r)
+	if origin == nil {
+		return "", err
+	}
+	return in.accusedIn(origin)
+}
+
+// PassedOn reports whether a record is an addition that the desk passed on to its matter.
+func PassedOn(r *domain.Record) bool {
+	_, relation := records.Origin(r)
+	return relation == records.RelationAddition && hasMark(r.Steps, records.MarkHoldLifted) && r.Text(records.FieldRestricted) == ""
+}
+
+// addedText returns the content of a held addition with the notes that continue it.
+func (in Intake) addedText(held *domain.Record) (string, error) {
+	values, err := in.matters.PlainValues(held, fieldContent)
+	notes, failed := in.notesOf(held, false)
+	return strings.Join(append([]string{records.Text(values[fieldContent])}, notes...), ""), errors.Join(err, failed)
+}
+
+// passOn copies the text and files of a held addition to its matter. Repeating it adds nothing.
+func (in Intake) passOn(ctx context.Context, held, origin *domain.Record) error {
+	m := in.matters
+	def, _ := m.Policy.Load().Definition(held.Definition)
+	text, err := in.addedText(held)
+	if err != nil {
+		return err
+	}
+	box, key := m.BoxCallerFor(held.Custodian), "lifted/"+held.ID.String()
+	a := Addition{Key: key, Step: StepSignal, Texts: []string{text}}
+	if held.Open["followed"] == true && origin.Definition.ID == records.KindEvent {
+		a.Step = StepToldMore
+	}
+	to, err := in.write(ctx, box, origin, a)
+	if err != nil {
+		return err
+	}
+	for i, f := range held.Files {
+		body, err := m.OpenBlob(m.Policy.Load(), held, f)
+		if err != nil {
+			return err
+		}
+		box.Key = fmt.Sprintf("%s/file %d", key, i)
+		_, err = m.Attach(ctx, box, to.ID, files.Upload{Name: m.FileName(def, held, f), Media: f.Media, Body: body})
+		if err = errors.Join(err, body.Close()); err != nil {
+			return err
+		}
+	}
+	box.Key = ""
+	if urgency := held.Text(records.FieldUrgency); urgency != "online" && records.Graver(urgency, to.Text(records.FieldUrgency)) {
+		return in.Escalate(ctx, box, to, Escalation{Urgency: urgency, Note: "补充的内容更紧急"})
+	}
+	return nil
+}

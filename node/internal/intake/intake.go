@@ -1,0 +1,74 @@
+// Package intake enters what the portal, other systems and devices send. Nobody is at a form who
+// could correct a value or restrict the matter. So nothing is dropped, what may be confidential is
+// held for the desk on shift, and the reporter stays unknown to villages until the desk releases them.
+package intake
+
+import (
+	"context"
+	"slices"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+)
+
+// Steps of the kinds that take notes from outside.
+const (
+	StepSignal   = "signal"    // from another system or a device
+	StepToldMore = "told_more" // from a citizen
+)
+
+const fieldContent = "content"
+
+// Intake works on the matters of one box.
+type Intake struct{ matters *matter.Matters }
+
+// Of returns the intake of a box. It keeps no state.
+func Of(m *matter.Matters) Intake { return Intake{m} }
+
+// Register adds the desk's steps, the notes on a matter's page and the background work to a box.
+func Register(v *view.Views) {
+	in := Of(v.Matters)
+	v.Annotate = append(v.Annotate, in.annotate)
+	v.Added.Lists = append(v.Added.Lists, ledger.Lists{Part: "intake", Version: 2, Of: index, Feeds: func(r *domain.Record) bool {
+		return len(r.Steps) > 0 && r.Steps[0].Actor.Role == domain.RoleBox && r.Definition.ID != records.KindAlarm
+	}})
+	v.Abilities = append(v.Abilities, matter.Ability{
+		Due:   in.followRoster,
+		Inbox: in.applyEscalations,
+		Steps: map[string]func(context.Context, policy.Caller, envelope.RecordID) (*domain.Record, error){
+			stepLift: in.lift, stepRelease: in.release,
+		},
+		Copies: []matter.Copy{{Name: "additions", Is: PassedOn}},
+	})
+}
+
+func heldKey(custodian string) []byte { return records.KeyOf("held", custodian) }
+
+func escalatedKey(custodian string) []byte { return records.KeyOf("escalated", custodian) }
+
+// index lists the held matters and those with a higher level that is still to be applied.
+func index(d *ledger.Deriver, _ *policy.Policy, _ string) {
+	if domain.Accuses(d.Def, d.R) && records.Held(d.Def, d.R) {
+		d.Key(heldKey(d.R.Custodian), d.R.CreatedAt)
+	}
+	if d.Open && len(pendingEscalations(d.R)) > 0 {
+		d.Key(escalatedKey(d.R.Custodian), d.R.CreatedAt)
+	}
+}
+
+func hasMark(entries []domain.Entry, mark string) bool {
+	return slices.ContainsFunc(entries, func(e domain.Entry) bool { return records.MarkOf(e) == mark })
+}
+
+// leading returns the matter that people work on in place of one that was merged.
+func (in Intake) leading(r *domain.Record) (_ *domain.Record, err error) {
+	for err == nil && r.Merged() {
+		r, err = in.matters.Record(r.Parent)
+	}
+	return r, err
+}

@@ -1,0 +1,104 @@
+package records
+
+import (
+	"slices"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+)
+
+// Relations by which a new record names the one that it was made from.
+const (
+	RelationAddition   = "addition"    // something added from outside that is held apart from its matter
+	RelationSameNumber = "same_number" // another caller's ticket under a known number
+	RelationPublic     = "public"      // a notice about a matter
+	RelationWarning    = "warning"     // a public warning about an event
+	RelationCauses     = "causes"      // on an event: the response that it gave rise to
+)
+
+// Marks say what a note or a restatement stands for. They are codes of the table step_mark,
+// and travel as an input that every release folds, so they need no new rules level.
+const (
+	MarkHoldLifted    = "hold_lifted"
+	MarkReporter      = "reporter" // a note that identifies the reporter
+	MarkReleased      = "reporter_released"
+	MarkLevelRose     = "level_rose" // a note that asks the box which has the matter to raise its level
+	MarkLevelFollowed = "level_followed"
+	MarkFactsCarried  = "facts_carried"
+	MarkCalledAgain   = "called_again"
+	MarkOnWall        = "on_wall"
+	MarkOffWall       = "off_wall"
+)
+
+// MarkOf returns the mark of an entry, or "" if it has none.
+func MarkOf(e domain.Entry) string {
+	if e.Effect != domain.Note && e.Effect != domain.Restate {
+		return ""
+	}
+	return Text(e.Inputs["relation"])
+}
+
+// Origin returns the record that r was made from and the relation, which is "" if there is none.
+func Origin(r *domain.Record) (envelope.RecordID, string) {
+	if len(r.Links) == 0 || len(r.Steps) == 0 {
+		return envelope.RecordID{}, ""
+	}
+	id, err := envelope.ParseRecordID(Text(r.Steps[0].Inputs["record"]))
+	if err != nil {
+		return envelope.RecordID{}, ""
+	}
+	return id, Text(r.Steps[0].Inputs["relation"])
+}
+
+// SourceSensor is the source of the events that devices report.
+const SourceSensor = "iot"
+
+// FromOutside reports whether a person sent the matter through the portal or another system.
+func FromOutside(r *domain.Record) bool {
+	kind := r.Definition.ID
+	return (kind == KindEvent || kind == KindPetition) && r.Import == "" && len(r.Steps) > 0 &&
+		r.Steps[0].Actor.Role == domain.RoleBox && r.Text("source") != SourceSensor
+}
+
+// Held reports whether the box restricted a matter on arrival and the desk has not decided yet.
+func Held(def *domain.Definition, r *domain.Record) bool {
+	if !FromOutside(r) || !domain.Restricted(def, r) || !IsOpen(def, r) || r.Erased {
+		return false
+	}
+	decided := slices.ContainsFunc(r.Steps[1:], func(e domain.Entry) bool {
+		return slices.ContainsFunc(e.Changed, func(path string) bool {
+			return (path == FieldRestricted || path == "class") && e.Was[path] != r.Open[path]
+		})
+	})
+	if domain.Accuses(def, r) {
+		return !decided && !r.Has(domain.FieldAccused)
+	}
+	return !decided && r.State == r.Steps[0].To
+}
+
+// StandingSteps returns the steps of a record without those that were taken back.
+func StandingSteps(r *domain.Record) []domain.Entry {
+	steps := make([]domain.Entry, 0, len(r.Steps))
+	for _, e := range r.Steps {
+		if e.Effect == domain.Undo && len(steps) > 0 {
+			steps = steps[:len(steps)-1]
+			continue
+		}
+		steps = append(steps, e)
+	}
+	return steps
+}
+
+// Responded reports whether somebody started a response to an event.
+func Responded(r *domain.Record) bool {
+	return slices.ContainsFunc(r.Appended, func(e domain.Entry) bool {
+		return e.Effect == domain.LinkTo && e.Inputs["relation"] == RelationCauses && e.Inputs["step"] == stepActivate
+	})
+}
+
+const stepActivate = "activate"
+
+// ResponseLink returns the inputs of the link from an event to the response that was started for it.
+func ResponseLink(response envelope.RecordID) map[string]any {
+	return map[string]any{domain.InRecord: response.String(), domain.InRelation: RelationCauses, domain.InStep: stepActivate}
+}

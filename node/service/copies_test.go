@@ -1,0 +1,125 @@
+package service
+
+import (
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/intake"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+)
+
+const copiedName = "南宫小雨"
+
+// readsCopy returns a function that gives what somebody reads of a record.
+func (b *testBox) readsCopy(who, id string) func() string {
+	return func() string {
+		rid, err := envelope.ParseRecordID(id)
+		page, failed := b.View(b.people[who], rid)
+		if err != nil || failed != nil && !errors.Is(failed, errs.ErrNotFound) {
+			b.t.Fatal(err, failed)
+		}
+		return jsonOf(b.t, page)
+	}
+}
+
+// copyProbes make one sort of copy of a matter each, and return what an outsider reads of it.
+var copyProbes = map[string]func(*testBox, *domain.Record) func() string{
+	"call-outs": func(b *testBox, r *domain.Record) func() string {
+		made := called[struct{ ID string }](b, "night", "callOut", "", map[string]any{"record": r.ID.String(), "title": copiedName + "走失",
+			"reason": "missing", "people": []string{b.who("grid")}, "needed": 1})
+		return b.readsCopy("mediator", made.ID)
+	},
+	"notices": func(b *testBox, r *domain.Record) func() string {
+		made := called[api.Drafted](b, "night", "announceRecord", "id="+r.ID.String(), map[string]any{"title": "寻人", "text": copiedName + "走失"})
+		b.step("leader", b.must(b.recordNamed(made.Record)), "publish", matter.Input{})
+		return func() string {
+			news, err := b.PublishedNews(township)
+			if err != nil {
+				b.t.Fatal(err)
+			}
+			return jsonOf(b.t, news)
+		}
+	},
+	"duty timeline": func(b *testBox, r *domain.Record) func() string {
+		b.step("night", b.must(r.ID), "note", matter.Input{Note: copiedName + "的母亲来电"})
+		return func() string { return jsonOf(b.t, called[map[string]any](b, "night", "getTimeline", "", nil)) }
+	},
+	"phones": func(b *testBox, r *domain.Record) func() string {
+		return func() string { // a phone keeps a matter until it hears of a change and asks again
+			if !b.MayHear(b.people["duty"], ledger.Event{Record: r.ID, Kind: r.Definition.ID}) {
+				return copiedName
+			}
+			return b.readsCopy("duty", r.ID.String())()
+		}
+	},
+	"additions": func(b *testBox, r *domain.Record) func() string {
+		addition := intake.Addition{Key: "1", Step: intake.StepToldMore, Texts: []string{copiedName + "穿红衣服"}, Confidential: true}
+		held, err := intake.Of(b.viewPart.Matters).Add(b.t.Context(), b.BoxCallerFor(township), b.must(r.ID), addition)
+		if err != nil {
+			b.t.Fatal(err)
+		}
+		b.press("night", held.ID, "held")
+		return b.readsCopy("duty", held.ID.String())
+	},
+}
+
+// copiesTestedElsewhere need a portal, another system or a display, and name their test.
+var copiesTestedElsewhere = map[string]string{
+	"portal receipts": "node.TestErasingReachesPortal",
+	"outbox":          "httpapi.TestDoorLosesNothing/texts",
+	"wall":            "httpapi.TestDoorLosesNothing/scene",
+}
+
+func TestEveryCopyIsTested(t *testing.T) {
+	t.Parallel()
+	var declared []string
+	for _, c := range matter.Copies(newTestBox(t).viewPart.Matters) {
+		declared = append(declared, c.Name)
+	}
+	tested := slices.AppendSeq(slices.Collect(maps.Keys(copyProbes)), maps.Keys(copiesTestedElsewhere))
+	if slices.Sort(declared); !slices.Equal(declared, slices.Sorted(slices.Values(tested))) {
+		t.Errorf("the features declare %q, and the tests walk %q", declared, tested)
+	}
+}
+
+func TestCopiesFollowTheirMatter(t *testing.T) {
+	t.Parallel()
+	for name, end := range map[string]func(*testBox, *domain.Record){
+		"restricting": func(b *testBox, r *domain.Record) {
+			b.step("night", r, "amend", matter.Input{Inputs: map[string]any{"reason": "typo"},
+				Fields: map[string]any{"restricted": "informer", "accused": []any{b.who("duty")}, "assigned": []any{b.who("night")}}})
+		},
+		"erasing": func(b *testBox, r *domain.Record) { b.eraseNow(b.step("night", r, "file_only", matter.Input{})) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			b := newDesk(t)
+			r := b.fromOutside(copiedName+"走失", false, map[string]any{"urgency": "emergency"})
+			readers := map[string]func() string{}
+			for sort, probe := range copyProbes {
+				readers[sort] = probe(b, r)
+			}
+			expect := func(want bool) {
+				b.later(time.Second)
+				b.check()
+				for sort, read := range readers {
+					if text := read(); strings.Contains(text, copiedName) != want {
+						t.Errorf("%s: the name is to be there: %v, in %.600s", sort, want, text)
+					}
+				}
+			}
+			expect(true)
+			end(b, b.must(r.ID))
+			expect(false)
+		})
+	}
+}
