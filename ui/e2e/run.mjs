@@ -17,7 +17,7 @@ import { patience, until } from './kit.mjs'
 // The longest come first, so that the workers finish at about the same time.
 const allWalks = [
   'wall', 'look', 'desk', 'county', 'field', 'night', 'browsers', 'duty', 'mediation', 'outbox',
-  'registers', 'admin', 'window', 'door', 'traces', 'setup', 'examples', 'erase', 'figures', 'report',
+  'registers', 'admin', 'window', 'outside', 'door', 'traces', 'setup', 'examples', 'erase', 'figures', 'report',
 ]
 const queue = process.env.WALKS?.split(',') ?? [...allWalks]
 const unknown = queue.filter((walk) => !allWalks.includes(walk))

@@ -24,6 +24,7 @@ import { reportTests } from './report.mjs'
 import { setupTests } from './setup.mjs'
 import { traceTests } from './traces.mjs'
 import { wallTests } from './wall.mjs'
+import { outsideTests } from './outside.mjs'
 import { windowTests } from './window.mjs'
 
 const [walk, root] = process.argv.slice(2)
@@ -146,6 +147,7 @@ const walks = {
   admin: () => adminTests(kit),
   look: () => lookTests(kit),
   window: () => windowTests({ ...kit, window }),
+  outside: () => outsideTests({ ...kit, window }),
   browsers: () => browserTests({ url, password, test }),
   wall: () => wallTests({ url, password, context, test, assert, until, box: wallBox }),
   night: () => nightTests({ url, context, signIn, test, box: wallBox }),

@@ -100,7 +100,9 @@ onBeforeUnmount(() => window.removeEventListener('hashchange', moved))
       <button type="button" @click="leave">{{ t('nav.out') }}</button>
     </header>
     <p v-if="notice" class="notice" role="alert">▲ {{ notice[lang] }}</p>
-    <p v-if="lost && workbench.bench && !place" class="notice" role="status">{{ t('asOf', { time: shortTime(workbench.bench.as_of) }) }}</p>
+    <p v-if="lost && workbench.bench && !place && !closed" class="notice" role="status">
+      {{ t('asOf', { time: shortTime(workbench.bench.as_of) }) }}
+    </p>
     <p v-else-if="!lost && workbench.problem" class="error" role="alert">{{ workbench.problem }}</p>
     <p v-if="stays" class="error" role="alert">{{ stays }}</p>
     <button v-if="newer && !place" type="button" class="btn notice" @click="takeNewer">{{ t('newer') }}</button>
@@ -122,7 +124,7 @@ onBeforeUnmount(() => window.removeEventListener('hashchange', moved))
         <h1>{{ say(opened.title) }}</h1>
         <View />
       </template>
-      <PhoneTasks v-else />
+      <PhoneTasks v-else-if="!session.signInNeeded" />
     </main>
     <nav v-if="!id && place in tabs && !session.signInNeeded">
       <a v-for="(name, to) in tabs" :key="to" :href="`#${to}`" :aria-current="to === place ? 'page' : undefined">

@@ -12,6 +12,7 @@ import PhotoGallery from '../shared/PhotoGallery.vue'
 import { shows } from '../shared/photos'
 import { useTask } from '../shared/resource'
 import { useRecord } from '../shared/record'
+import RecordNotes from '../shared/RecordNotes.vue'
 import OfferNote from '../shared/OfferNote.vue'
 import { keptMatters } from '../shared/offline/along'
 import { asItWillBe, placeOf } from '../shared/offline/matter'
@@ -77,7 +78,8 @@ const attach = () => run(async () => {
       <p>{{ t('row.with') }} <b>{{ record.holder_name }}</b></p>
       <p v-if="record.helps && !record.response" class="note" role="status">◆ {{ t('record.helps', { who: record.holder_name }) }}</p>
       <p class="row"><ClockTag v-for="c in record.clocks.filter((x) => x.state !== 'stopped')" :key="c.id" :clock="c" titled /></p>
-      <p v-if="unasked(kind, record.fields)" class="note" role="status">▲ {{ t('accuse.open') }}</p>
+      <RecordNotes :record="record" @done="r.load" />
+      <p v-if="unasked(kind, record)" class="note" role="status">▲ {{ t('accuse.open') }}</p>
       <p v-for="u in (record.unreached ?? []).slice(0, 5)" :key="u.id" class="note" role="status">▲ {{ u.text }}</p>
       <p v-if="(record.unreached?.length ?? 0) > 5" class="note">{{ t('record.unreached', { n: record.unreached!.length - 5 }) }}</p>
       <p v-if="record.restricted && record.sight === 'summary'" class="note">{{ t('record.follows') }}</p>

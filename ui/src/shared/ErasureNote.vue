@@ -14,7 +14,7 @@ defineProps<{ erasure: Erasure }>()
     </p>
     <template v-if="erasure.confirm.length">
       <p>{{ t('record.toConfirm') }}</p>
-      <ul><li v-for="c in erasure.confirm" :key="c.what">{{ c.text }}</li></ul>
+      <ul><li v-for="c in erasure.confirm" :key="c.text">{{ c.text }}</li></ul>
     </template>
   </section>
 </template>

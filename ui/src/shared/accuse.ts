@@ -3,7 +3,7 @@
 import { computed, inject, provide, type ComputedRef, type InjectionKey } from 'vue'
 import { t } from './i18n'
 import type { Choice } from './stores/reference'
-import type { Field, Kind, Organisation, Person, Value } from './types'
+import type { Field, Kind, Organisation, Person, RecordView, Value } from './types'
 
 export const accusedField = 'accused'
 export const nobody = 'none'
@@ -31,8 +31,9 @@ export const unanswered = (kind: Kind | undefined, values: Values) =>
 /** valuesOf takes the values of a matter that stands. */
 export const valuesOf = (fields: Record<string, Value>): Values =>
   Object.fromEntries(Object.entries(fields).map(([path, v]) => [path, v.v]))
-/** unasked: of a matter that stands nobody has said who is accused. */
-export const unasked = (kind: Kind | undefined, fields: Record<string, Value>) => unanswered(kind, valuesOf(fields))
+/** unasked: of a matter that stands nobody has said who is accused. The note on a held matter says so already. */
+export const unasked = (kind: Kind | undefined, record: Pick<RecordView, 'fields' | 'notes'>) =>
+  unanswered(kind, valuesOf(record.fields)) && !record.notes?.some((note) => note.id === 'held')
 
 const key: InjectionKey<ComputedRef<string[]>> = Symbol('accused')
 /** keepAway has the fields of a form offer none of the accused. */

@@ -78,7 +78,12 @@ export function useApp(refresh: () => unknown, opening: () => Promise<unknown> =
     stop?.()
     stop = carried && document.hidden
       ? listenQuietly(stream, later)
-      : follow(stream, (e) => (e.kind === 'call' ? calls.value++ : later()), back, session.session!.user.id)
+      : follow(stream, (e) => (e.kind === 'call' ? calls.value++ : later()), back, session.session!.user.id, checkSession)
+  }
+  /** A stream does not say why it ended. A phone asks, so that it empties itself when its account has been disabled. */
+  function checkSession() {
+    // A refusal ends the session in the API client; any other failure is the lost line, which the page shows already.
+    if (carried && !session.signInNeeded) api.get('/session').catch(() => undefined)
   }
   /** back: the box is there again, perhaps as another release. */
   function back() {

@@ -61,8 +61,10 @@ export function backoff(n: number, random = Math.random): number {
 }
 
 /** follow listens to a stream until the returned function is called; who
- *  parts the streams of several people in one browser. */
-export function follow(path: string, onEvent: (e: LiveEvent, kind: 'change' | 'alarm') => void, onReset: () => void, who = ''): () => void {
+ *  parts the streams of several people in one browser. onBreak is called whenever the stream ends or cannot be opened. */
+export function follow(
+  path: string, onEvent: (e: LiveEvent, kind: 'change' | 'alarm') => void, onReset: () => void, who = '', onBreak?: () => void,
+): () => void {
   let source: Stream | null = null
   let tries = 0
   let timer = 0
@@ -85,7 +87,9 @@ export function follow(path: string, onEvent: (e: LiveEvent, kind: 'change' | 'a
     source?.close()
     source = null
     clearTimeout(timer)
-    if (!closed) timer = window.setTimeout(open, backoff(tries++))
+    if (closed) return
+    timer = window.setTimeout(open, backoff(tries++))
+    onBreak?.()
   }
   const open = () => {
     last = performance.now()

@@ -10,6 +10,7 @@ import ErasureNote from '../../shared/ErasureNote.vue'
 import { dateTime, say, t, type Key } from '../../shared/i18n'
 import { serverNow } from '../../shared/live'
 import OfferNote from '../../shared/OfferNote.vue'
+import RecordNotes from '../../shared/RecordNotes.vue'
 import { useReference } from '../../shared/stores/reference'
 import { useSession } from '../../shared/stores/session'
 import StateTag from '../../shared/StateTag.vue'
@@ -86,7 +87,8 @@ const typeOf = (a: Action) => (a === props.first ? 'primary' : 'default')
     <p v-if="record.parent" class="note"><RouterLink :to="`/r/${record.parent}`">{{ t('record.merged') }}</RouterLink></p>
     <ErasingNote v-if="record.erasing" :id="record.id" :erasing="record.erasing" @done="emit('erasing')" />
     <ErasureNote v-if="record.erasure" :erasure="record.erasure" />
-    <p v-if="unasked(reference.kind(record.kind), record.fields)" class="note amber" role="status">▲ {{ t('accuse.open') }}</p>
+    <RecordNotes :record="record" @done="emit('erasing')" />
+    <p v-if="unasked(reference.kind(record.kind), record)" class="note amber" role="status">▲ {{ t('accuse.open') }}</p>
     <p v-for="u in (record.unreached ?? []).slice(0, 5)" :key="u.id" class="note amber" role="status">▲ {{ u.text }}</p>
     <p v-if="(record.unreached?.length ?? 0) > 5" class="note amber">{{ t('record.unreached', { n: record.unreached!.length - 5 }) }}</p>
     <p v-if="record.restricted && record.sight === 'summary'" class="note">{{ t('record.follows') }}</p>

@@ -93,9 +93,9 @@ onMounted(async () => {
   void focusFirst()
   if (!from.value) return
   const began = await api.get('/records/{id}', { path: { id: from.value } })
-  // What an informer said is not the subject of a response, which everybody reads.
-  if (accuses(reference.kind(began.kind), valuesOf(began.fields))) return
-  for (const path of ['title', 'village'] as const) if (began[path] && !values.value[path]) intake.set(path, began[path])
+  // Everybody reads the subject of a response, so it never comes from a restricted matter.
+  const confidential = began.restricted || accuses(reference.kind(began.kind), valuesOf(began.fields))
+  if (!confidential) for (const path of ['title', 'village'] as const) if (began[path] && !values.value[path]) intake.set(path, began[path])
   // What a device proposes.
   for (const path of ['plan', 'level']) if (route.query[path]) intake.set(path, route.query[path])
 })

@@ -21,7 +21,7 @@ const text = ref('')
 const told = computed(() => props.record.links?.some((l) => l.relation === 'published'))
 const offered = computed(() =>
   !told.value && props.record.kind === 'event' && props.record.actions.length > 0 && session.has('duty_officer', 'leader') &&
-  reference.kind('notice')?.steps.some((s) => s.id === 'announce'),
+  !props.record.restricted && reference.kind('notice')?.steps.some((s) => s.id === 'announce'),
 )
 const announce = () => run(async () => {
   const { record } = await api.post('/records/{id}/public', {

@@ -4,6 +4,7 @@ import type { Attachment } from './outbox'
 import { t } from './words'
 
 const tries = [{ edge: 1600, quality: 0.75 }, { edge: 1280, quality: 0.65 }]
+const longestEdge = 8000 // pixels; some phones refuse a longer canvas
 const smallPicture = 400_000 // bytes
 const smallFilm = 4_000_000
 const longestFilm = 60 // seconds
@@ -41,12 +42,18 @@ const loaded = (media: HTMLImageElement | HTMLVideoElement, event: string, addre
   media.src = address
 })
 
+/** longEdge lets a long screenshot keep as many pixels as a square picture, so that its text stays readable. */
+export function longEdge(width: number, height: number, edge: number): number {
+  const ratio = Math.max(width, height) / Math.min(width, height)
+  return ratio > 2 ? Math.min(longestEdge, Math.round(edge * Math.sqrt(ratio))) : edge
+}
+
 async function picture(address: string): Promise<Blob | null> {
   const image = new Image() // which stands upright by itself
   if (!(await loaded(image, 'load', address))) return null
   let blob: Blob | null = null
   for (const { edge, quality } of tries) {
-    const { canvas, draw } = canvasFor(image.naturalWidth, image.naturalHeight, edge)
+    const { canvas, draw } = canvasFor(image.naturalWidth, image.naturalHeight, longEdge(image.naturalWidth, image.naturalHeight, edge))
     draw(image)
     blob = await new Promise((done) => canvas.toBlob(done, 'image/jpeg', quality))
     if (blob && blob.size <= smallPicture) break
