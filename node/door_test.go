@@ -77,3 +77,50 @@ func TestTicketGoesOnByOffer(t *testing.T) {
 		t.Errorf("the hotline gets %s", answer)
 	}
 }
+
+// TestRedWaterAfterHandover expects a red event at both desks: the one that has the river's event, and the gauge's own.
+func TestRedWaterAfterHandover(t *testing.T) {
+	t.Parallel()
+	county, town := newCountyBoxAt(t, countyCode, 2), newCountyBoxAt(t, townA, 2)
+	system := town.person(t, "xitong", domain.Grant{Role: domain.RoleSystemAdmin, Organisation: townA})
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	federate(t, county, town)
+	until(t, "the county does not go by the new rules", func() bool { return town.Box.Level() == 2 })
+	var made struct{ Key string }
+	must(town.Box.Call(t.Context(), system, "createSystem", nil, map[string]any{"name": "水位站", "may": []string{"alarms"}, "pace": 600,
+		"until": time.Now().AddDate(0, 1, 0).Format(time.DateOnly)}, &made))
+	_, err := town.Box.Create(t.Context(), town.duty, "sensor", "add", service.Input{Fields: map[string]any{"title": "桥头", "device": "SW-1",
+		"type": "water", "village": townA + "001", "blue": "10", "orange": "12", "red": "13"}})
+	must(err)
+	gauge := func(metres string) {
+		r := httptest.NewRequest("POST", "/api/v1/door/alarms", strings.NewReader(`{"device":"SW-1","value":`+metres+`}`))
+		r.SetBasicAuth("", made.Key)
+		w := httptest.NewRecorder()
+		if town.Handler().ServeHTTP(w, r); w.Code != 200 {
+			t.Fatalf("%d %s", w.Code, w.Body)
+		}
+	}
+	gauge("10.2")
+	until(t, "the reading makes no event", func() bool { return len(town.events(t)) == 1 })
+	blue, err := town.Box.Record(town.eventIDs(t)[0])
+	must(err)
+	offer := service.Input{Inputs: map[string]any{"to": countyCode, "reason": "beyond"}}
+	offered := take(t, town, take(t, town, blue, "accept", service.Input{}), "offer", offer)
+	converge(t, time.Minute, county, town)
+	take(t, county, offered, "take_over", service.Input{Inputs: map[string]any{"offer": domain.OpText(offered.Offer.Op)}})
+	converge(t, time.Minute, county, town)
+	for _, metres := range []string{"12.1", "13.8", "13.9"} {
+		gauge(metres)
+	}
+	for _, b := range []*countyBox{town, county} {
+		until(t, "a desk does not see red once", func() bool { return strings.Count(strings.Join(b.events(t), " "), "桥头红色预警") == 1 })
+	}
+	if got := town.events(t); len(got) != 1 {
+		t.Errorf("the gauge's own desk has %q", got)
+	}
+}

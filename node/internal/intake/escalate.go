@@ -21,6 +21,8 @@ type Escalation struct {
 	Urgency string
 	Warning string // "1" (red) to "4" (blue), or "" for none
 	Note    string
+	// RangHere says that this desk has heard it through another matter.
+	RangHere bool
 }
 
 const (
@@ -51,8 +53,8 @@ func (in Intake) Escalate(ctx context.Context, box policy.Caller, r *domain.Reco
 		}
 	}
 	own := slices.DeleteFunc(pendingEscalations(r), func(e domain.Entry) bool { return e.Op.Origin != m.ID.Origin() })
-	if len(own) == 0 {
-		return nil // the other box has applied it already
+	if len(own) == 0 || e.RangHere {
+		return nil // the other box has applied it already, or this desk knows
 	}
 	tenant := m.Policy.Load().TenantOfCaller(box)
 	alarm := graverAlarm(r, e.Urgency, own[len(own)-1], tenant)
@@ -157,7 +159,11 @@ func (in Intake) raise(ctx context.Context, r *domain.Record, e Escalation, open
 	if e.Warning != "" && e.Warning == warning { // also at a second peak, so that an emergency rings again
 		fields[fieldWarning] = warning
 	}
-	d, err := m.DraftStep(m.BoxCallerFor(r.Custodian), r.ID, stepChanged, "", matter.Input{Fields: fields, Note: e.Note})
+	input := matter.Input{Fields: fields}
+	if open == nil { // otherwise the note that it quotes says so already
+		input.Note = e.Note
+	}
+	d, err := m.DraftStep(m.BoxCallerFor(r.Custodian), r.ID, stepChanged, "", input)
 	if err != nil {
 		return err
 	}

@@ -108,21 +108,31 @@ const recentEvents = 20
 
 // latest is the matter in which a device's running or last event is dealt with; nil before the first.
 func (b *Sensors) latest(s *sensor) (last *domain.Record, err error) {
+	err = b.eachEvent(s, func(r *domain.Record) bool {
+		if last == nil || !b.Done(r) {
+			last = r
+		}
+		return b.Done(r)
+	})
+	return last, err
+}
+
+// eachEvent visits the matters in which a device's events are dealt with, the newest first, while visit returns true.
+func (b *Sensors) eachEvent(s *sensor, visit func(*domain.Record) bool) error {
 	ids, err := b.eventsOf(s)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	for _, id := range ids {
 		r, err := b.Find(id)
 		if r != nil {
 			r, err = b.Leading(r)
 		}
-		if err != nil || r != nil && !b.Done(r) {
-			return r, err
+		if err != nil || r != nil && !visit(r) {
+			return err
 		}
-		last = cmp.Or(last, r)
 	}
-	return last, nil
+	return nil
 }
 
 // eventsOf lists the newest events of a device, beginning with the one that this process made last.
@@ -160,7 +170,8 @@ func (b *Sensors) alarmed(ctx context.Context, s *sensor, in Signal, level int) 
 		outcome = "new"
 		r, err = b.report(ctx, s, in, level)
 	case !b.Done(r) && (s.graver(r, in, level) || s.peaksAgain(level)):
-		outcome, err = "graver", b.escalate(ctx, s, r, in, level)
+		outcome = "graver"
+		r, err = b.escalate(ctx, s, r, in, level)
 	default:
 		s.repeats++
 	}
@@ -183,17 +194,40 @@ func (s *sensor) keep(in Signal, level int) {
 
 func (s *sensor) rises(level int) bool { return s.held == 0 || level < s.held }
 
-func (b *Sensors) escalate(ctx context.Context, s *sensor, r *domain.Record, in Signal, level int) error {
+// escalate raises the level of a device's running events and returns the one at its own desk. If all
+// were handed over, that desk gets a new one: it has to warn and move its people, also with its line cut.
+func (b *Sensors) escalate(ctx context.Context, s *sensor, latest *domain.Record, in Signal, level int) (own *domain.Record, err error) {
 	e := intake.Escalation{Urgency: s.urgencyOf(in, level), Note: s.says(in, level)}
 	if level != plainAlarm {
 		e.Warning = strconv.Itoa(level)
 	}
-	again := !s.graver(r, in, level)
-	err := intake.Of(b.Matters).Escalate(ctx, b.BoxCallerFor(s.Custodian), r, e)
+	again, elsewhere := !s.graver(latest, in, level), map[envelope.RecordID]*domain.Record{}
+	err = b.eachEvent(s, func(r *domain.Record) bool {
+		switch {
+		case b.Done(r):
+		case r.Custodian == s.Custodian:
+			own = cmp.Or(own, r)
+		default:
+			elsewhere[r.ID] = r
+		}
+		return true
+	})
+	matters, box := intake.Of(b.Matters), b.BoxCallerFor(s.Custodian)
+	switch {
+	case err != nil:
+	case own != nil:
+		err, e.RangHere = matters.Escalate(ctx, box, own, e), true
+	default:
+		own, err = b.report(ctx, s, in, level)
+		e.RangHere = e.Urgency == records.UrgencyEmergency
+	}
+	for _, r := range elsewhere {
+		err = errors.Join(err, matters.Escalate(ctx, box, r, e))
+	}
 	if err == nil && again {
 		s.peaked[level] = s.heard
 	}
-	return err
+	return own, err
 }
 
 // lingers reports whether a signal is still that of an event which people have ended: the
