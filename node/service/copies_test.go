@@ -72,9 +72,10 @@ var copyProbes = map[string]func(*testBox, *domain.Record) func() string{
 	},
 }
 
-// copiesTestedElsewhere need a portal, another system or a display, and name their test.
+// copiesTestedElsewhere lie outside the box, and name their test.
 var copiesTestedElsewhere = map[string]string{
 	"portal receipts": "node.TestErasingReachesPortal",
+	"hand-offs":       "TestErasingNamesHandoffs",
 	"outbox":          "httpapi.TestDoorLosesNothing/texts",
 	"wall":            "httpapi.TestDoorLosesNothing/scene",
 }
@@ -121,5 +122,17 @@ func TestCopiesFollowTheirMatter(t *testing.T) {
 			end(b, b.must(r.ID))
 			expect(false)
 		})
+	}
+}
+
+func TestErasingNamesHandoffs(t *testing.T) {
+	t.Parallel()
+	b := newDesk(t)
+	r := b.report("duty", "有人破坏堤坝")
+	called[struct{}](b, "duty", "handOff", "record="+r.ID.String(), map[string]any{"to": "police", "office": "枫桥派出所", "why": "涉嫌违法"})
+	b.eraseNow(b.step("duty", b.must(r.ID), "file_only", matter.Input{}))
+	(&eraseBox{testBox: b}).await(oneMatter{Record: r})
+	if said := jsonOf(t, b.pageOf("leader", r.ID).Erasure); !strings.Contains(said, "枫桥派出所") {
+		t.Errorf("the erased matter says %s", said)
 	}
 }

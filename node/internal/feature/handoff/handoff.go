@@ -20,6 +20,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/health"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -67,7 +68,7 @@ func New(below *door.Door, papers Binder) *Handoffs {
 		door.Route(below, door.Receipts, route.Route{Method: route.Post, Path: "/door/handoffs/:id/receipt", ID: "sendHandoffReceipt",
 			Summary: "Say that a package was received or is returned, with the digest of its SHA256SUMS"}, b.received),
 	)
-	b.Abilities = append(b.Abilities, matter.Ability{Due: b.remind})
+	b.Abilities = append(b.Abilities, matter.Ability{Due: b.remind, Copies: []matter.Copy{{Name: "hand-offs", Outside: b.handedTo}}})
 	return b
 }
 
@@ -164,6 +165,25 @@ func (b *Handoffs) list(c *route.Call, _ route.None) (HandoffList, error) {
 			return out, err
 		}
 	}
+}
+
+// handedTo names the packages of an erased matter that other authorities have.
+func (b *Handoffs) handedTo(r *domain.Record) (out []domain.Text, err error) {
+	for n := 0; r.Erased; n++ {
+		h, err := b.Find(idOf(r, n))
+		if err != nil || h == nil {
+			return out, err
+		}
+		values, err := b.PlainValues(h, "title")
+		if err != nil {
+			return nil, err
+		}
+		if h.State != "void" {
+			out = append(out, health.Say("材料已移送“%s”，本机收不回，请联系对方处理。",
+				"Its papers went to “%s”. The box cannot call them back; ask there.", records.Text(values["title"])))
+		}
+	}
+	return nil, nil
 }
 
 func (b *Handoffs) show(c *route.Call, h *domain.Record) (Handoff, error) {

@@ -31,7 +31,7 @@ func add(c *ics.Calendar, r *domain.Record, from, to time.Time, summary string) 
 	e.SetSequence(len(r.Steps))
 	e.SetStartAt(from)
 	e.SetEndAt(to)
-	e.SetSummary(summary)
+	e.SetSummary(strings.Join(strings.Fields(summary), " ")) // a name may hold a carriage return, which the library leaves bare
 	return e
 }
 
