@@ -69,6 +69,8 @@ func (d doorway) provider() {
 	}
 	var name, nonce, forged string
 	var asked url.Values
+	authTime := func(ago time.Duration) string { return fmt.Sprintf(`,"auth_time":%d`, time.Now().Add(-ago).Unix()) }
+	signedIn := authTime(0)
 	keys, pages := &oidctest.Server{PublicKeys: []oidctest.PublicKey{{PublicKey: key.Public(), KeyID: "1",
 		Algorithm: oidc.RS256}}}, http.NewServeMux()
 	server := httptest.NewServer(pages)
@@ -86,8 +88,8 @@ func (d doorway) provider() {
 			w.WriteHeader(http.StatusBadRequest)
 			return
 		}
-		claims := fmt.Sprintf(`{"iss":%q,"aud":"box","sub":"1","exp":%d,"nonce":%q,"preferred_username":%q}`, server.URL,
-			time.Now().Add(time.Hour).Unix(), asked.Get("nonce")+nonce, name)
+		claims := fmt.Sprintf(`{"iss":%q,"aud":"box","sub":"1","exp":%d,"nonce":%q,"preferred_username":%q,"iat":%d%s}`, server.URL,
+			time.Now().Add(time.Hour).Unix(), asked.Get("nonce")+nonce, name, time.Now().Unix(), signedIn)
 		w.Header().Set("Content-Type", "application/json")
 		json.NewEncoder(w).Encode(values{"access_token": "a", "id_token": oidctest.SignIDToken(key, "1", oidc.RS256, claims)})
 	})
@@ -104,7 +106,13 @@ func (d doorway) provider() {
 	}
 	name = "Village_Cadre"
 	comesTo("/m", 200)
-	nonce = "of another"
+	if asked.Get("prompt") != "login" || asked.Get("max_age") != "0" {
+		d.Errorf("the provider is not told to ask again: %v", asked)
+	}
+	for _, signedIn = range []string{authTime(10 * time.Minute), ""} { // it did not ask, or does not say when
+		comesTo("/m?provider=refused", 401)
+	}
+	nonce, signedIn = "of another", authTime(0)
 	comesTo("/m?provider=refused", 401)
 	nonce, forged = "", "x"
 	comesTo("/m?provider=refused", 401)

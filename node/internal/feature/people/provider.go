@@ -6,7 +6,9 @@ import (
 	"crypto/subtle"
 	"encoding/base64"
 	"errors"
+	"fmt"
 	"net/http"
+	"time"
 
 	"github.com/coreos/go-oidc/v3/oidc"
 	"golang.org/x/oauth2"
@@ -68,13 +70,19 @@ func (b *People) flowOf(ctx context.Context, back, secret string) (*flow, error)
 	return &flow{config, ctx, p, cmp.Or(w.Claim, "preferred_username"), derive("state"), derive("nonce"), derive("verifier")}, nil
 }
 
-// ProviderAddress is where a browser signs in, to come back to back.
+// askedWithin is how long before its token a provider may have asked who somebody is: time for a page
+// of consent. Both times are the provider's, so the box's clock does not matter.
+const askedWithin = 2 * time.Minute
+
+// ProviderAddress is where a browser signs in, to come back to back. The provider is to ask every time:
+// its own session outlives a lock or a sign-out here, and desks are shared.
 func (b *People) ProviderAddress(ctx context.Context, back, secret string) (string, error) {
 	f, err := b.flowOf(ctx, back, secret)
 	if err != nil {
 		return "", err
 	}
-	return f.AuthCodeURL(f.state, oidc.Nonce(f.nonce), oauth2.S256ChallengeOption(f.verifier)), nil
+	return f.AuthCodeURL(f.state, oidc.Nonce(f.nonce), oauth2.S256ChallengeOption(f.verifier),
+		oauth2.SetAuthURLParam("prompt", "login"), oauth2.SetAuthURLParam("max_age", "0")), nil
 }
 
 // SignInByProvider opens a session for whom the provider vouches.
@@ -120,6 +128,9 @@ func (f *flow) name(code string) (string, error) {
 	if id.Nonce != f.nonce {
 		return "", errors.New("the token is of another sign-in")
 	}
+	if err := askedAnew(id); err != nil {
+		return "", err
+	}
 	var claims map[string]any
 	if err = id.Claims(&claims); err == nil && claims[f.claim] == nil { // providers may keep a profile out of the token
 		var info *oidc.UserInfo
@@ -129,4 +140,22 @@ func (f *flow) name(code string) (string, error) {
 	}
 	name, _ := claims[f.claim].(string)
 	return plainName(name), err
+}
+
+// askedAnew refuses a token that rests on an earlier sign-in at the provider. Who is sent max_age must
+// answer with auth_time (OpenID Connect Core 3.1.2.1).
+func askedAnew(id *oidc.IDToken) error {
+	var claims struct {
+		AuthTime float64 `json:"auth_time"`
+	}
+	if err := id.Claims(&claims); err != nil {
+		return err
+	}
+	if claims.AuthTime == 0 || id.IssuedAt.IsZero() {
+		return errors.New("the token lacks auth_time or iat, so nobody knows when the provider asked")
+	}
+	if age := id.IssuedAt.Sub(time.Unix(int64(claims.AuthTime), 0)); age > askedWithin {
+		return fmt.Errorf("the provider did not ask again: its sign-in is %s old", age)
+	}
+	return nil
 }
