@@ -174,8 +174,5 @@ func (c *call) stillAllowed() (err error) {
 		return err
 	}
 	c.caller.Lang = lang
-	if !c.route.allows(c.caller.Grants) {
-		return service.ErrForbidden
-	}
-	return nil
+	return c.permitted()
 }

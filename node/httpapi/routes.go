@@ -41,7 +41,7 @@ func boxRoutes(g *registry) {
 					d.Steps[i].Why = why(d.Steps[i].Reason).In(c.lang())
 				}
 			}
-			if err == nil && Allowed(c.caller.Grants, PermDesk) {
+			if err == nil && Allowed(c.hostGrants(), PermDesk) {
 				list.County, err = c.server.o.County.Lost(c.lang())
 			}
 			return list, err

@@ -385,8 +385,8 @@ func (c *call) admit() error {
 	if c.session.Locked && !c.route.Locked && c.route.Permission != PermWall { // a wall shows nothing personal
 		return service.ErrAsleep
 	}
-	if !c.route.allows(c.caller.Grants) {
-		return service.ErrForbidden
+	if err := c.permitted(); err != nil {
+		return err
 	}
 	if c.session.MustChange && c.route.Permission != PermSession {
 		return problem{status: http.StatusForbidden, code: "password_change_required", zh: "首次登录请先修改密码", en: "Change your password first."}

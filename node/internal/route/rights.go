@@ -1,6 +1,10 @@
 package route
 
-import "github.com/fengqiao/fengqiao/node/domain"
+import (
+	"slices"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+)
 
 // Permission is the capability that a route asks for, as the document names it.
 type Permission string
@@ -47,3 +51,26 @@ var (
 	// System: whoever manages the box.
 	System = Right{"system", []string{domain.RoleSystemAdmin}}
 )
+
+// A box that stands in for another organisation has that one's people as guests. They do their own work
+// there; what belongs to the box or the county takes a role in the box's own organisation.
+var (
+	// guestPermissions are about the caller's own organisation on all their routes, but for hostRoutes.
+	guestPermissions = []Permission{Session, "matters", "alarms", "desk", "reports", "digest", "figures", "calls", "rounds", "registers",
+		"practice", "assess", "assessed", "archive", "systems", "approve_systems", "health"}
+	hostRoutes = []string{"getStick", "putStick", "settleLostDecision"}
+	// guestRoutes are about the caller's own organisation, though others of their permission are not.
+	guestRoutes = []string{
+		"listAccounts", "createAccount", "disableAccount", "enableAccount", "setGrants", "passwordAccount", "unlockAccount",
+		"createOrganisation", "getRegisterForm", "putRegisterForm",
+		"createSystem", "changeSystem", "renewSystemKey", "getGateway", "putGateway", "tryGateway",
+		"listImports", "beginImport", "getImportTemplate", "getImport", "commitImport", "putImportFiles", "mapImport",
+		"getImportMistakes", "undoImport",
+	}
+)
+
+// ForGuests reports whether a role in another organisation than the box's counts on a route. On one that is
+// not listed here it does not.
+func ForGuests(p Permission, id string) bool {
+	return slices.Contains(guestRoutes, id) || slices.Contains(guestPermissions, p) && !slices.Contains(hostRoutes, id)
+}
