@@ -141,9 +141,10 @@ func New(o Options) (*Node, error) {
 }
 
 // Door opens the box in dir for the technician's tools alone, as long as it
-// is not running: tools then find it as they find a running one.
+// is not running: tools then find it as they find a running one. It dials
+// nobody, for the directory may be a copy of a box that works elsewhere.
 func Door(dir, version string, log *slog.Logger) (closeDoor func() error, err error) {
-	box, err := OpenBox(service.Options{Dir: dir, Log: log, Version: version})
+	box, err := OpenBox(service.Options{Dir: dir, Log: log, Version: version, Offline: true})
 	if err != nil {
 		return nil, err
 	}

@@ -83,6 +83,7 @@ type Box struct {
 // newBox puts the layers on one another, and every ability on top.
 func newBox(o Options) *Box {
 	v := view.New(matter.New(files.New(custody.New(lookup.New(ledger.New(o))))))
+	ofLayers := len(v.Added.Loops)
 	b := &Box{
 		v,
 		duty.New(v),
@@ -117,6 +118,9 @@ func newBox(o Options) *Box {
 	callout.New(d)
 	open311.New(d, b.citizensPart)
 	handoff.New(d, b.papersPart)
+	if o.Offline { // the layers keep the box's own files; whatever reaches outside is an ability's
+		b.Added.Loops = b.Added.Loops[:ofLayers]
+	}
 	b.Added.Loops = append(
 		b.Added.Loops,
 		ledger.Loop{Every: ledger.TendEvery, Run: b.tend},

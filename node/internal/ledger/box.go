@@ -48,6 +48,8 @@ type Options struct {
 	Kinds *catalog.Catalogue // tests: of another release
 	Stall time.Duration      // tests: instead of stallLimit
 	Still bool               // Check: nothing of the box's own is written
+	// Offline: opened for one command. It dials nobody, and takes nothing in.
+	Offline bool
 	// Part is asked for instead of maxStageOps and maxCommitOps, and carrying
 	// is called before each of the carrier's transactions: tests.
 	Part     int

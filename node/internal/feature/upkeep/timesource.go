@@ -84,7 +84,7 @@ func (b *Upkeep) FoundClock(ctx context.Context, in api.ClockInput) error {
 	return &wrong
 }
 
-// chooseSource keeps the choice and measures at once.
+// chooseSource keeps the choice and measures at once, unless the box is open for a command alone.
 func (b *Upkeep) chooseSource(ctx context.Context, in api.ClockInput) error {
 	k := b.Clock
 	if in.Source == timesource.SourceOwn {
@@ -104,7 +104,9 @@ func (b *Upkeep) chooseSource(ctx context.Context, in api.ClockInput) error {
 			return err
 		}
 	}
-	k.Ask(ctx)
+	if !b.Opts.Offline {
+		k.Ask(ctx)
+	}
 	return nil
 }
 
