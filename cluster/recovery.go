@@ -45,6 +45,7 @@ type Plan struct {
 	Survivor   envelope.Hash // from which the county would go on
 	Generation uint32        // that would begin
 	Seat       bool          // the county's own seat is at a box that is missing
+	NoCode     bool          // none was ever printed, and this box recovers with the authority that it holds
 }
 
 var (
@@ -143,6 +144,7 @@ func (m *Member) askReach(ctx context.Context, origin envelope.Hash) (r Reach, e
 func (m *Member) Plan(ctx context.Context) (Plan, error) {
 	reached, missing := m.Survey(ctx)
 	p := Plan{Reached: reached, Missing: missing, Survivor: reached[0].Origin, Generation: m.generation.number + 1}
+	p.NoCode = m.needsNoCode()
 	if reached[0].Generation > m.generation.number {
 		return p, ErrRecovered
 	}
@@ -177,15 +179,17 @@ type recovery struct {
 
 // Recover begins a new generation on the box that knows most, with the
 // county's printed code; seat takes the county's own for this very box, when the
-// one that has it is lost too.
+// one that has it is lost too. Where Plan says NoCode, code is not read.
 func (m *Member) Recover(ctx context.Context, code string, seat bool) (Plan, error) {
 	plan, err := m.Plan(ctx)
 	if err != nil {
 		return plan, err
 	}
 	own := m.o.Self.Member.Origin()
-	authority, err := m.authority(code)
-	if err != nil {
+	var authority *pki.Authority
+	if plan.NoCode {
+		authority, seat = m.desk.Authority, false // it has the seat
+	} else if authority, err = m.authority(code); err != nil {
 		return plan, err
 	}
 	decided, err := m.decideRecovery(authority, plan, seat)
@@ -201,6 +205,21 @@ func (m *Member) Recover(ctx context.Context, code string, seat bool) (Plan, err
 		return plan, m.survive(decided)
 	}
 	return plan, m.askToSurvive(ctx, plan.Survivor, decided)
+}
+
+// needsNoCode: the county never printed one, and this is the box that could.
+func (m *Member) needsNoCode() bool {
+	return len(m.order.RecoveryCode().Authority) == 0 && m.mayCertify() == nil
+}
+
+// Unseated reports whether this box may have been a voter and has no place in the engine, while nobody
+// leads who could give it one. So it is with the only voter after it was restored from a backup, which
+// holds no votes.
+func (m *Member) Unseated() bool {
+	if m.reached() || !m.order.Governs(m.Self()) && len(m.Addresses()) == 0 {
+		return false
+	}
+	return !slices.ContainsFunc(m.sequencer.Servers(), func(s Server) bool { return s.Name == m.o.Self.Member.Server })
 }
 
 // authority opens the export that lies with every box.

@@ -125,6 +125,27 @@ func (m *Member) EarlierCodes() (map[string]uint32, error) {
 	return out, nil
 }
 
+// Undeposited names the townships whose keys the county does not keep: no code could open their
+// content if their box were lost.
+func (m *Member) Undeposited() (organisations []string, err error) {
+	county, _ := m.order.County()
+	for _, member := range m.order.Members() {
+		organisation := member.Box.Organisation
+		if member.Standing != order.Active || organisation == county.Organisation {
+			continue
+		}
+		escrow, err := order.Escrow(m.o.Machine, organisation)
+		if err != nil {
+			return nil, err
+		}
+		if escrow == nil {
+			organisations = append(organisations, organisation)
+		}
+	}
+	slices.Sort(organisations)
+	return slices.Compact(organisations), nil
+}
+
 // StandIn has this box take a custodian's seat with the county's printed code,
 // and gives that one's keys, as the county keeps them, with the key that opens
 // them; no escrow when it gave none. With the county's own seat come its

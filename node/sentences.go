@@ -131,8 +131,9 @@ var sentences = map[string]domain.Text{
 		EN: "the county was recovered already; this box moves over by itself, there is no second recovery",
 	},
 	"no_code": {
-		ZH: "县中心从未打印过恢复码，无法恢复；乡镇照常工作，请联系厂商技术员",
-		EN: "the county never printed a recovery code, so it cannot be recovered; townships work on, call the supplier",
+		ZH: "县中心从未打印过恢复码，只能在县中心的机器上办理；它已损坏的，先用备份恢复。乡镇照常工作",
+		EN: "the county never printed a recovery code, so only its own box can do this; " +
+			"if that is lost, restore it from its backup first. Townships work on",
 	},
 	"code_wrong": {
 		ZH: "恢复码不对：请用最近一次打印的三张中的任意两张",

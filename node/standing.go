@@ -59,6 +59,14 @@ func (c *county) Status(lang string) (api.County, error) {
 	if l, _ := c.box.CountyLink(); s.Problem == nil && l.Condition(time.Now()) == service.LineApart {
 		out.Problem = in(sentences["apart"], lang)
 	}
+	problems, err := c.recoveryProblems(m)
+	if err != nil {
+		return api.County{}, err
+	}
+	for _, problem := range problems {
+		out.RecoveryProblems = append(out.RecoveryProblems, in(problem, lang))
+	}
+	out.CodeVersion = m.Order().RecoveryCode().Version
 	if out.Governs {
 		out.NextLevel = nextLevel(s)
 		if out.EarlierCodes, err = c.earlierCodes(m); err != nil {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"os"
 	"strconv"
 	"strings"
 	"text/tabwriter"
@@ -253,6 +254,9 @@ func printCounty(out io.Writer, s api.County) error {
 			fmt.Fprintln(out, why)
 		}
 	}
+	for _, problem := range s.RecoveryProblems {
+		fmt.Fprintln(out, alarming(out, "!! "+problem))
+	}
 	fmt.Fprintln(out, s.Waits)
 	fmt.Fprintf(out, "有表决权的 %d 台，可坏 %d 台 / %d vote, %d of them may fail\n", s.Voters, s.Tolerance, s.Voters, s.Tolerance)
 	if s.CatchUpSeconds > 0 {
@@ -267,6 +271,16 @@ func printCounty(out io.Writer, s api.County) error {
 			time.Duration(b.RTT)*time.Microsecond, time.Duration(b.ClockOffset)*time.Millisecond, dayOf(b.Certificate), b.Build)
 	}
 	return w.Flush()
+}
+
+// alarming is a line in red on a terminal, and plain in files and pipes.
+func alarming(out io.Writer, line string) string {
+	if f, ok := out.(*os.File); ok && os.Getenv("NO_COLOR") == "" {
+		if info, err := f.Stat(); err == nil && info.Mode()&os.ModeCharDevice != 0 {
+			return "\x1b[1;31m" + line + "\x1b[0m"
+		}
+	}
+	return line
 }
 
 func roleOf(b api.CountyBox) string {

@@ -225,6 +225,9 @@ func (d *demoCounty) federate(ctx context.Context) error {
 		if err := county.Found(ctx, address, []string{address}); err != nil {
 			return err
 		}
+		if _, err := county.PrintCode(ctx); err != nil { // a county without one shows a red line; "county code" gives sheets
+			return err
+		}
 		d.work.Go(func() { demo.OpenArchive(ctx, d.boxes[0].node.Box) })
 	}
 	for _, b := range d.boxes[1:] {

@@ -77,7 +77,11 @@ func countyRecover() *cobra.Command {
 					return err
 				}
 				fmt.Fprintln(c.OutOrStdout(), "只在确认缺席的机器不会再回来时继续 / go on only when you are sure that the missing boxes do not come back")
-				code, err := askCode(c)
+				ask := askCode
+				if plan.NoCode {
+					ask = askConsent
+				}
+				code, err := ask(c)
 				if err != nil {
 					return err
 				}
@@ -113,6 +117,17 @@ func askCode(c *cobra.Command) (string, error) {
 		}
 	}
 	return strings.Join(sheets, "\n"), nil
+}
+
+// askConsent stands for askCode on the box of a county that never made a code.
+func askConsent(c *cobra.Command) (string, error) {
+	fmt.Fprint(c.OutOrStdout(), "本县没有恢复码，在县中心这台上不需要它；恢复后请立即执行 county code。按回车继续，Ctrl-C 退出 / "+
+		"the county has no recovery code and its own box needs none; run \"county code\" right afterwards. Enter goes on, Ctrl-C leaves: ")
+	line, err := bufio.NewReader(c.InOrStdin()).ReadString('\n')
+	if answer := strings.ToLower(strings.TrimSpace(line)); err != nil || answer != "" && answer != "y" && answer != "yes" {
+		return "", errors.Join(errors.New("没有做任何改动 / nothing was changed"), err)
+	}
+	return "none", nil
 }
 
 func printPlan(out io.Writer, p api.CountyRecovery) error {

@@ -49,6 +49,10 @@ type County struct {
 	// EarlierCodes keep the keys of these organisations until their boxes are
 	// heard again: their sheets must not be thrown away. The county's box knows.
 	EarlierCodes []CountyKept `json:"earlier_codes,omitempty"`
+	// CodeVersion is the number of the newest recovery code, 0 while none was made.
+	CodeVersion uint32 `json:"code_version,omitempty"`
+	// RecoveryProblems say what keeps the county from getting over a lost box, and what mends it.
+	RecoveryProblems []string `json:"recovery_problems,omitempty"`
 }
 
 // CountyBox is one box of the county.
@@ -176,6 +180,12 @@ type CountyRemoval struct {
 	Countersign Credentials `json:"countersign" required:"true"`
 }
 
+// CountyCodeRequest asks for a new recovery code.
+type CountyCodeRequest struct {
+	// Countersign is of a security administrator beside the one who asks. The first code needs none.
+	Countersign *Credentials `json:"countersign,omitempty"`
+}
+
 // CountyCode is shown once and printed, a sheet for each of three people: two
 // of them together recover a county whose majority is lost, and replace a box
 // that is dead.
@@ -210,4 +220,6 @@ type CountyRecovery struct {
 	SeatLost   bool          `json:"seat_lost"`  // the box with the county's own seat is missing
 	Reached    []CountyReach `json:"reached"`    // the furthest first
 	Missing    []CountyReach `json:"missing"`
+	// NoCode: the county never made a recovery code, and this box, its own, recovers without one.
+	NoCode bool `json:"no_code,omitempty"`
 }

@@ -48,6 +48,22 @@ func countyRoutes(g *registry) {
 		g,
 		Route{
 			Method:     post,
+			Path:       "/county/code",
+			ID:         "createCountyCode",
+			Summary:    "Make a new recovery code of the county; its sheets are shown once",
+			Permission: PermSystem,
+			Status:     201,
+			Repeat:     RepeatHarmless, // its answer may not be kept
+		},
+		func(c *call, in api.CountyCodeRequest) (api.CountyCode, error) {
+			code, err := c.printCode(in)
+			return code, c.server.box.NoteCounty(c.caller.User, "county_code", "", err)
+		},
+	)
+	add(
+		g,
+		Route{
+			Method:     post,
 			Path:       "/county/tokens",
 			ID:         "createCountyToken",
 			Summary:    "Let one box of an organisation come in; the token is shown once",
@@ -176,6 +192,31 @@ func countyRoutes(g *registry) {
 // levelRaiser is a County that also brings newer rules into force.
 type levelRaiser interface {
 	RaiseLevel(ctx context.Context, level uint16, insist bool) error
+}
+
+// codePrinter is a County that also makes recovery codes.
+type codePrinter interface {
+	PrintCode(ctx context.Context) (api.CountyCode, error)
+}
+
+// printCode makes a recovery code. One that ends the sheets which three people keep takes a second person.
+func (c *call) printCode(in api.CountyCodeRequest) (api.CountyCode, error) {
+	county, can := c.server.o.County.(codePrinter)
+	if !can {
+		return api.CountyCode{}, service.ErrNotFound
+	}
+	now, err := c.server.o.County.Status(c.lang())
+	switch {
+	case err != nil || now.CodeVersion == 0:
+	case in.Countersign == nil:
+		err = service.ErrCountersign
+	default:
+		err = c.server.box.Countersign(c.ctx(), c.caller, *in.Countersign, c.origin(), "county_code", "")
+	}
+	if err != nil {
+		return api.CountyCode{}, err
+	}
+	return county.PrintCode(c.ctx())
 }
 
 const longestBox = 64 // hex digits of a box's number

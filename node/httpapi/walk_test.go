@@ -47,6 +47,7 @@ var permitted = map[string][]string{
 	"GET /county":                   {system, security, auditor, duty, leader},
 	"POST /county/tokens":           {system},
 	"POST /county":                  {system},
+	"POST /county/code":             {system},
 	"POST /county/join":             {system},
 	"PUT /county/level":             {system},
 	"PUT /county/boxes/:id/vote":    {system},

@@ -41,7 +41,8 @@ func (b *Box) Readiness(lang string) []api.Check {
 	slices.SortStableFunc(lines, func(a, b health.Check) int { return cmp.Compare(place(a), place(b)) })
 	out := make([]api.Check, len(lines))
 	for i, l := range lines {
-		out[i] = api.Check{Name: l.Name, Title: b.Kinds.Embedded.Label("health_check", l.Name).In(lang), OK: l.OK, Text: l.Text.In(lang)}
+		title := cmp.Or(l.Title, b.Kinds.Embedded.Label("health_check", l.Name))
+		out[i] = api.Check{Name: l.Name, Title: title.In(lang), OK: l.OK, Text: l.Text.In(lang)}
 	}
 	return out
 }

@@ -11,6 +11,8 @@ type Check struct {
 	Name string
 	OK   bool
 	Text domain.Text
+	// Title is for a check that the table health_check does not have.
+	Title domain.Text
 }
 
 func Say(zh, en string, figures ...any) domain.Text {

@@ -3,6 +3,9 @@
 package upkeep
 
 import (
+	"sync/atomic"
+
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
@@ -13,6 +16,7 @@ type Upkeep struct {
 
 	certificate Certificates
 	Night       Nightly
+	recovery    atomic.Pointer[func() ([]domain.Text, error)]
 }
 
 // New stands on the layer below, and adds its work there.
@@ -24,7 +28,7 @@ func New(below *view.Views) *Upkeep {
 
 func (b *Upkeep) prepare() {
 	b.Added.Loads = append(b.Added.Loads, b.loadNightly)
-	b.Added.Health = append(b.Added.Health, b.CertificateCheck, b.SheetCheck, b.nightlyLine)
+	b.Added.Health = append(b.Added.Health, b.CertificateCheck, b.SheetCheck, b.nightlyLine, b.recoveryLine)
 	b.Added.Loops = append(
 		b.Added.Loops,
 		ledger.Loop{Every: ledger.TendEvery, Wake: nil, Run: b.holdClock},

@@ -8,7 +8,8 @@ import { api } from '../../shared/api'
 import EarlierBar from '../../shared/EarlierBar.vue'
 import { dateTime, size } from '../../shared/i18n'
 import JoinForm from '../../shared/JoinForm.vue'
-import { useResource } from '../../shared/resource'
+import { useResource, useTask } from '../../shared/resource'
+import type { components } from '../../shared/schema'
 import { span } from '../../shared/span'
 import { useReference } from '../../shared/stores/reference'
 import { useSession } from '../../shared/stores/session'
@@ -19,6 +20,8 @@ import { away, toleranceText, type Deed } from './boxes'
 import BoxTable from './BoxTable.vue'
 import FoundForm from './FoundForm.vue'
 import LevelCard from './LevelCard.vue'
+import RecoveryCard from './RecoveryCard.vue'
+import RecoverySheets from './RecoverySheets.vue'
 import StickCard from './StickCard.vue'
 import TokenCard from './TokenCard.vue'
 import { t } from './words'
@@ -41,7 +44,21 @@ function acted() {
   void load()
 }
 
-const mayRun = computed(() => session.has('system_admin'))
+const code = ref<components['schemas']['CountyCode'] | null>(null)
+const { busy: making, problem: notMade, run } = useTask()
+async function makeCode(countersign?: components['schemas']['Credentials']) {
+  await run(async () => { code.value = await api.post('/county/code', { body: { countersign } }) })
+  await load()
+}
+
+/** hosts: the role is one of the box's own organisation, not of one that it stands in for. */
+const hosts = (...roles: string[]) =>
+  session.session!.grants.some((g) => roles.includes(g.role) && tenantOf(g.organisation) === session.session!.box.organisation)
+function tenantOf(code: string): string {
+  const o = reference.organisations.find((o) => o.code === code)
+  return !o?.parent || o.level === 'county' || o.level === 'township' ? code : tenantOf(o.parent)
+}
+const mayRun = computed(() => data.value?.joined ? hosts('system_admin') : session.has('system_admin'))
 const isCounty = computed(() => reference.organisations.find((o) => o.code === session.session!.box.organisation)?.level === 'county')
 const nameOf = (code?: string) => data.value?.boxes.find((b) => b.organisation === code)?.organisation_name ?? code ?? ''
 const state = computed(() => {
@@ -61,10 +78,11 @@ const silent = computed(() => data.value?.boxes.filter(away) ?? [])
 </script>
 
 <template>
-  <PageHead :hint="t('county.hint')">
+  <PageHead v-if="!code" :hint="t('county.hint')">
     <span v-if="data?.as_of" class="soft small">{{ t('common.asof') }} <time>{{ dateTime(data.cut_off_since || data.as_of) }}</time></span>
   </PageHead>
-  <div v-if="!data" class="card"><LoadState :problem="problem" :trace="trace" :forbidden="forbidden" @retry="load" /></div>
+  <RecoverySheets v-if="code" :code="code" :county="nameOf(data?.organisation)" @done="code = null" />
+  <div v-else-if="!data" class="card"><LoadState :problem="problem" :trace="trace" :forbidden="forbidden" @retry="load" /></div>
   <div v-else class="stack">
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <section class="card about">
@@ -87,13 +105,16 @@ const silent = computed(() => data.value?.boxes.filter(away) ?? [])
         <JoinForm v-if="data.removed && mayRun" @joined="(c) => (data = c)" />
       </template>
       <template v-else-if="mayRun">
-        <FoundForm v-if="isCounty" @done="load" />
+        <FoundForm v-if="isCounty" @done="makeCode()" />
         <JoinForm v-else @joined="(c) => (data = c)" />
       </template>
     </section>
+    <RecoveryCard
+      v-if="data.joined" :county="data" :may-make="data.governs && mayRun" :busy="making" :problem="notMade" @make="makeCode"
+    />
     <LevelCard v-if="mayRun" :county="data" @done="load" />
     <template v-if="data.joined">
-      <StickCard v-if="session.runsDesk" @done="load" />
+      <StickCard v-if="hosts('duty_officer', 'leader')" @done="load" />
       <BoxTable :county="data" :may-act="data.governs && mayRun" @act="(deed, box) => (acting = { deed, box })" />
       <TokenCard v-if="data.governs && mayRun" :inside="data.boxes.filter((b) => b.standing === 'active').map((b) => b.organisation)" />
     </template>

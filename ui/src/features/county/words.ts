@@ -76,6 +76,32 @@ export const t = dictionary({
     en: 'An address and port that townships can reach. It is the only port to open; their boxes dial in.',
   },
   'county.create': { zh: '建立县网', en: 'Make the county' },
+  'recovery.title': { zh: '县网恢复', en: 'Recovery of the county' },
+  'recovery.make': { zh: '生成恢复码', en: 'Make the recovery code' },
+  'recovery.version': {
+    zh: '现行恢复码是第 {n} 版。丢了一张或没有打印出来，请重新生成，旧的随之作废。',
+    en: 'Recovery code {n} is in force. If a sheet is lost or was never printed, make a new code, which ends this one.',
+  },
+  'recovery.renew': { zh: '重新生成恢复码', en: 'Make a new recovery code' },
+  'recovery.username': { zh: '用户名', en: 'User name' },
+  'recovery.password': { zh: '密码', en: 'Password' },
+  'recovery.once': {
+    zh: '恢复码只显示这一次，系统不保存。请现在打印，三张分别交给三个人封存。',
+    en: 'The recovery code is shown this once and kept nowhere. Print it now, and have three people seal one sheet each.',
+  },
+  'recovery.print': { zh: '打印三张恢复码', en: 'Print the three sheets' },
+  'recovery.kept': { zh: '三张都已打印或抄好', en: 'All three are printed or written down' },
+  'recovery.done': { zh: '完成', en: 'Done' },
+  'recovery.leave': { zh: '恢复码不会再显示。确定离开吗？', en: 'The recovery code is not shown again. Leave all the same?' },
+  'recovery.sheet': { zh: '县网恢复码 第 {n} 张（共 {of} 张）', en: 'Recovery code of the county, sheet {n} of {of}' },
+  'recovery.of': { zh: '{county} · 第 {n} 版 · {time}', en: '{county} · code {n} · {time}' },
+  'recovery.use': {
+    zh: '任意两张合用才有效。代管或更换乡镇的机器、恢复县网时，在终端按提示输入。请封存，与应急单分开保管，不要拍照。',
+    en:
+      'Any two sheets work together. Type them at the terminal when asked: to stand in for a box, replace it, or recover the ' +
+      'county. Keep this one sealed and apart from the emergency sheets, and take no picture of it.',
+  },
+  'recovery.keeper': { zh: '保管人', en: 'Kept by' },
   'county.boxes': { zh: '各台机器', en: 'Boxes' },
   'county.filter': { zh: '筛选，可按任意一列', en: 'Filter by any column' },
   'county.showRemoved': { zh: '显示已移出的 {n} 台', en: 'Show {n} removed' },
