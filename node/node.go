@@ -137,6 +137,7 @@ func New(o Options) (*Node, error) {
 	n.work.Go(func() { serveDoor(ctx, l, inside, log) })
 	n.work.Go(func() { index.Follow(ctx, source{box}, log) })
 	n.work.Go(func() { box.KeepNightly(ctx) })
+	n.work.Go(func() { part.compareClock(ctx) })
 	return n, nil
 }
 

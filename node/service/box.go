@@ -20,6 +20,7 @@ func start(b *Box) (*Box, error) {
 	if err := b.TellClock(); err != nil {
 		return nil, errors.Join(err, b.CloseFiles())
 	}
+	b.JudgeClock()
 	b.Lifecycle.Started = time.Now()
 	go b.Writer.Run()
 	go b.Carry()

@@ -4,6 +4,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/domain/clock"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
 // Deadlines computes every clock of a record.
@@ -18,7 +19,7 @@ func (b *Ledger) Deadlines(p *policy.Policy, def *domain.Definition, r *domain.R
 	var out []policy.Deadline
 	for i := range def.Clocks {
 		id := def.Clocks[i].ID
-		events, err := policy.ClockEvents(r, id)
+		events, err := policy.ClockEvents(records.WithDatedClocks(def, r), id)
 		if err != nil {
 			return nil, err
 		}

@@ -94,7 +94,7 @@ func CameUp(r *domain.Record) int64 {
 
 // OwnLists stands for what Derive gives without any ability: due times, queues and counters.
 // Code that has a stored record feed them otherwise raises the version.
-var OwnLists = Lists{Part: "ledger", Version: 2}
+var OwnLists = Lists{Part: "ledger", Version: 3}
 
 // Derive gives what lists and counters a record feeds.
 func (b *Ledger) Derive(r *domain.Record) (store.Derived, error) {

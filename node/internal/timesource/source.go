@@ -1,6 +1,7 @@
 package timesource
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -125,6 +126,21 @@ func (k *Timekeeper) NotBefore(ms int64) {
 	k.written.Store(max(k.written.Load(), ms))
 	if c, ok := k.Clock.(interface{ notBefore(int64) }); ok {
 		c.notBefore(ms)
+	}
+}
+
+// Begin doubts a clock that starts far ahead of when it was last believed (Unix ms) or, where that is
+// not known, of the box's last write.
+func (k *Timekeeper) Begin(believed int64, inCounty bool) {
+	if c, ok := k.Clock.(*MachineClock); ok {
+		c.begin(max(cmp.Or(believed, k.written.Load()), k.Compared), inCounty)
+	}
+}
+
+// HeardCounty doubts a clock that started far ahead of the county's; offset is the county's less this one.
+func (k *Timekeeper) HeardCounty(offset time.Duration) {
+	if c, ok := k.Clock.(*MachineClock); ok {
+		c.heard(offset)
 	}
 }
 

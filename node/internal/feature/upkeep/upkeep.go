@@ -7,6 +7,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
@@ -16,6 +17,7 @@ type Upkeep struct {
 
 	certificate Certificates
 	Night       Nightly
+	sure        sure // read at the start, and by rounds of Supervise
 	recovery    atomic.Pointer[func() ([]domain.Text, error)]
 }
 
@@ -27,7 +29,9 @@ func New(below *view.Views) *Upkeep {
 }
 
 func (b *Upkeep) prepare() {
-	b.Added.Loads = append(b.Added.Loads, b.loadNightly)
+	b.Added.Loads = append(b.Added.Loads, b.loadNightly, b.loadSure)
+	b.Added.Lists = append(b.Added.Lists, ledger.Lists{Part: "upkeep", Version: 1, Of: listsOfUnsure, Feeds: hasUnsure})
+	b.Abilities = append(b.Abilities, matter.Ability{Due: b.dateUnsure})
 	b.Added.Health = append(b.Added.Health, b.CertificateCheck, b.SheetCheck, b.nightlyLine, b.recoveryLine)
 	b.Added.Loops = append(
 		b.Added.Loops,
