@@ -6,6 +6,7 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"io"
 	"net"
 	"slices"
 	"strings"
@@ -202,7 +203,7 @@ func (m *Member) Recover(ctx context.Context, code string, seat bool) (Plan, err
 		}
 	}
 	if plan.Survivor == own {
-		return plan, m.survive(decided)
+		return plan, m.survive(decided, func() {})
 	}
 	return plan, m.askToSurvive(ctx, plan.Survivor, decided)
 }
@@ -279,8 +280,8 @@ func controlCommand(c *envelope.SignedControl) ([]byte, error) {
 }
 
 // survive makes this box the one from which the county goes on. Its engine
-// forgets all other voters at the next start, which follows at once.
-func (m *Member) survive(r recovery) error {
+// forgets all other voters at the next start, which follows when decided has returned.
+func (m *Member) survive(r recovery, decided func()) error {
 	theirs, begins, err := readRecovery(r.Control, m.root)
 	switch {
 	case err != nil:
@@ -310,6 +311,7 @@ func (m *Member) survive(r recovery) error {
 			}
 		})
 		if err == nil {
+			decided()
 			m.config.Again(false)
 		}
 	})
@@ -346,12 +348,18 @@ func (m *Member) recovered(peer envelope.Hash, conn net.Conn) {
 	if err := errors.Join(conn.SetDeadline(time.Now().Add(surveyLimit)), pki.Receive(conn, &r, maxRecovery)); err != nil {
 		return
 	}
-	err := m.survive(r)
-	if err != nil {
-		m.log.Warn("a recovery was refused", "from", peer, "err", err)
+	answer := func(taken bool) {
+		err := pki.Send(conn, taken)
+		if err == nil {
+			_, err = io.Copy(io.Discard, conn) // until the asker has it and hangs up: a new start ends the line
+		}
+		if err != nil {
+			m.log.Debug("who recovers the county did not wait", "err", err)
+		}
 	}
-	if err := pki.Send(conn, err == nil); err != nil {
-		m.log.Debug("who recovers the county did not wait", "err", err)
+	if err := m.survive(r, func() { answer(true) }); err != nil {
+		m.log.Warn("a recovery was refused", "from", peer, "err", err)
+		answer(false)
 	}
 }
 
