@@ -7,13 +7,16 @@ import (
 	"crypto/rand"
 	"errors"
 	"io"
+	"io/fs"
 	"net"
+	"os"
 	"slices"
 	"strings"
 	"sync"
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/cluster/envelope/disk"
 	"github.com/fengqiao/fengqiao/cluster/order"
 	"github.com/fengqiao/fengqiao/cluster/pki"
 )
@@ -210,7 +213,35 @@ func (m *Member) Recover(ctx context.Context, code string, seat bool) (Plan, err
 
 // needsNoCode: the county never printed one, and this is the box that could.
 func (m *Member) needsNoCode() bool {
-	return len(m.order.RecoveryCode().Authority) == 0 && m.mayCertify() == nil
+	return !m.CodePrinted() && m.mayCertify() == nil
+}
+
+// unshownFile stands beside the membership while nobody has seen the sheets of the county's first code.
+const unshownFile = "code-unshown"
+
+// CodePrinted reports whether people were given the sheets of a recovery code. Of one that HoldCode made,
+// only its box knows that they were not.
+func (m *Member) CodePrinted() bool {
+	version := m.order.RecoveryCode().Version
+	_, err := os.Stat(m.config.path(unshownFile))
+	return version > 1 || version == 1 && errors.Is(err, fs.ErrNotExist)
+}
+
+// HoldCode makes the first recovery code before anybody asks for its sheets, so that townships deposit
+// their keys from the start. Until CodeShown or PrintCode it counts as not printed.
+func (m *Member) HoldCode(ctx context.Context) (sheets []string, err error) {
+	if err := disk.WriteFile(m.config.path(unshownFile), nil); err != nil {
+		return nil, err
+	}
+	return m.newCode(ctx)
+}
+
+// CodeShown notes that people have the sheets of the newest code.
+func (m *Member) CodeShown() error {
+	if err := os.Remove(m.config.path(unshownFile)); !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	return nil
 }
 
 // Unseated reports whether this box may have been a voter and has no place in the engine, while nobody
@@ -369,6 +400,14 @@ const maxRecovery = 8 << 10
 // sheets of it: nobody keeps them. The code before goes on to open what was sealed for
 // it.
 func (m *Member) PrintCode(ctx context.Context) ([]string, error) {
+	sheets, err := m.newCode(ctx)
+	if err == nil {
+		err = m.CodeShown()
+	}
+	return sheets, err
+}
+
+func (m *Member) newCode(ctx context.Context) ([]string, error) {
 	if err := m.mayCertify(); err != nil {
 		return nil, err
 	}

@@ -66,7 +66,9 @@ func (c *county) Status(lang string) (api.County, error) {
 	for _, problem := range problems {
 		out.RecoveryProblems = append(out.RecoveryProblems, in(problem, lang))
 	}
-	out.CodeVersion = m.Order().RecoveryCode().Version
+	if m.CodePrinted() {
+		out.CodeVersion = m.Order().RecoveryCode().Version
+	}
 	if out.Governs {
 		out.NextLevel = nextLevel(s)
 		if out.EarlierCodes, err = c.earlierCodes(m); err != nil {

@@ -112,6 +112,32 @@ func TestCountyWithoutRecoveryCode(t *testing.T) {
 	}
 }
 
+// TestSheetsArePrintedAfterALoss: a county founded on the page keeps its townships' keys from the start, and
+// is told in red until somebody has the sheets.
+func TestSheetsArePrintedAfterALoss(t *testing.T) {
+	t.Parallel()
+	county, a := newCountyBoxAt(t, countyCode, 2), newCountyBoxAt(t, townA, 2)
+	founding := api.CountyFounding{Address: freeAddress(t)}
+	if w := county.browser(t, domain.RoleSystemAdmin).do("POST", "/county", founding, nil); w.Code != http.StatusNoContent {
+		t.Fatalf("%d %s", w.Code, w.Body)
+	}
+	comeIn(t, county, a)
+	until(t, "the box does not give its keys", func() bool { return a.Box.Escrowed() })
+	converge(t, time.Minute, county, a)
+	a.stop(t)
+	if !county.warns(t, "county code") {
+		t.Error("nobody is told that the sheets were not printed")
+	}
+	code := printed(t, county)
+	if s := status(t, county); s.CodeVersion != 1 || len(s.RecoveryProblems) > 0 {
+		t.Errorf("code %d: %v", s.CodeVersion, s.RecoveryProblems)
+	}
+	county.failed = make(chan error, 1)
+	if err := county.County().StandIn(t.Context(), townA, code); err != nil {
+		t.Error(err)
+	}
+}
+
 // TestOnlyVoterIsRestored: it names the command, which works though the county never made a code.
 func TestOnlyVoterIsRestored(t *testing.T) {
 	t.Parallel()

@@ -49,7 +49,7 @@ type County struct {
 	// EarlierCodes keep the keys of these organisations until their boxes are
 	// heard again: their sheets must not be thrown away. The county's box knows.
 	EarlierCodes []CountyKept `json:"earlier_codes,omitempty"`
-	// CodeVersion is the number of the newest recovery code, 0 while none was made.
+	// CodeVersion is the number of the newest recovery code, 0 while none was printed.
 	CodeVersion uint32 `json:"code_version,omitempty"`
 	// RecoveryProblems say what keeps the county from getting over a lost box, and what mends it.
 	RecoveryProblems []string `json:"recovery_problems,omitempty"`
@@ -220,6 +220,6 @@ type CountyRecovery struct {
 	SeatLost   bool          `json:"seat_lost"`  // the box with the county's own seat is missing
 	Reached    []CountyReach `json:"reached"`    // the furthest first
 	Missing    []CountyReach `json:"missing"`
-	// NoCode: the county never made a recovery code, and this box, its own, recovers without one.
+	// NoCode: the county never printed a recovery code, and this box, its own, recovers without one.
 	NoCode bool `json:"no_code,omitempty"`
 }

@@ -41,7 +41,13 @@ func countyRoutes(g *registry) {
 			if err != nil {
 				return none{}, err
 			}
-			return c.agreed("county_create", in.Address, c.server.o.County.Found(c.ctx(), listen, []string{in.Address}))
+			err = c.server.o.County.Found(c.ctx(), listen, []string{in.Address})
+			if county, can := c.server.o.County.(codePrinter); can && err == nil {
+				if err := county.HoldCode(c.ctx()); err != nil { // the county stands, and says in red that it has no code
+					c.server.log.Warn("the county's first recovery code was not made", "err", err)
+				}
+			}
+			return c.agreed("county_create", in.Address, err)
 		},
 	)
 	add(
@@ -196,6 +202,7 @@ type levelRaiser interface {
 
 // codePrinter is a County that also makes recovery codes.
 type codePrinter interface {
+	HoldCode(ctx context.Context) error
 	PrintCode(ctx context.Context) (api.CountyCode, error)
 }
 
