@@ -105,8 +105,8 @@ func (b *Outbox) matterFor(s *door.System, def *domain.Definition, r *domain.Rec
 	if counts, err := b.Imported(r); err != nil || !counts {
 		return nil, err
 	}
-	if s.Sends == door.SendsClosed && (records.ClosedAt(def, r) < s.Since || records.IsOpen(def, r) || r.Merged()) ||
-		s.Sends == door.SendsReported && r.CreatedAt < s.Since {
+	if s.Sends == door.SendsClosed && (records.Dated(r, records.ClosedAt(def, r)) < s.Since || records.IsOpen(def, r) || r.Merged()) ||
+		s.Sends == door.SendsReported && records.Dated(r, r.CreatedAt) < s.Since {
 		return nil, nil
 	}
 	values, err := b.Values(def, r, s.Sends != door.SendsChanges)
