@@ -139,7 +139,7 @@ var doors = map[string][]string{
 // those of lower rows; abilities, all in one row, know nothing of one another.
 // node/service puts them together, and nobody else enters them.
 var layers = []string{
-	"errs", "health", "records", "pdf",
+	"errs jobs", "health", "records", "pdf",
 	"countylink diskspace figure media passwords printing thumbnail timesource wire",
 	"muster window",
 	"policy sessions", "route", "ledger", "lookup", "custody", "files", "matter", "tally", "view", "intake", "door rounds",

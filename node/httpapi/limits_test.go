@@ -284,6 +284,7 @@ func TestMetrics(t *testing.T) {
 	}
 	for _, must := range []string{"# HELP fengqiao_http_requests_total ", "# TYPE fengqiao_http_requests_total counter",
 		"# TYPE fengqiao_http_request_duration_seconds histogram",
+		`fengqiao_job_failures{name="outbox.send"} 0`,
 		"fengqiao_records ", "fengqiao_disk_free_bytes ", "fengqiao_memory_available_bytes ", "fengqiao_load1 ",
 		"process_resident_memory_bytes ", `route="/api/v1/records"`} {
 		if !strings.Contains(string(body), must) {

@@ -53,6 +53,7 @@ func newMetrics(box *service.Box) *metrics {
 		m.requests,
 		m.seconds,
 		countyFigures{box},
+		jobMetrics{box},
 		gauge(
 			"fengqiao_journal_operations",
 			"Operations of this incarnation.",

@@ -30,9 +30,7 @@ func start(b *Box) (*Box, error) {
 	if err := b.settle(context.Background()); err != nil {
 		return nil, errors.Join(err, b.Close())
 	}
-	for _, l := range b.Added.Loops {
-		b.BackgroundOn(l.Wake, l.Every, l.Run)
-	}
+	b.Added.Jobs.Start(&b.Lifecycle.Work, b.Lifecycle.Closing, b.Log)
 	return b, nil
 }
 

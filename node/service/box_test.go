@@ -150,7 +150,7 @@ func (b *testBox) openAs(o ledger.Options) {
 	o.Dir, o.Clock, o.Fatal, o.Marks = b.dir, b.clock, func(err error) { b.t.Error(err) }, cmp.Or(o.Marks, &smallMarks)
 	box := newBox(o)
 	box.Added.Lists = append(box.Added.Lists, b.lists...)
-	firstRounds := watchLoops(box.Added.Loops)
+	firstRounds := watchLoops(&box.Added.Jobs)
 	box, err := start(box)
 	if err != nil {
 		b.t.Fatal(err)

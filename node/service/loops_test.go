@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 )
 
 // A box does its rounds beside every test. The first of each is over before a test
@@ -20,21 +20,21 @@ const seldom = time.Minute
 var hurried = os.Getenv("FENGQIAO_HURRY") != ""
 
 // watchLoops gives what waits for the first round of each loop that has rounds.
-func watchLoops(loops []ledger.Loop) (firstRounds func()) {
+func watchLoops(scheduler *jobs.Scheduler) (firstRounds func()) {
 	var first sync.WaitGroup
-	for i, l := range loops {
-		if l.Every == 0 {
-			continue
+	scheduler.Wrap(func(job *jobs.Job) {
+		if job.Every == 0 {
+			return
 		}
-		if hurried && l.Every < seldom {
-			loops[i].Every = 5*time.Millisecond + rand.N(20*time.Millisecond)
+		if hurried && job.Every < seldom {
+			job.Every = 5*time.Millisecond + rand.N(20*time.Millisecond)
 		}
 		first.Add(1)
-		over := sync.OnceFunc(first.Done)
-		loops[i].Run = func(ctx context.Context) error {
+		over, run := sync.OnceFunc(first.Done), job.Run
+		job.Run = func(ctx context.Context) error {
 			defer over()
-			return l.Run(ctx)
+			return run(ctx)
 		}
-	}
+	})
 	return first.Wait
 }

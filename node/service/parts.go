@@ -39,6 +39,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/feature/wall"
 	"github.com/fengqiao/fengqiao/node/internal/files"
 	"github.com/fengqiao/fengqiao/node/internal/intake"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -83,7 +84,7 @@ type Box struct {
 // newBox puts the layers on one another, and every ability on top.
 func newBox(o Options) *Box {
 	v := view.New(matter.New(files.New(custody.New(lookup.New(ledger.New(o))))))
-	ofLayers := len(v.Added.Loops)
+	ofLayers := v.Added.Jobs.Len()
 	b := &Box{
 		v,
 		duty.New(v),
@@ -119,12 +120,12 @@ func newBox(o Options) *Box {
 	open311.New(d, b.citizensPart)
 	handoff.New(d, b.papersPart)
 	if o.Offline { // the layers keep the box's own files; whatever reaches outside is an ability's
-		b.Added.Loops = b.Added.Loops[:ofLayers]
+		b.Added.Jobs.Truncate(ofLayers)
 	}
-	b.Added.Loops = append(
-		b.Added.Loops,
-		ledger.Loop{Every: ledger.TendEvery, Run: b.tend},
-		ledger.Loop{Every: time.Hour, Run: b.housekeep},
+	b.Added.Health = append(b.Added.Health, b.jobsCheck)
+	b.Added.Jobs.Add(
+		jobs.Job{Name: "disk.reserve", Every: ledger.TendEvery, Run: b.tend},
+		jobs.Job{Name: "journal.archive", Every: time.Hour, Run: b.housekeep},
 	)
 	return b
 }

@@ -107,6 +107,7 @@ tables:
       - {code: disk, zh: 磁盘, en: Disk}
       - {code: clock, zh: 时钟, en: Clock}
       - {code: search, zh: 检索, en: Search}
+      - {code: jobs, zh: 后台任务, en: Background jobs}
       - {code: mirror, zh: 日志第二块盘, en: Second disk of the journal}
       - {code: certificate, zh: 证书, en: Certificate}
       - {code: sheet, zh: 应急单, en: Emergency sheet}

@@ -6,6 +6,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 )
@@ -27,9 +28,8 @@ func New(below *lookup.Lookup) *Custody {
 
 func (b *Custody) prepare() {
 	ledger.Signal(b.Lifecycle.Renamed) // what a crash left
-	b.Added.Loops = append(
-		b.Added.Loops,
-		ledger.Loop{Every: renameEvery, Wake: b.Lifecycle.Renamed, Run: b.listRenamed},
-		ledger.Loop{Every: newerEvery, Wake: nil, Run: b.KeepNewer},
+	b.Added.Jobs.Add(
+		jobs.Job{Name: "organisations.reindex", Every: renameEvery, Wake: b.Lifecycle.Renamed, Run: b.listRenamed},
+		jobs.Job{Name: "records.migrate", Every: newerEvery, Run: b.KeepNewer},
 	)
 }

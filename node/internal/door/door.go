@@ -12,6 +12,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -45,7 +46,7 @@ func New(below *view.Views) *Door {
 	b := &Door{Views: below}
 	b.Added.Carried = append(b.Added.Carried, b.carried)
 	b.Added.Health = append(b.Added.Health, b.check)
-	b.Added.Loops = append(b.Added.Loops, ledger.Loop{Every: 5 * time.Second, Run: b.keepUses})
+	b.Added.Jobs.Add(jobs.Job{Name: "integrations.log", Every: 5 * time.Second, Run: b.keepUses})
 	return b
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/internal/custody"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 )
 
@@ -44,11 +45,10 @@ func (b *Files) prepare() {
 	b.Added.Loads = append(b.Added.Loads, func() error { return os.RemoveAll(b.Spool()) }, b.loadLone) // uploads that a crash cut off
 	b.Added.Carried = append(b.Added.Carried, b.noteFiles)
 	b.Added.Health = append(b.Added.Health, b.attachmentsCheck)
-	b.Added.Loops = append(
-		b.Added.Loops,
-		ledger.Loop{Every: time.Second, Wake: b.Queue.wake, Run: b.tendDue},
-		ledger.Loop{Every: time.Hour, Wake: b.Patrols, Run: b.Patrol},
-		ledger.Loop{Every: ledger.TendEvery, Wake: nil, Run: b.watchHome},
-		ledger.Loop{Every: tourEvery, Wake: nil, Run: b.Tour},
+	b.Added.Jobs.Add(
+		jobs.Job{Name: "attachments.transfer", Every: time.Second, Wake: b.Queue.wake, Run: b.tendDue},
+		jobs.Job{Name: "attachments.scan", Every: time.Hour, Wake: b.Patrols, Run: b.Patrol},
+		jobs.Job{Name: "attachments.county", Every: ledger.TendEvery, Run: b.watchHome},
+		jobs.Job{Name: "attachments.verify", Every: tourEvery, Run: b.Tour},
 	)
 }

@@ -1,12 +1,10 @@
 package ledger
 
 import (
-	"context"
-	"time"
-
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 )
 
@@ -14,7 +12,7 @@ import (
 // set before the box opens, and never change after.
 type additions struct {
 	Loads    []func() error // what a part keeps, before the journal is read
-	Loops    []Loop         // until the box closes
+	Jobs     jobs.Scheduler // they run until the box closes
 	Lists    []Lists
 	Guards   []func(t *Turn, op *envelope.Operation, before, after *domain.Record) error // refuse what the fold allows
 	Replayed []func(*Group)                                                              // a group stood in the journal alone
@@ -33,11 +31,4 @@ type Lists struct {
 	Version int
 	Of      func(d *Deriver, p *policy.Policy, own string) // pure
 	Feeds   func(r *domain.Record) bool                    // which records are concerned; nil for all
-}
-
-// Loop is work that goes on by itself: now and then, and when something wakes it.
-type Loop struct {
-	Every time.Duration // 0 for work that keeps its own time, and returns when the box closes
-	Wake  chan struct{} // nil for none
-	Run   func(context.Context) error
 }

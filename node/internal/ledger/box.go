@@ -19,6 +19,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/identity"
 	"github.com/fengqiao/fengqiao/node/internal/diskspace"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/timesource"
@@ -505,23 +506,12 @@ const (
 	quietEvery = 10 * time.Second
 )
 
-// BackgroundOn runs f now and then until the box closes, and when it is woken.
+// BackgroundOn runs f now and then until the box closes, and when it is woken. It serves programs
+// that embed a box; the box's own work is added to Added.Jobs.
 func (b *Ledger) BackgroundOn(woken <-chan struct{}, every time.Duration, f func(ctx context.Context) error) {
-	ctx, cancel := context.WithCancel(context.Background())
-	go func() { <-b.Lifecycle.Closing; cancel() }()
-	b.Lifecycle.Work.Go(func() {
-		for tick := time.Tick(every); ; {
-			if err := f(ctx); err != nil && ctx.Err() == nil {
-				b.Log.Warn("background work failed", "err", err)
-			}
-			select {
-			case <-tick:
-			case <-woken:
-			case <-b.Lifecycle.Closing:
-				return
-			}
-		}
-	})
+	var own jobs.Scheduler
+	own.Add(jobs.Job{Name: "embedded", Every: every, Wake: woken, Run: f})
+	own.Start(&b.Lifecycle.Work, b.Lifecycle.Closing, b.Log)
 }
 
 // index is the place of a sequence in a lone box's own order. In a county

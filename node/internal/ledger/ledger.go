@@ -17,6 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/identity"
 	"github.com/fengqiao/fengqiao/node/internal/countylink"
 	"github.com/fengqiao/fengqiao/node/internal/diskspace"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/timesource"
 	"github.com/fengqiao/fengqiao/node/seal"
@@ -116,5 +117,5 @@ func (b *Ledger) prepare(o Options) {
 	b.Keys = &keyring{known: map[envelope.KeyID]seal.ContentKey{}}
 	b.Lifecycle.Erased, b.Lifecycle.Renamed = make(chan struct{}, 1), make(chan struct{}, 1)
 	b.Lifecycle.Closing, b.Lifecycle.Carried = make(chan struct{}), make(chan struct{})
-	b.Added.Loops = []Loop{{quietEvery, nil, b.GiveBack(debug.FreeOSMemory)}}
+	b.Added.Jobs.Add(jobs.Job{Name: "memory.release", Every: quietEvery, Run: b.GiveBack(debug.FreeOSMemory)})
 }

@@ -4,6 +4,7 @@ package lookup
 import (
 	"sync"
 
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 )
 
@@ -18,6 +19,6 @@ type Lookup struct {
 func New(below *ledger.Ledger) *Lookup {
 	b := &Lookup{Ledger: below}
 	b.Added.Loads = append(b.Added.Loads, b.beginLists)
-	b.Added.Loops = append(b.Added.Loops, ledger.Loop{Every: renewEvery, Run: b.RenewLists})
+	b.Added.Jobs.Add(jobs.Job{Name: "indexes.rebuild", Every: renewEvery, Run: b.RenewLists})
 	return b
 }

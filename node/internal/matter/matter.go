@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/files"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 )
 
@@ -48,12 +49,11 @@ func (b *Matters) prepare() {
 	b.Added.Carried = append(b.Added.Carried, b.arrive)
 	b.Added.Guards = append(b.Added.Guards, b.guardSent)
 	b.Added.Health = append(b.Added.Health, b.ErasingCheck, b.NamedCheck)
-	b.Added.Loops = append(
-		b.Added.Loops,
-		ledger.Loop{Every: superviseEvery, Wake: nil, Run: b.Supervise},
-		ledger.Loop{Every: eraseEvery, Wake: b.Lifecycle.Erased, Run: b.DestroyErased},
-		ledger.Loop{Every: attendEvery, Wake: b.arrived, Run: b.Attend},
-		ledger.Loop{Every: namedEvery, Wake: nil, Run: b.KeepNamed},
+	b.Added.Jobs.Add(
+		jobs.Job{Name: "deadlines.check", Every: superviseEvery, Run: b.Supervise},
+		jobs.Job{Name: "erasing.destroy", Every: eraseEvery, Wake: b.Lifecycle.Erased, Run: b.DestroyErased},
+		jobs.Job{Name: "inbox.process", Every: attendEvery, Wake: b.arrived, Run: b.Attend},
+		jobs.Job{Name: "accusations.readers", Every: namedEvery, Run: b.KeepNamed},
 	)
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -49,7 +50,7 @@ type LateWords struct {
 // eachAbility has every ability do its part; what fails keeps no other from it.
 func (b *Matters) eachAbility(do func(Ability) error) (failed error) {
 	for _, a := range b.Abilities {
-		failed = errors.Join(failed, do(a))
+		failed = errors.Join(failed, jobs.Safely(func() error { return do(a) })) // a panic in one stops no other
 	}
 	return failed
 }

@@ -16,7 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/figure"
 	"github.com/fengqiao/fengqiao/node/internal/health"
-	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/store"
 )
@@ -48,7 +48,7 @@ type Tally struct {
 // New adds the counting to a box.
 func New(box *matter.Matters) *Tally {
 	t := &Tally{box: box, asks: make(chan chan struct{})}
-	box.Added.Loops = append(box.Added.Loops, ledger.Loop{Run: t.follow})
+	box.Added.Jobs.Add(jobs.Job{Name: "figures.count", Run: t.follow})
 	box.Added.Health = append(box.Added.Health, t.health)
 	return t
 }

@@ -6,7 +6,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/health"
-	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/route"
@@ -45,5 +45,5 @@ func (b *Views) prepare() {
 	b.Sessions.Local = func() *store.Local { return b.Local }
 	b.Late = matter.LateWords{Enter: b.enters, PutAside: b.putAside}
 	b.Abilities = append(b.Abilities, matter.Ability{Inbox: b.ringPressed, Copies: []matter.Copy{{Name: "phones"}}})
-	b.Added.Loops = append(b.Added.Loops, ledger.Loop{Every: pulseEvery, Wake: nil, Run: b.beat})
+	b.Added.Jobs.Add(jobs.Job{Name: "events.heartbeat", Every: pulseEvery, Run: b.beat})
 }

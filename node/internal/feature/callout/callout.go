@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/muster"
@@ -49,10 +50,9 @@ func New(below *door.Door) {
 	}}})
 	b.Added.Carried = append(b.Added.Carried, b.carried)
 	b.Added.Health = append(b.Added.Health, b.check)
-	b.Added.Loops = append( // two, so that a gateway that hangs keeps no page from ringing
-		b.Added.Loops,
-		ledger.Loop{Every: lookEvery, Wake: b.changed, Run: b.advance},
-		ledger.Loop{Every: lookEvery, Wake: b.called, Run: b.reach},
+	b.Added.Jobs.Add( // two, so that a gateway that hangs keeps no page from ringing
+		jobs.Job{Name: "callouts.advance", Every: lookEvery, Wake: b.changed, Run: b.advance},
+		jobs.Job{Name: "callouts.send", Every: lookEvery, Wake: b.called, Run: b.reach},
 	)
 }
 

@@ -13,6 +13,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -53,10 +54,9 @@ func New(below *view.Views) *Citizens {
 	b.Added.Lists = append(b.Added.Lists, ledger.Lists{Part: "citizens", Version: 1, Of: followed, Feeds: isFollowed})
 	b.Added.Carried = append(b.Added.Carried, b.changed)
 	b.Added.Health = append(b.Added.Health, b.check)
-	b.Added.Loops = append(
-		b.Added.Loops,
-		ledger.Loop{Every: fetchEvery, Wake: b.paired, Run: b.fetch},
-		ledger.Loop{Every: tellEvery, Wake: b.touched, Run: b.tell},
+	b.Added.Jobs.Add(
+		jobs.Job{Name: "portal.fetch", Every: fetchEvery, Wake: b.paired, Run: b.fetch},
+		jobs.Job{Name: "portal.publish", Every: tellEvery, Wake: b.touched, Run: b.tell},
 	)
 	return b
 }

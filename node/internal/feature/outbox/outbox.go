@@ -15,6 +15,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/seal"
@@ -59,7 +60,7 @@ type row struct {
 func New(below *door.Door) *Outbox {
 	b := &Outbox{Door: below, wake: below.Watch()}
 	b.Routes = append(b.Routes, b.routes()...)
-	b.Added.Loops = append(b.Added.Loops, ledger.Loop{Every: every, Wake: b.wake, Run: b.work})
+	b.Added.Jobs.Add(jobs.Job{Name: "outbox.send", Every: every, Wake: b.wake, Run: b.work})
 	b.Added.Erasing = append(b.Added.Erasing, b.forget)
 	b.Annotate = append(b.Annotate, b.annotate)
 	b.Abilities = append(b.Abilities, matter.Ability{Due: b.ringWaiting, Copies: []matter.Copy{{Name: "outbox", Outside: b.sentTo}}})

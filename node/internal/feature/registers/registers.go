@@ -11,6 +11,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -36,7 +37,7 @@ func New(below *view.Views) *Registers {
 	b.Added.Lists = append(b.Added.Lists, ledger.Lists{Part: "registers", Version: 2, Of: uses, Feeds: wantedErased})
 	b.Abilities = append(b.Abilities, matter.Ability{Guard: b.guardTwice, Beside: b.handOver})
 	b.Added.Erasing = append(b.Added.Erasing, b.strike)
-	b.Added.Loops = append(b.Added.Loops, ledger.Loop{Every: time.Minute, Run: b.readAhead})
+	b.Added.Jobs.Add(jobs.Job{Name: "registers.cache", Every: time.Minute, Run: b.readAhead})
 	return b
 }
 

@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -31,5 +32,5 @@ func (b *Responses) prepare() {
 	b.Added.Lists = append(b.Added.Lists, ledger.Lists{Part: "responses", Version: 3, Of: listsOfResponse, Feeds: incidents})
 	b.Abilities = append(b.Abilities, matter.Ability{Beside: b.reaching, Inbox: b.attendResponses, Due: b.RingUnsigned},
 		matter.Ability{Beside: b.takeUpEvent})
-	b.Added.Loops = append(b.Added.Loops, ledger.Loop{Every: ledger.TendEvery, Wake: nil, Run: b.RenewResponses})
+	b.Added.Jobs.Add(jobs.Job{Name: "responses.migrate", Every: ledger.TendEvery, Run: b.RenewResponses})
 }

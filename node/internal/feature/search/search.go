@@ -3,7 +3,7 @@
 package search
 
 import (
-	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
@@ -23,7 +23,7 @@ func New(below *view.Views) *Search {
 }
 
 func (b *Search) prepare() {
-	b.Added.Loops = append(b.Added.Loops, ledger.Loop{Every: unreadEvery, Wake: b.Unread, Run: b.readUnread})
+	b.Added.Jobs.Add(jobs.Job{Name: "search.extract", Every: unreadEvery, Wake: b.Unread, Run: b.readUnread})
 	b.Added.Health = append(b.Added.Health, b.indexCheck)
 	b.Abilities = append(b.Abilities, matter.Ability{Beside: b.tellFirst})
 	b.Routes = append(b.Routes, b.routes()...)

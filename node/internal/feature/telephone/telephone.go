@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
@@ -42,7 +43,7 @@ func New(below *door.Door) *Telephone {
 		route.New(route.Route{Right: desk, Method: route.Get, Path: "/calls", ID: "listCalls",
 			Summary: "Who rang in the last minutes, the last first"}, b.list),
 	)
-	b.Added.Loops = append(b.Added.Loops, ledger.Loop{Every: 30 * time.Second, Wake: b.Watch(), Run: b.connect})
+	b.Added.Jobs.Add(jobs.Job{Name: "telephone.listen", Every: 30 * time.Second, Wake: b.Watch(), Run: b.connect})
 	return b
 }
 

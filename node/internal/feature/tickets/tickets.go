@@ -14,7 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
-	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/sheet"
@@ -58,8 +58,8 @@ func New(below *door.Door) *Tickets {
 		route.New(route.Route{Right: door.Sees, Method: route.Get, Path: "/systems/:id/tickets", ID: "listTicketBatches",
 			Summary: "The last files of a system, and what could not be read"}, door.About(below, b.batches)),
 	)
-	b.Added.Loops = append(b.Added.Loops, ledger.Loop{Every: lookEvery, Wake: b.Watch(), Run: b.lookIntoFolders},
-		ledger.Loop{Every: time.Minute, Wake: b.came, Run: b.ringAdded})
+	b.Added.Jobs.Add(jobs.Job{Name: "tickets.folders", Every: lookEvery, Wake: b.Watch(), Run: b.lookIntoFolders},
+		jobs.Job{Name: "tickets.alarms", Every: time.Minute, Wake: b.came, Run: b.ringAdded})
 	b.Added.Carried = append(b.Added.Carried, b.carried)
 	return b
 }

@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/view"
@@ -33,10 +34,9 @@ func (b *Upkeep) prepare() {
 	b.Added.Lists = append(b.Added.Lists, ledger.Lists{Part: "upkeep", Version: 1, Of: listsOfUnsure, Feeds: hasUnsure})
 	b.Abilities = append(b.Abilities, matter.Ability{Due: b.dateUnsure})
 	b.Added.Health = append(b.Added.Health, b.CertificateCheck, b.SheetCheck, b.nightlyLine, b.recoveryLine)
-	b.Added.Loops = append(
-		b.Added.Loops,
-		ledger.Loop{Every: ledger.TendEvery, Wake: nil, Run: b.holdClock},
-		ledger.Loop{Every: nightlyLook, Wake: nil, Run: b.WatchNightly},
+	b.Added.Jobs.Add(
+		jobs.Job{Name: "clock.check", Every: ledger.TendEvery, Run: b.holdClock},
+		jobs.Job{Name: "backup.watch", Every: nightlyLook, Run: b.WatchNightly},
 	)
 	b.Routes = append(b.Routes, b.routes()...)
 }

@@ -8,7 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -36,7 +36,7 @@ func New(below *view.Views) *Wall {
 func (b *Wall) prepare() {
 	b.Added.Loads = append(b.Added.Loads, b.openScreens)
 	b.outlooks.asked = make(chan struct{}, 1)
-	b.Added.Loops = append(b.Added.Loops, ledger.Loop{Every: outlookEvery, Wake: b.outlooks.asked, Run: b.renewOutlooks})
+	b.Added.Jobs.Add(jobs.Job{Name: "wall.figures", Every: outlookEvery, Wake: b.outlooks.asked, Run: b.renewOutlooks})
 	b.Added.Health = append(b.Added.Health, b.WallCheck)
 	b.Annotate = append(b.Annotate, b.annotateScene)
 	b.Abilities = append(b.Abilities, matter.Ability{Copies: []matter.Copy{{Name: "wall"}},

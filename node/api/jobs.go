@@ -1,0 +1,8 @@
+package api
+
+// Job is one piece of a box's background work.
+type Job struct {
+	Name        string `json:"name"`
+	LastSuccess int64  `json:"last_success"` // Unix ms; 0 before the first
+	Failures    int    `json:"failures"`     // runs that failed in a row
+}

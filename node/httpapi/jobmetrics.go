@@ -1,0 +1,29 @@
+package httpapi
+
+import (
+	"github.com/prometheus/client_golang/prometheus"
+
+	"github.com/fengqiao/fengqiao/node/service"
+)
+
+// The label is not called job, which Prometheus sets itself.
+var (
+	jobFailures    = prometheus.NewDesc("fengqiao_job_failures", "Runs of a background job that failed in a row.", []string{"name"}, nil)
+	jobLastSuccess = prometheus.NewDesc("fengqiao_job_last_success_timestamp_seconds",
+		"When a run of a background job last ended well, 0 for never.", []string{"name"}, nil)
+)
+
+// jobMetrics exports the state of each background job.
+type jobMetrics struct{ box *service.Box }
+
+func (jobMetrics) Describe(out chan<- *prometheus.Desc) {
+	out <- jobFailures
+	out <- jobLastSuccess
+}
+
+func (m jobMetrics) Collect(out chan<- prometheus.Metric) {
+	for _, job := range m.box.Jobs() {
+		out <- prometheus.MustNewConstMetric(jobFailures, prometheus.GaugeValue, float64(job.Failures), job.Name)
+		out <- prometheus.MustNewConstMetric(jobLastSuccess, prometheus.GaugeValue, float64(job.LastSuccess)/1000, job.Name)
+	}
+}
