@@ -892,6 +892,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/county/code": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Make a new recovery code of the county; its sheets are shown once
+         * @description Make a new recovery code of the county; its sheets are shown once. For system_admin.
+         */
+        post: operations["createCountyCode"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/county/join": {
         parameters: {
             query?: never;
@@ -4707,6 +4727,7 @@ export interface components {
             base_at: number;
             boxes: components["schemas"]["CountyBox"][];
             catch_up_seconds?: number;
+            code_version?: number;
             cut_off_since?: number;
             earlier_all: number;
             earlier_codes?: components["schemas"]["CountyKept"][];
@@ -4722,6 +4743,7 @@ export interface components {
             next_level?: number;
             organisation: string;
             problem?: string;
+            recovery_problems?: string[];
             removed?: boolean;
             slowest_sync_ms: number;
             state: string;
@@ -4756,6 +4778,14 @@ export interface components {
             told: number;
             vitals?: components["schemas"]["CountyVitals"];
             voter: boolean;
+        };
+        CountyCode: {
+            earlier?: components["schemas"]["CountyKept"][];
+            sheets: string[];
+            version: number;
+        };
+        CountyCodeRequest: {
+            countersign?: components["schemas"]["Credentials"];
         };
         CountyFounding: {
             address: string;
@@ -9243,6 +9273,50 @@ export interface operations {
             401: components["responses"]["401"];
             403: components["responses"]["403"];
             404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    createCountyCode: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CountyCodeRequest"];
+            };
+        };
+        responses: {
+            /** @description Created */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CountyCode"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
             409: components["responses"]["409"];
             413: components["responses"]["413"];
             422: components["responses"]["422"];
