@@ -37,6 +37,7 @@ func TestHoldsNeedNoNewRules(t *testing.T) {
 	step(duty, lifted, "dispatch", nil, map[string]any{"to": townCode + "290"}, "")
 	step(duty, lifted, "release_reporter", nil, nil, "")
 	bring(`{"number": "2", "content": "我还要举报：村干部收了回扣"}`)
+	bring(`{"number": "2", "content": "电线松了", "urgency": "紧急"}`) // rings for a reason that the release does not know
 	bring(`{"number": "2", "content": "电线掉下来了", "urgency": "特急"}`)
 	agree(t, county, town)
 
