@@ -122,6 +122,7 @@ func newChild(o order) *child {
 	if err != nil {
 		c.fail(err)
 	}
+	b.Clock.Confirm() // The box was founded under the test clock, months before the machine's.
 	id, _ := b.AccountByName("duty01")
 	c.Box, c.caller = b, policy.Caller{
 		Subject: domain.Subject{User: id, Grants: []domain.Grant{{Role: domain.RoleDutyOfficer, Organisation: township}}},

@@ -25,6 +25,9 @@ func takeBack(t *testing.T, release released.Release) {
 				listen(t, home, "127.0.0.1:0")
 			}
 			n := open(t, home, nil, nil)
+			if err := n.Box.ConfirmClock(); err != nil { // The sample has been switched off since its release.
+				t.Fatal(err)
+			}
 			server := httptest.NewServer(n.Handler())
 			duty := released.SignIn(t, server.URL, "duty01", password)
 			r := create(duty, "event", "register", map[string]any{"title": "升级后的示例", "type": "01"})

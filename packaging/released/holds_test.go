@@ -52,4 +52,8 @@ func TestHoldsNeedNoNewRules(t *testing.T) {
 		t.Errorf("the release reads %+v and %+v", held.RecordRow, lifted.RecordRow)
 	}
 	bring(`{"number": "3", "content": "井盖松动"}`)
+	wait(t, "the release does not rebuild its indexes", func() bool {
+		_, err := town.Try("", "check", "--deep")
+		return err == nil
+	})
 }
