@@ -17,10 +17,13 @@ import { patience, until } from './kit.mjs'
 // The longest come first, so that the workers finish at about the same time.
 const allWalks = [
   'wall', 'look', 'desk', 'county', 'field', 'night', 'browsers', 'duty', 'mediation', 'outbox',
-  'registers', 'admin', 'window', 'outside', 'door', 'traces', 'setup', 'examples', 'erase', 'figures', 'report',
+  'registers', 'admin', 'window', 'outside', 'door', 'traces', 'setup', 'examples', 'erase', 'figures', 'report', 'film',
 ]
-const queue = process.env.WALKS?.split(',') ?? [...allWalks]
-const unknown = queue.filter((walk) => !allWalks.includes(walk))
+// These work in real time and fail on a busy processor, so they run one by one after the others.
+const soloWalks = ['film']
+const chosen = process.env.WALKS?.split(',') ?? allWalks
+const queue = chosen.filter((walk) => !soloWalks.includes(walk))
+const unknown = chosen.filter((walk) => !allWalks.includes(walk))
 if (unknown.length) throw new Error(`there is no walk ${unknown.join(', ')}; there are ${allWalks.join(', ')}`)
 
 const workers = Number(process.env.WORKERS ?? 3)
@@ -68,6 +71,7 @@ await Promise.all(
     while (queue.length) results.push(...(await runWalk(queue.shift(), seeded, firstPort + 100 * worker)))
   }),
 )
+for (const walk of chosen.filter((w) => soloWalks.includes(w))) results.push(...(await runWalk(walk, seeded, firstPort)))
 
 console.log('The slowest browser tests:')
 const slowest = results.toSorted((a, b) => b.ms - a.ms).slice(0, 20)

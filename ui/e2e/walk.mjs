@@ -13,6 +13,7 @@ import { dutyTests } from './duty.mjs'
 import { eraseTests } from './erase.mjs'
 import { figureTests } from './figures.mjs'
 import { fieldTests } from './field.mjs'
+import { filmTests } from './film.mjs'
 import { assert, patience, until } from './kit.mjs'
 import { lookTests } from './look.mjs'
 import { mediationTests } from './mediation.mjs'
@@ -142,6 +143,7 @@ const walks = {
   figures: () => figureTests(kit),
   door: () => doorTests(kit),
   field: () => fieldTests(kit),
+  film: () => filmTests(kit),
   outbox: () => outboxTests(kit),
   erase: () => eraseTests(kit),
   admin: () => adminTests(kit),
