@@ -30,7 +30,7 @@ func start(b *Box) (*Box, error) {
 	if err := b.settle(context.Background()); err != nil {
 		return nil, errors.Join(err, b.Close())
 	}
-	b.Added.Jobs.Start(&b.Lifecycle.Work, b.Lifecycle.Closing, b.Log)
+	b.Added.Jobs.Start(&b.Lifecycle.Work, b.Lifecycle.Closing)
 	return b, nil
 }
 

@@ -3,19 +3,24 @@ package service
 import (
 	"errors"
 	"strings"
+	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/health"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 )
 
-// failuresShown is how many runs in a row a job may fail before the box's health names it.
-const failuresShown = 3
+const (
+	// failuresShown is how many runs in a row a job may fail before the box's health names it.
+	failuresShown = 3
+	// behindShown is how long a consumer may stay behind the change feed before the box's health names it.
+	behindShown = 15 * time.Minute
+)
 
 // Jobs returns how each background job has fared since the box started.
 func (b *Box) Jobs() (all []api.Job) {
 	for _, s := range b.Added.Jobs.Status() {
-		job := api.Job{Name: s.Name, Failures: s.Failures}
+		job := api.Job{Name: s.Name, Failures: s.Failures, Lag: s.Lag, Parked: s.Parked}
 		if !s.LastSuccess.IsZero() {
 			job.LastSuccess = s.LastSuccess.UnixMilli()
 		}
@@ -24,18 +29,36 @@ func (b *Box) Jobs() (all []api.Job) {
 	return all
 }
 
-// jobsCheck names the jobs that keep failing, and one that panicked at once. Their errors stay in
-// the log, because /readyz shows this line to anybody.
-func (b *Box) jobsCheck() []health.Check {
-	var failing []string
+// jobsCheck names the jobs that keep failing, panicked, have parked records or are far behind. Their
+// errors stay in the log, because /readyz shows these lines to anybody.
+func (b *Box) jobsCheck() (checks []health.Check) {
+	var failing, parking, behind []string
+	var parked int
+	var lag uint64
 	for _, s := range b.Added.Jobs.Status() {
 		if s.Failures >= failuresShown || errors.As(s.Err, new(*jobs.Panic)) {
 			failing = append(failing, s.Name)
 		}
+		if s.Parked > 0 {
+			parking, parked = append(parking, s.Name), parked+s.Parked
+		}
+		if s.Behind >= behindShown {
+			behind, lag = append(behind, s.Name), max(lag, s.Lag)
+		}
 	}
-	if len(failing) == 0 {
-		return nil
+	if len(failing) > 0 {
+		checks = append(checks, health.Check{Name: "jobs", Text: health.Say("%s 出错，本机会自动重试；一直不好请技术员查看日志",
+			"%s failed, and the box keeps trying. If that lasts, have a technician read the log.", strings.Join(failing, ", "))})
 	}
-	return []health.Check{{Name: "jobs", Text: health.Say("%s 出错，本机会自动重试；一直不好请技术员查看日志",
-		"%s failed, and the box keeps trying. If that lasts, have a technician read the log.", strings.Join(failing, ", "))}}
+	if len(parking) > 0 {
+		checks = append(checks, health.Check{Name: "jobs", Text: health.Say(
+			"%s 有 %d 条记录一直处理不了，本机每小时重试一次，其他记录不受影响；请技术员查看日志",
+			"%s cannot process some records (%d). The box retries them hourly, and others do not wait. Have a technician read the log.",
+			strings.Join(parking, ", "), parked)})
+	}
+	if len(behind) > 0 {
+		checks = append(checks, health.Check{Name: "jobs", Text: health.Say("%s 还有约 %d 条变更没处理完；数字一直不减少请技术员查看日志",
+			"%s is about %d changes behind. If that number does not fall, have a technician read the log.", strings.Join(behind, ", "), lag)})
+	}
+	return checks
 }

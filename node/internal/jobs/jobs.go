@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"log/slog"
 	"runtime/debug"
-	"slices"
 	"sync"
 	"time"
 )
@@ -27,87 +26,155 @@ type Status struct {
 	LastSuccess time.Time // zero before the first
 	Failures    int       // in a row
 	Err         error     // of the last run
+
+	// The remaining fields describe consumers only.
+	Lag    uint64        // at most this many changes wait, including records that are being retried
+	Behind time.Duration // for how long it has not reached the end of the feed
+	Parked int           // records that keep failing and are retried hourly
 }
 
 const (
 	firstPause   = time.Second
 	longestPause = 5 * time.Minute
+	maxRounds    = 100 // of RunUntilIdle
 )
 
 // Scheduler holds the jobs of one box. Its zero value is ready for use.
 type Scheduler struct {
-	mu     sync.Mutex
-	jobs   []Job
-	status []Status
+	// These fields are set before the first job runs.
+	Log    *slog.Logger // nil discards
+	Source Source       // needed only by consumers and RunUntilIdle
+	// Manual is the clock of a test. If it is set, jobs that have an interval run only in RunNow and RunUntilIdle.
+	Manual func() time.Time
+
+	mu      sync.Mutex
+	entries []*entry
+	kinds   kindCache
+}
+
+// entry is a registered job with its state.
+type entry struct {
+	Job
+	consumer *consumer     // nil for a plain job
+	running  chan struct{} // holds a token during a run
+	status   Status        // guarded by Scheduler.mu
+	began    time.Time     // when the last run began; guarded by Scheduler.mu
 }
 
 // Add registers jobs before the scheduler starts. It panics on a missing or repeated name.
 func (s *Scheduler) Add(jobs ...Job) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
 	for _, job := range jobs {
-		if job.Name == "" || slices.ContainsFunc(s.jobs, func(other Job) bool { return other.Name == job.Name }) {
-			panic(fmt.Sprintf("jobs: the name %q is empty or taken", job.Name))
-		}
-		s.jobs, s.status = append(s.jobs, job), append(s.status, Status{Name: job.Name})
+		s.add(job, nil)
 	}
 }
 
+func (s *Scheduler) add(job Job, c *consumer) {
+	if job.Name == "" || s.find(job.Name) != nil {
+		panic(fmt.Sprintf("jobs: the name %q is empty or taken", job.Name))
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.entries = append(s.entries, &entry{Job: job, consumer: c, running: make(chan struct{}, 1), status: Status{Name: job.Name}})
+}
+
+func (s *Scheduler) all() []*entry {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.entries
+}
+
+func (s *Scheduler) find(name string) *entry {
+	for _, e := range s.all() {
+		if e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
 // Len returns the number of jobs.
-func (s *Scheduler) Len() int { return len(s.Status()) }
+func (s *Scheduler) Len() int { return len(s.all()) }
 
 // Truncate drops all but the first n jobs before the scheduler starts.
 func (s *Scheduler) Truncate(n int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.jobs, s.status = s.jobs[:n], s.status[:n]
+	s.entries = s.entries[:n]
 }
 
 // Wrap lets a test change every job before the scheduler starts.
 func (s *Scheduler) Wrap(change func(*Job)) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	for i := range s.jobs {
-		change(&s.jobs[i])
+	for _, e := range s.all() {
+		change(&e.Job)
 	}
 }
 
+func (s *Scheduler) now() time.Time {
+	if s.Manual != nil {
+		return s.Manual()
+	}
+	return time.Now()
+}
+
+func (s *Scheduler) log() *slog.Logger {
+	if s.Log == nil {
+		return slog.New(slog.DiscardHandler)
+	}
+	return s.Log
+}
+
 // Start runs the jobs in group until stop is closed.
-func (s *Scheduler) Start(group *sync.WaitGroup, stop <-chan struct{}, log *slog.Logger) {
+func (s *Scheduler) Start(group *sync.WaitGroup, stop <-chan struct{}) {
 	ctx, cancel := context.WithCancel(context.Background())
 	go func() { <-stop; cancel() }()
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	for i, job := range s.jobs {
-		group.Go(func() { s.repeat(ctx, i, job, log) })
+	for _, e := range s.all() {
+		group.Go(func() {
+			if s.Manual == nil || e.Every == 0 {
+				s.repeat(ctx, e)
+			}
+			<-ctx.Done()
+			s.finish(e)
+		})
+	}
+}
+
+// finish waits for a run that RunNow began, and saves the cursor of a consumer.
+func (s *Scheduler) finish(e *entry) {
+	e.running <- struct{}{}
+	defer func() { <-e.running }()
+	if e.consumer == nil {
+		return
+	}
+	if err := e.consumer.save(0); err != nil {
+		s.log().Warn("a cursor was not saved, so some records are handled again at the next start", "job", e.Name, "err", err)
 	}
 }
 
 // Status returns the state of every job, in the order in which they were added.
-func (s *Scheduler) Status() []Status {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return slices.Clone(s.status)
+func (s *Scheduler) Status() (all []Status) {
+	for _, e := range s.all() {
+		s.mu.Lock()
+		status := e.status
+		s.mu.Unlock()
+		if e.consumer != nil {
+			e.consumer.describe(&status)
+		}
+		all = append(all, status)
+	}
+	return all
 }
 
 // repeat keeps a job's interval after an error, because most errors concern one record and the
 // others must not wait for it. It backs off after a panic, and before restarting a job without an interval.
-func (s *Scheduler) repeat(ctx context.Context, i int, job Job, log *slog.Logger) {
-	tick, pause := time.Tick(job.Every), firstPause
+func (s *Scheduler) repeat(ctx context.Context, e *entry) {
+	tick, pause := time.Tick(e.Every), firstPause
 	for {
-		err := Safely(func() error { return job.Run(ctx) })
+		err := s.run(ctx, e)
 		if ctx.Err() != nil {
 			return
 		}
-		s.record(i, err)
-		var panicked *Panic
-		if errors.As(err, &panicked) {
-			log.Error("a job panicked", "job", job.Name, "err", err, "stack", panicked.Stack)
-		} else if err != nil {
-			log.Warn("a job failed", "job", job.Name, "err", err)
-		}
-		next, wake := tick, job.Wake
-		if panicked != nil || err != nil && job.Every == 0 {
+		next, wake := tick, e.Wake
+		if errors.As(err, new(*Panic)) || err != nil && e.Every == 0 {
 			next, wake, pause = time.After(pause), nil, min(2*pause, longestPause)
 		} else {
 			pause = firstPause
@@ -121,15 +188,102 @@ func (s *Scheduler) repeat(ctx context.Context, i int, job Job, log *slog.Logger
 	}
 }
 
-func (s *Scheduler) record(i int, err error) {
+// run waits until no other run of the job is under way, runs it once and records the outcome.
+func (s *Scheduler) run(ctx context.Context, e *entry) error {
+	select {
+	case e.running <- struct{}{}:
+		defer func() { <-e.running }()
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+	began := s.now()
+	err := Safely(func() error { return e.Run(ctx) })
+	if ctx.Err() != nil {
+		return err
+	}
+	if err != nil {
+		s.report(err, "job", e.Name)
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	status := &s.status[i]
-	if status.Err = err; err != nil {
-		status.Failures++
+	if e.began, e.status.Err = began, err; err != nil {
+		e.status.Failures++
 	} else {
-		status.LastSuccess, status.Failures = time.Now(), 0
+		e.status.LastSuccess, e.status.Failures = time.Now(), 0
 	}
+	return err
+}
+
+func (s *Scheduler) report(err error, about ...any) {
+	var panicked *Panic
+	if errors.As(err, &panicked) {
+		s.log().Error("a job panicked", append(about, "err", err, "stack", panicked.Stack)...)
+	} else {
+		s.log().Warn("a job failed", append(about, "err", err)...)
+	}
+}
+
+// RunNow runs the named job once in the caller's goroutine, after any run that is under way.
+// A consumer sees everything that was written before the call.
+func (s *Scheduler) RunNow(ctx context.Context, name string) error {
+	e := s.find(name)
+	if e == nil || e.Every == 0 {
+		return fmt.Errorf("jobs: there is no job %q that runs at an interval", name)
+	}
+	if e.consumer != nil {
+		if err := s.Source.Flush(ctx); err != nil {
+			return err
+		}
+	}
+	return s.run(ctx, e)
+}
+
+// RunUntilIdle runs the jobs that are due, in the order in which they were added, until none is due. A job is
+// due if it has never run, if it was woken, or if its interval has passed on the Manual clock. The result
+// joins the errors of all runs, and those of the records that a consumer failed to handle.
+func (s *Scheduler) RunUntilIdle(ctx context.Context) (failed error) {
+	if s.Manual == nil {
+		return errors.New("jobs: RunUntilIdle needs a manual scheduler")
+	}
+	var ran []string
+	for range maxRounds {
+		if err := s.Source.Flush(ctx); err != nil {
+			return errors.Join(failed, err)
+		}
+		ran = nil
+		for _, e := range s.all() {
+			if !s.due(e) {
+				continue
+			}
+			ran = append(ran, e.Name)
+			err := s.run(ctx, e)
+			if e.consumer != nil {
+				err = errors.Join(err, e.consumer.takeFailure())
+			}
+			if err != nil {
+				failed = errors.Join(failed, fmt.Errorf("%s: %w", e.Name, err))
+			}
+		}
+		if len(ran) == 0 {
+			return failed
+		}
+	}
+	return errors.Join(failed, fmt.Errorf("jobs: %v still have work after %d rounds", ran, maxRounds))
+}
+
+func (s *Scheduler) due(e *entry) bool {
+	if e.Every == 0 {
+		return false
+	}
+	select {
+	case <-e.Wake:
+		return true
+	default:
+	}
+	now := s.now()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return e.began.IsZero() || now.Sub(e.began).Abs() >= e.Every
 }
 
 // Panic is the error of a function that panicked.

@@ -3,7 +3,6 @@ package jobs
 import (
 	"context"
 	"errors"
-	"log/slog"
 	"slices"
 	"sync"
 	"testing"
@@ -22,7 +21,7 @@ func runTimes(t *testing.T, job Job, during time.Duration, do func(run int) erro
 			return do(len(seconds))
 		}
 		s.Add(job)
-		s.Start(&group, stop, slog.New(slog.DiscardHandler))
+		s.Start(&group, stop)
 		time.Sleep(during + time.Millisecond)
 		close(stop)
 		group.Wait()

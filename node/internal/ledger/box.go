@@ -51,6 +51,8 @@ type Options struct {
 	Still bool               // Check: nothing of the box's own is written
 	// Offline: opened for one command. It dials nobody, and takes nothing in.
 	Offline bool
+	// ManualJobs is for tests: background jobs run only when the test asks for them, and by Clock.
+	ManualJobs bool
 	// Part is asked for instead of maxStageOps and maxCommitOps, and carrying
 	// is called before each of the carrier's transactions: tests.
 	Part     int
@@ -131,6 +133,7 @@ func (b *Ledger) Load() (err error) {
 		return err
 	}
 	b.Local.Ceiling = func() func() { return b.Stalled("local").Stop }
+	b.connectJobs()
 	if b.Storage.Audit, err = audit.Open(filepath.Join(b.Opts.Dir, "audit")); err != nil {
 		return err
 	}
@@ -509,9 +512,9 @@ const (
 // BackgroundOn runs f now and then until the box closes, and when it is woken. It serves programs
 // that embed a box; the box's own work is added to Added.Jobs.
 func (b *Ledger) BackgroundOn(woken <-chan struct{}, every time.Duration, f func(ctx context.Context) error) {
-	var own jobs.Scheduler
+	own := jobs.Scheduler{Log: b.Log}
 	own.Add(jobs.Job{Name: "embedded", Every: every, Wake: woken, Run: f})
-	own.Start(&b.Lifecycle.Work, b.Lifecycle.Closing, b.Log)
+	own.Start(&b.Lifecycle.Work, b.Lifecycle.Closing)
 }
 
 // index is the place of a sequence in a lone box's own order. In a county

@@ -196,6 +196,8 @@ type carrier struct {
 	through uint64        // how many the file has had
 	wake    chan struct{} // something waits
 	hurried chan struct{} // somebody waits for the file
+
+	committing sync.Mutex // held until everyone who follows a commit has been told of it
 }
 
 // Load is a staged batch.
@@ -441,6 +443,8 @@ func (b *Ledger) commitSoon(loads []*Load) bool {
 
 // commit carries the oldest loads in, in one transaction.
 func (b *Ledger) commit(loads []*Load) error {
+	b.Flow.Carrier.committing.Lock()
+	defer b.Flow.Carrier.committing.Unlock()
 	ceiling := b.Stalled("store")
 	err := b.Store.Commit(len(loads))
 	ceiling.Stop()
@@ -449,6 +453,7 @@ func (b *Ledger) commit(loads []*Load) error {
 	}
 	b.Flow.Carrier.remove(len(loads))
 	b.Flow.Overlay.drop(loads)
+	b.Added.Jobs.Changed()
 	for _, l := range loads {
 		for id, s := range l.Batch.Shadows {
 			if b.County.Undecided.note(id, s) || b.Added.Shows(id) {
