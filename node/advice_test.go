@@ -22,7 +22,7 @@ func TestPeopleTalkOnACase(t *testing.T) {
 	officer := county.person(t, "xianji", domain.Grant{Role: domain.RoleCountyOfficer, Organisation: countyCode})
 	federate(t, county, a)
 	converge(t, time.Minute, county, a)
-	until(t, "the county does not go by the new rules", func() bool { return a.Box.Level() == 2 })
+	until(t, "the county does not go by the new rules", func() bool { return atNewestLevel(a) })
 
 	id := a.settling(t, mediator, nil)
 	say := func(box *countyBox, who service.Caller, step, words string, to ...string) {

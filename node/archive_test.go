@@ -27,7 +27,7 @@ func TestCountyReadsWhatTownshipsFiled(t *testing.T) {
 	justice := a.person(t, "sifa", domain.Grant{Role: domain.RoleJusticeOfficer, Organisation: townA})
 	federate(t, county, a)
 	converge(t, time.Minute, county, a)
-	until(t, "the county does not go by the new rules", func() bool { return a.Box.Level() == 2 })
+	until(t, "the county does not go by the new rules", func() bool { return atNewestLevel(a) })
 	filed := func(facts string, more map[string]any) envelope.RecordID {
 		fields := map[string]any{"title": "排水纠纷", "type": "0101", "source": "application", "committee": townA, "facts": facts}
 		for key, value := range more {
@@ -124,7 +124,7 @@ func TestFaultLargeArchive(t *testing.T) {
 	system := county.person(t, "xitong", domain.Grant{Role: domain.RoleSystemAdmin, Organisation: countyCode})
 	justice := a.person(t, "sifa", domain.Grant{Role: domain.RoleJusticeOfficer, Organisation: townA})
 	federate(t, county, a)
-	until(t, "the county does not go by the new rules", func() bool { return a.Box.Level() == 2 })
+	until(t, "the county does not go by the new rules", func() bool { return atNewestLevel(a) })
 	if _, err := county.Box.Create(t.Context(), system, "case_archive", "", service.Input{}); err != nil {
 		t.Fatal(err)
 	}
@@ -169,7 +169,7 @@ func TestTwoTownshipsAddTheSame(t *testing.T) {
 		leaders[box] = box.person(t, "lingdao", domain.Grant{Role: domain.RoleLeader, Organisation: box.Box.Organisation()})
 	}
 	federate(t, county, a, b)
-	until(t, "the county does not go by the new rules", func() bool { return a.Box.Level() == 2 && b.Box.Level() == 2 })
+	until(t, "the county does not go by the new rules", func() bool { return atNewestLevel(a, b) })
 	converge(t, time.Minute, boxes...)
 	for _, box := range boxes[1:] {
 		r, err := box.Box.Create(t.Context(), leaders[box], "reference", "", service.Input{Fields: map[string]any{

@@ -26,7 +26,7 @@ func TestTicketGoesOnByOffer(t *testing.T) {
 		}
 	}
 	federate(t, county, a)
-	until(t, "the county does not go by the new rules", func() bool { return a.Box.Level() == 2 })
+	until(t, "the county does not go by the new rules", func() bool { return atNewestLevel(a) })
 	converge(t, time.Minute, county, a)
 	var made struct{ ID, Key string }
 	var list struct{ Items []struct{ Version string } }
@@ -90,7 +90,7 @@ func TestRedWaterAfterHandover(t *testing.T) {
 		}
 	}
 	federate(t, county, town)
-	until(t, "the county does not go by the new rules", func() bool { return town.Box.Level() == 2 })
+	until(t, "the county does not go by the new rules", func() bool { return atNewestLevel(town) })
 	var made struct{ Key string }
 	must(town.Box.Call(t.Context(), system, "createSystem", nil, map[string]any{"name": "水位站", "may": []string{"alarms"}, "pace": 600,
 		"until": time.Now().AddDate(0, 1, 0).Format(time.DateOnly)}, &made))

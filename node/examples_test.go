@@ -27,7 +27,7 @@ func TestTypicalCaseReachesTheCounty(t *testing.T) {
 	grid := b.grid
 	federate(t, county, a)
 	converge(t, time.Minute, county, a) // or the county is a newcomer itself
-	until(t, "the county does not go by the new rules", func() bool { return a.Box.Level() == 2 })
+	until(t, "the county does not go by the new rules", func() bool { return atNewestLevel(a) })
 
 	fields := map[string]any{"title": "相邻排水", "type": "0101", "facts": "甲的排水沟流向乙的院子", "points": "先看现场，再谈费用"}
 	r, err := a.Box.Create(ctx, justice, "typical_case", "", service.Input{Fields: fields})

@@ -44,7 +44,7 @@ func TestNeighbourHelps(t *testing.T) {
 	county, a, b := newCountyBox(t, countyCode), newCountyBox(t, townA), newCountyBox(t, townB)
 	federate(t, county, a, b)
 	converge(t, time.Minute, county, a, b) // each knows the others as members
-	until(t, "the county does not go by the new rules", func() bool { return a.Box.Level() == 2 && b.Box.Level() == 2 })
+	until(t, "the county does not go by the new rules", func() bool { return atNewestLevel(a, b) })
 	r := take(t, a, a.report(t, "界河漂来油污"), "accept", service.Input{})
 	r = take(t, a, r, "assist", service.Input{Inputs: map[string]any{"targets": []any{townB}}, Note: "请在上游拦一下"})
 	var v api.Record

@@ -25,7 +25,7 @@ func TestPublicIsHeard(t *testing.T) {
 	defer func() { w.stop() }()
 	box := newCountyBox(t, townA)
 	leader := box.person(t, "leader01", domain.Grant{Role: domain.RoleLeader, Organisation: townA})
-	until(t, "the box does not go by the new rules", func() bool { return box.Box.Level() == 2 })
+	until(t, "the box does not go by the new rules", func() bool { return atNewestLevel(box) })
 	w.connect(t, box)
 	publish := func(r *domain.Record) {
 		t.Helper()
@@ -109,7 +109,7 @@ func TestWindowThroughTheCounty(t *testing.T) {
 	county, town := newCountyBox(t, countyCode), newCountyBox(t, townA)
 	federate(t, county, town)
 	converge(t, time.Minute, county, town)
-	until(t, "the county does not go by the new rules", func() bool { return county.Box.Level() == 2 && town.Box.Level() == 2 })
+	until(t, "the county does not go by the new rules", func() bool { return atNewestLevel(county, town) })
 	w.connect(t, county)
 	hidden := *w
 	hidden.boxes = freeAddress(t) // where nobody listens
@@ -135,7 +135,7 @@ func TestHeardAfterHandover(t *testing.T) {
 	county, a, b := newCountyBox(t, countyCode), newCountyBox(t, townA), newCountyBox(t, townB)
 	federate(t, county, a, b)
 	converge(t, time.Minute, county, a, b)
-	until(t, "a box does not go by the new rules", func() bool { return a.Box.Level() == 2 && b.Box.Level() == 2 })
+	until(t, "a box does not go by the new rules", func() bool { return atNewestLevel(a, b) })
 	w.connect(t, a)
 	receipt := w.report(t, townA, "界沟塌了")
 	var id envelope.RecordID

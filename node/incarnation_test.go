@@ -136,7 +136,7 @@ func TestI16RepeatedAfterABackupWasRestored(t *testing.T) {
 	}
 	r := a.report(t, "路面塌陷")
 	converge(t, time.Minute, county, a)
-	until(t, "the township does not go by the new rules", func() bool { return a.Box.Level() == 2 }) // or people make two reports one
+	until(t, "the township does not go by the new rules", func() bool { return atNewestLevel(a) }) // or people make two reports one
 	archive := filepath.Join(t.TempDir(), "a.fqb")
 	if err := backup.Save(archive, func(w io.Writer) error { return node.Archive(ctx, a.Box, "1", w) }); err != nil {
 		t.Fatal(err)

@@ -2,11 +2,18 @@ package node_test
 
 import (
 	"context"
+	"slices"
 	"testing"
 	"time"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 )
+
+// atNewestLevel reports whether every box has the newest rules level in force.
+func atNewestLevel(boxes ...*countyBox) bool {
+	return !slices.ContainsFunc(boxes, func(b *countyBox) bool { return b.Box.Level() != envelope.Level })
+}
 
 // TestLevelComesIntoForceInACounty: it is proposed where the county's box is,
 // once every box knows it, and reaches all of them.
@@ -21,18 +28,18 @@ func TestLevelComesIntoForceInACounty(t *testing.T) {
 		t.Fatalf("a township may raise the county to %d, %v", there.NextLevel, err)
 	}
 	here, err := county.County().Status("zh")
-	if err != nil || here.NextLevel != 2 {
+	if err != nil || here.NextLevel != envelope.Level {
 		t.Fatalf("%d is proposed, %v", here.NextLevel, err)
 	}
 	if err := county.County().RaiseLevel(ctx, here.NextLevel, false); err != nil {
 		t.Fatal(err)
 	}
 	before := a.report(t, "启用前后")
-	until(t, "the township does not go by the new rules", func() bool { return a.Box.Level() == 2 })
+	until(t, "the township does not go by the new rules", func() bool { return atNewestLevel(a) })
 	after := a.report(t, "启用之后")
 	converge(t, time.Minute, county, a)
 	everybodyKnows(t, []*domain.Record{before, after}, county, a)
-	if here, err = county.County().Status("zh"); err != nil || here.Level != 2 || here.NextLevel != 0 {
+	if here, err = county.County().Status("zh"); err != nil || here.Level != envelope.Level || here.NextLevel != 0 {
 		t.Errorf("%+v, %v", here, err)
 	}
 }

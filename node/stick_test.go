@@ -23,7 +23,7 @@ func TestWindowByStick(t *testing.T) {
 	w.start(t)
 	defer func() { w.stop() }()
 	box := newCountyBox(t, townA)
-	until(t, "the box does not go by the new rules", func() bool { return box.Box.Level() == 2 })
+	until(t, "the box does not go by the new rules", func() bool { return atNewestLevel(box) })
 	stick := t.TempDir()
 	exchange := func() *node.WindowExchange {
 		t.Helper()

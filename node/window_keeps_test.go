@@ -16,7 +16,7 @@ func connectedWindow(t *testing.T) (*publicWindow, *countyBox) {
 	w.start(t)
 	t.Cleanup(func() { w.stop() })
 	box := newCountyBox(t, townA)
-	until(t, "the box does not go by the new rules", func() bool { return box.Box.Level() == 2 })
+	until(t, "the box does not go by the new rules", func() bool { return atNewestLevel(box) })
 	w.connect(t, box)
 	return w, box
 }

@@ -167,7 +167,7 @@ func TestWindowThroughABadDay(t *testing.T) {
 	w := &publicWindow{dir: t.TempDir()}
 	w.start(t)
 	box := newCountyBox(t, townA)
-	until(t, "the box does not go by the new rules", func() bool { return box.Box.Level() == 2 })
+	until(t, "the box does not go by the new rules", func() bool { return atNewestLevel(box) })
 	w.connect(t, box)
 	has := func(want ...string) func() bool {
 		return func() bool {
@@ -230,7 +230,7 @@ func TestVillageIsItsTownships(t *testing.T) {
 	county, town := newCountyBox(t, countyCode), newCountyBox(t, townA)
 	federate(t, county, town)
 	converge(t, time.Minute, county, town)
-	until(t, "the county does not go by the new rules", func() bool { return county.Box.Level() == 2 && town.Box.Level() == 2 })
+	until(t, "the county does not go by the new rules", func() bool { return atNewestLevel(county, town) })
 	w.connect(t, county)
 	w.connect(t, town)
 	at := "http://" + w.people + "/"
@@ -257,7 +257,7 @@ func TestMergedAndAdded(t *testing.T) {
 	w.start(t)
 	defer func() { w.stop() }()
 	box := newCountyBox(t, townA)
-	until(t, "the box does not go by the new rules", func() bool { return box.Box.Level() == 2 })
+	until(t, "the box does not go by the new rules", func() bool { return atNewestLevel(box) })
 	w.connect(t, box)
 	first, second := w.report(t, townA, "水管爆了"), w.report(t, townA, "路上全是水")
 	records := map[string]*domain.Record{}
@@ -313,7 +313,7 @@ func TestFaultManyReports(t *testing.T) {
 	w.start(t)
 	defer func() { w.stop() }()
 	box := newCountyBox(t, townA)
-	until(t, "the box does not go by the new rules", func() bool { return box.Box.Level() == 2 })
+	until(t, "the box does not go by the new rules", func() bool { return atNewestLevel(box) })
 	w.connect(t, box)
 	at := "http://" + w.people + "/" + townA + "/send"
 	tickets := make([]string, many)
@@ -426,7 +426,7 @@ func TestPublishedByTwo(t *testing.T) {
 	defer func() { w.stop() }()
 	box := newCountyBox(t, townA)
 	leader := box.person(t, "leader01", domain.Grant{Role: domain.RoleLeader, Organisation: townA})
-	until(t, "the box does not go by the new rules", func() bool { return box.Box.Level() == 2 })
+	until(t, "the box does not go by the new rules", func() bool { return atNewestLevel(box) })
 	w.connect(t, box)
 	r, err := box.Box.Create(ctx, box.duty, "notice", "", service.Input{Fields: map[string]any{
 		"title": "停水通知", "class": "warning", "content": "明天上午停水"}})

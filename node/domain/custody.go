@@ -102,7 +102,7 @@ func (r *Record) follow(e *Entry) bool {
 // Carries reports whether an operation says more than that it happened: a mere
 // receipt that has no effect asks nothing of anybody.
 func Carries(op *envelope.Operation) bool {
-	return op.Class != envelope.ClassB || len(op.Open)+len(op.Sealed) > 0
+	return op.Definition != FactKind && (op.Class != envelope.ClassB || len(op.Open)+len(op.Sealed) > 0)
 }
 
 // lender is what rules may know beside Rules: a box that stands in for a tenant

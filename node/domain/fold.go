@@ -57,6 +57,8 @@ var applied = envelope.Verdict{Code: envelope.Applied}
 func Fold(r *Record, op *envelope.Operation, rules Rules) (*Record, envelope.Verdict) {
 	f := folding{op: op, rules: rules}
 	switch {
+	case op.Definition == FactKind || r != nil && r.IsFact():
+		return f.fact(r)
 	case r != nil && r.restated(op):
 		return r, applied
 	case IsRestatement(op):

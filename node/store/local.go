@@ -126,6 +126,18 @@ func (l *Local) Delete(bucket string, key []byte) error {
 	})
 }
 
+// DeleteAll removes several values in one transaction.
+func (l *Local) DeleteAll(bucket string, keys [][]byte) error {
+	return l.update(func(tx *bbolt.Tx) (err error) {
+		if b := tx.Bucket([]byte(bucket)); b != nil {
+			for _, key := range keys {
+				err = errors.Join(err, b.Delete(key))
+			}
+		}
+		return err
+	})
+}
+
 // Scrub destroys what was deleted or written over: bbolt writes copies and
 // leaves the earlier ones in free pages. It waits for readers at most a
 // second.

@@ -766,6 +766,9 @@ func (t *Turn) keepPending(op *envelope.Operation, raw []byte, before *domain.Re
 	if s != nil {
 		next = *s
 	}
+	if op.Definition == domain.FactKind { // The new value replaces the whole history, so nothing has to wait for that.
+		next.Old = false
+	}
 	next.Pending = append(slices.Clip(next.Pending), raw)
 	t.Own.shadows[op.Record] = &next
 	return nil
@@ -788,7 +791,7 @@ func (t *Turn) foldOnto(view *domain.Record, op *envelope.Operation) (*domain.Re
 // restateOld restates a record whose history was made alone and is still to
 // come, so that the county can work with the step that follows.
 func (t *Turn) restateOld(op *envelope.Operation, before *domain.Record) (*domain.Record, error) {
-	if before == nil || !t.Box.InCounty() || domain.IsRestatement(op) {
+	if before == nil || !t.Box.InCounty() || domain.IsRestatement(op) || before.IsFact() {
 		return before, nil
 	}
 	_, s, err := t.BaseOf(op.Record, before)

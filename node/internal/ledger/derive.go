@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/binary"
+	"encoding/hex"
 	"errors"
 	"math"
 	"slices"
@@ -98,6 +99,9 @@ var OwnLists = Lists{Part: "ledger", Version: 3}
 
 // Derive gives what lists and counters a record feeds.
 func (b *Ledger) Derive(r *domain.Record) (store.Derived, error) {
+	if r.IsFact() {
+		return deriveFact(r), nil
+	}
 	p := b.Policy.Load()
 	def, ok := p.Definition(r.Definition)
 	if !ok {
@@ -144,6 +148,19 @@ func (b *Ledger) Derive(r *domain.Record) (store.Derived, error) {
 	}
 	sortDerived(&d.out)
 	return d.out, nil
+}
+
+// FactIndex is the prefix of the index entries for those facts of a set whose keys begin with prefix.
+func FactIndex(tenant, set, prefix string) []byte {
+	return hex.AppendEncode(records.KeyOf("fact", tenant, set), []byte(prefix))
+}
+
+// deriveFact puts a fact into its own index, and into no other list or counter.
+func deriveFact(r *domain.Record) (out store.Derived) {
+	if f := r.Fact(); len(f.Value) > 0 && !r.Refused {
+		out.Index = [][]byte{records.At(append(FactIndex(r.Custodian, f.Set, f.Key), 0), 0, r.ID)}
+	}
+	return out
 }
 
 // nextCard lists the record under the time of the next card that a clock

@@ -148,6 +148,9 @@ func (b *Ledger) events(groups []*Group) []Event {
 	final := map[envelope.RecordID]Event{}
 	var order []envelope.RecordID
 	note := func(r *domain.Record, created bool) {
+		if r.IsFact() {
+			return
+		}
 		e, seen := final[r.ID]
 		if !seen {
 			order = append(order, r.ID)

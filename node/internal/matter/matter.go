@@ -59,6 +59,9 @@ func (b *Matters) prepare() {
 
 // guardSent refuses to send a matter to those whom it accuses, or who cannot read it.
 func (b *Matters) guardSent(t *ledger.Turn, op *envelope.Operation, before, after *domain.Record) error {
+	if after.IsFact() {
+		return nil
+	}
 	mine := &Turn{t, b}
 	return errors.Join(mine.guardAccused(op.Actor, before, after), mine.guardReach(op, before, after))
 }

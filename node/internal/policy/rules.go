@@ -119,6 +119,9 @@ func (p *Policy) Definition(ref envelope.DefinitionRef) (*domain.Definition, boo
 	if def, ok := p.Definitions[ref]; ok {
 		return def, true
 	}
+	if ref == domain.FactKind {
+		return domain.FactDefinition(), true
+	}
 	if !slices.Contains(records.PolicyKinds, ref.ID) {
 		return nil, false
 	}
