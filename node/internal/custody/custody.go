@@ -19,7 +19,7 @@ type Custody struct {
 	Adopting sync.Mutex    // one after the other
 }
 
-// New stands on the layer below, and adds its work there.
+// New wraps the lookup layer and registers the jobs that reindex and migrate records.
 func New(below *lookup.Lookup) *Custody {
 	b := &Custody{Lookup: below}
 	b.prepare()

@@ -41,7 +41,7 @@ type Door struct {
 	stale   atomic.Bool
 }
 
-// New stands on the layer below, and adds its work there.
+// New wraps the view layer and registers the health check and the usage log of API keys.
 func New(below *view.Views) *Door {
 	b := &Door{Views: below}
 	b.Added.Carried = append(b.Added.Carried, b.carried)

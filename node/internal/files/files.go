@@ -31,7 +31,7 @@ type Files struct {
 	Storing  sync.Mutex    // attachments come and go
 }
 
-// New stands on the layer below, and adds its work there.
+// New wraps the custody layer and registers the jobs and the health check for attachments.
 func New(below *custody.Custody) *Files {
 	b := &Files{Custody: below}
 	b.prepare()

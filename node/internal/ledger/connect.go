@@ -24,7 +24,7 @@ type CountyReach interface {
 	Applied(box envelope.Hash, index uint64) bool
 	// Ask has other boxes say how far they are, for the next time.
 	Ask()
-	// Tenants tells by custodian how the boxes of others are in reach.
+	// Houses returns the state of the link to each other tenant's box, by custodian.
 	Houses() map[string]countylink.TenantLink
 }
 

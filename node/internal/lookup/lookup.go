@@ -15,7 +15,7 @@ type Lookup struct {
 	Names sync.Map // account → name, until the account changes
 }
 
-// New stands on the layer below, and adds its work there.
+// New wraps the ledger and registers the job that rebuilds outdated indexes.
 func New(below *ledger.Ledger) *Lookup {
 	b := &Lookup{Ledger: below}
 	b.Added.Loads = append(b.Added.Loads, b.beginLists)

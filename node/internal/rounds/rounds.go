@@ -43,7 +43,7 @@ const (
 // Rounds of a box.
 type Rounds struct{ *view.Views }
 
-// New stands on the layer below, and adds its work there.
+// New wraps the view layer and registers the index of check-ins and the step guards.
 func New(below *view.Views) Rounds {
 	checkIn := func(r *domain.Record) bool { return r.Definition.ID == KindCheckIn }
 	below.Added.Lists = append(below.Added.Lists, ledger.Lists{Part: "rounds", Version: 1, Feeds: checkIn,

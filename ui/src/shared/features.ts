@@ -1,6 +1,6 @@
-// Abilities whose pages live in a folder of their own below features/. What a
-// folder's index.ts lists stands in the console, and on the phone where it says
-// so; nothing else names it.
+// Collects the pages that each folder of features/ lists in its index.ts. The console
+// shows all of them, the phone those marked for it. Only pages are registered here:
+// the console and the phone import a feature's other components directly.
 import type { Component } from 'vue'
 import type * as icons from '../console/icons'
 import type { useSession } from './stores/session'

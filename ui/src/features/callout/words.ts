@@ -4,8 +4,8 @@ export type Key = Parameters<typeof t>[0]
 export const t = dictionary({
   hint: {
     zh: '页面开着的人会响铃，没开的发短信、打语音电话；不应答就叫下一位。应急响应的任务会自动召集。',
-    en: 'An open page rings, a closed one gets a message and a call; after who does not answer, the next is called. Tasks of a ' +
-      'response call by themselves.',
+    en: 'People with the page open hear it ring; the others get a text message and a voice call. If someone does not answer, ' +
+      'the next person is called. The tasks of an emergency response call people out automatically.',
   },
   later: {
     zh: '启用新规则之前，本机不会召集任何人，请打电话通知。启用请联系系统管理员。',
