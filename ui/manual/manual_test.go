@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"unicode/utf8"
 
 	"github.com/yuin/goldmark/ast"
 )
@@ -145,20 +146,37 @@ func TestNamedSources(t *testing.T) {
 	}
 }
 
-// TestShort: a README is read before anything runs, a design before the code.
+// TestShort limits READMEs and design pages by words. It also limits their lines, since each
+// paragraph is one line.
 func TestShort(t *testing.T) {
-	for pattern, most := range map[string]int{"../../README*.md": 60, "../../*/DESIGN.md": 120, "../../*/*/DESIGN.md": 120} {
-		found, err := filepath.Glob(pattern)
-		if err != nil || len(found) == 0 {
-			t.Fatalf("%s: %v", pattern, err)
+	const readmeWords, designWords, lineLength = 600, 3000, 700
+	limits := map[string]int{"../../README.md": readmeWords, "../../README.zh-CN.md": readmeWords}
+	err := filepath.WalkDir("../..", func(file string, e fs.DirEntry, err error) error {
+		if err != nil {
+			return err
 		}
-		for _, file := range found {
-			text, err := os.ReadFile(file)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if lines := strings.Count(string(text), "\n"); lines > most {
-				t.Errorf("%s has %d lines, at most %d are read", file, lines, most)
+		if e.IsDir() && slices.Contains([]string{"node_modules", "dist", "tmp", ".git"}, e.Name()) {
+			return fs.SkipDir
+		}
+		if e.Name() == "DESIGN.md" {
+			limits[file] = designWords
+		}
+		return nil
+	})
+	if err != nil || len(limits) == 2 {
+		t.Fatalf("no design pages: %v", err)
+	}
+	for file, most := range limits {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if words := len(strings.Fields(string(text))); words > most {
+			t.Errorf("%s has %d words, the limit is %d", file, words, most)
+		}
+		for i, line := range strings.Split(string(text), "\n") {
+			if length := utf8.RuneCountInString(line); length > lineLength {
+				t.Errorf("%s:%d has %d characters, the limit is %d: split the paragraph", file, i+1, length, lineLength)
 			}
 		}
 	}
