@@ -103,7 +103,7 @@ func Restore(ctx context.Context, path, secret, dir string, progress func(done, 
 		if err != nil {
 			return err
 		}
-		// The second disk of the journal holds the other life.
-		return errors.Join(id.SetExtra(map[string]string{service.ExtraMirror: ""}), id.Rebirth(head))
+		// The second disk of the journal holds the other life, and what was sent since the backup is unknown.
+		return errors.Join(id.SetExtra(map[string]string{service.ExtraMirror: "", service.ExtraSendGate: "{}"}), id.Rebirth(head))
 	})
 }

@@ -1100,6 +1100,8 @@ type Workbench struct {
 	Duty     DutyNow     `json:"duty"`
 	Alarms   []Alarm     `json:"alarms"`
 	Box      Box         `json:"box"`
+	// HeldSends tells the desk what is not being sent since a restore or a seat move. See resumeSends.
+	HeldSends string `json:"held_sends,omitempty"`
 }
 
 // Draft is something being typed, kept sealed on the box.

@@ -85,6 +85,7 @@ type (
 const (
 	ArchiveLife     = custody.ArchiveLife
 	ExtraMirror     = ledger.ExtraMirror
+	ExtraSendGate   = ledger.ExtraSendGate
 	FacetKind       = search.FacetKind
 	FacetMediator   = search.FacetMediator
 	FacetOutcome    = search.FacetOutcome

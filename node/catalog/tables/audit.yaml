@@ -78,6 +78,7 @@ tables:
       - {code: system_approve, zh: 同意向外部系统送出数据, en: Agreed to what goes to a system}
       - {code: system_withhold, zh: 停止向外部系统送出数据, en: Stopped what goes to a system}
       - {code: outbox_file, zh: 导出待送数据, en: Exported what waits for a system}
+      - {code: resume_sends, zh: 恢复或换机后继续发送, en: Resumed sending after a restore or a change of box}
       - {code: outbox_give_up, zh: 放弃送出, en: Gave up sending}
       - {code: dataset_fetch, zh: 外部系统取走数据集, en: A system fetched a data set}
       - {code: handoff_package, zh: 生成移送材料包, en: Made a hand-off package}
@@ -119,6 +120,7 @@ tables:
       - {code: walls, zh: 大屏声音, en: Sound of walls}
       - {code: county, zh: 县级集群, en: County}
       - {code: window, zh: 群众窗口, en: Public window}
+      - {code: held_sends, zh: 暂停发送, en: Held sends}
       - {code: gateway, zh: 短信语音网关, en: Gateway for messages and calls}
       - {code: systems, zh: 外部系统, en: Other systems}
       - {code: directory, zh: 统一登录, en: Directory}

@@ -39,6 +39,8 @@ type Door struct {
 	systems []*System
 	listed  *policy.Policy // under which they were read
 	stale   atomic.Bool
+
+	gate gate
 }
 
 // New wraps the view layer and registers the health check and the usage log of API keys.
@@ -47,6 +49,7 @@ func New(below *view.Views) *Door {
 	b.Added.Carried = append(b.Added.Carried, b.carried)
 	b.Added.Health = append(b.Added.Health, b.check)
 	b.Added.Jobs.Add(jobs.Job{Name: "integrations.log", Every: 5 * time.Second, Run: b.keepUses})
+	b.prepareGate()
 	return b
 }
 

@@ -277,6 +277,9 @@ func (s *Set) Move(ctx context.Context) error {
 		name, prefix = s.legacy.Bucket, s.legacy.Prefix
 	}
 	rows, err := s.box.Local.Scan(name, []byte(prefix), math.MaxInt)
+	if err == nil && len(rows) > 0 {
+		err = s.box.Settled(ctx) // Legacy.Tenant may read the store.
+	}
 	if err != nil {
 		return err
 	}

@@ -78,6 +78,9 @@ func (b *Ledger) Shadow(id envelope.RecordID) (*store.Shadow, error) {
 	return b.Store.Shadow(id)
 }
 
+// ExtraSendGate is where the send gate keeps its state. A restore resets it to "{}", which closes the gate.
+const ExtraSendGate = "send_gate"
+
 // CountyLog is where a box brings what the county must agree on.
 type CountyLog interface {
 	// Agree returns when a command stands in the order, or ErrNoQuorum when

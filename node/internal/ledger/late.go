@@ -4,16 +4,13 @@ import (
 	"bytes"
 	"errors"
 	"maps"
-	"math"
 	"slices"
-	"strings"
 	"sync"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
-	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/store"
 )
 
@@ -80,37 +77,6 @@ func wordsBeside(s *store.Shadow) (sealed []envelope.SealedField, err error) {
 		sealed = append(sealed, op.Sealed...)
 	}
 	return sealed, nil
-}
-
-// asides are the words without effect whose people have seen that.
-type asides struct {
-	mu  sync.Mutex
-	ops map[envelope.OpID]bool
-}
-
-func (a *asides) Has(op envelope.OpID) bool {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	return a.ops[op]
-}
-
-func (a *asides) Note(op envelope.OpID) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	if a.ops == nil {
-		a.ops = map[envelope.OpID]bool{}
-	}
-	a.ops[op] = true
-}
-
-func (b *Ledger) loadAsides() error {
-	rows, err := b.Local.Scan(records.BucketBox, []byte(records.AsidePrefix), math.MaxInt)
-	for _, row := range rows {
-		if op, ok := domain.ParseOpText(strings.TrimPrefix(string(row.Key), records.AsidePrefix)); ok {
-			b.County.Aside.Note(op)
-		}
-	}
-	return err
 }
 
 // A store that was lost is made again from the box's own journal first; the
@@ -235,9 +201,8 @@ func (u *undecided) List() []envelope.RecordID {
 
 // loadUndecided finds them at the start; from then on each transaction tells.
 func (b *Ledger) loadUndecided() error {
-	err := b.Store.Shadows(func(id envelope.RecordID, s *store.Shadow) error {
+	return b.Store.Shadows(func(id envelope.RecordID, s *store.Shadow) error {
 		b.County.Undecided.note(id, s)
 		return nil
 	})
-	return errors.Join(err, b.loadAsides())
 }

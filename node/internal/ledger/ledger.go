@@ -79,7 +79,6 @@ type Flow struct {
 // County is what the box knows of the county's order, and its way there.
 type County struct {
 	Undecided undecided
-	Aside     asides
 	Base      *policy.Policy                 // of what the county agreed on; the writer's, nil alone
 	Place     atomic.Pointer[envelope.Place] // in the county's order
 	Link      atomic.Pointer[func() (countylink.CountyLink, bool)]

@@ -82,8 +82,12 @@ func (b *Matters) UnappliedOn(p *policy.Policy, r *domain.Record, s *store.Shado
 			u.Reason = domain.ReasonEpoch // they were permitted
 		}
 		own := op.Class == envelope.ClassC || op.Origin == b.ID.Origin() || !here && b.Sits(u.Tenant)
+		aside, err := b.Late.IsAside(u, own)
+		if err != nil {
+			return nil, nil, err
+		}
 		switch {
-		case r.Quotes(op.ID()), u.Code == envelope.Late && here, b.County.Aside.Has(op.ID()): // decided on, or the record itself asks
+		case r.Quotes(op.ID()), u.Code == envelope.Late && here, aside: // decided on, or the record itself asks
 		case own:
 			ours = append(ours, u)
 		case !own && here:

@@ -45,6 +45,8 @@ type Ability struct {
 type LateWords struct {
 	Enter    func(c policy.Caller, id envelope.RecordID, step string, in *Input) (map[string]any, []envelope.SealedField, error)
 	PutAside func(c policy.Caller, id envelope.RecordID, quote string) (*domain.Record, error)
+	// IsAside reports whether the card about an operation was put aside; own is set if it was written here.
+	IsAside func(u ledger.Unapplied, own bool) (bool, error)
 }
 
 // eachAbility has every ability do its part; what fails keeps no other from it.

@@ -38,8 +38,10 @@ const (
 const (
 	pageFirst  = 30 * time.Second // that an open page rings alone
 	voiceAfter = time.Minute      // of a message without an answer
-	retryAfter = 20 * time.Second
-	mostTries  = 3 // of each way
+	// A failed message or call is tried again for as long as the call-out runs. The pause
+	// is a quarter of the time since the first try, within these bounds.
+	shortestRetry = 20 * time.Second
+	longestRetry  = 30 * time.Minute
 )
 
 // Muster is a call-out as it stands.
@@ -54,6 +56,7 @@ type Team struct {
 	Unit   string
 	People []*Person
 	Needed int
+	Added  envelope.OpID // the operation that put the team on the call-out
 }
 
 // Person is somebody who may be called. Times are Unix ms.
@@ -79,6 +82,9 @@ func Of(r *domain.Record) *Muster {
 	for _, n := range r.Items("teams") {
 		at := "teams/" + strconv.Itoa(n) + "/"
 		team := Team{Unit: r.Text(at + "unit"), Needed: int(r.Int(at + "needed"))}
+		if i := slices.IndexFunc(r.Steps, func(e domain.Entry) bool { return slices.Contains(e.Changed, at+"people") }); i >= 0 {
+			team.Added = r.Steps[i].Op
+		}
 		for _, id := range r.List(at + "people") {
 			team.People = append(team.People, m.person(id))
 		}
@@ -178,7 +184,9 @@ func (p *Person) Way(now int64, ways []string) string {
 			}
 			return way
 		}
-		if last := tries[len(tries)-1]; last.Failed && len(tries) < mostTries && now-last.At >= retryAfter.Milliseconds() {
+		last := tries[len(tries)-1]
+		pause := min(max((last.At-tries[0].At)/4, shortestRetry.Milliseconds()), longestRetry.Milliseconds())
+		if last.Failed && now-last.At >= pause {
 			return way
 		}
 	}

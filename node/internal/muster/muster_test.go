@@ -54,7 +54,10 @@ func TestByWhichWay(t *testing.T) {
 		"then a voice":              {[]Try{closed, {SMS, 1, false}}, both, 61, Voice},
 		"a lost message has none":   {[]Try{closed, lost}, both, 1, Voice},
 		"and is sent again":         {[]Try{closed, lost}, []string{SMS}, 21, SMS},
-		"but not for ever":          {[]Try{closed, lost, lost, lost}, []string{SMS}, 999, ""},
+		"however often it failed":   {[]Try{closed, lost, lost, {SMS, 60 * second, true}}, []string{SMS}, 80, SMS},
+		"at growing pauses":         {[]Try{closed, lost, {SMS, 600 * second, true}}, []string{SMS}, 740, ""},
+		"of half an hour at most":   {[]Try{closed, lost, {SMS, 36000 * second, true}}, []string{SMS}, 37800, SMS},
+		"until it has left":         {[]Try{closed, lost, {SMS, 60 * second, false}}, []string{SMS}, 999, ""},
 		"no gateway":                {[]Try{closed}, nil, 999, ""},
 	} {
 		p := Person{Called: 1, Tries: c.tries}

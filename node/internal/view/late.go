@@ -2,17 +2,16 @@ package view
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/diskspace"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
@@ -30,8 +29,11 @@ func (b *Views) putAside(c policy.Caller, id envelope.RecordID, quote string) (*
 	if err != nil {
 		return nil, err
 	}
-	if op, ok := domain.ParseOpText(quote); ok && b.County.Aside.Has(op) {
-		return f.Record, nil // said again
+	if _, ok := domain.ParseOpText(quote); !ok {
+		return nil, errs.ErrNotFound
+	}
+	if again, err := b.asides.Get(b.Organisation(), quote, nil); err != nil || again {
+		return f.Record, err
 	}
 	s, err := b.Shadow(id)
 	if err != nil {
@@ -48,13 +50,24 @@ func (b *Views) putAside(c policy.Caller, id envelope.RecordID, quote string) (*
 		if domain.OpText(u.Op) != quote || v.Reads(f, u) < domain.SightText || !v.AnswersFor(f, u) {
 			continue
 		}
-		if err := b.Local.Put(records.BucketBox, []byte(records.AsidePrefix+quote), []byte{1}, time.Time{}); err != nil {
-			return nil, diskspace.AsFull(err)
+		if u.Tenant != b.Organisation() && b.Sits(u.Tenant) { // It stays aside when the seat returns to the tenant's own box.
+			if err := b.asides.Put(context.Background(), u.Tenant, quote, true); err != nil {
+				return nil, err
+			}
 		}
-		b.County.Aside.Note(u.Op)
-		return f.Record, nil
+		return f.Record, b.asides.Put(context.Background(), b.Organisation(), quote, true)
 	}
 	return nil, errs.ErrNotFound
+}
+
+// isAside reports whether a card was put aside at this box, or by a tenant for which it stands in.
+// An author who puts a card aside does not hide it from another tenant that has to decide on it.
+func (b *Views) isAside(u ledger.Unapplied, own bool) (bool, error) {
+	aside, err := b.asides.Get(b.Organisation(), domain.OpText(u.Op), nil)
+	if err != nil || aside || !own || !b.Sits(u.Tenant) {
+		return aside, err
+	}
+	return b.asides.Get(u.Tenant, domain.OpText(u.Op), nil)
 }
 
 // Reads is how much of words without effect the viewer may read: their author

@@ -1,7 +1,7 @@
 package view
 
 import (
-	"encoding/json"
+	"context"
 	"errors"
 	"slices"
 	"time"
@@ -9,8 +9,8 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/diskspace"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
@@ -18,6 +18,10 @@ import (
 const (
 	bucketShown = "shown"
 	shownLife   = 90 * 24 * time.Hour
+
+	// readSuffix marks a second copy of a receipt that says "read". A restored box may note the delivery again
+	// before it has heard the county, and that later write must not replace the reading.
+	readSuffix = "/read"
 
 	stateDispatched = "dispatched"
 )
@@ -64,11 +68,15 @@ func (b *Views) NoteShown(c policy.Caller, def *domain.Definition, r *domain.Rec
 	if read {
 		s.Read, s.By = now, c.User
 	}
-	body, err := json.Marshal(s)
-	if err != nil {
-		return err
+	tenant, key := b.Policy.Load().TenantOf(sent.Target), domain.OpText(sent.Op)
+	if !b.receipts.Writable(tenant) {
+		return nil // The seat has left this box, and the reader's session ends with it.
 	}
-	err = diskspace.AsFull(b.Local.Put(bucketShown, []byte(domain.OpText(sent.Op)), body, time.Now().Add(shownLife)))
+	entries := []facts.Entry{{Key: key, Value: s}}
+	if read && b.receipts.InJournal() {
+		entries = append(entries, facts.Entry{Key: key + readSuffix, Value: s})
+	}
+	err = b.receipts.PutAll(context.Background(), tenant, entries)
 	if errors.Is(err, errs.ErrFull) {
 		return nil // a full disk is read all the same
 	}
@@ -76,11 +84,32 @@ func (b *Views) NoteShown(c policy.Caller, def *domain.Definition, r *domain.Rec
 }
 
 func (b *Views) shownOf(sent *domain.Entry) (s shown, err error) {
-	body, ok, err := b.Local.Get(bucketShown, []byte(domain.OpText(sent.Op)))
-	if err != nil || !ok {
-		return s, err
+	tenant, key := b.Policy.Load().TenantOf(sent.Target), domain.OpText(sent.Op)
+	read, err := b.receipts.Get(tenant, key+readSuffix, &s)
+	if err == nil && !read {
+		_, err = b.receipts.Get(tenant, key, &s)
 	}
-	return s, json.Unmarshal(body, &s)
+	return s, err
+}
+
+// receiptTenant finds the tenant of a receipt in local.db, whose key names only the dispatch.
+func (b *Views) receiptTenant(key string) (string, error) {
+	op, _ := domain.ParseOpText(key) // A malformed key finds no verdict.
+	row, found, err := b.Store.Verdict(op)
+	if err != nil || !found {
+		return "", err
+	}
+	r, err := b.Record(row.Record)
+	if errors.Is(err, errs.ErrNotFound) {
+		return "", nil
+	}
+	if err != nil {
+		return "", err
+	}
+	if at := slices.IndexFunc(r.Steps, func(e domain.Entry) bool { return e.Op == op }); at >= 0 {
+		return b.Policy.Load().TenantOf(r.Steps[at].Target), nil
+	}
+	return "", nil
 }
 
 // dispatch says how far the newest dispatch of a matter has got.

@@ -5,10 +5,13 @@ import (
 	"sync/atomic"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/health"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/internal/sessions"
 	"github.com/fengqiao/fengqiao/node/internal/tally"
@@ -30,6 +33,10 @@ type Views struct {
 	Tally     *tally.Tally
 	Routes    []route.Route                                    // that abilities bring
 	Annotate  []func(*Viewer, lookup.Found, *api.Record) error // what abilities add to the page of a matter
+	HeldSends func(policy.Caller) (string, error)              // the send gate's banner for a desk
+
+	receipts *facts.Set
+	asides   *facts.Set
 }
 
 // New stands on the layer below, and adds its work there.
@@ -43,7 +50,10 @@ func (b *Views) prepare() {
 	b.Added.Shows = b.shown.take
 	b.Added.Health = append(b.Added.Health, b.CalendarCheck, func() []health.Check { return []health.Check{b.CountyCheck()} })
 	b.Sessions.Local = func() *store.Local { return b.Local }
-	b.Late = matter.LateWords{Enter: b.enters, PutAside: b.putAside}
+	b.Late = matter.LateWords{Enter: b.enters, PutAside: b.putAside, IsAside: b.isAside}
+	b.receipts = facts.New(b.Ledger, "receipts", &facts.Legacy{Bucket: bucketShown, Life: shownLife, Tenant: b.receiptTenant})
+	b.asides = facts.New(b.Ledger, "asides", &facts.Legacy{Bucket: records.BucketBox, Prefix: records.AsidePrefix,
+		Tenant: func(string) (string, error) { return b.Organisation(), nil }})
 	b.Abilities = append(b.Abilities, matter.Ability{Inbox: b.ringPressed, Copies: []matter.Copy{{Name: "phones"}}})
 	b.Added.Jobs.Add(jobs.Job{Name: "events.heartbeat", Every: pulseEvery, Run: b.beat})
 }

@@ -5,6 +5,7 @@ import { later, loadAll as load } from '../shared/later'
 export const BulkBar = later(() => import('./parts/BulkBar.vue'))
 export const SummonsCards = later(() => import('../features/callout/SummonsCards.vue'))
 export const CallBar = later(() => import('../features/door/CallBar.vue'))
+export const HeldSends = later(() => import('../features/door/HeldSends.vue'))
 export const CommandPalette = later(() => import('./parts/CommandPalette.vue'))
 export const HelpOverlay = later(() => import('./parts/HelpOverlay.vue'))
 export const SignIn = later(() => import('./parts/SignIn.vue'))

@@ -27,6 +27,7 @@ const PhoneReport = later(() => import('../features/field/PhoneReport.vue'))
 const PhoneRecord = later(() => import('./PhoneRecord.vue'))
 const SummonsCards = later(() => import('../features/callout/SummonsCards.vue'))
 const PhoneCalls = later(() => import('../features/duty/PhoneCalls.vue'))
+const HeldSends = later(() => import('../features/door/HeldSends.vue'))
 const PhoneIntake = later(() => import('./PhoneIntake.vue'))
 const PhoneVisit = later(() => import('../features/rounds/PhoneVisit.vue'))
 const PhoneBook = later(() => import('../features/field/PhoneBook.vue'))
@@ -100,6 +101,7 @@ onBeforeUnmount(() => window.removeEventListener('hashchange', moved))
       <button type="button" @click="leave">{{ t('nav.out') }}</button>
     </header>
     <p v-if="notice" class="notice" role="alert">▲ {{ notice[lang] }}</p>
+    <HeldSends v-if="workbench.bench?.held_sends && !closed" class="notice" />
     <p v-if="lost && workbench.bench && !place && !closed" class="notice" role="status">
       {{ t('asOf', { time: shortTime(workbench.bench.as_of) }) }}
     </p>

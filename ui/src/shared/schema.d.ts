@@ -3512,6 +3512,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/sends/resume": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send what has been held back since a restore or a seat move
+         * @description Send what has been held back since a restore or a seat move. For duty_officer, leader.
+         */
+        post: operations["resumeSends"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/sensors/state": {
         parameters: {
             query?: never;
@@ -5686,6 +5706,7 @@ export interface components {
             why: string;
         };
         OutboxState: {
+            held?: number;
             in_file: number;
             refused: components["schemas"]["OutboxRefusal"][];
             waiting: number;
@@ -7104,6 +7125,7 @@ export interface components {
             as_of: number;
             box: components["schemas"]["Box"];
             duty: components["schemas"]["DutyNow"];
+            held_sends?: string;
             incoming: components["schemas"]["RecordRow"][];
             queues: components["schemas"]["Queue"][];
         };
@@ -14962,6 +14984,44 @@ export interface operations {
         responses: {
             /** @description No Content */
             204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    resumeSends: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
                 headers: {
                     [name: string]: unknown;
                 };

@@ -5,13 +5,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/door"
-	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/health"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/muster"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -51,6 +52,10 @@ func (b *Callouts) advance(ctx context.Context) (failed error) {
 }
 
 func (b *Callouts) advanceOne(ctx context.Context, r *domain.Record) error {
+	hold, err := b.SendHold(r.Custodian)
+	if err != nil || len(unheld(r, hold).Teams) == 0 && hold.Active() {
+		return err
+	}
 	about, err := b.Find(muster.About(r))
 	if err != nil {
 		return err
@@ -66,7 +71,7 @@ func (b *Callouts) advanceOne(ctx context.Context, r *domain.Record) error {
 		}
 	}
 	var drafts []*matter.Draft
-	for _, p := range muster.Of(r).Next(now) {
+	for _, p := range unheld(r, hold).Next(now) {
 		user, _ := envelope.ParseRecordID(p.ID) // the field holds accounts
 		d, err := b.DraftStep(box, r.ID, muster.StepCall, "", call(p.ID, muster.Page, !b.Listeners.Has(user)))
 		if err != nil {
@@ -78,6 +83,44 @@ func (b *Callouts) advanceOne(ctx context.Context, r *domain.Record) error {
 		_, err = b.SubmitAll(ctx, drafts)
 	}
 	return err
+}
+
+// unheld returns a call-out without the teams that the send gate holds, and without their people.
+func unheld(r *domain.Record, hold door.SendHold) *muster.Muster {
+	m := muster.Of(r)
+	if !hold.Active() {
+		return m
+	}
+	m.Teams = slices.DeleteFunc(m.Teams, func(t muster.Team) bool { return hold.Holds(t.Added) })
+	m.People = slices.DeleteFunc(m.People, func(p *muster.Person) bool {
+		return !slices.ContainsFunc(m.Teams, func(t muster.Team) bool { return slices.Contains(t.People, p) })
+	})
+	return m
+}
+
+// held implements door.Sender. It counts running call-outs, and responses whose call-out has yet to begin.
+func (b *Callouts) held(tenant string, hold door.SendHold) ([]domain.Text, error) {
+	running, err := b.CallOuts(tenant)
+	if err != nil || !slices.Contains(b.seats(), tenant) {
+		return nil, err
+	}
+	held := map[envelope.RecordID]bool{}
+	for _, r := range running {
+		if slices.ContainsFunc(muster.Of(r).Teams, func(t muster.Team) bool { return hold.Holds(t.Added) }) {
+			held[r.ID] = true
+		}
+	}
+	err = b.eachResponse(func(response *domain.Record) error {
+		id, r, err := b.taskCallout(response, tenant)
+		if err == nil && len(b.furtherTeams(response, tenant, r, door.SendHold{})) > len(b.furtherTeams(response, tenant, r, hold)) {
+			held[id] = true
+		}
+		return err
+	})
+	if len(held) == 0 {
+		return nil, err
+	}
+	return []domain.Text{health.Say("%d 次紧急召集", "call-outs: %d", len(held))}, err
 }
 
 func call(who, way string, failed bool) matter.Input {
@@ -104,33 +147,63 @@ func (b *Callouts) takeSignatures(ctx context.Context, r, about *domain.Record) 
 	return r, nil
 }
 
-// followResponses calls one person of every unit that has a task.
-func (b *Callouts) followResponses(ctx context.Context, tenant string) (failed error) {
-	hits, err := b.Store.Scan(records.KeyOf("s", tenant, records.KindIncident, "active"), nil, false, ledger.MaxPage)
+// eachResponse visits the running responses of the whole county. What fails keeps no other from its turn.
+func (b *Callouts) eachResponse(visit func(*domain.Record) error) (failed error) {
+	hits, err := b.Store.Scan(records.KeyOf("ko", records.KindIncident), nil, false, math.MaxInt)
 	for _, h := range hits {
 		r, err := b.Record(h.ID)
-		if err == nil && r.State == "active" && r.Import == "" && !r.Erased {
-			err = b.followResponse(ctx, r)
+		if err == nil && r.State == "active" && r.Import == "" && !r.Erased && !r.Refused {
+			err = visit(r)
 		}
 		failed = errors.Join(failed, err)
 	}
 	return errors.Join(failed, err)
 }
 
+// followResponses calls one person of each of the tenant's units that has a task, whichever tenant leads the response.
+// Each tenant calls its own people, since only its box has their numbers and its gateway.
+func (b *Callouts) followResponses(ctx context.Context, tenant string) error {
+	hold, err := b.SendHold(tenant)
+	if err != nil {
+		return err
+	}
+	return b.eachResponse(func(r *domain.Record) error { return b.followResponse(ctx, r, tenant, hold) })
+}
+
+// tasksID names the call-out of the tenant that led a response when its first unit was called.
 func tasksID(response envelope.RecordID) envelope.RecordID {
 	return door.ID("callout", response.String())
 }
 
-func (b *Callouts) followResponse(ctx context.Context, response *domain.Record) error {
-	r, err := b.Find(tasksID(response.ID))
-	if err != nil || r != nil && r.State != "active" {
+// helpersID names the call-out of any other tenant with tasks in the response.
+func helpersID(response envelope.RecordID, tenant string) envelope.RecordID {
+	return door.ID("callout", response.String(), tenant)
+}
+
+// forTasks reports whether a call-out was begun for the tasks of a response.
+func forTasks(r *domain.Record) bool {
+	return r.ID == tasksID(muster.About(r)) || r.ID == helpersID(muster.About(r), r.Custodian)
+}
+
+// taskCallout finds a tenant's call-out for the tasks of a response. If there is none yet, it returns the id to use.
+func (b *Callouts) taskCallout(response *domain.Record, tenant string) (envelope.RecordID, *domain.Record, error) {
+	first, err := b.Find(tasksID(response.ID))
+	if err != nil || first != nil && first.Custodian == tenant {
+		return tasksID(response.ID), first, err
+	}
+	own, err := b.Find(helpersID(response.ID, tenant))
+	if own == nil && first == nil && response.Custodian == tenant {
+		return tasksID(response.ID), nil, err
+	}
+	return helpersID(response.ID, tenant), own, err
+}
+
+func (b *Callouts) followResponse(ctx context.Context, response *domain.Record, tenant string, hold door.SendHold) error {
+	id, r, err := b.taskCallout(response, tenant)
+	if err != nil {
 		return err
 	}
-	var teams []muster.Team
-	if r != nil {
-		teams = muster.Of(r).Teams
-	}
-	fields, box := b.furtherTeams(response, teams), b.BoxCallerFor(response.Custodian)
+	fields, box := b.furtherTeams(response, tenant, r, hold), b.BoxCallerFor(tenant)
 	if len(fields) == 0 {
 		return nil
 	}
@@ -142,7 +215,7 @@ func (b *Callouts) followResponse(ctx context.Context, response *domain.Record) 
 	v := b.Viewer(b.BoxCaller())
 	fields["title"] = door.Plain(v.Policy.Name(response.Text(domain.FieldVillage))+" "+v.Label(matter.TablePlans, response.Text("plan")), 200)
 	fields["type"], fields["village"], fields["minutes"] = "task", response.Text(domain.FieldVillage), taskMinutes
-	_, err = b.CreateWith(ctx, box, tasksID(response.ID), muster.Kind, "", matter.Input{Fields: fields}, follows(response.ID))
+	_, err = b.CreateWith(ctx, box, id, muster.Kind, "", matter.Input{Fields: fields}, follows(response.ID))
 	return err
 }
 
@@ -150,19 +223,37 @@ func follows(id envelope.RecordID) map[string]any {
 	return map[string]any{domain.InRecord: id.String(), domain.InRelation: "follows"}
 }
 
-// furtherTeams are the fields for units that have not signed for a task, and have no team yet.
-func (b *Callouts) furtherTeams(response *domain.Record, teams []muster.Team) map[string]any {
+// askedBy returns the operation that last gave a task to its units.
+func askedBy(response *domain.Record, t domain.ResponseTask) (op envelope.OpID) {
+	units, done := fmt.Sprintf("tasks/%d/units", t.N), fmt.Sprintf("tasks/%d/done_at", t.N)
+	for _, e := range response.Steps {
+		if slices.Contains(e.Changed, units) || slices.Contains(e.Changed, done) {
+			op = e.Op
+		}
+	}
+	return op
+}
+
+// furtherTeams are the fields for the tenant's units that have an open task, and no team in its call-out r yet. r may be nil.
+func (b *Callouts) furtherTeams(response *domain.Record, tenant string, r *domain.Record, hold door.SendHold) map[string]any {
+	var teams []muster.Team
+	if r != nil && r.State != "active" {
+		return nil
+	}
+	if r != nil {
+		teams = muster.Of(r).Teams
+	}
 	p, fields := b.Policy.Load(), map[string]any{}
 	for _, t := range domain.ResponseTasks(response) {
-		if t.Done > 0 || b.Now().UnixMilli()-domain.AskedSince(response, t) > longest.Milliseconds() {
+		if t.Done > 0 || b.Now().UnixMilli()-domain.AskedSince(response, t) > longest.Milliseconds() || hold.Holds(askedBy(response, t)) {
 			continue
 		}
 		for _, unit := range t.Units {
-			if unit == response.Custodian || len(teams) == mostTeams ||
+			if unit == tenant || p.TenantOf(unit) != tenant || len(teams) == mostTeams ||
 				slices.ContainsFunc(teams, func(known muster.Team) bool { return known.Unit == unit }) {
 				continue
 			}
-			if people := peopleOf(p, response.Custodian, unit); len(people) > 0 {
+			if people := peopleOf(p, tenant, unit); len(people) > 0 {
 				at := fmt.Sprintf("teams/%d/", len(teams))
 				fields[at+"unit"], fields[at+"people"], fields[at+"needed"] = unit, people, 1
 				teams = append(teams, muster.Team{Unit: unit})

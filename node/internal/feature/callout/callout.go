@@ -49,6 +49,10 @@ func New(below *door.Door) {
 		},
 	}}})
 	b.Added.Carried = append(b.Added.Carried, b.carried)
+	b.AddSender(door.Sender{Held: b.held, Wake: func() {
+		ledger.Signal(b.changed)
+		ledger.Signal(b.called)
+	}})
 	b.Added.Health = append(b.Added.Health, b.check)
 	b.Added.Jobs.Add( // two, so that a gateway that hangs keeps no page from ringing
 		jobs.Job{Name: "callouts.advance", Every: lookEvery, Wake: b.changed, Run: b.advance},

@@ -16,7 +16,7 @@ import (
 
 const (
 	atOnce = 8 // messages on their way
-	// stale is how long after a call a message still helps: a box that was off wakes nobody for last night.
+	// stale is how long after the last try a message still helps: a box that was off wakes nobody for last night.
 	stale = time.Hour
 )
 
@@ -39,13 +39,17 @@ func (b *Callouts) reach(ctx context.Context) (failed error) {
 }
 
 func (b *Callouts) reachAll(ctx context.Context, g Gateway, r *domain.Record) error {
-	people, now := muster.Of(r).People, b.Now().UnixMilli()
+	hold, err := b.SendHold(r.Custodian)
+	if err != nil {
+		return err
+	}
+	people, now := unheld(r, hold).People, b.Now().UnixMilli()
 	failed, places := make([]error, len(people)), make(chan struct{}, atOnce)
 	var all sync.WaitGroup
 	for i, p := range people {
 		user, _ := envelope.ParseRecordID(p.ID) // the field holds accounts
 		m := Message{To: b.OfficePhone(user), Way: p.Way(now, g.ways())}
-		if m.To == "" || m.Way == "" || now-p.Called > stale.Milliseconds() {
+		if m.To == "" || m.Way == "" || now-p.Tries[len(p.Tries)-1].At > stale.Milliseconds() {
 			continue
 		}
 		m.ID, m.Text = fmt.Sprintf("%s.%s.%s", r.ID, p.ID, m.Way), b.text(g, r)

@@ -225,7 +225,7 @@ func (b *Callouts) mine(c *route.Call, _ route.None) (OwnCallouts, error) {
 	for _, r := range slices.Backward(running) {
 		if own := muster.Of(r).Person(me); own != nil && (own.Called > 0 || own.Answer != "") {
 			head, failed := b.head(c.Caller, r)
-			out.Items, err = append(out.Items, OwnCallout{head, own.Answer, p.Phone(tenant), r.ID == tasksID(muster.About(r))}), cmp.Or(err, failed)
+			out.Items, err = append(out.Items, OwnCallout{head, own.Answer, p.Phone(tenant), forTasks(r)}), cmp.Or(err, failed)
 		}
 	}
 	return out, err

@@ -106,6 +106,9 @@ func (b *Duty) Workbench(ctx context.Context, c policy.Caller) (api.Workbench, e
 	if out.Duty, err = b.Duty(c); err != nil {
 		return out, err
 	}
+	if out.HeldSends, err = b.HeldSends(c); err != nil {
+		return out, err
+	}
 	alarms, err := b.Alarms(c)
 	out.Alarms = alarms.Items
 	return out, err

@@ -107,7 +107,7 @@ func (b *Outbox) post(ctx context.Context, s *door.System, failures int) error {
 		if b.Used(s, "", door.Outbox, result); err != nil {
 			return err
 		}
-		if err := b.done(s, it.matter, it.digest, why); err != nil {
+		if err := b.done(ctx, s, b.result(it.matter, it.digest, it.number, why)); err != nil {
 			return err
 		}
 	}
@@ -192,7 +192,7 @@ func dialable(address string) error {
 }
 
 // write puts one file into the folder, whole or not at all. After a crash it has the same name.
-func (b *Outbox) write(_ context.Context, s *door.System, _ int) error {
+func (b *Outbox) write(ctx context.Context, s *door.System, _ int) error {
 	items, err := b.next(s, mostInFile)
 	if err != nil || len(items) == 0 {
 		return err
@@ -214,14 +214,9 @@ func (b *Outbox) write(_ context.Context, s *door.System, _ int) error {
 		return err
 	}
 	b.Used(s, "", door.Outbox, nil)
-	return b.allDone(s, items)
-}
-
-func (b *Outbox) allDone(s *door.System, items []*item) error {
-	for _, it := range items {
-		if err := b.done(s, it.matter, it.digest, ""); err != nil {
-			return err
-		}
+	results := make([]row, len(items))
+	for i, it := range items {
+		results[i] = b.result(it.matter, it.digest, it.number, "")
 	}
-	return nil
+	return b.done(ctx, s, results...)
 }

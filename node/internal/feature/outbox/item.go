@@ -20,17 +20,41 @@ type item struct {
 	matter envelope.RecordID
 	cells  []string
 	digest string
+	cause  envelope.OpID // the operation that made the item due
+	// For a system that gets each matter once and with its number: a hash of that number,
+	// and the time at which the matter was last renumbered, if it was.
+	number     string
+	renumbered int64
+}
+
+func sendsOnce(s *door.System) bool {
+	return s.Sends == door.SendsReported || s.Sends == door.SendsClosed
+}
+
+// renumberedSince reports whether the system has the matter under a number that it has lost since.
+func (it *item) renumberedSince(sent row) bool {
+	switch {
+	case it.renumbered == 0 || sent.GivenUp:
+		return false
+	case sent.Number == "": // An earlier release did not record the number.
+		return it.renumbered > sent.At
+	}
+	return sent.Number != it.number
 }
 
 // id is the same whenever the same is sent, so that the other side knows a repetition.
 func (it *item) id(s *door.System) string {
-	if withoutTexts(it.digest) {
-		return it.matter.String() + "_entry"
+	id := it.matter.String()
+	if it.renumbered > 0 {
+		id += "_" + it.number
 	}
-	if s.Sends == door.SendsReported || s.Sends == door.SendsClosed {
-		return it.matter.String()
+	switch {
+	case withoutTexts(it.digest):
+		return id + "_entry"
+	case sendsOnce(s):
+		return id
 	}
-	return it.matter.String() + "_" + it.digest
+	return id + "_" + it.digest
 }
 
 func (it *item) row(s *door.System) map[string]string {
@@ -75,7 +99,45 @@ func (b *Outbox) itemOf(s *door.System, id envelope.RecordID) (*item, error) {
 	if it.digest = hex.EncodeToString(sum[:8]); textsWait(s, def, r) {
 		it.digest = entryPrefix + it.digest
 	}
-	return it, nil
+	if sendsOnce(s) && slices.ContainsFunc(s.Out(), func(c door.Column) bool { return c.Key == "number" }) {
+		sum := sha256.Sum256([]byte(r.Number))
+		it.number = hex.EncodeToString(sum[:2])
+		for _, e := range r.Steps {
+			if e.Effect == domain.Renumber {
+				it.renumbered = e.At
+			}
+		}
+	}
+	it.cause, err = b.causeOf(s, r)
+	return it, err
+}
+
+// causeOf returns the operation that a system is told about. Steps that the box takes by itself on an
+// older matter, such as cards, do not make it new work.
+func (b *Outbox) causeOf(s *door.System, r *domain.Record) (cause envelope.OpID, err error) {
+	if answers(s) {
+		if r, err = b.Leading(r); err != nil {
+			return cause, err
+		}
+	}
+	if len(r.Steps) > 0 {
+		cause = r.Steps[0].Op
+	}
+	switch s.Sends {
+	case door.SendsReported:
+	case door.SendsChanges:
+		for _, e := range r.Steps {
+			if !e.Actor.User.IsZero() {
+				cause = e.Op
+			}
+		}
+	default:
+		def, _ := b.Policy.Load().Definition(r.Definition)
+		if ended, done := b.Ending(def, r); done {
+			cause = ended.Op
+		}
+	}
+	return cause, nil
 }
 
 // entryPrefix marks the digest of a row that was sent on entry, before its texts.

@@ -9,12 +9,15 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"sync"
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -24,18 +27,20 @@ import (
 // Outbox of a box.
 type Outbox struct {
 	*door.Door
-	wake  chan struct{}
-	mu    sync.Mutex // over rows that are read and written again
-	lines sync.Map   // *line by system
+	outcomes *facts.Set // the settled and refused lists
+	wake     chan struct{}
+	mu       sync.Mutex // over rows that are read and written again
+	lines    sync.Map   // *line by system
 }
 
 const (
 	bucket   = "door_outbox"
+	factSet  = "outbox"
 	every    = 2 * time.Second
 	together = 500
 )
 
-// state is in which list a matter stands.
+// state is in which list a matter stands. The settled and refused lists are facts; the others follow from them and stay in local.db.
 type state byte
 
 const (
@@ -45,6 +50,7 @@ const (
 	cursor  state = 'c' // how far the store's changes were looked through
 	filed   state = 'f' // what the last workbook has
 	ringing state = 'a' // the alarm over answers that wait
+	reason  state = 'y' // the words of a refusal, which may quote the matter and so stay out of the journal
 )
 
 // row is a matter in one of the lists.
@@ -53,12 +59,21 @@ type row struct {
 	Digest  string            `json:"digest,omitempty"` // of what was said
 	At      int64             `json:"at"`
 	GivenUp bool              `json:"given_up,omitempty"`
-	Why     []byte            `json:"why,omitempty"` // in the words of who refused it, sealed
+	Why     []byte            `json:"why,omitempty"`    // in the words of who refused it, sealed
+	Number  string            `json:"number,omitempty"` // item.number of what was sent
+	Cause   string            `json:"cause,omitempty"`  // of a waiting row, the operation that the send gate judges it by
+}
+
+func (r row) heldBy(h door.SendHold) bool {
+	cause, _ := domain.ParseOpText(r.Cause) // A row of an earlier release has none, and counts as older.
+	return h.Holds(cause)
 }
 
 // New stands on the layer below, and adds its work there.
 func New(below *door.Door) *Outbox {
 	b := &Outbox{Door: below, wake: below.Watch()}
+	b.outcomes = facts.New(below.Ledger, factSet, &facts.Legacy{Bucket: bucket, Tenant: b.tenantOfRow, Public: b.withoutReason})
+	b.AddSender(door.Sender{Held: b.held, Wake: func() { ledger.Signal(b.wake) }})
 	b.Routes = append(b.Routes, b.routes()...)
 	b.Added.Jobs.Add(jobs.Job{Name: "outbox.send", Every: every, Wake: b.wake, Run: b.work})
 	b.Added.Erasing = append(b.Added.Erasing, b.forget)
@@ -82,8 +97,62 @@ func keyOf(s *door.System, in state, matter ...byte) []byte {
 	return slices.Concat(s.ID[:], []byte{byte(in)}, matter)
 }
 
-func (b *Outbox) rows(s *door.System, in state, most int) ([]row, error) {
-	kept, err := b.Local.Scan(bucket, keyOf(s, in), most)
+// parseKey splits the key of an outcome. ok is false for any other key.
+func parseKey(key string) (system envelope.RecordID, in state, matter envelope.RecordID, ok bool) {
+	if len(key) != len(system)+1+len(matter) {
+		return system, 0, matter, false
+	}
+	copy(system[:], key)
+	copy(matter[:], key[len(system)+1:])
+	in = state(key[len(system)])
+	return system, in, matter, in == settled || in == refused
+}
+
+func (b *Outbox) tenantOfRow(key string) (string, error) {
+	system, _, _, ok := parseKey(key)
+	if !ok {
+		return "", nil
+	}
+	r, err := b.Find(system)
+	if r == nil {
+		return "", err
+	}
+	return r.Custodian, nil
+}
+
+// withoutReason takes the words of a refusal out of a row that enters the journal, and keeps them in local.db.
+func (b *Outbox) withoutReason(key string, value []byte) ([]byte, error) {
+	var r row
+	if err := json.Unmarshal(value, &r); err != nil || r.Why == nil {
+		return value, err
+	}
+	system, _, matter, _ := parseKey(key)
+	if err := b.Keep(bucket, keyOf(&door.System{ID: system}, reason, matter[:]...), r, time.Time{}); err != nil {
+		return nil, err
+	}
+	r.Why = nil
+	return json.Marshal(r)
+}
+
+// outcome reads a matter's row in the settled or the refused list.
+func (b *Outbox) outcome(s *door.System, in state, matter envelope.RecordID) (r row, found bool, err error) {
+	found, err = b.outcomes.Get(s.Tenant, string(keyOf(s, in, matter[:]...)), &r)
+	r.Matter = matter
+	return r, found, err
+}
+
+func (b *Outbox) refusals(s *door.System) ([]row, error) {
+	kept, err := b.outcomes.Scan(s.Tenant, string(keyOf(s, refused)))
+	out := make([]row, len(kept))
+	for i, k := range kept {
+		err = errors.Join(err, json.Unmarshal(k.Value, &out[i]))
+		_, _, out[i].Matter, _ = parseKey(k.Key)
+	}
+	return out, err
+}
+
+func (b *Outbox) waitingRows(s *door.System, most int) ([]row, error) {
+	kept, err := b.Local.Scan(bucket, keyOf(s, waiting), most)
 	out := make([]row, len(kept))
 	for i, k := range kept {
 		err = errors.Join(err, json.Unmarshal(k.Value, &out[i]))
@@ -92,24 +161,42 @@ func (b *Outbox) rows(s *door.System, in state, most int) ([]row, error) {
 	return out, err
 }
 
-// move puts a matter into one list, and takes it off the others. What was settled is
-// remembered while something newer waits.
-func (b *Outbox) move(s *door.System, to state, r row) error {
-	r.At = b.Now().UnixMilli()
-	err := b.Keep(bucket, keyOf(s, to, r.Matter[:]...), r, time.Time{})
-	for _, other := range []state{waiting, refused} {
-		if err == nil && other != to {
-			err = b.Local.Delete(bucket, keyOf(s, other, r.Matter[:]...))
+// move puts matters into one list, and takes them off the others. What was settled is
+// remembered while something newer waits. An outcome is recorded even if the caller has gone.
+func (b *Outbox) move(ctx context.Context, s *door.System, to state, rows ...row) error {
+	var entries []facts.Entry
+	var obsolete [][]byte
+	for _, r := range rows {
+		r.At = b.Now().UnixMilli()
+		if to == waiting {
+			if err := b.Keep(bucket, keyOf(s, waiting, r.Matter[:]...), r, time.Time{}); err != nil {
+				return err
+			}
+		} else {
+			entries = append(entries, facts.Entry{Key: string(keyOf(s, to, r.Matter[:]...)), Value: r})
+			obsolete = append(obsolete, keyOf(s, waiting, r.Matter[:]...))
+		}
+		_, wasRefused, err := b.outcome(s, refused, r.Matter)
+		if err != nil {
+			return err
+		}
+		if wasRefused && to != refused {
+			entries = append(entries, facts.Entry{Key: string(keyOf(s, refused, r.Matter[:]...))})
+			obsolete = append(obsolete, keyOf(s, reason, r.Matter[:]...))
 		}
 	}
-	return err
+	if err := b.outcomes.PutAll(context.WithoutCancel(ctx), s.Tenant, entries); err != nil || len(obsolete) == 0 {
+		return err
+	}
+	return b.Local.DeleteAll(bucket, obsolete)
 }
 
-// forget takes an erased matter off all lists.
+// forget removes what local.db has of an erased matter. A refusal in the journal holds no words, and queue removes it.
 func (b *Outbox) forget(id envelope.RecordID) error {
 	all, err := b.Systems()
 	for _, s := range all {
-		err = errors.Join(err, b.Local.Delete(bucket, keyOf(s, waiting, id[:]...)), b.Local.Delete(bucket, keyOf(s, refused, id[:]...)))
+		keys := [][]byte{keyOf(s, waiting, id[:]...), keyOf(s, refused, id[:]...), keyOf(s, reason, id[:]...)}
+		err = errors.Join(err, b.Local.DeleteAll(bucket, keys))
 	}
 	return err
 }
@@ -144,7 +231,7 @@ func (b *Outbox) gather(ctx context.Context, s *door.System) error {
 			return err
 		}
 		for _, c := range changes {
-			if err := b.queue(s, c.Record); err != nil {
+			if err := b.queue(ctx, s, c.Record); err != nil {
 				return err
 			}
 			at.N = c.N
@@ -157,15 +244,33 @@ func (b *Outbox) gather(ctx context.Context, s *door.System) error {
 }
 
 // queue lets a matter wait that the system has not had as it is now, and those merged into it.
-func (b *Outbox) queue(s *door.System, id envelope.RecordID) error {
+// If the record is an outcome, which may come from another box or an earlier incarnation, its matter is looked at again.
+func (b *Outbox) queue(ctx context.Context, s *door.System, id envelope.RecordID) error {
 	r, err := b.Find(id)
-	if err != nil || r == nil || r.ChangedAt < s.Since {
+	if err != nil || r == nil {
 		return err
 	}
-	for _, id := range append([]envelope.RecordID{id}, r.Children...) {
+	ids := append([]envelope.RecordID{id}, r.Children...)
+	switch {
+	case r.IsFact():
+		fact := r.Fact()
+		system, _, matter, ok := parseKey(fact.Key)
+		if !ok || fact.Set != factSet || system != s.ID {
+			return nil
+		}
+		ids = []envelope.RecordID{matter}
+	case r.Erased:
+		if _, wasRefused, err := b.outcome(s, refused, id); err != nil || !wasRefused {
+			return err
+		}
+		return b.outcomes.Delete(ctx, s.Tenant, string(keyOf(s, refused, id[:]...)))
+	case r.ChangedAt < s.Since:
+		return nil
+	}
+	for _, id := range ids {
 		it, err := b.itemOf(s, id)
 		if err == nil && it != nil {
-			err = b.queueItem(s, it)
+			err = b.queueItem(ctx, s, it)
 		}
 		if err != nil {
 			return err
@@ -174,27 +279,58 @@ func (b *Outbox) queue(s *door.System, id envelope.RecordID) error {
 	return nil
 }
 
-func (b *Outbox) queueItem(s *door.System, it *item) error {
-	once := s.Sends == door.SendsReported || s.Sends == door.SendsClosed
-	for _, in := range []state{settled, refused, waiting} {
-		var was row
-		there, err := b.Kept(bucket, keyOf(s, in, it.matter[:]...), &was)
-		textsFollow := withoutTexts(was.Digest) && !withoutTexts(it.digest)
-		if err != nil || there && (was.Digest == it.digest || in == waiting || in == settled && once && !textsFollow) {
-			return err
-		}
+// due reports whether the system has neither taken nor refused an item.
+func (b *Outbox) due(s *door.System, it *item) (bool, error) {
+	sent, wasSent, err := b.outcome(s, settled, it.matter)
+	textsFollow := withoutTexts(sent.Digest) && !withoutTexts(it.digest)
+	if err != nil || wasSent && (sent.Digest == it.digest || sendsOnce(s) && !textsFollow && !it.renumberedSince(sent)) {
+		return false, err
 	}
-	return b.move(s, waiting, row{Matter: it.matter})
+	turnedDown, wasRefused, err := b.outcome(s, refused, it.matter)
+	return err == nil && !(wasRefused && turnedDown.Digest == it.digest), err
 }
 
-// next are items that wait, as they are now. What is not to go out any more is dropped.
+func (b *Outbox) queueItem(ctx context.Context, s *door.System, it *item) error {
+	due, err := b.due(s, it)
+	key := keyOf(s, waiting, it.matter[:]...)
+	var was row
+	waits, failed := b.Kept(bucket, key, &was)
+	cause := domain.OpText(it.cause)
+	switch err = errors.Join(err, failed); {
+	case err != nil:
+		return err
+	case due && !waits:
+		return b.move(ctx, s, waiting, row{Matter: it.matter, Cause: cause})
+	case due && was.Cause != cause:
+		was.Cause = cause
+		return b.Keep(bucket, key, was, time.Time{})
+	case !due && waits:
+		return b.Local.Delete(bucket, key)
+	}
+	return nil
+}
+
+// next are items that wait, as they are now, without those that the send gate holds. What is not to go out any more is dropped.
 func (b *Outbox) next(s *door.System, most int) (out []*item, err error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	rows, err := b.rows(s, waiting, most)
-	for _, r := range rows {
+	hold, err := b.SendHold(s.Tenant)
+	if err != nil {
+		return nil, err
+	}
+	limit := most
+	if hold.Active() {
+		limit = math.MaxInt
+	}
+	rows, err := b.waitingRows(s, limit)
+	rows = slices.DeleteFunc(rows, func(r row) bool { return r.heldBy(hold) })
+	for _, r := range rows[:min(len(rows), most)] {
 		it, failed := b.itemOf(s, r.Matter)
+		due := false
 		if it != nil {
+			due, failed = b.due(s, it)
+		}
+		if due {
 			out = append(out, it)
 		} else if failed == nil {
 			failed = b.Local.Delete(bucket, keyOf(s, waiting, r.Matter[:]...))
@@ -204,21 +340,40 @@ func (b *Outbox) next(s *door.System, most int) (out []*item, err error) {
 	return out, err
 }
 
-// done notes what the system made of an item: it has it, or says why not. What changed
-// while it was on its way waits again.
-func (b *Outbox) done(s *door.System, matter envelope.RecordID, digest, why string) error {
+// result is the row that records what a system made of an item: it has it, or says why not.
+func (b *Outbox) result(matter envelope.RecordID, digest, number, why string) row {
+	r := row{Matter: matter, Digest: digest, Number: number}
+	if why != "" {
+		r.Why = seal.Seal(b.sealKey(), []byte(door.Plain(why, 300)), matter[:])
+	}
+	return r
+}
+
+// done records results. What changed while it was on its way waits again.
+func (b *Outbox) done(ctx context.Context, s *door.System, results ...row) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	to, r := settled, row{Matter: matter, Digest: digest}
-	if why != "" {
-		to, r.Why = refused, seal.Seal(b.sealKey(), []byte(door.Plain(why, 300)), matter[:])
+	lists := map[state][]row{}
+	for _, r := range results {
+		to := settled
+		if r.Why != nil {
+			to = refused
+		}
+		lists[to] = append(lists[to], r)
 	}
-	if err := b.move(s, to, r); err != nil {
-		return err
+	for to, rows := range lists {
+		if err := b.move(ctx, s, to, rows...); err != nil {
+			return err
+		}
 	}
-	it, err := b.itemOf(s, matter)
-	if err != nil || it == nil {
-		return err
+	for _, r := range results {
+		it, err := b.itemOf(s, r.Matter)
+		if err == nil && it != nil {
+			err = b.queueItem(ctx, s, it)
+		}
+		if err != nil {
+			return err
+		}
 	}
-	return b.queueItem(s, it)
+	return nil
 }

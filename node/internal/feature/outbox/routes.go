@@ -67,7 +67,8 @@ type OutboxReceipt struct {
 // OutboxState is what the desk sees.
 type OutboxState struct {
 	Waiting int             `json:"waiting"`
-	InFile  int             `json:"in_file"` // of the last workbook, which nobody has said to have handed in
+	Held    int             `json:"held,omitempty"` // of those that wait, how many are held since a restore or a seat move
+	InFile  int             `json:"in_file"`        // of the last workbook, which nobody has said to have handed in
 	Refused []OutboxRefusal `json:"refused"`
 }
 
@@ -104,24 +105,31 @@ func (b *Outbox) fetch(c door.Call, _ route.None) (OutboxItems, error) {
 	return out, err
 }
 
-func (it *item) receipt() string { return it.matter.String() + "." + it.digest }
+func (it *item) receipt() string {
+	return strings.TrimSuffix(it.matter.String()+"."+it.digest+"."+it.number, ".")
+}
 
 func (b *Outbox) confirm(c door.Call, in OutboxReceipts) (route.None, error) {
+	var results []row
+	var wrong error
+	seen := map[envelope.RecordID]bool{}
 	for _, r := range in.Receipts {
-		name, digest, _ := strings.Cut(r.Receipt, ".")
+		name, rest, _ := strings.Cut(r.Receipt, ".")
+		digest, number, _ := strings.Cut(rest, ".")
 		id, err := envelope.ParseRecordID(name)
-		if err != nil {
-			return route.None{}, errs.Wrong("receipts", "unknown", "没有这个回执号："+r.Receipt, "There is no such receipt: "+r.Receipt)
+		if err != nil || strings.Trim(digest+number, "0123456789abcdef-") != "" { // Nothing else may enter the journal.
+			wrong = errs.Wrong("receipts", "unknown", "没有这个回执号："+r.Receipt, "There is no such receipt: "+r.Receipt)
+			break
 		}
 		waits, err := b.Kept(bucket, keyOf(c.System, waiting, id[:]...), new(row))
-		if err == nil && waits {
-			err = b.done(c.System, id, digest, r.Refused)
-		}
 		if err != nil {
 			return route.None{}, err
 		}
+		if waits && !seen[id] {
+			seen[id], results = true, append(results, b.result(id, digest, number, r.Refused))
+		}
 	}
-	return route.None{}, nil
+	return route.None{}, cmp.Or(b.done(c.Context, c.System, results...), wrong)
 }
 
 func (b *Outbox) show(c door.Call, _ route.None) (OutboxState, error) {
@@ -129,12 +137,19 @@ func (b *Outbox) show(c door.Call, _ route.None) (OutboxState, error) {
 	if _, err := b.current(c, 0); err != nil {
 		return out, err
 	}
+	hold, err := b.SendHold(c.System.Tenant)
+	if err == nil {
+		out.Held, err = b.countHeld(c.System, hold)
+	}
+	if err != nil {
+		return out, err
+	}
 	var inFile []OutboxReceipt
 	_, unkept := b.Kept(bucket, keyOf(c.System, filed), &inFile)
-	waits, unread := b.rows(c.System, waiting, mostCounted)
-	rows, err := b.rows(c.System, refused, mostFetched)
+	waits, unread := b.waitingRows(c.System, mostCounted)
+	rows, err := b.refusals(c.System)
 	out.Waiting, out.InFile = len(waits), len(inFile)
-	for _, r := range rows {
+	for _, r := range rows[:min(len(rows), mostFetched)] {
 		one, failed := b.refusal(c, r)
 		out.Refused, err = append(out.Refused, one), errors.Join(err, failed)
 	}
@@ -154,6 +169,15 @@ func (b *Outbox) refusal(c door.Call, r row) (OutboxRefusal, error) {
 	}
 	if out.Number = f.Record.Number; f.Sight < domain.SightText {
 		return out, nil
+	}
+	if r.Why == nil {
+		var kept row
+		if _, err := b.Kept(bucket, keyOf(c.System, reason, r.Matter[:]...), &kept); err != nil || kept.At != r.At {
+			out.Why = b.Viewer(c.Caller).Say("（对方说的原因没有随备份或换机保留，重送一次可以再看到）",
+				"(The reason was not kept through a restore or a change of box. Send it again to see it.)")
+			return out, err
+		}
+		r.Why = kept.Why
 	}
 	why, err := seal.Open(b.sealKey(), r.Why, r.Matter[:])
 	out.Why = string(why)
@@ -223,12 +247,21 @@ func (b *Outbox) decideRefused(c door.Call, in OutboxDecision) error {
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	var was row
-	if there, err := b.Kept(bucket, keyOf(c.System, refused, id[:]...), &was); err != nil || !there {
+	was, there, err := b.outcome(c.System, refused, id)
+	if err != nil || !there {
 		return err
 	}
 	if in.Do == "again" {
-		return b.move(c.System, waiting, row{Matter: id})
+		it, err := b.itemOf(c.System, id)
+		if err != nil {
+			return err
+		}
+		again := row{Matter: id}
+		if it != nil {
+			again.Cause = domain.OpText(it.cause)
+		}
+		return b.move(c.Context, c.System, waiting, again)
 	}
-	return errors.Join(b.move(c.System, settled, row{Matter: id, Digest: was.Digest, GivenUp: true}), b.noted(c, "outbox_give_up", in.Matter))
+	givenUp := row{Matter: id, Digest: was.Digest, GivenUp: true}
+	return errors.Join(b.move(c.Context, c.System, settled, givenUp), b.noted(c, "outbox_give_up", in.Matter))
 }

@@ -52,9 +52,8 @@ func (b *Outbox) whyUnsent(s *door.System, id envelope.RecordID) (why domain.Tex
 	if it == nil || err != nil {
 		return why, err
 	}
-	var sent, turnedDown row
-	_, err = b.Kept(bucket, keyOf(s, settled, id[:]...), &sent)
-	_, failed := b.Kept(bucket, keyOf(s, refused, id[:]...), &turnedDown)
+	sent, _, err := b.outcome(s, settled, id)
+	turnedDown, _, failed := b.outcome(s, refused, id)
 	switch {
 	case sent.Digest == it.digest && sent.GivenUp:
 		why = domain.Text{ZH: "被对方拒收，已放弃送出。", EN: "was refused, and sending it was given up."}
@@ -104,8 +103,8 @@ func (b *Outbox) ringFor(ctx context.Context, s *door.System, now int64) error {
 
 // stuck reports whether an answer was refused, has waited long, or can only be handed in by a person.
 func (b *Outbox) stuck(s *door.System, now int64) (bool, error) {
-	turnedDown, err := b.rows(s, refused, 1)
-	waits, failed := b.rows(s, waiting, mostFetched)
+	turnedDown, err := b.refusals(s)
+	waits, failed := b.waitingRows(s, mostFetched)
 	if err = errors.Join(err, failed); err != nil || len(turnedDown) > 0 || len(waits) == 0 {
 		return len(turnedDown) > 0, err
 	}
@@ -114,12 +113,32 @@ func (b *Outbox) stuck(s *door.System, now int64) (bool, error) {
 	return byHand || slices.ContainsFunc(waits, func(r row) bool { return now-r.At > waitsQuietly.Milliseconds() }), err
 }
 
+// countHeld counts the rows that the send gate holds back from a system.
+func (b *Outbox) countHeld(s *door.System, h door.SendHold) (int, error) {
+	if !h.Active() {
+		return 0, nil
+	}
+	rows, err := b.waitingRows(s, mostCounted)
+	return len(slices.DeleteFunc(rows, func(r row) bool { return !r.heldBy(h) })), err
+}
+
+// held implements door.Sender.
+func (b *Outbox) held(tenant string, h door.SendHold) (out []domain.Text, err error) {
+	systems, err := b.Working(func(s *door.System) bool { return sends(s) && s.Tenant == tenant })
+	for _, s := range systems {
+		n, failed := b.countHeld(s, h)
+		if err = errors.Join(err, failed); n > 0 {
+			out = append(out, health.Say("送往“%s”的 %d 件", "matters for “%s”: %d", s.Name, n))
+		}
+	}
+	return out, err
+}
+
 // sentTo names the systems that got a matter's texts, which nothing calls back.
 func (b *Outbox) sentTo(r *domain.Record) (out []domain.Text, err error) {
 	systems, err := b.Systems()
 	for _, s := range systems {
-		var sent row
-		there, failed := b.Kept(bucket, keyOf(s, settled, r.ID[:]...), &sent)
+		sent, there, failed := b.outcome(s, settled, r.ID)
 		if err = errors.Join(err, failed); !there || sent.GivenUp || withoutTexts(sent.Digest) || s.Sends == door.SendsChanges {
 			continue
 		}

@@ -16,7 +16,7 @@ import SheetOffer from '../../features/duty/SheetOffer.vue'
 import { here } from '../here'
 import { keysOf, letters, shortcutOf } from '../keys'
 import { summons } from '../../features/callout/own'
-import { CallBar, CommandPalette, HelpOverlay, SummonsCards } from '../later'
+import { CallBar, CommandPalette, HeldSends, HelpOverlay, SummonsCards } from '../later'
 import { currentOf, entries, personal } from '../nav'
 import { nextTheme, theme } from '../theme'
 import BellBar from './BellBar.vue'
@@ -128,6 +128,7 @@ const current = computed(() => currentOf(menu.value.flatMap((g) => g.items), rou
         </span>
       </header>
       <p v-if="notice" class="away noprint" role="alert">▲ {{ notice[lang] }}</p>
+      <HeldSends v-if="workbench.bench?.held_sends" class="away noprint" />
       <p v-if="away" class="row away noprint" role="status">▲ {{ t('line.away', { time: hourMinute(heard) }) }}</p>
       <p v-else-if="oldest" class="row away noprint" role="status">
         <span>▲ {{ t('line.stale', { time: hourMinute(oldest.since) }) }} {{ oldest.why }}</span>

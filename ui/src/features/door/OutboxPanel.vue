@@ -23,7 +23,8 @@ const workbook = () => run(async () => {
   <div class="pile">
     <p v-if="data" class="row">
       <b :class="data.waiting ? 'amber' : 'green'">{{ data.waiting ? `▲ ${t('waiting', { n: data.waiting })}` : `✓ ${t('allOut')}` }}</b>
-      <template v-if="data.waiting">
+      <span v-if="data.held" class="amber">{{ t('held', { n: data.held }) }}</span>
+      <template v-if="data.waiting > (data.held ?? 0)">
         <el-button :disabled="busy" @click="workbook">{{ t('workbook') }}</el-button>
         <el-button v-if="data.in_file" type="primary" :disabled="busy" @click="decide('handed_in')">
           {{ t('handedIn', { n: data.in_file }) }}

@@ -78,6 +78,8 @@ export const t = dictionary({
   batch: { zh: '新工单 {new}，补充 {added}，已有 {same}，没收下 {refused}', en: '{new} new, {added} added to, {same} known, {refused} refused' },
   row: { zh: '第 {n} 行', en: 'Row {n}' },
   waiting: { zh: '{n} 件待送', en: '{n} wait' },
+  held: { zh: '其中 {n} 件在恢复或换机后暂停发送', en: '{n} of them are held since a restore or a change of box' },
+  resume: { zh: '继续发送', en: 'Resume sending' },
   allOut: { zh: '都已送出', en: 'All has gone out' },
   workbook: { zh: '下载表格', en: 'Download a workbook' },
   handedIn: { zh: '表里的 {n} 件已交给对方', en: 'Its {n} rows were handed in' },
