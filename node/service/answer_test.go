@@ -20,12 +20,11 @@ func TestTheCountyUrgesAndIsAnswered(t *testing.T) {
 	top.clock.advance(time.Second)
 	top.step("officer", leak, "card", matter.Input{Inputs: map[string]any{"clock": "accept", "colour": "yellow"}})
 	c.heal()
-	until(t, func() bool { // both have come and ring
-		if err := a.Attend(ctx); err != nil {
-			t.Fatal(err)
-		}
-		return a.ringing("instructed") == 2
-	})
+	a.clock.advance(time.Minute) // A box that just took in organisations leaves this work for later.
+	a.idle()
+	if n := a.ringing("instructed"); n != 2 {
+		t.Fatalf("%d of the two ring", n)
+	}
 	rings, err := a.Alarms(a.people["duty"])
 	if err != nil {
 		t.Fatal(err)

@@ -151,7 +151,7 @@ func TestFileThatWentAstray(t *testing.T) {
 	}
 	f := domain.File{Hash: envelope.Hash(hash)}
 	alone := func() uint64 { n, _, _ := a.Lone.Sum(); return n }
-	comes(t, "it stays on one disk", func() bool { return alone() == 0 })
+	c.comes("it stays on one disk", func() bool { return alone() == 0 })
 	a.close()
 	if body, err := countyBox.read("duty", r, f); err != nil || string(body) != "现场情况" {
 		t.Errorf("who decides reads %q, %v", body, err)
@@ -159,7 +159,7 @@ func TestFileThatWentAstray(t *testing.T) {
 	a.open() // without a way to the others
 	countyBox.choose("duty", card, 1, "不采纳", "与本件无关")
 	c.heal()
-	comes(t, "what was left waits for a second disk", func() bool { return alone() == 0 })
+	c.comes("what was left waits for a second disk", func() bool { return alone() == 0 })
 	c.converged()
 }
 

@@ -149,12 +149,20 @@ func (b *testBox) file(who string, r *domain.Record, f domain.File) api.File {
 	return v.Files[i]
 }
 
-// comes waits for what boxes do by themselves.
-func comes(t *testing.T, what string, done func() bool) {
-	t.Helper()
+// comes runs the jobs of all boxes until done. It has to wait, because attachments
+// travel in goroutines of their own and are retried by the machine's clock.
+func (c *county) comes(what string, done func() bool) {
+	c.t.Helper()
 	for end := time.Now().Add(time.Minute); !done(); time.Sleep(20 * time.Millisecond) {
 		if time.Now().After(end) {
-			t.Fatal(what)
+			c.t.Fatal(what)
+		}
+		for _, b := range c.boxes {
+			if b.Box != nil {
+				b.runNow("attachments.county")
+				b.runNow("attachments.transfer")
+				b.idle()
+			}
 		}
 	}
 }
@@ -178,8 +186,8 @@ func TestAttachmentsFollowTheMatter(t *testing.T) {
 	f := a.attach("duty", r)
 	c.live(a)
 	c.everywhere()
-	comes(t, "the buddy has no copy", func() bool { return countyBox.HasFile(f) })
-	comes(t, "two copies are not counted", func() bool { return a.file("duty", r, f).Copies == 2 })
+	c.comes("the buddy has no copy", func() bool { return countyBox.HasFile(f) })
+	c.comes("two copies are not counted", func() bool { return a.file("duty", r, f).Copies == 2 })
 	if _, err := b.Lend(countyBox.ID.Origin(), files.Attachment(r, f)); !errors.Is(err, os.ErrNotExist) {
 		t.Errorf("a stranger has one: %v", err)
 	}
@@ -190,14 +198,14 @@ func TestAttachmentsFollowTheMatter(t *testing.T) {
 	r = a.step("duty", r, "offer", offerTo(other))
 	c.live(a)
 	c.everywhere()
-	comes(t, "whom it is offered to has no copy", func() bool { return b.HasFile(f) })
+	c.comes("whom it is offered to has no copy", func() bool { return b.HasFile(f) })
 	r = b.step("duty", r, "take_over", quoting(r))
 	c.live(b)
 	c.everywhere()
 	if body, err := b.read("duty", r, f); err != nil || !bytes.Equal(body, picture) {
 		t.Errorf("after taking over: %d bytes, %v", len(body), err)
 	}
-	comes(t, "three copies are not counted", func() bool { return b.file("duty", r, f).Copies == 3 })
+	c.comes("three copies are not counted", func() bool { return b.file("duty", r, f).Copies == 3 })
 	for _, box := range c.boxes { // the buddy has what it cannot open
 		report, err := box.Check(context.Background(), CheckOptions{Deep: true, Progress: func(string, int64, int64) {}})
 		if err != nil || len(report.Problems) > 0 || report.Blobs != 1 || report.Awaited != 0 {
@@ -234,21 +242,21 @@ func TestStandInKeepsASecondCopy(t *testing.T) {
 	c.live(a)
 	c.apply(a, len(c.log))
 	c.apply(b, len(c.log))
-	comes(t, "nobody stands in", func() bool { return b.HasFile(f) })
-	comes(t, "its copy is not counted", func() bool { return a.file("duty", r, f).Copies == 2 })
+	c.comes("nobody stands in", func() bool { return b.HasFile(f) })
+	c.comes("its copy is not counted", func() bool { return a.file("duty", r, f).Copies == 2 })
 	if err := b.Tidy(context.Background(), f.Hash); err != nil || !b.HasFile(f) {
 		t.Fatalf("the only second copy is removed: %v", err)
 	}
 	back.Store(true)
 	c.everywhere()
-	comes(t, "the county's box does not fetch its own", func() bool { return countyBox.HasFile(f) })
-	comes(t, "the copy does not move home", func() bool {
+	c.comes("the county's box does not fetch its own", func() bool { return countyBox.HasFile(f) })
+	c.comes("the copy does not move home", func() bool {
 		if err := b.Tidy(context.Background(), f.Hash); err != nil {
 			t.Fatal(err)
 		}
 		return !b.HasFile(f)
 	})
-	comes(t, "copies that are gone are counted", func() bool {
+	c.comes("copies that are gone are counted", func() bool {
 		told, err := a.CopiesOf(f.Hash)
 		return err == nil && !told.On(near) && a.file("duty", r, f).Copies == 2
 	})
@@ -295,16 +303,16 @@ func TestAttachmentThatAReaderBroughtStays(t *testing.T) {
 	a.step("duty", r, "offer", offerTo("330681"))
 	c.live(a)
 	c.everywhere()
-	comes(t, "the county's box does not ask for it", func() bool { return line.asked.Load() > 0 })
+	c.comes("the county's box does not ask for it", func() bool { return line.asked.Load() > 0 })
 	if _, err := countyBox.read("duty", r, f); err != nil {
 		t.Fatal(err)
 	}
-	comes(t, "its text is not read", func() bool {
+	c.comes("its text is not read", func() bool {
 		_, err := os.Stat(countyBox.TextPath(f.Hash))
 		return err == nil
 	})
 	close(line.letGo)
-	comes(t, "the copy is not counted", func() bool {
+	c.comes("the copy is not counted", func() bool {
 		known, err := countyBox.CopiesOf(f.Hash)
 		return err == nil && known.On(countyBox.ID.Origin())
 	})
@@ -341,7 +349,7 @@ func TestDamagedAttachmentIsMended(t *testing.T) {
 	f := a.attach("duty", r)
 	c.live(a)
 	c.everywhere()
-	comes(t, "the buddy has no copy", func() bool { return countyBox.HasFile(f) })
+	c.comes("the buddy has no copy", func() bool { return countyBox.HasFile(f) })
 	for name, find := range map[string]func(){
 		"check": func() {
 			report, err := a.Check(context.Background(), CheckOptions{Progress: func(string, int64, int64) {}})
@@ -363,11 +371,11 @@ func TestDamagedAttachmentIsMended(t *testing.T) {
 		path := a.BlobPath(f.Hash)
 		flipBit(t, path)
 		find()
-		comes(t, name+": no good copy comes back", func() bool {
+		c.comes(name+": no good copy comes back", func() bool {
 			body, err := a.read("duty", r, f)
 			return err == nil && bytes.Equal(body, picture)
 		})
-		comes(t, name+": the damaged one stays", func() bool {
+		c.comes(name+": the damaged one stays", func() bool {
 			_, err := os.Stat(path + files.DamagedExt)
 			return errors.Is(err, os.ErrNotExist)
 		})
@@ -383,16 +391,16 @@ func TestErasedAttachmentsGoEverywhere(t *testing.T) {
 	f := a.attach("duty", r)
 	c.live(a)
 	c.everywhere()
-	comes(t, "the buddy has no copy", func() bool { return countyBox.HasFile(f) })
+	c.comes("the buddy has no copy", func() bool { return countyBox.HasFile(f) })
 	a.eraseNow(r)
-	comes(t, "the own copy stays", func() bool { return !a.HasFile(f) })
+	c.comes("the own copy stays", func() bool { return !a.HasFile(f) })
 	if !countyBox.HasFile(f) {
 		t.Fatal("a box erases what it has not heard of")
 	}
 	c.live(a)
 	c.everywhere()
-	comes(t, "the buddy's copy stays", func() bool { return !countyBox.HasFile(f) })
-	comes(t, "what is known of it stays", func() bool {
+	c.comes("the buddy's copy stays", func() bool { return !countyBox.HasFile(f) })
+	c.comes("what is known of it stays", func() bool {
 		known, err := countyBox.CopiesOf(f.Hash)
 		return err == nil && len(known.Holders) == 0
 	})
@@ -408,7 +416,7 @@ func TestI18SurplusCopyIsRemoved(t *testing.T) {
 	r = a.step("duty", r, "offer", offerTo(other))
 	c.live(a)
 	c.everywhere()
-	comes(t, "whom it is offered to has no copy", func() bool { return b.HasFile(f) && countyBox.HasFile(f) })
+	c.comes("whom it is offered to has no copy", func() bool { return b.HasFile(f) && countyBox.HasFile(f) })
 	in := quoting(r)
 	in.Inputs["reason"], in.Note = "not_ours", "不属本镇"
 	b.step("duty", r, "return_offer", in)
@@ -466,7 +474,7 @@ func TestMissingAttachment(t *testing.T) {
 	f := a.attach("duty", r)
 	c.live(a)
 	c.everywhere()
-	comes(t, "the buddy has no copy", func() bool { return countyBox.HasFile(f) })
+	c.comes("the buddy has no copy", func() bool { return countyBox.HasFile(f) })
 	ctx, leader := context.Background(), a.people["leader"]
 	if err := a.DeclareFileLost(ctx, leader, r.ID, f.Hash); !errors.Is(err, errs.ErrNotLost) {
 		t.Errorf("lost while it is here: %v", err)
@@ -479,7 +487,7 @@ func TestMissingAttachment(t *testing.T) {
 	if err := a.Patrol(ctx); err != nil {
 		t.Fatal(err)
 	}
-	comes(t, "nobody is told that it is missing", func() bool { return a.file("leader", r, f).State == files.FileMissing })
+	c.comes("nobody is told that it is missing", func() bool { return a.file("leader", r, f).State == files.FileMissing })
 	if now := a.file("leader", r, f); now.Readable || now.Note == "" || !now.MayDeclareLost || a.file("grid", r, f).MayDeclareLost {
 		t.Errorf("missing: %+v", now)
 	}

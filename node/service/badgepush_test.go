@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/internal/countylink"
@@ -12,15 +13,23 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
-// heardUntil reads a stream until an event comes that is wanted.
-func heardUntil(t *testing.T, events <-chan []ledger.Event, wanted func(ledger.Event) bool) {
-	t.Helper()
-	for news := range events {
-		if slices.ContainsFunc(news, wanted) {
-			return
+// heardUntil runs the heartbeat, and reads a stream until an event comes that is wanted.
+func (b *testBox) heardUntil(events <-chan []ledger.Event, wanted func(ledger.Event) bool) {
+	b.t.Helper()
+	b.runNow("events.heartbeat")
+	for limit := time.After(time.Minute); ; {
+		select {
+		case news, open := <-events:
+			if !open {
+				b.t.Fatal("the stream ended")
+			}
+			if slices.ContainsFunc(news, wanted) {
+				return
+			}
+		case <-limit:
+			b.t.Fatal("the event does not come")
 		}
 	}
-	t.Fatal("the stream ended")
 }
 
 // TestStreamsTellHowFarThingsGot: whoever has a matter on the screen hears
@@ -37,11 +46,11 @@ func TestStreamsTellHowFarThingsGot(t *testing.T) {
 	r := a.step("duty", a.reportHere("路灯不亮"), "accept", matter.Input{})
 	events, leave := a.Subscribe()
 	defer leave()
-	heardUntil(t, events, ledger.Event.IsLine) // whoever comes is told
+	a.heardUntil(events, ledger.Event.IsLine) // whoever comes is told
 	becomes := func(want string, how func()) {
 		t.Helper()
 		how()
-		heardUntil(t, events, func(e ledger.Event) bool { return e.Record == r.ID && e.Badge })
+		a.heardUntil(events, func(e ledger.Event) bool { return e.Record == r.ID && e.Badge })
 		if got := badgeOf(t, a, r); got != want {
 			t.Errorf("%s, want %s", got, want)
 		}
@@ -53,9 +62,9 @@ func TestStreamsTellHowFarThingsGot(t *testing.T) {
 	becomes("county_log", func() { reach.order(a.Flow.Overlay.Answered()) })
 	becomes("county_log", func() { c.live(a); c.everywhere() }) // it has its place
 	line.Store(&countylink.CountyLink{Halted: true})
-	heardUntil(t, events, ledger.Event.IsLine)
+	a.heardUntil(events, ledger.Event.IsLine)
 	line.Store(&countylink.CountyLink{Halted: true, Boxes: []envelope.Hash{{1}}})
-	heardUntil(t, events, func(e ledger.Event) bool {
+	a.heardUntil(events, func(e ledger.Event) bool {
 		return e.Kind == records.KindCounty && a.OnWall(e) && a.MayHear(a.people["duty"], e)
 	})
 }

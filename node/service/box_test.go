@@ -20,6 +20,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/feature/lists"
 	"github.com/fengqiao/fengqiao/node/internal/fixture"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -63,6 +64,9 @@ type testBox struct {
 	lists  []ledger.Lists // beside those of its abilities
 	lines  *sync.RWMutex  // to the other boxes of a county
 	away   bool           // and no box behind them
+
+	jobs     []jobs.Job // of the test, added when the box opens
+	freeJobs bool       // jobs start by themselves, as they do outside tests
 }
 
 func newTestBox(t testing.TB) *testBox {
@@ -148,17 +152,35 @@ func (b *testBox) openAs(o ledger.Options) {
 		o.Journals = testJournals{}
 	}
 	o.Dir, o.Clock, o.Fatal, o.Marks = b.dir, b.clock, func(err error) { b.t.Error(err) }, cmp.Or(o.Marks, &smallMarks)
+	o.ManualJobs = !b.freeJobs
 	box := newBox(o)
 	box.Added.Lists = append(box.Added.Lists, b.lists...)
-	firstRounds := watchLoops(&box.Added.Jobs)
+	box.Added.Jobs.Add(b.jobs...)
 	box, err := start(box)
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	if o.Carrying == nil { // which holds back what some of them wait for
-		firstRounds()
-	}
 	b.reach(func() { b.Box, b.away = box, false })
+	// A test that holds back the committer, or stops an erasure, runs the jobs that it needs itself.
+	if o.ManualJobs && o.Carrying == nil && o.Erasing == nil {
+		b.idle()
+	}
+}
+
+// idle runs the jobs that are due by the test's clock, until none is.
+func (b *testBox) idle() {
+	b.t.Helper()
+	if err := b.Added.Jobs.RunUntilIdle(context.Background()); err != nil {
+		b.t.Fatal(err)
+	}
+}
+
+// runNow runs one job, whether it is due or not.
+func (b *testBox) runNow(job string) {
+	b.t.Helper()
+	if err := b.Added.Jobs.RunNow(context.Background(), job); err != nil {
+		b.t.Fatal(err)
+	}
 }
 
 // reach changes whether others find the box, while none of them asks it.

@@ -7,7 +7,6 @@ import (
 	"math/rand/v2"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -190,16 +189,29 @@ func (c *county) heal() {
 	c.everywhere()
 }
 
+// idle heals the county and runs the jobs of its boxes, until none has more to write.
+func (c *county) idle() {
+	c.t.Helper()
+	c.heal()
+	for range 20 {
+		before := len(c.log)
+		for _, b := range c.boxes {
+			b.idle()
+		}
+		if c.heal(); len(c.log) == before {
+			return
+		}
+	}
+	c.t.Fatal("the boxes do not come to rest")
+}
+
 // converged ends every scenario: equal bases, nothing pending, every view
 // its base, and every answered operation with one place (checkOrder). A box
 // may yet say something by itself, such as an alarm for what came last.
 func (c *county) converged() {
 	c.t.Helper()
-	problems := c.unsettled()
-	for end := time.Now().Add(30 * time.Second); len(problems) > 0 && time.Now().Before(end); problems = c.unsettled() {
-		c.heal()
-	}
-	for _, problem := range problems {
+	c.idle()
+	for _, problem := range c.unsettled() {
 		c.t.Error(problem)
 	}
 	for _, b := range c.boxes {

@@ -116,18 +116,10 @@ func TestHandover(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		var alarms api.AlarmList
-		for end := time.Now().Add(time.Minute); ; time.Sleep(10 * time.Millisecond) { // the box may be raising it itself
-			err := box.Settled(context.Background())
-			if err == nil {
-				alarms, err = box.Alarms(box.people["duty"])
-			}
-			if err != nil {
-				t.Fatal(err)
-			}
-			if len(alarms.Items) == want || time.Now().After(end) {
-				break
-			}
+		box.idle()
+		alarms, err := box.Alarms(box.people["duty"])
+		if err != nil {
+			t.Fatal(err)
 		}
 		if len(alarms.Items) != want || want > 0 && alarms.Items[0].Reason != "offered" {
 			t.Errorf("rings: %+v", alarms.Items)

@@ -114,7 +114,8 @@ func TestClockStartsFarAhead(t *testing.T) {
 	startAt := func(after time.Duration, want envelope.TimeQuality, then func()) {
 		t.Helper()
 		m := &machine{wall: r.ChangedAt + after.Milliseconds()}
-		box, err := Open(ledger.Options{Dir: b.dir, Journals: testJournals{}, Clock: m.clock(), Fatal: func(err error) { t.Error(err) }})
+		box, err := Open(ledger.Options{Dir: b.dir, Journals: testJournals{}, Clock: m.clock(), ManualJobs: true,
+			Fatal: func(err error) { t.Error(err) }})
 		if err != nil {
 			t.Fatal(err)
 		}

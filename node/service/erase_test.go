@@ -118,18 +118,10 @@ func (b *eraseBox) erase(m oneMatter) {
 
 func (b *eraseBox) await(m oneMatter) {
 	b.t.Helper()
-	for n := range 6000 {
-		if n%100 == 99 { // housekeeping may have been in its way
-			ledger.Signal(b.Lifecycle.Erased)
-		}
-		if _, done, err := b.Store.Erased(m.ID); err != nil {
-			b.t.Fatal(err)
-		} else if done {
-			return
-		}
-		time.Sleep(10 * time.Millisecond)
+	b.idle()
+	if _, done, err := b.Store.Erased(m.ID); err != nil || !done {
+		b.t.Fatalf("the erasure was not finished: %v", err)
 	}
-	b.t.Fatal("the erasure was not finished")
 }
 
 // holding lists the files of a directory that hold one of the secrets.

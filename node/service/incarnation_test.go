@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
-	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -184,7 +183,9 @@ func TestSayingAgainGoesOnAfterACrash(t *testing.T) {
 		t.Fatal(err)
 	}
 	a.open()
-	until(t, func() bool { return a.Notified.Load() == 8 }) // which is something new
+	if told := a.Notified.Load(); told != 8 { // which is something new
+		t.Fatalf("people were told of incarnation %d", told)
+	}
 	if a.ID.Incarnation() != 8 || a.saidAgain() != through-seq {
 		t.Fatalf("incarnation %d said %d of %d", a.ID.Incarnation(), a.saidAgain(), through-seq)
 	}
@@ -294,10 +295,10 @@ func TestNumberGivenTwice(t *testing.T) {
 	}
 	c.reborn(a, a.ID.Incarnation(), seq+1)
 	c.heal()
-	until(t, func() bool {
-		r, err := a.Record(second.ID)
-		return err == nil && r.Number != first.Number
-	})
+	a.idle()
+	if r, err := a.Record(second.ID); err != nil || r.Number == first.Number {
+		t.Fatalf("the later matter keeps the number: %v", err)
+	}
 	third := a.reportHere("再后来的")
 	c.heal()
 	c.converged()
@@ -308,15 +309,6 @@ func TestNumberGivenTwice(t *testing.T) {
 			third.Number == r.Number ||
 			third.Number == first.Number {
 			t.Errorf("box %d: %q, %q with %v, %q; %v", i, kept.Number, r.Number, r.Aliases, third.Number, err)
-		}
-	}
-}
-
-func until(t *testing.T, done func() bool) {
-	t.Helper()
-	for end := time.Now().Add(time.Minute); !done(); time.Sleep(20 * time.Millisecond) {
-		if time.Now().After(end) {
-			t.Fatal("it does not happen")
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -21,6 +22,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/store"
 )
 
 const (
@@ -464,19 +466,12 @@ func TestFormerNamesAreKept(t *testing.T) {
 	}
 	listed := func(after uint64) bool {
 		t.Helper()
-		for range 500 {
-			changes, err := b.Store.Changes(after, 100)
-			if err != nil {
-				t.Fatal(err)
-			}
-			for _, c := range changes {
-				if c.Record == r.ID && marks() == 0 {
-					return true
-				}
-			}
-			time.Sleep(10 * time.Millisecond)
+		b.idle()
+		changes, err := b.Store.Changes(after, 100)
+		if err != nil {
+			t.Fatal(err)
 		}
-		return false
+		return marks() == 0 && slices.ContainsFunc(changes, func(c store.Change) bool { return c.Record == r.ID })
 	}
 	if err := b.Settled(context.Background()); err != nil {
 		t.Fatal(err)

@@ -24,12 +24,13 @@ func (b *testBox) openWith(mirror string) error {
 	b.close()
 	box, err := Open(
 		ledger.Options{
-			Dir:      b.dir,
-			Journals: testJournals{},
-			Clock:    b.clock,
-			Fatal:    func(err error) { b.t.Error(err) },
-			Marks:    &smallMarks,
-			Mirror:   mirror,
+			Dir:        b.dir,
+			Journals:   testJournals{},
+			Clock:      b.clock,
+			Fatal:      func(err error) { b.t.Error(err) },
+			Marks:      &smallMarks,
+			Mirror:     mirror,
+			ManualJobs: true,
 		},
 	)
 	if err == nil {

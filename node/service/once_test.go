@@ -151,7 +151,10 @@ func TestRepeatedInTheDark(t *testing.T) {
 			}
 			c.apply(a, len(c.log))
 			c.reborn(a, a.ID.Incarnation(), seq+1)
-			until(t, func() bool { c.heal(); return a.rings(tells, second) })
+			c.idle()
+			if !a.rings(tells, second) {
+				t.Fatalf("no alarm %q rings", tells)
+			}
 			if again, err := a.reportAs("report-1"); err != nil || again.ID != first.ID {
 				t.Errorf("repeated once more: %+v, %v", again, err)
 			}
@@ -418,12 +421,10 @@ func TestNumberOfAMatterThatWentOn(t *testing.T) {
 			} else {
 				a.clock.quality.Store(uint32(envelope.TimeSynced))
 			}
-			until(t, func() bool {
-				c.heal()
-				r, err := a.Record(second.ID)
-				return err == nil && r.Number != first.Number
-			})
-			c.heal()
+			c.idle()
+			if r, err := a.Record(second.ID); err != nil || r.Number == first.Number {
+				t.Fatalf("the later matter keeps the number: %v", err)
+			}
 			c.converged()
 			c.keeps(first, true)
 			c.keeps(second, false)
@@ -451,9 +452,6 @@ func TestNumberOfAMergedMatter(t *testing.T) {
 			a.clock.quality.Store(uint32(envelope.TimeSynced))
 			c.heal()
 			c.converged()
-			for _, id := range []envelope.RecordID{first.ID, second.ID} {
-				a.Arrivals.Add(&a.Arrivals.Numbered, id)
-			}
 			if err := a.RenumberTwice(context.Background()); err != nil {
 				t.Error(err)
 			}

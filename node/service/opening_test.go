@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"testing"
-	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
@@ -176,10 +175,11 @@ func TestNewCalendarMovesDueTimes(t *testing.T) {
 		if now == before {
 			t.Fatal("the calendar moved nothing")
 		}
-		for deadline := time.Now().Add(time.Minute); listed() != now; time.Sleep(5 * time.Millisecond) {
-			if time.Now().After(deadline) {
-				t.Fatalf("listed %d, due %d", listed(), now)
-			}
+		b.Flow.Deriving.Lock() // The import holds it until it has derived the due times again.
+		got := listed()
+		b.Flow.Deriving.Unlock()
+		if got != now {
+			t.Fatalf("listed %d, due %d", got, now)
 		}
 		b.check()
 	}

@@ -536,11 +536,8 @@ func TestNeighboursOpenWhatIsSentToThem(t *testing.T) {
 						continue
 					}
 					if s.file != nil {
-						comes(
-							t,
-							"the file of "+s.def.ID+" does not come",
-							func() bool { _, err := b.read(who, s.r, *s.file); return err == nil },
-						)
+						c.comes("the file of "+s.def.ID+" does not come",
+							func() bool { _, err := b.read(who, s.r, *s.file); return err == nil })
 					}
 					if !(&reaching{b}).finds(b.people[who])[s.r.ID] {
 						t.Errorf("%s, %s: %s there has it in no list", s.def.ID, s.how, who)

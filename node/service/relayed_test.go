@@ -6,7 +6,6 @@ import (
 	"io/fs"
 	"math/rand/v2"
 	"testing"
-	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -101,28 +100,13 @@ func TestIslandWorksTogether(t *testing.T) {
 	}
 }
 
-// rest heals until no box has more to say: they ring for what came, in their
-// own time.
+// rest runs the county until it is idle, and checks that no record waits for it.
 func (c *county) rest() {
 	c.t.Helper()
-	for end := time.Now().Add(time.Minute); ; time.Sleep(20 * time.Millisecond) {
-		c.heal()
-		waiting := 0
-		for _, box := range c.boxes {
-			if err := box.Attend(context.Background()); err != nil {
-				c.t.Fatal(err)
-			}
-			n, err := box.Pending(context.Background())
-			if err != nil {
-				c.t.Fatal(err)
-			}
-			waiting += n
-		}
-		if waiting == 0 {
-			return
-		}
-		if time.Now().After(end) {
-			c.t.Fatalf("%d records wait", waiting)
+	c.idle()
+	for _, box := range c.boxes {
+		if n, err := box.Pending(context.Background()); err != nil || n > 0 {
+			c.t.Fatalf("%d records wait: %v", n, err)
 		}
 	}
 }

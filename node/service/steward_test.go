@@ -64,7 +64,7 @@ func TestKeeperWithoutRoomPassesTheDutyOn(t *testing.T) {
 	f := a.attach("duty", r)
 	c.live(a)
 	c.everywhere()
-	comes(t, "nobody is told that it lies on one disk", func() bool {
+	c.comes("nobody is told that it lies on one disk", func() bool {
 		v, err := a.View(a.people["duty"], r.ID)
 		line, _ := a.AskCounty()
 		return err == nil && v.Badge.Code == string(domain.BadgeOneDisk) && line.Files == 1 && a.says("attachments", "磁盘空间不足") &&
@@ -76,8 +76,8 @@ func TestKeeperWithoutRoomPassesTheDutyOn(t *testing.T) {
 	}
 
 	c.reopen(b, smallMarks)
-	comes(t, "nobody keeps it for the full box", func() bool { return b.HasFile(f) })
-	comes(t, "its copy is not counted", func() bool {
+	c.comes("nobody keeps it for the full box", func() bool { return b.HasFile(f) })
+	c.comes("its copy is not counted", func() bool {
 		line, _ := a.AskCounty()
 		return line.Files == 0 && a.file("duty", r, f).Copies == 2
 	})
@@ -88,8 +88,8 @@ func TestKeeperWithoutRoomPassesTheDutyOn(t *testing.T) {
 		t.Fatalf("the only second copy is removed: %v", err)
 	}
 	c.reopen(countyBox, smallMarks)
-	comes(t, "a box of the replica set does not fetch its own", func() bool { return countyBox.HasFile(f) })
-	comes(t, "the copy that is not needed stays", func() bool {
+	c.comes("a box of the replica set does not fetch its own", func() bool { return countyBox.HasFile(f) })
+	c.comes("the copy that is not needed stays", func() bool {
 		if err := b.Tidy(context.Background(), f.Hash); err != nil {
 			t.Fatal(err)
 		}
@@ -109,11 +109,11 @@ func TestSmallDiskHidesNoFile(t *testing.T) {
 	r = a.step("duty", r, "offer", offerTo(other))
 	c.live(a)
 	c.everywhere()
-	comes(t, "the buddy has no copy", func() bool { return countyBox.HasFile(f) })
+	c.comes("the buddy has no copy", func() bool { return countyBox.HasFile(f) })
 	r = b.step("duty", r, "take_over", quoting(r))
 	c.live(b)
 	c.everywhere()
-	comes(t, "people do not read why it is not here", func() bool {
+	c.comes("people do not read why it is not here", func() bool {
 		now := b.file("duty", r, f)
 		return now.State == files.FileArriving && now.Readable && strings.Contains(now.Note, "磁盘空间不足") && b.says("attachments", "没有存到本机")
 	})

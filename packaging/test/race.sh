@@ -25,7 +25,7 @@ tests=(
 	TestStreamsTellHowFarThingsGot TestI11OwnWordStaysVisible TestRestoreWithSheetAndStickAlone
 	# People and background work that meet on one record.
 	TestAcceptedEmergencyStaysInView TestFloodOfAlarms TestFloodOfStrangersLeavesTheDeskASlot TestRecallWaitsForItsMatter
-	TestErasingDestroysKeys TestTwoOfficers TestSilentUpload TestDoor
+	TestErasingDestroysKeys TestTwoOfficers TestSilentUpload TestDoor TestAllJobsRunWhilePeopleWork
 	# Boxes that talk to each other and to the portal.
 	TestBoxesThatWorkedAloneConverge TestSeatGoesHomeWhilePeopleWrite TestI13TownshipWorksOnWhileItsLineIsCut
 	TestScanComesWithTheMatter TestWindowThroughABadDay

@@ -107,30 +107,41 @@ const (
 // was restored finds the keys again that it had said since, and one that came
 // late begins with new ones, since others seal for what it never had.
 func (b *Custody) RenewKeys() error {
+	if _, _, due := b.renewal(); !due {
+		return nil
+	}
+	// Seats move in the writer's goroutine, so deciding again there excludes a seat that is just leaving.
+	return b.Between(context.Background(), func(*ledger.Writer) error {
+		if version, notes, due := b.renewal(); due {
+			return b.ID.Renew(version, notes)
+		}
+		return nil
+	})
+}
+
+// renewal returns the version that the box's own keys must move to, and what to note with it.
+func (b *Custody) renewal() (version uint32, notes map[string]string, due bool) {
 	p, own := b.Policy.Load(), b.Organisation()
 	mine, ok := b.ID.Keys(own)
 	if !ok || p.Members == nil || !b.Sits(own) {
-		return nil
+		return 0, nil, false
 	}
-	version := mine.Version
+	version = mine.Version
 	if said, known := p.Members.SealKey(own); known && said.Version > mine.Version {
 		again, ok := b.ID.KeysVersion(own, said.Version)
 		if ok && bytes.Equal(again.Private.PublicKey().Bytes(), said.Public[1:]) {
-			return b.ID.Renew(said.Version, nil)
+			return said.Version, nil, true
 		}
 		version = said.Version
 	}
 	if version == mine.Version && !b.backFromLoan(p.Seat(own).Term) {
-		return nil
+		return 0, nil, false
 	}
 	incarnation, last := b.Said()
-	return b.ID.Renew(
-		version+1,
-		map[string]string{
-			extraRenewed:      strconv.FormatUint(p.Seat(own).Term, 10),
-			ledger.ExtraSince: ledger.AnsweredText(incarnation, last),
-		},
-	)
+	return version + 1, map[string]string{
+		extraRenewed:      strconv.FormatUint(p.Seat(own).Term, 10),
+		ledger.ExtraSince: ledger.AnsweredText(incarnation, last),
+	}, true
 }
 
 // backFromLoan reports whether the keys were lent under a term before this one

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
@@ -66,8 +67,7 @@ func (b *Custody) CheckLevel(def *domain.Definition) error {
 // law gives people.
 
 const (
-	newerEvery   = 10 * time.Minute
-	keyDeadlines = "deadlines" // by which the lists were derived
+	newerEvery = 10 * time.Minute
 )
 
 // renewed are the kinds whose open matters move to the version in force.
@@ -88,7 +88,7 @@ func (b *Custody) followDeadlines() error {
 		return err
 	}
 	hash := envelope.Sum(rules)
-	if old, _, err := b.Local.Get(records.BucketBox, []byte(keyDeadlines)); err != nil || bytes.Equal(old, hash[:]) {
+	if old, _, err := b.Local.Get(records.BucketBox, []byte(lookup.KeyDeadlines)); err != nil || bytes.Equal(old, hash[:]) {
 		return err
 	}
 	b.Flow.Deriving.Lock()
@@ -96,7 +96,7 @@ func (b *Custody) followDeadlines() error {
 	if err := b.DeriveClocks(); err != nil {
 		return err
 	}
-	return b.Local.Put(records.BucketBox, []byte(keyDeadlines), hash[:], time.Time{})
+	return b.Local.Put(records.BucketBox, []byte(lookup.KeyDeadlines), hash[:], time.Time{})
 }
 
 // renewOpen moves open matters of earlier versions, and closed ones that may

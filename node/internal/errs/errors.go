@@ -48,6 +48,7 @@ var (
 	ErrCramped        = fmt.Errorf("%w, and this one has no room for it", ErrArriving)
 	ErrNoCopy         = errors.New("service: no box has the attachment any more")
 	ErrNotLost        = errors.New("service: a box may still have the attachment")
+	ErrStale          = errors.New("service: what a background job read has changed; nothing was written")
 	ErrState          = errors.New("service: not possible in this state")
 )
 

@@ -73,7 +73,8 @@ func (b *Files) Lend(to envelope.Hash, a envelope.Attachment) (*os.File, error) 
 	return os.Open(b.BlobPath(a.Hash))
 }
 
-// noteFiles has the attachments of changed records tended.
+// noteFiles has the attachments of changed records tended. It is not a consumer, because the change feed does not show
+// the files of operations that the county refused. What it notes is only a shortcut: Patrol finds the same work after a start.
 func (b *Files) noteFiles(l *ledger.Load) {
 	if !b.InCounty() {
 		return
@@ -97,6 +98,7 @@ func (b *Files) noteFiles(l *ledger.Load) {
 			b.noteFilesOf(p, r)
 		case !errors.Is(err, errs.ErrNotFound):
 			b.Log.Warn("what was added to a record is not known", "record", id, "err", err)
+			ledger.Signal(b.Patrols)
 		}
 	}
 }
@@ -104,6 +106,7 @@ func (b *Files) noteFiles(l *ledger.Load) {
 func (b *Files) noteFilesOf(p *policy.Policy, r *domain.Record) {
 	if err := b.WeighAll(p, r); err != nil {
 		b.Log.Warn("the copies of attachments are not known", "record", r.ID, "err", err)
+		ledger.Signal(b.Patrols)
 	}
 	if files, err := b.filesOf(r); (err != nil || len(files) > 0) && !b.Queue.Add(r.ID) {
 		ledger.Signal(b.Patrols) // finds it

@@ -31,7 +31,13 @@ type Consumer struct {
 	// Scope, if set, is asked before each run. While active is false the consumer pauses and keeps its cursor.
 	// A cursor is valid only for the scope under which it was written.
 	Scope func() (scope string, active bool, err error)
+	// Unchecked is as in Job. Otherwise Handle is called again if a write is refused because the record changed meanwhile.
+	Unchecked bool
 }
+
+// ErrNotYet is returned by a handler that waits for something which the feed does not show. The record is
+// tried again in every run, also after a restart. That does not count as a failure, and it is never parked.
+var ErrNotYet = errors.New("jobs: the record cannot be handled yet")
 
 // Source connects a scheduler to a box.
 type Source struct {
@@ -48,6 +54,9 @@ type Source struct {
 	}
 	Record func(envelope.RecordID) (*domain.Record, error) // nil for a record that does not exist
 	Flush  func(context.Context) error                     // waits until the feed has every answered write
+	// Snapshot returns a context whose writes are refused if they rest on what has changed since this call.
+	// Calling end lifts that check, and reports whether it refused a write.
+	Snapshot func(context.Context) (checked context.Context, end func() (refused bool))
 }
 
 const (
@@ -73,7 +82,7 @@ type cursor struct {
 
 // retry is a record that failed. Only the count is stored, so every such record is tried again at a start.
 type retry struct {
-	failures int
+	failures int // 0 after ErrNotYet
 	at       time.Time
 }
 
@@ -81,7 +90,7 @@ func (r retry) due(now time.Time) bool {
 	if r.failures >= maxFailures {
 		return now.Sub(r.at).Abs() >= parkedPause
 	}
-	return now.Sub(r.at).Abs() >= firstPause<<max(r.failures-1, 0)
+	return r.failures == 0 || now.Sub(r.at).Abs() >= firstPause<<(r.failures-1)
 }
 
 // consumer is the state of a registered Consumer. Only a run changes it.
@@ -105,7 +114,7 @@ type consumer struct {
 func (s *Scheduler) AddConsumer(consumers ...Consumer) {
 	for _, each := range consumers {
 		c := &consumer{Consumer: each, s: s, wake: make(chan struct{}, 1)}
-		s.add(Job{Name: c.Name, Every: firstPause, Wake: c.wake, Run: c.run}, c)
+		s.add(Job{Name: c.Name, Every: firstPause, Wake: c.wake, Run: c.run, Unchecked: true}, c)
 	}
 }
 
@@ -135,7 +144,7 @@ func (c *consumer) run(ctx context.Context) (err error) {
 		}
 	}
 	if active != c.active {
-		c.update(func() { c.active, c.caughtUp = active, c.s.now() })
+		c.update(func() { c.active, c.caughtUp = active, c.s.Now() })
 	}
 	if !active {
 		return nil
@@ -146,17 +155,14 @@ func (c *consumer) run(ctx context.Context) (err error) {
 	if err := c.seek(ctx, scope); err != nil {
 		return err
 	}
-	if err := c.follow(ctx); err != nil {
-		return err
-	}
 	for _, id := range slices.Collect(maps.Keys(c.retries)) {
-		if c.retries[id].due(c.s.now()) {
+		if c.retries[id].due(c.s.Now()) {
 			if err := c.visit(ctx, id); err != nil {
 				return err
 			}
 		}
 	}
-	return nil
+	return c.follow(ctx)
 }
 
 func (c *consumer) retryKey(id []byte) []byte { return slices.Concat([]byte(c.Name), []byte{0}, id) }
@@ -233,7 +239,7 @@ func (c *consumer) follow(ctx context.Context) error {
 			return err
 		}
 		if len(changes) < batchSize {
-			c.update(func() { c.caughtUp = c.s.now() })
+			c.update(func() { c.caughtUp = c.s.Now() })
 			return nil
 		}
 	}
@@ -241,7 +247,7 @@ func (c *consumer) follow(ctx context.Context) error {
 
 // save writes the cursor if it moved and was last written at least pause ago.
 func (c *consumer) save(pause time.Duration) error {
-	now := c.s.now()
+	now := c.s.Now()
 	if c.at == c.saved || now.Sub(c.savedAt).Abs() < pause {
 		return nil
 	}
@@ -274,7 +280,7 @@ func (c *consumer) attempt(ctx context.Context, id envelope.RecordID, found func
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	failure := Safely(func() error {
+	failure := c.s.attempt(ctx, c.Unchecked, func(ctx context.Context) error {
 		r, err := c.s.Source.Record(id)
 		if err != nil || r == nil {
 			return err
@@ -303,23 +309,24 @@ func (c *consumer) postpone(ctx context.Context, id envelope.RecordID, failure e
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	next := retry{failures: min(c.retries[id].failures+1, maxFailures), at: c.s.now()}
+	last, stored := c.retries[id]
+	next := retry{failures: min(last.failures+1, maxFailures), at: c.s.Now()}
 	if errors.As(failure, new(*Panic)) {
 		next.failures = maxFailures
+	} else if errors.Is(failure, ErrNotYet) {
+		next.failures = 0
 	}
-	if next.failures != c.retries[id].failures {
+	if !stored || next.failures != last.failures {
 		if err := c.s.Source.State.Put(retryBucket, c.retryKey(id[:]), fmt.Append(nil, next.failures), time.Time{}); err != nil {
 			return errors.Join(failure, err)
 		}
 	}
-	c.s.report(failure, "job", c.Name, "record", id, "parked", next.failures == maxFailures)
-	c.update(func() { c.retries[id], c.failure = next, fmt.Errorf("record %s: %w", id, failure) })
+	c.update(func() { c.retries[id] = next })
+	if next.failures > 0 {
+		c.s.report(failure, "job", c.Name, "record", id, "parked", next.failures == maxFailures)
+		c.update(func() { c.failure = fmt.Errorf("record %s: %w", id, failure) })
+	}
 	return nil
-}
-
-func (c *consumer) takeFailure() (err error) {
-	c.update(func() { err, c.failure = c.failure, nil })
-	return err
 }
 
 // describe reads the head of the feed itself, so that the lag grows while a handler hangs.
@@ -333,7 +340,7 @@ func (c *consumer) describe(status *Status) {
 	if err != nil {
 		status.Err = errors.Join(status.Err, err)
 	} else if head > c.at.N {
-		status.Lag, status.Behind = head-c.at.N, c.s.now().Sub(c.caughtUp)
+		status.Lag, status.Behind = head-c.at.N, c.s.Now().Sub(c.caughtUp)
 	}
 	for _, r := range c.retries {
 		if r.failures >= maxFailures {

@@ -2,6 +2,7 @@ package jobs
 
 import (
 	"context"
+	"errors"
 	"path/filepath"
 	"slices"
 	"sync"
@@ -92,7 +93,10 @@ func (w *world) expect(after time.Duration, want ...byte) {
 	w.t.Helper()
 	w.now, w.seen = w.now.Add(after), nil
 	err := w.RunUntilIdle(w.t.Context())
-	failing := slices.ContainsFunc(want, func(id byte) bool { return Safely(func() error { return w.fail(id) }) != nil })
+	failing := slices.ContainsFunc(want, func(id byte) bool {
+		err := Safely(func() error { return w.fail(id) })
+		return err != nil && !errors.Is(err, ErrNotYet)
+	})
 	if !slices.Equal(w.seen, want) || (err != nil) != failing {
 		w.t.Fatalf("it handled %v instead of %v, with the error %v", w.seen, want, err)
 	}
@@ -214,4 +218,21 @@ func TestManualSchedulerRunsOnlyWhatIsDue(t *testing.T) {
 	if w.RunUntilIdle(t.Context()) == nil {
 		t.Error("a job that never rests gives no error")
 	}
+}
+
+func TestWaitingRecordIsKeptAndNeverParked(t *testing.T) {
+	w := newWorld(t)
+	w.fail = func(byte) error { return ErrNotYet }
+	w.write("event", 1)
+	w.expect(0, 1)
+	for range 2 * maxFailures {
+		w.expect(time.Second, 1)
+	}
+	if status := w.Status()[0]; status.Lag != 1 || status.Parked != 0 {
+		t.Errorf("it reports %+v", status)
+	}
+	w.crash()
+	w.fail = func(byte) error { return nil }
+	w.expect(0, 1)
+	w.expect(time.Hour)
 }

@@ -13,11 +13,17 @@ import (
 )
 
 // Job is background work that runs at the start, at an interval, and when it is woken.
+//
+// A write made with the context of a run is refused if somebody else changed the record, or a seat moved,
+// since the run began. The run is then repeated at once, so it must find its work again from what is stored.
 type Job struct {
 	Name  string        // such as "outbox.send"; it labels logs and metrics
 	Every time.Duration // 0 for a job that runs until its context ends, and is restarted if it fails
 	Wake  <-chan struct{}
 	Run   func(context.Context) error
+	// Unchecked turns that refusal off. It is for jobs whose writes record what happened outside the box, such as
+	// a message that arrived or was sent, which stays true whatever changed meanwhile. Jobs without an interval are unchecked.
+	Unchecked bool
 }
 
 // Status says how a job has fared since the process started.
@@ -37,6 +43,7 @@ const (
 	firstPause   = time.Second
 	longestPause = 5 * time.Minute
 	maxRounds    = 100 // of RunUntilIdle
+	maxAttempts  = 3   // of a run whose writes are refused as stale
 )
 
 // Scheduler holds the jobs of one box. Its zero value is ready for use.
@@ -102,14 +109,8 @@ func (s *Scheduler) Truncate(n int) {
 	s.entries = s.entries[:n]
 }
 
-// Wrap lets a test change every job before the scheduler starts.
-func (s *Scheduler) Wrap(change func(*Job)) {
-	for _, e := range s.all() {
-		change(&e.Job)
-	}
-}
-
-func (s *Scheduler) now() time.Time {
+// Now is the time by which jobs are due: the machine's, or the Manual clock of a test.
+func (s *Scheduler) Now() time.Time {
 	if s.Manual != nil {
 		return s.Manual()
 	}
@@ -196,8 +197,8 @@ func (s *Scheduler) run(ctx context.Context, e *entry) error {
 	case <-ctx.Done():
 		return ctx.Err()
 	}
-	began := s.now()
-	err := Safely(func() error { return e.Run(ctx) })
+	began := s.Now()
+	err := s.attempt(ctx, e.Unchecked || e.Every == 0, e.Run)
 	if ctx.Err() != nil {
 		return err
 	}
@@ -214,6 +215,25 @@ func (s *Scheduler) run(ctx context.Context, e *entry) error {
 	return err
 }
 
+var errOvertaken = errors.New("jobs: other writes changed its records during every attempt")
+
+// attempt calls f, and calls it again if one of its writes was refused as stale.
+func (s *Scheduler) attempt(ctx context.Context, unchecked bool, f func(context.Context) error) error {
+	if unchecked || s.Source.Snapshot == nil {
+		return Safely(func() error { return f(ctx) })
+	}
+	for n := 1; ; n++ {
+		checked, end := s.Source.Snapshot(ctx)
+		err := Safely(func() error { return f(checked) })
+		if refused := end(); !refused || errors.As(err, new(*Panic)) {
+			return err
+		}
+		if n == maxAttempts {
+			return errors.Join(errOvertaken, err)
+		}
+	}
+}
+
 func (s *Scheduler) report(err error, about ...any) {
 	var panicked *Panic
 	if errors.As(err, &panicked) {
@@ -224,7 +244,7 @@ func (s *Scheduler) report(err error, about ...any) {
 }
 
 // RunNow runs the named job once in the caller's goroutine, after any run that is under way.
-// A consumer sees everything that was written before the call.
+// A consumer sees everything that was written before the call, and the result includes its last failure on a record.
 func (s *Scheduler) RunNow(ctx context.Context, name string) error {
 	e := s.find(name)
 	if e == nil || e.Every == 0 {
@@ -235,7 +255,19 @@ func (s *Scheduler) RunNow(ctx context.Context, name string) error {
 			return err
 		}
 	}
-	return s.run(ctx, e)
+	return s.runAndCollect(ctx, e)
+}
+
+// runAndCollect runs a job and, for a consumer, also returns the last error that its handler gave meanwhile.
+func (s *Scheduler) runAndCollect(ctx context.Context, e *entry) error {
+	c := e.consumer
+	if c == nil {
+		return s.run(ctx, e)
+	}
+	c.update(func() { c.failure = nil })
+	err := s.run(ctx, e)
+	c.update(func() { err = errors.Join(err, c.failure) })
+	return err
 }
 
 // RunUntilIdle runs the jobs that are due, in the order in which they were added, until none is due. A job is
@@ -256,11 +288,7 @@ func (s *Scheduler) RunUntilIdle(ctx context.Context) (failed error) {
 				continue
 			}
 			ran = append(ran, e.Name)
-			err := s.run(ctx, e)
-			if e.consumer != nil {
-				err = errors.Join(err, e.consumer.takeFailure())
-			}
-			if err != nil {
+			if err := s.runAndCollect(ctx, e); err != nil {
 				failed = errors.Join(failed, fmt.Errorf("%s: %w", e.Name, err))
 			}
 		}
@@ -280,7 +308,7 @@ func (s *Scheduler) due(e *entry) bool {
 		return true
 	default:
 	}
-	now := s.now()
+	now := s.Now()
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return e.began.IsZero() || now.Sub(e.began).Abs() >= e.Every

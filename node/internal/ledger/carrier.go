@@ -58,6 +58,7 @@ type overlay struct {
 	Waiting  uint64   // operations that the file does not have
 	moved    chan struct{}
 	answered chan struct{} // closed when the box answered something
+	recent   recentChanges // used by the writer's goroutine alone
 }
 
 type pending struct {
@@ -101,6 +102,7 @@ func (o *overlay) add(g *Group) {
 	}
 	for id, r := range g.Records {
 		o.Records[id] = pending{r, g.ticket}
+		o.recent.note(id, lastChange{g.ticket, g.writers[id]})
 	}
 	for id, s := range g.shadows {
 		o.shadows[id] = shadowed{s, g.ticket}

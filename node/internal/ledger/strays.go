@@ -69,7 +69,7 @@ func (b *Ledger) StageBatch(batch store.Batch) error {
 	}
 	s, p := &b.Flow.Strays, b.Policy.Load()
 	if slices.ContainsFunc(batch.Rows, func(r store.Row) bool { return r.Record.Definition.ID == records.KindOrganisation }) {
-		s.All, s.moved = nil, time.Now() // its villages may be another's now
+		s.All, s.moved = nil, b.Added.Jobs.Now() // its villages may be another's now
 	}
 	if s.looking != nil {
 		s.missed = append(s.missed, batch.Rows...)
@@ -113,7 +113,7 @@ func (b *Ledger) StraysRest() bool {
 	s := &b.Flow.Strays
 	s.Mu.Lock()
 	defer s.Mu.Unlock()
-	return s.All != nil || s.looking == nil && time.Since(s.moved) > straysRest
+	return s.All != nil || s.looking == nil && b.Added.Jobs.Now().Sub(s.moved) > straysRest
 }
 
 // KnowStrays looks for them where nobody did. Their lock is held before and after, and

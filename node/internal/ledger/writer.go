@@ -27,7 +27,8 @@ type command struct {
 	fn   func(*Turn) error
 	done chan error
 	// refusal waits for the group in which it was decided: its cause may stand there.
-	refusal error
+	refusal  error
+	snapshot *snapshot // nil unless a job writes
 }
 
 // staged is an operation that was folded and waits for its group.
@@ -51,8 +52,9 @@ type Group struct {
 	claims  map[string]claim
 	policy  *policy.Policy // nil when untouched
 	at      envelope.Position
-	county  *ordered // nil for what the box itself wrote
-	ticket  uint64   // place among the groups of this run
+	county  *ordered                     // nil for what the box itself wrote
+	ticket  uint64                       // place among the groups of this run
+	writers map[envelope.RecordID]uint64 // the snapshot that last changed a record, if a job did
 }
 
 // put sets the view of a record after the group.
@@ -105,7 +107,7 @@ type Writer struct {
 // Do runs fn in the writer's order and returns when its operations are
 // durable. fn must not block.
 func (b *Ledger) Do(ctx context.Context, fn func(*Turn) error) error {
-	c := &command{fn: fn, done: make(chan error, 1)}
+	c := &command{fn: fn, done: make(chan error, 1), snapshot: snapshotOf(ctx)}
 	select {
 	case b.Writer.commands <- c:
 	case <-ctx.Done():
@@ -273,7 +275,7 @@ func (w *Writer) next(g *Group) *command {
 // succeeds.
 func (w *Writer) decide(g *Group, c *command) (err error) {
 	t := &Turn{Box: w.box, group: g, head: w.Head, Own: newGroup()}
-	if err := c.fn(t); err != nil {
+	if err := c.snapshot.check(t, c.fn(t)); err != nil {
 		return err
 	}
 	g.Ops = append(g.Ops, t.Own.Ops...)
@@ -282,6 +284,7 @@ func (w *Writer) decide(g *Group, c *command) (err error) {
 	g.raw = append(g.raw, t.Own.raw...)
 	for _, id := range t.Own.order {
 		g.put(t.Own.Records[id])
+		c.snapshot.noteWrite(g, id)
 	}
 	maps.Copy(g.shadows, t.Own.shadows)
 	maps.Copy(g.series, t.Own.series)

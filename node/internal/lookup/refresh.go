@@ -3,20 +3,38 @@ package lookup
 import (
 	"context"
 	"errors"
+	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/store"
 )
+
+// KeyDeadlines names, in local.db, the rules by which due times were derived. Without it they are derived again at the start.
+const KeyDeadlines = "deadlines"
 
 // Rederive has every record's lists and due times computed again in the
 // background. It gives deriving free when it is through.
 func (b *Lookup) Rederive() {
+	// The key is absent meanwhile, so that a stop or a crash does not leave the work half done.
+	key := []byte(KeyDeadlines)
+	rules, _, err := b.Local.Get(records.BucketBox, key)
+	if err := errors.Join(err, b.Local.Delete(records.BucketBox, key)); err != nil {
+		b.Log.Warn("deriving again will not be resumed after a restart", "err", err)
+	}
 	b.Lifecycle.Work.Go(func() {
 		defer b.Flow.Deriving.Unlock()
-		if err := b.DeriveClocks(); err != nil && !errors.Is(err, errs.ErrStopping) {
+		err := b.DeriveClocks()
+		if err == nil {
+			err = b.CarriedIn(context.Background())
+		}
+		if err == nil {
+			err = b.Local.Put(records.BucketBox, key, rules, time.Time{})
+		}
+		if err != nil && !errors.Is(err, errs.ErrStopping) {
 			b.Log.Error("deriving again failed", "err", err)
 		}
 	})

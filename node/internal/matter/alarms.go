@@ -256,9 +256,9 @@ const (
 
 // Supervise issues the cards and alarms that have become due, as the box does of
 // itself every few seconds. None is issued while the clock is unsure.
-func (b *Matters) Supervise(ctx context.Context) error {
-	b.oneRound.Lock()
-	defer b.oneRound.Unlock()
+func (b *Matters) Supervise(ctx context.Context) error { return b.Added.Jobs.RunNow(ctx, deadlinesJob) }
+
+func (b *Matters) checkDeadlines(ctx context.Context) error {
 	now, quality := b.Clock.Now()
 	if quality != envelope.TimeSet && quality != envelope.TimeSynced || b.Organisation() == "" {
 		return nil

@@ -3,7 +3,7 @@ package matter
 import (
 	"context"
 	"errors"
-	"sync"
+	"math"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -16,48 +16,29 @@ import (
 // attended to; what arrives is at once.
 const attendEvery = superviseEvery
 
-// Arrivals are what a batch brought from other boxes.
-type Arrivals struct {
-	mu       sync.Mutex
-	jobs     map[envelope.RecordID]bool // imports of others, whose rows count now or no longer do
-	Numbered map[envelope.RecordID]bool // see mayShare
-
-	attending sync.Mutex // one round at a time: of two that renew the keys at once, the second would fail
-}
-
-func (a *Arrivals) Add(to *map[envelope.RecordID]bool, id envelope.RecordID) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	if *to == nil {
-		*to = map[envelope.RecordID]bool{}
-	}
-	(*to)[id] = true
-}
-
-func (a *Arrivals) take(from *map[envelope.RecordID]bool) map[envelope.RecordID]bool {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	ids := *from
-	*from = nil
-	return ids
-}
-
-// arrive wakes those who attend to what the loads brought.
+// arrive wakes the inbox job when the county's order brought something.
 func (b *Matters) arrive(l *ledger.Load) {
-	if len(l.County) == 0 {
-		return
+	if len(l.County) > 0 {
+		ledger.Signal(b.arrived)
 	}
-	for _, row := range l.Batch.Rows {
-		if r := row.Record; r.Definition.ID == records.KindImport && r.Custodian != b.Organisation() {
-			b.Arrivals.Add(&b.Arrivals.jobs, r.ID)
-		}
+}
+
+func (b *Matters) importScope() (string, bool, error) { return "", b.InCounty(), nil }
+
+func (b *Matters) eachImport(_ context.Context, visit func(envelope.RecordID) error) error {
+	hits, err := b.Store.Scan(records.KeyOf("k", records.KindImport), nil, false, math.MaxInt32)
+	for i := 0; err == nil && i < len(hits); i++ {
+		err = visit(hits[i].ID)
 	}
-	for _, base := range l.Batch.County.Bases {
-		if b.mayShare(base.After) {
-			b.Arrivals.Add(&b.Arrivals.Numbered, base.After.ID)
-		}
+	return err
+}
+
+// reindexImport derives the rows of another tenant's import again, because its state decides whether they count.
+func (b *Matters) reindexImport(_ context.Context, r *domain.Record) error {
+	if r.Custodian == b.Organisation() {
+		return nil
 	}
-	ledger.Signal(b.arrived)
+	return b.RefreshRows(r.ID)
 }
 
 // Attend rings for what came in, and grants what was recalled.
@@ -65,13 +46,15 @@ func (b *Matters) Attend(ctx context.Context) error {
 	if !b.InCounty() {
 		return nil
 	}
-	b.Arrivals.attending.Lock()
-	defer b.Arrivals.attending.Unlock()
-	failed := errors.Join(b.RenewKeys(), b.saySealKeys(ctx), b.SayEscrow(ctx), b.LeaveGuests(ctx), b.NotifyIncarnation(ctx))
-	for id := range b.Arrivals.take(&b.Arrivals.jobs) {
-		failed = errors.Join(failed, b.RefreshRows(id))
+	return errors.Join(b.Added.Jobs.RunNow(ctx, importsJob), b.Added.Jobs.RunNow(ctx, inboxJob), b.RenumberTwice(ctx))
+}
+
+func (b *Matters) processInbox(ctx context.Context) error {
+	if !b.InCounty() {
+		return nil
 	}
-	failed = errors.Join(failed, b.joinTwice(ctx), b.RenumberTwice(ctx))
+	failed := errors.Join(b.RenewKeys(), b.saySealKeys(ctx), b.SayEscrow(ctx), b.LeaveGuests(ctx),
+		b.NotifyIncarnation(ctx), b.joinTwice(ctx))
 	return errors.Join(
 		failed,
 		b.GrantOwed(ctx),

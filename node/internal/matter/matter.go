@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/files"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
 // Matters are what people work on.
@@ -26,14 +27,19 @@ type Matters struct {
 	SetupMu   sync.Mutex
 	Setup     Setup
 	FoundMu   sync.Mutex
-	oneRound  sync.Mutex // of Supervise: a second would be refused what the first has just done
 	underway  underway
 	watches   Watches
 	arrived   chan struct{} // something of other boxes came
-	Arrivals  Arrivals
 	Notified  atomic.Uint32 // incarnation of which people were told
-	compared  atomic.Bool   // all numbers, see renumberTwice
 }
+
+// Names of the jobs that public methods run on demand.
+const (
+	deadlinesJob = "deadlines.check"
+	inboxJob     = "inbox.process"
+	importsJob   = "imports.reindex"
+	numbersJob   = "numbers.compare"
+)
 
 // New stands on the layer below, and adds its work there.
 func New(below *files.Files) *Matters {
@@ -50,10 +56,15 @@ func (b *Matters) prepare() {
 	b.Added.Guards = append(b.Added.Guards, b.guardSent)
 	b.Added.Health = append(b.Added.Health, b.ErasingCheck, b.NamedCheck)
 	b.Added.Jobs.Add(
-		jobs.Job{Name: "deadlines.check", Every: superviseEvery, Run: b.Supervise},
+		jobs.Job{Name: deadlinesJob, Every: superviseEvery, Run: b.checkDeadlines},
 		jobs.Job{Name: "erasing.destroy", Every: eraseEvery, Wake: b.Lifecycle.Erased, Run: b.DestroyErased},
-		jobs.Job{Name: "inbox.process", Every: attendEvery, Wake: b.arrived, Run: b.Attend},
+		jobs.Job{Name: inboxJob, Every: attendEvery, Wake: b.arrived, Run: b.processInbox},
 		jobs.Job{Name: "accusations.readers", Every: namedEvery, Run: b.KeepNamed},
+	)
+	b.Added.Jobs.AddConsumer(
+		jobs.Consumer{Name: importsJob, Kinds: []string{records.KindImport}, Handle: b.reindexImport,
+			Rescan: b.eachImport, Scope: b.importScope},
+		jobs.Consumer{Name: numbersJob, Handle: b.renumber, Rescan: b.eachSharedNumber, Scope: b.numberScope},
 	)
 }
 

@@ -5,14 +5,17 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/custody"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/store"
 )
 
 // keepFormerName has a place go on being found by the name that it had.
@@ -39,58 +42,60 @@ func (b *Matters) mayShare(r *domain.Record) bool {
 	return has && by != r.Custodian || (has || b.Sits(by)) && b.MayRepeat()
 }
 
-// RenumberTwice looks at what came in, and once in the life of a process at
-// all numbers: a crash may have kept it from finishing.
+// RenumberTwice gives a new number to each changed matter that turns out to share its number with an earlier one.
 func (b *Matters) RenumberTwice(ctx context.Context) error {
-	now, quality := b.Clock.Now()
-	if quality == envelope.TimeUnknown || quality == envelope.TimeSuspect {
-		return nil // nobody can say which year it is
-	}
-	if b.MayRepeat() && !b.compared.Load() {
-		all, err := b.sharedNumbers()
-		if err != nil {
-			return err
-		}
-		for _, id := range all {
-			b.Arrivals.Add(&b.Arrivals.Numbered, id)
-		}
-		b.compared.Store(true)
-	}
-	var failed error
-	for id := range b.Arrivals.take(&b.Arrivals.Numbered) {
-		if err := b.renumber(ctx, id, now); err != nil {
-			b.Arrivals.Add(&b.Arrivals.Numbered, id)
-			failed = errors.Join(failed, err)
-		}
-	}
-	return failed
+	return b.Added.Jobs.RunNow(ctx, numbersJob)
 }
 
-// sharedNumbers lists records that are found by the same number.
-func (b *Matters) sharedNumbers() (ids []envelope.RecordID, err error) {
+// numberScope has all numbers compared again after a restore and when the box's seats change.
+// Nothing is compared while the clock is unsure, because a number names its year.
+func (b *Matters) numberScope() (scope string, active bool, err error) {
+	if _, quality := b.Clock.Now(); !b.InCounty() || records.Unsure(quality) {
+		return "", false, nil
+	}
+	p := b.Policy.Load()
+	scope = fmt.Sprint(b.ID.Incarnation())
+	for _, tenant := range p.SeatsOf(b.ID.Origin(), b.Organisation()) {
+		scope += fmt.Sprintf(" %s/%d", tenant, p.Seat(tenant).Term)
+	}
+	return scope, true, nil
+}
+
+// eachSharedNumber visits the records that are found by the same number as another one.
+func (b *Matters) eachSharedNumber(ctx context.Context, visit func(envelope.RecordID) error) error {
 	const tail = 8 + len(envelope.RecordID{})
-	var after, before []byte
-	for {
-		hits, err := b.Store.Scan(records.KeyOf("n"), after, false, 1000)
+	var last store.Hit
+	for ctx.Err() == nil {
+		hits, err := b.Store.Scan(records.KeyOf("n"), last.Key, false, 1000)
 		if err != nil || len(hits) == 0 {
-			return ids, err
+			return err
 		}
 		for _, h := range hits {
-			if number := h.Key[:len(h.Key)-tail]; bytes.Equal(number, before) {
-				ids = append(ids, h.ID)
-			} else {
-				before = bytes.Clone(number)
+			if last.Key != nil && bytes.Equal(h.Key[:len(h.Key)-tail], last.Key[:len(last.Key)-tail]) {
+				if err := errors.Join(visit(last.ID), visit(h.ID)); err != nil {
+					return err
+				}
 			}
+			last = h
 		}
-		after = hits[len(hits)-1].Key
 	}
+	return ctx.Err()
+}
+
+// awaitsJoining reports whether two matters answer one request and are still to be merged, which makes a new number needless.
+func (b *Matters) awaitsJoining(one, other envelope.RecordID) (bool, error) {
+	for _, pair := range []string{one.String() + "/" + other.String(), other.String() + "/" + one.String()} {
+		if _, found, err := b.Local.Get(records.BucketBox, []byte(ledger.TwicePrefix+pair)); found || err != nil {
+			return found, err
+		}
+	}
+	return false, nil
 }
 
 // renumber compares a record with all others of its number.
-func (b *Matters) renumber(ctx context.Context, id envelope.RecordID, now int64) error {
-	r, err := b.Record(id)
-	if err != nil || r.Number == "" {
-		return err
+func (b *Matters) renumber(ctx context.Context, r *domain.Record) (waiting error) {
+	if !b.mayShare(r) {
+		return nil
 	}
 	hits, err := b.Store.Scan(records.KeyOf("n", records.FoldNumber(r.Number)), nil, false, 100)
 	if err != nil {
@@ -108,8 +113,17 @@ func (b *Matters) renumber(ctx context.Context, id envelope.RecordID, now int64)
 		if err != nil {
 			return err
 		}
-		if second == nil || !b.Sits(second.Custodian) {
-			continue // its place is still to come, or its box gives the number
+		if second != nil && !b.Sits(second.Custodian) {
+			continue // its box gives the number
+		}
+		joining, err := b.awaitsJoining(r.ID, other.ID)
+		if err != nil {
+			return err
+		}
+		now, quality := b.Clock.Now()
+		if second == nil || joining || records.Unsure(quality) {
+			waiting = jobs.ErrNotYet // A place in the county's order, for one, changes no record.
+			continue
 		}
 		first := r
 		if second == r {
@@ -119,7 +133,7 @@ func (b *Matters) renumber(ctx context.Context, id envelope.RecordID, now int64)
 			return err
 		}
 	}
-	return nil
+	return waiting
 }
 
 // twice: one tenant gave the number to two matters, and they are still two.

@@ -56,7 +56,7 @@ func New(below *door.Door) {
 	b.Added.Health = append(b.Added.Health, b.check)
 	b.Added.Jobs.Add( // two, so that a gateway that hangs keeps no page from ringing
 		jobs.Job{Name: "callouts.advance", Every: lookEvery, Wake: b.changed, Run: b.advance},
-		jobs.Job{Name: "callouts.send", Every: lookEvery, Wake: b.called, Run: b.reach},
+		jobs.Job{Name: "callouts.send", Every: lookEvery, Wake: b.called, Run: b.reach, Unchecked: true},
 	)
 }
 

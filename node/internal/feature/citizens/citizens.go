@@ -55,7 +55,7 @@ func New(below *view.Views) *Citizens {
 	b.Added.Carried = append(b.Added.Carried, b.changed)
 	b.Added.Health = append(b.Added.Health, b.check)
 	b.Added.Jobs.Add(
-		jobs.Job{Name: "portal.fetch", Every: fetchEvery, Wake: b.paired, Run: b.fetch},
+		jobs.Job{Name: "portal.fetch", Every: fetchEvery, Wake: b.paired, Run: b.fetch, Unchecked: true},
 		jobs.Job{Name: "portal.publish", Every: tellEvery, Wake: b.touched, Run: b.tell},
 	)
 	return b

@@ -75,7 +75,7 @@ func New(below *door.Door) *Outbox {
 	b.outcomes = facts.New(below.Ledger, factSet, &facts.Legacy{Bucket: bucket, Tenant: b.tenantOfRow, Public: b.withoutReason})
 	b.AddSender(door.Sender{Held: b.held, Wake: func() { ledger.Signal(b.wake) }})
 	b.Routes = append(b.Routes, b.routes()...)
-	b.Added.Jobs.Add(jobs.Job{Name: "outbox.send", Every: every, Wake: b.wake, Run: b.work})
+	b.Added.Jobs.Add(jobs.Job{Name: "outbox.send", Every: every, Wake: b.wake, Run: b.work, Unchecked: true})
 	b.Added.Erasing = append(b.Added.Erasing, b.forget)
 	b.Annotate = append(b.Annotate, b.annotate)
 	b.Abilities = append(b.Abilities, matter.Ability{Due: b.ringWaiting, Copies: []matter.Copy{{Name: "outbox", Outside: b.sentTo}}})

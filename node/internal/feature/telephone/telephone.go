@@ -43,7 +43,7 @@ func New(below *door.Door) *Telephone {
 		route.New(route.Route{Right: desk, Method: route.Get, Path: "/calls", ID: "listCalls",
 			Summary: "Who rang in the last minutes, the last first"}, b.list),
 	)
-	b.Added.Jobs.Add(jobs.Job{Name: "telephone.listen", Every: 30 * time.Second, Wake: b.Watch(), Run: b.connect})
+	b.Added.Jobs.Add(jobs.Job{Name: "telephone.listen", Every: 30 * time.Second, Wake: b.Watch(), Run: b.connect, Unchecked: true})
 	return b
 }
 

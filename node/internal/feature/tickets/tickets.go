@@ -58,7 +58,7 @@ func New(below *door.Door) *Tickets {
 		route.New(route.Route{Right: door.Sees, Method: route.Get, Path: "/systems/:id/tickets", ID: "listTicketBatches",
 			Summary: "The last files of a system, and what could not be read"}, door.About(below, b.batches)),
 	)
-	b.Added.Jobs.Add(jobs.Job{Name: "tickets.folders", Every: lookEvery, Wake: b.Watch(), Run: b.lookIntoFolders},
+	b.Added.Jobs.Add(jobs.Job{Name: "tickets.folders", Every: lookEvery, Wake: b.Watch(), Run: b.lookIntoFolders, Unchecked: true},
 		jobs.Job{Name: "tickets.alarms", Every: time.Minute, Wake: b.came, Run: b.ringAdded})
 	b.Added.Carried = append(b.Added.Carried, b.carried)
 	return b
