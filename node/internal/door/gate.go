@@ -74,7 +74,7 @@ func (b *Door) prepareGate() {
 		Repeat: route.Harmless, Summary: "Send what has been held back since a restore or a seat move"}, b.resume))
 }
 
-// SendHold returns what must not be sent for a tenant now. A tenant whose seat the box lacks is not the gate's concern.
+// SendHold returns what must not be sent for a tenant whose seat the box holds. Call it before reading what to send.
 func (b *Door) SendHold(tenant string) (SendHold, error) {
 	seats, err := b.gateStates()
 	return holdOf(seats[tenant]), err

@@ -10,6 +10,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/health"
 	"github.com/fengqiao/fengqiao/node/internal/muster"
 )
@@ -24,25 +25,22 @@ const (
 // more, under the same id: better twice than not at all.
 func (b *Callouts) reach(ctx context.Context) (failed error) {
 	for _, tenant := range b.seats() {
+		hold, unread := b.SendHold(tenant) // If the gate opens during this run, what was read before must still be held.
 		running, err := b.CallOuts(tenant)
-		if err != nil || len(running) == 0 {
+		if err = errors.Join(err, unread); err != nil || len(running) == 0 {
 			failed = errors.Join(failed, err)
 			continue
 		}
 		g, err := b.gateway(tenant)
 		for _, r := range running {
-			err = errors.Join(err, b.reachAll(ctx, g, r))
+			err = errors.Join(err, b.reachAll(ctx, g, r, hold))
 		}
 		failed = errors.Join(failed, err)
 	}
 	return failed
 }
 
-func (b *Callouts) reachAll(ctx context.Context, g Gateway, r *domain.Record) error {
-	hold, err := b.SendHold(r.Custodian)
-	if err != nil {
-		return err
-	}
+func (b *Callouts) reachAll(ctx context.Context, g Gateway, r *domain.Record, hold door.SendHold) error {
 	people, now := unheld(r, hold).People, b.Now().UnixMilli()
 	failed, places := make([]error, len(people)), make(chan struct{}, atOnce)
 	var all sync.WaitGroup
