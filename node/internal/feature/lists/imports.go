@@ -472,11 +472,46 @@ func (b *Lists) recordedJob(c policy.Caller, id string) (api.Import, error) {
 	return b.pastImport(c, r)
 }
 
+// tenantsOf returns the tenants in which the caller has a role.
+func tenantsOf(p *policy.Policy, c policy.Caller) (tenants []string) {
+	for _, g := range c.Grants {
+		tenants = append(tenants, p.TenantOf(g.Organisation))
+	}
+	return tenants
+}
+
+// recentImports returns the newest imports of the caller's tenants and of this box, the newest first.
+func (b *Lists) recentImports(c policy.Caller) (recent []*domain.Record, err error) {
+	if err := b.Listed(); err != nil {
+		return nil, err
+	}
+	tenants := append(tenantsOf(b.Policy.Load(), c), b.Organisation())
+	slices.Sort(tenants)
+	for _, tenant := range slices.Compact(tenants) {
+		hits, err := b.Store.Scan(records.KeyOf("c", tenant, records.KindImport), nil, false, 100)
+		if err != nil {
+			return nil, err
+		}
+		for _, h := range hits {
+			r, err := b.Record(h.ID)
+			if err != nil {
+				return nil, err
+			}
+			recent = append(recent, r)
+		}
+	}
+	slices.SortFunc(recent, func(x, y *domain.Record) int {
+		return cmp.Or(cmp.Compare(y.CreatedAt, x.CreatedAt), slices.Compare(y.ID[:], x.ID[:]))
+	})
+	return recent, nil
+}
+
 // pastImport describes a job from its record.
 func (b *Lists) pastImport(c policy.Caller, r *domain.Record) (api.Import, error) {
 	p := b.Policy.Load()
 	l, err := b.ListOf(p, r.Text("kind"), nil)
-	if err != nil || !l.may(c) {
+	own := !c.User.IsZero() && r.CreatedBy == c.User // At a box that stands in, an import belongs to that box's tenant.
+	if err != nil || !l.may(c) || !own && !slices.Contains(tenantsOf(p, c), r.Custodian) {
 		return api.Import{}, errs.ErrNotFound
 	}
 	out := api.Import{
@@ -619,15 +654,11 @@ func (b *Lists) Imports(c policy.Caller) (api.ImportList, error) {
 			out.Items = append(out.Items, view)
 		}
 	}
-	hits, err := b.Store.Scan(records.KeyOf("k", records.KindImport), nil, true, 100)
+	recent, err := b.recentImports(c)
 	if err != nil {
 		return out, err
 	}
-	for _, h := range hits {
-		r, err := b.Record(h.ID)
-		if err != nil {
-			return out, err
-		}
+	for _, r := range recent {
 		if r.State == "running" {
 			continue
 		}
