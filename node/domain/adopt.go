@@ -32,6 +32,18 @@ func AdoptStep(def *Definition) (step *Step, own bool) {
 		From: []string{"*"}, Roles: movers(def), Where: []Relation{RelCustodian}, Note: "optional"}, false
 }
 
+// AdoptStepAt is AdoptStep under the rules of a level. From LevelFacts on, the
+// duty officer also decides on late entries of the registers that they may write.
+func AdoptStepAt(def *Definition, level uint16) (step *Step, own bool) {
+	step, own = AdoptStep(def)
+	writes := func(s Step) bool { return s.Effect == Create && slices.Contains(s.Roles, RoleDutyOfficer) }
+	if !own && level >= LevelFacts && def.Family == FamilyRegister && slices.ContainsFunc(def.Steps, writes) &&
+		!slices.Contains(step.Roles, RoleDutyOfficer) {
+		step.Roles = append(step.Roles, RoleDutyOfficer)
+	}
+	return step, own
+}
+
 // movers are the people's roles whose steps are the custodian's alone; where a
 // kind has no such step, all that change its records.
 func movers(def *Definition) (roles []string) {
@@ -55,7 +67,7 @@ func movers(def *Definition) (roles []string) {
 // named finds the step that the operation names.
 func (f *folding) named() (*Step, bool) {
 	if f.op.Step == StepAdopt && f.op.Level >= LevelWords {
-		if step, own := AdoptStep(f.def); !own {
+		if step, own := AdoptStepAt(f.def, f.op.Level); !own {
 			return step, true
 		}
 	}
@@ -146,6 +158,32 @@ func (l LateStep) Entry(def *Definition) Entry {
 	}
 	keepInputs(&envelope.Operation{Open: l.Open, Sealed: l.Sealed}, &e)
 	return e
+}
+
+// Adopted returns the late step that an entry adopted. The entry itself names whoever adopted it.
+func (r *Record) Adopted(e Entry) (LateStep, bool) {
+	for _, l := range r.Late {
+		if l.Decided == e.Op && !e.Op.IsZero() && l.Step == e.Step {
+			return l, true
+		}
+	}
+	return LateStep{}, false
+}
+
+// AuthorOf returns who did the work that an entry stands for, even if somebody else adopted it.
+func (r *Record) AuthorOf(e Entry) envelope.Actor {
+	if l, adopted := r.Adopted(e); adopted {
+		return l.Actor
+	}
+	return e.Actor
+}
+
+// Author returns who began the record, or the zero actor if it has no step.
+func (r *Record) Author() envelope.Actor {
+	if len(r.Steps) == 0 {
+		return envelope.Actor{}
+	}
+	return r.AuthorOf(r.Steps[0])
 }
 
 // OpenLate lists the late steps that nobody has decided on.

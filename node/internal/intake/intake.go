@@ -5,10 +5,13 @@ package intake
 
 import (
 	"context"
+	"errors"
 	"slices"
+	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -20,9 +23,13 @@ import (
 const (
 	StepSignal   = "signal"    // from another system or a device
 	StepToldMore = "told_more" // from a citizen
+	StepOpinion  = "opinion"   // from a citizen, on a notice
 )
 
-const fieldContent = "content"
+const (
+	fieldContent = "content"
+	kindNotice   = "notice"
+)
 
 // Intake works on the matters of one box.
 type Intake struct{ matters *matter.Matters }
@@ -35,7 +42,7 @@ func Register(v *view.Views) {
 	in := Of(v.Matters)
 	v.Annotate = append(v.Annotate, in.annotate)
 	v.Added.Lists = append(v.Added.Lists, ledger.Lists{Part: "intake", Version: 2, Of: index, Feeds: func(r *domain.Record) bool {
-		return len(r.Steps) > 0 && r.Steps[0].Actor.Role == domain.RoleBox && r.Definition.ID != records.KindAlarm
+		return r.Author().Role == domain.RoleBox && r.Definition.ID != records.KindAlarm
 	}})
 	v.Abilities = append(v.Abilities, matter.Ability{
 		Due:   in.followRoster,
@@ -45,6 +52,25 @@ func Register(v *view.Views) {
 		},
 		Copies: []matter.Copy{{Name: "additions", Is: PassedOn}},
 	})
+}
+
+// SeatScope is the scope of a consumer that works for the tenants whose seats the box holds.
+// It changes when a seat moves, so that the consumer looks at that tenant's records.
+func (in Intake) SeatScope() (scope string, active bool, err error) {
+	return strings.Join(slices.Sorted(slices.Values(in.Seats())), " "), true, nil
+}
+
+// Seats returns the tenants whose seats the box holds.
+func (in Intake) Seats() []string {
+	return in.matters.Policy.Load().SeatsOf(in.matters.ID.Origin(), in.matters.Organisation())
+}
+
+// RaiseOnce raises an alarm unless it exists. That costs no write, so a consumer may call it at every change.
+func (in Intake) RaiseOnce(ctx context.Context, a matter.Alarm) error {
+	if _, err := in.matters.Record(a.ID()); !errors.Is(err, errs.ErrNotFound) {
+		return err
+	}
+	return in.matters.Raise(ctx, a)
 }
 
 func heldKey(custodian string) []byte { return records.KeyOf("held", custodian) }

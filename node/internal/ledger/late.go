@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/store"
 )
 
@@ -27,7 +28,10 @@ type Unapplied struct {
 func (t *orderTurn) astray(j *judgement) bool {
 	op, r := j.entry.Op, j.base
 	def, known := t.base.Definition(op.Definition)
-	if !known || r != nil && r.Erased || j.entry.Revoked || op.Class == envelope.ClassC || op.Actor.User.IsZero() ||
+	// What a box does by itself concerns nobody, except that it took in a matter from outside.
+	tookIn := j.verdict.Code == envelope.Late && r != nil && r.Refused && r.LastA == op.ID() &&
+		(op.Definition.ID == records.KindEvent || op.Definition.ID == records.KindPetition)
+	if !known || r != nil && r.Erased || j.entry.Revoked || op.Class == envelope.ClassC || op.Actor.User.IsZero() && !tookIn ||
 		j.verdict.Code == envelope.Waiting || t.base.Members.Alone(op) || !domain.Carries(op) || !t.base.Authority(op) && !t.base.Lent(op) {
 		return false
 	}

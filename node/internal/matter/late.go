@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"reflect"
 	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -11,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/seal"
 	"github.com/fengqiao/fengqiao/node/store"
 )
 
@@ -81,6 +83,11 @@ func (b *Matters) UnappliedOn(p *policy.Policy, r *domain.Record, s *store.Shado
 		if u.Reason == domain.ReasonPermission && op.Epoch < r.Epoch {
 			u.Reason = domain.ReasonEpoch // they were permitted
 		}
+		if repeats, err := b.repeatsCreate(p, r, op, x.Verdict); err != nil {
+			return nil, nil, err
+		} else if repeats {
+			continue
+		}
 		own := op.Class == envelope.ClassC || op.Origin == b.ID.Origin() || !here && b.Sits(u.Tenant)
 		aside, err := b.Late.IsAside(u, own)
 		if err != nil {
@@ -96,6 +103,53 @@ func (b *Matters) UnappliedOn(p *policy.Policy, r *domain.Record, s *store.Shado
 	}
 	slices.SortStableFunc(theirs, func(a, b ledger.Unapplied) int { return cmp.Compare(a.At, b.At) })
 	return theirs, ours, nil
+}
+
+// repeatsCreate reports whether a refused operation began a record a second time and says nothing that the record lacks.
+// Nobody needs to decide on that. Times do not count, because each box wrote its own.
+func (b *Matters) repeatsCreate(p *policy.Policy, r *domain.Record, op *envelope.Operation, v envelope.Verdict) (bool, error) {
+	def, known := p.Definition(op.Definition)
+	if v.Reason != domain.ReasonExists || !known || r.Refused || r.Definition.ID != op.Definition.ID || domain.IsRestatement(op) {
+		return false, nil
+	}
+	for path, value := range op.Open {
+		field, isField := def.FieldAt(path)
+		had := func(e domain.Entry) bool { return reflect.DeepEqual(e.Was[path], value) }
+		if isField && field.Type != domain.TypeTime && !reflect.DeepEqual(r.Open[path], value) && !slices.ContainsFunc(r.Steps, had) {
+			return false, nil
+		}
+	}
+	have := slices.Clone(r.Sealed)
+	for _, e := range r.Steps {
+		have = slices.Concat(have, e.WasSealed, e.Sealed)
+	}
+	for _, said := range op.Sealed {
+		if said.Part != seal.Full {
+			continue
+		}
+		if has, err := b.hasText(r, have, said); err != nil || !has {
+			return false, err
+		}
+	}
+	return true, nil
+}
+
+// hasText reports whether one of some sealed values has the path and the text of another. What cannot be opened equals nothing.
+func (b *Matters) hasText(r *domain.Record, among []envelope.SealedField, want envelope.SealedField) (bool, error) {
+	text, err := b.Open(r, want)
+	for _, f := range among {
+		if err != nil || f.Path != want.Path || f.Part != want.Part {
+			continue
+		}
+		var other string
+		if other, err = b.Open(r, f); err == nil && other == text {
+			return true, nil
+		}
+	}
+	if ledger.Unreadable(err) {
+		return false, nil
+	}
+	return false, err
 }
 
 // DeclareLost says that an operation for which others on the record wait

@@ -26,6 +26,8 @@ const (
 	MarkLevelFollowed = "level_followed"
 	MarkFactsCarried  = "facts_carried"
 	MarkCalledAgain   = "called_again"
+	MarkRated         = "rated"  // a note that asks the box which has the matter to enter a citizen's rating
+	MarkJoined        = "joined" // on an addition that came before its matter: that matter has it now
 	MarkOnWall        = "on_wall"
 	MarkOffWall       = "off_wall"
 )
@@ -57,7 +59,7 @@ const SourceSensor = "iot"
 func FromOutside(r *domain.Record) bool {
 	kind := r.Definition.ID
 	return (kind == KindEvent || kind == KindPetition) && r.Import == "" && len(r.Steps) > 0 &&
-		r.Steps[0].Actor.Role == domain.RoleBox && r.Text("source") != SourceSensor
+		r.Author().Role == domain.RoleBox && r.Text("source") != SourceSensor
 }
 
 // Held reports whether the box restricted a matter on arrival and the desk has not decided yet.

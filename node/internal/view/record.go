@@ -486,6 +486,11 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 	if by, ok := v.Policy.Behind(&e); ok {
 		e.Actor = by
 	}
+	adopter := e.Actor
+	late, adopted := f.Record.Adopted(e)
+	if adopted {
+		e.Actor = late.Actor
+	}
 	t := api.TimelineEntry{
 		Op:          domain.OpText(e.Op),
 		Step:        e.Step,
@@ -533,12 +538,18 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 	if mark := records.MarkOf(e); mark != "" && v.Box.HasCode(nil, "step_mark", mark) {
 		t.Title, e.Inputs = v.Label("step_mark", mark), nil
 	}
+	if adopted {
+		t.Title += v.Say("（由"+v.ActorName(adopter)+"采纳）", " (adopted by "+v.ActorName(adopter)+")")
+		if t.HappenedAt == 0 && late.At < e.At {
+			t.HappenedAt = late.At
+		}
+	}
 	t.Inputs = v.Inputs(f.Def, step, e)
 	for _, s := range e.Sealed {
 		if s.Part != seal.Full || s.Path != domain.InNote {
 			continue
 		}
-		own := !v.Caller.User.IsZero() && e.Actor.User == v.Caller.User // people read what they wrote
+		own := !v.Caller.User.IsZero() && (e.Actor.User == v.Caller.User || adopter.User == v.Caller.User) // people read what they wrote
 		if f.Sight < domain.SightText && !own {
 			t.Note = &api.Value{Hidden: true}
 			continue

@@ -126,7 +126,7 @@ func (b Fieldwork) checkIn(c policy.Caller, t rounds.Task, r *domain.Record) (Ch
 	found := strings.Fields(records.Text(values["found"]))
 	out := CheckIn{ID: r.ID.String(), Stop: t.Stop.Name, At: r.Int("at"), Note: records.Text(values["content"]),
 		Zero: len(found) == 0, Found: []Finding{}}
-	if user := r.Steps[0].Actor.User; !user.IsZero() {
+	if user := r.Author().User; !user.IsZero() {
 		out.By = b.StaffName(user)
 	}
 	if near, known := r.Open["near"].(bool); known {

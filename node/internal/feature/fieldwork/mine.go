@@ -120,7 +120,7 @@ func (b Fieldwork) describe(c policy.Caller, plan *rounds.Plan, t rounds.Task, d
 		out.Questions = append(out.Questions, q.Text.In(c.Lang))
 	}
 	for _, r := range done.By(t) {
-		if plan.Type != rounds.Training || r.Steps[0].Actor.User == c.User { // everybody attends for themselves
+		if plan.Type != rounds.Training || r.Author().User == c.User { // everybody attends for themselves
 			out.DoneAt = r.Int("at")
 		}
 	}

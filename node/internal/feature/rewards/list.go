@@ -99,9 +99,9 @@ func (l *list) people() (out []RewardPerson, total int64) {
 // report by their office get nothing, nor does what was over before it was imported.
 func (t Tariff) linesOf(r *domain.Record) (out []RewardLine) {
 	line := RewardLine{Matter: r.ID.String(), Number: r.Number, Case: r.Definition.ID == records.KindMediation}
-	people, role := []string{r.CreatedBy.String()}, r.Steps[0].Actor.Role
+	people, role := []string{r.CreatedBy.String()}, r.Author().Role
 	agreedHere := slices.ContainsFunc(r.Steps, func(e domain.Entry) bool {
-		return strings.HasPrefix(e.To, "agreed_") && e.From != e.To && e.Actor.Role != domain.RoleBox
+		return strings.HasPrefix(e.To, "agreed_") && e.From != e.To && r.AuthorOf(e).Role != domain.RoleBox
 	})
 	switch {
 	case line.Case && agreedHere:

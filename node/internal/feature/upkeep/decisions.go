@@ -103,14 +103,15 @@ func (v *viewer) card(
 func (v *viewer) lateChoices(f lookup.Found, u ledger.Unapplied) []api.Choice {
 	choices := []api.Choice{}
 	quote := domain.OpText(u.Op)
-	step, own := domain.AdoptStep(f.Def)
+	step, own := domain.AdoptStepAt(f.Def, v.Policy.Box.Level(f.Def))
 	if u.Code == envelope.Late && f.Record.KeepsLate(u.Op) && (own || v.Policy.Box.Level(f.Def) >= domain.LevelWords) {
 		if !policy.MayTake(v.Policy, v.Caller, f.Def, step, f.Record) {
 			return choices
 		}
 		if domain.TakesLate(f.Def, u.LateStep) {
 			choices = append(choices, api.Choice{Step: step.ID, Title: v.Say("采纳", "Adopt"),
-				Help:   v.Say("照原样办理这一步，由您负责；条件不满足时会说明", "The step is taken as it was said, in your name; what stands against it is said."),
+				Help: v.Say("照原样办理这一步，仍记在原经办人名下，并注明由您采纳；条件不满足时会说明",
+					"The step is taken as it was written. It keeps its author and says that you adopted it. You are told if it cannot be taken."),
 				Inputs: map[string]string{"quote": quote, "step": u.Step}})
 		}
 		return append(choices, api.Choice{Step: step.ID, Title: v.Say("不采纳", "Leave"),
