@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -28,6 +29,7 @@ const kindSensor = "sensor"
 // Sensors of a box.
 type Sensors struct {
 	*door.Door
+	levels  *facts.Set // heldLevel by sensor
 	stale   atomic.Bool
 	looked  atomic.Uint64 // how far the store was when a stranger was last looked for
 	mu      sync.Mutex
@@ -40,6 +42,7 @@ type Sensors struct {
 // New stands on the layer below, and adds its work there.
 func New(below *door.Door) *Sensors {
 	b := &Sensors{Door: below, listed: map[string]map[string]*sensor{}, states: map[envelope.RecordID]*state{}}
+	b.levels = facts.New(b.Ledger, "sensor_levels", nil)
 	about := []route.Param{{Name: "record", Kind: route.Text, Max: 40, Required: true}}
 	b.Routes = append(
 		b.Routes,
@@ -73,7 +76,7 @@ type state struct {
 	event        envelope.RecordID         // that it gave rise to last
 	repeats      int                       // since the last note
 	held         int                       // the level at which it stands; 0 below all thresholds
-	measured     bool                      // it has sent a reading since the box began
+	measured     bool                      // held comes from a reading
 	alarming     bool                      // it said alarm
 	peaked       [plainAlarm + 1]time.Time // when it last rang for reaching a level again
 	rung         int64                     // since when it was silent when that rang

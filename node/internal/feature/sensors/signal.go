@@ -49,6 +49,10 @@ func (b *Sensors) signal(c door.Call, in Signal) (out SignalOutcome, err error) 
 	}
 	s.Lock()
 	defer s.Unlock()
+	stored, err := b.loadLevel(s)
+	if err != nil {
+		return out, err
+	}
 	if err := b.hear(c.Context, s, in); err != nil {
 		return out, err
 	}
@@ -60,6 +64,9 @@ func (b *Sensors) signal(c door.Call, in Signal) (out SignalOutcome, err error) 
 		s.keep(in, level)
 	default:
 		out, err = b.alarmed(c.Context, s, in, level)
+	}
+	if err == nil && (in.Value != nil || in.Alarm) {
+		err = b.storeLevel(c.Context, s, stored)
 	}
 	if out.Outcome == "heard" || out.Outcome == "grouped" {
 		b.Excuse(c.System)

@@ -2,12 +2,16 @@ package tickets
 
 import (
 	"context"
+	"math"
 	"slices"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/intake"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
 // lastSignal is what the source added last, nil for nothing.
@@ -20,30 +24,37 @@ func lastSignal(r *domain.Record) (last *domain.Entry) {
 	return last
 }
 
-// ring tells whoever has a matter that its source added something, where this is their box.
-func (b *Tickets) ring(ctx context.Context, r *domain.Record) error {
-	return b.Raise(ctx, matter.Alarm{Reason: "outer_added", Level: 3, Record: r.ID, Round: ledger.OpRound(lastSignal(r).Op), Target: r.Holder,
-		For: r.Custodian})
+// ringAdded raises an alarm for what the source added at another box after this one took the matter over.
+func (b *Tickets) ringAdded(ctx context.Context, r *domain.Record) error {
+	e := lastSignal(r)
+	if e == nil || e.Op.Origin == b.ID.Origin() || !b.Sits(r.Custodian) || r.Erased || r.Text("source") == records.SourceSensor ||
+		!slices.ContainsFunc(r.Steps, func(s domain.Entry) bool { return s.Effect == domain.TakeOver && s.At <= e.At }) {
+		return nil
+	}
+	return intake.Of(b.Matters).RaiseOnce(ctx,
+		matter.Alarm{Reason: "outer_added", Level: 3, Record: r.ID, Round: ledger.OpRound(e.Op), Target: r.Holder, For: r.Custodian})
 }
 
-// carried notes what was added at the box that has the source, after this one took the matter over.
-func (b *Tickets) carried(l *ledger.Load) {
-	for _, row := range l.Batch.Rows {
-		r := row.Record
-		if e := lastSignal(r); e != nil && e.Op.Origin != b.ID.Origin() && b.Sits(r.Custodian) && r.Text("source") != "iot" &&
-			slices.ContainsFunc(r.Steps, func(s domain.Entry) bool { return s.Effect == domain.TakeOver && s.At <= e.At }) {
-			b.added.Store(r.ID, r)
-			ledger.Signal(b.came)
+// ticketKinds are the kinds of matters that tickets become.
+var ticketKinds = []string{records.KindEvent, records.KindPetition}
+
+// rescanOpen visits the open matters of the tenants whose seats the box holds.
+func (b *Tickets) rescanOpen(_ context.Context, visit func(envelope.RecordID) error) error {
+	if err := b.Listed(); err != nil {
+		return err
+	}
+	for _, tenant := range intake.Of(b.Matters).Seats() {
+		for _, kind := range ticketKinds {
+			hits, err := b.Store.Scan(records.KeyOf("o", tenant, kind), nil, false, math.MaxInt)
+			if err != nil {
+				return err
+			}
+			for _, hit := range hits {
+				if err := visit(hit.ID); err != nil {
+					return err
+				}
+			}
 		}
 	}
-}
-
-func (b *Tickets) ringAdded(ctx context.Context) (err error) {
-	b.added.Range(func(id, r any) bool {
-		if err = b.ring(ctx, r.(*domain.Record)); err == nil {
-			b.added.CompareAndDelete(id, r)
-		}
-		return err == nil
-	})
-	return err
+	return nil
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/intake"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/route"
@@ -26,8 +27,6 @@ type Tickets struct {
 	entering sync.Mutex       // so that one number that comes twice at once is seen to stand
 	places   *sheet.Divisions // under entering, as of placed
 	placed   *policy.Policy
-	added    sync.Map // matters to which another box brought what the source said
-	came     chan struct{}
 	looked   map[string]stamp // files of the folders, at the last look
 }
 
@@ -42,7 +41,7 @@ const (
 
 // New stands on the layer below, and adds its work there.
 func New(below *door.Door) *Tickets {
-	b := &Tickets{Door: below, came: make(chan struct{}, 1)}
+	b := &Tickets{Door: below}
 	file := route.Route{Method: route.Post, Accepts: "application/octet-stream", Limit: mostBytes,
 		Query: []route.Param{{Name: "name", Kind: route.Text, Max: 200}}}
 	byKey, byDesk := file, file
@@ -58,9 +57,10 @@ func New(below *door.Door) *Tickets {
 		route.New(route.Route{Right: door.Sees, Method: route.Get, Path: "/systems/:id/tickets", ID: "listTicketBatches",
 			Summary: "The last files of a system, and what could not be read"}, door.About(below, b.batches)),
 	)
-	b.Added.Jobs.Add(jobs.Job{Name: "tickets.folders", Every: lookEvery, Wake: b.Watch(), Run: b.lookIntoFolders, Unchecked: true},
-		jobs.Job{Name: "tickets.alarms", Every: time.Minute, Wake: b.came, Run: b.ringAdded})
-	b.Added.Carried = append(b.Added.Carried, b.carried)
+	b.Added.Jobs.Add(jobs.Job{Name: "tickets.folders", Every: lookEvery, Wake: b.Watch(), Run: b.lookIntoFolders, Unchecked: true})
+	b.Added.Jobs.AddConsumer(jobs.Consumer{Name: "tickets.alarms", Kinds: ticketKinds, Scope: intake.Of(b.Matters).SeatScope,
+		Rescan: b.rescanOpen, Handle: b.ringAdded})
+	b.Annotate = append(b.Annotate, b.annotateTwins)
 	return b
 }
 

@@ -2,6 +2,7 @@ package wall
 
 import (
 	"cmp"
+	"context"
 	"crypto/rand"
 	"encoding/hex"
 	"encoding/json"
@@ -60,27 +61,45 @@ func (b *Wall) openScreens() error {
 func (b *Wall) furnish(c policy.Caller, action, object string, change func(*Screens) error) error {
 	b.furnishing.Lock()
 	defer b.furnishing.Unlock()
-	next := *b.screens.Load()
-	next.Displays = maps.Clone(next.Displays)
-	if next.Displays == nil {
-		next.Displays = map[string]display{}
+	before, err := b.withFacts(b.screens.Load())
+	if err != nil {
+		return err
+	}
+	next := before.clone()
+	if err := change(next); err != nil {
+		return err
+	}
+	if err := b.replicate(context.Background(), before, next); err != nil {
+		return err
+	}
+	if err := b.saveScreens(next); err != nil {
+		return err
+	}
+	return errors.Join(b.tellWalls(), b.NoteFor(c.User, audit.Entry{Action: action, Object: object, Result: "ok"}))
+}
+
+func (s *Screens) clone() *Screens {
+	next := *s
+	next.Displays = map[string]display{}
+	maps.Copy(next.Displays, s.Displays)
+	return &next
+}
+
+// saveScreens writes the file and puts its content in force. The caller holds furnishing.
+func (b *Wall) saveScreens(next *Screens) error {
+	body, err := json.MarshalIndent(next, "", "  ")
+	if err != nil {
+		return err
 	}
 	dir := filepath.Join(b.Opts.Dir, records.WallDir)
 	if err := disk.MkdirAll(dir); err != nil {
 		return diskspace.AsFull(err)
 	}
-	if err := change(&next); err != nil {
-		return err
-	}
-	body, err := json.MarshalIndent(next, "", "  ")
-	if err != nil {
-		return err
-	}
 	if err := disk.WriteFile(filepath.Join(dir, screensFile), body); err != nil {
 		return diskspace.AsFull(err)
 	}
-	b.screens.Store(&next)
-	return errors.Join(b.tellWalls(), b.NoteFor(c.User, audit.Entry{Action: action, Object: object, Result: "ok"}))
+	b.screens.Store(next)
+	return nil
 }
 
 // display is the stored right of a screen; its token is kept as a hash.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -22,6 +23,7 @@ type Wall struct {
 	walls      Walls
 	furnishing sync.Mutex // one change of the walls after the other
 	screens    atomic.Pointer[Screens]
+	replicated *facts.Set // see replicate.go
 	outlooks   outlooks
 	pairings   pairings
 }
@@ -35,6 +37,8 @@ func New(below *view.Views) *Wall {
 
 func (b *Wall) prepare() {
 	b.Added.Loads = append(b.Added.Loads, b.openScreens)
+	b.replicated = facts.New(b.Ledger, "wall", nil)
+	b.Added.Jobs.Add(jobs.Job{Name: "wall.displays", Every: reconcileEvery, Run: b.reconcile})
 	b.outlooks.asked = make(chan struct{}, 1)
 	b.Added.Jobs.Add(jobs.Job{Name: "wall.figures", Every: outlookEvery, Wake: b.outlooks.asked, Run: b.renewOutlooks})
 	b.Added.Health = append(b.Added.Health, b.WallCheck)
