@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/control"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/identity"
+	"github.com/fengqiao/fengqiao/node/internal/custody"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -40,6 +41,7 @@ func door(box *service.Box, version string) control.Options {
 
 // Archive writes an archive of a box, which works on meanwhile.
 func Archive(ctx context.Context, box *service.Box, version string, w io.Writer) (err error) {
+	end := custody.JournalEnd(box.Custody)
 	parts, release, err := box.Snapshot()
 	if err != nil {
 		return err
@@ -52,7 +54,7 @@ func Archive(ctx context.Context, box *service.Box, version string, w io.Writer)
 	if err := backup.Write(ctx, w, h, members(parts), nil); err != nil {
 		return err
 	}
-	return box.NoteBackup(backup.Name(h))
+	return errors.Join(box.NoteBackup(backup.Name(h)), custody.NoteBackupEnd(box.Custody, end))
 }
 
 func members(parts []service.Part) []backup.Member {

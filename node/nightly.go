@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/backup"
 	"github.com/fengqiao/fengqiao/node/control"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/custody"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -54,6 +55,7 @@ func (a archivist) Make(ctx context.Context, dir string, keep int) (string, int6
 	} else if err != nil {
 		return "", 0, targetError(dir, err)
 	}
+	end := custody.JournalEnd(a.box.Custody)
 	path, err := a.write(ctx, dir)
 	if err != nil {
 		return "", 0, targetError(dir, err)
@@ -63,7 +65,7 @@ func (a archivist) Make(ctx context.Context, dir string, keep int) (string, int6
 	if err != nil {
 		return "", 0, targetError(dir, err)
 	}
-	err = errors.Join(a.box.NoteBackup(name), a.tidy(dir, keep, name))
+	err = errors.Join(a.box.NoteBackup(name), custody.NoteBackupEnd(a.box.Custody, end), a.tidy(dir, keep, name))
 	return name, info.Size(), targetError(dir, err)
 }
 

@@ -30,7 +30,7 @@ func TestPortalWithOlderDiskLosesNothing(t *testing.T) {
 		w.report(t, townA, title)
 		sent = append(sent, title)
 		until(t, title+" does not arrive once", func() bool {
-			return slices.Equal(slices.Sorted(slices.Values(box.events(t))), slices.Sorted(slices.Values(sent))) && w.empty()
+			return slices.Equal(slices.Sorted(slices.Values(box.events(t))), slices.Sorted(slices.Values(sent)))
 		})
 	}
 	report("路灯坏了")
@@ -42,10 +42,12 @@ func TestPortalWithOlderDiskLosesNothing(t *testing.T) {
 	w.start(t)
 	report("井盖丢了")
 	report("树倒了")
+	until(t, "the portal keeps what is backed up", w.emptyOnceBackedUp(t, box))
 	w.stop()
 	w.dir = image
 	w.start(t)
 	report("煤气泄漏")
+	until(t, "the portal keeps what is backed up", w.emptyOnceBackedUp(t, box))
 }
 
 func TestErasingReachesPortal(t *testing.T) {

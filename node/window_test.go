@@ -182,7 +182,7 @@ func TestWindowThroughABadDay(t *testing.T) {
 	}
 	w.report(t, townA, "路灯坏了")
 	until(t, "the first report does not arrive", has("路灯坏了"))
-	until(t, "the window keeps what the box has", w.empty)
+	until(t, "the window keeps what the box has", w.emptyOnceBackedUp(t, box))
 
 	box.stop(t)
 	image := t.TempDir()
@@ -197,7 +197,7 @@ func TestWindowThroughABadDay(t *testing.T) {
 	box.start(t)
 	w.start(t)
 	until(t, "what was sent while the box was down does not arrive", has("路灯坏了", "井盖丢了"))
-	until(t, "the window keeps what the box has", w.empty)
+	until(t, "the window keeps what the box has", w.emptyOnceBackedUp(t, box))
 	box.stop(t)
 
 	box.dir = image
@@ -342,7 +342,7 @@ func TestFaultManyReports(t *testing.T) {
 	if failed.Load() > 0 {
 		t.Errorf("%d were not taken", failed.Load())
 	}
-	until(t, "the window keeps some", w.empty)
+	until(t, "the window keeps some", w.emptyOnceBackedUp(t, box))
 	there := map[string]int{}
 	box.eachEvent(t, func(r api.RecordRow) {
 		if strings.HasPrefix(r.Title, "第") {

@@ -137,5 +137,7 @@ tables:
       - {code: level_followed, zh: 随预警等级更新, en: Updated with the warning level}
       - {code: facts_carried, zh: 带入事件的情况, en: Facts carried over from the event}
       - {code: called_again, zh: 再次来电, en: Called again}
+      - {code: rated, zh: 群众送来评价, en: The citizen sent a rating}
+      - {code: joined, zh: 已转入原件, en: Added to its matter}
       - {code: on_wall, zh: 上墙, en: Shown on the wall}
       - {code: off_wall, zh: 撤下大屏, en: Taken off the wall}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/audit"
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
@@ -19,6 +20,7 @@ const ArchiveLife = 180 * 24 * time.Hour
 
 const (
 	keyBackup     = "last_backup"
+	keyBackupEnd  = "last_backup_end"
 	archivePrefix = "archive/"
 	maxArchives   = 10_000
 )
@@ -39,6 +41,24 @@ func (b *Custody) NoteBackup(name string) error {
 		b.Local.Put(records.BucketBox, []byte(keyBackup), at, time.Time{}),
 		b.NoteFor(envelope.RecordID{}, audit.Entry{Action: "backup", Object: name, Result: "ok"}),
 	)
+}
+
+// JournalEnd returns the newest operation of a box. A snapshot that is taken afterwards contains it.
+func JournalEnd(b *Custody) envelope.OpID {
+	incarnation, seq := b.Said()
+	return envelope.OpID{Origin: b.ID.Origin(), Incarnation: incarnation, Seq: seq}
+}
+
+// NoteBackupEnd records that a complete archive contains the box's operations up to end.
+func NoteBackupEnd(b *Custody, end envelope.OpID) error {
+	return b.Local.Put(records.BucketBox, []byte(keyBackupEnd), []byte(domain.OpText(end)), time.Time{})
+}
+
+// InBackup reports whether the newest archive is known to contain an operation of this box.
+func InBackup(b *Custody, op envelope.OpID) (bool, error) {
+	text, _, err := b.Local.Get(records.BucketBox, []byte(keyBackupEnd))
+	end, known := domain.ParseOpText(string(text))
+	return known && end.Origin == op.Origin && op.Compare(end) <= 0, err
 }
 
 // Archives lists the backups that are not known to be destroyed. A box that

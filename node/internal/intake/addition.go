@@ -28,6 +28,8 @@ type Addition struct {
 	Private      []string // the same, where it identifies the reporter
 	Urgency      string   // if the source gave one
 	Confidential bool
+	Open         map[string]any // reserved inputs of its notes, such as a mark
+	Fields       map[string]any // of the matter that it becomes if it is kept apart
 }
 
 func (a Addition) text() string { return cleanText(strings.Join(a.Texts, "\n")) }
@@ -115,7 +117,7 @@ func (in Intake) write(ctx context.Context, box policy.Caller, r *domain.Record,
 		if lead.ID != r.ID { // as a signal, since the leading matter's reporter reads only their own additions
 			note(lead.ID, StepSignal, key+"/merged", "归并件 "+r.Number+" 的补充："+text, nil)
 		}
-		note(r.ID, a.Step, key, text, nil)
+		note(r.ID, a.Step, key, text, a.Open)
 	}
 	if err != nil || len(parts) == 0 {
 		return lead, err
@@ -155,6 +157,7 @@ func (in Intake) keepApart(
 	}
 	maps.Copy(fields, map[string]any{domain.FieldTitle: title, fieldContent: a.text(), "type": "01", "line": "appeal", "scale": "01",
 		"urgency": cmp.Or(a.Urgency, "online"), "followed": a.Step == StepToldMore})
+	maps.Copy(fields, a.Fields)
 	report := Report{ID: AdditionID(a.Key), Kind: records.KindEvent, Step: records.StepTakeIn, Fields: fields, Private: a.Private,
 		Confidential: a.Confidential, Open: map[string]any{domain.InRecord: id.String(), domain.InRelation: records.RelationAddition}}
 	if report.about, err = in.accusedIn(r); err != nil {
@@ -201,10 +204,53 @@ func (in Intake) accusedInOrigin(r *domain.Record) (string, error) {
 	return in.accusedIn(origin)
 }
 
-// PassedOn reports whether a record is an addition that the desk passed on to its matter.
+// PassedOn reports whether a record is an addition that was passed on to its matter.
 func PassedOn(r *domain.Record) bool {
 	_, relation := records.Origin(r)
-	return relation == records.RelationAddition && hasMark(r.Steps, records.MarkHoldLifted) && r.Text(records.FieldRestricted) == ""
+	lifted := hasMark(r.Steps, records.MarkHoldLifted) && r.Text(records.FieldRestricted) == ""
+	return relation == records.RelationAddition && (lifted || Joined(r))
+}
+
+// Joined reports whether an addition that came before its matter has been added to it.
+func Joined(r *domain.Record) bool { return hasMark(r.Appended, records.MarkJoined) }
+
+// PassOn copies an addition that was kept apart to its matter, and reports whether it did.
+// One that the matter's readers may not see stays apart.
+func (in Intake) PassOn(ctx context.Context, apart, origin *domain.Record) (bool, error) {
+	text, err := in.addedText(apart)
+	if err != nil || in.restricted(apart) {
+		return false, err
+	}
+	lead, err := in.leading(origin)
+	if err != nil || in.restricted(origin) && !in.restricted(lead) {
+		return false, err
+	}
+	for _, to := range []*domain.Record{origin, lead} {
+		if held, err := in.Holds(to, Addition{Texts: []string{text}}); err != nil || held && !WasLifted(apart) {
+			return false, err
+		}
+	}
+	return true, in.passOn(ctx, apart, origin)
+}
+
+// Untouched reports whether nobody but the box has moved a matter, and it is not merged.
+func Untouched(r *domain.Record) bool {
+	return !r.Merged() && !slices.ContainsFunc(r.Steps, func(e domain.Entry) bool { return r.AuthorOf(e).Role != domain.RoleBox })
+}
+
+// MarkJoined records that an addition has reached its matter. If nobody has worked on it and the
+// same desk has both, it is merged into the matter. Otherwise the note tells the desk that it may be closed.
+func (in Intake) MarkJoined(ctx context.Context, apart, origin *domain.Record) error {
+	m := in.matters
+	if Untouched(apart) && apart.Custodian == origin.Custodian && apart.Definition.ID == origin.Definition.ID &&
+		!in.ended(origin) && in.restricted(apart) == in.restricted(origin) {
+		if err := m.Join(ctx, apart.ID, origin.ID); err != nil && !errors.As(err, new(*errs.Refusal)) {
+			return err
+		}
+	}
+	_, err := m.StepWith(ctx, m.BoxCallerFor(apart.Custodian), apart.ID, StepSignal, "",
+		matter.Input{Note: "原件已到本机，内容已转入原件，这一件不必另行办理"}, map[string]any{domain.InRelation: records.MarkJoined})
+	return err
 }
 
 // addedText returns the content of a held addition with the notes that continue it.
@@ -226,6 +272,8 @@ func (in Intake) passOn(ctx context.Context, held, origin *domain.Record) error 
 	a := Addition{Key: key, Step: StepSignal, Texts: []string{text}}
 	if held.Open["followed"] == true && origin.Definition.ID == records.KindEvent {
 		a.Step = StepToldMore
+	} else if origin.Definition.ID == kindNotice {
+		a.Step = StepOpinion
 	}
 	to, err := in.write(ctx, box, origin, a)
 	if err != nil {

@@ -22,6 +22,7 @@ func (w *Window) boxes() http.Handler {
 	mux.HandleFunc("GET "+wire.PathMessages, w.known(w.heads))
 	mux.HandleFunc("GET "+wire.PathMessages+"/{seq}", w.known(w.body))
 	mux.HandleFunc("POST "+wire.PathFetched, w.known(w.fetched))
+	mux.HandleFunc("GET "+wire.PathReleased, w.known(w.released))
 	mux.HandleFunc("PUT "+wire.PathSite, w.known(w.site))
 	mux.HandleFunc("PUT "+wire.PathAnswers, w.known(w.answers))
 	mux.HandleFunc("POST "+wire.PathForget, w.known(w.forget))
@@ -196,6 +197,14 @@ func (w *Window) fetched(out http.ResponseWriter, r *http.Request, code string) 
 	}
 	out.WriteHeader(http.StatusNoContent)
 	return nil
+}
+
+func (w *Window) released(out http.ResponseWriter, _ *http.Request, code string) error {
+	released, err := w.store.released(code)
+	if err == nil {
+		reply(out, released)
+	}
+	return err
 }
 
 func (w *Window) site(out http.ResponseWriter, r *http.Request, code string) error {

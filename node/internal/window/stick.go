@@ -188,7 +188,11 @@ func whyNot(err error) error {
 // writeBundle puts all that waits for an organisation into a file, which stands whole or
 // not at all.
 func writeBundle(ctx context.Context, c *wire.Client, path string) (int, error) {
-	bundle := wire.Bundle{Tenant: c.Tenant}
+	released, err := c.Released(ctx)
+	if err != nil {
+		return 0, err
+	}
+	bundle := wire.Bundle{Tenant: c.Tenant, Released: released}
 	var seqs []uint64
 	for after := uint64(0); ; after = seqs[len(seqs)-1] {
 		some, err := c.Lying(ctx, after)

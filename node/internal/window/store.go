@@ -306,6 +306,31 @@ func goneFrom(tx *bbolt.Tx, raw []byte) error {
 	return write(tx, bucketReceipts, []byte(h.Number), r)
 }
 
+// released lists what was deleted because a box had it, so that the box can compare it with its matters.
+func (s *store) released(code string) (out wire.Released, err error) {
+	err = s.db.View(func(tx *bbolt.Tx) error {
+		var t tenant
+		if _, err := read(tx, bucketTenants, []byte(code), &t); err != nil {
+			return err
+		}
+		out.UpTo = t.Seq
+		prefix := headKey(code, 0)[:len(code)+1]
+		if k, _ := tx.Bucket(bucketHeads).Cursor().Seek(prefix); strings.HasPrefix(string(k), string(prefix)) {
+			out.UpTo = binary.BigEndian.Uint64(k[len(prefix):]) - 1
+		}
+		return tx.Bucket(bucketReceipts).ForEach(func(number, raw []byte) error {
+			var r receipt
+			err := json.Unmarshal(raw, &r)
+			isReport := r.Seq > 0 && (r.Matter != "" || r.Until == 0) // The receipt of an opinion expires and names no matter.
+			if r.Tenant == code && r.Gone && isReport {
+				out.Reports = append(out.Reports, wire.ReleasedReport{Seq: r.Seq, Matter: wire.RecordID(s.id, string(number)).String()})
+			}
+			return err
+		})
+	})
+	return out, err
+}
+
 // receiptOf finds one by its number.
 func (s *store) receiptOf(number string) (r receipt, ok bool, err error) {
 	err = s.db.View(func(tx *bbolt.Tx) (err error) {

@@ -155,12 +155,22 @@ func (c *Client) Body(ctx context.Context, seq uint64) (io.ReadCloser, error) {
 	return answer.Body, nil
 }
 
-// Fetched tells that everything up to a message is in the journal. The hash of its head keeps a
+// Fetched lets the window delete everything up to a message. The hash of its head keeps a
 // window that went back to an older disk from deleting other messages with the same numbers.
 func (c *Client) Fetched(ctx context.Context, upTo uint64, head envelope.Hash) error {
 	ctx, cancel := context.WithTimeout(ctx, soon)
 	defer cancel()
 	return c.do(ctx, http.MethodPost, fmt.Sprintf("%s?to=%d&head=%x", PathFetched, upTo, head[:]), nil, nil)
+}
+
+// Released returns what the portal deleted because a box had it, or nil if the portal is of an earlier release.
+func (c *Client) Released(ctx context.Context) (released *Released, err error) {
+	ctx, cancel := context.WithTimeout(ctx, soon)
+	defer cancel()
+	if err = c.do(ctx, http.MethodGet, PathReleased, nil, &released); errors.Is(err, ErrNotOffered) {
+		return nil, nil
+	}
+	return released, err
 }
 
 // Forget has the window delete the receipts of erased matters.

@@ -35,6 +35,7 @@ const (
 	PathSite     = "/site"
 	PathAnswers  = "/answers"
 	PathForget   = "/forget"
+	PathReleased = "/released"
 	PathWaiting  = "/waiting" // these two for the window's own key
 	PathReturn   = "/return"
 	HeaderTerm   = "Fengqiao-Term"   // of the seat

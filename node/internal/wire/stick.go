@@ -23,6 +23,8 @@ const (
 type Bundle struct {
 	Tenant string   `json:"tenant"`
 	Heads  []Signed `json:"heads"`
+	// Released is nil in the file of an earlier release.
+	Released *Released `json:"released,omitempty"`
 }
 
 const (

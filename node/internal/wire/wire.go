@@ -282,6 +282,18 @@ type Sealed struct {
 	Matter string `json:"matter,omitempty"` // by which it is found when the matter is erased
 }
 
+// Released is what a portal knows of the messages that it deleted because a box had them.
+type Released struct {
+	UpTo    uint64           `json:"up_to"`   // number of the last such message
+	Reports []ReleasedReport `json:"reports"` // those that began a matter whose receipt can still be read
+}
+
+// ReleasedReport names the matter that a message began.
+type ReleasedReport struct {
+	Seq    uint64 `json:"seq"`
+	Matter string `json:"matter"`
+}
+
 // Keys of an organisation towards windows. They follow from a secret that whoever
 // has its seat inherits, so that a window knows every box of it.
 type Keys struct {

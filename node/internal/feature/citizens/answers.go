@@ -30,17 +30,8 @@ const (
 // that is all of them.
 func (b *Citizens) tell(ctx context.Context) error {
 	b.mu.Lock()
-	lines, added := maps.Clone(b.lines), b.added
-	b.added = nil
+	lines := maps.Clone(b.lines)
 	b.mu.Unlock()
-	for i, r := range added {
-		if err := b.ringMore(ctx, r); err != nil {
-			b.mu.Lock()
-			b.added = append(b.added, added[i:]...)
-			b.mu.Unlock()
-			return err
-		}
-	}
 	for tenant, l := range lines {
 		if err := b.tellOne(ctx, tenant, l); err != nil && ctx.Err() == nil {
 			l.note(err, 0) // and everybody sees it there; it is told again
@@ -227,8 +218,11 @@ func (b *Citizens) answerOf(r *domain.Record) (a wire.Answer, err error) {
 		return b.siteAnswer(r)
 	}
 	a = wire.Answer{Matter: r.ID.String(), State: stateOf(def, r), Rated: r.Rating, Phone: phoneOf(p.ByCode[r.Custodian])}
-	step, rates := def.Step("rate")
-	a.Rates = rates && r.Rating == "" && slices.Contains(step.From, r.State)
+	if note, pending := b.applicableRating(r); pending {
+		a.Rated = records.Text(note.Inputs["reason"])
+	}
+	step, rates := def.Step(stepRate)
+	a.Rates = rates && a.Rated == "" && slices.Contains(step.From, r.State)
 	deadlines, err := b.Deadlines(p, def, r)
 	for _, d := range deadlines {
 		if d.IsRunning() && a.State != wire.StateDone {
@@ -317,6 +311,8 @@ func (b *Citizens) lineOf(def *domain.Definition, r *domain.Record, e *domain.En
 		l.What = domain.Text{ZH: "答复", EN: "Answer"}
 		l.Said, err = b.noteOf(r, e)
 		return l, true, err
+	case records.MarkOf(*e) == records.MarkRated && r.Quotes(e.Op): // The step that entered the rating has a line.
+		return l, false, nil
 	case e.Step == stepMore:
 		l.What, l.By = domain.Text{ZH: "您补充了情况", EN: "You added something"}, ""
 		l.Said, err = b.noteOf(r, e)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/intake"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -31,33 +32,40 @@ type Citizens struct {
 	noticed atomic.Bool // enterprises have another notice, or another plan
 	stick   sync.Mutex  // one is read at a time
 
-	mu    sync.Mutex
-	lines map[string]*line               // by organisation
-	stale map[envelope.RecordID]struct{} // matters whose answer is to be put
-	added []*domain.Record               // to which another box brought what a citizen said
+	mu     sync.Mutex
+	lines  map[string]*line               // by organisation
+	stale  map[envelope.RecordID]struct{} // matters whose answer is to be put
+	chains map[string]*chain              // by organisation
 }
 
 const (
-	fetchEvery = 5 * time.Second // after a line that was down
-	tellEvery  = 10 * time.Second
+	fetchEvery   = 5 * time.Second // after a line that was down
+	tellEvery    = 10 * time.Second
+	retryEvery   = 5 * time.Second
+	releaseEvery = 5 * time.Second
 )
 
 // New stands on the layer below, and adds its work there.
 func New(below *view.Views) *Citizens {
 	b := &Citizens{Views: below, paired: make(chan struct{}, 1), touched: make(chan struct{}, 1), lines: map[string]*line{},
-		stale: map[envelope.RecordID]struct{}{}}
+		stale: map[envelope.RecordID]struct{}{}, chains: map[string]*chain{}}
 	b.Routes = append(b.Routes, b.routes()...)
 	b.Abilities = append(b.Abilities, matter.Ability{Guard: anotherApproves, Beside: b.asksApproval, Copies: []matter.Copy{
 		{Name: "notices", Is: func(r *domain.Record) bool { return r.Definition.ID == kindNotice }, Outside: b.wasPublic},
 		{Name: "portal receipts", Outside: b.receiptStands},
 	}})
-	b.Added.Lists = append(b.Added.Lists, ledger.Lists{Part: "citizens", Version: 1, Of: followed, Feeds: isFollowed})
+	b.Added.Lists = append(b.Added.Lists, ledger.Lists{Part: "citizens", Version: 1, Of: followed, Feeds: isFollowed},
+		ledger.Lists{Part: "citizens.pending", Version: 2, Of: indexPending, Feeds: mayBePending})
 	b.Added.Carried = append(b.Added.Carried, b.changed)
 	b.Added.Health = append(b.Added.Health, b.check)
 	b.Added.Jobs.Add(
 		jobs.Job{Name: "portal.fetch", Every: fetchEvery, Wake: b.paired, Run: b.fetch, Unchecked: true},
 		jobs.Job{Name: "portal.publish", Every: tellEvery, Wake: b.touched, Run: b.tell},
+		jobs.Job{Name: "portal.pending", Every: retryEvery, Run: b.retryPending},
+		jobs.Job{Name: "portal.release", Every: releaseEvery, Run: b.releaseAll},
 	)
+	b.Added.Jobs.AddConsumer(jobs.Consumer{Name: "portal.additions", Kinds: []string{records.KindEvent},
+		Scope: intake.Of(b.Matters).SeatScope, Rescan: b.rescanFollowed, Handle: b.handleAdditions})
 	return b
 }
 
@@ -102,9 +110,6 @@ func (b *Citizens) changed(l *ledger.Load) {
 		switch {
 		case isFollowed(r), r.Erased && r.Definition.ID == kindSite:
 			b.stale[r.ID] = struct{}{}
-			if e, ok := lastSaid(r); ok && e.Op.Origin != b.ID.Origin() && b.Sits(r.Custodian) {
-				b.added = append(b.added, r)
-			}
 		case r.Definition.ID == rounds.KindPlan:
 			b.noticed.Store(true)
 		case slices.Contains(shown, r.Definition.ID):
@@ -190,4 +195,10 @@ func (b *Citizens) windows() (map[string]*line, error) {
 	}
 	b.lines = now
 	return maps.Clone(now), failed
+}
+
+// now returns the time by the box's clock.
+func (b *Citizens) now() time.Time {
+	ms, _ := b.Clock.Now()
+	return time.UnixMilli(ms)
 }

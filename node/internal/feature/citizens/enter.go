@@ -7,8 +7,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
-	"unicode"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -16,7 +14,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/files"
 	"github.com/fengqiao/fengqiao/node/internal/intake"
-	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -29,13 +26,15 @@ var wishes = map[string][2]string{
 	"mediation": {"02", "dispute"}, "legal_aid": {"06", "service"}, "errand": {"01", "service"},
 }
 
+// errNotYet says that a message cannot be applied to what this box has now.
+var errNotYet = errors.New("citizens: the subject of a message is not here")
+
 // enter makes a matter of a message, or adds it to the one that it is about. What
 // stands already is left alone: a message may come twice.
 func (b *Citizens) enter(ctx context.Context, a *arrival) error {
 	caller := b.BoxCallerFor(a.tenant)
-	switch a.Act {
-	case wire.ActReport:
-		id := wire.RecordID(a.window, a.Number)
+	id := wire.RecordID(a.window, a.Number)
+	if a.Act == wire.ActReport {
 		if err := b.report(ctx, caller, id, a); err != nil {
 			return err
 		}
@@ -43,96 +42,84 @@ func (b *Citizens) enter(ctx context.Context, a *arrival) error {
 			return err
 		}
 		return b.join(ctx, id, a)
-	case wire.ActOpinion:
-		return b.opinion(ctx, caller, a)
 	}
-	id, r, ok, err := b.about(a)
-	if err != nil || !ok {
+	if a.Matter != "" || a.Act == wire.ActOpinion {
+		var wrong error
+		if id, wrong = envelope.ParseRecordID(a.Matter); wrong != nil {
+			return nil // no box wrote that
+		}
+	}
+	switch apart, err := b.Record(intake.AdditionID(a.key("more"))); {
+	case err == nil: // It came before, and was kept apart.
+		return b.attach(ctx, apart.ID, a)
+	case !errors.Is(err, errs.ErrNotFound):
 		return err
 	}
-	switch {
-	case a.Act != wire.ActRead && a.Act != wire.ActCheck:
-		return b.add(ctx, caller, id, r, a)
-	case r == nil || r.Definition.ID != kindSite:
-		return nil
-	case a.Act == wire.ActCheck:
-		return b.selfChecked(ctx, caller, r, a)
+	r, err := b.subject(id, a)
+	if r != nil {
+		err = b.apply(ctx, caller, r, a)
 	}
-	return b.siteRead(ctx, caller, r, a)
+	if errors.Is(err, errNotYet) {
+		return b.keepPending(ctx, caller, id, a)
+	}
+	return err
 }
 
-// add enters what the holder of a receipt sent later. r is nil if this box lacks the matter.
-func (b *Citizens) add(ctx context.Context, caller policy.Caller, id envelope.RecordID, r *domain.Record, a *arrival) (err error) {
-	in := intake.Of(b.Matters)
-	more := intake.Addition{Key: a.key("more"), Step: stepMore, Texts: []string{cmp.Or(a.Text, "补充照片")}, Confidential: a.Confidential}
+func (b *Citizens) apply(ctx context.Context, caller policy.Caller, r *domain.Record, a *arrival) error {
 	switch a.Act {
-	case wire.ActWithdraw:
-		more.Texts[0] = "请求撤回。" + a.Text
+	case wire.ActOpinion:
+		return b.opinion(ctx, caller, r, a)
+	case wire.ActCheck:
+		return b.selfChecked(ctx, caller, r, a)
+	case wire.ActRead:
+		return b.siteRead(ctx, caller, r, a)
 	case wire.ActRate:
-		more.Texts[0] = "评价：" + b.Viewer(policy.Caller{Lang: "zh"}).Label("rating", a.Rating) + "。" + a.Text
-		if entered, err := b.rate(ctx, caller, r, a, more); entered || err != nil {
+		if complete, err := b.rate(ctx, caller, r, a); complete || err != nil {
 			return err
 		}
 	}
-	if r == nil {
-		r, err = in.AddToUnknown(ctx, caller, id, more)
-	} else {
-		r, err = in.Add(ctx, caller, r, more)
-	}
+	r, err := intake.Of(b.Matters).Add(ctx, caller, r, b.additionOf(a))
 	if err != nil {
-		return unlessLate(err)
+		return refusedAsNotYet(err)
 	}
 	return b.attach(ctx, r.ID, a)
 }
 
-// rate enters a rating and reports whether that was all of it. A remark that has to be held, and a
-// rating that this box may not write, are entered as an addition.
-func (b *Citizens) rate(ctx context.Context, caller policy.Caller, r *domain.Record, a *arrival, remark intake.Addition) (bool, error) {
-	if r == nil {
-		return false, nil
+// additionOf returns what a message says, as a note would have it.
+func (b *Citizens) additionOf(a *arrival) intake.Addition {
+	text := cmp.Or(a.Text, "补充照片")
+	switch a.Act {
+	case wire.ActWithdraw:
+		text = "请求撤回。" + a.Text
+	case wire.ActRate:
+		text = b.ratingText(a.Rating, a.Text)
+	case wire.ActOpinion:
+		text = cmp.Or(a.Text, "（没有文字）")
+	case wire.ActCheck:
+		text = "企业已自查。" + a.Text
+	case wire.ActRead:
+		text = "企业已阅知通知。"
 	}
-	held, err := intake.Of(b.Matters).Holds(r, remark)
-	if err != nil {
-		return false, err
-	}
-	fields := map[string]any{"rating": a.Rating}
-	control := strings.ContainsFunc(a.Text, func(r rune) bool { return r != '\n' && unicode.IsControl(r) })
-	fits := !held && !control && len([]rune(a.Text)) <= longestRemark
-	if fits {
-		fields["rating_text"] = a.Text
-	}
-	caller.Key = a.key("rate")
-	if _, err = b.Step(ctx, caller, r.ID, "rate", "", matter.Input{Fields: fields}); errors.Is(err, errs.ErrKeyReused) {
-		return true, nil // it came before
-	}
-	return err == nil && fits, unlessLate(err)
+	return intake.Addition{Key: a.key("more"), Step: stepMore, Texts: []string{text}, Confidential: a.Confidential}
 }
 
-const longestRemark = 500 // characters of a rating's remark
-
 const (
-	stepMore    = "told_more"
-	stepOpinion = "opinion"
+	stepMore    = intake.StepToldMore
+	stepOpinion = intake.StepOpinion
 )
 
 // lastSaid is what a citizen added last to a matter.
-func lastSaid(r *domain.Record) (e domain.Entry, ok bool) {
-	for _, e := range slices.Backward(r.Appended) {
-		if e.Step == stepMore {
-			return e, true
+func lastSaid(r *domain.Record) (last domain.Entry, ok bool) {
+	for _, e := range r.Appended { // They are ordered by box, not by time.
+		if e.Step == stepMore && (!ok || e.At >= last.At) {
+			last, ok = e, true
 		}
 	}
-	return e, false
+	return last, ok
 }
 
-// ringMore tells whoever has a matter that a citizen added something.
-func (b *Citizens) ringMore(ctx context.Context, r *domain.Record) error {
-	e, _ := lastSaid(r)
-	return b.ring(ctx, r, ledger.OpRound(e.Op))
-}
-
-func (b *Citizens) ring(ctx context.Context, r *domain.Record, round int64) error {
-	return b.Raise(ctx, matter.Alarm{Reason: "added", Level: 3, Record: r.ID, Round: round, Target: r.Holder, For: r.Custodian})
+func addedAlarm(r *domain.Record, round int64) matter.Alarm {
+	return matter.Alarm{Reason: "added", Level: 3, Record: r.ID, Round: round, Target: r.Holder, For: r.Custodian}
 }
 
 // join makes a report part of the published matter that it is about. Where that has
@@ -161,60 +148,66 @@ func (b *Citizens) join(ctx context.Context, id envelope.RecordID, a *arrival) e
 		return nil // it is held for the desk, and the published matter is not
 	}
 	if !slices.Contains(parent.Children, id) { // or the message came before
+		if !intake.Untouched(r) {
+			return nil // People have worked on it since, and may have separated the two.
+		}
 		if err := b.Join(ctx, id, into); err != nil {
 			return unlessLate(err)
 		}
 	}
-	return b.ring(ctx, parent, int64(a.seq))
+	return b.Raise(ctx, addedAlarm(parent, int64(a.seq)))
 }
 
 // opinion adds what somebody thinks to what the office asked about.
-func (b *Citizens) opinion(ctx context.Context, caller policy.Caller, a *arrival) error {
-	id, err := envelope.ParseRecordID(a.Matter)
-	if err != nil {
-		return nil // no box published that
-	}
-	r, err := b.Record(id)
-	if errors.Is(err, errs.ErrNotFound) || err == nil && (r.Definition.ID != kindNotice || publishedAt(r) == 0) {
-		return nil
-	}
-	if err != nil {
-		return err
-	}
+func (b *Citizens) opinion(ctx context.Context, caller policy.Caller, r *domain.Record, a *arrival) error {
 	in, said := intake.Of(b.Matters), intake.Addition{Key: a.key("opinion"), Step: stepOpinion, Texts: []string{a.Text}}
 	if held, err := in.Holds(r, said); err != nil {
 		return err
 	} else if held {
 		_, err = in.Add(ctx, caller, r, said)
-		return unlessLate(err)
+		return refusedAsNotYet(err)
 	}
 	caller.Key = said.Key
-	_, err = b.Step(ctx, caller, id, stepOpinion, "", matter.Input{Note: cmp.Or(door.Plain(a.Text, matter.MaxNote), "（没有文字）")})
-	return unlessLate(err)
+	_, err := b.Step(ctx, caller, r.ID, stepOpinion, "", matter.Input{Note: cmp.Or(door.Plain(a.Text, matter.MaxNote), "（没有文字）")})
+	return refusedAsNotYet(err)
 }
 
-// about finds the matter of whoever has the receipt. The window only says which that is; the matter
-// itself knows the number. r is nil for a matter that has not reached this box.
-func (b *Citizens) about(a *arrival) (id envelope.RecordID, r *domain.Record, ok bool, err error) {
-	id = wire.RecordID(a.window, a.Number)
-	if a.Matter != "" {
-		said, wrong := envelope.ParseRecordID(a.Matter)
-		if wrong != nil {
-			return id, nil, false, nil // no box wrote that
-		}
-		id = said
+// subject returns the record that a message is about. The portal only says which that is; the record itself knows the
+// receipt's number. It returns nil if the record was erased or no box could have offered the message's form.
+func (b *Citizens) subject(id envelope.RecordID, a *arrival) (*domain.Record, error) {
+	r, err := b.Record(id)
+	if errors.Is(err, errs.ErrNotFound) || err == nil && r.Refused {
+		return nil, errNotYet
 	}
-	r, err = b.Record(id)
-	if errors.Is(err, errs.ErrNotFound) {
-		return id, nil, true, nil
+	if err != nil || r.Erased {
+		return nil, err
 	}
-	if err != nil {
-		return id, nil, false, err
+	fromSite := a.Act == wire.ActRead || a.Act == wire.ActCheck
+	switch {
+	case fromSite && r.Definition.ID != kindSite, a.Act == wire.ActOpinion && r.Definition.ID != kindNotice:
+		return nil, nil
+	case a.Act == wire.ActOpinion && publishedAt(r) == 0:
+		return nil, errNotYet
+	case a.Act == wire.ActOpinion:
+		return r, nil
 	}
 	values, err := b.PlainValues(r, fieldReceipt)
-	secret, _ := values[fieldReceipt].(string)
-	number, _, _ := readSecret(secret)
-	return id, r, number != "" && number == a.Number, err
+	if err != nil {
+		return nil, err
+	}
+	// A restored box may lack the receipt, or know an earlier one.
+	if number, _, _ := readSecret(records.Text(values[fieldReceipt])); number == "" || number != a.Number {
+		return nil, errNotYet
+	}
+	return r, nil
+}
+
+// refusedAsNotYet turns a refusal into errNotYet, so that the message reaches the desk instead of being lost.
+func refusedAsNotYet(err error) error {
+	if err != nil && unlessLate(err) == nil {
+		return errNotYet
+	}
+	return err
 }
 
 // key names one part of a message for ever, so that it counts once.

@@ -5,9 +5,7 @@ import (
 	"crypto/ed25519"
 	"encoding/hex"
 	"errors"
-	"fmt"
 	"io"
-	"slices"
 	"strconv"
 	"sync"
 
@@ -68,121 +66,99 @@ func (b *Citizens) listen(ctx context.Context, tenant string, l *line) error {
 	if err != nil {
 		return err
 	}
-	// The window deletes what was fetched, so everything that waits there is asked for. Its
-	// numbers say nothing once it went back to an older disk.
+	c, compared := b.chainOf(tenant, l.at), false
+	var last position
 	for next := client.Lying; ctx.Err() == nil; next = client.Messages {
-		heads, err := next(ctx, 0)
+		if last, err = last.confirm(ctx, client); err != nil {
+			return err
+		}
+		heads, err := next(ctx, last.seq)
 		if err != nil {
 			return err
 		}
 		l.note(nil, client.Skew())
 		if l.startedAnew(client.Start()) {
+			compared = false
 			ledger.Signal(b.touched)
 		}
-		if err := b.bringAll(ctx, client, tenant, l.at, window, heads); err != nil {
+		if !compared {
+			if err := b.compareWithPortal(ctx, client, c); err != nil {
+				return err
+			}
+			compared = true
+		}
+		if last, err = b.bringAll(ctx, client, c, window, last, heads); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// bringAll enters the messages that wait, and tells the window that it may delete them.
-func (b *Citizens) bringAll(
-	ctx context.Context, client *wire.Client, tenant string, at pairing, window ed25519.PublicKey, heads []wire.Signed,
-) error {
-	if len(heads) == 0 {
-		return nil
-	}
-	last := b.lastOf(tenant, at)
-	known := last.among(heads)
-	var head wire.Head
-	for i, signed := range heads {
-		var err error
-		if head, err = signed.Open(window); err != nil {
-			return err
-		}
-		if i < known {
-			continue
-		}
-		body, err := client.Body(ctx, head.Seq)
-		if err != nil {
-			return err
-		}
-		fresh, err := b.bring(ctx, tenant, head, client.Skew().Milliseconds(), body)
-		if err := errors.Join(err, body.Close()); err != nil {
-			return err
-		}
-		last.advance(head, signed, fresh)
-	}
-	if err := b.remember(tenant, at, last); err != nil {
-		return err
-	}
-	return client.Fetched(ctx, head.Seq, heads[len(heads)-1].Hash())
-}
-
-// place is how far the box read a window's chain.
-type place struct {
+// position names a message in a portal's chain. The number alone does not, because a portal
+// that went back to an older disk gives its numbers again. The zero value is the chain's beginning.
+type position struct {
 	seq  uint64
 	head envelope.Hash
-	gaps string // numbers that somebody fetched and this box does not know
 }
 
-// among returns how many of the heads lie at or before the place, by its hash.
-func (p *place) among(heads []wire.Signed) int {
-	return slices.IndexFunc(heads, func(s wire.Signed) bool { return s.Hash() == p.head }) + 1
-}
-
-// advance moves to a message, and notes the numbers that lie between it and the last one. A fresh
-// message with a lower number comes from a window that went back to an older disk.
-func (p *place) advance(next wire.Head, signed wire.Signed, fresh bool) {
-	if !fresh && next.Seq <= p.seq {
-		return
+// confirm returns the position if the portal still has that message, and else the beginning.
+func (p position) confirm(ctx context.Context, client *wire.Client) (position, error) {
+	if p.seq == 0 {
+		return p, nil
 	}
-	if p.seq != 0 && next.Seq > p.seq+1 { // a box that begins anew cannot know
-		p.gaps += fmt.Sprintf(" %d-%d", p.seq+1, next.Seq-1)
+	heads, err := client.Lying(ctx, p.seq-1)
+	if err != nil || len(heads) == 0 || heads[0].Hash() != p.head {
+		return position{}, err
 	}
-	p.seq, p.head = next.Seq, signed.Hash()
+	return p, nil
 }
 
-// extraWindow names in box.json how far a window's messages were brought in.
-const extraWindow = "window/"
-
-func (b *Citizens) lastOf(tenant string, at pairing) (p place) {
-	var key, head string
-	n, _ := fmt.Sscanf(b.ID.Extra(extraWindow+tenant), "%s %d %s", &key, &p.seq, &head)
-	raw, err := hex.DecodeString(head)
-	if n < 3 || err != nil || len(raw) != len(p.head) || key != at.key {
-		return place{}
+// bringAll enters the messages that follow a position, and returns the position to go on from.
+func (b *Citizens) bringAll(
+	ctx context.Context, client *wire.Client, c *chain, window ed25519.PublicKey, last position, heads []wire.Signed,
+) (position, error) {
+	if last.seq == 0 {
+		c.restart()
 	}
-	p.head, p.gaps = envelope.Hash(raw), b.ID.Extra(extraGaps+tenant)
-	return p
+	for _, signed := range heads {
+		head, err := signed.Open(window)
+		if err != nil {
+			return last, err
+		}
+		if last.seq != 0 && head.Seq == last.seq+1 && head.Before != last.head {
+			return position{}, nil // The portal went back to an older disk meanwhile.
+		}
+		last = position{head.Seq, signed.Hash()}
+		fresh, err := b.take(ctx, c, head, last, client.Skew().Milliseconds(), func() (io.ReadCloser, error) {
+			return client.Body(ctx, head.Seq)
+		})
+		if err == nil {
+			err = b.advance(c, last, fresh)
+		}
+		if err != nil {
+			return last, err
+		}
+	}
+	return last, nil
 }
 
-// extraGaps names there what was missed, until a person has seen it.
-const extraGaps = "window_gaps/"
-
-func (b *Citizens) remember(tenant string, at pairing, p place) error {
-	read := fmt.Sprint(at.key, " ", p.seq, " ", hex.EncodeToString(p.head[:]))
-	return b.ID.SetExtra(map[string]string{extraWindow + tenant: read, extraGaps + tenant: p.gaps})
-}
-
-// bring opens one message and enters it; fresh is false if the box had it before.
-func (b *Citizens) bring(ctx context.Context, tenant string, head wire.Head, ahead int64, body io.Reader) (fresh bool, err error) {
+// bring opens one message and enters it; it reports whether the message is new to the box.
+func (b *Citizens) bring(ctx context.Context, tenant string, head wire.Head, ahead int64, body io.Reader) (*arrival, bool, error) {
 	keys, err := b.keys(tenant)
 	if err != nil {
-		return false, err
+		return nil, false, err
 	}
 	key, err := head.BodyKey(keys.Open)
 	if err != nil {
-		return false, err
+		return nil, false, err
 	}
 	plain, err := seal.OpenBlob(body, key)
 	if err != nil {
-		return false, err
+		return nil, false, err
 	}
 	m, err := wire.ReadMessage(plain)
 	if err != nil {
-		return false, err
+		return nil, false, err
 	}
 	a := &arrival{tenant: tenant, window: head.Window, seq: head.Seq, name: hex.EncodeToString(head.Body[:12]), at: head.At - ahead,
 		Message: m, files: plain}
@@ -191,9 +167,18 @@ func (b *Citizens) bring(ctx context.Context, tenant string, head wire.Head, ahe
 		err = b.enter(ctx, a)
 	}
 	if err != nil {
-		return false, errors.Join(errNotEntered, err)
+		return nil, false, errors.Join(errNotEntered, err)
 	}
-	return !known, nil
+	return a, !known, nil
+}
+
+// keyedParts are the parts of a message that are written under an idempotency key.
+var keyedParts = []string{"more", "rate", "rated", "opinion", "site_read", "check", "file 0"}
+
+// hasKey reports whether the box has written something under an idempotency key.
+func (b *Citizens) hasKey(key string) (bool, error) {
+	_, claimed, err := b.Claim(ledger.RequestKey(policy.Caller{Key: key}))
+	return claimed, err
 }
 
 // recognise reports whether a message was entered before. Release de1ca4a5 named the parts of a
@@ -201,7 +186,7 @@ func (b *Citizens) bring(ctx context.Context, tenant string, head wire.Head, ahe
 func (b *Citizens) recognise(a *arrival) (known bool, err error) {
 	byHash := a.name
 	for _, a.name = range []string{byHash, strconv.FormatUint(a.seq, 10)} {
-		for _, part := range []string{"more", "rate", "opinion", "site_read", "file 0"} {
+		for _, part := range keyedParts {
 			claim, claimed, err := b.Claim(ledger.RequestKey(policy.Caller{Key: a.key(part)}))
 			if err != nil || claimed && (a.name == byHash || claim.At >= a.at) {
 				return true, err
@@ -214,7 +199,7 @@ func (b *Citizens) recognise(a *arrival) (known bool, err error) {
 		id = wire.RecordID(a.window, a.Number)
 	}
 	if _, err = b.Record(id); errors.Is(err, errs.ErrNotFound) {
-		return a.Act == wire.ActCheck, nil // a self-check leaves no key, and counts once by its period
+		return false, nil
 	}
 	return true, err
 }

@@ -86,7 +86,9 @@ func (b *Citizens) get(c *route.Call, _ route.None) (Window, error) {
 		return out, err
 	}
 	out.Paired, out.Public, out.Address, out.Apart = true, at.public, at.address, at.address == byStick
-	out.Gaps = strings.TrimSpace(b.ID.Extra(extraGaps + b.Organisation()))
+	if out.Gaps, err = b.gaps(b.Organisation()); err != nil {
+		return out, err
+	}
 	b.mu.Lock()
 	l := b.lines[b.Organisation()]
 	b.mu.Unlock()
@@ -162,7 +164,7 @@ func (b *Citizens) end(c *route.Call, _ route.None) (Window, error) {
 }
 
 func (b *Citizens) saw(c *route.Call, _ route.None) (Window, error) {
-	if err := b.ID.SetExtra(map[string]string{extraGaps + b.Organisation(): ""}); err != nil {
+	if err := b.dismissGaps(b.Organisation()); err != nil {
 		return Window{}, err
 	}
 	return b.get(c, route.None{})
@@ -179,12 +181,14 @@ func (b *Citizens) check() []health.Check {
 	if l == nil {
 		return nil
 	}
+	gaps, err := b.gaps(b.Organisation())
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	gaps := b.ID.Extra(extraGaps + b.Organisation())
 	switch {
+	case err != nil:
+		return []health.Check{{Name: "window", Text: health.Say("无法核对来件：%v", "The messages cannot be checked: %v", err)}}
 	case gaps != "":
-		return []health.Check{{Name: "window", Text: health.Say("来件%s已取走而本机没有", "Messages%s were fetched and are not here", gaps)}}
+		return []health.Check{{Name: "window", Text: health.Say("来件 %s 已取走而本机没有", "Messages %s were fetched and are not here", gaps)}}
 	case l.fault != nil && time.Since(time.UnixMilli(l.heard)) > silent:
 		return []health.Check{{Name: "window", Text: health.Say("连不上", "not reached")}}
 	case l.fault != nil:

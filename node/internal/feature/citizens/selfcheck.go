@@ -2,6 +2,7 @@ package citizens
 
 import (
 	"context"
+	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -30,12 +31,18 @@ func (b *Citizens) selfChecked(ctx context.Context, box policy.Caller, site *dom
 	now, _ := b.Clock.Now()
 	planned, at, said := rounds.Rounds{Views: b.Views}, min(a.at, now), []rune(a.Text)
 	asked, err := planned.SelfChecks(site, at)
-	for _, c := range asked {
-		if c.ID.String() == a.Notice && !c.Done {
-			return unlessLate(planned.EnterSelfCheck(ctx, box, c, at, string(said[:min(len(said), mostSaid)])))
-		}
+	if err != nil {
+		return err
 	}
-	return err
+	i := slices.IndexFunc(asked, func(c rounds.SelfCheck) bool { return c.ID.String() == a.Notice })
+	if i < 0 {
+		return errNotYet
+	}
+	box.Key = a.key("check")
+	if entered, err := b.hasKey(box.Key); entered || err != nil || asked[i].Done {
+		return err
+	}
+	return refusedAsNotYet(planned.EnterSelfCheck(ctx, box, asked[i], at, string(said[:min(len(said), mostSaid)])))
 }
 
 // newDay reports whether a period may have begun since the window was last told.

@@ -103,13 +103,16 @@ func (b *Citizens) siteRead(ctx context.Context, caller policy.Caller, site *dom
 		return err
 	}
 	notice, err := b.Record(id)
-	if errors.Is(err, errs.ErrNotFound) || err == nil && notice.Definition.ID != kindNotice {
-		return nil
+	if errors.Is(err, errs.ErrNotFound) {
+		return errNotYet
 	}
-	if read, failed := b.wasRead(notice, said); err != nil || failed != nil || read {
-		return errors.Join(err, failed)
+	if err != nil || notice.Definition.ID != kindNotice || notice.Erased {
+		return err
+	}
+	if read, err := b.wasRead(notice, said); err != nil || read {
+		return err
 	}
 	caller.Key = a.key("site_read")
 	_, err = b.Step(ctx, caller, id, stepSiteRead, "", matter.Input{Note: said})
-	return unlessLate(err)
+	return refusedAsNotYet(err)
 }

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"math"
-	"strings"
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -73,28 +72,27 @@ func (b *Citizens) FromWindowStick(ctx context.Context, file io.Reader) (out Bro
 	if err != nil {
 		return out, err
 	}
-	last := b.lastOf(tenant, at)
-	known := last.among(bundle.Heads)
-	for i, signed := range bundle.Heads {
+	c := b.chainOf(tenant, at)
+	c.restart()
+	if err := b.compare(c, bundle.Released); err != nil {
+		return out, err
+	}
+	for _, signed := range bundle.Heads {
 		head, err := signed.Open(window)
 		if err != nil {
 			return out, damaged("这个文件被改动过，或来自另一个窗口", "This file was changed, or comes from another window.")
 		}
-		body := io.LimitReader(file, head.Size)
-		fresh := false
-		if i >= known {
-			if fresh, err = b.bring(ctx, tenant, head, 0, body); err != nil {
-				if !errors.Is(err, seal.ErrUnreadable) && !errors.Is(err, io.ErrUnexpectedEOF) {
-					return out, err
-				}
-				b.Log.Warn("a message on a stick cannot be read", "number", head.Seq, "err", err)
-				return out, damaged("第 %d 件读不出来，前面的已经登记。请重新拷贝后再读", "Message %d cannot be read; those before it are entered. Copy it again.", head.Seq)
-			}
-			fresh = fresh || head.Seq > last.seq
-			last.advance(head, signed, fresh)
-			if err := b.remember(tenant, at, last); err != nil {
-				return out, err
-			}
+		body, last := io.LimitReader(file, head.Size), position{head.Seq, signed.Hash()}
+		fresh, err := b.take(ctx, c, head, last, 0, func() (io.ReadCloser, error) { return io.NopCloser(body), nil })
+		if errors.Is(err, seal.ErrUnreadable) || errors.Is(err, io.ErrUnexpectedEOF) {
+			b.Log.Warn("a message on a stick cannot be read", "number", head.Seq, "err", err)
+			return out, damaged("第 %d 件读不出来，前面的已经登记。请重新拷贝后再读", "Message %d cannot be read; those before it are entered. Copy it again.", head.Seq)
+		}
+		if err != nil {
+			return out, err
+		}
+		if err := b.advance(c, last, fresh); err != nil {
+			return out, err
 		}
 		if fresh {
 			out.Entered++
@@ -105,7 +103,9 @@ func (b *Citizens) FromWindowStick(ctx context.Context, file io.Reader) (out Bro
 			return out, err
 		}
 	}
-	out.Gaps = strings.TrimSpace(last.gaps)
+	if out.Gaps, err = b.gaps(tenant); err != nil {
+		return out, err
+	}
 	return out, b.ID.SetExtra(map[string]string{extraPairing + tenant: ""}) // the window knows the organisation
 }
 
@@ -120,7 +120,10 @@ func (b *Citizens) ToWindowStick() ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	last := b.lastOf(tenant, at)
+	last, err := b.releasable(context.Background(), b.chainOf(tenant, at))
+	if err != nil {
+		return nil, err
+	}
 	out := wire.Return{Tenant: tenant, At: time.Now().UnixMilli(), Term: b.Policy.Load().Seat(tenant).Term,
 		Fetched: last.seq, Head: hex.EncodeToString(last.head[:]), Answers: []wire.Sealed{}}
 	if out.Site, err = b.siteOf(tenant); err != nil {

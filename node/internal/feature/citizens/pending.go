@@ -1,0 +1,121 @@
+package citizens
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"math"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/intake"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/wire"
+)
+
+// A message that cannot be applied yet becomes a matter of its own. The desk reads it at once, because it may be
+// urgent, and it is as durable as any matter. A job applies it when its subject has arrived.
+
+// pendingMessage is what a retry needs beside the text and the files. It is stored as JSON in the
+// sealed field of the receipt. It has no spaces, so no release takes it for a receipt.
+type pendingMessage struct {
+	Act    string `json:"act"`
+	Number string `json:"number"`
+	At     int64  `json:"at"`
+	Rating string `json:"rating,omitempty"`
+	Notice string `json:"notice,omitempty"`
+}
+
+var pendingTitles = map[string]string{
+	wire.ActRate: "评价（原件不在本机）", wire.ActOpinion: "群众意见（暂时不能记入公告）",
+	wire.ActCheck: "企业自查（暂时不能记入计划）", wire.ActRead: "企业阅知（暂时不能记入通知）",
+}
+
+// keepPending enters a message that cannot be applied to its subject.
+func (b *Citizens) keepPending(ctx context.Context, caller policy.Caller, subject envelope.RecordID, a *arrival) error {
+	stored, err := json.Marshal(pendingMessage{a.Act, a.Number, a.at, a.Rating, a.Notice})
+	if err != nil {
+		return err
+	}
+	addition := b.additionOf(a)
+	addition.Fields = map[string]any{fieldReceipt: string(stored), "source": "public"}
+	if title, ok := pendingTitles[a.Act]; ok {
+		addition.Fields[domain.FieldTitle] = title
+	}
+	r, err := intake.Of(b.Matters).AddToUnknown(ctx, caller, subject, addition)
+	if err != nil {
+		return err
+	}
+	return b.attach(ctx, r.ID, a)
+}
+
+func mayBePending(r *domain.Record) bool {
+	_, relation := records.Origin(r)
+	return relation == records.RelationAddition
+}
+
+func pendingKey(tenant string) []byte { return records.KeyOf("portal_pending", tenant) }
+
+func indexPending(d *ledger.Deriver, _ *policy.Policy, _ string) {
+	if mayBePending(d.R) && d.R.Has(fieldReceipt) && !d.R.Erased && !intake.Joined(d.R) {
+		d.Key(pendingKey(d.R.Custodian), d.R.CreatedAt)
+	}
+}
+
+// retryPending applies the pending messages whose subjects have arrived. It tries for as long as a receipt can be read.
+func (b *Citizens) retryPending(ctx context.Context) error {
+	failed, since := b.Listed(), b.now().Add(-keptFor).UnixMilli()
+	for _, tenant := range intake.Of(b.Matters).Seats() {
+		err := b.EachBetween(pendingKey(tenant), since, math.MaxInt64, func(apart *domain.Record) error {
+			if err := refusedAsNotYet(b.retry(ctx, apart)); !errors.Is(err, errNotYet) {
+				failed = errors.Join(failed, err)
+			}
+			return ctx.Err()
+		})
+		failed = errors.Join(failed, err)
+	}
+	return failed
+}
+
+func (b *Citizens) retry(ctx context.Context, apart *domain.Record) error {
+	values, err := b.PlainValues(apart, fieldReceipt, fieldContent)
+	if err != nil {
+		return err
+	}
+	var m pendingMessage
+	if json.Unmarshal([]byte(records.Text(values[fieldReceipt])), &m) != nil {
+		return nil // The desk gave it a receipt of its own, and so made it an ordinary matter.
+	}
+	a := &arrival{tenant: apart.Custodian, window: "pending", name: apart.ID.String(), at: m.At,
+		Message: &wire.Message{Act: m.Act, Number: m.Number, Rating: m.Rating, Notice: m.Notice}}
+	id, _ := records.Origin(apart)
+	r, err := b.subject(id, a)
+	if r == nil {
+		return err
+	}
+	def, known := b.Policy.Load().Definition(apart.Definition)
+	held := !known || domain.Restricted(def, apart)
+	if !held {
+		a.Text = afterLead(records.Text(values[fieldContent]))
+	}
+	in, caller, complete := intake.Of(b.Matters), b.BoxCallerFor(a.tenant), false
+	switch a.Act {
+	case wire.ActRate:
+		complete, err = b.rate(ctx, caller, r, a)
+	case wire.ActCheck, wire.ActRead:
+		if complete = true; !held {
+			err = b.apply(ctx, caller, r, a)
+		}
+	}
+	if err != nil || held { // A held text waits for the desk's decision.
+		return err
+	}
+	if !complete || a.Act == wire.ActRate && len(apart.Files) > 0 {
+		if passed, err := in.PassOn(ctx, apart, r); err != nil || !passed {
+			return err
+		}
+	}
+	return in.MarkJoined(ctx, apart, r)
+}
