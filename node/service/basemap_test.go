@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node/internal/errs"
-	"github.com/fengqiao/fengqiao/node/internal/feature/upkeep"
+	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
 )
 
 // tiles is a base map of that extent in degrees, with 50 bytes of images.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/certs"
-	"github.com/fengqiao/fengqiao/node/internal/feature/upkeep"
+	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
 	"github.com/fengqiao/fengqiao/node/internal/timesource"
 )
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/feature/lists"
+	"github.com/fengqiao/fengqiao/node/internal/system/lists"
 )
 
 // TestDivisionsAreShownFirst: a dry run says what each column means and what

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node/internal/errs"
-	"github.com/fengqiao/fengqiao/node/internal/feature/search"
+	"github.com/fengqiao/fengqiao/node/internal/system/search"
 )
 
 // failingFinder is an index that does not answer.

@@ -9,8 +9,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
-	"github.com/fengqiao/fengqiao/node/internal/feature/lists"
 	"github.com/fengqiao/fengqiao/node/internal/media"
+	"github.com/fengqiao/fengqiao/node/internal/system/lists"
 )
 
 // wantSentence: a refusal has words for people.

@@ -11,7 +11,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/feature/lists"
+	"github.com/fengqiao/fengqiao/node/internal/system/lists"
 )
 
 // drawnTable is a table with a picture that floats over the second record.

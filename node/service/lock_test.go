@@ -7,7 +7,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
-	"github.com/fengqiao/fengqiao/node/internal/feature/people"
+	"github.com/fengqiao/fengqiao/node/internal/system/people"
 )
 
 // TestLock: a PIN opens a locked session alone, three wrong ones leave it to

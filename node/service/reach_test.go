@@ -13,13 +13,13 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/feature/duty"
-	"github.com/fengqiao/fengqiao/node/internal/feature/lists"
-	"github.com/fengqiao/fengqiao/node/internal/feature/search"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/system/lists"
+	"github.com/fengqiao/fengqiao/node/internal/system/search"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 

@@ -5,7 +5,7 @@ import (
 	"io"
 	"testing"
 
-	"github.com/fengqiao/fengqiao/node/internal/feature/upkeep"
+	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
 )
 
 // FuzzStick: a file that anybody may hand over at a counter opens as what some

@@ -1,0 +1,69 @@
+package app
+
+import (
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/audit"
+	"github.com/fengqiao/fengqiao/node/internal/sessions"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+	"github.com/fengqiao/fengqiao/node/store"
+)
+
+// Audit writes the audit log.
+type Audit struct{ core *view.Views }
+
+// Log writes an entry about what a user did.
+func (a Audit) Log(user envelope.RecordID, entry audit.Entry) error {
+	return a.core.NoteFor(user, entry)
+}
+
+// LogSystem writes an entry that names its actor itself.
+func (a Audit) LogSystem(entry audit.Entry) error { return a.core.Note(entry) }
+
+// Openings returns, by record ID, who opened a running emergency between two times.
+func (a Audit) Openings(from, to int64) (map[string][]view.Opening, error) {
+	return a.core.Openings(from, to)
+}
+
+// Sessions tells where people are signed in, and signs them out.
+type Sessions struct{ core *view.Views }
+
+// Devices returns the browsers in which a user has signed in.
+func (s Sessions) Devices(user envelope.RecordID) ([]sessions.Device, error) {
+	return s.core.Sessions.Devices(user)
+}
+
+// SignOutDevice ends a user's sessions on one device.
+func (s Sessions) SignOutDevice(user envelope.RecordID, device string) error {
+	return s.core.Sessions.Forget(user, device)
+}
+
+// SignOutOthers ends all sessions of a user but the given one.
+func (s Sessions) SignOutOthers(current *sessions.Session) error {
+	return s.core.Sessions.EndOf(current.User, current.Token)
+}
+
+// Online reports whether a page of the user is connected.
+func (s Sessions) Online(user envelope.RecordID) bool { return s.core.Listeners.Has(user) }
+
+// KV keeps values in local.db, which is in no backup and at no other box.
+type KV struct{ core *view.Views }
+
+// Get returns a value.
+func (k KV) Get(bucket string, key []byte) (value []byte, found bool, err error) {
+	return k.core.Local.Get(bucket, key)
+}
+
+// Put stores a value until a time. The zero time keeps it for good.
+func (k KV) Put(bucket string, key, value []byte, until time.Time) error {
+	return k.core.Local.Put(bucket, key, value, until)
+}
+
+// Delete removes a value.
+func (k KV) Delete(bucket string, key []byte) error { return k.core.Local.Delete(bucket, key) }
+
+// Scan returns up to limit values below a prefix.
+func (k KV) Scan(bucket string, prefix []byte, limit int) ([]store.LocalRow, error) {
+	return k.core.Local.Scan(bucket, prefix, limit)
+}

@@ -1,0 +1,76 @@
+package app
+
+import (
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/catalog"
+	"github.com/fengqiao/fengqiao/node/internal/countylink"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+	"github.com/fengqiao/fengqiao/node/internal/wire"
+	"github.com/fengqiao/fengqiao/node/seal"
+)
+
+// Node describes the box itself.
+type Node struct{ core *view.Views }
+
+// Policy returns the organisations, accounts and record types in force. The result never changes.
+func (n Node) Policy() *policy.Policy { return n.core.Policy.Load() }
+
+// Organisation returns the code of the township or county that owns the box.
+func (n Node) Organisation() string { return n.core.Organisation() }
+
+// Origin returns the identity of the box in its county.
+func (n Node) Origin() envelope.Hash { return n.core.ID.Origin() }
+
+// HoldsSeat reports whether this box writes for a tenant.
+func (n Node) HoldsSeat(tenant string) bool { return n.core.Sits(tenant) }
+
+// Seats returns the tenants that this box writes for.
+func (n Node) Seats() []string { return n.Policy().SeatsOf(n.Origin(), n.Organisation()) }
+
+// Level returns the rules level in force.
+func (n Node) Level() uint16 { return n.core.Level() }
+
+// Now returns the time in Unix milliseconds, and whether the box doubts its clock.
+func (n Node) Now() (now int64, unsure bool) { return n.core.Clock.Now() }
+
+// CountyLink returns the state of the link to the county. A box that works alone has not joined.
+func (n Node) CountyLink() (link countylink.Line, joined bool) { return n.core.AskCounty() }
+
+// Catalog returns the record types, code tables and paper templates that ship with the release.
+func (n Node) Catalog() *catalog.Catalogue { return n.core.Kinds.Embedded }
+
+// Dir returns the data directory.
+func (n Node) Dir() string { return n.core.Opts.Dir }
+
+// CheckSpace returns an error if the disk has no room for that many bytes.
+func (n Node) CheckSpace(bytes int64) error { return n.core.Storage.Space.Take(bytes) }
+
+// DeriveKey returns a secret key of this box for one purpose.
+func (n Node) DeriveKey(purpose string) seal.Key { return seal.Derive(n.core.ID.BoxKey(), purpose) }
+
+// Pseudonym returns a keyed hash of a text, which may stand in a URL where the text may not.
+func (n Node) Pseudonym(text string) []byte { return seal.MAC(n.core.Keys.Requests, []byte(text)) }
+
+// PortalKeys returns the keys with which a tenant signs in at its public portal. They survive key rotation.
+func (n Node) PortalKeys(tenant string) (wire.Keys, error) {
+	held, ok := n.core.ID.Keys(tenant)
+	if !ok {
+		return wire.Keys{}, errs.ErrNotFound
+	}
+	return wire.KeysOf(held.Match)
+}
+
+// Setting returns a value from box.json.
+func (n Node) Setting(name string) string { return n.core.ID.Extra(name) }
+
+// SaveSettings writes values to box.json. An empty value deletes its name.
+func (n Node) SaveSettings(values map[string]string) error { return n.core.ID.SetExtra(values) }
+
+// Publish tells open pages about a change that no record shows.
+func (n Node) Publish(events []ledger.Event) { n.core.Flow.Hub.Publish(events) }
+
+// Go runs a function in a goroutine that closing the box waits for.
+func (n Node) Go(run func()) { n.core.Lifecycle.Work.Go(run) }

@@ -1,0 +1,134 @@
+package app
+
+import (
+	"context"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+	"github.com/fengqiao/fengqiao/node/store"
+)
+
+// Records reads records and indexes. Only Visible, Query and QueryAll check rights.
+// Scans see every write that was acknowledged before the call.
+type Records struct{ core *view.Views }
+
+// Get returns a record, or errs.ErrNotFound.
+func (r Records) Get(id envelope.RecordID) (*domain.Record, error) { return r.core.Record(id) }
+
+// Visible returns a record and its type, or errs.ErrNotFound if the subject may not see it.
+func (r Records) Visible(p *policy.Policy, s domain.Subject, id envelope.RecordID) (*domain.Record, *domain.Definition, error) {
+	return r.core.Visible(p, s, id)
+}
+
+// Decrypt returns the plain values of the named fields.
+func (r Records) Decrypt(record *domain.Record, fields ...string) (map[string]any, error) {
+	return r.core.PlainValues(record, fields...)
+}
+
+// DecryptField returns the plain text of one encrypted value.
+func (r Records) DecryptField(record *domain.Record, field envelope.SealedField) (string, error) {
+	return r.core.Open(record, field)
+}
+
+// Anonymise replaces the names and numbers of a record's people in a text, for the fields that match.
+func (r Records) Anonymise(def *domain.Definition, record *domain.Record, text, with string, match func(path string) bool) (string, error) {
+	return lookup.ReplacePeople(r.core.Lookup, def, record, text, with, match)
+}
+
+// Accused returns the people whom a record accuses.
+func (r Records) Accused(record *domain.Record) (policy.Accused, error) {
+	return r.core.AccusedOf(record)
+}
+
+// Deadlines returns the deadlines of a record.
+func (r Records) Deadlines(p *policy.Policy, def *domain.Definition, record *domain.Record) ([]policy.Deadline, error) {
+	return r.core.Deadlines(p, def, record)
+}
+
+// InEffect is false for a record that the county refused or whose import has not finished.
+func (r Records) InEffect(record *domain.Record) (bool, error) { return r.core.Imported(record) }
+
+// ParseVersion reads a record version that a client sent back.
+func (r Records) ParseVersion(version string) (*envelope.OpID, error) {
+	return r.core.ParseVersion(version)
+}
+
+// Query returns one page of the records that a caller may see.
+func (r Records) Query(ctx context.Context, c policy.Caller, q view.Query) (view.Page, error) {
+	return r.core.Records(ctx, c, q)
+}
+
+// QueryAll returns the records of all pages that pass keep.
+func (r Records) QueryAll(ctx context.Context, c policy.Caller, q view.Query, keep func(lookup.Found) bool) ([]lookup.Found, error) {
+	return r.core.Every(ctx, c, q, keep)
+}
+
+// Scan returns up to limit entries of an index, beginning behind the key after.
+func (r Records) Scan(prefix, after []byte, reverse bool, limit int) ([]store.Hit, error) {
+	if err := r.Refresh(); err != nil {
+		return nil, err
+	}
+	return r.core.Store.Scan(prefix, after, reverse, limit)
+}
+
+// Merge iterates over several index prefixes in one order. Call Refresh first.
+func (r Records) Merge(reverse bool, prefixes ...[]byte) *lookup.Sweep {
+	return r.core.Sweep(reverse, prefixes...)
+}
+
+// Each visits the records of an index between two times in Unix milliseconds.
+func (r Records) Each(prefix []byte, from, to int64, visit func(*domain.Record) error) error {
+	if err := r.Refresh(); err != nil {
+		return err
+	}
+	return r.core.EachBetween(prefix, from, to, visit)
+}
+
+// EachCopy visits the records that were made from another one.
+func (r Records) EachCopy(origin envelope.RecordID, visit func(*domain.Record) error) error {
+	return matter.EachMadeFrom(r.core.Matters, origin, visit)
+}
+
+// EachQueued visits the records that wait in a named queue. A failure stops no other record.
+func (r Records) EachQueued(queue string, visit func(*domain.Record) error) error {
+	return r.core.EachAsked(queue, visit)
+}
+
+// Count returns the sum of the counters below a prefix.
+func (r Records) Count(prefix ...string) (int64, error) { return r.core.Count(prefix...) }
+
+// CountOverdue counts a tenant's open records of one type whose deadline has passed.
+func (r Records) CountOverdue(tenant, kind string, now int64) (int64, error) {
+	return r.core.Overdue(tenant, kind, now)
+}
+
+// CountConflicts counts the records on which people of this box must decide.
+func (r Records) CountConflicts() (int64, error) { return r.core.AwaitDecision() }
+
+// EachCounter visits the counters below a prefix.
+func (r Records) EachCounter(prefix []byte, visit func(key []byte, n int64) error) error {
+	return r.core.Store.EachPrefix(prefix, visit)
+}
+
+// EachCounterBetween visits the counters between two keys.
+func (r Records) EachCounterBetween(from, to []byte, visit func(key []byte, n int64) error) error {
+	return r.core.Store.EachCount(from, to, visit)
+}
+
+// Head returns the number of the newest entry in the change feed.
+func (r Records) Head() (uint64, error) { return r.core.Store.Head() }
+
+// Refresh brings indexes and counters up to date with every acknowledged write.
+func (r Records) Refresh() error { return r.core.Listed() }
+
+// Sync is Refresh, and also waits for the store's file and its change feed.
+func (r Records) Sync(ctx context.Context) error { return r.core.Settled(ctx) }
+
+// Reindex derives the index entries of some records again. With announce, they also enter the change feed.
+func (r Records) Reindex(ids []envelope.RecordID, announce bool) error {
+	return r.core.RefreshAs(ids, announce)
+}

@@ -1,0 +1,133 @@
+package app
+
+import (
+	"context"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+	"github.com/fengqiao/fengqiao/node/store"
+)
+
+// Registry takes what features add to a box. Hooks run in the order in which they were added.
+// The core reads them without a lock, so the registry closes before the box opens.
+type Registry struct{ core *view.Views }
+
+// NewRegistry returns the registry of a core that has not opened yet.
+func NewRegistry(core *view.Views) *Registry { return &Registry{core} }
+
+// Close makes every later registration panic.
+func (r *Registry) Close() { r.core = nil }
+
+func (r *Registry) open() *view.Views {
+	if r.core == nil {
+		panic("app: features register only while they are constructed")
+	}
+	return r.core
+}
+
+func (r *Registry) add(hooks matter.Ability) {
+	core := r.open()
+	core.Abilities = append(core.Abilities, hooks)
+}
+
+// StepHook takes part in every step on every record. Any function may be nil, and the record is nil for a creation.
+type StepHook struct {
+	// Compute returns values that the box knows better than the person does.
+	Compute func(context.Context, *matter.Draft, *domain.Record) (map[string]any, error)
+	// Companions returns further steps that are written together with this one.
+	Companions func(policy.Caller, *matter.Draft, *domain.Record) ([]*matter.Draft, error)
+	// Validate runs in the writer's turn, and refuses the step by adding to the error.
+	Validate func(*matter.Turn, *matter.Draft, *domain.Record, *errs.InputError)
+}
+
+// Routes adds HTTP routes. They also enter the OpenAPI document and the test of every role's rights.
+func (r *Registry) Routes(routes ...route.Route) {
+	core := r.open()
+	core.Routes = append(core.Routes, routes...)
+}
+
+// Index adds a versioned index.
+func (r *Registry) Index(index ledger.Lists) {
+	core := r.open()
+	core.Added.Lists = append(core.Added.Lists, index)
+}
+
+// Job adds background jobs.
+func (r *Registry) Job(list ...jobs.Job) {
+	r.open().Added.Jobs.Add(list...)
+}
+
+// Health adds lines to the health of the box.
+func (r *Registry) Health(check func() []health.Check) {
+	core := r.open()
+	core.Added.Health = append(core.Added.Health, check)
+}
+
+// OnOpen runs when the box opens, before the journal is read.
+func (r *Registry) OnOpen(load func() error) {
+	core := r.open()
+	core.Added.Loads = append(core.Added.Loads, load)
+}
+
+// OnCommit runs when the store has committed changed records. It must not block, and a crash skips it:
+// use it to wake a job or clear a cache, never to queue work.
+func (r *Registry) OnCommit(committed func([]store.Row)) {
+	core := r.open()
+	core.Added.Carried = append(core.Added.Carried, func(l *ledger.Load) { committed(l.Batch.Rows) })
+}
+
+// OnErase runs when the keys of an erased record are destroyed.
+func (r *Registry) OnErase(forget func(envelope.RecordID) error) {
+	core := r.open()
+	core.Added.Erasing = append(core.Added.Erasing, forget)
+}
+
+// OnDeadlineCheck runs for each tenant of the box whenever the core checks deadlines.
+func (r *Registry) OnDeadlineCheck(run func(ctx context.Context, tenant string, now int64) error) {
+	r.add(matter.Ability{Due: run})
+}
+
+// OnArrival runs whenever the core has processed what came from other boxes.
+func (r *Registry) OnArrival(run func(context.Context) error) {
+	r.add(matter.Ability{Inbox: run})
+}
+
+// StepHook adds a hook to every step.
+func (r *Registry) StepHook(hook StepHook) {
+	r.add(matter.Ability{Measure: hook.Compute, Beside: hook.Companions, Guard: hook.Validate})
+}
+
+// OwnRoutesOnly refuses the generic routes for creating and moving records of some types.
+// The feature's own routes pass matter.Vouched to CreateWith and StepWith.
+func (r *Registry) OwnRoutesOnly(kinds ...string) {
+	r.add(matter.OnlyVouched(kinds...))
+}
+
+// Action adds a step that people take like any other, and that the feature carries out.
+func (r *Registry) Action(step string, run func(context.Context, policy.Caller, envelope.RecordID) (*domain.Record, error)) {
+	r.add(matter.Ability{Steps: map[string]func(context.Context, policy.Caller, envelope.RecordID) (*domain.Record, error){step: run}})
+}
+
+// Copies declares what the feature repeats of a matter's content, so that restricting and erasing reach it.
+func (r *Registry) Copies(copies ...matter.Copy) {
+	r.add(matter.Ability{Copies: copies})
+}
+
+// RecordSection adds to the page of a record.
+func (r *Registry) RecordSection(fill func(*view.Viewer, lookup.Found, *api.Record) error) {
+	core := r.open()
+	core.Annotate = append(core.Annotate, fill)
+}
+
+// Gauges provides what Views.Gauges returns.
+func (r *Registry) Gauges(read func(tenant string) ([]api.WallMark, error)) {
+	r.open().Gauges = read
+}
