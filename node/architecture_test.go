@@ -142,8 +142,8 @@ var layers = []string{
 	"errs jobs", "health", "records", "pdf",
 	"countylink diskspace figure media passwords printing thumbnail timesource wire",
 	"muster window",
-	"policy sessions", "route", "ledger", "facts lookup", "custody", "files", "matter", "tally", "view", "intake", "door rounds",
-	"feature", "fixture",
+	"policy sessions", "route", "ledger", "lookup", "custody", "files", "matter", "tally", "view", "intake",
+	"app", "roster", "incident integration rounds", "feature system", "fixture",
 }
 
 // ground are the packages of node that every layer may use.

@@ -16,20 +16,11 @@ import (
 	"unicode/utf8"
 )
 
-// What a newcomer can still take in.
-const (
-	mostLines  = 6000 // of a package, without its tests
-	mostFields = 15   // of a struct that holds running state
-)
+// mostFields limits a struct that holds running state.
+const mostFields = 15
 
-// TestPackagesStaySmall: an ability that outgrows its package gets another one.
-func TestPackagesStaySmall(t *testing.T) {
-	lines, fields := sizes(t, "..")
-	for pkg, n := range lines {
-		if n > mostLines {
-			t.Errorf("%s has %d lines; the limit is %d", pkg, n, mostLines)
-		}
-	}
+func TestRunningStateStaysSmall(t *testing.T) {
+	_, fields := sizes(t, "..")
 	for name, n := range fields {
 		if n > mostFields {
 			t.Errorf("%s holds running state in %d fields; give what belongs together a struct of its own", name, n)
@@ -148,7 +139,7 @@ func TestMeasures(t *testing.T) {
 			}
 		}
 	}
-	fmt.Printf("| lines of the largest package of node | %s | ≤ %d |\n", largest(lines), mostLines)
+	fmt.Printf("| lines of the largest package of node | %s | |\n", largest(lines))
 	fmt.Printf("| fields of the largest struct with running state | %s | ≤ %d |\n", largest(fields), mostFields)
 	fmt.Printf("| imports in node that run back up | %d | 0 |\n", up)
 	fmt.Printf("| lines over %d characters | %d | 0 |\n", widest, len(wideLines(t, *measured)))

@@ -6,8 +6,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/custody"
-	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/feature/account"
 	"github.com/fengqiao/fengqiao/node/internal/feature/archive"
 	"github.com/fengqiao/fengqiao/node/internal/feature/assessment"
@@ -34,11 +34,14 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/feature/tickets"
 	"github.com/fengqiao/fengqiao/node/internal/feature/wall"
 	"github.com/fengqiao/fengqiao/node/internal/files"
+	"github.com/fengqiao/fengqiao/node/internal/incident"
 	"github.com/fengqiao/fengqiao/node/internal/intake"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/roster"
 	"github.com/fengqiao/fengqiao/node/internal/rounds"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/internal/system/lists"
@@ -79,46 +82,63 @@ type Box struct {
 	*responsesPart
 	*citizensPart
 	*accountPart
+
+	features *features
 }
 
-// newBox puts the layers on one another, and every ability on top.
+// features are those whose released methods Box keeps through the forwarders in compat.go.
+type features struct {
+	app       *app.App
+	archive   *archive.Archive
+	fieldwork fieldwork.Fieldwork
+}
+
+// newBox builds the core and its system services, and registers every feature.
 func newBox(o Options) *Box {
-	v := view.New(matter.New(files.New(custody.New(lookup.New(ledger.New(o))))))
-	ofLayers := v.Added.Jobs.Len()
+	core := view.New(matter.New(files.New(custody.New(lookup.New(ledger.New(o))))))
+	ofLayers := core.Added.Jobs.Len()
+	a, reg := app.New(core), app.NewRegistry(core)
+	defer reg.Close()
+
+	incident.Register(a, reg)
+	roster.Register(a, reg)
 	b := &Box{
-		v,
-		duty.New(v),
-		search.New(v),
-		lists.New(v),
-		wall.New(v),
-		reports.New(v),
-		papers.New(v),
-		people.New(v),
-		upkeep.New(v),
-		responses.New(v),
-		citizens.New(v),
-		account.New(v),
+		viewPart:      core,
+		dutyPart:      duty.New(a, reg),
+		searchPart:    search.New(core),
+		listsPart:     lists.New(core),
+		wallPart:      wall.New(a, reg),
+		reportsPart:   reports.New(a, reg),
+		papersPart:    papers.New(a, reg),
+		peoplePart:    people.New(core),
+		upkeepPart:    upkeep.New(core),
+		responsesPart: responses.New(a, reg),
+		citizensPart:  citizens.New(a, reg),
+		accountPart:   account.New(a, reg),
+		features:      &features{app: a},
 	}
-	intake.Register(v)
-	archive.New(v)
-	notices.New(v)
-	registers.New(v)
-	cases.New(v)
-	figures.New(v)
-	assessment.New(v)
-	rewards.New(v)
-	pictures.New(v)
-	fieldwork.New(rounds.New(v))
-	d := door.New(v)
-	systems.New(d)
-	sensors.New(d)
-	tickets.New(d)
-	outbox.New(d)
-	telephone.New(d)
-	sharing.New(d)
-	callout.New(d)
-	open311.New(d, b.citizensPart)
-	handoff.New(d, b.papersPart)
+	intake.Register(core)
+	b.features.archive = archive.New(a, reg)
+	notices.New(reg)
+	registers.New(a, reg)
+	cases.New(a, reg)
+	figures.New(a, reg)
+	assessment.New(a, reg)
+	rewards.New(a, reg)
+	pictures.New(a, reg)
+	rounds.Register(reg)
+	b.features.fieldwork = fieldwork.New(a, reg)
+
+	integrations := integration.New(a, reg)
+	systems.New(a, reg, integrations)
+	sensors.New(a, reg, integrations)
+	tickets.New(a, reg, integrations)
+	outbox.New(a, reg, integrations)
+	telephone.New(a, reg, integrations)
+	sharing.New(a, reg, integrations)
+	callout.New(a, reg, integrations)
+	open311.New(a, reg, integrations, b.citizensPart)
+	handoff.New(a, reg, integrations, b.papersPart)
 	if o.Offline { // the layers keep the box's own files; whatever reaches outside is an ability's
 		b.Added.Jobs.Truncate(ofLayers)
 	}

@@ -33,11 +33,11 @@ func (n Node) Seats() []string { return n.Policy().SeatsOf(n.Origin(), n.Organis
 // Level returns the rules level in force.
 func (n Node) Level() uint16 { return n.core.Level() }
 
-// Now returns the time in Unix milliseconds, and whether the box doubts its clock.
-func (n Node) Now() (now int64, unsure bool) { return n.core.Clock.Now() }
+// Now returns the time in Unix milliseconds, and how far the box trusts its clock.
+func (n Node) Now() (int64, envelope.TimeQuality) { return n.core.Clock.Now() }
 
 // CountyLink returns the state of the link to the county. A box that works alone has not joined.
-func (n Node) CountyLink() (link countylink.Line, joined bool) { return n.core.AskCounty() }
+func (n Node) CountyLink() (link countylink.CountyLink, joined bool) { return n.core.AskCounty() }
 
 // Catalog returns the record types, code tables and paper templates that ship with the release.
 func (n Node) Catalog() *catalog.Catalogue { return n.core.Kinds.Embedded }

@@ -119,6 +119,14 @@ func (r Records) EachCounterBetween(from, to []byte, visit func(key []byte, n in
 	return r.core.Store.EachCount(from, to, visit)
 }
 
+// Changes returns entries of the change feed.
+func (r Records) Changes(after uint64, limit int) ([]store.Change, error) {
+	return r.core.Store.Changes(after, limit)
+}
+
+// Generation identifies the store whose change feed this is.
+func (r Records) Generation() (string, error) { return r.core.Store.Generation() }
+
 // Head returns the number of the newest entry in the change feed.
 func (r Records) Head() (uint64, error) { return r.core.Store.Head() }
 

@@ -8,10 +8,11 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
-	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 	"github.com/fengqiao/fengqiao/node/store"
 )
@@ -63,6 +64,11 @@ func (r *Registry) Index(index ledger.Lists) {
 // Job adds background jobs.
 func (r *Registry) Job(list ...jobs.Job) {
 	r.open().Added.Jobs.Add(list...)
+}
+
+// Consumer adds consumers of the change feed. Unlike OnCommit, they miss nothing after a crash.
+func (r *Registry) Consumer(list ...jobs.Consumer) {
+	r.open().Added.Jobs.AddConsumer(list...)
 }
 
 // Health adds lines to the health of the box.
@@ -121,13 +127,29 @@ func (r *Registry) Copies(copies ...matter.Copy) {
 	r.add(matter.Ability{Copies: copies})
 }
 
-// RecordSection adds to the page of a record.
-func (r *Registry) RecordSection(fill func(*view.Viewer, lookup.Found, *api.Record) error) {
-	core := r.open()
-	core.Annotate = append(core.Annotate, fill)
+// ChooseStep lets a feature replace the step that a person asked for by another one.
+func (r *Registry) ChooseStep(choose func(id envelope.RecordID, step string, in matter.Input) string) {
+	hooks := &r.open().StepHooks
+	hooks.ChooseStep = append(hooks.ChooseStep, choose)
 }
 
-// Gauges provides what Views.Gauges returns.
-func (r *Registry) Gauges(read func(tenant string) ([]api.WallMark, error)) {
-	r.open().Gauges = read
+// Codes accepts further codes in a code table.
+func (r *Registry) Codes(table string, accepts func(def *domain.Definition, code string) (bool, error)) {
+	r.open().StepHooks.Codes[table] = accepts
+}
+
+// AlarmRule has the core end and repeat the alarms of one reason.
+func (r *Registry) AlarmRule(reason string, rule matter.AlarmRule) {
+	r.open().StepHooks.Alarms[reason] = rule
+}
+
+// Roster provides the shift on duty, which reads held matters, and the person who is called after the desk.
+func (r *Registry) Roster(current func(tenant string) (*domain.Record, error), second func(*view.Viewer) (*api.User, error)) {
+	core := r.open()
+	core.StepHooks.CurrentShift, core.ViewHooks.SecondOnCall = current, second
+}
+
+// Responses provides the running responses to an event, which follow its warning level.
+func (r *Registry) Responses(to func(event *domain.Record) ([]*domain.Record, error)) {
+	r.open().StepHooks.Responses = to
 }

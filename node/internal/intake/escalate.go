@@ -184,7 +184,7 @@ func (in Intake) raise(ctx context.Context, r *domain.Record, e Escalation, open
 // followLevel drafts the new colour and reading for an event and for the responses to it.
 func (in Intake) followLevel(event *domain.Record, e Escalation, drafts []*matter.Draft) ([]*matter.Draft, error) {
 	m := in.matters
-	responses, err := in.responsesTo(event)
+	responses, err := in.matters.StepHooks.Responses(event)
 	if err != nil {
 		return nil, err
 	}
@@ -232,21 +232,6 @@ func newReading(text, note string) string {
 		return ""
 	}
 	return text
-}
-
-// responsesTo returns the running responses at this box that began with an event.
-func (in Intake) responsesTo(event *domain.Record) (responses []*domain.Record, err error) {
-	m := in.matters
-	if err := m.Listed(); err != nil {
-		return nil, err
-	}
-	err = m.EachBetween(records.KeyOf("ko", records.KindIncident), 0, math.MaxInt64, func(r *domain.Record) error {
-		if m.Sits(r.Custodian) && slices.ContainsFunc(r.Links, func(l domain.Link) bool { return l.Record == event.ID }) {
-			responses = append(responses, r)
-		}
-		return nil
-	})
-	return responses, err
 }
 
 // followResponses updates the responses here whose event lies at another box.

@@ -6,7 +6,6 @@ import (
 	"math"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/catalog"
@@ -96,7 +95,7 @@ func (in Intake) readers(family domain.Family, tenant, text string, late bool) (
 	p := in.matters.Policy.Load()
 	named := matter.Mentions(in.matters, tenant, text)
 	mayRead := func(account string) bool { return p.Works(account) && !named(account) }
-	shift, err := in.shift(tenant)
+	shift, err := in.matters.StepHooks.CurrentShift(tenant)
 	if err != nil {
 		return nil, err
 	}
@@ -114,26 +113,6 @@ func (in Intake) readers(family domain.Family, tenant, text string, late bool) (
 		readers = append(readers, shift.Text("leader"))
 	}
 	return readers[:min(len(readers), policy.MostNamed)], nil
-}
-
-// shift returns the shift that is on duty at a tenant, or nil. Who took over early is on duty from then on.
-func (in Intake) shift(tenant string) (current *domain.Record, err error) {
-	now, _ := in.matters.Clock.Now()
-	if err := in.matters.Listed(); err != nil {
-		return nil, err
-	}
-	span := (48 * time.Hour).Milliseconds()
-	shifts, err := in.matters.Shifts(now-span, now+span)
-	for _, s := range shifts {
-		switch {
-		case s.Custodian != tenant || s.State == "cancelled":
-		case s.Int("start") <= now && now < s.Int("end"):
-			current = s
-		case s.Int("start") > now && current != nil && current.State == "handed_over":
-			return s, err
-		}
-	}
-	return current, err
 }
 
 // textOf returns what the source sent: the texts of a matter and the notes that the box added.

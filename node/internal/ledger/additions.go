@@ -20,7 +20,9 @@ type additions struct {
 	Shows    func(envelope.RecordID) bool                                                // somebody looks at how far a record got
 	Left     func(account envelope.RecordID) error                                       // somebody signs in at another box from now on
 	Erasing  []func(envelope.RecordID) error                                             // the keys of a record are destroyed
-	Health   []func() []health.Check                                                     // what people should know of the box
+	// kinds of events, besides casework, that change the wall
+	OnWall []string
+	Health []func() []health.Check // what people should know of the box
 }
 
 // Lists are what records feed for one part, at the box of a tenant.

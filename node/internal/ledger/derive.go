@@ -192,6 +192,9 @@ func (d *Deriver) Key(prefix []byte, when int64) {
 	d.out.Index = append(d.out.Index, records.At(prefix, when, d.R.ID))
 }
 
+// AtHome reports whether the record belongs to the tenant that owns the box.
+func (d *Deriver) AtHome() bool { return d.home }
+
 // Due is the time under which lists of open matters have the record.
 func (d *Deriver) Due() int64 { return d.due }
 
@@ -224,9 +227,6 @@ func (d *Deriver) lists() {
 	}
 	if kind == records.KindImport && d.home && !records.Settled(r) {
 		d.Key(records.KeyOf("w", kind), r.CreatedAt)
-	}
-	if kind == records.KindShift && d.home { // a roster also shows who was on duty
-		d.Key(records.KeyOf("w", kind), r.Int("start"))
 	}
 	d.copies()
 	if d.Apart() {

@@ -6,7 +6,6 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/muster"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
@@ -94,10 +93,7 @@ func (h *hub) close() {
 // notices, imports and badges a screen in a hall hears nothing.
 func (b *Ledger) OnWall(e Event) bool {
 	return e.Alarm || b.Policy.Load().IsCasework(e.Kind) && !e.Badge ||
-		slices.Contains(
-			[]string{records.KindShift, records.KindOutline, records.KindOrganisation, records.KindDisplay, records.KindCounty, muster.Kind},
-			e.Kind,
-		)
+		e.Kind == records.KindOrganisation || e.Kind == records.KindCounty || slices.Contains(b.Added.OnWall, e.Kind)
 }
 
 // IsLine reports whether an event says that Line has changed.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"slices"
@@ -77,7 +76,7 @@ func (b *Matters) rungOver(def *domain.Definition, r *domain.Record) bool {
 // ringAgain has an acknowledged alarm ring once more when its matter, which
 // still gives cause for it, was left alone too long.
 func (b *Matters) ringAgain(ctx context.Context, ring *domain.Record, def *domain.Definition, r *domain.Record) error {
-	if ring.State != "acknowledged" || ring.Int("level") != 1 || !b.actsOnRing(ring, r) || !b.Sits(ring.Custodian) ||
+	if ring.State != "acknowledged" || ring.Int("level") != 1 || !b.repeats(ring, r) || !b.Sits(ring.Custodian) ||
 		causeOf(ring, def, r) != causeStands {
 		return nil
 	}
@@ -87,7 +86,7 @@ func (b *Matters) ringAgain(ctx context.Context, ring *domain.Record, def *domai
 	}
 	now, _ := b.Clock.Now()
 	rest := restOver(def, profiles)
-	if ring.Text("reason") == records.ReasonUnsigned {
+	if _, ok := b.StepHooks.Alarms[ring.Text("reason")]; ok {
 		rest = restsFor
 	}
 	if now < ring.Steps[len(ring.Steps)-1].At+rest.Milliseconds() {
@@ -393,30 +392,3 @@ func (b *Matters) watch(ctx context.Context, def *domain.Definition, r *domain.R
 // superviseEvery is how often thresholds are looked at; cards are dated by
 // the operation, so a minute late is no wrong card.
 const superviseEvery = 20 * time.Second
-
-// Shifts lists shifts that begin in a period, in order.
-func (b *Matters) Shifts(from, to int64) ([]*domain.Record, error) {
-	prefix := records.KeyOf("w", records.KindShift)
-	after := binary.BigEndian.AppendUint64(slices.Clip(prefix), uint64(max(from, 0)))
-	var out []*domain.Record
-	for {
-		hits, err := b.Store.Scan(prefix, after, false, 200)
-		if err != nil {
-			return nil, err
-		}
-		for _, h := range hits {
-			if ledger.DueOfKey(h.Key) >= to {
-				return out, nil
-			}
-			r, err := b.Record(h.ID)
-			if err != nil {
-				return nil, err
-			}
-			out = append(out, r)
-			after = h.Key
-		}
-		if len(hits) < 200 {
-			return out, nil
-		}
-	}
-}

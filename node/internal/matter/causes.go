@@ -128,7 +128,7 @@ func (b *Matters) takeAlarms(ctx context.Context, c policy.Caller, def *domain.D
 	if c.User.IsZero() || len(r.Steps) < 2 {
 		return nil // nobody's step, or the one that made the matter
 	}
-	ids, failed := b.unsignedIDs(def, r)
+	ids, failed := b.featureAlarms(def, r)
 	for _, a := range raisedBy(def, r) {
 		ids = append(ids, a.ID())
 	}
@@ -155,10 +155,10 @@ func (b *Matters) follow(ctx context.Context, c policy.Caller, ring *domain.Reco
 	if b.reportTaken(ring, r) {
 		how = causeTaken
 	}
-	if ring.Text("reason") == records.ReasonUnsigned {
+	if rule, ok := b.StepHooks.Alarms[ring.Text("reason")]; ok {
 		if how = causeStands; !records.IsOpen(def, r) {
 			how = causeGone
-		} else if !stillUnsigned(b.Policy.Load(), ring, r) {
+		} else if !rule.Stands(ring, r) {
 			how = causeTaken
 		}
 	}

@@ -229,7 +229,7 @@ func (rd *Reader) code(path string, f *domain.Field, s string) bool {
 		known = err == nil && exists
 	default:
 		known = f.Table == "" || f.Table == "accounts" && rd.isAccount(s) || rd.Box.Kinds.Embedded.HasCode(rd.Def, f.Table, s) ||
-			f.Table == TablePlans && rd.isPlan(s)
+			rd.isFeatureCode(f.Table, s)
 	}
 	if !known {
 		rd.wrong.Add(path, "unknown_code", f.Title.ZH+"不在可选范围内，请从列表中选择", f.Title.EN+" is not one of the choices. Pick it from the list.")

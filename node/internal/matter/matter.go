@@ -22,8 +22,9 @@ type Matters struct {
 
 	Orphans   atomic.Int64 // accusations that nobody may handle
 	Abilities []Ability    // likewise
-	Late      LateWords    // likewise
-	running   sync.Map     // idempotency keys whose request is being done
+	StepHooks Hooks
+	Late      LateWords // likewise
+	running   sync.Map  // idempotency keys whose request is being done
 	SetupMu   sync.Mutex
 	Setup     Setup
 	FoundMu   sync.Mutex
@@ -49,6 +50,8 @@ func New(below *files.Files) *Matters {
 }
 
 func (b *Matters) prepare() {
+	b.StepHooks.Alarms = map[string]AlarmRule{}
+	b.StepHooks.Codes = map[string]func(*domain.Definition, string) (bool, error){}
 	b.arrived = make(chan struct{}, 1)
 	b.Added.Loads = append(b.Added.Loads, b.loadWatches)
 	b.Added.Lists = append(b.Added.Lists, originIndex)

@@ -189,29 +189,6 @@ func (b *Matters) toldBy(c policy.Caller, id envelope.RecordID, step string) str
 	return domain.StepToldDone
 }
 
-// askedAbove: a response that asks the county for help is reported to it, and
-// rings there.
-func (b *Matters) askedAbove(id envelope.RecordID, step string, in Input) string {
-	targets, _ := StringList(in.Inputs["targets"])
-	r, err := b.Record(id)
-	if err != nil || len(targets) == 0 {
-		return step
-	}
-	p := b.Policy.Load()
-	def, ok := p.Definition(r.Definition)
-	if !ok || def.ID != records.KindIncident ||
-		slices.ContainsFunc(targets, func(t string) bool { return domain.Within(p, t, r.Custodian) }) {
-		return step
-	}
-	if s, ok := def.Step(step); !ok || s.Effect != domain.AskAssist {
-		return step
-	}
-	if tell, ok := records.StepOf(def, domain.CopyTo); ok {
-		return tell
-	}
-	return step
-}
-
 // mayHelp reports whether an office can be asked for help: one of another tenant where
 // that has a box in the county, and none of the first release reads the request.
 func (b *Matters) mayHelp(p *policy.Policy, to, custodian string) bool {

@@ -197,7 +197,7 @@ func CreateStep(def *domain.Definition, id string) (*domain.Step, bool) {
 // Step takes a step on a record. seen is the version that the person had
 // on the screen; *Changed when a class A step stands since.
 func (b *Matters) Step(ctx context.Context, c policy.Caller, id envelope.RecordID, step, seen string, in Input) (*domain.Record, error) {
-	return b.StepWith(ctx, c, id, b.askedAbove(id, b.toldBy(c, id, step), in), seen, in, nil)
+	return b.StepWith(ctx, c, id, b.chooseStep(id, b.toldBy(c, id, step), in), seen, in, nil)
 }
 
 func (b *Matters) StepWith(

@@ -14,12 +14,12 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
-	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 //go:embed kinds
@@ -41,19 +41,22 @@ const (
 )
 
 // Rounds of a box.
-type Rounds struct{ *view.Views }
+type Rounds struct{ app *app.App }
 
-// New wraps the view layer and registers the index of check-ins and the step guards.
-func New(below *view.Views) Rounds {
+// Of returns the planned work of a box. It keeps no state.
+func Of(a *app.App) Rounds { return Rounds{a} }
+
+// Register adds the index and the checks of planned work.
+func Register(reg *app.Registry) {
 	checkIn := func(r *domain.Record) bool { return r.Definition.ID == KindCheckIn }
-	below.Added.Lists = append(below.Added.Lists, ledger.Lists{Part: "rounds", Version: 1, Feeds: checkIn,
+	reg.Index(ledger.Lists{Part: "rounds", Version: 1, Feeds: checkIn,
 		Of: func(d *ledger.Deriver, _ *policy.Policy, _ string) {
 			if checkIn(d.R) && len(d.R.Links) > 0 {
 				d.Key(doneIn(d.R.Links[0].Record, d.R.Text("period")), d.R.CreatedAt)
 			}
 		}})
-	below.Abilities = append(below.Abilities, matter.OnlyVouched(KindCheckIn), matter.Ability{Guard: guardDates})
-	return Rounds{below}
+	reg.OwnRoutesOnly(KindCheckIn)
+	reg.StepHook(app.StepHook{Validate: guardDates})
 }
 
 func doneIn(plan envelope.RecordID, period string) []byte {
@@ -94,19 +97,19 @@ type Task struct {
 
 // Plan reads one.
 func (b Rounds) Plan(r *domain.Record) (*Plan, error) {
-	values, err := b.PlainValues(r, "title", "content", "questions")
+	values, err := b.app.Records.Decrypt(r, "title", "content", "questions")
 	p := &Plan{Record: r, Rhythm: Rhythm{r.Text("rhythm"), cmp.Or(r.Text("from"), Day(r.CreatedAt)), r.Text("until")},
 		Title: records.Text(values["title"]), Type: r.Text("type"), Content: records.Text(values["content"]),
 		Units: r.List("units"), questions: records.Text(values["questions"])}
 	if len(p.Units) == 0 {
-		p.Units = b.Policy.Load().UnitsAt(r.Custodian, domain.LevelVillage)
+		p.Units = b.app.Node.Policy().UnitsAt(r.Custodian, domain.LevelVillage)
 	}
 	return p, err
 }
 
 // Plans are those in use of a tenant, the oldest first.
 func (b Rounds) Plans(tenant string) (out []*Plan, err error) {
-	if err := b.Listed(); err != nil {
+	if err := b.app.Records.Refresh(); err != nil {
 		return nil, err
 	}
 	err = b.eachInUse(tenant, KindPlan, func(r *domain.Record) error {
@@ -119,7 +122,7 @@ func (b Rounds) Plans(tenant string) (out []*Plan, err error) {
 }
 
 func (b Rounds) eachInUse(tenant, kind string, visit func(*domain.Record) error) error {
-	return b.EachBetween(records.KeyOf("s", tenant, kind, "active"), 0, math.MaxInt64, func(r *domain.Record) error {
+	return b.app.Records.Each(records.KeyOf("s", tenant, kind, "active"), 0, math.MaxInt64, func(r *domain.Record) error {
 		if r.Erased {
 			return nil
 		}
@@ -148,7 +151,7 @@ func (b Rounds) Stops(p *Plan) (out []Stop, err error) {
 		if wanted != "all" && wanted != site.Text(fieldRisk) {
 			return nil
 		}
-		values, err := b.PlainValues(site, domain.FieldTitle)
+		values, err := b.app.Records.Decrypt(site, domain.FieldTitle)
 		out = append(out, Stop{Key: site.ID.String(), Name: records.Text(values[domain.FieldTitle]), Entry: site})
 		return err
 	})
@@ -158,13 +161,13 @@ func (b Rounds) Stops(p *Plan) (out []Stop, err error) {
 
 func (b Rounds) named(p *Plan, n int) (Stop, error) {
 	at := "stops/" + strconv.Itoa(n) + "/"
-	values, err := b.PlainValues(p.Record, at+"name", at+"at")
+	values, err := b.app.Records.Decrypt(p.Record, at+"name", at+"at")
 	s := Stop{Key: strconv.Itoa(n), Name: records.Text(values[at+"name"]), At: records.Text(values[at+"at"]), Unit: p.Text(at + "unit")}
 	id, words := envelope.ParseRecordID(p.Text(at + "name" + domain.RefID))
 	if err != nil || words != nil {
 		return s, err
 	}
-	if s.Entry, err = b.Record(id); errors.Is(err, errs.ErrNotFound) {
+	if s.Entry, err = b.app.Records.Get(id); errors.Is(err, errs.ErrNotFound) {
 		return s, nil
 	}
 	return s, err
@@ -173,7 +176,7 @@ func (b Rounds) named(p *Plan, n int) (Stop, error) {
 // Tasks gives a stop to the unit that it names. One in a village is not for other villages and
 // their grids, and a site that was not named is for nobody where no unit is left.
 func (b Rounds) Tasks(plan *Plan, stops []Stop) (out []Task) {
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	for _, s := range stops {
 		units := plan.Units
 		if s.Unit != "" {
@@ -210,8 +213,8 @@ type Done map[string][]*domain.Record
 // DoneIn reads them.
 func (b Rounds) DoneIn(plan *Plan, period Period) (Done, error) {
 	out := Done{}
-	return out, b.EachBetween(doneIn(plan.ID, period.First), 0, math.MaxInt64, func(r *domain.Record) error {
-		values, err := b.PlainValues(r, "stop")
+	return out, b.app.Records.Each(doneIn(plan.ID, period.First), 0, math.MaxInt64, func(r *domain.Record) error {
+		values, err := b.app.Records.Decrypt(r, "stop")
 		stop := records.Text(values["stop"])
 		out[stop] = append(out[stop], r)
 		return err
@@ -228,7 +231,7 @@ func (b Rounds) Draft(c policy.Caller, id envelope.RecordID, p *Plan, t Task, at
 	period, _ := p.At(at)
 	more["title"], more["period"], more["unit"], more["at"] = cmp.Or(t.Stop.Name, p.Title), period.First, t.Unit, at
 	more["stop"] = t.Stop.Key
-	d, err := b.DraftCreate(c, id, KindCheckIn, "", matter.Input{Fields: more})
+	d, err := b.app.Commands.DraftCreate(c, id, KindCheckIn, "", matter.Input{Fields: more})
 	if err == nil {
 		d.Open = map[string]any{domain.InRecord: p.ID.String(), domain.InRelation: "follows"}
 	}

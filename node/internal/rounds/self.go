@@ -51,7 +51,7 @@ func (b Rounds) stopAt(p *Plan, site *domain.Record) (Stop, bool, error) {
 		}
 	}
 	wanted := p.Text("sites")
-	values, err := b.PlainValues(site, domain.FieldTitle)
+	values, err := b.app.Records.Decrypt(site, domain.FieldTitle)
 	name, _ := values[domain.FieldTitle].(string)
 	return Stop{Key: site.ID.String(), Name: name, Entry: site}, wanted == "all" || wanted != "" && wanted == site.Text(fieldRisk), err
 }
@@ -61,7 +61,7 @@ func (b Rounds) stopAt(p *Plan, site *domain.Record) (Stop, bool, error) {
 func (b Rounds) EnterSelfCheck(ctx context.Context, box policy.Caller, c SelfCheck, at int64, said string) error {
 	d, err := b.Draft(box, matter.NewRecordID(), c.Plan, Task{Stop: c.Stop}, at, map[string]any{"self": true, "content": said})
 	if err == nil {
-		_, err = b.Submit(ctx, d)
+		_, err = b.app.Commands.Submit(ctx, d)
 	}
 	return err
 }

@@ -20,10 +20,10 @@ func (v *Viewer) addressed(f lookup.Found, timeline []api.TimelineEntry) (out []
 	if !v.Mine(r) {
 		return v.brought(r, timeline)
 	}
-	if !records.IsOpen(f.Def, r) || r.Definition.ID == records.KindIncident {
+	if !records.IsOpen(f.Def, r) || v.sharedWork(r) {
 		return nil
 	}
-	own := ownOrganisations(v.Caller)
+	own := OwnOrganisations(v.Caller)
 	entries := records.AllEntries(r)
 	for i, e := range slices.Backward(entries) {
 		ours, t := slices.Contains(own, e.Actor.Organisation), timeline[i]
@@ -47,8 +47,8 @@ func (v *Viewer) addressed(f lookup.Found, timeline []api.TimelineEntry) (out []
 // brought says why a matter of others is shown: who told the reader's office of it,
 // or asked it for help, and with which words. A response says the rest itself.
 func (v *Viewer) brought(r *domain.Record, timeline []api.TimelineEntry) (out []api.Addressed) {
-	own := ownOrganisations(v.Caller)
-	response := r.Definition.ID == records.KindIncident
+	own := OwnOrganisations(v.Caller)
+	response := v.sharedWork(r)
 	for i, e := range slices.Backward(records.AllEntries(r)) {
 		targets, _ := e.Inputs["targets"].([]string)
 		called := (e.Effect == domain.CopyTo || e.Effect == domain.AskAssist) &&

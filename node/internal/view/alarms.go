@@ -14,7 +14,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/store"
 )
 
 // Alarm says what rings, and over what.
@@ -99,11 +101,12 @@ func (v *Viewer) nameMatter(a *api.Alarm, source, unit string) error {
 	if a.Matter, err = v.CalledMatter(f); err != nil {
 		return err
 	}
-	if a.Reason != records.ReasonUnsigned {
-		a.Underway, err = v.underway(f)
-		return err
+	for _, fill := range v.Box.ViewHooks.Alarms {
+		if err := fill(v, f, unit, a); err != nil {
+			return err
+		}
 	}
-	return v.nameUnit(a, f, unit)
+	return nil
 }
 
 // nameReaders gives the number of a confidential matter that the viewer may not open, and whom to tell.
@@ -118,20 +121,6 @@ func (v *Viewer) nameReaders(a *api.Alarm, id envelope.RecordID) error {
 	if def, known := v.Policy.Definition(r.Definition); known && domain.Accuses(def, r) && v.Policy.Runs(v.Caller, r.Custodian) {
 		readers := v.targets(domain.Named(def, r))
 		a.Matter = r.Number + v.Say(" 限制知悉，请提醒 "+readers, " Restricted. Remind "+readers)
-	}
-	return nil
-}
-
-// nameUnit says which unit has not signed for what, and whom to call there.
-func (v *Viewer) nameUnit(a *api.Alarm, f lookup.Found, unit string) error {
-	a.Unit = v.Policy.Name(unit)
-	if near := v.contacts(unit); len(near) > 0 {
-		a.Phone = near[0].Phone
-	}
-	if silent := domain.Unsigned(v.Policy, f.Record, unit); len(silent) > 0 && f.Sight >= domain.SightText {
-		text := textsOf{v: v, f: f}
-		a.Task = v.tasksNamed(&text, silent[0].N, len(silent))
-		return text.err
 	}
 	return nil
 }
@@ -155,22 +144,8 @@ func (v *Viewer) CalledMatter(f lookup.Found) (string, error) {
 // is called.
 const secondAfter = 2 * time.Minute
 
-// Second is who that is: the leader on duty who does not sit at the desk, or
-// else the next on the roster; nil where nobody is.
-func (v *Viewer) Second() (*api.User, error) {
-	duty, err := v.Box.Duty(v.Caller)
-	if err != nil {
-		return nil, err
-	}
-	for _, s := range []*api.Shift{duty.Shift, duty.Next} {
-		if s == nil || s.Leader == nil ||
-			s == duty.Shift && slices.ContainsFunc(s.Staff, func(u api.User) bool { return u.ID == s.Leader.ID }) {
-			continue
-		}
-		return s.Leader, nil
-	}
-	return nil, nil
-}
+// Second returns who is called when the desk leaves an alarm unanswered, or nil.
+func (v *Viewer) Second() (*api.User, error) { return v.Box.ViewHooks.SecondOnCall(v) }
 
 // CallOver says when an alarm calls the second person, which follows from the
 // alarm and the roster, and when a page of theirs really rang: it notes that on
@@ -201,3 +176,145 @@ func rangAt(alarm *domain.Record, second *api.User, since int64) int64 {
 	}
 	return 0
 }
+
+// Alarms lists what stands: for the desk everything, for administrators
+// what concerns the box.
+func (b *Views) Alarms(c policy.Caller) (api.AlarmList, error) {
+	v := b.Viewer(c)
+	out := api.AlarmList{Items: []api.Alarm{}, AsOf: v.Now}
+	if err := b.Listed(); err != nil {
+		return out, err
+	}
+	hits, err := b.standing(v.Policy)
+	if err != nil {
+		return out, err
+	}
+	second, err := v.Second()
+	if err != nil {
+		return out, err
+	}
+	for _, h := range hits {
+		r, err := b.Record(h.ID)
+		if err != nil {
+			return out, err
+		}
+		def, ok := v.Policy.Definition(r.Definition)
+		if !ok || !records.IsOpen(def, r) || !v.hears(def, r) {
+			continue
+		}
+		a, err := v.Alarm(r)
+		if err != nil {
+			return out, err
+		}
+		a.Call = CallOver(r, second)
+		out.Items = append(out.Items, a)
+	}
+	out.Items = append(out.Items, v.calendarTask()...)
+	taken := func(a api.Alarm) int {
+		if a.Reason == records.ReasonRelieved && a.Call != nil && a.Call.ID == c.User.String() {
+			return -1 // to its leader it comes before all else, and once
+		}
+		return min(len(a.AcknowledgedBy), 1)
+	}
+	slices.SortStableFunc(out.Items, func(a, b api.Alarm) int {
+		return cmp.Or(cmp.Compare(taken(a), taken(b)), cmp.Compare(a.Level, b.Level), cmp.Compare(b.RaisedAt, a.RaisedAt))
+	})
+	out.Raised, err = b.raised(v, out.Items)
+	return out, err
+}
+
+// raised counts the alarms that nobody has acknowledged, also beyond those
+// listed: to the desk all of them ring.
+func (b *Views) raised(v *Viewer, listed []api.Alarm) (sum int64, err error) {
+	if !policy.HasRole(v.Caller.Grants, domain.RoleDutyOfficer) && !policy.HasRole(v.Caller.Grants, domain.RoleLeader) {
+		for _, a := range listed {
+			if a.State == "raised" {
+				sum++
+			}
+		}
+		return sum, nil
+	}
+	for _, custodian := range v.Policy.SeatsOf(b.ID.Origin(), b.Organisation()) {
+		n, err := b.Count("s", custodian, records.KindAlarm, "raised")
+		if err != nil {
+			return 0, err
+		}
+		sum += n
+	}
+	return sum, nil
+}
+
+// standing lists the gravest, then newest open alarms of the custodians that
+// the box writes for. Those of others ring elsewhere.
+func (b *Views) standing(p *policy.Policy) (hits []store.Hit, err error) {
+	def, _, ok := p.Kind(records.KindAlarm)
+	if !ok {
+		return nil, nil
+	}
+	for _, custodian := range p.SeatsOf(b.ID.Origin(), b.Organisation()) {
+		for _, state := range def.States {
+			if state.Closed {
+				continue
+			}
+			more, err := b.Store.Scan(records.KeyOf("al", custodian, state.ID), nil, false, 100)
+			if err != nil {
+				return nil, err
+			}
+			hits = append(hits, more...)
+		}
+	}
+	return hits, nil
+}
+
+func (v *Viewer) hears(def *domain.Definition, r *domain.Record) bool {
+	if domain.SightOf(v.Policy, v.Caller.Subject, def, r) > domain.SightNone {
+		return true
+	}
+	admin := slices.ContainsFunc(v.Caller.Grants, func(g domain.Grant) bool {
+		return domain.Excludes(g.Role, domain.RoleDutyOfficer) && domain.Excludes(domain.RoleLeader, g.Role)
+	})
+	return admin && slices.Contains(adminAlarms, r.Text("reason"))
+}
+
+// reliefText says who stands in for whom, and why.
+func (v *Viewer) reliefText(def *domain.Definition, r *domain.Record) string {
+	e := records.LastStep(r, records.StepRelieve)
+	if e.At == 0 {
+		e = records.LastStep(r, records.StepTakeOver)
+	}
+	before, _ := e.Was[domain.FieldAssigned].([]string)
+	var gone []string
+	for _, id := range before {
+		if !slices.Contains(r.List(domain.FieldAssigned), id) {
+			gone = append(gone, v.AccountName(id))
+		}
+	}
+	if len(gone) == 0 {
+		gone = []string{v.Say("当班人员", "who was on duty")}
+	}
+	step, _ := def.Step(e.Step)
+	why := ""
+	if f := records.InputField(step, "reason"); f != nil && e.Inputs["reason"] != nil {
+		why = v.Say("（", " (") + v.ValueText(def, f, e.Inputs["reason"]) + v.Say("）", ")")
+	}
+	who := v.ActorName(e.Actor)
+	return v.Say(who+"接替"+strings.Join(gone, "、"), who+" stands in for "+strings.Join(gone, ", ")) + why
+}
+
+// reliefCall has the leader told at once, without the two minutes that the desk
+// has for an emergency.
+func reliefCall(ring *domain.Record, second *api.User) *api.Call {
+	if second == nil || ring.State != "raised" || second.ID == ring.CreatedBy.String() {
+		return nil
+	}
+	return &api.Call{
+		ID:     second.ID,
+		Name:   second.Name,
+		Phone:  second.Phone,
+		At:     ring.CreatedAt,
+		RangAt: rangAt(ring, second, ring.CreatedAt),
+	}
+}
+
+// adminAlarms are those that ring with the three administrators.
+var adminAlarms = []string{"break_glass", "backup", "disk", "clock"}

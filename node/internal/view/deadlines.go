@@ -40,7 +40,7 @@ func (v *Viewer) Clocks(def *domain.Definition, r *domain.Record) ([]api.Clock, 
 		if d.Due != 0 {
 			item.RemainingMinutes = (d.Due - v.Now) / 60_000
 		}
-		item.Text = v.remaining(d)
+		item.Text = v.Remaining(d)
 		out = append(out, item)
 	}
 	return out, nil
@@ -63,8 +63,8 @@ func (v *Viewer) limitText(l clock.Limit) string {
 	return fmt.Sprintf("%d%s", l.N, units[l.Unit].In(v.Lang))
 }
 
-// remaining says in words how long still, or how late.
-func (v *Viewer) remaining(d policy.Deadline) string {
+// Remaining says in words how long still, or how late.
+func (v *Viewer) Remaining(d policy.Deadline) string {
 	switch {
 	case d.Stopped != 0 && d.Due != 0 && d.Stopped > d.Due:
 		return v.Say("已办结（超期）", "Done late")

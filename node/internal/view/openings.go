@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/diskspace"
@@ -74,19 +73,4 @@ func (b *Views) Openings(from, to int64) (map[string][]Opening, error) {
 		out[e.Object] = append(out[e.Object], Opening{At: e.At, User: user, Newest: newest})
 	}
 	return out, err
-}
-
-// PeopleAt are the five numbers of a response as they stood at a time.
-func (v *Viewer) PeopleAt(def *domain.Definition, r *domain.Record, at int64) []api.PeopleCount {
-	then := *r
-	then.Open = map[string]any{}
-	for _, key := range peopleFields {
-		then.Open[key] = r.Open[key]
-		for _, e := range slices.Backward(r.Steps) {
-			if e.At > at && slices.Contains(e.Changed, key) {
-				then.Open[key] = e.Was[key]
-			}
-		}
-	}
-	return v.People(def, &then)
 }

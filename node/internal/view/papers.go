@@ -1,43 +1,11 @@
 package view
 
 import (
-	"encoding/binary"
-	"math"
-	"time"
-
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/printing"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
-
-const (
-	KeyOutage   = "outage"  // when the sheet was printed last
-	outageEvery = time.Hour // it is offered while a response runs
-)
-
-// sheetDue says from when on the sheet should be printed anew; 0 while no
-// response runs.
-func (v *Viewer) sheetDue() (int64, error) {
-	began := int64(0)
-	err := v.Box.EachBetween(records.KeyOf("ko", records.KindIncident), 0, math.MaxInt64, func(r *domain.Record) error {
-		if r.Custodian == v.Box.Organisation() {
-			began = max(began, r.CreatedAt)
-		}
-		return nil
-	})
-	if err != nil || began == 0 {
-		return 0, err
-	}
-	at, _, err := v.Box.Local.Get(records.BucketBox, []byte(KeyOutage))
-	if err != nil || len(at) != 8 {
-		return began, err
-	}
-	if printed := int64(binary.BigEndian.Uint64(at)); printed >= began {
-		return printed + outageEvery.Milliseconds(), nil
-	}
-	return began, nil
-}
 
 func OrNone(grid printing.Block) []printing.Block {
 	if len(grid.Rows) == 0 {

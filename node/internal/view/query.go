@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
@@ -118,7 +119,7 @@ func (b *Views) personal(c policy.Caller, q Query) *lookup.Sweep {
 	switch q.Queue {
 	case "mine":
 		prefixes := [][]byte{records.KeyOf("a", me)}
-		for _, o := range ownOrganisations(c) {
+		for _, o := range OwnOrganisations(c) {
 			prefixes = append(prefixes, records.KeyOf("h", o))
 		}
 		for _, a := range c.Actors() {
@@ -201,7 +202,7 @@ func (b *Views) asked(p *policy.Policy, q Query) []string {
 // they act for, or one above it.
 func targetLists(p *policy.Policy, c policy.Caller, list string) [][]byte {
 	targets := []string{c.User.String()}
-	for _, o := range ownOrganisations(c) {
+	for _, o := range OwnOrganisations(c) {
 		for depth := 0; depth < 8 && o != ""; depth++ {
 			targets = append(targets, o)
 			node, ok := p.ByCode[o]
@@ -219,7 +220,7 @@ func targetLists(p *policy.Policy, c policy.Caller, list string) [][]byte {
 	return out
 }
 
-func ownOrganisations(c policy.Caller) []string {
+func OwnOrganisations(c policy.Caller) []string {
 	var out []string
 	for _, g := range c.Grants {
 		if !slices.Contains(out, g.Organisation) {
@@ -322,4 +323,43 @@ func parseCursor(s string) ([]byte, error) {
 			Message: domain.Text{ZH: "翻页标记已失效，请从第一页重新开始", EN: "The page marker is no longer valid. Begin again from the first page."}}}}
 	}
 	return place, nil
+}
+
+// Every gives all records of a list that pass, page after page.
+func (b *Views) Every(ctx context.Context, c policy.Caller, q Query, keep func(lookup.Found) bool) ([]lookup.Found, error) {
+	var out []lookup.Found
+	for q.Limit = ledger.MaxPage; ; {
+		page, err := b.Records(ctx, c, q)
+		if err != nil {
+			return nil, err
+		}
+		for _, f := range page.Items {
+			if keep(f) {
+				out = append(out, f)
+			}
+		}
+		if q.Cursor = page.Next; q.Cursor == "" {
+			return out, nil
+		}
+	}
+}
+
+func (v *Viewer) Rows(found []lookup.Found) ([]api.RecordRow, error) {
+	rows := make([]api.RecordRow, 0, len(found))
+	for _, f := range found {
+		row, err := v.Row(f)
+		if err != nil {
+			return nil, err
+		}
+		rows = append(rows, row)
+	}
+	return rows, nil
+}
+
+// SeesKind reports whether the viewer sees every record of a kind of this
+// box: only then is a counter theirs to read.
+func (v *Viewer) SeesKind(kind string) bool {
+	def, _, ok := v.Policy.Kind(kind)
+	org := v.Box.Organisation()
+	return ok && domain.SightOf(v.Policy, v.Caller.Subject, def, &domain.Record{Custodian: org, Holder: org}) > domain.SightNone
 }

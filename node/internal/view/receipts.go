@@ -33,9 +33,9 @@ type shown struct {
 	By        envelope.RecordID `json:"by,omitzero"` // who read it first
 }
 
-// sentOut finds the newest dispatch of an open matter; nil when it lies where
+// SentOut finds the newest dispatch of an open matter; nil when it lies where
 // it was, or the dispatch was taken back or returned.
-func sentOut(def *domain.Definition, r *domain.Record) *domain.Entry {
+func SentOut(def *domain.Definition, r *domain.Record) *domain.Entry {
 	if !records.IsOpen(def, r) {
 		return nil
 	}
@@ -53,8 +53,8 @@ func sentOut(def *domain.Definition, r *domain.Record) *domain.Entry {
 // NoteShown notes that a screen of the addressee lists a matter, or that
 // somebody there opened it.
 func (b *Views) NoteShown(c policy.Caller, def *domain.Definition, r *domain.Record, read bool) error {
-	sent := sentOut(def, r)
-	if c.Away || sent == nil || sent.Actor.User == c.User || !slices.Contains(ownOrganisations(c), sent.Target) {
+	sent := SentOut(def, r)
+	if c.Away || sent == nil || sent.Actor.User == c.User || !slices.Contains(OwnOrganisations(c), sent.Target) {
 		return nil
 	}
 	s, err := b.shownOf(sent)
@@ -112,9 +112,9 @@ func (b *Views) receiptTenant(key string) (string, error) {
 	return "", nil
 }
 
-// dispatch says how far the newest dispatch of a matter has got.
-func (v *Viewer) dispatch(def *domain.Definition, r *domain.Record) (*api.Dispatch, error) {
-	sent := sentOut(def, r)
+// Dispatch says how far the newest dispatch of a matter has got.
+func (v *Viewer) Dispatch(def *domain.Definition, r *domain.Record) (*api.Dispatch, error) {
+	sent := SentOut(def, r)
 	if sent == nil {
 		return nil, nil
 	}
@@ -136,7 +136,7 @@ func (v *Viewer) dispatch(def *domain.Definition, r *domain.Record) (*api.Dispat
 		}
 	}
 	if told > 0 && out.SignedAt == 0 {
-		out.To = v.toldAt(out.To, told)
+		out.To = v.ToldAt(out.To, told)
 	}
 	return out, err
 }

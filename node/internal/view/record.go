@@ -86,19 +86,13 @@ func (v *Viewer) Row(f lookup.Found) (api.RecordRow, error) {
 		return row, err
 	}
 	row.Clock = Nearest(clocks)
-	v.ownTask(f, &row)
-	if domain.IsResponse(def) && records.IsOpen(def, r) && f.Sight >= domain.SightText {
-		text := textsOf{v: v, f: f}
-		counted := v.counts(def, r, &text)
-		if row.Counts = &counted; text.err != nil {
-			return row, text.err
-		}
-	}
 	if row.Mine || r.Offer != nil {
 		row.Next = v.next(def, r)
 	}
-	if row.Underway, err = v.underway(f); err != nil {
-		return row, err
+	for _, fill := range v.Box.ViewHooks.Rows {
+		if err := fill(v, f, &row); err != nil {
+			return row, err
+		}
 	}
 	row.Word, err = v.word(f)
 	return row, err
@@ -274,10 +268,10 @@ func (v *Viewer) Mine(r *domain.Record) bool {
 	if slices.Contains(r.List(domain.FieldAssigned), v.Caller.User.String()) {
 		return true
 	}
-	if r.Definition.ID == records.KindIncident {
-		return v.Policy.Runs(v.Caller, r.Custodian) || v.hasTask(r)
+	if isTurn := v.Box.ViewHooks.SharedWork[r.Definition.ID]; isTurn != nil {
+		return isTurn(v, r)
 	}
-	return slices.Contains(ownOrganisations(v.Caller), r.Holder)
+	return slices.Contains(OwnOrganisations(v.Caller), r.Holder)
 }
 
 func (v *Viewer) unread(r *domain.Record) bool {
@@ -402,10 +396,11 @@ func (b *Views) View(c policy.Caller, id envelope.RecordID) (api.Record, error) 
 	if err := v.noteOpened(f); err != nil {
 		return api.Record{}, err
 	}
-	return v.record(f)
+	return v.Page(f)
 }
 
-func (v *Viewer) record(f lookup.Found) (out api.Record, err error) {
+// Page composes the page of a record, without the audit entry for opening it.
+func (v *Viewer) Page(f lookup.Found) (out api.Record, err error) {
 	r, def := f.Record, f.Def
 	if out.RecordRow, err = v.Row(f); err != nil {
 		return out, err
@@ -440,7 +435,7 @@ func (v *Viewer) record(f lookup.Found) (out api.Record, err error) {
 	if r.Offer != nil {
 		out.OfferedTo, out.OfferedPhone = v.Policy.Name(r.Offer.To), v.Policy.Phone(r.Offer.To)
 	}
-	if out.Dispatch, err = v.dispatch(def, r); err != nil {
+	if out.Dispatch, err = v.Dispatch(def, r); err != nil {
 		return out, err
 	}
 	out.Unreached = v.unreached(f)
@@ -454,9 +449,6 @@ func (v *Viewer) record(f lookup.Found) (out api.Record, err error) {
 	out.Next = v.next(def, r)
 	if last, _, until := v.Box.Undoable(v.Policy, v.Caller, def, r); until > 0 {
 		out.Undo = &api.Undoable{Title: v.StepTitle(def, last.Step), Until: until}
-	}
-	if out.Response, err = v.Response(f); err != nil {
-		return out, err
 	}
 	if out.Erasing, err = v.erasing(f, matter.ConsentOn(v.Policy, def, r)); err != nil {
 		return out, err

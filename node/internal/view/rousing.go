@@ -1,8 +1,8 @@
 package view
 
 import (
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
-	"github.com/fengqiao/fengqiao/node/internal/muster"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
@@ -22,11 +22,31 @@ func (b *Views) Rouses(c policy.Caller, e ledger.Event) bool {
 	switch {
 	case !known:
 		return false
-	case def.ID == muster.Kind:
-		p := muster.Of(r).Person(c.User.String())
-		return p != nil && p.Called > 0 && p.Answer == ""
+	case b.ViewHooks.WakesPhone[def.ID] != nil:
+		return b.ViewHooks.WakesPhone[def.ID](c, r)
 	case def.ID == records.KindAlarm:
 		return r.Int("level") == 1 && r.State == "raised"
 	}
-	return records.Runs(def, r) && (v.Mine(r) || v.hasTask(r))
+	return records.Runs(def, r) && v.Mine(r)
+}
+
+// MayHear reports whether a change concerns the caller's stream: what they
+// may see, and the alarms that ring with them.
+func (b *Views) MayHear(c policy.Caller, e ledger.Event) bool {
+	if e.Kind == records.KindCounty {
+		return true
+	}
+	v := b.Viewer(c)
+	if e.Kind == records.KindCall {
+		return policy.HasRole(c.Grants, domain.RoleDutyOfficer)
+	}
+	if _, _, err := b.Visible(v.Policy, c.Subject, e.Record); err == nil {
+		return true
+	}
+	r, err := b.Record(e.Record)
+	if err != nil {
+		return false
+	}
+	def, ok := v.Policy.Definition(r.Definition)
+	return ok && (e.Alarm && v.hears(def, r) || v.sawBefore(def, r))
 }

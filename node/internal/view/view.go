@@ -30,6 +30,7 @@ type Views struct {
 	presence  Presence
 	Listeners sessions.Listeners
 	Sessions  sessions.Store
+	ViewHooks Hooks
 	Tally     *tally.Tally
 	Routes    []route.Route                                    // that abilities bring
 	Annotate  []func(*Viewer, lookup.Found, *api.Record) error // what abilities add to the page of a matter
@@ -42,6 +43,8 @@ type Views struct {
 // New stands on the layer below, and adds its work there.
 func New(below *matter.Matters) *Views {
 	b := &Views{Matters: below, Tally: tally.New(below)}
+	b.ViewHooks.SharedWork = map[string]func(*Viewer, *domain.Record) bool{}
+	b.ViewHooks.WakesPhone = map[string]func(policy.Caller, *domain.Record) bool{}
 	b.prepare()
 	return b
 }

@@ -8,21 +8,20 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/internal/sessions"
-	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 // Account is everybody's own.
-type Account struct{ *view.Views }
+type Account struct{ app *app.App }
 
-// New stands on the layer below, and adds its work there.
-func New(below *view.Views) *Account {
-	b := &Account{below}
-	b.Routes = append(
-		b.Routes,
+// New registers the feature.
+func New(a *app.App, reg *app.Registry) *Account {
+	b := &Account{app: a}
+	reg.Routes(
 		route.New(forAll(route.Route{Method: http.MethodGet, Path: "/account", ID: "getOwnAccount",
 			Summary: "Since when one's password holds, and where one is signed in"}), b.show),
 		route.New(forAll(route.Route{Method: http.MethodPost, Path: "/account/sign-out", ID: "signOutElsewhere",
@@ -62,7 +61,7 @@ func (b *Account) show(c *route.Call, _ route.None) (out OwnAccount, err error) 
 	if c.Session.BreakGlass != "" {
 		return out, errs.ErrForbidden // the account is whoever's has a code
 	}
-	r, err := b.Record(c.Session.User)
+	r, err := b.app.Records.Get(c.Session.User)
 	if err != nil {
 		return out, err
 	}
@@ -72,7 +71,7 @@ func (b *Account) show(c *route.Call, _ route.None) (out OwnAccount, err error) 
 			out.PasswordSince = step.At
 		}
 	}
-	devices, err := b.Sessions.Devices(c.Session.User)
+	devices, err := b.app.Sessions.Devices(c.Session.User)
 	out.Devices = make([]OwnDevice, len(devices))
 	for i, d := range devices {
 		out.Devices[i] = OwnDevice{ID: d.ID, Browser: d.Browser, Address: d.Address, First: d.First, Last: d.Last,
@@ -95,7 +94,7 @@ func (b *Account) signOut(c *route.Call, in OwnSignOut) (OwnAccount, error) {
 		return OwnAccount{}, errs.ErrForbidden
 	}
 	ended := b.end(c.Session, in.Device)
-	noted := b.NoteFor(c.Session.User, audit.Entry{Action: "sign_out", Result: "ok", Address: c.Session.Address})
+	noted := b.app.Audit.Log(c.Session.User, audit.Entry{Action: "sign_out", Result: "ok", Address: c.Session.Address})
 	if err := errors.Join(ended, noted); err != nil {
 		return OwnAccount{}, err
 	}
@@ -104,7 +103,7 @@ func (b *Account) signOut(c *route.Call, in OwnSignOut) (OwnAccount, error) {
 
 func (b *Account) end(s *sessions.Session, device string) error {
 	if device == "" {
-		return b.Sessions.EndOf(s.User, s.Token)
+		return b.app.Sessions.SignOutOthers(s)
 	}
-	return b.Sessions.Forget(s.User, device)
+	return b.app.Sessions.SignOutDevice(s.User, device)
 }

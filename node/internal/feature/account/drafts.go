@@ -9,7 +9,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/diskspace"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
-	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/seal"
@@ -23,7 +22,7 @@ func (b *Account) SaveDraft(c policy.Caller, id, form string, data any) error {
 	if err := envelope.CheckIdentifier(id); err != nil {
 		return errs.ErrNotFound
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.app.Node.Now()
 	body, err := json.Marshal(api.Draft{ID: id, Form: form, SavedAt: now, Data: data})
 	if err != nil {
 		return err
@@ -40,10 +39,10 @@ func (b *Account) SaveDraft(c policy.Caller, id, form string, data any) error {
 		return err
 	}
 	return diskspace.AsFull(
-		b.Local.Put(
+		b.app.KV.Put(
 			records.BucketDrafts,
 			key,
-			seal.Seal(seal.Derive(b.ID.BoxKey(), "draft"), body, key),
+			seal.Seal(b.app.Node.DeriveKey("draft"), body, key),
 			time.Now().Add(records.DraftLife),
 		),
 	)
@@ -70,12 +69,12 @@ func (b *Account) dropOldestDraft(c policy.Caller, but string) error {
 // Drafts lists the caller's drafts.
 func (b *Account) Drafts(c policy.Caller) (api.DraftList, error) {
 	out := api.DraftList{Items: []api.Draft{}}
-	rows, err := b.Local.Scan(records.BucketDrafts, c.User[:], records.MaxDrafts)
+	rows, err := b.app.KV.Scan(records.BucketDrafts, c.User[:], records.MaxDrafts)
 	if err != nil {
 		return out, err
 	}
 	for _, row := range rows {
-		body, err := seal.Open(seal.Derive(b.ID.BoxKey(), "draft"), row.Value, row.Key)
+		body, err := seal.Open(b.app.Node.DeriveKey("draft"), row.Value, row.Key)
 		if err != nil {
 			return out, err
 		}
@@ -85,7 +84,7 @@ func (b *Account) Drafts(c policy.Caller) (api.DraftList, error) {
 		}
 		// A matter is sent under the id of its draft. What stands of that still
 		// came behind its end, or the page died in between.
-		if _, sent, err := b.Claim(ledger.RequestKey(policy.Caller{Subject: c.Subject, Key: d.ID})); err != nil {
+		if _, sent, err := b.app.Commands.Applied(policy.Caller{Subject: c.Subject, Key: d.ID}); err != nil {
 			return out, err
 		} else if sent {
 			if err := b.DeleteDraft(c, d.ID); err != nil {
@@ -100,5 +99,5 @@ func (b *Account) Drafts(c policy.Caller) (api.DraftList, error) {
 
 // DeleteDraft forgets a draft.
 func (b *Account) DeleteDraft(c policy.Caller, id string) error {
-	return b.Local.Delete(records.BucketDrafts, DraftKey(c, id))
+	return b.app.KV.Delete(records.BucketDrafts, DraftKey(c, id))
 }

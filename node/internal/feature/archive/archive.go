@@ -10,6 +10,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
@@ -26,20 +27,23 @@ const listLent = "lent" // cases that were read, by tenant, the newest first
 
 // Archive is what the box does for it.
 type Archive struct {
-	*view.Views
+	app    *app.App
 	mu     sync.Mutex
 	looked bool                           // through all cases, since the start
 	cases  map[envelope.RecordID]struct{} // that the county may lack
 }
 
-// New adds the ability to the layer below.
-func New(below *view.Views) {
-	b := &Archive{Views: below, cases: map[envelope.RecordID]struct{}{}}
-	b.Added.Lists = append(b.Added.Lists, ledger.Lists{Part: "archive", Version: 1, Of: lists,
+// New registers the feature.
+func New(a *app.App, reg *app.Registry) *Archive {
+	b := &Archive{app: a, cases: map[envelope.RecordID]struct{}{}}
+	reg.Index(ledger.Lists{Part: "archive", Version: 1, Of: lists,
 		Feeds: func(r *domain.Record) bool { return r.Definition.ID == records.KindMediation }})
-	b.Added.Carried = append(b.Added.Carried, b.changed)
-	b.Abilities = append(b.Abilities, matter.Ability{Due: b.give, Measure: b.lend, Guard: b.signed})
-	b.Routes = append(b.Routes, b.routes()...)
+	reg.OnCommit(b.changed)
+	reg.StepHook(app.StepHook{Compute: b.lend, Validate: b.signed})
+	reg.OnDeadlineCheck(b.give)
+	reg.Routes(b.routes()...)
+	reg.ArchiveReaders(b.mayRead)
+	return b
 }
 
 // lists has nothing of cases that nobody read: release 1f844c2 knows no such list, and
@@ -64,10 +68,10 @@ func loans(r *domain.Record) (out []domain.Entry) {
 }
 
 // changed notes the cases that the county may lack from now on.
-func (b *Archive) changed(l *ledger.Load) {
+func (b *Archive) changed(rows []store.Row) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	for _, row := range l.Batch.Rows {
+	for _, row := range rows {
 		if b.looked && row.Record.Definition.ID == records.KindMediation {
 			b.cases[row.Record.ID] = struct{}{}
 		}
@@ -78,7 +82,7 @@ func (b *Archive) changed(l *ledger.Load) {
 func (b *Archive) owed(custodian string) (ids []envelope.RecordID, err error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	rows := b.Sweep(false, records.KeyOf("c", custodian, records.KindMediation))
+	rows := b.app.Records.Merge(false, records.KeyOf("c", custodian, records.KindMediation))
 	for more := !b.looked; more; {
 		var hit store.Hit
 		if hit, more, err = rows.Next(); err != nil {
@@ -104,14 +108,14 @@ const together = 50
 
 // give grants the county what a tenant filed, while the county keeps an archive.
 func (b *Archive) give(ctx context.Context, custodian string, _ int64) error {
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	open, err := b.ArchiveOpen(p)
-	if !open || err != nil || custodian != b.Organisation() || custodian == p.Members.County {
+	if !open || err != nil || custodian != b.app.Node.Organisation() || custodian == p.Members.County {
 		return err
 	}
 	ids, err := b.owed(custodian)
 	for _, id := range ids {
-		failed := b.Do(ctx, func(t *matter.Turn) error {
+		failed := b.app.Commands.Tx(ctx, func(t *matter.Turn) error {
 			r, err := t.Record(id)
 			if err != nil {
 				return err
@@ -137,7 +141,7 @@ func (b *Archive) lend(_ context.Context, d *matter.Draft, r *domain.Record) (ma
 	if d.Step.ID != records.StepBorrow {
 		return nil, nil
 	}
-	v := b.Viewer(d.Caller)
+	v := b.app.Views.For(d.Caller)
 	if reads, err := v.ReadsArchive(); err != nil || !reads || !v.Lends(d.Def, r) {
 		return nil, errors.Join(err, errs.ErrForbidden)
 	}
@@ -152,7 +156,7 @@ func (b *Archive) signed(_ *matter.Turn, d *matter.Draft, _ *domain.Record, wron
 		return
 	}
 	for _, text := range d.Values.Text {
-		if text.Path == inReader && text.Value != b.AccountName(d.Caller.User.String()) {
+		if text.Path == inReader && text.Value != b.app.Directory.AccountName(d.Caller.User.String()) {
 			wrong.Add("reader", "own_name", "请写本人姓名", "Give your own name.")
 		}
 	}
@@ -195,26 +199,26 @@ type Loan struct {
 const mostLoans = 200
 
 func (b *Archive) state(c *route.Call, _ route.None) (out ArchiveState, err error) {
-	p := b.Policy.Load()
-	out = ArchiveState{County: b.IsCounty(b.Organisation()), Loans: []Loan{}}
+	p := b.app.Node.Policy()
+	out = ArchiveState{County: b.app.Directory.IsCounty(b.app.Node.Organisation()), Loans: []Loan{}}
 	if out.Open, err = b.ArchiveOpen(p); err != nil || onlyAdministers(c.Caller) {
 		return out, err
 	}
-	if err := b.Settled(c.Context); err != nil {
+	if err := b.app.Records.Sync(c.Context); err != nil {
 		return out, err
 	}
 	var all [][]byte
-	for _, tenant := range p.Tenants(p.HomeOf(c.Caller, b.Organisation())) {
+	for _, tenant := range p.Tenants(p.HomeOf(c.Caller, b.app.Node.Organisation())) {
 		all = append(all, records.KeyOf(listLent, tenant))
 	}
-	v := b.Viewer(c.Caller)
-	rows := b.Sweep(false, all...)
+	v := b.app.Views.For(c.Caller)
+	rows := b.app.Records.Merge(false, all...)
 	for len(out.Loans) < mostLoans {
 		hit, more, err := rows.Next()
 		if err != nil || !more {
 			return out, err
 		}
-		r, def, err := b.Visible(p, c.Caller.Subject, hit.ID)
+		r, def, err := b.app.Records.Visible(p, c.Caller.Subject, hit.ID)
 		if errors.Is(err, errs.ErrNotFound) {
 			continue
 		}
@@ -271,18 +275,18 @@ type ArchiveRule struct {
 }
 
 func (b *Archive) open(c *route.Call, in ArchiveRule) (ArchiveState, error) {
-	if !b.IsCounty(b.Organisation()) {
+	if !b.app.Directory.IsCounty(b.app.Node.Organisation()) {
 		return ArchiveState{}, errs.ErrForbidden
 	}
-	rule, err := b.ArchiveRule(b.Policy.Load())
+	rule, err := b.ArchiveRule(b.app.Node.Policy())
 	if err != nil {
 		return ArchiveState{}, err
 	}
 	switch {
 	case rule == nil && in.Open:
-		_, err = b.Create(c.Context, c.Caller, records.KindArchive, "", matter.Input{})
+		_, err = b.app.Commands.Create(c.Context, c.Caller, records.KindArchive, "", matter.Input{})
 	case rule != nil && in.Open != (rule.State == records.ArchiveInUse):
-		_, err = b.Step(c.Context, c.Caller, rule.ID, map[bool]string{true: "reopen", false: "stop"}[in.Open], "", matter.Input{})
+		_, err = b.app.Commands.Step(c.Context, c.Caller, rule.ID, map[bool]string{true: "reopen", false: "stop"}[in.Open], "", matter.Input{})
 	}
 	if err != nil {
 		return ArchiveState{}, err

@@ -14,9 +14,9 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
-	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/internal/view"
@@ -34,7 +34,7 @@ const (
 )
 
 // Assessments is what the box does for them.
-type Assessments struct{ *view.Views }
+type Assessments struct{ app *app.App }
 
 var (
 	assess     = route.Right{Permission: "assess", Who: []string{domain.RoleLeader, domain.RoleCountyOfficer}}
@@ -42,12 +42,12 @@ var (
 		domain.RolePetitionOfficer, domain.RoleVillageCadre, domain.RoleGridMember}, route.Reports.Who...)}
 )
 
-// New adds the ability to the layer below.
-func New(below *view.Views) {
-	b := &Assessments{below}
-	b.Added.Lists = append(b.Added.Lists, ledger.Lists{Part: "assessment", Version: 1, Of: listEntry})
-	b.Abilities = append(b.Abilities, matter.OnlyVouched(kindScheme, kindEntry))
-	b.Routes = append(b.Routes,
+// New registers the feature.
+func New(a *app.App, reg *app.Registry) {
+	b := &Assessments{app: a}
+	reg.Index(ledger.Lists{Part: "assessment", Version: 1, Of: listEntry})
+	reg.OwnRoutesOnly(kindScheme, kindEntry)
+	reg.Routes(
 		route.New(route.Route{Right: takingPart, Method: route.Get, Path: "/assessments", ID: "listAssessments",
 			Summary: "The assessments that the caller runs or takes part in"}, b.list),
 		route.New(route.Route{Right: assess, Method: route.Post, Path: "/assessments", ID: "issueAssessment", Repeat: route.Answer,
@@ -69,7 +69,8 @@ func New(below *view.Views) {
 
 // assessment is one of them before one person.
 type assessment struct {
-	*view.Viewer
+	app     *app.App
+	view    *view.Viewer
 	call    *route.Call
 	record  *domain.Record
 	scheme  Scheme
@@ -96,16 +97,16 @@ func schemeID(assessor string, year int, level string) envelope.RecordID {
 
 // open finds an assessment for those who run it, and those whose unit it scores.
 func (b *Assessments) open(c *route.Call, id envelope.RecordID) (*assessment, error) {
-	r, err := b.Record(id)
+	r, err := b.app.Records.Get(id)
 	if err != nil || r.Definition.ID != kindScheme {
 		return nil, cmp.Or(err, errs.ErrNotFound)
 	}
-	a := &assessment{Viewer: b.Viewer(c.Caller), call: c, record: r}
+	a := &assessment{app: b.app, view: b.app.Views.For(c.Caller), call: c, record: r}
 	if known, err := a.unseal(r, "scheme", &a.scheme); err != nil || !known {
 		return nil, cmp.Or(err, errs.ErrNotFound)
 	}
-	a.home, a.units = a.Policy.HomeOf(c.Caller, b.Organisation()), a.Policy.UnitsAt(r.Custodian, a.scheme.Level)
-	if !a.Policy.Runs(c.Caller, r.Custodian) {
+	a.home, a.units = a.view.Policy.HomeOf(c.Caller, b.app.Node.Organisation()), a.view.Policy.UnitsAt(r.Custodian, a.scheme.Level)
+	if !a.view.Policy.Runs(c.Caller, r.Custodian) {
 		if a.units = slices.DeleteFunc(a.units, func(unit string) bool { return !a.speaksFor(unit) }); len(a.units) == 0 {
 			return nil, errs.ErrNotFound
 		}
@@ -115,7 +116,7 @@ func (b *Assessments) open(c *route.Call, id envelope.RecordID) (*assessment, er
 
 // unseal decodes a field; known is false while its key is on the way.
 func (a *assessment) unseal(r *domain.Record, field string, into any) (known bool, err error) {
-	values, err := a.Box.PlainValues(r, field)
+	values, err := a.app.Records.Decrypt(r, field)
 	if err != nil || values[field] == nil {
 		return false, err
 	}
@@ -125,10 +126,10 @@ func (a *assessment) unseal(r *domain.Record, field string, into any) (known boo
 // speaksFor reports whether the person pledges and objects for a unit; a village does for its grids too.
 func (a *assessment) speaksFor(unit string) bool {
 	if a.scheme.Level == domain.LevelTownship {
-		return a.Policy.Runs(a.Caller, unit)
+		return a.view.Policy.Runs(a.view.Caller, unit)
 	}
-	return slices.ContainsFunc(a.Caller.Grants, func(g domain.Grant) bool {
-		return g.Organisation == unit || g.Role == domain.RoleVillageCadre && domain.Within(a.Policy, unit, g.Organisation)
+	return slices.ContainsFunc(a.view.Caller.Grants, func(g domain.Grant) bool {
+		return g.Organisation == unit || g.Role == domain.RoleVillageCadre && domain.Within(a.view.Policy, unit, g.Organisation)
 	})
 }
 

@@ -52,9 +52,9 @@ func (a *assessment) days(until int64) figure.Period {
 
 // query asks for a figure of one unit, with all below it.
 func (a *assessment) query(id, unit string, days figure.Period) tally.Query {
-	q := tally.Query{Figure: id, Period: days, Tenant: a.Policy.TenantOf(unit)}
+	q := tally.Query{Figure: id, Period: days, Tenant: a.view.Policy.TenantOf(unit)}
 	if a.scheme.Level != domain.LevelTownship {
-		q = q.Part(figure.ByUnit, a.Policy.Within(unit)...)
+		q = q.Part(figure.ByUnit, a.view.Policy.Within(unit)...)
 	}
 	return q
 }
@@ -74,7 +74,7 @@ func (a *assessment) spread(days figure.Period) (tally.Query, func(tenant, offic
 	}
 	owners := map[string]string{}
 	for _, unit := range a.units {
-		for _, code := range a.Policy.Within(unit) {
+		for _, code := range a.view.Policy.Within(unit) {
 			owners[code] = unit
 		}
 	}
@@ -90,7 +90,7 @@ func (a *assessment) monthOf(day figure.Day) int {
 }
 
 func (a *assessment) count(r *tally.Reader, tenants []view.Tenant, days figure.Period) AssessmentResult {
-	figures, works := scorable(a.Viewer, r.Catalogue), map[string]*work{}
+	figures, works := scorable(a.view, r.Catalogue), map[string]*work{}
 	for _, unit := range a.units {
 		works[unit] = a.workOf(unit, a.monthOf(days.To))
 	}
@@ -106,11 +106,11 @@ func (a *assessment) count(r *tally.Reader, tenants []view.Tenant, days figure.P
 	if a.scheme.Level != domain.LevelTownship {
 		tenants = tenants[:1]
 	}
-	out := AssessmentResult{AsOf: r.AsOf, Cover: a.Cover(tenants, min(a.Now, days.To.End())), Scores: []Score{}}
+	out := AssessmentResult{AsOf: r.AsOf, Cover: a.view.Cover(tenants, min(a.view.Now, days.To.End())), Scores: []Score{}}
 	var unrated []Score
 	for _, unit := range a.units {
 		s := a.scheme.score(figures, works[unit])
-		if s.Unit, s.Name = unit, a.Policy.Name(unit); s.Unrated || slices.Contains(out.Cover.Missing, s.Name) {
+		if s.Unit, s.Name = unit, a.view.Policy.Name(unit); s.Unrated || slices.Contains(out.Cover.Missing, s.Name) {
 			s.Unrated = true
 			unrated = append(unrated, s)
 		} else {
@@ -125,22 +125,22 @@ func (a *assessment) count(r *tally.Reader, tenants []view.Tenant, days figure.P
 func (a *assessment) show(route.None) (Assessment, error) {
 	out := Assessment{
 		Head: a.head(), Scheme: a.scheme, Version: lookup.Version(a.record), Revised: records.LastStep(a.record, "revise").At,
-		Frozen: a.record.State == stateFrozen, Judges: judges(a.Viewer, a.record.Custodian), Entries: a.entries, Units: []AssessedUnit{},
+		Frozen: a.record.State == stateFrozen, Judges: judges(a.view, a.record.Custodian), Entries: a.entries, Units: []AssessedUnit{},
 	}
 	if out.Frozen {
-		if err := a.Box.ReadFixed(a.record, "scores", &out.Result); err != nil {
+		if err := a.app.Files.ReadJSON(a.record, "scores", &out.Result); err != nil {
 			return out, err
 		}
 	}
-	days := a.days(cmp.Or(out.Result.AsOf, a.Now))
+	days := a.days(cmp.Or(out.Result.AsOf, a.view.Now))
 	var today AssessmentResult
-	err := a.ReadFigures(a.call.Context, a.home, func(r *tally.Reader, tenants []view.Tenant) error {
+	err := a.view.ReadFigures(a.call.Context, a.home, func(r *tally.Reader, tenants []view.Tenant) error {
 		today = a.count(r, tenants, days)
 		return nil
 	})
 	if !out.Frozen {
 		out.Result = today
-	} else if !a.Policy.Runs(a.Caller, a.record.Custodian) {
+	} else if !a.view.Policy.Runs(a.view.Caller, a.record.Custodian) {
 		out.Result.Cover = today.Cover
 		out.Result.Scores = slices.DeleteFunc(out.Result.Scores, func(s Score) bool { return !slices.Contains(a.units, s.Unit) })
 	}

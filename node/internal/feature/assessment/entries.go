@@ -60,17 +60,17 @@ func (in *AssessmentInput) ofUnit() bool { return in.What == whatPledge || in.Wh
 
 func (a *assessment) readEntries() error {
 	a.entries = []AssessmentEntry{}
-	if err := a.Box.Listed(); err != nil {
+	if err := a.app.Records.Refresh(); err != nil {
 		return err
 	}
 	decided := map[string]bool{}
-	err := a.Box.EachBetween(entriesOf(a.record.ID), 0, records.NoDue, func(r *domain.Record) error {
+	err := a.app.Records.Each(entriesOf(a.record.ID), 0, records.NoDue, func(r *domain.Record) error {
 		e := AssessmentEntry{ID: r.ID.String(), At: r.CreatedAt, author: r.CreatedBy}
 		if known, err := a.unseal(r, "entry", &e.Said); err != nil || !known || !a.counts(r, &e.Said) {
 			return err
 		}
-		name, _ := a.Box.PersonalName(r.CreatedBy)
-		e.By, decided[e.Said.Answers] = cmp.Or(name, a.Policy.Name(r.Reporter)), true
+		name, _ := a.app.Directory.PersonalName(r.CreatedBy)
+		e.By, decided[e.Said.Answers] = cmp.Or(name, a.view.Policy.Name(r.Reporter)), true
 		a.entries = append(a.entries, e)
 		return nil
 	})
@@ -84,7 +84,7 @@ func (a *assessment) readEntries() error {
 func (a *assessment) counts(r *domain.Record, said *AssessmentInput) bool {
 	writer := a.record.Custodian
 	if said.ofUnit() {
-		writer = a.Policy.TenantOf(said.Unit)
+		writer = a.view.Policy.TenantOf(said.Unit)
 	}
 	return r.Custodian == writer && slices.Contains(a.units, said.Unit) && a.scheme.rule(said.Rule) != nil
 }
@@ -116,7 +116,8 @@ func (a *assessment) enter(in AssessmentInput) (out route.None, err error) {
 	}
 	fields := map[string]any{"title": a.scheme.Title, "assessor": a.record.Custodian, "year": int64(a.scheme.Year),
 		"assessed": a.scheme.Level, "entry": string(text)}
-	_, err = a.Box.CreateWith(a.call.Context, a.Caller.One(), id, kindEntry, step, matter.Input{Fields: fields}, matter.Vouched())
+	_, err = a.app.Commands.CreateWith(a.call.Context, a.view.Caller.One(), id, kindEntry, step, matter.Input{Fields: fields},
+		matter.Vouched())
 	return out, err
 }
 
@@ -125,7 +126,7 @@ func (a *assessment) admit(in *AssessmentInput) error {
 	switch {
 	case rule == nil || !slices.Contains(a.units, in.Unit):
 		return errs.ErrNotFound
-	case in.ofUnit() && !a.speaksFor(in.Unit), !in.ofUnit() && !judges(a.Viewer, a.record.Custodian):
+	case in.ofUnit() && !a.speaksFor(in.Unit), !in.ofUnit() && !judges(a.view, a.record.Custodian):
 		return errs.ErrForbidden
 	case a.record.State == stateFrozen && in.What != whatObjection && in.What != whatRejected:
 		return errs.Wrong("what", "frozen", "结果已冻结，改分须先解冻", "The result is frozen. Open it again to change points.")
@@ -149,7 +150,7 @@ func refusal(path string, why domain.Text) error {
 }
 
 func (a *assessment) admitPledge(rule *SchemeRule, in *AssessmentInput) error {
-	all, err := a.Box.Tally.Catalogue()
+	all, err := a.app.Views.Metrics().Catalogue()
 	if err != nil {
 		return err
 	}
@@ -172,7 +173,7 @@ func (a *assessment) admitDecision(in *AssessmentInput) error {
 	switch {
 	case at < 0:
 		return errs.ErrState
-	case a.entries[at].author == a.Caller.User:
+	case a.entries[at].author == a.view.Caller.User:
 		return errs.Wrong("what", "second_person", "本人提出的申诉须由另一人决定", "Another person decides on your own objection.")
 	case in.What == whatUpheld:
 		return refusal("amount", checkPoints(in.Amount))

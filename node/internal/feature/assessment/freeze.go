@@ -55,7 +55,7 @@ func (f frozenRows) of(unit, id string) (shares, error) {
 func (a *assessment) rows(r *tally.Reader, days figure.Period) frozenRows {
 	out := frozenRows{}
 	q, owner := a.spread(days)
-	for _, q.Figure = range a.scheme.figures(scorable(a.Viewer, r.Catalogue)) {
+	for _, q.Figure = range a.scheme.figures(scorable(a.view, r.Catalogue)) {
 		for row := range r.Rows(q) {
 			units := map[string]figure.Value{}
 			for _, m := range row.Marks {
@@ -79,7 +79,7 @@ type AssessmentFreeze struct {
 func (a *assessment) freeze(in AssessmentFreeze) (out route.None, err error) {
 	step, input := "reopen", matter.Input{Note: in.Reopen}
 	switch {
-	case !judges(a.Viewer, a.record.Custodian):
+	case !judges(a.view, a.record.Custodian):
 		return out, errs.ErrForbidden
 	case in.Reopen != "":
 	case a.record.State == stateFrozen:
@@ -92,14 +92,14 @@ func (a *assessment) freeze(in AssessmentFreeze) (out route.None, err error) {
 			return out, err
 		}
 	}
-	_, err = a.Box.StepWith(a.call.Context, a.Caller.One(), a.record.ID, step, in.Version, input, matter.Vouched())
+	_, err = a.app.Commands.StepWith(a.call.Context, a.view.Caller.One(), a.record.ID, step, in.Version, input, matter.Vouched())
 	return out, err
 }
 
 // keep attaches scores and rows, and gives the fields that name them.
 func (a *assessment) keep() (map[string]any, error) {
 	fields := map[string]any{}
-	err := a.ReadFigures(a.call.Context, a.home, func(r *tally.Reader, tenants []view.Tenant) error {
+	err := a.view.ReadFigures(a.call.Context, a.home, func(r *tally.Reader, tenants []view.Tenant) error {
 		result := a.count(r, tenants, a.days(r.AsOf))
 		switch silent := strings.Join(result.Cover.Silent, " "); {
 		case !r.Current:
@@ -113,7 +113,7 @@ func (a *assessment) keep() (map[string]any, error) {
 	})
 	for _, name := range []string{"scores", "rows"} {
 		if err == nil {
-			fields[name], err = a.Box.AttachFixed(a.call.Context, a.Caller, a.record.ID, name+".json", fields[name])
+			fields[name], err = a.app.Files.AttachJSON(a.call.Context, a.view.Caller, a.record.ID, name+".json", fields[name])
 		}
 	}
 	return fields, err
@@ -140,11 +140,11 @@ func (a *assessment) changes(route.None) (AssessmentChanges, error) {
 	}
 	var result AssessmentResult
 	var frozen frozenRows
-	if err := cmp.Or(a.Box.ReadFixed(a.record, "scores", &result), a.Box.ReadFixed(a.record, "rows", &frozen)); err != nil {
+	if err := cmp.Or(a.app.Files.ReadJSON(a.record, "scores", &result), a.app.Files.ReadJSON(a.record, "rows", &frozen)); err != nil {
 		return out, err
 	}
-	err := a.ReadFigures(a.call.Context, a.home, func(r *tally.Reader, _ []view.Tenant) error {
-		for _, id := range a.scheme.figures(scorable(a.Viewer, r.Catalogue)) {
+	err := a.view.ReadFigures(a.call.Context, a.home, func(r *tally.Reader, _ []view.Tenant) error {
+		for _, id := range a.scheme.figures(scorable(a.view, r.Catalogue)) {
 			was, err := frozen.of(unit, id)
 			if err == nil {
 				err = a.compare(&out, r.Figure(id), was, r.Rows(a.query(id, unit, a.days(result.AsOf))))
@@ -165,13 +165,13 @@ func (a *assessment) compare(out *AssessmentChanges, f *figure.Figure, was share
 	}
 	maps.DeleteFunc(all, func(id envelope.RecordID, _ figure.Value) bool { return was[id] == is[id] })
 	for _, id := range slices.SortedFunc(maps.Keys(all), func(x, y envelope.RecordID) int { return bytes.Compare(x[:], y[:]) }) {
-		switch row, err := a.Behind(id); {
+		switch row, err := a.view.Behind(id); {
 		case err != nil && !errors.Is(err, errs.ErrNotFound):
 			return err
 		case row == nil || row.Withheld || len(out.Items) == ledger.MaxPage:
 			out.Others++
 		default:
-			out.Items = append(out.Items, AssessmentChange{*row, f.Title.In(a.Lang), f.Text(was[id]), f.Text(is[id])})
+			out.Items = append(out.Items, AssessmentChange{*row, f.Title.In(a.view.Lang), f.Text(was[id]), f.Text(is[id])})
 		}
 	}
 	return nil

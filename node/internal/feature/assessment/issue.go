@@ -47,8 +47,8 @@ func yearOf(ms int64) int { return time.UnixMilli(ms).In(records.Local).Year() }
 const yearsBack = 5
 
 func (b *Assessments) list(c *route.Call, _ route.None) (AssessmentList, error) {
-	v := b.Viewer(c.Caller)
-	home := v.Policy.HomeOf(c.Caller, b.Organisation())
+	v := b.app.Views.For(c.Caller)
+	home := v.Policy.HomeOf(c.Caller, b.app.Node.Organisation())
 	out := AssessmentList{Items: []AssessmentHead{}, Levels: issuable(v, home), Model: model(yearOf(v.Now))}
 	_, _, out.InForce = v.Policy.Kind(kindScheme)
 	for year := yearOf(v.Now) + 1; year >= yearOf(v.Now)-yearsBack; year-- {
@@ -64,7 +64,7 @@ func (b *Assessments) list(c *route.Call, _ route.None) (AssessmentList, error) 
 			}
 		}
 	}
-	all, err := b.Tally.Catalogue()
+	all, err := b.app.Views.Metrics().Catalogue()
 	if err != nil {
 		return out, err
 	}
@@ -85,8 +85,8 @@ func issuable(v *view.Viewer, home string) []string {
 }
 
 func (a *assessment) head() AssessmentHead {
-	out := AssessmentHead{a.record.ID.String(), a.scheme.Title, a.scheme.Level, a.Policy.Name(a.record.Custodian), 0}
-	if judges(a.Viewer, a.record.Custodian) {
+	out := AssessmentHead{a.record.ID.String(), a.scheme.Title, a.scheme.Level, a.view.Policy.Name(a.record.Custodian), 0}
+	if judges(a.view, a.record.Custodian) {
 		out.Objections = a.undecided()
 	}
 	return out
@@ -99,9 +99,9 @@ type SchemeInput struct {
 }
 
 func (b *Assessments) issue(c *route.Call, in SchemeInput) (out AssessmentHead, err error) {
-	v, s := b.Viewer(c.Caller), &in.Scheme
-	home := v.Policy.HomeOf(c.Caller, b.Organisation())
-	all, err := b.Tally.Catalogue()
+	v, s := b.app.Views.For(c.Caller), &in.Scheme
+	home := v.Policy.HomeOf(c.Caller, b.app.Node.Organisation())
+	all, err := b.app.Views.Metrics().Catalogue()
 	switch {
 	case err != nil:
 		return out, err
@@ -135,9 +135,9 @@ func (b *Assessments) write(c *route.Call, id envelope.RecordID, in SchemeInput)
 	}
 	fields := matter.Input{Fields: map[string]any{"title": in.Scheme.Title, "scheme": string(text)}}
 	if was == nil {
-		_, err = b.CreateWith(c.Context, c.Caller.One(), id, kindScheme, "", fields, matter.Vouched())
+		_, err = b.app.Commands.CreateWith(c.Context, c.Caller.One(), id, kindScheme, "", fields, matter.Vouched())
 	} else {
-		_, err = b.StepWith(c.Context, c.Caller.One(), id, "revise", in.Version, fields, matter.Vouched())
+		_, err = b.app.Commands.StepWith(c.Context, c.Caller.One(), id, "revise", in.Version, fields, matter.Vouched())
 	}
 	return err
 }

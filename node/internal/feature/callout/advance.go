@@ -29,11 +29,12 @@ const (
 
 // seats are the tenants for which the box calls; none before the kind is in force.
 func (b *Callouts) seats() []string {
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	if _, _, known := p.Kind(muster.Kind); !known {
 		return nil
 	}
-	return slices.DeleteFunc(p.SeatsOf(b.ID.Origin(), b.Organisation()), func(tenant string) bool { return !b.Sits(tenant) })
+	return slices.DeleteFunc(p.SeatsOf(b.app.Node.Origin(), b.app.Node.Organisation()),
+		func(tenant string) bool { return !b.app.Node.HoldsSeat(tenant) })
 }
 
 // advance does what has become due. What fails keeps nothing else from it.
@@ -42,7 +43,7 @@ func (b *Callouts) advance(ctx context.Context) (failed error) {
 	defer b.deciding.Unlock()
 	for _, tenant := range b.seats() {
 		failed = errors.Join(failed, b.followResponses(ctx, tenant))
-		running, err := b.CallOuts(tenant)
+		running, err := incident.Of(b.app).CallOuts(tenant)
 		for _, r := range running {
 			failed = errors.Join(failed, b.advanceOne(ctx, r))
 		}
@@ -60,9 +61,9 @@ func (b *Callouts) advanceOne(ctx context.Context, r *domain.Record) error {
 	if err != nil {
 		return err
 	}
-	box, now := b.BoxCallerFor(r.Custodian), b.Now().UnixMilli()
-	if about != nil && b.Done(about) || about == nil && now-r.CreatedAt > longest.Milliseconds() {
-		_, err := b.StepWith(ctx, box, r.ID, "end", "", matter.Input{}, matter.Vouched())
+	box, now := b.app.Commands.SystemCaller(r.Custodian), b.integrations.Now().UnixMilli()
+	if about != nil && b.integrations.Done(about) || about == nil && now-r.CreatedAt > longest.Milliseconds() {
+		_, err := b.app.Commands.StepWith(ctx, box, r.ID, "end", "", matter.Input{}, matter.Vouched())
 		return err
 	}
 	if about != nil {
@@ -73,14 +74,14 @@ func (b *Callouts) advanceOne(ctx context.Context, r *domain.Record) error {
 	var drafts []*matter.Draft
 	for _, p := range unheld(r, hold).Next(now) {
 		user, _ := envelope.ParseRecordID(p.ID) // the field holds accounts
-		d, err := b.DraftStep(box, r.ID, muster.StepCall, "", call(p.ID, muster.Page, !b.Listeners.Has(user)))
+		d, err := b.app.Commands.DraftStep(box, r.ID, muster.StepCall, "", call(p.ID, muster.Page, !b.app.Sessions.Online(user)))
 		if err != nil {
 			return err
 		}
 		drafts = append(drafts, d)
 	}
 	if len(drafts) > 0 {
-		_, err = b.SubmitAll(ctx, drafts)
+		_, err = b.app.Commands.SubmitAll(ctx, drafts)
 	}
 	return err
 }
@@ -138,8 +139,10 @@ func (b *Callouts) takeSignatures(ctx context.Context, r, about *domain.Record) 
 		if answer == "" || p == nil || p.Arrived > 0 || p.Answer != "" && answer != muster.There {
 			continue
 		}
-		in := matter.Input{Inputs: map[string]any{"who": p.ID, "answer": answer, "start": min(records.Happened(e), b.Now().UnixMilli())}}
-		if r, err = b.StepWith(ctx, b.BoxCallerFor(r.Custodian), r.ID, muster.StepAnswer, "", in, matter.Vouched()); err != nil {
+		in := matter.Input{Inputs: map[string]any{"who": p.ID, "answer": answer,
+			"start": min(records.Happened(e), b.integrations.Now().UnixMilli())}}
+		if r, err = b.app.Commands.StepWith(ctx, b.app.Commands.SystemCaller(r.Custodian), r.ID, muster.StepAnswer, "", in,
+			matter.Vouched()); err != nil {
 			return nil, err
 		}
 		m = muster.Of(r)
@@ -172,7 +175,7 @@ func (b *Callouts) followResponses(ctx context.Context, tenant string) error {
 
 // tasksID names the call-out of the tenant that led a response when its first unit was called.
 func tasksID(response envelope.RecordID) envelope.RecordID {
-	return door.ID("callout", response.String())
+	return integration.ID("callout", response.String())
 }
 
 // helpersID names the call-out of any other tenant with tasks in the response.
@@ -208,12 +211,13 @@ func (b *Callouts) followResponse(ctx context.Context, response *domain.Record, 
 		return nil
 	}
 	if r != nil {
-		_, err = b.StepWith(ctx, box, r.ID, "widen", "", matter.Input{Fields: fields}, matter.Vouched())
+		_, err = b.app.Commands.StepWith(ctx, box, r.ID, "widen", "", matter.Input{Fields: fields}, matter.Vouched())
 		return err
 	}
 	// Every colleague reads a call-out; the words of the response stay with its units.
-	v := b.Viewer(b.BoxCaller())
-	fields["title"] = door.Plain(v.Policy.Name(response.Text(domain.FieldVillage))+" "+v.Label(matter.TablePlans, response.Text("plan")), 200)
+	v := b.app.Views.For(b.app.Commands.OwnCaller())
+	fields["title"] = integration.Plain(v.Policy.Name(response.Text(domain.FieldVillage))+" "+
+		v.Label(incident.TablePlans, response.Text("plan")), 200)
 	fields["type"], fields["village"], fields["minutes"] = "task", response.Text(domain.FieldVillage), taskMinutes
 	_, err = b.CreateWith(ctx, box, id, muster.Kind, "", matter.Input{Fields: fields}, follows(response.ID))
 	return err
@@ -286,8 +290,8 @@ func actsFor(p *policy.Policy, acc *policy.Account, unit string) bool {
 
 // sign says of a person's tasks in a response what they answered.
 func (b *Callouts) sign(ctx context.Context, c policy.Caller, r *domain.Record, answer string, at int64) (failed error) {
-	about, err := b.Find(muster.About(r))
-	if err != nil || about == nil || answer == muster.Cannot || about.Definition.ID != records.KindIncident || b.Done(about) {
+	about, err := b.integrations.Find(muster.About(r))
+	if err != nil || about == nil || answer == muster.Cannot || about.Definition.ID != records.KindIncident || b.integrations.Done(about) {
 		return err
 	}
 	steps := []string{domain.StepSignTask}
@@ -296,14 +300,14 @@ func (b *Callouts) sign(ctx context.Context, c policy.Caller, r *domain.Record, 
 	}
 	for _, t := range domain.ResponseTasks(about) {
 		for _, step := range steps {
-			if t.Done > 0 || !t.For(b.Policy.Load(), c.Actors()...) || slices.ContainsFunc(about.Appended, func(e domain.Entry) bool {
+			if t.Done > 0 || !t.For(b.app.Node.Policy(), c.Actors()...) || slices.ContainsFunc(about.Appended, func(e domain.Entry) bool {
 				return e.Step == step && e.Actor.User == c.User && e.Inputs["item"] == int64(t.N)
 			}) {
 				continue
 			}
 			c.Key = "" // what stands is not said again
-			in := matter.Input{Inputs: map[string]any{"item": int64(t.N), "start": cmp.Or(at, b.Now().UnixMilli())}}
-			_, err := b.Step(ctx, c, about.ID, step, "", in)
+			in := matter.Input{Inputs: map[string]any{"item": int64(t.N), "start": cmp.Or(at, b.integrations.Now().UnixMilli())}}
+			_, err := b.app.Commands.Step(ctx, c, about.ID, step, "", in)
 			failed = errors.Join(failed, err)
 		}
 	}

@@ -10,14 +10,16 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/muster"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/store"
 )
 
 //go:embed kinds
@@ -27,20 +29,28 @@ func init() { catalog.Bring(kinds) }
 
 // Callouts of a box.
 type Callouts struct {
-	*door.Door
-	deciding sync.Mutex // nobody is called twice
-	changed  chan struct{}
-	called   chan struct{}
-	trouble  atomic.Pointer[string] // what the gateway said when it failed last; nil once it works
+	app          *app.App
+	integrations *integration.Service
+	deciding     sync.Mutex // nobody is called twice
+	changed      chan struct{}
+	called       chan struct{}
+	trouble      atomic.Pointer[string] // what the gateway said when it failed last; nil once it works
 }
 
 const lookEvery = 5 * time.Second
 
-// New stands on the layer below, and adds its work there.
-func New(below *door.Door) {
-	b := &Callouts{Door: below, changed: make(chan struct{}, 1), called: make(chan struct{}, 1)}
-	b.Routes = append(append(b.Routes, b.routes()...), b.gatewayRoutes()...)
-	b.Abilities = append(b.Abilities, matter.Ability{Guard: onlyByItsPage, Copies: []matter.Copy{{
+// New registers the feature.
+func New(a *app.App, reg *app.Registry, integrations *integration.Service) {
+	b := &Callouts{app: a, integrations: integrations, changed: make(chan struct{}, 1), called: make(chan struct{}, 1)}
+	reg.Routes(b.routes()...)
+	reg.Routes(b.gatewayRoutes()...)
+	reg.OnWall(muster.Kind)
+	reg.WakesPhone(muster.Kind, func(c policy.Caller, r *domain.Record) bool {
+		p := muster.Of(r).Person(c.User.String())
+		return p != nil && p.Called > 0 && p.Answer == ""
+	})
+	reg.StepHook(app.StepHook{Validate: onlyByItsPage})
+	reg.Copies(matter.Copy{
 		Name: "call-outs",
 		Is:   func(r *domain.Record) bool { return r.Definition.ID == muster.Kind },
 		Reads: func(c policy.Caller, r *domain.Record) bool { // who is called has to know what for
@@ -60,8 +70,8 @@ func New(below *door.Door) {
 	)
 }
 
-func (b *Callouts) carried(l *ledger.Load) {
-	for _, row := range l.Batch.Rows {
+func (b *Callouts) carried(rows []store.Row) {
+	for _, row := range rows {
 		if kind := row.Record.Definition.ID; kind == muster.Kind || kind == records.KindIncident {
 			ledger.Signal(b.changed)
 			ledger.Signal(b.called)

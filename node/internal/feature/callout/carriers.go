@@ -22,7 +22,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 )
 
 const patience = 10 * time.Second // with a gateway, for one message
@@ -72,7 +72,7 @@ func (p poster) Send(ctx context.Context, m Message) error {
 	case err != nil:
 		return err
 	}
-	refusal := door.RefusalIn(said)
+	refusal := integration.RefusalIn(said)
 	switch {
 	case p.Success != "" && bytes.Contains(said, []byte(p.Success)), p.Success == "" && refusal == nil:
 		return nil
@@ -89,7 +89,7 @@ func (p poster) reason(said string) string {
 	if p.Secret != "" {
 		said = strings.ReplaceAll(said, p.Secret, "***")
 	}
-	return door.Plain(longNumber.ReplaceAllString(said, "***"), 200)
+	return integration.Plain(longNumber.ReplaceAllString(said, "***"), 200)
 }
 
 // filled escapes the values as the template's first character asks: JSON, XML or a form.

@@ -14,8 +14,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/muster"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -150,22 +150,22 @@ func (b *Callouts) gatewayRoutes() []route.Route {
 }
 
 func (b *Callouts) gateway(tenant string) (g Gateway, err error) {
-	r, err := b.Find(door.ID(kindGateway, tenant))
+	r, err := b.integrations.Find(integration.ID(kindGateway, tenant))
 	if r == nil {
 		return g, err
 	}
-	values, err := b.PlainValues(r, "settings")
+	values, err := b.app.Records.Decrypt(r, "settings")
 	return g, errors.Join(err, json.Unmarshal([]byte(cmp.Or(records.Text(values["settings"]), "{}")), &g))
 }
 
 func (b *Callouts) showGateway(c *route.Call, _ route.None) (Gateway, error) {
-	g, err := b.gateway(b.Policy.Load().TenantOfCaller(c.Caller))
+	g, err := b.gateway(b.app.Node.Policy().TenantOfCaller(c.Caller))
 	g.Secret = ""
 	return g, err
 }
 
 func (b *Callouts) putGateway(c *route.Call, in Gateway) (Gateway, error) {
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	if _, _, known := p.Kind(kindGateway); !known {
 		return Gateway{}, errNewerRules
 	}
@@ -179,7 +179,7 @@ func (b *Callouts) putGateway(c *route.Call, in Gateway) (Gateway, error) {
 	}
 	b.trouble.Store(nil)
 	in.Secret = ""
-	return in, b.NoteFor(c.Caller.User, audit.Entry{Action: "set_gateway", Result: "ok", Address: c.Address()})
+	return in, b.app.Audit.Log(c.Caller.User, audit.Entry{Action: "set_gateway", Result: "ok", Address: c.Address()})
 }
 
 var errNewerRules = errs.Wrong("", "newer_rules", "请先在“县级联网”页启用新规则", "Bring the newer rules into force first, on the page County.")
@@ -189,22 +189,22 @@ func (b *Callouts) keepGateway(ctx context.Context, tenant string, g Gateway) er
 	if err != nil {
 		return err
 	}
-	id, in := door.ID(kindGateway, tenant), matter.Input{Fields: map[string]any{"settings": string(text)}}
+	id, in := integration.ID(kindGateway, tenant), matter.Input{Fields: map[string]any{"settings": string(text)}}
 	step := "change"
 	if len(g.ways()) == 0 {
 		step = "end"
 	}
-	r, err := b.Find(id)
+	r, err := b.integrations.Find(id)
 	if r != nil {
-		_, err = b.Step(ctx, b.BoxCallerFor(tenant), id, step, "", in)
+		_, err = b.app.Commands.Step(ctx, b.app.Commands.SystemCaller(tenant), id, step, "", in)
 	} else if err == nil {
-		_, err = b.CreateWith(ctx, b.BoxCallerFor(tenant), id, kindGateway, "", in, nil)
+		_, err = b.app.Commands.CreateWith(ctx, b.app.Commands.SystemCaller(tenant), id, kindGateway, "", in, nil)
 	}
 	return err
 }
 
 func (b *Callouts) tryGateway(c *route.Call, in GatewayTrial) (route.None, error) {
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	tenant, phone := p.TenantOfCaller(c.Caller), domain.NormalPhone(in.Phone)
 	g, err := b.gateway(tenant)
 	switch {

@@ -39,10 +39,11 @@ func (b *Callouts) paper(c *route.Call, id envelope.RecordID, _ route.None) (f r
 	for _, line := range shortcomings(out) {
 		blocks = append(blocks, printing.Block{Kind: "text", Text: line})
 	}
-	sheet := printing.Printout{Title: title, By: b.StaffName(c.Caller.User), At: records.ClockTime(b.Now().UnixMilli()),
+	sheet := printing.Printout{Title: title, By: b.app.Directory.StaffName(c.Caller.User),
+		At:     records.ClockTime(b.integrations.Now().UnixMilli()),
 		State:  map[bool]string{false: "已结束", true: "召集中"}[out.Running],
-		Sheets: []printing.Form{{Title: title, Organisation: b.Policy.Load().Name(r.Custodian), Draft: out.Running, Blocks: blocks}}}
-	if err := b.NoteFor(c.Caller.User, audit.Entry{Action: "print", ObjectKind: muster.Kind, Object: out.ID, Result: "ok"}); err != nil {
+		Sheets: []printing.Form{{Title: title, Organisation: b.app.Node.Policy().Name(r.Custodian), Draft: out.Running, Blocks: blocks}}}
+	if err := b.app.Audit.Log(c.Caller.User, audit.Entry{Action: "print", ObjectKind: muster.Kind, Object: out.ID, Result: "ok"}); err != nil {
 		return f, err
 	}
 	f.Body, err = sheet.Page()

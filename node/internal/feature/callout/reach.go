@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/internal/incident"
 	"github.com/fengqiao/fengqiao/node/internal/muster"
 )
 
@@ -55,7 +56,7 @@ func (b *Callouts) reachAll(ctx context.Context, g Gateway, r *domain.Record, ho
 		all.Go(func() {
 			defer func() { <-places }()
 			lost := b.send(ctx, g, m) != nil
-			_, failed[i] = b.Step(ctx, b.BoxCallerFor(r.Custodian), r.ID, muster.StepCall, "", call(p.ID, m.Way, lost))
+			_, failed[i] = b.app.Commands.Step(ctx, b.app.Commands.SystemCaller(r.Custodian), r.ID, muster.StepCall, "", call(p.ID, m.Way, lost))
 		})
 	}
 	all.Wait()
@@ -77,7 +78,7 @@ func (b *Callouts) send(ctx context.Context, g Gateway, m Message) error {
 
 // text has codes and names of offices alone, since it passes through other people's machines.
 func (b *Callouts) text(g Gateway, r *domain.Record) string {
-	v := b.Viewer(b.BoxCaller())
+	v := b.app.Views.For(b.app.Commands.OwnCaller())
 	def, _ := v.Policy.Definition(r.Definition)
 	text := "【" + v.Policy.Name(r.Custodian) + "】"
 	if r.Open["drill"] == true {

@@ -11,8 +11,9 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/incident"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/muster"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -61,23 +62,23 @@ func (b *Callouts) routes() []route.Route {
 			Summary: "Call nobody further"}, route.About(b.end)),
 		route.New(route.Route{Right: route.Desk, Method: route.Get, Path: "/callouts/:id/paper", ID: "printCallout", Answers: "text/html",
 			Summary: "Its report"}, route.About(b.paper)),
-		door.Route(b.Door, door.Calls, route.Route{Method: route.Post, Path: "/door/replies", ID: "replyToCallout",
+		integration.Route(b.integrations, integration.Calls, route.Route{Method: route.Post, Path: "/door/replies", ID: "replyToCallout",
 			Summary: "What somebody replied to the message or the call of a call-out"}, b.reply),
 	}
 }
 
 func (b *Callouts) begin(c *route.Call, in CalloutInput) (Callout, error) {
-	p, open := b.Policy.Load(), matter.Vouched()
+	p, open := b.app.Node.Policy(), matter.Vouched()
 	if _, _, known := p.Kind(muster.Kind); !known {
 		return Callout{}, errNewerRules
 	}
 	if in.Record != "" {
 		id, _ := envelope.ParseRecordID(in.Record) // what is none is not found
-		about, _, err := b.Visible(p, c.Caller.Subject, id)
+		about, _, err := b.app.Records.Visible(p, c.Caller.Subject, id)
 		if err != nil {
 			return Callout{}, err
 		}
-		if b.Done(about) {
+		if b.integrations.Done(about) {
 			return Callout{}, errs.Wrong("record", "closed", "这件事已经办完", "This matter has ended.")
 		}
 		open = follows(id)
@@ -88,7 +89,7 @@ func (b *Callouts) begin(c *route.Call, in CalloutInput) (Callout, error) {
 	}
 	fields := map[string]any{"title": in.Title, "type": in.Reason, "village": in.Village, "drill": in.Drill, "minutes": cmp.Or(in.Minutes, 3),
 		"teams/0/people": in.People, "teams/0/needed": min(cmp.Or(in.Needed, len(in.People)), len(in.People))}
-	r, err := b.CreateWith(c.Context, c.Caller, matter.NewRecordID(), muster.Kind, "", matter.Input{Fields: fields}, open)
+	r, err := b.app.Commands.CreateWith(c.Context, c.Caller, matter.NewRecordID(), muster.Kind, "", matter.Input{Fields: fields}, open)
 	if err != nil {
 		return Callout{}, err
 	}
@@ -99,10 +100,10 @@ func (b *Callouts) begin(c *route.Call, in CalloutInput) (Callout, error) {
 func (b *Callouts) goOn(c *route.Call, id envelope.RecordID) (Callout, error) {
 	b.deciding.Lock()
 	defer b.deciding.Unlock()
-	r, err := b.Record(id)
+	r, err := b.app.Records.Get(id)
 	if err == nil && r.State == "active" {
 		if err = b.advanceOne(c.Context, r); err == nil {
-			r, err = b.Record(id)
+			r, err = b.app.Records.Get(id)
 		}
 	}
 	if err != nil {
@@ -112,7 +113,7 @@ func (b *Callouts) goOn(c *route.Call, id envelope.RecordID) (Callout, error) {
 }
 
 func (b *Callouts) visible(c policy.Caller, id envelope.RecordID) (*domain.Record, error) {
-	r, def, err := b.Visible(b.Policy.Load(), c.Subject, id)
+	r, def, err := b.app.Records.Visible(b.app.Node.Policy(), c.Subject, id)
 	if err == nil && def.ID != muster.Kind {
 		return nil, errs.ErrNotFound
 	}
@@ -126,7 +127,7 @@ func (b *Callouts) answer(c *route.Call, id envelope.RecordID, in CalloutAnswer)
 	}
 	who := cmp.Or(in.Who, c.Caller.User.String())
 	own := who == c.Caller.User.String()
-	if muster.Of(r).Person(who) == nil || !own && !b.Policy.Load().Runs(c.Caller, r.Custodian) {
+	if muster.Of(r).Person(who) == nil || !own && !b.app.Node.Policy().Runs(c.Caller, r.Custodian) {
 		return route.None{}, errs.ErrForbidden
 	}
 	if err := b.noteAnswer(c.Context, c.Caller, id, who, in); err != nil || !own {
@@ -140,7 +141,7 @@ func (b *Callouts) noteAnswer(ctx context.Context, by policy.Caller, id envelope
 	if in.At != 0 {
 		said["start"] = in.At
 	}
-	_, err := b.StepWith(ctx, by, id, muster.StepAnswer, "", matter.Input{Inputs: said}, matter.Vouched())
+	_, err := b.app.Commands.StepWith(ctx, by, id, muster.StepAnswer, "", matter.Input{Inputs: said}, matter.Vouched())
 	return err
 }
 
@@ -148,7 +149,7 @@ func (b *Callouts) end(c *route.Call, id envelope.RecordID, _ route.None) (Callo
 	if _, err := b.visible(c.Caller, id); err != nil {
 		return Callout{}, err
 	}
-	r, err := b.StepWith(c.Context, c.Caller, id, "end", "", matter.Input{}, matter.Vouched())
+	r, err := b.app.Commands.StepWith(c.Context, c.Caller, id, "end", "", matter.Input{}, matter.Vouched())
 	if err != nil {
 		return Callout{}, err
 	}
@@ -165,20 +166,20 @@ var replies = map[string]string{
 }
 
 // reply answers every call-out to which the owner of the telephone was called.
-func (b *Callouts) reply(c door.Call, in CalloutReply) (out CalloutReplied, err error) {
+func (b *Callouts) reply(c integration.Call, in CalloutReply) (out CalloutReplied, err error) {
 	answer := replies[strings.Trim(norm.NFKC.String(in.Text), " \r\n.。#")]
 	if answer == "" {
 		return out, errs.Wrong("text", "unknown_code", "应答是 1、2 或 3", "An answer is 1, 2 or 3.")
 	}
-	running, err := b.CallOuts(c.System.Tenant)
+	running, err := incident.Of(b.app).CallOuts(c.System.Tenant)
 	for _, r := range running {
 		for _, p := range muster.Of(r).People {
 			user, _ := envelope.ParseRecordID(p.ID) // the field holds accounts
-			if p.Called == 0 || !samePhone(b.OfficePhone(user), in.Phone) {
+			if p.Called == 0 || !samePhone(b.app.Directory.OfficePhone(user), in.Phone) {
 				continue
 			}
 			if out.Answered++; p.Answer != answer {
-				err = cmp.Or(err, b.noteAnswer(c.Context, b.BoxCallerFor(r.Custodian), r.ID, p.ID, CalloutAnswer{Answer: answer}))
+				err = cmp.Or(err, b.noteAnswer(c.Context, b.app.Commands.SystemCaller(r.Custodian), r.ID, p.ID, CalloutAnswer{Answer: answer}))
 			}
 		}
 	}

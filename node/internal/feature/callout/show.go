@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/incident"
 	"github.com/fengqiao/fengqiao/node/internal/muster"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -103,13 +104,13 @@ func staffOf(p *policy.Policy, tenant string) map[string]*policy.Account {
 }
 
 func (b *Callouts) describe(g Gateway, id string) Callable {
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	user, _ := envelope.ParseRecordID(id) // the field holds accounts
-	out := Callable{ID: id, Name: b.StaffName(user), Phone: b.OfficePhone(user), Ways: []string{}}
+	out := Callable{ID: id, Name: b.app.Directory.StaffName(user), Phone: b.app.Directory.OfficePhone(user), Ways: []string{}}
 	if acc := p.Accounts[user]; acc != nil {
 		out.Unit, out.Office = acc.Home, p.Name(acc.Home)
 	}
-	if b.Listeners.Has(user) {
+	if b.app.Sessions.Online(user) {
 		out.Ways = append(out.Ways, muster.Page)
 	}
 	if out.Phone != "" {
@@ -119,7 +120,7 @@ func (b *Callouts) describe(g Gateway, id string) Callable {
 }
 
 func (b *Callouts) callable(c *route.Call, _ route.None) (CallableList, error) {
-	p, out := b.Policy.Load(), CallableList{Items: []Callable{}}
+	p, out := b.app.Node.Policy(), CallableList{Items: []Callable{}}
 	tenant := p.TenantOfCaller(c.Caller)
 	g, err := b.gateway(tenant)
 	for id := range staffOf(p, tenant) {
@@ -132,11 +133,11 @@ func (b *Callouts) callable(c *route.Call, _ route.None) (CallableList, error) {
 }
 
 func (b *Callouts) head(c policy.Caller, r *domain.Record) (CalloutHead, error) {
-	v := b.Viewer(c)
+	v := b.app.Views.For(c)
 	def, _ := v.Policy.Definition(r.Definition)
 	out := CalloutHead{ID: r.ID.String(), Reason: v.FieldLabel(def, "type", r.Text("type")), At: r.CreatedAt, Drill: r.Open["drill"] == true,
 		Village: v.Policy.Name(r.Text(domain.FieldVillage))}
-	if about, _, err := b.Visible(v.Policy, c.Subject, muster.About(r)); err == nil {
+	if about, _, err := b.app.Records.Visible(v.Policy, c.Subject, muster.About(r)); err == nil {
 		out.Record = about.ID.String()
 	}
 	if c.Away {
@@ -161,15 +162,15 @@ func (b *Callouts) show(c policy.Caller, r *domain.Record) (out Callout, err err
 		}
 		out.People = append(out.People, one)
 	}
-	for _, team := range m.Spent(b.Now().UnixMilli()) {
-		out.Lacking = append(out.Lacking, b.Policy.Load().Name(team.Unit))
+	for _, team := range m.Spent(b.integrations.Now().UnixMilli()) {
+		out.Lacking = append(out.Lacking, b.app.Node.Policy().Name(team.Unit))
 	}
 	out.CalloutHead, err = b.head(c, r)
 	return out, err
 }
 
 func (b *Callouts) list(c *route.Call, _ route.None) (CalloutList, error) {
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	_, _, known := p.Kind(muster.Kind)
 	out := CalloutList{Items: []Callout{}, Waits: !known}
 	all, err := b.latest(p.TenantOfCaller(c.Caller), c.Query("record"))
@@ -184,7 +185,7 @@ func (b *Callouts) list(c *route.Call, _ route.None) (CalloutList, error) {
 // latest are all that run and those that ended last: for one matter, or for any.
 func (b *Callouts) latest(tenant, about string) ([]*domain.Record, error) {
 	beside := func(r *domain.Record) bool { return r.Erased || about != "" && about != muster.About(r).String() }
-	running, err := b.CallOuts(tenant)
+	running, err := incident.Of(b.app).CallOuts(tenant)
 	if err != nil {
 		return nil, err
 	}
@@ -194,7 +195,7 @@ func (b *Callouts) latest(tenant, about string) ([]*domain.Record, error) {
 		return nil, err
 	}
 	most := len(out) + mostEnded
-	err = b.Each(tenant, muster.Kind, func(r *domain.Record) (bool, error) {
+	err = b.integrations.Each(tenant, muster.Kind, func(r *domain.Record) (bool, error) {
 		if !beside(r) && !slices.ContainsFunc(out, func(have *domain.Record) bool { return have.ID == r.ID }) {
 			out = append(out, r)
 		}
@@ -206,7 +207,7 @@ func (b *Callouts) latest(tenant, about string) ([]*domain.Record, error) {
 // began is when a matter was made, before which nobody was called to it; 0 of none.
 func (b *Callouts) began(about string) (int64, error) {
 	id, _ := envelope.ParseRecordID(about) // what is none finds none
-	r, err := b.Find(id)
+	r, err := b.integrations.Find(id)
 	if r == nil {
 		return 0, err
 	}
@@ -214,14 +215,14 @@ func (b *Callouts) began(about string) (int64, error) {
 }
 
 func (b *Callouts) mine(c *route.Call, _ route.None) (OwnCallouts, error) {
-	p, me := b.Policy.Load(), c.Caller.User.String()
+	p, me := b.app.Node.Policy(), c.Caller.User.String()
 	tenant := p.TenantOfCaller(c.Caller)
 	g, err := b.gateway(tenant)
 	out := OwnCallouts{Items: []OwnCallout{}, Ways: slices.DeleteFunc(b.describe(g, me).Ways, func(w string) bool { return w == muster.Page })}
-	if err = cmp.Or(err, b.Listed()); err != nil {
+	if err = cmp.Or(err, b.app.Records.Refresh()); err != nil {
 		return out, err
 	}
-	running, err := b.CallOuts(tenant)
+	running, err := incident.Of(b.app).CallOuts(tenant)
 	for _, r := range slices.Backward(running) {
 		if own := muster.Of(r).Person(me); own != nil && (own.Called > 0 || own.Answer != "") {
 			head, failed := b.head(c.Caller, r)

@@ -18,7 +18,7 @@ func (b *Cases) answers(_ context.Context, d *matter.Draft, r *domain.Record) (m
 	if d.Step.ID != records.StepAdvise {
 		return nil, nil
 	}
-	question, _ := b.Policy.Load().AskedOf(d.Caller, d.Def, r)
+	question, _ := b.app.Node.Policy().AskedOf(d.Caller, d.Def, r)
 	if question == nil {
 		return nil, errs.ErrForbidden
 	}
@@ -45,7 +45,7 @@ func guardQuestion(t *matter.Turn, d *matter.Draft, r *domain.Record, wrong *err
 
 // guidance tells a question and its answer so that nobody is named.
 func (b *Cases) guidance(c policy.Caller, f lookup.Found, advice string, secrets []Secret) ([]ExamplePart, error) {
-	r, v := f.Record, b.Viewer(c)
+	r, v := f.Record, b.app.Views.For(c)
 	said := func(step, op string) (string, error) {
 		at := slices.IndexFunc(r.Appended, func(e domain.Entry) bool { return e.Step == step && domain.OpText(e.Op) == op })
 		if at < 0 {

@@ -8,12 +8,12 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/route"
-	"github.com/fengqiao/fengqiao/node/internal/view"
 	"github.com/fengqiao/fengqiao/node/seal"
 )
 
@@ -27,24 +27,25 @@ const (
 )
 
 // Cases makes typical cases.
-type Cases struct{ *view.Views }
+type Cases struct{ app *app.App }
 
-// New adds the ability to the layer below.
-func New(below *view.Views) {
-	b := &Cases{below}
-	b.Routes = append(b.Routes, route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/records/:id/example",
+// New registers the feature.
+func New(a *app.App, reg *app.Registry) {
+	b := &Cases{app: a}
+	reg.Routes(route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/records/:id/example",
 		ID: "draftExample", Query: []route.Param{{Name: "advice", Kind: route.Text, Max: 120}},
 		Summary: "An ended case, or advice given on a case, in words that name nobody: for a typical case or guidance"},
 		route.About(b.draft)))
-	b.Routes = append(b.Routes, route.New(route.Route{Right: compares, Method: route.Get, Path: "/practice", ID: "comparePractice",
+	reg.Routes(route.New(route.Route{Right: compares, Method: route.Get, Path: "/practice", ID: "comparePractice",
 		Summary: "How townships settled disputes of one type: figures alone",
 		Query: []route.Param{
 			{Name: "type", Kind: route.Text, Max: 8, Required: true},
 			{Name: "since", Kind: route.Whole},
 		}}, b.practice))
-	b.Routes = append(b.Routes, route.New(route.Route{Right: compares, Method: route.Get, Path: "/examples/orphans", ID: "listOrphans",
+	reg.Routes(route.New(route.Route{Right: compares, Method: route.Get, Path: "/examples/orphans", ID: "listOrphans",
 		Summary: "Typical cases of the caller whose original was erased, to keep or withdraw"}, b.orphans))
-	b.Abilities = append(b.Abilities, matter.Ability{Guard: b.guard}, matter.Ability{Guard: guardQuestion, Measure: b.answers})
+	reg.StepHook(app.StepHook{Validate: b.guard})
+	reg.StepHook(app.StepHook{Validate: guardQuestion, Compute: b.answers})
 }
 
 // Example is a case told without names.
@@ -71,8 +72,8 @@ var parts = []struct {
 }
 
 func (b *Cases) draft(c *route.Call, id envelope.RecordID, _ route.None) (out Example, err error) {
-	p := b.Policy.Load()
-	r, def, err := b.Visible(p, c.Caller.Subject, id)
+	p := b.app.Node.Policy()
+	r, def, err := b.app.Records.Visible(p, c.Caller.Subject, id)
 	if err != nil {
 		return out, err
 	}
@@ -111,7 +112,7 @@ func (b *Cases) textOf(r *domain.Record, patterns []string) (string, error) {
 			if f.Part != seal.Full || !matches(pattern, f.Path) {
 				continue
 			}
-			text, err := b.Open(r, f)
+			text, err := b.app.Records.DecryptField(r, f)
 			if err != nil && !ledger.Unreadable(err) {
 				return "", err
 			}
@@ -164,17 +165,17 @@ func (b *Cases) refuseNames(texts map[string]string, wrong *errs.InputError) {
 	if err != nil {
 		return // written from memory
 	}
-	r, err := b.Record(id)
+	r, err := b.app.Records.Get(id)
 	if err != nil {
 		return // nothing of it is known here any more
 	}
-	def, known := b.Policy.Load().Definition(r.Definition)
+	def, known := b.app.Node.Policy().Definition(r.Definition)
 	if !known {
 		return
 	}
 	secrets, err := b.secretsOf(def, r)
 	if err != nil {
-		b.Log.Warn("cases: a typical case is not compared with its source", "record", id, "err", err)
+		b.app.Log.Warn("cases: a typical case is not compared with its source", "record", id, "err", err)
 	}
 	for field, text := range texts {
 		if word, left := Left(text, secrets); left && field != fieldFrom {
@@ -195,7 +196,7 @@ func (b *Cases) secretsOf(def *domain.Definition, r *domain.Record) (all []Secre
 		if !known || f.Part != seal.Full || field.Mask == "" {
 			continue
 		}
-		value, err := b.Open(r, f)
+		value, err := b.app.Records.DecryptField(r, f)
 		if ledger.Unreadable(err) {
 			continue
 		}
@@ -221,7 +222,7 @@ func (b *Cases) secretsOf(def *domain.Definition, r *domain.Record) (all []Secre
 // placesNear are the names of townships and villages, with and without what they
 // are: 枫源村 and 枫源.
 func (b *Cases) placesNear() (all []Secret) {
-	for _, o := range b.Policy.Load().ByCode {
+	for _, o := range b.app.Node.Policy().ByCode {
 		switch o.Level {
 		case domain.LevelCounty, domain.LevelTownship, domain.LevelVillage:
 		default:
@@ -241,8 +242,8 @@ func (b *Cases) placesNear() (all []Secret) {
 
 // staffOf are the people who work for a tenant: a text names them by their office.
 func (b *Cases) staffOf(tenant string) (all []Secret) {
-	for id, a := range b.Policy.Load().Accounts {
-		if name, ok := b.PersonalName(id); ok && a.Tenant == tenant {
+	for id, a := range b.app.Node.Policy().Accounts {
+		if name, ok := b.app.Directory.PersonalName(id); ok && a.Tenant == tenant {
 			all = append(all, Secret{name, "某工作人员"})
 		}
 	}

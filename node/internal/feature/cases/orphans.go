@@ -34,17 +34,17 @@ const (
 
 func (b *Cases) orphans(c *route.Call, _ route.None) (OrphanList, error) {
 	out := OrphanList{Items: []Orphan{}}
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	if _, _, known := p.Kind(kindExample); !known {
 		return out, nil
 	}
-	rows := b.Sweep(false, records.KeyOf("s", p.HomeOf(c.Caller, b.Organisation()), kindExample, stateIssued))
+	rows := b.app.Records.Merge(false, records.KeyOf("s", p.HomeOf(c.Caller, b.app.Node.Organisation()), kindExample, stateIssued))
 	for {
 		hit, more, err := rows.Next()
 		if err != nil || !more {
 			return out, err
 		}
-		r, err := b.Record(hit.ID)
+		r, err := b.app.Records.Get(hit.ID)
 		if err != nil {
 			return out, err
 		}
@@ -94,7 +94,7 @@ func (b *Cases) sourceGone(r *domain.Record) (bool, error) {
 	if err != nil {
 		return false, nil // written from memory
 	}
-	source, err := b.Record(id)
+	source, err := b.app.Records.Get(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return false, nil
 	}

@@ -48,9 +48,9 @@ type PracticeOf struct {
 }
 
 func (b *Cases) practice(c *route.Call, _ route.None) (out Practice, err error) {
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	out.Items = []PracticeOf{}
-	for _, tenant := range p.Tenants(p.HomeOf(c.Caller, b.Organisation())) {
+	for _, tenant := range p.Tenants(p.HomeOf(c.Caller, b.app.Node.Organisation())) {
 		of := PracticeOf{Code: tenant, Name: p.Name(tenant)}
 		if err := b.count(c.Context, p, &of, c.Query("type"), c.Whole("since")); err != nil {
 			return out, err
@@ -68,7 +68,7 @@ func (b *Cases) practice(c *route.Call, _ route.None) (out Practice, err error) 
 
 // count reads the ended cases of a tenant, those changed last first.
 func (b *Cases) count(ctx context.Context, p *policy.Policy, of *PracticeOf, typ string, since int64) error {
-	rows := b.Sweep(false, records.KeyOf("c", of.Code, kindMediation))
+	rows := b.app.Records.Merge(false, records.KeyOf("c", of.Code, kindMediation))
 	for hit, more, err := rows.Next(); more || err != nil; hit, more, err = rows.Next() {
 		if err != nil {
 			return err
@@ -76,7 +76,7 @@ func (b *Cases) count(ctx context.Context, p *policy.Policy, of *PracticeOf, typ
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
-		r, err := b.Record(hit.ID)
+		r, err := b.app.Records.Get(hit.ID)
 		if err != nil {
 			return err
 		}

@@ -28,12 +28,12 @@ type Announcement struct {
 // announce drafts a notice about a matter, in words of its own: nothing of the file is
 // taken into it.
 func (b *Citizens) announce(c *route.Call, id envelope.RecordID, in Announcement) (out api.Drafted, err error) {
-	p := b.Policy.Load()
-	r, def, err := b.Visible(p, c.Caller.Subject, id)
+	p := b.app.Node.Policy()
+	r, def, err := b.app.Records.Visible(p, c.Caller.Subject, id)
 	if err != nil {
 		return out, err
 	}
-	if why := unfit(p, def, r, b.Organisation()); why != nil {
+	if why := unfit(p, def, r, b.app.Node.Organisation()); why != nil {
 		var wrong errs.InputError
 		wrong.Add("", "not_public", why.ZH, why.EN)
 		return out, &wrong
@@ -43,7 +43,8 @@ func (b *Citizens) announce(c *route.Call, id envelope.RecordID, in Announcement
 	}
 	fields := map[string]any{domain.FieldTitle: in.Title, fieldContent: in.Text, "class": "information", "stage": "progress"}
 	link := map[string]any{domain.InRecord: id.String(), domain.InRelation: relationPublic}
-	notice, err := b.CreateWith(c.Context, c.Caller, matter.NewRecordID(), kindNotice, stepAnnounce, matter.Input{Fields: fields}, link)
+	notice, err := b.app.Commands.CreateWith(c.Context, c.Caller, matter.NewRecordID(), kindNotice, stepAnnounce,
+		matter.Input{Fields: fields}, link)
 	if err != nil {
 		return out, err
 	}
@@ -51,7 +52,7 @@ func (b *Citizens) announce(c *route.Call, id envelope.RecordID, in Announcement
 	back := matter.Input{Inputs: map[string]any{"record": out.Record, "relation": relationPublished}}
 	other := c.Caller
 	other.Key = "" // of the request, which made the notice
-	_, err = b.Step(c.Context, other, id, "link", "", back)
+	_, err = b.app.Commands.Step(c.Context, other, id, "link", "", back)
 	return out, err
 }
 

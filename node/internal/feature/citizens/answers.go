@@ -13,7 +13,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/intake"
-	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/wire"
 	"github.com/fengqiao/fengqiao/node/seal"
@@ -70,14 +69,14 @@ func (b *Citizens) tellOne(ctx context.Context, tenant string, l *line) error {
 
 // all notes every matter of an organisation that somebody follows.
 func (b *Citizens) all(tenant string) error {
-	if err := b.Listed(); err != nil {
+	if err := b.app.Records.Refresh(); err != nil {
 		return err
 	}
 	if err := b.everySite(tenant); err != nil {
 		return err
 	}
 	since := time.Now().Add(-keptFor).UnixMilli()
-	return b.EachBetween(records.KeyOf("fw", tenant), since, time.Now().UnixMilli(), func(r *domain.Record) error {
+	return b.app.Records.Each(records.KeyOf("fw", tenant), since, time.Now().UnixMilli(), func(r *domain.Record) error {
 		b.mu.Lock()
 		defer b.mu.Unlock()
 		b.stale[r.ID] = struct{}{}
@@ -87,7 +86,7 @@ func (b *Citizens) all(tenant string) error {
 
 // everySite notes all enterprises that have a receipt.
 func (b *Citizens) everySite(tenant string) error {
-	return b.EachBetween(records.KeyOf("fs", tenant), 0, math.MaxInt64, func(r *domain.Record) error {
+	return b.app.Records.Each(records.KeyOf("fs", tenant), 0, math.MaxInt64, func(r *domain.Record) error {
 		b.mu.Lock()
 		defer b.mu.Unlock()
 		b.stale[r.ID] = struct{}{}
@@ -132,7 +131,7 @@ func (b *Citizens) untold(tenant string) (ids []envelope.RecordID, answers []wir
 	}
 	b.mu.Unlock()
 	for _, id := range waiting {
-		r, err := b.Record(id)
+		r, err := b.app.Records.Get(id)
 		if err != nil && !errors.Is(err, errs.ErrNotFound) {
 			return ids, answers, erased, err
 		}
@@ -181,7 +180,7 @@ func (b *Citizens) speaksFor(tenant string, r *domain.Record) (bool, error) {
 // sealed is the answer of a matter under the key that its receipt gives. The receipt
 // may be unreadable: an erased matter has none.
 func (b *Citizens) sealed(r *domain.Record) (out wire.Sealed, ok bool, err error) {
-	values, err := b.PlainValues(r, fieldReceipt, domain.FieldTitle)
+	values, err := b.app.Records.Decrypt(r, fieldReceipt, domain.FieldTitle)
 	if err != nil {
 		return out, false, err
 	}
@@ -209,7 +208,7 @@ func (b *Citizens) sealed(r *domain.Record) (out wire.Sealed, ok bool, err error
 // the offices that have it, what they answered, and what was added. Nothing else of the
 // file leaves the house.
 func (b *Citizens) answerOf(r *domain.Record) (a wire.Answer, err error) {
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	def, known := p.Definition(r.Definition)
 	if !known {
 		return a, errs.ErrUnknownKind
@@ -250,8 +249,8 @@ func (b *Citizens) answerOf(r *domain.Record) (a wire.Answer, err error) {
 
 // addHeld adds what the reporter sent that is held apart from the matter, and the answers to that.
 func (b *Citizens) addHeld(r *domain.Record, a *wire.Answer) error {
-	return matter.EachMadeFrom(b.Matters, r.ID, func(held *domain.Record) error {
-		def, known := b.Policy.Load().Definition(held.Definition)
+	return b.app.Records.EachCopy(r.ID, func(held *domain.Record) error {
+		def, known := b.app.Node.Policy().Definition(held.Definition)
 		if _, relation := records.Origin(held); !known || relation != records.RelationAddition || !isFollowed(held) || held.Erased {
 			return nil
 		}
@@ -275,7 +274,7 @@ func (b *Citizens) addHeld(r *domain.Record, a *wire.Answer) error {
 // follow adds how the matter goes into which this one was merged: its states since, and
 // nothing that was said to or by others.
 func (b *Citizens) follow(r *domain.Record, a *wire.Answer) error {
-	parent, err := b.Record(r.Parent)
+	parent, err := b.app.Records.Get(r.Parent)
 	if err != nil {
 		return err
 	}
@@ -304,7 +303,7 @@ func stateOf(def *domain.Definition, r *domain.Record) string {
 
 // lineOf is what one step says outside the house, if anything.
 func (b *Citizens) lineOf(def *domain.Definition, r *domain.Record, e *domain.Entry) (l wire.Line, says bool, err error) {
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	l = wire.Line{At: e.At, By: p.Name(cmp.Or(e.Target, e.Actor.Organisation))}
 	switch {
 	case e.Step == stepReply:
@@ -342,7 +341,7 @@ func (b *Citizens) ownWords(r *domain.Record) (string, error) {
 	}) {
 		return "", nil
 	}
-	values, err := b.PlainValues(r, fieldContent)
+	values, err := b.app.Records.Decrypt(r, fieldContent)
 	said, _ := values[fieldContent].(string)
 	return said, err
 }
@@ -350,7 +349,7 @@ func (b *Citizens) ownWords(r *domain.Record) (string, error) {
 func (b *Citizens) noteOf(r *domain.Record, e *domain.Entry) (string, error) {
 	for _, s := range e.Sealed {
 		if s.Part == seal.Full && s.Path == domain.InNote {
-			return b.Open(r, s)
+			return b.app.Records.DecryptField(r, s)
 		}
 	}
 	return "", nil

@@ -20,12 +20,12 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/rounds"
-	"github.com/fengqiao/fengqiao/node/internal/view"
+	"github.com/fengqiao/fengqiao/node/store"
 )
 
 // Citizens is the box's side of the window.
 type Citizens struct {
-	*view.Views
+	app     *app.App
 	paired  chan struct{} // another window, or none
 	touched chan struct{} // something that is shown there changed
 	detour  detour
@@ -94,11 +94,11 @@ func followed(d *ledger.Deriver, _ *policy.Policy, _ string) {
 }
 
 // changed notes what the window shows otherwise from now on.
-func (b *Citizens) changed(l *ledger.Load) {
+func (b *Citizens) changed(rows []store.Row) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	some := false
-	for _, row := range l.Batch.Rows {
+	for _, row := range rows {
 		r := row.Record
 		for _, child := range r.Children { // who reported those follows this one
 			b.stale[child] = struct{}{}
@@ -177,9 +177,9 @@ func (l *line) note(err error, ahead time.Duration) {
 // windows gives the lines of the organisations whose seat the box has.
 func (b *Citizens) windows() (map[string]*line, error) {
 	now := map[string]*line{}
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	var failed error
-	for _, tenant := range p.SeatsOf(b.ID.Origin(), b.Organisation()) {
+	for _, tenant := range p.SeatsOf(b.app.Node.Origin(), b.app.Node.Organisation()) {
 		at, ok, err := b.pairingOf(tenant)
 		failed = errors.Join(failed, err)
 		if ok && at.address != byStick {

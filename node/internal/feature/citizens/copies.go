@@ -9,7 +9,6 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
-	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/wire"
 )
@@ -72,7 +71,7 @@ func (b *Citizens) receiptStands(r *domain.Record) ([]domain.Text, error) {
 
 // wasPublic says that a notice about a matter was public before the matter was restricted or erased.
 func (b *Citizens) wasPublic(r *domain.Record) (out []domain.Text, err error) {
-	err = matter.EachMadeFrom(b.Matters, r.ID, func(notice *domain.Record) error {
+	err = b.app.Records.EachCopy(r.ID, func(notice *domain.Record) error {
 		if notice.Definition.ID == kindNotice && slices.ContainsFunc(notice.Steps, func(e domain.Entry) bool { return e.Step == stepPublish }) {
 			out = append(out, domain.Text{ZH: "公告 " + notice.Number + " 曾向群众公开，现已停止；别人看到或转发的收不回",
 				EN: "Notice " + notice.Number + " was public and is withdrawn now. What people read or passed on cannot be called back."})
@@ -88,11 +87,11 @@ func (b *Citizens) subjectOf(notice *domain.Record) (about *domain.Record, withh
 	if relation != records.RelationPublic && relation != records.RelationWarning {
 		return nil, false, nil
 	}
-	if about, err = b.Record(id); errors.Is(err, errs.ErrNotFound) {
+	if about, err = b.app.Records.Get(id); errors.Is(err, errs.ErrNotFound) {
 		return nil, false, nil
 	} else if err != nil {
 		return nil, false, err
 	}
-	def, known := b.Policy.Load().Definition(about.Definition)
+	def, known := b.app.Node.Policy().Definition(about.Definition)
 	return about, !known || about.Erased || domain.Restricted(def, about), nil
 }

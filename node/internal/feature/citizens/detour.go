@@ -46,8 +46,8 @@ func (b *Citizens) reach(ctx context.Context, network, address string) (net.Conn
 		}
 		failed = err
 	}
-	p, road := b.Policy.Load(), b.detour.road.Load()
-	above := p.AboveTenant(b.Organisation())
+	p, road := b.app.Node.Policy(), b.detour.road.Load()
+	above := p.AboveTenant(b.app.Node.Organisation())
 	if road == nil || above == "" || p.Members == nil {
 		return nil, errors.Join(failed, errNoRoad)
 	}
@@ -67,13 +67,13 @@ var errNoRoad = errors.New("citizens: no other box leads to the window")
 // JoinWindow joins a stream of another box of the county to this box's window, until
 // either side ends.
 func (b *Citizens) JoinWindow(_ envelope.Hash, from net.Conn) {
-	at, ok, err := b.pairingOf(b.Organisation())
+	at, ok, err := b.pairingOf(b.app.Node.Organisation())
 	if !ok || err != nil {
 		return // the stream ends, and the township hears it
 	}
 	to, err := net.DialTimeout("tcp", at.address, dialLimit)
 	if err != nil {
-		b.Log.Warn("a township does not reach the window through this box", "err", err)
+		b.app.Log.Warn("a township does not reach the window through this box", "err", err)
 		return
 	}
 	var both sync.WaitGroup

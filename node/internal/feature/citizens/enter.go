@@ -10,7 +10,6 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/files"
 	"github.com/fengqiao/fengqiao/node/internal/intake"
@@ -136,15 +135,15 @@ func (b *Citizens) join(ctx context.Context, id envelope.RecordID, a *arrival) e
 	if err != nil {
 		return err
 	}
-	parent, err := b.Record(into)
+	parent, err := b.app.Records.Get(into)
 	if err != nil {
 		return err
 	}
-	r, err := b.Record(id)
+	r, err := b.app.Records.Get(id)
 	if err != nil {
 		return err
 	}
-	if def, known := b.Policy.Load().Definition(r.Definition); !known || domain.Restricted(def, r) {
+	if def, known := b.app.Node.Policy().Definition(r.Definition); !known || domain.Restricted(def, r) {
 		return nil // it is held for the desk, and the published matter is not
 	}
 	if !slices.Contains(parent.Children, id) { // or the message came before
@@ -226,11 +225,11 @@ func unlessLate(err error) error {
 }
 
 func (b *Citizens) report(ctx context.Context, caller policy.Caller, id envelope.RecordID, a *arrival) error {
-	if _, err := b.Record(id); !errors.Is(err, errs.ErrNotFound) {
+	if _, err := b.app.Records.Get(id); !errors.Is(err, errs.ErrNotFound) {
 		return err
 	}
 	open := map[string]any{domain.InStart: a.at} // the citizen waits since then
-	_, err := intake.Of(b.Matters).TakeIn(ctx, caller,
+	_, err := b.app.Intake.TakeIn(ctx, caller,
 		intake.Report{ID: id, Kind: records.KindEvent, Step: "report", Fields: b.fields(a), Open: open, Confidential: a.Confidential})
 	return err
 }
@@ -261,7 +260,7 @@ func (b *Citizens) fields(a *arrival) map[string]any {
 const farthest = 500_000
 
 func (b *Citizens) near(tenant string, at wire.Point) bool {
-	o := b.Policy.Load().ByCode[tenant]
+	o := b.app.Node.Policy().ByCode[tenant]
 	if o == nil || o.Lng == 0 {
 		return true
 	}
@@ -272,12 +271,12 @@ func (b *Citizens) near(tenant string, at wire.Point) bool {
 func (b *Citizens) attach(ctx context.Context, id envelope.RecordID, a *arrival) error {
 	for i, f := range a.Files {
 		one := io.LimitReader(a.files, f.Size)
-		caller := b.BoxCallerFor(a.tenant)
+		caller := b.app.Commands.SystemCaller(a.tenant)
 		caller.Key = a.key(fmt.Sprint("file ", i))
-		_, err := b.Attach(ctx, caller, id, files.Upload{Name: f.Name, Media: f.Media, Body: one})
+		_, err := b.app.Files.Attach(ctx, caller, id, files.Upload{Name: f.Name, Media: f.Media, Body: one})
 		var wrong *errs.InputError
 		if errors.As(err, &wrong) { // a picture that no box takes: the words stand
-			b.Log.Warn("a citizen's file was left out", "record", id, "err", err)
+			b.app.Log.Warn("a citizen's file was left out", "record", id, "err", err)
 			err = nil
 		}
 		if err := unlessLate(err); err != nil {

@@ -42,7 +42,7 @@ func (b *Citizens) listenAll(ctx context.Context, lines map[string]*line) (again
 			if err := b.listen(ctx, tenant, l); err != nil && ctx.Err() == nil {
 				l.note(err, 0)
 				b.detour.since.Store(0) // the county's box may have no window either
-				b.Log.Warn("the window for the public is not reached", "organisation", tenant, "err", err)
+				b.app.Log.Warn("the window for the public is not reached", "organisation", tenant, "err", err)
 			}
 		})
 	}

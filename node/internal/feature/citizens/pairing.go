@@ -38,7 +38,7 @@ func windowID(tenant string) envelope.RecordID {
 }
 
 func (b *Citizens) pairingOf(tenant string) (at pairing, ok bool, err error) {
-	r, err := b.Record(windowID(tenant))
+	r, err := b.app.Records.Get(windowID(tenant))
 	if errors.Is(err, errs.ErrNotFound) || err == nil && r.State != stateActive {
 		return at, false, nil
 	}
@@ -50,11 +50,7 @@ func (b *Citizens) pairingOf(tenant string) (at pairing, ok bool, err error) {
 
 // keys are those by which a window knows an organisation.
 func (b *Citizens) keys(tenant string) (wire.Keys, error) {
-	held, ok := b.ID.Keys(tenant)
-	if !ok {
-		return wire.Keys{}, errs.ErrNotFound
-	}
-	return wire.KeysOf(held.Match) // the one that stays when the others are drawn anew
+	return b.app.Node.PortalKeys(tenant)
 }
 
 func (b *Citizens) dial(tenant string, at pairing) (*wire.Client, error) {
@@ -68,7 +64,7 @@ func (b *Citizens) dial(tenant string, at pairing) (*wire.Client, error) {
 	}
 	c, err := wire.NewClient(at.address, keys, window, b.reach)
 	if err == nil {
-		c.Term = b.Policy.Load().Seat(tenant).Term
+		c.Term = b.app.Node.Policy().Seat(tenant).Term
 	}
 	return c, err
 }
@@ -81,10 +77,10 @@ func (b *Citizens) invited(invitation string) (i wire.Invitation, at pairing, er
 		wrong.Add("invitation", "bad_invitation", "这不是完整的接入码，请重新复制", "This is no invitation, or not all of it. Copy it again.")
 		return i, at, &wrong
 	}
-	if i.Tenant != b.Organisation() {
-		wrong.Add("invitation", "another_house", "这个接入码是给"+b.Policy.Load().Name(i.Tenant)+"的，请为本单位另取一个",
+	if i.Tenant != b.app.Node.Organisation() {
+		wrong.Add("invitation", "another_house", "这个接入码是给"+b.app.Node.Policy().Name(i.Tenant)+"的，请为本单位另取一个",
 			"This invitation is for another organisation. Ask for one of your own.")
-	} else if _, _, known := b.Policy.Load().Kind(kindWindow); !known {
+	} else if _, _, known := b.app.Node.Policy().Kind(kindWindow); !known {
 		wrong.Add("invitation", "newer_rules", "请先在“系统”页确认启用新规则，再接入窗口", "Confirm the newer rules on the system page first.")
 	}
 	return i, pairing{i.Address, i.Public, base64.RawURLEncoding.EncodeToString(i.Key)}, wrong.OrNil()
@@ -108,7 +104,7 @@ func (b *Citizens) ConnectWindow(ctx context.Context, c policy.Caller, invitatio
 		return err
 	}
 	if err := client.Pair(ctx, i.Secret, keys); err != nil {
-		b.Log.Warn("the window did not let the box in", "err", err)
+		b.app.Log.Warn("the window did not let the box in", "err", err)
 		if errors.Is(err, wire.ErrUnknown) {
 			wrong.Add("invitation", "used", "这个接入码已用过或已过期，请重新生成", "This invitation was used or is over. Make another.")
 		} else {
@@ -123,13 +119,13 @@ func (b *Citizens) ConnectWindow(ctx context.Context, c policy.Caller, invitatio
 // keep writes the pairing into the journal.
 func (b *Citizens) keep(ctx context.Context, c policy.Caller, at pairing) error {
 	in := matter.Input{Fields: map[string]any{"address": at.address, "public": at.public, "key": at.key}}
-	id := windowID(b.Organisation())
-	_, err := b.Record(id)
+	id := windowID(b.app.Node.Organisation())
+	_, err := b.app.Records.Get(id)
 	switch {
 	case errors.Is(err, errs.ErrNotFound):
-		_, err = b.CreateWith(ctx, c, id, kindWindow, "", in, nil)
+		_, err = b.app.Commands.CreateWith(ctx, c, id, kindWindow, "", in, nil)
 	case err == nil:
-		_, err = b.Step(ctx, c, id, "move", "", in)
+		_, err = b.app.Commands.Step(ctx, c, id, "move", "", in)
 	}
 	if err == nil {
 		ledger.Signal(b.paired)
@@ -140,6 +136,6 @@ func (b *Citizens) keep(ctx context.Context, c policy.Caller, at pairing) error 
 
 // WindowAddress is where the box dials its window, "" without one.
 func (b *Citizens) WindowAddress() (string, error) {
-	at, _, err := b.pairingOf(b.Organisation())
+	at, _, err := b.pairingOf(b.app.Node.Organisation())
 	return at.address, err
 }

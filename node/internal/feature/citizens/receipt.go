@@ -39,7 +39,7 @@ func readSecret(s string) (number string, key seal.Key, ok bool) {
 // giveReceipt draws a receipt for a matter that staff registered. Whoever may answer
 // the citizen may give one; a later one takes the place of the first.
 func (b *Citizens) giveReceipt(c *route.Call, id envelope.RecordID, _ route.None) (out Receipt, err error) {
-	r, def, err := b.Visible(b.Policy.Load(), c.Caller.Subject, id)
+	r, def, err := b.app.Records.Visible(b.app.Node.Policy(), c.Caller.Subject, id)
 	if err != nil {
 		return out, err
 	}
@@ -50,7 +50,7 @@ func (b *Citizens) giveReceipt(c *route.Call, id envelope.RecordID, _ route.None
 		step, ok = def.Step(records.StepAmend)
 		given = map[string]any{}
 	}
-	if _, gives := def.Step(stepGive); !ok || !gives || !policy.MayTake(b.Policy.Load(), c.Caller, def, step, r) {
+	if _, gives := def.Step(stepGive); !ok || !gives || !policy.MayTake(b.app.Node.Policy(), c.Caller, def, step, r) {
 		wrong.Add("", "not_yours", "由经办单位给查询编号", "The office that deals with it gives the receipt.")
 		return out, &wrong
 	}
@@ -68,6 +68,6 @@ func (b *Citizens) giveReceipt(c *route.Call, id envelope.RecordID, _ route.None
 	key := receipt.Key(passwords.Key)
 	given[fieldReceipt] = secretOf("-", receipt.Number, key[:])
 	in := matter.Input{Fields: given}
-	_, err = b.Step(c.Context, b.BoxCallerFor(r.Custodian), id, stepGive, "", in)
+	_, err = b.app.Commands.Step(c.Context, b.app.Commands.SystemCaller(r.Custodian), id, stepGive, "", in)
 	return Receipt{Number: receipt.Number, Words: receipt.Words, Public: at.public}, err
 }

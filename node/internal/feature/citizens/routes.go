@@ -81,7 +81,7 @@ func (b *Citizens) routes() []route.Route {
 
 func (b *Citizens) get(c *route.Call, _ route.None) (Window, error) {
 	var out Window
-	at, ok, err := b.pairingOf(b.Organisation())
+	at, ok, err := b.pairingOf(b.app.Node.Organisation())
 	if !ok || err != nil {
 		return out, err
 	}
@@ -90,7 +90,7 @@ func (b *Citizens) get(c *route.Call, _ route.None) (Window, error) {
 		return out, err
 	}
 	b.mu.Lock()
-	l := b.lines[b.Organisation()]
+	l := b.lines[b.app.Node.Organisation()]
 	b.mu.Unlock()
 	if l != nil {
 		out.Heard, out.Fault, out.Ahead = l.stands(c.Caller.Lang)
@@ -121,15 +121,15 @@ func (l *line) stands(lang string) (heard int64, fault string, ahead int64) {
 
 func (b *Citizens) codes(*route.Call, route.None) (Codes, error) {
 	out := Codes{Items: []Code{}}
-	at, ok, err := b.pairingOf(b.Organisation())
+	at, ok, err := b.pairingOf(b.app.Node.Organisation())
 	if !ok || err != nil {
 		return out, err
 	}
-	site, err := b.siteOf(b.Organisation())
+	site, err := b.siteOf(b.app.Node.Organisation())
 	if err != nil {
 		return out, err
 	}
-	for _, v := range slices.Insert(site.Villages, 0, wire.Village{Code: b.Organisation(), Name: site.Name}) {
+	for _, v := range slices.Insert(site.Villages, 0, wire.Village{Code: b.app.Node.Organisation(), Name: site.Name}) {
 		code := Code{Name: v.Name, URL: strings.TrimSuffix(at.public, "/") + "/" + v.Code}
 		if code.QR, err = printing.QR(code.URL); err != nil {
 			return out, err
@@ -152,7 +152,7 @@ func (b *Citizens) put(c *route.Call, in Invitation) (Window, error) {
 }
 
 func (b *Citizens) end(c *route.Call, _ route.None) (Window, error) {
-	_, err := b.Step(c.Context, c.Caller, windowID(b.Organisation()), "end", "", matter.Input{})
+	_, err := b.app.Commands.Step(c.Context, c.Caller, windowID(b.app.Node.Organisation()), "end", "", matter.Input{})
 	if err != nil && !errors.Is(err, errs.ErrNotFound) {
 		return Window{}, err
 	}
@@ -176,7 +176,7 @@ const silent = 2 * time.Minute
 // check says whether what people send arrives.
 func (b *Citizens) check() []health.Check {
 	b.mu.Lock()
-	l := b.lines[b.Organisation()]
+	l := b.lines[b.app.Node.Organisation()]
 	b.mu.Unlock()
 	if l == nil {
 		return nil

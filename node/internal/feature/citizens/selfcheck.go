@@ -14,8 +14,8 @@ const mostSaid = 4000 // characters of a check-in
 
 // selfChecks are those that plans ask of an enterprise today.
 func (b *Citizens) selfChecks(site *domain.Record) (out []wire.Check, err error) {
-	now, _ := b.Clock.Now()
-	asked, err := rounds.Rounds{Views: b.Views}.SelfChecks(site, now)
+	now, _ := b.app.Node.Now()
+	asked, err := rounds.Of(b.app).SelfChecks(site, now)
 	for _, c := range asked {
 		one := wire.Check{Plan: c.ID.String(), Title: c.Title, By: c.Period.Last, Done: c.Done}
 		for _, q := range c.Questions(c.Stop) {
@@ -28,8 +28,8 @@ func (b *Citizens) selfChecks(site *domain.Record) (out []wire.Check, err error)
 
 // selfChecked enters what it answered, once for each period.
 func (b *Citizens) selfChecked(ctx context.Context, box policy.Caller, site *domain.Record, a *arrival) error {
-	now, _ := b.Clock.Now()
-	planned, at, said := rounds.Rounds{Views: b.Views}, min(a.at, now), []rune(a.Text)
+	now, _ := b.app.Node.Now()
+	planned, at, said := rounds.Of(b.app), min(a.at, now), []rune(a.Text)
 	asked, err := planned.SelfChecks(site, at)
 	if err != nil {
 		return err
@@ -47,7 +47,7 @@ func (b *Citizens) selfChecked(ctx context.Context, box policy.Caller, site *dom
 
 // newDay reports whether a period may have begun since the window was last told.
 func (b *Citizens) newDay(l *line) bool {
-	now, _ := b.Clock.Now()
+	now, _ := b.app.Node.Now()
 	was := l.day
 	l.day = rounds.Day(now)
 	return was != l.day

@@ -71,7 +71,7 @@ func phoneOf(o *policy.Organisation) string {
 }
 
 func (b *Citizens) siteOf(tenant string) (wire.Site, error) {
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	site := wire.Site{Name: p.Name(tenant), Phone: phoneOf(p.ByCode[tenant]), Holds: true,
 		Villages: []wire.Village{}, Offices: []wire.Office{}}
 	if o := p.ByCode[tenant]; o != nil && o.Parent != "" {
@@ -97,10 +97,10 @@ func (b *Citizens) siteOf(tenant string) (wire.Site, error) {
 
 // PublishedNews are the notices of a tenant that two people approved for the public.
 func (b *Citizens) PublishedNews(tenant string) ([]wire.News, error) {
-	if err := b.Listed(); err != nil {
+	if err := b.app.Records.Refresh(); err != nil {
 		return nil, err
 	}
-	return b.published(b.Policy.Load(), tenant, kindNotice, publishedAt)
+	return b.published(b.app.Node.Policy(), tenant, kindNotice, publishedAt)
 }
 
 // inForceSince is since when a village goes by a covenant, 0 where it does not.
@@ -116,13 +116,13 @@ func inForceSince(r *domain.Record) int64 {
 func (b *Citizens) published(p *policy.Policy, tenant, kind string, since func(*domain.Record) int64) ([]wire.News, error) {
 	out, subjects := []wire.News{}, map[string]envelope.RecordID{}
 	defer func() { keepNewestWarning(out, subjects) }()
-	rows := b.Sweep(false, records.KeyOf("c", tenant, kind)) // what changed last comes first
+	rows := b.app.Records.Merge(false, records.KeyOf("c", tenant, kind)) // what changed last comes first
 	for len(out) < mostNews {
 		hit, more, err := rows.Next()
 		if err != nil || !more {
 			return out, err
 		}
-		r, err := b.Record(hit.ID)
+		r, err := b.app.Records.Get(hit.ID)
 		if err != nil {
 			return out, err
 		}
@@ -131,7 +131,7 @@ func (b *Citizens) published(p *policy.Policy, tenant, kind string, since func(*
 			continue
 		}
 		about, withheld, err := b.subjectOf(r)
-		values, failed := b.PlainValues(r, domain.FieldTitle, fieldContent)
+		values, failed := b.app.Records.Decrypt(r, domain.FieldTitle, fieldContent)
 		if err = errors.Join(err, failed); err != nil {
 			return out, err
 		}
@@ -162,7 +162,7 @@ func (b *Citizens) answerable(p *policy.Policy, r *domain.Record, n *wire.News) 
 		n.Until = last.AddDate(0, 0, 1).UnixMilli()
 	}
 	if concluded(r) {
-		values, err := b.PlainValues(r, fieldOutcome)
+		values, err := b.app.Records.Decrypt(r, fieldOutcome)
 		if err != nil {
 			return err
 		}
@@ -172,7 +172,7 @@ func (b *Citizens) answerable(p *policy.Policy, r *domain.Record, n *wire.News) 
 		if l.Relation != relationPublic {
 			continue
 		}
-		about, err := b.Record(l.Record)
+		about, err := b.app.Records.Get(l.Record)
 		if errors.Is(err, errs.ErrNotFound) {
 			continue
 		}
@@ -216,16 +216,16 @@ func publishedAt(r *domain.Record) (at int64) {
 
 // asksApproval rings for whoever may approve what somebody wants the public to read.
 func (b *Citizens) asksApproval(c policy.Caller, d *matter.Draft, r *domain.Record) ([]*matter.Draft, error) {
-	if d.Def.ID != kindNotice || !slices.Contains(asking, d.Step.ID) || b.Level() < levelWindow {
+	if d.Def.ID != kindNotice || !slices.Contains(asking, d.Step.ID) || b.app.Node.Level() < levelWindow {
 		return nil, nil
 	}
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	custodian := p.TenantOf(p.Creator(c, d.Step).Organisation)
 	if r != nil {
 		custodian = r.Custodian
 	}
 	ring := matter.Alarm{Reason: "to_publish", Level: 3, Record: d.Record, Round: time.Now().UnixMilli(), Target: custodian}
-	alarm, err := b.DraftCreate(b.BoxCallerFor(custodian), ring.ID(), records.KindAlarm, "", ring.Input())
+	alarm, err := b.app.Commands.DraftCreate(b.app.Commands.SystemCaller(custodian), ring.ID(), records.KindAlarm, "", ring.Input())
 	return []*matter.Draft{alarm}, err
 }
 

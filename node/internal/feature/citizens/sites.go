@@ -28,13 +28,13 @@ const (
 
 // addressed are the notices for an enterprise, the newest first.
 func (b *Citizens) addressed(site *domain.Record) (out []*domain.Record, err error) {
-	rows := b.Sweep(false, records.KeyOf("c", site.Custodian, kindNotice))
+	rows := b.app.Records.Merge(false, records.KeyOf("c", site.Custodian, kindNotice))
 	for len(out) < mostNotices {
 		hit, more, err := rows.Next()
 		if err != nil || !more {
 			return out, err
 		}
-		r, err := b.Record(hit.ID)
+		r, err := b.app.Records.Get(hit.ID)
 		if err != nil {
 			return out, err
 		}
@@ -49,7 +49,7 @@ func (b *Citizens) addressed(site *domain.Record) (out []*domain.Record, err err
 
 // siteAnswer is what an enterprise reads.
 func (b *Citizens) siteAnswer(site *domain.Record) (a wire.Answer, err error) {
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	a = wire.Answer{Matter: site.ID.String(), State: wire.StateNotices, Phone: phoneOf(p.ByCode[site.Custodian])}
 	notices, err := b.addressed(site)
 	if err != nil {
@@ -60,7 +60,7 @@ func (b *Citizens) siteAnswer(site *domain.Record) (a wire.Answer, err error) {
 	}
 	said, err := b.saysRead(site)
 	for _, r := range slices.Backward(notices) {
-		values, failed := b.PlainValues(r, domain.FieldTitle, fieldContent)
+		values, failed := b.app.Records.Decrypt(r, domain.FieldTitle, fieldContent)
 		title, _ := values[domain.FieldTitle].(string)
 		text, _ := values[fieldContent].(string)
 		l := wire.Line{At: r.CreatedAt, What: domain.Text{ZH: title, EN: title}, By: p.Name(r.Custodian), Said: text, Read: r.ID.String()}
@@ -75,7 +75,7 @@ func (b *Citizens) siteAnswer(site *domain.Record) (a wire.Answer, err error) {
 
 // saysRead is how a notice has it that an enterprise read it.
 func (b *Citizens) saysRead(site *domain.Record) (string, error) {
-	values, err := b.PlainValues(site, domain.FieldTitle)
+	values, err := b.app.Records.Decrypt(site, domain.FieldTitle)
 	name, _ := values[domain.FieldTitle].(string)
 	return name + " 已阅知", err
 }

@@ -49,14 +49,14 @@ func (b *Citizens) readStick(c *route.Call, file io.Reader) (Brought, error) {
 
 func (b *Citizens) writeStick(*route.Call, route.None) (route.File, error) {
 	body, err := b.ToWindowStick()
-	return route.File{Name: wire.StickPrefix + b.Organisation() + wire.AnswersEnding, Body: body}, err
+	return route.File{Name: wire.StickPrefix + b.app.Node.Organisation() + wire.AnswersEnding, Body: body}, err
 }
 
 // FromWindowStick enters what people sent, as far as the file is whole.
 func (b *Citizens) FromWindowStick(ctx context.Context, file io.Reader) (out Brought, err error) {
 	b.stick.Lock()
 	defer b.stick.Unlock()
-	tenant := b.Organisation()
+	tenant := b.app.Node.Organisation()
 	at, paired, err := b.pairingOf(tenant)
 	if err != nil {
 		return out, err
@@ -66,7 +66,7 @@ func (b *Citizens) FromWindowStick(ctx context.Context, file io.Reader) (out Bro
 	case err != nil || !paired:
 		return out, damaged("这不是群众窗口的来件文件，或没有拷完，请重新拷贝", "This is no file of the window, or not all of it. Copy it again.")
 	case bundle.Tenant != tenant:
-		return out, damaged("这是%s的来件，请拿到那边去读", "These messages are for %s. Take them there.", b.Policy.Load().Name(bundle.Tenant))
+		return out, damaged("这是%s的来件，请拿到那边去读", "These messages are for %s. Take them there.", b.app.Node.Policy().Name(bundle.Tenant))
 	}
 	window, err := at.window()
 	if err != nil {
@@ -111,7 +111,7 @@ func (b *Citizens) FromWindowStick(ctx context.Context, file io.Reader) (out Bro
 
 // ToWindowStick gives what the window shall know: all that it shows, and every answer.
 func (b *Citizens) ToWindowStick() ([]byte, error) {
-	tenant := b.Organisation()
+	tenant := b.app.Node.Organisation()
 	at, paired, err := b.pairingOf(tenant)
 	if err != nil || !paired {
 		return nil, errors.Join(errs.ErrNotFound, err)
@@ -129,18 +129,18 @@ func (b *Citizens) ToWindowStick() ([]byte, error) {
 	if out.Site, err = b.siteOf(tenant); err != nil {
 		return nil, err
 	}
-	if secret := b.ID.Extra(extraPairing + tenant); secret != "" {
+	if secret := b.app.Node.Setting(extraPairing + tenant); secret != "" {
 		raw, err := base64.RawStdEncoding.DecodeString(secret)
 		if err != nil {
 			return nil, err
 		}
 		out.Pairing = &wire.Pairing{Secret: raw, Open: keys.Open.PublicKey().Bytes()}
 	}
-	if err := b.Listed(); err != nil {
+	if err := b.app.Records.Refresh(); err != nil {
 		return nil, err
 	}
 	for list, since := range map[string]int64{"fw": time.Now().Add(-keptFor).UnixMilli(), "fs": 0} {
-		err := b.EachBetween(records.KeyOf(list, tenant), since, math.MaxInt64, func(r *domain.Record) error {
+		err := b.app.Records.Each(records.KeyOf(list, tenant), since, math.MaxInt64, func(r *domain.Record) error {
 			if r.Erased {
 				out.Forget = append(out.Forget, r.ID.String())
 			}
@@ -165,7 +165,7 @@ func (b *Citizens) ConnectWindowByStick(ctx context.Context, c policy.Caller, in
 		return err
 	}
 	at.address = byStick
-	if err := b.ID.SetExtra(map[string]string{extraPairing + i.Tenant: base64.RawStdEncoding.EncodeToString(i.Secret)}); err != nil {
+	if err := b.app.Node.SaveSettings(map[string]string{extraPairing + i.Tenant: base64.RawStdEncoding.EncodeToString(i.Secret)}); err != nil {
 		return err
 	}
 	return b.keep(ctx, c, at)

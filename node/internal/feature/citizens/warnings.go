@@ -22,14 +22,14 @@ func (b *Citizens) markWarning(n *wire.News, notice, event *domain.Record) (err 
 		return nil
 	}
 	for err == nil && event != nil && event.Merged() {
-		event, err = b.Record(event.Parent)
+		event, err = b.app.Records.Get(event.Parent)
 	}
 	if err != nil {
 		return err
 	}
 	if event == nil {
 		n.WarningEnds = n.At + warningLife.Milliseconds()
-	} else if def, known := b.Policy.Load().Definition(event.Definition); !known || intake.Over(def, event.State) {
+	} else if def, known := b.app.Node.Policy().Definition(event.Definition); !known || intake.Over(def, event.State) {
 		return nil
 	}
 	n.Warning = "plain"

@@ -53,11 +53,11 @@ const (
 // again with the same key adds nothing.
 func (b *Duty) AddCall(ctx context.Context, c policy.Caller, id envelope.RecordID, fields map[string]any) error {
 	v, said := b.viewer(c), callOf(fields)
-	r, def, err := b.Visible(v.Policy, c.Subject, id)
+	r, def, err := b.app.Records.Visible(v.view.Policy, c.Subject, id)
 	if err != nil {
 		return err
 	}
-	if !v.MayAddCall(def, r) {
+	if !v.view.MayAddCall(def, r) {
 		return errs.ErrForbidden
 	}
 	if said.text == "" {
@@ -70,7 +70,7 @@ func (b *Duty) AddCall(ctx context.Context, c policy.Caller, id envelope.RecordI
 		return err
 	}
 	changes := v.changedBy(said, def, r, known)
-	note := v.Say("又有来电：", "Another call: ") + said.text
+	note := v.view.Say("又有来电：", "Another call: ") + said.text
 	if !known && !slices.ContainsFunc(matter.SortedKeys(changes), func(path string) bool { return strings.HasPrefix(path, fieldPeople) }) {
 		note += " " + strings.TrimSpace(said.name+" "+said.phone)
 	}
@@ -79,7 +79,7 @@ func (b *Duty) AddCall(ctx context.Context, c policy.Caller, id envelope.RecordI
 		if c.Key != "" {
 			with.Key += "#" // no client's
 		}
-		_, err := b.Step(
+		_, err := b.app.Commands.Step(
 			ctx,
 			with,
 			id,
@@ -92,7 +92,7 @@ func (b *Duty) AddCall(ctx context.Context, c policy.Caller, id envelope.RecordI
 		}
 	}
 	again := map[string]any{domain.InRelation: records.MarkCalledAgain}
-	if r, err = b.StepWith(ctx, c, id, records.StepNote, "", matter.Input{Note: strings.TrimSpace(note)}, again); err != nil {
+	if r, err = b.app.Commands.StepWith(ctx, c, id, records.StepNote, "", matter.Input{Note: strings.TrimSpace(note)}, again); err != nil {
 		return err
 	}
 	return b.ringHolder(ctx, v, def, r)
@@ -101,14 +101,15 @@ func (b *Duty) AddCall(ctx context.Context, c policy.Caller, id envelope.RecordI
 // ringHolder urges the unit that has a matter, which rings on its pages and phones.
 func (b *Duty) ringHolder(ctx context.Context, v *viewer, def *domain.Definition, r *domain.Record) error {
 	urge, known := def.Step("urge")
-	if !known || v.Mine(r) || !v.Offers(def, urge, r) {
+	if !known || v.view.Mine(r) || !v.view.Offers(def, urge, r) {
 		return nil
 	}
-	c := v.Caller
+	c := v.view.Caller
 	if c.Key != "" {
 		c.Key += "#urge"
 	}
-	_, err := b.Step(ctx, c, r.ID, urge.ID, "", matter.Input{Note: v.Say("又有来电，请尽快处理", "Another call came. Please act soon.")})
+	_, err := b.app.Commands.Step(ctx, c, r.ID, urge.ID, "",
+		matter.Input{Note: v.view.Say("又有来电，请尽快处理", "Another call came. Please act soon.")})
 	return err
 }
 
@@ -138,7 +139,7 @@ func (b *Duty) knows(def *domain.Definition, r *domain.Record, phone string) (bo
 	if phone == "" {
 		return false, nil
 	}
-	numbers, err := b.PlainValues(r, records.PathsOf(r, def.Search.Hashes)...)
+	numbers, err := b.app.Records.Decrypt(r, records.PathsOf(r, def.Search.Hashes)...)
 	for _, v := range numbers {
 		if number, _ := v.(string); domain.NormalNumber(number) == domain.NormalNumber(phone) {
 			return true, err
@@ -152,13 +153,13 @@ func (b *Duty) knows(def *domain.Definition, r *domain.Record, phone string) (bo
 func (v *viewer) changedBy(said call, def *domain.Definition, r *domain.Record, known bool) map[string]any {
 	out := map[string]any{}
 	amend, ok := def.Step(records.StepAmend)
-	if !ok || !v.Offers(def, amend, r) || !v.Possible(def, amend, r) {
+	if !ok || !v.view.Offers(def, amend, r) || !v.view.Possible(def, amend, r) {
 		return out
 	}
 	at := slices.IndexFunc(def.Fields, func(f domain.Field) bool { return f.Key == fieldPeople })
 	if items := append(r.Items(fieldPeople), -1); at >= 0 && !known && said.name+said.phone != "" && int64(len(items)) <= def.Fields[at].Max {
 		who := fmt.Sprintf("%s/%d/", fieldPeople, slices.Max(items)+1)
-		out[who+"name"] = cmp.Or(said.name, v.Say("来电人", "Caller"))
+		out[who+"name"] = cmp.Or(said.name, v.view.Say("来电人", "Caller"))
 		if said.phone != "" {
 			out[who+"phone"] = said.phone
 		}

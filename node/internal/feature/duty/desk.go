@@ -11,19 +11,21 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/domain/clock"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/incident"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/roster"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 // List gives a page of rows.
 func (b *Duty) List(ctx context.Context, c policy.Caller, q view.Query) (api.RecordPage, error) {
-	page, err := b.Records(ctx, c, q)
+	page, err := b.app.Records.Query(ctx, c, q)
 	if err != nil {
 		return api.RecordPage{}, err
 	}
-	rows, err := b.viewer(c).Rows(page.Items)
+	rows, err := b.viewer(c).view.Rows(page.Items)
 	return api.RecordPage{Items: rows, Next: page.Next, AsOf: page.AsOf}, err
 }
 
@@ -47,9 +49,9 @@ func queuesOf(c policy.Caller) []queue {
 // just came in, what they must read, who is on duty, what rings.
 func (b *Duty) Workbench(ctx context.Context, c policy.Caller) (api.Workbench, error) {
 	v := b.viewer(c)
-	out := api.Workbench{AsOf: v.Now, Incoming: []api.RecordRow{}}
+	out := api.Workbench{AsOf: v.view.Now, Incoming: []api.RecordRow{}}
 	for _, q := range queuesOf(c) {
-		page, err := b.Records(ctx, c, view.Query{Queue: q.id, Limit: WorkbenchRows, Open: q.id != "unread"})
+		page, err := b.app.Records.Query(ctx, c, view.Query{Queue: q.id, Limit: WorkbenchRows, Open: q.id != "unread"})
 		if err != nil {
 			return out, err
 		}
@@ -59,27 +61,27 @@ func (b *Duty) Workbench(ctx context.Context, c policy.Caller) (api.Workbench, e
 			}
 		}
 		if q.id == "mine" && page.Next != "" {
-			more, err := b.Lately(c, page.Items)
+			more, err := b.app.Views.Recent(c, page.Items)
 			if err != nil {
 				return out, err
 			}
 			page.Items = append(page.Items, more...)
 		}
-		rows, err := v.Rows(page.Items)
+		rows, err := v.view.Rows(page.Items)
 		if err != nil {
 			return out, err
 		}
 		for i, f := range page.Items {
-			if err := b.NoteShown(c, f.Def, f.Record, false); err != nil {
+			if err := b.app.Views.MarkDelivered(c, f.Def, f.Record, false); err != nil {
 				return out, err
 			}
 			if q.id == "mine" && f.Record.Holder != f.Record.Custodian {
-				if rows[i].Scene, err = v.Scene(f); err != nil {
+				if rows[i].Scene, err = v.view.Scene(f); err != nil {
 					return out, err
 				}
 			}
 			if q.id == "mine" && domain.IsResponse(f.Def) {
-				if rows[i].Scene, err = v.TaskScene(f); err != nil {
+				if rows[i].Scene, err = incident.For(v.app, v.view).TaskScene(f); err != nil {
 					return out, err
 				}
 			}
@@ -87,20 +89,20 @@ func (b *Duty) Workbench(ctx context.Context, c policy.Caller) (api.Workbench, e
 		if q.id == "first" && len(rows) == 0 {
 			continue
 		}
-		queue := api.Queue{ID: q.id, Title: v.Say(q.zh, q.en), Count: int64(len(rows)), Items: rows, More: page.Next != ""}
+		queue := api.Queue{ID: q.id, Title: v.view.Say(q.zh, q.en), Count: int64(len(rows)), Items: rows, More: page.Next != ""}
 		for _, r := range rows {
-			if r.Clock != nil && r.Clock.DueAt > 0 && r.Clock.DueAt <= v.Now && r.Clock.State != "stopped" {
+			if r.Clock != nil && r.Clock.DueAt > 0 && r.Clock.DueAt <= v.view.Now && r.Clock.State != "stopped" {
 				queue.Overdue++
 			}
 		}
 		out.Queues = append(out.Queues, queue)
 	}
 	talkFirst(out.Queues)
-	incoming, err := b.Records(ctx, c, view.Query{Queue: "incoming", Limit: 10, Open: true})
+	incoming, err := b.app.Records.Query(ctx, c, view.Query{Queue: "incoming", Limit: 10, Open: true})
 	if err != nil {
 		return out, err
 	}
-	if out.Incoming, err = v.Rows(incoming.Items); err != nil {
+	if out.Incoming, err = v.view.Rows(incoming.Items); err != nil {
 		return out, err
 	}
 	if out.Duty, err = b.Duty(c); err != nil {
@@ -147,16 +149,16 @@ func talkFirst(queues []api.Queue) {
 func (b *Duty) Roster(c policy.Caller, from, to int64) (api.Roster, error) {
 	v := b.viewer(c)
 	if to <= from {
-		from, to = v.Now-7*24*time.Hour.Milliseconds(), v.Now+14*24*time.Hour.Milliseconds()
+		from, to = v.view.Now-7*24*time.Hour.Milliseconds(), v.view.Now+14*24*time.Hour.Milliseconds()
 	}
 	out := api.Roster{Items: []api.Shift{}}
-	shifts, err := b.Shifts(from, to)
+	shifts, err := roster.Of(b.app).Shifts(from, to)
 	for _, r := range shifts {
-		if v.SeesShift(r) {
-			out.Items = append(out.Items, v.Shift(r))
+		if roster.For(v.app, v.view).SeesShift(r) {
+			out.Items = append(out.Items, roster.For(v.app, v.view).Shift(r))
 		}
 	}
-	if err != nil || !v.SeesKind(records.KindDutyLog) {
+	if err != nil || !v.view.SeesKind(records.KindDutyLog) {
 		return out, err
 	}
 	out.Loads, err = v.loads(to)
@@ -167,14 +169,14 @@ func (b *Duty) Roster(c policy.Caller, from, to int64) (api.Roster, error) {
 const loadsSince = 90 * 24 * time.Hour
 
 func (v *viewer) loads(to int64) ([]api.DutyLoad, error) {
-	shifts, err := v.Box.Shifts(v.Now-loadsSince.Milliseconds(), to)
+	shifts, err := roster.Of(v.app).Shifts(v.view.Now-loadsSince.Milliseconds(), to)
 	worked := func(date string) bool {
 		day, err := clock.ParseDay(date)
-		return err != nil || v.Policy.Calendar.Works(day)
+		return err != nil || v.view.Policy.Calendar.Works(day)
 	}
 	var out []api.DutyLoad
 	for _, l := range domain.DutyLoads(shifts, worked) {
-		out = append(out, api.DutyLoad{Name: v.AccountName(l.User), Shifts: l.Shifts, Nights: l.Nights, OffDays: l.OffDays})
+		out = append(out, api.DutyLoad{Name: v.view.AccountName(l.User), Shifts: l.Shifts, Nights: l.Nights, OffDays: l.OffDays})
 	}
 	return out, err
 }
@@ -182,11 +184,11 @@ func (v *viewer) loads(to int64) ([]api.DutyLoad, error) {
 // ChangesSince tells what happened to a record after a version.
 func (b *Duty) ChangesSince(c policy.Caller, id envelope.RecordID, since string) (api.Changes, error) {
 	v := b.viewer(c)
-	r, def, err := b.Visible(v.Policy, c.Subject, id)
+	r, def, err := b.app.Records.Visible(v.view.Policy, c.Subject, id)
 	if err != nil {
 		return api.Changes{}, err
 	}
-	seen, err := b.ParseVersion(since)
+	seen, err := b.app.Records.ParseVersion(since)
 	if err != nil {
 		return api.Changes{}, err
 	}
@@ -194,24 +196,24 @@ func (b *Duty) ChangesSince(c policy.Caller, id envelope.RecordID, since string)
 	if i := slices.IndexFunc(r.Steps, func(e domain.Entry) bool { return e.Op == *seen }); i >= 0 {
 		entries = r.Steps[i+1:]
 	}
-	timeline, err := v.Timeline(lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, c.Subject, def, r)}, entries)
+	timeline, err := v.view.Timeline(lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.view.Policy, c.Subject, def, r)}, entries)
 	return api.Changes{Changes: timeline, Version: lookup.Version(r)}, err
 }
 
 // ViewAfter shows a record after one's own step. Who loses sight by the
 // step (dispatching it away, acknowledging) still learns its new state.
 func (b *Duty) ViewAfter(c policy.Caller, id envelope.RecordID) (api.Record, error) {
-	out, err := b.View(c, id)
+	out, err := b.app.Views.Record(c, id)
 	if !errors.Is(err, errs.ErrNotFound) {
 		return out, err
 	}
 	v := b.viewer(c)
-	f, err := v.Found(id)
+	f, err := v.view.Found(id)
 	if err != nil {
 		return out, err
 	}
 	f.Sight = domain.SightNone
-	out.RecordRow, err = v.Row(f)
+	out.RecordRow, err = v.view.Row(f)
 	out.Version = lookup.Version(f.Record)
 	return out, err
 }
@@ -219,8 +221,8 @@ func (b *Duty) ViewAfter(c policy.Caller, id envelope.RecordID) (api.Record, err
 // Registered shows a record to who just made it.
 func (b *Duty) Registered(c policy.Caller, r *domain.Record) (out api.Registered, err error) {
 	v := b.viewer(c)
-	def, _ := v.Policy.Definition(r.Definition)
-	out.RecordRow, err = v.Row(lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, c.Subject, def, r)})
+	def, _ := v.view.Policy.Definition(r.Definition)
+	out.RecordRow, err = v.view.Row(lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.view.Policy, c.Subject, def, r)})
 	out.Version = lookup.Version(r)
 	return out, err
 }

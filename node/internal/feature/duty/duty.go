@@ -3,27 +3,48 @@
 package duty
 
 import (
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/app"
+	"github.com/fengqiao/fengqiao/node/internal/incident"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
-	"github.com/fengqiao/fengqiao/node/internal/view"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/roster"
 )
 
 // Duty is the work of the desk.
 type Duty struct {
-	*view.Views
+	app *app.App
 
 	positions Positions
 }
 
-// New stands on the layer below, and adds its work there.
-func New(below *view.Views) *Duty {
-	b := &Duty{Views: below}
-	b.prepare()
+// New registers the feature.
+func New(a *app.App, reg *app.Registry) *Duty {
+	b := &Duty{app: a}
+	b.register(reg)
 	return b
 }
 
-func (b *Duty) prepare() {
-	b.Abilities = append(b.Abilities, matter.Ability{Beside: b.tellLeader, Guard: guardShift, Measure: b.measured, Due: b.renewShifts},
-		matter.Ability{Beside: b.comeOn, Copies: []matter.Copy{{Name: "duty timeline"}}})
-	b.Annotate = append(b.Annotate, annotateCalls)
-	b.Routes = append(b.Routes, b.routes()...)
+// Duty says who is on duty now and next. For those who keep the duty log it adds what waits there.
+func (b *Duty) Duty(c policy.Caller) (api.DutyNow, error) {
+	v := b.app.Views.For(c)
+	out, err := roster.For(b.app, v).Now()
+	if err != nil || !v.SeesKind(records.KindDutyLog) {
+		return out, err
+	}
+	if out.SheetDue, err = incident.For(b.app, v).SheetDue(); err != nil {
+		return out, err
+	}
+	out.LogOpen, err = b.app.Records.Count("ho", b.app.Node.Organisation(), records.KindDutyLog)
+	return out, err
+}
+
+func (b *Duty) register(reg *app.Registry) {
+	reg.StepHook(app.StepHook{Companions: b.tellLeader, Validate: guardShift, Compute: b.measured})
+	reg.OnDeadlineCheck(b.renewShifts)
+	reg.StepHook(app.StepHook{Companions: b.comeOn})
+	reg.Copies(matter.Copy{Name: "duty timeline"})
+	reg.RecordSection(annotateCalls)
+	reg.Routes(b.routes()...)
 }

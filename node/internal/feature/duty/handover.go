@@ -11,10 +11,12 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/incident"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/roster"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
@@ -27,20 +29,21 @@ const (
 // unfinished lists open matters that run, are urgent or bear a card, and open
 // lines of the log.
 func (b *Duty) unfinished(ctx context.Context, c policy.Caller) (pressing, log []lookup.Found, err error) {
-	pressing, err = b.Every(ctx, c, view.Query{Open: true}, func(f lookup.Found) bool {
+	pressing, err = b.app.Records.QueryAll(ctx, c, view.Query{Open: true}, func(f lookup.Found) bool {
 		return records.Runs(f.Def, f.Record) || f.Record.Text("urgency") == "urgent" || f.Record.HighestCard() != ""
 	})
 	if err != nil {
 		return nil, nil, err
 	}
-	log, err = b.Every(ctx, c, view.Query{Kinds: []string{records.KindDutyLog}, Open: true}, func(lookup.Found) bool { return true })
+	log, err = b.app.Records.QueryAll(ctx, c, view.Query{Kinds: []string{records.KindDutyLog}, Open: true},
+		func(lookup.Found) bool { return true })
 	return pressing, log, err
 }
 
 // handedOn names what a leaving shift hands on, what runs first.
 func (b *Duty) handedOn(ctx context.Context, c policy.Caller) ([]string, error) {
 	pressing, log, err := b.unfinished(ctx, c)
-	view.ByNeed(pressing)
+	incident.ByNeed(pressing)
 	items := []string{}
 	for _, f := range append(pressing, log...) {
 		if len(items) < mostHandedOn && !slices.Contains(items, f.Record.ID.String()) {
@@ -62,7 +65,7 @@ func (b *Duty) Handover(ctx context.Context, c policy.Caller, shift envelope.Rec
 		Changed: []string{},
 		MaySign: true,
 	}
-	r, def, err := b.Visible(v.Policy, c.Subject, shift)
+	r, def, err := b.app.Records.Visible(v.view.Policy, c.Subject, shift)
 	if err != nil || r.Definition.ID != records.KindShift {
 		return out, errors.Join(errs.ErrNotFound, err)
 	}
@@ -80,11 +83,11 @@ func (b *Duty) Handover(ctx context.Context, c policy.Caller, shift envelope.Rec
 	if err != nil {
 		return out, err
 	}
-	view.ByNeed(pressing)
-	if out.Open, err = v.Rows(pressing); err != nil {
+	incident.ByNeed(pressing)
+	if out.Open, err = v.view.Rows(pressing); err != nil {
 		return out, err
 	}
-	if out.Log, err = v.Rows(entries); err != nil {
+	if out.Log, err = v.view.Rows(entries); err != nil {
 		return out, err
 	}
 	since := beganAt(r)
@@ -96,10 +99,10 @@ func (b *Duty) Handover(ctx context.Context, c policy.Caller, shift envelope.Rec
 			out.Changed = append(out.Changed, id)
 		}
 	}
-	alarms, err := b.Alarms(c)
+	alarms, err := b.app.Views.Alarms(c)
 	out.Alarms = alarms.Items
 	if slices.ContainsFunc(alarms.Items, holdsUp) {
-		out.MaySign, out.Why = false, v.Say("还有未确认的告警，请先确认", "An alarm is not acknowledged. Acknowledge it first.")
+		out.MaySign, out.Why = false, v.view.Say("还有未确认的告警，请先确认", "An alarm is not acknowledged. Acknowledge it first.")
 	}
 	return out, err
 }
@@ -107,15 +110,15 @@ func (b *Duty) Handover(ctx context.Context, c policy.Caller, shift envelope.Rec
 // partingWords are what the leaving officer wrote, under their name.
 func (v *viewer) partingWords(def *domain.Definition, r *domain.Record) (*api.Words, error) {
 	signed := records.LastStep(r, records.StepHandOver)
-	text, err := v.Plain(def, r, "summary")
-	return &api.Words{By: v.ActorName(signed.Actor), At: signed.At, Text: text}, err
+	text, err := v.view.Plain(def, r, "summary")
+	return &api.Words{By: v.view.ActorName(signed.Actor), At: signed.At, Text: text}, err
 }
 
 // inherited are the words with which the shift before was handed over: they hold
 // until this one ends.
 func (v *viewer) inherited(r *domain.Record) (*api.Words, error) {
 	start := time.UnixMilli(r.Int("start"))
-	shifts, err := v.Box.Shifts(start.Add(-2*day).UnixMilli(), start.UnixMilli())
+	shifts, err := roster.Of(v.app).Shifts(start.Add(-2*day).UnixMilli(), start.UnixMilli())
 	var last *domain.Record
 	for _, s := range shifts {
 		if s.Custodian == r.Custodian && s.State == "handed_over" &&
@@ -126,7 +129,7 @@ func (v *viewer) inherited(r *domain.Record) (*api.Words, error) {
 	if err != nil || last == nil {
 		return nil, err
 	}
-	def, ok := v.Policy.Definition(last.Definition)
+	def, ok := v.view.Policy.Definition(last.Definition)
 	if !ok {
 		return nil, nil
 	}
@@ -160,10 +163,10 @@ func (b *Duty) measured(ctx context.Context, d *matter.Draft, r *domain.Record) 
 	case d.Step.ID != records.StepHandOver:
 		return nil, nil
 	}
-	if err := b.Listed(); err != nil {
+	if err := b.app.Records.Refresh(); err != nil {
 		return nil, err
 	}
-	alarms, err := b.Alarms(d.Caller)
+	alarms, err := b.app.Views.Alarms(d.Caller)
 	if err != nil {
 		return nil, err
 	}
@@ -225,14 +228,14 @@ func (b *Duty) comeOn(c policy.Caller, d *matter.Draft, r *domain.Record) ([]*ma
 	if d.Def.ID != records.KindShift || r == nil || d.Step.ID != records.StepTakeOver {
 		return nil, nil
 	}
-	now, _ := b.Clock.Now()
-	shifts, err := b.Shifts(r.Int("start"), now+day.Milliseconds())
+	now, _ := b.app.Node.Now()
+	shifts, err := roster.Of(b.app).Shifts(r.Int("start"), now+day.Milliseconds())
 	next := slices.IndexFunc(shifts, func(s *domain.Record) bool { return s.State == "planned" && s.Int("end") > now })
 	if err != nil || next < 0 || !slices.Contains(shifts[next].List(domain.FieldAssigned), c.User.String()) {
 		return nil, err
 	}
 	c.Key, c.Whole = "", "" // of the request, which has the step
-	on, err := b.DraftStep(c, shifts[next].ID, stepGoOn, "", matter.Input{})
+	on, err := b.app.Commands.DraftStep(c, shifts[next].ID, stepGoOn, "", matter.Input{})
 	return []*matter.Draft{on}, err
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/incident"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/printing"
@@ -34,11 +35,11 @@ func (b *Duty) Inquire(ctx context.Context, c policy.Caller, asked Hours) (api.T
 	v := b.viewer(c)
 	from, to := v.period(asked.From, asked.To)
 	var err error
-	if v.opened, err = b.Openings(from, to); err != nil {
+	if v.opened, err = b.app.Audit.Openings(from, to); err != nil {
 		return api.Timeline{}, err
 	}
 	every := func(lookup.Found) bool { return true }
-	if v.responses, err = b.Every(ctx, c, view.Query{Kinds: []string{records.KindIncident}}, every); err != nil {
+	if v.responses, err = b.app.Records.QueryAll(ctx, c, view.Query{Kinds: []string{records.KindIncident}}, every); err != nil {
 		return api.Timeline{}, err
 	}
 	t, err := b.timeline(ctx, v, from, to)
@@ -57,8 +58,8 @@ func (v *viewer) openings(f lookup.Found) (out []api.Moment, err error) {
 		}
 		seen[o.User] = true
 		m := api.Moment{At: o.At, Record: f.Record.ID.String(), Kind: f.Def.ID, Number: f.Record.Number, Grave: true, Opened: true,
-			Title: v.Say("打开查看", "Opened"), By: v.AccountName(o.User.String()), Office: v.Policy.Name(v.homeOf(o.User))}
-		if m.Matter, err = v.CalledMatter(f); err != nil {
+			Title: v.view.Say("打开查看", "Opened"), By: v.view.AccountName(o.User.String()), Office: v.view.Policy.Name(v.homeOf(o.User))}
+		if m.Matter, err = v.view.CalledMatter(f); err != nil {
 			return nil, err
 		}
 		out = append(out, m)
@@ -74,12 +75,12 @@ func (v *viewer) onlyOpened(told map[string]bool, visit func(lookup.Found) error
 		if err != nil || told[record] {
 			continue
 		}
-		r, def, err := v.Box.Visible(v.Policy, v.Caller.Subject, id)
+		r, def, err := v.app.Records.Visible(v.view.Policy, v.view.Caller.Subject, id)
 		if errors.Is(err, errs.ErrNotFound) {
 			continue
 		}
 		if err == nil {
-			err = visit(lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)})
+			err = visit(lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.view.Policy, v.view.Caller.Subject, def, r)})
 		}
 		if err != nil {
 			return err
@@ -93,8 +94,8 @@ func (v *viewer) toldBy(e domain.Entry) string {
 	names := []string{}
 	targets, _ := e.Inputs["targets"].([]string)
 	for _, code := range append([]string{e.Target}, targets...) {
-		if _, unit := v.Policy.ByCode[code]; unit && !slices.Contains(names, v.Policy.Name(code)) {
-			names = append(names, v.Policy.Name(code))
+		if _, unit := v.view.Policy.ByCode[code]; unit && !slices.Contains(names, v.view.Policy.Name(code)) {
+			names = append(names, v.view.Policy.Name(code))
 		}
 	}
 	return strings.Join(names, "、")
@@ -132,7 +133,7 @@ func (v *viewer) picture(m *api.Moment, f lookup.Found, e domain.Entry) {
 	if at := slices.IndexFunc(v.responses, func(r lookup.Found) bool {
 		return r.Record.ID == f.Record.ID || r.Record.Custodian == f.Record.Custodian && f.Def.ID != records.KindIncident && ranAt(r, e.At)
 	}); at >= 0 {
-		people := v.PeopleAt(v.responses[at].Def, v.responses[at].Record, e.At-1)
+		people := incident.For(v.app, v.view).PeopleAt(v.responses[at].Def, v.responses[at].Record, e.At-1)
 		m.People = slices.DeleteFunc(people, func(p api.PeopleCount) bool { return p.N == nil })
 	}
 }
@@ -196,9 +197,10 @@ func (b *Duty) NightPaper(ctx context.Context, c policy.Caller, asked Hours) ([]
 		}
 		grid.Rows = append(grid.Rows, []string{at, records.Numbered(m.Matter, m.Number), said, sawText(m)})
 	}
-	now, _ := b.Clock.Now()
-	out := printing.Printout{Title: "值班纪事", By: b.StaffName(c.User), At: records.ClockTime(now), State: "现状以此时为准"}
-	out.Sheets = []printing.Form{{Title: out.Title, Organisation: b.Policy.Load().Name(b.Organisation()), Blocks: view.OrNone(grid)}}
+	now, _ := b.app.Node.Now()
+	out := printing.Printout{Title: "值班纪事", By: b.app.Directory.StaffName(c.User), At: records.ClockTime(now), State: "现状以此时为准"}
+	out.Sheets = []printing.Form{{Title: out.Title, Organisation: b.app.Node.Policy().Name(b.app.Node.Organisation()),
+		Blocks: view.OrNone(grid)}}
 	if err := b.noteNight(c, "print"); err != nil {
 		return nil, err
 	}
@@ -229,6 +231,6 @@ func (b *Duty) NightSheet(ctx context.Context, w io.Writer, c policy.Caller, ask
 }
 
 func (b *Duty) noteNight(c policy.Caller, action string) error {
-	return b.NoteFor(c.User, audit.Entry{Action: action, ObjectKind: records.KindShift, Result: "ok",
+	return b.app.Audit.Log(c.User, audit.Entry{Action: action, ObjectKind: records.KindShift, Result: "ok",
 		Details: map[string]string{"paper": "timeline"}})
 }

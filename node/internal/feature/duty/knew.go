@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/incident"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -20,20 +21,21 @@ import (
 // worked on it, and who had been told and had not looked.
 func (b *Duty) Knew(ctx context.Context, c policy.Caller, at int64) (api.Knew, error) {
 	v := b.viewer(c)
-	if at <= 0 || at > v.Now {
-		at = v.Now
+	if at <= 0 || at > v.view.Now {
+		at = v.view.Now
 	}
 	out := api.Knew{At: at, Matters: []api.KnownMatter{}}
-	opened, err := b.Openings(at-longestNight.Milliseconds(), at+1)
+	opened, err := b.app.Audit.Openings(at-longestNight.Milliseconds(), at+1)
 	if err != nil {
 		return out, err
 	}
-	ran, err := b.Every(ctx, c, view.Query{Kinds: v.Policy.MatterKinds(), Open: true}, func(f lookup.Found) bool { return ranAt(f, at) })
+	ran, err := b.app.Records.QueryAll(ctx, c, view.Query{Kinds: v.view.Policy.MatterKinds(), Open: true},
+		func(f lookup.Found) bool { return ranAt(f, at) })
 	if err != nil {
 		return out, err
 	}
 	began := at
-	err = b.changedSince(ctx, c, v.Policy.MatterKinds(), at, func(f lookup.Found) error {
+	err = b.changedSince(ctx, c, v.view.Policy.MatterKinds(), at, func(f lookup.Found) error {
 		if !records.IsOpen(f.Def, f.Record) && ranAt(f, at) {
 			ran = append(ran, f)
 		}
@@ -54,7 +56,7 @@ func (b *Duty) Knew(ctx context.Context, c policy.Caller, at int64) (api.Knew, e
 	if err != nil {
 		return out, err
 	}
-	view.ByNeed(ran)
+	incident.ByNeed(ran)
 	for _, f := range ran {
 		m, err := v.knownMatter(f, at, opened[f.Record.ID.String()], rings[f.Record.ID.String()])
 		if err != nil {
@@ -79,7 +81,7 @@ func ranAt(f lookup.Found, at int64) bool {
 // the newest change first.
 func (b *Duty) changedSince(ctx context.Context, c policy.Caller, kinds []string, since int64, visit func(lookup.Found) error) error {
 	for q := (view.Query{Kinds: kinds, Limit: ledger.MaxPage}); ; {
-		page, err := b.Records(ctx, c, q)
+		page, err := b.app.Records.Query(ctx, c, q)
 		if err != nil {
 			return err
 		}
@@ -100,14 +102,14 @@ func (b *Duty) changedSince(ctx context.Context, c policy.Caller, kinds []string
 func (v *viewer) knownMatter(f lookup.Found, at int64, opened []view.Opening, rings []*domain.Record) (api.KnownMatter, error) {
 	m := api.KnownMatter{Record: f.Record.ID.String(), Number: f.Record.Number, Who: []api.Knower{}}
 	var err error
-	if m.Matter, err = v.CalledMatter(f); err != nil {
+	if m.Matter, err = v.view.CalledMatter(f); err != nil {
 		return m, err
 	}
 	if !domain.Restricted(f.Def, f.Record) && !domain.Accuses(f.Def, f.Record) {
-		m.PlaceName = v.Policy.Name(f.Record.Text(domain.FieldVillage))
+		m.PlaceName = v.view.Policy.Name(f.Record.Text(domain.FieldVillage))
 	}
 	if domain.IsResponse(f.Def) {
-		m.People = v.PeopleAt(f.Def, f.Record, at)
+		m.People = incident.For(v.app, v.view).PeopleAt(f.Def, f.Record, at)
 	}
 	told := told{v: v, by: map[envelope.RecordID]int{}}
 	for _, e := range records.AllEntries(f.Record) {
@@ -115,7 +117,7 @@ func (v *viewer) knownMatter(f lookup.Found, at int64, opened []view.Opening, ri
 			break
 		}
 		if e.To != "" {
-			m.State = v.StateTitle(f.Def, e.To)
+			m.State = v.view.StateTitle(f.Def, e.To)
 		}
 		m.NewestAt = e.At
 		told.entry(e)
@@ -135,7 +137,7 @@ func (v *viewer) knownMatter(f lookup.Found, at int64, opened []view.Opening, ri
 }
 
 func (v *viewer) homeOf(user envelope.RecordID) string {
-	if acc := v.Policy.Accounts[user]; acc != nil {
+	if acc := v.view.Policy.Accounts[user]; acc != nil {
 		return acc.Home
 	}
 	return ""
@@ -164,7 +166,7 @@ func (t *told) entry(e domain.Entry) {
 		targets = append(slices.Clone(targets), e.Target)
 	}
 	for _, code := range targets {
-		_, unit := t.v.Policy.ByCode[code]
+		_, unit := t.v.view.Policy.ByCode[code]
 		if unit && !slices.ContainsFunc(t.units, func(u toldUnit) bool { return u.code == code }) {
 			t.units = append(t.units, toldUnit{code, e.At})
 		}
@@ -184,8 +186,8 @@ func (t *told) person(a envelope.Actor, how string, at, newest int64) {
 	}
 	t.by[a.User], t.as = len(t.who), append(t.as, a)
 	t.who = append(t.who, api.Knower{
-		Name:     t.v.ActorName(a),
-		Office:   t.v.Policy.Name(a.Organisation),
+		Name:     t.v.view.ActorName(a),
+		Office:   t.v.view.Policy.Name(a.Organisation),
 		Unit:     a.Organisation,
 		How:      how,
 		At:       at,
@@ -199,9 +201,9 @@ func (t *told) list() []api.Knower {
 	slices.SortStableFunc(t.who, func(a, b api.Knower) int { return cmp.Compare(a.At, b.At) })
 	out := append([]api.Knower{}, t.who...)
 	for _, u := range t.units {
-		looked := func(a envelope.Actor) bool { return domain.ActsFor(t.v.Policy, a, u.code) }
+		looked := func(a envelope.Actor) bool { return domain.ActsFor(t.v.view.Policy, a, u.code) }
 		if !slices.ContainsFunc(t.as, looked) {
-			out = append(out, api.Knower{Office: t.v.Policy.Name(u.code), Unit: u.code, How: "told", At: u.at})
+			out = append(out, api.Knower{Office: t.v.view.Policy.Name(u.code), Unit: u.code, How: "told", At: u.at})
 		}
 	}
 	return out

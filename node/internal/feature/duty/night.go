@@ -11,11 +11,11 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/incident"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
-	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 const (
@@ -27,22 +27,22 @@ const (
 // Situation is one page for whoever takes over this minute.
 func (b *Duty) Situation(ctx context.Context, c policy.Caller) (api.Situation, error) {
 	v := b.viewer(c)
-	out := api.Situation{AsOf: v.Now, Running: []api.RecordRow{}, Said: []api.Moment{}}
+	out := api.Situation{AsOf: v.view.Now, Running: []api.RecordRow{}, Said: []api.Moment{}}
 	var err error
 	if out.Duty, err = b.Duty(c); err != nil {
 		return out, err
 	}
-	running, away, err := v.Needed(ctx)
+	running, away, err := incident.For(v.app, v.view).Needed(ctx)
 	if err != nil {
 		return out, err
 	}
-	if out.Running, err = v.Rows(running); err != nil {
+	if out.Running, err = v.view.Rows(running); err != nil {
 		return out, err
 	}
-	if out.Out, err = v.Errands(away); err != nil {
+	if out.Out, err = incident.For(v.app, v.view).Errands(away); err != nil {
 		return out, err
 	}
-	said, err := b.Timeline(ctx, c, v.Now-lastHour.Milliseconds(), v.Now+1)
+	said, err := b.Timeline(ctx, c, v.view.Now-lastHour.Milliseconds(), v.view.Now+1)
 	for _, m := range slices.Backward(said.Items) {
 		if m.Text != "" && m.Kind != records.KindAlarm {
 			out.Said = append(out.Said, m)
@@ -67,16 +67,16 @@ func (v *viewer) runningFirst(page []lookup.Found) ([]lookup.Found, error) {
 		if seen[id] {
 			continue
 		}
-		r, def, err := v.Box.Visible(v.Policy, v.Caller.Subject, id)
+		r, def, err := v.app.Records.Visible(v.view.Policy, v.view.Caller.Subject, id)
 		if errors.Is(err, errs.ErrNotFound) {
 			continue
 		}
 		if err != nil {
 			return nil, err
 		}
-		f := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)}
+		f := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.view.Policy, v.view.Caller.Subject, def, r)}
 		switch queued := i >= len(ids)-len(page); {
-		case records.Runs(def, r) && (queued || v.Mine(r)):
+		case records.Runs(def, r) && (queued || v.view.Mine(r)):
 			first = append(first, f)
 		case queued:
 			rest = append(rest, f)
@@ -85,14 +85,14 @@ func (v *viewer) runningFirst(page []lookup.Found) ([]lookup.Found, error) {
 		}
 		seen[id] = true
 	}
-	view.ByNeed(first)
+	incident.ByNeed(first)
 	return append(first, rest...), nil
 }
 
 // runningIDs are responses that run and matters of grave alarms: an emergency has
 // its alarm until it is closed.
 func (v *viewer) runningIDs() ([]envelope.RecordID, error) {
-	responses, err := v.Box.Store.Scan(records.KeyOf("ko", records.KindIncident), nil, true, WorkbenchRows)
+	responses, err := v.app.Records.Scan(records.KeyOf("ko", records.KindIncident), nil, true, WorkbenchRows)
 	if err != nil {
 		return nil, err
 	}
@@ -100,14 +100,14 @@ func (v *viewer) runningIDs() ([]envelope.RecordID, error) {
 	for _, h := range responses {
 		ids = append(ids, h.ID)
 	}
-	for _, custodian := range v.Policy.SeatsOf(v.Box.ID.Origin(), v.Box.Organisation()) {
+	for _, custodian := range v.view.Policy.SeatsOf(v.app.Node.Origin(), v.app.Node.Organisation()) {
 		for _, state := range []string{"raised", "acknowledged"} {
-			alarms, err := v.Box.Store.Scan(ledger.AlarmsOf(custodian, state, 1), nil, false, WorkbenchRows)
+			alarms, err := v.app.Records.Scan(ledger.AlarmsOf(custodian, state, 1), nil, false, WorkbenchRows)
 			if err != nil {
 				return nil, err
 			}
 			for _, h := range alarms {
-				ring, err := v.Box.Record(h.ID)
+				ring, err := v.app.Records.Get(h.ID)
 				if err != nil {
 					return nil, err
 				}
@@ -131,14 +131,14 @@ func (b *Duty) Timeline(ctx context.Context, c policy.Caller, from, to int64) (a
 // period is the last twelve hours where none is asked for.
 func (v *viewer) period(from, to int64) (int64, int64) {
 	if to <= from {
-		from, to = v.Now-lastHour.Milliseconds()*12, v.Now+1
+		from, to = v.view.Now-lastHour.Milliseconds()*12, v.view.Now+1
 	}
 	return max(from, to-longestNight.Milliseconds()), to
 }
 
 func (b *Duty) timeline(ctx context.Context, v *viewer, from, to int64) (api.Timeline, error) {
 	out := api.Timeline{From: from, To: to, Items: []api.Moment{}}
-	kinds := append(v.Policy.MatterKinds(), records.KindDutyLog, records.KindAlarm, records.KindShift)
+	kinds := append(v.view.Policy.MatterKinds(), records.KindDutyLog, records.KindAlarm, records.KindShift)
 	told := map[string]bool{}
 	tell := func(f lookup.Found) error {
 		told[f.Record.ID.String()] = true
@@ -146,7 +146,7 @@ func (b *Duty) timeline(ctx context.Context, v *viewer, from, to int64) (api.Tim
 		out.Items = append(out.Items, moments...)
 		return err
 	}
-	if err := b.changedSince(ctx, v.Caller, kinds, from, tell); err != nil {
+	if err := b.changedSince(ctx, v.view.Caller, kinds, from, tell); err != nil {
 		return out, err
 	}
 	if err := v.onlyOpened(told, tell); err != nil {
@@ -182,7 +182,7 @@ func (v *viewer) moments(f lookup.Found, from, to int64) ([]api.Moment, error) {
 }
 
 func (v *viewer) moment(f lookup.Found, e domain.Entry) (api.Moment, error) {
-	said, err := v.Entry(f, e)
+	said, err := v.view.Entry(f, e)
 	if err != nil {
 		return api.Moment{}, err
 	}
@@ -204,19 +204,19 @@ func (v *viewer) moment(f lookup.Found, e domain.Entry) (api.Moment, error) {
 	}
 	v.picture(&m, f, e)
 	if f.Def.ID == records.KindAlarm {
-		a, err := v.Alarm(f.Record)
+		a, err := v.view.Alarm(f.Record)
 		m.Matter, m.PlaceName = cmp.Or(a.Matter, a.Title), a.PlaceName
 		if e.To != "raised" { // the step that raises it says so itself
-			m.Title = v.Say("告警", "Alarm: ") + m.Title
+			m.Title = v.view.Say("告警", "Alarm: ") + m.Title
 		}
 		m.Record = cmp.Or(a.Record, m.Record)
 		return m, err
 	}
 	if !domain.Restricted(f.Def, f.Record) && !domain.Accuses(f.Def, f.Record) {
-		m.PlaceName = v.Policy.Name(f.Record.Text(domain.FieldVillage))
+		m.PlaceName = v.view.Policy.Name(f.Record.Text(domain.FieldVillage))
 	} else {
 		m.Text = "" // the timeline is printed and handed round
 	}
-	m.Matter, err = v.CalledMatter(f)
+	m.Matter, err = v.view.CalledMatter(f)
 	return m, err
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/roster"
 )
 
 // positionLife is how long a position is remembered. Where somebody was
@@ -32,7 +33,7 @@ type position struct {
 
 // SharePosition keeps where the caller's phone is now.
 func (b *Duty) SharePosition(c policy.Caller, in api.PositionInput) {
-	now, _ := b.Clock.Now()
+	now, _ := b.app.Node.Now()
 	b.positions.mu.Lock()
 	defer b.positions.mu.Unlock()
 	if b.positions.last == nil {
@@ -64,34 +65,34 @@ func (b *Duty) positionOf(user envelope.RecordID, now int64) (position, bool) {
 // a phone said where it is and the matter has a place; it is metres.
 func (b *Duty) Near(c policy.Caller, id envelope.RecordID) (api.NearList, error) {
 	v := b.viewer(c)
-	out := api.NearList{Items: []api.NearPerson{}, AsOf: v.Now}
-	r, _, err := b.Visible(v.Policy, c.Subject, id)
+	out := api.NearList{Items: []api.NearPerson{}, AsOf: v.view.Now}
+	r, _, err := b.app.Records.Visible(v.view.Policy, c.Subject, id)
 	if err != nil {
 		return out, err
 	}
 	if !policy.HasRole(c.Grants, domain.RoleDutyOfficer) && !policy.HasRole(c.Grants, domain.RoleLeader) {
 		return out, errs.ErrForbidden
 	}
-	of, err := b.AccusedOf(r)
+	of, err := b.app.Records.Accused(r)
 	if err != nil {
 		return out, err
 	}
-	lng, lat, placed := v.Policy.PlaceOf(r)
+	lng, lat, placed := v.view.Policy.PlaceOf(r)
 	onDuty, err := v.onDuty()
 	if err != nil {
 		return out, err
 	}
-	for user, acc := range v.Policy.Accounts {
-		at, shares := b.positionOf(user, v.Now)
-		if !acc.Active() || !shares && !slices.Contains(onDuty, user) || user == c.User || of.Involves(v.Policy, r, user.String()) {
+	for user, acc := range v.view.Policy.Accounts {
+		at, shares := b.positionOf(user, v.view.Now)
+		if !acc.Active() || !shares && !slices.Contains(onDuty, user) || user == c.User || of.Involves(v.view.Policy, r, user.String()) {
 			continue
 		}
 		person := api.NearPerson{
 			ID:               user.String(),
-			Name:             b.StaffName(user),
-			OrganisationName: v.Policy.Name(acc.Home),
+			Name:             b.app.Directory.StaffName(user),
+			OrganisationName: v.view.Policy.Name(acc.Home),
 			OnDuty:           slices.Contains(onDuty, user),
-			Phone:            b.OfficePhone(user),
+			Phone:            b.app.Directory.OfficePhone(user),
 		}
 		if shares {
 			person.At, person.Accuracy, person.Lng, person.Lat = at.at, at.accuracy, at.lng, at.lat
@@ -118,10 +119,10 @@ func (b *Duty) Near(c policy.Caller, id envelope.RecordID) (api.NearList, error)
 
 // onDuty lists leader and staff of the shifts that run now.
 func (v *viewer) onDuty() ([]envelope.RecordID, error) {
-	shifts, err := v.Box.Shifts(v.Now-2*24*time.Hour.Milliseconds(), v.Now+2*24*time.Hour.Milliseconds())
+	shifts, err := roster.Of(v.app).Shifts(v.view.Now-2*24*time.Hour.Milliseconds(), v.view.Now+2*24*time.Hour.Milliseconds())
 	var out []envelope.RecordID
 	for _, r := range shifts {
-		planned := v.Now < r.Int("start") || v.Now >= r.Int("end")
+		planned := v.view.Now < r.Int("start") || v.view.Now >= r.Int("end")
 		if r.State == "cancelled" || r.State == "handed_over" || planned && r.State == "planned" {
 			continue
 		}

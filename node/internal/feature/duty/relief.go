@@ -53,7 +53,7 @@ func (b *Duty) tellLeader(c policy.Caller, d *matter.Draft, r *domain.Record) ([
 	}
 	c.Key, c.Whole = "", "" // of the request, which has the step
 	a := matter.Alarm{Reason: records.ReasonRelieved, Level: 2, Record: r.ID, Round: int64(len(r.Steps))}
-	told, err := b.DraftCreate(c, a.ID(), records.KindAlarm, "", a.Input())
+	told, err := b.app.Commands.DraftCreate(c, a.ID(), records.KindAlarm, "", a.Input())
 	return []*matter.Draft{told}, err
 }
 
@@ -69,22 +69,22 @@ func guardRelief(d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
 // kind under the one in force, so that its steps hold for them too. Each version
 // is gone through once.
 func (b *Duty) renewShifts(ctx context.Context, _ string, _ int64) error {
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	def, ref, ok := p.Kind(records.KindShift)
 	if !ok {
 		return nil
 	}
 	mark := fmt.Appendf(nil, "shifts/%d", def.Version)
-	if _, done, err := b.Local.Get(records.BucketBox, mark); done || err != nil {
+	if _, done, err := b.app.KV.Get(records.BucketBox, mark); done || err != nil {
 		return err
 	}
 	step, _ := records.StepOf(def, domain.Restate)
 	var failed error
-	err := b.EachBetween(records.KeyOf("ko", records.KindShift), 0, 1<<62, func(r *domain.Record) error {
-		if r.Definition.Version >= def.Version || !b.Sits(r.Custodian) {
+	err := b.app.Records.Each(records.KeyOf("ko", records.KindShift), 0, 1<<62, func(r *domain.Record) error {
+		if r.Definition.Version >= def.Version || !b.app.Node.HoldsSeat(r.Custodian) {
 			return ctx.Err()
 		}
-		failed = errors.Join(failed, b.Do(ctx, func(t *matter.Turn) error {
+		failed = errors.Join(failed, b.app.Commands.Tx(ctx, func(t *matter.Turn) error {
 			now, err := t.Record(r.ID)
 			if err != nil || now.Definition.Version >= def.Version {
 				return err
@@ -98,5 +98,5 @@ func (b *Duty) renewShifts(ctx context.Context, _ string, _ int64) error {
 	if err = errors.Join(err, failed); err != nil {
 		return err
 	}
-	return b.Local.Put(records.BucketBox, mark, []byte{1}, time.Time{})
+	return b.app.KV.Put(records.BucketBox, mark, []byte{1}, time.Time{})
 }

@@ -34,11 +34,11 @@ func (b *Duty) routes() []route.Route {
 			}),
 		route.New(route.Route{Right: route.Alarms, Method: route.Get, Path: "/alarms", ID: "listAlarms", Locked: true,
 			Summary: "Alarms that stand"},
-			func(c *route.Call, _ route.None) (api.AlarmList, error) { return b.Alarms(c.Caller) }),
+			func(c *route.Call, _ route.None) (api.AlarmList, error) { return b.app.Views.Alarms(c.Caller) }),
 		route.New(route.Route{Right: route.Desk, Method: route.Post, Path: "/alarms/acknowledge", ID: "acknowledgeAlarms",
 			Status: http.StatusNoContent, Repeat: route.Harmless, Summary: "Take on all alarms up to a time, but for emergencies"},
 			func(c *route.Call, in api.AcknowledgeInput) (route.None, error) {
-				return route.None{}, b.AcknowledgeAll(c.Context, c.Caller, in.Until)
+				return route.None{}, b.app.Commands.AcknowledgeAlarms(c.Context, c.Caller, in.Until)
 			}),
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/duty", ID: "getDuty", Summary: "Who is on duty"},
 			func(c *route.Call, _ route.None) (api.DutyNow, error) { return b.Duty(c.Caller) }),

@@ -1,6 +1,7 @@
 package duty
 
 import (
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/view"
@@ -8,12 +9,15 @@ import (
 
 // viewer is what one person may see, with what this package adds to it.
 type viewer struct {
-	*view.Viewer
-	Box *Duty
+	app     *app.App
+	view    *view.Viewer
+	feature *Duty
 
 	// Of a night that is looked into: who had which matter open, and the responses.
 	opened    map[string][]view.Opening
 	responses []lookup.Found
 }
 
-func (b *Duty) viewer(c policy.Caller) *viewer { return &viewer{Viewer: b.Views.Viewer(c), Box: b} }
+func (b *Duty) viewer(c policy.Caller) *viewer {
+	return &viewer{app: b.app, view: b.app.Views.For(c), feature: b}
+}

@@ -57,7 +57,7 @@ type Finding struct {
 }
 
 func (b Fieldwork) board(c *route.Call, _ route.None) (RoundBoard, error) {
-	at, _ := b.Clock.Now()
+	at, _ := b.app.Node.Now()
 	if c.Query("day") != "" {
 		day, err := time.ParseInLocation(time.DateOnly, c.Query("day"), records.Local)
 		if err != nil {
@@ -66,7 +66,7 @@ func (b Fieldwork) board(c *route.Call, _ route.None) (RoundBoard, error) {
 		at = day.UnixMilli()
 	}
 	out := RoundBoard{Day: rounds.Day(at), Items: []Round{}}
-	plans, err := b.Plans(b.Policy.Load().TenantOfCaller(c.Caller))
+	plans, err := b.rounds.Plans(b.app.Node.Policy().TenantOfCaller(c.Caller))
 	if err != nil {
 		return out, err
 	}
@@ -84,20 +84,20 @@ func (b Fieldwork) board(c *route.Call, _ route.None) (RoundBoard, error) {
 
 // units are all for those who work for the township, and their own for a village.
 func (b Fieldwork) units(c policy.Caller, plan *rounds.Plan, period rounds.Period) ([]RoundUnit, error) {
-	stops, err := b.Stops(plan)
+	stops, err := b.rounds.Stops(plan)
 	if err != nil {
 		return nil, err
 	}
-	done, err := b.DoneIn(plan, period)
+	done, err := b.rounds.DoneIn(plan, period)
 	if err != nil {
 		return nil, err
 	}
-	p, out := b.Policy.Load(), []RoundUnit{}
-	tasks := slices.DeleteFunc(b.Tasks(plan, stops), func(t rounds.Task) bool { return !answersFor(p, c, t.Unit) })
+	p, out := b.app.Node.Policy(), []RoundUnit{}
+	tasks := slices.DeleteFunc(b.rounds.Tasks(plan, stops), func(t rounds.Task) bool { return !answersFor(p, c, t.Unit) })
 	slices.SortStableFunc(tasks, func(x, y rounds.Task) int { return strings.Compare(x.Unit, y.Unit) })
 	for _, t := range tasks {
 		if len(out) == 0 || out[len(out)-1].Code != t.Unit {
-			out = append(out, RoundUnit{t.Unit, p.Name(t.Unit), b.UnitPhone(p, t.Unit), []string{}, []CheckIn{}})
+			out = append(out, RoundUnit{t.Unit, p.Name(t.Unit), b.app.Directory.UnitPhone(p, t.Unit), []string{}, []CheckIn{}})
 		}
 		u, own := &out[len(out)-1], done.By(t)
 		if len(own) == 0 {
@@ -122,7 +122,7 @@ func answersFor(p *policy.Policy, c policy.Caller, unit string) bool {
 }
 
 func (b Fieldwork) checkIn(c policy.Caller, t rounds.Task, r *domain.Record) (CheckIn, error) {
-	values, err := b.PlainValues(r, "content", "found")
+	values, err := b.app.Records.Decrypt(r, "content", "found")
 	found := strings.Fields(records.Text(values["found"]))
 	out := CheckIn{ID: r.ID.String(), Stop: t.Stop.Name, At: r.Int("at"), Note: records.Text(values["content"]),
 		Zero: len(found) == 0, Found: []Finding{}}
@@ -146,8 +146,8 @@ func (b Fieldwork) finding(c policy.Caller, text string) (Finding, bool, error) 
 	if err != nil {
 		return Finding{}, false, err
 	}
-	v := b.Viewer(c)
-	r, def, err := b.Visible(v.Policy, c.Subject, id)
+	v := b.app.Views.For(c)
+	r, def, err := b.app.Records.Visible(v.Policy, c.Subject, id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return Finding{}, false, nil
 	}

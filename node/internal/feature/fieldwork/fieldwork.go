@@ -9,23 +9,26 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/rounds"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 )
 
 // Fieldwork of a box.
-type Fieldwork struct{ rounds.Rounds }
+type Fieldwork struct {
+	app    *app.App
+	rounds rounds.Rounds
+}
 
 // planners make plans, or answer for those who carry them out.
 var planners = route.Right{Permission: "rounds", Who: []string{domain.RoleDutyOfficer, domain.RoleLeader, domain.RoleStationOfficer,
 	domain.RoleJusticeOfficer, domain.RoleVillageCadre}}
 
-// New stands on the layer below, and adds its work there.
-func New(below rounds.Rounds) {
-	b := Fieldwork{below}
-	b.Routes = append(
-		b.Routes,
+// New registers the feature.
+func New(a *app.App, reg *app.Registry) Fieldwork {
+	b := Fieldwork{app: a, rounds: rounds.Of(a)}
+	reg.Routes(
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/rounds/mine", ID: "listOwnRounds",
 			Summary: "The planned work of one's own units"}, b.mine),
 		route.New(route.Route{Right: route.Matters, Method: route.Post, Path: "/rounds/visits", ID: "reportVisit", Repeat: route.Operation,
@@ -41,6 +44,7 @@ func New(below rounds.Rounds) {
 				return b.TakeAlong(c.Caller, id)
 			})),
 	)
+	return b
 }
 
 // Phonebook has offices first.
@@ -57,17 +61,17 @@ type PhonebookLine struct {
 
 // phonebook leaves the people of other villages out for those who work in one.
 func (b Fieldwork) phonebook(c *route.Call, _ route.None) (Phonebook, error) {
-	p, out := b.Policy.Load(), Phonebook{Items: []PhonebookLine{}}
+	p, out := b.app.Node.Policy(), Phonebook{Items: []PhonebookLine{}}
 	tenant := p.TenantOfCaller(c.Caller)
 	for _, code := range p.Within(tenant) {
 		if o := p.ByCode[code]; o != nil && !o.Closed && (p.TenantOf(code) == tenant || o.Parent == tenant) {
-			out.add(PhonebookLine{Name: o.Name, Phone: b.UnitPhone(p, code)})
+			out.add(PhonebookLine{Name: o.Name, Phone: b.app.Directory.UnitPhone(p, code)})
 		}
 	}
 	offices := len(out.Items)
 	for _, id := range p.People(tenant) {
 		if acc := p.Accounts[id]; acc.Active() && id != c.Caller.User && worksBeside(p, c.Caller, acc) {
-			out.add(PhonebookLine{Name: b.StaffName(id), Office: p.Name(acc.Home), Phone: b.OfficePhone(id)})
+			out.add(PhonebookLine{Name: b.app.Directory.StaffName(id), Office: p.Name(acc.Home), Phone: b.app.Directory.OfficePhone(id)})
 		}
 	}
 	slices.SortStableFunc(out.Items[offices:], func(x, y PhonebookLine) int { return cmp.Compare(x.Office, y.Office) })

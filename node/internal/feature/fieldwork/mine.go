@@ -64,9 +64,9 @@ func actsFor(p *policy.Policy, c policy.Caller, unit string) bool {
 }
 
 func (b Fieldwork) mine(c *route.Call, _ route.None) (OwnRounds, error) {
-	p, out := b.Policy.Load(), OwnRounds{Items: []OwnRound{}}
-	now, _ := b.Clock.Now()
-	plans, err := b.Plans(p.TenantOfCaller(c.Caller))
+	p, out := b.app.Node.Policy(), OwnRounds{Items: []OwnRound{}}
+	now, _ := b.app.Node.Now()
+	plans, err := b.rounds.Plans(p.TenantOfCaller(c.Caller))
 	if err != nil {
 		return out, err
 	}
@@ -88,16 +88,16 @@ func (b Fieldwork) mine(c *route.Call, _ route.None) (OwnRounds, error) {
 
 // ownTasks are those still to do, and those that were done today.
 func (b Fieldwork) ownTasks(c policy.Caller, plan *rounds.Plan, period rounds.Period, now int64) (out []RoundTask, err error) {
-	stops, err := b.Stops(plan)
+	stops, err := b.rounds.Stops(plan)
 	if err != nil {
 		return nil, err
 	}
-	done, err := b.DoneIn(plan, period)
+	done, err := b.rounds.DoneIn(plan, period)
 	if err != nil {
 		return nil, err
 	}
-	for _, t := range b.Tasks(plan, stops) {
-		if !actsFor(b.Policy.Load(), c, t.Unit) {
+	for _, t := range b.rounds.Tasks(plan, stops) {
+		if !actsFor(b.app.Node.Policy(), c, t.Unit) {
 			continue
 		}
 		task, err := b.describe(c, plan, t, done)
@@ -125,7 +125,7 @@ func (b Fieldwork) describe(c policy.Caller, plan *rounds.Plan, t rounds.Task, d
 		}
 	}
 	for _, r := range done.By(rounds.Task{Stop: t.Stop}) {
-		values, err := b.PlainValues(r, "content")
+		values, err := b.app.Records.Decrypt(r, "content")
 		if err != nil {
 			return out, err
 		}

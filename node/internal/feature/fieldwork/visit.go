@@ -10,8 +10,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -69,10 +69,10 @@ func (v *visiting) id(part string, n int) envelope.RecordID {
 
 func (b Fieldwork) visit(c *route.Call, in Visit) (Visited, error) {
 	v := &visiting{Fieldwork: b, Visit: in, by: c.Caller}
-	if first, err := b.Record(v.id("task", 0)); err == nil {
+	if first, err := b.app.Records.Get(v.id("task", 0)); err == nil {
 		return b.visited(first)
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.app.Node.Now()
 	v.At = min(cmp.Or(in.At, now), now)
 	if err := v.findTasks(); err != nil {
 		return Visited{}, err
@@ -84,7 +84,7 @@ func (b Fieldwork) visit(c *route.Call, in Visit) (Visited, error) {
 	if err != nil {
 		return Visited{}, err
 	}
-	made, err := b.SubmitAll(c.Context, slices.Concat(drafts, v.found, v.confirming()))
+	made, err := b.app.Commands.SubmitAll(c.Context, slices.Concat(drafts, v.found, v.confirming()))
 	if err != nil {
 		return Visited{}, err
 	}
@@ -92,7 +92,7 @@ func (b Fieldwork) visit(c *route.Call, in Visit) (Visited, error) {
 }
 
 func (b Fieldwork) visited(checkIn *domain.Record) (Visited, error) {
-	values, err := b.PlainValues(checkIn, "found")
+	values, err := b.app.Records.Decrypt(checkIn, "found")
 	if err != nil {
 		return Visited{}, err
 	}
@@ -101,7 +101,7 @@ func (b Fieldwork) visited(checkIn *domain.Record) (Visited, error) {
 	if err != nil {
 		return Visited{}, err
 	}
-	r, err := b.Record(id)
+	r, err := b.app.Records.Get(id)
 	if err != nil {
 		return Visited{}, err
 	}
@@ -110,21 +110,21 @@ func (b Fieldwork) visited(checkIn *domain.Record) (Visited, error) {
 
 // findTasks takes a plan that was closed or changed while the phone had no signal: the work was done.
 func (v *visiting) findTasks() error {
-	p := v.Policy.Load()
+	p := v.app.Node.Policy()
 	for _, name := range v.Tasks {
 		id, _ := envelope.ParseRecordID(name.Plan) // what is none is not found
-		r, def, err := v.Visible(p, v.by.Subject, id)
+		r, def, err := v.app.Records.Visible(p, v.by.Subject, id)
 		if err != nil || def.ID != rounds.KindPlan {
 			return cmp.Or(err, errs.ErrNotFound)
 		}
 		if !actsFor(p, v.by, name.Unit) {
 			return errs.ErrForbidden
 		}
-		plan, err := v.Plan(r)
+		plan, err := v.rounds.Plan(r)
 		if err != nil {
 			return err
 		}
-		stops, err := v.Stops(plan)
+		stops, err := v.rounds.Stops(plan)
 		if err != nil {
 			return err
 		}
@@ -147,7 +147,7 @@ func (v *visiting) draftCheckIns() (out []*matter.Draft, err error) {
 		if e := s.Stop.Entry; e != nil && e.Int("point/lng") != 0 && v.Lng != 0 {
 			fields["near"] = policy.Metres(v.Lng, v.Lat, e.Int("point/lng"), e.Int("point/lat")) <= nearEnough
 		}
-		d, err := v.Draft(v.by, v.id("task", i), s.plan, s.Task, v.At, fields)
+		d, err := v.rounds.Draft(v.by, v.id("task", i), s.plan, s.Task, v.At, fields)
 		if err != nil {
 			return nil, err
 		}
@@ -163,8 +163,8 @@ func (v *visiting) draftFound() error {
 		return err
 	}
 	for _, f := range v.Faults {
-		fields, step := map[string]any{"title": door.Plain("未做到："+f.Question, 60), "type": v.typeOf(f), "grade": "general",
-			"inspected_at": v.At, "content": v.served[0].plan.Title + "：未做到“" + door.Plain(f.Question, 1000) + "”。" + v.Note}, "found"
+		fields, step := map[string]any{"title": integration.Plain("未做到："+f.Question, 60), "type": v.typeOf(f), "grade": "general",
+			"inspected_at": v.At, "content": v.served[0].plan.Title + "：未做到“" + integration.Plain(f.Question, 1000) + "”。" + v.Note}, "found"
 		if f.Fixed {
 			fields["result"], step = "检查时当场整改", "found_fixed"
 		}
@@ -175,7 +175,7 @@ func (v *visiting) draftFound() error {
 	if strings.TrimSpace(v.Found) == "" {
 		return nil
 	}
-	fields := map[string]any{"title": door.Plain(v.Found, 30), "type": "05", "source": "grid", "occurred_at": v.At, "content": v.Found}
+	fields := map[string]any{"title": integration.Plain(v.Found, 30), "type": "05", "source": "grid", "occurred_at": v.At, "content": v.Found}
 	if v.Dispute {
 		fields["type"], fields["line"], fields["scale"] = "02", "dispute", "01"
 	}
@@ -187,7 +187,7 @@ func (v *visiting) draftFound() error {
 
 func (v *visiting) open(kind, step string, fields, more map[string]any) error {
 	first := v.served[0]
-	fields["village"], fields["place"] = rounds.VillageOf(v.Policy.Load(), first.Unit), first.Stop.Name
+	fields["village"], fields["place"] = rounds.VillageOf(v.app.Node.Policy(), first.Unit), first.Stop.Name
 	lng, lat := v.Lng, v.Lat
 	if e := first.Stop.Entry; e != nil {
 		fields["village"] = cmp.Or(e.Text(domain.FieldVillage), records.Text(fields["village"]))
@@ -197,7 +197,7 @@ func (v *visiting) open(kind, step string, fields, more map[string]any) error {
 		fields["point"] = map[string]any{"lng": lng, "lat": lat}
 	}
 	maps.Copy(fields, more)
-	d, err := v.DraftCreate(v.by, v.id("found", len(v.found)), kind, step, matter.Input{Fields: fields})
+	d, err := v.app.Commands.DraftCreate(v.by, v.id("found", len(v.found)), kind, step, matter.Input{Fields: fields})
 	if err == nil {
 		d.Open = map[string]any{domain.InRecord: v.id("task", 0).String(), domain.InRelation: "follows"}
 		v.found = append(v.found, d)
@@ -230,7 +230,7 @@ func (v *visiting) siteFields() (map[string]any, error) {
 	if site == nil {
 		return nil, nil
 	}
-	values, err := v.PlainValues(site, "contact", "phone", "place", "type")
+	values, err := v.app.Records.Decrypt(site, "contact", "phone", "place", "type")
 	return map[string]any{"unit" + domain.RefID: site.ID.String(), "contact": values["contact"], "contact_phone": values["phone"],
 		"place": values["place"], "place_type": values["type"]}, err
 }
@@ -240,7 +240,7 @@ func (v *visiting) confirming() []*matter.Draft {
 	if !v.Confirm || v.site() == nil {
 		return nil
 	}
-	d, err := v.DraftStep(v.by, v.site().ID, "confirm", "", matter.Input{})
+	d, err := v.app.Commands.DraftStep(v.by, v.site().ID, "confirm", "", matter.Input{})
 	if err != nil {
 		return nil // the visit counts without it
 	}

@@ -13,7 +13,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/figure"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/tally"
-	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 // aim is what several petitions have in common: the organisation that they are about, or
@@ -34,7 +33,7 @@ var organisation = regexp.MustCompile(`^[\p{Han}\w（）()]{2,}(公司|集团|�
 func (r *reading) aims(q tally.Query) (map[string]*aim, error) {
 	out := map[string]*aim{}
 	for row := range r.Reader.Rows(q) {
-		record, def, err := r.Box.Visible(r.Policy, r.Caller.Subject, row.ID)
+		record, def, err := r.app.Records.Visible(r.view.Policy, r.view.Caller.Subject, row.ID)
 		if errors.Is(err, errs.ErrNotFound) || err == nil && (domain.Restricted(def, record) || record.Int("repeat_no") > 1) {
 			continue // somebody who comes again is not many
 		}
@@ -50,10 +49,10 @@ func (r *reading) aims(q tally.Query) (map[string]*aim, error) {
 			if row.Village == "" || row.Type == "" {
 				continue
 			}
-			one.title = r.Policy.Name(row.Village) + " · " + r.title(figure.ByType, part{row.Kind, row.Type})
+			one.title = r.view.Policy.Name(row.Village) + " · " + r.title(figure.ByType, part{row.Kind, row.Type})
 			one.village, key = row.Village, row.Village+"/"+row.Type
 		}
-		code := fmt.Sprintf("%.8x", seal.MAC(r.Box.Keys.Requests, []byte(key))) // it stands in addresses
+		code := fmt.Sprintf("%.8x", r.app.Node.Pseudonym(key)) // it stands in addresses
 		one = cmp.Or(out[code], one)
 		one.rows, out[code] = append(one.rows, row), one
 		one.people += max(1, record.Int("people_count"), int64(len(record.Items("petitioners"))))
@@ -62,15 +61,15 @@ func (r *reading) aims(q tally.Query) (map[string]*aim, error) {
 }
 
 func (r *reading) target(def *domain.Definition, record *domain.Record) (string, error) {
-	if domain.SightOf(r.Policy, r.Caller.Subject, def, record) < domain.SightTeam {
+	if domain.SightOf(r.view.Policy, r.view.Caller.Subject, def, record) < domain.SightTeam {
 		return "", nil
 	}
-	values, err := r.Box.PlainValues(record, "respondent")
+	values, err := r.app.Records.Decrypt(record, "respondent")
 	return organisation.FindString(records.Text(values["respondent"])), err
 }
 
 func (r *reading) withAim(q tally.Query, code string) (iter.Seq[tally.Row], error) {
-	if !slices.Contains(r.Policy.Petitions(), q.Kind) || q.To-q.From >= quarter {
+	if !slices.Contains(r.view.Policy.Petitions(), q.Kind) || q.To-q.From >= quarter {
 		return nil, errs.ErrNotFound
 	}
 	all, err := r.aims(q)
@@ -91,6 +90,6 @@ func (a *analyst) sharedAims() error {
 	for _, v := range bars {
 		a.find("aim", v, all[v.Code].village, a.sayf("多人反映同一问题：%s，%s", "Many with one aim: %s, %s", v.Title, v.Text))
 	}
-	a.out.add(a.Say("多人同一诉求（人数）", "Many with one aim (people)"), bars)
+	a.out.add(a.view.Say("多人同一诉求（人数）", "Many with one aim (people)"), bars)
 	return err
 }

@@ -45,14 +45,14 @@ func (b *Figures) analysis(c *route.Call) (Analysis, error) {
 func (b *Figures) analyse(c *route.Call, of AnalysisTask) (out Analysis, err error) {
 	err = b.readWhole(c, of.Of, func(r *reading) error {
 		kind := cmp.Or(of.Kind, records.KindEvent)
-		month, ok := report.ParseMonth(cmp.Or(of.Month, report.MonthOf(r.Now).String()))
-		if !ok || month.From() > r.Now || month.From() < 0 || !r.Policy.IsCasework(kind) {
+		month, ok := report.ParseMonth(cmp.Or(of.Month, report.MonthOf(r.view.Now).String()))
+		if !ok || month.From() > r.view.Now || month.From() < 0 || !r.view.Policy.IsCasework(kind) {
 			return errs.ErrNotFound
 		}
 		a := &analyst{reading: r, month: month, out: &out}
 		a.q = tally.Query{Figure: "reported", Kind: kind, Period: a.days(0)}
 		out = Analysis{Scope: r.scope(a.q.To), Findings: []AnalysisFinding{},
-			Title: r.Say(month.Title()+r.KindTitle(kind)+"分析研判", r.KindTitle(kind)+": analysis of "+month.String())}
+			Title: r.view.Say(month.Title()+r.view.KindTitle(kind)+"分析研判", r.view.KindTitle(kind)+": analysis of "+month.String())}
 		a.routine()
 		return errors.Join(a.preventive(), a.findTasks())
 	})
@@ -93,10 +93,10 @@ func (a *analyst) routine() {
 			a.out.Totals = append(a.out.Totals, a.total(q))
 		}
 	}
-	a.out.add(a.Say("总体情况", "Overall"), nil, a.overall(), a.forecast())
-	a.out.add(a.Say("分类情况", "By type"), a.bars(figure.ByType))
-	a.out.add(a.Say("区域分布", "By place"), a.bars(a.places()))
-	a.out.add(a.Say("超期环节", "Deadlines missed"), a.split(a.ask("missed"), figure.ByUnit, mostBars, new(a.days(-1))))
+	a.out.add(a.view.Say("总体情况", "Overall"), nil, a.overall(), a.forecast())
+	a.out.add(a.view.Say("分类情况", "By type"), a.bars(figure.ByType))
+	a.out.add(a.view.Say("区域分布", "By place"), a.bars(a.places()))
+	a.out.add(a.view.Say("超期环节", "Deadlines missed"), a.split(a.ask("missed"), figure.ByUnit, mostBars, new(a.days(-1))))
 	a.findRising(figure.ByType)
 	a.findRising(a.places())
 }
@@ -104,7 +104,7 @@ func (a *analyst) routine() {
 func (a *analyst) overall() string {
 	now, closed := a.out.Totals[0], a.out.Totals[1]
 	if now.N+closed.N == 0 {
-		return a.Say("本月没有新增和办结（零报告）。", "Nothing was reported or closed.")
+		return a.view.Say("本月没有新增和办结（零报告）。", "Nothing was reported or closed.")
 	}
 	out := a.sayf("新增 %d 件，上月同期 %d 件（%s）", "%d reported, against %d in the same days of last month (%s)", now.N, *now.Before, now.Change)
 	if year := a.Sum(during(a.q, a.days(-12))).N; year > 0 {
@@ -116,7 +116,7 @@ func (a *analyst) overall() string {
 // forecast guesses the first month that is not over when this one is read.
 func (a *analyst) forecast() string {
 	next := a.month.Add(1)
-	if next.From() > a.Now {
+	if next.From() > a.view.Now {
 		next = a.month
 	}
 	var months []int64
@@ -129,11 +129,11 @@ func (a *analyst) forecast() string {
 	case !ok:
 		return a.sayf("满 %d 个整月的数据后提供季节预测。", "A seasonal forecast needs %d whole months.", figure.MonthsNeeded)
 	case !f.Better:
-		return a.Say("不作预测：近半年里，直接看去年同月更准。", "No forecast: in the last half year, last year's own month was the better guess.")
+		return a.view.Say("不作预测：近半年里，直接看去年同月更准。", "No forecast: in the last half year, last year's own month was the better guess.")
 	default:
 		return a.sayf("预计%s约 %d 件。近半年这样预测平均差 %d 件，只看去年同月差 %d 件。",
 			"%s may bring about %d. In the last half year such a guess was off by %d, last year's own month by %d.",
-			a.Say(next.Title(), next.String()), f.N, f.Off, f.LastYear)
+			a.view.Say(next.Title(), next.String()), f.N, f.Off, f.LastYear)
 	}
 }
 
@@ -146,14 +146,14 @@ func (a *analyst) preventive() error {
 	}
 	a.times()
 	spots := given(figure.BySpot, leastSpot)
-	a.out.add(a.Say("村内多发点", "Hot spots within villages"), spots)
-	a.out.add(a.Say("多发网格", "By grid"), given(figure.ByGrid, leastSpot))
+	a.out.add(a.view.Say("村内多发点", "Hot spots within villages"), spots)
+	a.out.add(a.view.Say("多发网格", "By grid"), given(figure.ByGrid, leastSpot))
 	for _, v := range spots {
 		_, _, village := spotOf(v.Code)
 		a.find(figure.BySpot, v, village, a.sayf("%s一带集中发生 %d 件", "%s: %d at one spot", v.Title, v.N))
 	}
-	a.out.add(a.Say("民生领域", "Livelihood topics"), given(figure.ByTopic, 1))
-	if !slices.Contains(a.Policy.Petitions(), a.q.Kind) {
+	a.out.add(a.view.Say("民生领域", "Livelihood topics"), given(figure.ByTopic, 1))
+	if !slices.Contains(a.view.Policy.Petitions(), a.q.Kind) {
 		return nil
 	}
 	return a.sharedAims()
@@ -163,7 +163,7 @@ func (a *analyst) preventive() error {
 const leastHours = 10
 
 func (a *analyst) times() {
-	s := AnalysisSection{Title: a.Say("时间规律", "When it happens"), Hours: new(a.hours(a.q.Kind, a.q.Period))}
+	s := AnalysisSection{Title: a.view.Say("时间规律", "When it happens"), Hours: new(a.hours(a.q.Kind, a.q.Period))}
 	days, bands, all := make([]int64, report.Days), make([]int64, report.Bands), int64(0)
 	for day, d := range s.Hours.Days {
 		for band, n := range d.Counts {

@@ -41,8 +41,8 @@ type FigureEntry struct {
 }
 
 func (b *Figures) catalogue(c *route.Call, _ route.None) (out FigureCatalogue, err error) {
-	v := b.Viewer(c.Caller)
-	all, err := b.Tally.Catalogue()
+	v := b.app.Views.For(c.Caller)
+	all, err := b.app.Views.Metrics().Catalogue()
 	if err != nil {
 		return out, err
 	}
@@ -51,7 +51,7 @@ func (b *Figures) catalogue(c *route.Call, _ route.None) (out FigureCatalogue, e
 		for _, kind := range f.Kinds {
 			e.Kinds = append(e.Kinds, v.KindTitle(kind))
 		}
-		if len(v.Policy.Tenants(b.Organisation())) > 1 {
+		if len(v.Policy.Tenants(b.app.Node.Organisation())) > 1 {
 			e.By = append(e.By, string(byTownship))
 		}
 		for _, by := range f.By {
@@ -60,8 +60,9 @@ func (b *Figures) catalogue(c *route.Call, _ route.None) (out FigureCatalogue, e
 		out.Items = append(out.Items, e)
 	}
 	_, _, inForce := v.Policy.Kind(tally.KindSet)
-	out.Author, out.Writes = v.Policy.Name(b.Tally.Author()), inForce && b.Tally.Author() == b.Organisation()
-	out.Own, _, err = b.Tally.Own()
+	out.Author, out.Writes = v.Policy.Name(b.app.Views.Metrics().Author()), inForce &&
+		b.app.Views.Metrics().Author() == b.app.Node.Organisation()
+	out.Own, _, err = b.app.Views.Metrics().Own()
 	return out, err
 }
 
@@ -71,7 +72,7 @@ type OwnFigures struct {
 }
 
 func (b *Figures) adopt(c *route.Call, in OwnFigures) (out FigureCatalogue, err error) {
-	if b.Tally.Author() != b.Organisation() {
+	if b.app.Views.Metrics().Author() != b.app.Node.Organisation() {
 		return out, errs.ErrForbidden
 	}
 	text := strings.NewReplacer("\ufeff", "", "\u00a0", " ", "\t", "  ", "\r\n", "\n", "\r", "\n").Replace(in.Text)
@@ -79,10 +80,11 @@ func (b *Figures) adopt(c *route.Call, in OwnFigures) (out FigureCatalogue, err 
 	if i := slices.IndexFunc(lines, func(l string) bool { return len(l) > domain.MaxLabelLine }); i >= 0 {
 		return out, errs.Wrong("text", "long_line", fmt.Sprintf("第 %d 行太长，请分行", i+1), fmt.Sprintf("Line %d is too long. Break it.", i+1))
 	}
-	if _, err := b.Tally.With(text); err != nil {
+	if _, err := b.app.Views.Metrics().With(text); err != nil {
 		return out, byLine(err)
 	}
-	if _, err := b.Create(c.Context, c.Caller.One(), tally.KindSet, "", matter.Input{Fields: map[string]any{"lines": lines}}); err != nil {
+	if _, err := b.app.Commands.Create(c.Context, c.Caller.One(), tally.KindSet, "",
+		matter.Input{Fields: map[string]any{"lines": lines}}); err != nil {
 		return out, err
 	}
 	return b.catalogue(c, route.None{})
@@ -128,7 +130,7 @@ func (r *reading) query(c *route.Call) (q tally.Query, err error) {
 	if r.Figure(q.Figure) == nil {
 		return q, errs.ErrNotFound
 	}
-	if q.From, err = dayOf(c, "from", figure.PeriodOf(report.MonthOf(r.Now)).From); err != nil {
+	if q.From, err = dayOf(c, "from", figure.PeriodOf(report.MonthOf(r.view.Now)).From); err != nil {
 		return q, err
 	}
 	if q.To, err = dayOf(c, "to", r.today); err == nil && q.To < q.From {

@@ -37,8 +37,8 @@ func (b *Figures) digest(c *route.Call) (out Analysis, err error) {
 }
 
 func (r *reading) ownPlaces(first string) (out []AnalysisPlace) {
-	for _, code := range r.Policy.Within(r.of) {
-		switch o, p := r.Policy.ByCode[code], (AnalysisPlace{code, r.placeName(code)}); {
+	for _, code := range r.view.Policy.Within(r.of) {
+		switch o, p := r.view.Policy.ByCode[code], (AnalysisPlace{code, r.placeName(code)}); {
 		case o == nil || o.Closed || o.Level != domain.LevelVillage && o.Level != domain.LevelGrid:
 		case !r.whole && !r.answersFor(code):
 		case code == first:
@@ -52,14 +52,14 @@ func (r *reading) ownPlaces(first string) (out []AnalysisPlace) {
 
 func (r *reading) fillDigest(out *Analysis, days figure.Period) error {
 	place := out.Places[0].Code
-	by := figure.By(r.Policy.ByCode[place].Level)
+	by := figure.By(r.view.Policy.ByCode[place].Level)
 	for _, id := range []string{"reported", "closed", "open", "overdue"} {
 		f, q := r.Figure(id), r.Over(id, days).Part(by, place)
 		if f.Stock() {
 			q.To = r.today
 		}
 		types, n, err := r.seen(q)
-		total := r.show(q, id, f.Title.In(r.Lang), n)
+		total := r.show(q, id, f.Title.In(r.view.Lang), n)
 		if err == nil && !f.Stock() {
 			_, n, err = r.seen(during(q, days.Back(week)))
 			total = total.against(n.N)
@@ -71,7 +71,7 @@ func (r *reading) fillDigest(out *Analysis, days figure.Period) error {
 		out.add(total.Title, r.typeBars(q, types))
 	}
 	if out.Totals[0].N == 0 {
-		out.add(r.Say("零报告", "Nothing to report"), nil, r.Say("这一周没有新增事项。", "Nothing was reported in this week."))
+		out.add(r.view.Say("零报告", "Nothing to report"), nil, r.view.Say("这一周没有新增事项。", "Nothing was reported in this week."))
 	}
 	return nil
 }
@@ -80,7 +80,7 @@ func (r *reading) fillDigest(out *Analysis, days figure.Period) error {
 func (r *reading) seen(q tally.Query) (types map[part]figure.Value, all figure.Value, err error) {
 	types = map[part]figure.Value{}
 	for row := range r.Reader.Rows(q) {
-		_, _, err := r.Box.Visible(r.Policy, r.Caller.Subject, row.ID)
+		_, _, err := r.app.Records.Visible(r.view.Policy, r.view.Caller.Subject, row.ID)
 		if p := (part{row.Kind, row.Type}); err == nil {
 			types[p], all = types[p].Plus(row.Value), all.Plus(row.Value)
 		} else if !errors.Is(err, errs.ErrNotFound) {
@@ -96,7 +96,7 @@ const noType = "-"
 func (r *reading) typeBars(q tally.Query, types map[part]figure.Value) (out []FigureValue) {
 	for _, p := range largest(types, mostBars, func(p part) int64 { return types[p].N }) {
 		q.Kind = p.kind
-		v := r.show(q, p.code, r.KindTitle(p.kind)+" · "+r.title(figure.ByType, p), types[p])
+		v := r.show(q, p.code, r.view.KindTitle(p.kind)+" · "+r.title(figure.ByType, p), types[p])
 		v.Rows += "&type=" + url.QueryEscape(cmp.Or(p.code, noType))
 		out = append(out, v)
 	}

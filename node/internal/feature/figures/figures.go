@@ -8,8 +8,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/route"
-	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 //go:embed kinds
@@ -18,16 +18,16 @@ var kinds embed.FS
 func init() { catalog.Bring(kinds) }
 
 // Figures is what the box does for them.
-type Figures struct{ *view.Views }
+type Figures struct{ app *app.App }
 
-// New adds the ability to the layer below.
-func New(below *view.Views) {
-	b := &Figures{below}
-	b.Routes = slices.Concat(b.Routes, b.routes(),
+// New registers the feature.
+func New(a *app.App, reg *app.Registry) {
+	b := &Figures{app: a}
+	reg.Routes(slices.Concat(b.routes(),
 		b.printed(route.Route{Right: route.Reports, Path: "/analysis", ID: "getAnalysis", Query: texts("of", "kind", "month"),
 			Summary: "The routine and preventive analysis of a kind in a month"}, b.analysis),
 		b.printed(route.Route{Right: digests, Path: "/digest", ID: "getDigest", Query: texts("place", "day"),
-			Summary: "The week of a grid or village"}, b.digest))
+			Summary: "The week of a grid or village"}, b.digest))...)
 }
 
 var (

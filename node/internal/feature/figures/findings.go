@@ -31,7 +31,8 @@ type AnalysisFinding struct {
 
 func (a *analyst) find(by figure.By, v FigureValue, village, text string) {
 	key := string(by) + "/" + v.Code
-	sum := sha256.Sum256(records.KeyOf("fengqiao/finding/1", a.Policy.TenantOfCaller(a.Caller), a.of, a.q.Kind, a.month.String(), key))
+	sum := sha256.Sum256(records.KeyOf("fengqiao/finding/1", a.view.Policy.TenantOfCaller(a.view.Caller), a.of, a.q.Kind,
+		a.month.String(), key))
 	a.out.Findings = append(a.out.Findings,
 		AnalysisFinding{Key: key, Text: text, Rows: v.Rows, id: envelope.RecordID(sum[:16]), village: village})
 }
@@ -51,7 +52,7 @@ func (a *analyst) findRising(by figure.By) {
 
 func (a *analyst) findTasks() error {
 	for i, f := range a.out.Findings {
-		if _, err := a.Box.Record(f.id); err == nil {
+		if _, err := a.app.Records.Get(f.id); err == nil {
 			a.out.Findings[i].Task = f.id.String()
 		} else if !errors.Is(err, errs.ErrNotFound) {
 			return err
@@ -90,6 +91,6 @@ func (b *Figures) task(c *route.Call, in AnalysisTask) (AnalysisFinding, error) 
 		step = "report"
 	}
 	f.Task = f.id.String()
-	_, err = b.CreateWith(c.Context, c.Caller, f.id, records.KindEvent, step, matter.Input{Fields: fields}, nil)
+	_, err = b.app.Commands.CreateWith(c.Context, c.Caller, f.id, records.KindEvent, step, matter.Input{Fields: fields}, nil)
 	return f, err
 }

@@ -89,14 +89,14 @@ func (r *reading) load() []LeaderPlace {
 	open, overdue := r.sums(q, by), r.sums(r.Over("overdue", r.last(1)), by)
 	out := []LeaderPlace{}
 	add := func(code string, known bool) {
-		o, p := r.Policy.ByCode[code], part{code: code}
+		o, p := r.view.Policy.ByCode[code], part{code: code}
 		out = append(out, LeaderPlace{r.showPart(q, by, p, open[p]), overdue[p].N, o.Lng, o.Lat, !known})
 	}
 	for _, h := range r.tenants[1:] {
 		add(h.Code, h.Known())
 	}
 	if !r.county() {
-		for _, code := range r.Policy.UnitsAt(r.of, domain.LevelVillage) {
+		for _, code := range r.view.Policy.UnitsAt(r.of, domain.LevelVillage) {
 			add(code, r.tenants[0].Known())
 		}
 	}
@@ -137,7 +137,7 @@ func (r *reading) mediators() []FigureValue {
 	by := figure.ByUnit
 	if r.county() {
 		by = byTownship
-	} else if r.of == r.Box.Organisation() {
+	} else if r.of == r.app.Node.Organisation() {
 		by = figure.ByPerson
 	}
 	return r.split(r.Over("mediation_success", r.last(quarter)), by, 2*mostBars, nil)

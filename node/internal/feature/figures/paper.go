@@ -23,8 +23,8 @@ func (b *Figures) printed(data route.Route, analyse func(*route.Call) (Analysis,
 			if err != nil {
 				return f, err
 			}
-			now, _ := b.Clock.Now()
-			p := printing.Printout{Title: a.Scope.Name + a.Title, By: b.StaffName(c.Caller.User), At: records.ClockTime(now),
+			now, _ := b.app.Node.Now()
+			p := printing.Printout{Title: a.Scope.Name + a.Title, By: b.app.Directory.StaffName(c.Caller.User), At: records.ClockTime(now),
 				State: "统计时间 " + records.ClockTime(a.Scope.AsOf)}
 			if p.Sheets = []printing.Form{{Title: p.Title, Blocks: a.blocks()}}; ending != "" {
 				f.Name = p.Title + ending

@@ -7,6 +7,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain/clock"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/figure"
 	"github.com/fengqiao/fengqiao/node/internal/route"
@@ -17,7 +18,8 @@ import (
 
 // reading is one person's look at the figures of an organisation.
 type reading struct {
-	*view.Viewer
+	app  *app.App
+	view *view.Viewer
 	*tally.Reader
 	of      string
 	tenants []view.Tenant
@@ -27,14 +29,14 @@ type reading struct {
 
 // read looks at the caller's own tenant, or at one below it.
 func (b *Figures) read(c *route.Call, of string, look func(*reading) error) error {
-	v := b.Viewer(c.Caller)
-	home := v.Policy.HomeOf(c.Caller, b.Organisation())
+	v := b.app.Views.For(c.Caller)
+	home := v.Policy.HomeOf(c.Caller, b.app.Node.Organisation())
 	if of = cmp.Or(of, home); !slices.Contains(v.Policy.Tenants(home), of) {
 		return errs.ErrNotFound
 	}
 	whole := v.MayReport() || v.Policy.Runs(c.Caller, home)
 	return v.ReadFigures(c.Context, of, func(r *tally.Reader, tenants []view.Tenant) error {
-		return look(&reading{v, r, of, tenants, clock.DayOf(v.Now), whole})
+		return look(&reading{b.app, v, r, of, tenants, clock.DayOf(v.Now), whole})
 	})
 }
 
@@ -59,7 +61,7 @@ type FigureScope struct {
 }
 
 func (r *reading) scope(until figure.Day) FigureScope {
-	return FigureScope{r.of, r.Policy.Name(r.of), r.county(), r.AsOf, !r.Current, r.Cover(r.tenants, min(r.Now, until.End()))}
+	return FigureScope{r.of, r.view.Policy.Name(r.of), r.county(), r.AsOf, !r.Current, r.view.Cover(r.tenants, min(r.view.Now, until.End()))}
 }
 
 func (r *reading) county() bool { return len(r.tenants) > 1 }
@@ -88,8 +90,8 @@ func (r *reading) show(q tally.Query, code, title string, v figure.Value) Figure
 
 func (r *reading) total(q tally.Query) FigureValue {
 	f := r.Figure(q.Figure)
-	out := r.show(q, f.ID, f.Title.In(r.Lang), r.Sum(q))
-	out.Says = f.Says.In(r.Lang)
+	out := r.show(q, f.ID, f.Title.In(r.view.Lang), r.Sum(q))
+	out.Says = f.Says.In(r.view.Lang)
 	return out
 }
 
@@ -130,7 +132,7 @@ func (r *reading) sums(q tally.Query, by figure.By) map[part]figure.Value {
 func (r *reading) showPart(q tally.Query, by figure.By, p part, v figure.Value) FigureValue {
 	title := r.title(by, p)
 	if p.kind != q.Kind && len(r.Figure(q.Figure).Kinds) != 1 {
-		title = r.KindTitle(p.kind) + " · " + title
+		title = r.view.KindTitle(p.kind) + " · " + title
 	}
 	if q.Kind = p.kind; by == byTownship {
 		q.Tenant = p.code
@@ -177,10 +179,10 @@ func (r *reading) hours(kind string, days figure.Period) FigureHours {
 	q := tally.Query{Figure: "happened", Kind: kind, Period: days, By: figure.ByHour}
 	out := FigureHours{Rows: q.Link(r.of)}
 	for band := range report.Bands {
-		out.Bands = append(out.Bands, report.BandTitle(band).In(r.Lang))
+		out.Bands = append(out.Bands, report.BandTitle(band).In(r.view.Lang))
 	}
 	for day, counts := range figure.Hours(r.Counts(q)) {
-		out.Days = append(out.Days, api.PreventionDay{Title: report.DayTitle(day).In(r.Lang), Counts: counts[:]})
+		out.Days = append(out.Days, api.PreventionDay{Title: report.DayTitle(day).In(r.view.Lang), Counts: counts[:]})
 	}
 	return out
 }

@@ -43,7 +43,7 @@ func (b *Figures) rows(c *route.Call, _ route.None) (out FigureRows, err error) 
 		}
 		code := c.Query("code")
 		if q = q.Part(figure.By(c.Query("by")), code); c.Query("below") == "true" {
-			q.Codes = r.Policy.Within(code)
+			q.Codes = r.view.Policy.Within(code)
 		}
 		if !r.whole && (!r.answersFor(code) || c.Query("aim") != "") {
 			return errs.ErrNotFound
@@ -62,12 +62,12 @@ func (b *Figures) rows(c *route.Call, _ route.None) (out FigureRows, err error) 
 
 // answersFor reports whether a unit or place is the reader's own, or below it.
 func (r *reading) answersFor(code string) bool {
-	return slices.ContainsFunc(r.Caller.Grants, func(g domain.Grant) bool { return domain.Within(r.Policy, code, g.Organisation) })
+	return slices.ContainsFunc(r.view.Caller.Grants, func(g domain.Grant) bool { return domain.Within(r.view.Policy, code, g.Organisation) })
 }
 
 func (r *reading) page(q tally.Query, rows iter.Seq[tally.Row], ofType string, skip int64) (FigureRows, error) {
 	f := r.Figure(q.Figure)
-	out := FigureRows{Says: f.Says.In(r.Lang), AsOf: r.AsOf, Items: []FigureRow{}}
+	out := FigureRows{Says: f.Says.In(r.view.Lang), AsOf: r.AsOf, Items: []FigureRow{}}
 	for row := range rows {
 		if ofType != "" && cmp.Or(row.Type, noType) != ofType {
 			continue
@@ -75,7 +75,7 @@ func (r *reading) page(q tally.Query, rows iter.Seq[tally.Row], ofType string, s
 		if out.More = len(out.Items) == pageRows; out.More {
 			break
 		}
-		line, err := r.Behind(row.ID)
+		line, err := r.view.Behind(row.ID)
 		switch {
 		case err != nil:
 			return out, err
@@ -97,10 +97,10 @@ func (r *reading) adds(f *figure.Figure, row tally.Row, line api.RecordRow) Figu
 	switch {
 	case line.Withheld:
 	case f.IsRate():
-		out.Adds = fmt.Sprintf("%s %d/%d", r.Figure(f.Part).Title.In(r.Lang), row.N, row.Of)
+		out.Adds = fmt.Sprintf("%s %d/%d", r.Figure(f.Part).Title.In(r.view.Lang), row.N, row.Of)
 		out.Spoil = f.Better == figure.More && row.N < row.Of || f.Better == figure.Less && row.N > 0
 	case row.N != 1:
-		out.Adds = f.Title.In(r.Lang) + " " + f.Text(row.Value)
+		out.Adds = f.Title.In(r.view.Lang) + " " + f.Text(row.Value)
 	}
 	return out
 }

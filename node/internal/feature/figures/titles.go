@@ -16,42 +16,42 @@ import (
 )
 
 func (r *reading) sayf(zh, en string, values ...any) string {
-	return health.Say(zh, en, values...).In(r.Lang)
+	return health.Say(zh, en, values...).In(r.view.Lang)
 }
 
 // title names a part.
 func (r *reading) title(by figure.By, p part) string {
-	def, _, known := r.Policy.Kind(p.kind)
+	def, _, known := r.view.Policy.Kind(p.kind)
 	switch {
 	case p.code == "":
-		return r.Say("未填写", "Not given")
+		return r.view.Say("未填写", "Not given")
 	case by == figure.ByType && known:
-		return r.FieldLabel(def, def.Search.Type, p.code)
+		return r.view.FieldLabel(def, def.Search.Type, p.code)
 	case by == figure.BySource && slices.Contains(report.Sources, p.code):
-		return report.Title(p.code).In(r.Lang)
+		return report.Title(p.code).In(r.view.Lang)
 	case by == figure.BySource && known:
-		return r.FieldLabel(def, "source", p.code)
+		return r.view.FieldLabel(def, "source", p.code)
 	case by == figure.ByTopic:
-		return r.Label("dispute_type", p.code)
+		return r.view.Label("dispute_type", p.code)
 	case by == figure.ByStatistics:
-		return r.Label(matter.TableMOJ, p.code)
+		return r.view.Label(matter.TableMOJ, p.code)
 	case by == figure.ByPerson:
-		return r.AccountName(p.code)
+		return r.view.AccountName(p.code)
 	case by == figure.BySpot:
 		return r.spotTitle(p.code)
 	case by == figure.ByHour:
 		slot, _ := strconv.Atoi(p.code) // the box wrote it
-		return report.DayTitle(slot/report.Bands).In(r.Lang) + " " + report.BandTitle(slot%report.Bands).In(r.Lang)
+		return report.DayTitle(slot/report.Bands).In(r.view.Lang) + " " + report.BandTitle(slot%report.Bands).In(r.view.Lang)
 	}
 	return r.placeName(p.code)
 }
 
 // placeName has the township too where that is not the reader's: many have a 司法所.
 func (r *reading) placeName(code string) string {
-	if tenant := r.Policy.TenantOf(code); tenant != r.of && tenant != code && tenant != "" {
-		return r.Policy.Name(tenant) + " " + r.Policy.Name(code)
+	if tenant := r.view.Policy.TenantOf(code); tenant != r.of && tenant != code && tenant != "" {
+		return r.view.Policy.Name(tenant) + " " + r.view.Policy.Name(code)
 	}
-	return r.Policy.Name(code)
+	return r.view.Policy.Name(code)
 }
 
 func spotOf(code string) (lng, lat int64, village string) {
@@ -67,14 +67,14 @@ var bearings = []domain.Text{
 // spotTitle says a hot spot as people would: so far in such a direction from its village.
 func (r *reading) spotTitle(code string) string {
 	lng, lat, village := spotOf(code)
-	o := r.Policy.ByCode[village]
+	o := r.view.Policy.ByCode[village]
 	if o == nil || o.Lng == 0 {
-		return strings.TrimSpace(fmt.Sprintf("%s %.3f°E %.3f°N", r.Policy.Name(village), float64(lng)/1e6, float64(lat)/1e6))
+		return strings.TrimSpace(fmt.Sprintf("%s %.3f°E %.3f°N", r.view.Policy.Name(village), float64(lng)/1e6, float64(lat)/1e6))
 	}
 	metres := (policy.Metres(o.Lng, o.Lat, lng, lat) + 50) / 100 * 100
 	if metres <= 100 {
 		return r.sayf("%s中心", "Centre of %s", o.Name)
 	}
 	eighths := int(math.Round(math.Atan2(float64(lat-o.Lat), float64(lng-o.Lng)) / (math.Pi / 4)))
-	return r.sayf("%s%s约 %d 米", "%[3]d m %[2]s of %[1]s", o.Name, bearings[(eighths+8)%8].In(r.Lang), metres)
+	return r.sayf("%s%s约 %d 米", "%[3]d m %[2]s of %[1]s", o.Name, bearings[(eighths+8)%8].In(r.view.Lang), metres)
 }

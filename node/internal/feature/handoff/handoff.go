@@ -18,9 +18,10 @@ import (
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -45,18 +46,18 @@ type Binder interface {
 
 // Handoffs of a box.
 type Handoffs struct {
-	*door.Door
-	papers   Binder
-	reminded sync.Map   // the last hour in which that was looked at, by tenant
-	mu       sync.Mutex // over reading one and taking its next step
+	app          *app.App
+	integrations *integration.Service
+	papers       Binder
+	reminded     sync.Map   // the last hour in which that was looked at, by tenant
+	mu           sync.Mutex // over reading one and taking its next step
 }
 
-// New stands on the layer below, and adds its work there.
-func New(below *door.Door, papers Binder) *Handoffs {
-	b := &Handoffs{Door: below, papers: papers}
+// New registers the feature.
+func New(a *app.App, reg *app.Registry, integrations *integration.Service, papers Binder) *Handoffs {
+	b := &Handoffs{app: a, integrations: integrations, papers: papers}
 	about := []route.Param{{Name: "record", Kind: route.Text, Max: 40, Required: true}}
-	b.Routes = append(
-		b.Routes,
+	reg.Routes(
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/handoffs", ID: "listHandoffs", Query: about,
 			Summary: "Where the papers of a matter went"}, b.list),
 		route.New(route.Route{Right: route.Matters, Method: route.Post, Path: "/handoffs", ID: "handOff", Query: about,
@@ -65,10 +66,12 @@ func New(below *door.Door, papers Binder) *Handoffs {
 			Answers: "application/zip", Summary: "Cover sheet, dossier, attachments and their hashes"}, route.About(b.pack)),
 		route.New(route.Route{Right: route.Matters, Method: route.Post, Path: "/handoffs/:id/receipt", ID: "enterHandoffReceipt",
 			Repeat: route.Harmless, Summary: "Enter the receipt that came back, or void the hand-off"}, route.About(b.entered)),
-		door.Route(below, door.Receipts, route.Route{Method: route.Post, Path: "/door/handoffs/:id/receipt", ID: "sendHandoffReceipt",
-			Summary: "Say that a package was received or is returned, with the digest of its SHA256SUMS"}, b.received),
+		integration.Route(b.integrations, integration.Receipts,
+			route.Route{Method: route.Post, Path: "/door/handoffs/:id/receipt", ID: "sendHandoffReceipt",
+				Summary: "Say that a package was received or is returned, with the digest of its SHA256SUMS"}, b.received),
 	)
-	b.Abilities = append(b.Abilities, matter.Ability{Due: b.remind, Copies: []matter.Copy{{Name: "hand-offs", Outside: b.handedTo}}})
+	reg.OnDeadlineCheck(b.remind)
+	reg.Copies(matter.Copy{Name: "hand-offs", Outside: b.handedTo})
 	return b
 }
 
@@ -104,7 +107,7 @@ type HandoffReceipt struct {
 }
 
 func idOf(r *domain.Record, n int) envelope.RecordID {
-	return door.ID(kind, r.Custodian, r.ID.String(), strconv.Itoa(n))
+	return integration.ID(kind, r.Custodian, r.ID.String(), strconv.Itoa(n))
 }
 
 func matterOf(h *domain.Record) (id envelope.RecordID) {
@@ -116,11 +119,11 @@ func matterOf(h *domain.Record) (id envelope.RecordID) {
 
 // digests are those of the packages that were made.
 func (b *Handoffs) digests(id envelope.RecordID) (*domain.Record, []string, error) {
-	h, err := b.Record(id)
+	h, err := b.app.Records.Get(id)
 	if err != nil {
 		return nil, nil, err
 	}
-	values, err := b.PlainValues(h, "digests")
+	values, err := b.app.Records.Decrypt(h, "digests")
 	return h, strings.Fields(records.Text(values["digests"])), err
 }
 
@@ -130,8 +133,8 @@ func (b *Handoffs) teamReads(c policy.Caller, name string) (*domain.Record, *dom
 	if err != nil {
 		return nil, nil, errs.ErrNotFound
 	}
-	p := b.Policy.Load()
-	r, def, err := b.Visible(p, c.Subject, id)
+	p := b.app.Node.Policy()
+	r, def, err := b.app.Records.Visible(p, c.Subject, id)
 	if err == nil && (domain.SightOf(p, c.Subject, def, r) < domain.SightTeam || !p.IsCasework(def.ID) || len(def.Papers) == 0) {
 		err = errs.ErrForbidden
 	}
@@ -140,9 +143,9 @@ func (b *Handoffs) teamReads(c policy.Caller, name string) (*domain.Record, *dom
 
 // mayHandOff: an accusation goes to discipline inspection alone, by its own step.
 func (b *Handoffs) mayHandOff(c policy.Caller, def *domain.Definition, r *domain.Record) bool {
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	_, _, known := p.Kind(kind)
-	return known && !r.Erased && !domain.Accuses(def, r) && b.Sits(r.Custodian) && p.TenantOfCaller(c) == r.Custodian &&
+	return known && !r.Erased && !domain.Accuses(def, r) && b.app.Node.HoldsSeat(r.Custodian) && p.TenantOfCaller(c) == r.Custodian &&
 		slices.ContainsFunc(c.Grants, func(g domain.Grant) bool { return g.Role != domain.RoleGridMember && g.Role != domain.RoleVillageCadre })
 }
 
@@ -156,7 +159,7 @@ func (b *Handoffs) list(c *route.Call, _ route.None) (HandoffList, error) {
 	}
 	out := HandoffList{Items: []Handoff{}, May: b.mayHandOff(c.Caller, def, r)}
 	for {
-		h, err := b.Find(idOf(r, len(out.Items)))
+		h, err := b.integrations.Find(idOf(r, len(out.Items)))
 		if err != nil || h == nil {
 			return out, err
 		}
@@ -170,11 +173,11 @@ func (b *Handoffs) list(c *route.Call, _ route.None) (HandoffList, error) {
 // handedTo names the packages of an erased matter that other authorities have.
 func (b *Handoffs) handedTo(r *domain.Record) (out []domain.Text, err error) {
 	for n := 0; r.Erased; n++ {
-		h, err := b.Find(idOf(r, n))
+		h, err := b.integrations.Find(idOf(r, n))
 		if err != nil || h == nil {
 			return out, err
 		}
-		values, err := b.PlainValues(h, "title")
+		values, err := b.app.Records.Decrypt(h, "title")
 		if err != nil {
 			return nil, err
 		}
@@ -187,10 +190,10 @@ func (b *Handoffs) handedTo(r *domain.Record) (out []domain.Text, err error) {
 }
 
 func (b *Handoffs) show(c *route.Call, h *domain.Record) (Handoff, error) {
-	def, _ := b.Policy.Load().Definition(h.Definition)
-	values, err := b.PlainValues(h, "title", "receipt")
+	def, _ := b.app.Node.Policy().Definition(h.Definition)
+	values, err := b.app.Records.Decrypt(h, "title", "receipt")
 	return Handoff{ID: h.ID.String(), Office: records.Text(values["title"]), At: h.CreatedAt, State: h.State,
-		StateTitle: b.Viewer(c.Caller).StateTitle(def, h.State), Receipt: records.Text(values["receipt"])}, err
+		StateTitle: b.app.Views.For(c.Caller).StateTitle(def, h.State), Receipt: records.Text(values["receipt"])}, err
 }
 
 // create writes the hand-off and, in the person's name, why: both stand or neither.
@@ -206,13 +209,14 @@ func (b *Handoffs) create(c *route.Call, in NewHandoff) (out Handoff, err error)
 		return out, err
 	}
 	fields := map[string]any{"title": in.Office, "to": in.To}
-	h, unmade := b.DraftCreate(b.BoxCallerFor(r.Custodian), idOf(r, len(all.Items)), kind, "", matter.Input{Fields: fields})
-	note, err := b.DraftStep(c.Caller, r.ID, "note", "", matter.Input{Note: "向" + in.Office + "移送材料：" + in.Why})
+	h, unmade := b.app.Commands.DraftCreate(b.app.Commands.SystemCaller(r.Custodian), idOf(r, len(all.Items)), kind, "",
+		matter.Input{Fields: fields})
+	note, err := b.app.Commands.DraftStep(c.Caller, r.ID, "note", "", matter.Input{Note: "向" + in.Office + "移送材料：" + in.Why})
 	if err = cmp.Or(unmade, err); err != nil {
 		return out, err
 	}
 	h.Open = map[string]any{domain.InRecord: r.ID.String(), domain.InRelation: "source"}
-	made, err := b.SubmitAll(c.Context, []*matter.Draft{h, note})
+	made, err := b.app.Commands.SubmitAll(c.Context, []*matter.Draft{h, note})
 	if err != nil {
 		return out, err
 	}
@@ -221,7 +225,7 @@ func (b *Handoffs) create(c *route.Call, in NewHandoff) (out Handoff, err error)
 
 // open finds a hand-off, and its matter for somebody who may hand that off.
 func (b *Handoffs) open(c policy.Caller, id envelope.RecordID) (h, r *domain.Record, err error) {
-	if h, err = b.Record(id); err != nil || h.Definition.ID != kind {
+	if h, err = b.app.Records.Get(id); err != nil || h.Definition.ID != kind {
 		return nil, nil, cmp.Or(err, errs.ErrNotFound)
 	}
 	r, def, err := b.teamReads(c, matterOf(h).String())
@@ -239,19 +243,19 @@ func (b *Handoffs) entered(c *route.Call, id envelope.RecordID, in HandoffReceip
 	return b.close(c, id, in, c.Caller, "note")
 }
 
-func (b *Handoffs) received(c door.Call, in HandoffReceipt) (Handoff, error) {
+func (b *Handoffs) received(c integration.Call, in HandoffReceipt) (Handoff, error) {
 	id, err := c.Record()
 	if err != nil {
 		return Handoff{}, err
 	}
-	h, err := b.Record(id)
+	h, err := b.app.Records.Get(id)
 	if err != nil || h.Definition.ID != kind || h.Custodian != c.System.Tenant {
 		return Handoff{}, cmp.Or(err, errs.ErrNotFound)
 	}
 	if in.Outcome == "void" || in.Digest == "" {
 		return Handoff{}, errs.Wrong("digest", "required", "请给出校验码，并说明收下还是退回", "Name the digest, and whether it is received or returned.")
 	}
-	return b.close(c.Call, id, in, b.BoxCallerFor(h.Custodian), door.StepSignal)
+	return b.close(c.Call, id, in, b.app.Commands.SystemCaller(h.Custodian), integration.StepSignal)
 }
 
 func (b *Handoffs) close(c *route.Call, id envelope.RecordID, in HandoffReceipt, by policy.Caller, step string) (Handoff, error) {
@@ -267,10 +271,10 @@ func (b *Handoffs) close(c *route.Call, id envelope.RecordID, in HandoffReceipt,
 	}
 	if h.State != in.Outcome { // else it is said again
 		number := matter.Input{Fields: map[string]any{"receipt": in.Number}}
-		if h, err = b.Step(c.Context, b.BoxCallerFor(h.Custodian), id, in.Outcome, "", number); err != nil {
+		if h, err = b.app.Commands.Step(c.Context, b.app.Commands.SystemCaller(h.Custodian), id, in.Outcome, "", number); err != nil {
 			return Handoff{}, err
 		}
-		err = errors.Join(b.tell(c.Context, h, in, by, step), b.NoteFor(by.User, audit.Entry{Action: "handoff_receipt", ObjectKind: kind,
+		err = errors.Join(b.tell(c.Context, h, in, by, step), b.app.Audit.Log(by.User, audit.Entry{Action: "handoff_receipt", ObjectKind: kind,
 			Object: matterOf(h).String(), Result: "ok", Address: c.Address(), Details: map[string]string{"outcome": in.Outcome}}))
 	}
 	out, failed := b.show(c, h)
@@ -284,13 +288,14 @@ func (b *Handoffs) tell(ctx context.Context, h *domain.Record, in HandoffReceipt
 		return err
 	}
 	note := strings.TrimSpace("向" + shown.Office + "移送的材料：" + shown.StateTitle + " " + in.Number + " " + in.Note)
-	_, err = b.Step(ctx, by, matterOf(h), step, "", matter.Input{Note: note})
+	_, err = b.app.Commands.Step(ctx, by, matterOf(h), step, "", matter.Input{Note: note})
 	if errors.Is(err, errs.ErrNotFound) || errors.As(err, new(*errs.Refusal)) {
 		err = nil
 	}
-	ring, failed := b.Find(reminder(h).ID())
+	ring, failed := b.integrations.Find(reminder(h).ID())
 	if ring != nil && ring.State != "cleared" {
-		_, failed = b.Step(ctx, b.BoxCallerFor(h.Custodian), ring.ID, "clear", "", matter.Input{Inputs: map[string]any{"reason": "handled"}})
+		_, failed = b.app.Commands.Step(ctx, b.app.Commands.SystemCaller(h.Custodian), ring.ID, "clear", "",
+			matter.Input{Inputs: map[string]any{"reason": "handled"}})
 	}
 	return errors.Join(err, failed)
 }
@@ -305,13 +310,13 @@ func (b *Handoffs) remind(ctx context.Context, tenant string, now int64) error {
 	if last, _ := b.reminded.Swap(tenant, hour); last == hour {
 		return nil
 	}
-	return b.Each(tenant, kind, func(h *domain.Record) (bool, error) {
+	return b.integrations.Each(tenant, kind, func(h *domain.Record) (bool, error) {
 		if h.State != stateSent || now < h.CreatedAt+receiptDue.Milliseconds() {
 			return true, nil
 		}
-		ring, err := b.Find(reminder(h).ID())
+		ring, err := b.integrations.Find(reminder(h).ID())
 		if err == nil && ring == nil {
-			err = b.Raise(ctx, reminder(h))
+			err = b.app.Commands.RaiseAlarm(ctx, reminder(h))
 		}
 		return true, err
 	})

@@ -75,13 +75,13 @@ func (b *Handoffs) pack(c *route.Call, id envelope.RecordID, _ route.None) (out 
 	if err != nil {
 		return out, err
 	}
-	now := b.Now()
-	all := contents{Format: 1, Handoff: shown.ID, Matter: r.Number, From: b.NameOf(r.Custodian), To: shown.Office,
+	now := b.integrations.Now()
+	all := contents{Format: 1, Handoff: shown.ID, Matter: r.Number, From: b.app.Directory.OrganisationName(r.Custodian), To: shown.Office,
 		Made: now.Format(time.RFC3339)}
 	if all.Files, err = b.members(c, r); err != nil {
 		return out, err
 	}
-	members, digest, err := all.whole(b.StaffName(c.Caller.User), now)
+	members, digest, err := all.whole(b.app.Directory.StaffName(c.Caller.User), now)
 	if err == nil {
 		err = b.packed(c, id, digest)
 	}
@@ -94,12 +94,12 @@ func (b *Handoffs) members(c *route.Call, r *domain.Record) ([]member, error) {
 	if err != nil {
 		return nil, err
 	}
-	def, _ := b.Policy.Load().Definition(r.Definition)
+	def, _ := b.app.Node.Policy().Definition(r.Definition)
 	out := []member{held("卷宗.pdf", dossier.Body)}
 	for i, f := range r.Files {
-		name := fmt.Sprintf("附件/%02d-%s", i+1, path.Base(b.FileName(def, r, f)))
+		name := fmt.Sprintf("附件/%02d-%s", i+1, path.Base(b.app.Files.Name(def, r, f)))
 		m, sum := member{Name: name, open: func() (io.ReadCloser, error) {
-			got, err := b.Download(c.Caller, r.ID, f.Hash, true)
+			got, err := b.app.Files.Download(c.Caller, r.ID, f.Hash, true)
 			return got.Body, err
 		}}, sha256.New()
 		if m.Bytes, err = m.copyTo(sum); err != nil {
@@ -151,10 +151,11 @@ func (b *Handoffs) packed(c *route.Call, id envelope.RecordID, digest string) er
 		return err
 	}
 	digests := map[string]any{"digests": strings.Join(append(made, digest), " ")}
-	if _, err := b.Step(c.Context, b.BoxCallerFor(h.Custodian), id, "packed", "", matter.Input{Fields: digests}); err != nil {
+	if _, err := b.app.Commands.Step(c.Context, b.app.Commands.SystemCaller(h.Custodian), id, "packed", "",
+		matter.Input{Fields: digests}); err != nil {
 		return err
 	}
-	return b.NoteFor(c.Caller.User, audit.Entry{Action: "handoff_package", ObjectKind: kind, Object: matterOf(h).String(), Result: "ok",
+	return b.app.Audit.Log(c.Caller.User, audit.Entry{Action: "handoff_package", ObjectKind: kind, Object: matterOf(h).String(), Result: "ok",
 		Address: c.Address(), Details: map[string]string{"digest": digest}})
 }
 

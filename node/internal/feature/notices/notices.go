@@ -3,16 +3,16 @@ package notices
 
 import (
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
-	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
-// New adds the ability to the layer below.
-func New(below *view.Views) {
-	below.Abilities = append(below.Abilities, matter.Ability{Beside: sending, Guard: addressed})
+// New registers the feature.
+func New(reg *app.Registry) {
+	reg.StepHook(app.StepHook{Companions: sending, Validate: addressed})
 }
 
 const (

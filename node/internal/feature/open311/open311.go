@@ -12,8 +12,9 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/internal/wire"
 )
@@ -25,14 +26,15 @@ type Publisher interface {
 
 // Open311 of a box.
 type Open311 struct {
-	*door.Door
-	office   Publisher
-	entering sync.Mutex // so that a report which comes twice at once is seen to stand
+	app          *app.App
+	integrations *integration.Service
+	office       Publisher
+	entering     sync.Mutex // so that a report which comes twice at once is seen to stand
 }
 
-// New stands on the layer below, and adds its work there.
-func New(below *door.Door, office Publisher) *Open311 {
-	b := &Open311{Door: below, office: office}
+// New registers the feature.
+func New(a *app.App, reg *app.Registry, integrations *integration.Service, office Publisher) *Open311 {
+	b := &Open311{app: a, integrations: integrations, office: office}
 	for _, r := range []route.Route{
 		{Method: route.Get, Path: "/open311/:resource", ID: "getOpen311",
 			Summary: "GeoReport v2: discovery, services, requests or servicerequestupdates, with .xml or .json"},
@@ -41,7 +43,7 @@ func New(below *door.Door, office Publisher) *Open311 {
 			Accepts: "application/x-www-form-urlencoded", Summary: "GeoReport v2: a new request, or with servicerequestupdates more on one"},
 	} {
 		r.Permission, r.Answers = route.Key, "text/xml"
-		b.Routes = append(b.Routes, route.New(r, b.serve))
+		reg.Routes(route.New(r, b.serve))
 	}
 	return b
 }
@@ -50,7 +52,7 @@ func New(below *door.Door, office Publisher) *Open311 {
 type asking struct {
 	*route.Call
 	form   *http.Request
-	system *door.System
+	system *integration.System
 	tenant string
 	item   string
 }
@@ -82,10 +84,10 @@ var errNone = &route.TurnedAway{Status: http.StatusNotFound, Code: "not_found", 
 
 func (b *Open311) serve(c *route.Call, r *http.Request) (out route.File, err error) {
 	path, format, _ := strings.Cut(strings.TrimSuffix(c.Param("resource")+"/"+c.Param("item"), "/"), ".")
-	a := &asking{Call: c, form: r, tenant: b.Organisation()}
+	a := &asking{Call: c, form: r, tenant: b.app.Node.Organisation()}
 	path, a.item, _ = strings.Cut(path, "/")
 	answer, err := b.answer(a, r.Method+" "+path)
-	b.Used(a.system, c.Address(), door.Open311, err)
+	b.integrations.Used(a.system, c.Address(), integration.Open311, err)
 	if errors.Is(err, errs.ErrNotFound) {
 		err = errNone
 	}
@@ -135,12 +137,12 @@ func (b *Open311) admit(a *asking) (err error) {
 	}
 	key := cmp.Or(a.form.FormValue("api_key"), a.Credential())
 	if key != "" || a.form.Method != http.MethodGet {
-		if a.system, err = b.Admit(key, a.Address(), door.Open311); err == nil {
+		if a.system, err = b.integrations.Admit(key, a.Address(), integration.Open311); err == nil {
 			a.tenant = a.system.Tenant
 		}
 		return err
 	}
-	some, err := b.Working(func(s *door.System) bool { return s.Tenant == a.tenant && s.Can(door.Open311) })
+	some, err := b.integrations.Working(func(s *integration.System) bool { return s.Tenant == a.tenant && s.Can(integration.Open311) })
 	if err == nil && len(some) == 0 {
 		return errNone
 	}

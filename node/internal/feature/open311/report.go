@@ -9,8 +9,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/intake"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/wire"
 )
@@ -22,11 +22,13 @@ type receipt struct {
 	Notice string `xml:"service_notice" json:"service_notice"`
 }
 
-func idOf(s *door.System, number string) envelope.RecordID {
-	return door.ID("open311", s.ID.String(), number)
+func idOf(s *integration.System, number string) envelope.RecordID {
+	return integration.ID("open311", s.ID.String(), number)
 }
 
-func (a *asking) text(name string) string { return door.Plain(a.form.FormValue(name), math.MaxInt) }
+func (a *asking) text(name string) string {
+	return integration.Plain(a.form.FormValue(name), math.MaxInt)
+}
 
 func (a *asking) description() (string, error) {
 	text := strings.TrimSpace(a.text("description") + "\n" + a.text("media_url")) // the box fetches nothing
@@ -42,7 +44,7 @@ func (a *asking) number(now time.Time) string {
 	for _, name := range []string{"service_code", "description", "lat", "long", "address_string", "phone", "email"} {
 		same = append(same, a.text(name))
 	}
-	return door.Plain(cmp.Or(a.text("attribute[fixmystreet_id]"), door.ID(same...).String()), 60)
+	return integration.Plain(cmp.Or(a.text("attribute[fixmystreet_id]"), integration.ID(same...).String()), 60)
 }
 
 func (b *Open311) report(a *asking) (any, error) {
@@ -54,11 +56,12 @@ func (b *Open311) report(a *asking) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	number := a.number(b.Now())
+	number := a.number(b.integrations.Now())
 	fields := map[string]any{"title": wire.TitleOf(text), "content": text, "type": offers[at].kind, "line": offers[at].line,
-		"urgency": "online", "source": "public", "scale": "01", "place": door.Plain(a.text("address_string"), 120), "followed": true,
-		"reporter_name": door.Plain(a.text("last_name")+a.text("first_name"), 40), "reporter_phone": door.Plain(a.text("phone"), 40),
-		door.FieldNumber: number}
+		"urgency": "online", "source": "public", "scale": "01", "place": integration.Plain(a.text("address_string"), 120), "followed": true,
+		"reporter_name":         integration.Plain(a.text("last_name")+a.text("first_name"), 40),
+		"reporter_phone":        integration.Plain(a.text("phone"), 40),
+		integration.FieldNumber: number}
 	lng, noLng := strconv.ParseFloat(a.text("long"), 64)
 	lat, noLat := strconv.ParseFloat(a.text("lat"), 64)
 	if noLng == nil && noLat == nil && math.Abs(lng) <= 180 && math.Abs(lat) <= 90 {
@@ -68,10 +71,10 @@ func (b *Open311) report(a *asking) (any, error) {
 	}
 	b.entering.Lock()
 	defer b.entering.Unlock()
-	r, err := b.Find(idOf(a.system, number))
+	r, err := b.integrations.Find(idOf(a.system, number))
 	if err == nil && r == nil {
-		r, err = intake.Of(b.Matters).TakeIn(a.Context, b.BoxCallerFor(a.tenant),
-			intake.Report{ID: idOf(a.system, number), Kind: records.KindEvent, Step: door.StepTakeIn, Fields: fields})
+		r, err = b.app.Intake.TakeIn(a.Context, b.app.Commands.SystemCaller(a.tenant),
+			intake.Report{ID: idOf(a.system, number), Kind: records.KindEvent, Step: integration.StepTakeIn, Fields: fields})
 	}
 	if err != nil {
 		return nil, err
@@ -87,9 +90,9 @@ func (b *Open311) add(a *asking) (any, error) {
 	}
 	var out []update
 	err = b.eachOwn(a, 0, []string{a.text("service_request_id")}, func(r *domain.Record) error {
-		id := door.ID("added", r.ID.String(), a.text("update_id"), text)
+		id := integration.ID("added", r.ID.String(), a.text("update_id"), text)
 		out = []update{{ID: id.String()}}
-		_, err := intake.Of(b.Matters).Add(a.Context, b.BoxCallerFor(a.tenant), r,
+		_, err := b.app.Intake.Add(a.Context, b.app.Commands.SystemCaller(a.tenant), r,
 			intake.Addition{Key: id.String(), Step: intake.StepToldMore, Texts: []string{text}})
 		return err
 	})

@@ -9,7 +9,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
@@ -57,7 +57,7 @@ func (a *asking) among(name, value string) bool {
 }
 
 func (b *Open311) requests(a *asking) (any, error) {
-	from, to, err := a.period(b.Now().AddDate(0, 0, -usualDays))
+	from, to, err := a.period(b.integrations.Now().AddDate(0, 0, -usualDays))
 	named := strings.FieldsFunc(cmp.Or(a.item, a.form.FormValue("service_request_id")), func(r rune) bool { return r == ',' })
 	if err != nil {
 		return nil, err
@@ -84,20 +84,20 @@ func (b *Open311) requests(a *asking) (any, error) {
 
 // requestOf says how a matter stands, and none of its words.
 func (b *Open311) requestOf(a *asking, r *domain.Record) (request, error) {
-	lead, err := b.Leading(r)
+	lead, err := b.integrations.Leading(r)
 	if err != nil {
 		return request{}, err
 	}
-	v, wish := b.Viewer(a.Caller), wishOf(r.Text("type"), r.Text("line"))
+	v, wish := b.app.Views.For(a.Caller), wishOf(r.Text("type"), r.Text("line"))
 	def, _ := v.Policy.Definition(lead.Definition)
-	return request{ID: r.ID.String(), Status: map[bool]string{true: "closed", false: "open"}[b.Done(lead)],
+	return request{ID: r.ID.String(), Status: map[bool]string{true: "closed", false: "open"}[b.integrations.Done(lead)],
 		StatusNotes: v.StateTitle(def, lead.State), ServiceName: wish.Name.In(v.Lang), ServiceCode: wish.Code,
 		Agency: v.Policy.Name(lead.Custodian), Requested: moment(r.CreatedAt), Updated: moment(lead.ChangedAt), at: r.CreatedAt}, nil
 }
 
 // published are matters in the words that were approved, at the centre of their village.
 func (b *Open311) published(a *asking) ([]request, error) {
-	p, out := b.Policy.Load(), []request{}
+	p, out := b.app.Node.Policy(), []request{}
 	news, err := b.office.PublishedNews(a.tenant)
 	for _, n := range news {
 		r, err := b.matterOf(n.ID)
@@ -127,7 +127,7 @@ func (b *Open311) matterOf(notice string) (*domain.Record, error) {
 	if err != nil {
 		return nil, err
 	}
-	n, err := b.Record(id)
+	n, err := b.app.Records.Get(id)
 	if err != nil {
 		return nil, err
 	}
@@ -135,11 +135,11 @@ func (b *Open311) matterOf(notice string) (*domain.Record, error) {
 	if at < 0 {
 		return nil, nil
 	}
-	r, err := b.Find(n.Links[at].Record)
+	r, err := b.integrations.Find(n.Links[at].Record)
 	if r == nil {
 		return nil, err
 	}
-	if def, known := b.Policy.Load().Definition(r.Definition); !known || door.Withheld(def, r) {
+	if def, known := b.app.Node.Policy().Definition(r.Definition); !known || integration.Withheld(def, r) {
 		return nil, nil
 	}
 	return r, nil
@@ -152,18 +152,18 @@ func (b *Open311) eachOwn(a *asking, since int64, named []string, visit func(*do
 		return nil
 	}
 	ifOwn := func(r *domain.Record) error {
-		if r == nil || len(r.Steps) == 0 || r.Steps[0].Step != door.StepTakeIn {
+		if r == nil || len(r.Steps) == 0 || r.Steps[0].Step != integration.StepTakeIn {
 			return nil
 		}
-		values, err := b.PlainValues(r, door.FieldNumber)
-		if err != nil || idOf(a.system, records.Text(values[door.FieldNumber])) != r.ID {
+		values, err := b.app.Records.Decrypt(r, integration.FieldNumber)
+		if err != nil || idOf(a.system, records.Text(values[integration.FieldNumber])) != r.ID {
 			return err
 		}
 		return visit(r)
 	}
 	for _, name := range named[:min(len(named), mostRequests)] {
 		id, _ := envelope.ParseRecordID(name) // what is none is not found
-		r, err := b.Find(id)
+		r, err := b.integrations.Find(id)
 		if err = cmp.Or(err, ifOwn(r)); err != nil {
 			return err
 		}
@@ -171,13 +171,13 @@ func (b *Open311) eachOwn(a *asking, since int64, named []string, visit func(*do
 	if len(named) > 0 {
 		return nil
 	}
-	if err := b.Settled(a.Context); err != nil {
+	if err := b.app.Records.Sync(a.Context); err != nil {
 		return err
 	}
-	return b.Each(a.tenant, records.KindEvent, func(r *domain.Record) (bool, error) {
+	return b.integrations.Each(a.tenant, records.KindEvent, func(r *domain.Record) (bool, error) {
 		err := ifOwn(r)
 		for _, id := range r.Children {
-			child, failed := b.Find(id)
+			child, failed := b.integrations.Find(id)
 			err = cmp.Or(err, failed, ifOwn(child))
 		}
 		return r.ChangedAt >= since, err
@@ -195,7 +195,7 @@ type update struct {
 
 // updates are what a citizen reads at the window: states, and what the office answered.
 func (b *Open311) updates(a *asking) (any, error) {
-	from, to, err := a.period(b.Now().AddDate(0, 0, -1))
+	from, to, err := a.period(b.integrations.Now().AddDate(0, 0, -1))
 	if err != nil {
 		return nil, err
 	}
@@ -214,11 +214,11 @@ func (b *Open311) updates(a *asking) (any, error) {
 }
 
 func (b *Open311) updatesOf(a *asking, r *domain.Record) (out []update, err error) {
-	lead, err := b.Leading(r)
+	lead, err := b.integrations.Leading(r)
 	if err != nil {
 		return nil, err
 	}
-	v, steps := b.Viewer(a.Caller), slices.Clone(r.Steps[1:])
+	v, steps := b.app.Views.For(a.Caller), slices.Clone(r.Steps[1:])
 	def, _ := v.Policy.Definition(lead.Definition)
 	own := len(steps)
 	if lead != r { // how that goes since, and nothing that was said to others
@@ -226,15 +226,15 @@ func (b *Open311) updatesOf(a *asking, r *domain.Record) (out []update, err erro
 	}
 	status := "OPEN"
 	for i, e := range steps {
-		u := update{ID: door.ID("update", r.ID.String(), e.Op.String()).String(), Request: r.ID.String(), Updated: moment(e.At), at: e.At}
+		u := update{ID: integration.ID("update", r.ID.String(), e.Op.String()).String(), Request: r.ID.String(), Updated: moment(e.At), at: e.At}
 		switch {
 		case e.Step == "reply" && i < own:
-			if u.Description, err = b.Words(r, e); err != nil {
+			if u.Description, err = b.integrations.Words(r, e); err != nil {
 				return nil, err
 			}
 		case e.To != "" && e.To != e.From:
 			u.Description = v.StateTitle(def, e.To)
-			status = map[bool]string{true: "CLOSED", false: "OPEN"}[door.Over(def, e.To) && e.To != "merged"]
+			status = map[bool]string{true: "CLOSED", false: "OPEN"}[integration.Over(def, e.To) && e.To != "merged"]
 		default:
 			continue
 		}

@@ -27,7 +27,7 @@ type endpoint struct {
 }
 
 func (b *Open311) discovery(a *asking) discovery {
-	p, scheme := b.Policy.Load(), "https"
+	p, scheme := b.app.Node.Policy(), "https"
 	if a.form.TLS == nil {
 		scheme = "http"
 	}

@@ -25,8 +25,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope/disk"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/sheet"
 )
@@ -47,20 +47,20 @@ type line struct {
 	next       time.Time
 }
 
-func (b *Outbox) lineTo(s *door.System) *line {
+func (b *Outbox) lineTo(s *integration.System) *line {
 	l, _ := b.lines.LoadOrStore(s.ID.String()+s.Address+s.Folder, new(line))
 	return l.(*line)
 }
 
 // deliver sends what waits, beside the others: a slow system holds up itself alone.
-func (b *Outbox) deliver(ctx context.Context, s *door.System) {
+func (b *Outbox) deliver(ctx context.Context, s *integration.System) {
 	l := b.lineTo(s)
 	if s.Address == "" && s.Folder == "" || !l.TryLock() {
 		return
 	}
-	b.Lifecycle.Work.Go(func() {
+	b.app.Node.Go(func() {
 		defer l.Unlock()
-		if b.Now().Before(l.next) {
+		if b.integrations.Now().Before(l.next) {
 			return
 		}
 		send := b.post
@@ -68,7 +68,7 @@ func (b *Outbox) deliver(ctx context.Context, s *door.System) {
 			send = b.write
 		}
 		if err := send(ctx, s, l.failures); ctx.Err() == nil {
-			b.Trouble(s, "outbox", l.note(b.Now(), err))
+			b.integrations.Trouble(s, "outbox", l.note(b.integrations.Now(), err))
 		}
 	})
 }
@@ -89,13 +89,13 @@ func (l *line) note(now time.Time, err error) domain.Text {
 
 // post begins with another item after each failure, so that one which the system cannot
 // digest does not keep all behind it.
-func (b *Outbox) post(ctx context.Context, s *door.System, failures int) error {
+func (b *Outbox) post(ctx context.Context, s *integration.System, failures int) error {
 	items, err := b.next(s, postedAtOnce)
 	if err != nil {
 		return err
 	}
 	for i := range items {
-		if now, err := b.System(s.ID); err != nil || now != s { // it may be revoked
+		if now, err := b.integrations.System(s.ID); err != nil || now != s { // it may be revoked
 			return err
 		}
 		it := items[(i+failures)%len(items)]
@@ -104,7 +104,7 @@ func (b *Outbox) post(ctx context.Context, s *door.System, failures int) error {
 		if why != "" {
 			result = &route.TurnedAway{Code: "refused"}
 		}
-		if b.Used(s, "", door.Outbox, result); err != nil {
+		if b.integrations.Used(s, "", integration.Outbox, result); err != nil {
 			return err
 		}
 		if err := b.done(ctx, s, b.result(it.matter, it.digest, it.number, why)); err != nil {
@@ -115,7 +115,7 @@ func (b *Outbox) post(ctx context.Context, s *door.System, failures int) error {
 }
 
 // postOne gives why the system refuses this item; an error is the system's, not the item's.
-func (b *Outbox) postOne(ctx context.Context, s *door.System, it *item) (why string, err error) {
+func (b *Outbox) postOne(ctx context.Context, s *integration.System, it *item) (why string, err error) {
 	body, err := json.Marshal(it.row(s))
 	if err != nil {
 		return "", err
@@ -138,7 +138,7 @@ func (b *Outbox) postOne(ctx context.Context, s *door.System, it *item) (why str
 	case status == http.StatusConflict: // it has it
 		return "", nil
 	case status/100 == 2:
-		refusal := door.RefusalIn(said)
+		refusal := integration.RefusalIn(said)
 		if refusal == nil {
 			return "", err
 		}
@@ -206,7 +206,7 @@ func (b *Outbox) write(ctx context.Context, s *door.System, _ int) error {
 	if err := os.Mkdir(dir, 0o770); err != nil && !errors.Is(err, os.ErrExist) {
 		return err
 	}
-	path := filepath.Join(dir, fmt.Sprintf("%s-%x.csv", b.Now().Format("20060102"), sum[:6]))
+	path := filepath.Join(dir, fmt.Sprintf("%s-%x.csv", b.integrations.Now().Format("20060102"), sum[:6]))
 	if err := disk.WriteFile(path, file.Bytes()); err != nil {
 		return err
 	}

@@ -9,8 +9,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
-	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/sheet"
 )
@@ -57,7 +56,7 @@ func (it *item) id(s *door.System) string {
 	return id + "_" + it.digest
 }
 
-func (it *item) row(s *door.System) map[string]string {
+func (it *item) row(s *integration.System) map[string]string {
 	out := map[string]string{}
 	for i, c := range s.Out() {
 		out[c.Heading] = it.cells[i]
@@ -66,17 +65,17 @@ func (it *item) row(s *door.System) map[string]string {
 }
 
 // itemOf is nil for a matter that is not for the system, or not now.
-func (b *Outbox) itemOf(s *door.System, id envelope.RecordID) (*item, error) {
-	r, err := b.Find(id)
+func (b *Outbox) itemOf(s *integration.System, id envelope.RecordID) (*item, error) {
+	r, err := b.integrations.Find(id)
 	if err != nil || r == nil || r.Erased || r.Refused {
 		return nil, err
 	}
-	def, known := b.Policy.Load().Definition(r.Definition)
+	def, known := b.app.Node.Policy().Definition(r.Definition)
 	if !known {
 		return nil, nil
 	}
 	say := b.matterFor
-	if s.Sends == door.SendsAnswers {
+	if s.Sends == integration.SendsAnswers {
 		say = b.answerFor
 	}
 	values, err := say(s, def, r)
@@ -91,9 +90,9 @@ func (b *Outbox) itemOf(s *door.System, id envelope.RecordID) (*item, error) {
 		}
 		it.cells = append(it.cells, value)
 	}
-	ended, _ := b.Ending(def, r) // an answer after a ticket was sent back is another one
+	ended, _ := b.integrations.Ending(def, r) // an answer after a ticket was sent back is another one
 	sum := sha256.Sum256(fmt.Appendf(nil, "%q%d", it.cells, ended.At))
-	if s.Sends == door.SendsAnswers { // verifying and filing change the state, not the answer
+	if s.Sends == integration.SendsAnswers { // verifying and filing change the state, not the answer
 		sum = sha256.Sum256(fmt.Appendf(nil, "%q%d", values["result"], ended.At))
 	}
 	if it.digest = hex.EncodeToString(sum[:8]); textsWait(s, def, r) {
@@ -149,9 +148,9 @@ func withoutTexts(digest string) bool { return strings.HasPrefix(digest, entryPr
 var unaccepted = []string{"reported", "received", "registered", "applied"}
 
 // textsWait reports whether a matter goes to a system without its texts for now.
-func textsWait(s *door.System, def *domain.Definition, r *domain.Record) bool {
-	hasTexts := slices.ContainsFunc(s.Out(), func(c door.Column) bool { return slices.Contains(textKeys, c.Key) })
-	waits := s.TextsWait && s.Sends == door.SendsReported && hasTexts
+func textsWait(s *integration.System, def *domain.Definition, r *domain.Record) bool {
+	hasTexts := slices.ContainsFunc(s.Out(), func(c integration.Column) bool { return slices.Contains(textKeys, c.Key) })
+	waits := s.TextsWait && s.Sends == integration.SendsReported && hasTexts
 	return waits && !slices.ContainsFunc(records.StandingSteps(r), func(e domain.Entry) bool {
 		state, known := def.State(e.To)
 		return known && !state.Closed && !slices.Contains(unaccepted, e.To)
@@ -160,33 +159,34 @@ func textsWait(s *door.System, def *domain.Definition, r *domain.Record) bool {
 
 var textKeys = []string{"title", "content", "result"}
 
-func (b *Outbox) matterFor(s *door.System, def *domain.Definition, r *domain.Record) (map[string]string, error) {
-	if r.Custodian != s.Tenant || !slices.Contains(s.Kinds, def.ID) || r.Import != "" && !records.IsOpen(def, r) || door.Withheld(def, r) {
+func (b *Outbox) matterFor(s *integration.System, def *domain.Definition, r *domain.Record) (map[string]string, error) {
+	if r.Custodian != s.Tenant || !slices.Contains(s.Kinds, def.ID) || r.Import != "" && !records.IsOpen(def, r) ||
+		integration.Withheld(def, r) {
 		return nil, nil
 	}
-	if counts, err := b.Imported(r); err != nil || !counts {
+	if counts, err := b.app.Records.InEffect(r); err != nil || !counts {
 		return nil, err
 	}
-	if s.Sends == door.SendsClosed && (records.Dated(r, records.ClosedAt(def, r)) < s.Since || records.IsOpen(def, r) || r.Merged()) ||
-		s.Sends == door.SendsReported && records.Dated(r, r.CreatedAt) < s.Since {
+	if s.Sends == integration.SendsClosed && (records.Dated(r, records.ClosedAt(def, r)) < s.Since || records.IsOpen(def, r) || r.Merged()) ||
+		s.Sends == integration.SendsReported && records.Dated(r, r.CreatedAt) < s.Since {
 		return nil, nil
 	}
-	values, err := b.Values(def, r, s.Sends != door.SendsChanges)
+	values, err := b.integrations.Values(def, r, s.Sends != integration.SendsChanges)
 	for _, key := range textKeys {
 		switch {
 		case err != nil || values[key] == "" || !s.TextsWait:
 		case textsWait(s, def, r):
 			values[key] = ""
 		default:
-			values[key], err = lookup.ReplacePeople(b.Lookup, def, r, values[key], "当事人", func(string) bool { return true })
+			values[key], err = b.app.Records.Anonymise(def, r, values[key], "当事人", func(string) bool { return true })
 		}
 	}
 	return values, err
 }
 
 // answerFor is there when the work on a ticket of the system is over.
-func (b *Outbox) answerFor(s *door.System, def *domain.Definition, r *domain.Record) (map[string]string, error) {
-	if len(r.Steps) == 0 || r.Steps[0].Step != door.StepTakeIn {
+func (b *Outbox) answerFor(s *integration.System, def *domain.Definition, r *domain.Record) (map[string]string, error) {
+	if len(r.Steps) == 0 || r.Steps[0].Step != integration.StepTakeIn {
 		return nil, nil
 	}
 	number, err := b.outerNumber(r)
@@ -197,13 +197,13 @@ func (b *Outbox) answerFor(s *door.System, def *domain.Definition, r *domain.Rec
 	if err != nil || s.TicketID(number) != first {
 		return nil, err
 	}
-	lead, err := b.Leading(r)
-	if err != nil || !b.Done(lead) {
+	lead, err := b.integrations.Leading(r)
+	if err != nil || !b.integrations.Done(lead) {
 		return nil, err
 	}
-	leadDef, _ := b.Policy.Load().Definition(lead.Definition)
-	withheld := door.Withheld(def, r) || door.Withheld(leadDef, lead)
-	values, err := b.Values(leadDef, lead, !withheld)
+	leadDef, _ := b.app.Node.Policy().Definition(lead.Definition)
+	withheld := integration.Withheld(def, r) || integration.Withheld(leadDef, lead)
+	values, err := b.integrations.Values(leadDef, lead, !withheld)
 	if withheld {
 		values = map[string]string{"number": values["number"], "state": values["state"], "done_at": values["done_at"],
 			"unit": values["township"], "result": "此件限制知悉，办理结果请电话联系承办单位"}
@@ -217,18 +217,18 @@ func (b *Outbox) answerFor(s *door.System, def *domain.Definition, r *domain.Rec
 
 // outerNumber is the one that a ticket came with, whatever people made of it since.
 func (b *Outbox) outerNumber(r *domain.Record) (string, error) {
-	viewer := b.Viewer(b.BoxCaller())
+	viewer := b.app.Views.For(b.app.Commands.OwnCaller())
 	for _, e := range r.Steps {
-		if at := slices.IndexFunc(e.WasSealed, func(f envelope.SealedField) bool { return f.Path == door.FieldNumber }); at >= 0 {
+		if at := slices.IndexFunc(e.WasSealed, func(f envelope.SealedField) bool { return f.Path == integration.FieldNumber }); at >= 0 {
 			return viewer.OpenOrErased(r, e.WasSealed[at])
 		}
 	}
-	values, err := b.PlainValues(r, door.FieldNumber)
-	return records.Text(values[door.FieldNumber]), err
+	values, err := b.app.Records.Decrypt(r, integration.FieldNumber)
+	return records.Text(values[integration.FieldNumber]), err
 }
 
 // tableOf has a row for each item.
-func tableOf(s *door.System, items []*item) (header []string, rows sheet.Output) {
+func tableOf(s *integration.System, items []*item) (header []string, rows sheet.Output) {
 	for _, c := range s.Out() {
 		header = append(header, c.Heading)
 	}

@@ -82,10 +82,10 @@ func New(below *door.Door) *Outbox {
 	return b
 }
 
-func sends(s *door.System) bool { return s.Sends != "" && s.Approved }
+func sends(s *integration.System) bool { return s.Sends != "" && s.Approved }
 
 func (b *Outbox) work(ctx context.Context) error {
-	systems, err := b.Working(sends)
+	systems, err := b.integrations.Working(sends)
 	for _, s := range systems {
 		err = errors.Join(err, b.gather(ctx, s))
 		b.deliver(ctx, s)
@@ -93,7 +93,7 @@ func (b *Outbox) work(ctx context.Context) error {
 	return err
 }
 
-func keyOf(s *door.System, in state, matter ...byte) []byte {
+func keyOf(s *integration.System, in state, matter ...byte) []byte {
 	return slices.Concat(s.ID[:], []byte{byte(in)}, matter)
 }
 
@@ -193,7 +193,7 @@ func (b *Outbox) move(ctx context.Context, s *door.System, to state, rows ...row
 
 // forget removes what local.db has of an erased matter. A refusal in the journal holds no words, and queue removes it.
 func (b *Outbox) forget(id envelope.RecordID) error {
-	all, err := b.Systems()
+	all, err := b.integrations.Systems()
 	for _, s := range all {
 		keys := [][]byte{keyOf(s, waiting, id[:]...), keyOf(s, refused, id[:]...), keyOf(s, reason, id[:]...)}
 		err = errors.Join(err, b.Local.DeleteAll(bucket, keys))
@@ -201,7 +201,7 @@ func (b *Outbox) forget(id envelope.RecordID) error {
 	return err
 }
 
-func (b *Outbox) sealKey() seal.Key { return seal.Derive(b.ID.BoxKey(), "outbox") }
+func (b *Outbox) sealKey() seal.Key { return b.app.Node.DeriveKey("outbox") }
 
 // place is how far the changes of a store were looked through, and for what.
 type place struct {
@@ -210,12 +210,12 @@ type place struct {
 }
 
 // gather queues what has changed since the last time, for a second at most.
-func (b *Outbox) gather(ctx context.Context, s *door.System) error {
+func (b *Outbox) gather(ctx context.Context, s *integration.System) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	generation, err := b.Store.Generation()
+	generation, err := b.app.Records.Generation()
 	var at place
-	if _, failed := b.Kept(bucket, keyOf(s, cursor), &at); err != nil || failed != nil {
+	if _, failed := b.integrations.Kept(bucket, keyOf(s, cursor), &at); err != nil || failed != nil {
 		return errors.Join(err, failed)
 	}
 	if now := fmt.Sprint(generation, s.Sends, s.Kinds, s.Source); at.For != now {
@@ -226,7 +226,7 @@ func (b *Outbox) gather(ctx context.Context, s *door.System) error {
 			ledger.Signal(b.wake)
 			return nil
 		}
-		changes, err := b.Store.Changes(at.N, together)
+		changes, err := b.app.Records.Changes(at.N, together)
 		if err != nil || len(changes) == 0 {
 			return err
 		}
@@ -236,7 +236,7 @@ func (b *Outbox) gather(ctx context.Context, s *door.System) error {
 			}
 			at.N = c.N
 		}
-		if err := b.Keep(bucket, keyOf(s, cursor), at, time.Time{}); err != nil {
+		if err := b.integrations.Keep(bucket, keyOf(s, cursor), at, time.Time{}); err != nil {
 			return err
 		}
 	}
@@ -333,7 +333,7 @@ func (b *Outbox) next(s *door.System, most int) (out []*item, err error) {
 		if due {
 			out = append(out, it)
 		} else if failed == nil {
-			failed = b.Local.Delete(bucket, keyOf(s, waiting, r.Matter[:]...))
+			failed = b.app.KV.Delete(bucket, keyOf(s, waiting, r.Matter[:]...))
 		}
 		err = errors.Join(err, failed)
 	}

@@ -12,8 +12,8 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/seal"
@@ -28,16 +28,16 @@ const (
 
 func (b *Outbox) routes() []route.Route {
 	return []route.Route{
-		door.Route(b.Door, door.Outbox, route.Route{Method: route.Get, Path: "/door/outbox", ID: "fetchOutbox",
+		integration.Route(b.integrations, integration.Outbox, route.Route{Method: route.Get, Path: "/door/outbox", ID: "fetchOutbox",
 			Summary: "What waits for the system, in its columns, until it says that it has it"}, b.fetch),
-		door.Route(b.Door, door.Outbox, route.Route{Method: route.Post, Path: "/door/outbox/receipts", ID: "confirmOutbox",
+		integration.Route(b.integrations, integration.Outbox, route.Route{Method: route.Post, Path: "/door/outbox/receipts", ID: "confirmOutbox",
 			Summary: "Say what was taken, and what was refused and why"}, b.confirm),
 		route.New(route.Route{Right: route.Desk, Method: route.Get, Path: "/systems/:id/outbox", ID: "getOutbox",
-			Summary: "How much waits for a system, and what it refused"}, door.About(b.Door, b.show)),
+			Summary: "How much waits for a system, and what it refused"}, integration.About(b.integrations, b.show)),
 		route.New(route.Route{Right: route.Desk, Method: route.Get, Path: "/systems/:id/outbox/file", ID: "getOutboxFile",
-			Answers: route.MediaExcel, Summary: "What waits, as a workbook in the system's columns"}, door.About(b.Door, b.file)),
+			Answers: route.MediaExcel, Summary: "What waits, as a workbook in the system's columns"}, integration.About(b.integrations, b.file)),
 		route.New(route.Route{Right: route.Desk, Method: route.Post, Path: "/systems/:id/outbox", ID: "decideOutbox", Repeat: route.Harmless,
-			Summary: "Send again, give up, or say that the last workbook was handed in"}, door.About(b.Door, b.decide)),
+			Summary: "Send again, give up, or say that the last workbook was handed in"}, integration.About(b.integrations, b.decide)),
 	}
 }
 
@@ -86,17 +86,17 @@ type OutboxDecision struct {
 	Matter string `json:"matter,omitempty" maxLength:"40"` // that was refused; without one, again tries at once
 }
 
-func (b *Outbox) current(c door.Call, most int) ([]*item, error) {
+func (b *Outbox) current(c integration.Call, most int) ([]*item, error) {
 	if !sends(c.System) || c.System.Revoked {
 		return nil, nil
 	}
-	if err := errors.Join(b.Settled(c.Context), b.gather(c.Context, c.System)); err != nil {
+	if err := errors.Join(b.app.Records.Sync(c.Context), b.gather(c.Context, c.System)); err != nil {
 		return nil, err
 	}
 	return b.next(c.System, most)
 }
 
-func (b *Outbox) fetch(c door.Call, _ route.None) (OutboxItems, error) {
+func (b *Outbox) fetch(c integration.Call, _ route.None) (OutboxItems, error) {
 	out := OutboxItems{[]OutboxItem{}}
 	items, err := b.current(c, mostFetched)
 	for _, it := range items {
@@ -132,7 +132,7 @@ func (b *Outbox) confirm(c door.Call, in OutboxReceipts) (route.None, error) {
 	return route.None{}, cmp.Or(b.done(c.Context, c.System, results...), wrong)
 }
 
-func (b *Outbox) show(c door.Call, _ route.None) (OutboxState, error) {
+func (b *Outbox) show(c integration.Call, _ route.None) (OutboxState, error) {
 	out := OutboxState{Refused: []OutboxRefusal{}}
 	if _, err := b.current(c, 0); err != nil {
 		return out, err
@@ -158,9 +158,9 @@ func (b *Outbox) show(c door.Call, _ route.None) (OutboxState, error) {
 }
 
 // refusal has the system's words, which may quote the matter, for those who read it.
-func (b *Outbox) refusal(c door.Call, r row) (OutboxRefusal, error) {
+func (b *Outbox) refusal(c integration.Call, r row) (OutboxRefusal, error) {
 	out := OutboxRefusal{ID: r.Matter.String(), At: r.At}
-	f, err := b.Viewer(c.Caller).Found(r.Matter)
+	f, err := b.app.Views.For(c.Caller).Found(r.Matter)
 	if errors.Is(err, errs.ErrNotFound) || err == nil && f.Sight == domain.SightNone {
 		return out, nil
 	}
@@ -185,7 +185,7 @@ func (b *Outbox) refusal(c door.Call, r row) (OutboxRefusal, error) {
 }
 
 // file changes no list: a download may be lost. Its rows are noted for handed_in.
-func (b *Outbox) file(c door.Call, _ route.None) (route.File, error) {
+func (b *Outbox) file(c integration.Call, _ route.None) (route.File, error) {
 	items, err := b.current(c, mostInFile)
 	if err != nil {
 		return route.File{}, err
@@ -198,18 +198,19 @@ func (b *Outbox) file(c door.Call, _ route.None) (route.File, error) {
 	header, rows := tableOf(c.System, items)
 	err = errors.Join(
 		sheet.WriteXLSX(&file, sheet.Name(c.System.Name), header, rows),
-		b.Keep(bucket, keyOf(c.System, filed), receipts, time.Time{}),
+		b.integrations.Keep(bucket, keyOf(c.System, filed), receipts, time.Time{}),
 		b.noted(c, "outbox_file", strconv.Itoa(len(items))),
 	)
-	return route.File{Name: c.System.Name + b.Now().Format("-20060102-1504.xlsx"), Body: file.Bytes()}, err
+	return route.File{Name: c.System.Name + b.integrations.Now().Format("-20060102-1504.xlsx"), Body: file.Bytes()}, err
 }
 
-func (b *Outbox) noted(c door.Call, action, what string) error {
-	return b.NoteFor(c.Caller.User, audit.Entry{Action: action, ObjectKind: door.KindSystem, Object: c.System.ID.String(), Result: "ok",
-		Address: c.Address(), Details: map[string]string{"what": what}})
+func (b *Outbox) noted(c integration.Call, action, what string) error {
+	return b.app.Audit.Log(c.Caller.User,
+		audit.Entry{Action: action, ObjectKind: integration.KindSystem, Object: c.System.ID.String(), Result: "ok",
+			Address: c.Address(), Details: map[string]string{"what": what}})
 }
 
-func (b *Outbox) decide(c door.Call, in OutboxDecision) (out OutboxState, err error) {
+func (b *Outbox) decide(c integration.Call, in OutboxDecision) (out OutboxState, err error) {
 	switch {
 	case in.Do == "handed_in":
 		err = b.handedIn(c)
@@ -229,18 +230,18 @@ func (b *Outbox) decide(c door.Call, in OutboxDecision) (out OutboxState, err er
 	return b.show(c, route.None{})
 }
 
-func (b *Outbox) handedIn(c door.Call) error {
+func (b *Outbox) handedIn(c integration.Call) error {
 	var in OutboxReceipts
-	if _, err := b.Kept(bucket, keyOf(c.System, filed), &in.Receipts); err != nil {
+	if _, err := b.integrations.Kept(bucket, keyOf(c.System, filed), &in.Receipts); err != nil {
 		return err
 	}
 	if _, err := b.confirm(c, in); err != nil {
 		return err
 	}
-	return b.Local.Delete(bucket, keyOf(c.System, filed))
+	return b.app.KV.Delete(bucket, keyOf(c.System, filed))
 }
 
-func (b *Outbox) decideRefused(c door.Call, in OutboxDecision) error {
+func (b *Outbox) decideRefused(c integration.Call, in OutboxDecision) error {
 	id, err := envelope.ParseRecordID(in.Matter)
 	if err != nil {
 		return errs.ErrNotFound

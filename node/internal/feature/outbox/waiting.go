@@ -9,8 +9,8 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -22,7 +22,7 @@ import (
 // waitsQuietly is how long an answer may wait for a system that the box posts to or that fetches.
 const waitsQuietly = 10 * time.Minute
 
-func answers(s *door.System) bool { return s.Sends == door.SendsAnswers }
+func answers(s *integration.System) bool { return s.Sends == integration.SendsAnswers }
 
 // annotate says on a finished ticket that its answer has not left. The source's deadline is not met until it has.
 func (b *Outbox) annotate(v *view.Viewer, f lookup.Found, out *api.Record) error {
@@ -30,7 +30,7 @@ func (b *Outbox) annotate(v *view.Viewer, f lookup.Found, out *api.Record) error
 	if !records.FromOutside(r) || !v.Policy.Runs(v.Caller, r.Reporter) {
 		return nil
 	}
-	systems, err := b.Working(answers)
+	systems, err := b.integrations.Working(answers)
 	for _, s := range systems {
 		why, failed := b.whyUnsent(s, r.ID)
 		if err = errors.Join(err, failed); why.ZH == "" {
@@ -47,7 +47,7 @@ func (b *Outbox) annotate(v *view.Viewer, f lookup.Found, out *api.Record) error
 }
 
 // whyUnsent returns the end of a sentence on why a system lacks a matter's answer, or no text.
-func (b *Outbox) whyUnsent(s *door.System, id envelope.RecordID) (why domain.Text, err error) {
+func (b *Outbox) whyUnsent(s *integration.System, id envelope.RecordID) (why domain.Text, err error) {
 	it, err := b.itemOf(s, id)
 	if it == nil || err != nil {
 		return why, err
@@ -70,35 +70,36 @@ func (b *Outbox) whyUnsent(s *door.System, id envelope.RecordID) (why domain.Tex
 
 // ringWaiting rings once for each system whose answers wait for a person, and ends the alarm when none does.
 func (b *Outbox) ringWaiting(ctx context.Context, tenant string, now int64) error {
-	systems, err := b.Working(func(s *door.System) bool { return answers(s) && s.Approved && s.Tenant == tenant })
+	systems, err := b.integrations.Working(func(s *integration.System) bool { return answers(s) && s.Approved && s.Tenant == tenant })
 	for _, s := range systems {
 		err = errors.Join(err, b.ringFor(ctx, s, now))
 	}
 	return err
 }
 
-func (b *Outbox) ringFor(ctx context.Context, s *door.System, now int64) error {
+func (b *Outbox) ringFor(ctx context.Context, s *integration.System, now int64) error {
 	stuck, err := b.stuck(s, now)
 	var alarmID envelope.RecordID
-	rings, failed := b.Kept(bucket, keyOf(s, ringing), &alarmID)
+	rings, failed := b.integrations.Kept(bucket, keyOf(s, ringing), &alarmID)
 	if err = errors.Join(err, failed); err != nil || stuck == rings {
 		return err
 	}
 	if stuck {
 		alarm := matter.Alarm{Reason: "answer_waits", Level: 3, Record: s.ID, Round: now, For: s.Tenant}
-		if err := b.Raise(ctx, alarm); err != nil {
+		if err := b.app.Commands.RaiseAlarm(ctx, alarm); err != nil {
 			return err
 		}
-		return b.Keep(bucket, keyOf(s, ringing), alarm.ID(), time.Time{})
+		return b.integrations.Keep(bucket, keyOf(s, ringing), alarm.ID(), time.Time{})
 	}
-	alarm, err := b.Find(alarmID)
+	alarm, err := b.integrations.Find(alarmID)
 	if alarm != nil && alarm.State != "cleared" {
-		_, err = b.Step(ctx, b.BoxCallerFor(s.Tenant), alarmID, "clear", "", matter.Input{Inputs: map[string]any{"reason": "handled"}})
+		_, err = b.app.Commands.Step(ctx, b.app.Commands.SystemCaller(s.Tenant), alarmID, "clear", "",
+			matter.Input{Inputs: map[string]any{"reason": "handled"}})
 	}
 	if err != nil {
 		return err
 	}
-	return b.Local.Delete(bucket, keyOf(s, ringing))
+	return b.app.KV.Delete(bucket, keyOf(s, ringing))
 }
 
 // stuck reports whether an answer was refused, has waited long, or can only be handed in by a person.
@@ -108,8 +109,9 @@ func (b *Outbox) stuck(s *door.System, now int64) (bool, error) {
 	if err = errors.Join(err, failed); err != nil || len(turnedDown) > 0 || len(waits) == 0 {
 		return len(turnedDown) > 0, err
 	}
-	used, err := b.Uses(s)
-	byHand := s.Address == "" && s.Folder == "" && !slices.ContainsFunc(used, func(u door.SystemUse) bool { return u.Use == door.Outbox })
+	used, err := b.integrations.Uses(s)
+	byHand := s.Address == "" && s.Folder == "" &&
+		!slices.ContainsFunc(used, func(u integration.SystemUse) bool { return u.Use == integration.Outbox })
 	return byHand || slices.ContainsFunc(waits, func(r row) bool { return now-r.At > waitsQuietly.Milliseconds() }), err
 }
 
@@ -136,7 +138,7 @@ func (b *Outbox) held(tenant string, h door.SendHold) (out []domain.Text, err er
 
 // sentTo names the systems that got a matter's texts, which nothing calls back.
 func (b *Outbox) sentTo(r *domain.Record) (out []domain.Text, err error) {
-	systems, err := b.Systems()
+	systems, err := b.integrations.Systems()
 	for _, s := range systems {
 		sent, there, failed := b.outcome(s, settled, r.ID)
 		if err = errors.Join(err, failed); !there || sent.GivenUp || withoutTexts(sent.Digest) || s.Sends == door.SendsChanges {

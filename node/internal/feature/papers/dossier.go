@@ -55,10 +55,10 @@ func (b *Papers) dossierFile(c *route.Call, id envelope.RecordID, _ route.None) 
 func (b *Papers) Dossier(ctx context.Context, c policy.Caller, id envelope.RecordID) (out route.File, err error) {
 	c.Lang = "zh"
 	d := &dossier{viewer: b.viewer(c)}
-	if d.Record, d.Def, err = b.Visible(d.Policy, c.Subject, id); err != nil {
+	if d.Record, d.Def, err = b.app.Records.Visible(d.view.Policy, c.Subject, id); err != nil {
 		return out, err
 	}
-	if d.Sight = domain.SightOf(d.Policy, c.Subject, d.Def, d.Record); d.Sight < domain.SightTeam || len(d.Def.Papers) == 0 {
+	if d.Sight = domain.SightOf(d.view.Policy, c.Subject, d.Def, d.Record); d.Sight < domain.SightTeam || len(d.Def.Papers) == 0 {
 		return out, errs.ErrNotFound // for them there is none
 	}
 	ctx, stop := context.WithTimeout(ctx, bindingTime)
@@ -75,7 +75,7 @@ func (b *Papers) Dossier(ctx context.Context, c policy.Caller, id envelope.Recor
 	if err = errors.Join(err, d.reader.Close()); err != nil {
 		return out, err
 	}
-	return out, b.NoteFor(c.User, audit.Entry{Action: "print", ObjectKind: d.Def.ID, Object: id.String(), Result: "ok",
+	return out, b.app.Audit.Log(c.User, audit.Entry{Action: "print", ObjectKind: d.Def.ID, Object: id.String(), Result: "ok",
 		Details: map[string]string{"paper": "dossier"}})
 }
 
@@ -91,7 +91,7 @@ func (d *dossier) bind() ([]byte, error) {
 			return nil, err
 		}
 	}
-	printing.Form{Title: "卷内目录", Organisation: d.Policy.Name(d.Record.Custodian), Number: d.Record.Number,
+	printing.Form{Title: "卷内目录", Organisation: d.view.Policy.Name(d.Record.Custodian), Number: d.Record.Number,
 		Blocks: []printing.Block{{Kind: "grid", Head: []string{"序号", "材料名称", "页号"}, Rows: d.contents}}}.Set(front)
 	for i, page := range d.body.Pages {
 		number := fmt.Sprintf("- %d -", d.numbers[i])
@@ -178,7 +178,7 @@ func (d *dossier) attached(doc domain.DocumentType) error {
 		if f.Document != doc.ID {
 			continue
 		}
-		title := cmp.Or(doc.Title.ZH, "附件") + "：" + d.Box.FileName(d.Def, d.Record, f)
+		title := cmp.Or(doc.Title.ZH, "附件") + "：" + d.app.Files.Name(d.Def, d.Record, f)
 		switch err := d.show(title, f); {
 		case errors.Is(err, errs.ErrArriving), errors.Is(err, errs.ErrNoCopy):
 			d.list(title, "本机没有")
@@ -197,7 +197,7 @@ func (d *dossier) show(title string, f domain.File) error {
 	if f.Media != "application/pdf" && !strings.HasPrefix(f.Media, "image/") || d.bound+f.Size > mostBound {
 		return errApart
 	}
-	got, err := d.Box.Download(d.Caller, d.Record.ID, f.Hash, false)
+	got, err := d.app.Files.Download(d.view.Caller, d.Record.ID, f.Hash, false)
 	if err != nil {
 		return err
 	}

@@ -39,18 +39,18 @@ func (b *Papers) Paper(c policy.Caller, id envelope.RecordID, paper string) ([]b
 // printout gathers what is printed, and logs it.
 func (b *Papers) printout(c policy.Caller, id envelope.RecordID, paper string) (out printing.Printout, err error) {
 	v := b.viewer(c)
-	v.Lang = "zh" // papers are Chinese whatever the screen speaks
-	r, def, err := b.Visible(v.Policy, c.Subject, id)
+	v.view.Lang = "zh" // papers are Chinese whatever the screen speaks
+	r, def, err := b.app.Records.Visible(v.view.Policy, c.Subject, id)
 	if err != nil {
 		return out, err
 	}
-	f := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, c.Subject, def, r)}
+	f := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.view.Policy, c.Subject, def, r)}
 	if f.Sight < domain.SightText {
 		return out, errs.ErrForbidden
 	}
 	out = printing.Printout{ // without the state of the matter: people take papers home
-		By:   b.StaffName(c.User),
-		At:   time.UnixMilli(v.Now).In(records.Local).Format("2006-01-02 15:04"),
+		By:   b.app.Directory.StaffName(c.User),
+		At:   time.UnixMilli(v.view.Now).In(records.Local).Format("2006-01-02 15:04"),
 		Hash: fingerprint(r),
 	}
 	if out.Sheets, err = v.sheets(f, paper); err != nil {
@@ -59,7 +59,7 @@ func (b *Papers) printout(c policy.Caller, id envelope.RecordID, paper string) (
 	out.Masked = slices.ContainsFunc(out.Sheets, func(s printing.Form) bool { return s.Masked })
 	out.Title = out.Sheets[0].Title
 	details := map[string]string{"paper": paper, "masked": strconv.FormatBool(out.Masked)}
-	return out, b.NoteFor(c.User, audit.Entry{Action: "print", ObjectKind: def.ID, Object: id.String(), Result: "ok", Details: details})
+	return out, b.app.Audit.Log(c.User, audit.Entry{Action: "print", ObjectKind: def.ID, Object: id.String(), Result: "ok", Details: details})
 }
 
 // fingerprint tells two prints of a record apart when it changed between.
@@ -119,14 +119,14 @@ func documentPath(name string, n int64) string {
 }
 
 func (v *viewer) form(f lookup.Found, template, document string, draft bool) (printing.Form, error) {
-	t, ok := v.Box.Kinds.Embedded.Paper(template)
+	t, ok := v.app.Node.Catalog().Paper(template)
 	if !ok {
 		return printing.Form{}, errs.ErrNotFound
 	}
 	p := filler{v: v, f: f, document: document, blank: document != "" && draft}
 	s := printing.Form{
 		Title:        t.Title.ZH,
-		Organisation: v.Policy.Name(f.Record.Custodian),
+		Organisation: v.view.Policy.Name(f.Record.Custodian),
 		Number:       f.Record.Number,
 		Draft:        draft && !t.Letter || p.blank,
 		Cover:        t.Cover,
@@ -238,8 +238,8 @@ func (p *filler) words(s string) string {
 func (p *filler) informs() printing.Block {
 	r := p.f.Record
 	org := cmp.Or(r.Text(domain.FieldCommittee), r.Custodian)
-	phone := cmp.Or(p.v.Policy.Phone(org), p.v.Policy.Phone(r.Custodian), printing.Unfilled)
-	return printing.Block{Kind: "small", Text: "个人信息告知：" + p.v.Policy.Name(org) + "（电话 " + phone + "）为依法办理本事项，收集您的姓名、联系方式、证件号码和所述情况，" +
+	phone := cmp.Or(p.v.view.Policy.Phone(org), p.v.view.Policy.Phone(r.Custodian), printing.Unfilled)
+	return printing.Block{Kind: "small", Text: "个人信息告知：" + p.v.view.Policy.Name(org) + "（电话 " + phone + "）为依法办理本事项，收集您的姓名、联系方式、证件号码和所述情况，" +
 		"只提供给承办单位，按档案保管期限保存。您可以凭编号向本单位申请查阅、复制、更正或者删除。"}
 }
 
@@ -309,17 +309,17 @@ func (p *filler) fixed(name string) string {
 	case "$number":
 		return r.Number
 	case "$organisation":
-		return p.v.Policy.Name(r.Custodian)
+		return p.v.view.Policy.Name(r.Custodian)
 	case "$holder":
-		return p.v.Policy.Name(r.Holder)
+		return p.v.view.Policy.Name(r.Holder)
 	case "$reporter":
-		return p.v.Policy.Name(r.Reporter)
+		return p.v.view.Policy.Name(r.Reporter)
 	case "$state":
-		return p.v.StateTitle(p.f.Def, r.State)
+		return p.v.view.StateTitle(p.f.Def, r.State)
 	case "$kind":
 		return p.f.Def.Title.ZH
 	case "$today":
-		return records.ChineseDate(p.v.Now)
+		return records.ChineseDate(p.v.view.Now)
 	case "$created":
 		return records.ChineseDate(r.CreatedAt)
 	case "$closed":
@@ -329,7 +329,7 @@ func (p *filler) fixed(name string) string {
 	case "$reason":
 		return p.lastReason()
 	case "$discipline":
-		return p.v.Policy.Discipline(r.Custodian, r.Text(domain.FieldForwarded))
+		return p.v.view.Policy.Discipline(r.Custodian, r.Text(domain.FieldForwarded))
 	}
 	return ""
 }
@@ -345,7 +345,7 @@ func (p *filler) lastReason() string {
 			continue
 		}
 		if field := records.InputField(step, "reason"); field != nil {
-			return p.v.ValueText(p.f.Def, field, code)
+			return p.v.view.ValueText(p.f.Def, field, code)
 		}
 	}
 	return ""
@@ -404,16 +404,16 @@ func (p *filler) at(path string) string {
 			return time.UnixMilli(value).In(records.Local).Format("2006年1月2日15时04分")
 		}
 		if f.Type == domain.TypeMoney {
-			return p.v.ValueText(p.f.Def, f, value) + " 元"
+			return p.v.view.ValueText(p.f.Def, f, value) + " 元"
 		}
-		return p.v.ValueText(p.f.Def, f, value)
+		return p.v.view.ValueText(p.f.Def, f, value)
 	case string:
 		if day, err := time.ParseInLocation(time.DateOnly, value, records.Local); err == nil && f.Type == domain.TypeDate {
 			return records.ChineseDate(day.UnixMilli())
 		}
-		return p.v.ValueText(p.f.Def, f, value)
+		return p.v.view.ValueText(p.f.Def, f, value)
 	default:
-		return p.v.ValueText(p.f.Def, f, value)
+		return p.v.view.ValueText(p.f.Def, f, value)
 	}
 }
 
@@ -423,9 +423,9 @@ func (p *filler) sealed(f *domain.Field, path string) string {
 		return ""
 	}
 	if p.f.Sight >= domain.SightTeam {
-		return p.text(p.v.OpenOrErased(p.f.Record, s))
+		return p.text(p.v.view.OpenOrErased(p.f.Record, s))
 	}
-	value, err := p.v.Sealed(p.f, f, s, p.f.Record)
+	value, err := p.v.view.Sealed(p.f, f, s, p.f.Record)
 	p.keep(err)
 	if err != nil || value == nil {
 		return ""
@@ -504,7 +504,7 @@ func (p *filler) seal(b *catalog.PaperBlock) []printing.Block {
 }
 
 func (p *filler) timeline() []api.TimelineEntry {
-	entries, err := p.v.Timeline(p.f, records.AllEntries(p.f.Record))
+	entries, err := p.v.view.Timeline(p.f, records.AllEntries(p.f.Record))
 	p.keep(err)
 	return entries
 }
@@ -540,7 +540,7 @@ func (p *filler) noteOf(step string) string {
 }
 
 func (p *filler) clocks() []printing.Block {
-	clocks, err := p.v.Clocks(p.f.Def, p.f.Record)
+	clocks, err := p.v.view.Clocks(p.f.Def, p.f.Record)
 	p.keep(err)
 	b := printing.Block{Kind: "grid", Head: []string{"时限", "规定", "到期", "情况"}}
 	for _, c := range clocks {
@@ -572,7 +572,7 @@ func (p *filler) cards() []printing.Block {
 			[]string{
 				map[string]string{"normal": "普通督办", records.Yellow: "黄牌", records.Red: "红牌"}[c.Colour],
 				title,
-				p.v.Policy.Name(c.Against),
+				p.v.view.Policy.Name(c.Against),
 			},
 		)
 	}
@@ -619,9 +619,9 @@ func (p *filler) copies() []printing.Block {
 	for _, c := range p.f.Record.Copies {
 		names := make([]string, len(c.ReadBy))
 		for i, u := range c.ReadBy {
-			names[i] = p.v.ReaderName(p.f.Record, u)
+			names[i] = p.v.view.ReaderName(p.f.Record, u)
 		}
-		b.Rows = append(b.Rows, []string{p.v.TargetName(c.Target), strings.Join(names, "、")})
+		b.Rows = append(b.Rows, []string{p.v.view.TargetName(c.Target), strings.Join(names, "、")})
 	}
 	if len(b.Rows) == 0 {
 		return nil

@@ -23,7 +23,7 @@ func (p *filler) handed() []printing.Block {
 		if err != nil {
 			continue
 		}
-		f, err := p.v.Found(id)
+		f, err := p.v.view.Found(id)
 		if errors.Is(err, errs.ErrNotFound) || err == nil && f.Sight == domain.SightNone {
 			continue
 		}
@@ -55,7 +55,7 @@ func (p *filler) stood(f lookup.Found, at int64) []string {
 			holder = e.Target
 		}
 	}
-	name, err := p.v.CalledMatter(f)
+	name, err := p.v.view.CalledMatter(f)
 	p.keep(err)
-	return []string{f.Record.Number, name, p.v.StateTitle(f.Def, state), p.v.Policy.Name(holder)}
+	return []string{f.Record.Number, name, p.v.view.StateTitle(f.Def, state), p.v.view.Policy.Name(holder)}
 }

@@ -15,10 +15,12 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/diskspace"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/incident"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/printing"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/roster"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
@@ -52,8 +54,8 @@ func (b *Papers) OutageFile(ctx context.Context, c policy.Caller) ([]byte, error
 func (b *Papers) outage(ctx context.Context, c policy.Caller) (printing.Printout, error) {
 	c.Lang = "zh"
 	v := b.viewer(c)
-	out := printing.Printout{Title: "停电断网应急单", By: b.StaffName(c.User), At: records.ClockTime(v.Now), State: "现状以此时为准"}
-	sheet := printing.Form{Title: out.Title, Organisation: v.Policy.Name(b.Organisation())}
+	out := printing.Printout{Title: "停电断网应急单", By: b.app.Directory.StaffName(c.User), At: records.ClockTime(v.view.Now), State: "现状以此时为准"}
+	sheet := printing.Form{Title: out.Title, Organisation: v.view.Policy.Name(b.app.Node.Organisation())}
 	for _, part := range []func(context.Context) ([]printing.Block, error){v.outageDuty, v.outageNow, v.outageRest,
 		v.outageLog, v.outagePhones} {
 		blocks, err := part(ctx)
@@ -63,12 +65,12 @@ func (b *Papers) outage(ctx context.Context, c policy.Caller) (printing.Printout
 		sheet.Blocks = append(sheet.Blocks, blocks...)
 	}
 	out.Sheets = []printing.Form{sheet, v.blankForms(), v.blankForms()}
-	err := b.NoteFor(
+	err := b.app.Audit.Log(
 		c.User,
 		audit.Entry{Action: "print", ObjectKind: records.KindShift, Result: "ok", Details: map[string]string{"paper": "outage"}},
 	)
 	if err == nil {
-		err = b.Local.Put(records.BucketBox, []byte(view.KeyOutage), binary.BigEndian.AppendUint64(nil, uint64(v.Now)), time.Time{})
+		err = b.app.KV.Put(records.BucketBox, []byte(incident.KeyOutage), binary.BigEndian.AppendUint64(nil, uint64(v.view.Now)), time.Time{})
 	}
 	if err = diskspace.AsFull(err); errors.Is(err, errs.ErrFull) {
 		err = nil // the sheet is needed all the more
@@ -78,14 +80,14 @@ func (b *Papers) outage(ctx context.Context, c policy.Caller) (printing.Printout
 
 func (v *viewer) outageDuty(context.Context) ([]printing.Block, error) {
 	above := ""
-	if o, ok := v.Policy.ByCode[v.Box.Organisation()]; ok {
+	if o, ok := v.view.Policy.ByCode[v.app.Node.Organisation()]; ok {
 		above = o.Parent
 	}
 	county := printing.Pair{
-		Title: cmp.Or(v.Policy.Name(above), "上级") + "电话",
-		Value: cmp.Or(v.Box.UnitPhone(v.Policy, above), byHand+"（没有登记，请手写）"),
+		Title: cmp.Or(v.view.Policy.Name(above), "上级") + "电话",
+		Value: cmp.Or(v.app.Directory.UnitPhone(v.view.Policy, above), byHand+"（没有登记，请手写）"),
 	}
-	duty, err := v.Box.Duty(v.Caller)
+	duty, err := roster.For(v.app, v.view).Now()
 	if err != nil || duty.Shift == nil {
 		return []printing.Block{{Kind: "text", Text: "现在没有排班。"}, {Kind: "pairs", Pairs: [][]printing.Pair{{county}}}}, err
 	}
@@ -107,14 +109,14 @@ func (v *viewer) outageDuty(context.Context) ([]printing.Block, error) {
 
 // outageNow has what runs, and who is out where since when.
 func (v *viewer) outageNow(ctx context.Context) ([]printing.Block, error) {
-	running, away, err := v.Needed(ctx)
+	running, away, err := incident.For(v.app, v.view).Needed(ctx)
 	if err != nil {
 		return nil, err
 	}
 	now := printing.Block{Kind: "grid", Text: "一、正在处置", Head: []string{"事项", "地点和现场电话", "现由", "开始"}}
 	var plans []printing.Block
 	for _, f := range running {
-		name, err := v.CalledMatter(f)
+		name, err := v.view.CalledMatter(f)
 		if err != nil {
 			return nil, err
 		}
@@ -127,7 +129,7 @@ func (v *viewer) outageNow(ctx context.Context) ([]printing.Block, error) {
 			[]string{
 				records.Numbered(name, f.Record.Number),
 				strings.TrimSpace(where + " " + phone),
-				v.Policy.Name(f.Record.Holder),
+				v.view.Policy.Name(f.Record.Holder),
 				records.ShortClock(f.Record.CreatedAt),
 			},
 		)
@@ -139,13 +141,13 @@ func (v *viewer) outageNow(ctx context.Context) ([]printing.Block, error) {
 			plans = append(plans, blocks...)
 		}
 	}
-	errands, err := v.Errands(away)
+	errands, err := incident.For(v.app, v.view).Errands(away)
 	if err != nil {
 		return nil, err
 	}
 	out := printing.Block{Kind: "grid", Text: "二、外出人员", Head: []string{"单位和电话", "事项", "地点", "进展"}}
 	for i, e := range errands {
-		name, err := v.CalledMatter(away[i].Found)
+		name, err := v.view.CalledMatter(away[i].Found)
 		if err != nil {
 			return nil, err
 		}
@@ -198,13 +200,13 @@ func (v *viewer) responseOnPaper(f lookup.Found) ([]printing.Block, error) {
 // onPaper is where a matter is and whom to call there. Paper lies about, so of a
 // restricted one it has the village alone.
 func (v *viewer) onPaper(f lookup.Found) (where, phone string, err error) {
-	where = v.Policy.Name(f.Record.Text(domain.FieldVillage))
+	where = v.view.Policy.Name(f.Record.Text(domain.FieldVillage))
 	if domain.Restricted(f.Def, f.Record) {
 		return where, "", nil
 	}
-	s, err := v.Scene(f)
+	s, err := v.view.Scene(f)
 	if err == nil && s == nil && f.Def.ID == records.KindIncident {
-		place, err := v.Plain(f.Def, f.Record, "place")
+		place, err := v.view.Plain(f.Def, f.Record, "place")
 		return strings.TrimSpace(where + " " + place), "", err
 	}
 	if err != nil || s == nil {
@@ -235,18 +237,19 @@ func progress(e api.Errand) string {
 
 // outageRest has all else that is open.
 func (v *viewer) outageRest(ctx context.Context) ([]printing.Block, error) {
-	open, err := v.Box.Every(ctx, v.Caller, view.Query{Open: true}, func(f lookup.Found) bool { return !records.Runs(f.Def, f.Record) })
+	open, err := v.app.Records.QueryAll(ctx, v.view.Caller, view.Query{Open: true},
+		func(f lookup.Found) bool { return !records.Runs(f.Def, f.Record) })
 	if err != nil {
 		return nil, err
 	}
-	rows, err := v.Rows(open[:min(len(open), outageMatters)])
+	rows, err := v.view.Rows(open[:min(len(open), outageMatters)])
 	grid := printing.Block{Kind: "grid", Text: "三、其他未办结事项（按时限）", Head: []string{"事项", "村社", "现由", "环节", "到期"}}
 	for _, r := range rows {
 		due := int64(0)
 		if r.Clock != nil {
 			due = r.Clock.DueAt
 		}
-		title, where := cmp.Or(r.Title, r.Heading), v.Policy.Name(r.Village)
+		title, where := cmp.Or(r.Title, r.Heading), v.view.Policy.Name(r.Village)
 		if r.Restricted { // paper lies about
 			title, where = cmp.Or(r.TypeText, r.KindTitle), "—"
 		}
@@ -264,16 +267,16 @@ func (v *viewer) outageRest(ctx context.Context) ([]printing.Block, error) {
 
 // outageLog has the lines of the log that somebody still has to act on.
 func (v *viewer) outageLog(ctx context.Context) ([]printing.Block, error) {
-	open, err := v.Box.Every(
+	open, err := v.app.Records.QueryAll(
 		ctx,
-		v.Caller,
+		v.view.Caller,
 		view.Query{Kinds: []string{records.KindDutyLog}, Open: true},
 		func(lookup.Found) bool { return true },
 	)
 	if err != nil || len(open) == 0 {
 		return nil, err
 	}
-	rows, err := v.Rows(open)
+	rows, err := v.view.Rows(open)
 	grid := printing.Block{Kind: "grid", Text: "四、未完的值班日志", Head: []string{"时间", "内容"}}
 	for _, r := range rows {
 		grid.Rows = append(grid.Rows, []string{records.ShortClock(r.CreatedAt), cmp.Or(r.Title, r.Heading)})
@@ -290,18 +293,18 @@ func (v *viewer) outagePhones(context.Context) ([]printing.Block, error) {
 		cells []string
 	}
 	var lines []line
-	for id, acc := range v.Policy.Accounts {
+	for id, acc := range v.view.Policy.Accounts {
 		business := slices.ContainsFunc(acc.Grants, func(g domain.Grant) bool { return !slices.Contains(domain.AdminRoles(), g.Role) })
 		phone := ""
 		if business && acc.Active() {
-			phone = v.Box.OfficePhone(id)
+			phone = v.app.Directory.OfficePhone(id)
 		}
 		if phone == "" {
 			continue
 		}
-		name := v.Box.StaffName(id)
+		name := v.app.Directory.StaffName(id)
 		sound, _ := catalog.Spell(name)
-		lines = append(lines, line{sound + name, []string{name, v.Policy.Name(acc.Home), v.Label("role", acc.Grants[0].Role), phone}})
+		lines = append(lines, line{sound + name, []string{name, v.view.Policy.Name(acc.Home), v.view.Label("role", acc.Grants[0].Role), phone}})
 	}
 	slices.SortFunc(lines, func(a, b line) int { return strings.Compare(a.sound, b.sound) })
 	for _, l := range lines {
@@ -316,7 +319,7 @@ func (v *viewer) outagePhones(context.Context) ([]printing.Block, error) {
 // blankForms are for what comes in while the box is away; it is entered
 // afterwards, and the number noted beside it.
 func (v *viewer) blankForms() printing.Form {
-	sheet := printing.Form{Title: "手工登记单（恢复后补录）", Organisation: v.Policy.Name(v.Box.Organisation())}
+	sheet := printing.Form{Title: "手工登记单（恢复后补录）", Organisation: v.view.Policy.Name(v.app.Node.Organisation())}
 	for range outageForms {
 		sheet.Blocks = append(sheet.Blocks, printing.Block{Kind: "pairs", Pairs: [][]printing.Pair{
 			{

@@ -2,17 +2,17 @@
 package papers
 
 import (
-	"github.com/fengqiao/fengqiao/node/internal/view"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 )
 
 // Papers are what the box prints.
 type Papers struct {
-	*view.Views
+	app *app.App
 }
 
 // New stands on the layer below.
-func New(below *view.Views) *Papers {
-	b := &Papers{Views: below}
-	b.Routes = append(b.Routes, b.routes()...)
+func New(a *app.App, reg *app.Registry) *Papers {
+	b := &Papers{app: a}
+	reg.Routes(b.routes()...)
 	return b
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/incident"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/printing"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -48,18 +49,18 @@ func reportTitle(f lookup.Found, paper string) (string, bool) {
 // reportSheet fills the page from what the response has; what nobody knows yet
 // says so.
 func (v *viewer) reportSheet(f lookup.Found, title string) (printing.Form, error) {
-	about, err := v.Response(f)
+	about, err := incident.For(v.app, v.view).Response(f)
 	if err != nil || about == nil {
 		return printing.Form{}, cmp.Or(err, errs.ErrNotFound)
 	}
 	r := f.Record
-	out := printing.Form{Title: title, Organisation: v.Policy.Name(r.Custodian), Number: r.Number}
+	out := printing.Form{Title: title, Organisation: v.view.Policy.Name(r.Custodian), Number: r.Number}
 	out.Blocks = []printing.Block{{Kind: "pairs", Pairs: [][]printing.Pair{
 		{
 			{Title: "报送单位", Value: cmp.Or(about.Report.To, printing.Unfilled)},
 			{Title: "对方电话", Value: cmp.Or(about.Report.Phone, printing.Unfilled)},
 		},
-		{{Title: "报告单位", Value: v.Policy.Name(r.Custodian)}, {Title: "报告时间", Value: records.ClockTime(v.Now)}},
+		{{Title: "报告单位", Value: v.view.Policy.Name(r.Custodian)}, {Title: "报告时间", Value: records.ClockTime(v.view.Now)}},
 	}}}
 	people := printing.Block{Kind: "grid", Text: "人员情况"}
 	counts := []string{}
@@ -79,7 +80,7 @@ func (v *viewer) reportSheet(f lookup.Found, title string) (printing.Form, error
 		}
 	}
 	if title == finalReport {
-		result, err := v.Plain(f.Def, r, "result")
+		result, err := v.view.Plain(f.Def, r, "result")
 		if err != nil {
 			return out, err
 		}

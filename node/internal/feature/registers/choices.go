@@ -39,9 +39,9 @@ const (
 // or places in common with the matter: fits lists these as table:code.
 func (b *Registers) choices(c *route.Call, _ route.None) (RegisterChoices, error) {
 	out := RegisterChoices{Items: []RegisterChoice{}}
-	p := b.Policy.Load()
-	custodian := p.HomeOf(c.Caller, b.Organisation())
-	viewer := b.Viewer(c.Caller)
+	p := b.app.Node.Policy()
+	custodian := p.HomeOf(c.Caller, b.app.Node.Organisation())
+	viewer := b.app.Views.For(c.Caller)
 	wanted := b.withParents(strings.Split(c.Query("fits"), ","))
 	for _, id := range p.Offered(strings.Split(c.Query("from"), ",")) {
 		def, _, known := p.Kind(id)

@@ -155,10 +155,10 @@ func approves(c policy.Caller, def *domain.Definition, e *entry) bool {
 
 func (b *Registers) due(c *route.Call, _ route.None) (DueEntries, error) {
 	out := DueEntries{Items: []DueEntry{}}
-	p := b.Policy.Load()
-	custodian := p.HomeOf(c.Caller, b.Organisation())
-	viewer := b.Viewer(c.Caller)
-	now, _ := b.Clock.Now()
+	p := b.app.Node.Policy()
+	custodian := p.HomeOf(c.Caller, b.app.Node.Organisation())
+	viewer := b.app.Views.For(c.Caller)
+	now, _ := b.app.Node.Now()
 	for _, id := range p.Registers() {
 		def, _, _ := p.Kind(id)
 		keepers := keepersOf(p, def, custodian)

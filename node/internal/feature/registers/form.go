@@ -144,7 +144,7 @@ func formOf(def *domain.Definition, lang string) RegisterForm {
 }
 
 func (b *Registers) form(c *route.Call, _ route.None) (RegisterForm, error) {
-	def, _, known := b.Policy.Load().Kind(c.Query("register"))
+	def, _, known := b.app.Node.Policy().Kind(c.Query("register"))
 	if !known || !policy.IsRegister(def) {
 		return RegisterForm{}, errs.ErrNotFound
 	}
@@ -153,7 +153,7 @@ func (b *Registers) form(c *route.Call, _ route.None) (RegisterForm, error) {
 
 // putForm makes a definition of the form, and puts it in force unless dry.
 func (b *Registers) putForm(c *route.Call, in FormInput) (out FormResult, err error) {
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	like, _, known := p.Kind(cmp.Or(in.Form.ID, in.Form.Like))
 	if !known || !policy.IsRegister(like) {
 		return out, errs.ErrNotFound
@@ -162,11 +162,11 @@ func (b *Registers) putForm(c *route.Call, in FormInput) (out FormResult, err er
 	switch own, _, _ := strings.Cut(in.Form.ID, "/"); {
 	case in.Form.ID == "":
 		w.version = 1
-		w.id = freeID(p.HomeOf(c.Caller, b.Organisation())+"/"+nameOf(in.Form.Title), func(id string) bool {
+		w.id = freeID(p.HomeOf(c.Caller, b.app.Node.Organisation())+"/"+nameOf(in.Form.Title), func(id string) bool {
 			_, _, taken := p.Kind(id)
 			return taken
 		})
-	case own != p.HomeOf(c.Caller, b.Organisation()):
+	case own != p.HomeOf(c.Caller, b.app.Node.Organisation()):
 		w.wrong.Add("form/id", "released", "程序自带的台账不在这里修改；可以照着它新建一本",
 			"A register of the release is not changed here. Begin another one as a copy of it.")
 	}
@@ -176,14 +176,14 @@ func (b *Registers) putForm(c *route.Call, in FormInput) (out FormResult, err er
 	}
 	out = FormResult{ID: w.id, Version: w.version, YAML: text}
 	if in.Dry {
-		_, err := b.CheckDefinition([]byte(text))
+		_, err := b.app.Commands.CheckDefinition([]byte(text))
 		return out, err
 	}
-	if _, err := b.AdoptDefinition(c.Context, c.Caller, []byte(text)); err != nil {
+	if _, err := b.app.Commands.AdoptDefinition(c.Context, c.Caller, []byte(text)); err != nil {
 		return out, err
 	}
 	out.Adopted = true
-	return out, b.NoteFor(c.Caller.User, audit.Entry{Action: "adopt_definition", ObjectKind: records.KindDefinition, Object: w.id,
+	return out, b.app.Audit.Log(c.Caller.User, audit.Entry{Action: "adopt_definition", ObjectKind: records.KindDefinition, Object: w.id,
 		Result: "ok", Details: map[string]string{"version": fmt.Sprint(w.version)}})
 }
 

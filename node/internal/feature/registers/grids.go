@@ -27,16 +27,16 @@ func (b *Registers) handOver(c policy.Caller, d *matter.Draft, r *domain.Record)
 	if d.Def.ID != kindGrid || r == nil || next == "" || next == r.Text(fieldMember) {
 		return nil, nil
 	}
-	p, grid, last := b.Policy.Load(), r.Text("grid"), r.Text(fieldMember)
-	if err := errors.Join(mayHandOver(p, c, grid, next), b.Listed()); err != nil {
+	p, grid, last := b.app.Node.Policy(), r.Text("grid"), r.Text(fieldMember)
+	if err := errors.Join(mayHandOver(p, c, grid, next), b.app.Records.Refresh()); err != nil {
 		return nil, err
 	}
-	for rows := b.Sweep(false, records.KeyOf("a", last)); len(out) <= mostHanded; {
+	for rows := b.app.Records.Merge(false, records.KeyOf("a", last)); len(out) <= mostHanded; {
 		hit, more, err := rows.Next()
 		if err != nil || !more {
 			return out, err
 		}
-		m, err := b.Record(hit.ID)
+		m, err := b.app.Records.Get(hit.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -45,7 +45,7 @@ func (b *Registers) handOver(c policy.Caller, d *matter.Draft, r *domain.Record)
 			continue
 		}
 		people := slices.DeleteFunc(slices.Clone(m.List(domain.FieldAssigned)), func(a string) bool { return a == last || a == next })
-		draft, err := b.DraftStep(c, m.ID, records.StepAmend, "", matter.Input{Note: "随网格移交",
+		draft, err := b.app.Commands.DraftStep(c, m.ID, records.StepAmend, "", matter.Input{Note: "随网格移交",
 			Fields: map[string]any{domain.FieldAssigned: append(people, next)}, Inputs: map[string]any{"reason": "supplement"}})
 		if errors.Is(err, errs.ErrForbidden) {
 			return nil, errs.Wrong(fieldMember, "open_matters", "有在办事项要随网格移交，请由值班员或本村干部办理",

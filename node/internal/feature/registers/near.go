@@ -51,8 +51,8 @@ func (b *Registers) near(c *route.Call, _ route.None) (PlaceList, error) {
 	if err != nil {
 		return out, errs.ErrNotFound
 	}
-	p := b.Policy.Load()
-	r, _, err := b.Visible(p, c.Caller.Subject, id)
+	p := b.app.Node.Policy()
+	r, _, err := b.app.Records.Visible(p, c.Caller.Subject, id)
 	if err != nil {
 		return out, err
 	}
@@ -80,17 +80,17 @@ func byDistance(x, y RegisterPlace) int { return cmp.Compare(x.Distance, y.Dista
 
 // layer gives the entries of a register for the map.
 func (b *Registers) layer(c *route.Call, _ route.None) (PlaceList, error) {
-	places, err := b.places(c, c.Query("register"), b.Policy.Load().HomeOf(c.Caller, b.Organisation()))
+	places, err := b.places(c, c.Query("register"), b.app.Node.Policy().HomeOf(c.Caller, b.app.Node.Organisation()))
 	return PlaceList{Items: append([]RegisterPlace{}, places...)}, err
 }
 
 func (b *Registers) places(c *route.Call, kind, custodian string) ([]RegisterPlace, error) {
-	def, _, known := b.Policy.Load().Kind(kind)
+	def, _, known := b.app.Node.Policy().Kind(kind)
 	if !known || !policy.IsRegister(def) || !hasPlaces(def) || !b.reads(c.Caller, def, custodian) {
 		return nil, nil
 	}
 	found, err := b.found(c.Context, def, custodian, "", func(e *entry) bool { return e.open && e.lng != 0 })
-	viewer := b.Viewer(c.Caller)
+	viewer := b.app.Views.For(c.Caller)
 	out := make([]RegisterPlace, len(found))
 	for i, e := range found {
 		choice := RegisterChoice{Values: maps.Clone(e.values)}
@@ -121,8 +121,8 @@ func (b *Registers) open(c *route.Call, in PictureInput) (out OpenedPicture, err
 	if err != nil {
 		return out, errs.ErrNotFound
 	}
-	p := b.Policy.Load()
-	r, def, err := b.Visible(p, c.Caller.Subject, id)
+	p := b.app.Node.Policy()
+	r, def, err := b.app.Records.Visible(p, c.Caller.Subject, id)
 	if err != nil {
 		return out, err
 	}
@@ -132,7 +132,7 @@ func (b *Registers) open(c *route.Call, in PictureInput) (out OpenedPicture, err
 		if err != nil {
 			return out, errs.ErrNotFound
 		}
-		if _, _, err := b.Visible(p, c.Caller.Subject, matter); err != nil {
+		if _, _, err := b.app.Records.Visible(p, c.Caller.Subject, matter); err != nil {
 			return out, err
 		}
 		details["record"] = in.Record
@@ -141,7 +141,7 @@ func (b *Registers) open(c *route.Call, in PictureInput) (out OpenedPicture, err
 		wrong.Add("reason", "required", "请写明为什么查看", "Say what you look for.")
 		return out, wrong
 	}
-	values, err := b.PlainValues(r, fieldLink)
+	values, err := b.app.Records.Decrypt(r, fieldLink)
 	if err != nil || !policy.IsRegister(def) {
 		return out, cmp.Or(err, errs.ErrNotFound)
 	}
@@ -152,6 +152,6 @@ func (b *Registers) open(c *route.Call, in PictureInput) (out OpenedPicture, err
 		return out, wrong
 	}
 	out.Link = link.String()
-	return out, b.NoteFor(c.Caller.User, audit.Entry{Action: "open_picture", ObjectKind: def.ID, Object: in.Entry, Reason: in.Reason,
+	return out, b.app.Audit.Log(c.Caller.User, audit.Entry{Action: "open_picture", ObjectKind: def.ID, Object: in.Entry, Reason: in.Reason,
 		Address: c.Session.Address, Result: "ok", Details: details})
 }

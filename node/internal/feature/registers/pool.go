@@ -73,7 +73,7 @@ func (b *Registers) pool(custodian, kind string) *pool {
 func (b *Registers) refresh(p *pool, def *domain.Definition, custodian string, recent bool) error {
 	there := map[envelope.RecordID]bool{}
 	defer p.pairTwins()
-	rows := b.Sweep(false, b.listsOf(def, custodian)...)
+	rows := b.app.Records.Merge(false, b.listsOf(def, custodian)...)
 	for {
 		hit, more, err := rows.Next()
 		if err != nil {
@@ -110,7 +110,7 @@ func (b *Registers) listsOf(def *domain.Definition, custodian string) [][]byte {
 	if len(def.Shared) == 0 {
 		return lists
 	}
-	for _, tenant := range b.Policy.Load().MemberTenants() {
+	for _, tenant := range b.app.Node.Policy().MemberTenants() {
 		if tenant != custodian {
 			lists = append(lists, records.KeyOf("c", tenant, def.ID))
 		}
@@ -129,14 +129,14 @@ func (p *pool) drop(id envelope.RecordID) {
 }
 
 func (b *Registers) reread(p *pool, id envelope.RecordID, changed int64) error {
-	r, err := b.Record(id)
+	r, err := b.app.Records.Get(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return nil
 	}
 	if err != nil {
 		return err
 	}
-	def, ok := b.Policy.Load().Definition(r.Definition)
+	def, ok := b.app.Node.Policy().Definition(r.Definition)
 	if !ok || r.Erased || r.Merged() || r.Custodian != p.home && !domain.IsShared(def, r) {
 		p.drop(id)
 		return nil
@@ -167,7 +167,7 @@ func (b *Registers) entryOf(def *domain.Definition, r *domain.Record) (*entry, e
 			e.writers = append(e.writers, step.Actor.User)
 		}
 	}
-	e.lng, e.lat, _ = b.Policy.Load().PlaceOf(r)
+	e.lng, e.lat, _ = b.app.Node.Policy().PlaceOf(r)
 	_, e.picture = r.SealedAt(fieldLink, seal.Full)
 	keys := make([]string, 0, len(def.Fields))
 	for _, f := range def.Fields {
@@ -175,11 +175,11 @@ func (b *Registers) entryOf(def *domain.Definition, r *domain.Record) (*entry, e
 			keys = append(keys, f.Key)
 		}
 	}
-	values, err := b.PlainValues(r, keys...)
+	values, err := b.app.Records.Decrypt(r, keys...)
 	if err != nil {
 		return nil, err
 	}
-	deadlines, err := b.Deadlines(b.Policy.Load(), def, r)
+	deadlines, err := b.app.Records.Deadlines(b.app.Node.Policy(), def, r)
 	if err != nil {
 		return nil, err
 	}
@@ -200,7 +200,7 @@ func (b *Registers) entryOf(def *domain.Definition, r *domain.Record) (*entry, e
 
 // inWords says a value in Chinese, the language in which people look for it.
 func (b *Registers) inWords(def *domain.Definition, key string, value any) string {
-	v := b.Viewer(callerOf("zh"))
+	v := b.app.Views.For(callerOf("zh"))
 	return v.FieldText(def, key, value)
 }
 

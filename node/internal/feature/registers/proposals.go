@@ -46,8 +46,8 @@ func (b *Registers) proposals(c *route.Call, _ route.None) (ProposalList, error)
 	if err != nil {
 		return out, errs.ErrNotFound
 	}
-	p := b.Policy.Load()
-	r, def, err := b.Visible(p, c.Caller.Subject, id)
+	p := b.app.Node.Policy()
+	r, def, err := b.app.Records.Visible(p, c.Caller.Subject, id)
 	if err != nil || domain.SightOf(p, c.Caller.Subject, def, r) < domain.SightText || domain.Accuses(def, r) {
 		return out, err
 	}
@@ -67,7 +67,7 @@ func (b *Registers) proposals(c *route.Call, _ route.None) (ProposalList, error)
 			return out, err
 		}
 		for _, e := range found {
-			if item, ok := b.propose(b.Viewer(c.Caller), register, e, m, asked); ok {
+			if item, ok := b.propose(b.app.Views.For(c.Caller), register, e, m, asked); ok {
 				out.Items = append(out.Items, item)
 			}
 		}
@@ -91,7 +91,7 @@ type matched struct {
 
 // textOf is what people wrote in a matter, for words that tell what it is about.
 func (b *Registers) textOf(def *domain.Definition, r *domain.Record) (string, error) {
-	values, err := b.PlainValues(r, def.Search.Text...)
+	values, err := b.app.Records.Decrypt(r, def.Search.Text...)
 	var text strings.Builder
 	for _, key := range def.Search.Text {
 		text.WriteString(records.Text(values[key]) + "\n")
@@ -123,7 +123,7 @@ func (b *Registers) withParents(wanted []string) []string {
 	out := slices.Clone(wanted)
 	for _, fit := range wanted {
 		table, code, _ := strings.Cut(fit, ":")
-		if t, ok := b.Kinds.Embedded.Table(table); ok {
+		if t, ok := b.app.Node.Catalog().Table(table); ok {
 			if row, ok := t.Code(code); ok && row.Parent != "" {
 				out = append(out, table+":"+row.Parent)
 			}
@@ -166,7 +166,7 @@ func (b *Registers) propose(viewer *view.Viewer, register *domain.Definition, e 
 
 // load counts the open matters that somebody has in hand.
 func (b *Registers) load(account string) (n int) {
-	rows := b.Sweep(false, records.KeyOf("a", account))
+	rows := b.app.Records.Merge(false, records.KeyOf("a", account))
 	for ; n < mostLoad; n++ {
 		if _, more, err := rows.Next(); err != nil || !more {
 			break

@@ -11,11 +11,10 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
-	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
-	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 //go:embed kinds
@@ -25,26 +24,26 @@ func init() { catalog.Bring(kinds) }
 
 // Registers of a box.
 type Registers struct {
-	*view.Views
+	app   *app.App
 	mu    sync.Mutex
 	pools map[string]*pool // by tenant and kind
 }
 
-// New stands on the layer below, and adds its work there.
-func New(below *view.Views) *Registers {
-	b := &Registers{Views: below, pools: map[string]*pool{}}
-	b.Routes = append(b.Routes, b.routes()...)
-	b.Added.Lists = append(b.Added.Lists, ledger.Lists{Part: "registers", Version: 2, Of: uses, Feeds: wantedErased})
-	b.Abilities = append(b.Abilities, matter.Ability{Guard: b.guardTwice, Beside: b.handOver})
-	b.Added.Erasing = append(b.Added.Erasing, b.strike)
-	b.Added.Jobs.Add(jobs.Job{Name: "registers.cache", Every: time.Minute, Run: b.readAhead})
+// New registers the feature.
+func New(a *app.App, reg *app.Registry) *Registers {
+	b := &Registers{app: a, pools: map[string]*pool{}}
+	reg.Routes(b.routes()...)
+	reg.Index(ledger.Lists{Part: "registers", Version: 2, Of: uses, Feeds: wantedErased})
+	reg.StepHook(app.StepHook{Validate: b.guardTwice, Companions: b.handOver})
+	reg.OnErase(b.strike)
+	reg.Job(jobs.Job{Name: "registers.cache", Every: time.Minute, Run: b.readAhead})
 	return b
 }
 
 // readAhead reads after a start or an import what the first keystroke would wait for.
 func (b *Registers) readAhead(ctx context.Context) error {
-	p := b.Policy.Load()
-	for _, tenant := range p.SeatsOf(b.ID.Origin(), b.Organisation()) {
+	p := b.app.Node.Policy()
+	for _, tenant := range p.SeatsOf(b.app.Node.Origin(), b.app.Node.Organisation()) {
 		for _, id := range p.Registers() {
 			def, _, _ := p.Kind(id)
 			pool := b.pool(tenant, id)

@@ -121,14 +121,14 @@ func callerOf(lang string) policy.Caller { return policy.Caller{Lang: lang} }
 
 // reads reports whether a person reads a register of a tenant.
 func (b *Registers) reads(c policy.Caller, def *domain.Definition, custodian string) bool {
-	return domain.SightOf(b.Policy.Load(), c.Subject, def, &domain.Record{Custodian: custodian}) >= domain.SightText && !c.Away
+	return domain.SightOf(b.app.Node.Policy(), c.Subject, def, &domain.Record{Custodian: custodian}) >= domain.SightText && !c.Away
 }
 
 func (b *Registers) list(c *route.Call, _ route.None) (RegisterList, error) {
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	out := RegisterList{Items: []Register{}}
-	custodian := p.HomeOf(c.Caller, b.Organisation())
-	now, _ := b.Clock.Now()
+	custodian := p.HomeOf(c.Caller, b.app.Node.Organisation())
+	now, _ := b.app.Node.Now()
 	for _, id := range p.Registers() {
 		def, _, _ := p.Kind(id)
 		if !b.reads(c.Caller, def, custodian) {
@@ -165,7 +165,7 @@ func mayAdd(c policy.Caller, def *domain.Definition) bool {
 func (b *Registers) found(
 	ctx context.Context, def *domain.Definition, custodian, typed string, wanted func(*entry) bool,
 ) ([]*entry, error) {
-	if err := b.Settled(ctx); err != nil {
+	if err := b.app.Records.Sync(ctx); err != nil {
 		return nil, err
 	}
 	pool := b.pool(custodian, def.ID)
@@ -179,13 +179,13 @@ func (b *Registers) found(
 
 func (b *Registers) entries(c *route.Call, _ route.None) (RegisterPage, error) {
 	out := RegisterPage{Columns: []RegisterColumn{}, Items: []RegisterEntry{}}
-	p := b.Policy.Load()
-	custodian := p.HomeOf(c.Caller, b.Organisation())
+	p := b.app.Node.Policy()
+	custodian := p.HomeOf(c.Caller, b.app.Node.Organisation())
 	def, _, known := p.Kind(c.Query("register"))
 	if !known || !policy.IsRegister(def) || !b.reads(c.Caller, def, custodian) {
 		return out, errs.ErrNotFound
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.app.Node.Now()
 	found, err := b.found(c.Context, def, custodian, c.Query("q"), func(e *entry) bool {
 		switch c.Query("show") {
 		case "due":
@@ -199,7 +199,7 @@ func (b *Registers) entries(c *route.Call, _ route.None) (RegisterPage, error) {
 		return out, err
 	}
 	limit := int(cmp.Or(max(c.Whole("limit"), 0), pageSize))
-	view := b.Viewer(c.Caller)
+	view := b.app.Views.For(c.Caller)
 	for _, key := range def.Columns {
 		if f, ok := def.FieldAt(key); ok {
 			out.Columns = append(out.Columns, RegisterColumn{Key: key, Title: f.Title.In(c.Caller.Lang)})
@@ -236,7 +236,7 @@ func (b *Registers) without(ctx context.Context, def *domain.Definition, custodi
 	for _, e := range found {
 		there[records.Text(e.values[domain.FieldVillage])] = true
 	}
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	for _, code := range p.Within(custodian) {
 		if o := p.ByCode[code]; o != nil && o.Level == domain.LevelVillage && !o.Closed && !there[code] {
 			names = append(names, o.Name)

@@ -28,7 +28,7 @@ func (b *Registers) guardTwice(t *matter.Turn, d *matter.Draft, r *domain.Record
 	pool.mu.Lock()
 	defer pool.mu.Unlock()
 	if err := b.refresh(pool, d.Def, custodian, true); err != nil {
-		b.Log.Warn("registers: doubles are not told", "kind", d.Def.ID, "err", err) // the entry itself can be kept
+		b.app.Log.Warn("registers: doubles are not told", "kind", d.Def.ID, "err", err) // the entry itself can be kept
 		return
 	}
 	values := map[string]any{}
@@ -85,7 +85,7 @@ func (p *pool) own(key string) (id envelope.RecordID, there bool) {
 func (b *Registers) claimed(p *pool, key string) (envelope.RecordID, bool) {
 	id, there := p.claims[key]
 	if there {
-		_, err := b.Record(id)
+		_, err := b.app.Records.Get(id)
 		there = err == nil
 	}
 	return id, there

@@ -44,10 +44,10 @@ func uses(d *ledger.Deriver, _ *policy.Policy, _ string) {
 
 func (b *Registers) uses(c *route.Call, _ route.None) (UseList, error) {
 	out := UseList{Items: []api.RecordRow{}}
-	if err := b.Settled(c.Context); err != nil {
+	if err := b.app.Records.Sync(c.Context); err != nil {
 		return out, err
 	}
-	viewer := b.Viewer(c.Caller)
+	viewer := b.app.Views.For(c.Caller)
 	id, err := envelope.ParseRecordID(c.Query("entry"))
 	if err != nil {
 		return out, errs.ErrNotFound
@@ -61,7 +61,7 @@ func (b *Registers) uses(c *route.Call, _ route.None) (UseList, error) {
 		if err != nil || !more {
 			return out, err
 		}
-		r, def, err := b.Visible(viewer.Policy, c.Caller.Subject, hit.ID)
+		r, def, err := b.app.Records.Visible(viewer.Policy, c.Caller.Subject, hit.ID)
 		if errors.Is(err, errs.ErrNotFound) {
 			continue
 		}
@@ -84,7 +84,7 @@ func (b *Registers) uses(c *route.Call, _ route.None) (UseList, error) {
 
 // usesOf goes through what chose an entry, or one that was merged into it, the newest first.
 func (b *Registers) usesOf(id envelope.RecordID) (*lookup.Sweep, error) {
-	r, err := b.Record(id)
+	r, err := b.app.Records.Get(id)
 	if err != nil {
 		return nil, err
 	}
@@ -92,7 +92,7 @@ func (b *Registers) usesOf(id envelope.RecordID) (*lookup.Sweep, error) {
 	for _, child := range r.Children {
 		lists = append(lists, records.KeyOf("use", child.String()))
 	}
-	return b.Sweep(true, lists...), nil
+	return b.app.Records.Merge(true, lists...), nil
 }
 
 // strike has search and registers read again what chose an entry that was erased, so
@@ -112,7 +112,7 @@ func (b *Registers) strike(entry envelope.RecordID) error {
 			b.mu.Lock()
 			clear(b.pools)
 			b.mu.Unlock()
-			return b.RefreshAs(ids, true)
+			return b.app.Records.Reindex(ids, true)
 		}
 		ids = append(ids, hit.ID)
 	}

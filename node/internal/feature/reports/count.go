@@ -17,7 +17,7 @@ const figureEvents = "quarrels"
 // count fills in the tables of a month from the catalogue's figures. places stand there
 // also with nothing to say.
 func (v *viewer) count(m *monthly, places []string, rows bool) error {
-	return v.ReadFigures(context.Background(), m.org, func(r *tally.Reader, _ []view.Tenant) error {
+	return v.view.ReadFigures(context.Background(), m.org, func(r *tally.Reader, _ []view.Tenant) error {
 		by, place := figure.ByVillage, tally.Code
 		if m.county {
 			by, place = figure.Total, tally.Tenant
@@ -81,11 +81,11 @@ func (v *viewer) gather(r *tally.Reader, m *monthly) error {
 	days, seen := figure.PeriodOf(m.month), map[envelope.RecordID]bool{}
 	for _, column := range []string{"open", "mediated", "performed", "confirmed"} { // every other counts some of these
 		for row := range r.Rows(r.Over(figure.OfColumn(column), days)) {
-			record, err := v.Box.Record(row.ID)
+			record, err := v.app.Records.Get(row.ID)
 			if err != nil {
 				return err
 			}
-			c, err := v.Box.Tally.Case(record)
+			c, err := v.app.Views.Metrics().Case(record)
 			if err != nil {
 				return err
 			}

@@ -67,13 +67,13 @@ func ReportID(org string, m report.Month) envelope.RecordID {
 // BeginMonthly begins the report of the month that is over, for people to
 // write and sign.
 func (b *Reports) BeginMonthly(ctx context.Context, custodian string, now int64) error {
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	m := report.MonthOf(now).Add(-1)
 	org, ok := p.ByCode[custodian]
 	if _, _, known := p.Kind(records.KindReport); !ok || !known {
 		return nil
 	}
-	if founded, err := b.Record(org.Record); err != nil || founded.CreatedAt >= m.To() {
+	if founded, err := b.app.Records.Get(org.Record); err != nil || founded.CreatedAt >= m.To() {
 		return err
 	}
 	return b.draftReport(ctx, custodian, m)
@@ -81,12 +81,12 @@ func (b *Reports) BeginMonthly(ctx context.Context, custodian string, now int64)
 
 // draftReport begins the report of a month once.
 func (b *Reports) draftReport(ctx context.Context, custodian string, m report.Month) error {
-	if _, err := b.Record(ReportID(custodian, m)); !errors.Is(err, errs.ErrNotFound) {
+	if _, err := b.app.Records.Get(ReportID(custodian, m)); !errors.Is(err, errs.ErrNotFound) {
 		return err
 	}
-	_, err := b.CreateWith(
+	_, err := b.app.Commands.CreateWith(
 		ctx,
-		b.BoxCallerFor(custodian),
+		b.app.Commands.SystemCaller(custodian),
 		ReportID(custodian, m),
 		records.KindReport,
 		"",
@@ -159,32 +159,32 @@ func (m *monthly) over(now int64) bool { return m.month.To() <= now }
 
 // monthly counts a month, with its rows where these are wanted, and reads what was fixed of it.
 func (v *viewer) monthly(month string, rows bool) (*monthly, error) {
-	if !v.MayReport() {
+	if !v.view.MayReport() {
 		return nil, errs.ErrForbidden
 	}
 	m, ok := report.ParseMonth(month)
-	if !ok || m.From() > v.Now {
+	if !ok || m.From() > v.view.Now {
 		return nil, errs.ErrNotFound
 	}
-	if err := v.Box.Listed(); err != nil {
+	if err := v.app.Records.Refresh(); err != nil {
 		return nil, err
 	}
-	out := &monthly{org: v.Box.Organisation(), month: m}
-	r, def, err := v.Box.Visible(v.Policy, v.Caller.Subject, ReportID(out.org, m))
+	out := &monthly{org: v.app.Node.Organisation(), month: m}
+	r, def, err := v.app.Records.Visible(v.view.Policy, v.view.Caller.Subject, ReportID(out.org, m))
 	if err == nil {
 		out.record, out.def = r, def
 	} else if !errors.Is(err, errs.ErrNotFound) {
 		return nil, err
 	}
-	o := v.Policy.ByCode[out.org]
+	o := v.view.Policy.ByCode[out.org]
 	out.county = o != nil && o.Level == domain.LevelCounty
 	level := domain.LevelVillage
 	if out.county {
 		level = domain.LevelTownship
 	}
 	var codes []string
-	for _, code := range v.Policy.Within(out.org) {
-		if o := v.Policy.ByCode[code]; o != nil && o.Level == level && !o.Closed {
+	for _, code := range v.view.Policy.Within(out.org) {
+		if o := v.view.Policy.ByCode[code]; o != nil && o.Level == level && !o.Closed {
 			codes = append(codes, code)
 		}
 	}
@@ -205,7 +205,7 @@ func (v *viewer) monthly(month string, rows bool) (*monthly, error) {
 
 // statisticsCodes are the types of the ministry's tables.
 func (v *viewer) statisticsCodes() (out []string) {
-	if t, ok := v.Box.Kinds.Embedded.Table(matter.TableMOJ); ok {
+	if t, ok := v.app.Node.Catalog().Table(matter.TableMOJ); ok {
 		for _, r := range t.Rows() {
 			out = append(out, r.Code.Code)
 		}
@@ -216,8 +216,8 @@ func (v *viewer) statisticsCodes() (out []string) {
 // leaveGaps names the townships whose figures of the month the county lacks,
 // or has only up to when their line was cut.
 func (v *viewer) leaveGaps(m *monthly) error {
-	tenants, err := v.TenantsOf(m.org)
-	cover := v.Cover(tenants, min(v.Now, m.month.To()))
+	tenants, err := v.view.TenantsOf(m.org)
+	cover := v.view.Cover(tenants, min(v.view.Now, m.month.To()))
 	m.now.Cover = &cover
 	for _, h := range tenants {
 		if !h.Known() {
@@ -235,7 +235,7 @@ func (v *viewer) frozenFigures(r *domain.Record) (*Frozen, string, error) {
 			named = records.Text(e.Inputs[inFigures])
 		}
 	}
-	data, err := v.Box.Fixed(r, named)
+	data, err := v.app.Files.Read(r, named)
 	if err != nil {
 		return nil, "", err
 	}
@@ -247,23 +247,23 @@ func (v *viewer) frozenFigures(r *domain.Record) (*Frozen, string, error) {
 // or cases.
 func (b *Reports) Reports(ctx context.Context, c policy.Caller) (api.ReportList, error) {
 	v := b.viewer(c)
-	if !v.MayReport() {
+	if !v.view.MayReport() {
 		return api.ReportList{}, errs.ErrForbidden
 	}
-	running := report.MonthOf(v.Now)
+	running := report.MonthOf(v.view.Now)
 	months := map[string]api.ReportMonth{running.String(): {Month: running.String(), State: "running"}}
-	counted, err := b.countedMonths(v.Policy, running.From())
+	counted, err := b.countedMonths(v.view.Policy, running.From())
 	if err != nil {
 		return api.ReportList{}, err
 	}
 	for _, m := range counted {
 		months[m.String()] = api.ReportMonth{Month: m.String(), State: StateDraft}
 	}
-	found, err := b.Every(
+	found, err := b.app.Records.QueryAll(
 		ctx,
 		c,
 		view.Query{Kinds: []string{records.KindReport}},
-		func(f lookup.Found) bool { return f.Record.Custodian == b.Organisation() },
+		func(f lookup.Found) bool { return f.Record.Custodian == b.app.Node.Organisation() },
 	)
 	if err != nil {
 		return api.ReportList{}, err
@@ -282,21 +282,21 @@ func (b *Reports) Reports(ctx context.Context, c policy.Caller) (api.ReportList,
 // countedMonths are those before a time in which the organisation, or one below
 // it, accepted a case.
 func (b *Reports) countedMonths(p *policy.Policy, before int64) (out []report.Month, err error) {
-	if err := b.Listed(); err != nil {
+	if err := b.app.Records.Refresh(); err != nil {
 		return nil, err
 	}
 	list := records.KeyOf("ra")
 	for after := records.At(list, 0, envelope.RecordID{}); ; {
-		hits, err := b.Store.Scan(list, after, false, 1)
+		hits, err := b.app.Records.Scan(list, after, false, 1)
 		if err != nil || len(hits) == 0 || ledger.DueOfKey(hits[0].Key) >= before {
 			return out, err
 		}
-		r, err := b.Record(hits[0].ID)
+		r, err := b.app.Records.Get(hits[0].ID)
 		if err != nil {
 			return nil, err
 		}
 		after = hits[0].Key
-		if domain.Within(p, r.Custodian, b.Organisation()) {
+		if domain.Within(p, r.Custodian, b.app.Node.Organisation()) {
 			m := report.MonthOf(ledger.DueOfKey(after))
 			out, after = append(out, m), records.At(list, m.To(), envelope.RecordID{}) // on to the next
 		}
@@ -311,7 +311,7 @@ func (b *Reports) BeginReport(ctx context.Context, c policy.Caller, month string
 	if err != nil {
 		return api.Report{}, err
 	}
-	if !m.over(v.Now) {
+	if !m.over(v.view.Now) {
 		return api.Report{}, errs.ErrState
 	}
 	if err := b.draftReport(ctx, m.org, m.month); err != nil {
@@ -327,7 +327,7 @@ func (v *viewer) reportMonth(r *domain.Record) api.ReportMonth {
 	}
 	for _, e := range r.Steps {
 		if e.To == StateSigned {
-			out.SignedAt, out.SignedBy = e.At, v.Box.StaffName(e.Actor.User)
+			out.SignedAt, out.SignedBy = e.At, v.app.Directory.StaffName(e.Actor.User)
 		}
 	}
 	return out
@@ -345,8 +345,8 @@ func (b *Reports) Report(c policy.Caller, month string) (api.Report, error) {
 
 func (v *viewer) report(m *monthly) (api.Report, error) {
 	out := api.Report{ReportMonth: api.ReportMonth{Month: m.month.String(), State: "running"}, Title: m.month.Title() + "矛盾纠纷分析报告",
-		Organisation: v.Policy.Name(m.org), Hash: m.hash}
-	if m.over(v.Now) {
+		Organisation: v.view.Policy.Name(m.org), Hash: m.hash}
+	if m.over(v.view.Now) {
 		out.State, out.MayBegin = StateDraft, m.record == nil
 	}
 	shown := &m.now
@@ -357,20 +357,20 @@ func (v *viewer) report(m *monthly) (api.Report, error) {
 	for _, c := range report.Columns {
 		out.Columns = append(
 			out.Columns,
-			api.ReportColumn{Key: c.Key, Title: c.Title.In(v.Lang), Unit: c.Unit, Cases: c.Counts(), Change: c.Change},
+			api.ReportColumn{Key: c.Key, Title: c.Title.In(v.view.Lang), Unit: c.Unit, Cases: c.Counts(), Change: c.Change},
 		)
 	}
 	place := func(code string) string {
-		return v.rowName(code, v.Policy.Name(code), "未写明地点", "No place given")
+		return v.rowName(code, v.view.Policy.Name(code), "未写明地点", "No place given")
 	}
 	kind := func(code string) string {
-		return v.rowName(code, v.Label("dispute_type", code), "未分类", "No type given")
+		return v.rowName(code, v.view.Label("dispute_type", code), "未分类", "No type given")
 	}
 	statistics := func(code string) string {
-		return v.rowName(code, v.Label(matter.TableMOJ, code), "未分类", "No type given")
+		return v.rowName(code, v.view.Label(matter.TableMOJ, code), "未分类", "No type given")
 	}
 	source := func(code string) string {
-		return v.rowName(code, report.Title(code).In(v.Lang), "未注明来源", "No source given")
+		return v.rowName(code, report.Title(code).In(v.view.Lang), "未注明来源", "No source given")
 	}
 	shownTables, now := shown.Tables(), m.now.Tables()
 	show := func(table string, title domain.Text, name func(string) string) *api.ReportTable {
@@ -378,7 +378,7 @@ func (v *viewer) report(m *monthly) (api.Report, error) {
 			return nil
 		}
 		t := ReportTable(*shownTables[table], name)
-		t.Title = title.In(v.Lang)
+		t.Title = title.In(v.view.Lang)
 		if m.signed != nil {
 			out.Drift += m.signed.Compare(&t, *now[table])
 		}
@@ -390,30 +390,32 @@ func (v *viewer) report(m *monthly) (api.Report, error) {
 	out.Sources = show("sources", domain.Text{ZH: "按来源", EN: "By source"}, source)
 	written := map[string]any{}
 	if m.record != nil {
-		if domain.SightOf(v.Policy, v.Caller.Subject, m.def, m.record) >= domain.SightText {
+		if domain.SightOf(v.view.Policy, v.view.Caller.Subject, m.def, m.record) >= domain.SightText {
 			var err error
-			if written, err = v.Box.PlainValues(m.record, "reasons", "shortcomings", "measures"); err != nil {
+			if written, err = v.app.Records.Decrypt(m.record, "reasons", "shortcomings", "measures"); err != nil {
 				return out, err
 			}
 		}
 		out.ReportMonth, out.Record, out.Version = v.reportMonth(m.record), m.record.ID.String(), lookup.Version(m.record)
 		for step, may := range map[string]*bool{"write": &out.MayWrite, "sign": &out.MaySign, "reopen": &out.MayReopen} {
 			s, ok := m.def.Step(step)
-			*may = ok && policy.MayTake(v.Policy, v.Caller, m.def, s, m.record) && domain.StepFits(m.def, s, m.record)
+			*may = ok && policy.MayTake(v.view.Policy, v.view.Caller, m.def, s, m.record) && domain.StepFits(m.def, s, m.record)
 		}
 	}
-	reader := v.Caller
+	reader := v.view.Caller
 	reader.Lang = "zh" // papers are Chinese whatever the screen speaks
-	chinese := v.Box.viewer(reader)
+	chinese := v.feature.viewer(reader)
 	places := report.Names{
 		Counts: "个村（社区）",
-		Of:     func(code string) string { return chinese.rowName(code, v.Policy.Name(code), "未写明地点", "") },
+		Of: func(code string) string {
+			return chinese.rowName(code, v.view.Policy.Name(code), "未写明地点", "")
+		},
 	}
 	if m.county {
 		places.Counts = "个乡镇（街道）"
 	}
 	types := report.Names{Counts: "类", Of: func(code string) string {
-		return chinese.rowName(code, chinese.Label("dispute_type", code), "未分类", "")
+		return chinese.rowName(code, chinese.view.Label("dispute_type", code), "未分类", "")
 	}}
 	sections := report.Analyse(shown.Places, shown.Types, places, types)
 	if out.Cover = shown.Cover; out.Cover != nil {
@@ -435,15 +437,15 @@ func (v *viewer) report(m *monthly) (api.Report, error) {
 func (v *viewer) prevention(p *report.Prevention) *api.Prevention {
 	out := &api.Prevention{Spots: []api.PreventionSpot{}}
 	for band := range report.Bands {
-		out.Bands = append(out.Bands, report.BandTitle(band).In(v.Lang))
+		out.Bands = append(out.Bands, report.BandTitle(band).In(v.view.Lang))
 	}
 	for day, counts := range p.Hours {
-		out.Days = append(out.Days, api.PreventionDay{Title: report.DayTitle(day).In(v.Lang), Counts: counts[:]})
+		out.Days = append(out.Days, api.PreventionDay{Title: report.DayTitle(day).In(v.view.Lang), Counts: counts[:]})
 	}
 	for _, s := range p.Spots {
 		out.Spots = append(
 			out.Spots,
-			api.PreventionSpot{Code: s.Code, Title: v.Policy.Name(s.Code), Now: s.Now, Before: s.Before, Rises: s.Rises()},
+			api.PreventionSpot{Code: s.Code, Title: v.view.Policy.Name(s.Code), Now: s.Now, Before: s.Before, Rises: s.Rises()},
 		)
 	}
 	return out
@@ -451,7 +453,7 @@ func (v *viewer) prevention(p *report.Prevention) *api.Prevention {
 
 func (v *viewer) rowName(code, name, zh, en string) string {
 	if code == "" {
-		return v.Say(zh, en)
+		return v.view.Say(zh, en)
 	}
 	return name
 }
@@ -547,20 +549,20 @@ func (b *Reports) ReportCases(c policy.Caller, month, table, row, column string)
 	if err != nil {
 		return api.RecordPage{}, err
 	}
-	out := api.RecordPage{Items: []api.RecordRow{}, AsOf: v.Now}
+	out := api.RecordPage{Items: []api.RecordRow{}, AsOf: v.view.Now}
 	for _, text := range m.behind(table, row, column) {
 		id, err := envelope.ParseRecordID(text)
 		if err != nil {
 			return out, err
 		}
-		r, def, err := b.Visible(v.Policy, c.Subject, id)
+		r, def, err := b.app.Records.Visible(v.view.Policy, c.Subject, id)
 		if errors.Is(err, errs.ErrNotFound) {
 			continue
 		}
 		if err != nil {
 			return out, err
 		}
-		line, err := v.Row(lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, c.Subject, def, r)})
+		line, err := v.view.Row(lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.view.Policy, c.Subject, def, r)})
 		if err != nil {
 			return out, err
 		}
@@ -599,7 +601,7 @@ func (b *Reports) SignReport(ctx context.Context, c policy.Caller, month, seen s
 	if m.record == nil || m.signed != nil {
 		return api.Report{}, errs.ErrState
 	}
-	if step, ok := m.def.Step("sign"); !ok || !policy.MayTake(b.Policy.Load(), c, m.def, step, m.record) {
+	if step, ok := m.def.Step("sign"); !ok || !policy.MayTake(b.app.Node.Policy(), c, m.def, step, m.record) {
 		return api.Report{}, errs.ErrForbidden
 	}
 	if !m.record.Has("measures") { // before anything is attached
@@ -607,11 +609,11 @@ func (b *Reports) SignReport(ctx context.Context, c policy.Caller, month, seen s
 		wrong.Add("measures", "required", "请写明下一步措施", "Say what is done next.")
 		return api.Report{}, &wrong
 	}
-	figures, err := b.AttachFixed(ctx, c, m.record.ID, "figures-"+month+".json", m.now)
+	figures, err := b.app.Files.AttachJSON(ctx, c, m.record.ID, "figures-"+month+".json", m.now)
 	if err != nil {
 		return api.Report{}, err
 	}
-	if _, err := b.Step(ctx, c, m.record.ID, "sign", seen, matter.Input{Inputs: map[string]any{inFigures: figures}}); err != nil {
+	if _, err := b.app.Commands.Step(ctx, c, m.record.ID, "sign", seen, matter.Input{Inputs: map[string]any{inFigures: figures}}); err != nil {
 		return api.Report{}, err
 	}
 	return b.Report(c, month)

@@ -47,11 +47,11 @@ func (b *Reports) reportPrintout(c policy.Caller, month string) (printing.Printo
 	if err != nil {
 		return printing.Printout{}, err
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.app.Node.Now()
 	title := r.Organisation + r.Title
 	return printing.Printout{
 		Title:  title,
-		By:     b.StaffName(c.User),
+		By:     b.app.Directory.StaffName(c.User),
 		At:     records.ClockTime(now),
 		State:  "统计时间 " + records.ClockTime(r.AsOf),
 		Hash:   r.Hash[:min(len(r.Hash), 16)],

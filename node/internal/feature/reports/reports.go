@@ -2,25 +2,24 @@
 package reports
 
 import (
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
-	"github.com/fengqiao/fengqiao/node/internal/matter"
-	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 // Reports are those of each month.
 type Reports struct {
-	*view.Views
+	app *app.App
 }
 
-// New stands on the layer below, and adds its work there.
-func New(below *view.Views) *Reports {
-	b := &Reports{Views: below}
-	b.prepare()
+// New registers the feature.
+func New(a *app.App, reg *app.Registry) *Reports {
+	b := &Reports{app: a}
+	b.register(reg)
 	return b
 }
 
-func (b *Reports) prepare() {
-	b.Added.Lists = append(b.Added.Lists, ledger.Lists{Part: "reports", Version: 1, Of: disputes})
-	b.Abilities = append(b.Abilities, matter.Ability{Due: b.BeginMonthly})
-	b.Routes = append(b.Routes, b.routes()...)
+func (b *Reports) register(reg *app.Registry) {
+	reg.Index(ledger.Lists{Part: "reports", Version: 1, Of: disputes})
+	reg.OnDeadlineCheck(b.BeginMonthly)
+	reg.Routes(b.routes()...)
 }

@@ -24,8 +24,8 @@ func (b *Responses) takeUpEvent(c policy.Caller, d *matter.Draft, response *doma
 	if err != nil {
 		return nil, nil // the link itself is refused
 	}
-	p := b.Policy.Load()
-	event, def, err := b.Visible(p, c.Subject, id)
+	p := b.app.Node.Policy()
+	event, def, err := b.app.Records.Visible(p, c.Subject, id)
 	if errors.Is(err, errs.ErrNotFound) || err == nil && (def.ID != records.KindEvent || !records.IsOpen(def, event)) {
 		return nil, nil
 	}
@@ -35,11 +35,11 @@ func (b *Responses) takeUpEvent(c policy.Caller, d *matter.Draft, response *doma
 	drafts, err := b.carryFacts(c, d.Def, response, def, event)
 	for _, name := range []string{"link", "accept"} {
 		step, known := def.Step(name)
-		if err != nil || !known || !b.viewer(c).Offers(def, step, event) || !b.viewer(c).Possible(def, step, event) {
+		if err != nil || !known || !b.app.Views.For(c).Offers(def, step, event) || !b.app.Views.For(c).Possible(def, step, event) {
 			continue
 		}
 		var next *matter.Draft
-		if next, err = b.DraftStep(c, id, name, "", matter.Input{}); err != nil {
+		if next, err = b.app.Commands.DraftStep(c, id, name, "", matter.Input{}); err != nil {
 			break
 		}
 		if drafts = append(drafts, next); name == "link" {
@@ -54,16 +54,17 @@ func (b *Responses) takeUpEvent(c policy.Caller, d *matter.Draft, response *doma
 func (b *Responses) carryFacts(
 	c policy.Caller, responseDef *domain.Definition, response *domain.Record, def *domain.Definition, event *domain.Record,
 ) ([]*matter.Draft, error) {
-	v := b.viewer(c)
-	if domain.Restricted(def, event) || !b.Sits(response.Custodian) || domain.SightOf(v.Policy, c.Subject, def, event) < domain.SightTeam {
+	v := b.app.Views.For(c)
+	if domain.Restricted(def, event) || !b.app.Node.HoldsSeat(response.Custodian) ||
+		domain.SightOf(v.Policy, c.Subject, def, event) < domain.SightTeam {
 		return nil, nil
 	}
-	fields, err := b.PlainValues(event, "content", "place", domain.FieldVillage, "occurred_at")
+	fields, err := b.app.Records.Decrypt(event, "content", "place", domain.FieldVillage, "occurred_at")
 	if err != nil {
 		return nil, err
 	}
 	if text := records.Text(fields["content"]); text != "" && records.FromOutside(event) {
-		text, err = lookup.ReplacePeople(b.Lookup, def, event, text, "反映人", func(path string) bool {
+		text, err = b.app.Records.Anonymise(def, event, text, "反映人", func(path string) bool {
 			return lookup.IdentifiesReporter(def, event, path)
 		})
 		if fields["content"] = domain.MaskText(text); err != nil {
@@ -82,7 +83,8 @@ func (b *Responses) carryFacts(
 	if len(fields) == 0 {
 		return nil, nil
 	}
-	d, err := b.DraftStep(b.BoxCallerFor(response.Custodian), response.ID, records.StepRestate, "", matter.Input{Fields: fields})
+	d, err := b.app.Commands.DraftStep(b.app.Commands.SystemCaller(response.Custodian), response.ID, records.StepRestate, "",
+		matter.Input{Fields: fields})
 	if err != nil {
 		return nil, err
 	}

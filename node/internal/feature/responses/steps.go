@@ -8,6 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/incident"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -20,7 +21,7 @@ func (b *Responses) reaching(c policy.Caller, d *matter.Draft, r *domain.Record)
 	if !domain.IsResponse(d.Def) {
 		return nil, nil
 	}
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	if r == nil {
 		r = &domain.Record{ID: d.Record, Custodian: p.TenantOf(p.Creator(d.Caller, d.Step).Organisation)}
 	}
@@ -34,7 +35,7 @@ func (b *Responses) reaching(c policy.Caller, d *matter.Draft, r *domain.Record)
 			return nil, err
 		}
 	case domain.StepTake:
-		if e := domain.ReportTo(p, r, b.Organisation()); e != nil {
+		if e := domain.ReportTo(p, r, b.app.Node.Organisation()); e != nil {
 			d.Values.Open[domain.InQuote] = domain.OpText(e.Op)
 		}
 	case domain.StepEnd:
@@ -103,7 +104,7 @@ func (b *Responses) finishing(p *policy.Policy, d *matter.Draft, r *domain.Recor
 	case !p.WorksOn(d.Caller, r, tasks[at]):
 		wrong.Add("item", "not_yours", "这项任务由别的单位承办", "Another unit has this task.")
 	case d.Step.ID == domain.StepFinish:
-		at, _ := b.Clock.Now()
+		at, _ := b.app.Node.Now()
 		if told {
 			at = earlier
 		}
@@ -115,7 +116,7 @@ func (b *Responses) finishing(p *policy.Policy, d *matter.Draft, r *domain.Recor
 // ending refuses to end a response while something is open that nobody was
 // named for.
 func (b *Responses) ending(c policy.Caller, d *matter.Draft, r *domain.Record) error {
-	lines, err := b.viewer(c).Unsettled(d.Def, r)
+	lines, err := incident.For(b.app, b.app.Views.For(c)).Unsettled(d.Def, r)
 	if err != nil {
 		return err
 	}
@@ -187,7 +188,7 @@ func toldDone(r *domain.Record) []domain.ResponseTask {
 func (b *Responses) tickOff(ctx context.Context, r *domain.Record) (failed error) {
 	for _, t := range toldDone(r) {
 		in := matter.Input{Inputs: map[string]any{"item": int64(t.N), "start": t.Done}}
-		_, err := b.StepWith(ctx, b.BoxCallerFor(r.Custodian), r.ID, domain.StepFinish, "", in, nil)
+		_, err := b.app.Commands.StepWith(ctx, b.app.Commands.SystemCaller(r.Custodian), r.ID, domain.StepFinish, "", in, nil)
 		failed = errors.Join(failed, err)
 	}
 	return failed
@@ -196,16 +197,16 @@ func (b *Responses) tickOff(ctx context.Context, r *domain.Record) (failed error
 // attendResponses rings for reports that came in, and stops the clock of those
 // that the county has.
 func (b *Responses) attendResponses(ctx context.Context) error {
-	return errors.Join(b.EachAsked(askedReport, func(r *domain.Record) error { return b.ringReport(ctx, r) }),
-		b.EachAsked(askedDone, func(r *domain.Record) error { return b.tickOff(ctx, r) }),
-		b.EachAsked(askedTaken, func(r *domain.Record) error {
+	return errors.Join(b.app.Records.EachQueued(askedReport, func(r *domain.Record) error { return b.ringReport(ctx, r) }),
+		b.app.Records.EachQueued(askedDone, func(r *domain.Record) error { return b.tickOff(ctx, r) }),
+		b.app.Records.EachQueued(askedTaken, func(r *domain.Record) error {
 			e := domain.Taken(r)
 			if e == nil {
 				return nil
 			}
-			_, err := b.StepWith(
+			_, err := b.app.Commands.StepWith(
 				ctx,
-				b.BoxCallerFor(r.Custodian),
+				b.app.Commands.SystemCaller(r.Custodian),
 				r.ID,
 				domain.StepReceived,
 				"",
@@ -219,21 +220,22 @@ func (b *Responses) attendResponses(ctx context.Context) error {
 // ringReport raises the alarm of a report. Who acknowledged it has taken the
 // report.
 func (b *Responses) ringReport(ctx context.Context, r *domain.Record) error {
-	e := domain.ReportTo(b.Policy.Load(), r, b.Organisation())
+	e := domain.ReportTo(b.app.Node.Policy(), r, b.app.Node.Organisation())
 	if e == nil {
 		return nil
 	}
 	a := matter.ReportAlarm(r, e)
-	ring, err := b.Record(a.ID())
+	ring, err := b.app.Records.Get(a.ID())
 	if errors.Is(err, errs.ErrNotFound) {
-		return b.Raise(ctx, a)
+		return b.app.Commands.RaiseAlarm(ctx, a)
 	}
 	if err != nil {
 		return err
 	}
 	for _, taken := range slices.Backward(ring.Steps) {
 		if taken.Step == "acknowledge" {
-			_, err := b.StepWith(ctx, b.BoxCaller(), r.ID, domain.StepTake, "", matter.Input{Note: b.StaffName(taken.Actor.User)}, nil)
+			_, err := b.app.Commands.StepWith(ctx, b.app.Commands.OwnCaller(), r.ID, domain.StepTake, "",
+				matter.Input{Note: b.app.Directory.StaffName(taken.Actor.User)}, nil)
 			return err
 		}
 	}
@@ -245,22 +247,19 @@ func (b *Responses) ringReport(ctx context.Context, r *domain.Record) error {
 func (b *Responses) RenewResponses(ctx context.Context) error {
 	b.renewing.Lock()
 	defer b.renewing.Unlock()
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	def, ref, ok := p.Kind(records.KindIncident)
-	if !ok || b.Organisation() == "" {
+	if !ok || b.app.Node.Organisation() == "" {
 		return nil
 	}
-	if err := b.Listed(); err != nil {
-		return err
-	}
-	hits, err := b.Store.Scan(records.KeyOf("ko", records.KindIncident), nil, true, ledger.MaxPage)
+	hits, err := b.app.Records.Scan(records.KeyOf("ko", records.KindIncident), nil, true, ledger.MaxPage)
 	if err != nil {
 		return err
 	}
 	var failed error
 	for _, h := range hits {
-		r, err := b.Record(h.ID)
-		if err != nil || r.Definition == ref || r.Definition.Version > ref.Version || !b.Sits(r.Custodian) || r.Import != "" {
+		r, err := b.app.Records.Get(h.ID)
+		if err != nil || r.Definition == ref || r.Definition.Version > ref.Version || !b.app.Node.HoldsSeat(r.Custodian) || r.Import != "" {
 			failed = errors.Join(failed, err)
 			continue
 		}
@@ -268,10 +267,10 @@ func (b *Responses) RenewResponses(ctx context.Context) error {
 		if !ok {
 			return failed
 		}
-		_, err = b.Submit(
+		_, err = b.app.Commands.Submit(
 			ctx,
 			&matter.Draft{
-				Caller: b.BoxCallerFor(r.Custodian),
+				Caller: b.app.Commands.SystemCaller(r.Custodian),
 				Def:    def,
 				Ref:    ref,
 				Step:   step,

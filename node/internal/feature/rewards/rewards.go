@@ -14,8 +14,8 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
-	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
@@ -42,15 +42,15 @@ const (
 
 // Rewards is what the box does for them.
 type Rewards struct {
-	*view.Views
+	app      *app.App
 	stepping sync.Mutex
 }
 
-// New adds the ability to the layer below.
-func New(below *view.Views) {
-	b := &Rewards{Views: below}
-	b.Abilities = append(b.Abilities, matter.OnlyVouched(kindList))
-	b.Routes = append(b.Routes,
+// New registers the feature.
+func New(a *app.App, reg *app.Registry) {
+	b := &Rewards{app: a}
+	reg.OwnRoutesOnly(kindList)
+	reg.Routes(
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/rewards", ID: "listRewards",
 			Summary: "The months of two years that are over; outside the centre those that were published"}, b.months),
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/rewards/:month", ID: "getRewards",
@@ -64,7 +64,8 @@ func New(below *view.Views) {
 
 // month is the list of one before one person.
 type month struct {
-	*view.Viewer
+	app    *app.App
+	view   *view.Viewer
 	ctx    context.Context
 	home   string
 	keeps  bool // the person works at the centre
@@ -73,9 +74,9 @@ type month struct {
 }
 
 func (b *Rewards) current(c *route.Call) month {
-	v := b.Viewer(c.Caller)
-	home := v.Policy.HomeOf(c.Caller, b.Organisation())
-	return month{Viewer: v, ctx: c.Context, home: home, keeps: v.Policy.Runs(c.Caller, home), of: report.MonthOf(v.Now)}
+	v := b.app.Views.For(c.Caller)
+	home := v.Policy.HomeOf(c.Caller, b.app.Node.Organisation())
+	return month{app: b.app, view: v, ctx: c.Context, home: home, keeps: v.Policy.Runs(c.Caller, home), of: report.MonthOf(v.Now)}
 }
 
 // other finds the list of a month. It is one record, however often it is begun.
@@ -83,7 +84,7 @@ func (m month) other(of report.Month) (_ *month, err error) {
 	sum := sha256.Sum256(records.KeyOf("fengqiao/rewards/1", m.home, of.String()))
 	id := envelope.RecordID(sum[:16])
 	m.of = of
-	if m.record, err = m.Box.Record(id); errors.Is(err, errs.ErrNotFound) {
+	if m.record, err = m.app.Records.Get(id); errors.Is(err, errs.ErrNotFound) {
 		m.record, err = &domain.Record{ID: id, State: stateNone}, nil
 	}
 	return &m, err
@@ -95,7 +96,7 @@ func (m *month) approved() bool {
 
 func (m *month) list() (l list, err error) {
 	if m.record.State != stateNone {
-		err = m.Box.ReadFixed(m.record, "lines", &l)
+		err = m.app.Files.ReadJSON(m.record, "lines", &l)
 	}
 	return l, err
 }
@@ -104,7 +105,7 @@ func about[In, Out any](b *Rewards, take func(*month, In) (Out, error)) func(*ro
 	return func(c *route.Call, in In) (out Out, err error) {
 		of, ok := report.ParseMonth(c.Param("month"))
 		m, err := b.current(c).other(of)
-		if err != nil || !ok || of.To() > m.Now || !m.keeps && !m.approved() {
+		if err != nil || !ok || of.To() > m.view.Now || !m.keeps && !m.approved() {
 			return out, cmp.Or(err, errs.ErrNotFound)
 		}
 		return take(m, in)
@@ -125,14 +126,14 @@ type RewardMonth struct {
 }
 
 func (m *month) head() RewardMonth {
-	leads := policy.HasRole(m.Caller.Grants, domain.RoleLeader) || policy.HasRole(m.Caller.Grants, domain.RoleCountyOfficer)
-	second := records.LastStep(m.record, "draw").Actor.User != m.Caller.User
+	leads := policy.HasRole(m.view.Caller.Grants, domain.RoleLeader) || policy.HasRole(m.view.Caller.Grants, domain.RoleCountyOfficer)
+	second := records.LastStep(m.record, "draw").Actor.User != m.view.Caller.User
 	return RewardMonth{m.of.String(), m.record.State, m.keeps && leads && second && m.record.State == stateDrawn}
 }
 
 func (b *Rewards) months(c *route.Call, _ route.None) (RewardMonths, error) {
 	now, out := b.current(c), RewardMonths{Items: []RewardMonth{}}
-	_, _, out.InForce = now.Policy.Kind(kindList)
+	_, _, out.InForce = now.view.Policy.Kind(kindList)
 	for back := range 2 * year {
 		m, err := now.other(now.of.Add(-back - 1))
 		if err != nil {

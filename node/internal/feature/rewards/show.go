@@ -42,21 +42,21 @@ func (m *month) show(route.None) (out RewardList, err error) {
 	}
 	slices.SortFunc(out.People, func(a, b RewardPerson) int { return cmp.Or(cmp.Compare(a.Unit, b.Unit), cmp.Compare(a.Name, b.Name)) })
 	if m.record.State != stateNone {
-		out.Version, out.DrawnBy = lookup.Version(m.record), m.Box.StaffName(records.LastStep(m.record, "draw").Actor.User)
+		out.Version, out.DrawnBy = lookup.Version(m.record), m.app.Directory.StaffName(records.LastStep(m.record, "draw").Actor.User)
 	}
 	if e := records.LastStep(m.record, "publish"); m.approved() {
-		out.ApprovedBy, out.Until = m.Box.StaffName(e.Actor.User), e.At+publicity
+		out.ApprovedBy, out.Until = m.app.Directory.StaffName(e.Actor.User), e.At+publicity
 	}
-	paid, err := m.Box.PlainValues(m.record, "voucher")
+	paid, err := m.app.Records.Decrypt(m.record, "voucher")
 	out.Voucher = records.Text(paid["voucher"])
 	return out, err
 }
 
 func (m *month) name(p *RewardPerson) {
-	if p.Name = m.AccountName(p.Account); m.account(p.Account) != nil {
-		p.Unit = m.Policy.Name(m.account(p.Account).Home)
+	if p.Name = m.view.AccountName(p.Account); m.account(p.Account) != nil {
+		p.Unit = m.view.Policy.Name(m.account(p.Account).Home)
 	}
-	if !m.keeps && p.Account != m.Caller.User.String() {
+	if !m.keeps && p.Account != m.view.Caller.User.String() {
 		p.Lines = []RewardLine{}
 	}
 }
@@ -66,7 +66,7 @@ func (m *month) account(text string) *policy.Account {
 	if err != nil {
 		return nil
 	}
-	return m.Policy.Accounts[id]
+	return m.view.Policy.Accounts[id]
 }
 
 func (m *month) title() string { return m.of.Title() + "奖补发放表" }
@@ -82,7 +82,7 @@ func (m *month) workbook(route.None) (f route.File, err error) {
 		rows = append(rows, []sheet.Cell{{Text: p.Name}, {Text: p.Unit}, sheet.Figure(p.Reports, 0, sheet.Whole),
 			sheet.Figure(p.Cases, 0, sheet.Whole), yuan(p.Earned), yuan(p.Earned - p.Paid), yuan(p.Paid)})
 	}
-	title := m.Policy.Name(m.home) + m.title()
+	title := m.view.Policy.Name(m.home) + m.title()
 	f.Name = title + ".xlsx"
 	f.Body, err = sheet.Book{
 		Sheet:  m.of.String(),

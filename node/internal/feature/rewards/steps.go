@@ -51,13 +51,14 @@ func (m *month) step(in RewardStep) (out route.None, err error) {
 		fields, err = m.strike(l, in.Matter, strings.TrimSpace(in.Words))
 	case in.Step == "publish":
 		err = m.approve(l)
-	case m.Now < records.LastStep(m.record, "publish").At+publicity:
+	case m.view.Now < records.LastStep(m.record, "publish").At+publicity:
 		err = errs.Wrong("step", "too_early", "公示满 5 天后才能发放", "A list stands published for five days before it is paid.")
 	default:
 		fields = map[string]any{"voucher": in.Words}
 	}
 	if err == nil {
-		_, err = m.Box.StepWith(m.ctx, m.Caller.One(), m.record.ID, in.Step, in.Version, matter.Input{Fields: fields}, matter.Vouched())
+		_, err = m.app.Commands.StepWith(m.ctx, m.view.Caller.One(), m.record.ID, in.Step, in.Version, matter.Input{Fields: fields},
+			matter.Vouched())
 	}
 	return out, err
 }
@@ -65,11 +66,11 @@ func (m *month) step(in RewardStep) (out route.None, err error) {
 func (m *month) keep(l list) (map[string]any, error) {
 	if len(m.record.Steps) == 0 {
 		title := matter.Input{Fields: map[string]any{"title": m.title()}}
-		if _, err := m.Box.CreateWith(m.ctx, m.Caller, m.record.ID, kindList, "", title, matter.Vouched()); err != nil {
+		if _, err := m.app.Commands.CreateWith(m.ctx, m.view.Caller, m.record.ID, kindList, "", title, matter.Vouched()); err != nil {
 			return nil, err
 		}
 	}
-	file, err := m.Box.AttachFixed(m.ctx, m.Caller, m.record.ID, "lines.json", l)
+	file, err := m.app.Files.AttachJSON(m.ctx, m.view.Caller, m.record.ID, "lines.json", l)
 	return map[string]any{"lines": file}, err
 }
 
@@ -103,11 +104,11 @@ func (m *month) draw(was list, tariff *Tariff) (map[string]any, error) {
 // earned are the month's verified reports and cases with an agreement, the oldest first.
 // A tenant pays its own people, also for what another has taken over.
 func (m *month) earned(others around) (out []*domain.Record, err error) {
-	err = m.ReadFigures(m.ctx, cmp.Or(m.Policy.AboveTenant(m.home), m.home), func(r *tally.Reader, _ []view.Tenant) error {
+	err = m.view.ReadFigures(m.ctx, cmp.Or(m.view.Policy.AboveTenant(m.home), m.home), func(r *tally.Reader, _ []view.Tenant) error {
 		if !r.Current {
 			return errs.ErrBehind
 		}
-		own := slices.DeleteFunc(m.Policy.Within(m.home), func(code string) bool { return m.Policy.TenantOf(code) != m.home })
+		own := slices.DeleteFunc(m.view.Policy.Within(m.home), func(code string) bool { return m.view.Policy.TenantOf(code) != m.home })
 		var rows []tally.Row
 		for _, of := range append(others.settled, m.of) {
 			for _, id := range []string{"verified", figure.OfColumn("success")} {
@@ -115,7 +116,7 @@ func (m *month) earned(others around) (out []*domain.Record, err error) {
 			}
 		}
 		for _, row := range slices.DeleteFunc(rows, func(row tally.Row) bool { return others.listed[row.ID.String()] }) {
-			record, err := m.Box.Record(row.ID)
+			record, err := m.app.Records.Get(row.ID)
 			if err != nil {
 				return err
 			}
@@ -142,7 +143,7 @@ func (m *month) strike(l list, id, why string) (map[string]any, error) {
 
 func (m *month) approve(l list) error {
 	people, total := l.people()
-	gains := slices.ContainsFunc(people, func(p RewardPerson) bool { return p.Account == m.Caller.User.String() && p.Paid > 0 })
+	gains := slices.ContainsFunc(people, func(p RewardPerson) bool { return p.Account == m.view.Caller.User.String() && p.Paid > 0 })
 	if !m.head().Waits || gains {
 		return errs.Wrong("step", "second_person", "须由没有造册、也不在名单上的领导审核", "A leader approves who neither drew the list up nor is on it.")
 	}

@@ -14,7 +14,7 @@ func (b *Sensors) gauges(tenant string) (out []api.WallMark, err error) {
 	all, err := b.of(tenant)
 	for _, s := range all {
 		s.Lock()
-		if kind := s.Text("type"); (kind == "water" || kind == "rain") && s.value != nil && b.Now().Sub(s.heard) < current {
+		if kind := s.Text("type"); (kind == "water" || kind == "rain") && s.value != nil && b.integrations.Now().Sub(s.heard) < current {
 			out = append(out, api.WallMark{Sort: "gauge", Name: s.text("title"), Village: s.Text(domain.FieldVillage), Lng: s.Int("point/lng"),
 				Lat: s.Int("point/lat"), Reading: s.reading(*s.value), Warns: s.levelOf(Signal{Value: s.value}) > 0})
 		}

@@ -17,6 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
+	"github.com/fengqiao/fengqiao/node/store"
 )
 
 //go:embed kinds
@@ -44,18 +45,18 @@ func New(below *door.Door) *Sensors {
 	b := &Sensors{Door: below, listed: map[string]map[string]*sensor{}, states: map[envelope.RecordID]*state{}}
 	b.levels = facts.New(b.Ledger, "sensor_levels", nil)
 	about := []route.Param{{Name: "record", Kind: route.Text, Max: 40, Required: true}}
-	b.Routes = append(
-		b.Routes,
-		door.Route(below, door.Alarms, route.Route{Method: route.Post, Path: "/door/alarms", ID: "signal",
+	reg.Routes(
+		integration.Route(b.integrations, integration.Alarms, route.Route{Method: route.Post, Path: "/door/alarms", ID: "signal",
 			Summary: "A reading, an alarm, a test, or only a sign of life of a device"}, b.signal),
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/sensors/state", ID: "getSensorState", Query: about,
 			Summary: "What the device of an entry or event said last, and what it proposes"}, b.show),
 		route.New(route.Route{Right: route.Desk, Method: route.Post, Path: "/sensors/warnings", ID: "draftWarning", Query: about,
 			Repeat: route.Harmless, Summary: "Draft the public warning of an event, for another person to approve"}, b.warn),
 	)
-	b.Abilities = append(b.Abilities, matter.Ability{Guard: b.guardThresholds, Due: b.watch})
-	b.Gauges = b.gauges
-	b.Added.Carried = append(b.Added.Carried, b.carried)
+	reg.StepHook(app.StepHook{Validate: b.guardThresholds})
+	reg.OnDeadlineCheck(b.watch)
+	reg.Gauges(b.gauges)
+	reg.OnCommit(b.carried)
 	return b
 }
 
@@ -83,8 +84,8 @@ type state struct {
 	silent       bool                      // an alarm may stand
 }
 
-func (b *Sensors) carried(l *ledger.Load) {
-	for _, row := range l.Batch.Rows {
+func (b *Sensors) carried(rows []store.Row) {
+	for _, row := range rows {
 		if kind := row.Record.Definition.ID; kind == kindSensor || kind == records.KindImport { // whose rows count when it ends
 			b.stale.Store(true)
 		}
@@ -99,14 +100,15 @@ func (b *Sensors) of(tenant string) (map[string]*sensor, error) {
 		clear(b.listed)
 	}
 	if b.began.IsZero() {
-		b.began = b.Now()
+		b.began = b.integrations.Now()
 	}
 	if b.listed[tenant] != nil {
 		return b.listed[tenant], nil
 	}
 	all := map[string]*sensor{}
-	err := b.Each(tenant, kindSensor, func(r *domain.Record) (bool, error) {
-		values, err := b.PlainValues(r, append([]string{"title", "device", "place", "unit", "advice", "contact", "phone"}, colours[1:]...)...)
+	err := b.integrations.Each(tenant, kindSensor, func(r *domain.Record) (bool, error) {
+		values, err := b.app.Records.Decrypt(r,
+			append([]string{"title", "device", "place", "unit", "advice", "contact", "phone"}, colours[1:]...)...)
 		if b.states[r.ID] == nil {
 			b.states[r.ID] = &state{silent: true}
 		}

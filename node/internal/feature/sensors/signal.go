@@ -12,9 +12,9 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/health"
 	"github.com/fengqiao/fengqiao/node/internal/intake"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
@@ -42,7 +42,7 @@ const (
 	afterEnd = 2 * time.Minute
 )
 
-func (b *Sensors) signal(c door.Call, in Signal) (out SignalOutcome, err error) {
+func (b *Sensors) signal(c integration.Call, in Signal) (out SignalOutcome, err error) {
 	s, err := b.find(c, in.Device)
 	if err != nil {
 		return out, err
@@ -58,7 +58,7 @@ func (b *Sensors) signal(c door.Call, in Signal) (out SignalOutcome, err error) 
 	}
 	switch level := s.levelOf(in); {
 	case in.Test:
-		return SignalOutcome{Outcome: "test"}, b.Raise(c.Context, s.alarm("sensor_test", 4, s.heard.Unix()/60))
+		return SignalOutcome{Outcome: "test"}, b.app.Commands.RaiseAlarm(c.Context, s.alarm("sensor_test", 4, s.heard.Unix()/60))
 	case level == 0:
 		out.Outcome = "heard"
 		s.keep(in, level)
@@ -69,34 +69,38 @@ func (b *Sensors) signal(c door.Call, in Signal) (out SignalOutcome, err error) 
 		err = b.storeLevel(c.Context, s, stored)
 	}
 	if out.Outcome == "heard" || out.Outcome == "grouped" {
-		b.Excuse(c.System)
+		b.integrations.Excuse(c.System)
 	}
 	return out, err
 }
 
 // stranger is the last device of a system that no entry knew.
 type stranger struct {
-	system *door.System
+	system *integration.System
 	device string
 }
 
 // find also waits for an entry that was made a moment ago.
-func (b *Sensors) find(c door.Call, device string) (*sensor, error) {
+func (b *Sensors) find(c integration.Call, device string) (*sensor, error) {
 	for range 2 {
 		all, err := b.of(c.System.Tenant)
 		if s := all[deviceKey(device)]; err != nil || s != nil {
 			return s, err
 		}
-		if err := b.Settled(c.Context); err != nil {
+		if err := b.app.Records.Sync(c.Context); err != nil {
 			return nil, err
 		}
-		if through, _ := b.Flow.Carrier.Counts(); b.looked.Swap(through) != through {
+		head, err := b.app.Records.Head()
+		if err != nil {
+			return nil, err
+		}
+		if b.looked.Swap(head) != head {
 			b.stale.Store(true) // the store has an entry before its followers hear of it
 		}
 	}
 	why := health.Say("设备 %s 不在“感知设备”台账里，它的信号没有人收到", "The device %s is not in the register of sensors: nobody hears it.",
-		door.Plain(device, 60))
-	b.Trouble(c.System, "device", why)
+		integration.Plain(device, 60))
+	b.integrations.Trouble(c.System, "device", why)
 	b.unknown.Store(c.System.ID, stranger{c.System, deviceKey(device)})
 	return nil, &route.TurnedAway{Status: http.StatusNotFound, Code: "unknown_device", ZH: why.ZH, EN: why.EN}
 }
@@ -107,7 +111,7 @@ func (s *sensor) alarm(reason string, level, round int64) matter.Alarm {
 
 // numberedEvent is the id that release de1ca4a5 gives to a device's events, counted from 1.
 func (s *sensor) numberedEvent(round int) envelope.RecordID {
-	return door.ID("sensor", s.ID.String(), strconv.Itoa(round))
+	return integration.ID("sensor", s.ID.String(), strconv.Itoa(round))
 }
 
 // recentEvents is how many of a device's newest events are looked through for one that runs.
@@ -116,10 +120,10 @@ const recentEvents = 20
 // latest is the matter in which a device's running or last event is dealt with; nil before the first.
 func (b *Sensors) latest(s *sensor) (last *domain.Record, err error) {
 	err = b.eachEvent(s, func(r *domain.Record) bool {
-		if last == nil || !b.Done(r) {
+		if last == nil || !b.integrations.Done(r) {
 			last = r
 		}
-		return b.Done(r)
+		return b.integrations.Done(r)
 	})
 	return last, err
 }
@@ -131,9 +135,9 @@ func (b *Sensors) eachEvent(s *sensor, visit func(*domain.Record) bool) error {
 		return err
 	}
 	for _, id := range ids {
-		r, err := b.Find(id)
+		r, err := b.integrations.Find(id)
 		if r != nil {
-			r, err = b.Leading(r)
+			r, err = b.integrations.Leading(r)
 		}
 		if err != nil || r != nil && !visit(r) {
 			return err
@@ -147,10 +151,7 @@ func (b *Sensors) eventsOf(s *sensor) (ids []envelope.RecordID, err error) {
 	if !s.event.IsZero() {
 		ids = append(ids, s.event)
 	}
-	if err := b.Listed(); err != nil {
-		return nil, err
-	}
-	hits, err := b.Store.Scan(matter.MadeFromKey(s.ID), nil, true, recentEvents)
+	hits, err := b.app.Records.Scan(matter.MadeFromKey(s.ID), nil, true, recentEvents)
 	for _, hit := range hits {
 		ids = append(ids, hit.ID)
 	}
@@ -158,7 +159,7 @@ func (b *Sensors) eventsOf(s *sensor) (ids []envelope.RecordID, err error) {
 		return ids, err
 	}
 	for round := 1; ; round++ { // the index is still being built after an upgrade
-		r, err := b.Find(s.numberedEvent(round))
+		r, err := b.integrations.Find(s.numberedEvent(round))
 		if r == nil {
 			return ids, err
 		}
@@ -173,10 +174,10 @@ func (b *Sensors) alarmed(ctx context.Context, s *sensor, in Signal, level int) 
 	}
 	outcome := "grouped"
 	switch {
-	case r == nil || b.Done(r) && !b.lingers(s, r, level):
+	case r == nil || b.integrations.Done(r) && !b.lingers(s, r, level):
 		outcome = "new"
 		r, err = b.report(ctx, s, in, level)
-	case !b.Done(r) && (s.graver(r, in, level) || s.peaksAgain(level)):
+	case !b.integrations.Done(r) && (s.graver(r, in, level) || s.peaksAgain(level)):
 		outcome = "graver"
 		r, err = b.escalate(ctx, s, r, in, level)
 	default:
@@ -211,7 +212,7 @@ func (b *Sensors) escalate(ctx context.Context, s *sensor, latest *domain.Record
 	again, elsewhere := !s.graver(latest, in, level), map[envelope.RecordID]*domain.Record{}
 	err = b.eachEvent(s, func(r *domain.Record) bool {
 		switch {
-		case b.Done(r):
+		case b.integrations.Done(r):
 		case r.Custodian == s.Custodian:
 			own = cmp.Or(own, r)
 		default:
@@ -219,7 +220,7 @@ func (b *Sensors) escalate(ctx context.Context, s *sensor, latest *domain.Record
 		}
 		return true
 	})
-	matters, box := intake.Of(b.Matters), b.BoxCallerFor(s.Custodian)
+	matters, box := b.app.Intake, b.app.Commands.SystemCaller(s.Custodian)
 	switch {
 	case err != nil:
 	case own != nil:
@@ -244,9 +245,9 @@ func (b *Sensors) lingers(s *sensor, r *domain.Record, level int) bool {
 		unheard := intake.Pending(r).Warning // it was ended at another box before the higher level arrived
 		return !s.rises(level) && (unheard == "" || strconv.Itoa(level) > unheard)
 	}
-	def, _ := b.Policy.Load().Definition(r.Definition)
-	ended, _ := b.Ending(def, r)
-	return b.Now().Sub(time.UnixMilli(ended.At)) < afterEnd
+	def, _ := b.app.Node.Policy().Definition(r.Definition)
+	ended, _ := b.integrations.Ending(def, r)
+	return b.integrations.Now().Sub(time.UnixMilli(ended.At)) < afterEnd
 }
 
 // graver: than the event, and than the device was before, so that people may lower what
@@ -288,7 +289,7 @@ func (s *sensor) says(in Signal, level int) string {
 	if in.Value != nil {
 		text += "，读数 " + s.reading(*in.Value)
 	}
-	return door.Plain(text+"。"+in.Text, 1000)
+	return integration.Plain(text+"。"+in.Text, 1000)
 }
 
 func (b *Sensors) report(ctx context.Context, s *sensor, in Signal, level int) (*domain.Record, error) {
@@ -305,8 +306,8 @@ func (b *Sensors) report(ctx context.Context, s *sensor, in Signal, level int) (
 	}
 	link := map[string]any{domain.InRecord: s.ID.String(), domain.InRelation: relationSource}
 	s.repeats = 0
-	r, err := intake.Of(b.Matters).TakeIn(ctx, b.BoxCallerFor(s.Custodian),
-		intake.Report{ID: matter.NewRecordID(), Kind: records.KindEvent, Step: door.StepTakeIn, Fields: fields, Open: link})
+	r, err := b.app.Intake.TakeIn(ctx, b.app.Commands.SystemCaller(s.Custodian),
+		intake.Report{ID: matter.NewRecordID(), Kind: records.KindEvent, Step: integration.StepTakeIn, Fields: fields, Open: link})
 	if err == nil {
 		s.event = r.ID
 	}
@@ -317,7 +318,7 @@ const relationSource = "source"
 
 // hear notes a sign of life, and ends the alarm over its silence.
 func (b *Sensors) hear(ctx context.Context, s *sensor, in Signal) error {
-	if s.heard = b.Now(); in.Value != nil && !in.Test {
+	if s.heard = b.integrations.Now(); in.Value != nil && !in.Test {
 		s.value = in.Value
 	}
 	if !s.silent {
@@ -325,7 +326,8 @@ func (b *Sensors) hear(ctx context.Context, s *sensor, in Signal) error {
 	}
 	ring, _, err := b.silenceOf(s)
 	if err == nil && ring != nil {
-		_, err = b.Step(ctx, b.BoxCallerFor(s.Custodian), ring.ID, "clear", "", matter.Input{Inputs: map[string]any{"reason": "handled"}})
+		_, err = b.app.Commands.Step(ctx, b.app.Commands.SystemCaller(s.Custodian), ring.ID, "clear", "",
+			matter.Input{Inputs: map[string]any{"reason": "handled"}})
 	}
 	s.silent = err != nil
 	return err
@@ -334,7 +336,7 @@ func (b *Sensors) hear(ctx context.Context, s *sensor, in Signal) error {
 // silenceOf is the alarm over a device's silence that stands, and the round of the next.
 func (b *Sensors) silenceOf(s *sensor) (ring *domain.Record, next int64, err error) {
 	for ; ; next++ {
-		r, err := b.Find(s.alarm("silent", 0, next).ID())
+		r, err := b.integrations.Find(s.alarm("silent", 0, next).ID())
 		if err != nil || r == nil {
 			return ring, next, err
 		}
@@ -354,7 +356,7 @@ func (b *Sensors) watch(ctx context.Context, tenant string, _ int64) error {
 	}
 	b.unknown.Range(func(system, last any) bool {
 		if s := last.(stranger); s.system.Tenant == tenant && all[s.device] != nil {
-			b.Trouble(s.system, "device", domain.Text{})
+			b.integrations.Trouble(s.system, "device", domain.Text{})
 			b.unknown.Delete(system)
 		}
 		return true
@@ -365,12 +367,12 @@ func (b *Sensors) watch(ctx context.Context, tenant string, _ int64) error {
 // ringSilent rings once for a silence, whatever people do with the alarm.
 func (b *Sensors) ringSilent(ctx context.Context, s *sensor) error {
 	since := max(s.heard.UnixMilli(), b.began.UnixMilli(), s.ChangedAt)
-	if s.Int("silence") == 0 || s.rung == since || b.Now().UnixMilli() < since+s.Int("silence")*time.Minute.Milliseconds() {
+	if s.Int("silence") == 0 || s.rung == since || b.integrations.Now().UnixMilli() < since+s.Int("silence")*time.Minute.Milliseconds() {
 		return nil
 	}
 	ring, next, err := b.silenceOf(s)
 	if err == nil && ring == nil {
-		err = b.Raise(ctx, s.alarm("silent", 3, next))
+		err = b.app.Commands.RaiseAlarm(ctx, s.alarm("silent", 3, next))
 	}
 	if s.silent = true; err == nil {
 		s.rung = since
@@ -379,17 +381,17 @@ func (b *Sensors) ringSilent(ctx context.Context, s *sensor) error {
 }
 
 func (b *Sensors) tellRepeats(ctx context.Context, s *sensor) error {
-	if s.repeats == 0 || b.Now().Sub(s.noted) < noteEvery {
+	if s.repeats == 0 || b.integrations.Now().Sub(s.noted) < noteEvery {
 		return nil
 	}
 	r, err := b.latest(s)
-	if err == nil && r != nil && !b.Done(r) {
+	if err == nil && r != nil && !b.integrations.Done(r) {
 		note := fmt.Sprintf("%s又报了 %d 次，最近一次 %s", s.text("title"), s.repeats, s.heard.Format("15:04"))
 		if s.value != nil {
 			note += "，读数 " + s.reading(*s.value)
 		}
-		_, err = b.Step(ctx, b.BoxCallerFor(s.Custodian), r.ID, door.StepSignal, "", matter.Input{Note: note})
+		_, err = b.app.Commands.Step(ctx, b.app.Commands.SystemCaller(s.Custodian), r.ID, integration.StepSignal, "", matter.Input{Note: note})
 	}
-	s.repeats, s.noted = 0, b.Now()
+	s.repeats, s.noted = 0, b.integrations.Now()
 	return err
 }

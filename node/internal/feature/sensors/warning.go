@@ -8,8 +8,9 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/incident"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
@@ -33,8 +34,8 @@ func (b *Sensors) about(c *route.Call) (*domain.Record, *sensor, error) {
 	if err != nil {
 		return nil, nil, errs.ErrNotFound
 	}
-	p := b.Policy.Load()
-	r, def, err := b.Visible(p, c.Caller.Subject, id)
+	p := b.app.Node.Policy()
+	r, def, err := b.app.Records.Visible(p, c.Caller.Subject, id)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -53,7 +54,7 @@ func (b *Sensors) about(c *route.Call) (*domain.Record, *sensor, error) {
 }
 
 func noticeID(r *domain.Record) envelope.RecordID {
-	return door.ID("warning", r.ID.String(), r.Text("warning"))
+	return integration.ID("warning", r.ID.String(), r.Text("warning"))
 }
 
 func (b *Sensors) show(c *route.Call, _ route.None) (SensorState, error) {
@@ -67,13 +68,13 @@ func (b *Sensors) show(c *route.Call, _ route.None) (SensorState, error) {
 	if s.value != nil {
 		out.Reading = s.reading(*s.value)
 	}
-	if r.ID == s.ID || b.Done(r) {
+	if r.ID == s.ID || b.integrations.Done(r) {
 		return out, nil
 	}
 	if out.Warning, out.Plan = r.Text("warning"), s.Text("proposes"); out.Plan != "" {
-		out.PlanTitle = b.Viewer(c.Caller).Label(matter.TablePlans, out.Plan)
+		out.PlanTitle = b.app.Views.For(c.Caller).Label(incident.TablePlans, out.Plan)
 	}
-	notice, err := b.Find(noticeID(r))
+	notice, err := b.integrations.Find(noticeID(r))
 	if notice != nil {
 		out.Notice = notice.ID.String()
 	}
@@ -91,17 +92,17 @@ func (b *Sensors) warn(c *route.Call, _ route.None) (out api.Drafted, err error)
 		return out, errs.Wrong("", "no_warning", "这件事没有预警等级", "This matter has no level of warning.")
 	}
 	out.Record = noticeID(r).String()
-	if stands, err := b.Find(noticeID(r)); stands != nil || err != nil {
+	if stands, err := b.integrations.Find(noticeID(r)); stands != nil || err != nil {
 		return out, err
 	}
-	v := b.Viewer(b.BoxCaller())
+	v := b.app.Views.For(b.app.Commands.OwnCaller())
 	def, _ := v.Policy.Definition(s.Definition)
 	village, what := v.Policy.Name(s.Text(domain.FieldVillage)), v.FieldLabel(def, "type", s.Text("type"))+colourWords[level]+"预警"
-	text := fmt.Sprintf("%s 起，%s%s。可能影响%s及周边。\n%s\n%s发布", b.Now().Format("1月2日 15:04"), village, what, village,
+	text := fmt.Sprintf("%s 起，%s%s。可能影响%s及周边。\n%s\n%s发布", b.integrations.Now().Format("1月2日 15:04"), village, what, village,
 		cmp.Or(s.text("advice"), "请远离危险区域，听从村干部和工作人员的安排。"), v.Policy.Name(r.Custodian))
 	fields := map[string]any{"title": village + what, "content": text, "class": "warning", "stage": "warning", "urgency": urgencies[level]}
 	about := map[string]any{domain.InRecord: r.ID.String(), domain.InRelation: records.RelationWarning}
 	c.Caller.Key = ""
-	_, err = b.CreateWith(c.Context, c.Caller, noticeID(r), "notice", "announce", matter.Input{Fields: fields}, about)
+	_, err = b.app.Commands.CreateWith(c.Context, c.Caller, noticeID(r), "notice", "announce", matter.Input{Fields: fields}, about)
 	return out, err
 }

@@ -8,8 +8,9 @@ import (
 	ics "github.com/arran4/golang-ical"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/roster"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 )
 
@@ -18,9 +19,9 @@ const (
 	sessionLasts        = 2 * time.Hour
 )
 
-func (b *Sharing) calendar(s *door.System, what string) *ics.Calendar {
+func (b *Sharing) calendar(s *integration.System, what string) *ics.Calendar {
 	c := ics.NewCalendarFor("Fengqiao")
-	c.SetXWRCalName(b.NameOf(s.Tenant) + what)
+	c.SetXWRCalName(b.app.Directory.OrganisationName(s.Tenant) + what)
 	return c
 }
 
@@ -39,14 +40,14 @@ func feed(c *ics.Calendar) route.File {
 	return route.File{Body: []byte(c.Serialize(ics.WithNewLineWindows))}
 }
 
-func (b *Sharing) duty(c door.Call, _ route.None) (route.File, error) {
-	out, now, v := b.calendar(c.System, "值班"), b.Now(), b.Viewer(b.BoxCaller())
-	shifts, err := b.Shifts(now.AddDate(0, 0, -daysBack).UnixMilli(), now.AddDate(0, 0, daysAhead).UnixMilli())
+func (b *Sharing) duty(c integration.Call, _ route.None) (route.File, error) {
+	out, now, v := b.calendar(c.System, "值班"), b.integrations.Now(), b.app.Views.For(b.app.Commands.OwnCaller())
+	shifts, err := roster.Of(b.app).Shifts(now.AddDate(0, 0, -daysBack).UnixMilli(), now.AddDate(0, 0, daysAhead).UnixMilli())
 	for _, r := range shifts {
 		if r.Custodian != c.System.Tenant || r.State == "cancelled" {
 			continue
 		}
-		shift := v.Shift(r)
+		shift := roster.For(b.app, v).Shift(r)
 		var names []string
 		for _, u := range shift.Staff {
 			names = append(names, u.Name)
@@ -60,11 +61,11 @@ func (b *Sharing) duty(c door.Call, _ route.None) (route.File, error) {
 }
 
 // mediations name nobody and no subject: calendars are copied to many places.
-func (b *Sharing) mediations(c door.Call, _ route.None) (route.File, error) {
-	out, since, p := b.calendar(c.System, "调解"), b.Now().AddDate(0, 0, -daysAhead).UnixMilli(), b.Policy.Load()
-	err := b.Each(c.System.Tenant, records.KindMediation, func(r *domain.Record) (bool, error) {
+func (b *Sharing) mediations(c integration.Call, _ route.None) (route.File, error) {
+	out, since, p := b.calendar(c.System, "调解"), b.integrations.Now().AddDate(0, 0, -daysAhead).UnixMilli(), b.app.Node.Policy()
+	err := b.integrations.Each(c.System.Tenant, records.KindMediation, func(r *domain.Record) (bool, error) {
 		def, _ := p.Definition(r.Definition)
-		if at := arranged(r); at != 0 && !door.Withheld(def, r) && !(b.Done(r) && at > b.Now().UnixMilli()) {
+		if at := arranged(r); at != 0 && !integration.Withheld(def, r) && !(b.integrations.Done(r) && at > b.integrations.Now().UnixMilli()) {
 			from := time.UnixMilli(at)
 			add(out, r, from, from.Add(sessionLasts), "调解 "+r.Number).SetLocation(p.Name(r.Text("committee")))
 		}

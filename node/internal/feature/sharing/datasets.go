@@ -13,8 +13,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
@@ -22,29 +23,34 @@ import (
 )
 
 // Sharing of a box.
-type Sharing struct{ *door.Door }
+type Sharing struct {
+	app          *app.App
+	integrations *integration.Service
+}
 
 const (
 	usualDays = 31
 	mostRows  = 100_000
 )
 
-// New stands on the layer below, and adds its work there.
-func New(below *door.Door) *Sharing {
-	b := &Sharing{below}
-	b.Routes = append(
-		b.Routes,
-		route.New(route.Route{Right: door.Sees, Method: route.Get, Path: "/datasets", ID: "listDataSets",
+// New registers the feature.
+func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Sharing {
+	b := &Sharing{app: a, integrations: integrations}
+	reg.Routes(
+		route.New(route.Route{Right: integration.Sees, Method: route.Get, Path: "/datasets", ID: "listDataSets",
 			Summary: "What is shared, by whom, and who takes it"}, b.catalogue),
-		door.Route(below, door.DataSets, route.Route{Method: route.Get, Path: "/door/datasets", ID: "listOwnDataSets",
+		integration.Route(b.integrations, integration.DataSets, route.Route{Method: route.Get, Path: "/door/datasets", ID: "listOwnDataSets",
 			Summary: "The data sets that the system may fetch"}, b.own),
-		door.Route(below, door.DataSets, route.Route{Method: route.Get, Path: "/door/datasets/:set", ID: "fetchDataSet", Answers: "text/csv",
-			Query:   []route.Param{{Name: "days", Kind: route.Whole, Max: 366}},
-			Summary: "A data set as it stands now: entries in use, or matters that changed in the last days, 31 as a rule"}, b.export),
-		door.Route(below, door.Calendars, route.Route{Method: route.Get, Path: "/door/calendars/duty.ics", ID: "fetchDutyCalendar",
-			Answers: "text/calendar", Summary: "Who is on duty, as iCalendar"}, b.duty),
-		door.Route(below, door.Calendars, route.Route{Method: route.Get, Path: "/door/calendars/mediations.ics", ID: "fetchMediationCalendar",
-			Answers: "text/calendar", Summary: "Sessions that were arranged, by number and committee alone"}, b.mediations),
+		integration.Route(b.integrations, integration.DataSets,
+			route.Route{Method: route.Get, Path: "/door/datasets/:set", ID: "fetchDataSet", Answers: "text/csv",
+				Query:   []route.Param{{Name: "days", Kind: route.Whole, Max: 366}},
+				Summary: "A data set as it stands now: entries in use, or matters that changed in the last days, 31 as a rule"}, b.export),
+		integration.Route(b.integrations, integration.Calendars,
+			route.Route{Method: route.Get, Path: "/door/calendars/duty.ics", ID: "fetchDutyCalendar",
+				Answers: "text/calendar", Summary: "Who is on duty, as iCalendar"}, b.duty),
+		integration.Route(b.integrations, integration.Calendars,
+			route.Route{Method: route.Get, Path: "/door/calendars/mediations.ics", ID: "fetchMediationCalendar",
+				Answers: "text/calendar", Summary: "Sessions that were arranged, by number and committee alone"}, b.mediations),
 	)
 	return b
 }
@@ -85,7 +91,7 @@ type DataSet struct {
 }
 
 func (d dataSet) header() (out []string) {
-	for _, c := range door.Columns(d.Columns) {
+	for _, c := range integration.Columns(d.Columns) {
 		out = append(out, c.Heading)
 	}
 	return out
@@ -96,9 +102,12 @@ func (d dataSet) in(lang string) DataSet {
 }
 
 func (b *Sharing) catalogue(c *route.Call, _ route.None) (out DataSets, err error) {
-	home := b.Policy.Load().HomeOf(c.Caller, b.Organisation())
+	home := b.app.Node.Policy().HomeOf(c.Caller, b.app.Node.Organisation())
 	sets, err := dataSets()
-	takers, failed := b.Working(func(s *door.System) bool { return s.Tenant == home && s.Approved && s.Can(door.DataSets) })
+	takers, failed := b.integrations.Working(func(s *integration.System) bool {
+		return s.Tenant == home && s.Approved &&
+			s.Can(integration.DataSets)
+	})
 	for _, d := range sets {
 		line := d.in(c.Caller.Lang)
 		for _, s := range takers {
@@ -111,7 +120,7 @@ func (b *Sharing) catalogue(c *route.Call, _ route.None) (out DataSets, err erro
 	return out, errors.Join(err, failed)
 }
 
-func (b *Sharing) own(c door.Call, _ route.None) (DataSets, error) {
+func (b *Sharing) own(c integration.Call, _ route.None) (DataSets, error) {
 	out := DataSets{[]DataSet{}}
 	sets, err := dataSets()
 	for _, d := range sets {
@@ -122,17 +131,17 @@ func (b *Sharing) own(c door.Call, _ route.None) (DataSets, error) {
 	return out, err
 }
 
-func (b *Sharing) export(c door.Call, _ route.None) (route.File, error) {
+func (b *Sharing) export(c integration.Call, _ route.None) (route.File, error) {
 	sets, err := dataSets()
 	at := slices.IndexFunc(sets, func(d dataSet) bool { return d.ID == c.Param("set") && slices.Contains(c.System.Sets, d.ID) })
 	if at < 0 {
 		return route.File{}, cmp.Or(err, errs.ErrNotFound)
 	}
 	var file bytes.Buffer
-	set, n, since := sets[at], 0, b.Now().AddDate(0, 0, -int(cmp.Or(c.Whole("days"), usualDays))).UnixMilli()
+	set, n, since := sets[at], 0, b.integrations.Now().AddDate(0, 0, -int(cmp.Or(c.Whole("days"), usualDays))).UnixMilli()
 	err = sheet.WriteCSV(&file, set.header(), func(yield func([]sheet.Cell, error) bool) {
-		err := b.Each(c.System.Tenant, set.Kind, func(r *domain.Record) (bool, error) {
-			def, _ := b.Policy.Load().Definition(r.Definition)
+		err := b.integrations.Each(c.System.Tenant, set.Kind, func(r *domain.Record) (bool, error) {
+			def, _ := b.app.Node.Policy().Definition(r.Definition)
 			if !policy.IsRegister(def) && r.ChangedAt < since {
 				return false, nil
 			}
@@ -149,22 +158,23 @@ func (b *Sharing) export(c door.Call, _ route.None) (route.File, error) {
 	if err != nil {
 		return route.File{}, err
 	}
-	return route.File{Name: set.ID + b.Now().Format("-20060102.csv"), Body: file.Bytes()},
-		b.Note(audit.Entry{Action: "dataset_fetch", ObjectKind: door.KindSystem, Object: c.System.ID.String(), Result: "ok",
+	return route.File{Name: set.ID + b.integrations.Now().Format("-20060102.csv"), Body: file.Bytes()},
+		b.app.Audit.LogSystem(audit.Entry{Action: "dataset_fetch", ObjectKind: integration.KindSystem, Object: c.System.ID.String(), Result: "ok",
 			Address: c.Address(), Details: map[string]string{"set": set.ID, "bytes": strconv.Itoa(file.Len())}})
 }
 
 // cells is nil for a record that is not shared.
 func (b *Sharing) cells(set dataSet, def *domain.Definition, r *domain.Record) (out []sheet.Cell, err error) {
-	if counts, err := b.Imported(r); err != nil || !counts || door.Withheld(def, r) || policy.IsRegister(def) && !records.IsOpen(def, r) {
+	if counts, err := b.app.Records.InEffect(r); err != nil || !counts || integration.Withheld(def, r) || policy.IsRegister(def) &&
+		!records.IsOpen(def, r) {
 		return nil, err
 	}
-	values, err := b.Values(def, r, false)
-	for _, c := range door.Columns(set.Columns) {
+	values, err := b.integrations.Values(def, r, false)
+	for _, c := range integration.Columns(set.Columns) {
 		if policy.IsRegister(def) && err == nil {
 			var own map[string]any
-			own, err = b.PlainValues(r, c.Key)
-			values[c.Key] = domain.MaskText(b.Viewer(b.BoxCaller()).FieldText(def, c.Key, own[c.Key]))
+			own, err = b.app.Records.Decrypt(r, c.Key)
+			values[c.Key] = domain.MaskText(b.app.Views.For(b.app.Commands.OwnCaller()).FieldText(def, c.Key, own[c.Key]))
 		}
 		out = append(out, sheet.Cell{Text: values[c.Key]})
 	}

@@ -10,17 +10,18 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 )
 
 const longestYears = 3 // of a key
 
-var allowable = []string{door.Alarms, door.Tickets, door.Calls, door.Receipts, door.Open311, door.DataSets, door.Calendars}
+var allowable = []string{integration.Alarms, integration.Tickets, integration.Calls, integration.Receipts, integration.Open311,
+	integration.DataSets, integration.Calendars}
 
 // checking collects what is wrong with settings.
 type checking struct {
-	*door.SystemSettings
+	*integration.SystemSettings
 	errs.InputError
 }
 
@@ -31,7 +32,7 @@ func (c *checking) unless(well bool, path, zh, en string) {
 }
 
 // check tidies settings, and says what is wrong with them.
-func (b *Systems) check(id envelope.RecordID, tenant string, s *door.SystemSettings) error {
+func (b *Systems) check(id envelope.RecordID, tenant string, s *integration.SystemSettings) error {
 	for _, text := range []*string{&s.Name, &s.Folder, &s.Address, &s.SIPListen, &s.SIPAccount} {
 		*text = strings.TrimSpace(*text)
 	}
@@ -39,15 +40,15 @@ func (b *Systems) check(id envelope.RecordID, tenant string, s *door.SystemSetti
 		*lines = filled(*lines)
 	}
 	c := &checking{SystemSettings: s}
-	c.key(b.Now())
+	c.key(b.integrations.Now())
 	c.columns()
-	c.ways(b.Opts.Dir)
+	c.ways(b.app.Node.Dir())
 	c.telephone()
 	for _, kind := range s.Kinds {
-		c.unless(b.Policy.Load().IsCasework(kind), "kinds", "没有这种事项："+kind, "There is no such kind: "+kind)
+		c.unless(b.app.Node.Policy().IsCasework(kind), "kinds", "没有这种事项："+kind, "There is no such kind: "+kind)
 	}
-	all, err := b.Door.Systems()
-	others := slices.DeleteFunc(slices.Clone(all), func(o *door.System) bool { return o.ID == id || o.Tenant != tenant || o.Revoked })
+	all, err := b.integrations.Systems()
+	others := slices.DeleteFunc(slices.Clone(all), func(o *integration.System) bool { return o.ID == id || o.Tenant != tenant || o.Revoked })
 	c.unless(len(others) < mostSystems, "name", "最多接入 200 个系统；同一平台的设备可以共用一把密钥", "At most 200; devices may share a key.")
 	for _, o := range others {
 		c.unless(o.Name != s.Name, "name", "已有同名的系统", "A system has this name already.")
@@ -78,30 +79,30 @@ func (c *checking) key(now time.Time) {
 		c.unless(slices.Contains(allowable, use), "may", "没有这项功能："+use, "There is no such use: "+use)
 	}
 	for _, text := range c.From {
-		_, err := door.Network(text)
+		_, err := integration.Network(text)
 		c.unless(err == nil, "from", "“"+text+"”不是 IP 地址或网段（如 10.1.0.0/16）", "“"+text+"” is no address, nor a network like 10.1.0.0/16.")
 	}
 }
 
 func (c *checking) columns() {
-	for _, column := range door.Columns(c.ColumnsIn) {
-		c.unless(slices.Contains(door.KeysIn, column.Key), "columns_in",
+	for _, column := range integration.Columns(c.ColumnsIn) {
+		c.unless(slices.Contains(integration.KeysIn, column.Key), "columns_in",
 			"“"+column.Heading+"”应写成 列名=项目，项目从下面的列表里选", "Write “"+column.Heading+"” as heading=key, with a key of the list.")
 	}
 	headings := map[string]bool{}
-	for _, column := range door.Columns(c.ColumnsOut) {
+	for _, column := range integration.Columns(c.ColumnsOut) {
 		_, fixed := column.Fixed()
-		c.unless((fixed || slices.Contains(door.KeysOut, column.Key)) && !headings[column.Heading], "columns_out",
+		c.unless((fixed || slices.Contains(integration.KeysOut, column.Key)) && !headings[column.Heading], "columns_out",
 			"“"+column.Heading+"”只能出现一次，写成 列名=项目 或 列名=\"固定值\"", "Write “"+column.Heading+"” once, as heading=key or heading=\"value\".")
 		headings[column.Heading] = true
 	}
 }
 
 func (c *checking) ways(data string) {
-	c.unless(c.Source != "" || !slices.Contains(c.May, door.Tickets) && c.Sends != door.SendsAnswers,
+	c.unless(c.Source != "" || !slices.Contains(c.May, integration.Tickets) && c.Sends != integration.SendsAnswers,
 		"source", "请选择工单来源", "Choose the source of its tickets.")
-	c.unless(len(c.Kinds) > 0 || c.Sends == "" || c.Sends == door.SendsAnswers, "kinds", "请选择送出哪些事项", "Choose the kinds that go out.")
-	c.unless(len(c.Sets) > 0 || !slices.Contains(c.May, door.DataSets), "sets", "请选择数据集", "Choose its data sets.")
+	c.unless(len(c.Kinds) > 0 || c.Sends == "" || c.Sends == integration.SendsAnswers, "kinds", "请选择送出哪些事项", "Choose the kinds that go out.")
+	c.unless(len(c.Sets) > 0 || !slices.Contains(c.May, integration.DataSets), "sets", "请选择数据集", "Choose its data sets.")
 	if c.Address != "" {
 		at, err := url.Parse(c.Address)
 		c.unless(err == nil && (at.Scheme == "http" || at.Scheme == "https") && at.Hostname() != "" && at.User == nil,

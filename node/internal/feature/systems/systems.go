@@ -13,38 +13,42 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 )
 
 // Systems of a box.
-type Systems struct{ *door.Door }
+type Systems struct {
+	app          *app.App
+	integrations *integration.Service
+}
 
 const mostSystems = 200
 
-// New stands on the layer below, and adds its work there.
-func New(below *door.Door) *Systems {
-	b := &Systems{below}
+// New registers the feature.
+func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Systems {
+	b := &Systems{app: a, integrations: integrations}
 	leader := route.Right{Permission: "approve_systems", Who: []string{domain.RoleLeader}}
-	b.Routes = append(
-		b.Routes,
-		route.New(route.Route{Right: door.Sees, Method: route.Get, Path: "/systems", ID: "listSystems",
+	reg.Routes(
+		route.New(route.Route{Right: integration.Sees, Method: route.Get, Path: "/systems", ID: "listSystems",
 			Summary: "Other systems and devices, and what is wrong with them"}, b.list),
 		route.New(route.Route{Right: route.System, Method: route.Post, Path: "/systems", ID: "createSystem", Status: http.StatusCreated,
 			Repeat: route.Harmless, Summary: "Connect a system; its key is shown this once"}, b.create),
 		route.New(route.Route{Right: route.System, Method: route.Put, Path: "/systems/:id", ID: "changeSystem", Repeat: route.Harmless,
-			Summary: "Change what it may do; what goes out otherwise wants a leader's word again"}, door.About(below, b.change)),
+			Summary: "Change what it may do; what goes out otherwise wants a leader's word again"}, integration.About(b.integrations, b.change)),
 		route.New(route.Route{Right: route.System, Method: route.Post, Path: "/systems/:id/key", ID: "renewSystemKey", Repeat: route.Harmless,
-			Summary: "Give it a new key, which ends the old one"}, door.About(below, b.renew)),
-		route.New(route.Route{Right: door.Sees, Method: route.Delete, Path: "/systems/:id/key", ID: "revokeSystemKey", Repeat: route.Harmless,
-			Summary: "Revoke its key; nothing comes in or goes out any more"}, door.About(below, b.revoke)),
+			Summary: "Give it a new key, which ends the old one"}, integration.About(b.integrations, b.renew)),
+		route.New(route.Route{Right: integration.Sees, Method: route.Delete, Path: "/systems/:id/key", ID: "revokeSystemKey",
+			Repeat:  route.Harmless,
+			Summary: "Revoke its key; nothing comes in or goes out any more"}, integration.About(b.integrations, b.revoke)),
 		route.New(route.Route{Right: leader, Method: route.Put, Path: "/systems/:id/approval", ID: "approveSystem", Repeat: route.Harmless,
-			Summary: "Agree to what goes out to it, or take that back"}, door.About(below, b.approve)),
-		route.New(route.Route{Right: door.Sees, Method: route.Get, Path: "/systems/:id/uses", ID: "listSystemUses",
-			Summary: "When its key was used, from where, and what came of it"}, door.About(below, b.uses)),
+			Summary: "Agree to what goes out to it, or take that back"}, integration.About(b.integrations, b.approve)),
+		route.New(route.Route{Right: integration.Sees, Method: route.Get, Path: "/systems/:id/uses", ID: "listSystemUses",
+			Summary: "When its key was used, from where, and what came of it"}, integration.About(b.integrations, b.uses)),
 	)
 	return b
 }
@@ -59,14 +63,14 @@ type SystemList struct {
 
 // OtherSystem is one, without its secrets.
 type OtherSystem struct {
-	ID       string              `json:"id"`
-	Version  string              `json:"version"`
-	Settings door.SystemSettings `json:"settings"`
-	State    string              `json:"state" enum:"active,unapproved,over,revoked"`
-	Approved bool                `json:"approved"`
-	Columns  []string            `json:"columns"` // that go out, for who agrees to it
-	UsedAt   int64               `json:"used_at"`
-	Troubles []string            `json:"troubles"`
+	ID       string                     `json:"id"`
+	Version  string                     `json:"version"`
+	Settings integration.SystemSettings `json:"settings"`
+	State    string                     `json:"state" enum:"active,unapproved,over,revoked"`
+	Approved bool                       `json:"approved"`
+	Columns  []string                   `json:"columns"` // that go out, for who agrees to it
+	UsedAt   int64                      `json:"used_at"`
+	Troubles []string                   `json:"troubles"`
 }
 
 // SystemKey is shown once.
@@ -84,17 +88,17 @@ type SystemApproval struct {
 
 // SystemUses is the log of a key.
 type SystemUses struct {
-	Items []door.SystemUse `json:"items"`
+	Items []integration.SystemUse `json:"items"`
 }
 
 func (b *Systems) home(c *route.Call) string {
-	return b.Policy.Load().HomeOf(c.Caller, b.Organisation())
+	return b.app.Node.Policy().HomeOf(c.Caller, b.app.Node.Organisation())
 }
 
 func (b *Systems) list(c *route.Call, _ route.None) (SystemList, error) {
-	out := SystemList{Items: []OtherSystem{}, KeysIn: door.KeysIn, KeysOut: door.KeysOut}
-	_, _, out.Ready = b.Policy.Load().Kind(door.KindSystem)
-	all, err := b.Door.Systems()
+	out := SystemList{Items: []OtherSystem{}, KeysIn: integration.KeysIn, KeysOut: integration.KeysOut}
+	_, _, out.Ready = b.app.Node.Policy().Kind(integration.KindSystem)
+	all, err := b.integrations.Systems()
 	for _, s := range all {
 		if s.Tenant != b.home(c) {
 			continue
@@ -109,11 +113,11 @@ func (b *Systems) list(c *route.Call, _ route.None) (SystemList, error) {
 }
 
 func (b *Systems) show(c *route.Call, id envelope.RecordID) (out OtherSystem, err error) {
-	r, err := b.Record(id) // first: a version is never newer than what is shown with it
+	r, err := b.app.Records.Get(id) // first: a version is never newer than what is shown with it
 	if err != nil {
 		return out, err
 	}
-	s, err := b.SystemOf(r)
+	s, err := b.integrations.SystemOf(r)
 	if err != nil {
 		return out, err
 	}
@@ -126,27 +130,27 @@ func (b *Systems) show(c *route.Call, id envelope.RecordID) (out OtherSystem, er
 	switch {
 	case s.Revoked:
 		out.State = "revoked"
-	case s.Over(b.Now()):
+	case s.Over(b.integrations.Now()):
 		out.State = "over"
 	case s.Reads() && !s.Approved:
 		out.State = "unapproved"
 	}
-	troubles, err := b.Troubles(s)
+	troubles, err := b.integrations.Troubles(s)
 	for _, why := range troubles {
 		out.Troubles = append(out.Troubles, why.In(c.Caller.Lang))
 	}
 	if err != nil {
 		return out, err
 	}
-	used, err := b.Uses(s)
+	used, err := b.integrations.Uses(s)
 	if len(used) > 0 {
 		out.UsedAt = used[0].At
 	}
 	return out, err
 }
 
-func (b *Systems) create(c *route.Call, in door.SystemSettings) (out SystemKey, err error) {
-	if _, _, ready := b.Policy.Load().Kind(door.KindSystem); !ready {
+func (b *Systems) create(c *route.Call, in integration.SystemSettings) (out SystemKey, err error) {
+	if _, _, ready := b.app.Node.Policy().Kind(integration.KindSystem); !ready {
 		return out, errs.Wrong("", "newer_rules", "请先在“县级联网”页启用新规则", "Bring the newer rules into force first, on the page County.")
 	}
 	id := matter.NewRecordID()
@@ -155,17 +159,18 @@ func (b *Systems) create(c *route.Call, in door.SystemSettings) (out SystemKey, 
 		return out, err
 	}
 	out = newSecrets(id, fields)
-	if _, err := b.CreateWith(c.Context, b.BoxCallerFor(b.home(c)), id, door.KindSystem, "", matter.Input{Fields: fields}, nil); err != nil {
+	if _, err := b.app.Commands.CreateWith(c.Context, b.app.Commands.SystemCaller(b.home(c)), id, integration.KindSystem, "",
+		matter.Input{Fields: fields}, nil); err != nil {
 		return SystemKey{}, err
 	}
 	return out, b.noted(c, id, "system_connect")
 }
 
-func (b *Systems) fieldsOf(id envelope.RecordID, tenant string, in *door.SystemSettings, textsWait bool) (map[string]any, error) {
+func (b *Systems) fieldsOf(id envelope.RecordID, tenant string, in *integration.SystemSettings, textsWait bool) (map[string]any, error) {
 	if err := b.check(id, tenant, in); err != nil {
 		return nil, err
 	}
-	text, err := json.Marshal(door.StoredSettings{SystemSettings: *in, TextsWait: textsWait})
+	text, err := json.Marshal(integration.StoredSettings{SystemSettings: *in, TextsWait: textsWait})
 	return map[string]any{"name": in.Name, "settings": string(text)}, err
 }
 
@@ -174,12 +179,12 @@ func newSecrets(id envelope.RecordID, fields map[string]any) SystemKey {
 	signing := make([]byte, 32)
 	rand.Read(signing)
 	out := SystemKey{ID: id.String(), Signing: "whsec_" + base64.StdEncoding.EncodeToString(signing)}
-	out.Key, fields["key"] = door.NewKey(id)
+	out.Key, fields["key"] = integration.NewKey(id)
 	fields["signing"] = out.Signing
 	return out
 }
 
-func (b *Systems) change(c door.Call, in door.SystemSettings) (OtherSystem, error) {
+func (b *Systems) change(c integration.Call, in integration.SystemSettings) (OtherSystem, error) {
 	if in.SIPPassword == "" && in.SIPAccount == c.System.SIPAccount {
 		in.SIPPassword = c.System.SIPPassword
 	}
@@ -192,13 +197,13 @@ func (b *Systems) change(c door.Call, in door.SystemSettings) (OtherSystem, erro
 }
 
 // outward is what a leader agrees to: what goes out, and where.
-func outward(s door.SystemSettings) door.SystemSettings {
+func outward(s integration.SystemSettings) integration.SystemSettings {
 	s.Name, s.Until, s.Pace, s.ColumnsIn = "", "", 0, nil
 	s.SIPListen, s.SIPAccount, s.SIPPassword = "", "", ""
 	return s
 }
 
-func (b *Systems) renew(c door.Call, _ route.None) (SystemKey, error) {
+func (b *Systems) renew(c integration.Call, _ route.None) (SystemKey, error) {
 	fields := map[string]any{}
 	out := newSecrets(c.System.ID, fields)
 	if _, err := b.step(c, "renew", "", "system_key", fields); err != nil {
@@ -207,14 +212,14 @@ func (b *Systems) renew(c door.Call, _ route.None) (SystemKey, error) {
 	return out, nil
 }
 
-func (b *Systems) revoke(c door.Call, _ route.None) (OtherSystem, error) {
+func (b *Systems) revoke(c integration.Call, _ route.None) (OtherSystem, error) {
 	if c.System.Revoked {
 		return b.show(c.Call, c.System.ID)
 	}
 	return b.step(c, "revoke", "", "system_revoke", map[string]any{"approved": false}) // a new key wants a new word
 }
 
-func (b *Systems) approve(c door.Call, in SystemApproval) (OtherSystem, error) {
+func (b *Systems) approve(c integration.Call, in SystemApproval) (OtherSystem, error) {
 	action := map[bool]string{true: "system_approve", false: "system_withhold"}[in.Agreed]
 	if now, err := b.show(c.Call, c.System.ID); err != nil || now.Version != in.Seen && in.Agreed {
 		return OtherSystem{}, cmp.Or(err, errs.Wrong("seen", "changed", "设置刚被改过，请看过之后再同意", "It was changed just now. Read it again."))
@@ -225,8 +230,9 @@ func (b *Systems) approve(c door.Call, in SystemApproval) (OtherSystem, error) {
 	return b.step(c, "change", in.Seen, action, map[string]any{"approved": in.Agreed})
 }
 
-func (b *Systems) step(c door.Call, step, seen, action string, fields map[string]any) (OtherSystem, error) {
-	if _, err := b.Step(c.Context, b.BoxCallerFor(c.System.Tenant), c.System.ID, step, seen, matter.Input{Fields: fields}); err != nil {
+func (b *Systems) step(c integration.Call, step, seen, action string, fields map[string]any) (OtherSystem, error) {
+	if _, err := b.app.Commands.Step(c.Context, b.app.Commands.SystemCaller(c.System.Tenant), c.System.ID, step, seen,
+		matter.Input{Fields: fields}); err != nil {
 		return OtherSystem{}, err
 	}
 	if err := b.noted(c.Call, c.System.ID, action); err != nil {
@@ -236,12 +242,12 @@ func (b *Systems) step(c door.Call, step, seen, action string, fields map[string
 }
 
 func (b *Systems) noted(c *route.Call, id envelope.RecordID, action string) error {
-	b.Changed()
-	return b.NoteFor(c.Caller.User, audit.Entry{Action: action, ObjectKind: door.KindSystem, Object: id.String(), Result: "ok",
+	b.integrations.Changed()
+	return b.app.Audit.Log(c.Caller.User, audit.Entry{Action: action, ObjectKind: integration.KindSystem, Object: id.String(), Result: "ok",
 		Address: c.Address()})
 }
 
-func (b *Systems) uses(c door.Call, _ route.None) (out SystemUses, err error) {
-	out.Items, err = b.Uses(c.System)
+func (b *Systems) uses(c integration.Call, _ route.None) (out SystemUses, err error) {
+	out.Items, err = b.integrations.Uses(c.System)
 	return out, err
 }

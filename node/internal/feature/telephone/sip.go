@@ -16,8 +16,8 @@ import (
 	"github.com/emiago/sipgo/sip"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 )
 
 const (
@@ -35,11 +35,13 @@ type extension struct {
 	ended    chan struct{}
 }
 
-func settingsOf(s *door.System) string { return fmt.Sprint(s.SIPListen, s.SIPAccount, s.SIPPassword) }
+func settingsOf(s *integration.System) string {
+	return fmt.Sprint(s.SIPListen, s.SIPAccount, s.SIPPassword)
+}
 
 // connect has an extension for each system that wants one, and begins again what failed.
 func (b *Telephone) connect(ctx context.Context) error {
-	systems, err := b.Working(func(s *door.System) bool { return s.SIPListen != "" && s.Can(door.Calls) })
+	systems, err := b.integrations.Working(func(s *integration.System) bool { return s.SIPListen != "" && s.Can(integration.Calls) })
 	if err != nil {
 		return err
 	}
@@ -66,22 +68,22 @@ func (b *Telephone) connect(ctx context.Context) error {
 	return nil
 }
 
-func (b *Telephone) begin(ctx context.Context, s *door.System) *extension {
+func (b *Telephone) begin(ctx context.Context, s *integration.System) *extension {
 	ctx, stop := context.WithCancel(ctx)
 	e := &extension{settingsOf(s), stop, make(chan struct{})}
-	b.Lifecycle.Work.Go(func() {
+	b.app.Node.Go(func() {
 		defer close(e.ended)
 		defer stop()
 		var why domain.Text
 		if err := b.listen(ctx, s); err != nil && ctx.Err() == nil {
 			why = health.Say("SIP 分机不通（%v）", "The SIP extension is down (%v).", err)
 		}
-		b.Trouble(s, "sip", why)
+		b.integrations.Trouble(s, "sip", why)
 	})
 	return e
 }
 
-func (b *Telephone) listen(ctx context.Context, s *door.System) (err error) {
+func (b *Telephone) listen(ctx context.Context, s *integration.System) (err error) {
 	unlogged()
 	socket, err := net.ListenPacket("udp", s.SIPListen)
 	if err != nil {
@@ -103,7 +105,7 @@ func (b *Telephone) listen(ctx context.Context, s *door.System) (err error) {
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 	go func() { fail(server.ServeUDP(socket)) }()
-	b.Trouble(s, "sip", domain.Text{})
+	b.integrations.Trouble(s, "sip", domain.Text{})
 	if s.SIPAccount != "" {
 		return stayRegistered(ctx, agent, s)
 	}
@@ -112,13 +114,13 @@ func (b *Telephone) listen(ctx context.Context, s *door.System) (err error) {
 }
 
 // invited rings along with the telephones until somebody lifts one.
-func (b *Telephone) invited(ctx context.Context, was *door.System, r *sip.Request, tx sip.ServerTransaction) {
+func (b *Telephone) invited(ctx context.Context, was *integration.System, r *sip.Request, tx sip.ServerTransaction) {
 	address, _, _ := net.SplitHostPort(r.Source())
-	s, err := b.System(was.ID)
+	s, err := b.integrations.System(was.ID)
 	if err == nil {
-		err = b.Allows(s, address, door.Calls)
+		err = b.integrations.Allows(s, address, integration.Calls)
 	}
-	if b.Used(s, address, door.Calls, err); err != nil || r.From() == nil {
+	if b.integrations.Used(s, address, integration.Calls, err); err != nil || r.From() == nil {
 		b.respond(r, tx, sip.StatusForbidden, "Forbidden")
 		return
 	}
@@ -139,11 +141,11 @@ func (b *Telephone) invited(ctx context.Context, was *door.System, r *sip.Reques
 
 func (b *Telephone) respond(r *sip.Request, tx sip.ServerTransaction, status int, reason string) {
 	if err := tx.Respond(sip.NewResponseFromRequest(r, status, reason, nil)); err != nil {
-		b.Log.Debug("the exchange was not answered", "status", status)
+		b.app.Log.Debug("the exchange was not answered", "status", status)
 	}
 }
 
-func stayRegistered(ctx context.Context, agent *sipgo.UserAgent, s *door.System) error {
+func stayRegistered(ctx context.Context, agent *sipgo.UserAgent, s *integration.System) error {
 	at, err := netip.ParseAddrPort(s.SIPListen)
 	if err != nil {
 		return err
@@ -166,7 +168,7 @@ func stayRegistered(ctx context.Context, agent *sipgo.UserAgent, s *door.System)
 }
 
 // register gives for how long the exchange knows the extension.
-func register(ctx context.Context, client *sipgo.Client, s *door.System) (time.Duration, error) {
+func register(ctx context.Context, client *sipgo.Client, s *integration.System) (time.Duration, error) {
 	user, exchange, _ := strings.Cut(s.SIPAccount, "@")
 	var account, registrar, contact sip.Uri
 	if err := errors.Join(sip.ParseUri("sip:"+s.SIPAccount, &account), sip.ParseUri("sip:"+exchange, &registrar),

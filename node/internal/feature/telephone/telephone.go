@@ -10,7 +10,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/app"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -19,11 +20,12 @@ import (
 
 // Telephone of a box.
 type Telephone struct {
-	*door.Door
-	mu         sync.Mutex
-	calls      []IncomingCall
-	last       int64
-	extensions map[envelope.RecordID]*extension // of the loop alone
+	app          *app.App
+	integrations *integration.Service
+	mu           sync.Mutex
+	calls        []IncomingCall
+	last         int64
+	extensions   map[envelope.RecordID]*extension // of the loop alone
 }
 
 const (
@@ -32,13 +34,12 @@ const (
 	mostCalls = 50
 )
 
-// New stands on the layer below, and adds its work there.
-func New(below *door.Door) *Telephone {
-	b := &Telephone{Door: below, extensions: map[envelope.RecordID]*extension{}}
+// New registers the feature.
+func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Telephone {
+	b := &Telephone{app: a, integrations: integrations, extensions: map[envelope.RecordID]*extension{}}
 	desk := route.Right{Permission: "calls", Who: []string{domain.RoleDutyOfficer}}
-	b.Routes = append(
-		b.Routes,
-		door.Route(below, door.Calls, route.Route{Method: route.Post, Path: "/door/calls", ID: "tellCall",
+	reg.Routes(
+		integration.Route(b.integrations, integration.Calls, route.Route{Method: route.Post, Path: "/door/calls", ID: "tellCall",
 			Summary: "The telephone rings"}, b.told),
 		route.New(route.Route{Right: desk, Method: route.Get, Path: "/calls", ID: "listCalls",
 			Summary: "Who rang in the last minutes, the last first"}, b.list),
@@ -65,7 +66,7 @@ type IncomingCalls struct {
 	Items []IncomingCall `json:"items"`
 }
 
-func (b *Telephone) told(c door.Call, in Ringing) (route.None, error) {
+func (b *Telephone) told(c integration.Call, in Ringing) (route.None, error) {
 	b.ring(c.System, in.From)
 	return route.None{}, nil
 }
@@ -86,8 +87,8 @@ func phoneOf(from string) string {
 	return digits
 }
 
-func (b *Telephone) ring(s *door.System, from string) {
-	call := IncomingCall{At: b.Now().UnixMilli(), Phone: phoneOf(from), tenant: s.Tenant}
+func (b *Telephone) ring(s *integration.System, from string) {
+	call := IncomingCall{At: b.integrations.Now().UnixMilli(), Phone: phoneOf(from), tenant: s.Tenant}
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if slices.ContainsFunc(b.calls, func(c IncomingCall) bool {
@@ -98,11 +99,11 @@ func (b *Telephone) ring(s *door.System, from string) {
 	b.last = max(b.last+1, call.At)
 	call.N = b.last
 	b.calls = append([]IncomingCall{call}, b.calls[:min(len(b.calls), mostCalls-1)]...)
-	b.Flow.Hub.Publish([]ledger.Event{{Kind: records.KindCall}})
+	b.app.Node.Publish([]ledger.Event{{Kind: records.KindCall}})
 }
 
 func (b *Telephone) list(c *route.Call, _ route.None) (IncomingCalls, error) {
-	home, since := b.Policy.Load().HomeOf(c.Caller, b.Organisation()), b.Now().Add(-shownFor).UnixMilli()
+	home, since := b.app.Node.Policy().HomeOf(c.Caller, b.app.Node.Organisation()), b.integrations.Now().Add(-shownFor).UnixMilli()
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	all := append([]IncomingCall{}, b.calls...)

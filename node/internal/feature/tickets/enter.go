@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/health"
 	"github.com/fengqiao/fengqiao/node/internal/intake"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/wire"
@@ -22,7 +22,7 @@ import (
 // follows in notes.
 const piece = 1500
 
-func (b *Tickets) enter(ctx context.Context, s *door.System, t *ticket) (TicketOutcome, error) {
+func (b *Tickets) enter(ctx context.Context, s *integration.System, t *ticket) (TicketOutcome, error) {
 	out := TicketOutcome{Row: t.row, Outer: t.text["number"], Outcome: "refused", Why: t.wrong}
 	if t.wrong != nil {
 		return out, nil
@@ -46,10 +46,10 @@ func (b *Tickets) enter(ctx context.Context, s *door.System, t *ticket) (TicketO
 }
 
 // enterOnce does what is still to be done for a ticket, also where a crash cut that short.
-func (b *Tickets) enterOnce(ctx context.Context, s *door.System, t *ticket) (r *domain.Record, outcome string, err error) {
+func (b *Tickets) enterOnce(ctx context.Context, s *integration.System, t *ticket) (r *domain.Record, outcome string, err error) {
 	id, open, err := b.matterOf(s, t)
 	if err == nil {
-		r, err = b.Find(id)
+		r, err = b.integrations.Find(id)
 	}
 	if outcome = "same"; err != nil || r != nil && r.Erased {
 		return r, outcome, err
@@ -57,9 +57,9 @@ func (b *Tickets) enterOnce(ctx context.Context, s *door.System, t *ticket) (r *
 	village, tenant := b.whereOf(s, t)
 	if r == nil {
 		kind, fields := t.fields(s, village)
-		open[domain.InStart] = min(cmp.Or(t.at, b.Now().UnixMilli()), b.Now().UnixMilli())
+		open[domain.InStart] = min(cmp.Or(t.at, b.integrations.Now().UnixMilli()), b.integrations.Now().UnixMilli())
 		outcome = "new"
-		r, err = intake.Of(b.Matters).TakeIn(ctx, b.BoxCallerFor(s.Tenant), intake.Report{ID: id, Kind: kind, Step: door.StepTakeIn,
+		r, err = b.app.Intake.TakeIn(ctx, b.app.Commands.SystemCaller(s.Tenant), intake.Report{ID: id, Kind: kind, Step: integration.StepTakeIn,
 			Fields: fields, Open: open, Notes: append(pieces(t.text["content"])[1:], pieces(t.rest(s, village))...),
 			Private:      pieces(strings.Join(t.private, "\n")),
 			Confidential: t.confidential()})
@@ -68,7 +68,8 @@ func (b *Tickets) enterOnce(ctx context.Context, s *door.System, t *ticket) (r *
 	}
 	if err == nil && tenant != s.Tenant && len(r.Steps) == 1 {
 		to := matter.Input{Inputs: map[string]any{"to": tenant, "reason": "down"}}
-		if _, err = b.Step(ctx, b.BoxCallerFor(s.Tenant), id, "pass_on", "", to); errors.As(err, new(*errs.InputError)) {
+		if _, err = b.app.Commands.Step(ctx, b.app.Commands.SystemCaller(s.Tenant), id, "pass_on", "", to); errors.As(err,
+			new(*errs.InputError)) {
 			err = nil // nobody there could read it: it stays with the desk
 		}
 	}
@@ -76,8 +77,8 @@ func (b *Tickets) enterOnce(ctx context.Context, s *door.System, t *ticket) (r *
 }
 
 // whereOf finds the village, and the tenant whose matter it is.
-func (b *Tickets) whereOf(s *door.System, t *ticket) (village, tenant string) {
-	p := b.Policy.Load()
+func (b *Tickets) whereOf(s *integration.System, t *ticket) (village, tenant string) {
+	p := b.app.Node.Policy()
 	if b.placed != p {
 		b.places, b.placed = p.Places(), p
 	}
@@ -107,7 +108,7 @@ func (t *ticket) terms() string {
 		said = append(said, "办理期限："+time.UnixMilli(t.due).In(records.Local).Format("2006-01-02 15:04"))
 	}
 	if t.urgency() != "" || t.unknownUrgency() {
-		said = append(said, "紧急程度："+door.Plain(t.text["urgency"], 20))
+		said = append(said, "紧急程度："+integration.Plain(t.text["urgency"], 20))
 	}
 	return strings.Join(said, "；")
 }
@@ -122,15 +123,15 @@ func pieces(text string) (out []string) {
 	return out
 }
 
-func (t *ticket) fields(s *door.System, village string) (kind string, f map[string]any) {
-	f = map[string]any{"title": door.Plain(cmp.Or(t.text["title"], wire.TitleOf(t.text["content"])), 60), "village": village,
-		"urgency": cmp.Or(t.urgency(), "normal"), door.FieldNumber: t.text["number"],
+func (t *ticket) fields(s *integration.System, village string) (kind string, f map[string]any) {
+	f = map[string]any{"title": integration.Plain(cmp.Or(t.text["title"], wire.TitleOf(t.text["content"])), 60), "village": village,
+		"urgency": cmp.Or(t.urgency(), "normal"), integration.FieldNumber: t.text["number"],
 		"content": strings.TrimSpace(pieces(t.text["content"])[0] + "\n" + t.terms())}
 	if t.due != 0 {
 		f["external_due"] = t.due
 	}
 	name := cmp.Or(t.text["name"], "匿名")
-	if s.Source == door.SourcePetition {
+	if s.Source == integration.SourcePetition {
 		f["channel"], f["class"] = "national", classOf(t.text["type"])
 		f["petitioners/0/name"], f["petitioners/0/phone"], f["petitioners/0/idcard"] = name, t.text["phone"], t.text["idcard"]
 		return records.KindPetition, f
@@ -166,10 +167,11 @@ func typeOf(source, word string) string {
 }
 
 // rest is what the first note has beside the words: all that no field took.
-func (t *ticket) rest(s *door.System, village string) string {
+func (t *ticket) rest(s *integration.System, village string) string {
 	lines := slices.Clone(t.more)
-	unplaced := map[string]bool{"type": true, "township": village == "", "village": village == "", "place": s.Source == door.SourcePetition}
-	for _, key := range door.KeysIn {
+	unplaced := map[string]bool{"type": true, "township": village == "", "village": village == "",
+		"place": s.Source == integration.SourcePetition}
+	for _, key := range integration.KeysIn {
 		if unplaced[key] && t.text[key] != "" {
 			lines = append(lines, strings.Fields(headings[key])[0]+"："+t.text[key])
 		}

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 )
 
 const (
@@ -33,7 +33,7 @@ type stamp struct {
 }
 
 func (b *Tickets) lookIntoFolders(ctx context.Context) error {
-	systems, err := b.Working(func(s *door.System) bool { return s.Folder != "" && s.Can(door.Tickets) })
+	systems, err := b.integrations.Working(func(s *integration.System) bool { return s.Folder != "" && s.Can(integration.Tickets) })
 	there := map[string]stamp{}
 	for _, s := range systems {
 		var why domain.Text
@@ -44,13 +44,13 @@ func (b *Tickets) lookIntoFolders(ctx context.Context) error {
 			}
 			why = health.Say("文件夹里的工单收不进来（%v）", "Tickets in its folder are not brought in (%v).", err)
 		}
-		b.Trouble(s, "folder", why)
+		b.integrations.Trouble(s, "folder", why)
 	}
 	b.looked = there
 	return err
 }
 
-func (b *Tickets) lookInto(ctx context.Context, s *door.System, there map[string]stamp) error {
+func (b *Tickets) lookInto(ctx context.Context, s *integration.System, there map[string]stamp) error {
 	folder, err := os.OpenRoot(s.Folder)
 	if err != nil {
 		return err
@@ -76,7 +76,7 @@ func (b *Tickets) lookInto(ctx context.Context, s *door.System, there map[string
 	return err
 }
 
-func (b *Tickets) take(ctx context.Context, s *door.System, folder *os.Root, was fs.FileInfo) error {
+func (b *Tickets) take(ctx context.Context, s *integration.System, folder *os.Root, was fs.FileInfo) error {
 	name := was.Name()
 	out, err := b.bringFrom(ctx, s, folder, was)
 	if err != nil {
@@ -91,12 +91,12 @@ func (b *Tickets) take(ctx context.Context, s *door.System, folder *os.Root, was
 	if err := folder.MkdirAll(folderRefused, 0o770); err != nil {
 		return err
 	}
-	return folder.Rename(name, filepath.Join(folderRefused, b.Now().Format("20060102-150405-")+name))
+	return folder.Rename(name, filepath.Join(folderRefused, b.integrations.Now().Format("20060102-150405-")+name))
 }
 
-func (b *Tickets) bringFrom(ctx context.Context, s *door.System, folder *os.Root, info fs.FileInfo) (TicketBatch, error) {
+func (b *Tickets) bringFrom(ctx context.Context, s *integration.System, folder *os.Root, info fs.FileInfo) (TicketBatch, error) {
 	if info.Size() > mostBytes {
-		return b.bring(ctx, s, door.Plain(info.Name(), 80), nil, new(health.Say("文件超过 32 MB，请拆分", "The file exceeds 32 MB. Split it.")))
+		return b.bring(ctx, s, integration.Plain(info.Name(), 80), nil, new(health.Say("文件超过 32 MB，请拆分", "The file exceeds 32 MB. Split it.")))
 	}
 	file, err := folder.ReadFile(info.Name())
 	if err != nil {

@@ -10,8 +10,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/intake"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/seal"
@@ -23,7 +23,7 @@ import (
 type known struct{ words, phones, names string }
 
 func (b *Tickets) knownOf(r *domain.Record) (k known, err error) {
-	viewer := b.Viewer(b.BoxCaller())
+	viewer := b.app.Views.For(b.app.Commands.OwnCaller())
 	read := func(into *string, f envelope.SealedField) {
 		text, failed := viewer.OpenOrErased(r, f)
 		*into, err = *into+text+"\n", errors.Join(err, failed)
@@ -33,7 +33,7 @@ func (b *Tickets) knownOf(r *domain.Record) (k known, err error) {
 		values = append(values, e.WasSealed...)
 		for _, f := range e.Sealed {
 			switch {
-			case f.Path != domain.InNote || e.Step != door.StepSignal:
+			case f.Path != domain.InNote || e.Step != integration.StepSignal:
 			case records.MarkOf(e) == records.MarkReporter:
 				read(&k.phones, f)
 			default:
@@ -89,9 +89,9 @@ func (k known) anotherCaller(t *ticket) string {
 
 // matterOf returns the id of a ticket's matter and the inputs with which it would be made. Another
 // caller under a known number gets a matter of their own, linked to the first.
-func (b *Tickets) matterOf(s *door.System, t *ticket) (envelope.RecordID, map[string]any, error) {
+func (b *Tickets) matterOf(s *integration.System, t *ticket) (envelope.RecordID, map[string]any, error) {
 	id := s.TicketID(t.text["number"])
-	first, err := b.Find(id)
+	first, err := b.integrations.Find(id)
 	if first == nil || first.Erased {
 		return id, map[string]any{}, err
 	}
@@ -101,7 +101,7 @@ func (b *Tickets) matterOf(s *door.System, t *ticket) (envelope.RecordID, map[st
 		return id, map[string]any{}, err
 	}
 	link := map[string]any{domain.InRecord: id.String(), domain.InRelation: records.RelationSameNumber}
-	return door.ID("ticket caller", id.String(), caller), link, nil
+	return integration.ID("ticket caller", id.String(), caller), link, nil
 }
 
 // additionOf returns what a matter has never had, so that yesterday's file neither says a thing
@@ -112,14 +112,14 @@ func (b *Tickets) additionOf(r *domain.Record, t *ticket) (a intake.Addition, ne
 	if err != nil {
 		return a, false, err
 	}
-	def, _ := b.Policy.Load().Definition(r.Definition)
+	def, _ := b.app.Node.Policy().Definition(r.Definition)
 	a = intake.Addition{Step: intake.StepSignal, Urgency: t.urgency(),
 		Confidential: t.confidential() && !intake.WasLifted(r) && !domain.Accuses(def, r)}
 	said := append(pieces(t.text["content"]), t.terms())
 	if a.Confidential {
 		said = append(said, "来源系统要求保密")
 	}
-	held, err := intake.Of(b.Matters).Holds(r, intake.Addition{Texts: []string{t.text["title"]}})
+	held, err := b.app.Intake.Holds(r, intake.Addition{Texts: []string{t.text["title"]}})
 	if held {
 		said = append(said, t.text["title"])
 	}
@@ -127,44 +127,45 @@ func (b *Tickets) additionOf(r *domain.Record, t *ticket) (a intake.Addition, ne
 	if len(phonesIn(t.text["phone"])) > 0 && !k.hasPhoneOf(t) {
 		a.Private = []string{strings.TrimSpace("联系电话：" + t.text["phone"] + " " + t.text["name"])}
 	}
-	a.Key = door.ID(slices.Concat([]string{"ticket addition", r.ID.String()}, a.Texts, a.Private)...).String()
+	a.Key = integration.ID(slices.Concat([]string{"ticket addition", r.ID.String()}, a.Texts, a.Private)...).String()
 	return a, !strings.Contains(k.words, t.terms()), err
 }
 
-func (b *Tickets) add(ctx context.Context, s *door.System, r *domain.Record, t *ticket) (added bool, err error) {
+func (b *Tickets) add(ctx context.Context, s *integration.System, r *domain.Record, t *ticket) (added bool, err error) {
 	a, newTerms, err := b.additionOf(r, t)
 	if err != nil || len(a.Texts)+len(a.Private) == 0 {
 		return false, err
 	}
-	if apart, err := b.Find(intake.AdditionID(a.Key)); apart != nil || err != nil {
+	if apart, err := b.integrations.Find(intake.AdditionID(a.Key)); apart != nil || err != nil {
 		return false, err
 	}
-	in := intake.Of(b.Matters)
+	in := b.app.Intake
 	held, err := in.Holds(r, a)
 	if err == nil && newTerms {
 		err = b.changeTerms(ctx, s, r, t, held)
 	}
 	if err == nil {
-		_, err = in.Add(ctx, b.BoxCallerFor(s.Tenant), r, a)
+		_, err = in.Add(ctx, b.app.Commands.SystemCaller(s.Tenant), r, a)
 	}
 	return err == nil, err
 }
 
 // changeTerms gives a new deadline to the ticket's own matter, and a higher urgency to the one that
 // people work on. An addition that is held carries its urgency itself.
-func (b *Tickets) changeTerms(ctx context.Context, s *door.System, r *domain.Record, t *ticket, held bool) error {
-	lead, err := b.Leading(r)
+func (b *Tickets) changeTerms(ctx context.Context, s *integration.System, r *domain.Record, t *ticket, held bool) error {
+	lead, err := b.integrations.Leading(r)
 	if err != nil {
 		return err
 	}
-	box, due := b.BoxCallerFor(s.Tenant), cmp.Or(lead.Int("external_due"), t.due)
-	if t.due != 0 && lead.Custodian == s.Tenant && !b.Done(lead) && (lead.ID == r.ID || t.due <= due) {
-		if lead, err = b.Step(ctx, box, lead.ID, door.StepChanged, "", matter.Input{Fields: map[string]any{"external_due": t.due}}); err != nil {
+	box, due := b.app.Commands.SystemCaller(s.Tenant), cmp.Or(lead.Int("external_due"), t.due)
+	if t.due != 0 && lead.Custodian == s.Tenant && !b.integrations.Done(lead) && (lead.ID == r.ID || t.due <= due) {
+		if lead, err = b.app.Commands.Step(ctx, box, lead.ID, integration.StepChanged, "",
+			matter.Input{Fields: map[string]any{"external_due": t.due}}); err != nil {
 			return err
 		}
 	}
 	if held || !records.Graver(t.urgency(), lead.Text("urgency")) {
 		return nil
 	}
-	return intake.Of(b.Matters).Escalate(ctx, box, lead, intake.Escalation{Urgency: t.urgency(), Note: "来源系统改为" + t.text["urgency"]})
+	return b.app.Intake.Escalate(ctx, box, lead, intake.Escalation{Urgency: t.urgency(), Note: "来源系统改为" + t.text["urgency"]})
 }

@@ -13,13 +13,13 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/sheet"
 )
 
-// ticket is one row, by the keys of door.KeysIn.
+// ticket is one row, by the keys of integration.KeysIn.
 type ticket struct {
 	row     int
 	text    map[string]string
@@ -56,10 +56,10 @@ var headings = map[string]string{
 }
 
 // fieldsOf knows the system's own headings beside the usual ones.
-func fieldsOf(s *door.System) (out []sheet.Field) {
-	for _, key := range slices.DeleteFunc(slices.Clone(door.KeysIn), func(key string) bool { return key == keyIgnore }) {
+func fieldsOf(s *integration.System) (out []sheet.Field) {
+	for _, key := range slices.DeleteFunc(slices.Clone(integration.KeysIn), func(key string) bool { return key == keyIgnore }) {
 		names := append(strings.Fields(headings[key]), key)
-		for _, own := range door.Columns(s.ColumnsIn) {
+		for _, own := range integration.Columns(s.ColumnsIn) {
 			if own.Key == key {
 				names = append(names, own.Heading)
 			}
@@ -75,9 +75,9 @@ func fieldsOf(s *door.System) (out []sheet.Field) {
 }
 
 // mappingOf lets what the administrator named stand before what is guessed.
-func mappingOf(s *door.System, header []string, fields []sheet.Field) (m sheet.Mapping, ignored []bool) {
+func mappingOf(s *integration.System, header []string, fields []sheet.Field) (m sheet.Mapping, ignored []bool) {
 	named := map[string]string{}
-	for _, own := range door.Columns(s.ColumnsIn) {
+	for _, own := range integration.Columns(s.ColumnsIn) {
 		named[own.Heading] = own.Key
 	}
 	exact := mostExact(header, headings["number"])
@@ -111,7 +111,7 @@ func mostExact(header []string, usual string) string {
 }
 
 // readFile gives the rows, or why none can be read. header is its row, 0 where nobody knows.
-func (b *Tickets) readFile(s *door.System, name string, file []byte, header int) (rows []ticket, problem *domain.Text, err error) {
+func (b *Tickets) readFile(s *integration.System, name string, file []byte, header int) (rows []ticket, problem *domain.Text, err error) {
 	fields := fieldsOf(s)
 	t, err := sheet.ReadFor(fields, bytes.NewReader(file), int64(len(file)), sheet.Options{Name: name, Header: header})
 	if err != nil {
@@ -125,7 +125,7 @@ func (b *Tickets) readFile(s *door.System, name string, file []byte, header int)
 				EN: "No column holds the " + f.Key + "; its heading may have changed. Name it in the settings as heading=" + f.Key + "."}), nil
 		}
 	}
-	converter, err := sheet.NewConverter(t, fields, m, nil, b.Now())
+	converter, err := sheet.NewConverter(t, fields, m, nil, b.integrations.Now())
 	if err != nil {
 		return unreadable(err)
 	}
@@ -162,7 +162,7 @@ var shortNumber = regexp.MustCompile(`^\d{1,4}$`)
 func ticketOf(header []string, m sheet.Mapping, ignored []bool, row sheet.Row, read sheet.Record) ticket {
 	t := ticket{row: row.Number, text: map[string]string{}}
 	for i, key := range m {
-		cell, value := door.Plain(cmp.Or(row.Cells[i].Shown, row.Cells[i].Text), mostChars), read.Values[key]
+		cell, value := integration.Plain(cmp.Or(row.Cells[i].Shown, row.Cells[i].Text), mostChars), read.Values[key]
 		exact, byMachine := machineTime(cell)
 		switch at, isTime := value.(int64); {
 		case ignored[i] || cell == "":
@@ -181,7 +181,7 @@ func ticketOf(header []string, m sheet.Mapping, ignored []bool, row sheet.Row, r
 		case isTime:
 			t.at = at
 		default:
-			t.text[key] = door.Plain(records.Text(value), mostChars)
+			t.text[key] = integration.Plain(records.Text(value), mostChars)
 		}
 	}
 	if column := slices.Index(m, "number"); column >= 0 {
@@ -199,7 +199,7 @@ func ticketOf(header []string, m sheet.Mapping, ignored []bool, row sheet.Row, r
 }
 
 // readObjects reads a request as the table that it stands for.
-func (b *Tickets) readObjects(s *door.System, objects []map[string]any) ([]ticket, *domain.Text, error) {
+func (b *Tickets) readObjects(s *integration.System, objects []map[string]any) ([]ticket, *domain.Text, error) {
 	names := map[string]bool{}
 	for _, o := range objects {
 		for name := range o {
@@ -230,9 +230,9 @@ func cellOf(value any) string {
 	if value == nil {
 		return ""
 	}
-	text := door.Plain(fmt.Sprint(value), mostChars+1)
+	text := integration.Plain(fmt.Sprint(value), mostChars+1)
 	if len([]rune(text)) > mostChars {
-		return door.Plain(text, mostChars-30) + "\n（原文过长，以下省略，请到来源系统查看）"
+		return integration.Plain(text, mostChars-30) + "\n（原文过长，以下省略，请到来源系统查看）"
 	}
 	if at, err := time.Parse(time.RFC3339, text); err == nil {
 		return at.In(records.Local).Format(time.DateTime)

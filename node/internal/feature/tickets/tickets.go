@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/intake"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
@@ -48,14 +48,14 @@ func New(below *door.Door) *Tickets {
 	byKey.Path, byKey.ID, byKey.Summary = "/door/tickets/file", "bringTicketFile", "Bring a CSV file or workbook of tickets"
 	byDesk.Path, byDesk.ID, byDesk.Summary = "/systems/:id/tickets", "uploadTickets", "Bring the file that a system exported"
 	byDesk.Right, byDesk.Repeat = route.Desk, route.Harmless
-	b.Routes = append(
-		b.Routes,
-		door.Route(below, door.Tickets, route.Route{Method: route.Post, Path: "/door/tickets", ID: "bringTickets", Limit: mostJSON,
-			Summary: "Bring tickets in the system's own columns; the same again adds what is new, or nothing"}, b.post),
-		door.Route(below, door.Tickets, byKey, b.upload),
-		route.New(byDesk, door.About(below, b.upload)),
-		route.New(route.Route{Right: door.Sees, Method: route.Get, Path: "/systems/:id/tickets", ID: "listTicketBatches",
-			Summary: "The last files of a system, and what could not be read"}, door.About(below, b.batches)),
+	reg.Routes(
+		integration.Route(b.integrations, integration.Tickets,
+			route.Route{Method: route.Post, Path: "/door/tickets", ID: "bringTickets", Limit: mostJSON,
+				Summary: "Bring tickets in the system's own columns; the same again adds what is new, or nothing"}, b.post),
+		integration.Route(b.integrations, integration.Tickets, byKey, b.upload),
+		route.New(byDesk, integration.About(b.integrations, b.upload)),
+		route.New(route.Route{Right: integration.Sees, Method: route.Get, Path: "/systems/:id/tickets", ID: "listTicketBatches",
+			Summary: "The last files of a system, and what could not be read"}, integration.About(b.integrations, b.batches)),
 	)
 	b.Added.Jobs.Add(jobs.Job{Name: "tickets.folders", Every: lookEvery, Wake: b.Watch(), Run: b.lookIntoFolders, Unchecked: true})
 	b.Added.Jobs.AddConsumer(jobs.Consumer{Name: "tickets.alarms", Kinds: ticketKinds, Scope: intake.Of(b.Matters).SeatScope,
@@ -96,7 +96,7 @@ type TicketBatches struct {
 	Items []TicketBatch `json:"items"`
 }
 
-func (b *Tickets) post(c door.Call, in OuterTickets) (TicketBatch, error) {
+func (b *Tickets) post(c integration.Call, in OuterTickets) (TicketBatch, error) {
 	rows, problem, err := b.readObjects(c.System, in.Tickets)
 	if err != nil {
 		return TicketBatch{}, err
@@ -104,8 +104,8 @@ func (b *Tickets) post(c door.Call, in OuterTickets) (TicketBatch, error) {
 	return unlessUnread(b.bring(c.Context, c.System, "", rows, problem))
 }
 
-func (b *Tickets) upload(c door.Call, file []byte) (TicketBatch, error) {
-	if !c.System.Can(door.Tickets) || c.System.Revoked {
+func (b *Tickets) upload(c integration.Call, file []byte) (TicketBatch, error) {
+	if !c.System.Can(integration.Tickets) || c.System.Revoked {
 		return TicketBatch{}, errs.ErrForbidden
 	}
 	return unlessUnread(b.bringFile(c.Context, c.System, c.Query("name"), file))
@@ -118,18 +118,18 @@ func unlessUnread(out TicketBatch, err error) (TicketBatch, error) {
 	return out, err
 }
 
-func (b *Tickets) bringFile(ctx context.Context, s *door.System, name string, file []byte) (TicketBatch, error) {
+func (b *Tickets) bringFile(ctx context.Context, s *integration.System, name string, file []byte) (TicketBatch, error) {
 	rows, problem, err := b.readFile(s, name, file, 0)
 	if err != nil {
 		return TicketBatch{}, err
 	}
-	return b.bring(ctx, s, door.Plain(name, 80), rows, problem)
+	return b.bring(ctx, s, integration.Plain(name, 80), rows, problem)
 }
 
 // bring enters rows one by one: one that is wrong holds up no other, and after a crash the
 // same file does the rest.
-func (b *Tickets) bring(ctx context.Context, s *door.System, file string, rows []ticket, problem *domain.Text) (TicketBatch, error) {
-	out := TicketBatch{At: b.Now().UnixMilli(), File: file, Problem: problem, Rows: []TicketOutcome{}}
+func (b *Tickets) bring(ctx context.Context, s *integration.System, file string, rows []ticket, problem *domain.Text) (TicketBatch, error) {
+	out := TicketBatch{At: b.integrations.Now().UnixMilli(), File: file, Problem: problem, Rows: []TicketOutcome{}}
 	counts := map[string]*int{"new": &out.New, "added": &out.Added, "same": &out.Same, "refused": &out.Refused}
 	kept := []TicketOutcome{}
 	for i := range rows {
@@ -142,14 +142,14 @@ func (b *Tickets) bring(ctx context.Context, s *door.System, file string, rows [
 			kept = append(kept, TicketOutcome{Row: one.Row, Outcome: one.Outcome, Why: one.Why})
 		}
 	}
-	b.Trouble(s, "tickets", troubleOf(out))
+	b.integrations.Trouble(s, "tickets", troubleOf(out))
 	if file == "" && problem == nil && out.Refused == 0 {
 		return out, nil // the log of the key has it
 	}
 	summary := out
 	summary.Rows = kept
 	key := binary.BigEndian.AppendUint64(s.ID[:], uint64(math.MaxInt64-time.Now().UnixNano()))
-	return out, b.Keep(bucketBatches, key, summary, time.Now().Add(batchesKept))
+	return out, b.integrations.Keep(bucketBatches, key, summary, time.Now().Add(batchesKept))
 }
 
 func troubleOf(last TicketBatch) domain.Text {
@@ -162,8 +162,8 @@ func troubleOf(last TicketBatch) domain.Text {
 	return domain.Text{}
 }
 
-func (b *Tickets) batches(c door.Call, _ route.None) (TicketBatches, error) {
-	rows, err := b.Local.Scan(bucketBatches, c.System.ID[:], batchesShown)
+func (b *Tickets) batches(c integration.Call, _ route.None) (TicketBatches, error) {
+	rows, err := b.app.KV.Scan(bucketBatches, c.System.ID[:], batchesShown)
 	out := TicketBatches{make([]TicketBatch, len(rows))}
 	for i, row := range rows {
 		err = errors.Join(err, json.Unmarshal(row.Value, &out.Items[i]))

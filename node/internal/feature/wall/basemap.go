@@ -25,18 +25,20 @@ const baseMapFile = "basemap.pmtiles"
 // MaxBaseMap is the largest base map in bytes.
 const MaxBaseMap = geo.MaxTiles
 
-func (b *Wall) baseMapPath() string { return filepath.Join(b.Opts.Dir, records.WallDir, baseMapFile) }
+func (b *Wall) baseMapPath() string {
+	return filepath.Join(b.app.Node.Dir(), records.WallDir, baseMapFile)
+}
 
 // SetBaseMap puts another base map in force when it is whole and shows the
 // place.
 func (b *Wall) SetBaseMap(c policy.Caller, body io.Reader) (api.BaseMap, error) {
-	if err := b.Storage.Space.Take(MaxBaseMap); err != nil {
+	if err := b.app.Node.CheckSpace(MaxBaseMap); err != nil {
 		return api.BaseMap{}, err
 	}
-	if err := os.MkdirAll(b.Spool(), 0o700); err != nil {
+	if err := os.MkdirAll(b.app.Files.TempDir(), 0o700); err != nil {
 		return api.BaseMap{}, err
 	}
-	f, err := os.CreateTemp(b.Spool(), "map-*")
+	f, err := os.CreateTemp(b.app.Files.TempDir(), "map-*")
 	if err != nil {
 		return api.BaseMap{}, diskspace.AsFull(err)
 	}
@@ -57,8 +59,8 @@ func (b *Wall) SetBaseMap(c policy.Caller, body io.Reader) (api.BaseMap, error) 
 
 func (b *Wall) checkBaseMap(f io.ReaderAt, size int64) error {
 	tiles, err := geo.ReadTiles(f, size)
-	p, placed := b.Policy.Load(), false
-	for _, code := range p.Within(b.Organisation()) {
+	p, placed := b.app.Node.Policy(), false
+	for _, code := range p.Within(b.app.Node.Organisation()) {
 		if o := p.ByCode[code]; err == nil && o != nil && o.Level == domain.LevelVillage && o.Lng != 0 {
 			if placed = true; tiles.Holds(o.Lng, o.Lat) {
 				return nil

@@ -31,13 +31,13 @@ func (b *Wall) inOwnBrowser(c *route.Call, d display) bool {
 			d = *stored
 		})
 		if err != nil {
-			b.Log.Warn("a display could not be bound to its browser", "display", d.ID, "err", err)
+			b.app.Log.Warn("a display could not be bound to its browser", "display", d.ID, "err", err)
 		}
 	}
 	if d.Browser == unbound || d.Browser == hash {
 		return true
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.app.Node.Now()
 	b.walls.refuse(d.ID, api.Refused{Address: c.Address(), At: now})
 	return false
 }

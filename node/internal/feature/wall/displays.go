@@ -46,7 +46,7 @@ type Screens struct {
 
 func (b *Wall) openScreens() error {
 	now := &Screens{}
-	body, err := os.ReadFile(filepath.Join(b.Opts.Dir, records.WallDir, screensFile))
+	body, err := os.ReadFile(filepath.Join(b.app.Node.Dir(), records.WallDir, screensFile))
 	if err == nil {
 		err = json.Unmarshal(body, now)
 	} else if errors.Is(err, fs.ErrNotExist) {
@@ -91,7 +91,7 @@ func (b *Wall) saveScreens(next *Screens) error {
 	if err != nil {
 		return err
 	}
-	dir := filepath.Join(b.Opts.Dir, records.WallDir)
+	dir := filepath.Join(b.app.Node.Dir(), records.WallDir)
 	if err := disk.MkdirAll(dir); err != nil {
 		return diskspace.AsFull(err)
 	}
@@ -163,10 +163,10 @@ func (b *Wall) publicDisplay(d display) api.Display {
 // muteOf is nil for a display that may be heard, also where the clock was
 // put back behind the beginning.
 func (b *Wall) muteOf(d display) *api.Mute {
-	if now, _ := b.Clock.Now(); now < d.Mute.Since || now >= d.Mute.Until {
+	if now, _ := b.app.Node.Now(); now < d.Mute.Since || now >= d.Mute.Until {
 		return nil
 	}
-	return &api.Mute{Since: d.Mute.Since, Until: d.Mute.Until, By: b.StaffName(d.Mute.By)}
+	return &api.Mute{Since: d.Mute.Since, Until: d.Mute.Until, By: b.app.Directory.StaffName(d.Mute.By)}
 }
 
 // displayOf finds the display of a token; false when the token is not valid.
@@ -182,7 +182,7 @@ func (b *Wall) AdmitsDisplay(token, address string) bool {
 	if !ok || screen.Within(d.Address, address) {
 		return ok
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.app.Node.Now()
 	b.walls.refuse(d.ID, api.Refused{Address: address, At: now})
 	return false
 }
@@ -224,7 +224,7 @@ func (b *Wall) CreateDisplay(c policy.Caller, in api.DisplayInput) (api.Display,
 	if err := checkAddress(in.Address); err != nil {
 		return api.Display{}, err
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.app.Node.Now()
 	token, err := b.pairings.tokenFor(in.Code)
 	if err != nil {
 		return api.Display{}, err
@@ -275,8 +275,8 @@ func (b *Wall) withDisplay(c policy.Caller, id, action string, change func(*disp
 
 // tellWalls has the walls look again, though no record changed.
 func (b *Wall) tellWalls() error {
-	head, err := b.Store.Head()
-	b.Flow.Hub.Publish([]ledger.Event{{N: head, Kind: records.KindDisplay}})
+	head, err := b.app.Records.Head()
+	b.app.Node.Publish([]ledger.Event{{N: head, Kind: records.KindDisplay}})
 	return err
 }
 
@@ -301,7 +301,7 @@ func (b *Wall) SwitchDisplay(c policy.Caller, id, layout string) error {
 // MuteDisplay has a display keep quiet for some minutes, 0 for no longer. No
 // alarm is acknowledged by it.
 func (b *Wall) MuteDisplay(c policy.Caller, id string, minutes int64) error {
-	now, _ := b.Clock.Now()
+	now, _ := b.app.Node.Now()
 	return b.withDisplay(c, id, "mute_display", func(d *display) {
 		d.Mute = mute{Since: now, Until: now + minutes*time.Minute.Milliseconds(), By: c.User}
 	})
@@ -310,7 +310,7 @@ func (b *Wall) MuteDisplay(c policy.Caller, id string, minutes int64) error {
 // TryDisplay has a display sound once, and gives the time by which its
 // answer is known.
 func (b *Wall) TryDisplay(c policy.Caller, id string) (out api.Display, err error) {
-	now, _ := b.Clock.Now()
+	now, _ := b.app.Node.Now()
 	err = b.withDisplay(c, id, "try_display", func(d *display) {
 		d.Tried = now
 		out = b.publicDisplay(*d)
@@ -403,7 +403,7 @@ func (b *Wall) CheckLayouts(in api.WallLayouts, version int64) error {
 			layouts[i].Pages = append(layouts[i].Pages, screen.Page(p))
 		}
 	}
-	problems := screen.Check(layouts, b.Policy.Load().IsCasework)
+	problems := screen.Check(layouts, b.app.Node.Policy().IsCasework)
 	if in.Format != screen.Format {
 		problems = []screen.Problem{{Path: "format", Code: "format"}}
 	} else if in.Version != version {

@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/incident"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/muster"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -59,12 +60,12 @@ func (v *wallView) wallEmergencies(w *api.WallSnapshot, alarms []*domain.Record)
 
 // responses are those that run in the tenants of the wall, the newest first.
 func (v *wallView) responses() (out []lookup.Found, err error) {
-	hits, err := v.Box.Store.Scan(records.KeyOf("ko", records.KindIncident), nil, true, view.WallScan)
+	hits, err := v.app.Records.Scan(records.KeyOf("ko", records.KindIncident), nil, true, view.WallScan)
 	if err != nil {
 		return nil, err
 	}
 	for _, h := range hits {
-		r, err := v.Box.Record(h.ID)
+		r, err := v.app.Records.Get(h.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -93,10 +94,10 @@ func responseTo(responses []lookup.Found, matter envelope.RecordID) *lookup.Foun
 func (v *wallView) runningResponse(f lookup.Found) api.WallRunning {
 	r := f.Record
 	out := v.running(r)
-	out.Response, out.Leader = true, v.named(v.Commander(r))
+	out.Response, out.Leader = true, v.named(incident.For(v.app, v.view).Commander(r))
 	out.Title = v.planOf(f)
 	if domain.IsResponse(f.Def) {
-		counted := v.CountsByOffice(f.Def, r)
+		counted := incident.For(v.app, v.view).CountsByOffice(f.Def, r)
 		out.Counts = &counted
 	}
 	for _, t := range domain.ResponseTasks(r) {
@@ -104,7 +105,7 @@ func (v *wallView) runningResponse(f lookup.Found) api.WallRunning {
 		switch {
 		case t.Done > 0:
 			out.Done++
-		case t.Due > 0 && t.Due < v.Now:
+		case t.Due > 0 && t.Due < v.view.Now:
 			out.Late++
 		}
 	}
@@ -112,35 +113,35 @@ func (v *wallView) runningResponse(f lookup.Found) api.WallRunning {
 }
 
 func (v *wallView) planOf(f lookup.Found) string {
-	return v.FieldText(f.Def, "plan", f.Record.Text("plan")) + " · " + v.FieldText(f.Def, "level", f.Record.Text("level"))
+	return v.view.FieldText(f.Def, "plan", f.Record.Text("plan")) + " · " + v.view.FieldText(f.Def, "level", f.Record.Text("level"))
 }
 
 func (v *wallView) runningEvent(def *domain.Definition, r *domain.Record) api.WallRunning {
 	out := v.running(r)
-	out.Title = cmp.Or(v.FieldText(def, def.Search.Type, r.Text(def.Search.Type)), def.Title.In(v.Lang))
-	out.Leader = v.Policy.Name(r.Holder)
+	out.Title = cmp.Or(v.view.FieldText(def, def.Search.Type, r.Text(def.Search.Type)), def.Title.In(v.view.Lang))
+	out.Leader = v.view.Policy.Name(r.Holder)
 	return out
 }
 
 func (v *wallView) running(r *domain.Record) api.WallRunning {
 	out := api.WallRunning{ID: r.ID.String(), At: r.CreatedAt, Place: r.Text(domain.FieldVillage)}
 	if village := r.Text(domain.FieldVillage); village != "" {
-		out.VillageName = v.Policy.Name(village)
+		out.VillageName = v.view.Policy.Name(village)
 	}
 	if r.Custodian != v.of {
-		out.HouseName, out.Place = v.Policy.Name(r.Custodian), r.Custodian
+		out.HouseName, out.Place = v.view.Policy.Name(r.Custodian), r.Custodian
 	}
 	return out
 }
 
 func (v *wallView) incidentOf(def *domain.Definition, r *domain.Record, response *lookup.Found) (*api.WallIncident, error) {
-	out := &api.WallIncident{WallEvent: v.wallEvent(def, r), HolderName: v.Policy.Name(r.Holder), Steps: []api.WallIncidentStep{},
+	out := &api.WallIncident{WallEvent: v.wallEvent(def, r), HolderName: v.view.Policy.Name(r.Holder), Steps: []api.WallIncidentStep{},
 		Units: []api.WallTask{}, People: []api.PeopleCount{}}
 	for _, e := range slices.Backward(r.Steps) {
 		if step, ok := def.Step(e.Step); ok && len(out.Steps) < WallRows && records.MarkOf(e) == "" {
 			out.Steps = append(
 				out.Steps,
-				api.WallIncidentStep{At: e.At, Title: step.Title.In(v.Lang), Office: v.Policy.Name(e.Actor.Organisation)},
+				api.WallIncidentStep{At: e.At, Title: step.Title.In(v.view.Lang), Office: v.view.Policy.Name(e.Actor.Organisation)},
 			)
 		}
 	}
@@ -148,9 +149,9 @@ func (v *wallView) incidentOf(def *domain.Definition, r *domain.Record, response
 		return out, err
 	}
 	of := response.Record
-	out.Response, out.Leader = v.planOf(*response), v.named(v.Commander(of))
+	out.Response, out.Leader = v.planOf(*response), v.named(incident.For(v.app, v.view).Commander(of))
 	if domain.IsResponse(response.Def) {
-		out.People, out.CountedAt = v.People(response.Def, of), of.Int("counted_at")
+		out.People, out.CountedAt = incident.For(v.app, v.view).People(response.Def, of), of.Int("counted_at")
 	}
 	for _, t := range domain.ResponseTasks(of) {
 		out.Tasks++
@@ -174,7 +175,7 @@ func (v *wallView) incidentOf(def *domain.Definition, r *domain.Record, response
 
 // addTurnout counts those who were called out to a matter or its response.
 func (v *wallView) addTurnout(out *api.WallIncident, r *domain.Record, response *lookup.Found) error {
-	running, err := v.Box.CallOuts(r.Custodian)
+	running, err := incident.Of(v.app).CallOuts(r.Custodian)
 	var people []*muster.Person
 	for _, c := range running {
 		if about := muster.About(c); about == r.ID || response != nil && about == response.Record.ID {
@@ -192,8 +193,8 @@ func (v *wallView) wallTask(of *domain.Record, t domain.ResponseTask) (api.WallT
 	out := api.WallTask{DueAt: t.Due, DoneAt: t.Done}
 	var names []string
 	for _, code := range t.Units {
-		u := v.TaskUnit(of, t, code)
-		name := v.Policy.Name(code)
+		u := incident.For(v.app, v.view).TaskUnit(of, t, code)
+		name := v.view.Policy.Name(code)
 		if u.Name != name {
 			name += "☎" // it was told by telephone
 		}
@@ -205,7 +206,7 @@ func (v *wallView) wallTask(of *domain.Record, t domain.ResponseTask) (api.WallT
 			out.SignedAt = u.SignedAt
 		}
 		if out.ArrivedAt = cmp.Or(out.ArrivedAt, u.ArrivedAt); u.DepartedAt > 0 && out.DepartedAt == 0 {
-			out.DepartedAt, out.From = u.DepartedAt, rounds.VillageOf(v.Policy, code)
+			out.DepartedAt, out.From = u.DepartedAt, rounds.VillageOf(v.view.Policy, code)
 		}
 	}
 	out.Name = strings.Join(names, "、")

@@ -7,7 +7,6 @@ import (
 	"encoding/hex"
 	"errors"
 	"io"
-	"os"
 	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -19,7 +18,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
-	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 // Outlines of villages and grids are attachments of one settings record, so
@@ -31,14 +29,14 @@ const MaxOutlines = geo.MaxBytes
 
 // outlineID is the one record of a township's outlines.
 func (b *Wall) outlineID() envelope.RecordID {
-	sum := sha256.Sum256([]byte("fengqiao/outline/1\x00" + b.Organisation()))
+	sum := sha256.Sum256([]byte("fengqiao/outline/1\x00" + b.app.Node.Organisation()))
 	return envelope.RecordID(sum[:16])
 }
 
 // outline gives the record and the step that brought the outlines in force;
 // nil when there are none.
 func (b *Wall) outline() (*domain.Record, *domain.Entry, error) {
-	r, err := b.Record(b.outlineID())
+	r, err := b.app.Records.Get(b.outlineID())
 	if errors.Is(err, errs.ErrNotFound) || err == nil && r.State != "active" {
 		return nil, nil, nil
 	}
@@ -73,7 +71,7 @@ func versionOf(f *domain.File) string { return hex.EncodeToString(f.Hash[:])[2:1
 // to other townships is left out and named; one mistake in the rest refuses
 // the file.
 func (b *Wall) ImportOutlines(ctx context.Context, c policy.Caller, data []byte) (api.Outlines, error) {
-	p := b.Policy.Load()
+	p := b.app.Node.Policy()
 	areas, left, err := geo.ReadKnown(data, b.areaResolver(p))
 	lie := geo.Check(areas, p.Centre)
 	if err == nil && lie == geo.Elsewhere {
@@ -101,18 +99,18 @@ func (b *Wall) ImportOutlines(ctx context.Context, c policy.Caller, data []byte)
 	}
 	c.Key = "" // three steps; importing the same file twice does no harm
 	id := b.outlineID()
-	if _, err := b.Record(id); errors.Is(err, errs.ErrNotFound) {
-		_, err = b.CreateWith(ctx, c, id, records.KindOutline, "", matter.Input{}, nil)
+	if _, err := b.app.Records.Get(id); errors.Is(err, errs.ErrNotFound) {
+		_, err = b.app.Commands.CreateWith(ctx, c, id, records.KindOutline, "", matter.Input{}, nil)
 		if err != nil {
 			return api.Outlines{}, err
 		}
 	}
-	r, err := b.Attach(ctx, c, id, files.Upload{Name: "outlines.geojson", Media: "text/plain", Body: bytes.NewReader(body)})
+	r, err := b.app.Files.Attach(ctx, c, id, files.Upload{Name: "outlines.geojson", Media: "text/plain", Body: bytes.NewReader(body)})
 	if err != nil {
 		return api.Outlines{}, err
 	}
 	if r.State != "active" {
-		if _, err := b.Step(ctx, c, id, "restore", "", matter.Input{}); err != nil {
+		if _, err := b.app.Commands.Step(ctx, c, id, "restore", "", matter.Input{}); err != nil {
 			return api.Outlines{}, err
 		}
 	}
@@ -134,7 +132,7 @@ func (b *Wall) areaResolver(p *policy.Policy) func(string) string {
 		}
 		known[text] = code
 	}
-	for _, code := range p.Within(b.Organisation()) {
+	for _, code := range p.Within(b.app.Node.Organisation()) {
 		o := p.ByCode[code]
 		if o == nil || o.Level != domain.LevelVillage && o.Level != domain.LevelGrid {
 			continue
@@ -167,7 +165,7 @@ func (b *Wall) RemoveOutlines(ctx context.Context, c policy.Caller) error {
 	if r == nil {
 		return errs.ErrNotFound
 	}
-	_, err = b.Step(ctx, c, r.ID, "withdraw", "", matter.Input{})
+	_, err = b.app.Commands.Step(ctx, c, r.ID, "withdraw", "", matter.Input{})
 	return err
 }
 
@@ -179,7 +177,7 @@ func (b *Wall) Outlines() (api.Outlines, error) {
 		return out, err
 	}
 	f := fileOf(r, e)
-	body, err := b.readOutlines(r.ID, f)
+	body, err := b.readOutlines(r, f)
 	if err != nil {
 		return out, err
 	}
@@ -188,13 +186,14 @@ func (b *Wall) Outlines() (api.Outlines, error) {
 	for _, a := range areas {
 		drawn[a.Code] = true
 	}
-	p := b.Policy.Load()
-	for _, code := range p.Within(b.Organisation()) {
+	p := b.app.Node.Policy()
+	for _, code := range p.Within(b.app.Node.Organisation()) {
 		if o := p.ByCode[code]; o != nil && o.Level == domain.LevelVillage && !drawn[code] {
 			out.Missing = append(out.Missing, o.Name)
 		}
 	}
-	out.Version, out.ImportedAt, out.ImportedBy, out.Areas, out.Size = versionOf(f), e.At, b.StaffName(e.Actor.User), len(areas), f.Size
+	out.Version, out.ImportedAt, out.ImportedBy, out.Areas, out.Size = versionOf(f), e.At, b.app.Directory.StaffName(e.Actor.User),
+		len(areas), f.Size
 	return out, err
 }
 
@@ -207,22 +206,14 @@ func (b *Wall) WallOutlines() ([]byte, error) {
 	if r == nil {
 		return nil, errs.ErrNotFound
 	}
-	return b.readOutlines(r.ID, fileOf(r, e))
+	return b.readOutlines(r, fileOf(r, e))
 }
 
-func (b *Wall) readOutlines(id envelope.RecordID, f *domain.File) ([]byte, error) {
-	key, err := b.ContentKey(id, f.Key)
+func (b *Wall) readOutlines(r *domain.Record, f *domain.File) ([]byte, error) {
+	plain, err := b.app.Files.Open(b.app.Node.Policy(), r, *f)
 	if err != nil {
 		return nil, err
 	}
-	in, err := os.Open(b.BlobPath(f.Hash))
-	if err != nil {
-		return nil, err
-	}
-	defer in.Close()
-	plain, err := seal.OpenBlob(in, key.Key)
-	if err != nil {
-		return nil, err
-	}
+	defer plain.Close()
 	return io.ReadAll(plain)
 }

@@ -104,7 +104,7 @@ func (b *Wall) outlook(ctx context.Context, key outlookOf) (*api.WallOutlook, er
 		return nil, err
 	}
 	out := &api.WallOutlook{Hours: make([]int64, 24), Forces: []api.WallForce{}, Marks: []api.WallMark{}}
-	err = v.ReadFigures(ctx, v.of, func(r *tally.Reader, tenants []view.Tenant) error {
+	err = v.view.ReadFigures(ctx, v.of, func(r *tally.Reader, tenants []view.Tenant) error {
 		v.tenants = tenants
 		v.addFigures(out, r)
 		return nil
@@ -113,24 +113,24 @@ func (b *Wall) outlook(ctx context.Context, key outlookOf) (*api.WallOutlook, er
 		if last := b.outlooks.last(key); last != nil {
 			out.Rates, out.Mediation, out.Week = last.Rates, last.Mediation, last.Week
 		}
-		v.tenants, err = v.TenantsOf(v.of)
+		v.tenants, err = v.view.TenantsOf(v.of)
 	}
 	if err == nil {
 		err = v.addHours(out, &b.outlooks)
 	}
-	if err == nil && v.of == b.Organisation() {
+	if err == nil && v.of == b.app.Node.Organisation() {
 		err = v.addRegisters(out)
 	}
 	return out, err
 }
 
 func (v *wallView) addFigures(out *api.WallOutlook, r *tally.Reader) {
-	now := time.UnixMilli(v.Now).In(records.Local)
-	today := clock.DayOf(v.Now)
+	now := time.UnixMilli(v.view.Now).In(records.Local)
+	today := clock.DayOf(v.view.Now)
 	show := func(from figure.Day, ids ...string) (list []api.WallFigure) {
 		for _, id := range ids {
 			f, sum := r.Figure(id), r.Sum(r.Over(id, figure.Period{From: from, To: today}))
-			list = append(list, api.WallFigure{ID: id, Title: f.Title.In(v.Lang), Text: f.Text(sum), N: sum.N})
+			list = append(list, api.WallFigure{ID: id, Title: f.Title.In(v.view.Lang), Text: f.Text(sum), N: sum.N})
 		}
 		return list
 	}
@@ -145,14 +145,14 @@ func (v *wallView) addFigures(out *api.WallOutlook, r *tally.Reader) {
 }
 
 func (v *wallView) addHours(out *api.WallOutlook, known *outlooks) error {
-	y, m, d := time.UnixMilli(v.Now).In(records.Local).Date()
+	y, m, d := time.UnixMilli(v.view.Now).In(records.Local).Date()
 	midnight := time.Date(y, m, d, 0, 0, 0, 0, records.Local).UnixMilli()
-	if today := records.DayOf(v.Now); known.day != today {
+	if today := records.DayOf(v.view.Now); known.day != today {
 		known.day, known.custodians = today, map[envelope.RecordID]string{}
 	}
-	for _, kind := range v.Policy.Casework() {
+	for _, kind := range v.view.Policy.Casework() {
 		list := records.KeyOf("k", kind)
-		hits, err := v.Box.Store.Scan(list, records.At(list, midnight, envelope.RecordID{}), false, mostToday)
+		hits, err := v.app.Records.Scan(list, records.At(list, midnight, envelope.RecordID{}), false, mostToday)
 		if err != nil {
 			return err
 		}
@@ -175,7 +175,7 @@ func (v *wallView) custodianOf(id envelope.RecordID, known map[envelope.RecordID
 	if custodian, read := known[id]; read {
 		return custodian, nil
 	}
-	r, err := v.Box.Record(id)
+	r, err := v.app.Records.Get(id)
 	if err != nil {
 		return "", err
 	}
@@ -190,20 +190,20 @@ func (v *wallView) custodianOf(id envelope.RecordID, known map[envelope.RecordID
 var forces = []string{"team", "association", "medical", "vehicle", "store", "shelter"}
 
 func (v *wallView) addRegisters(out *api.WallOutlook) (err error) {
-	if out.Marks, err = v.Box.Gauges(v.of); err != nil {
+	if out.Marks, err = v.app.Views.Gauges(v.of); err != nil {
 		return err
 	}
 	slices.SortFunc(out.Marks, func(a, b api.WallMark) int { return strings.Compare(a.Name+a.Village, b.Name+b.Village) })
 	out.Marks = append([]api.WallMark{}, out.Marks...)
-	for _, code := range v.Policy.UnitsAt(v.of, domain.LevelStation) {
-		if o := v.Policy.ByCode[code]; o.Lng != 0 {
+	for _, code := range v.view.Policy.UnitsAt(v.of, domain.LevelStation) {
+		if o := v.view.Policy.ByCode[code]; o.Lng != 0 {
 			out.Marks = append(out.Marks, api.WallMark{Sort: "station", Name: o.Name, Lng: o.Lng, Lat: o.Lat})
 		}
 	}
 	sums := map[string]api.WallForce{}
 	for _, kind := range []string{"force", "association", "shelter", "camera"} {
 		marked := 0
-		err = v.Box.EachBetween(records.KeyOf("s", v.of, kind, "active"), 0, math.MaxInt64, func(r *domain.Record) error {
+		err = v.app.Records.Each(records.KeyOf("s", v.of, kind, "active"), 0, math.MaxInt64, func(r *domain.Record) error {
 			sort := kind
 			if kind == "force" {
 				sort = r.Text("type")
@@ -213,7 +213,7 @@ func (v *wallView) addRegisters(out *api.WallOutlook) (err error) {
 			if marked++; kind != "shelter" && kind != "camera" || marked > mostMarks {
 				return nil
 			}
-			values, err := v.Box.PlainValues(r, domain.FieldTitle)
+			values, err := v.app.Records.Decrypt(r, domain.FieldTitle)
 			out.Marks = append(out.Marks, api.WallMark{Sort: kind, Name: records.Text(values[domain.FieldTitle]),
 				Village: r.Text(domain.FieldVillage), Lng: r.Int("point/lng"), Lat: r.Int("point/lat")})
 			return err

@@ -16,7 +16,7 @@ import (
 // as the wall counts them; "" is the box's own.
 func (b *Wall) Overview(c policy.Caller, of string) (api.Overview, error) {
 	by := b.viewer(c)
-	if !by.MayReport() {
+	if !by.view.MayReport() {
 		return api.Overview{}, errs.ErrForbidden
 	}
 	v, err := b.wallView(by, of)
@@ -29,11 +29,11 @@ func (b *Wall) Overview(c policy.Caller, of string) (api.Overview, error) {
 			return api.Overview{}, err
 		}
 	}
-	y, m, d := time.UnixMilli(v.Now).In(records.Local).Date()
+	y, m, d := time.UnixMilli(v.view.Now).In(records.Local).Date()
 	out := api.Overview{
 		Of:     v.of,
-		OfName: v.Policy.Name(v.of),
-		Now:    v.Now,
+		OfName: v.view.Policy.Name(v.of),
+		Now:    v.view.Now,
 		Day:    time.Date(y, m, d, 0, 0, 0, 0, records.Local).UnixMilli(),
 		Cover:  w.Cover,
 		Sum:    w.Sections[0].Today,
@@ -44,7 +44,7 @@ func (b *Wall) Overview(c policy.Caller, of string) (api.Overview, error) {
 		out.Red += h.Red
 	}
 	if len(v.tenants) > 1 {
-		out.Places = append([]api.WallPlace{v.Place(v.tenants[0])}, out.Places...)
+		out.Places = append([]api.WallPlace{v.view.Place(v.tenants[0])}, out.Places...)
 		return out, v.emergencies(&out)
 	}
 	if err := v.lateInVillages(&out); err != nil {
@@ -62,7 +62,7 @@ func (v *wallView) emergencies(o *api.Overview) error {
 			o.Places[i].Emergency = sums[p.Code]
 		}
 	}
-	return v.EachMark(v.codes(), func(m ledger.Mark) {
+	return v.view.EachMark(v.codes(), func(m ledger.Mark) {
 		if n := sums[m.Tenant]; m.Emergency && n != nil {
 			*n++
 			o.Emergency++
@@ -87,7 +87,7 @@ func (v *wallView) lateInVillages(o *api.Overview) error {
 			places[p.Code] = p
 		}
 	}
-	err := v.EachMark(v.codes(), func(m ledger.Mark) {
+	err := v.view.EachMark(v.codes(), func(m ledger.Mark) {
 		if m.Emergency {
 			o.Emergency++
 		}
@@ -105,12 +105,12 @@ func (v *wallView) lateInVillages(o *api.Overview) error {
 			*p.Red++
 		}
 	})
-	for _, kind := range v.Policy.Casework() {
+	for _, kind := range v.view.Policy.Casework() {
 		if err != nil {
 			return err
 		}
-		err = v.Box.EachBetween(records.KeyOf("o", v.of, kind), 0, v.Now+1, func(r *domain.Record) error {
-			def, known := v.Policy.Definition(r.Definition)
+		err = v.app.Records.Each(records.KeyOf("o", v.of, kind), 0, v.view.Now+1, func(r *domain.Record) error {
+			def, known := v.view.Policy.Definition(r.Definition)
 			if p := places[r.Text(domain.FieldVillage)]; p != nil && known && !domain.Accuses(def, r) {
 				*p.Overdue++
 			}

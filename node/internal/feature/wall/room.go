@@ -27,7 +27,7 @@ func (b *Wall) inRoom(c *route.Call, layout string) bool {
 	if d, ok := b.displayOf(c.Display()); ok {
 		return d.Room && d.Layout != screen.Visitor && b.inOwnBrowser(c, d)
 	}
-	return layout != screen.Visitor && !c.Caller.Away && b.Policy.Load().Runs(c.Caller, b.Organisation())
+	return layout != screen.Visitor && !c.Caller.Away && b.app.Node.Policy().Runs(c.Caller, b.app.Node.Organisation())
 }
 
 func (v *wallView) named(name string) string {
@@ -39,17 +39,17 @@ func (v *wallView) named(name string) string {
 
 // words of a record that the wall may show; none outside the room, or of another tenant's.
 func (v *wallView) words(r *domain.Record, path string) (string, error) {
-	if !v.room || r.Custodian != v.Box.Organisation() {
+	if !v.room || r.Custodian != v.app.Node.Organisation() {
 		return "", nil
 	}
-	values, err := v.Box.PlainValues(r, path)
+	values, err := v.app.Records.Decrypt(r, path)
 	return domain.MaskText(records.Text(values[path])), err
 }
 
 func (v *wallView) crew(s *api.Shift) (out []api.WallPerson) {
 	add := func(u api.User, leads bool) {
 		id, _ := envelope.ParseRecordID(u.ID) // one that is none has no telephone
-		out = append(out, api.WallPerson{Name: u.Name, Phone: v.Box.OfficePhone(id), Leads: leads})
+		out = append(out, api.WallPerson{Name: u.Name, Phone: v.app.Directory.OfficePhone(id), Leads: leads})
 	}
 	if s.Leader != nil {
 		add(*s.Leader, true)
@@ -62,7 +62,7 @@ func (v *wallView) crew(s *api.Shift) (out []api.WallPerson) {
 
 // addScene says what it is and where, with the first picture of it or of what it began from.
 func (v *wallView) addScene(out *api.WallIncident, r *domain.Record) (err error) {
-	if shown, err := v.Box.sceneShown(r); err != nil || !shown {
+	if shown, err := v.feature.sceneShown(r); err != nil || !shown {
 		return err
 	}
 	if out.Title, err = v.words(r, domain.FieldTitle); err != nil || out.Title == "" {
@@ -85,16 +85,16 @@ func (v *wallView) addScene(out *api.WallIncident, r *domain.Record) (err error)
 }
 
 func (v *viewer) pictureOf(id envelope.RecordID) (*domain.Record, domain.File, error) {
-	r, err := v.Box.Record(id)
+	r, err := v.app.Records.Get(id)
 	if err != nil {
 		return nil, domain.File{}, err
 	}
 	def, shown, err := v.shownOnWall(r)
 	if err == nil && shown {
-		shown, err = v.Box.sceneShown(r)
+		shown, err = v.feature.sceneShown(r)
 	}
-	at := slices.IndexFunc(r.Files, func(f domain.File) bool { return f.Media == "image/jpeg" && f.Document == "" && v.Box.HasFile(f) })
-	if err != nil || !shown || !records.Runs(def, r) || r.Custodian != v.Box.Organisation() || at < 0 {
+	at := slices.IndexFunc(r.Files, func(f domain.File) bool { return f.Media == "image/jpeg" && f.Document == "" && v.app.Files.Has(f) })
+	if err != nil || !shown || !records.Runs(def, r) || r.Custodian != v.app.Node.Organisation() || at < 0 {
 		return nil, domain.File{}, cmp.Or(err, errs.ErrNotFound)
 	}
 	return r, r.Files[at], nil
@@ -111,12 +111,12 @@ func (b *Wall) picture(c *route.Call, _ route.None) (out route.File, err error) 
 		return out, err
 	}
 	d, _ := b.displayOf(c.Display())
-	err = b.NoteFor(c.Caller.User, audit.Entry{Action: "open_file", ObjectKind: r.Definition.ID, Object: id.String(), Result: "ok",
+	err = b.app.Audit.Log(c.Caller.User, audit.Entry{Action: "open_file", ObjectKind: r.Definition.ID, Object: id.String(), Result: "ok",
 		Address: c.Address(), Details: map[string]string{"display": d.Name}})
 	if err != nil {
 		return out, err
 	}
-	file, err := b.OpenBlob(v.Policy, r, f)
+	file, err := b.app.Files.Open(v.view.Policy, r, f)
 	if err == nil {
 		out.Body, err = thumbnail.Of(c.Context, file, pictureEdge)
 	}

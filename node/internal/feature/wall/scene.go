@@ -51,7 +51,7 @@ func (b *Wall) sceneShown(r *domain.Record) (bool, error) {
 	if r.Text("source") == records.SourceSensor {
 		return true, nil
 	}
-	values, err := b.PlainValues(r, domain.FieldTitle)
+	values, err := b.app.Records.Decrypt(r, domain.FieldTitle)
 	title := records.Text(values[domain.FieldTitle])
 	return (slices.Contains(disasterPlans, r.Text("plan")) || disasterWords.MatchString(title)) && !personalWords.MatchString(title), err
 }
@@ -62,14 +62,14 @@ func (b *Wall) followsRestricted(r *domain.Record) (bool, error) {
 		if r.Definition.ID != records.KindIncident || l.Relation != "follows" {
 			continue
 		}
-		event, err := b.Record(l.Record)
+		event, err := b.app.Records.Get(l.Record)
 		if errors.Is(err, errs.ErrNotFound) {
 			continue
 		}
 		if err != nil {
 			return false, err
 		}
-		if def, known := b.Policy.Load().Definition(event.Definition); known && domain.Restricted(def, event) {
+		if def, known := b.app.Node.Policy().Definition(event.Definition); known && domain.Restricted(def, event) {
 			return true, nil
 		}
 	}
@@ -79,20 +79,20 @@ func (b *Wall) followsRestricted(r *domain.Record) (bool, error) {
 // mayShow reports whether the caller decides on the scene of a matter.
 func (b *Wall) mayShow(c policy.Caller, def *domain.Definition, r *domain.Record) bool {
 	return (records.IsEmergency(r) || def.ID == records.KindIncident) && records.Runs(def, r) && !domain.Restricted(def, r) &&
-		r.Custodian == b.Organisation() && b.Policy.Load().Runs(c, r.Custodian)
+		r.Custodian == b.app.Node.Organisation() && b.app.Node.Policy().Runs(c, r.Custodian)
 }
 
 // marking returns the step that puts a scene on the wall or takes it off. The timeline says who did.
 func (b *Wall) marking(mark, note string) func(context.Context, policy.Caller, envelope.RecordID) (*domain.Record, error) {
 	return func(ctx context.Context, c policy.Caller, id envelope.RecordID) (*domain.Record, error) {
-		r, def, err := b.Visible(b.Policy.Load(), c.Subject, id)
+		r, def, err := b.app.Records.Visible(b.app.Node.Policy(), c.Subject, id)
 		if err != nil {
 			return nil, err
 		}
 		if !b.mayShow(c, def, r) {
 			return nil, errs.ErrForbidden
 		}
-		return b.StepWith(ctx, c, id, records.StepNote, "", matter.Input{Note: note}, map[string]any{domain.InRelation: mark})
+		return b.app.Commands.StepWith(ctx, c, id, records.StepNote, "", matter.Input{Note: note}, map[string]any{domain.InRelation: mark})
 	}
 }
 

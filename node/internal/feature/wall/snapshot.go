@@ -18,6 +18,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/roster"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
@@ -77,12 +78,12 @@ func (b *Wall) snapshot(lang, of string, room bool) (api.WallSnapshot, error) {
 		return api.WallSnapshot{}, err
 	}
 	v.room = room
-	head, err := b.Store.Head()
+	head, err := b.app.Records.Head()
 	out := api.WallSnapshot{
 		Seq:        head,
-		ServerTime: v.Now,
+		ServerTime: v.view.Now,
 		Of:         v.of,
-		OfName:     v.Policy.Name(v.of),
+		OfName:     v.view.Policy.Name(v.of),
 		Live:       []api.WallEvent{},
 		Alarms:     []api.WallAlarm{},
 		Roster:     []api.WallDuty{},
@@ -110,11 +111,11 @@ func (b *Wall) snapshot(lang, of string, room bool) (api.WallSnapshot, error) {
 // wallView looks at an organisation from this box: its own tenant, "" too, or
 // a township below it.
 func (b *Wall) wallView(by *viewer, of string) (*wallView, error) {
-	if err := b.Listed(); err != nil {
+	if err := b.app.Records.Refresh(); err != nil {
 		return nil, err
 	}
-	v := &wallView{viewer: by, of: cmp.Or(of, b.Organisation()), from: by.Now - (wallTrendDays-1)*records.Day.Milliseconds()}
-	if !slices.Contains(v.Policy.Tenants(b.Organisation()), v.of) {
+	v := &wallView{viewer: by, of: cmp.Or(of, b.app.Node.Organisation()), from: by.view.Now - (wallTrendDays-1)*records.Day.Milliseconds()}
+	if !slices.Contains(v.view.Policy.Tenants(b.app.Node.Organisation()), v.of) {
 		return nil, errs.ErrNotFound
 	}
 	return v, nil
@@ -122,15 +123,15 @@ func (b *Wall) wallView(by *viewer, of string) (*wallView, error) {
 
 // wallTenants finds whose matters count, and up to when.
 func (v *wallView) wallTenants(w *api.WallSnapshot) (err error) {
-	v.tenants, err = v.TenantsOf(v.of)
-	w.Cover = v.Cover(v.tenants, v.Now)
+	v.tenants, err = v.view.TenantsOf(v.of)
+	w.Cover = v.view.Cover(v.tenants, v.view.Now)
 	return err
 }
 
 // wallDecisions counts the matters on which boxes acted apart and people of
 // this tenant must decide.
 func (v *wallView) wallDecisions(w *api.WallSnapshot) (err error) {
-	w.ToDecide, err = v.Box.AwaitDecision()
+	w.ToDecide, err = v.app.Records.CountConflicts()
 	return err
 }
 
@@ -139,8 +140,8 @@ func (v *wallView) wallDecisions(w *api.WallSnapshot) (err error) {
 func (v *viewer) eachDay(counter, tenant, kind string, from int64, visit func(date string, rest []string, n int64)) error {
 	prefix := records.KeyOf(counter, tenant, kind)
 	first := append(slices.Clip(prefix), records.DayOf(from)...)
-	last := append(slices.Clip(prefix), records.DayOf(v.Now)+"~"...)
-	return v.Box.Store.EachCount(first, last, func(key []byte, n int64) error {
+	last := append(slices.Clip(prefix), records.DayOf(v.view.Now)+"~"...)
+	return v.app.Records.EachCounterBetween(first, last, func(key []byte, n int64) error {
 		parts := records.KeyParts(key[len(prefix):])
 		visit(parts[0], parts[1:], n)
 		return nil
@@ -149,10 +150,10 @@ func (v *viewer) eachDay(counter, tenant, kind string, from int64, visit func(da
 
 // wallSections fills the figures of each kind and sums them up.
 func (v *wallView) wallSections(w *api.WallSnapshot) error {
-	all := v.emptySection("", v.Say("全部事项", "All matters"))
+	all := v.emptySection("", v.view.Say("全部事项", "All matters"))
 	w.Sections = []api.WallSection{all}
-	for _, kind := range v.Policy.Casework() {
-		s := v.emptySection(kind, v.KindTitle(kind))
+	for _, kind := range v.view.Policy.Casework() {
+		s := v.emptySection(kind, v.view.KindTitle(kind))
 		for i := range v.tenants {
 			if err := v.addTenant(&s, &v.tenants[i]); err != nil {
 				return err
@@ -188,7 +189,7 @@ func (v *wallView) emptySection(kind, title string) api.WallSection {
 		at := v.from + int64(i)*records.Day.Milliseconds()
 		s.Trend[i].Date, s.Trend[i].Unknown = time.UnixMilli(at).In(records.Local).Format("01-02"), v.unknown(records.DayOf(at))
 	}
-	s.Today.Unknown = v.unknown(records.DayOf(v.Now))
+	s.Today.Unknown = v.unknown(records.DayOf(v.view.Now))
 	return s
 }
 
@@ -231,7 +232,7 @@ func (v *wallView) addTenant(s *api.WallSection, h *view.Tenant) error {
 	for i := range s.Trend {
 		days[records.DayOf(v.from+int64(i)*records.Day.Milliseconds())] = &s.Trend[i]
 	}
-	today := records.DayOf(v.Now)
+	today := records.DayOf(v.view.Now)
 	var now api.WallToday
 	err := v.eachDay("d", h.Code, s.Kind, v.from, func(date string, _ []string, n int64) {
 		days[date].Reported += n
@@ -254,7 +255,7 @@ func (v *wallView) addTenant(s *api.WallSection, h *view.Tenant) error {
 	if now.Open, err = v.addStates(s, h.Code); err != nil {
 		return err
 	}
-	if now.Overdue, err = v.Box.Overdue(h.Code, s.Kind, v.Now); err != nil {
+	if now.Overdue, err = v.app.Records.CountOverdue(h.Code, s.Kind, v.view.Now); err != nil {
 		return err
 	}
 	s.Today.Reported += now.Reported
@@ -285,15 +286,15 @@ func (v *wallView) addStates(s *api.WallSection, tenant string) (open int64, err
 // openOf counts a tenant's open records of a kind, by state in the order in
 // which matters pass them; a state without any is there with 0.
 func (v *viewer) openOf(tenant, kind string) (states []api.FacetCount, total int64, err error) {
-	def, _, ok := v.Policy.Kind(kind)
+	def, _, ok := v.view.Policy.Kind(kind)
 	if !ok {
 		return nil, 0, nil
 	}
 	counts := map[string]int64{}
-	err = v.AddBy(counts, records.KeyOf("s", tenant, kind))
+	err = v.view.AddBy(counts, records.KeyOf("s", tenant, kind))
 	for i := range def.States {
 		if s := &def.States[i]; !s.Closed {
-			states = append(states, api.FacetCount{Code: s.ID, Text: s.Title.In(v.Lang), Count: counts[s.ID]})
+			states = append(states, api.FacetCount{Code: s.ID, Text: s.Title.In(v.view.Lang), Count: counts[s.ID]})
 			total += counts[s.ID]
 		}
 	}
@@ -302,7 +303,7 @@ func (v *viewer) openOf(tenant, kind string) (states []api.FacetCount, total int
 
 // addTypes counts what came up and how it ended in the last thirty days.
 func (v *wallView) addTypes(s *api.WallSection) error {
-	def, _, ok := v.Policy.Kind(s.Kind)
+	def, _, ok := v.view.Policy.Kind(s.Kind)
 	if !ok {
 		return nil
 	}
@@ -318,7 +319,7 @@ func (v *wallView) addTypes(s *api.WallSection) error {
 			}
 		}
 		for code, n := range sums {
-			*facet.into = append(*facet.into, api.FacetCount{Code: code, Text: v.FieldText(def, facet.field, code), Count: n})
+			*facet.into = append(*facet.into, api.FacetCount{Code: code, Text: v.view.FieldText(def, facet.field, code), Count: n})
 		}
 		slices.SortFunc(*facet.into, mostFirst)
 	}
@@ -327,15 +328,15 @@ func (v *wallView) addTypes(s *api.WallSection) error {
 
 // addOverdue lists what a tenant has overdue for longest.
 func (v *wallView) addOverdue(s *api.WallSection, tenant string) error {
-	hits, err := v.Box.Store.Scan(records.KeyOf("o", tenant, s.Kind), nil, false, 2*WallRows)
+	hits, err := v.app.Records.Scan(records.KeyOf("o", tenant, s.Kind), nil, false, 2*WallRows)
 	if err != nil {
 		return err
 	}
 	for _, h := range hits {
-		if ledger.DueOfKey(h.Key) > v.Now {
+		if ledger.DueOfKey(h.Key) > v.view.Now {
 			break
 		}
-		r, err := v.Box.Record(h.ID)
+		r, err := v.app.Records.Get(h.ID)
 		if err != nil {
 			return err
 		}
@@ -346,17 +347,17 @@ func (v *wallView) addOverdue(s *api.WallSection, tenant string) error {
 		if !ok {
 			continue
 		}
-		clocks, err := v.Clocks(def, r)
+		clocks, err := v.view.Clocks(def, r)
 		if err != nil {
 			return err
 		}
 		if c := view.Nearest(clocks); c != nil {
 			s.Overdue = append(
 				s.Overdue,
-				api.WallOverdue{ID: r.ID.String(), KindTitle: s.Title, TypeText: v.FieldText(def, def.Search.Type, r.Text(def.Search.Type)),
-					VillageName: v.Policy.Name(
+				api.WallOverdue{ID: r.ID.String(), KindTitle: s.Title, TypeText: v.view.FieldText(def, def.Search.Type, r.Text(def.Search.Type)),
+					VillageName: v.view.Policy.Name(
 						r.Text(domain.FieldVillage),
-					), HolderName: v.Policy.Name(r.Holder), DueAt: c.DueAt, State: c.State, ClockTitle: c.Title},
+					), HolderName: v.view.Policy.Name(r.Holder), DueAt: c.DueAt, State: c.State, ClockTitle: c.Title},
 			)
 		}
 	}
@@ -368,20 +369,20 @@ func (v *wallView) addOverdue(s *api.WallSection, tenant string) error {
 func (v *wallView) wallPlaces(w *api.WallSnapshot) error {
 	w.Places = []api.WallPlace{}
 	for _, h := range v.tenants[1:] {
-		w.Places = append(w.Places, v.Place(h))
+		w.Places = append(w.Places, v.view.Place(h))
 	}
 	if len(w.Places) > 0 {
 		return nil
 	}
-	within := v.Policy.Within(v.of)
+	within := v.view.Policy.Within(v.of)
 	today := map[string]int64{}
 	for i := range w.Sections[1:] {
 		s := &w.Sections[i+1]
-		open, err := v.InVillages(v.of, records.KeyOf("vo", s.Kind))
+		open, err := v.view.InVillages(v.of, records.KeyOf("vo", s.Kind))
 		if err != nil {
 			return err
 		}
-		reported, err := v.InVillages(v.of, records.KeyOf("vd", s.Kind, records.DayOf(v.Now)))
+		reported, err := v.view.InVillages(v.of, records.KeyOf("vd", s.Kind, records.DayOf(v.view.Now)))
 		if err != nil {
 			return err
 		}
@@ -395,13 +396,13 @@ func (v *wallView) wallPlaces(w *api.WallSnapshot) error {
 		}
 	}
 	for _, code := range within {
-		if o := v.Policy.ByCode[code]; o != nil && o.Level == domain.LevelVillage {
+		if o := v.view.Policy.ByCode[code]; o != nil && o.Level == domain.LevelVillage {
 			place := api.WallPlace{Code: code, Name: o.Name, Level: o.Level, Lng: o.Lng, Lat: o.Lat, Reach: string(v.tenants[0].Reach)}
 			open, reported := w.Sections[0].Open[code], today[code]
 			if v.tenants[0].Known() {
 				place.Open = &open
 			}
-			if v.tenants[0].Knows(records.DayOf(v.Now)) {
+			if v.tenants[0].Knows(records.DayOf(v.view.Now)) {
 				place.Reported = &reported
 			}
 			w.Places = append(w.Places, place)
@@ -413,18 +414,18 @@ func (v *wallView) wallPlaces(w *api.WallSnapshot) error {
 // shownOnWall leaves out what is restricted, taken back, or part of an
 // import that has not come in yet.
 func (v *viewer) shownOnWall(r *domain.Record) (*domain.Definition, bool, error) {
-	def, ok := v.Policy.Definition(r.Definition)
+	def, ok := v.view.Policy.Definition(r.Definition)
 	if !ok || r.Erased || r.Merged() || domain.Restricted(def, r) {
 		return nil, false, nil
 	}
-	in, err := v.Box.Imported(r)
+	in, err := v.app.Records.InEffect(r)
 	return def, in, err
 }
 
 // wallLive lists the newest events. Rows of a running import may stand
 // before them, so it looks at more than it shows, but never at all.
 func (v *wallView) wallLive(w *api.WallSnapshot) error {
-	hits, err := v.Box.Store.Scan(records.KeyOf("k", "event"), nil, true, view.WallScan)
+	hits, err := v.app.Records.Scan(records.KeyOf("k", "event"), nil, true, view.WallScan)
 	if err != nil {
 		return err
 	}
@@ -432,7 +433,7 @@ func (v *wallView) wallLive(w *api.WallSnapshot) error {
 		if len(w.Live) == WallRows {
 			break
 		}
-		r, err := v.Box.Record(h.ID)
+		r, err := v.app.Records.Get(h.ID)
 		if err != nil {
 			return err
 		}
@@ -451,15 +452,15 @@ func (v *viewer) wallEvent(def *domain.Definition, r *domain.Record) api.WallEve
 	e := api.WallEvent{
 		ID:         r.ID.String(),
 		At:         r.CreatedAt,
-		KindTitle:  def.Title.In(v.Lang),
-		TypeText:   v.FieldText(def, def.Search.Type, r.Text(def.Search.Type)),
+		KindTitle:  def.Title.In(v.view.Lang),
+		TypeText:   v.view.FieldText(def, def.Search.Type, r.Text(def.Search.Type)),
 		Urgency:    r.Text("urgency"),
 		Village:    r.Text(domain.FieldVillage),
-		StateTitle: v.StateTitle(def, r.State),
+		StateTitle: v.view.StateTitle(def, r.State),
 		Lng:        r.Int("point/lng"),
 		Lat:        r.Int("point/lat"),
 	}
-	e.VillageName = v.Policy.Name(e.Village)
+	e.VillageName = v.view.Policy.Name(e.Village)
 	if s, ok := def.State(r.State); ok {
 		e.Tone = s.Tone
 	}
@@ -469,19 +470,19 @@ func (v *viewer) wallEvent(def *domain.Definition, r *domain.Record) api.WallEve
 // wallDuty tells who is on duty in this tenant now and in the next days.
 func (v *wallView) wallDuty(w *api.WallSnapshot) error {
 	w.Duty.Staff = []string{}
-	if v.of != v.Box.Organisation() {
+	if v.of != v.app.Node.Organisation() {
 		return nil
 	}
-	now, err := v.Box.Duty(v.Caller)
+	now, err := roster.For(v.app, v.view).Now()
 	if err != nil {
 		return err
 	}
 	if now.Shift != nil {
 		w.Duty = v.wallShift(now.Shift)
 	}
-	shifts, err := v.Box.Shifts(v.Now-records.Day.Milliseconds(), v.Now+wallRoster*records.Day.Milliseconds())
+	shifts, err := roster.Of(v.app).Shifts(v.view.Now-records.Day.Milliseconds(), v.view.Now+wallRoster*records.Day.Milliseconds())
 	for _, r := range shifts {
-		if s := v.Shift(r); s.End > v.Now && s.State != "cancelled" {
+		if s := roster.For(v.app, v.view).Shift(r); s.End > v.view.Now && s.State != "cancelled" {
 			w.Roster = append(w.Roster, v.wallShift(&s))
 		}
 	}
@@ -508,10 +509,10 @@ func (v *wallView) wallCards(w *api.WallSnapshot) error {
 	for i := range v.tenants {
 		h := &v.tenants[i]
 		prefix := records.KeyOf("card", h.Code)
-		err := v.Box.Store.EachPrefix(prefix, func(key []byte, n int64) error {
+		err := v.app.Records.EachCounter(prefix, func(key []byte, n int64) error {
 			parts := records.KeyParts(key[len(prefix):])
 			if sums[parts[0]] == nil {
-				sums[parts[0]] = &api.WallCards{Name: v.Policy.Name(parts[0])}
+				sums[parts[0]] = &api.WallCards{Name: v.view.Policy.Name(parts[0])}
 			}
 			if parts[1] == records.Red {
 				sums[parts[0]].Red += n
@@ -539,19 +540,19 @@ func (v *wallView) wallCards(w *api.WallSnapshot) error {
 // wallAlarms lists what nobody has acknowledged yet, highest level first,
 // and the emergency that is being dealt with.
 func (v *wallView) wallAlarms(w *api.WallSnapshot) error {
-	org := v.Box.Organisation()
+	org := v.app.Node.Organisation()
 	var err error
-	if w.AlarmsRaised, err = v.Box.Count("s", org, records.KindAlarm, "raised"); err != nil {
+	if w.AlarmsRaised, err = v.app.Records.Count("s", org, records.KindAlarm, "raised"); err != nil {
 		return err
 	}
-	if w.AlarmsTaken, err = v.Box.Count("s", org, records.KindAlarm, "acknowledged"); err != nil {
+	if w.AlarmsTaken, err = v.app.Records.Count("s", org, records.KindAlarm, "acknowledged"); err != nil {
 		return err
 	}
 	raised, err := v.alarmsIn("raised")
 	if err != nil {
 		return err
 	}
-	second, err := v.Second()
+	second, err := v.view.Second()
 	if err != nil {
 		return err
 	}
@@ -574,13 +575,13 @@ func (v *wallView) wallAlarms(w *api.WallSnapshot) error {
 
 // alarmsIn lists the gravest alarms in a state, the newest first.
 func (v *viewer) alarmsIn(state string) ([]*domain.Record, error) {
-	hits, err := v.Box.Store.Scan(records.KeyOf("al", v.Box.Organisation(), state), nil, false, WallRows)
+	hits, err := v.app.Records.Scan(records.KeyOf("al", v.app.Node.Organisation(), state), nil, false, WallRows)
 	if err != nil {
 		return nil, err
 	}
 	out := make([]*domain.Record, len(hits))
 	for i, h := range hits {
-		if out[i], err = v.Box.Record(h.ID); err != nil {
+		if out[i], err = v.app.Records.Get(h.ID); err != nil {
 			return nil, err
 		}
 	}
@@ -594,7 +595,7 @@ func (v *viewer) sourceOf(alarm *domain.Record) (*domain.Record, *domain.Definit
 	if err != nil {
 		return nil, nil, nil
 	}
-	r, err := v.Box.Record(id)
+	r, err := v.app.Records.Get(id)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -608,25 +609,25 @@ func (v *viewer) sourceOf(alarm *domain.Record) (*domain.Record, *domain.Definit
 // wallAlarm says what is wrong and where; of a restricted matter only that
 // something is.
 func (v *viewer) wallAlarm(alarm *domain.Record) (api.WallAlarm, error) {
-	title, err := v.AlarmTitle(alarm)
+	title, err := v.view.AlarmTitle(alarm)
 	if err != nil {
 		return api.WallAlarm{}, err
 	}
 	a := api.WallAlarm{ID: alarm.ID.String(), Level: alarm.Int("level"), Title: title,
 		RaisedAt: matter.LastRaised(alarm), Village: alarm.Text(domain.FieldVillage)}
 	if t := alarm.Text("target"); t != "" {
-		a.TargetName = v.Policy.Name(t)
+		a.TargetName = v.view.Policy.Name(t)
 	}
 	r, def, err := v.sourceOf(alarm)
 	if err != nil {
 		return a, err
 	}
 	if r != nil {
-		a.TypeText = v.FieldText(def, def.Search.Type, r.Text(def.Search.Type))
+		a.TypeText = v.view.FieldText(def, def.Search.Type, r.Text(def.Search.Type))
 		a.Village = cmp.Or(a.Village, r.Text(domain.FieldVillage))
 	}
 	if a.Village != "" {
-		a.VillageName = v.Policy.Name(a.Village)
+		a.VillageName = v.view.Policy.Name(a.Village)
 	}
 	return a, nil
 }
@@ -636,7 +637,7 @@ func (v *wallView) wallMediation(w *api.WallSnapshot) error {
 	if at := slices.IndexFunc(w.Sections, func(s api.WallSection) bool { return s.Kind == "mediation" }); at >= 0 {
 		w.Mediation.Open = w.Sections[at].Today.Open
 	}
-	y, m, _ := time.UnixMilli(v.Now).In(records.Local).Date()
+	y, m, _ := time.UnixMilli(v.view.Now).In(records.Local).Date()
 	first := time.Date(y, m, 1, 0, 0, 0, 0, records.Local).UnixMilli()
 	for _, h := range v.tenants {
 		if err := v.eachDay("x", h.Code, "mediation", first, func(_ string, _ []string, n int64) { w.Mediation.Closed += n }); err != nil {
@@ -694,7 +695,7 @@ func withhold(w *api.WallSnapshot) {
 // WallBeat keeps what a wall says of itself, under the name of its display
 // and its address.
 func (b *Wall) WallBeat(token, address string, beat api.WallBeat) {
-	now, _ := b.Clock.Now()
+	now, _ := b.app.Node.Now()
 	d, _ := b.displayOf(token)
 	name := strings.TrimSpace(d.Name + " " + address)
 	b.walls.mu.Lock()
@@ -740,7 +741,7 @@ const wallsMissed = 3 * time.Minute
 
 // DisplaysHeard counts the displays, and those of them that are heard.
 func (b *Wall) DisplaysHeard() (all, heard int) {
-	now, _ := b.Clock.Now()
+	now, _ := b.app.Node.Now()
 	for _, d := range b.screens.Load().Displays {
 		all++
 		if w := b.lastBeat(d.ID); w != nil && now-w.SeenAt <= wallsMissed.Milliseconds() {
@@ -752,7 +753,7 @@ func (b *Wall) DisplaysHeard() (all, heard int) {
 
 // WallCheck names the walls that hang and cannot be heard.
 func (b *Wall) WallCheck() []health.Check {
-	now, _ := b.Clock.Now()
+	now, _ := b.app.Node.Now()
 	var on, mute []string
 	for _, w := range b.WallList() {
 		if now-w.SeenAt > wallsMissed.Milliseconds() {

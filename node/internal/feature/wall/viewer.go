@@ -1,14 +1,18 @@
 package wall
 
 import (
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 // viewer is what one person may see, with what this package adds to it.
 type viewer struct {
-	*view.Viewer
-	Box *Wall
+	app     *app.App
+	view    *view.Viewer
+	feature *Wall
 }
 
-func (b *Wall) viewer(c policy.Caller) *viewer { return &viewer{b.Views.Viewer(c), b} }
+func (b *Wall) viewer(c policy.Caller) *viewer {
+	return &viewer{app: b.app, view: b.app.Views.For(c), feature: b}
+}

@@ -2,7 +2,6 @@
 package wall
 
 import (
-	"context"
 	"sync"
 	"sync/atomic"
 
@@ -11,14 +10,12 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
-	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
-	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 // Wall is the large screens of the box.
 type Wall struct {
-	*view.Views
+	app *app.App
 
 	walls      Walls
 	furnishing sync.Mutex // one change of the walls after the other
@@ -28,10 +25,10 @@ type Wall struct {
 	pairings   pairings
 }
 
-// New stands on the layer below, and adds its work there.
-func New(below *view.Views) *Wall {
-	b := &Wall{Views: below}
-	b.prepare()
+// New registers the feature.
+func New(a *app.App, reg *app.Registry) *Wall {
+	b := &Wall{app: a}
+	b.register(reg)
 	return b
 }
 
@@ -40,12 +37,12 @@ func (b *Wall) prepare() {
 	b.replicated = facts.New(b.Ledger, "wall", nil)
 	b.Added.Jobs.Add(jobs.Job{Name: "wall.displays", Every: reconcileEvery, Run: b.reconcile})
 	b.outlooks.asked = make(chan struct{}, 1)
-	b.Added.Jobs.Add(jobs.Job{Name: "wall.figures", Every: outlookEvery, Wake: b.outlooks.asked, Run: b.renewOutlooks})
-	b.Added.Health = append(b.Added.Health, b.WallCheck)
-	b.Annotate = append(b.Annotate, b.annotateScene)
-	b.Abilities = append(b.Abilities, matter.Ability{Copies: []matter.Copy{{Name: "wall"}},
-		Steps: map[string]func(context.Context, policy.Caller, envelope.RecordID) (*domain.Record, error){
-			records.MarkOnWall: b.marking(records.MarkOnWall, "标题、地点和照片上墙"), records.MarkOffWall: b.marking(records.MarkOffWall, "标题、地点和照片撤下大屏"),
-		}})
-	b.Routes = append(b.Routes, b.routes()...)
+	reg.Job(jobs.Job{Name: "wall.figures", Every: outlookEvery, Wake: b.outlooks.asked, Run: b.renewOutlooks})
+	reg.Health(b.WallCheck)
+	reg.OnWall(records.KindOutline, records.KindDisplay)
+	reg.RecordSection(b.annotateScene)
+	reg.Copies(matter.Copy{Name: "wall"})
+	reg.Action(records.MarkOnWall, b.marking(records.MarkOnWall, "标题、地点和照片上墙"))
+	reg.Action(records.MarkOffWall, b.marking(records.MarkOffWall, "标题、地点和照片撤下大屏"))
+	reg.Routes(b.routes()...)
 }

@@ -12,10 +12,12 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/roster"
 	"github.com/fengqiao/fengqiao/node/sheet"
 )
 
@@ -468,7 +470,7 @@ func (in *intake) planned(date, slot string) bool {
 	if err != nil {
 		return false
 	}
-	shifts, err := in.box.Shifts(day.UnixMilli(), day.AddDate(0, 0, 2).UnixMilli())
+	shifts, err := roster.Of(app.New(in.box.Views)).Shifts(day.UnixMilli(), day.AddDate(0, 0, 2).UnixMilli())
 	return err == nil &&
 		slices.ContainsFunc(shifts, func(r *domain.Record) bool { return r.Text("date") == date && r.Text("slot") == slot })
 }

@@ -64,22 +64,12 @@ func (b *Upkeep) Catalogue() (api.Catalogue, error) {
 		label := b.Kinds.Embedded.Label("role", code)
 		out.Roles = append(out.Roles, api.Option{Code: code, ZH: label.ZH, EN: label.EN})
 	}
-	plans, err := b.Plans()
-	if err != nil {
-		return out, err
-	}
-	for _, plan := range plans {
-		out.Plans = append(out.Plans, plan)
-		if !slices.ContainsFunc(out.Tables[matter.TablePlans], func(o api.Option) bool { return o.Code == plan.ID }) {
-			full, initials := catalog.Spell(plan.ID)
-			out.Tables[matter.TablePlans] = append(
-				out.Tables[matter.TablePlans],
-				api.Option{Code: plan.ID, ZH: plan.ID, EN: plan.ID, Pinyin: full, Initials: initials},
-			)
+	for _, fill := range b.ViewHooks.Catalogue {
+		if err := fill(&out); err != nil {
+			return out, err
 		}
 	}
-	out.Posts, err = b.Posts(plans)
-	return out, err
+	return out, nil
 }
 
 func options(t *catalog.Table) []api.Option {

@@ -1,4 +1,4 @@
-package door
+package integration
 
 import (
 	"cmp"
@@ -57,7 +57,7 @@ type uses struct {
 }
 
 // Used notes what came of a request; of a key that names no system nothing is kept.
-func (b *Door) Used(s *System, address, use string, failed error) {
+func (b *Service) Used(s *System, address, use string, failed error) {
 	if s == nil {
 		return
 	}
@@ -87,7 +87,7 @@ func resultOf(err error) string {
 	return "failed"
 }
 
-func (b *Door) keepUses(context.Context) error {
+func (b *Service) keepUses(context.Context) error {
 	b.uses.keeping.Lock()
 	defer b.uses.keeping.Unlock()
 	b.uses.mu.Lock()
@@ -108,11 +108,11 @@ func (b *Door) keepUses(context.Context) error {
 }
 
 // Uses are the latest of a system, the newest first.
-func (b *Door) Uses(s *System) ([]SystemUse, error) {
+func (b *Service) Uses(s *System) ([]SystemUse, error) {
 	if err := b.keepUses(context.Background()); err != nil {
 		return nil, err
 	}
-	rows, err := b.Local.Scan(bucketUses, s.ID[:], mostUses)
+	rows, err := b.app.KV.Scan(bucketUses, s.ID[:], mostUses)
 	out := make([]SystemUse, len(rows))
 	for i, row := range rows {
 		err = errors.Join(err, json.Unmarshal(row.Value, &out[i]))
@@ -122,17 +122,17 @@ func (b *Door) Uses(s *System) ([]SystemUse, error) {
 }
 
 // Keep stores a value on this box alone, for good where until is zero.
-func (b *Door) Keep(bucket string, key []byte, value any, until time.Time) error {
+func (b *Service) Keep(bucket string, key []byte, value any, until time.Time) error {
 	raw, err := json.Marshal(value)
 	if err != nil {
 		return err
 	}
-	return b.Local.Put(bucket, key, raw, until)
+	return b.app.KV.Put(bucket, key, raw, until)
 }
 
 // Kept reads it.
-func (b *Door) Kept(bucket string, key []byte, into any) (found bool, err error) {
-	raw, found, err := b.Local.Get(bucket, key)
+func (b *Service) Kept(bucket string, key []byte, into any) (found bool, err error) {
+	raw, found, err := b.app.KV.Get(bucket, key)
 	if err != nil || !found {
 		return false, err
 	}
@@ -145,7 +145,7 @@ type partName struct {
 }
 
 // Trouble says what keeps a part of a system from working; no text ends it.
-func (b *Door) Trouble(s *System, part string, why domain.Text) {
+func (b *Service) Trouble(s *System, part string, why domain.Text) {
 	if why.ZH == "" {
 		b.troubles.Delete(partName{s.ID, part})
 		return
@@ -154,7 +154,7 @@ func (b *Door) Trouble(s *System, part string, why domain.Text) {
 }
 
 // Troubles are what somebody should know of a system.
-func (b *Door) Troubles(s *System) (out []domain.Text, err error) {
+func (b *Service) Troubles(s *System) (out []domain.Text, err error) {
 	if s.Revoked {
 		return nil, nil
 	}
@@ -210,7 +210,7 @@ func placesOf(used []SystemUse, since int64) []string {
 	return all[:min(len(all), 5)]
 }
 
-func (b *Door) check() (out []health.Check) {
+func (b *Service) check() (out []health.Check) {
 	all, err := b.Systems()
 	line := health.Check{Name: "systems"}
 	for _, s := range all {
@@ -221,7 +221,7 @@ func (b *Door) check() (out []health.Check) {
 		err = errors.Join(err, failed)
 	}
 	if err != nil {
-		b.Log.Warn("other systems cannot be read", "err", err)
+		b.app.Log.Warn("other systems cannot be read", "err", err)
 		line.Add(health.Say("读不出外部系统的情况，原因见日志", "Other systems cannot be read; the log says why."))
 	}
 	if line.Text.ZH != "" {

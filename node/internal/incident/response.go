@@ -1,4 +1,4 @@
-package view
+package incident
 
 import (
 	"cmp"
@@ -14,9 +14,10 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain/clock"
 	"github.com/fengqiao/fengqiao/node/internal/countylink"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
-	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/roster"
+	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 // peopleFields are the five numbers in the order in which they are always given.
@@ -45,20 +46,20 @@ func (v *Viewer) Response(f lookup.Found) (*api.Response, error) {
 	if out.Scene, err = v.TaskScene(f); err != nil {
 		return nil, err
 	}
-	if place := strings.TrimSpace(v.Policy.Name(r.Text(domain.FieldVillage)) + " " + text.at("place")); out.Scene == nil && place != "" &&
-		!v.Caller.Away && records.IsOpen(def, r) && v.hasTask(r) {
+	if place := strings.TrimSpace(v.view.Policy.Name(r.Text(domain.FieldVillage)) + " " + text.at("place")); out.Scene == nil && place != "" &&
+		!v.view.Caller.Away && records.IsOpen(def, r) && v.hasTask(r) {
 		out.Scene = &api.Scene{Place: place}
 	}
 	if out.Report, err = v.reportState(f, out, &text); err != nil {
 		return nil, err
 	}
-	if end, ok := def.Step(domain.StepEnd); ok && v.Offers(def, end, r) {
+	if end, ok := def.Step(domain.StepEnd); ok && v.view.Offers(def, end, r) {
 		lines, err := v.Unsettled(def, r)
 		if err != nil {
 			return nil, err
 		}
 		for _, l := range lines {
-			out.Unsettled = append(out.Unsettled, api.Unsettled{Path: l.Path, Text: v.Say(l.Zh, l.En)})
+			out.Unsettled = append(out.Unsettled, api.Unsettled{Path: l.Path, Text: v.view.Say(l.Zh, l.En)})
 		}
 	}
 	return out, text.err
@@ -72,7 +73,7 @@ type textsOf struct {
 }
 
 func (t *textsOf) at(path string) string {
-	s, err := t.v.Plain(t.f.Def, t.f.Record, path)
+	s, err := t.v.view.Plain(t.f.Def, t.f.Record, path)
 	if t.err == nil {
 		t.err = err
 	}
@@ -86,7 +87,7 @@ func (v *Viewer) People(def *domain.Definition, r *domain.Record) []api.PeopleCo
 	out := make([]api.PeopleCount, len(peopleFields))
 	for i, key := range peopleFields {
 		field, _ := def.FieldAt(key)
-		out[i] = api.PeopleCount{Key: key, Title: field.Title.In(v.Lang)}
+		out[i] = api.PeopleCount{Key: key, Title: field.Title.In(v.view.Lang)}
 		if n, said := r.Open[key].(int64); said {
 			out[i].N = &n
 		}
@@ -108,7 +109,7 @@ func (v *Viewer) CountsByOffice(def *domain.Definition, r *domain.Record) api.Co
 		if !dated && !slices.ContainsFunc(peopleFields, func(f string) bool { return slices.Contains(e.Changed, f) }) {
 			continue
 		}
-		if out.At, out.By = records.Happened(e), v.Policy.Name(e.Actor.Organisation); dated {
+		if out.At, out.By = records.Happened(e), v.view.Policy.Name(e.Actor.Organisation); dated {
 			out.At = cmp.Or(r.Int("counted_at"), out.At)
 		}
 		break
@@ -139,7 +140,7 @@ func (v *Viewer) shelters(r *domain.Record, text *textsOf) []api.Shelter {
 			Housed: r.Int(at + "housed"), Holds: r.Int(at + "holds")}
 		for _, e := range r.Steps {
 			if slices.Contains(e.Changed, at+"housed") || slices.Contains(e.Changed, at+"holds") {
-				s.At, s.By = records.Happened(e), strings.TrimSpace(v.Policy.Name(e.Actor.Organisation)+" "+v.ActorName(e.Actor))
+				s.At, s.By = records.Happened(e), strings.TrimSpace(v.view.Policy.Name(e.Actor.Organisation)+" "+v.view.ActorName(e.Actor))
 			}
 		}
 		out = append(out, s)
@@ -150,12 +151,12 @@ func (v *Viewer) shelters(r *domain.Record, text *textsOf) []api.Shelter {
 // Commander leads on site: who is named, or else the leader on duty.
 func (v *Viewer) Commander(r *domain.Record) string {
 	if id := r.Text("commander"); id != "" {
-		return v.AccountName(id)
+		return v.view.AccountName(id)
 	}
-	if r.Custodian != v.Box.Organisation() {
+	if r.Custodian != v.app.Node.Organisation() {
 		return ""
 	}
-	duty, err := v.Box.Duty(v.Caller)
+	duty, err := roster.For(v.app, v.view).Now()
 	if err != nil || duty.Shift == nil || duty.Shift.Leader == nil {
 		return "" // a roster that cannot be read keeps nobody from the response
 	}
@@ -171,7 +172,7 @@ func (v *Viewer) responseTask(def *domain.Definition, r *domain.Record, t domain
 		DueAt:  t.Due,
 		DoneAt: t.Done,
 		Units:  []api.TaskUnit{},
-		Mine:   t.For(v.Policy, v.Caller.Actors()...),
+		Mine:   t.For(v.view.Policy, v.view.Caller.Actors()...),
 	}
 	for _, code := range t.Units {
 		out.Units = append(out.Units, v.TaskUnit(r, t, code))
@@ -186,12 +187,12 @@ func (v *Viewer) responseTask(def *domain.Definition, r *domain.Record, t domain
 	}
 	may := func(id string) bool {
 		step, ok := def.Step(id)
-		return ok && t.Done == 0 && v.Offers(def, step, r)
+		return ok && t.Done == 0 && v.view.Offers(def, step, r)
 	}
 	if next := v.nextWord(out.Units); out.Mine && may(next) {
 		out.Next, out.MaySign = next, next == domain.StepSignTask
 	}
-	out.MayFinish = (may(domain.StepFinish) || may(domain.StepToldDone)) && v.Policy.WorksOn(v.Caller, r, t)
+	out.MayFinish = (may(domain.StepFinish) || may(domain.StepToldDone)) && v.view.Policy.WorksOn(v.view.Caller, r, t)
 	return out
 }
 
@@ -202,14 +203,14 @@ func (v *Viewer) doneBy(r *domain.Record, t domain.ResponseTask, by envelope.Act
 			by = e.Actor
 		}
 	}
-	return strings.TrimSpace(v.Policy.Name(by.Organisation) + " " + v.ActorName(by))
+	return strings.TrimSpace(v.view.Policy.Name(by.Organisation) + " " + v.view.ActorName(by))
 }
 
 // nextWord is what the reader's own unit says next of a task; "" once it is there.
 func (v *Viewer) nextWord(units []api.TaskUnit) string {
 	var said api.TaskUnit
 	for _, u := range units {
-		if slices.ContainsFunc(v.Caller.Actors(), func(a envelope.Actor) bool { return domain.ActsFor(v.Policy, a, u.Code) }) {
+		if slices.ContainsFunc(v.view.Caller.Actors(), func(a envelope.Actor) bool { return domain.ActsFor(v.view.Policy, a, u.Code) }) {
 			said.SignedAt = max(said.SignedAt, u.SignedAt)
 			said.DepartedAt = max(said.DepartedAt, u.DepartedAt)
 			said.ArrivedAt = max(said.ArrivedAt, u.ArrivedAt)
@@ -229,15 +230,15 @@ func (v *Viewer) nextWord(units []api.TaskUnit) string {
 func (v *Viewer) TaskUnit(r *domain.Record, t domain.ResponseTask, code string) api.TaskUnit {
 	u := api.TaskUnit{
 		Code:   code,
-		Name:   v.Policy.Name(code),
-		Nobody: v.Policy.TenantOf(code) == v.Box.Organisation() && !v.Policy.Peopled(code),
+		Name:   v.view.Policy.Name(code),
+		Nobody: v.view.Policy.TenantOf(code) == v.app.Node.Organisation() && !v.view.Policy.Peopled(code),
 	}
 	told := int64(0)
 	for _, e := range r.Appended {
 		if e.Told(code) && e.At >= domain.AskedSince(r, t) {
 			told = records.Happened(e)
 		}
-		if e.Inputs["item"] != int64(t.N) || !domain.ActsFor(v.Policy, e.Actor, code) {
+		if e.Inputs["item"] != int64(t.N) || !domain.ActsFor(v.view.Policy, e.Actor, code) {
 			continue
 		}
 		said := map[string]*int64{
@@ -247,47 +248,41 @@ func (v *Viewer) TaskUnit(r *domain.Record, t domain.ResponseTask, code string) 
 		}[e.Step]
 		if at := records.Happened(e); said != nil && (*said == 0 || at < *said) {
 			if *said = at; e.Step == domain.StepSignTask {
-				u.SignedBy = v.ActorName(e.Actor)
+				u.SignedBy = v.view.ActorName(e.Actor)
 			}
 		}
 	}
 	if told > 0 && u.SignedAt == 0 {
-		u.Name, u.Nobody = v.toldAt(u.Name, told), false
+		u.Name, u.Nobody = v.view.ToldAt(u.Name, told), false
 	}
 	if silent := u.Nobody || u.SignedAt == 0 && t.Done == 0 && code != r.Custodian; silent {
-		for _, c := range slices.Backward(v.contacts(code)) { // the first is the unit's own
+		for _, c := range slices.Backward(v.view.Contacts(code)) { // the first is the unit's own
 			u.Phone = c.Phone
 		}
 	}
 	return u
 }
 
-// toldAt names a unit that signed for nothing yet and knows by telephone.
-func (v *Viewer) toldAt(unit string, at int64) string {
-	clock := time.UnixMilli(at).In(records.Local).Format("15:04")
-	return unit + v.Say("（"+clock+" 已电话通知）", " (told by telephone "+clock+")")
-}
-
 // reportState says how far the last report has got.
 func (v *Viewer) reportState(f lookup.Found, about *api.Response, text *textsOf) (api.ResponseReport, error) {
 	r := f.Record
-	above := v.Policy.AboveTenant(r.Custodian)
-	out := api.ResponseReport{State: "none", Joined: v.Policy.Members != nil && above != "", Lines: v.reportLines(f, about, text)}
+	above := v.view.Policy.AboveTenant(r.Custodian)
+	out := api.ResponseReport{State: "none", Joined: v.view.Policy.Members != nil && above != "", Lines: v.reportLines(f, about, text)}
 	if above != "" {
-		out.To, out.Phone = v.Policy.Name(above), v.Box.UnitPhone(v.Policy, above)
+		out.To, out.Phone = v.view.Policy.Name(above), v.app.Directory.UnitPhone(v.view.Policy, above)
 	}
-	if line, joined := v.Box.AskCounty(); joined {
-		condition := line.Condition(time.UnixMilli(v.Now))
+	if line, joined := v.app.Node.CountyLink(); joined {
+		condition := line.Condition(time.UnixMilli(v.view.Now))
 		out.Cut = condition != countylink.Well && condition != countylink.Copied
 	}
 	if step, ok := f.Def.Step(domain.StepReport); ok {
-		out.MayDo = v.Offers(f.Def, step, r)
+		out.MayDo = v.view.Offers(f.Def, step, r)
 	}
-	waits := domain.ReportTo(v.Policy, r, v.Box.Organisation())
+	waits := domain.ReportTo(v.view.Policy, r, v.app.Node.Organisation())
 	if step, ok := f.Def.Step(domain.StepTake); ok && waits != nil {
-		out.MayTake = v.Offers(f.Def, step, r)
+		out.MayTake = v.view.Offers(f.Def, step, r)
 	}
-	badge, err := v.Badge(r)
+	badge, err := v.view.Badge(r)
 	if err != nil {
 		return out, err
 	}
@@ -319,7 +314,7 @@ func (v *Viewer) reportState(f lookup.Found, about *api.Response, text *textsOf)
 func (v *Viewer) noteOf(f lookup.Found, e domain.Entry) (string, error) {
 	for _, s := range e.Sealed {
 		if s.Path == domain.InNote && s.Part == 0 {
-			return v.OpenOrErased(f.Record, s)
+			return v.view.OpenOrErased(f.Record, s)
 		}
 	}
 	return "", nil
@@ -329,8 +324,9 @@ func (v *Viewer) noteOf(f lookup.Found, e domain.Entry) (string, error) {
 // report must have; what nobody knows yet says so. The county hears it in Chinese,
 // whatever language the page has.
 func (v *Viewer) reportLines(f lookup.Found, about *api.Response, text *textsOf) []string {
-	spoken := *v
-	spoken.Lang = "zh"
+	chinese := *v.view
+	chinese.Lang = "zh"
+	spoken := For(v.app, &chinese)
 	r := f.Record
 	open, done := []string{}, []string{}
 	for _, t := range about.Tasks {
@@ -359,13 +355,13 @@ func (v *Viewer) reportLines(f lookup.Found, about *api.Response, text *textsOf)
 	return []string{
 		fmt.Sprintf(
 			"%s报告：%s，已启动%s%s响应。",
-			v.Policy.Name(r.Custodian),
+			v.view.Policy.Name(r.Custodian),
 			text.at("title"),
-			spoken.Label(matter.TablePlans, r.Text("plan")),
-			spoken.Label("response_level", r.Text("level")),
+			spoken.view.Label(TablePlans, r.Text("plan")),
+			spoken.view.Label("response_level", r.Text("level")),
 		),
 		"时间：" + records.ClockTime(cmp.Or(r.Int("occurred_at"), r.CreatedAt)),
-		"地点：" + unknown(strings.TrimSpace(v.Policy.Name(r.Text(domain.FieldVillage))+" "+text.at("place"))),
+		"地点：" + unknown(strings.TrimSpace(v.view.Policy.Name(r.Text(domain.FieldVillage))+" "+text.at("place"))),
 		"信息来源：" + unknown(text.at("source")),
 		"原因和性质：" + unknown(text.at("cause")),
 		"基本过程：" + unknown(text.at("course")),
@@ -390,13 +386,13 @@ func (v *Viewer) Unsettled(def *domain.Definition, r *domain.Record) ([]unsettle
 		l := unsettledLine{Path: path}
 		switch path {
 		case "people_to":
-			missing := cmp.Or(v.FieldText(def, "missing", r.Open["missing"]), "—")
-			trapped := cmp.Or(v.FieldText(def, "trapped", r.Open["trapped"]), "—")
+			missing := cmp.Or(v.view.FieldText(def, "missing", r.Open["missing"]), "—")
+			trapped := cmp.Or(v.view.FieldText(def, "trapped", r.Open["trapped"]), "—")
 			l.Zh, l.En = "失踪 "+missing+" 人，被困 "+trapped+" 人", missing+" missing, "+trapped+" trapped"
 		case "matters_to":
 			l.Zh, l.En = fmt.Sprintf("%d 件特急事件没有人受理", waiting), fmt.Sprintf("%d emergencies that nobody accepted", waiting)
 		default:
-			task, err := v.Plain(def, r, strings.TrimSuffix(path, "left_to")+"task")
+			task, err := v.view.Plain(def, r, strings.TrimSuffix(path, "left_to")+"task")
 			if err != nil {
 				return nil, err
 			}
@@ -410,15 +406,12 @@ func (v *Viewer) Unsettled(def *domain.Definition, r *domain.Record) ([]unsettle
 // unaccepted counts the emergencies of a response's tenant that nobody has
 // accepted yet.
 func (v *Viewer) unaccepted(r *domain.Record) (n int, err error) {
-	if err := v.Box.Listed(); err != nil {
-		return 0, err
-	}
-	hits, err := v.Box.Store.Scan(records.KeyOf("s", r.Custodian, "event", "reported"), nil, false, WallScan)
+	hits, err := v.app.Records.Scan(records.KeyOf("s", r.Custodian, "event", "reported"), nil, false, view.WallScan)
 	if err != nil {
 		return 0, err
 	}
 	for _, h := range hits {
-		e, err := v.Box.Record(h.ID)
+		e, err := v.app.Records.Get(h.ID)
 		if err != nil {
 			return 0, err
 		}
@@ -432,21 +425,21 @@ func (v *Viewer) unaccepted(r *domain.Record) (n int, err error) {
 // hasTask: a response waits for the reader's unit.
 func (v *Viewer) hasTask(r *domain.Record) bool {
 	return r.Definition.ID == records.KindIncident && slices.ContainsFunc(domain.ResponseTasks(r), func(t domain.ResponseTask) bool {
-		return t.Done == 0 && t.For(v.Policy, v.Caller.Actors()...)
+		return t.Done == 0 && t.For(v.view.Policy, v.view.Caller.Actors()...)
 	})
 }
 
 // ownTask puts the task of the reader's unit in place of the response's own
 // clock: what a station has to do, and by when.
 func (v *Viewer) ownTask(f lookup.Found, row *api.RecordRow) {
-	if !domain.IsResponse(f.Def) || f.Sight < domain.SightText || slices.Contains(ownOrganisations(v.Caller), f.Record.Holder) {
+	if !domain.IsResponse(f.Def) || f.Sight < domain.SightText || slices.Contains(view.OwnOrganisations(v.view.Caller), f.Record.Holder) {
 		return
 	}
 	text := textsOf{v: v, f: f}
 	var first *domain.ResponseTask
 	open := 0
 	for _, t := range domain.ResponseTasks(f.Record) {
-		if t.Done > 0 || !t.For(v.Policy, v.Caller.Actors()...) {
+		if t.Done > 0 || !t.For(v.view.Policy, v.view.Caller.Actors()...) {
 			continue
 		}
 		if open++; first == nil || t.Due < first.Due {
@@ -464,7 +457,7 @@ func (v *Viewer) ownTask(f lookup.Found, row *api.RecordRow) {
 func (v *Viewer) tasksNamed(text *textsOf, first, of int) string {
 	task := text.at(fmt.Sprintf("tasks/%d/task", first))
 	if of > 1 {
-		return v.Say(fmt.Sprintf("%s 等 %d 项任务", task, of), fmt.Sprintf("%s and %d more", task, of-1))
+		return v.view.Say(fmt.Sprintf("%s 等 %d 项任务", task, of), fmt.Sprintf("%s and %d more", task, of-1))
 	}
 	return task
 }
@@ -484,14 +477,29 @@ func (v *Viewer) taskClock(due int64) *api.Clock {
 	}
 	return &api.Clock{
 		ID:               d.Clock,
-		Title:            v.Say("任务", "Task"),
-		State:            string(d.Look(v.Now)),
+		Title:            v.view.Say("任务", "Task"),
+		State:            string(d.Look(v.view.Now)),
 		DueAt:            due,
 		WarnAt:           d.Warn,
 		YellowAt:         due,
 		RedAt:            due,
-		NextAt:           d.Next(v.Now),
-		RemainingMinutes: (due - v.Now) / 60_000,
-		Text:             v.remaining(d),
+		NextAt:           d.Next(v.view.Now),
+		RemainingMinutes: (due - v.view.Now) / 60_000,
+		Text:             v.view.Remaining(d),
 	}
+}
+
+// PeopleAt are the five numbers of a response as they stood at a time.
+func (v *Viewer) PeopleAt(def *domain.Definition, r *domain.Record, at int64) []api.PeopleCount {
+	then := *r
+	then.Open = map[string]any{}
+	for _, key := range peopleFields {
+		then.Open[key] = r.Open[key]
+		for _, e := range slices.Backward(r.Steps) {
+			if e.At > at && slices.Contains(e.Changed, key) {
+				then.Open[key] = e.Was[key]
+			}
+		}
+	}
+	return v.People(def, &then)
 }

@@ -1,4 +1,4 @@
-package door
+package integration
 
 import (
 	"cmp"
@@ -53,7 +53,7 @@ var (
 
 // Admit finds the system of a key, and holds it to its limits. A system that is known
 // comes with the refusal.
-func (b *Door) Admit(key, address, use string) (*System, error) {
+func (b *Service) Admit(key, address, use string) (*System, error) {
 	name, _, _ := strings.Cut(strings.TrimPrefix(key, keyPrefix), "_")
 	id, err := hex.DecodeString(name)
 	if err != nil || len(id) != len(envelope.RecordID{}) {
@@ -72,7 +72,7 @@ func (b *Door) Admit(key, address, use string) (*System, error) {
 }
 
 // Allows holds a system that is known to its limits, and counts the request.
-func (b *Door) Allows(s *System, address, use string) error {
+func (b *Service) Allows(s *System, address, use string) error {
 	switch {
 	case s.Revoked:
 		return errRevoked
@@ -109,7 +109,7 @@ func Network(text string) (netip.Prefix, error) {
 
 // Excuse does not count a request against the pace: one device that repeats itself must
 // not shut out the others behind the same key.
-func (b *Door) Excuse(s *System) { b.paces.take(s, -1, time.Now()) }
+func (b *Service) Excuse(s *System) { b.paces.take(s, -1, time.Now()) }
 
 // paces are leaky buckets that hold the requests of a minute.
 type paces struct {
@@ -147,13 +147,13 @@ type Call struct {
 var Sees = route.Right{Permission: "systems", Who: []string{domain.RoleSystemAdmin, domain.RoleDutyOfficer, domain.RoleLeader}}
 
 // About has the handler of a person's route get the system that the path names.
-func About[In, Out any](b *Door, take func(Call, In) (Out, error)) func(*route.Call, In) (Out, error) {
+func About[In, Out any](b *Service, take func(Call, In) (Out, error)) func(*route.Call, In) (Out, error) {
 	return route.About(func(c *route.Call, id envelope.RecordID, in In) (out Out, err error) {
 		s, err := b.System(id)
 		if err != nil {
 			return out, err
 		}
-		if s.Tenant != b.Policy.Load().HomeOf(c.Caller, b.Organisation()) {
+		if s.Tenant != b.app.Node.Policy().HomeOf(c.Caller, b.app.Node.Organisation()) {
 			return out, errs.ErrNotFound
 		}
 		return take(Call{c, s}, in)
@@ -162,7 +162,7 @@ func About[In, Out any](b *Door, take func(Call, In) (Out, error)) func(*route.C
 
 // Route makes a route for the systems that are allowed a use. The key is looked at before
 // the body, and the log has what came of it.
-func Route[In, Out any](b *Door, use string, r route.Route, take func(Call, In) (Out, error)) route.Route {
+func Route[In, Out any](b *Service, use string, r route.Route, take func(Call, In) (Out, error)) route.Route {
 	if r.Permission = route.Key; r.Method != route.Get {
 		r.Repeat = route.ByContent
 	}
@@ -170,7 +170,7 @@ func Route[In, Out any](b *Door, use string, r route.Route, take func(Call, In) 
 	described.Take = func(c *route.Call, body func(any) error) (out any, err error) {
 		s, err := b.Admit(c.Credential(), c.Address(), use)
 		if err == nil && r.Method == route.Get {
-			err = b.Settled(c.Context) // lists have what was answered a moment ago
+			err = b.app.Records.Sync(c.Context) // lists have what was answered a moment ago
 		}
 		var unread error
 		if err == nil {
@@ -193,10 +193,10 @@ func Route[In, Out any](b *Door, use string, r route.Route, take func(Call, In) 
 var errUnread = &route.TurnedAway{Code: "invalid_input"}
 
 // ringRefused tells the desk, once an hour, that something a system sent was not taken.
-func (b *Door) ringRefused(ctx context.Context, s *System) error {
+func (b *Service) ringRefused(ctx context.Context, s *System) error {
 	alarm := matter.Alarm{Reason: "input_refused", Level: 3, Record: s.ID, Round: b.Now().Unix() / 3600, For: s.Tenant}
 	if standing, err := b.Find(alarm.ID()); standing != nil || err != nil {
 		return err
 	}
-	return b.Raise(ctx, alarm)
+	return b.app.Commands.RaiseAlarm(ctx, alarm)
 }

@@ -1,4 +1,4 @@
-package door
+package integration
 
 import (
 	"encoding/json"
@@ -93,7 +93,7 @@ func (s *System) Can(use string) bool {
 func (s *System) Over(now time.Time) bool { return now.Format(time.DateOnly) > s.Until }
 
 // System finds one of a tenant whose seat the box has.
-func (b *Door) System(id envelope.RecordID) (*System, error) {
+func (b *Service) System(id envelope.RecordID) (*System, error) {
 	all, err := b.Systems()
 	if err != nil {
 		return nil, err
@@ -105,8 +105,8 @@ func (b *Door) System(id envelope.RecordID) (*System, error) {
 }
 
 // SystemOf is nil while the box lacks the keys of the record.
-func (b *Door) SystemOf(r *domain.Record) (*System, error) {
-	values, err := b.PlainValues(r, "settings", "key", "signing")
+func (b *Service) SystemOf(r *domain.Record) (*System, error) {
+	values, err := b.app.Records.Decrypt(r, "settings", "key", "signing")
 	if err != nil || len(values) < 3 {
 		return nil, err
 	}

@@ -1,4 +1,4 @@
-package matter
+package incident
 
 import (
 	"context"
@@ -6,10 +6,12 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
-	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
@@ -17,17 +19,17 @@ import (
 // alarm for each unit, until it signs or has no open task any more.
 
 // unsignedAlarm is the nth over one unit: it may be silent again over a later task.
-func unsignedAlarm(r *domain.Record, unit string, nth int64) Alarm {
-	return Alarm{Reason: records.ReasonUnsigned, Level: 1, Record: r.ID, Clock: unit, Round: nth, Target: unit, For: r.Custodian}
+func unsignedAlarm(r *domain.Record, unit string, nth int64) matter.Alarm {
+	return matter.Alarm{Reason: records.ReasonUnsigned, Level: 1, Record: r.ID, Clock: unit, Round: nth, Target: unit, For: r.Custodian}
 }
 
 // lastUnsigned is the newest alarm over a unit, nil where there was none, and
 // the one that would come next.
-func (b *Matters) lastUnsigned(r *domain.Record, unit string) (*domain.Record, Alarm, error) {
+func (b Model) lastUnsigned(r *domain.Record, unit string) (*domain.Record, matter.Alarm, error) {
 	var last *domain.Record
 	for nth := int64(0); ; nth++ {
 		next := unsignedAlarm(r, unit, nth)
-		ring, err := b.Record(next.ID())
+		ring, err := b.app.Records.Get(next.ID())
 		if errors.Is(err, errs.ErrNotFound) {
 			return last, next, nil
 		}
@@ -50,14 +52,14 @@ func unitsAsked(r *domain.Record) (units []string) {
 }
 
 // RingUnsigned raises the alarms over the running responses of a tenant.
-func (b *Matters) RingUnsigned(ctx context.Context, custodian string, now int64) error {
-	hits, err := b.Store.Scan(records.KeyOf("s", custodian, records.KindIncident, "active"), nil, false, ledger.MaxPage)
+func (b Model) RingUnsigned(ctx context.Context, custodian string, now int64) error {
+	hits, err := b.app.Records.Scan(records.KeyOf("s", custodian, records.KindIncident, "active"), nil, false, ledger.MaxPage)
 	if err != nil {
 		return err
 	}
 	var failed error
 	for _, h := range hits {
-		r, err := b.Record(h.ID)
+		r, err := b.app.Records.Get(h.ID)
 		if err != nil {
 			failed = errors.Join(failed, err)
 			continue
@@ -69,8 +71,8 @@ func (b *Matters) RingUnsigned(ctx context.Context, custodian string, now int64)
 	return failed
 }
 
-func (b *Matters) ringUnsigned(ctx context.Context, r *domain.Record, unit string, now int64) error {
-	silent := domain.Unsigned(b.Policy.Load(), r, unit)
+func (b Model) ringUnsigned(ctx context.Context, r *domain.Record, unit string, now int64) error {
+	silent := domain.Unsigned(b.app.Node.Policy(), r, unit)
 	if len(silent) == 0 {
 		return nil
 	}
@@ -80,21 +82,21 @@ func (b *Matters) ringUnsigned(ctx context.Context, r *domain.Record, unit strin
 	}
 	if !slices.ContainsFunc(silent, func(t domain.ResponseTask) bool {
 		since := domain.AskedSince(r, t)
-		return now >= since+restsFor.Milliseconds() && (last == nil || since > last.ChangedAt) // who cleared it knew of the others
+		return now >= since+matter.AlarmRest.Milliseconds() && (last == nil || since > last.ChangedAt) // who cleared it knew of the others
 	}) {
 		return nil
 	}
-	return b.Raise(ctx, next)
+	return b.app.Commands.RaiseAlarm(ctx, next)
 }
 
 // stillUnsigned reports whether the unit that an alarm is about has still said
 // nothing.
-func stillUnsigned(p *policy.Policy, ring, r *domain.Record) bool {
-	return len(domain.Unsigned(p, r, ring.Text("target"))) > 0
+func (b Model) stillUnsigned(ring, r *domain.Record) bool {
+	return len(domain.Unsigned(b.app.Node.Policy(), r, ring.Text("target"))) > 0
 }
 
 // unsignedIDs are the newest alarms over the units of a response.
-func (b *Matters) unsignedIDs(def *domain.Definition, r *domain.Record) (ids []envelope.RecordID, err error) {
+func (b Model) unsignedIDs(def *domain.Definition, r *domain.Record) (ids []envelope.RecordID, err error) {
 	if !domain.IsResponse(def) {
 		return nil, nil
 	}
@@ -110,12 +112,22 @@ func (b *Matters) unsignedIDs(def *domain.Definition, r *domain.Record) (ids []e
 	return ids, nil
 }
 
-// actsOnRing: an emergency needs somebody to take it up, a task somebody to sign
-// for it. Where nobody can sign in, who acknowledged it has telephoned.
-func (b *Matters) actsOnRing(ring, r *domain.Record) bool {
-	if ring.Text("reason") != records.ReasonUnsigned {
-		return records.IsEmergency(r)
-	}
-	p, unit := b.Policy.Load(), ring.Text("target")
+// canSign is false for a unit without accounts: whoever acknowledged its alarm has telephoned it.
+func (b Model) canSign(ring *domain.Record) bool {
+	p, unit := b.app.Node.Policy(), ring.Text("target")
 	return p.TenantOf(unit) != ring.Custodian || p.Peopled(unit)
+}
+
+// nameUnit says which unit has not signed for what, and whom to call there.
+func (v *Viewer) nameUnit(a *api.Alarm, f lookup.Found, unit string) error {
+	a.Unit = v.view.Policy.Name(unit)
+	if near := v.view.Contacts(unit); len(near) > 0 {
+		a.Phone = near[0].Phone
+	}
+	if silent := domain.Unsigned(v.view.Policy, f.Record, unit); len(silent) > 0 && f.Sight >= domain.SightText {
+		text := textsOf{v: v, f: f}
+		a.Task = v.tasksNamed(&text, silent[0].N, len(silent))
+		return text.err
+	}
+	return nil
 }

@@ -1,4 +1,4 @@
-package matter
+package incident
 
 import (
 	"cmp"
@@ -11,13 +11,13 @@ import (
 )
 
 // CallOuts are those that run in a tenant, the oldest first.
-func (b *Matters) CallOuts(tenant string) (out []*domain.Record, err error) {
-	hits, err := b.Store.Scan(records.KeyOf("s", tenant, muster.Kind, "active"), nil, false, ledger.MaxPage)
+func (b Model) CallOuts(tenant string) (out []*domain.Record, err error) {
+	hits, err := b.app.Records.Scan(records.KeyOf("s", tenant, muster.Kind, "active"), nil, false, ledger.MaxPage)
 	if err != nil {
 		return nil, err
 	}
 	for _, h := range hits {
-		r, err := b.Record(h.ID)
+		r, err := b.app.Records.Get(h.ID)
 		if err != nil {
 			return nil, err
 		}

@@ -1,4 +1,4 @@
-package door
+package integration
 
 import (
 	"crypto/sha256"
@@ -35,8 +35,8 @@ func (s *System) TicketID(number string) envelope.RecordID {
 }
 
 // Find is nil for a record that is not there.
-func (b *Door) Find(id envelope.RecordID) (*domain.Record, error) {
-	r, err := b.Record(id)
+func (b *Service) Find(id envelope.RecordID) (*domain.Record, error) {
+	r, err := b.app.Records.Get(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return nil, nil
 	}
@@ -44,16 +44,16 @@ func (b *Door) Find(id envelope.RecordID) (*domain.Record, error) {
 }
 
 // Leading is the matter that is worked on in the place of one that was merged.
-func (b *Door) Leading(r *domain.Record) (_ *domain.Record, err error) {
+func (b *Service) Leading(r *domain.Record) (_ *domain.Record, err error) {
 	for err == nil && r.Merged() {
-		r, err = b.Record(r.Parent)
+		r, err = b.app.Records.Get(r.Parent)
 	}
 	return r, err
 }
 
 // Done reports whether the work on a matter is over, whatever is still to be verified or filed.
-func (b *Door) Done(r *domain.Record) bool {
-	def, known := b.Policy.Load().Definition(r.Definition)
+func (b *Service) Done(r *domain.Record) bool {
+	def, known := b.app.Node.Policy().Definition(r.Definition)
 	return known && Over(def, r.State)
 }
 

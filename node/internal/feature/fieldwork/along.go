@@ -1,4 +1,4 @@
-package view
+package fieldwork
 
 import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -13,13 +13,13 @@ const fieldPlace = "place"
 
 // TakeAlong gives a record for a phone to keep, which nobody has looked at yet. Whose turn it
 // is gets its place in full, since they have to find it without a signal. The audit has both.
-func (b *Views) TakeAlong(c policy.Caller, id envelope.RecordID) (out api.Record, err error) {
-	v := b.Viewer(c)
-	r, def, err := b.Visible(v.Policy, c.Subject, id)
+func (b Fieldwork) TakeAlong(c policy.Caller, id envelope.RecordID) (out api.Record, err error) {
+	v := b.app.Views.For(c)
+	r, def, err := b.app.Records.Visible(v.Policy, c.Subject, id)
 	if err != nil {
 		return out, err
 	}
-	if out, err = v.record(lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, c.Subject, def, r)}); err != nil {
+	if out, err = v.Page(lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, c.Subject, def, r)}); err != nil {
 		return out, err
 	}
 	entry := audit.Entry{Action: "take_along", ObjectKind: def.ID, Object: id.String(), Result: "ok"}
@@ -30,5 +30,5 @@ func (b *Views) TakeAlong(c policy.Caller, id envelope.RecordID) (out api.Record
 		}
 		out.Fields[fieldPlace], entry.Details = api.Value{V: place}, map[string]string{"field": fieldPlace}
 	}
-	return out, b.NoteFor(c.User, entry)
+	return out, b.app.Audit.Log(c.User, entry)
 }

@@ -1,21 +1,29 @@
-package view
+package incident
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
+// TablePlans is the code table of the plan types that ship with the release. A tenant may put other
+// types in force. Their name serves as their code, so that every box can show it.
+const TablePlans = "incident_plan"
+
 // Plans are those of the release, each replaced by the newest that the tenant
 // has put in force itself, and the tenant's own types behind them.
-func (b *Views) Plans() ([]catalog.Plan, error) {
+func (b Model) Plans() ([]catalog.Plan, error) {
 	proposed, err := catalog.Plans()
 	if err != nil {
 		return nil, err
@@ -62,8 +70,8 @@ func postsIn(who string) []string {
 }
 
 // Posts says which units answer to the posts of the plans.
-func (b *Views) Posts(plans []catalog.Plan) ([]api.Post, error) {
-	p, out := b.Policy.Load(), []api.Post{}
+func (b Model) Posts(plans []catalog.Plan) ([]api.Post, error) {
+	p, out := b.app.Node.Policy(), []api.Post{}
 	answers, err := b.answers()
 	if err != nil {
 		return nil, err
@@ -76,7 +84,7 @@ func (b *Views) Posts(plans []catalog.Plan) ([]api.Post, error) {
 				}
 				post := api.Post{Name: name, Villages: slices.Contains(villagePosts, name), Units: answers[name]}
 				if len(post.Units) == 0 && !post.Villages {
-					post.Units = p.UnitsNamed(b.Organisation(), name)
+					post.Units = p.UnitsNamed(b.app.Node.Organisation(), name)
 				}
 				out = append(out, post)
 			}
@@ -87,26 +95,23 @@ func (b *Views) Posts(plans []catalog.Plan) ([]api.Post, error) {
 
 // answers are the units that earlier responses named for a post, the newest
 // first. A task with several posts tells of none.
-func (b *Views) answers() (map[string][]string, error) {
+func (b Model) answers() (map[string][]string, error) {
 	out := map[string][]string{}
-	if b.Organisation() == "" {
+	if b.app.Node.Organisation() == "" {
 		return out, nil
 	}
-	if err := b.Listed(); err != nil {
-		return nil, err
-	}
-	hits, err := b.Store.Scan(records.KeyOf("k", records.KindIncident), nil, true, answersRemembered)
+	hits, err := b.app.Records.Scan(records.KeyOf("k", records.KindIncident), nil, true, answersRemembered)
 	if err != nil {
 		return nil, err
 	}
-	v := b.Viewer(policy.Caller{})
+	v := b.app.Views.For(policy.Caller{})
 	for _, h := range hits {
-		r, err := b.Record(h.ID)
+		r, err := b.app.Records.Get(h.ID)
 		if err != nil {
 			return nil, err
 		}
 		def, known := v.Policy.Definition(r.Definition)
-		if !known || r.Custodian != b.Organisation() || r.Erased {
+		if !known || r.Custodian != b.app.Node.Organisation() || r.Erased {
 			continue
 		}
 		for _, t := range domain.ResponseTasks(r) {
@@ -121,4 +126,53 @@ func (b *Views) answers() (map[string][]string, error) {
 		}
 	}
 	return out, nil
+}
+
+const longestPlanName = 30 // characters
+
+// OwnPlans are the plans that the tenant has put in force itself, the newest
+// first.
+func (b Model) OwnPlans() ([]*domain.Record, error) {
+	hits, err := b.app.Records.Scan(records.KeyOf("s", b.app.Node.Organisation(), records.KindPlan, "active"), nil, false, ledger.MaxPage)
+	if err != nil {
+		return nil, err
+	}
+	out := make([]*domain.Record, len(hits))
+	for i, h := range hits {
+		if out[i], err = b.app.Records.Get(h.ID); err != nil {
+			return nil, err
+		}
+	}
+	slices.SortStableFunc(out, func(a, b *domain.Record) int { return cmp.Compare(b.CreatedAt, a.CreatedAt) })
+	return out, nil
+}
+
+// isPlan accepts a type of plan that does not ship with the release: any name for a new plan,
+// and the name of a plan in force for a response.
+func (b Model) isPlan(def *domain.Definition, name string) (bool, error) {
+	if def.ID == records.KindPlan {
+		return utf8.ValidString(name) && utf8.RuneCountInString(name) <= longestPlanName && !strings.ContainsFunc(name, unicode.IsControl), nil
+	}
+	own, err := b.OwnPlans()
+	return slices.ContainsFunc(own, func(r *domain.Record) bool { return r.Text("plan") == name }), err
+}
+
+// addPlans puts the plans and their posts into the catalogue that pages read.
+func (b Model) addPlans(out *api.Catalogue) error {
+	plans, err := b.Plans()
+	if err != nil {
+		return err
+	}
+	for _, plan := range plans {
+		out.Plans = append(out.Plans, plan)
+		if !slices.ContainsFunc(out.Tables[TablePlans], func(o api.Option) bool { return o.Code == plan.ID }) {
+			full, initials := catalog.Spell(plan.ID)
+			out.Tables[TablePlans] = append(
+				out.Tables[TablePlans],
+				api.Option{Code: plan.ID, ZH: plan.ID, EN: plan.ID, Pinyin: full, Initials: initials},
+			)
+		}
+	}
+	out.Posts, err = b.Posts(plans)
+	return err
 }

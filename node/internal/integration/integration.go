@@ -1,6 +1,6 @@
-// Package door is what all abilities share that deal with other systems: who they are,
-// whether their key opens, how fast they may be, and the log of what they did.
-package door
+// Package integration is shared by the features that deal with other systems. It knows who those systems are,
+// checks their keys and rate limits, and keeps the log of what they did.
+package integration
 
 import (
 	"cmp"
@@ -12,11 +12,12 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
-	"github.com/fengqiao/fengqiao/node/internal/view"
+	"github.com/fengqiao/fengqiao/node/store"
 )
 
 //go:embed kinds
@@ -27,9 +28,9 @@ func init() { catalog.Bring(kinds) }
 // KindSystem holds one other system.
 const KindSystem = "system"
 
-// Door of a box.
-type Door struct {
-	*view.Views
+// Service knows the other systems of one box.
+type Service struct {
+	app      *app.App
 	paces    paces
 	uses     uses
 	troubles sync.Map        // what keeps a part of a system from working, by part
@@ -54,13 +55,13 @@ func New(below *view.Views) *Door {
 }
 
 // Watch gives a channel that wakes a loop when systems have changed.
-func (b *Door) Watch() chan struct{} {
+func (b *Service) Watch() chan struct{} {
 	b.watching = append(b.watching, make(chan struct{}, 1))
 	return b.watching[len(b.watching)-1]
 }
 
-func (b *Door) carried(l *ledger.Load) {
-	for _, row := range l.Batch.Rows {
+func (b *Service) carried(rows []store.Row) {
+	for _, row := range rows {
 		if row.Record.Definition.ID == KindSystem {
 			b.Changed()
 			return
@@ -69,7 +70,7 @@ func (b *Door) carried(l *ledger.Load) {
 }
 
 // Changed has the systems read again.
-func (b *Door) Changed() {
+func (b *Service) Changed() {
 	b.stale.Store(true)
 	for _, c := range b.watching {
 		ledger.Signal(c)
@@ -78,10 +79,10 @@ func (b *Door) Changed() {
 
 // Systems are those of the tenants whose seat the box has, revoked ones too. Nobody
 // changes them.
-func (b *Door) Systems() ([]*System, error) {
+func (b *Service) Systems() ([]*System, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if p := b.Policy.Load(); b.stale.Swap(false) || b.listed != p {
+	if p := b.app.Node.Policy(); b.stale.Swap(false) || b.listed != p {
 		all, err := b.readSystems(p)
 		if b.listed = nil; err != nil {
 			return nil, err
@@ -91,8 +92,8 @@ func (b *Door) Systems() ([]*System, error) {
 	return b.systems, nil
 }
 
-func (b *Door) readSystems(p *policy.Policy) (all []*System, err error) {
-	for _, tenant := range p.SeatsOf(b.ID.Origin(), b.Organisation()) {
+func (b *Service) readSystems(p *policy.Policy) (all []*System, err error) {
+	for _, tenant := range p.SeatsOf(b.app.Node.Origin(), b.app.Node.Organisation()) {
 		err := b.Each(tenant, KindSystem, func(r *domain.Record) (bool, error) {
 			s, err := b.SystemOf(r)
 			if s != nil {
@@ -109,24 +110,24 @@ func (b *Door) readSystems(p *policy.Policy) (all []*System, err error) {
 }
 
 // Working are the systems that are in use now, and pass a test.
-func (b *Door) Working(wanted func(*System) bool) ([]*System, error) {
+func (b *Service) Working(wanted func(*System) bool) ([]*System, error) {
 	all, err := b.Systems()
 	now := b.Now()
 	return slices.DeleteFunc(slices.Clone(all), func(s *System) bool { return s.Revoked || s.Over(now) || !wanted(s) }), err
 }
 
 // Each visits a tenant's records of a kind, what changed last first, while visit wants more.
-func (b *Door) Each(tenant, kind string, visit func(*domain.Record) (bool, error)) error {
-	if err := b.Listed(); err != nil {
+func (b *Service) Each(tenant, kind string, visit func(*domain.Record) (bool, error)) error {
+	if err := b.app.Records.Refresh(); err != nil {
 		return err
 	}
-	rows := b.Sweep(false, records.KeyOf("c", tenant, kind))
+	rows := b.app.Records.Merge(false, records.KeyOf("c", tenant, kind))
 	for {
 		hit, more, err := rows.Next()
 		if err != nil || !more {
 			return err
 		}
-		r, err := b.Record(hit.ID)
+		r, err := b.app.Records.Get(hit.ID)
 		if err == nil {
 			more, err = visit(r)
 		}
@@ -137,7 +138,7 @@ func (b *Door) Each(tenant, kind string, visit func(*domain.Record) (bool, error
 }
 
 // Now is the time of the box.
-func (b *Door) Now() time.Time {
-	now, _ := b.Clock.Now()
+func (b *Service) Now() time.Time {
+	now, _ := b.app.Node.Now()
 	return time.UnixMilli(now).In(records.Local)
 }

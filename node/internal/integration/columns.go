@@ -1,4 +1,4 @@
-package door
+package integration
 
 import (
 	"cmp"
@@ -84,8 +84,8 @@ func Withheld(def *domain.Definition, r *domain.Record) bool {
 
 // Values says a matter by KeysOut, in Chinese. Telephones and ID cards in its texts are
 // masked. Without texts nothing is unsealed.
-func (b *Door) Values(def *domain.Definition, r *domain.Record, texts bool) (map[string]string, error) {
-	v, village := b.Viewer(policy.Caller{Lang: "zh"}), r.Text(domain.FieldVillage)
+func (b *Service) Values(def *domain.Definition, r *domain.Record, texts bool) (map[string]string, error) {
+	v, village := b.app.Views.For(policy.Caller{Lang: "zh"}), r.Text(domain.FieldVillage)
 	said := func(key string) string { return v.FieldText(def, key, r.Open[key]) }
 	out := map[string]string{
 		"id": r.ID.String(), "number": r.Number, "kind": def.Title.ZH, "type": said(def.Search.Type), "type_code": r.Text(def.Search.Type),
@@ -103,7 +103,7 @@ func (b *Door) Values(def *domain.Definition, r *domain.Record, texts bool) (map
 	if !texts {
 		return out, nil
 	}
-	plain, err := b.PlainValues(r, FieldNumber, domain.FieldTitle, "content", "facts", "result", "reply")
+	plain, err := b.app.Records.Decrypt(r, FieldNumber, domain.FieldTitle, "content", "facts", "result", "reply")
 	text := func(keys ...string) (first string) {
 		for _, key := range keys {
 			first = cmp.Or(first, records.Text(plain[key]))
@@ -120,7 +120,7 @@ func (b *Door) Values(def *domain.Definition, r *domain.Record, texts bool) (map
 }
 
 // Ending is the step by which the work on a matter was over.
-func (b *Door) Ending(def *domain.Definition, r *domain.Record) (last domain.Entry, done bool) {
+func (b *Service) Ending(def *domain.Definition, r *domain.Record) (last domain.Entry, done bool) {
 	for _, e := range slices.Backward(r.Steps) {
 		if e.To == "" || e.To == e.From {
 			continue
@@ -134,10 +134,10 @@ func (b *Door) Ending(def *domain.Definition, r *domain.Record) (last domain.Ent
 }
 
 // Words opens the words of a step; "" where there are none, or none for this box.
-func (b *Door) Words(r *domain.Record, e domain.Entry) (string, error) {
+func (b *Service) Words(r *domain.Record, e domain.Entry) (string, error) {
 	for _, s := range e.Sealed {
 		if s.Part == seal.Full && s.Path == domain.InNote {
-			return b.Viewer(policy.Caller{Lang: "zh"}).OpenOrErased(r, s)
+			return b.app.Views.For(policy.Caller{Lang: "zh"}).OpenOrErased(r, s)
 		}
 	}
 	return "", nil

@@ -1,0 +1,151 @@
+package node_test
+
+import (
+	"encoding/json"
+	"errors"
+	"go/ast"
+	"go/constant"
+	"go/importer"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"io"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+)
+
+const internal = module + "/node/internal/"
+
+var (
+	// outsideCore are the features and the models that they share. They reach the core through package app.
+	outsideCore = []string{"feature", "incident", "integration", "roster", "rounds"}
+	// core is what must work without knowing them. The services in system/ are left out, because
+	// they import, export and search records of every type.
+	core = []string{"app", "custody", "facts", "files", "intake", "ledger", "lookup", "matter", "policy", "tally", "view"}
+	// coreTypes give access to the whole box.
+	coreTypes = []string{
+		"ledger.Ledger", "ledger.Writer", "lookup.Lookup", "custody.Custody", "files.Files", "matter.Matters", "view.Views",
+		"store.Store", "store.Local", "identity.Identity",
+	}
+	// featureKindsInCatalog belong to features, although their YAML ships in node/catalog.
+	featureKindsInCatalog = []string{"incident", "plan", "shift", "duty_log", "outline", "report"}
+)
+
+// checked is a package below node/internal with the types of its expressions.
+type checked struct {
+	name  string // such as "feature/wall"
+	files []*ast.File
+	info  *types.Info
+}
+
+var positions = token.NewFileSet()
+
+var typeCheck = sync.OnceValues(func() (all []checked, err error) {
+	listing, err := exec.Command("go", "list", "-deps", "-export", "-json=ImportPath,Dir,GoFiles,Export", "./service").Output()
+	if err != nil {
+		return nil, err
+	}
+	exports := map[string]string{}
+	config := types.Config{Importer: importer.ForCompiler(positions, "gc", func(path string) (io.ReadCloser, error) {
+		return os.Open(exports[path])
+	})}
+	for decoder := json.NewDecoder(strings.NewReader(string(listing))); decoder.More(); { // dependencies come first
+		var listed struct {
+			ImportPath, Dir, Export string
+			GoFiles                 []string
+		}
+		if err := decoder.Decode(&listed); err != nil {
+			return nil, err
+		}
+		exports[listed.ImportPath] = listed.Export
+		name, ok := strings.CutPrefix(listed.ImportPath, internal)
+		if !ok || !under(name, slices.Concat(core, outsideCore)) {
+			continue
+		}
+		p := checked{name: name, info: &types.Info{Types: map[ast.Expr]types.TypeAndValue{}}}
+		for _, file := range listed.GoFiles {
+			parsed, parseErr := parser.ParseFile(positions, filepath.Join(listed.Dir, file), nil, parser.SkipObjectResolution)
+			p.files, err = append(p.files, parsed), errors.Join(err, parseErr)
+		}
+		_, checkErr := config.Check(listed.ImportPath, positions, p.files, p.info)
+		all, err = append(all, p), errors.Join(err, checkErr)
+	}
+	return all, err
+})
+
+// inspect visits every node in the packages below some folders of node/internal.
+func inspect(t *testing.T, folders []string, visit func(checked, ast.Node)) {
+	t.Helper()
+	all, err := typeCheck()
+	all = slices.DeleteFunc(slices.Clone(all), func(p checked) bool { return !under(p.name, folders) })
+	if err != nil || len(all) < len(folders) {
+		t.Fatalf("%d packages were read: %v", len(all), err)
+	}
+	for _, p := range all {
+		for _, file := range p.files {
+			for node := range ast.Preorder(file) {
+				visit(p, node)
+			}
+		}
+	}
+}
+
+func typeName(of types.Type) string {
+	if of == nil {
+		return ""
+	}
+	return strings.TrimPrefix(types.TypeString(of, (*types.Package).Name), "*")
+}
+
+// TestFeaturesNeverNameTheCore checks the type of every expression, so it also finds a way in through a field such as Viewer.Box.
+func TestFeaturesNeverNameTheCore(t *testing.T) {
+	t.Parallel()
+	inspect(t, outsideCore, func(p checked, node ast.Node) {
+		if expr, ok := node.(ast.Expr); ok && slices.Contains(coreTypes, typeName(p.info.TypeOf(expr))) {
+			t.Errorf("%s: this is a %s; use or extend app.App", positions.Position(node.Pos()), typeName(p.info.TypeOf(expr)))
+		}
+		declared, ok := node.(*ast.StructType)
+		if !ok {
+			return
+		}
+		for _, field := range declared.Fields.List {
+			name := typeName(p.info.TypeOf(field.Type))
+			service := strings.HasPrefix(name, "app.") || slices.Contains([]string{"view.Viewer", "integration.Service", "rounds.Rounds"}, name)
+			if field.Names == nil && service {
+				t.Errorf("%s: give the %s a field name instead of embedding it", positions.Position(field.Pos()), name)
+			}
+		}
+	})
+}
+
+// TestCoreNamesNoKindOfAFeature looks at the value of every string constant, however it is spelled.
+func TestCoreNamesNoKindOfAFeature(t *testing.T) {
+	t.Parallel()
+	kinds := map[string]bool{}
+	for _, pattern := range []string{"internal/feature/*/kinds/*.yaml", "internal/integration/kinds/*.yaml", "internal/rounds/kinds/*.yaml"} {
+		files, err := filepath.Glob(pattern)
+		if err != nil || len(files) == 0 {
+			t.Fatalf("nothing matches %s: %v", pattern, err)
+		}
+		for _, file := range files {
+			kinds[strings.TrimSuffix(filepath.Base(file), ".yaml")] = true
+		}
+	}
+	names := slices.AppendSeq(slices.Clone(featureKindsInCatalog), maps.Keys(kinds))
+	inspect(t, core, func(p checked, node ast.Node) {
+		expr, ok := node.(ast.Expr)
+		if !ok {
+			return
+		}
+		if value := p.info.Types[expr].Value; value != nil && value.Kind() == constant.String &&
+			slices.Contains(names, constant.StringVal(value)) {
+			t.Errorf("%s: %s is a feature's record type; let the feature register a hook", positions.Position(node.Pos()), value)
+		}
+	})
+}

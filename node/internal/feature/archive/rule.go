@@ -1,0 +1,43 @@
+package archive
+
+import (
+	"slices"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+)
+
+// ArchiveRule finds the county's word on its archive of mediation; nil while it has
+// said none.
+func (b *Archive) ArchiveRule(p *policy.Policy) (*domain.Record, error) {
+	if p.Members == nil {
+		return nil, nil
+	}
+	hits, err := b.app.Records.Scan(records.KeyOf("c", p.Members.County, records.KindArchive), nil, false, 1)
+	if err != nil || len(hits) == 0 {
+		return nil, err
+	}
+	return b.app.Records.Get(hits[0].ID)
+}
+
+// ArchiveOpen reports whether the county keeps an archive now.
+func (b *Archive) ArchiveOpen(p *policy.Policy) (bool, error) {
+	r, err := b.ArchiveRule(p)
+	return r != nil && r.State == records.ArchiveInUse, err
+}
+
+// archivists are who reads in the archive, at the county.
+var archivists = []string{domain.RoleCountyOfficer, domain.RoleLeader}
+
+// mayRead reports whether the caller may look for words in the archive.
+func (b *Archive) mayRead(v *view.Viewer) (bool, error) {
+	m := v.Policy.Members
+	if m == nil || !slices.ContainsFunc(v.Caller.Grants, func(g domain.Grant) bool {
+		return slices.Contains(archivists, g.Role) && g.Organisation == m.County
+	}) {
+		return false, nil
+	}
+	return b.ArchiveOpen(v.Policy)
+}

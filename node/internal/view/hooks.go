@@ -1,0 +1,24 @@
+package view
+
+import (
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+)
+
+// Hooks are what features add to the core's views. app.Registry sets and documents them.
+type Hooks struct {
+	Rows         []func(*Viewer, lookup.Found, *api.RecordRow) error
+	Alarms       []func(v *Viewer, about lookup.Found, target string, out *api.Alarm) error
+	Catalogue    []func(*api.Catalogue) error
+	SharedWork   map[string]func(*Viewer, *domain.Record) bool       // by record type
+	WakesPhone   map[string]func(policy.Caller, *domain.Record) bool // by record type
+	SecondOnCall func(*Viewer) (*api.User, error)
+	ReadsArchive func(*Viewer) (bool, error)
+}
+
+// sharedWork reports whether several units work on a record at once.
+func (v *Viewer) sharedWork(r *domain.Record) bool {
+	return v.Box.ViewHooks.SharedWork[r.Definition.ID] != nil
+}
