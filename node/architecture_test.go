@@ -142,7 +142,7 @@ var layers = []string{
 	"errs jobs", "health", "records", "pdf",
 	"countylink diskspace figure media passwords printing thumbnail timesource wire",
 	"muster window",
-	"policy sessions", "route", "ledger", "lookup", "custody", "files", "matter", "tally", "view", "intake",
+	"policy sessions", "route", "ledger", "facts lookup", "custody", "files", "matter", "tally", "view", "intake",
 	"app", "roster", "incident integration rounds", "feature system", "fixture",
 }
 

@@ -8,7 +8,7 @@ import (
 // The tests look at all kinds of the release, those of abilities too, whose code this
 // package cannot name.
 func init() {
-	found, err := filepath.Glob("../internal/feature/*/kinds")
+	found, err := filepath.Glob("../internal/*/*/kinds")
 	below, failed := filepath.Glob("../internal/*/kinds") // of what several abilities share
 	if err != nil || failed != nil || len(found) == 0 {
 		panic("no ability brings kinds")

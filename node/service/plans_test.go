@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/incident"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
@@ -95,9 +96,9 @@ func TestOwnPlanTypes(t *testing.T) {
 		t.Fatal(err)
 	}
 	c, err := b.Catalogue()
-	if err != nil || !slices.ContainsFunc(c.Tables[matter.TablePlans], func(o api.Option) bool { return o.Code == dam && o.Initials != "" }) ||
+	if err != nil || !slices.ContainsFunc(c.Tables[incident.TablePlans], func(o api.Option) bool { return o.Code == dam && o.Initials != "" }) ||
 		!slices.ContainsFunc(c.Plans, func(p any) bool { return p.(catalog.Plan).ID == dam }) {
-		t.Errorf("it cannot be chosen: %+v %v", c.Tables[matter.TablePlans], err)
+		t.Errorf("it cannot be chosen: %+v %v", c.Tables[incident.TablePlans], err)
 	}
 	if seen, err := b.View(b.people["leader"], r.ID); err != nil || !strings.Contains(seen.Heading, dam) {
 		t.Errorf("%q %v", seen.Heading, err)

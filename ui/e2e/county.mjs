@@ -6,10 +6,9 @@ import { lineTests } from './night.mjs'
 
 const slow = 90_000 // ms for five boxes to come together on a busy machine
 
-/** removeBox needs the name typed, and a second person. */
+/** removeBox starts from a box whose actions are shown. It needs the name typed, and a second person. */
 async function removeBox(admin, name) {
-  await admin.getByRole('button', { name: `操作 ${name}` }).click()
-  await admin.getByRole('menuitem', { name: '移出县网' }).click()
+  await admin.getByRole('group', { name }).getByRole('button', { name: '移出县网' }).click()
   const dialog = admin.locator('.el-dialog')
   const go = dialog.getByRole('button', { name: '移出县网' })
   const sign = async (username, password) => {
@@ -157,10 +156,11 @@ export async function countyTests({ bin, data, port, password, context, test, en
         slow,
       )
       await admin.getByRole('button', { name: '操作 牌头镇' }).click()
-      await admin.getByRole('menuitem', { name: '给表决权' }).click()
+      await admin.getByRole('group', { name: '牌头镇' }).getByRole('button', { name: '给表决权' }).click()
       await admin.locator('.el-dialog').getByRole('button', { name: '给表决权' }).click()
       await until('the refusal', async () => (await admin.locator('.el-dialog .error').innerText().catch(() => '')).includes('没有自己的地址'))
       await admin.keyboard.press('Escape')
+      await admin.locator('.el-dialog').waitFor({ state: 'hidden' })
       await removeBox(admin, '牌头镇')
       await admin.locator('.organisation input').fill('dkz')
       await admin.locator('.el-select-dropdown__item:visible', { hasText: '店口镇' }).click()

@@ -7,6 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/health"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
@@ -69,6 +70,11 @@ func (r *Registry) Job(list ...jobs.Job) {
 // Consumer adds consumers of the change feed. Unlike OnCommit, they miss nothing after a crash.
 func (r *Registry) Consumer(list ...jobs.Consumer) {
 	r.open().Added.Jobs.AddConsumer(list...)
+}
+
+// Facts declares a set of facts, which survive a restore. The name is stored and must never change; legacy may be nil.
+func (r *Registry) Facts(name string, legacy *facts.Legacy) *facts.Set {
+	return facts.New(r.open().Ledger, name, legacy)
 }
 
 // Health adds lines to the health of the box.

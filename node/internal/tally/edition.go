@@ -3,15 +3,22 @@ package tally
 import (
 	"cmp"
 	"crypto/sha256"
+	"embed"
 	"encoding/json"
 	"fmt"
 	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/internal/figure"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
+
+//go:embed kinds
+var kinds embed.FS
+
+func init() { catalog.Bring(kinds) }
 
 // KindSet is the kind that holds a county's own figures.
 const KindSet = "figure_set"

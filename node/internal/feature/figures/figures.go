@@ -3,19 +3,12 @@
 package figures
 
 import (
-	"embed"
 	"slices"
 
-	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 )
-
-//go:embed kinds
-var kinds embed.FS
-
-func init() { catalog.Bring(kinds) }
 
 // Figures is what the box does for them.
 type Figures struct{ app *app.App }

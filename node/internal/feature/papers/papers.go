@@ -10,7 +10,7 @@ type Papers struct {
 	app *app.App
 }
 
-// New stands on the layer below.
+// New registers the feature.
 func New(a *app.App, reg *app.Registry) *Papers {
 	b := &Papers{app: a}
 	reg.Routes(b.routes()...)

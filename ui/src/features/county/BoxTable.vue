@@ -1,7 +1,7 @@
 <script setup lang="ts">
-// The boxes of the county, those that want somebody first: a plain table with
-// one menu for all rows, since a county may have hundreds.
-import { computed, ref, shallowRef } from 'vue'
+// The boxes of the county, those that want somebody first. Rows change places while
+// the page is open, so a box's actions open inside its row and move with it.
+import { computed, ref } from 'vue'
 import { serverNow } from '../../shared/live'
 import type { County, CountyBox } from '../../shared/types'
 import { columns, fits, rowOf, worstFirst, type Deed } from './boxes'
@@ -11,7 +11,7 @@ const props = defineProps<{ county: County; mayAct: boolean }>()
 const emit = defineEmits<{ act: [Deed, CountyBox] }>()
 const words = ref('')
 const gone = ref(false)
-const near = shallowRef<{ button: HTMLElement; box: CountyBox } | null>(null) // whose menu would open
+const opened = ref('') // the origin of the box whose actions are shown
 const removed = computed(() => props.county.boxes.filter((b) => b.standing !== 'active').length)
 const rows = computed(() =>
   worstFirst(props.county.boxes.filter((b) => gone.value || b.standing === 'active').map((b) => rowOf(b, serverNow.value))),
@@ -28,7 +28,6 @@ function deeds(b: CountyBox): Deed[] {
     ...(governs ? [] : ['remove' as const]),
   ]
 }
-const approach = (e: Event, box: CountyBox) => { near.value = { button: e.currentTarget as HTMLElement, box } }
 </script>
 
 <template>
@@ -63,34 +62,22 @@ const approach = (e: Event, box: CountyBox) => { near.value = { button: e.curren
                 type="button"
                 class="btn"
                 :aria-label="`${t('admin.do')} ${box.organisation_name}`"
-                @pointerenter="approach($event, box)"
-                @focus="approach($event, box)"
+                :aria-expanded="opened === box.origin"
+                @click="opened = opened === box.origin ? '' : box.origin"
               >
                 {{ t('admin.do') }} ▾
               </button>
+              <div v-if="opened === box.origin" class="actions" role="group" :aria-label="box.organisation_name">
+                <button v-for="d in deeds(box)" :key="d" type="button" class="btn" @click="emit('act', d, box)">
+                  {{ t(`deed.${d}`) }}
+                </button>
+              </div>
             </td>
           </tr>
         </tbody>
       </table>
       <p v-if="!shown.length" class="soft">{{ t('list.none') }}</p>
     </div>
-    <el-dropdown
-      v-if="near"
-      :key="near.box.origin"
-      class="menu"
-      virtual-triggering
-      :virtual-ref="near.button"
-      trigger="click"
-      @command="(d: Deed) => emit('act', d, near!.box)"
-    >
-      <template #dropdown>
-        <el-dropdown-menu>
-          <el-dropdown-item v-for="d in deeds(near.box)" :key="d" :command="d" :divided="d === 'remove'">
-            {{ t(`deed.${d}`) }}
-          </el-dropdown-item>
-        </el-dropdown-menu>
-      </template>
-    </el-dropdown>
   </section>
 </template>
 
@@ -101,7 +88,7 @@ const approach = (e: Event, box: CountyBox) => { near.value = { button: e.curren
 table { border-collapse: collapse; width: 100%; }
 th, td { padding: 9px 10px; border-bottom: 1px solid var(--line); text-align: left; font-weight: 400; white-space: nowrap; }
 thead th { font-weight: 600; color: var(--soft); font-size: 13px; }
-.menu { position: absolute; }
+.actions { display: grid; gap: 4px; margin-top: 6px; }
 .as { display: block; line-height: 1.3; }
 .btn { min-height: 0; padding: 3px 10px; font-size: 13px; }
 </style>
