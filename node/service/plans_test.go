@@ -96,7 +96,8 @@ func TestOwnPlanTypes(t *testing.T) {
 		t.Fatal(err)
 	}
 	c, err := b.Catalogue()
-	if err != nil || !slices.ContainsFunc(c.Tables[incident.TablePlans], func(o api.Option) bool { return o.Code == dam && o.Initials != "" }) ||
+	if err != nil || !slices.ContainsFunc(c.Tables[incident.TablePlans],
+		func(o api.Option) bool { return o.Code == dam && o.Initials != "" }) ||
 		!slices.ContainsFunc(c.Plans, func(p any) bool { return p.(catalog.Plan).ID == dam }) {
 		t.Errorf("it cannot be chosen: %+v %v", c.Tables[incident.TablePlans], err)
 	}

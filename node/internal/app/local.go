@@ -63,6 +63,11 @@ func (k KV) Put(bucket string, key, value []byte, until time.Time) error {
 // Delete removes a value.
 func (k KV) Delete(bucket string, key []byte) error { return k.core.Local.Delete(bucket, key) }
 
+// DeleteAll removes several values in one write.
+func (k KV) DeleteAll(bucket string, keys [][]byte) error {
+	return k.core.Local.DeleteAll(bucket, keys)
+}
+
 // Scan returns up to limit values below a prefix.
 func (k KV) Scan(bucket string, prefix []byte, limit int) ([]store.LocalRow, error) {
 	return k.core.Local.Scan(bucket, prefix, limit)

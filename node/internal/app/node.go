@@ -1,6 +1,8 @@
 package app
 
 import (
+	"context"
+
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/internal/countylink"
@@ -27,9 +29,6 @@ func (n Node) Origin() envelope.Hash { return n.core.ID.Origin() }
 // HoldsSeat reports whether this box writes for a tenant.
 func (n Node) HoldsSeat(tenant string) bool { return n.core.Sits(tenant) }
 
-// Seats returns the tenants that this box writes for.
-func (n Node) Seats() []string { return n.Policy().SeatsOf(n.Origin(), n.Organisation()) }
-
 // Level returns the rules level in force.
 func (n Node) Level() uint16 { return n.core.Level() }
 
@@ -38,6 +37,26 @@ func (n Node) Now() (int64, envelope.TimeQuality) { return n.core.Clock.Now() }
 
 // CountyLink returns the state of the link to the county. A box that works alone has not joined.
 func (n Node) CountyLink() (link countylink.CountyLink, joined bool) { return n.core.AskCounty() }
+
+// InCounty reports whether the box has joined a county.
+func (n Node) InCounty() bool { return n.core.InCounty() }
+
+// CatchUp waits until the box has everything that its county agreed on. It returns false for a box that works alone.
+func (n Node) CatchUp(ctx context.Context) (caughtUp bool, err error) {
+	log := n.core.County.Log.Load()
+	if log == nil || !n.InCounty() {
+		return false, nil
+	}
+	county, ok := (*log).(interface{ CatchUp(context.Context) error })
+	if !ok {
+		return false, nil
+	}
+	err = county.CatchUp(ctx)
+	return err == nil, err
+}
+
+// LastWrite returns the incarnation of the box, which a restore raises, and the number of its newest operation.
+func (n Node) LastWrite() (incarnation uint32, seq uint64) { return n.core.Said() }
 
 // Catalog returns the record types, code tables and paper templates that ship with the release.
 func (n Node) Catalog() *catalog.Catalogue { return n.core.Kinds.Embedded }

@@ -57,3 +57,8 @@ func (r *Registry) OnWall(kinds ...string) {
 func (r *Registry) ArchiveReaders(mayRead func(*view.Viewer) (bool, error)) {
 	r.open().ViewHooks.ReadsArchive = mayRead
 }
+
+// HeldSends provides what Views.HeldSends returns.
+func (r *Registry) HeldSends(banner func(policy.Caller) (string, error)) {
+	r.open().HeldSends = banner
+}

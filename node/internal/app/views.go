@@ -37,5 +37,8 @@ func (v Views) MarkDelivered(c policy.Caller, def *domain.Definition, r *domain.
 // Gauges returns the latest readings of a tenant's water and rain sensors.
 func (v Views) Gauges(tenant string) ([]api.WallMark, error) { return v.core.Gauges(tenant) }
 
+// HeldSends returns the banner that tells a desk which sends are held back, or "".
+func (v Views) HeldSends(c policy.Caller) (string, error) { return v.core.HeldSends(c) }
+
 // Metrics returns the catalogue of metrics. A viewer reads their values.
 func (v Views) Metrics() *tally.Tally { return v.core.Tally }

@@ -1,4 +1,4 @@
-package door
+package integration
 
 import (
 	"context"
@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/health"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
@@ -64,18 +65,18 @@ type gate struct {
 }
 
 // AddSender registers a sender before the box opens.
-func (b *Door) AddSender(s Sender) { b.gate.senders = append(b.gate.senders, s) }
+func (b *Service) AddSender(s Sender) { b.gate.senders = append(b.gate.senders, s) }
 
-func (b *Door) prepareGate() {
-	b.Added.Jobs.Add(jobs.Job{Name: "sends.gate", Every: gateEvery, Run: b.watchGate})
-	b.Added.Health = append(b.Added.Health, b.gateCheck)
-	b.HeldSends = b.heldForDesk
-	b.Routes = append(b.Routes, route.New(route.Route{Right: route.Desk, Method: route.Post, Path: "/sends/resume", ID: "resumeSends",
+func (b *Service) registerGate(reg *app.Registry) {
+	reg.Job(jobs.Job{Name: "sends.gate", Every: gateEvery, Run: b.watchGate})
+	reg.Health(b.gateCheck)
+	reg.HeldSends(b.heldForDesk)
+	reg.Routes(route.New(route.Route{Right: route.Desk, Method: route.Post, Path: "/sends/resume", ID: "resumeSends",
 		Repeat: route.Harmless, Summary: "Send what has been held back since a restore or a seat move"}, b.resume))
 }
 
 // SendHold returns what must not be sent for a tenant whose seat the box holds. Call it before reading what to send.
-func (b *Door) SendHold(tenant string) (SendHold, error) {
+func (b *Service) SendHold(tenant string) (SendHold, error) {
 	seats, err := b.gateStates()
 	return holdOf(seats[tenant]), err
 }
@@ -85,7 +86,7 @@ func holdOf(s seatState) SendHold {
 	return SendHold{after}
 }
 
-func (b *Door) gateStates() (map[string]seatState, error) {
+func (b *Service) gateStates() (map[string]seatState, error) {
 	b.gate.mu.Lock()
 	defer b.gate.mu.Unlock()
 	err := b.updateGate()
@@ -93,25 +94,25 @@ func (b *Door) gateStates() (map[string]seatState, error) {
 }
 
 // updateGate closes the gate for each seat that is new to this incarnation of the box. The caller holds the lock.
-func (b *Door) updateGate() error {
-	stored := b.ID.Extra(ledger.ExtraSendGate)
+func (b *Service) updateGate() error {
+	stored := b.app.Node.Setting(ledger.ExtraSendGate)
 	if b.gate.seats == nil && stored != "" {
 		if err := json.Unmarshal([]byte(stored), &b.gate.seats); err != nil {
 			return err
 		}
 	}
-	p, seats := b.Policy.Load(), map[string]seatState{}
-	incarnation, last := b.Said()
+	p, seats := b.app.Node.Policy(), map[string]seatState{}
+	incarnation, last := b.app.Node.LastWrite()
 	// An upgrade from a release without the gate holds nothing, and neither does a newly founded box.
-	trusted := b.gate.seats == nil || incarnation == 1 && !b.InCounty()
+	trusted := b.gate.seats == nil || incarnation == 1 && !b.app.Node.InCounty()
 	if !slices.ContainsFunc(slices.Collect(maps.Values(b.gate.seats)), func(s seatState) bool { return s.Incarnation == incarnation }) {
 		last = 0 // Everything that a new incarnation has written is new work.
 	}
-	for _, tenant := range p.SeatsOf(b.ID.Origin(), b.Organisation()) {
+	for _, tenant := range p.SeatsOf(b.app.Node.Origin(), b.app.Node.Organisation()) {
 		was := b.gate.seats[tenant]
 		now := seatState{Incarnation: incarnation, Term: p.Seat(tenant).Term, HeldAfter: was.HeldAfter}
 		if now != was && now.HeldAfter == "" && !trusted {
-			now.HeldAfter = domain.OpText(envelope.OpID{Origin: b.ID.Origin(), Incarnation: incarnation, Seq: last})
+			now.HeldAfter = domain.OpText(envelope.OpID{Origin: b.app.Node.Origin(), Incarnation: incarnation, Seq: last})
 		}
 		if tenant != "" {
 			seats[tenant] = now
@@ -126,7 +127,7 @@ func (b *Door) updateGate() error {
 }
 
 // storeGate applies the new state even if it cannot be stored, since a restart derives a closed gate again.
-func (b *Door) storeGate(seats map[string]seatState) error {
+func (b *Service) storeGate(seats map[string]seatState) error {
 	if b.gate.seats != nil && maps.Equal(seats, b.gate.seats) {
 		return nil
 	}
@@ -135,11 +136,11 @@ func (b *Door) storeGate(seats map[string]seatState) error {
 	if err != nil {
 		return err
 	}
-	return b.ID.SetExtra(map[string]string{ledger.ExtraSendGate: string(raw)})
+	return b.app.Node.SaveSettings(map[string]string{ledger.ExtraSendGate: string(raw)})
 }
 
 // openGate opens the gate for those of the given seats whose state is still the same.
-func (b *Door) openGate(seen map[string]seatState) error {
+func (b *Service) openGate(seen map[string]seatState) error {
 	b.gate.mu.Lock()
 	defer b.gate.mu.Unlock()
 	if err := b.updateGate(); err != nil {
@@ -160,7 +161,7 @@ func (b *Door) openGate(seen map[string]seatState) error {
 }
 
 // closedGates returns the seats for which the gate is closed.
-func (b *Door) closedGates() (map[string]seatState, error) {
+func (b *Service) closedGates() (map[string]seatState, error) {
 	seats, err := b.gateStates()
 	closed := maps.Clone(seats)
 	maps.DeleteFunc(closed, func(_ string, s seatState) bool { return s.HeldAfter == "" })
@@ -168,7 +169,7 @@ func (b *Door) closedGates() (map[string]seatState, error) {
 }
 
 // watchGate opens the gate once the box has caught up, and has the desks reload when what is held has changed.
-func (b *Door) watchGate(ctx context.Context) error {
+func (b *Service) watchGate(ctx context.Context) error {
 	closed, err := b.closedGates()
 	if err == nil && len(closed) > 0 && b.caughtUp(ctx) {
 		err = b.openGate(closed)
@@ -176,32 +177,24 @@ func (b *Door) watchGate(ctx context.Context) error {
 	held, failed := b.heldEverywhere()
 	if err = errors.Join(err, failed); err == nil && held.ZH != b.gate.shown {
 		b.gate.shown = held.ZH
-		b.Flow.Hub.Publish([]ledger.Event{{Kind: records.KindCounty}})
+		b.app.Node.Publish([]ledger.Event{{Kind: records.KindCounty}})
 	}
 	return err
 }
 
 // caughtUp reports whether the box has everything that its county agreed on. Being cut off is not a failure of the job.
-func (b *Door) caughtUp(ctx context.Context) bool {
-	log := b.County.Log.Load()
-	if log == nil || !b.InCounty() {
-		return false
-	}
-	county, ok := (*log).(interface{ CatchUp(context.Context) error })
-	if !ok {
-		return false
-	}
+func (b *Service) caughtUp(ctx context.Context) bool {
 	ctx, cancel := context.WithTimeout(ctx, catchUpLimit)
 	defer cancel()
-	err := county.CatchUp(ctx)
+	caughtUp, err := b.app.Node.CatchUp(ctx)
 	if err != nil {
-		b.Log.Debug("sends stay held, the box has not caught up with its county", "err", err)
+		b.app.Log.Debug("sends stay held, the box has not caught up with its county", "err", err)
 	}
-	return err == nil
+	return caughtUp
 }
 
 // held lists what the senders hold back for a tenant. The text is empty if they hold nothing.
-func (b *Door) held(tenant string, h SendHold) (list domain.Text, err error) {
+func (b *Service) held(tenant string, h SendHold) (list domain.Text, err error) {
 	var zh, en []string
 	for _, s := range b.gate.senders {
 		parts, failed := s.Held(tenant, h)
@@ -213,19 +206,19 @@ func (b *Door) held(tenant string, h SendHold) (list domain.Text, err error) {
 	return domain.Text{ZH: strings.Join(zh, "、"), EN: strings.Join(en, "; ")}, err
 }
 
-func (b *Door) heldEverywhere() (all domain.Text, err error) {
+func (b *Service) heldEverywhere() (all domain.Text, err error) {
 	closed, err := b.closedGates()
 	for _, tenant := range slices.Sorted(maps.Keys(closed)) {
 		list, failed := b.held(tenant, holdOf(closed[tenant]))
 		if err = errors.Join(err, failed); list.ZH != "" {
-			name := b.Policy.Load().Name(tenant)
+			name := b.app.Node.Policy().Name(tenant)
 			all.ZH, all.EN = all.ZH+name+"："+list.ZH+"。", all.EN+name+": "+list.EN+". "
 		}
 	}
 	return all, err
 }
 
-func (b *Door) gateCheck() []health.Check {
+func (b *Service) gateCheck() []health.Check {
 	held, err := b.heldEverywhere()
 	switch {
 	case err != nil:
@@ -240,19 +233,19 @@ func (b *Door) gateCheck() []health.Check {
 	}}}
 }
 
-func (b *Door) untilCounty() domain.Text {
-	if !b.InCounty() {
+func (b *Service) untilCounty() domain.Text {
+	if !b.app.Node.InCounty() {
 		return domain.Text{}
 	}
 	return domain.Text{ZH: "与县里同步后会自动继续。", EN: "Sending resumes by itself once the box has caught up with the county. "}
 }
 
 // heldForDesk returns the banner for somebody who runs a desk, or "" if nothing is held there.
-func (b *Door) heldForDesk(c policy.Caller) (string, error) {
+func (b *Service) heldForDesk(c policy.Caller) (string, error) {
 	if !slices.ContainsFunc(c.Grants, func(g domain.Grant) bool { return slices.Contains(route.Desk.Who, g.Role) }) {
 		return "", nil
 	}
-	tenant := b.Policy.Load().TenantOfCaller(c)
+	tenant := b.app.Node.Policy().TenantOfCaller(c)
 	h, err := b.SendHold(tenant)
 	if err != nil || !h.Active() {
 		return "", err
@@ -268,14 +261,15 @@ func (b *Door) heldForDesk(c policy.Caller) (string, error) {
 	}.In(c.Lang), nil
 }
 
-func (b *Door) resume(c *route.Call, _ route.None) (route.None, error) {
-	tenant := b.Policy.Load().TenantOfCaller(c.Caller)
+func (b *Service) resume(c *route.Call, _ route.None) (route.None, error) {
+	tenant := b.app.Node.Policy().TenantOfCaller(c.Caller)
 	closed, err := b.closedGates()
 	state, isClosed := closed[tenant]
 	if err != nil || !isClosed {
 		return route.None{}, err
 	}
-	if err := b.NoteFor(c.Caller.User, audit.Entry{Action: "resume_sends", Object: tenant, Result: "ok", Address: c.Address()}); err != nil {
+	if err := b.app.Audit.Log(c.Caller.User,
+		audit.Entry{Action: "resume_sends", Object: tenant, Result: "ok", Address: c.Address()}); err != nil {
 		return route.None{}, err
 	}
 	return route.None{}, b.openGate(map[string]seatState{tenant: state})

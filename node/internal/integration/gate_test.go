@@ -1,4 +1,4 @@
-package door
+package integration
 
 import (
 	"encoding/json"

@@ -44,13 +44,13 @@ type Service struct {
 	gate gate
 }
 
-// New wraps the view layer and registers the health check and the usage log of API keys.
-func New(below *view.Views) *Door {
-	b := &Door{Views: below}
-	b.Added.Carried = append(b.Added.Carried, b.carried)
-	b.Added.Health = append(b.Added.Health, b.check)
-	b.Added.Jobs.Add(jobs.Job{Name: "integrations.log", Every: 5 * time.Second, Run: b.keepUses})
-	b.prepareGate()
+// New registers the health check, the usage log of API keys and the send gate.
+func New(a *app.App, reg *app.Registry) *Service {
+	b := &Service{app: a}
+	reg.OnCommit(b.carried)
+	reg.Health(b.check)
+	reg.Job(jobs.Job{Name: "integrations.log", Every: 5 * time.Second, Run: b.keepUses})
+	b.registerGate(reg)
 	return b
 }
 

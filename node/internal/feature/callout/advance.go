@@ -11,8 +11,9 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/internal/incident"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/muster"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -53,11 +54,11 @@ func (b *Callouts) advance(ctx context.Context) (failed error) {
 }
 
 func (b *Callouts) advanceOne(ctx context.Context, r *domain.Record) error {
-	hold, err := b.SendHold(r.Custodian)
+	hold, err := b.integrations.SendHold(r.Custodian)
 	if err != nil || len(unheld(r, hold).Teams) == 0 && hold.Active() {
 		return err
 	}
-	about, err := b.Find(muster.About(r))
+	about, err := b.integrations.Find(muster.About(r))
 	if err != nil {
 		return err
 	}
@@ -87,7 +88,7 @@ func (b *Callouts) advanceOne(ctx context.Context, r *domain.Record) error {
 }
 
 // unheld returns a call-out without the teams that the send gate holds, and without their people.
-func unheld(r *domain.Record, hold door.SendHold) *muster.Muster {
+func unheld(r *domain.Record, hold integration.SendHold) *muster.Muster {
 	m := muster.Of(r)
 	if !hold.Active() {
 		return m
@@ -99,9 +100,9 @@ func unheld(r *domain.Record, hold door.SendHold) *muster.Muster {
 	return m
 }
 
-// held implements door.Sender. It counts running call-outs, and responses whose call-out has yet to begin.
-func (b *Callouts) held(tenant string, hold door.SendHold) ([]domain.Text, error) {
-	running, err := b.CallOuts(tenant)
+// held implements integration.Sender. It counts running call-outs, and responses whose call-out has yet to begin.
+func (b *Callouts) held(tenant string, hold integration.SendHold) ([]domain.Text, error) {
+	running, err := incident.Of(b.app).CallOuts(tenant)
 	if err != nil || !slices.Contains(b.seats(), tenant) {
 		return nil, err
 	}
@@ -113,7 +114,7 @@ func (b *Callouts) held(tenant string, hold door.SendHold) ([]domain.Text, error
 	}
 	err = b.eachResponse(func(response *domain.Record) error {
 		id, r, err := b.taskCallout(response, tenant)
-		if err == nil && len(b.furtherTeams(response, tenant, r, door.SendHold{})) > len(b.furtherTeams(response, tenant, r, hold)) {
+		if err == nil && len(b.furtherTeams(response, tenant, r, integration.SendHold{})) > len(b.furtherTeams(response, tenant, r, hold)) {
 			held[id] = true
 		}
 		return err
@@ -152,9 +153,9 @@ func (b *Callouts) takeSignatures(ctx context.Context, r, about *domain.Record) 
 
 // eachResponse visits the running responses of the whole county. What fails keeps no other from its turn.
 func (b *Callouts) eachResponse(visit func(*domain.Record) error) (failed error) {
-	hits, err := b.Store.Scan(records.KeyOf("ko", records.KindIncident), nil, false, math.MaxInt)
+	hits, err := b.app.Records.Scan(records.KeyOf("ko", records.KindIncident), nil, false, math.MaxInt)
 	for _, h := range hits {
-		r, err := b.Record(h.ID)
+		r, err := b.app.Records.Get(h.ID)
 		if err == nil && r.State == "active" && r.Import == "" && !r.Erased && !r.Refused {
 			err = visit(r)
 		}
@@ -166,7 +167,7 @@ func (b *Callouts) eachResponse(visit func(*domain.Record) error) (failed error)
 // followResponses calls one person of each of the tenant's units that has a task, whichever tenant leads the response.
 // Each tenant calls its own people, since only its box has their numbers and its gateway.
 func (b *Callouts) followResponses(ctx context.Context, tenant string) error {
-	hold, err := b.SendHold(tenant)
+	hold, err := b.integrations.SendHold(tenant)
 	if err != nil {
 		return err
 	}
@@ -180,7 +181,7 @@ func tasksID(response envelope.RecordID) envelope.RecordID {
 
 // helpersID names the call-out of any other tenant with tasks in the response.
 func helpersID(response envelope.RecordID, tenant string) envelope.RecordID {
-	return door.ID("callout", response.String(), tenant)
+	return integration.ID("callout", response.String(), tenant)
 }
 
 // forTasks reports whether a call-out was begun for the tasks of a response.
@@ -190,23 +191,23 @@ func forTasks(r *domain.Record) bool {
 
 // taskCallout finds a tenant's call-out for the tasks of a response. If there is none yet, it returns the id to use.
 func (b *Callouts) taskCallout(response *domain.Record, tenant string) (envelope.RecordID, *domain.Record, error) {
-	first, err := b.Find(tasksID(response.ID))
+	first, err := b.integrations.Find(tasksID(response.ID))
 	if err != nil || first != nil && first.Custodian == tenant {
 		return tasksID(response.ID), first, err
 	}
-	own, err := b.Find(helpersID(response.ID, tenant))
+	own, err := b.integrations.Find(helpersID(response.ID, tenant))
 	if own == nil && first == nil && response.Custodian == tenant {
 		return tasksID(response.ID), nil, err
 	}
 	return helpersID(response.ID, tenant), own, err
 }
 
-func (b *Callouts) followResponse(ctx context.Context, response *domain.Record, tenant string, hold door.SendHold) error {
+func (b *Callouts) followResponse(ctx context.Context, response *domain.Record, tenant string, hold integration.SendHold) error {
 	id, r, err := b.taskCallout(response, tenant)
 	if err != nil {
 		return err
 	}
-	fields, box := b.furtherTeams(response, tenant, r, hold), b.BoxCallerFor(tenant)
+	fields, box := b.furtherTeams(response, tenant, r, hold), b.app.Commands.SystemCaller(tenant)
 	if len(fields) == 0 {
 		return nil
 	}
@@ -219,7 +220,7 @@ func (b *Callouts) followResponse(ctx context.Context, response *domain.Record, 
 	fields["title"] = integration.Plain(v.Policy.Name(response.Text(domain.FieldVillage))+" "+
 		v.Label(incident.TablePlans, response.Text("plan")), 200)
 	fields["type"], fields["village"], fields["minutes"] = "task", response.Text(domain.FieldVillage), taskMinutes
-	_, err = b.CreateWith(ctx, box, id, muster.Kind, "", matter.Input{Fields: fields}, follows(response.ID))
+	_, err = b.app.Commands.CreateWith(ctx, box, id, muster.Kind, "", matter.Input{Fields: fields}, follows(response.ID))
 	return err
 }
 
@@ -239,7 +240,7 @@ func askedBy(response *domain.Record, t domain.ResponseTask) (op envelope.OpID) 
 }
 
 // furtherTeams are the fields for the tenant's units that have an open task, and no team in its call-out r yet. r may be nil.
-func (b *Callouts) furtherTeams(response *domain.Record, tenant string, r *domain.Record, hold door.SendHold) map[string]any {
+func (b *Callouts) furtherTeams(response *domain.Record, tenant string, r *domain.Record, hold integration.SendHold) map[string]any {
 	var teams []muster.Team
 	if r != nil && r.State != "active" {
 		return nil
@@ -247,9 +248,10 @@ func (b *Callouts) furtherTeams(response *domain.Record, tenant string, r *domai
 	if r != nil {
 		teams = muster.Of(r).Teams
 	}
-	p, fields := b.Policy.Load(), map[string]any{}
+	p, fields := b.app.Node.Policy(), map[string]any{}
 	for _, t := range domain.ResponseTasks(response) {
-		if t.Done > 0 || b.Now().UnixMilli()-domain.AskedSince(response, t) > longest.Milliseconds() || hold.Holds(askedBy(response, t)) {
+		if t.Done > 0 || b.integrations.Now().UnixMilli()-domain.AskedSince(response, t) > longest.Milliseconds() ||
+			hold.Holds(askedBy(response, t)) {
 			continue
 		}
 		for _, unit := range t.Units {

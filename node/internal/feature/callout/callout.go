@@ -57,14 +57,14 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) {
 			person := muster.Of(r).Person(c.User.String())
 			return person != nil && person.Called > 0
 		},
-	}}})
-	b.Added.Carried = append(b.Added.Carried, b.carried)
-	b.AddSender(door.Sender{Held: b.held, Wake: func() {
+	})
+	reg.OnCommit(b.carried)
+	b.integrations.AddSender(integration.Sender{Held: b.held, Wake: func() {
 		ledger.Signal(b.changed)
 		ledger.Signal(b.called)
 	}})
-	b.Added.Health = append(b.Added.Health, b.check)
-	b.Added.Jobs.Add( // two, so that a gateway that hangs keeps no page from ringing
+	reg.Health(b.check)
+	reg.Job( // two, so that a gateway that hangs keeps no page from ringing
 		jobs.Job{Name: "callouts.advance", Every: lookEvery, Wake: b.changed, Run: b.advance},
 		jobs.Job{Name: "callouts.send", Every: lookEvery, Wake: b.called, Run: b.reach, Unchecked: true},
 	)

@@ -10,9 +10,9 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
 	"github.com/fengqiao/fengqiao/node/internal/health"
 	"github.com/fengqiao/fengqiao/node/internal/incident"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/muster"
 )
 
@@ -26,8 +26,8 @@ const (
 // more, under the same id: better twice than not at all.
 func (b *Callouts) reach(ctx context.Context) (failed error) {
 	for _, tenant := range b.seats() {
-		hold, unread := b.SendHold(tenant) // If the gate opens during this run, what was read before must still be held.
-		running, err := b.CallOuts(tenant)
+		hold, unread := b.integrations.SendHold(tenant) // If the gate opens during this run, what was read before must still be held.
+		running, err := incident.Of(b.app).CallOuts(tenant)
 		if err = errors.Join(err, unread); err != nil || len(running) == 0 {
 			failed = errors.Join(failed, err)
 			continue
@@ -41,13 +41,13 @@ func (b *Callouts) reach(ctx context.Context) (failed error) {
 	return failed
 }
 
-func (b *Callouts) reachAll(ctx context.Context, g Gateway, r *domain.Record, hold door.SendHold) error {
-	people, now := unheld(r, hold).People, b.Now().UnixMilli()
+func (b *Callouts) reachAll(ctx context.Context, g Gateway, r *domain.Record, hold integration.SendHold) error {
+	people, now := unheld(r, hold).People, b.integrations.Now().UnixMilli()
 	failed, places := make([]error, len(people)), make(chan struct{}, atOnce)
 	var all sync.WaitGroup
 	for i, p := range people {
 		user, _ := envelope.ParseRecordID(p.ID) // the field holds accounts
-		m := Message{To: b.OfficePhone(user), Way: p.Way(now, g.ways())}
+		m := Message{To: b.app.Directory.OfficePhone(user), Way: p.Way(now, g.ways())}
 		if m.To == "" || m.Way == "" || now-p.Tries[len(p.Tries)-1].At > stale.Milliseconds() {
 			continue
 		}

@@ -108,10 +108,10 @@ func (b *Duty) Workbench(ctx context.Context, c policy.Caller) (api.Workbench, e
 	if out.Duty, err = b.Duty(c); err != nil {
 		return out, err
 	}
-	if out.HeldSends, err = b.HeldSends(c); err != nil {
+	if out.HeldSends, err = b.app.Views.HeldSends(c); err != nil {
 		return out, err
 	}
-	alarms, err := b.Alarms(c)
+	alarms, err := b.app.Views.Alarms(c)
 	out.Alarms = alarms.Items
 	return out, err
 }

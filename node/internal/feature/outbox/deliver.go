@@ -192,7 +192,7 @@ func dialable(address string) error {
 }
 
 // write puts one file into the folder, whole or not at all. After a crash it has the same name.
-func (b *Outbox) write(ctx context.Context, s *door.System, _ int) error {
+func (b *Outbox) write(ctx context.Context, s *integration.System, _ int) error {
 	items, err := b.next(s, mostInFile)
 	if err != nil || len(items) == 0 {
 		return err
@@ -213,7 +213,7 @@ func (b *Outbox) write(ctx context.Context, s *door.System, _ int) error {
 	if err := os.Chmod(path, 0o660); err != nil && !errors.Is(err, os.ErrPermission) { // a stick knows no rights
 		return err
 	}
-	b.Used(s, "", door.Outbox, nil)
+	b.integrations.Used(s, "", integration.Outbox, nil)
 	results := make([]row, len(items))
 	for i, it := range items {
 		results[i] = b.result(it.matter, it.digest, it.number, "")

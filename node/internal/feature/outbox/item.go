@@ -26,8 +26,8 @@ type item struct {
 	renumbered int64
 }
 
-func sendsOnce(s *door.System) bool {
-	return s.Sends == door.SendsReported || s.Sends == door.SendsClosed
+func sendsOnce(s *integration.System) bool {
+	return s.Sends == integration.SendsReported || s.Sends == integration.SendsClosed
 }
 
 // renumberedSince reports whether the system has the matter under a number that it has lost since.
@@ -42,7 +42,7 @@ func (it *item) renumberedSince(sent row) bool {
 }
 
 // id is the same whenever the same is sent, so that the other side knows a repetition.
-func (it *item) id(s *door.System) string {
+func (it *item) id(s *integration.System) string {
 	id := it.matter.String()
 	if it.renumbered > 0 {
 		id += "_" + it.number
@@ -98,7 +98,7 @@ func (b *Outbox) itemOf(s *integration.System, id envelope.RecordID) (*item, err
 	if it.digest = hex.EncodeToString(sum[:8]); textsWait(s, def, r) {
 		it.digest = entryPrefix + it.digest
 	}
-	if sendsOnce(s) && slices.ContainsFunc(s.Out(), func(c door.Column) bool { return c.Key == "number" }) {
+	if sendsOnce(s) && slices.ContainsFunc(s.Out(), func(c integration.Column) bool { return c.Key == "number" }) {
 		sum := sha256.Sum256([]byte(r.Number))
 		it.number = hex.EncodeToString(sum[:2])
 		for _, e := range r.Steps {
@@ -113,9 +113,9 @@ func (b *Outbox) itemOf(s *integration.System, id envelope.RecordID) (*item, err
 
 // causeOf returns the operation that a system is told about. Steps that the box takes by itself on an
 // older matter, such as cards, do not make it new work.
-func (b *Outbox) causeOf(s *door.System, r *domain.Record) (cause envelope.OpID, err error) {
+func (b *Outbox) causeOf(s *integration.System, r *domain.Record) (cause envelope.OpID, err error) {
 	if answers(s) {
-		if r, err = b.Leading(r); err != nil {
+		if r, err = b.integrations.Leading(r); err != nil {
 			return cause, err
 		}
 	}
@@ -123,16 +123,16 @@ func (b *Outbox) causeOf(s *door.System, r *domain.Record) (cause envelope.OpID,
 		cause = r.Steps[0].Op
 	}
 	switch s.Sends {
-	case door.SendsReported:
-	case door.SendsChanges:
+	case integration.SendsReported:
+	case integration.SendsChanges:
 		for _, e := range r.Steps {
 			if !e.Actor.User.IsZero() {
 				cause = e.Op
 			}
 		}
 	default:
-		def, _ := b.Policy.Load().Definition(r.Definition)
-		if ended, done := b.Ending(def, r); done {
+		def, _ := b.app.Node.Policy().Definition(r.Definition)
+		if ended, done := b.integrations.Ending(def, r); done {
 			cause = ended.Op
 		}
 	}

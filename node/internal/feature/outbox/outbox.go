@@ -16,8 +16,9 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/facts"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -26,11 +27,12 @@ import (
 
 // Outbox of a box.
 type Outbox struct {
-	*door.Door
-	outcomes *facts.Set // the settled and refused lists
-	wake     chan struct{}
-	mu       sync.Mutex // over rows that are read and written again
-	lines    sync.Map   // *line by system
+	app          *app.App
+	integrations *integration.Service
+	outcomes     *facts.Set // the settled and refused lists
+	wake         chan struct{}
+	mu           sync.Mutex // over rows that are read and written again
+	lines        sync.Map   // *line by system
 }
 
 const (
@@ -64,21 +66,22 @@ type row struct {
 	Cause   string            `json:"cause,omitempty"`  // of a waiting row, the operation that the send gate judges it by
 }
 
-func (r row) heldBy(h door.SendHold) bool {
+func (r row) heldBy(h integration.SendHold) bool {
 	cause, _ := domain.ParseOpText(r.Cause) // A row of an earlier release has none, and counts as older.
 	return h.Holds(cause)
 }
 
-// New stands on the layer below, and adds its work there.
-func New(below *door.Door) *Outbox {
-	b := &Outbox{Door: below, wake: below.Watch()}
-	b.outcomes = facts.New(below.Ledger, factSet, &facts.Legacy{Bucket: bucket, Tenant: b.tenantOfRow, Public: b.withoutReason})
-	b.AddSender(door.Sender{Held: b.held, Wake: func() { ledger.Signal(b.wake) }})
-	b.Routes = append(b.Routes, b.routes()...)
-	b.Added.Jobs.Add(jobs.Job{Name: "outbox.send", Every: every, Wake: b.wake, Run: b.work, Unchecked: true})
-	b.Added.Erasing = append(b.Added.Erasing, b.forget)
-	b.Annotate = append(b.Annotate, b.annotate)
-	b.Abilities = append(b.Abilities, matter.Ability{Due: b.ringWaiting, Copies: []matter.Copy{{Name: "outbox", Outside: b.sentTo}}})
+// New registers the feature.
+func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Outbox {
+	b := &Outbox{app: a, integrations: integrations, wake: integrations.Watch()}
+	b.outcomes = reg.Facts(factSet, &facts.Legacy{Bucket: bucket, Tenant: b.tenantOfRow, Public: b.withoutReason})
+	b.integrations.AddSender(integration.Sender{Held: b.held, Wake: func() { ledger.Signal(b.wake) }})
+	reg.Routes(b.routes()...)
+	reg.Job(jobs.Job{Name: "outbox.send", Every: every, Wake: b.wake, Run: b.work, Unchecked: true})
+	reg.OnErase(b.forget)
+	reg.RecordSection(b.annotate)
+	reg.OnDeadlineCheck(b.ringWaiting)
+	reg.Copies(matter.Copy{Name: "outbox", Outside: b.sentTo})
 	return b
 }
 
@@ -113,7 +116,7 @@ func (b *Outbox) tenantOfRow(key string) (string, error) {
 	if !ok {
 		return "", nil
 	}
-	r, err := b.Find(system)
+	r, err := b.integrations.Find(system)
 	if r == nil {
 		return "", err
 	}
@@ -127,7 +130,7 @@ func (b *Outbox) withoutReason(key string, value []byte) ([]byte, error) {
 		return value, err
 	}
 	system, _, matter, _ := parseKey(key)
-	if err := b.Keep(bucket, keyOf(&door.System{ID: system}, reason, matter[:]...), r, time.Time{}); err != nil {
+	if err := b.integrations.Keep(bucket, keyOf(&integration.System{ID: system}, reason, matter[:]...), r, time.Time{}); err != nil {
 		return nil, err
 	}
 	r.Why = nil
@@ -135,13 +138,13 @@ func (b *Outbox) withoutReason(key string, value []byte) ([]byte, error) {
 }
 
 // outcome reads a matter's row in the settled or the refused list.
-func (b *Outbox) outcome(s *door.System, in state, matter envelope.RecordID) (r row, found bool, err error) {
+func (b *Outbox) outcome(s *integration.System, in state, matter envelope.RecordID) (r row, found bool, err error) {
 	found, err = b.outcomes.Get(s.Tenant, string(keyOf(s, in, matter[:]...)), &r)
 	r.Matter = matter
 	return r, found, err
 }
 
-func (b *Outbox) refusals(s *door.System) ([]row, error) {
+func (b *Outbox) refusals(s *integration.System) ([]row, error) {
 	kept, err := b.outcomes.Scan(s.Tenant, string(keyOf(s, refused)))
 	out := make([]row, len(kept))
 	for i, k := range kept {
@@ -151,8 +154,8 @@ func (b *Outbox) refusals(s *door.System) ([]row, error) {
 	return out, err
 }
 
-func (b *Outbox) waitingRows(s *door.System, most int) ([]row, error) {
-	kept, err := b.Local.Scan(bucket, keyOf(s, waiting), most)
+func (b *Outbox) waitingRows(s *integration.System, most int) ([]row, error) {
+	kept, err := b.app.KV.Scan(bucket, keyOf(s, waiting), most)
 	out := make([]row, len(kept))
 	for i, k := range kept {
 		err = errors.Join(err, json.Unmarshal(k.Value, &out[i]))
@@ -163,13 +166,13 @@ func (b *Outbox) waitingRows(s *door.System, most int) ([]row, error) {
 
 // move puts matters into one list, and takes them off the others. What was settled is
 // remembered while something newer waits. An outcome is recorded even if the caller has gone.
-func (b *Outbox) move(ctx context.Context, s *door.System, to state, rows ...row) error {
+func (b *Outbox) move(ctx context.Context, s *integration.System, to state, rows ...row) error {
 	var entries []facts.Entry
 	var obsolete [][]byte
 	for _, r := range rows {
-		r.At = b.Now().UnixMilli()
+		r.At = b.integrations.Now().UnixMilli()
 		if to == waiting {
-			if err := b.Keep(bucket, keyOf(s, waiting, r.Matter[:]...), r, time.Time{}); err != nil {
+			if err := b.integrations.Keep(bucket, keyOf(s, waiting, r.Matter[:]...), r, time.Time{}); err != nil {
 				return err
 			}
 		} else {
@@ -188,7 +191,7 @@ func (b *Outbox) move(ctx context.Context, s *door.System, to state, rows ...row
 	if err := b.outcomes.PutAll(context.WithoutCancel(ctx), s.Tenant, entries); err != nil || len(obsolete) == 0 {
 		return err
 	}
-	return b.Local.DeleteAll(bucket, obsolete)
+	return b.app.KV.DeleteAll(bucket, obsolete)
 }
 
 // forget removes what local.db has of an erased matter. A refusal in the journal holds no words, and queue removes it.
@@ -196,7 +199,7 @@ func (b *Outbox) forget(id envelope.RecordID) error {
 	all, err := b.integrations.Systems()
 	for _, s := range all {
 		keys := [][]byte{keyOf(s, waiting, id[:]...), keyOf(s, refused, id[:]...), keyOf(s, reason, id[:]...)}
-		err = errors.Join(err, b.Local.DeleteAll(bucket, keys))
+		err = errors.Join(err, b.app.KV.DeleteAll(bucket, keys))
 	}
 	return err
 }
@@ -245,8 +248,8 @@ func (b *Outbox) gather(ctx context.Context, s *integration.System) error {
 
 // queue lets a matter wait that the system has not had as it is now, and those merged into it.
 // If the record is an outcome, which may come from another box or an earlier incarnation, its matter is looked at again.
-func (b *Outbox) queue(ctx context.Context, s *door.System, id envelope.RecordID) error {
-	r, err := b.Find(id)
+func (b *Outbox) queue(ctx context.Context, s *integration.System, id envelope.RecordID) error {
+	r, err := b.integrations.Find(id)
 	if err != nil || r == nil {
 		return err
 	}
@@ -280,7 +283,7 @@ func (b *Outbox) queue(ctx context.Context, s *door.System, id envelope.RecordID
 }
 
 // due reports whether the system has neither taken nor refused an item.
-func (b *Outbox) due(s *door.System, it *item) (bool, error) {
+func (b *Outbox) due(s *integration.System, it *item) (bool, error) {
 	sent, wasSent, err := b.outcome(s, settled, it.matter)
 	textsFollow := withoutTexts(sent.Digest) && !withoutTexts(it.digest)
 	if err != nil || wasSent && (sent.Digest == it.digest || sendsOnce(s) && !textsFollow && !it.renumberedSince(sent)) {
@@ -290,11 +293,11 @@ func (b *Outbox) due(s *door.System, it *item) (bool, error) {
 	return err == nil && !(wasRefused && turnedDown.Digest == it.digest), err
 }
 
-func (b *Outbox) queueItem(ctx context.Context, s *door.System, it *item) error {
+func (b *Outbox) queueItem(ctx context.Context, s *integration.System, it *item) error {
 	due, err := b.due(s, it)
 	key := keyOf(s, waiting, it.matter[:]...)
 	var was row
-	waits, failed := b.Kept(bucket, key, &was)
+	waits, failed := b.integrations.Kept(bucket, key, &was)
 	cause := domain.OpText(it.cause)
 	switch err = errors.Join(err, failed); {
 	case err != nil:
@@ -303,18 +306,18 @@ func (b *Outbox) queueItem(ctx context.Context, s *door.System, it *item) error 
 		return b.move(ctx, s, waiting, row{Matter: it.matter, Cause: cause})
 	case due && was.Cause != cause:
 		was.Cause = cause
-		return b.Keep(bucket, key, was, time.Time{})
+		return b.integrations.Keep(bucket, key, was, time.Time{})
 	case !due && waits:
-		return b.Local.Delete(bucket, key)
+		return b.app.KV.Delete(bucket, key)
 	}
 	return nil
 }
 
 // next are items that wait, as they are now, without those that the send gate holds. What is not to go out any more is dropped.
-func (b *Outbox) next(s *door.System, most int) (out []*item, err error) {
+func (b *Outbox) next(s *integration.System, most int) (out []*item, err error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	hold, err := b.SendHold(s.Tenant)
+	hold, err := b.integrations.SendHold(s.Tenant)
 	if err != nil {
 		return nil, err
 	}
@@ -344,13 +347,13 @@ func (b *Outbox) next(s *door.System, most int) (out []*item, err error) {
 func (b *Outbox) result(matter envelope.RecordID, digest, number, why string) row {
 	r := row{Matter: matter, Digest: digest, Number: number}
 	if why != "" {
-		r.Why = seal.Seal(b.sealKey(), []byte(door.Plain(why, 300)), matter[:])
+		r.Why = seal.Seal(b.sealKey(), []byte(integration.Plain(why, 300)), matter[:])
 	}
 	return r
 }
 
 // done records results. What changed while it was on its way waits again.
-func (b *Outbox) done(ctx context.Context, s *door.System, results ...row) error {
+func (b *Outbox) done(ctx context.Context, s *integration.System, results ...row) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	lists := map[state][]row{}

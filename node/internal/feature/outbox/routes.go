@@ -109,7 +109,7 @@ func (it *item) receipt() string {
 	return strings.TrimSuffix(it.matter.String()+"."+it.digest+"."+it.number, ".")
 }
 
-func (b *Outbox) confirm(c door.Call, in OutboxReceipts) (route.None, error) {
+func (b *Outbox) confirm(c integration.Call, in OutboxReceipts) (route.None, error) {
 	var results []row
 	var wrong error
 	seen := map[envelope.RecordID]bool{}
@@ -121,7 +121,7 @@ func (b *Outbox) confirm(c door.Call, in OutboxReceipts) (route.None, error) {
 			wrong = errs.Wrong("receipts", "unknown", "没有这个回执号："+r.Receipt, "There is no such receipt: "+r.Receipt)
 			break
 		}
-		waits, err := b.Kept(bucket, keyOf(c.System, waiting, id[:]...), new(row))
+		waits, err := b.integrations.Kept(bucket, keyOf(c.System, waiting, id[:]...), new(row))
 		if err != nil {
 			return route.None{}, err
 		}
@@ -137,7 +137,7 @@ func (b *Outbox) show(c integration.Call, _ route.None) (OutboxState, error) {
 	if _, err := b.current(c, 0); err != nil {
 		return out, err
 	}
-	hold, err := b.SendHold(c.System.Tenant)
+	hold, err := b.integrations.SendHold(c.System.Tenant)
 	if err == nil {
 		out.Held, err = b.countHeld(c.System, hold)
 	}
@@ -145,7 +145,7 @@ func (b *Outbox) show(c integration.Call, _ route.None) (OutboxState, error) {
 		return out, err
 	}
 	var inFile []OutboxReceipt
-	_, unkept := b.Kept(bucket, keyOf(c.System, filed), &inFile)
+	_, unkept := b.integrations.Kept(bucket, keyOf(c.System, filed), &inFile)
 	waits, unread := b.waitingRows(c.System, mostCounted)
 	rows, err := b.refusals(c.System)
 	out.Waiting, out.InFile = len(waits), len(inFile)
@@ -172,8 +172,8 @@ func (b *Outbox) refusal(c integration.Call, r row) (OutboxRefusal, error) {
 	}
 	if r.Why == nil {
 		var kept row
-		if _, err := b.Kept(bucket, keyOf(c.System, reason, r.Matter[:]...), &kept); err != nil || kept.At != r.At {
-			out.Why = b.Viewer(c.Caller).Say("（对方说的原因没有随备份或换机保留，重送一次可以再看到）",
+		if _, err := b.integrations.Kept(bucket, keyOf(c.System, reason, r.Matter[:]...), &kept); err != nil || kept.At != r.At {
+			out.Why = b.app.Views.For(c.Caller).Say("（对方说的原因没有随备份或换机保留，重送一次可以再看到）",
 				"(The reason was not kept through a restore or a change of box. Send it again to see it.)")
 			return out, err
 		}

@@ -103,7 +103,7 @@ func (b *Outbox) ringFor(ctx context.Context, s *integration.System, now int64) 
 }
 
 // stuck reports whether an answer was refused, has waited long, or can only be handed in by a person.
-func (b *Outbox) stuck(s *door.System, now int64) (bool, error) {
+func (b *Outbox) stuck(s *integration.System, now int64) (bool, error) {
 	turnedDown, err := b.refusals(s)
 	waits, failed := b.waitingRows(s, mostFetched)
 	if err = errors.Join(err, failed); err != nil || len(turnedDown) > 0 || len(waits) == 0 {
@@ -116,7 +116,7 @@ func (b *Outbox) stuck(s *door.System, now int64) (bool, error) {
 }
 
 // countHeld counts the rows that the send gate holds back from a system.
-func (b *Outbox) countHeld(s *door.System, h door.SendHold) (int, error) {
+func (b *Outbox) countHeld(s *integration.System, h integration.SendHold) (int, error) {
 	if !h.Active() {
 		return 0, nil
 	}
@@ -124,9 +124,9 @@ func (b *Outbox) countHeld(s *door.System, h door.SendHold) (int, error) {
 	return len(slices.DeleteFunc(rows, func(r row) bool { return !r.heldBy(h) })), err
 }
 
-// held implements door.Sender.
-func (b *Outbox) held(tenant string, h door.SendHold) (out []domain.Text, err error) {
-	systems, err := b.Working(func(s *door.System) bool { return sends(s) && s.Tenant == tenant })
+// held implements integration.Sender.
+func (b *Outbox) held(tenant string, h integration.SendHold) (out []domain.Text, err error) {
+	systems, err := b.integrations.Working(func(s *integration.System) bool { return sends(s) && s.Tenant == tenant })
 	for _, s := range systems {
 		n, failed := b.countHeld(s, h)
 		if err = errors.Join(err, failed); n > 0 {
@@ -141,7 +141,7 @@ func (b *Outbox) sentTo(r *domain.Record) (out []domain.Text, err error) {
 	systems, err := b.integrations.Systems()
 	for _, s := range systems {
 		sent, there, failed := b.outcome(s, settled, r.ID)
-		if err = errors.Join(err, failed); !there || sent.GivenUp || withoutTexts(sent.Digest) || s.Sends == door.SendsChanges {
+		if err = errors.Join(err, failed); !there || sent.GivenUp || withoutTexts(sent.Digest) || s.Sends == integration.SendsChanges {
 			continue
 		}
 		if !answers(s) || r.Erased { // the source knows its own ticket

@@ -44,7 +44,7 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Tele
 		route.New(route.Route{Right: desk, Method: route.Get, Path: "/calls", ID: "listCalls",
 			Summary: "Who rang in the last minutes, the last first"}, b.list),
 	)
-	b.Added.Jobs.Add(jobs.Job{Name: "telephone.listen", Every: 30 * time.Second, Wake: b.Watch(), Run: b.connect, Unchecked: true})
+	reg.Job(jobs.Job{Name: "telephone.listen", Every: 30 * time.Second, Wake: b.integrations.Watch(), Run: b.connect, Unchecked: true})
 	return b
 }
 
