@@ -12,32 +12,34 @@ import (
 // App holds the services that the core offers to features. They may be kept from the start,
 // and used once the box has opened.
 type App struct {
-	Node      Node
-	Directory Directory
-	Records   Records
-	Commands  Commands
-	Intake    intake.Intake
-	Files     Files
-	Views     Views
-	Audit     Audit
-	Sessions  Sessions
-	KV        KV
-	Log       *slog.Logger
+	Node        Node
+	Directory   Directory
+	Records     Records
+	Commands    Commands
+	Intake      intake.Intake
+	Files       Files
+	Replication Replication
+	Views       Views
+	Audit       Audit
+	Sessions    Sessions
+	KV          KV
+	Log         *slog.Logger
 }
 
 // New returns the services of a core.
 func New(core *view.Views) *App {
 	return &App{
-		Node:      Node{core},
-		Directory: Directory{core},
-		Records:   Records{core},
-		Commands:  Commands{core},
-		Intake:    intake.Of(core.Matters),
-		Files:     Files{core},
-		Views:     Views{core},
-		Audit:     Audit{core},
-		Sessions:  Sessions{core},
-		KV:        KV{core},
-		Log:       core.Log,
+		Node:        Node{core},
+		Directory:   Directory{core},
+		Records:     Records{core},
+		Commands:    Commands{core},
+		Intake:      intake.Of(core.Matters),
+		Files:       Files{core},
+		Replication: Replication{core},
+		Views:       Views{core},
+		Audit:       Audit{core},
+		Sessions:    Sessions{core},
+		KV:          KV{core},
+		Log:         core.Log,
 	}
 }

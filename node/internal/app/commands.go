@@ -86,10 +86,16 @@ func (c Commands) AcknowledgeAlarms(ctx context.Context, caller policy.Caller, u
 	return c.core.AcknowledgeAll(ctx, caller, until)
 }
 
-// Applied reports whether and when a write with the caller's idempotency key was made.
-func (c Commands) Applied(caller policy.Caller) (at int64, applied bool, err error) {
-	claim, applied, err := c.core.Claim(ledger.RequestKey(caller))
-	return claim.At, applied, err
+// Write describes a write that was made under an idempotency key.
+type Write struct {
+	Record envelope.RecordID
+	At     int64
+}
+
+// Applied finds the write that was made with the caller's idempotency key.
+func (c Commands) Applied(caller policy.Caller) (write Write, found bool, err error) {
+	claim, found, err := c.core.Claim(ledger.RequestKey(caller))
+	return Write{Record: claim.Record, At: claim.At}, found, err
 }
 
 // CheckDefinition parses and checks the YAML of a record type.

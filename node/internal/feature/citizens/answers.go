@@ -222,7 +222,7 @@ func (b *Citizens) answerOf(r *domain.Record) (a wire.Answer, err error) {
 	}
 	step, rates := def.Step(stepRate)
 	a.Rates = rates && a.Rated == "" && slices.Contains(step.From, r.State)
-	deadlines, err := b.Deadlines(p, def, r)
+	deadlines, err := b.app.Records.Deadlines(p, def, r)
 	for _, d := range deadlines {
 		if d.IsRunning() && a.State != wire.StateDone {
 			a.Due = max(a.Due, d.Due)

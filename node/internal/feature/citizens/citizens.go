@@ -13,7 +13,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/intake"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -45,27 +45,26 @@ const (
 	releaseEvery = 5 * time.Second
 )
 
-// New stands on the layer below, and adds its work there.
-func New(below *view.Views) *Citizens {
-	b := &Citizens{Views: below, paired: make(chan struct{}, 1), touched: make(chan struct{}, 1), lines: map[string]*line{},
+// New registers the feature.
+func New(a *app.App, reg *app.Registry) *Citizens {
+	b := &Citizens{app: a, paired: make(chan struct{}, 1), touched: make(chan struct{}, 1), lines: map[string]*line{},
 		stale: map[envelope.RecordID]struct{}{}, chains: map[string]*chain{}}
-	b.Routes = append(b.Routes, b.routes()...)
-	b.Abilities = append(b.Abilities, matter.Ability{Guard: anotherApproves, Beside: b.asksApproval, Copies: []matter.Copy{
-		{Name: "notices", Is: func(r *domain.Record) bool { return r.Definition.ID == kindNotice }, Outside: b.wasPublic},
-		{Name: "portal receipts", Outside: b.receiptStands},
-	}})
-	b.Added.Lists = append(b.Added.Lists, ledger.Lists{Part: "citizens", Version: 1, Of: followed, Feeds: isFollowed},
-		ledger.Lists{Part: "citizens.pending", Version: 2, Of: indexPending, Feeds: mayBePending})
-	b.Added.Carried = append(b.Added.Carried, b.changed)
-	b.Added.Health = append(b.Added.Health, b.check)
-	b.Added.Jobs.Add(
+	reg.Routes(b.routes()...)
+	reg.StepHook(app.StepHook{Validate: anotherApproves, Companions: b.asksApproval})
+	reg.Copies(matter.Copy{Name: "notices", Is: func(r *domain.Record) bool { return r.Definition.ID == kindNotice }, Outside: b.wasPublic})
+	reg.Copies(matter.Copy{Name: "portal receipts", Outside: b.receiptStands})
+	reg.Index(ledger.Lists{Part: "citizens", Version: 1, Of: followed, Feeds: isFollowed})
+	reg.Index(ledger.Lists{Part: "citizens.pending", Version: 2, Of: indexPending, Feeds: mayBePending})
+	reg.OnCommit(b.changed)
+	reg.Health(b.check)
+	reg.Job(
 		jobs.Job{Name: "portal.fetch", Every: fetchEvery, Wake: b.paired, Run: b.fetch, Unchecked: true},
 		jobs.Job{Name: "portal.publish", Every: tellEvery, Wake: b.touched, Run: b.tell},
 		jobs.Job{Name: "portal.pending", Every: retryEvery, Run: b.retryPending},
 		jobs.Job{Name: "portal.release", Every: releaseEvery, Run: b.releaseAll},
 	)
-	b.Added.Jobs.AddConsumer(jobs.Consumer{Name: "portal.additions", Kinds: []string{records.KindEvent},
-		Scope: intake.Of(b.Matters).SeatScope, Rescan: b.rescanFollowed, Handle: b.handleAdditions})
+	reg.Consumer(jobs.Consumer{Name: "portal.additions", Kinds: []string{records.KindEvent},
+		Scope: b.app.Intake.SeatScope, Rescan: b.rescanFollowed, Handle: b.handleAdditions})
 	return b
 }
 
@@ -199,6 +198,6 @@ func (b *Citizens) windows() (map[string]*line, error) {
 
 // now returns the time by the box's clock.
 func (b *Citizens) now() time.Time {
-	ms, _ := b.Clock.Now()
+	ms, _ := b.app.Node.Now()
 	return time.UnixMilli(ms)
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/files"
 	"github.com/fengqiao/fengqiao/node/internal/intake"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -31,7 +32,7 @@ var errNotYet = errors.New("citizens: the subject of a message is not here")
 // enter makes a matter of a message, or adds it to the one that it is about. What
 // stands already is left alone: a message may come twice.
 func (b *Citizens) enter(ctx context.Context, a *arrival) error {
-	caller := b.BoxCallerFor(a.tenant)
+	caller := b.app.Commands.SystemCaller(a.tenant)
 	id := wire.RecordID(a.window, a.Number)
 	if a.Act == wire.ActReport {
 		if err := b.report(ctx, caller, id, a); err != nil {
@@ -48,7 +49,7 @@ func (b *Citizens) enter(ctx context.Context, a *arrival) error {
 			return nil // no box wrote that
 		}
 	}
-	switch apart, err := b.Record(intake.AdditionID(a.key("more"))); {
+	switch apart, err := b.app.Records.Get(intake.AdditionID(a.key("more"))); {
 	case err == nil: // It came before, and was kept apart.
 		return b.attach(ctx, apart.ID, a)
 	case !errors.Is(err, errs.ErrNotFound):
@@ -77,7 +78,7 @@ func (b *Citizens) apply(ctx context.Context, caller policy.Caller, r *domain.Re
 			return err
 		}
 	}
-	r, err := intake.Of(b.Matters).Add(ctx, caller, r, b.additionOf(a))
+	r, err := b.app.Intake.Add(ctx, caller, r, b.additionOf(a))
 	if err != nil {
 		return refusedAsNotYet(err)
 	}
@@ -150,16 +151,16 @@ func (b *Citizens) join(ctx context.Context, id envelope.RecordID, a *arrival) e
 		if !intake.Untouched(r) {
 			return nil // People have worked on it since, and may have separated the two.
 		}
-		if err := b.Join(ctx, id, into); err != nil {
+		if err := b.app.Commands.Merge(ctx, id, into); err != nil {
 			return unlessLate(err)
 		}
 	}
-	return b.Raise(ctx, addedAlarm(parent, int64(a.seq)))
+	return b.app.Commands.RaiseAlarm(ctx, addedAlarm(parent, int64(a.seq)))
 }
 
 // opinion adds what somebody thinks to what the office asked about.
 func (b *Citizens) opinion(ctx context.Context, caller policy.Caller, r *domain.Record, a *arrival) error {
-	in, said := intake.Of(b.Matters), intake.Addition{Key: a.key("opinion"), Step: stepOpinion, Texts: []string{a.Text}}
+	in, said := b.app.Intake, intake.Addition{Key: a.key("opinion"), Step: stepOpinion, Texts: []string{a.Text}}
 	if held, err := in.Holds(r, said); err != nil {
 		return err
 	} else if held {
@@ -167,14 +168,15 @@ func (b *Citizens) opinion(ctx context.Context, caller policy.Caller, r *domain.
 		return refusedAsNotYet(err)
 	}
 	caller.Key = said.Key
-	_, err := b.Step(ctx, caller, r.ID, stepOpinion, "", matter.Input{Note: cmp.Or(door.Plain(a.Text, matter.MaxNote), "（没有文字）")})
+	_, err := b.app.Commands.Step(ctx, caller, r.ID, stepOpinion, "",
+		matter.Input{Note: cmp.Or(integration.Plain(a.Text, matter.MaxNote), "（没有文字）")})
 	return refusedAsNotYet(err)
 }
 
 // subject returns the record that a message is about. The portal only says which that is; the record itself knows the
 // receipt's number. It returns nil if the record was erased or no box could have offered the message's form.
 func (b *Citizens) subject(id envelope.RecordID, a *arrival) (*domain.Record, error) {
-	r, err := b.Record(id)
+	r, err := b.app.Records.Get(id)
 	if errors.Is(err, errs.ErrNotFound) || err == nil && r.Refused {
 		return nil, errNotYet
 	}
@@ -190,7 +192,7 @@ func (b *Citizens) subject(id envelope.RecordID, a *arrival) (*domain.Record, er
 	case a.Act == wire.ActOpinion:
 		return r, nil
 	}
-	values, err := b.PlainValues(r, fieldReceipt)
+	values, err := b.app.Records.Decrypt(r, fieldReceipt)
 	if err != nil {
 		return nil, err
 	}

@@ -177,7 +177,7 @@ var keyedParts = []string{"more", "rate", "rated", "opinion", "site_read", "chec
 
 // hasKey reports whether the box has written something under an idempotency key.
 func (b *Citizens) hasKey(key string) (bool, error) {
-	_, claimed, err := b.Claim(ledger.RequestKey(policy.Caller{Key: key}))
+	_, claimed, err := b.app.Commands.Applied(policy.Caller{Key: key})
 	return claimed, err
 }
 
@@ -187,7 +187,7 @@ func (b *Citizens) recognise(a *arrival) (known bool, err error) {
 	byHash := a.name
 	for _, a.name = range []string{byHash, strconv.FormatUint(a.seq, 10)} {
 		for _, part := range keyedParts {
-			claim, claimed, err := b.Claim(ledger.RequestKey(policy.Caller{Key: a.key(part)}))
+			claim, claimed, err := b.app.Commands.Applied(policy.Caller{Key: a.key(part)})
 			if err != nil || claimed && (a.name == byHash || claim.At >= a.at) {
 				return true, err
 			}
@@ -198,7 +198,7 @@ func (b *Citizens) recognise(a *arrival) (known bool, err error) {
 	if a.Act == wire.ActReport {
 		id = wire.RecordID(a.window, a.Number)
 	}
-	if _, err = b.Record(id); errors.Is(err, errs.ErrNotFound) {
+	if _, err = b.app.Records.Get(id); errors.Is(err, errs.ErrNotFound) {
 		return false, nil
 	}
 	return true, err

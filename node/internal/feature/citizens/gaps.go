@@ -52,7 +52,7 @@ func (b *Citizens) advance(c *chain, next position, fresh bool) error {
 
 func (b *Citizens) lastOf(c *chain) (m mark) {
 	var key, head string
-	n, _ := fmt.Sscanf(b.ID.Extra(extraWindow+c.tenant), "%s %d %s", &key, &m.seq, &head)
+	n, _ := fmt.Sscanf(b.app.Node.Setting(extraWindow+c.tenant), "%s %d %s", &key, &m.seq, &head)
 	raw, err := hex.DecodeString(head)
 	if n < 3 || err != nil || len(raw) != len(m.head) || key != c.key {
 		return mark{}
@@ -66,9 +66,9 @@ func (b *Citizens) remember(c *chain, m mark) error {
 	if len(m.skipped) == 0 && m.position == b.lastOf(c).position {
 		return nil
 	}
-	skipped := append(parseRanges(b.ID.Extra(extraGaps+c.tenant)), m.skipped...)
+	skipped := append(parseRanges(b.app.Node.Setting(extraGaps+c.tenant)), m.skipped...)
 	read := fmt.Sprint(c.key, " ", m.seq, " ", hex.EncodeToString(m.head[:]))
-	return b.ID.SetExtra(map[string]string{extraWindow + c.tenant: read, extraGaps + c.tenant: skipped.String()})
+	return b.app.Node.SaveSettings(map[string]string{extraWindow + c.tenant: read, extraGaps + c.tenant: skipped.String()})
 }
 
 func (b *Citizens) compareWithPortal(ctx context.Context, client *wire.Client, c *chain) error {
@@ -88,7 +88,7 @@ func (b *Citizens) compare(c *chain, released *wire.Released) error {
 	for _, report := range released.Reports {
 		id, err := envelope.ParseRecordID(report.Matter)
 		if err == nil {
-			_, err = b.Record(id)
+			_, err = b.app.Records.Get(id)
 		}
 		if errors.Is(err, errs.ErrNotFound) {
 			missing[report.Seq] = id
@@ -118,12 +118,12 @@ func (b *Citizens) missingReports(tenant string) (missing ranges, compared bool,
 	c.mu.Lock()
 	reports := maps.Clone(c.missing)
 	c.mu.Unlock()
-	dismissed := parseRanges(b.ID.Extra(extraDismissed + tenant))
+	dismissed := parseRanges(b.app.Node.Setting(extraDismissed + tenant))
 	for seq, id := range reports {
 		if dismissed.contain(seq) {
 			continue
 		}
-		if _, err := b.Record(id); errors.Is(err, errs.ErrNotFound) {
+		if _, err := b.app.Records.Get(id); errors.Is(err, errs.ErrNotFound) {
 			missing = append(missing, [2]uint64{seq, seq})
 		} else if err != nil {
 			return nil, false, err
@@ -136,7 +136,7 @@ func (b *Citizens) missingReports(tenant string) (missing ranges, compared bool,
 func (b *Citizens) gaps(tenant string) (string, error) {
 	missing, compared, err := b.missingReports(tenant)
 	if b.isAlone() || !compared {
-		missing = append(missing, parseRanges(b.ID.Extra(extraGaps+tenant))...)
+		missing = append(missing, parseRanges(b.app.Node.Setting(extraGaps+tenant))...)
 	}
 	return missing.String(), err
 }
@@ -146,8 +146,8 @@ func (b *Citizens) dismissGaps(tenant string) error {
 	if err != nil {
 		return err
 	}
-	dismissed := append(parseRanges(b.ID.Extra(extraDismissed+tenant)), missing...)
-	return b.ID.SetExtra(map[string]string{extraGaps + tenant: "", extraDismissed + tenant: dismissed.String()})
+	dismissed := append(parseRanges(b.app.Node.Setting(extraDismissed+tenant)), missing...)
+	return b.app.Node.SaveSettings(map[string]string{extraGaps + tenant: "", extraDismissed + tenant: dismissed.String()})
 }
 
 // ranges are numbers of messages, each from the first to the last.

@@ -44,7 +44,7 @@ func (b *Citizens) keepPending(ctx context.Context, caller policy.Caller, subjec
 	if title, ok := pendingTitles[a.Act]; ok {
 		addition.Fields[domain.FieldTitle] = title
 	}
-	r, err := intake.Of(b.Matters).AddToUnknown(ctx, caller, subject, addition)
+	r, err := b.app.Intake.AddToUnknown(ctx, caller, subject, addition)
 	if err != nil {
 		return err
 	}
@@ -66,9 +66,9 @@ func indexPending(d *ledger.Deriver, _ *policy.Policy, _ string) {
 
 // retryPending applies the pending messages whose subjects have arrived. It tries for as long as a receipt can be read.
 func (b *Citizens) retryPending(ctx context.Context) error {
-	failed, since := b.Listed(), b.now().Add(-keptFor).UnixMilli()
-	for _, tenant := range intake.Of(b.Matters).Seats() {
-		err := b.EachBetween(pendingKey(tenant), since, math.MaxInt64, func(apart *domain.Record) error {
+	failed, since := b.app.Records.Refresh(), b.now().Add(-keptFor).UnixMilli()
+	for _, tenant := range b.app.Intake.Seats() {
+		err := b.app.Records.Each(pendingKey(tenant), since, math.MaxInt64, func(apart *domain.Record) error {
 			if err := refusedAsNotYet(b.retry(ctx, apart)); !errors.Is(err, errNotYet) {
 				failed = errors.Join(failed, err)
 			}
@@ -80,7 +80,7 @@ func (b *Citizens) retryPending(ctx context.Context) error {
 }
 
 func (b *Citizens) retry(ctx context.Context, apart *domain.Record) error {
-	values, err := b.PlainValues(apart, fieldReceipt, fieldContent)
+	values, err := b.app.Records.Decrypt(apart, fieldReceipt, fieldContent)
 	if err != nil {
 		return err
 	}
@@ -95,12 +95,12 @@ func (b *Citizens) retry(ctx context.Context, apart *domain.Record) error {
 	if r == nil {
 		return err
 	}
-	def, known := b.Policy.Load().Definition(apart.Definition)
+	def, known := b.app.Node.Policy().Definition(apart.Definition)
 	held := !known || domain.Restricted(def, apart)
 	if !held {
 		a.Text = afterLead(records.Text(values[fieldContent]))
 	}
-	in, caller, complete := intake.Of(b.Matters), b.BoxCallerFor(a.tenant), false
+	in, caller, complete := b.app.Intake, b.app.Commands.SystemCaller(a.tenant), false
 	switch a.Act {
 	case wire.ActRate:
 		complete, err = b.rate(ctx, caller, r, a)

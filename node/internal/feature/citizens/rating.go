@@ -27,7 +27,7 @@ const (
 )
 
 func (b *Citizens) ratingText(rating, remark string) string {
-	return "评价：" + b.Viewer(policy.Caller{Lang: "zh"}).Label("rating", rating) + "。" + remark
+	return "评价：" + b.app.Views.For(policy.Caller{Lang: "zh"}).Label("rating", rating) + "。" + remark
 }
 
 // afterLead returns what the sender wrote, without the sentence that the box put before it.
@@ -39,9 +39,9 @@ func afterLead(text string) string {
 // rate enters a rating and reports whether that was all of the message.
 // A remark that has to be held, or does not fit the field, is left to the caller.
 func (b *Citizens) rate(ctx context.Context, caller policy.Caller, r *domain.Record, a *arrival) (complete bool, err error) {
-	in := intake.Of(b.Matters)
+	in := b.app.Intake
 	held, err := in.Holds(r, b.additionOf(a))
-	if err != nil || !b.HasCode(nil, "rating", a.Rating) {
+	if err != nil || !b.app.Node.Catalog().HasCode(nil, "rating", a.Rating) {
 		return false, err
 	}
 	control := strings.ContainsFunc(a.Text, func(r rune) bool { return r != '\n' && unicode.IsControl(r) })
@@ -55,9 +55,9 @@ func (b *Citizens) rate(ctx context.Context, caller policy.Caller, r *domain.Rec
 	if complete {
 		remark = a.Text
 	}
-	if b.Sits(r.Custodian) {
+	if b.app.Node.HoldsSeat(r.Custodian) {
 		caller.Key = a.key("rate")
-		if _, err = b.Step(ctx, caller, r.ID, stepRate, "", ratingInput(a.Rating, remark)); err == nil || unlessLate(err) != nil {
+		if _, err = b.app.Commands.Step(ctx, caller, r.ID, stepRate, "", ratingInput(a.Rating, remark)); err == nil || unlessLate(err) != nil {
 			return complete, err
 		}
 	}
@@ -80,7 +80,7 @@ func ratingInput(rating, remark string) matter.Input {
 
 // endings returns the times at which a matter became open to a rating, and whether it is so now.
 func (b *Citizens) endings(r *domain.Record) (at []int64, canRate bool) {
-	def, known := b.Policy.Load().Definition(r.Definition)
+	def, known := b.app.Node.Policy().Definition(r.Definition)
 	if !known {
 		return nil, false
 	}
@@ -123,7 +123,7 @@ const ringsFor = 7 * 24 * time.Hour
 
 // handleAdditions enters a rating that another box received, and raises the alarm for what a citizen added.
 func (b *Citizens) handleAdditions(ctx context.Context, r *domain.Record) error {
-	if !isFollowed(r) || r.Erased || r.Refused || !b.Sits(r.Custodian) {
+	if !isFollowed(r) || r.Erased || r.Refused || !b.app.Node.HoldsSeat(r.Custodian) {
 		return nil
 	}
 	if note, ok := b.applicableRating(r); ok {
@@ -131,7 +131,7 @@ func (b *Citizens) handleAdditions(ctx context.Context, r *domain.Record) error 
 		if err != nil && !ledger.Unreadable(err) { // The note keeps the remark until its key arrives.
 			return err
 		}
-		rated, err := b.StepWith(ctx, b.BoxCallerFor(r.Custodian), r.ID, stepRate, "",
+		rated, err := b.app.Commands.StepWith(ctx, b.app.Commands.SystemCaller(r.Custodian), r.ID, stepRate, "",
 			ratingInput(records.Text(note.Inputs["reason"]), afterLead(text)), map[string]any{domain.InQuote: domain.OpText(note.Op)})
 		if err == nil {
 			r = rated
@@ -140,23 +140,23 @@ func (b *Citizens) handleAdditions(ctx context.Context, r *domain.Record) error 
 		}
 	}
 	e, said := lastSaid(r)
-	rangAtLead := r.Merged() && e.Op.Origin == b.ID.Origin()
+	rangAtLead := r.Merged() && e.Op.Origin == b.app.Node.Origin()
 	if !said || rangAtLead || b.now().Sub(time.UnixMilli(e.At)) > ringsFor && b.ended(r) {
 		return nil
 	}
-	return intake.Of(b.Matters).RaiseOnce(ctx, addedAlarm(r, ledger.OpRound(e.Op)))
+	return b.app.Intake.RaiseOnce(ctx, addedAlarm(r, ledger.OpRound(e.Op)))
 }
 
 func (b *Citizens) ended(r *domain.Record) bool {
-	def, known := b.Policy.Load().Definition(r.Definition)
+	def, known := b.app.Node.Policy().Definition(r.Definition)
 	return !known || intake.Over(def, r.State)
 }
 
 // rescanFollowed visits the matters whose receipts can still be read, for the tenants whose seats the box holds.
 func (b *Citizens) rescanFollowed(_ context.Context, visit func(envelope.RecordID) error) error {
-	failed, since := b.Listed(), b.now().Add(-keptFor).UnixMilli()
-	for _, tenant := range intake.Of(b.Matters).Seats() {
-		err := b.EachBetween(records.KeyOf("fw", tenant), since, math.MaxInt64, func(r *domain.Record) error { return visit(r.ID) })
+	failed, since := b.app.Records.Refresh(), b.now().Add(-keptFor).UnixMilli()
+	for _, tenant := range b.app.Intake.Seats() {
+		err := b.app.Records.Each(records.KeyOf("fw", tenant), since, math.MaxInt64, func(r *domain.Record) error { return visit(r.ID) })
 		failed = errors.Join(failed, err)
 	}
 	return failed

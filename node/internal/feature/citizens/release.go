@@ -12,11 +12,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/custody"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
-	"github.com/fengqiao/fengqiao/node/internal/files"
 	"github.com/fengqiao/fengqiao/node/internal/intake"
-	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/wire"
 )
@@ -85,7 +82,7 @@ func (b *Citizens) take(
 	ctx context.Context, c *chain, head wire.Head, at position, ahead int64, open func() (io.ReadCloser, error),
 ) (fresh bool, err error) {
 	m := &keptMessage{position: at}
-	raw, known, err := b.Local.Get(bucketEntered, at.head[:])
+	raw, known, err := b.app.KV.Get(bucketEntered, at.head[:])
 	if err != nil {
 		return false, err
 	}
@@ -97,7 +94,7 @@ func (b *Citizens) take(
 			raw, err = json.Marshal(m.entered)
 		}
 		if err == nil {
-			err = b.Local.Put(bucketEntered, at.head[:], raw, time.Now().Add(2*longestKept))
+			err = b.app.KV.Put(bucketEntered, at.head[:], raw, time.Now().Add(2*longestKept))
 		}
 	}
 	if err != nil {
@@ -122,7 +119,7 @@ func (b *Citizens) enterBody(
 	}
 	ids := []envelope.RecordID{wire.RecordID(a.window, a.Number), intake.AdditionID(a.key("more")), intake.AdditionID(a.key("opinion"))}
 	for _, part := range keyedParts {
-		claim, claimed, err := b.Claim(ledger.RequestKey(policy.Caller{Key: a.key(part)}))
+		claim, claimed, err := b.app.Commands.Applied(policy.Caller{Key: a.key(part)})
 		if err != nil {
 			return e, false, err
 		}
@@ -131,18 +128,18 @@ func (b *Citizens) enterBody(
 		}
 	}
 	for _, id := range ids {
-		if _, err := b.Record(id); err == nil {
+		if _, err := b.app.Records.Get(id); err == nil {
 			e.Records = append(e.Records, id.String())
 		} else if !errors.Is(err, errs.ErrNotFound) {
 			return e, false, err
 		}
 	}
-	e.End, e.At = domain.OpText(custody.JournalEnd(b.Custody)), b.now().UnixMilli()
+	e.End, e.At = domain.OpText(b.app.Replication.JournalEnd()), b.now().UnixMilli()
 	return e, fresh, nil
 }
 
 // isAlone reports whether no other box can keep a copy.
-func (b *Citizens) isAlone() bool { return len(b.Policy.Load().Others()) == 0 }
+func (b *Citizens) isAlone() bool { return len(b.app.Node.Policy().Others()) == 0 }
 
 // releaseAll lets each portal delete the messages that are safe.
 func (b *Citizens) releaseAll(ctx context.Context) (failed error) {
@@ -208,7 +205,7 @@ func (b *Citizens) recordsOf(m *keptMessage) (made []*domain.Record, err error) 
 		if err != nil {
 			return nil, err
 		}
-		r, err := b.Record(id)
+		r, err := b.app.Records.Get(id)
 		if err != nil {
 			return nil, err
 		}
@@ -222,21 +219,18 @@ func (b *Citizens) isSafe(ctx context.Context, m *keptMessage, made []*domain.Re
 	overdue := b.now().Sub(time.UnixMilli(m.At)) > longestKept
 	if b.isAlone() {
 		end, _ := domain.ParseOpText(m.End)
-		backedUp, err := custody.InBackup(b.Custody, end)
+		backedUp, err := b.app.Replication.InBackup(end)
 		return backedUp || overdue, err
 	}
 	if ordered, err := b.noteOrdered(ctx, m, made); err != nil || !ordered {
 		return false, err
 	}
-	p, reach := b.Policy.Load(), b.CountyReach()
-	if !slices.ContainsFunc(p.Others(), func(box envelope.Hash) bool { return reach.Applied(box, m.ordered) }) {
-		reach.Ask()
+	if !b.app.Replication.AtSecondBox(m.ordered) {
 		return false, nil
 	}
 	for _, r := range made {
 		for _, f := range r.Files {
-			state, copies, err := b.WhereIs(p, r, f)
-			if err != nil || state == files.FileHere && copies < 2 && !overdue {
+			if onlyHere, err := b.app.Replication.OnlyHere(r, f); err != nil || onlyHere && !overdue {
 				return false, err
 			}
 		}
@@ -250,14 +244,14 @@ func (b *Citizens) noteOrdered(ctx context.Context, m *keptMessage, made []*doma
 		return true, nil
 	}
 	for _, r := range made {
-		if s, err := b.Shadow(r.ID); err != nil || s != nil && (len(s.Pending) > 0 || s.Old) {
+		if ordered, err := b.app.Replication.Ordered(r.ID); !ordered {
 			return false, err
 		}
 	}
-	if err := b.Settled(ctx); err != nil {
+	if err := b.app.Records.Sync(ctx); err != nil {
 		return false, err
 	}
-	place, _, err := b.Digest()
-	m.ordered = place.Index.N
+	index, err := b.app.Replication.AppliedIndex()
+	m.ordered = index
 	return m.ordered != 0, err
 }

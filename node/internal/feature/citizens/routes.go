@@ -86,7 +86,7 @@ func (b *Citizens) get(c *route.Call, _ route.None) (Window, error) {
 		return out, err
 	}
 	out.Paired, out.Public, out.Address, out.Apart = true, at.public, at.address, at.address == byStick
-	if out.Gaps, err = b.gaps(b.Organisation()); err != nil {
+	if out.Gaps, err = b.gaps(b.app.Node.Organisation()); err != nil {
 		return out, err
 	}
 	b.mu.Lock()
@@ -164,7 +164,7 @@ func (b *Citizens) end(c *route.Call, _ route.None) (Window, error) {
 }
 
 func (b *Citizens) saw(c *route.Call, _ route.None) (Window, error) {
-	if err := b.dismissGaps(b.Organisation()); err != nil {
+	if err := b.dismissGaps(b.app.Node.Organisation()); err != nil {
 		return Window{}, err
 	}
 	return b.get(c, route.None{})
@@ -181,7 +181,7 @@ func (b *Citizens) check() []health.Check {
 	if l == nil {
 		return nil
 	}
-	gaps, err := b.gaps(b.Organisation())
+	gaps, err := b.gaps(b.app.Node.Organisation())
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	switch {

@@ -102,7 +102,7 @@ func (b *Citizens) siteRead(ctx context.Context, caller policy.Caller, site *dom
 	if err != nil {
 		return err
 	}
-	notice, err := b.Record(id)
+	notice, err := b.app.Records.Get(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return errNotYet
 	}
@@ -113,6 +113,6 @@ func (b *Citizens) siteRead(ctx context.Context, caller policy.Caller, site *dom
 		return err
 	}
 	caller.Key = a.key("site_read")
-	_, err = b.Step(ctx, caller, id, stepSiteRead, "", matter.Input{Note: said})
+	_, err = b.app.Commands.Step(ctx, caller, id, stepSiteRead, "", matter.Input{Note: said})
 	return refusedAsNotYet(err)
 }

@@ -85,7 +85,7 @@ func (b *Citizens) FromWindowStick(ctx context.Context, file io.Reader) (out Bro
 		body, last := io.LimitReader(file, head.Size), position{head.Seq, signed.Hash()}
 		fresh, err := b.take(ctx, c, head, last, 0, func() (io.ReadCloser, error) { return io.NopCloser(body), nil })
 		if errors.Is(err, seal.ErrUnreadable) || errors.Is(err, io.ErrUnexpectedEOF) {
-			b.Log.Warn("a message on a stick cannot be read", "number", head.Seq, "err", err)
+			b.app.Log.Warn("a message on a stick cannot be read", "number", head.Seq, "err", err)
 			return out, damaged("第 %d 件读不出来，前面的已经登记。请重新拷贝后再读", "Message %d cannot be read; those before it are entered. Copy it again.", head.Seq)
 		}
 		if err != nil {
@@ -106,7 +106,7 @@ func (b *Citizens) FromWindowStick(ctx context.Context, file io.Reader) (out Bro
 	if out.Gaps, err = b.gaps(tenant); err != nil {
 		return out, err
 	}
-	return out, b.ID.SetExtra(map[string]string{extraPairing + tenant: ""}) // the window knows the organisation
+	return out, b.app.Node.SaveSettings(map[string]string{extraPairing + tenant: ""}) // the window knows the organisation
 }
 
 // ToWindowStick gives what the window shall know: all that it shows, and every answer.
@@ -124,7 +124,7 @@ func (b *Citizens) ToWindowStick() ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	out := wire.Return{Tenant: tenant, At: time.Now().UnixMilli(), Term: b.Policy.Load().Seat(tenant).Term,
+	out := wire.Return{Tenant: tenant, At: time.Now().UnixMilli(), Term: b.app.Node.Policy().Seat(tenant).Term,
 		Fetched: last.seq, Head: hex.EncodeToString(last.head[:]), Answers: []wire.Sealed{}}
 	if out.Site, err = b.siteOf(tenant); err != nil {
 		return nil, err

@@ -127,7 +127,7 @@ func (b Fieldwork) checkIn(c policy.Caller, t rounds.Task, r *domain.Record) (Ch
 	out := CheckIn{ID: r.ID.String(), Stop: t.Stop.Name, At: r.Int("at"), Note: records.Text(values["content"]),
 		Zero: len(found) == 0, Found: []Finding{}}
 	if user := r.Author().User; !user.IsZero() {
-		out.By = b.StaffName(user)
+		out.By = b.app.Directory.StaffName(user)
 	}
 	if near, known := r.Open["near"].(bool); known {
 		out.Near = &near

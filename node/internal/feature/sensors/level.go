@@ -29,7 +29,7 @@ func (b *Sensors) loadLevel(s *sensor) (stored heldLevel, err error) {
 		return stored, err
 	}
 	valid := stored
-	if b.Now().Sub(time.UnixMilli(stored.At)).Abs() > levelLife {
+	if b.integrations.Now().Sub(time.UnixMilli(stored.At)).Abs() > levelLife {
 		valid = heldLevel{}
 	}
 	s.held, s.measured, s.alarming = valid.Level, valid.Measured, valid.Alarming

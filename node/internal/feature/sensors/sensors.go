@@ -11,10 +11,9 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/facts"
-	"github.com/fengqiao/fengqiao/node/internal/ledger"
-	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/store"
@@ -29,21 +28,22 @@ const kindSensor = "sensor"
 
 // Sensors of a box.
 type Sensors struct {
-	*door.Door
-	levels  *facts.Set // heldLevel by sensor
-	stale   atomic.Bool
-	looked  atomic.Uint64 // how far the store was when a stranger was last looked for
-	mu      sync.Mutex
-	listed  map[string]map[string]*sensor // by tenant and device
-	states  map[envelope.RecordID]*state
-	unknown sync.Map  // stranger by system
-	began   time.Time // a device was not silent while the box was off
+	app          *app.App
+	integrations *integration.Service
+	levels       *facts.Set // heldLevel by sensor
+	stale        atomic.Bool
+	looked       atomic.Uint64 // how far the store was when a stranger was last looked for
+	mu           sync.Mutex
+	listed       map[string]map[string]*sensor // by tenant and device
+	states       map[envelope.RecordID]*state
+	unknown      sync.Map  // stranger by system
+	began        time.Time // a device was not silent while the box was off
 }
 
-// New stands on the layer below, and adds its work there.
-func New(below *door.Door) *Sensors {
-	b := &Sensors{Door: below, listed: map[string]map[string]*sensor{}, states: map[envelope.RecordID]*state{}}
-	b.levels = facts.New(b.Ledger, "sensor_levels", nil)
+// New registers the feature.
+func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Sensors {
+	b := &Sensors{app: a, integrations: integrations, listed: map[string]map[string]*sensor{}, states: map[envelope.RecordID]*state{}}
+	b.levels = reg.Facts("sensor_levels", nil)
 	about := []route.Param{{Name: "record", Kind: route.Text, Max: 40, Required: true}}
 	reg.Routes(
 		integration.Route(b.integrations, integration.Alarms, route.Route{Method: route.Post, Path: "/door/alarms", ID: "signal",

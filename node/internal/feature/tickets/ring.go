@@ -7,8 +7,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
-	"github.com/fengqiao/fengqiao/node/internal/intake"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -27,11 +26,12 @@ func lastSignal(r *domain.Record) (last *domain.Entry) {
 // ringAdded raises an alarm for what the source added at another box after this one took the matter over.
 func (b *Tickets) ringAdded(ctx context.Context, r *domain.Record) error {
 	e := lastSignal(r)
-	if e == nil || e.Op.Origin == b.ID.Origin() || !b.Sits(r.Custodian) || r.Erased || r.Text("source") == records.SourceSensor ||
+	if e == nil || e.Op.Origin == b.app.Node.Origin() || !b.app.Node.HoldsSeat(r.Custodian) || r.Erased ||
+		r.Text("source") == records.SourceSensor ||
 		!slices.ContainsFunc(r.Steps, func(s domain.Entry) bool { return s.Effect == domain.TakeOver && s.At <= e.At }) {
 		return nil
 	}
-	return intake.Of(b.Matters).RaiseOnce(ctx,
+	return b.app.Intake.RaiseOnce(ctx,
 		matter.Alarm{Reason: "outer_added", Level: 3, Record: r.ID, Round: ledger.OpRound(e.Op), Target: r.Holder, For: r.Custodian})
 }
 
@@ -40,12 +40,12 @@ var ticketKinds = []string{records.KindEvent, records.KindPetition}
 
 // rescanOpen visits the open matters of the tenants whose seats the box holds.
 func (b *Tickets) rescanOpen(_ context.Context, visit func(envelope.RecordID) error) error {
-	if err := b.Listed(); err != nil {
+	if err := b.app.Records.Refresh(); err != nil {
 		return err
 	}
-	for _, tenant := range intake.Of(b.Matters).Seats() {
+	for _, tenant := range b.app.Intake.Seats() {
 		for _, kind := range ticketKinds {
-			hits, err := b.Store.Scan(records.KeyOf("o", tenant, kind), nil, false, math.MaxInt)
+			hits, err := b.app.Records.Scan(records.KeyOf("o", tenant, kind), nil, false, math.MaxInt)
 			if err != nil {
 				return err
 			}

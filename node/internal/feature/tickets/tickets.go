@@ -14,7 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
-	"github.com/fengqiao/fengqiao/node/internal/intake"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/route"
@@ -23,11 +23,12 @@ import (
 
 // Tickets of a box.
 type Tickets struct {
-	*door.Door
-	entering sync.Mutex       // so that one number that comes twice at once is seen to stand
-	places   *sheet.Divisions // under entering, as of placed
-	placed   *policy.Policy
-	looked   map[string]stamp // files of the folders, at the last look
+	app          *app.App
+	integrations *integration.Service
+	entering     sync.Mutex       // so that one number that comes twice at once is seen to stand
+	places       *sheet.Divisions // under entering, as of placed
+	placed       *policy.Policy
+	looked       map[string]stamp // files of the folders, at the last look
 }
 
 const (
@@ -39,9 +40,9 @@ const (
 	mostRefusals  = 50 // that are kept of a batch
 )
 
-// New stands on the layer below, and adds its work there.
-func New(below *door.Door) *Tickets {
-	b := &Tickets{Door: below}
+// New registers the feature.
+func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Tickets {
+	b := &Tickets{app: a, integrations: integrations}
 	file := route.Route{Method: route.Post, Accepts: "application/octet-stream", Limit: mostBytes,
 		Query: []route.Param{{Name: "name", Kind: route.Text, Max: 200}}}
 	byKey, byDesk := file, file
@@ -57,10 +58,10 @@ func New(below *door.Door) *Tickets {
 		route.New(route.Route{Right: integration.Sees, Method: route.Get, Path: "/systems/:id/tickets", ID: "listTicketBatches",
 			Summary: "The last files of a system, and what could not be read"}, integration.About(b.integrations, b.batches)),
 	)
-	b.Added.Jobs.Add(jobs.Job{Name: "tickets.folders", Every: lookEvery, Wake: b.Watch(), Run: b.lookIntoFolders, Unchecked: true})
-	b.Added.Jobs.AddConsumer(jobs.Consumer{Name: "tickets.alarms", Kinds: ticketKinds, Scope: intake.Of(b.Matters).SeatScope,
+	reg.Job(jobs.Job{Name: "tickets.folders", Every: lookEvery, Wake: b.integrations.Watch(), Run: b.lookIntoFolders, Unchecked: true})
+	reg.Consumer(jobs.Consumer{Name: "tickets.alarms", Kinds: ticketKinds, Scope: b.app.Intake.SeatScope,
 		Rescan: b.rescanOpen, Handle: b.ringAdded})
-	b.Annotate = append(b.Annotate, b.annotateTwins)
+	reg.RecordSection(b.annotateTwins)
 	return b
 }
 

@@ -3,7 +3,7 @@ package tickets
 import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/door"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/view"
@@ -13,24 +13,24 @@ import (
 // The two stay separate matters, because two sources may use the same numbers for different tickets.
 func (b *Tickets) annotateTwins(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	r := f.Record
-	if f.Sight < domain.SightTeam || !records.FromOutside(r) || !r.Has(door.FieldNumber) || r.Merged() || b.Done(r) {
+	if f.Sight < domain.SightTeam || !records.FromOutside(r) || !r.Has(integration.FieldNumber) || r.Merged() || b.integrations.Done(r) {
 		return nil
 	}
-	values, err := b.PlainValues(r, door.FieldNumber)
+	values, err := b.app.Records.Decrypt(r, integration.FieldNumber)
 	if err != nil {
 		return err
 	}
-	number, source := records.Text(values[door.FieldNumber]), r.Text("source")
+	number, source := records.Text(values[integration.FieldNumber]), r.Text("source")
 	if r.Definition.ID == records.KindPetition {
-		source = door.SourcePetition
+		source = integration.SourcePetition
 	}
 	_, relation := records.Origin(r)
 	if number == "" || relation == records.RelationSameNumber { // It is known to be another caller's.
 		return nil
 	}
 	for _, tenant := range v.Policy.MemberTenants() {
-		system := door.System{Tenant: tenant, SystemSettings: door.SystemSettings{Source: source}}
-		twin, err := b.Find(system.TicketID(number))
+		system := integration.System{Tenant: tenant, SystemSettings: integration.SystemSettings{Source: source}}
+		twin, err := b.integrations.Find(system.TicketID(number))
 		if err != nil {
 			return err
 		}

@@ -75,7 +75,7 @@ func (b *Wall) furnish(c policy.Caller, action, object string, change func(*Scre
 	if err := b.saveScreens(next); err != nil {
 		return err
 	}
-	return errors.Join(b.tellWalls(), b.NoteFor(c.User, audit.Entry{Action: action, Object: object, Result: "ok"}))
+	return errors.Join(b.tellWalls(), b.app.Audit.Log(c.User, audit.Entry{Action: action, Object: object, Result: "ok"}))
 }
 
 func (s *Screens) clone() *Screens {

@@ -67,7 +67,7 @@ func (s *Screens) apply(rows []facts.Row) error {
 
 // withFacts returns a copy of the screens with the stored facts applied.
 func (b *Wall) withFacts(s *Screens) (*Screens, error) {
-	rows, err := b.replicated.Scan(b.Organisation(), "")
+	rows, err := b.replicated.Scan(b.app.Node.Organisation(), "")
 	if err != nil {
 		return nil, err
 	}
@@ -86,7 +86,7 @@ func (b *Wall) replicate(ctx context.Context, before, next *Screens) error {
 	}
 	old := before.facts()
 	for key, value := range next.facts() {
-		exists, err := b.replicated.Get(b.Organisation(), key, nil)
+		exists, err := b.replicated.Get(b.app.Node.Organisation(), key, nil)
 		if err != nil {
 			return err
 		}
@@ -94,12 +94,12 @@ func (b *Wall) replicate(ctx context.Context, before, next *Screens) error {
 			entries = append(entries, facts.Entry{Key: key, Value: value})
 		}
 	}
-	return b.replicated.PutAll(ctx, b.Organisation(), entries)
+	return b.replicated.PutAll(ctx, b.app.Node.Organisation(), entries)
 }
 
 // reconcile puts in force what the journal brought, and replicates what was set up below level 3.
 func (b *Wall) reconcile(ctx context.Context) error {
-	if b.Organisation() == "" {
+	if b.app.Node.Organisation() == "" {
 		return nil
 	}
 	b.furnishing.Lock()

@@ -5,8 +5,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -32,10 +31,10 @@ func New(a *app.App, reg *app.Registry) *Wall {
 	return b
 }
 
-func (b *Wall) prepare() {
-	b.Added.Loads = append(b.Added.Loads, b.openScreens)
-	b.replicated = facts.New(b.Ledger, "wall", nil)
-	b.Added.Jobs.Add(jobs.Job{Name: "wall.displays", Every: reconcileEvery, Run: b.reconcile})
+func (b *Wall) register(reg *app.Registry) {
+	reg.OnOpen(b.openScreens)
+	b.replicated = reg.Facts("wall", nil)
+	reg.Job(jobs.Job{Name: "wall.displays", Every: reconcileEvery, Run: b.reconcile})
 	b.outlooks.asked = make(chan struct{}, 1)
 	reg.Job(jobs.Job{Name: "wall.figures", Every: outlookEvery, Wake: b.outlooks.asked, Run: b.renewOutlooks})
 	reg.Health(b.WallCheck)
