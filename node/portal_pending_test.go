@@ -31,13 +31,13 @@ func (w *publicWindow) emptyOnceBackedUp(t *testing.T, b *countyBox) func() bool
 	return func() bool {
 		if _, last := b.Box.Said(); last != covered {
 			covered = last
-			b.backUp(t)
+			b.backUpAndKeep(t)
 		}
 		return w.empty()
 	}
 }
 
-func (b *countyBox) backUp(t *testing.T) {
+func (b *countyBox) backUpAndKeep(t *testing.T) {
 	t.Helper()
 	if b.Box.Recipient() == "age1test" { // The fixture's key is a placeholder.
 		succeed(t, second(b.Box.NewSheet(t.Context())))
@@ -172,7 +172,7 @@ func TestReportThatOnlyALostBoxHadIsFetchedAgain(t *testing.T) {
 	county.stop(t)
 	w.report(t, townA, "桥面塌陷")
 	id := town.onlyEvent(t).ID
-	town.backUp(t) // In a county a backup is not enough, because a replacement starts from the county's data.
+	town.backUpAndKeep(t) // In a county a backup is not enough, because a replacement starts from the county's data.
 	succeed(t, town.Box.Added.Jobs.RunNow(t.Context(), "portal.release"))
 	if town.stop(t); w.empty() {
 		t.Fatal("the portal deleted a report that only one box has")
@@ -192,7 +192,7 @@ func TestReportThatOnlyALostBoxHadIsFetchedAgain(t *testing.T) {
 func TestBoxAloneReleasesAfterBackupOrThirtyDays(t *testing.T) {
 	t.Parallel()
 	w, box := connectedWindow(t)
-	box.backUp(t)
+	box.backUpAndKeep(t)
 	image := box.diskImage(t)
 	w.report(t, townA, "路灯坏了")
 	box.onlyEvent(t)

@@ -91,7 +91,7 @@ func TestWindowByStick(t *testing.T) {
 	}
 	time.Sleep(2 * time.Millisecond) // two files are told apart by when they were written
 	box.acceptAll(t)
-	box.backUp(t)
+	box.backUpAndKeep(t)
 	answer()
 	exchange()
 	reads := func(words string) bool {
