@@ -12,7 +12,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/control"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/identity"
-	"github.com/fengqiao/fengqiao/node/internal/custody"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -41,7 +40,7 @@ func door(box *service.Box, version string) control.Options {
 
 // Archive writes an archive of a box, which works on meanwhile.
 func Archive(ctx context.Context, box *service.Box, version string, w io.Writer) (err error) {
-	end := custody.JournalEnd(box.Custody)
+	complete := box.BeginBackup()
 	parts, release, err := box.Snapshot()
 	if err != nil {
 		return err
@@ -54,7 +53,7 @@ func Archive(ctx context.Context, box *service.Box, version string, w io.Writer)
 	if err := backup.Write(ctx, w, h, members(parts), nil); err != nil {
 		return err
 	}
-	return errors.Join(box.NoteBackup(backup.Name(h)), custody.NoteBackupEnd(box.Custody, end))
+	return errors.Join(box.NoteBackup(backup.Name(h)), complete())
 }
 
 func members(parts []service.Part) []backup.Member {

@@ -14,7 +14,6 @@ import (
 	"github.com/fengqiao/fengqiao/backup"
 	"github.com/fengqiao/fengqiao/node/control"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/custody"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -55,7 +54,7 @@ func (a archivist) Make(ctx context.Context, dir string, keep int) (string, int6
 	} else if err != nil {
 		return "", 0, targetError(dir, err)
 	}
-	end := custody.JournalEnd(a.box.Custody)
+	complete := a.box.BeginBackup()
 	path, err := a.write(ctx, dir)
 	if err != nil {
 		return "", 0, targetError(dir, err)
@@ -65,7 +64,7 @@ func (a archivist) Make(ctx context.Context, dir string, keep int) (string, int6
 	if err != nil {
 		return "", 0, targetError(dir, err)
 	}
-	err = errors.Join(a.box.NoteBackup(name), custody.NoteBackupEnd(a.box.Custody, end), a.tidy(dir, keep, name))
+	err = errors.Join(a.box.NoteBackup(name), complete(), a.tidy(dir, keep, name))
 	return name, info.Size(), targetError(dir, err)
 }
 

@@ -49,9 +49,11 @@ func JournalEnd(b *Custody) envelope.OpID {
 	return envelope.OpID{Origin: b.ID.Origin(), Incarnation: incarnation, Seq: seq}
 }
 
-// NoteBackupEnd records that a complete archive contains the box's operations up to end.
-func NoteBackupEnd(b *Custody, end envelope.OpID) error {
-	return b.Local.Put(records.BucketBox, []byte(keyBackupEnd), []byte(domain.OpText(end)), time.Time{})
+// BeginBackup is called before the snapshot of a backup is taken. Call complete once the
+// archive is whole: it records which of the box's operations the archive contains.
+func (b *Custody) BeginBackup() (complete func() error) {
+	end := domain.OpText(JournalEnd(b))
+	return func() error { return b.Local.Put(records.BucketBox, []byte(keyBackupEnd), []byte(end), time.Time{}) }
 }
 
 // InBackup reports whether the newest archive is known to contain an operation of this box.
