@@ -143,7 +143,7 @@ var layers = []string{
 	"countylink diskspace figure media passwords printing thumbnail timesource wire",
 	"muster window",
 	"policy sessions", "route", "ledger", "facts lookup", "custody", "files", "matter", "tally", "view", "intake",
-	"app", "roster", "incident integration rounds", "feature system", "fixture",
+	"app", "roster", "incident integration rounds", "feature system", "fixture", "apptest",
 }
 
 // ground are the packages of node that every layer may use.
@@ -180,10 +180,18 @@ func layerOf(pkg string) int {
 	return slices.IndexFunc(layers, func(row string) bool { return slices.Contains(strings.Fields(row), name) })
 }
 
+// forTests are the further imports of the packages that only tests use.
+var forTests = map[string][]string{
+	"node/internal/fixture": {"cluster/history", "cluster/journal"},
+	"node/internal/apptest": {"node/service"},
+}
+
 // mayEnter reports whether a package may import another of the module.
 func mayEnter(pkg, other string) bool {
 	own, theirs := layerOf(pkg), layerOf(other)
 	switch {
+	case slices.Contains(forTests[pkg], other):
+		return true
 	case own < 0:
 		return theirs >= 0 && pkg == "node/service" || slices.Contains(doors[pkg], other) || slices.Contains(doors[pkg], "*")
 	case theirs >= 0:

@@ -9,12 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
-	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
@@ -22,36 +20,6 @@ import (
 var accusation = map[string]map[string]any{
 	"petition": {"title": "反映吃拿卡要", "content": "办事要送礼", "channel": "visit", "class": "accusation", "petitioners/0/name": "黄小芳"},
 	"event":    {"title": "举报侵占", "content": "占用集体林地", "type": "99", "restricted": "informer", "village": village},
-}
-
-// hire makes a colleague with one role.
-func (b *testBox) hire(name, role, org string) string {
-	b.t.Helper()
-	g := domain.Grant{Role: role, Organisation: org}
-	r, _, err := b.CreateAccount(
-		context.Background(),
-		b.Technician(),
-		policy.NewAccount{Username: name, Name: "测试" + name, Grants: []domain.Grant{g}},
-	)
-	if err != nil {
-		b.t.Fatal(err)
-	}
-	b.people[name] = policy.Caller{Subject: domain.Subject{User: r.ID, Grants: []domain.Grant{g}}, Lang: "zh"}
-	return r.ID.String()
-}
-
-// whoSees names the people of the box who can open a record.
-func (b *testBox) whoSees(id envelope.RecordID) (names []string) {
-	b.t.Helper()
-	for name, c := range b.people {
-		if _, err := b.View(c, id); err == nil {
-			names = append(names, name)
-		} else if !errors.Is(err, errs.ErrNotFound) {
-			b.t.Fatal(err)
-		}
-	}
-	slices.Sort(names)
-	return names
 }
 
 // accuse registers an accusation against somebody.
@@ -67,8 +35,6 @@ func (b *testBox) accuse(who, kind string, against any, more map[string]any) (*d
 	}
 	return b.Create(context.Background(), b.people[who], kind, "", matter.Input{Fields: fields})
 }
-
-func (b *testBox) who(name string) string { return b.people[name].User.String() }
 
 // TestAccusationGoesToNobodyAccused: who knows of one once it is taken down.
 func TestAccusationGoesToNobodyAccused(t *testing.T) {

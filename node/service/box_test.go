@@ -35,6 +35,8 @@ const (
 	other    = "330681104"
 )
 
+type testJournals = fixture.Journals
+
 // testClock is a clock that a test moves.
 type testClock struct {
 	now     atomic.Int64
@@ -53,6 +55,8 @@ func (c *testClock) Now() (int64, envelope.TimeQuality) {
 }
 
 func (c *testClock) advance(d time.Duration) { c.now.Add(d.Milliseconds()) }
+
+func (c *testClock) Add(d time.Duration) { c.advance(d) }
 
 // testBox is a founded box with a village and people.
 type testBox struct {
@@ -77,7 +81,7 @@ func newTestBox(t testing.TB) *testBox {
 // newTestBoxAt returns a box with the given rules level in force.
 func newTestBoxAt(t testing.TB, level uint16) *testBox {
 	t.Helper()
-	spec := townshipSpec()
+	spec := fixture.Township()
 	spec.Level = level
 	return cloneBox(t, fmt.Sprint("level ", level), spec)
 }
@@ -100,7 +104,7 @@ func cloneBox(t testing.TB, name string, spec fixture.Spec) *testBox {
 func newTestBoxIn(t testing.TB, dir string) *testBox {
 	t.Helper()
 	b := unfoundedIn(t, dir)
-	b.people = fixture.Found(t, b.Box, townshipSpec())
+	b.people = fixture.Found(t, b.Box, fixture.Township())
 	return b
 }
 
@@ -115,30 +119,9 @@ func unfoundedIn(t testing.TB, dir string) *testBox {
 	return b
 }
 
-func townshipSpec() fixture.Spec {
-	divisions := fixture.Divisions(
-		lists.Division{Code: village, Name: "枫源村", Level: domain.LevelVillage, Parent: township, Lng: 120_410_000, Lat: 29_780_000},
-		lists.Division{Code: township + "-S01", Name: "司法所", Level: domain.LevelStation, Parent: township},
-		lists.Division{Code: township + "-C01", Name: "枫桥镇人民调解委员会", Level: domain.LevelCommittee, Parent: township, Abbr: "枫"},
-	)
-	divisions[1].Lng, divisions[1].Lat = 120_400_000, 29_790_000 // the township itself
-	return fixture.Spec{Organisation: township, Name: "枫桥镇", Divisions: divisions, Accounts: accountsFor(map[string]domain.Grant{
-		"grid":     {Role: domain.RoleGridMember, Organisation: village},
-		"cadre":    {Role: domain.RoleVillageCadre, Organisation: village},
-		"duty":     {Role: domain.RoleDutyOfficer, Organisation: township},
-		"leader":   {Role: domain.RoleLeader, Organisation: township},
-		"station":  {Role: domain.RoleStationOfficer, Organisation: township + "-S01"},
-		"mediator": {Role: domain.RoleMediator, Organisation: township + "-C01"},
-	})}
-}
-
-// accountsFor names one account after each key: "duty" signs in as duty01.
-func accountsFor(grants map[string]domain.Grant) map[string]policy.NewAccount {
-	accounts := map[string]policy.NewAccount{}
-	for key, g := range grants {
-		accounts[key] = fixture.Account(key+"01", "测试"+key, g.Role, g.Organisation)
-	}
-	return accounts
+// staff acts as the people of the box.
+func (b *testBox) staff() fixture.Staff {
+	return fixture.Staff{T: b.t, Box: b.Box, People: b.people, Time: b.clock}
 }
 
 func (b *testBox) open() {
@@ -201,26 +184,6 @@ func (b *testBox) close() {
 		b.t.Error(err)
 	}
 	b.Box = nil
-}
-
-func (b *testBox) report(who, title string) *domain.Record {
-	b.t.Helper()
-	r, err := b.Create(context.Background(), b.people[who], "event", "", matter.Input{Fields: map[string]any{
-		"title": title, "type": "01", "village": village, "people/0/name": "张建国", "people/0/phone": "13800001234",
-		"people/0/idcard": "330681199001011230"[:0]}})
-	if err != nil {
-		b.t.Fatal(err)
-	}
-	return r
-}
-
-func (b *testBox) step(who string, r *domain.Record, step string, in matter.Input) *domain.Record {
-	b.t.Helper()
-	after, err := b.Step(context.Background(), b.people[who], r.ID, step, lookup.Version(r), in)
-	if err != nil {
-		b.t.Fatalf("%s: %v %+v", step, err, err)
-	}
-	return after
 }
 
 func (b *testBox) check() {

@@ -16,21 +16,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
-// ringing counts the alarms of a reason that nobody has acknowledged.
-func (b *testBox) ringing(reason string) (n int) {
-	b.t.Helper()
-	list, err := b.Alarms(b.people["leader"])
-	if err != nil {
-		b.t.Fatal(err)
-	}
-	for _, a := range list.Items {
-		if a.State == "raised" && a.Reason == reason {
-			n++
-		}
-	}
-	return n
-}
-
 // later has the time pass and the box look at its thresholds.
 func (b *testBox) later(d time.Duration) {
 	b.t.Helper()

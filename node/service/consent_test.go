@@ -8,57 +8,13 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
-var byRequest = matter.Input{Inputs: map[string]any{"reason": "request"}, Note: "本人申请"}
-
-// deputy is a second leader.
-func (b *testBox) deputy() policy.Caller {
-	b.t.Helper()
-	if _, known := b.people["deputy"]; !known {
-		g := domain.Grant{Role: domain.RoleLeader, Organisation: b.Organisation()}
-		r, _, err := b.CreateAccount(
-			context.Background(),
-			b.Technician(),
-			policy.NewAccount{Username: "deputy01", Name: "副镇长", Grants: []domain.Grant{g}},
-		)
-		if err != nil {
-			b.t.Fatal(err)
-		}
-		b.people["deputy"] = policy.Caller{Subject: domain.Subject{User: r.ID, Grants: []domain.Grant{g}}, Lang: "zh"}
-	}
-	return b.people["deputy"]
-}
-
-// eraseBoth has two leaders want a record erased.
-func (b *testBox) eraseBoth(r *domain.Record) *domain.Record {
-	b.t.Helper()
-	b.deputy()
-	return b.step("deputy", b.step("leader", r, "erase", byRequest), "erase", byRequest)
-}
-
-// erased goes through all that erasing takes.
-func (b *testBox) eraseNow(r *domain.Record) *domain.Record {
-	b.t.Helper()
-	b.eraseBoth(r)
-	b.clock.advance(matter.ErasingWait)
-	return b.afterWait(r)
-}
-
-func (b *testBox) afterWait(r *domain.Record) *domain.Record {
-	b.t.Helper()
-	if err := b.Supervise(context.Background()); err != nil {
-		b.t.Fatal(err)
-	}
-	r, err := b.Record(r.ID)
-	if err != nil {
-		b.t.Fatal(err)
-	}
-	return r
-}
+var byRequest = fixture.ByRequest
 
 func (b *testBox) closed(title string) *domain.Record {
 	b.t.Helper()

@@ -323,7 +323,7 @@ func newBoxNamed(t testing.TB, name, org, level string) *testBox {
 	} else {
 		grants["grid"] = domain.Grant{Role: domain.RoleGridMember, Organisation: org + "001"}
 	}
-	spec.Accounts = accountsFor(grants)
+	spec.Accounts = fixture.Accounts(grants)
 	return cloneBox(t, name, spec)
 }
 

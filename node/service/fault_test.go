@@ -27,6 +27,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/identity"
 	"github.com/fengqiao/fengqiao/node/internal/diskspace"
 	"github.com/fengqiao/fengqiao/node/internal/files"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -48,8 +49,7 @@ type order struct {
 	Small bool          // the disk is
 }
 
-// smallMarks are for disks of some MiB.
-var smallMarks = diskspace.Marks{Refuse: 12 << 20, Resume: 14 << 20, Spend: 6 << 20, Ballast: 4 << 20}
+var smallMarks = fixture.SmallDisk
 
 // ack is one acknowledged write, by content.
 type ack struct {
@@ -113,7 +113,7 @@ func newChild(o order) *child {
 	c := &child{out: json.NewEncoder(os.Stdout)}
 	opts := ledger.Options{Dir: o.Dir, Journals: testJournals{}, Stall: o.Stall}
 	if o.Gate != "" {
-		opts.Journals = testJournals{&gateFS{FS: journal.OS, point: o.Gate, groups: o.After, child: c}}
+		opts.Journals = testJournals{Files: &gateFS{FS: journal.OS, point: o.Gate, groups: o.After, child: c}}
 	}
 	if o.Small {
 		opts.Marks = &smallMarks

@@ -20,22 +20,6 @@ import (
 
 const oldEvents = "编号,事件名称,事件大类,发生村（社区）,涉及人数,事件简述\n枫旧〔2019〕001号,老井塌陷,民生服务,枫源村,2,已处理\n枫旧〔2019〕002号,=1+2,矛盾劝解,枫源村,3,逗号，引号\"\"\n"
 
-func (b *testBox) importFile(kind, data string) string {
-	b.t.Helper()
-	duty := b.people["duty"]
-	job, err := b.BeginImport(duty, kind, "old.csv", []byte(data))
-	if err == nil {
-		job, err = b.MapImport(duty, job.ID, nil)
-	}
-	if err != nil || job.ErrorCount > 0 {
-		b.t.Fatalf("%+v %v", job.Errors, err)
-	}
-	if job, err = b.CommitImport(context.Background(), duty, job.ID); err != nil || job.Done != 2 {
-		b.t.Fatalf("%+v %v", job, err)
-	}
-	return job.ID
-}
-
 func (b *testBox) listed() int {
 	b.t.Helper()
 	page, err := b.Records(context.Background(), b.people["duty"], view.Query{Kinds: []string{"event"}, Limit: 100})
@@ -152,19 +136,6 @@ func TestImportCutByACrash(t *testing.T) {
 	}
 	b.importFile("event", oldEvents)
 	b.check()
-}
-
-func (b *testBox) exported(kind string) []byte {
-	b.t.Helper()
-	table, err := b.Export(context.Background(), kind)
-	if err != nil {
-		b.t.Fatal(err)
-	}
-	var out bytes.Buffer
-	if err := sheet.WriteCSV(&out, table.Header, table.Output()); err != nil {
-		b.t.Fatal(err)
-	}
-	return out.Bytes()
 }
 
 // exportedBook is the same list as a workbook.

@@ -5,29 +5,11 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
-
-func (b *testBox) newCase(more map[string]any) *domain.Record {
-	b.t.Helper()
-	fields := map[string]any{"title": "相邻采光纠纷", "type": "0201", "source": "application", "committee": township + "-C01", "village": village,
-		"assigned": []string{
-			b.people["mediator"].User.String(),
-		}, "parties/0/name": "赵甲一", "parties/0/role": "applicant", "parties/0/consent": "given",
-		"parties/0/phone": "13800001234", "parties/1/name": "钱乙二", "parties/1/role": "respondent", "parties/1/consent": "given"}
-	for k, v := range more {
-		fields[k] = v
-	}
-	r, err := b.Create(context.Background(), b.people["mediator"], "mediation", "", matter.Input{Fields: fields})
-	if err != nil {
-		b.t.Fatalf("%v %+v", err, err)
-	}
-	return r
-}
 
 // TestEscalationOpensAnEvent: the risk of violence reaches the police as an
 // event, in the same breath and linked both ways; repeated with the same

@@ -23,26 +23,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
-// password gives an account of the box a password that the test knows.
-func (b *testBox) password(username string) string {
-	b.t.Helper()
-	id, _ := b.AccountByName(username)
-	p, err := b.ResetPassword(context.Background(), b.Technician(), id)
-	if err != nil {
-		b.t.Fatal(err)
-	}
-	return p
-}
-
-func (b *testBox) admin(role string) policy.Caller {
-	b.t.Helper()
-	c, ok := b.CallerByName(role)
-	if !ok {
-		b.t.Fatal("no " + role)
-	}
-	return c
-}
-
 // TestNobodyLocksOutTheDutyOfficer: whoever floods wrong passwords for the
 // duty officer, from elsewhere or from the same address, closes their own
 // place and nobody else's.

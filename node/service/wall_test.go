@@ -1,20 +1,14 @@
 package service
 
 import (
-	"context"
-	"encoding/json"
 	"errors"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/countylink"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
-	"github.com/fengqiao/fengqiao/node/internal/matter"
-	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
@@ -40,177 +34,8 @@ func (b *testBox) wallOf(organisation string) testWall {
 	return testWall{w}
 }
 
-func (b *testBox) emergency() *domain.Record {
-	b.t.Helper()
-	r, err := b.Create(context.Background(), b.people["duty"], "event", "", matter.Input{Fields: map[string]any{
-		"title": "仓库起火", "type": "01", "village": village, "urgency": "emergency", "people/0/name": "张建国",
-		"people/0/phone": "13800001234"}})
-	if err != nil {
-		b.t.Fatal(err)
-	}
-	return r
-}
-
-// TestWallFigures: the figures equal what was entered, and the snapshot
-// holds neither text nor names.
-func TestWallFigures(t *testing.T) {
-	t.Parallel()
-	b := newTestBox(t)
-	duty, err := b.Create(
-		context.Background(),
-		b.people["leader"],
-		records.KindShift,
-		"",
-		matter.Input{Fields: map[string]any{"date": "2026-03-02", "slot": "day",
-			"start": b.clock.now.Load() - int64(
-				time.Hour/time.Millisecond,
-			), "end": b.clock.now.Load() + int64(8*time.Hour/time.Millisecond),
-			"leader": b.people["leader"].User.String(), "assigned": []string{b.people["duty"].User.String()}, "phone": "0575-87000000"}},
-	)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for range 3 {
-		b.report("cadre", "水渠盖板缺失")
-	}
-	b.clock.advance(time.Minute)
-	r := b.emergency()
-	w := b.wall()
-	event := w.section("event")
-	for _, s := range []api.WallSection{w.Sections[0], event} {
-		if s.Today != (api.WallToday{Reported: 4, Open: 4}) || s.Open[village] != 4 {
-			t.Errorf("%s today: %+v, %v", s.Title, s.Today, s.Open)
-		}
-		if last := s.Trend[len(s.Trend)-1]; len(s.Trend) != 30 || last.Reported != 4 || last.Date != "03-02" {
-			t.Errorf("%s: the trend ends with %+v", s.Title, last)
-		}
-	}
-	if len(event.Types) != 1 || event.Types[0].Count != 4 || len(w.Live) != 4 || w.Live[0].ID != r.ID.String() ||
-		w.Live[0].VillageName != "枫源村" {
-		t.Errorf("types %+v live %+v", event.Types, w.Live)
-	}
-	if len(w.Places) != 1 || *w.Places[0].Open != 4 || *w.Places[0].Reported != 4 || w.Places[0].Overdue != nil {
-		t.Errorf("villages: %+v", w.Places)
-	}
-	if w.Incident == nil || w.Incident.ID != r.ID.String() || len(w.Incident.Steps) != 1 {
-		t.Errorf("incident: %+v", w.Incident)
-	}
-	if w.Duty.Leader != "测**" || len(w.Duty.Staff) != 1 || w.Duty.Staff[0] != "测**" {
-		t.Errorf("duty of %s: %+v", duty.ID, w.Duty)
-	}
-	rings, err := b.Alarms(b.people["leader"])
-	if err != nil {
-		t.Fatal(err)
-	}
-	late := r.CreatedAt + 2*time.Minute.Milliseconds()
-	if here, there := rings.Items[0].Call, w.Alarms[0].Call; here == nil || here.ID != b.people["leader"].User.String() || here.At < late ||
-		there == nil ||
-		*there != (api.Call{Name: "测**", At: here.At}) {
-		t.Errorf("after two minutes the leader on duty is called: %+v %+v", here, there)
-	}
-	body, err := json.Marshal(w)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, personal := range []string{"起火", "盖板", "张建国", "138", "测试", "0575"} {
-		if strings.Contains(string(body), personal) {
-			t.Errorf("%q stands on the wall: %s", personal, body)
-		}
-	}
-	b.clock.advance(40 * 24 * time.Hour)
-	if w = b.wall(); w.Sections[0].Today != (api.WallToday{Open: 4, Overdue: 4}) || len(w.Sections[0].Overdue) != 4 ||
-		w.Sections[0].Overdue[0].DueAt >= w.AsOf ||
-		len(w.section("event").Types) != 0 {
-		t.Errorf("forty days later: %+v", w.Sections[0])
-	}
-}
-
-// TestWallAlarm: raised with its place, silent once somebody acknowledged
-// it; a restricted matter is neither named nor placed.
-func TestWallAlarm(t *testing.T) {
-	t.Parallel()
-	b := newTestBox(t)
-	r := b.emergency()
-	w := b.wall()
-	if len(w.Alarms) != 1 || w.AlarmsRaised != 1 || w.Alarms[0].Level != 1 || w.Alarms[0].VillageName != "枫源村" ||
-		w.Alarms[0].TypeText == "" {
-		t.Fatalf("%+v", w.Alarms)
-	}
-	b.step(
-		"duty",
-		r,
-		"accept",
-		matter.Input{
-			Fields: map[string]any{
-				"restricted": "minor",
-				"line":       firstCode(t, b, "business_line"),
-				"grade":      firstCode(t, b, "event_grade"),
-			},
-		},
-	)
-	if w = b.wall(); len(w.Live) != 0 || w.Alarms[0].VillageName != "" || w.Alarms[0].TypeText != "" {
-		t.Errorf("restricted: %+v %+v", w.Live, w.Alarms)
-	}
-	alarm, err := b.Record(matter.Alarm{Reason: "emergency", Record: r.ID}.ID())
-	if err != nil {
-		t.Fatal(err)
-	}
-	b.step("duty", alarm, "acknowledge", matter.Input{})
-	if w = b.wall(); len(w.Alarms) != 0 || w.AlarmsRaised != 0 || w.AlarmsTaken != 1 {
-		t.Errorf("acknowledged: %+v", w)
-	}
-}
-
 const outlines = `{"type":"FeatureCollection","features":[{"type":"Feature","properties":{"name":"枫源村","contact":"张建国"},
 "geometry":{"type":"Polygon","coordinates":[[[120.4,29.8],[120.41,29.8],[120.41,29.81],[120.4,29.8]]]}}]}`
-
-func TestOutlines(t *testing.T) {
-	t.Parallel()
-	b := newTestBox(t)
-	ctx := context.Background()
-	admin := policy.Caller{
-		Subject: domain.Subject{Grants: []domain.Grant{{Role: domain.RoleSystemAdmin, Organisation: township}}},
-		Lang:    "zh",
-		Key:     "one-key-for-all",
-	}
-	admin.User, _ = b.AccountByName(domain.RoleSystemAdmin)
-	if _, err := b.WallOutlines(); !errors.Is(err, errs.ErrNotFound) || b.wall().Outline != "" {
-		t.Fatalf("outlines of nobody: %v", err)
-	}
-	var wrong *errs.InputError
-	if _, err := b.ImportOutlines(ctx, admin, []byte(strings.ReplaceAll(outlines, "枫源村", "店口镇"))); !errors.As(err, &wrong) ||
-		wrong.Fields[0].Code != "unknown_area" {
-		t.Fatalf("another township's outline: %v", err)
-	}
-	if _, err := b.ImportOutlines(ctx, b.people["duty"], []byte(outlines)); !errors.Is(err, errs.ErrForbidden) {
-		t.Fatalf("a duty officer imported: %v", err)
-	}
-	first, err := b.ImportOutlines(ctx, admin, []byte(outlines))
-	if err != nil || first.Areas != 1 || len(first.Missing) != 0 || first.ImportedBy != "管理员" || first.Version == "" {
-		t.Fatalf("%+v %v", first, err)
-	}
-	again, err := b.ImportOutlines(ctx, admin, []byte(strings.ReplaceAll(outlines, "120.41", "120.42")))
-	if err != nil || again.Version == first.Version || b.wall().Outline != again.Version {
-		t.Fatalf("%+v %v", again, err)
-	}
-	b.close()
-	b.open()
-	body, err := b.WallOutlines()
-	if err != nil || !strings.Contains(string(body), "120.42") || !strings.Contains(string(body), village) ||
-		strings.Contains(string(body), "张建国") {
-		t.Fatalf("after a restart: %s %v", body, err)
-	}
-	if err := b.RemoveOutlines(ctx, admin); err != nil {
-		t.Fatal(err)
-	}
-	if err := b.RemoveOutlines(ctx, admin); !errors.Is(err, errs.ErrNotFound) || b.wall().Outline != "" {
-		t.Fatalf("removed twice: %v", err)
-	}
-	if back, err := b.ImportOutlines(ctx, admin, []byte(outlines)); err != nil || b.wall().Outline != back.Version {
-		t.Fatalf("imported after removing: %v", err)
-	}
-	b.check()
-}
 
 // TestCountyWall: the county counts its townships up to the time at which it
 // heard of them; one that has no box is a gap, and none below a township

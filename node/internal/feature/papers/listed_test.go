@@ -1,4 +1,4 @@
-package service
+package papers_test
 
 import (
 	"context"
@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/apptest"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 )
 
@@ -15,9 +17,9 @@ import (
 // somebody types another number, on the page, on paper and in the table.
 func TestPetitionersAreCounted(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
-	b.hire("petition", domain.RolePetitionOfficer, township)
-	r, err := b.Create(context.Background(), b.people["petition"], "petition", "", matter.Input{Fields: map[string]any{
+	b := apptest.New(t)
+	b.Hire("petition", domain.RolePetitionOfficer, fixture.Fengqiao)
+	r, err := b.Create(context.Background(), b.People["petition"], "petition", "", matter.Input{Fields: map[string]any{
 		"title": "道路破损", "content": "坑洼难行", "channel": "visit", "class": "suggestion",
 		"petitioners/0/name": "黄小芳", "petitioners/1/name": "李建国",
 	}})
@@ -26,11 +28,11 @@ func TestPetitionersAreCounted(t *testing.T) {
 	}
 	counted := func(want string) {
 		t.Helper()
-		seen, err := b.View(b.people["petition"], r.ID)
+		seen, err := b.View(b.People["petition"], r.ID)
 		if v := seen.Fields["people_count"]; err != nil || v.Text != want {
 			t.Errorf("the page counts %+v, want %s (%v)", v, want, err)
 		}
-		paper := regexp.MustCompile(`<[^>]*>|\s`).ReplaceAllString(b.printed("petition", r, "registration"), "")
+		paper := regexp.MustCompile(`<[^>]*>|\s`).ReplaceAllString(printed(b, "petition", r, "registration"), "")
 		if !strings.Contains(paper, "信访人数"+want) {
 			t.Errorf("the paper does not count %s: %s", want, paper)
 		}
@@ -46,8 +48,8 @@ func TestPetitionersAreCounted(t *testing.T) {
 	change := func(fields map[string]any) matter.Input {
 		return matter.Input{Fields: fields, Inputs: map[string]any{"reason": "supplement"}}
 	}
-	r = b.step("petition", r, "amend", change(map[string]any{"petitioners/2/name": "张建国"}))
+	r = b.Take("petition", r, "amend", change(map[string]any{"petitioners/2/name": "张建国"}))
 	counted("3")
-	r = b.step("petition", r, "amend", change(map[string]any{"people_count": int64(40)}))
+	r = b.Take("petition", r, "amend", change(map[string]any{"people_count": int64(40)}))
 	counted("40")
 }

@@ -1,4 +1,4 @@
-package service
+package reports_test
 
 import (
 	"bytes"
@@ -9,8 +9,10 @@ import (
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/feature/reports"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -23,8 +25,8 @@ const oldRegister = "编号,纠纷名称,纠纷类型,受理方式,受理日期,
 	"旧〔2025〕1号,分家,婚姻家庭,主动调解,2025-11-28,调解成功,2025-12-03,1200.50,枫源村,COMMITTEE\n" +
 	"旧〔2025〕2号,货款,生产经营,委托移送,2025-11-30,调解不成功,,,枫源村,COMMITTEE\n"
 
-func (b *testBox) register() string {
-	return strings.ReplaceAll(oldRegister, "COMMITTEE", township+"-C01")
+func register() string {
+	return strings.ReplaceAll(oldRegister, "COMMITTEE", fixture.Committee)
 }
 
 func row(t *testing.T, table *api.ReportTable, code string) api.ReportRow {
@@ -40,9 +42,9 @@ func row(t *testing.T, table *api.ReportTable, code string) api.ReportRow {
 // too, under the ministry's types; its month is found, written and signed.
 func TestRegisterCountsInItsMonth(t *testing.T) {
 	t.Parallel()
-	b, ctx := newTestBox(t), context.Background()
-	duty, leader := b.people["duty"], b.people["leader"]
-	b.importFile(records.KindMediation, b.register())
+	b, ctx := apptest.New(t), context.Background()
+	duty, leader := b.People["duty"], b.People["leader"]
+	b.ImportTwoRows(records.KindMediation, register())
 	list, err := b.Reports(ctx, duty)
 	if err != nil || len(list.Items) != 2 || list.Items[1] != (api.ReportMonth{Month: "2025-11", State: reports.StateDraft}) {
 		t.Fatalf("%+v %v", list, err)
@@ -70,11 +72,11 @@ func TestRegisterCountsInItsMonth(t *testing.T) {
 			t.Fatalf("%+v %v", november, err)
 		}
 	}
-	r, err := b.Record(reports.ReportID(township, report.MonthOf(1764000000000)))
+	r, err := b.Record(reports.ReportID(fixture.Fengqiao, report.MonthOf(1764000000000)))
 	if err != nil {
 		t.Fatal(err)
 	}
-	r = b.step("duty", r, "write", matter.Input{Fields: map[string]any{"measures": "走访。"}})
+	r = b.Take("duty", r, "write", matter.Input{Fields: map[string]any{"measures": "走访。"}})
 	if signed, err := b.SignReport(ctx, leader, "2025-11", lookup.Version(r)); err != nil || signed.State != reports.StateSigned ||
 		signed.Drift != 0 {
 		t.Errorf("%+v %v", signed, err)
@@ -82,28 +84,28 @@ func TestRegisterCountsInItsMonth(t *testing.T) {
 	if _, err := b.BeginReport(ctx, duty, "2026-03"); !errors.Is(err, errs.ErrState) {
 		t.Errorf("begun while the month runs: %v", err)
 	}
-	b.addsUp("2025-12", "协议金额（万元）", "0.12005")
-	b.check()
+	addsUp(b, "2025-12", "协议金额（万元）", "0.12005")
+	b.Verify()
 }
 
 // addsUp reads a column of the report's workbook.
-func (b *testBox) addsUp(month, column, want string) {
-	b.t.Helper()
+func addsUp(b *apptest.Box, month, column, want string) {
+	b.T.Helper()
 	var file bytes.Buffer
-	if err := b.ReportSheet(&file, b.people["duty"], month); err != nil {
-		b.t.Fatal(err)
+	if err := b.ReportSheet(&file, b.People["duty"], month); err != nil {
+		b.T.Fatal(err)
 	}
 	table, err := sheet.Read(bytes.NewReader(file.Bytes()), int64(file.Len()), sheet.Options{})
 	if err != nil {
-		b.t.Fatal(err)
+		b.T.Fatal(err)
 	}
 	at := slices.Index(table.Header, column)
 	for r, err := range table.Rows() {
 		if err != nil {
-			b.t.Fatal(err)
+			b.T.Fatal(err)
 		}
 		if r.Cells[0].Text == "合计" && (r.Cells[at].Text != want || r.Cells[at].Kind != sheet.Number) {
-			b.t.Errorf("%s is %+v, want %s", column, r.Cells[at], want)
+			b.T.Errorf("%s is %+v, want %s", column, r.Cells[at], want)
 		}
 	}
 }
@@ -112,13 +114,13 @@ func (b *testBox) addsUp(month, column, want string) {
 // as something else, are told before anything is written.
 func TestRegisterSaysWhatItMeans(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
-	duty := b.people["duty"]
+	b := apptest.New(t)
+	duty := b.People["duty"]
 	job, err := b.BeginImport(
 		duty,
 		records.KindMediation,
 		"old.csv",
-		[]byte(b.register()+"旧〔2025〕3号,无日期,其它,申请调解,,调解成功,,,枫源村,"+township+"-C01\n"),
+		[]byte(register()+"旧〔2025〕3号,无日期,其它,申请调解,,调解成功,,,枫源村,"+fixture.Fengqiao+"-C01\n"),
 	)
 	if err == nil {
 		job, err = b.MapImport(duty, job.ID, nil)
@@ -135,7 +137,7 @@ func TestRegisterSaysWhatItMeans(t *testing.T) {
 // column out.
 func TestNoDateIsTakenForAnother(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
+	b := apptest.New(t)
 	l, err := b.ListOf(b.Policy.Load(), records.KindMediation, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -151,7 +153,7 @@ func TestNoDateIsTakenForAnother(t *testing.T) {
 // counts under its own type, what a person chose stays.
 func TestStatisticsAreFiledAgain(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
+	b := apptest.New(t)
 	for _, c := range []struct{ dispute, stored, want string }{
 		{"01", "99", "01"}, {"0599", "99", "06"}, {"1004", "99", "05"}, {"0102", "99", "99"}, {"1301", "99", "99"}, {"0201", "03", "03"},
 		{"0201", "", "02"},

@@ -1,4 +1,4 @@
-package service
+package registers_test
 
 import (
 	"errors"
@@ -8,19 +8,21 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/feature/registers"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/internal/sessions"
 )
 
 // put takes a route with a body.
-func put[Out, In any](b *testBox, who, id string, in In) (out Out, err error) {
-	b.t.Helper()
+func put[Out, In any](b *apptest.Box, who, id string, in In) (out Out, err error) {
+	b.T.Helper()
 	for _, r := range b.Routes() {
 		if r.ID == id {
-			call := &route.Call{Context: b.t.Context(), Caller: b.people[who], Session: &sessions.Session{}, Request: asked{}}
+			call := &route.Call{Context: b.T.Context(), Caller: b.People[who], Session: &sessions.Session{}, Request: apptest.Query{}}
 			got, err := r.Take(call, func(to any) error {
 				*to.(*In) = in
 				return nil
@@ -29,7 +31,7 @@ func put[Out, In any](b *testBox, who, id string, in In) (out Out, err error) {
 			return out, err
 		}
 	}
-	b.t.Fatal("no route " + id)
+	b.T.Fatal("no route " + id)
 	return out, nil
 }
 
@@ -38,9 +40,9 @@ func put[Out, In any](b *testBox, who, id string, in In) (out Out, err error) {
 // changes so do the entries that stand in it.
 func TestRegisterFromAForm(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
-	b.people["sys"] = b.admin(domain.RoleSystemAdmin)
-	form, err := ask[registers.RegisterForm](b, "sys", "getRegisterForm", map[string]string{"register": "association"})
+	b := apptest.New(t)
+	b.People["sys"] = b.Admin(domain.RoleSystemAdmin)
+	form, err := apptest.Read[registers.RegisterForm](b, "sys", "getRegisterForm", map[string]string{"register": "association"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -56,22 +58,23 @@ func TestRegisterFromAForm(t *testing.T) {
 		return out
 	}
 	made := save(form)
-	if made.ID != township+"/aixinshanghu" || made.Version != 1 {
+	if made.ID != fixture.Fengqiao+"/aixinshanghu" || made.Version != 1 {
 		t.Errorf("%+v", made)
 	}
-	shop := map[string]any{"title": "老街面馆", "type": "charity", "phone": "13800001234", "village": village, "contact": "王某某",
+	shop := map[string]any{"title": "老街面馆", "type": "charity", "phone": "13800001234", "village": fixture.Village, "contact": "王某某",
 		"yuanyitigong": []any{"refan"}}
-	r, err := b.Create(t.Context(), b.people["duty"], made.ID, "", matter.Input{Fields: shop})
+	r, err := b.Create(t.Context(), b.People["duty"], made.ID, "", matter.Input{Fields: shop})
 	if err != nil {
 		t.Fatalf("%v\n%s", err, made.YAML)
 	}
-	list, err := ask[registers.RegisterChoices](b, "duty", "listRegisterChoices", map[string]string{"from": "association", "q": "ljmg"})
+	list, err := apptest.Read[registers.RegisterChoices](b, "duty", "listRegisterChoices", map[string]string{"from": "association",
+		"q": "ljmg"})
 	if err != nil || list.Found != 1 || list.Items[0].Register != made.ID {
 		t.Errorf("matters do not choose from it: %+v, %v", list, err)
 	}
 
 	// The next version: one choice goes, one comes, a field more.
-	form, err = ask[registers.RegisterForm](b, "sys", "getRegisterForm", map[string]string{"register": made.ID})
+	form, err = apptest.Read[registers.RegisterForm](b, "sys", "getRegisterForm", map[string]string{"register": made.ID})
 	if err != nil || form.Days != 60 || form.Title != "爱心商户" {
 		t.Fatalf("%+v, %v", form, err)
 	}
@@ -81,9 +84,9 @@ func TestRegisterFromAForm(t *testing.T) {
 	if next := save(form); next.ID != made.ID || next.Version != 2 || !strings.Contains(next.YAML, "hidden: true") {
 		t.Errorf("%+v", next)
 	}
-	b.clock.advance(time.Minute)
-	r = b.step("duty", r, "amend", matter.Input{Fields: map[string]any{"yingyedaojidian": "22 点"}})
-	page, err := ask[registers.RegisterPage](b, "grid", "listRegisterEntries", map[string]string{"register": made.ID})
+	b.Advance(time.Minute)
+	r = b.Take("duty", r, "amend", matter.Input{Fields: map[string]any{"yingyedaojidian": "22 点"}})
+	page, err := apptest.Read[registers.RegisterPage](b, "grid", "listRegisterEntries", map[string]string{"register": made.ID})
 	if err != nil || page.Found != 1 || !strings.Contains(strings.Join(page.Items[0].Cells, " "), "热饭 22 点") {
 		t.Errorf("%+v, %v", page, err)
 	}
@@ -92,27 +95,28 @@ func TestRegisterFromAForm(t *testing.T) {
 	}
 
 	// Retired, its entries are read and nothing else; brought back, it is as before.
-	b.clock.advance(time.Minute)
-	form, err = ask[registers.RegisterForm](b, "sys", "getRegisterForm", map[string]string{"register": made.ID})
+	b.Advance(time.Minute)
+	form, err = apptest.Read[registers.RegisterForm](b, "sys", "getRegisterForm", map[string]string{"register": made.ID})
 	if err != nil || form.Retired {
 		t.Fatalf("%+v, %v", form, err)
 	}
 	for _, ends := range []bool{true, false} {
 		form.Retired = ends
 		save(form)
-		form, err = ask[registers.RegisterForm](b, "sys", "getRegisterForm", map[string]string{"register": made.ID})
+		form, err = apptest.Read[registers.RegisterForm](b, "sys", "getRegisterForm", map[string]string{"register": made.ID})
 		if err != nil || form.Retired != ends {
 			t.Fatalf("%+v, %v", form, err)
 		}
-		page, err = ask[registers.RegisterPage](b, "duty", "listRegisterEntries", map[string]string{"register": made.ID})
+		page, err = apptest.Read[registers.RegisterPage](b, "duty", "listRegisterEntries", map[string]string{"register": made.ID})
 		if err != nil || page.Found != 1 {
 			t.Errorf("retired %t: %+v, %v", ends, page, err)
 		}
-		list, err = ask[registers.RegisterChoices](b, "duty", "listRegisterChoices", map[string]string{"from": "association", "q": "ljmg"})
+		list, err = apptest.Read[registers.RegisterChoices](b, "duty", "listRegisterChoices", map[string]string{"from": "association",
+			"q": "ljmg"})
 		if err != nil || list.Found == 1 == ends {
 			t.Errorf("retired %t: matters choose from %+v, %v", ends, list, err)
 		}
-		_, err = b.Step(t.Context(), b.people["duty"], r.ID, "amend", "", matter.Input{Fields: map[string]any{"yingyedaojidian": "23 点"}})
+		_, err = b.Step(t.Context(), b.People["duty"], r.ID, "amend", "", matter.Input{Fields: map[string]any{"yingyedaojidian": "23 点"}})
 		if errors.Is(err, errs.ErrForbidden) != ends {
 			t.Errorf("retired %t: changing an entry: %v", ends, err)
 		}
@@ -126,7 +130,7 @@ func TestRegisterFromAForm(t *testing.T) {
 		"kind":     func(f *registers.RegisterForm) { f.Fields[len(f.Fields)-1].Kind = "number" },
 		"released": func(f *registers.RegisterForm) { f.ID = "expert" },
 	} {
-		bad, err := ask[registers.RegisterForm](b, "sys", "getRegisterForm", map[string]string{"register": made.ID})
+		bad, err := apptest.Read[registers.RegisterForm](b, "sys", "getRegisterForm", map[string]string{"register": made.ID})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -136,16 +140,16 @@ func TestRegisterFromAForm(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	b.check()
+	b.Verify()
 }
 
 // TestEveryRegisterAsAForm: each register of the release can be copied.
 func TestEveryRegisterAsAForm(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
-	b.people["sys"] = b.admin(domain.RoleSystemAdmin)
+	b := apptest.New(t)
+	b.People["sys"] = b.Admin(domain.RoleSystemAdmin)
 	for _, id := range b.Policy.Load().Registers() {
-		form, err := ask[registers.RegisterForm](b, "sys", "getRegisterForm", map[string]string{"register": id})
+		form, err := apptest.Read[registers.RegisterForm](b, "sys", "getRegisterForm", map[string]string{"register": id})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -161,24 +165,24 @@ func TestEveryRegisterAsAForm(t *testing.T) {
 // picture is in no answer but the one that the audit knows of.
 func TestCameras(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
+	b := apptest.New(t)
 	link := "https://192.0.2.1/live"
-	camera := map[string]any{"title": "大桥路口", "type": "road", "village": village, "unit": "指挥中心", "phone": "13800001234", "link": link,
+	camera := map[string]any{"title": "大桥路口", "type": "road", "village": fixture.Village, "unit": "指挥中心", "phone": "13800001234", "link": link,
 		"point": map[string]any{"lng": int64(120_400_000), "lat": int64(29_800_000)}}
-	if err := b.enter("duty", "camera", camera); err != nil {
+	if err := enter(b, "duty", "camera", camera); err != nil {
 		t.Fatal(err)
 	}
-	r, err := b.Create(t.Context(), b.people["duty"], "event", "register", matter.Input{Fields: map[string]any{
-		"title": "桥面积水", "type": "01", "source": "phone", "village": village,
+	r, err := b.Create(t.Context(), b.People["duty"], "event", "register", matter.Input{Fields: map[string]any{
+		"title": "桥面积水", "type": "01", "source": "phone", "village": fixture.Village,
 		"point": map[string]any{"lng": int64(120_401_000), "lat": int64(29_800_000)}}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	near, err := ask[registers.PlaceList](b, "duty", "listNearPlaces", map[string]string{"record": r.ID.String()})
+	near, err := apptest.Read[registers.PlaceList](b, "duty", "listNearPlaces", map[string]string{"record": r.ID.String()})
 	if err != nil || len(near.Items) != 1 || !near.Items[0].Picture || near.Items[0].Distance > 300 {
 		t.Fatalf("%+v, %v", near, err)
 	}
-	choices, err := ask[registers.RegisterChoices](b, "duty", "listRegisterChoices", map[string]string{"from": "camera"})
+	choices, err := apptest.Read[registers.RegisterChoices](b, "duty", "listRegisterChoices", map[string]string{"from": "camera"})
 	if err != nil || strings.Contains(fmt.Sprint(choices, near), link) {
 		t.Errorf("the address is told: %+v, %v", choices, err)
 	}
@@ -193,5 +197,5 @@ func TestCameras(t *testing.T) {
 	if got, err := look(registers.PictureInput{Record: r.ID.String()}); err != nil || got.Link != link {
 		t.Errorf("%+v, %v", got, err)
 	}
-	b.check()
+	b.Verify()
 }

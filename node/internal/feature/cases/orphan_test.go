@@ -1,10 +1,11 @@
-package service
+package cases_test
 
 import (
 	"context"
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/feature/cases"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 )
@@ -13,10 +14,10 @@ import (
 // its original was erased, and decides once.
 func TestErasedCaseLeavesItsExampleToDecide(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
+	b := apptest.New(t)
 	create := func(who, kind, step string, in matter.Input) *domain.Record {
 		t.Helper()
-		r, err := b.Create(context.Background(), b.people[who], kind, step, in)
+		r, err := b.Create(context.Background(), b.People[who], kind, step, in)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -26,10 +27,10 @@ func TestErasedCaseLeavesItsExampleToDecide(t *testing.T) {
 		"title": "排水纠纷", "type": "0101", "source": "application", "committee": b.Organisation()}})
 	example := create("mediator", "typical_case", "", matter.Input{Fields: map[string]any{
 		"title": "先看现场", "type": "0101", "facts": "甲乙两家为排水争执", "points": "一起看现场", "made_from": source.ID.String()}})
-	example = b.step("leader", example, "issue", matter.Input{})
+	example = b.Take("leader", example, "issue", matter.Input{})
 	waits := func(who string) int {
 		t.Helper()
-		list, err := ask[cases.OrphanList](b, who, "listOrphans", nil)
+		list, err := apptest.Read[cases.OrphanList](b, who, "listOrphans", nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -38,11 +39,11 @@ func TestErasedCaseLeavesItsExampleToDecide(t *testing.T) {
 	if waits("leader") != 0 {
 		t.Error("asked while the original is there")
 	}
-	b.eraseNow(source)
+	b.EraseNow(source)
 	if waits("leader") != 1 || waits("deputy") != 0 {
 		t.Error("who issued it is not asked, or others are")
 	}
-	b.step("leader", example, "keep", matter.Input{})
+	b.Take("leader", example, "keep", matter.Input{})
 	if waits("leader") != 0 {
 		t.Error("asked again after the decision")
 	}

@@ -1,4 +1,4 @@
-package service
+package reports_test
 
 import (
 	"slices"
@@ -7,6 +7,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/docx"
+	"github.com/fengqiao/fengqiao/node/internal/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/feature/reports"
 	"github.com/fengqiao/fengqiao/node/internal/printing"
 	"github.com/fengqiao/fengqiao/node/report"
@@ -51,9 +52,9 @@ func TestFigures(t *testing.T) {
 // of the signed tables, and are named all the same.
 func TestPaperNamesWhatIsZero(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
-	duty := b.people["duty"]
-	b.fails(b.dispute("采光纠纷"))
+	b := apptest.New(t)
+	duty := b.People["duty"]
+	b.FailDispute(b.NewDispute("采光纠纷"))
 	r, err := b.Report(duty, "2026-03")
 	if err != nil {
 		t.Fatal(err)

@@ -1,4 +1,4 @@
-package service
+package rewards_test
 
 import (
 	"bytes"
@@ -9,8 +9,10 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/feature/rewards"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
@@ -19,29 +21,29 @@ import (
 
 func TestRewardsFromReportToTreasury(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
+	b := apptest.New(t)
 	settled := func(who, verifier string) *domain.Record {
-		r := b.made(who, "event", "record", map[string]any{"title": "井盖", "type": "01", "village": village, "result": "已盖好"})
-		return b.step(verifier, r, "verify", matter.Input{})
+		r := b.MustCreate(who, "event", "record", map[string]any{"title": "井盖", "type": "01", "village": fixture.Village, "result": "已盖好"})
+		return b.Take(verifier, r, "verify", matter.Input{})
 	}
 	struck, late := settled("grid", "duty"), settled("grid", "duty")
 	for _, people := range [][2]string{{"grid", "duty"}, {"grid", "duty"}, {"grid", "grid"}, {"duty", "leader"}, {"cadre", "duty"}} {
 		settled(people[0], people[1])
 	}
-	late = b.step("duty", late, "reopen", matter.Input{Inputs: map[string]any{"reason": "incomplete"}, Note: "没盖好"})
-	b.report("grid", "没人核实")
-	b.fails(b.dispute("没调成"))
-	b.clock.advance(31 * 24 * time.Hour)
+	late = b.Take("duty", late, "reopen", matter.Input{Inputs: map[string]any{"reason": "incomplete"}, Note: "没盖好"})
+	b.NewEvent("grid", "没人核实")
+	b.FailDispute(b.NewDispute("没调成"))
+	b.Advance(31 * 24 * time.Hour)
 	month := "month=2026-03"
 	list := func(who string) rewards.RewardList {
-		return called[rewards.RewardList](b, who, "getRewards", month, nil)
+		return apptest.Call[rewards.RewardList](b, who, "getRewards", month, nil)
 	}
 	take := func(who, refusal string, in rewards.RewardStep) {
 		t.Helper()
 		if in.Version = list(who).Version; refusal != "" {
-			b.turnedDown(refusal, who, "stepRewards", month, in)
+			b.ExpectRefusal(refusal, who, "stepRewards", month, in)
 		} else {
-			called[any](b, who, "stepRewards", month, in)
+			apptest.Call[any](b, who, "stepRewards", month, in)
 		}
 	}
 	publish, pay := rewards.RewardStep{Step: "publish"}, rewards.RewardStep{Step: "pay", Words: "记-0042"}
@@ -54,10 +56,10 @@ func TestRewardsFromReportToTreasury(t *testing.T) {
 	if err != nil || len(hits) != 1 {
 		t.Fatal(hits, err)
 	}
-	if _, err := b.Step(context.Background(), b.people["leader"], hits[0].ID, "publish", "", matter.Input{}); err == nil {
+	if _, err := b.Step(context.Background(), b.People["leader"], hits[0].ID, "publish", "", matter.Input{}); err == nil {
 		t.Error("the steps of a record lead past the checks")
 	}
-	if err := b.tries("grid", "getRewards", month, nil, nil); !errors.Is(err, errs.ErrNotFound) {
+	if err := b.Try("grid", "getRewards", month, nil, nil); !errors.Is(err, errs.ErrNotFound) {
 		t.Errorf("read before it is published: %v", err)
 	}
 	take("duty", "", rewards.RewardStep{Step: "draw", Tariff: &rewards.Tariff{Report: 1000, Cap: 1500, Budget: 3000}})
@@ -67,7 +69,7 @@ func TestRewardsFromReportToTreasury(t *testing.T) {
 		l.People[1].Earned != 2000 || !l.People[1].Lines[2].Alike {
 		t.Errorf("%+v", l)
 	}
-	file := called[route.File](b, "duty", "getRewardSheet", month, nil).Body
+	file := apptest.Call[route.File](b, "duty", "getRewardSheet", month, nil).Body
 	table, err := sheet.Read(bytes.NewReader(file), int64(len(file)), sheet.Options{})
 	if err != nil {
 		t.Fatal(err)
@@ -77,9 +79,9 @@ func TestRewardsFromReportToTreasury(t *testing.T) {
 			t.Errorf("%+v %v", row, err)
 		}
 	}
-	late = b.step("duty", b.must(late.ID), "resolve", matter.Input{Fields: map[string]any{"result": "盖好了"}})
-	b.step("duty", late, "verify", matter.Input{})
-	b.clock.advance(31 * 24 * time.Hour)
+	late = b.Take("duty", b.MustRecord(late.ID), "resolve", matter.Input{Fields: map[string]any{"result": "盖好了"}})
+	b.Take("duty", late, "verify", matter.Input{})
+	b.Advance(31 * 24 * time.Hour)
 	take("duty", "", pay)
 
 	month = "month=2026-04" // has what came late for March, and nothing twice
@@ -88,5 +90,5 @@ func TestRewardsFromReportToTreasury(t *testing.T) {
 		t.Errorf("%+v", l)
 	}
 	take("leader", "over_budget", publish)
-	b.check()
+	b.Verify()
 }

@@ -1,4 +1,4 @@
-package service
+package assessment_test
 
 import (
 	"cmp"
@@ -18,6 +18,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/countylink"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/feature/assessment"
@@ -25,7 +26,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
-	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/system/lists"
 	"github.com/fengqiao/fengqiao/node/store"
@@ -34,7 +34,7 @@ import (
 // inventedCounty is the box of a county of 31 townships whose matters are put into its
 // store as their boxes would have them, so that a year takes seconds.
 type inventedCounty struct {
-	*testBox
+	*apptest.Box
 	towns []string
 	rows  []store.Row
 }
@@ -50,22 +50,18 @@ const inventedVillages = 15
 
 func newInventedCounty(t testing.TB) *inventedCounty {
 	const code = "330681"
-	c := &inventedCounty{testBox: &testBox{t: t, dir: t.TempDir(), clock: newTestClock(), people: map[string]policy.Caller{}}}
-	c.clock.now.Store(time.Date(2026, 12, 31, 15, 0, 0, 0, records.Local).UnixMilli())
-	if err := ledger.Init(c.dir); err != nil {
-		t.Fatal(err)
-	}
-	c.open()
-	t.Cleanup(c.close)
+	c := &inventedCounty{}
 	tree := []lists.Division{{Code: code, Name: "某县", Level: domain.LevelCounty}}
-	reach := allInReach{c.CountyReach(), map[string]countylink.TenantLink{}}
+	reach := allInReach{lines: map[string]countylink.TenantLink{}}
 	for i := range 31 {
 		town := fmt.Sprint(code, 101+i)
 		c.towns, reach.lines[town] = append(c.towns, town), countylink.TenantLink{Live: true}
 		tree = append(tree, lists.Division{Code: town, Name: fmt.Sprintf("第%d镇", i), Level: domain.LevelTownship, Parent: code})
 	}
-	fixture.Found(t, c.Box, fixture.Spec{Organisation: code, Name: "某县", Divisions: tree})
-	c.hire("leader", domain.RoleLeader, code)
+	c.Box = apptest.NewFrom(t, time.Date(2026, 12, 31, 15, 0, 0, 0, records.Local),
+		fixture.Spec{Organisation: code, Name: "某县", Divisions: tree})
+	reach.CountyReach = c.CountyReach()
+	c.Hire("leader", domain.RoleLeader, code)
 	c.ConnectReach(reach)
 	return c
 }
@@ -109,7 +105,7 @@ func (c *inventedCounty) flush() {
 		err = c.CarriedIn(context.Background())
 	}
 	if c.rows = nil; err != nil {
-		c.t.Fatal(err)
+		c.T.Fatal(err)
 	}
 }
 
@@ -133,25 +129,25 @@ func TestAYearOf31Townships(t *testing.T) {
 	scheme := assessment.Scheme{Title: "年度考核", Year: 2026, Level: domain.LevelTownship, Items: []assessment.SchemeItem{{
 		Title: "办理", Full: 100_00, Rules: []assessment.SchemeRule{
 			{How: "short", Figure: "on_time", Target: 1000, Points: 50}, {How: "short", Figure: "satisfaction", Target: 1000, Points: 100}}}}}
-	id := "id=" + called[assessment.AssessmentHead](c.testBox, "leader", "issueAssessment", "", assessment.SchemeInput{Scheme: scheme}).ID
-	before := called[assessment.Assessment](c.testBox, "leader", "getAssessment", id, nil)
+	id := "id=" + apptest.Call[assessment.AssessmentHead](c.Box, "leader", "issueAssessment", "", assessment.SchemeInput{Scheme: scheme}).ID
+	before := apptest.Call[assessment.Assessment](c.Box, "leader", "getAssessment", id, nil)
 	for i, town := range c.towns {
 		if s := before.Result.Scores[i]; s.Unit != town || s.Points != int64(100-i)*100 || len(s.Cards) != 12 {
 			t.Errorf("place %d: %+v", i, s)
 		}
 	}
-	rows := called[figures.FigureRows](c.testBox, "leader", "listFigureRows", before.Result.Scores[7].Items[0].Lines[0].Rows, nil).Items
+	rows := apptest.Call[figures.FigureRows](c.Box, "leader", "listFigureRows", before.Result.Scores[7].Items[0].Lines[0].Rows, nil).Items
 	if late := slices.DeleteFunc(slices.Clone(rows), func(r figures.FigureRow) bool { return !r.Spoil }); len(rows) != 50 || len(late) != 7 {
 		t.Errorf("%d rows, %d late", len(rows), len(late))
 	}
-	called[any](c.testBox, "leader", "freezeAssessment", id, assessment.AssessmentFreeze{Version: before.Version})
+	apptest.Call[any](c.Box, "leader", "freezeAssessment", id, assessment.AssessmentFreeze{Version: before.Version})
 
 	corrected = corrected.Clone()
 	corrected.Open["rating"] = "dissatisfied"
 	c.put(corrected)
 	arrived := c.event(c.towns[0], noonOf(2026, 6, 1), 40*24*time.Hour, "unreachable")
 	c.flush()
-	after := called[assessment.Assessment](c.testBox, "leader", "getAssessment", id, nil)
+	after := apptest.Call[assessment.Assessment](c.Box, "leader", "getAssessment", id, nil)
 	if !reflect.DeepEqual(after.Result, before.Result) {
 		t.Error("what was frozen has changed")
 	}
@@ -160,7 +156,7 @@ func TestAYearOf31Townships(t *testing.T) {
 		if unit.Today == nil {
 			continue
 		}
-		changes := called[assessment.AssessmentChanges](c.testBox, "leader", "listAssessmentChanges", id+"&unit="+c.towns[i], nil)
+		changes := apptest.Call[assessment.AssessmentChanges](c.Box, "leader", "listAssessmentChanges", id+"&unit="+c.towns[i], nil)
 		for _, change := range changes.Items {
 			got = append(got, fmt.Sprintln(*unit.Today, change.Row.ID, change.Figure, change.Was, change.Is))
 		}
@@ -193,7 +189,7 @@ func TestAMonthKnownBeforehand(t *testing.T) {
 		}
 	}
 	c.flush()
-	got, err := c.Report(c.people["leader"], "2026-11")
+	got, err := c.Report(c.People["leader"], "2026-11")
 	if err != nil || len(got.Statistics.Rows) != 15 {
 		t.Fatalf("%+v %v", got.Statistics, err)
 	}
@@ -214,7 +210,7 @@ func TestAMonthKnownBeforehand(t *testing.T) {
 		check(got.Places.Rows[k], int64(k+1))
 	}
 	check(got.Sources.Total, 120)
-	if behind, err := c.ReportCases(c.people["leader"], "2026-11", "statistics", "02", "carried"); err != nil || len(behind.Items) != 4 {
+	if behind, err := c.ReportCases(c.People["leader"], "2026-11", "statistics", "02", "carried"); err != nil || len(behind.Items) != 4 {
 		t.Errorf("%d rows, %v", len(behind.Items), err)
 	}
 }
@@ -228,7 +224,7 @@ func BenchmarkFigures(b *testing.B) {
 	}
 	c, dice := newInventedCounty(b), rand.New(rand.NewPCG(21, 2))
 	for i := range n {
-		town, at := c.towns[dice.IntN(len(c.towns))], c.clock.now.Load()-(n-i)*(5*365*24*records.HourMilli/n)
+		town, at := c.towns[dice.IntN(len(c.towns))], c.Time.Millis()-(n-i)*(5*365*24*records.HourMilli/n)
 		open := map[string]any{"type": fmt.Sprint("0", 1+dice.IntN(7)), "village": fmt.Sprint(town, 201+dice.IntN(inventedVillages)),
 			"source": "hotline", "rating": "satisfied", "outcome": "oral"}
 		kind, states := "event", []string{"accepted", "resolved", "closed"}
@@ -242,10 +238,10 @@ func BenchmarkFigures(b *testing.B) {
 	}
 	c.flush()
 	began := time.Now()
-	for errors.Is(c.tries("leader", "getLeaderPage", "", nil, nil), errs.ErrBehind) {
+	for errors.Is(c.Try("leader", "getLeaderPage", "", nil, nil), errs.ErrBehind) {
 		time.Sleep(time.Second)
 	}
-	if file, err := os.Stat(filepath.Join(c.dir, "figures.db")); err == nil {
+	if file, err := os.Stat(filepath.Join(c.Dir, "figures.db")); err == nil {
 		b.Logf("counted in %v more, %d MB", time.Since(began), file.Size()>>20)
 	}
 	for _, ask := range [][3]string{
@@ -256,28 +252,11 @@ func BenchmarkFigures(b *testing.B) {
 			var took []time.Duration
 			for b.Loop() {
 				began := time.Now()
-				called[json.RawMessage](c.testBox, "leader", ask[1], ask[2], nil)
+				apptest.Call[json.RawMessage](c.Box, "leader", ask[1], ask[2], nil)
 				took = append(took, time.Since(began))
 			}
 			slices.Sort(took)
 			b.ReportMetric(took[len(took)/2].Seconds()*1000, "p50-ms")
 		})
 	}
-}
-
-// TestNoFreezeWhileCutOff: a township's work and objections may still be on the way.
-func TestNoFreezeWhileCutOff(t *testing.T) {
-	t.Parallel()
-	_, top, _, _ := federation(t)
-	scheme := called[assessment.AssessmentList](top, "leader", "listAssessments", "", nil).Model
-	scheme.Level = domain.LevelTownship
-	id := "id=" + called[assessment.AssessmentHead](top, "leader", "issueAssessment", "", assessment.SchemeInput{Scheme: scheme}).ID
-	freeze := assessment.AssessmentFreeze{Version: called[assessment.Assessment](top, "leader", "getAssessment", id, nil).Version}
-	reach := func(l countylink.TenantLink) {
-		top.ConnectReach(&testReach{houses: map[string]countylink.TenantLink{township: l, other: {Live: true}}})
-	}
-	reach(countylink.TenantLink{Heard: top.clock.now.Load() - time.Hour.Milliseconds()})
-	top.turnedDown("refused", "leader", "freezeAssessment", id, freeze)
-	reach(countylink.TenantLink{Live: true})
-	called[any](top, "leader", "freezeAssessment", id, freeze)
 }

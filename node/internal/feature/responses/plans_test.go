@@ -1,4 +1,4 @@
-package service
+package responses_test
 
 import (
 	"context"
@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/incident"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -19,7 +20,7 @@ import (
 // release, and withdrawn the one before it counts again.
 func TestOwnPlans(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
+	b := apptest.New(t)
 	flood := func() catalog.Plan {
 		t.Helper()
 		plans, err := b.Plans()
@@ -30,7 +31,7 @@ func TestOwnPlans(t *testing.T) {
 	}
 	proposed := flood()
 	adopt := func(task string) matter.Input {
-		b.clock.advance(time.Minute)
+		b.Advance(time.Minute)
 		return matter.Input{
 			Fields: map[string]any{
 				"plan":             "flood",
@@ -41,11 +42,11 @@ func TestOwnPlans(t *testing.T) {
 			},
 		}
 	}
-	if _, err := b.Create(context.Background(), b.people["duty"], records.KindPlan, "", adopt("打开水闸")); err == nil {
+	if _, err := b.Create(context.Background(), b.People["duty"], records.KindPlan, "", adopt("打开水闸")); err == nil {
 		t.Error("a duty officer changed the plan")
 	}
 	for _, task := range []string{"打开水闸", "转移低洼处住户"} {
-		r, err := b.Create(context.Background(), b.people["leader"], records.KindPlan, "", adopt(task))
+		r, err := b.Create(context.Background(), b.People["leader"], records.KindPlan, "", adopt(task))
 		if err != nil {
 			t.Fatalf("%v %+v", err, err)
 		}
@@ -54,13 +55,13 @@ func TestOwnPlans(t *testing.T) {
 			t.Errorf("%+v", p)
 		}
 		if task != "打开水闸" {
-			b.step("leader", r, "withdraw", matter.Input{})
+			b.Take("leader", r, "withdraw", matter.Input{})
 		}
 	}
 	if p := flood(); p.Actions[0].Task != "打开水闸" || len(proposed.Actions) < 2 || proposed.Own {
 		t.Errorf("after withdrawing the newest: %+v", p)
 	}
-	if _, err := b.Create(context.Background(), b.people["leader"], records.KindPlan, "",
+	if _, err := b.Create(context.Background(), b.People["leader"], records.KindPlan, "",
 		matter.Input{Fields: map[string]any{"plan": "flood"}}); err == nil {
 		t.Error("a plan without actions")
 	}
@@ -70,18 +71,18 @@ func TestOwnPlans(t *testing.T) {
 // by its name while it is in force, and no other name.
 func TestOwnPlanTypes(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
+	b := apptest.New(t)
 	ctx := context.Background()
 	const dam = "水库溃坝预案"
 	start := func() (*domain.Record, error) {
-		return b.Create(ctx, b.people["duty"], records.KindIncident, "", matter.Input{Fields: map[string]any{
+		return b.Create(ctx, b.People["duty"], records.KindIncident, "", matter.Input{Fields: map[string]any{
 			"title": "枫源水库漫坝", "plan": dam, "level": "2"}})
 	}
 	if _, err := start(); err == nil {
 		t.Error("a response under a plan that nobody has")
 	}
 	adopt := func(name string) (*domain.Record, error) {
-		return b.Create(ctx, b.people["leader"], records.KindPlan, "", matter.Input{Fields: map[string]any{
+		return b.Create(ctx, b.People["leader"], records.KindPlan, "", matter.Input{Fields: map[string]any{
 			"plan": name, "actions/0/task": "下游各村撤到高处", "actions/0/who": "村", "actions/0/within": int64(10), "actions/0/from": "4"}})
 	}
 	if _, err := adopt(strings.Repeat("长", 31)); err == nil {
@@ -101,10 +102,10 @@ func TestOwnPlanTypes(t *testing.T) {
 		!slices.ContainsFunc(c.Plans, func(p any) bool { return p.(catalog.Plan).ID == dam }) {
 		t.Errorf("it cannot be chosen: %+v %v", c.Tables[incident.TablePlans], err)
 	}
-	if seen, err := b.View(b.people["leader"], r.ID); err != nil || !strings.Contains(seen.Heading, dam) {
+	if seen, err := b.View(b.People["leader"], r.ID); err != nil || !strings.Contains(seen.Heading, dam) {
 		t.Errorf("%q %v", seen.Heading, err)
 	}
-	b.step("leader", plan, "withdraw", matter.Input{})
+	b.Take("leader", plan, "withdraw", matter.Input{})
 	if _, err := start(); err == nil {
 		t.Error("a response under a plan that was withdrawn")
 	}

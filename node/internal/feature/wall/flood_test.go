@@ -1,4 +1,4 @@
-package service
+package wall_test
 
 import (
 	"context"
@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/feature/wall"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/packaging/test/scale"
@@ -17,8 +18,8 @@ import (
 func TestFloodOfAlarms(t *testing.T) {
 	t.Parallel()
 	many := scale.Pick[int64](2_000, 10_000)
-	b, ctx := newTestBox(t), context.Background()
-	desk := b.people["duty"]
+	b, ctx := apptest.New(t), context.Background()
+	desk := b.People["duty"]
 	if err := b.Raise(ctx, matter.Alarm{Reason: "emergency", Level: 1}); err != nil {
 		t.Fatal(err)
 	}
@@ -36,7 +37,7 @@ func TestFloodOfAlarms(t *testing.T) {
 		all.Wait()
 	}
 	flood(0, many-1)
-	b.clock.advance(time.Minute)
+	b.Advance(time.Minute)
 	if err := b.Raise(ctx, matter.Alarm{Reason: "disk", Level: 2, Round: many}); err != nil {
 		t.Fatal(err)
 	}

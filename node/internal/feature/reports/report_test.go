@@ -1,4 +1,4 @@
-package service
+package reports_test
 
 import (
 	"context"
@@ -7,42 +7,14 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/feature/reports"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
-	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/report"
 )
-
-// dispute registers a case and has it accepted.
-func (b *testBox) dispute(title string) *domain.Record {
-	b.t.Helper()
-	r, err := b.Create(context.Background(), b.people["mediator"], records.KindMediation, "register", matter.Input{Fields: map[string]any{
-		"title": title, "type": "0201", "source": "application", "committee": township + "-C01", "village": village,
-		"parties/0/name": "甲某", "parties/0/role": "applicant", "parties/0/consent": "given", "parties/1/name": "乙某",
-		"parties/1/role": "respondent", "parties/1/consent": "given"}})
-	if err != nil {
-		b.t.Fatalf("%v %+v", err, err)
-	}
-	return b.step(
-		"mediator",
-		r,
-		"accept",
-		matter.Input{Fields: map[string]any{"violence_check": "none", "assigned": []any{b.people["mediator"].User.String()}}},
-	)
-}
-
-func (b *testBox) fails(r *domain.Record) {
-	b.t.Helper()
-	b.step(
-		"mediator",
-		r,
-		"fail",
-		matter.Input{Fields: map[string]any{"end_reason": firstOf(b, "mediation_end_reason"), "remedies": []any{firstOf(b, "remedy")}}},
-	)
-}
 
 func figure(t *testing.T, r api.ReportRow, column string) int64 {
 	t.Helper()
@@ -59,11 +31,11 @@ func figure(t *testing.T, r api.ReportRow, column string) int64 {
 // and what was signed stands while the records go on.
 func TestMonthlyReport(t *testing.T) {
 	t.Parallel()
-	b, ctx := newTestBox(t), context.Background()
-	leader, duty := b.people["leader"], b.people["duty"]
-	ended, open := b.dispute("采光纠纷"), b.dispute("排水纠纷")
-	b.fails(ended)
-	b.clock.advance(31 * 24 * time.Hour) // the second of April
+	b, ctx := apptest.New(t), context.Background()
+	leader, duty := b.People["leader"], b.People["duty"]
+	ended, open := b.NewDispute("采光纠纷"), b.NewDispute("排水纠纷")
+	b.FailDispute(ended)
+	b.Advance(31 * 24 * time.Hour) // the second of April
 	for range 2 {
 		if err := b.Supervise(ctx); err != nil {
 			t.Fatal(err)
@@ -82,7 +54,7 @@ func TestMonthlyReport(t *testing.T) {
 		figure(t, march.Types.Rows[0], "open") != 1 {
 		t.Errorf("%d new, %+v", n, march.Places)
 	}
-	behind, err := b.ReportCases(duty, "2026-03", "places", village, "open")
+	behind, err := b.ReportCases(duty, "2026-03", "places", fixture.Village, "open")
 	if err != nil || len(behind.Items) != 1 || behind.Items[0].ID != open.ID.String() {
 		t.Errorf("behind the open ones: %+v %v", behind, err)
 	}
@@ -94,32 +66,32 @@ func TestMonthlyReport(t *testing.T) {
 	if _, err := b.SignReport(ctx, leader, "2026-03", march.Version); !errors.As(err, &wrong) {
 		t.Errorf("signed without measures: %v", err)
 	}
-	r, err := b.Record(reports.ReportID(township, report.MonthOf(b.clock.now.Load()).Add(-1)))
+	r, err := b.Record(reports.ReportID(fixture.Fengqiao, report.MonthOf(b.Time.Millis()).Add(-1)))
 	if err != nil {
 		t.Fatal(err)
 	}
-	written := b.step("duty", r, "write", matter.Input{Fields: map[string]any{"measures": "逐村走访排水沟渠。"}})
+	written := b.Take("duty", r, "write", matter.Input{Fields: map[string]any{"measures": "逐村走访排水沟渠。"}})
 	signed, err := b.SignReport(ctx, leader, "2026-03", lookup.Version(written))
 	if err != nil || signed.State != reports.StateSigned || len(signed.Hash) != 64 || signed.Drift != 0 || signed.SignedBy != "测试leader" ||
 		signed.Sections[6].Text != "逐村走访排水沟渠。" {
 		t.Fatalf("%+v %v", signed, err)
 	}
 
-	b.clock.advance(time.Hour)
-	late := b.dispute("四月的事") // not of March
-	b.fails(late)
-	b.step("mediator", open, "amend", matter.Input{Fields: map[string]any{"type": "0101"}, Inputs: map[string]any{"reason": "typo"}})
+	b.Advance(time.Hour)
+	late := b.NewDispute("四月的事") // not of March
+	b.FailDispute(late)
+	b.Take("mediator", open, "amend", matter.Input{Fields: map[string]any{"type": "0101"}, Inputs: map[string]any{"reason": "typo"}})
 	after, err := b.Report(duty, "2026-03")
 	if err != nil || figure(t, after.Places.Total, "new") != 2 || after.Hash != signed.Hash || after.Drift == 0 ||
 		after.Places.Total.Now != nil ||
 		*after.Types.Rows[0].Now[1] != 1 {
 		t.Errorf("after a case was corrected: %+v %v", after, err)
 	}
-	if _, err := b.Report(b.people["mediator"], "2026-03"); !errors.Is(err, errs.ErrForbidden) {
+	if _, err := b.Report(b.People["mediator"], "2026-03"); !errors.Is(err, errs.ErrForbidden) {
 		t.Errorf("read by a mediator: %v", err)
 	}
 	if _, err := b.Report(duty, "2026-05"); !errors.Is(err, errs.ErrNotFound) {
 		t.Errorf("a month to come: %v", err)
 	}
-	b.check()
+	b.Verify()
 }

@@ -1,4 +1,4 @@
-package service
+package duty_test
 
 import (
 	"context"
@@ -10,50 +10,52 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/feature/duty"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
 // aNight has a response, an emergency with a crew under way, one that nobody has
 // taken up, and a street lamp.
-func (b *testBox) aNight() (response, crew, waiting, lamp *domain.Record) {
-	b.t.Helper()
-	lamp = b.report("duty", "路灯不亮")
-	b.clock.advance(time.Minute)
+func aNight(b *apptest.Box) (response, crew, waiting, lamp *domain.Record) {
+	b.T.Helper()
+	lamp = b.NewEvent("duty", "路灯不亮")
+	b.Advance(time.Minute)
 	var err error
 	response, err = b.Create(
 		context.Background(),
-		b.people["duty"],
+		b.People["duty"],
 		records.KindIncident,
 		"",
 		matter.Input{Fields: map[string]any{"title": "枫源洪水", "plan": "flood", "level": "2",
 			"tasks/0/task": "转移群众", "tasks/0/who": "应急管理站"}},
 	)
 	if err != nil {
-		b.t.Fatal(err)
+		b.T.Fatal(err)
 	}
 	emergency := func(title string) *domain.Record {
 		r, err := b.Create(
 			context.Background(),
-			b.people["duty"],
+			b.People["duty"],
 			"event",
 			"",
-			matter.Input{Fields: map[string]any{"title": title, "type": "01", "village": village, "urgency": "emergency",
+			matter.Input{Fields: map[string]any{"title": title, "type": "01", "village": fixture.Village, "urgency": "emergency",
 				"place": "枫源村大溪 12 号", "reporter_name": "张建国", "reporter_phone": "13800001234"}},
 		)
 		if err != nil {
-			b.t.Fatal(err)
+			b.T.Fatal(err)
 		}
-		b.clock.advance(time.Minute)
+		b.Advance(time.Minute)
 		return r
 	}
 	waiting = emergency("桥上有人被冲走")
-	crew = b.step("duty", emergency("母子被困"), "accept", matter.Input{})
-	b.clock.advance(time.Minute)
-	crew = b.step("duty", crew, "dispatch", matter.Input{Inputs: map[string]any{"to": township + "-S01"}, Note: "应急管理站派船"})
+	crew = b.Take("duty", emergency("母子被困"), "accept", matter.Input{})
+	b.Advance(time.Minute)
+	crew = b.Take("duty", crew, "dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Station}, Note: "应急管理站派船"})
 	if err := b.Settled(context.Background()); err != nil {
-		b.t.Fatal(err)
+		b.T.Fatal(err)
 	}
 	return response, crew, waiting, lamp
 }
@@ -62,18 +64,18 @@ func (b *testBox) aNight() (response, crew, waiting, lamp *domain.Record) {
 // apart, and the count is that of the list.
 func TestHandoverBeginsWithWhatRuns(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
+	b := apptest.New(t)
 	ctx := context.Background()
-	shift := b.onDuty("duty")
-	response, crew, waiting, _ := b.aNight()
+	shift := b.StartShift("duty")
+	response, crew, waiting, _ := aNight(b)
 	for _, r := range []*domain.Record{crew, waiting} {
 		if ring, err := b.Record(matter.Alarm{Reason: "emergency", Record: r.ID}.ID()); err != nil {
 			t.Fatal(err)
 		} else if ring.State == "raised" {
-			b.step("duty", ring, "acknowledge", matter.Input{})
+			b.Take("duty", ring, "acknowledge", matter.Input{})
 		}
 	}
-	shift = b.step(
+	shift = b.Take(
 		"duty",
 		shift,
 		records.StepHandOver,
@@ -84,7 +86,7 @@ func TestHandoverBeginsWithWhatRuns(t *testing.T) {
 	if err := b.Settled(ctx); err != nil {
 		t.Fatal(err)
 	}
-	h, err := b.Handover(ctx, b.people["leader"], shift.ID)
+	h, err := b.Handover(ctx, b.People["leader"], shift.ID)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -98,7 +100,7 @@ func TestHandoverBeginsWithWhatRuns(t *testing.T) {
 	if n := shift.Int("open_items"); n != int64(len(h.ToTake)) {
 		t.Errorf("says that %d are handed on, and lists %d", n, len(h.ToTake))
 	}
-	view, err := b.View(b.people["leader"], shift.ID)
+	view, err := b.View(b.People["leader"], shift.ID)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -106,15 +108,15 @@ func TestHandoverBeginsWithWhatRuns(t *testing.T) {
 	if !strings.HasPrefix(said, "3 件：枫源洪水、母子被困") || strings.Contains(said, response.ID.String()) {
 		t.Errorf("the history says %q", said)
 	}
-	b.step("duty", crew, "note", matter.Input{Note: "船到了"})
-	page, err := b.Paper(b.people["leader"], shift.ID, "handover")
+	b.Take("duty", crew, "note", matter.Input{Note: "船到了"})
+	page, err := b.Paper(b.People["leader"], shift.ID, "handover")
 	if err != nil || !strings.Contains(string(page), "母子被困</td><td>已交办待签收</td><td>司法所</td>") {
 		t.Errorf("the paper does not name what is handed on, as it stood: %s %v", page, err)
 	}
-	b.step("leader", shift, records.StepTakeOver, matter.Input{Inputs: map[string]any{"equipment_ok": true, "items": h.ToTake}})
-	b.clock.advance(time.Hour)
-	next := b.onDuty("leader")
-	if h, err = b.Handover(ctx, b.people["leader"], next.ID); err != nil || h.Words == nil || h.Words.Text != "枫源村进水，船已派出" {
+	b.Take("leader", shift, records.StepTakeOver, matter.Input{Inputs: map[string]any{"equipment_ok": true, "items": h.ToTake}})
+	b.Advance(time.Hour)
+	next := b.StartShift("leader")
+	if h, err = b.Handover(ctx, b.People["leader"], next.ID); err != nil || h.Words == nil || h.Words.Text != "枫源村进水，船已派出" {
 		t.Errorf("who took over cannot read again what the other left: %+v %v", h.Words, err)
 	}
 }
@@ -123,12 +125,12 @@ func TestHandoverBeginsWithWhatRuns(t *testing.T) {
 // an entry of the audit for each person, and no longer.
 func TestWhoIsSentSeesTheScene(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
-	_, crew, _, _ := b.aNight()
-	b.step("station", crew, "sign", matter.Input{})
+	b := apptest.New(t)
+	_, crew, _, _ := aNight(b)
+	b.Take("station", crew, "sign", matter.Input{})
 	look := func(who string) (place, phone api.Value) {
 		t.Helper()
-		r, err := b.View(b.people[who], crew.ID)
+		r, err := b.View(b.People[who], crew.ID)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -142,10 +144,10 @@ func TestWhoIsSentSeesTheScene(t *testing.T) {
 			t.Errorf("%s, who answers for it, reads %v", who, place.V)
 		}
 	}
-	if n := b.noted("reveal", crew.ID.String(), records.UrgencyEmergency); n != 3 {
+	if n := noted(b, "reveal", crew.ID.String(), records.UrgencyEmergency); n != 3 {
 		t.Errorf("noted %d times", n)
 	}
-	bench, err := b.Workbench(context.Background(), b.people["station"])
+	bench, err := b.Workbench(context.Background(), b.People["station"])
 	if err != nil || len(bench.Queues[0].Items) != 1 || bench.Queues[0].Items[0].Scene == nil ||
 		bench.Queues[0].Items[0].Scene.Phone != "13800001234" {
 		t.Errorf("on the list of the crew: %+v %v", bench.Queues[0], err)
@@ -154,7 +156,7 @@ func TestWhoIsSentSeesTheScene(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	b.step("station", crew, "resolve", matter.Input{Fields: map[string]any{"result": "已救出"}})
+	b.Take("station", crew, "resolve", matter.Input{Fields: map[string]any{"result": "已救出"}})
 	if place, _ := look("station"); !place.Masked {
 		t.Errorf("no longer theirs, and reads %v", place.V)
 	}
@@ -164,22 +166,22 @@ func TestWhoIsSentSeesTheScene(t *testing.T) {
 // whoever is sent, since the second caller may be the one who is trapped.
 func TestSceneHasEveryCaller(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
+	b := apptest.New(t)
 	call := func(title, phone string) *domain.Record {
-		r, err := b.Create(context.Background(), b.people["duty"], "event", "register", matter.Input{Fields: map[string]any{
-			"title": title, "type": "01", "urgency": "emergency", "village": village, "reporter_phone": phone}})
+		r, err := b.Create(context.Background(), b.People["duty"], "event", "register", matter.Input{Fields: map[string]any{
+			"title": title, "type": "01", "urgency": "emergency", "village": fixture.Village, "reporter_phone": phone}})
 		if err != nil {
 			t.Fatal(err)
 		}
 		return r
 	}
 	first, second := call("桥边进水", "13800001234"), call("母子被困屋顶", "13800005678")
-	b.step("duty", second, "merge_into", matter.Input{Inputs: map[string]any{"record": first.ID.String(), "reason": "same_matter"}})
+	b.Take("duty", second, "merge_into", matter.Input{Inputs: map[string]any{"record": first.ID.String(), "reason": "same_matter"}})
 	another := map[string]any{"title": "又涨水", "reporter_phone": "13800009999"}
-	if err := b.AddCall(context.Background(), b.people["duty"], first.ID, another); err != nil {
+	if err := b.AddCall(context.Background(), b.People["duty"], first.ID, another); err != nil {
 		t.Fatal(err)
 	}
-	seen, err := b.View(b.people["duty"], first.ID)
+	seen, err := b.View(b.People["duty"], first.ID)
 	if err != nil || len(seen.Children) != 1 || seen.Children[0].Heading != "母子被困屋顶" {
 		t.Errorf("merged into it: %+v %v", seen.Children, err)
 	}
@@ -191,8 +193,8 @@ func TestSceneHasEveryCaller(t *testing.T) {
 	if first, err = b.Record(first.ID); err != nil {
 		t.Fatal(err)
 	}
-	b.step("duty", first, "dispatch", matter.Input{Inputs: map[string]any{"to": township + "-S01"}})
-	s := b.mineOf("station")[0].Scene
+	b.Take("duty", first, "dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Station}})
+	s := b.OwnQueue("station")[0].Scene
 	if s == nil || s.Phone != "13800001234" || len(s.Others) != 2 || s.Others[0] != (api.Contact{Name: "来电人", Phone: "13800009999"}) ||
 		s.Others[1].Phone != "13800005678" {
 		t.Errorf("%+v", s)
@@ -203,17 +205,18 @@ func TestSceneHasEveryCaller(t *testing.T) {
 // is that it began from, and whom to call there, until its task is done.
 func TestWhoHasATaskSeesTheScene(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
-	event, err := b.Create(context.Background(), b.people["duty"], "event", "register", matter.Input{Fields: map[string]any{
-		"title": "母子被困屋顶", "type": "01", "urgency": "emergency", "village": village, "place": "大溪 12 号", "reporter_phone": "13800001234"}})
+	b := apptest.New(t)
+	event, err := b.Create(context.Background(), b.People["duty"], "event", "register", matter.Input{Fields: map[string]any{
+		"title": "母子被困屋顶", "type": "01", "urgency": "emergency", "village": fixture.Village, "place": "大溪 12 号",
+		"reporter_phone": "13800001234"}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := b.respond()
-	r = b.step("duty", r, "link", matter.Input{Inputs: map[string]any{"record": event.ID.String(), "relation": "follows"}})
+	r := b.NewResponse()
+	r = b.Take("duty", r, "link", matter.Input{Inputs: map[string]any{"record": event.ID.String(), "relation": "follows"}})
 	scene := func() *api.Scene {
 		t.Helper()
-		seen, err := b.View(b.people["station"], r.ID)
+		seen, err := b.View(b.People["station"], r.ID)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -222,10 +225,10 @@ func TestWhoHasATaskSeesTheScene(t *testing.T) {
 	if s := scene(); s == nil || s.Phone != "13800001234" || !strings.Contains(s.Place, "大溪 12 号") {
 		t.Errorf("%+v", s)
 	}
-	if s := b.mineOf("station")[0].Scene; s == nil || s.Phone != "13800001234" {
+	if s := b.OwnQueue("station")[0].Scene; s == nil || s.Phone != "13800001234" {
 		t.Errorf("on the first page of the phone: %+v", s)
 	}
-	b.step("station", r, "finish", matter.Input{Inputs: map[string]any{"item": int64(0)}})
+	b.Take("station", r, "finish", matter.Input{Inputs: map[string]any{"item": int64(0)}})
 	if s := scene(); s != nil {
 		t.Errorf("the task is done, and they still read %+v", s)
 	}
@@ -234,9 +237,9 @@ func TestWhoHasATaskSeesTheScene(t *testing.T) {
 // TestSituation: what runs, who is out and where, what was said.
 func TestSituation(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
-	response, crew, waiting, _ := b.aNight()
-	s, err := b.Situation(context.Background(), b.people["duty"])
+	b := apptest.New(t)
+	response, crew, waiting, _ := aNight(b)
+	s, err := b.Situation(context.Background(), b.People["duty"])
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -260,25 +263,25 @@ func TestSituation(t *testing.T) {
 // belongs, with both times.
 func TestToldAfterwards(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
-	_, crew, _, _ := b.aNight()
-	called, _ := b.clock.Now()
-	b.clock.advance(10 * time.Minute)
-	b.step("station", crew, "sign", matter.Input{})
-	b.clock.advance(38 * time.Minute)
-	typed, _ := b.clock.Now()
-	if _, err := b.Step(context.Background(), b.people["duty"], crew.ID, "note", "",
+	b := apptest.New(t)
+	_, crew, _, _ := aNight(b)
+	called, _ := b.Time.Now()
+	b.Advance(10 * time.Minute)
+	b.Take("station", crew, "sign", matter.Input{})
+	b.Advance(38 * time.Minute)
+	typed, _ := b.Time.Now()
+	if _, err := b.Step(context.Background(), b.People["duty"], crew.ID, "note", "",
 		matter.Input{Note: "县里来电", Inputs: map[string]any{"start": typed + 60_000}}); err == nil {
 		t.Error("it is yet to happen")
 	}
-	if _, err := b.Step(context.Background(), b.people["duty"], crew.ID, "note", "",
+	if _, err := b.Step(context.Background(), b.People["duty"], crew.ID, "note", "",
 		matter.Input{Note: "县里来电", Inputs: map[string]any{"start": float64(called)}}); err != nil {
 		t.Fatal(err)
 	}
 	if err := b.Settled(context.Background()); err != nil {
 		t.Fatal(err)
 	}
-	night, err := b.Timeline(context.Background(), b.people["duty"], called-records.HourMilli, typed+60_000)
+	night, err := b.Timeline(context.Background(), b.People["duty"], called-records.HourMilli, typed+60_000)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -288,21 +291,21 @@ func TestToldAfterwards(t *testing.T) {
 		note > at(func(m api.Moment) bool { return m.Title == "签收" }) {
 		t.Errorf("at %d of %+v", note, night.Items)
 	}
-	paper, err := b.Paper(b.people["duty"], crew.ID, "sheet")
+	paper, err := b.Paper(b.People["duty"], crew.ID, "sheet")
 	if want := records.ClockTime(called) + "（" + records.ClockTime(typed) + " 补记）"; err != nil || !strings.Contains(string(paper), want) {
 		t.Errorf("the paper lacks %s: %v", want, err)
 	}
-	b.check()
+	b.Verify()
 }
 
 // TestOutageSheetHasEverything: what runs and who is out first, with place and
 // telephones, and it is due when a response begins and an hour after.
 func TestOutageSheetHasEverything(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
+	b := apptest.New(t)
 	due := func() int64 {
 		t.Helper()
-		d, err := b.Duty(b.people["duty"])
+		d, err := b.Duty(b.People["duty"])
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -311,11 +314,11 @@ func TestOutageSheetHasEverything(t *testing.T) {
 	if due() != 0 {
 		t.Error("offered in a quiet night")
 	}
-	response, crew, _, _ := b.aNight()
+	response, crew, _, _ := aNight(b)
 	if due() != response.CreatedAt {
 		t.Error("not offered when a response begins")
 	}
-	page, err := b.OutageSheet(context.Background(), b.people["duty"])
+	page, err := b.OutageSheet(context.Background(), b.People["duty"])
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -327,21 +330,21 @@ func TestOutageSheetHasEverything(t *testing.T) {
 		}
 		last += at
 	}
-	if now, _ := b.clock.Now(); due() != now+records.HourMilli {
+	if now, _ := b.Time.Now(); due() != now+records.HourMilli {
 		t.Error("not offered again after an hour")
 	}
-	b.step("duty", crew, "amend", matter.Input{Fields: map[string]any{"restricted": "minor"}, Inputs: map[string]any{"reason": "typo"}})
-	if page, err = b.OutageSheet(context.Background(), b.people["duty"]); err != nil || strings.Contains(string(page), "母子被困") {
+	b.Take("duty", crew, "amend", matter.Input{Fields: map[string]any{"restricted": "minor"}, Inputs: map[string]any{"reason": "typo"}})
+	if page, err = b.OutageSheet(context.Background(), b.People["duty"]); err != nil || strings.Contains(string(page), "母子被困") {
 		t.Errorf("paper names what not everybody may know: %v", err)
 	}
 }
 
 // noted counts entries of the audit about a record, with their reason.
-func (b *testBox) noted(action, record, reason string) (n int) {
-	b.t.Helper()
+func noted(b *apptest.Box, action, record, reason string) (n int) {
+	b.T.Helper()
 	log, err := b.Storage.Audit.Read(audit.Filter{Action: action, Object: record, Limit: 100})
 	if err != nil {
-		b.t.Fatal(err)
+		b.T.Fatal(err)
 	}
 	for _, e := range log {
 		if e.Reason == reason {
@@ -355,39 +358,40 @@ func (b *testBox) noted(action, record, reason string) (n int) {
 // the sheet for a power cut.
 func TestWhoSetOutForAResponse(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
+	b := apptest.New(t)
 	ctx := context.Background()
-	r := b.respond()
+	r := b.NewResponse()
 	out := func() []api.Errand {
 		t.Helper()
-		s, err := b.Situation(ctx, b.people["duty"])
+		s, err := b.Situation(ctx, b.People["duty"])
 		if err != nil {
 			t.Fatal(err)
 		}
 		return s.Out
 	}
 	word := func(step string) {
-		b.clock.advance(time.Minute)
-		b.step("station", r, step, matter.Input{Inputs: map[string]any{"item": int64(0)}})
+		b.Advance(time.Minute)
+		b.Take("station", r, step, matter.Input{Inputs: map[string]any{"item": int64(0)}})
 	}
 	if word("sign"); len(out()) != 0 {
 		t.Errorf("signed, and not out yet: %+v", out())
 	}
 	word("depart")
 	got := out()
-	if len(got) != 1 || got[0].Unit != b.Policy.Load().Name(stationCode) || got[0].Task != "抢险队伍集结待命" ||
+	if len(got) != 1 || got[0].Unit != b.Policy.Load().Name(fixture.Station) || got[0].Task != "抢险队伍集结待命" ||
 		got[0].DepartedAt <= got[0].SignedAt ||
 		got[0].ArrivedAt != 0 || got[0].Row.ID != r.ID.String() || got[0].Scene == nil {
 		t.Fatalf("%+v", got)
 	}
-	page, err := b.OutageSheet(ctx, b.people["duty"])
+	page, err := b.OutageSheet(ctx, b.People["duty"])
 	if err != nil {
 		t.Fatal(err)
 	}
 	if _, away, _ := strings.Cut(string(page), "二、外出人员"); !strings.Contains(away, "枫源村进水：抢险队伍集结待命") || !strings.Contains(away, " 出发，未到场") {
 		t.Error("the sheet does not say who is out")
 	}
-	if line := b.mineOf("duty")[0].Underway; !strings.Contains(line, " 出发") || !strings.HasPrefix(line, b.Policy.Load().Name(stationCode)) {
+	if line := b.OwnQueue("duty")[0].Underway; !strings.Contains(line, " 出发") || !strings.HasPrefix(line,
+		b.Policy.Load().Name(fixture.Station)) {
 		t.Errorf("the desk's list says %q", line)
 	}
 	word("arrive")
@@ -400,36 +404,36 @@ func TestWhoSetOutForAResponse(t *testing.T) {
 // told and had not looked, and on which picture was decided.
 func TestWhoKnewWhat(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
+	b := apptest.New(t)
 	ctx := context.Background()
-	r := b.respond()
+	r := b.NewResponse()
 	at := func(minutes time.Duration) int64 {
-		b.clock.advance(minutes * time.Minute)
-		now, _ := b.clock.Now()
+		b.Advance(minutes * time.Minute)
+		now, _ := b.Time.Now()
 		return now
 	}
 	look := func(who string) {
 		t.Helper()
-		if _, err := b.View(b.people[who], r.ID); err != nil {
+		if _, err := b.View(b.People[who], r.ID); err != nil {
 			t.Fatal(err)
 		}
 	}
 	at(1)
-	r = b.step("duty", r, "people", matter.Input{Fields: map[string]any{"moved": int64(40), "missing": int64(1)}})
-	counted := b.must(r.ID).ChangedAt
+	r = b.Take("duty", r, "people", matter.Input{Fields: map[string]any{"moved": int64(40), "missing": int64(1)}})
+	counted := b.MustRecord(r.ID).ChangedAt
 	at(1)
 	look("leader")
 	look("leader") // the same picture
 	before := at(1)
 	at(1)
-	r = b.step("duty", r, "people", matter.Input{Fields: map[string]any{"moved": int64(90)}})
+	r = b.Take("duty", r, "people", matter.Input{Fields: map[string]any{"moved": int64(90)}})
 	at(1)
-	r = b.step("leader", r, "change_level", matter.Input{Fields: map[string]any{"level": "1"}, Note: "提到一级"})
+	r = b.Take("leader", r, "change_level", matter.Input{Fields: map[string]any{"level": "1"}, Note: "提到一级"})
 	after := at(1)
 	if err := b.Settled(ctx); err != nil {
 		t.Fatal(err)
 	}
-	knew, err := b.Knew(ctx, b.people["duty"], before)
+	knew, err := b.Knew(ctx, b.People["duty"], before)
 	if err != nil || len(knew.Matters) != 1 {
 		t.Fatalf("%+v %v", knew, err)
 	}
@@ -438,17 +442,17 @@ func TestWhoKnewWhat(t *testing.T) {
 	for _, k := range m.Who {
 		who[k.How+" "+k.Name+k.Unit] = k
 	}
-	if leader := who["opened 测试leader"+township]; leader.NewestAt != counted {
+	if leader := who["opened 测试leader"+fixture.Fengqiao]; leader.NewestAt != counted {
 		t.Errorf("the leader: %+v", m.Who)
 	}
-	if _, told := who["told "+stationCode]; !told || *m.People[0].N != 40 || m.State != "响应中" {
+	if _, told := who["told "+fixture.Station]; !told || *m.People[0].N != 40 || m.State != "响应中" {
 		t.Errorf("the station, which had not looked, and 40 who were out: %+v", m)
 	}
-	later, err := b.Knew(ctx, b.people["duty"], after)
+	later, err := b.Knew(ctx, b.People["duty"], after)
 	if err != nil || !slices.ContainsFunc(later.Matters[0].Who, func(k api.Knower) bool { return k.Name == "测试leader" && k.How == "opened" }) {
 		t.Errorf("who opened it and decided later knew by opening it: %+v %v", later, err)
 	}
-	night, err := b.Inquire(ctx, b.people["duty"], duty.Hours{From: r.CreatedAt, To: after, Grave: true, Record: r.ID.String()})
+	night, err := b.Inquire(ctx, b.People["duty"], duty.Hours{From: r.CreatedAt, To: after, Grave: true, Record: r.ID.String()})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -467,16 +471,16 @@ func TestWhoKnewWhat(t *testing.T) {
 		t.Errorf("decided on %+v", raised)
 	}
 	asked := find(func(m api.Moment) bool { return strings.HasPrefix(m.Title, "请求协办") })
-	if !strings.Contains(asked.Title, b.Policy.Load().Name(stationCode)) || !strings.Contains(asked.Title, "枫源村") {
+	if !strings.Contains(asked.Title, b.Policy.Load().Name(fixture.Station)) || !strings.Contains(asked.Title, "枫源村") {
 		t.Errorf("told: %s", asked.Title)
 	}
-	paper, err := b.NightPaper(ctx, b.people["duty"], duty.Hours{From: r.CreatedAt, To: after})
+	paper, err := b.NightPaper(ctx, b.People["duty"], duty.Hours{From: r.CreatedAt, To: after})
 	if err != nil || !strings.Contains(string(paper), records.ShortClock(counted)+" 的情况，已转移 90") {
 		t.Errorf("the paper does not say on which picture: %v", err)
 	}
 	quiet := at(1)
 	look("duty")
-	idle, err := b.Inquire(ctx, b.people["duty"], duty.Hours{From: quiet, To: at(1)})
+	idle, err := b.Inquire(ctx, b.People["duty"], duty.Hours{From: quiet, To: at(1)})
 	if err != nil || !slices.ContainsFunc(idle.Items, func(m api.Moment) bool { return m.Opened && m.By == "测试duty" }) {
 		t.Errorf("who opened it while nothing changed is not told: %+v %v", idle.Items, err)
 	}

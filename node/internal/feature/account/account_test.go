@@ -1,4 +1,4 @@
-package service
+package account_test
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/fengqiao/fengqiao/node/internal/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/feature/account"
 	"github.com/fengqiao/fengqiao/node/internal/passwords"
@@ -16,11 +17,11 @@ import (
 )
 
 // takes calls a route of the box as somebody's session would.
-func (b *testBox) takes(id string, s *sessions.Session, body any) (any, error) {
-	b.t.Helper()
+func takes(b *apptest.Box, id string, s *sessions.Session, body any) (any, error) {
+	b.T.Helper()
 	i := slices.IndexFunc(b.Routes(), func(r route.Route) bool { return r.ID == id })
 	if i < 0 {
-		b.t.Fatalf("no route %s", id)
+		b.T.Fatalf("no route %s", id)
 	}
 	return b.Routes()[i].Take(&route.Call{Context: context.Background(), Session: s}, func(into any) error {
 		if in, ok := into.(*account.OwnSignOut); ok {
@@ -30,11 +31,11 @@ func (b *testBox) takes(id string, s *sessions.Session, body any) (any, error) {
 	})
 }
 
-func (b *testBox) signIn(name, secret, browser, device string) *sessions.Session {
-	b.t.Helper()
+func signIn(b *apptest.Box, name, secret, browser, device string) *sessions.Session {
+	b.T.Helper()
 	s, err := b.SignIn(context.Background(), name, secret, sessions.Origin{Address: "10.0.0.1", Browser: browser, Device: device})
 	if err != nil {
-		b.t.Fatal(err)
+		b.T.Fatal(err)
 	}
 	return s
 }
@@ -42,36 +43,36 @@ func (b *testBox) signIn(name, secret, browser, device string) *sessions.Session
 // TestPeopleSeeWhereTheyAreSignedIn, and end what they do not know.
 func TestPeopleSeeWhereTheyAreSignedIn(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
-	secret := b.password("duty01")
-	here, phone := b.signIn("duty01", secret, "Edge · Windows", ""), b.signIn("duty01", secret, "微信 WeChat · Android", "")
-	other := b.signIn("grid01", b.password("grid01"), "Chrome", "")
-	got, err := b.takes("getOwnAccount", here, nil)
+	b := apptest.New(t)
+	secret := b.NewPassword("duty01")
+	here, phone := signIn(b, "duty01", secret, "Edge · Windows", ""), signIn(b, "duty01", secret, "微信 WeChat · Android", "")
+	other := signIn(b, "grid01", b.NewPassword("grid01"), "Chrome", "")
+	got, err := takes(b, "getOwnAccount", here, nil)
 	own := got.(account.OwnAccount)
 	if err != nil || len(own.Devices) != 2 || !own.Devices[0].Here || own.Devices[0].Browser != "Edge · Windows" ||
 		!own.Devices[1].SignedIn {
 		t.Fatalf("%+v %v", got, err)
 	}
-	theirs, err := b.takes("getOwnAccount", other, nil)
+	theirs, err := takes(b, "getOwnAccount", other, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	// Somebody else's device is none of one's own.
-	if _, err := b.takes("signOutElsewhere", here, account.OwnSignOut{Device: theirs.(account.OwnAccount).Devices[0].ID}); err != nil {
+	if _, err := takes(b, "signOutElsewhere", here, account.OwnSignOut{Device: theirs.(account.OwnAccount).Devices[0].ID}); err != nil {
 		t.Fatal(err)
 	}
 	if _, _, err := b.Session(other.Token); err != nil {
 		t.Errorf("another person's session ended: %v", err)
 	}
-	got, err = b.takes("signOutElsewhere", here, account.OwnSignOut{Device: own.Devices[1].ID})
+	got, err = takes(b, "signOutElsewhere", here, account.OwnSignOut{Device: own.Devices[1].ID})
 	if err != nil || len(got.(account.OwnAccount).Devices) != 1 {
 		t.Errorf("%+v %v", got, err)
 	}
 	if _, _, err := b.Session(phone.Token); !errors.Is(err, errs.ErrSession) {
 		t.Errorf("the phone is still signed in: %v", err)
 	}
-	again := b.signIn("duty01", secret, "微信 WeChat · Android", phone.Device)
-	if got, err := b.takes("signOutElsewhere", here, account.OwnSignOut{}); err != nil || got.(account.OwnAccount).Devices[1].SignedIn {
+	again := signIn(b, "duty01", secret, "微信 WeChat · Android", phone.Device)
+	if got, err := takes(b, "signOutElsewhere", here, account.OwnSignOut{}); err != nil || got.(account.OwnAccount).Devices[1].SignedIn {
 		t.Errorf("%+v %v", got, err)
 	}
 	if _, _, err := b.Session(again.Token); !errors.Is(err, errs.ErrSession) {
@@ -80,7 +81,7 @@ func TestPeopleSeeWhereTheyAreSignedIn(t *testing.T) {
 	if _, _, err := b.Session(here.Token); err != nil {
 		t.Errorf("one's own session ended: %v", err)
 	}
-	if _, err := b.takes("getOwnAccount", &sessions.Session{User: here.User, BreakGlass: "张三"}, nil); !errors.Is(err, errs.ErrForbidden) {
+	if _, err := takes(b, "getOwnAccount", &sessions.Session{User: here.User, BreakGlass: "张三"}, nil); !errors.Is(err, errs.ErrForbidden) {
 		t.Errorf("whoever has a code sees the account: %v", err)
 	}
 }
@@ -88,19 +89,19 @@ func TestPeopleSeeWhereTheyAreSignedIn(t *testing.T) {
 // TestSessionOfTheReleaseBefore: it names no browser, and can be ended too.
 func TestSessionOfTheReleaseBefore(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
-	here := b.signIn("duty01", b.password("duty01"), "Edge", "")
+	b := apptest.New(t)
+	here := signIn(b, "duty01", b.NewPassword("duty01"), "Edge", "")
 	until := time.Now().Add(time.Hour)
 	old := fmt.Sprintf(`{"user":%q,"csrf":"x","created":1,"seen":%d,"expires":%d,"address":"10.0.0.9"}`, here.User, time.Now().UnixMilli(),
 		until.UnixMilli())
 	if err := b.Local.Put("sessions", passwords.SessionKey("old"), []byte(old), until); err != nil {
 		t.Fatal(err)
 	}
-	got, err := b.takes("getOwnAccount", here, nil)
+	got, err := takes(b, "getOwnAccount", here, nil)
 	if err != nil || len(got.(account.OwnAccount).Devices) != 2 || got.(account.OwnAccount).Devices[1].Address != "10.0.0.9" {
 		t.Fatalf("%+v %v", got, err)
 	}
-	if got, err = b.takes("signOutElsewhere", here, account.OwnSignOut{Device: got.(account.OwnAccount).Devices[1].ID}); err != nil ||
+	if got, err = takes(b, "signOutElsewhere", here, account.OwnSignOut{Device: got.(account.OwnAccount).Devices[1].ID}); err != nil ||
 		len(got.(account.OwnAccount).Devices) != 1 {
 		t.Errorf("%+v %v", got, err)
 	}

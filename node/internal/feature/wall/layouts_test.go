@@ -1,4 +1,4 @@
-package service
+package wall_test
 
 import (
 	"encoding/json"
@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
@@ -16,8 +17,8 @@ import (
 // all, and who worked on an older version does not overwrite a newer one.
 func TestLayouts(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
-	admin := b.people["duty"]
+	b := apptest.New(t)
+	admin := b.People["duty"]
 	own := b.Layouts()
 	if own.Version != 0 || len(own.Layouts) != 4 {
 		t.Fatalf("%+v", own)
@@ -42,8 +43,8 @@ func TestLayouts(t *testing.T) {
 		t.Fatalf("%+v %v", own, err)
 	}
 	refused("version", func(l *api.WallLayouts) { l.Version = 0 })
-	b.close()
-	b.open()
+	b.Stop()
+	b.Start()
 	if s := b.Screen("", ""); s.Layout != "normal" || s.Seconds != 45 || len(s.Pages) == 0 {
 		t.Errorf("after a restart: %+v", s)
 	}
@@ -52,8 +53,8 @@ func TestLayouts(t *testing.T) {
 // TestDisplays: each shows its own layout, on its own wall.
 func TestDisplays(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
-	admin := b.people["duty"]
+	b := apptest.New(t)
+	admin := b.People["duty"]
 	wide := api.Geometry{Columns: 3, Rows: 1, Bezel: 3500, Pitch: 900, Seat: 800}
 	d, err := b.CreateDisplay(admin, api.DisplayInput{Name: " 大厅 ", Geometry: wide})
 	if err != nil || d.Name != "大厅" || d.Layout != "normal" {
@@ -73,7 +74,7 @@ func TestDisplays(t *testing.T) {
 	if err := b.MuteDisplay(admin, d.ID, 30); err != nil {
 		t.Fatal(err)
 	}
-	now, _ := b.clock.Now()
+	now, _ := b.Time.Now()
 	if m := b.Screen(token, "").Mute; m == nil || m.Until-now > 30*60_000 || !strings.HasSuffix(m.By, "*") {
 		t.Errorf("muted: %+v", m)
 	}
@@ -116,7 +117,7 @@ func TestDisplays(t *testing.T) {
 // TestVisitors: what their pages do not show does not leave the box for them.
 func TestVisitors(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
+	b := apptest.New(t)
 	const inside = "只给内部"
 	snapshot := func(layout string) string {
 		w := api.WallSnapshot{

@@ -1,4 +1,4 @@
-package service
+package duty_test
 
 import (
 	"context"
@@ -10,112 +10,96 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/apptest"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
-
-// onDuty plans a shift that somebody stands in now, led by the leader.
-func (b *testBox) onDuty(who string) *domain.Record {
-	b.t.Helper()
-	now, _ := b.clock.Now()
-	r, err := b.Create(
-		context.Background(),
-		b.people["leader"],
-		records.KindShift,
-		"",
-		matter.Input{Fields: map[string]any{"date": "2026-03-02", "slot": "night",
-			"start": now - 1000, "end": now + 8*records.HourMilli, "leader": b.who("leader"), "assigned": []any{b.who(who)}}},
-	)
-	if err != nil {
-		b.t.Fatal(err)
-	}
-	return b.step(who, r, "go_on", matter.Input{})
-}
 
 // TestColleagueTakesOver: at once, over every alarm; the leader is told, and
 // nobody else can say that the leader was.
 func TestColleagueTakesOver(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
+	b := apptest.New(t)
 	ctx := context.Background()
-	b.hire("colleague", domain.RoleDutyOfficer, township)
-	shift := b.onDuty("duty")
-	b.emergency()
-	b.clock.advance(time.Second)
-	if _, err := b.Step(ctx, b.people["duty"], shift.ID, records.StepRelieve, "",
+	b.Hire("colleague", domain.RoleDutyOfficer, fixture.Fengqiao)
+	shift := b.StartShift("duty")
+	b.NewEmergency()
+	b.Advance(time.Second)
+	if _, err := b.Step(ctx, b.People["duty"], shift.ID, records.StepRelieve, "",
 		matter.Input{Inputs: map[string]any{"reason": "ill"}}); err == nil {
 		t.Fatal("took over from oneself")
 	}
-	shift = b.step("colleague", shift, records.StepRelieve, matter.Input{Inputs: map[string]any{"reason": "ill"}})
-	if staff := shift.List(domain.FieldAssigned); shift.State != "on" || !slices.Equal(staff, []string{b.who("colleague")}) {
+	shift = b.Take("colleague", shift, records.StepRelieve, matter.Input{Inputs: map[string]any{"reason": "ill"}})
+	if staff := shift.List(domain.FieldAssigned); shift.State != "on" || !slices.Equal(staff, []string{b.UserID("colleague")}) {
 		t.Fatalf("%s, on duty are %v", shift.State, staff)
 	}
-	ring := b.relief()
-	list, err := b.Alarms(b.people["leader"])
+	ring := relief(b)
+	list, err := b.Alarms(b.People["leader"])
 	if err != nil {
 		t.Fatal(err)
 	}
 	at := slices.IndexFunc(list.Items, func(a api.Alarm) bool { return a.ID == ring.ID.String() })
-	if a := list.Items[at]; a.Call == nil || a.Call.ID != b.who("leader") || a.Call.At > list.AsOf || a.Matter == "" {
+	if a := list.Items[at]; a.Call == nil || a.Call.ID != b.UserID("leader") || a.Call.At > list.AsOf || a.Matter == "" {
 		t.Errorf("the leader is told: %+v, %+v", a, a.Call)
 	}
 	for _, who := range []string{"colleague", "duty"} {
-		if _, err := b.Step(ctx, b.people[who], ring.ID, "acknowledge", "", matter.Input{}); err == nil {
+		if _, err := b.Step(ctx, b.People[who], ring.ID, "acknowledge", "", matter.Input{}); err == nil {
 			t.Errorf("%s took note of it for the leader", who)
 		}
 	}
-	if err := b.AcknowledgeAll(ctx, b.people["colleague"], list.AsOf); err != nil {
+	if err := b.AcknowledgeAll(ctx, b.People["colleague"], list.AsOf); err != nil {
 		t.Errorf("it keeps the desk from taking on the others: %v", err)
 	}
-	b.step("leader", ring, "acknowledge", matter.Input{})
-	b.later(time.Second)
-	if ring = b.relief(); ring.State != "cleared" {
+	b.Take("leader", ring, "acknowledge", matter.Input{})
+	b.Advance(time.Minute)
+	if ring = relief(b); ring.State != "cleared" {
 		t.Errorf("%s though the leader knows", ring.State)
 	}
-	b.check()
+	b.Verify()
 }
 
 // TestSignedInPlaceOfSomebody: whoever signs for a colleague who cannot may take
 // over as well, and the leader hears of it.
 func TestSignedInPlaceOfSomebody(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
-	b.hire("colleague", domain.RoleDutyOfficer, township)
-	shift := b.onDuty("duty")
-	b.clock.advance(time.Second)
-	shift = b.step(
+	b := apptest.New(t)
+	b.Hire("colleague", domain.RoleDutyOfficer, fixture.Fengqiao)
+	shift := b.StartShift("duty")
+	b.Advance(time.Second)
+	shift = b.Take(
 		"colleague",
 		shift,
 		records.StepHandOver,
 		matter.Input{Fields: map[string]any{"open_items": int64(0), "open_alarms": int64(0), "equipment_ok": true, "summary": "代签"}},
 	)
-	shift = b.step("colleague", shift, records.StepTakeOver, matter.Input{Inputs: map[string]any{"equipment_ok": true}})
+	shift = b.Take("colleague", shift, records.StepTakeOver, matter.Input{Inputs: map[string]any{"equipment_ok": true}})
 	if shift.State != "handed_over" {
 		t.Fatal(shift.State)
 	}
-	b.relief()
+	relief(b)
 }
 
 // TestPlannedShiftsAreRenewed: those of an earlier version can be taken over too.
 func TestPlannedShiftsAreRenewed(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
-	b.hire("colleague", domain.RoleDutyOfficer, township)
+	b := apptest.New(t)
+	b.Hire("colleague", domain.RoleDutyOfficer, fixture.Fengqiao)
 	ctx := context.Background()
 	versions := b.Kinds.Embedded.Versions()
 	old := versions[slices.IndexFunc(versions, func(k *catalog.Kind) bool { return k.Ref.ID == records.KindShift && k.Ref.Version == 2 })]
 	if err := b.Adopt(ctx, b.BoxCaller(), old.Definition, string(old.Source)); err != nil {
 		t.Fatal(err)
 	}
-	now, _ := b.clock.Now()
+	now, _ := b.Time.Now()
 	step, _ := matter.CreateStep(old.Definition, "")
-	d := &matter.Draft{Caller: b.people["leader"], Def: old.Definition, Ref: old.Ref, Step: step, Record: matter.NewRecordID()}
+	d := &matter.Draft{Caller: b.People["leader"], Def: old.Definition, Ref: old.Ref, Step: step, Record: matter.NewRecordID()}
 	err := b.Fill(
 		b.Policy.Load(),
 		d,
 		nil,
 		matter.Input{Fields: map[string]any{"date": "2026-03-02", "slot": "night", "start": now, "end": now + 8*records.HourMilli,
-			"leader": b.who("leader"), "assigned": []any{b.who("duty")}}},
+			"leader": b.UserID("leader"), "assigned": []any{b.UserID("duty")}}},
 	)
 	if err != nil {
 		t.Fatal(err)
@@ -124,17 +108,17 @@ func TestPlannedShiftsAreRenewed(t *testing.T) {
 	if err := errors.Join(err, b.Settled(ctx), b.Local.Delete(records.BucketBox, []byte("shifts/3"))); err != nil {
 		t.Fatal(err)
 	}
-	b.later(time.Second)
+	b.Advance(time.Minute)
 	if shift, err = b.Record(shift.ID); err != nil {
 		t.Fatal(err)
 	}
-	b.step("colleague", shift, records.StepRelieve, matter.Input{Inputs: map[string]any{"reason": "ill"}})
+	b.Take("colleague", shift, records.StepRelieve, matter.Input{Inputs: map[string]any{"reason": "ill"}})
 }
 
-func (b *testBox) relief() *domain.Record {
-	b.t.Helper()
+func relief(b *apptest.Box) *domain.Record {
+	b.T.Helper()
 	if err := b.Settled(context.Background()); err != nil {
-		b.t.Fatal(err)
+		b.T.Fatal(err)
 	}
 	var found *domain.Record
 	err := b.EachBetween(records.KeyOf("k", records.KindAlarm), 0, 1<<62, func(r *domain.Record) error {
@@ -144,7 +128,7 @@ func (b *testBox) relief() *domain.Record {
 		return nil
 	})
 	if err != nil || found == nil {
-		b.t.Fatal("nobody is told", err)
+		b.T.Fatal("nobody is told", err)
 	}
 	return found
 }

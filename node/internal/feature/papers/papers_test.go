@@ -1,4 +1,4 @@
-package service
+package papers_test
 
 import (
 	"bytes"
@@ -11,14 +11,16 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
 // sample fills fields of any kind with values that can be found again.
-func (b *testBox) sample(def *domain.Definition, fields []domain.Field, prefix string, out map[string]any) {
+func sample(b *apptest.Box, def *domain.Definition, fields []domain.Field, prefix string, out map[string]any) {
 	for i := range fields {
 		f := &fields[i]
 		path := prefix + f.Key
@@ -26,11 +28,11 @@ func (b *testBox) sample(def *domain.Definition, fields []domain.Field, prefix s
 		case domain.TypeText, domain.TypeRef:
 			out[path] = sampleText(f)
 		case domain.TypeCode:
-			out[path] = b.firstCode(def, f.Table)
+			out[path] = firstCode(b, def, f.Table)
 		case domain.TypeCodes:
-			out[path] = []string{b.firstCode(def, f.Table)}
+			out[path] = []string{firstCode(b, def, f.Table)}
 		case domain.TypeAccount:
-			out[path] = b.people["leader"].User.String()
+			out[path] = b.People["leader"].User.String()
 		case domain.TypeInt, domain.TypeMoney:
 			out[path] = max(f.Min, 1)
 		case domain.TypeBool:
@@ -38,24 +40,24 @@ func (b *testBox) sample(def *domain.Definition, fields []domain.Field, prefix s
 		case domain.TypeDate:
 			out[path] = "2026-03-01"
 		case domain.TypeTime:
-			out[path] = b.clock.now.Load() - records.HourMilli
+			out[path] = b.Time.Millis() - records.HourMilli
 		case domain.TypeOrg:
-			out[path] = map[string]string{"committee": township + "-C01"}[f.Key]
+			out[path] = map[string]string{"committee": fixture.Committee}[f.Key]
 			if out[path] == "" {
-				out[path] = village
+				out[path] = fixture.Village
 			}
 		case domain.TypeGroup:
-			b.sample(def, f.Fields, path+"/0/", out)
-			b.sample(def, f.Fields, path+"/1/", out)
+			sample(b, def, f.Fields, path+"/0/", out)
+			sample(b, def, f.Fields, path+"/1/", out)
 		}
 	}
 }
 
-func (b *testBox) firstCode(def *domain.Definition, table string) string {
+func firstCode(b *apptest.Box, def *domain.Definition, table string) string {
 	if own, ok := def.Table(table); ok {
 		return own.Codes[0].Code
 	}
-	return firstOf(b, table)
+	return firstOfTable(b, table)
 }
 
 func sampleText(f *domain.Field) string {
@@ -75,9 +77,9 @@ func sampleText(f *domain.Field) string {
 	return f.Title.ZH + "之内容"
 }
 
-func firstOf(b *testBox, table string) string {
+func firstOfTable(b *apptest.Box, table string) string {
 	if table == "accounts" {
-		return b.people["mediator"].User.String()
+		return b.People["mediator"].User.String()
 	}
 	t, ok := b.Kinds.Embedded.Table(table)
 	if !ok || table == "restricted_reason" {
@@ -104,67 +106,67 @@ var writers = map[string]string{
 	"duty_log":  "duty",
 }
 
-func (b *testBox) withPetitionOfficer() {
-	g := domain.Grant{Role: domain.RolePetitionOfficer, Organisation: township}
+func withPetitionOfficer(b *apptest.Box) {
+	g := domain.Grant{Role: domain.RolePetitionOfficer, Organisation: fixture.Fengqiao}
 	r, _, err := b.CreateAccount(
 		context.Background(),
 		b.Technician(),
 		policy.NewAccount{Username: "petition01", Name: "测试信访", Grants: []domain.Grant{g}},
 	)
 	if err != nil {
-		b.t.Fatal(err)
+		b.T.Fatal(err)
 	}
-	b.people["petition"] = policy.Caller{Subject: domain.Subject{User: r.ID, Grants: []domain.Grant{g}}, Lang: "zh"}
+	b.People["petition"] = policy.Caller{Subject: domain.Subject{User: r.ID, Grants: []domain.Grant{g}}, Lang: "zh"}
 }
 
 // whole makes a record with every value of its kind and every document.
-func (b *testBox) whole(kind string) (*domain.Record, *domain.Definition) {
-	b.t.Helper()
+func whole(b *apptest.Box, kind string) (*domain.Record, *domain.Definition) {
+	b.T.Helper()
 	ctx := context.Background()
 	def, _, _ := b.Policy.Load().Kind(kind)
 	fields := map[string]any{}
-	b.sample(def, def.Fields, "", fields)
+	sample(b, def, def.Fields, "", fields)
 	if kind == "petition" {
 		fields["class"] = "claim"
 	}
 	if kind == "mediation" {
 		fields["parties/1/role"] = "respondent"
 	}
-	who := b.people[writers[kind]]
+	who := b.People[writers[kind]]
 	r, err := b.Create(ctx, who, kind, "", matter.Input{Fields: fields})
 	if err != nil {
-		b.t.Fatalf("%s: %v %+v", kind, err, err)
+		b.T.Fatalf("%s: %v %+v", kind, err, err)
 	}
 	for i := range def.Documents {
 		doc := &def.Documents[i]
 		values := map[string]any{}
-		b.sample(def, doc.Fields, "documents/"+doc.ID+"/0/", values)
+		sample(b, def, doc.Fields, "documents/"+doc.ID+"/0/", values)
 		if key := "documents/" + doc.ID + "/0/copies"; values[key] != nil {
 			values[key] = int64(3)
 		}
 		if r, err = b.Step(ctx, who, r.ID, "file", "",
 			matter.Input{Fields: values, Inputs: map[string]any{"document": doc.ID, "item": 0}}); err != nil {
-			b.t.Fatalf("%s %s: %v %+v", kind, doc.ID, err, err)
+			b.T.Fatalf("%s %s: %v %+v", kind, doc.ID, err, err)
 		}
 	}
 	return r, def
 }
 
-func (b *testBox) printed(who string, r *domain.Record, paper string) string {
-	b.t.Helper()
-	page, err := b.Paper(b.people[who], r.ID, paper)
+func printed(b *apptest.Box, who string, r *domain.Record, paper string) string {
+	b.T.Helper()
+	page, err := b.Paper(b.People[who], r.ID, paper)
 	if err != nil {
-		b.t.Fatalf("%s %s: %v", r.Definition.ID, paper, err)
+		b.T.Fatalf("%s %s: %v", r.Definition.ID, paper, err)
 	}
 	return string(page)
 }
 
 // prints counts the audit's entries of one record's prints.
-func (b *testBox) prints(r *domain.Record) (n, masked int) {
-	b.t.Helper()
+func prints(b *apptest.Box, r *domain.Record) (n, masked int) {
+	b.T.Helper()
 	page, err := b.Storage.Audit.Read(audit.Filter{Object: r.ID.String(), Action: "print", Limit: 1000})
 	if err != nil {
-		b.t.Fatal(err)
+		b.T.Fatal(err)
 	}
 	for _, e := range page {
 		n++
@@ -180,12 +182,12 @@ func (b *testBox) prints(r *domain.Record) (n, masked int) {
 // FENGQIAO_PAPERS=DIR the pages are kept for the eye.
 func TestEveryPaperPrints(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
-	b.withPetitionOfficer()
+	b := apptest.New(t)
+	withPetitionOfficer(b)
 	keep := os.Getenv("FENGQIAO_PAPERS")
 	seen := map[string]bool{records.PaperForwarded: true} // of accusations alone, see accused_test.go
 	for kind, who := range writers {
-		r, def := b.whole(kind)
+		r, def := whole(b, kind)
 		papers := map[string]string{}
 		for _, p := range def.Papers {
 			papers[p.ID] = p.Template
@@ -195,12 +197,12 @@ func TestEveryPaperPrints(t *testing.T) {
 		}
 		for paper, template := range papers {
 			seen[template] = true
-			page := b.printed(who, r, paper)
+			page := printed(b, who, r, paper)
 			form, _ := b.Kinds.Embedded.Paper(template)
 			if !strings.Contains(page, "<h1>"+form.Title.ZH+"</h1>") || strings.Contains(page, "{") || strings.Contains(page, "脱敏件") {
 				t.Errorf("%s %s is not whole:\n%s", kind, paper, page)
 			}
-			if title, file, err := b.PaperFile(b.people[who], r.ID, paper); err != nil || title != form.Title.ZH ||
+			if title, file, err := b.PaperFile(b.People[who], r.ID, paper); err != nil || title != form.Title.ZH ||
 				!bytes.HasPrefix(file, []byte("PK")) {
 				t.Errorf("%s %s as a document: %q, %d bytes, %v", kind, paper, title, len(file), err)
 			}
@@ -213,7 +215,7 @@ func TestEveryPaperPrints(t *testing.T) {
 				}
 			}
 		}
-		if n, masked := b.prints(r); n != 2*len(papers) || masked != 0 {
+		if n, masked := prints(b, r); n != 2*len(papers) || masked != 0 {
 			t.Errorf("%s: %d prints logged, %d masked, want %d and none", kind, n, masked, 2*len(papers))
 		}
 	}
@@ -228,9 +230,9 @@ func TestEveryPaperPrints(t *testing.T) {
 // TestAgreementSaysEverything that the law wants in it (人民调解法 art. 29).
 func TestAgreementSaysEverything(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
-	r, _ := b.whole("mediation")
-	page := b.printed("mediator", r, "agreement.0")
+	b := apptest.New(t)
+	r, _ := whole(b, "mediation")
+	page := printed(b, "mediator", r, "agreement.0")
 	for _, want := range []string{"欧阳测试", "11010519491231002X", "纠纷主要事实和争议事项之内容", "协议内容之内容", "履行方式和期限之内容", "一式3份", "2026年3月1日",
 		"枫桥镇人民调解委员会（印章）", "申请人 欧阳测试（签名、盖章或按指印）", "被申请人 欧阳测试", "人民调解员"} {
 		if !strings.Contains(page, want) {
@@ -240,7 +242,7 @@ func TestAgreementSaysEverything(t *testing.T) {
 	if strings.Contains(page, `draft`) {
 		t.Error("a filed agreement is a draft")
 	}
-	if end := b.printed("mediator", r, "end_notice"); !strings.Contains(end, "向人民法院起诉") {
+	if end := printed(b, "mediator", r, "end_notice"); !strings.Contains(end, "向人民法院起诉") {
 		t.Error("the termination names no other remedy")
 	}
 }
@@ -248,27 +250,27 @@ func TestAgreementSaysEverything(t *testing.T) {
 // TestMaskedPaper: who may read the matter, but is not on it.
 func TestMaskedPaper(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
+	b := apptest.New(t)
 	ctx := context.Background()
-	r, _ := b.whole("mediation")
-	if _, err := b.Paper(b.people["duty"], r.ID, "agreement.0"); !errors.Is(err, errs.ErrForbidden) {
+	r, _ := whole(b, "mediation")
+	if _, err := b.Paper(b.People["duty"], r.ID, "agreement.0"); !errors.Is(err, errs.ErrForbidden) {
 		t.Errorf("the duty officer, who sees the summary, prints the agreement: %v", err)
 	}
-	if _, err := b.Paper(b.people["station"], r.ID, "agreement.0"); !errors.Is(err, errs.ErrNotFound) {
+	if _, err := b.Paper(b.People["station"], r.ID, "agreement.0"); !errors.Is(err, errs.ErrNotFound) {
 		t.Errorf("a stranger: %v", err)
 	}
 	r, err := b.Step(
 		ctx,
-		b.people["leader"],
+		b.People["leader"],
 		r.ID,
 		"copy",
 		"",
-		matter.Input{Inputs: map[string]any{"targets": []string{township + "-S01"}}},
+		matter.Input{Inputs: map[string]any{"targets": []string{fixture.Station}}},
 	)
 	if err != nil {
 		t.Fatal(err)
 	}
-	page := b.printed("station", r, "agreement.0")
+	page := printed(b, "station", r, "agreement.0")
 	for _, secret := range []string{"欧阳测试", "11010519491231002X", "13812345678", "幸福路十八号"} {
 		if strings.Contains(page, secret) {
 			t.Errorf("%s is on the masked paper", secret)
@@ -277,7 +279,7 @@ func TestMaskedPaper(t *testing.T) {
 	if !strings.Contains(page, "欧**") || !strings.Contains(page, "脱敏件") {
 		t.Error("nothing is masked")
 	}
-	if n, masked := b.prints(r); n != 1 || masked != 1 {
+	if n, masked := prints(b, r); n != 1 || masked != 1 {
 		t.Errorf("%d prints logged, %d masked", n, masked)
 	}
 }
@@ -286,25 +288,25 @@ func TestMaskedPaper(t *testing.T) {
 // no letter and no other number has one.
 func TestDrafts(t *testing.T) {
 	t.Parallel()
-	b := newTestBox(t)
-	r := b.newCase(nil)
-	if page := b.printed("mediator", r, "agreement"); !strings.Contains(page, `class="sheet draft"`) || !strings.Contains(page, "赵甲一") {
+	b := apptest.New(t)
+	r := b.NewCase(nil)
+	if page := printed(b, "mediator", r, "agreement"); !strings.Contains(page, `class="sheet draft"`) || !strings.Contains(page, "赵甲一") {
 		t.Error("an empty form is no draft, or lacks the parties")
 	}
 	for _, missing := range []string{"agreement.0", "agreement.x", "nothing", "../cover"} {
-		if _, err := b.Paper(b.people["mediator"], r.ID, missing); !errors.Is(err, errs.ErrNotFound) {
+		if _, err := b.Paper(b.People["mediator"], r.ID, missing); !errors.Is(err, errs.ErrNotFound) {
 			t.Errorf("%s: %v", missing, err)
 		}
 	}
-	event := b.step("duty", b.report("duty", "路灯"), "accept", matter.Input{})
-	if !strings.Contains(b.printed("duty", event, "sheet"), `class="sheet draft"`) {
+	event := b.Take("duty", b.NewEvent("duty", "路灯"), "accept", matter.Input{})
+	if !strings.Contains(printed(b, "duty", event, "sheet"), `class="sheet draft"`) {
 		t.Error("the sheet of an open event is no draft")
 	}
-	if strings.Contains(b.printed("duty", event, "order"), `draft`) {
+	if strings.Contains(printed(b, "duty", event, "order"), `draft`) {
 		t.Error("an order is a draft")
 	}
-	event = b.step("duty", event, "file_only", matter.Input{})
-	if strings.Contains(b.printed("duty", event, "sheet"), `draft`) {
+	event = b.Take("duty", event, "file_only", matter.Input{})
+	if strings.Contains(printed(b, "duty", event, "sheet"), `draft`) {
 		t.Error("the sheet of a closed event is a draft")
 	}
 }

@@ -1,0 +1,27 @@
+package service
+
+import (
+	"testing"
+	"time"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/countylink"
+	"github.com/fengqiao/fengqiao/node/internal/feature/assessment"
+)
+
+// TestNoFreezeWhileCutOff: a township's work and objections may still be on the way.
+func TestNoFreezeWhileCutOff(t *testing.T) {
+	t.Parallel()
+	_, top, _, _ := federation(t)
+	scheme := called[assessment.AssessmentList](top, "leader", "listAssessments", "", nil).Model
+	scheme.Level = domain.LevelTownship
+	id := "id=" + called[assessment.AssessmentHead](top, "leader", "issueAssessment", "", assessment.SchemeInput{Scheme: scheme}).ID
+	freeze := assessment.AssessmentFreeze{Version: called[assessment.Assessment](top, "leader", "getAssessment", id, nil).Version}
+	reach := func(l countylink.TenantLink) {
+		top.ConnectReach(&testReach{houses: map[string]countylink.TenantLink{township: l, other: {Live: true}}})
+	}
+	reach(countylink.TenantLink{Heard: top.clock.now.Load() - time.Hour.Milliseconds()})
+	top.turnedDown("refused", "leader", "freezeAssessment", id, freeze)
+	reach(countylink.TenantLink{Live: true})
+	called[any](top, "leader", "freezeAssessment", id, freeze)
+}
