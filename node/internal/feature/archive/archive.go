@@ -5,13 +5,15 @@ package archive
 import (
 	"context"
 	"errors"
+	"fmt"
 	"math"
-	"sync"
+	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -20,27 +22,23 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 	"github.com/fengqiao/fengqiao/node/seal"
-	"github.com/fengqiao/fengqiao/node/store"
 )
 
 const listLent = "lent" // cases that were read, by tenant, the newest first
 
 // Archive is what the box does for it.
 type Archive struct {
-	app    *app.App
-	mu     sync.Mutex
-	looked bool                           // through all cases, since the start
-	cases  map[envelope.RecordID]struct{} // that the county may lack
+	app *app.App
 }
 
 // New registers the feature.
 func New(a *app.App, reg *app.Registry) *Archive {
-	b := &Archive{app: a, cases: map[envelope.RecordID]struct{}{}}
+	b := &Archive{app: a}
 	reg.Index(ledger.Lists{Part: "archive", Version: 1, Of: lists,
 		Feeds: func(r *domain.Record) bool { return r.Definition.ID == records.KindMediation }})
-	reg.OnCommit(b.changed)
 	reg.StepHook(app.StepHook{Compute: b.lend, Validate: b.signed})
-	reg.OnDeadlineCheck(b.give)
+	reg.Consumer(jobs.Consumer{Name: "archive.give", Kinds: []string{records.KindMediation},
+		Scope: b.scope, Rescan: b.eachCase, Handle: b.give})
 	reg.Routes(b.routes()...)
 	reg.ArchiveReaders(b.mayRead)
 	return b
@@ -67,73 +65,51 @@ func loans(r *domain.Record) (out []domain.Entry) {
 	return out
 }
 
-// changed notes the cases that the county may lack from now on.
-func (b *Archive) changed(rows []store.Row) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	for _, row := range rows {
-		if b.looked && row.Record.Definition.ID == records.KindMediation {
-			b.cases[row.Record.ID] = struct{}{}
-		}
-	}
-}
-
-// owed takes some of the cases that the county may lack: after a start all of a tenant.
-func (b *Archive) owed(custodian string) (ids []envelope.RecordID, err error) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	rows := b.app.Records.Merge(false, records.KeyOf("c", custodian, records.KindMediation))
-	for more := !b.looked; more; {
-		var hit store.Hit
-		if hit, more, err = rows.Next(); err != nil {
-			return nil, err
-		}
-		if more {
-			b.cases[hit.ID] = struct{}{}
-		}
-	}
-	b.looked = true
-	for id := range b.cases {
-		if len(ids) == together {
-			break
-		}
-		ids = append(ids, id)
-		delete(b.cases, id)
-	}
-	return ids, nil
-}
-
-// together is how many cases are given at a time, so that people do not wait.
-const together = 50
-
-// give grants the county what a tenant filed, while the county keeps an archive.
-func (b *Archive) give(ctx context.Context, custodian string, _ int64) error {
-	p := b.app.Node.Policy()
+// scope pauses the consumer unless the county keeps an archive and this box holds its township's seat.
+// All cases are looked at again when the seat has come back.
+func (b *Archive) scope() (scope string, active bool, err error) {
+	p, own := b.app.Node.Policy(), b.app.Node.Organisation()
 	open, err := b.ArchiveOpen(p)
-	if !open || err != nil || custodian != b.app.Node.Organisation() || custodian == p.Members.County {
-		return err
+	if !open || err != nil || own == p.Members.County || !b.app.Node.HoldsSeat(own) {
+		return "", false, err
 	}
-	ids, err := b.owed(custodian)
-	for _, id := range ids {
-		failed := b.app.Commands.Tx(ctx, func(t *matter.Turn) error {
-			r, err := t.Record(id)
-			if err != nil {
-				return err
-			}
-			def, known := t.Policy().Definition(r.Definition)
-			if !known || !records.Filed(def, r) || records.InArchive(def, r, p.Members.County) {
-				return nil
-			}
-			return t.GrantContent(r, p.Members.County)
-		})
-		if failed != nil {
-			b.mu.Lock()
-			b.cases[id] = struct{}{}
-			b.mu.Unlock()
+	return fmt.Sprint(p.Members.County, "/", p.Seat(own).Term), true, nil
+}
+
+func (b *Archive) eachCase(_ context.Context, visit func(envelope.RecordID) error) error {
+	rows := b.app.Records.Merge(false, records.KeyOf("c", b.app.Node.Organisation(), records.KindMediation))
+	for {
+		hit, more, err := rows.Next()
+		if err != nil || !more {
+			return err
 		}
-		err = errors.Join(err, failed)
+		if err := visit(hit.ID); err != nil {
+			return err
+		}
 	}
-	return err
+}
+
+// The cases of many years must not fill a slow link to the county ahead of today's work.
+const (
+	maxBacklog   = 50 // operations that wait for the link
+	backlogPause = 400 * time.Millisecond
+)
+
+// give grants the county a case that the township filed.
+func (b *Archive) give(ctx context.Context, r *domain.Record) error {
+	p := b.app.Node.Policy()
+	def, known := p.Definition(r.Definition)
+	if !known || r.Custodian != b.app.Node.Organisation() || !records.Filed(def, r) || records.InArchive(def, r, p.Members.County) {
+		return nil
+	}
+	if link, _ := b.app.Node.CountyLink(); link.Out > maxBacklog {
+		select {
+		case <-time.After(backlogPause):
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+	return b.app.Commands.Tx(ctx, func(t *matter.Turn) error { return t.GrantContent(r, p.Members.County) })
 }
 
 // lend lets whoever says why read a case.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/health"
 	"github.com/fengqiao/fengqiao/node/internal/intake"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
@@ -392,6 +393,8 @@ func (b *Sensors) tellRepeats(ctx context.Context, s *sensor) error {
 		}
 		_, err = b.app.Commands.Step(ctx, b.app.Commands.SystemCaller(s.Custodian), r.ID, integration.StepSignal, "", matter.Input{Note: note})
 	}
-	s.repeats, s.noted = 0, b.integrations.Now()
+	if !errors.Is(err, errs.ErrStale) { // Otherwise the run is repeated at once.
+		s.repeats, s.noted = 0, b.integrations.Now()
+	}
 	return err
 }
