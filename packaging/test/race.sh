@@ -18,7 +18,7 @@ fi
 "${go_test[@]}" ./cluster ./cluster/{blobs,engine,link,raftstore} ./node/{audit,store} ./node/internal/window ./search
 
 # In the large packages, add a test here if it has several goroutines use one box.
-packages=(./node ./node/service ./node/httpapi)
+packages=(./node ./node/service ./node/httpapi ./node/internal/feature/wall)
 tests=(
 	# The writer, the committer and the change feed.
 	TestRefusalWaitsForItsCause TestCarrierForgetsNothingNewer TestListsShowWhatIsAnswered TestStartServesWhatTheStoreLacks
