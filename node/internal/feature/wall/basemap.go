@@ -35,7 +35,7 @@ func (b *Wall) SetBaseMap(c policy.Caller, body io.Reader) (api.BaseMap, error) 
 	if err := b.app.Node.CheckSpace(MaxBaseMap); err != nil {
 		return api.BaseMap{}, err
 	}
-	if err := os.MkdirAll(b.app.Files.TempDir(), 0o700); err != nil {
+	if err := errors.Join(os.MkdirAll(b.app.Files.TempDir(), 0o700), disk.MkdirAll(filepath.Dir(b.baseMapPath()))); err != nil {
 		return api.BaseMap{}, err
 	}
 	f, err := os.CreateTemp(b.app.Files.TempDir(), "map-*")
