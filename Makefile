@@ -215,7 +215,7 @@ bench-large: bin/bench ## a box of a million records, made once (minutes, 16 GB 
 	bin/bench lists -binary $(BIN) -dir $(BENCH)
 	bin/bench ready -binary $(BIN) -dir $(BENCH) -runs 3
 	bin/bench memory -binary $(BIN) -dir $(BENCH)
-	FENGQIAO_RECORDS=1000000 $(GO) test -run '^$$' -bench Figures -timeout 30m ./node/service
+	FENGQIAO_RECORDS=1000000 $(GO) test -run '^$$' -bench Figures -timeout 30m ./node/internal/feature/assessment
 
 # AT=1f844c2 measures the sources of that commit, without the times
 measures: ## how large the sources are, what an ability touches, how long tests take

@@ -33,8 +33,10 @@ const (
 	committeeHere, stationThere       = township + "-C01", township + "-S04"
 )
 
-func newReaching(t *testing.T) *reaching {
-	b := newTestBox(t)
+func newReaching(t *testing.T) *reaching { return newReachingAt(t, envelope.Level) }
+
+func newReachingAt(t *testing.T, level uint16) *reaching {
+	b := newTestBoxAt(t, level)
 	if _, err := b.ImportDivisions(context.Background(), []lists.Division{
 		{Code: gridHere, Name: "枫源第一网格", Level: domain.LevelGrid, Parent: village},
 		{Code: villageThere, Name: "隔壁村", Level: domain.LevelVillage, Parent: township},
@@ -635,7 +637,7 @@ func (b *testBox) sends(r *domain.Record, step string, in matter.Input) (*domain
 // add what they learn; they read nothing of it, and do nothing else.
 func TestWhoReportedOrSentARestrictedMatterFollowsIt(t *testing.T) {
 	t.Parallel()
-	b := newReaching(t)
+	b := newReachingAt(t, 2) // From level 3 on, the receipt of the dispatch would raise the level that the box has written.
 	ctx := context.Background()
 	r, err := b.Create(
 		ctx,

@@ -26,10 +26,6 @@ func (w testWall) section(kind string) api.WallSection {
 	return w.Sections[slices.IndexFunc(w.Sections, func(s api.WallSection) bool { return s.Kind == kind })]
 }
 
-func (w testWall) place(code string) api.WallPlace {
-	return w.Places[slices.IndexFunc(w.Places, func(p api.WallPlace) bool { return p.Code == code })]
-}
-
 func snapshot(b *apptest.Box) testWall { return wallOf(b, "") }
 
 func wallOf(b *apptest.Box, organisation string) testWall {
