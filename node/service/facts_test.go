@@ -101,8 +101,9 @@ func TestFactsAreHiddenFromPeople(t *testing.T) {
 	if text, err := b.SearchText(b.people["leader"], r); !text.Gone || err != nil {
 		t.Errorf("search has %v, %v", text, err)
 	}
-	if writes, err := b.Writes(ctx, b.Technician(), ""); err != nil || writes.Items[0].Object == id.String() {
-		t.Errorf("the audit of writes shows it: %v", err)
+	writes, err := b.Writes(ctx, b.Technician(), "")
+	if err != nil || writes.Items[0].Object != id.String() || writes.Items[0].KindTitle != "系统记录" {
+		t.Errorf("the audit, which numbers every write, has %+v, %v", writes.Items, err)
 	}
 }
 

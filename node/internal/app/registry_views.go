@@ -60,5 +60,5 @@ func (r *Registry) ArchiveReaders(mayRead func(*view.Viewer) (bool, error)) {
 
 // HeldSends provides what Views.HeldSends returns.
 func (r *Registry) HeldSends(banner func(policy.Caller) (string, error)) {
-	r.open().HeldSends = banner
+	r.open().ViewHooks.HeldSends = banner
 }

@@ -38,7 +38,7 @@ func (v Views) MarkDelivered(c policy.Caller, def *domain.Definition, r *domain.
 func (v Views) Gauges(tenant string) ([]api.WallMark, error) { return v.core.Gauges(tenant) }
 
 // HeldSends returns the banner that tells a desk which sends are held back, or "".
-func (v Views) HeldSends(c policy.Caller) (string, error) { return v.core.HeldSends(c) }
+func (v Views) HeldSends(c policy.Caller) (string, error) { return v.core.ViewHooks.HeldSends(c) }
 
 // Metrics returns the catalogue of metrics. A viewer reads their values.
 func (v Views) Metrics() *tally.Tally { return v.core.Tally }

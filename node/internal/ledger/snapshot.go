@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"sync/atomic"
 
@@ -62,7 +63,7 @@ func (s *snapshot) check(t *Turn, outcome error) error {
 		return outcome
 	}
 	stale := !sameSeats(s.members, t.Policy().Members)
-	if refusal, ok := outcome.(*errs.Refusal); ok && refusal.Record != nil {
+	if refusal, ok := errors.AsType[*errs.Refusal](outcome); ok && refusal.Record != nil {
 		stale = stale || s.missed(t, refusal.Record.ID)
 	}
 	for id, r := range t.Own.Records {

@@ -95,6 +95,9 @@ func (v *Viewer) Write(id envelope.OpID, record envelope.RecordID, verdict envel
 	}
 	item.ObjectKind, item.KindTitle, item.ObjectName = r.Definition.ID, v.KindTitle(r.Definition.ID), v.nameOf(r)
 	def, known := v.Policy.Definition(r.Definition)
+	if r.IsFact() { // A fact keeps only its newest write, so an older one is listed without a time.
+		item.KindTitle, item.ActionTitle = domain.FactDefinition().Title.In(v.Lang), v.Say("系统记录", "Recorded by the system")
+	}
 	for _, entries := range [][]domain.Entry{r.Steps, r.Appended} {
 		i := slices.IndexFunc(entries, func(e domain.Entry) bool { return e.Op == id })
 		if i < 0 {

@@ -14,6 +14,7 @@ type Hooks struct {
 	Catalogue    []func(*api.Catalogue) error
 	SharedWork   map[string]func(*Viewer, *domain.Record) bool       // by record type
 	WakesPhone   map[string]func(policy.Caller, *domain.Record) bool // by record type
+	HeldSends    func(policy.Caller) (string, error)
 	SecondOnCall func(*Viewer) (*api.User, error)
 	ReadsArchive func(*Viewer) (bool, error)
 }

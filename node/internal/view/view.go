@@ -35,7 +35,6 @@ type Views struct {
 	Tally     *tally.Tally
 	Routes    []route.Route                                    // that abilities bring
 	Annotate  []func(*Viewer, lookup.Found, *api.Record) error // what abilities add to the page of a matter
-	HeldSends func(policy.Caller) (string, error)              // the send gate's banner for a desk
 
 	receipts *facts.Set
 	asides   *facts.Set

@@ -9,7 +9,6 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
@@ -24,26 +23,23 @@ func (b *Upkeep) Writes(ctx context.Context, c policy.Caller, cursor string) (ap
 	if err := b.Settled(ctx); err != nil {
 		return out, err
 	}
+	rows, err := b.Store.VerdictsBefore(b.writesCursor(cursor), view.WritesPage)
+	if err != nil {
+		return out, err
+	}
 	v := b.viewer(c)
-	for before := b.writesCursor(cursor); ; {
-		rows, err := b.Store.VerdictsBefore(before, view.WritesPage)
-		if err != nil || len(rows) == 0 {
+	for _, row := range rows {
+		item, err := v.Write(row.ID, row.Record, row.Verdict)
+		if err != nil {
 			return out, err
 		}
-		for _, row := range rows {
-			item, err := v.Write(row.ID, row.Record, row.Verdict)
-			if err != nil {
-				return out, err
-			}
-			if before = row.ID; item.ObjectKind == domain.FactKind.ID { // Facts are the box's own bookkeeping.
-				continue
-			}
-			if out.Items = append(out.Items, item); len(out.Items) == view.WritesPage {
-				out.Next = fmt.Sprintf("%d.%d", row.ID.Incarnation, row.ID.Seq)
-				return out, nil
-			}
-		}
+		out.Items = append(out.Items, item)
 	}
+	if len(rows) == view.WritesPage {
+		last := rows[view.WritesPage-1].ID
+		out.Next = fmt.Sprintf("%d.%d", last.Incarnation, last.Seq)
+	}
+	return out, nil
 }
 
 // writesCursor reads incarnation.seq; anything else begins with the newest.

@@ -34,7 +34,7 @@ const details = (e: AuditEntry) => Object.values(e.details ?? {}).join(' ')
       <el-table :data="rows" size="small" :empty-text="t('list.nothing')">
         <el-table-column prop="seq" label="#" width="80" />
         <el-table-column :label="t('duty.when')" width="150">
-          <template #default="{ row }: { row: AuditEntry }"><time>{{ dateTime(row.at) }}</time></template>
+          <template #default="{ row }: { row: AuditEntry }"><time v-if="row.at">{{ dateTime(row.at) }}</time></template>
         </el-table-column>
         <el-table-column :label="t('sign.name')" min-width="150">
           <template #default="{ row }: { row: AuditEntry }">{{ row.actor_name }} <span class="soft">{{ row.role }}</span></template>
