@@ -8,10 +8,12 @@ import (
 	"slices"
 	"strconv"
 	"testing"
+	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -358,6 +360,47 @@ func TestRecallWaitsForItsMatter(t *testing.T) {
 	}
 	c.heal()
 	c.converged()
+}
+
+// pausedLog reports that a decision has arrived, and holds it until proceed is closed.
+type pausedLog struct {
+	*countyLog
+	arrived, proceed chan struct{}
+}
+
+func (l pausedLog) Agree(ctx context.Context, command []byte) error {
+	close(l.arrived)
+	<-l.proceed
+	return l.countyLog.Agree(ctx, command)
+}
+
+// TestDecisionWaitsForItsAuthor: a recall must not overtake the creation of the account that makes it.
+func TestDecisionWaitsForItsAuthor(t *testing.T) {
+	t.Parallel()
+	c, countyBox, a, _ := federation(t)
+	log := pausedLog{&countyLog{county: c}, make(chan struct{}), make(chan struct{})}
+	countyBox.ConnectLog(log)
+	r := a.reportHere("刚刚发生")
+	c.live(a)
+	c.everywhere()
+	officer := fixture.Hire(t, countyBox.Box, fixture.Account("newcomer", "新来的", domain.RoleCountyOfficer, "330681"))
+	answer := make(chan error, 1)
+	go func() {
+		_, err := countyBox.Step(context.Background(), officer, r.ID, "recall", "",
+			matter.Input{Inputs: map[string]any{"to": "330681"}, Note: "县里直接办"})
+		answer <- err
+	}()
+	select {
+	case <-log.arrived:
+		t.Error("the decision was sent before the county knew the account")
+	case <-time.After(200 * time.Millisecond):
+	}
+	c.live(countyBox)
+	c.apply(countyBox, len(c.log))
+	close(log.proceed)
+	if err := <-answer; err != nil {
+		t.Error(err)
+	}
 }
 
 // handOver has a township take a matter from another.

@@ -90,8 +90,17 @@ func (b *Matters) agree(ctx context.Context, d *Draft) (*domain.Record, error) {
 	if log == nil {
 		return nil, errs.ErrNeedsCounty
 	}
-	if err := b.awaitPlace(ctx, d); err != nil {
-		return nil, err
+	// A decision can overtake the creation of its author's account, and would be refused for that.
+	// If the account is not ordered in time, the county's answer names the cause.
+	if !d.Caller.User.IsZero() {
+		if err := b.awaitPlace(ctx, d.Caller.User); err != nil && !errors.Is(err, errs.ErrNotOrdered) {
+			return nil, err
+		}
+	}
+	if d.Step.Effect != domain.Create {
+		if err := b.awaitPlace(ctx, d.Record); err != nil {
+			return nil, err
+		}
 	}
 	command, err := b.command(ctx, d)
 	if err != nil {
@@ -118,14 +127,11 @@ const placeLimit = 5 * time.Second
 // awaitPlace waits until the county has ordered what a decision is about. A
 // neighbour may have brought the matter here before: the county does not know
 // it yet, and a decision on it would come to nothing.
-func (b *Matters) awaitPlace(ctx context.Context, d *Draft) error {
-	if d.Step.Effect == domain.Create {
-		return nil
-	}
+func (b *Matters) awaitPlace(ctx context.Context, id envelope.RecordID) error {
 	ctx, cancel := context.WithTimeout(ctx, placeLimit)
 	defer cancel()
 	for {
-		r, err := b.Record(d.Record)
+		r, err := b.Record(id)
 		if err != nil {
 			return err
 		}
