@@ -18,10 +18,15 @@ export function useLock() {
     noted = Date.now()
     localStorage.setItem(place, String(noted))
   }
+  let locking = false // a second request could reach the box after the person has unlocked again
   async function look() {
     const s = session.session
-    if (!s || session.signInNeeded || s.break_glass || Date.now() - Number(localStorage.getItem(place)) < idle) return
-    session.session = await api.put('/session/lock', { body: { locked: true } })
+    if (!s || locking || session.signInNeeded || s.break_glass || Date.now() - Number(localStorage.getItem(place)) < idle) return
+    const signIns = session.signIns
+    locking = true
+    const locked = await api.put('/session/lock', { body: { locked: true } }).finally(() => { locking = false })
+    if (session.signIns !== signIns) return
+    session.session = locked
     session.signInNeeded = true
   }
   const calmly = (f: Promise<void>) => void f.catch(() => undefined) // a box that is away is asked again

@@ -28,18 +28,21 @@ describe('requests', () => {
     expect(keys[0]).toBe(keys[1])
     expect(tokens).toEqual(['old', 'new'])
   })
-  it('do not ask again for a refusal that was on its way when somebody signed in', async () => {
+  it.each([
+    ['signed in', 'session_expired', 'new'],
+    ['unlocked', 'session_locked', 'old'],
+  ])('do not ask again for a refusal that was on its way when somebody %s', async (_, code, csrf) => {
     store.session = { csrf: 'old', user: { id: 'u', username: 'u', name: 'U' } } as Session
     let late = () => {}
     let n = 0
     vi.stubGlobal('fetch', vi.fn(async () => {
       if (n++ > 0) return answer(200, { items: [] })
       await new Promise<void>((r) => { late = r })
-      return answer(401, { code: 'session_expired', detail: 'x', status: 401, request_id: '' })
+      return answer(401, { code, detail: 'x', status: 401, request_id: '' })
     }))
     const result = api.get('/imports')
     await vi.waitFor(() => expect(n).toBe(1))
-    store.signedIn({ ...(store.session as Session), csrf: 'new' })
+    store.signedIn({ ...(store.session as Session), csrf })
     late()
     expect(await result).toEqual({ items: [] })
     expect(store.signInNeeded).toBe(false)

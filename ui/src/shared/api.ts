@@ -72,12 +72,13 @@ async function send(request: Request): Promise<Response> {
   if (request.method !== 'GET' && store.session) request.headers.set('X-CSRF-Token', store.session.csrf)
   const again = request.clone()
   const sentIn = store.session?.csrf
+  const signIns = store.signIns
   const response = await reach(request)
   if (response.ok) return response
   const error = await readProblem(response)
   if (!ended(error.problem) || signIn || !store.session) throw error
-  // Where somebody signed in meanwhile, this refusal is of the session before.
-  if (store.session.csrf === sentIn) {
+  // Where somebody signed in or unlocked meanwhile, this refusal is out of date.
+  if (store.session.csrf === sentIn && store.signIns === signIns) {
     store.session.locked = error.problem.code === 'session_locked'
     await store.askAgain()
   }

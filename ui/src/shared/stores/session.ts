@@ -9,6 +9,8 @@ const define = defineStore('session', () => {
   const session = ref<Session | null>(null)
   /** signInNeeded shows the sign-in panel over whatever is being done. */
   const signInNeeded = ref(false)
+  /** signIns counts sign-ins and unlocks, so that an answer from before the last one can be told apart. */
+  const signIns = ref(0)
   let waiting: (() => void)[] = []
 
   const roles = computed(() => session.value?.grants.map((g) => g.role) ?? [])
@@ -19,6 +21,7 @@ const define = defineStore('session', () => {
   function signedIn(s: Session) {
     session.value = s
     signInNeeded.value = false
+    signIns.value++
     const go = waiting
     waiting = []
     go.forEach((f) => f())
@@ -28,6 +31,6 @@ const define = defineStore('session', () => {
     signInNeeded.value = true
     return new Promise((r) => waiting.push(r))
   }
-  return { session, signInNeeded, roles, has, isAdmin, runsDesk, signedIn, askAgain }
+  return { session, signInNeeded, signIns, roles, has, isAdmin, runsDesk, signedIn, askAgain }
 })
 export const useSession = () => define(pinia)
