@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The boxes of the county, those that want somebody first. Rows change places while
-// the page is open, so a box's actions open inside its row and move with it.
+// the page is open, so a box's actions open below its row and move with it.
 import { computed, ref } from 'vue'
 import { serverNow } from '../../shared/live'
 import type { County, CountyBox } from '../../shared/types'
@@ -47,33 +47,40 @@ function deeds(b: CountyBox): Deed[] {
           </tr>
         </thead>
         <tbody>
-          <tr v-for="{ box, looks } in shown" :key="box.origin">
-            <th scope="row">
-              {{ box.organisation_name }}
-              <small class="soft num">{{ box.origin.slice(0, 8) }}</small>
-            </th>
-            <td v-for="(l, i) in looks" :key="i">
-              <span :class="l.tone === 'plain' ? undefined : l.tone">{{ l.text }}</span>
-              <small v-if="l.as" class="soft as">{{ l.as }}</small>
-            </td>
-            <td v-if="mayAct">
-              <button
-                v-if="deeds(box).length"
-                type="button"
-                class="btn"
-                :aria-label="`${t('admin.do')} ${box.organisation_name}`"
-                :aria-expanded="opened === box.origin"
-                @click="opened = opened === box.origin ? '' : box.origin"
-              >
-                {{ t('admin.do') }} ▾
-              </button>
-              <div v-if="opened === box.origin" class="actions" role="group" :aria-label="box.organisation_name">
-                <button v-for="d in deeds(box)" :key="d" type="button" class="btn" @click="emit('act', d, box)">
-                  {{ t(`deed.${d}`) }}
+          <template v-for="{ box, looks } in shown" :key="box.origin">
+            <tr>
+              <th scope="row">
+                {{ box.organisation_name }}
+                <small class="soft num">{{ box.origin.slice(0, 8) }}</small>
+              </th>
+              <td v-for="(l, i) in looks" :key="i">
+                <span :class="l.tone === 'plain' ? undefined : l.tone">{{ l.text }}</span>
+                <small v-if="l.as" class="soft as">{{ l.as }}</small>
+              </td>
+              <td v-if="mayAct">
+                <button
+                  v-if="deeds(box).length"
+                  type="button"
+                  class="btn"
+                  :aria-label="`${t('admin.do')} ${box.organisation_name}`"
+                  :aria-expanded="opened === box.origin"
+                  @click="opened = opened === box.origin ? '' : box.origin"
+                >
+                  {{ t('admin.do') }} ▾
                 </button>
-              </div>
-            </td>
-          </tr>
+              </td>
+            </tr>
+            <tr v-if="opened === box.origin && deeds(box).length">
+              <td :colspan="columns.length + 2">
+                <div class="actions" role="group" :aria-label="box.organisation_name">
+                  <b>{{ box.organisation_name }}</b>
+                  <button v-for="d in deeds(box)" :key="d" type="button" class="btn" @click="emit('act', d, box)">
+                    {{ t(`deed.${d}`) }}
+                  </button>
+                </div>
+              </td>
+            </tr>
+          </template>
         </tbody>
       </table>
       <p v-if="!shown.length" class="soft">{{ t('list.none') }}</p>
@@ -88,7 +95,7 @@ function deeds(b: CountyBox): Deed[] {
 table { border-collapse: collapse; width: 100%; }
 th, td { padding: 9px 10px; border-bottom: 1px solid var(--line); text-align: left; font-weight: 400; white-space: nowrap; }
 thead th { font-weight: 600; color: var(--soft); font-size: 13px; }
-.actions { display: grid; gap: 4px; margin-top: 6px; }
+.actions { display: flex; align-items: center; gap: 8px; width: fit-content; margin-left: auto; position: sticky; right: 10px; }
 .as { display: block; line-height: 1.3; }
 .btn { min-height: 0; padding: 3px 10px; font-size: 13px; }
 </style>
