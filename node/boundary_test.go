@@ -129,7 +129,8 @@ func TestFeaturesNeverNameTheCore(t *testing.T) {
 func TestCoreNamesNoKindOfAFeature(t *testing.T) {
 	t.Parallel()
 	kinds := map[string]bool{}
-	for _, pattern := range []string{"internal/feature/*/kinds/*.yaml", "internal/integration/kinds/*.yaml", "internal/rounds/kinds/*.yaml"} {
+	for _, folder := range []string{"feature/*", "integration", "muster", "rounds"} {
+		pattern := "internal/" + folder + "/kinds/*.yaml"
 		files, err := filepath.Glob(pattern)
 		if err != nil || len(files) == 0 {
 			t.Fatalf("nothing matches %s: %v", pattern, err)

@@ -11,7 +11,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
-// Commands writes records. Each write is checked against the rights of its caller, and is durable when it returns.
+// Commands writes records. A write is durable when it returns. Methods that take a caller or a draft check
+// that caller's rights; Tx, Merge and RaiseAlarm write as the box itself.
 type Commands struct{ core *view.Views }
 
 // SystemCaller returns the caller under which the box itself writes for a tenant.
