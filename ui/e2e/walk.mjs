@@ -161,7 +161,8 @@ const walks = {
     await countyTests({ bin, data: join(root, 'demo'), port: port + 2, password, context, test, ended })
   },
 }
-await walks[walk]()
+// Any other walk is a file of its name, whose default export takes the kit.
+await (walks[walk] ?? (async () => (await import(`./${walk}.mjs`)).default(kit)))()
 
 await test(`no page of ${walk} asked another host, no script failed`, async () => {
   assert(foreign.length === 0, foreign.join(' '))

@@ -14,7 +14,7 @@ import { loadAll, SignIn } from './later'
 import { useLock } from './lock'
 import AppShell from './parts/AppShell.vue'
 import { routes } from './routes'
-import { useTitle } from './title'
+import { useTitle } from '../shared/title'
 
 const router = useRouter()
 const session = useSession()

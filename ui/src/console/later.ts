@@ -2,7 +2,7 @@ import type { Component } from 'vue'
 import type { RouteRecordRaw } from 'vue-router'
 import { later, loadAll as load } from '../shared/later'
 
-export const BulkBar = later(() => import('./parts/BulkBar.vue'))
+export const BulkBar = later(() => import('../list/BulkBar.vue'))
 export const SummonsCards = later(() => import('../features/callout/SummonsCards.vue'))
 export const CallBar = later(() => import('../features/door/CallBar.vue'))
 export const HeldSends = later(() => import('../features/door/HeldSends.vue'))

@@ -6,7 +6,7 @@ import { pages, type Page } from '../shared/features'
 import { say, t } from '../shared/i18n'
 import { useReference } from '../shared/stores/reference'
 import type { useSession } from '../shared/stores/session'
-import * as icons from './icons'
+import * as icons from '../shared/icons'
 
 export interface Entry {
   to: string

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // Which township this box is for: from the imported list, or typed in.
 import { computed } from 'vue'
-import ChoiceSelect from '../console/parts/ChoiceSelect.vue'
+import ChoiceSelect from '../forms/ChoiceSelect.vue'
 import { t } from '../shared/i18n'
 import type { Organisation } from '../shared/types'
 

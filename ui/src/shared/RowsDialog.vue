@@ -4,8 +4,8 @@ import { computed, ref } from 'vue'
 import { api, sentence } from './api'
 import { dateTime } from './format'
 import { href } from './place'
-import PlainDialog from './PlainDialog.vue'
-import PlainLoad from './PlainLoad.vue'
+import ModalDialog from '../kit/ModalDialog.vue'
+import LoadState from '../kit/LoadState.vue'
 import { useFurther, useResource, useTask } from './resource'
 import RowList from './RowList.vue'
 import { useSession } from './stores/session'
@@ -43,13 +43,13 @@ const press = (what: 'urge' | 'supervise') => run(async () => {
 </script>
 
 <template>
-  <PlainDialog :title="behind.title" wide @close="emit('close')">
-    <PlainLoad v-if="!data" :problem="problem" @retry="load" />
+  <ModalDialog :title="behind.title" wide @close="emit('close')">
+    <LoadState v-if="!data" :problem="problem" @retry="load" />
     <div v-else class="pile">
       <p class="soft small">{{ data.says }} · {{ t('common.asof') }} {{ dateTime(data.as_of) }}</p>
       <div v-if="presses" class="row press">
         <button type="button" class="btn" @click="selected = selected.length ? [] : running.map((r) => r.id)">
-          {{ selected.length ? t('bulk.none') : t('figure.all') }}
+          {{ selected.length ? t('bulk.none') : t('common.selectAll') }}
         </button>
         <span class="field grow">
           <input v-model="note" maxlength="500" :aria-label="t('figure.demand')" :placeholder="t('figure.demand')">
@@ -77,7 +77,7 @@ const press = (what: 'urge' | 'supervise') => run(async () => {
       <p v-if="stuck" class="error" role="alert">{{ stuck }}</p>
       <button v-if="pages[pages.length - 1].more" type="button" class="btn" @click="more">{{ t('common.more') }}</button>
     </div>
-  </PlainDialog>
+  </ModalDialog>
 </template>
 
 <style scoped>

@@ -2,7 +2,7 @@
 // shows all of them, the phone those marked for it. Only pages are registered here:
 // the console and the phone import a feature's other components directly.
 import type { Component } from 'vue'
-import type * as icons from '../console/icons'
+import type * as icons from './icons'
 import type { useSession } from './stores/session'
 
 export interface Page {

@@ -9,7 +9,7 @@ import { creatable } from '../../shared/intake'
 import { matches, useReference, type Choice } from '../../shared/stores/reference'
 import { useSession } from '../../shared/stores/session'
 import type { Row } from '../../shared/types'
-import { here } from '../here'
+import { here } from '../../shared/here'
 import { entries, personal } from '../nav'
 import { nextTheme } from '../theme'
 

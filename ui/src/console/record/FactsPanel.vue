@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { t } from '../../shared/i18n'
 import type { Facts } from '../../shared/facts'
-import FactList from './FactList.vue'
+import FactList from '../../shared/FactList.vue'
 
 defineProps<{ facts: Facts; revealed: Record<string, string> }>()
 const emit = defineEmits<{ reveal: [path: string] }>()

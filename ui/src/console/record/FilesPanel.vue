@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { dateTime, say, size, t } from '../../shared/i18n'
 import FileLink from '../../shared/FileLink.vue'
 import PhotoGallery from '../../shared/PhotoGallery.vue'
-import FilePick from '../parts/FilePick.vue'
+import FilePick from '../../forms/FilePick.vue'
 import type { DocumentType, RecordView } from '../../shared/types'
 
 const props = defineProps<{

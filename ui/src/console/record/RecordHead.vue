@@ -16,7 +16,7 @@ import { useSession } from '../../shared/stores/session'
 import StateTag from '../../shared/StateTag.vue'
 import type { Values } from '../../shared/step'
 import type { Action, Present, RecordView } from '../../shared/types'
-import PageHead from '../parts/PageHead.vue'
+import PageHead from '../../kit/PageHead.vue'
 import DispatchLine from './DispatchLine.vue'
 
 const props = defineProps<{ record: RecordView; others: Present[]; main: Action[]; more: Action[]; first?: Action }>()

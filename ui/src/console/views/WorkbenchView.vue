@@ -13,9 +13,9 @@ import DutyCard from '../../features/duty/DutyCard.vue'
 import OrphanList from '../../features/cases/OrphanList.vue'
 import DueList from '../../features/registers/DueList.vue'
 import { BulkBar } from '../later'
-import EmptyState from '../parts/EmptyState.vue'
-import LoadState from '../parts/LoadState.vue'
-import PageHead from '../parts/PageHead.vue'
+import EmptyState from '../../kit/EmptyState.vue'
+import LoadState from '../../kit/LoadState.vue'
+import PageHead from '../../kit/PageHead.vue'
 
 const workbench = useWorkbench()
 const session = useSession()

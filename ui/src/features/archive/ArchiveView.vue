@@ -1,9 +1,9 @@
 <script setup lang="ts">
 // The county's archive of mediation: whether there is one, what is in it, who read what.
 import { computed } from 'vue'
-import EmptyState from '../../console/parts/EmptyState.vue'
-import LoadState from '../../console/parts/LoadState.vue'
-import PageHead from '../../console/parts/PageHead.vue'
+import EmptyState from '../../kit/EmptyState.vue'
+import LoadState from '../../kit/LoadState.vue'
+import PageHead from '../../kit/PageHead.vue'
 import { api } from '../../shared/api'
 import { dateTime } from '../../shared/i18n'
 import { useResource, useTask } from '../../shared/resource'

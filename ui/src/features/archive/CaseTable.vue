@@ -2,8 +2,8 @@
 // The catalogue of the archive: what was filed, found by words and by codes. What
 // is looked for goes in the body of a request, so that no address tells it.
 import { computed, ref } from 'vue'
-import EmptyState from '../../console/parts/EmptyState.vue'
-import LoadState from '../../console/parts/LoadState.vue'
+import EmptyState from '../../kit/EmptyState.vue'
+import LoadState from '../../kit/LoadState.vue'
 import { api } from '../../shared/api'
 import { useFurther, useResource } from '../../shared/resource'
 import type { SearchInput } from '../../shared/types'

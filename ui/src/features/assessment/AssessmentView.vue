@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { api } from '../../shared/api'
 import { chosen } from '../../shared/place'
-import PlainLoad from '../../shared/PlainLoad.vue'
+import LoadState from '../../kit/LoadState.vue'
 import { useResource } from '../../shared/resource'
 import { provideBehind, type Schemas } from '../../shared/behind'
 import RowsDialog from '../../shared/RowsDialog.vue'
@@ -26,7 +26,7 @@ async function issued(made: string) {
 </script>
 
 <template>
-  <PlainLoad v-if="!data" :problem="problem" @retry="load" />
+  <LoadState v-if="!data" :problem="problem" @retry="load" />
   <p v-else-if="!data.in_force" class="note">{{ t('notInForce') }}</p>
   <SchemeForm v-else-if="editing" :from="editing" :list="data" @done="issued" @cancel="editing = undefined" />
   <div v-else class="pile">

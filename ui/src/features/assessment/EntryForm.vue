@@ -3,7 +3,7 @@
 import { onMounted, ref } from 'vue'
 import { api } from '../../shared/api'
 import { DraftKeeper, drafts } from '../../shared/drafts'
-import PlainDialog from '../../shared/PlainDialog.vue'
+import ModalDialog from '../../kit/ModalDialog.vue'
 import { useTask } from '../../shared/resource'
 import ScaledInput from '../../shared/ScaledInput.vue'
 import type { Schemas } from '../../shared/behind'
@@ -27,7 +27,7 @@ const send = () => run(async () => {
 </script>
 
 <template>
-  <PlainDialog :title="title" @close="emit('close')">
+  <ModalDialog :title="title" @close="emit('close')">
     <form class="pile" @submit.prevent="send">
       <ScaledInput v-if="said.what === 'pledge'" v-model="body.amount" :label="t('target')" :scale="10" />
       <ScaledInput v-if="said.what === 'points'" v-model="body.amount" :label="t('plusMinus')" :scale="100" signed />
@@ -42,5 +42,5 @@ const send = () => run(async () => {
       <p v-if="problem" class="error" role="alert">{{ problem }}</p>
       <button type="submit" class="btn main" :disabled="busy">{{ t('send') }}</button>
     </form>
-  </PlainDialog>
+  </ModalDialog>
 </template>

@@ -2,7 +2,7 @@
 // Why a count of today differs from the frozen one, matter by matter.
 import { api } from '../../shared/api'
 import { href } from '../../shared/place'
-import PlainLoad from '../../shared/PlainLoad.vue'
+import LoadState from '../../kit/LoadState.vue'
 import { useResource } from '../../shared/resource'
 import { t } from './words'
 
@@ -14,7 +14,7 @@ const { data, problem, load } = useResource(() =>
 <template>
   <div class="note changes">
     <b>{{ t('today', { n: today / 100 }) }}</b>
-    <PlainLoad v-if="!data" :problem="problem" @retry="load" />
+    <LoadState v-if="!data" :problem="problem" @retry="load" />
     <p v-for="c in data?.items" :key="c.row.id + c.figure" class="row small num">
       <a :href="href(`r/${c.row.id}`)">{{ c.row.number || c.row.heading }}</a> {{ c.figure }} {{ c.was }} → {{ c.is }}
     </p>

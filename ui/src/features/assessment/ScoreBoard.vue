@@ -4,8 +4,8 @@ import { computed, ref } from 'vue'
 import { api } from '../../shared/api'
 import { date } from '../../shared/format'
 import { chosen } from '../../shared/place'
-import PlainDialog from '../../shared/PlainDialog.vue'
-import PlainLoad from '../../shared/PlainLoad.vue'
+import ModalDialog from '../../kit/ModalDialog.vue'
+import LoadState from '../../kit/LoadState.vue'
 import { useResource, useTask } from '../../shared/resource'
 import AsOf from '../../shared/AsOf.vue'
 import type { Schemas } from '../../shared/behind'
@@ -39,7 +39,7 @@ const freeze = (version: string) => run(async () => {
 </script>
 
 <template>
-  <PlainLoad v-if="!data" :problem="problem" @retry="load" />
+  <LoadState v-if="!data" :problem="problem" @retry="load" />
   <template v-else>
     <div class="row">
       <span class="tag" :class="data.frozen ? 'green' : 'blue'">{{ data.frozen ? t('frozen') : t('running') }}</span>
@@ -67,14 +67,14 @@ const freeze = (version: string) => run(async () => {
       </div>
       <UnitScore v-if="data.units.length" :key="unit" :of="data" :at="at" @changed="changed" />
     </div>
-    <PlainDialog v-if="asking" :title="turn" @close="asking = false">
+    <ModalDialog v-if="asking" :title="turn" @close="asking = false">
       <form class="pile" @submit.prevent="freeze(data.version)">
         <label v-if="data.frozen" class="field">{{ t('reason') }}<textarea v-model="reopen" required rows="3" maxlength="500" /></label>
         <p v-else>{{ t('freezeWhy') }}</p>
         <p v-if="refused" class="error" role="alert">{{ refused }}</p>
         <button type="submit" class="btn main" :disabled="busy">{{ turn }}</button>
       </form>
-    </PlainDialog>
+    </ModalDialog>
   </template>
 </template>
 

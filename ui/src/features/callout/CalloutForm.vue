@@ -2,8 +2,8 @@
 // Whom to call, in the order in which they are ticked, and by which ways each can be reached.
 import { computed, reactive, ref } from 'vue'
 import { api, newKey } from '../../shared/api'
-import PlainDialog from '../../shared/PlainDialog.vue'
-import PlainLoad from '../../shared/PlainLoad.vue'
+import ModalDialog from '../../kit/ModalDialog.vue'
+import LoadState from '../../kit/LoadState.vue'
 import { useResource, useTask } from '../../shared/resource'
 import { useSession } from '../../shared/stores/session'
 import { t, type Key } from './words'
@@ -29,7 +29,7 @@ const send = () => run(async () => {
 </script>
 
 <template>
-  <PlainDialog :title="t(drill ? 'beginDrill' : 'begin')" wide @close="emit('close')">
+  <ModalDialog :title="t(drill ? 'beginDrill' : 'begin')" wide @close="emit('close')">
     <form class="pile" @submit.prevent="send">
       <p class="chips" role="group" :aria-label="t('reason')">
         <button v-for="r in reasons" :key="r" type="button" class="btn" :aria-pressed="form.reason === r" @click="form.reason = r">
@@ -37,7 +37,7 @@ const send = () => run(async () => {
         </button>
       </p>
       <label class="field">{{ t('what') }} <input v-model="form.title" required maxlength="200"></label>
-      <PlainLoad v-if="!data" :problem="unread" @retry="load" />
+      <LoadState v-if="!data" :problem="unread" @retry="load" />
       <template v-else>
         <div class="row">
           <span class="field grow"><input v-model="typed" type="search" :aria-label="t('find')" :placeholder="t('find')"></span>
@@ -61,7 +61,7 @@ const send = () => run(async () => {
       <p v-if="problem" class="error" role="alert">{{ problem }}</p>
       <button type="submit" class="btn main" :disabled="busy">{{ t('callThem', { n: form.people.length }) }}</button>
     </form>
-  </PlainDialog>
+  </ModalDialog>
 </template>
 
 <style scoped>

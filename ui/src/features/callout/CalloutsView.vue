@@ -2,7 +2,7 @@
 // The call-outs of the township, or those of one matter on its page.
 import { defineAsyncComponent, ref } from 'vue'
 import { api } from '../../shared/api'
-import PlainLoad from '../../shared/PlainLoad.vue'
+import LoadState from '../../kit/LoadState.vue'
 import { serverNow } from '../../shared/live'
 import { useResource } from '../../shared/resource'
 import { useWorkbench } from '../../shared/stores/workbench'
@@ -27,7 +27,7 @@ const calling = ref<'real' | 'drill'>()
       <button type="button" class="btn" :class="{ main: !record }" @click="calling = 'real'">{{ t('begin') }}</button>
       <button v-if="!record" type="button" class="btn" @click="calling = 'drill'">{{ t('beginDrill') }}</button>
     </p>
-    <PlainLoad v-if="!data && (problem || !record)" :problem="problem" @retry="load" />
+    <LoadState v-if="!data && (problem || !record)" :problem="problem" @retry="load" />
     <p v-else-if="!record && !data?.items.length" class="card soft">{{ t('none') }}</p>
     <CalloutCard v-for="c in data?.items" :key="c.id" :callout="c" @changed="load" />
     <CalloutForm

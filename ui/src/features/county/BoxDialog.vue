@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // What is done to a box of the county: what it means first, then the button.
 import { computed, reactive, ref } from 'vue'
-import ChoiceSelect from '../../console/parts/ChoiceSelect.vue'
+import ChoiceSelect from '../../forms/ChoiceSelect.vue'
 import { api } from '../../shared/api'
 import { useTask } from '../../shared/resource'
 import { useReference } from '../../shared/stores/reference'

@@ -2,8 +2,8 @@
 // The county: how this box stands to it, what waits, how many may fail, the
 // boxes; tokens by which townships come in, and the place to use one.
 import { computed, onBeforeUnmount, onMounted, ref } from 'vue'
-import LoadState from '../../console/parts/LoadState.vue'
-import PageHead from '../../console/parts/PageHead.vue'
+import LoadState from '../../kit/LoadState.vue'
+import PageHead from '../../kit/PageHead.vue'
 import { api } from '../../shared/api'
 import EarlierBar from '../../shared/EarlierBar.vue'
 import { dateTime, size } from '../../shared/i18n'

@@ -2,7 +2,7 @@
 // Without a line work travels on a stick: saved at one desk, taken in at any
 // other that has a line. The file is sealed, and may be taken in again.
 import { ref } from 'vue'
-import FilePick from '../../console/parts/FilePick.vue'
+import FilePick from '../../forms/FilePick.vue'
 import { api, download } from '../../shared/api'
 import { useTask } from '../../shared/resource'
 import { t } from './words'

@@ -2,7 +2,7 @@
 // A token by which one box of a township comes in: text to copy or print,
 // and the same as a QR code for a scanner.
 import { computed, ref } from 'vue'
-import ChoiceSelect from '../../console/parts/ChoiceSelect.vue'
+import ChoiceSelect from '../../forms/ChoiceSelect.vue'
 import { api } from '../../shared/api'
 import { dateTime } from '../../shared/i18n'
 import { useTask } from '../../shared/resource'

@@ -2,10 +2,10 @@
 // What boxes did apart and a person must decide, as cards; each choice is a
 // step on the matter.
 import { computed, ref } from 'vue'
-import EmptyState from '../../console/parts/EmptyState.vue'
-import LoadState from '../../console/parts/LoadState.vue'
-import PageHead from '../../console/parts/PageHead.vue'
-import StepDialog from '../../console/parts/StepDialog.vue'
+import EmptyState from '../../kit/EmptyState.vue'
+import LoadState from '../../kit/LoadState.vue'
+import PageHead from '../../kit/PageHead.vue'
+import StepDialog from '../../forms/StepDialog.vue'
 import { dateTime } from '../../shared/i18n'
 import { lost } from '../../shared/live'
 import { useResource } from '../../shared/resource'

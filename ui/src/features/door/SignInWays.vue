@@ -1,11 +1,11 @@
 <script setup lang="ts">
 // The provider and the directory that may say who somebody is.
 import { ref } from 'vue'
-import LoadState from '../../console/parts/LoadState.vue'
-import PageHead from '../../console/parts/PageHead.vue'
+import LoadState from '../../kit/LoadState.vue'
+import PageHead from '../../kit/PageHead.vue'
 import { api, fieldErrors, type Answer } from '../../shared/api'
 import { useResource, useTask } from '../../shared/resource'
-import TextField from '../../console/parts/TextField.vue'
+import TextField from '../../forms/TextField.vue'
 import { t } from './words'
 
 const ways = ref<Answer<'/sign-in', 'get'>>({})

@@ -8,7 +8,7 @@ import type { components } from '../../shared/schema'
 import { useReference } from '../../shared/stores/reference'
 import LinesField from './LinesField.vue'
 import { outgoing, sources, uses, type Settings } from './presets'
-import TextField from '../../console/parts/TextField.vue'
+import TextField from '../../forms/TextField.vue'
 import { t } from './words'
 
 type Schemas = components['schemas']

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 // Other systems and devices, and the catalogue of what is shared with them.
 import { computed, onBeforeUnmount, ref } from 'vue'
-import EmptyState from '../../console/parts/EmptyState.vue'
-import LoadState from '../../console/parts/LoadState.vue'
-import PageHead from '../../console/parts/PageHead.vue'
+import EmptyState from '../../kit/EmptyState.vue'
+import LoadState from '../../kit/LoadState.vue'
+import PageHead from '../../kit/PageHead.vue'
 import { api } from '../../shared/api'
 import { lang } from '../../shared/i18n'
 import { useResource } from '../../shared/resource'

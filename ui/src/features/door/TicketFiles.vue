@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // Files of tickets: what came of the last ones, and a button for one that came by hand.
-import FilePick from '../../console/parts/FilePick.vue'
+import FilePick from '../../forms/FilePick.vue'
 import { api } from '../../shared/api'
 import { shortTime } from '../../shared/format'
 import { say } from '../../shared/i18n'

@@ -2,9 +2,9 @@
 // Roster, log and the signed handover.
 import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
-import EntryDialog from '../../console/parts/EntryDialog.vue'
-import LoadState from '../../console/parts/LoadState.vue'
-import PageHead from '../../console/parts/PageHead.vue'
+import EntryDialog from '../../forms/EntryDialog.vue'
+import LoadState from '../../kit/LoadState.vue'
+import PageHead from '../../kit/PageHead.vue'
 import { api } from '../../shared/api'
 import { useResource } from '../../shared/resource'
 import RowList from '../../shared/RowList.vue'

@@ -2,7 +2,7 @@
 // Who can be sent: nearest first, as a list to call from and as a small map.
 // Places are those that phones said themselves, with how old they are.
 import { computed } from 'vue'
-import LoadState from '../../console/parts/LoadState.vue'
+import LoadState from '../../kit/LoadState.vue'
 import { api } from '../../shared/api'
 import { serverNow } from '../../shared/live'
 import { useResource } from '../../shared/resource'

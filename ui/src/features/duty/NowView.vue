@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The page for whoever takes over this minute.
-import PageHead from '../../console/parts/PageHead.vue'
+import PageHead from '../../kit/PageHead.vue'
 import NowBoard from './NowBoard.vue'
 import { t } from './words'
 </script>

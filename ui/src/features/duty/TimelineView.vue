@@ -2,10 +2,10 @@
 // What happened between two times: every emergency, alarm, call and report in one
 // row, who opened it and on which picture was decided, to read, print and export.
 import { computed, reactive, ref } from 'vue'
-import ChoiceSelect from '../../console/parts/ChoiceSelect.vue'
-import FieldInput from '../../console/parts/FieldInput.vue'
-import LoadState from '../../console/parts/LoadState.vue'
-import PageHead from '../../console/parts/PageHead.vue'
+import ChoiceSelect from '../../forms/ChoiceSelect.vue'
+import FieldInput from '../../forms/FieldInput.vue'
+import LoadState from '../../kit/LoadState.vue'
+import PageHead from '../../kit/PageHead.vue'
 import { api } from '../../shared/api'
 import { dateTime, hourMinute } from '../../shared/i18n'
 import { now } from '../../shared/live'

@@ -5,7 +5,7 @@ import { api } from '../../shared/api'
 import { date } from '../../shared/format'
 import { now } from '../../shared/live'
 import { chosen, href, onPhone } from '../../shared/place'
-import PlainLoad from '../../shared/PlainLoad.vue'
+import LoadState from '../../kit/LoadState.vue'
 import { useResource, useTask } from '../../shared/resource'
 import AsOf from '../../shared/AsOf.vue'
 import BarList from '../../shared/BarList.vue'
@@ -35,7 +35,7 @@ const makeTask = (key: string) => run(async () => {
 </script>
 
 <template>
-  <PlainLoad v-if="!data" :problem="problem" @retry="load" />
+  <LoadState v-if="!data" :problem="problem" @retry="load" />
   <template v-else>
     <div class="row">
       <h2>{{ data.title }}</h2>

@@ -2,7 +2,7 @@
 // The week, where it burns and who is late. Every figure opens its matters.
 import { ref, watch } from 'vue'
 import { api } from '../../shared/api'
-import PlainLoad from '../../shared/PlainLoad.vue'
+import LoadState from '../../kit/LoadState.vue'
 import { useResource } from '../../shared/resource'
 import { useSession } from '../../shared/stores/session'
 import { useWorkbench } from '../../shared/stores/workbench'
@@ -31,7 +31,7 @@ const tall = (n: number, days: number[]) => ({ height: `${2 + (30 * n) / Math.ma
 </script>
 
 <template>
-  <PlainLoad v-if="!data" :problem="problem" @retry="load" />
+  <LoadState v-if="!data" :problem="problem" @retry="load" />
   <div v-else class="pile glance">
     <div class="row first">
       <span v-if="townships.length" class="field">

@@ -5,7 +5,7 @@ import { api } from '../../shared/api'
 import { date } from '../../shared/format'
 import { now } from '../../shared/live'
 import { chosen } from '../../shared/place'
-import PlainLoad from '../../shared/PlainLoad.vue'
+import LoadState from '../../kit/LoadState.vue'
 import { useResource } from '../../shared/resource'
 import AsOf from '../../shared/AsOf.vue'
 import BarList from '../../shared/BarList.vue'
@@ -21,7 +21,7 @@ const { data, problem, load } = useResource(async () => figure.value && api.get(
 </script>
 
 <template>
-  <PlainLoad v-if="!all" :problem="unlisted" @retry="list" />
+  <LoadState v-if="!all" :problem="unlisted" @retry="list" />
   <section v-else class="card pile">
     <div class="row">
       <label class="field">
@@ -37,7 +37,7 @@ const { data, problem, load } = useResource(async () => figure.value && api.get(
     <div class="chips">
       <button v-for="p in parts" :key="p" type="button" class="btn" :aria-pressed="p === query.by" @click="asked.by = p">{{ t(p) }}</button>
     </div>
-    <PlainLoad v-if="!data" :problem="problem" @retry="load" />
+    <LoadState v-if="!data" :problem="problem" @retry="load" />
     <template v-else>
       <div class="row"><FigureTile :value="data.total" /><AsOf :scope="data.scope" /></div>
       <BarList :bars="data.parts" />

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 // A county adds figures by YAML.
 import { ref } from 'vue'
-import PageHead from '../../console/parts/PageHead.vue'
+import PageHead from '../../kit/PageHead.vue'
 import { api } from '../../shared/api'
-import PlainLoad from '../../shared/PlainLoad.vue'
+import LoadState from '../../kit/LoadState.vue'
 import { useResource, useTask } from '../../shared/resource'
 import { example, t } from './words'
 
@@ -30,7 +30,7 @@ const adopt = () => run(async () => {
 
 <template>
   <PageHead />
-  <PlainLoad v-if="!data" :problem="problem" @retry="load" />
+  <LoadState v-if="!data" :problem="problem" @retry="load" />
   <div v-else class="panels">
     <form class="card pile" @submit.prevent="adopt">
       <p v-if="!data.writes" class="note">{{ t('elsewhere', { name: data.author }) }}</p>

@@ -2,7 +2,7 @@
 // The scans that a list names in its column of attachments come beside it, as
 // one ZIP.
 import { computed } from 'vue'
-import FilePick from '../../console/parts/FilePick.vue'
+import FilePick from '../../forms/FilePick.vue'
 import { api } from '../../shared/api'
 import { useTask } from '../../shared/resource'
 import type { Import } from '../../shared/types'

@@ -2,9 +2,9 @@
 // Everything that another system exported: tried together, held against its
 // figures, and only then written, list by list.
 import { computed, onBeforeUnmount, ref } from 'vue'
-import FilePick from '../../console/parts/FilePick.vue'
-import ImportErrors from '../../console/parts/ImportErrors.vue'
-import ImportMapping from '../../console/parts/ImportMapping.vue'
+import FilePick from '../../forms/FilePick.vue'
+import ImportErrors from '../../forms/ImportErrors.vue'
+import ImportMapping from '../../forms/ImportMapping.vue'
 import { api, sentence } from '../../shared/api'
 import { useResource, useTask } from '../../shared/resource'
 import type { Import, MappingInput, MoveIn } from '../../shared/types'

@@ -2,7 +2,7 @@
 // The dossier as a list of its places: what is filed, what is missing,
 // the paper of each.
 import { computed } from 'vue'
-import FactList from '../../console/record/FactList.vue'
+import FactList from '../../shared/FactList.vue'
 import type { Fact } from '../../shared/facts'
 import { date, say } from '../../shared/i18n'
 import { manual } from '../../shared/manual'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // A new account, or the grants of one: each a role in an organisation.
 import { computed, ref } from 'vue'
-import ChoiceSelect from '../../console/parts/ChoiceSelect.vue'
+import ChoiceSelect from '../../forms/ChoiceSelect.vue'
 import { api, fieldErrors, newKey } from '../../shared/api'
 import { useTask } from '../../shared/resource'
 import { optionText, useReference } from '../../shared/stores/reference'

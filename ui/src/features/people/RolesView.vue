@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // What each role may do, as the kinds say it: by kind, the steps of a role.
 import { computed, ref } from 'vue'
-import PageHead from '../../console/parts/PageHead.vue'
+import PageHead from '../../kit/PageHead.vue'
 import { say } from '../../shared/i18n'
 import { optionText, useReference } from '../../shared/stores/reference'
 import { t } from './words'

@@ -2,7 +2,7 @@
 // A register of the township's own: begun as a copy of one that exists, and
 // described in a form. The box writes the definition.
 import { computed, reactive, ref } from 'vue'
-import PageHead from '../../console/parts/PageHead.vue'
+import PageHead from '../../kit/PageHead.vue'
 import { api, fieldErrors } from '../../shared/api'
 import { say } from '../../shared/i18n'
 import { useTask } from '../../shared/resource'

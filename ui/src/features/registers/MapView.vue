@@ -2,7 +2,7 @@
 // Where things are: villages and open matters, and each register with a place as
 // a layer. What is pressed says what it is and whom to call.
 import { computed, onBeforeUnmount, onMounted, ref, watch } from 'vue'
-import PageHead from '../../console/parts/PageHead.vue'
+import PageHead from '../../kit/PageHead.vue'
 import { api } from '../../shared/api'
 import { useResource, useTask } from '../../shared/resource'
 import type { components } from '../../shared/schema'

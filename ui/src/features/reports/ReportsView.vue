@@ -3,8 +3,8 @@
 // by people, every figure open to the cases behind it.
 import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
-import LoadState from '../../console/parts/LoadState.vue'
-import PageHead from '../../console/parts/PageHead.vue'
+import LoadState from '../../kit/LoadState.vue'
+import PageHead from '../../kit/PageHead.vue'
 import { api } from '../../shared/api'
 import BarList from '../../shared/BarList.vue'
 import { onBehind } from '../../shared/behind'

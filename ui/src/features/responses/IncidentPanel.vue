@@ -2,7 +2,7 @@
 // An incident: people first, then what is to be done by whom and until
 // when, and what there is to do it with. The timeline stands beside it.
 import { computed } from 'vue'
-import ChoiceSelect from '../../console/parts/ChoiceSelect.vue'
+import ChoiceSelect from '../../forms/ChoiceSelect.vue'
 import { itemsOf } from '../../shared/group'
 import { dateTime, hourMinute } from '../../shared/i18n'
 import { serverNow } from '../../shared/live'

@@ -5,8 +5,8 @@ import { api } from '../../shared/api'
 import { dateTime } from '../../shared/format'
 import { serverNow } from '../../shared/live'
 import { href } from '../../shared/place'
-import PlainDialog from '../../shared/PlainDialog.vue'
-import PlainLoad from '../../shared/PlainLoad.vue'
+import ModalDialog from '../../kit/ModalDialog.vue'
+import LoadState from '../../kit/LoadState.vue'
 import { useResource, useTask } from '../../shared/resource'
 import ScaledInput from '../../shared/ScaledInput.vue'
 import type { components } from '../../shared/schema'
@@ -30,7 +30,7 @@ const take = (step: Step) => run(async () => {
 </script>
 
 <template>
-  <PlainLoad v-if="!data" :problem="problem" @retry="load" />
+  <LoadState v-if="!data" :problem="problem" @retry="load" />
   <template v-else>
     <section class="card pile">
       <ol class="stages">
@@ -84,7 +84,7 @@ const take = (step: Step) => run(async () => {
         </button>
       </p>
     </details>
-    <PlainDialog v-if="asked" :title="t(asked.step)" @close="asked = undefined">
+    <ModalDialog v-if="asked" :title="t(asked.step)" @close="asked = undefined">
       <form class="pile" @submit.prevent="take(asked)">
         <template v-if="asked.tariff">
           <p class="soft">{{ t('tariff') }}</p>
@@ -99,7 +99,7 @@ const take = (step: Step) => run(async () => {
         <p v-if="refused" class="error" role="alert">{{ refused }}</p>
         <button type="submit" class="btn main" :disabled="busy">{{ t(asked.step) }}</button>
       </form>
-    </PlainDialog>
+    </ModalDialog>
   </template>
 </template>
 

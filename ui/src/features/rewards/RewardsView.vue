@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { api } from '../../shared/api'
 import { chosen } from '../../shared/place'
-import PlainLoad from '../../shared/PlainLoad.vue'
+import LoadState from '../../kit/LoadState.vue'
 import { useResource } from '../../shared/resource'
 import RewardList from './RewardList.vue'
 import { t } from './words'
@@ -15,7 +15,7 @@ const { data, problem, load } = useResource(async () => {
 </script>
 
 <template>
-  <PlainLoad v-if="!data" :problem="problem" @retry="load" />
+  <LoadState v-if="!data" :problem="problem" @retry="load" />
   <p v-else-if="!data.in_force" class="note">{{ t('notInForce') }}</p>
   <p v-else-if="!month" class="card soft">{{ t('noList') }}</p>
   <div v-else class="pile rewards">

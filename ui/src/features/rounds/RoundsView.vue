@@ -1,10 +1,10 @@
 <script setup lang="ts">
 // Planned work, as those see it who asked for it.
 import { ref } from 'vue'
-import EmptyState from '../../console/parts/EmptyState.vue'
-import EntryDialog from '../../console/parts/EntryDialog.vue'
-import LoadState from '../../console/parts/LoadState.vue'
-import PageHead from '../../console/parts/PageHead.vue'
+import EmptyState from '../../kit/EmptyState.vue'
+import EntryDialog from '../../forms/EntryDialog.vue'
+import LoadState from '../../kit/LoadState.vue'
+import PageHead from '../../kit/PageHead.vue'
 import { api } from '../../shared/api'
 import { date } from '../../shared/i18n'
 import { now } from '../../shared/live'

@@ -2,8 +2,8 @@
 // Two matters side by side. The person says whether they are one, and which
 // of them goes on; the other keeps its number and is answered with it.
 import { computed, ref } from 'vue'
-import ChoiceSelect from '../../console/parts/ChoiceSelect.vue'
-import LoadState from '../../console/parts/LoadState.vue'
+import ChoiceSelect from '../../forms/ChoiceSelect.vue'
+import LoadState from '../../kit/LoadState.vue'
 import { api } from '../../shared/api'
 import { groupFacts, type Fact } from '../../shared/facts'
 import { dateTime } from '../../shared/format'

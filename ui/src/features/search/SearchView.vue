@@ -5,9 +5,9 @@
 // again, and no address tells it.
 import { computed, nextTick, onMounted, ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
-import EmptyState from '../../console/parts/EmptyState.vue'
-import LoadState from '../../console/parts/LoadState.vue'
-import PageHead from '../../console/parts/PageHead.vue'
+import EmptyState from '../../kit/EmptyState.vue'
+import LoadState from '../../kit/LoadState.vue'
+import PageHead from '../../kit/PageHead.vue'
 import { api } from '../../shared/api'
 import { useFurther, useResource } from '../../shared/resource'
 import RowList from '../../shared/RowList.vue'

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 // The chained audit, latest first.
 import { computed, ref } from 'vue'
-import LoadState from '../../console/parts/LoadState.vue'
-import PageHead from '../../console/parts/PageHead.vue'
+import LoadState from '../../kit/LoadState.vue'
+import PageHead from '../../kit/PageHead.vue'
 import { api } from '../../shared/api'
 import ErasingList from '../../shared/ErasingList.vue'
 import { dateTime } from '../../shared/i18n'

@@ -2,7 +2,7 @@
 // The backup that the box makes every night: where to, when, how many stay,
 // and how the last one went.
 import { onBeforeUnmount, onMounted, reactive, ref } from 'vue'
-import LoadState from '../../console/parts/LoadState.vue'
+import LoadState from '../../kit/LoadState.vue'
 import { api, fieldErrors } from '../../shared/api'
 import { size } from '../../shared/i18n'
 import { useResource, useTask } from '../../shared/resource'

@@ -2,10 +2,10 @@
 // The work calendar: yearly lists of days off and make-up working days,
 // imported and shown month by month.
 import { computed, ref, watch } from 'vue'
-import EmptyState from '../../console/parts/EmptyState.vue'
-import FilePick from '../../console/parts/FilePick.vue'
-import LoadState from '../../console/parts/LoadState.vue'
-import PageHead from '../../console/parts/PageHead.vue'
+import EmptyState from '../../kit/EmptyState.vue'
+import FilePick from '../../forms/FilePick.vue'
+import LoadState from '../../kit/LoadState.vue'
+import PageHead from '../../kit/PageHead.vue'
 import { api } from '../../shared/api'
 import { useResource, useTask } from '../../shared/resource'
 import { useBell } from '../../shared/stores/bell'

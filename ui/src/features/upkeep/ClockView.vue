@@ -1,8 +1,8 @@
 <script setup lang="ts">
 // The time source of the box, and how its clock stands to it.
 import { ref } from 'vue'
-import LoadState from '../../console/parts/LoadState.vue'
-import PageHead from '../../console/parts/PageHead.vue'
+import LoadState from '../../kit/LoadState.vue'
+import PageHead from '../../kit/PageHead.vue'
 import { api } from '../../shared/api'
 import { offset } from '../../shared/clock'
 import ClockCompare from '../../shared/ClockCompare.vue'

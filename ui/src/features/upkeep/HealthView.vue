@@ -1,8 +1,8 @@
 <script setup lang="ts">
 // How the box is: checks in words, space, memory, walls.
 import { computed, onBeforeUnmount, onMounted } from 'vue'
-import LoadState from '../../console/parts/LoadState.vue'
-import PageHead from '../../console/parts/PageHead.vue'
+import LoadState from '../../kit/LoadState.vue'
+import PageHead from '../../kit/PageHead.vue'
 import { api } from '../../shared/api'
 import { dateTime, size } from '../../shared/i18n'
 import { useResource, useTask } from '../../shared/resource'

@@ -2,8 +2,8 @@
 // Kinds of matter in force, and a new one as YAML: checked with line and
 // reason, then adopted.
 import { computed, ref } from 'vue'
-import FilePick from '../../console/parts/FilePick.vue'
-import PageHead from '../../console/parts/PageHead.vue'
+import FilePick from '../../forms/FilePick.vue'
+import PageHead from '../../kit/PageHead.vue'
 import { api } from '../../shared/api'
 import { say } from '../../shared/i18n'
 import { useTask } from '../../shared/resource'

@@ -2,7 +2,7 @@
 // One organisation: its names, what it belongs to, where it lies; made,
 // changed, closed and opened again.
 import { computed, ref } from 'vue'
-import ChoiceSelect from '../../console/parts/ChoiceSelect.vue'
+import ChoiceSelect from '../../forms/ChoiceSelect.vue'
 import { api, fieldErrors, newKey } from '../../shared/api'
 import { useTask } from '../../shared/resource'
 import { optionText, useReference } from '../../shared/stores/reference'

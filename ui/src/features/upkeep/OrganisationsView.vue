@@ -2,10 +2,10 @@
 // The tree of organisations: county, townships, villages, grids, stations
 // and committees; divisions come from a list.
 import { computed, ref } from 'vue'
-import FilePick from '../../console/parts/FilePick.vue'
-import ImportErrors from '../../console/parts/ImportErrors.vue'
-import ImportMapping from '../../console/parts/ImportMapping.vue'
-import PageHead from '../../console/parts/PageHead.vue'
+import FilePick from '../../forms/FilePick.vue'
+import ImportErrors from '../../forms/ImportErrors.vue'
+import ImportMapping from '../../forms/ImportMapping.vue'
+import PageHead from '../../kit/PageHead.vue'
 import { api } from '../../shared/api'
 import { useTask } from '../../shared/resource'
 import { useReference } from '../../shared/stores/reference'

@@ -3,9 +3,9 @@
 // and how it is built, the layouts, and the map of outlines that they draw.
 // Whoever runs the desk switches walls; the rest is the administrator's.
 import { ref } from 'vue'
-import FilePick from '../../console/parts/FilePick.vue'
-import LoadState from '../../console/parts/LoadState.vue'
-import PageHead from '../../console/parts/PageHead.vue'
+import FilePick from '../../forms/FilePick.vue'
+import LoadState from '../../kit/LoadState.vue'
+import PageHead from '../../kit/PageHead.vue'
 import { api } from '../../shared/api'
 import { countdown, dateTime, size } from '../../shared/i18n'
 import { serverNow } from '../../shared/live'

@@ -2,7 +2,7 @@
 // The layouts of the walls: pages in their order, each with its panels. The
 // document can be taken to another box. Rules are the server's.
 import { computed, ref } from 'vue'
-import FilePick from '../../console/parts/FilePick.vue'
+import FilePick from '../../forms/FilePick.vue'
 import { api } from '../../shared/api'
 import { say } from '../../shared/i18n'
 import { useTask } from '../../shared/resource'

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { nextTick, onMounted, ref, watch } from 'vue'
-import { dateTime, say, t, type Key } from '../../shared/i18n'
-import { limits, useStep, type Given, type StepBody } from '../../shared/step'
-import type { Action, RecordView } from '../../shared/types'
+import { dateTime, say, t, type Key } from '../shared/i18n'
+import { limits, useStep, type Given, type StepBody } from '../shared/step'
+import type { Action, RecordView } from '../shared/types'
 import ChangesNote from './ChangesNote.vue'
 import DraftNote from './DraftNote.vue'
-import ProposalList from '../../features/registers/ProposalList.vue'
-import { useAcceptKey, useSubmitKey } from '../submitkey'
+import ProposalList from '../features/registers/ProposalList.vue'
+import { useAcceptKey, useSubmitKey } from './submitkey'
 import FieldInput from './FieldInput.vue'
 
 // With `alike` the step is for so many matters: what was said is handed over.

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 // One field of a kind, as its definition says; groups repeat.
-import '../../shared/now'
+import '../shared/now'
 import { computed } from 'vue'
-import { useField, type FieldProps } from '../../shared/field'
-import { say, t } from '../../shared/i18n'
-import type { Choice } from '../../shared/stores/reference'
-import EntryField from '../../shared/EntryField.vue'
-import { isRead, written } from '../../shared/typed'
+import { useField, type FieldProps } from '../shared/field'
+import { say, t } from '../shared/i18n'
+import type { Choice } from '../shared/stores/reference'
+import EntryField from '../shared/EntryField.vue'
+import { isRead, written } from '../shared/typed'
 import ChoiceSelect from './ChoiceSelect.vue'
 import GroupInput from './GroupInput.vue'
 

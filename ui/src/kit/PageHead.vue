@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, watchEffect } from 'vue'
 import { useRoute } from 'vue-router'
-import type { Page } from '../../shared/features'
-import { say, t } from '../../shared/i18n'
-import { manual } from '../../shared/manual'
-import { pageTitle } from '../title'
+import type { Page } from '../shared/features'
+import { say, t } from '../shared/i18n'
+import { manual } from '../shared/manual'
+import { pageTitle } from '../shared/title'
 
 // What only people at this page may read is not said on its tab.
 const route = useRoute()

@@ -3,9 +3,9 @@
 // takes the first that fits. In a form (`counts`) letters that were typed and
 // left count as what they mean. The library stays still while an input method composes.
 import { computed, ref } from 'vue'
-import { meant } from '../../shared/field'
-import { t } from '../../shared/i18n'
-import { matches, type Choice } from '../../shared/stores/reference'
+import { meant } from '../shared/field'
+import { t } from '../shared/i18n'
+import { matches, type Choice } from '../shared/stores/reference'
 
 type Chosen = string | string[] | undefined
 const props = defineProps<{ choices: Choice[]; id?: string; multiple?: boolean; counts?: boolean; label?: string; placeholder?: string }>()

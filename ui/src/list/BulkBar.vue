@@ -2,15 +2,15 @@
 // What can be done with the selected matters together, and afterwards what
 // was done, what was refused and why, and the way back.
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
-import { t } from '../../shared/i18n'
-import { serverNow } from '../../shared/live'
-import { useTask } from '../../shared/resource'
-import type { StepBody } from '../../shared/step'
-import type { Action, RecordView } from '../../shared/types'
-import { alike, loadAll, mostTogether, sharedSteps, takeAll, undoAll, type Outcome } from '../bulk'
+import { t } from '../shared/i18n'
+import { serverNow } from '../shared/live'
+import { useTask } from '../shared/resource'
+import type { StepBody } from '../shared/step'
+import type { Action, RecordView } from '../shared/types'
+import { alike, loadAll, mostTogether, sharedSteps, takeAll, undoAll, type Outcome } from './bulk'
 
 // The dialog brings every kind of field with it; pages with lists open without.
-const StepDialog = defineAsyncComponent(() => import('./StepDialog.vue'))
+const StepDialog = defineAsyncComponent(() => import('../forms/StepDialog.vue'))
 const MergeMany = defineAsyncComponent(() => import('./MergeMany.vue'))
 const selected = defineModel<string[]>({ required: true })
 const emit = defineEmits<{ done: [] }>()

@@ -2,8 +2,8 @@
 // tab while nobody sits there: it names a matter by number and kind, never by
 // its words, and nothing while the session is closed.
 import { ref, watchEffect } from 'vue'
-import { t } from '../shared/i18n'
-import { useSession } from '../shared/stores/session'
+import { t } from './i18n'
+import { useSession } from './stores/session'
 
 export const pageTitle = ref('')
 

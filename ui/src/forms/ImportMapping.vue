@@ -1,8 +1,8 @@
 <script setup lang="ts">
 // What was understood of a table: for each column its field, and values as
 // they will be stored.
-import { t } from '../../shared/i18n'
-import type { Import } from '../../shared/types'
+import { t } from '../shared/i18n'
+import type { Import } from '../shared/types'
 
 type Column = Import['columns'][number]
 const props = defineProps<{ job: Import }>()

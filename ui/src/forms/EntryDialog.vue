@@ -1,13 +1,13 @@
 <script setup lang="ts">
 // A new entry of a list, as its kind defines it: a shift, a plan, an expert.
 import { computed, nextTick, onMounted, ref } from 'vue'
-import { api, fieldErrors, newKey } from '../../shared/api'
-import { useKept } from '../../shared/drafts'
-import { t } from '../../shared/i18n'
-import { showMistake } from '../../shared/mistakes'
-import { useTask } from '../../shared/resource'
-import { defaults, useReference } from '../../shared/stores/reference'
-import { useSubmitKey } from '../submitkey'
+import { api, fieldErrors, newKey } from '../shared/api'
+import { useKept } from '../shared/drafts'
+import { t } from '../shared/i18n'
+import { showMistake } from '../shared/mistakes'
+import { useTask } from '../shared/resource'
+import { defaults, useReference } from '../shared/stores/reference'
+import { useSubmitKey } from './submitkey'
 import FieldInput from './FieldInput.vue'
 
 const props = defineProps<{ kind: string; title: string; begin?: Record<string, unknown> }>()

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { download } from '../../shared/api'
-import { t } from '../../shared/i18n'
-import { useTask } from '../../shared/resource'
-import type { Import } from '../../shared/types'
+import { download } from '../shared/api'
+import { t } from '../shared/i18n'
+import { useTask } from '../shared/resource'
+import type { Import } from '../shared/types'
 
 const props = defineProps<{ job: Import }>()
 // What an answer above mends needs no line of its own.

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // What somebody else did meanwhile, before this person repeats or drops.
-import { dateTime, t } from '../../shared/i18n'
-import type { TimelineEntry } from '../../shared/types'
+import { dateTime, t } from '../shared/i18n'
+import type { TimelineEntry } from '../shared/types'
 
 defineProps<{ changes: TimelineEntry[] }>()
 </script>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // What was typed here before and never sent.
-import type { Draft } from '../../shared/drafts'
-import { dateTime, t } from '../../shared/i18n'
+import type { Draft } from '../shared/drafts'
+import { dateTime, t } from '../shared/i18n'
 
 defineProps<{ draft: Draft }>()
 const emit = defineEmits<{ restore: []; discard: [] }>()

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { t } from '../../shared/i18n'
-import type { Fact } from '../../shared/facts'
+import { t } from './i18n'
+import type { Fact } from './facts'
 
 defineProps<{ facts: Fact[]; revealed: Record<string, string> }>()
 const emit = defineEmits<{ reveal: [path: string] }>()

@@ -1,6 +1,6 @@
 // What the page in front offers to the command palette and to keys.
 import { onBeforeUnmount, shallowRef, watchEffect } from 'vue'
-import type { Action } from '../shared/types'
+import type { Action } from './types'
 
 export interface Here {
   /** title names the matter that the actions belong to. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // A repeating group: each item in its own frame, added and removed.
-import { useGroup, type GroupProps } from '../../shared/group'
-import { say, t } from '../../shared/i18n'
+import { useGroup, type GroupProps } from '../shared/group'
+import { say, t } from '../shared/i18n'
 import FieldInput from './FieldInput.vue'
 
 const props = defineProps<GroupProps>()

@@ -1,0 +1,57 @@
+<script setup lang="ts">
+// The dialog of console and phone. It is open while it is mounted, and only its body scrolls, so the footer stays in view.
+// A native modal dialog covers everything else, so it steps back while somebody has to sign in.
+import { onBeforeUnmount, ref, watchPostEffect } from 'vue'
+import { t } from '../shared/i18n'
+import { useSession } from '../shared/stores/session'
+
+defineProps<{ title: string; wide?: boolean }>()
+const emit = defineEmits<{ close: [] }>()
+const session = useSession()
+const dialog = ref<HTMLDialogElement>()
+watchPostEffect(() => {
+  if (session.signInNeeded) dialog.value?.close()
+  else if (!dialog.value?.open) dialog.value?.showModal()
+})
+
+// Element Plus puts the menus of selects and date pickers into one container in the body, where the dialog would cover them.
+const menus = () => document.querySelector('[id^=el-popper-container]')
+function borrowMenus() {
+  const container = menus()
+  if (container && container.parentElement !== dialog.value) dialog.value?.append(container)
+}
+onBeforeUnmount(() => {
+  const container = menus()
+  if (container && dialog.value?.contains(container)) document.body.append(container)
+  dialog.value?.close() // This returns the focus to where it was.
+})
+</script>
+
+<template>
+  <dialog
+    ref="dialog" role="dialog" :aria-label="title"
+    @cancel.self.prevent="emit('close')" @close="session.signInNeeded || dialog?.open || !dialog || emit('close')"
+    @focusin.stop="borrowMenus" @pointerdown.stop="borrowMenus"
+  >
+    <div class="panel card" :class="{ wide }">
+      <h2 class="wrap">{{ title }}</h2>
+      <div class="body"><slot /></div>
+      <footer v-if="$slots.footer" class="row"><slot name="footer" /></footer>
+      <button type="button" class="btn link dismiss" @click="emit('close')">{{ t('common.close') }}</button>
+    </div>
+  </dialog>
+</template>
+
+<style scoped>
+dialog {
+  position: fixed; top: 0; left: 0; width: 100%; max-width: none; height: 100%; max-height: none; margin: 0; padding: 4vh 8px;
+  border: 0; background: rgba(8, 30, 60, .55); color: inherit; text-align: left;
+}
+dialog::backdrop { background: none; }
+.panel { position: relative; display: flex; flex-direction: column; width: 520px; max-width: 100%; max-height: 100%; margin: 0 auto; }
+.wide { width: 880px; }
+h2 { margin-bottom: 8px; padding-right: 72px; font-size: 18px; }
+.body { margin: 0 -16px; padding: 4px 16px; overflow: auto; }
+footer { justify-content: flex-end; padding-top: 12px; }
+.dismiss { position: absolute; top: 12px; right: 4px; }
+</style>
