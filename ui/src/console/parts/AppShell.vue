@@ -135,8 +135,8 @@ const current = computed(() => currentOf(menu.value.flatMap((g) => g.items), rou
         <el-button size="small" @click="again">{{ t('common.retry') }}</el-button>
       </p>
       <BellBar class="noprint" />
+      <p v-if="unheard" class="error" role="alert">{{ unheard }}</p>
       <main id="page" class="page" tabindex="-1" @click="follow">
-        <p v-if="unheard" class="error" role="alert">{{ unheard }}</p>
         <RouterView />
       </main>
     </div>
@@ -149,7 +149,7 @@ const current = computed(() => currentOf(menu.value.flatMap((g) => g.items), rou
 </template>
 
 <style scoped>
-.shell { display: grid; grid-template-columns: 212px minmax(0, 1fr); min-height: 100vh; }
+.shell { display: grid; grid-template-columns: 184px minmax(0, 1fr); min-height: 100vh; }
 .skip { position: absolute; left: -999px; }
 .skip:focus { left: 8px; top: 8px; z-index: 10; padding: 8px; background: var(--card); }
 .side {
@@ -171,7 +171,7 @@ nav a.current { background: var(--card); color: var(--brand); font-weight: 600; 
 }
 .main { min-width: 0; display: flex; flex-direction: column; }
 .top {
-  display: flex; align-items: center; gap: 4px 14px; flex-wrap: wrap; min-height: 52px; padding: 4px 20px;
+  display: flex; align-items: center; gap: 4px 14px; flex-wrap: wrap; min-height: 46px; padding: 4px 20px;
   background: var(--card); border-bottom: 1px solid var(--line);
 }
 .line { font-size: 13px; }
@@ -197,7 +197,7 @@ nav a.current { background: var(--card); color: var(--brand); font-weight: 600; 
 .who { font-weight: 600; color: inherit; text-decoration: none; }
 a.who:hover { text-decoration: underline; }
 .who small { margin-left: 6px; font-weight: 400; font-size: 13px; color: var(--soft); }
-.page { flex: 1; width: 100%; max-width: 1520px; padding: 18px 20px 40px; outline: none; }
+.page { --page-top: 12px; --page-side: 18px; position: relative; flex: 1; padding: var(--page-top) var(--page-side) 40px; outline: none; }
 @media (max-width: 1000px) {
   .shell { grid-template-columns: minmax(0, 1fr); }
   .side { position: static; height: auto; flex-flow: row wrap; align-items: center; gap: 6px 0; padding: 6px 10px; }
