@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { nextTick, onMounted, ref, watch } from 'vue'
-import { dateTime, say, t, type Key } from '../shared/i18n'
+import { dateTime, say, type Key } from '../shared/i18n'
 import { limits, useStep, type Given, type StepBody } from '../shared/step'
 import type { Action, RecordView } from '../shared/types'
 import ChangesNote from './ChangesNote.vue'
@@ -8,6 +8,7 @@ import DraftNote from './DraftNote.vue'
 import ProposalList from '../features/registers/ProposalList.vue'
 import { useAcceptKey, useSubmitKey } from './submitkey'
 import FieldInput from './FieldInput.vue'
+import { t } from './words'
 
 // With `alike` the step is for so many matters: what was said is handed over.
 const props = defineProps<{ record: RecordView; action: Action; given?: Given; alike?: number }>()
@@ -45,7 +46,7 @@ const filedItems = (props.record.documents ?? []).filter((d) => !d.void)
   <el-dialog :model-value="true" class="step" width="760px" top="max(6vh, 104px)" :close-on-click-modal="false" @close="emit('close')">
     <template #header>
       <h1>
-        {{ action.title }}
+        {{ given?.first ? t('both', { first: given.first.title, what: action.title }) : action.title }}
         <small class="soft">{{ alike ? t('bulk.count', { n: alike }) : record.number || record.kind_title }}</small>
       </h1>
     </template>

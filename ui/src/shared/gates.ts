@@ -48,3 +48,12 @@ export function notYet(kind: Kind | undefined, step: StepDef | undefined, group:
   const usual = kind?.fields.find((f) => f.key === group)?.fields?.filter((f) => f.default).map((f) => f.key) ?? []
   return next.flatMap((s) => ofEach(kind, s, group)).filter((key) => !now.includes(key) && !usual.includes(key))
 }
+
+/** unmet lists the fields named by rules that are not met, or that only the box can judge. */
+export function unmet(kind: Kind | undefined, step: StepDef | undefined, known: Known): string[] {
+  const named = (c: Condition): string[] => [
+    ...[c.field, c.present, c.absent, c.items, c.every].flatMap((path) => path?.split('/')[0] ?? []),
+    ...[...(c.all ?? []), ...(c.any ?? []), ...(c.not ? [c.not] : [])].flatMap(named),
+  ]
+  return [...new Set(rulesOf(kind, step).filter((r) => (!r.when || holds(r.when, known)) && !holds(r, known)).flatMap(named))]
+}

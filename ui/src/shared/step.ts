@@ -70,6 +70,10 @@ const toRead = 1500 // ms until what others did counts as seen
 export interface Given {
   values?: Values
   inputs?: Values
+  /** A step that needs no input and is taken first, when the form is submitted: 受理 before 交办. */
+  first?: Action
+  /** Fields that the form shows for checking. */
+  review?: string[]
 }
 
 export function useStep(record: RecordView, action: Action, given: Given = {}, deliver?: Deliver) {
@@ -82,6 +86,7 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
   const changes = ref<TimelineEntry[]>([])
   const busy = ref(false)
   const amended = ref('')
+  const firstTaken = ref(false)
   let seen = record.version
   let key = newKey()
   let before: Values = {}
@@ -277,6 +282,11 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
     if (!body) return null
     busy.value = true
     try {
+      if (given.first && !firstTaken.value) {
+        const path = { id: record.id, step: given.first.step }
+        seen = (await api.post('/records/{id}/steps/{step}', { path, body: { seen } })).version
+        firstTaken.value = true
+      }
       const post = () => deliver
         ? deliver({ ...stepParcel(record, action), body: { seen, ...body }, key })
         : api.post('/records/{id}/steps/{step}', { path: { id: record.id, step: action.step }, body: { seen, ...body }, key })
@@ -313,7 +323,7 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
   }
 
   return {
-    accusing, protection: mark.protection, protect: mark.accept, found, restore, discard, forget, moved,
+    firstTaken, accusing, protection: mark.protection, protect: mark.accept, found, restore, discard, forget, moved,
     kind, values, inputs, note, errors, problem,
     changes, busy, asked, extra, clocks, colours,
     amends, amendable, amended, chooseAmended, picksDocument, document, documentFields, chooseDocument,
