@@ -19,7 +19,7 @@ import (
 // sheet.
 var errNoRecipient = &control.Problem{
 	Text: domain.Text{
-		ZH: "本机没有应急单，无法制作备份：请先用 fengqiao new-sheet 制作一张",
+		ZH: "本机没有密钥封存单，无法制作备份：请先用 fengqiao new-sheet 制作一张",
 		EN: "the box has no emergency sheet, so nothing can be sealed to it: make one first with fengqiao new-sheet",
 	},
 }

@@ -15,7 +15,7 @@ import (
 func (c *county) Found(ctx context.Context, listen string, addresses []string) error {
 	if own := c.box.Organisation(); own != "" && c.member.Load() == nil && !c.box.IsCounty(own) {
 		return &service.CountyError{Code: "not_the_county", Text: about(
-			"县网要由县中心的机器建立，本机属于“%s”，没有做任何改动。请在县中心的机器上（首次设置时选县）执行 county create，再用 county token --for %s 给本机开入网码，在本机 join；现有事项会一并带入",
+			"县级联网要由县中心的机器建立，本机属于“%s”，没有做任何改动。请在县中心的机器上（首次设置时选县）执行 county create，再用 county token --for %s 给本机开入网码，在本机 join；现有事项会一并带入",
 			"a county is made on the county's own box; this one belongs to %s and nothing was changed. "+
 				"Run \"county create\" on a box that was set up for the county, "+
 				"make a token there (county token --for %s) and join here with it: what this box has comes along",

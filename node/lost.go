@@ -80,7 +80,7 @@ func (c *county) wish(m *cluster.Member, command *envelope.Command) (w wanted, b
 	w.help = onCountyPage
 	switch {
 	case k.Remove != nil:
-		w.say = about("把“%s”的机器移出县网", "take the box of %s out of the county", box(k.Remove.Origin))
+		w.say = about("把“%s”的机器移出县级联网", "take the box of %s out of the county", box(k.Remove.Origin))
 	case k.Seat != nil:
 		w.say = about("把“%s”的席位交给“%s”的机器", "give the seat of %s to the box of %s", c.box.NameOf(k.Seat.Custodian), box(k.Seat.Origin))
 	case k.Standby != nil && k.Standby.Origin.IsZero():

@@ -29,12 +29,12 @@ var sentences = map[string]domain.Text{
 		EN: "the outcome is not known: it may be done; look at county status before doing it again",
 	},
 	"alone": {
-		ZH: "本机未加入县网：先用县里给的入网码执行 fengqiao join；县中心的机器执行 fengqiao county create",
+		ZH: "本机未加入县级联网：先用县里给的入网码执行 fengqiao join；县中心的机器执行 fengqiao county create",
 		EN: "this box is in no county: join with a token of the county (fengqiao join), " +
 			"or make the county on its own box (fengqiao county create)",
 	},
 	"member_already": {
-		ZH: "本机已在县网中，不必再加入（现状见 fengqiao county status）",
+		ZH: "本机已在县级联网中，不必再加入（现状见 fengqiao county status）",
 		EN: "this box is in a county already and need not join (see fengqiao county status)",
 	},
 	"no_address": {
@@ -48,7 +48,7 @@ var sentences = map[string]domain.Text{
 			"first run \"fengqiao county address --listen :7946\" here",
 	},
 	"no_authority": {
-		ZH: "本机有县席位，但没有县网的发证钥匙，不能让别的机器入网，也不能打印恢复码：请在本机执行 fengqiao county seat take 县代码，要用现有的恢复码",
+		ZH: "本机有县席位，但没有县级联网的发证钥匙，不能让别的机器入网，也不能打印恢复码：请在本机执行 fengqiao county seat take 县代码，要用现有的恢复码",
 		EN: "this box has the county's seat but not its authority, so it lets nobody in and prints no code: " +
 			"run \"fengqiao county seat take COUNTY\" here, which asks for the present recovery code",
 	},
@@ -57,7 +57,7 @@ var sentences = map[string]domain.Text{
 		EN: "the box does not vote, so it cannot lead; let it vote first (fengqiao county promote)",
 	},
 	"apart": {
-		ZH: "请检查本机的网线和端口；如果县网已由另一台恢复或接替，请用那里开的入网码在本机执行 fengqiao join",
+		ZH: "请检查本机的网线和端口；如果县级联网已由另一台恢复或接替，请用那里开的入网码在本机执行 fengqiao join",
 		EN: "look at this box's line and port; " +
 			"if the county went on with another box meanwhile, run \"fengqiao join\" here with a token from there",
 	},
@@ -73,7 +73,7 @@ var sentences = map[string]domain.Text{
 			"First let another vote (fengqiao county promote)",
 	},
 	"no_seat": {
-		ZH: "该单位还没有机器加入过县网，没有席位可移交，没有做任何改动：请核对单位代码；它的机器用 fengqiao county token --for 单位 开的入网码加入时，席位随之而来",
+		ZH: "该单位还没有机器加入过县级联网，没有席位可移交，没有做任何改动：请核对单位代码；它的机器用 fengqiao county token --for 单位 开的入网码加入时，席位随之而来",
 		EN: "no box of this organisation ever came into the county, so it has no seat to give, and nothing was changed. " +
 			"Compare the code; the seat comes with its own box, which joins with a token (fengqiao county token --for ORGANISATION)",
 	},
@@ -82,7 +82,7 @@ var sentences = map[string]domain.Text{
 		EN: "the other box did not take the lead in time; this one still leads, try again in a while",
 	},
 	"drill": {
-		ZH: "断线演练正在进行，到时线路自动恢复；要提前结束，请在该机上执行 fengqiao drill end",
+		ZH: "断网演练正在进行，到时线路自动恢复；要提前结束，请在该机上执行 fengqiao drill end",
 		EN: "a planned outage is under way; the line comes back by itself, or at once with fengqiao drill end on that box",
 	},
 	"no_drill":     {ZH: "本机没有在演练", EN: "this box is on no drill"},
@@ -93,7 +93,7 @@ var sentences = map[string]domain.Text{
 			"with --force they stop applying the county's order until they are updated",
 	},
 	"older_county": {
-		ZH: "本机已用上新一级规则，县里还没有启用，本机的内容进不去，没有做任何改动；请县里先升级各机并启用新规则（县网页面，或 county level），再加入",
+		ZH: "本机已用上新一级规则，县里还没有启用，本机的内容进不去，没有做任何改动；请县里先升级各机并启用新规则（“县级联网”页，或 county level），再加入",
 		EN: "this box uses newer rules than the county has in force, so its records could not come in; nothing was changed. " +
 			"Update the county's boxes and bring the rules into force there first (the county's page, or county level)",
 	},
@@ -108,10 +108,10 @@ var sentences = map[string]domain.Text{
 		EN: "the token is for another organisation; make one for this one (at the county: fengqiao county token --for ORGANISATION)",
 	},
 	"self":         {ZH: "指的是本机自己，请写另一台", EN: "that is this very box, name another"},
-	"other_county": {ZH: "对方属于另一个县网", EN: "the other side belongs to another county"},
+	"other_county": {ZH: "对方属于另一个县级联网", EN: "the other side belongs to another county"},
 	"not_member":   {ZH: "本机还不是成员，请先用入网码加入", EN: "this box is no member yet; join with a token"},
 	"removed": {
-		ZH: "本机已不在县网中，可能已有新机接替；本地照常工作。请在县里用 county token --for 本单位 开一个新入网码，在本机执行 fengqiao join，这里写下的就会一并带回",
+		ZH: "本机已不在县级联网中，可能已有新机接替；本地照常工作。请在县里用 county token --for 本单位 开一个新入网码，在本机执行 fengqiao join，这里写下的就会一并带回",
 		EN: "this box is out of the county, and another may have taken its place; it works on alone. With a new token " +
 			"(county token --for ORGANISATION, at the county) run \"fengqiao join\" here, and all that was written comes along",
 	},
@@ -123,11 +123,11 @@ var sentences = map[string]domain.Text{
 	"other_version": {ZH: "对方版本不同，请先升级", EN: "the other side is of another release, update first"},
 	"too_many":      {ZH: "尝试太频繁，请稍后再试", EN: "too many tries, wait a while"},
 	"agrees": {
-		ZH: "县网还能达成一致，不需要恢复；刚断线时请等半分钟再看 county status",
+		ZH: "县级联网还能达成一致，不需要恢复；刚断网时请等半分钟再看 county status",
 		EN: "the county can still agree and needs no recovery; after a cut wait half a minute and look at county status",
 	},
 	"recovered": {
-		ZH: "县网已经恢复过了，本机会自动并入，不能再恢复一次",
+		ZH: "县级联网已经恢复过了，本机会自动并入，不能再恢复一次",
 		EN: "the county was recovered already; this box moves over by itself, there is no second recovery",
 	},
 	"no_code": {
@@ -149,7 +149,7 @@ var sentences = map[string]domain.Text{
 		EN: "what the county agreed on is handed on by a box that votes, most often the county's own; only its signature counts",
 	},
 	"other_generation": {
-		ZH: "县网在断线期间恢复过，U 盘带不过来；请接通一次线路",
+		ZH: "县级联网在断网期间恢复过，U 盘带不过来；请接通一次线路",
 		EN: "the county was recovered while this box was cut off; that takes a line, once",
 	},
 	"catching_up": {ZH: "本机还在整理已有的数据，请过几分钟再读入", EN: "this box is still reading what it has, take the file in a few minutes"},

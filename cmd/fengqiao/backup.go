@@ -269,7 +269,7 @@ func askSecret(c *cobra.Command) (string, error) {
 	if s := os.Getenv("FENGQIAO_SHEET_KEY"); s != "" {
 		return s, nil
 	}
-	fmt.Fprint(c.ErrOrStderr(), "应急单上的密钥 / key of the emergency sheet: ")
+	fmt.Fprint(c.ErrOrStderr(), "密钥封存单上的密钥 / key of the emergency sheet: ")
 	line, err := bufio.NewReader(c.InOrStdin()).ReadString('\n')
 	if strings.TrimSpace(line) == "" {
 		return "", errors.Join(errors.New("没有输入密钥 / no key was given"), err)

@@ -33,7 +33,7 @@ func countyCreate() *cobra.Command {
 	var addresses []string
 	c := &cobra.Command{
 		Use:   "create",
-		Short: "在县中心这台上建立县网 / make the county on this box",
+		Short: "在县中心这台上建立县级联网 / make the county on this box",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return throughDoor(c, dir, func(door *control.Client) error {
@@ -45,7 +45,7 @@ func countyCreate() *cobra.Command {
 				if err := door.Call(c.Context(), "county-create", in, nil, &code); err != nil {
 					return err
 				}
-				fmt.Fprintf(c.OutOrStdout(), "县网已建立，乡镇从这里接入 / the county is made; townships reach it at: %v\n", in.Addresses)
+				fmt.Fprintf(c.OutOrStdout(), "县级联网已建立，乡镇从这里接入 / the county is made; townships reach it at: %v\n", in.Addresses)
 				printCode(c.OutOrStdout(), code)
 				fmt.Fprintf(c.OutOrStdout(), "下一步 / next: fengqiao county token --data %s --for 330681109\n", dir)
 				return nil
@@ -150,7 +150,7 @@ func countyToken() *cobra.Command {
 	dataFlag(c, &dir)
 	c.Flags().StringVar(&in.Organisation, "for", "", "该乡镇的单位代码 / organisation code of the township")
 	c.Flags().DurationVar(&in.Life, "valid", 7*24*time.Hour, "入网码多久内有效 / how long the token can be used")
-	c.Flags().BoolVar(&in.Replace, "replace", false, "该单位原来的机器已损坏，移出县网 / the organisation's present box is dead and leaves the county")
+	c.Flags().BoolVar(&in.Replace, "replace", false, "该单位原来的机器已损坏，移出县级联网 / the organisation's present box is dead and leaves the county")
 	if err := c.MarkFlagRequired("for"); err != nil {
 		panic(err) // the flag stands two lines above
 	}
@@ -163,7 +163,7 @@ func joinCommand() *cobra.Command {
 	var replace bool
 	c := &cobra.Command{
 		Use:   "join TOKEN",
-		Short: "加入县网，原有记录一并带入 / come into the county with all records",
+		Short: "加入县级联网，原有记录一并带入 / come into the county with all records",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) (err error) {
 			if replace {
@@ -175,14 +175,14 @@ func joinCommand() *cobra.Command {
 				in.Addresses = ownAddresses(in.Listen)
 			}
 			if err := callCounty(c, dir, "county-join", in,
-				"已加入县网；原有记录在后台陆续上报 / the box has joined; earlier records follow in the background"); err != nil ||
+				"已加入县级联网；原有记录在后台陆续上报 / the box has joined; earlier records follow in the background"); err != nil ||
 				!replace {
 				return err
 			}
 			fmt.Fprintf(
 				c.OutOrStdout(),
 				`原机的人员、事项和钥匙正在补收，进度见 / people, matters and keys of the old box are coming, see: fengqiao county status --data %s
-收完后请立即制作本机的应急单，否则不能备份 / then make this box's emergency sheet at once, without it there are no backups: fengqiao new-sheet --data %s
+收完后请立即制作本机的密钥封存单，否则不能备份 / then make this box's emergency sheet at once, without it there are no backups: fengqiao new-sheet --data %s
 `,
 				dir,
 				dir,
@@ -193,7 +193,7 @@ func joinCommand() *cobra.Command {
 	dataFlag(c, &dir)
 	c.Flags().
 		BoolVar(&replace, "replace", false,
-			"用这台新机器接替该单位损坏的机器，会询问县网恢复码 / this new box takes the place of the organisation's dead one; asks for the county's recovery code")
+			"用这台新机器接替该单位损坏的机器，会询问县级联网恢复码 / this new box takes the place of the organisation's dead one; asks for the county's recovery code")
 	c.Flags().
 		StringVar(&in.Listen, "listen", "",
 			"供其他机器接入本机的地址和端口，以后要有表决权时写 / address and port where other boxes can dial this one, for one that shall vote")
@@ -208,7 +208,7 @@ func countyStatus() *cobra.Command {
 	var asJSON bool
 	c := &cobra.Command{
 		Use:   "status",
-		Short: "县网状态 / how the county stands",
+		Short: "县级联网状态 / how the county stands",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return throughDoor(c, dir, func(door *control.Client) error {
@@ -232,7 +232,7 @@ func countyStatus() *cobra.Command {
 
 func printCounty(out io.Writer, s api.County) error {
 	if !s.Joined {
-		_, err := fmt.Fprintln(out, "本机未加入县网 / this box is in no county")
+		_, err := fmt.Fprintln(out, "本机未加入县级联网 / this box is in no county")
 		return err
 	}
 	fmt.Fprintln(out, s.State)
@@ -325,7 +325,7 @@ func countyRemove() *cobra.Command {
 	var in control.Standing
 	c := &cobra.Command{
 		Use:   "remove BOX",
-		Short: "把一台移出县网 / take a box out of the county",
+		Short: "把一台移出县级联网 / take a box out of the county",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			in.Box = args[0]

@@ -217,7 +217,7 @@ func (d *demoCounty) federate(ctx context.Context) error {
 		return err
 	}
 	if !founded.Joined {
-		d.say("  … 县网 / the county\n")
+		d.say("  … 县级联网 / the county\n")
 		address, err := freePort()
 		if err != nil {
 			return err

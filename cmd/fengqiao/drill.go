@@ -29,8 +29,8 @@ var drillTemplate = template.Must(
 func drillCommand() *cobra.Command {
 	var dir, report string
 	var in control.Drill
-	c := &cobra.Command{Use: "drill BOX", Short: "断线演练：让一个乡镇按计划断网，到时自动恢复，并出报告 / a planned outage of one township, with a report",
-		Long: "在持有县席位的一台上执行。该乡镇的机器在演练期间不接县网，其他一切照常；到时自动恢复，重启或在该机上执行 drill end 也会立即恢复。\n" +
+	c := &cobra.Command{Use: "drill BOX", Short: "断网演练：让一个乡镇按计划断开，到时自动恢复，并出报告 / a planned outage of one township, with a report",
+		Long: "在持有县席位的一台上执行。该乡镇的机器在演练期间不接县中心，其他一切照常；到时自动恢复，重启或在该机上执行 drill end 也会立即恢复。\n" +
 			"Use it on the box that holds the county's seat. The township's box keeps off the county's lines and works on; " +
 			"it comes back by itself, at once after a restart or after 'drill end' there.",
 		Args: cobra.ExactArgs(1), RunE: func(c *cobra.Command, args []string) error {
@@ -52,7 +52,7 @@ func drillCommand() *cobra.Command {
 			return nil
 		}}
 	dataFlag(c, &dir)
-	c.Flags().DurationVar(&in.Length, "for", 30*time.Minute, "断线多久 / how long the line is down")
+	c.Flags().DurationVar(&in.Length, "for", 30*time.Minute, "断网多久 / how long the line is down")
 	c.Flags().
 		StringVar(&report, "report", "",
 			"报告写入哪个文件：.html 供打印签字，.json 供程序读取 / file for the report: .html to print and sign, .json for programs")
@@ -84,7 +84,7 @@ func showDrill(out io.Writer, p control.Progress) {
 		fmt.Fprintf(out, "\r线路已恢复，正在核对两边 %s / the line is back, both sides are compared   ", passed)
 		return
 	}
-	fmt.Fprintf(out, "\r已断线 %s，共 %s / the line is down   ", passed, time.Duration(p.Total)*time.Second)
+	fmt.Fprintf(out, "\r已断网 %s，共 %s / the line is down   ", passed, time.Duration(p.Total)*time.Second)
 }
 
 // fileDrill writes the report that is filed, by the ending of its name.
@@ -111,8 +111,8 @@ func printDrill(out io.Writer, d api.CountyDrill) error {
 		verdict = "未通过 / not passed"
 	}
 	w := tabwriter.NewWriter(out, 0, 4, 2, ' ', 0)
-	fmt.Fprintf(w, "断线演练 drill\t%s %s → %s %s\n", d.County, reportTime(d.Begun), d.OrganisationName, verdict)
-	fmt.Fprintf(w, "计划 planned\t%s\n实际断线 away\t%s\n", reportLength(d.Planned), reportLength(d.Away))
+	fmt.Fprintf(w, "断网演练 drill\t%s %s → %s %s\n", d.County, reportTime(d.Begun), d.OrganisationName, verdict)
+	fmt.Fprintf(w, "计划 planned\t%s\n实际断网 away\t%s\n", reportLength(d.Planned), reportLength(d.Away))
 	if d.Restarted {
 		fmt.Fprintln(w, "说明 note\t该机在演练中重启，线路随之恢复，没有它的数字 / the box was restarted meanwhile, which ended the drill; it has no figures")
 	}

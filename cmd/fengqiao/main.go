@@ -62,7 +62,7 @@ func root() *cobra.Command {
 		{"box", "本机 / The box", []*cobra.Command{initCommand(), serveCommand(), setupCodeCommand(), sheetCommand(), checkCommand(),
 			clockCommand(), certificateCommand(), userCommand(), windowCommand()}},
 		{"data", "数据 / Data", []*cobra.Command{importCommand(), exportCommand(), backupCommand(), searchCommand(), indexCommand()}},
-		{"county", "县网 / The county", []*cobra.Command{countyCommand(), joinCommand(), relayCommand(), drillCommand()}},
+		{"county", "县级联网 / The county", []*cobra.Command{countyCommand(), joinCommand(), relayCommand(), drillCommand()}},
 		{"demo", "演示 / Demo", []*cobra.Command{demoCommand(), demoCountyCommand()}},
 	} {
 		c.AddGroup(&cobra.Group{ID: group.id, Title: group.title})
@@ -107,7 +107,7 @@ func sentence(err error) string {
 	var damaged *backup.DamageError
 	switch {
 	case errors.Is(err, backup.ErrKey):
-		return "密钥不对，打不开这个备份：请核对应急单上的密钥和备份文件 / the key does not open this archive: compare it with the emergency sheet"
+		return "密钥不对，打不开这个备份：请核对密钥封存单上的密钥和备份文件 / the key does not open this archive: compare it with the emergency sheet"
 	case errors.Is(err, backup.ErrNotEmpty):
 		return "目录不是空的，为免覆盖数据不予恢复；请换一个新目录 / the directory is not empty; name a new one"
 	case errors.As(err, &damaged):

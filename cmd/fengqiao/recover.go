@@ -19,7 +19,7 @@ func countyCode() *cobra.Command {
 	var dir string
 	c := &cobra.Command{
 		Use:   "code",
-		Short: "打印新的县网恢复码 / print a new recovery code of the county",
+		Short: "打印新的县级联网恢复码 / print a new recovery code of the county",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return throughDoor(c, dir, func(door *control.Client) error {
@@ -38,11 +38,11 @@ func countyCode() *cobra.Command {
 
 func printCode(out io.Writer, code api.CountyCode) {
 	fmt.Fprintf(out, `
-县网恢复码（第 %d 版），共三张 / recovery code of the county, number %d, on three sheets:
+县级联网恢复码（第 %d 版），共三张 / recovery code of the county, number %d, on three sheets:
 
     %s
 
-请分别抄写或打印，由三个人各封存一张，与应急单分开保管。任意两张合用才有效，单独一张没有用处。多数表决机永久损坏、或替换乡镇机器时要用；系统不保存，丢了一张就用 county code 重新打印，旧的随之作废。
+请分别抄写或打印，由三个人各封存一张，与密钥封存单分开保管。任意两张合用才有效，单独一张没有用处。多数表决机永久损坏、或替换乡镇机器时要用；系统不保存，丢了一张就用 county code 重新打印，旧的随之作废。
 Give each sheet to another person, sealed and apart from the emergency sheets. Any two together work, one alone is of no use. `+
 		`They recover the county when most voters are lost for good, and replace a dead box. `+
 		`Nobody else keeps them: when one is lost print new ones with "county code", which ends these.
@@ -65,7 +65,7 @@ func countyRecover() *cobra.Command {
 	at := control.Address{Unless: true}
 	c := &cobra.Command{
 		Use:   "recover",
-		Short: "多数表决机永久损坏后恢复县网 / go on after most voters were lost for good",
+		Short: "多数表决机永久损坏后恢复县级联网 / go on after most voters were lost for good",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return throughDoor(c, dir, func(door *control.Client) error {
@@ -110,7 +110,7 @@ func countyRecover() *cobra.Command {
 func askCode(c *cobra.Command) (string, error) {
 	in, sheets := bufio.NewReader(c.InOrStdin()), make([]string, 2)
 	for i := range sheets {
-		fmt.Fprintf(c.OutOrStdout(), "县网恢复码，第 %d 个人的一张 / recovery code of the county, sheet of person %d: ", i+1, i+1)
+		fmt.Fprintf(c.OutOrStdout(), "县级联网恢复码，第 %d 个人的一张 / recovery code of the county, sheet of person %d: ", i+1, i+1)
 		line, err := in.ReadString('\n')
 		if sheets[i] = strings.TrimSpace(line); sheets[i] == "" {
 			return "", errors.Join(errors.New("恢复码要两张，没有做任何改动 / the code takes two sheets, nothing was changed"), err)
@@ -225,7 +225,7 @@ func followRecovery(c *cobra.Command, door *control.Client, p api.CountyRecovery
 	}
 	fmt.Fprintf(
 		out,
-		"县网已恢复到第 %d 代，从县序 %d 继续；%d 台中 %d 台已并入；%d 台补报了 %d 项。\n",
+		"县级联网已恢复到第 %d 代，从县序 %d 继续；%d 台中 %d 台已并入；%d 台补报了 %d 项。\n",
 		p.Generation,
 		p.Reached[0].Applied,
 		len(p.Reached),

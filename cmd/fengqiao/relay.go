@@ -26,7 +26,7 @@ func relayExport() *cobra.Command {
 	var what control.Carrying
 	c := &cobra.Command{
 		Use: "export",
-		Short: "把县里还没有的操作写成一个文件；--agreed 反过来，把县里已商定的带给断线的乡镇 / " +
+		Short: "把县里还没有的操作写成一个文件；--agreed 反过来，把县里已商定的带给断网的乡镇 / " +
 			"write what the county lacks into a file, or with --agreed what a township without a line lacks",
 		Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
@@ -46,7 +46,7 @@ func relayExport() *cobra.Command {
 					fmt.Fprintf(
 						c.OutOrStdout(),
 						"已写好县里商定的内容，到第 %d 条 / written, all that the county agreed on up to entry %d: %s\n"+
-							"带到断线乡镇的机器上 / on the box without a line: fengqiao relay import --data DIR FILE\n",
+							"带到断网乡镇的机器上 / on the box without a line: fengqiao relay import --data DIR FILE\n",
 						s.Applied,
 						s.Applied,
 						to,
@@ -73,7 +73,7 @@ func relayExport() *cobra.Command {
 	c.Flags().StringVar(&to, "to", "", "写到哪个目录（U 盘）或文件 / directory (a stick) or file")
 	c.Flags().
 		BoolVar(&what.Agreed, "agreed", false,
-			"在县中心使用：把县里商定的内容带给断线的乡镇 / what the county agreed on, for a township whose line is down; at the county's box")
+			"在县中心使用：把县里商定的内容带给断网的乡镇 / what the county agreed on, for a township whose line is down; at the county's box")
 	c.Flags().
 		Uint64Var(&what.From, "from", 0,
 			"与 --agreed 合用：该乡镇已有到第几条；不写则全部导出 / with --agreed: the entry that the township has; everything when not given")

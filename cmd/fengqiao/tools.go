@@ -23,7 +23,7 @@ import (
 
 // importLists are the commands below import and the lists that they bring.
 var importLists = []struct{ use, list, short string }{
-	{"stations", "stations", "站办所和网格 / stations and grids"},
+	{"stations", "stations", "站所和网格 / stations and grids"},
 	{"committees", "committees", "调解委员会 / mediation committees"},
 	{"people", "people", "人员账号 / people who may sign in"},
 	{"rosters", "rosters", "排班表 / duty rosters"},
@@ -388,7 +388,7 @@ func sheetCommand() *cobra.Command {
 	var dir string
 	c := &cobra.Command{
 		Use:   "new-sheet",
-		Short: "重新制作应急单，旧应急码作废 / a new emergency sheet, the old codes end",
+		Short: "重新制作密钥封存单，旧应急码作废 / a new emergency sheet, the old codes end",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return throughDoor(c, dir, func(door *control.Client) error {
@@ -399,7 +399,7 @@ func sheetCommand() *cobra.Command {
 				out := c.OutOrStdout()
 				fmt.Fprintf(
 					out,
-					"应急单 / emergency sheet  %s %s\n备份密钥 / key of the backups:\n  %s\n应急码，每个用一次 / break-glass codes, each works once:\n",
+					"密钥封存单 / emergency sheet  %s %s\n备份密钥 / key of the backups:\n  %s\n应急码，每个用一次 / break-glass codes, each works once:\n",
 					s.Name,
 					s.Organisation,
 					strings.Join(s.Secret, " "),
@@ -409,7 +409,7 @@ func sheetCommand() *cobra.Command {
 				}
 				fmt.Fprintln(
 					out,
-					"只显示这一次。请抄录或打印后封存；此前的备份仍须用旧应急单打开，请立即重新备份。\n"+
+					"只显示这一次。请抄录或打印后封存；此前的备份仍须用旧密钥封存单打开，请立即重新备份。\n"+
 						"Shown once. Copy and seal it; earlier archives still need the old sheet, make a new one now.",
 				)
 				return nil

@@ -18,11 +18,12 @@ type Text struct {
 }
 
 // In gives the text in the language, Chinese when the other is missing.
+// A title that has been reworded since its kind was shipped is given in its present words.
 func (t Text) In(lang string) string {
 	if lang == "en" && t.EN != "" {
 		return t.EN
 	}
-	return t.ZH
+	return reworded(t.ZH)
 }
 
 // Family groups kinds for menus and rights.

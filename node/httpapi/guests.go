@@ -12,7 +12,7 @@ import (
 var errGuest = problem{
 	status: http.StatusForbidden,
 	code:   "forbidden",
-	zh:     "本机只是代管贵单位的工作；这一项属于本机或县网，请找本机所属单位的人员办理",
+	zh:     "本机只是代管贵单位的工作；这一项属于本机或县级联网，请找本机所属单位的人员办理",
 	en:     "This box only stands in for your organisation. This belongs to the box or the county: ask the people of the box's own.",
 }
 

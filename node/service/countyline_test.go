@@ -18,19 +18,19 @@ func TestLineIsTrueAndCalm(t *testing.T) {
 		line countylink.CountyLink
 		want string
 	}{
-		{countylink.CountyLink{}, "县网正常"},
-		{countylink.CountyLink{Out: 3, In: 20}, "县网正常"},
-		{countylink.CountyLink{Out: 412, In: 3}, "县网正常 · 412 项待送"},
+		{countylink.CountyLink{}, "县级联网正常"},
+		{countylink.CountyLink{Out: 3, In: 20}, "县级联网正常"},
+		{countylink.CountyLink{Out: 412, In: 3}, "县级联网正常 · 412 项待送"},
 		{countylink.CountyLink{CutOff: now.Add(-3 * time.Second), Out: 1}, "正在联系县中心 · 1 项待送"},
 		{countylink.CountyLink{CutOff: now.Add(-20 * time.Second)}, "县中心失联 00:01"},
 		{countylink.CountyLink{CutOff: cut}, "县中心失联 02:14"},
 		{countylink.CountyLink{CutOff: cut, Out: 12}, "县中心失联 02:14 · 12 项待送"},
 		{countylink.CountyLink{CutOff: cut, Out: 1, In: 2}, "县中心失联 02:14 · 1 项待送 · 2 条待收"},
-		{countylink.CountyLink{Failing: now.Add(-time.Second), Out: 3}, "县网正常"},
-		{countylink.CountyLink{Failing: cut, Out: 3}, "县网连通，但有内容送不出去 · 3 项待送"},
-		{countylink.CountyLink{CutOff: cut, Removed: true}, "本机已不在县网中"},
-		{countylink.CountyLink{Files: 2, Alone: now.Add(-time.Second)}, "县网正常"},
-		{countylink.CountyLink{Files: 2, Alone: cut}, "县网正常 · 2 份附件仅存本机"},
+		{countylink.CountyLink{Failing: now.Add(-time.Second), Out: 3}, "县级联网正常"},
+		{countylink.CountyLink{Failing: cut, Out: 3}, "县中心连通，但有内容送不出去 · 3 项待送"},
+		{countylink.CountyLink{CutOff: cut, Removed: true}, "本机已不在县级联网中"},
+		{countylink.CountyLink{Files: 2, Alone: now.Add(-time.Second)}, "县级联网正常"},
+		{countylink.CountyLink{Files: 2, Alone: cut}, "县级联网正常 · 2 份附件仅存本机"},
 		{countylink.CountyLink{CutOff: cut, Files: 1, Alone: now}, "县中心失联 02:14 · 1 份附件仅存本机"},
 		{countylink.CountyLink{Halted: true, Out: 5}, "已停止接收县里的数据，请联系技术员"},
 	} {
@@ -107,11 +107,11 @@ func TestCutOffIsSaidWithItsTelephone(t *testing.T) {
 	}
 	long := time.Now().Add(-2*time.Hour - 13*time.Minute - time.Second)
 	top.ConnectReach(&testReach{houses: map[string]countylink.TenantLink{township: {Live: true}, other: {Live: true}}})
-	says(top, "本机正常 · 县网正常", true)
+	says(top, "本机正常 · 县级联网正常", true)
 	top.ConnectReach(&testReach{houses: map[string]countylink.TenantLink{township: {Heard: long.UnixMilli()}, other: {Live: true}}})
 	says(top, "本机正常 · 枫桥镇失联 02:14（电话 0575-87000002）", false)
 	a.ConnectReach(&testReach{houses: map[string]countylink.TenantLink{other: {Heard: long.UnixMilli()}}})
-	says(a, "本机正常 · 县网正常", true) // a neighbour is the county's to call
+	says(a, "本机正常 · 县级联网正常", true) // a neighbour is the county's to call
 	line.CutOff = time.Now().Add(-2 * time.Second)
 	says(a, "本机正常 · 正在联系县中心", true)
 	line.CutOff = long

@@ -120,7 +120,7 @@ export async function adminTests({ url, context, signIn, test }) {
     await admin.getByRole('button', { name: '保存' }).click()
     const node = admin.locator('.el-tree b', { hasText: '测试新村' })
     await node.waitFor()
-    for (const [button, closed] of [['撤销机构', true], ['恢复机构', false]]) {
+    for (const [button, closed] of [['撤销单位', true], ['恢复单位', false]]) {
       await admin.getByText('更正', { exact: true }).click()
       await admin.getByRole('button', { name: button }).click()
       await admin.locator('.el-popconfirm:visible .el-button--primary').click()

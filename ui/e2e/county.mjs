@@ -8,9 +8,9 @@ const slow = 90_000 // ms for five boxes to come together on a busy machine
 
 /** removeBox starts from a box whose actions are shown. It needs the name typed, and a second person. */
 async function removeBox(admin, name) {
-  await admin.getByRole('group', { name }).getByRole('button', { name: '移出县网' }).click()
+  await admin.getByRole('group', { name }).getByRole('button', { name: '移出县级联网' }).click()
   const dialog = admin.locator('.el-dialog')
-  const go = dialog.getByRole('button', { name: '移出县网' })
+  const go = dialog.getByRole('button', { name: '移出县级联网' })
   const sign = async (username, password) => {
     await dialog.getByLabel('用户名').fill(username)
     await dialog.getByLabel('密码').fill(password)
@@ -82,7 +82,7 @@ export async function countyTests({ bin, data, port, password, context, test, en
       await badge('县已收') // on the open page, by itself
       await says('与县中心完全一致')
       await whole()
-      await until('the line is well again', async () => /县网正常/.test(await duty.locator('.top .line').innerText()), slow)
+      await until('the line is well again', async () => /县级联网正常/.test(await duty.locator('.top .line').innerText()), slow)
       await duty.context().close()
     })
 
@@ -109,7 +109,7 @@ export async function countyTests({ bin, data, port, password, context, test, en
       await until(
         'the page names who is cut off',
         async () =>
-          /店口镇 已断线/.test(
+          /店口镇 已断网/.test(
             await officer
               .locator('.gaps')
               .first()
@@ -120,11 +120,11 @@ export async function countyTests({ bin, data, port, password, context, test, en
       )
       const wall = await person(county, 'duty', '/app')
       await wall.goto(county + '/wall')
-      await until('the wall does too', async () => /店口镇 已断线/.test(await wall.locator('.bar.silent').innerText().catch(() => '')), slow)
+      await until('the wall does too', async () => /店口镇 已断网/.test(await wall.locator('.bar.silent').innerText().catch(() => '')), slow)
       await wall.locator('.label', { hasText: /店口.*▲/ }).waitFor()
       if (process.env.PICTURES) await wall.screenshot({ path: `${process.env.PICTURES}/county-wall.png` })
       await wall.keyboard.press('ArrowLeft')
-      await wall.locator('[data-page=county]', { hasText: '起断线' }).waitFor()
+      await wall.locator('[data-page=county]', { hasText: '起断网' }).waitFor()
       if (process.env.PICTURES) await wall.screenshot({ path: `${process.env.PICTURES}/county-lines.png` })
       const away = await person(township, 'sysadmin', '/app/admin/county')
       await until(

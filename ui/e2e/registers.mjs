@@ -32,9 +32,9 @@ export async function registerTests({ context, signIn, test }) {
 
   await test('an entry whose time is over is a task of the desk, and one press moves the date on', async () => {
     const duty = await signIn(await context(), 'duty', '/app/')
-    const due = duty.locator('section', { has: duty.getByRole('heading', { name: /到期复核/ }) })
+    const due = duty.locator('section', { has: duty.getByRole('heading', { name: /待核对/ }) })
     await due.getByText('防汛物资仓库').waitFor()
-    await due.getByRole('button', { name: /仍然属实.*防汛物资仓库/ }).click()
+    await due.getByRole('button', { name: /核对无误.*防汛物资仓库/ }).click()
     await due.getByText('防汛物资仓库').waitFor({ state: 'detached' })
     await duty.goto(duty.url().replace(/\/app.*/, '/app/registers?register=force'))
     await duty.getByText('待核对 0').waitFor()

@@ -106,7 +106,7 @@ export async function setupTests({ bin, root, port, context, test, start, ended 
       await p.getByRole('button', { name: '打印' }).click()
       await p.getByRole('button', { name: '现在加入' }).click()
       await p.getByLabel('入网码').fill('ABCDE-FGHJK-MNPQR-STVWX')
-      await p.getByRole('button', { name: '加入县网' }).click()
+      await p.getByRole('button', { name: '加入县级联网' }).click()
       await p.locator('.join .error').waitFor()
       const refusal = await p.locator('.join .error').innerText()
       assert(/打错了/.test(refusal), 'a mistyped token is refused with: ' + refusal)

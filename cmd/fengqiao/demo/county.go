@@ -256,7 +256,7 @@ func Clash(ctx context.Context, county, township *service.Box) error {
 				id,
 				"amend",
 				"",
-				service.Input{Fields: map[string]any{"urgency": "urgent"}, Inputs: map[string]any{"reason": "typo"}, Note: "演示：断线期间改为紧急"},
+				service.Input{Fields: map[string]any{"urgency": "urgent"}, Inputs: map[string]any{"reason": "typo"}, Note: "演示：断网期间改为紧急"},
 			)
 		}
 		return err

@@ -32,21 +32,21 @@ tables:
       - {code: backup_nightly, zh: 设置每夜备份, en: Nightly backup set}
       - {code: backup_nightly_off, zh: 停止每夜备份, en: Nightly backup ended}
       - {code: check, zh: 核查数据, en: Data checked}
-      - {code: county_create, zh: 建立县网, en: County made}
+      - {code: county_create, zh: 建立县级联网, en: County made}
       - {code: county_token, zh: 开出入网码, en: Token for a box given}
-      - {code: county_join, zh: 加入县网, en: County joined}
+      - {code: county_join, zh: 加入县级联网, en: County joined}
       - {code: county_address, zh: 设置本机接入地址, en: Address of the box set}
-      - {code: county_remove, zh: 移出县网, en: Box removed from the county}
+      - {code: county_remove, zh: 移出县级联网, en: Box removed from the county}
       - {code: county_level, zh: 启用新规则级别, en: Newer rules in force}
-      - {code: county_drill, zh: 断线演练, en: Planned outage}
-      - {code: county_drill_end, zh: 提前结束断线演练, en: Planned outage ended early}
+      - {code: county_drill, zh: 断网演练, en: Planned outage}
+      - {code: county_drill_end, zh: 提前结束断网演练, en: Planned outage ended early}
       - {code: county_vote, zh: 调整表决权, en: Vote given or taken}
       - {code: county_transfer, zh: 移交牵头, en: Lead handed over}
       - {code: county_seat, zh: 移交席位, en: Seat moved}
       - {code: county_standby, zh: 指定席位备用机, en: Standby of a seat named}
-      - {code: county_settle, zh: 已知晓失效的县网决定, en: Lapsed decision of the county noted}
+      - {code: county_settle, zh: 已知晓失效的县级联网决定, en: Lapsed decision of the county noted}
       - {code: county_code, zh: 打印恢复码, en: Recovery code printed}
-      - {code: county_recover, zh: 恢复县网, en: County recovered}
+      - {code: county_recover, zh: 恢复县级联网, en: County recovered}
       - {code: relay_export, zh: 导出待送操作, en: Unsent work taken along}
       - {code: relay_export_agreed, zh: 导出县里已商定的内容, en: What the county agreed on taken along}
       - {code: relay_import, zh: 读入携带的操作, en: Carried work taken in}
@@ -65,7 +65,7 @@ tables:
       - {code: switch_root, zh: 启用新的根证书, en: Root certificate switched}
       - {code: set_time_source, zh: 选择时间源, en: Time source chosen}
       - {code: found, zh: 首次设置, en: Box founded}
-      - {code: new_sheet, zh: 更换应急单, en: New emergency sheet}
+      - {code: new_sheet, zh: 更换密钥封存单, en: New emergency sheet}
       - {code: correct, zh: 更正已办结事项, en: Closed matter corrected}
       - {code: erase_asked, zh: 提请清除个人信息, en: Erasing asked for}
       - {code: erase_agreed, zh: 同意清除个人信息, en: Erasing agreed to}
@@ -111,14 +111,14 @@ tables:
       - {code: jobs, zh: 后台任务, en: Background jobs}
       - {code: mirror, zh: 日志第二块盘, en: Second disk of the journal}
       - {code: certificate, zh: 证书, en: Certificate}
-      - {code: sheet, zh: 应急单, en: Emergency sheet}
+      - {code: sheet, zh: 密钥封存单, en: Emergency sheet}
       - {code: backup, zh: 每夜备份, en: Nightly backup}
       - {code: erasing, zh: 销毁, en: Erasing}
       - {code: named, zh: 需回避的事项, en: Matters that few may know}
       - {code: calendar, zh: 工作日历, en: Work calendar}
       - {code: attachments, zh: 附件, en: Attachments}
       - {code: walls, zh: 大屏声音, en: Sound of walls}
-      - {code: county, zh: 县级集群, en: County}
+      - {code: county, zh: 县级联网, en: County}
       - {code: window, zh: 群众窗口, en: Public window}
       - {code: held_sends, zh: 暂停发送, en: Held sends}
       - {code: gateway, zh: 短信语音网关, en: Gateway for messages and calls}

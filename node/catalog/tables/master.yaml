@@ -8,7 +8,7 @@ tables:
       - {code: township, zh: 乡镇（街道）, en: Township}
       - {code: village, zh: 村（社区）, en: Village}
       - {code: grid, zh: 网格, en: Grid}
-      - {code: station, zh: 站办所, en: Station}
+      - {code: station, zh: 站所, en: Station}
       - {code: committee, zh: 人民调解委员会, en: Mediation committee}
   - id: grid_kind
     title: {zh: 网格类型, en: Kind of grid}
@@ -22,8 +22,8 @@ tables:
       - {code: grid_member, zh: 网格员, en: Grid member}
       - {code: village_cadre, zh: 村干部, en: Village cadre}
       - {code: mediator, zh: 调解员, en: Mediator}
-      - {code: duty_officer, zh: 指挥室坐席, en: Duty officer}
-      - {code: station_officer, zh: 站办所人员, en: Station officer}
+      - {code: duty_officer, zh: 值班员, en: Duty officer}
+      - {code: station_officer, zh: 站所人员, en: Station officer}
       - {code: leader, zh: 分管领导, en: Leader}
       - {code: justice_officer, zh: 司法所人员, en: Justice officer}
       - {code: petition_officer, zh: 信访专员, en: Petition officer}

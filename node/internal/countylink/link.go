@@ -45,7 +45,7 @@ type CountyLink struct {
 }
 
 // CountyAlone is said by a box that is in no county.
-var CountyAlone = domain.Text{ZH: "未加入县网", EN: "not in a county"}
+var CountyAlone = domain.Text{ZH: "未加入县级联网", EN: "not in a county"}
 
 // SilentAfter is how long a box may say nothing before somebody should telephone:
 // one that starts anew, or a line that blinks, is back before.
@@ -125,7 +125,7 @@ func (l CountyLink) Condition(now time.Time) string {
 }
 
 var texts = map[string]domain.Text{
-	Removed: {ZH: "本机已不在县网中", EN: "this box is out of the county"},
+	Removed: {ZH: "本机已不在县级联网中", EN: "this box is out of the county"},
 	Halted:  {ZH: "已停止接收县里的数据，请联系技术员", EN: "the county's work is not taken in any more, call the technician"},
 	Second:  {ZH: "同一台机器有两份在运行，县里接通的是另一份：请停掉其中一份", EN: "this box runs twice and the county hears the other one: stop one of the two"},
 	Copied: {
@@ -133,9 +133,9 @@ var texts = map[string]domain.Text{
 		EN: "this box runs twice and the county hears this one: find the other, stop one of the two",
 	},
 	Reaching: {ZH: "正在联系县中心", EN: "reaching for the county"},
-	Stuck:    {ZH: "县网连通，但有内容送不出去", EN: "the county is in reach, but some work does not get through"},
+	Stuck:    {ZH: "县中心连通，但有内容送不出去", EN: "the county is in reach, but some work does not get through"},
 	Apart:    {ZH: "其他机器一台也联系不到", EN: "none of the other boxes can be reached"},
-	Well:     {ZH: "县网正常", EN: "the county is in reach"},
+	Well:     {ZH: "县级联网正常", EN: "the county is in reach"},
 }
 
 // state says how the line is.

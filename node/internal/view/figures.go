@@ -49,7 +49,7 @@ func (v *Viewer) Behind(id envelope.RecordID) (*api.RecordRow, error) {
 // Gaps say on paper whom the figures of a county lack.
 func Gaps(c *api.Cover) (lines []string) {
 	if len(c.Silent) > 0 {
-		lines = append(lines, fmt.Sprintf("%s断线，数据截至 %s。", strings.Join(c.Silent, "、"), records.ClockTime(c.AsOf)))
+		lines = append(lines, fmt.Sprintf("%s断网，数据截至 %s。", strings.Join(c.Silent, "、"), records.ClockTime(c.AsOf)))
 	}
 	if len(c.Missing) > 0 {
 		lines = append(lines, fmt.Sprintf("%s未联网，不在统计之内。", strings.Join(c.Missing, "、")))

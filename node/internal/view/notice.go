@@ -25,7 +25,7 @@ func (b *Views) NoticeFor(c policy.Caller) domain.Text {
 
 // NoSheet is for a box that took the place of a dead one: with the keys came no
 // emergency sheet, and an archive can be sealed to nobody.
-var NoSheet = domain.Text{ZH: "本机还没有应急单，不能备份：请在本机终端执行 fengqiao new-sheet，打印后封存",
+var NoSheet = domain.Text{ZH: "本机还没有密钥封存单，不能备份：请在本机终端执行 fengqiao new-sheet，打印后封存",
 	EN: "This box has no emergency sheet yet, so it makes no backup: run fengqiao new-sheet on its terminal, print and seal the sheet."}
 
 func (b *Views) LacksSheet() bool {
@@ -43,7 +43,7 @@ func (b *Views) noticeOf(l countylink.CountyLink, joined bool) domain.Text {
 	name := b.NameOf(own)
 	if l.Removed {
 		return health.Say(
-			"本机已不在县网中，可能已有新机接替：请到“%s”现用的机器上办理，在这里写下的别人看不到。带回这里写下的：请县里开一个入网码，由系统管理员在“县级联网”页填入（终端：fengqiao join）",
+			"本机已不在县级联网中，可能已有新机接替：请到“%s”现用的机器上办理，在这里写下的别人看不到。带回这里写下的：请县里开一个入网码，由系统管理员在“县级联网”页填入（终端：fengqiao join）",
 			"This box is out of the county, and another may have taken its place: work on the one that %s uses now; "+
 				"nobody else sees what is written here. To bring it back, ask the county for a token; "+
 				"the system administrator enters it under County (terminal: fengqiao join).",

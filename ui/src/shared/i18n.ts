@@ -1,6 +1,7 @@
 // Two complete dictionaries; a test compares their keys. English is loaded
 // when somebody asks for it.
 import { ref } from 'vue'
+import { reworded } from './locale/reworded'
 import zh from './locale/zh'
 
 export * from './format'
@@ -33,7 +34,7 @@ export const translate = (from: Dictionaries, key: string, values: Values = {}):
 export const t = (key: Key, values?: Values): string => translate(dictionaries, key, values)
 
 /** say picks the language of a text that a definition carries. */
-export const say = (x: { zh: string; en: string } | undefined): string => (x ? (lang.value === 'en' && x.en) || x.zh : '')
+export const say = (x: { zh: string; en: string } | undefined): string => (x ? (lang.value === 'en' && x.en) || reworded(x.zh) : '')
 
 /** dictionary gives the words of an ability that lives in a folder of its own,
  *  and those that all share. A declared function exists before any module of a

@@ -105,7 +105,7 @@ func (a *assessment) keep() (map[string]any, error) {
 		case !r.Current:
 			return errs.ErrBehind
 		case silent != "":
-			return refusal("version", health.Say("%s 断线，其工作和申诉可能还没送到。请等线路恢复后再冻结",
+			return refusal("version", health.Say("%s 断网，其工作和申诉可能还没送到。请等线路恢复后再冻结",
 				"%s is cut off, and its work and objections may be on the way. Freeze once the line is up.", silent))
 		}
 		fields["scores"], fields["rows"] = result, a.rows(r, a.days(r.AsOf))

@@ -54,7 +54,7 @@ func (b *Papers) OutageFile(ctx context.Context, c policy.Caller) ([]byte, error
 func (b *Papers) outage(ctx context.Context, c policy.Caller) (printing.Printout, error) {
 	c.Lang = "zh"
 	v := b.viewer(c)
-	out := printing.Printout{Title: "停电断网应急单", By: b.app.Directory.StaffName(c.User), At: records.ClockTime(v.view.Now), State: "现状以此时为准"}
+	out := printing.Printout{Title: "应急通讯单", By: b.app.Directory.StaffName(c.User), At: records.ClockTime(v.view.Now), State: "现状以此时为准"}
 	sheet := printing.Form{Title: out.Title, Organisation: v.view.Policy.Name(b.app.Node.Organisation())}
 	for _, part := range []func(context.Context) ([]printing.Block, error){v.outageDuty, v.outageNow, v.outageRest,
 		v.outageLog, v.outagePhones} {

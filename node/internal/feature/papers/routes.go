@@ -44,5 +44,5 @@ func (b *Papers) outagePage(c *route.Call, _ route.None) (f route.File, err erro
 
 func (b *Papers) outageWord(c *route.Call, _ route.None) (route.File, error) {
 	file, err := b.OutageFile(c.Context, c.Caller)
-	return route.File{Name: "停电断网应急单.docx", Body: file}, err
+	return route.File{Name: "应急通讯单.docx", Body: file}, err
 }

@@ -184,7 +184,9 @@ var roleWords = []sheet.Word{
 		Text: "专职网格员",
 		Code: domain.RoleGridMember,
 	}, {Text: "兼职网格员", Code: domain.RoleGridMember}, {Text: "网格长", Code: domain.RoleGridMember}, {Text: "人民调解员", Code: domain.RoleMediator},
-	{Text: "专职调解员", Code: domain.RoleMediator},
+	{Text: "专职调解员", Code: domain.RoleMediator}, {Text: "Duty", Code: domain.RoleDutyOfficer},
+	// Earlier releases exported these two roles under other names.
+	{Text: "指挥室坐席", Code: domain.RoleDutyOfficer}, {Text: "站办所人员", Code: domain.RoleStationOfficer},
 }
 
 // peopleList: accounts with a business role. The three administrators are
@@ -198,7 +200,6 @@ func (b *Lists) peopleList(l *list) {
 	l.pick(b, "post", "岗位")
 	role := sheet.Field{Key: "role", Words: roleWords, Title: domain.Text{ZH: "角色", EN: "Role"}, Required: true, Type: sheet.TypeCodes,
 		Codes: []domain.Code{
-			{Code: domain.RoleDutyOfficer, ZH: "值班员", EN: "Duty"},
 			{Code: domain.RoleLeader, ZH: "带班领导", EN: "Duty leader"},
 		}}
 	if t, ok := b.Kinds.Embedded.Table("role"); ok {
@@ -299,6 +300,7 @@ func (b *Lists) organisationList(l *list) {
 	if l.id == ListStations {
 		f := l.pick(b, "level", "类别", "类型", "级别")
 		f.Required = false
+		f.Words = []sheet.Word{{Text: "站办所", Code: domain.LevelStation}} // as earlier releases exported it
 		f.Codes = slices.DeleteFunc(f.Codes, func(c domain.Code) bool { return !slices.Contains(levels, c.Code) })
 		l.pick(b, "grid_kind")
 		l.pick(b, "households")

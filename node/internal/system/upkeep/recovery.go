@@ -22,5 +22,5 @@ func (b *Upkeep) recoveryLine() []health.Check {
 	if len(problems) == 0 {
 		return nil
 	}
-	return []health.Check{{Name: "recovery", Title: domain.Text{ZH: "县网恢复", EN: "Recovery of the county"}, Text: countylink.Join(problems)}}
+	return []health.Check{{Name: "recovery", Title: domain.Text{ZH: "县级联网恢复", EN: "Recovery of the county"}, Text: countylink.Join(problems)}}
 }

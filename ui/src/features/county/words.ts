@@ -12,10 +12,10 @@ export const t = dictionary({
   'stick.take': { zh: '读入 U 盘文件', en: 'Take a file in' },
   'stick.got': { zh: '读入 {n} 项，新的 {more} 项，来自 {from}', en: '{n} entries taken in, {more} of them new, from {from}' },
   'stick.agreed': { zh: '县里商定的内容已补上 {n} 条', en: '{n} entries that the county agreed on are new here' },
-  'county.hint': { zh: '断线时本机照常工作；恢复后自动对齐', en: 'While the line is cut this box works on; afterwards all come together' },
-  'county.alone': { zh: '本机独立运行，未加入县网', en: 'This box works alone and is in no county' },
+  'county.hint': { zh: '断网时本机照常工作；恢复后自动对齐', en: 'While the line is cut this box works on; afterwards all come together' },
+  'county.alone': { zh: '本机独立运行，未加入县级联网', en: 'This box works alone and is in no county' },
   'county.out': {
-    zh: '本机已不在县网中，可能已有新机接替；本地照常工作。请县里开一个新入网码填在下面，这里写下的就会一并带回',
+    zh: '本机已不在县级联网中，可能已有新机接替；本地照常工作。请县里开一个新入网码填在下面，这里写下的就会一并带回',
     en:
       'This box is out of the county, and another may have taken its place; it works on alone. Ask the county for a new ' +
       'token and enter it below: what was written here comes along',
@@ -23,7 +23,7 @@ export const t = dictionary({
   'county.cutOff': { zh: '{time} 起；本地照常工作', en: 'Since {time}; the box works on' },
   'county.led': { zh: '由{name}牵头', en: '{name} leads' },
   'county.catchUp': {
-    zh: '正在补收断线期间县里的内容，按现在的速度还需 {span}；照常办公',
+    zh: '正在补收断网期间县里的内容，按现在的速度还需 {span}；照常办公',
     en: 'Catching up with the county, about {span} at this pace; work goes on',
   },
   'county.away': {
@@ -69,14 +69,14 @@ export const t = dictionary({
     zh: '还有 {n} 台没有升级：{names}。全部升级后可以启用新一级规则；在此之前新旧版本照常一起工作',
     en: '{n} not updated yet: {names}. When all are, newer rules can come into force; until then old and new releases work together',
   },
-  'county.found': { zh: '本机是县中心：建立县网', en: 'This is the county’s box: make the county' },
+  'county.found': { zh: '本机是县中心：建立县级联网', en: 'This is the county’s box: make the county' },
   'county.address': { zh: '乡镇从哪里接入本机', en: 'Where townships reach this box' },
   'county.addressHint': {
     zh: '填写乡镇能访问的地址和端口。全县只需开放这一个端口，乡镇的机器主动接入。',
     en: 'An address and port that townships can reach. It is the only port to open; their boxes dial in.',
   },
-  'county.create': { zh: '建立县网', en: 'Make the county' },
-  'recovery.title': { zh: '县网恢复', en: 'Recovery of the county' },
+  'county.create': { zh: '建立县级联网', en: 'Make the county' },
+  'recovery.title': { zh: '县级联网恢复', en: 'Recovery of the county' },
   'recovery.make': { zh: '生成恢复码', en: 'Make the recovery code' },
   'recovery.version': {
     zh: '现行恢复码是第 {n} 版。丢了一张或没有打印出来，请重新生成，旧的随之作废。',
@@ -93,10 +93,10 @@ export const t = dictionary({
   'recovery.kept': { zh: '三张都已打印或抄好', en: 'All three are printed or written down' },
   'recovery.done': { zh: '完成', en: 'Done' },
   'recovery.leave': { zh: '恢复码不会再显示。确定离开吗？', en: 'The recovery code is not shown again. Leave all the same?' },
-  'recovery.sheet': { zh: '县网恢复码 第 {n} 张（共 {of} 张）', en: 'Recovery code of the county, sheet {n} of {of}' },
+  'recovery.sheet': { zh: '县级联网恢复码 第 {n} 张（共 {of} 张）', en: 'Recovery code of the county, sheet {n} of {of}' },
   'recovery.of': { zh: '{county} · 第 {n} 版 · {time}', en: '{county} · code {n} · {time}' },
   'recovery.use': {
-    zh: '任意两张合用才有效。代管或更换乡镇的机器、恢复县网时，在终端按提示输入。请封存，与应急单分开保管，不要拍照。',
+    zh: '任意两张合用才有效。代管或更换乡镇的机器、恢复县级联网时，在终端按提示输入。请封存，与密钥封存单分开保管，不要拍照。',
     en:
       'Any two sheets work together. Type them at the terminal when asked: to stand in for a box, replace it, or recover the ' +
       'county. Keep this one sealed and apart from the emergency sheets, and take no picture of it.',
@@ -136,7 +136,7 @@ export const t = dictionary({
   'county.self': { zh: '本机', en: 'this box' },
   'county.invite': { zh: '给乡镇开入网码', en: 'A token for a township' },
   'county.township': { zh: '选择乡镇（街道）', en: 'Choose the township' },
-  'county.inside': { zh: '已在县网', en: 'already in' },
+  'county.inside': { zh: '已在县级联网', en: 'already in' },
   'county.give': { zh: '开出入网码', en: 'Give a token' },
   'county.given': { zh: '给{name}的入网码，限用一次，{time} 前有效，只显示这一次：', en: 'Token for {name}, once, until {time}; shown this once:' },
   'county.copy': { zh: '复制', en: 'Copy' },
@@ -159,7 +159,7 @@ export const t = dictionary({
   'deed.demote': { zh: '取消表决权', en: 'Take its vote' },
   'deed.lead': { zh: '交给它牵头', en: 'Let it lead' },
   'deed.seat': { zh: '移交席位', en: 'Move a seat' },
-  'deed.remove': { zh: '移出县网', en: 'Remove' },
+  'deed.remove': { zh: '移出县级联网', en: 'Remove' },
   'meaning.promote': {
     zh: '有表决权的机器共同确认全县事项的先后。请选线路稳定、能与其他表决机互通的机器。',
     en: 'Boxes that vote settle the order of the county’s work together. Choose boxes with good lines that the other voters can reach.',

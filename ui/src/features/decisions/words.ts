@@ -3,7 +3,7 @@ import { dictionary } from '../../shared/i18n'
 export type Key = Parameters<typeof t>[0]
 export const t = dictionary({
   'decide.hint': {
-    zh: '断线期间两边各自办理过的事，由您看过后决定；每个决定都记入办理经过',
+    zh: '断网期间两边各自办理过的事，由您看过后决定；每个决定都记入办理经过',
     en: 'What both sides did while a line was cut; each decision stands in the timeline',
   },
   'decide.all': { zh: '全部', en: 'All' },
@@ -12,13 +12,13 @@ export const t = dictionary({
   'decide.stale': { zh: '暂时读不到新的，以下是 {time} 的情况。', en: 'Nothing newer can be read; this is how it stood at {time}.' },
   'decide.gone': { zh: '这一步现在不能办理，请打开事项查看', en: 'This step is not possible now; open the matter and look' },
   'decide.aboutLate': {
-    zh: '{name}在断线期间办了 {n} 步，当时这件事已有变化，所以没有生效。请决定是否采纳。',
+    zh: '{name}在断网期间办了 {n} 步，当时这件事已有变化，所以没有生效。请决定是否采纳。',
     en:
       '{name} took {n} steps while its line was cut. The matter had changed by then, so they have no effect. Adopt them or ' +
       'not.',
   },
   'decide.aboutOwn': {
-    zh: '本机在断线期间办的 {n} 步没有生效：别处先办了。',
+    zh: '本机在断网期间办的 {n} 步没有生效：别处先办了。',
     en: '{n} steps that this box took while the line was cut have no effect: others acted first.',
   },
   'decide.why': { zh: '没有生效的原因：', en: 'No effect, because: ' },
@@ -30,6 +30,6 @@ export const t = dictionary({
   'decide.reason': { zh: '原因（记入办理经过）', en: 'Reason (stands in the timeline)' },
   'cause.late': { zh: '迟到', en: 'Late' },
   'cause.refused': { zh: '未生效', en: 'No effect' },
-  'cause.lost': { zh: '恢复县网时失效', en: 'Lapsed when the county was recovered' },
+  'cause.lost': { zh: '恢复县级联网时失效', en: 'Lapsed when the county was recovered' },
   'decide.seen': { zh: '知道了', en: 'Seen' },
 })

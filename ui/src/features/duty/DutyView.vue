@@ -46,7 +46,7 @@ function entered() {
       <span class="sheet" :title="t('duty.sheetWhy')">
         <a href="/api/v1/duty/outage" target="_blank" rel="noopener">{{ t('duty.sheet') }}</a>
         ·
-        <a href="/api/v1/duty/outage/docx" download>docx</a>
+        <a href="/api/v1/duty/outage/docx" download>Word</a>
       </span>
       <el-button @click="entry = 'shift'">＋ {{ t('duty.newShift') }}</el-button>
       <el-button type="primary" @click="entry = 'duty_log'">＋ {{ t('duty.newLog') }}</el-button>

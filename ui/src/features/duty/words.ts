@@ -35,7 +35,7 @@ export const t = dictionary({
   'duty.summary': { zh: '交班情况', en: 'Handover summary' },
   'duty.takeOver': { zh: '接班签收', en: 'Sign and take over' },
   'duty.left': { zh: '还有 {n} 件正在处置的没有逐件接收', en: '{n} that run now are not taken over one by one' },
-  'duty.sheet': { zh: '打印停电断网应急单', en: 'Print the outage sheet' },
+  'duty.sheet': { zh: '打印应急通讯单', en: 'Print the outage sheet' },
   'duty.sheetWhy': {
     zh: '未办结事项、电话和空白登记单；每班打印一份，停电断网时照用',
     en: 'Open matters, phones and blank forms: one print a shift, for when the screens are dark',
@@ -74,7 +74,7 @@ export const t = dictionary({
     zh: '当班：{who}。由当班人员签字交班；本人不能签字时，请点“紧急接替”。',
     en: 'On duty: {who}, who signs the handover. If they cannot, take over in an emergency.',
   },
-  'sheet.offer': { zh: '正在应急响应，请打印停电断网应急单', en: 'A response runs: print the sheet for a power cut' },
+  'sheet.offer': { zh: '正在应急响应，请打印应急通讯单', en: 'A response runs: print the sheet for a power cut' },
   'sheet.why': {
     zh: '停电后照单找人：谁在哪里、电话多少。响应期间每小时打印一份。',
     en: 'When the screens go dark it says who is where, and whom to call. One is printed each hour.',

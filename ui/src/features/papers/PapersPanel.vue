@@ -19,11 +19,11 @@ const papers = computed(() =>
         <a
           class="small"
           :href="`/api/v1/records/${record.id}/papers/${p.id}/docx`"
-          :aria-label="`${p.title} docx`"
+          :aria-label="`${p.title} Word`"
           :title="t('record.docx')"
           download
         >
-          docx
+          Word
         </a>
       </span>
     </p>

@@ -33,7 +33,7 @@ export const t = dictionary({
   },
   'incident.alone': { zh: '本机没有连到县里，请打电话报告：', en: 'This box is not connected to the county. Report by telephone:' },
   'incident.noPhone': {
-    zh: '没有登记{to}的电话；请系统管理员在“组织”里填写',
+    zh: '没有登记{to}的电话；请系统管理员在“组织机构”里填写',
     en: 'No telephone of {to} is entered. The system administrator adds it under Organisations.',
   },
   'incident.words': { zh: '可照着念的内容', en: 'Words to read out' },

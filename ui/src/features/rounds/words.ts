@@ -39,7 +39,7 @@ export const t = dictionary({
   foundHint: { zh: '没有就不填；填了会作为事件上报', en: 'Leave it empty for nothing; else it is reported as an event' },
   dispute: { zh: '这是一起矛盾纠纷', en: 'This is a dispute' },
   alsoFor: { zh: '同时报给“{plan}”', en: 'Report it for “{plan}” too' },
-  confirm: { zh: '台账上的负责人和电话仍然属实', en: 'Who is in charge, and their telephone, are still right' },
+  confirm: { zh: '台账上的负责人和电话核对无误', en: 'Who is in charge, and their telephone, are still right' },
   sendFound: { zh: '上报发现的问题', en: 'Report what was found' },
   zero: { zh: '没有发现，零报告', en: 'Nothing found: zero report' },
   allWell: { zh: '到场，一切正常', en: 'I am here, all is well' },

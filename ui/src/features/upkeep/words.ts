@@ -61,9 +61,9 @@ export const t = dictionary({
   'admin.seen': { zh: '最近上报', en: 'Last seen' },
   'admin.states': { zh: '状态', en: 'States' },
   'admin.yaml': { zh: '新种类（YAML）', en: 'New kind (YAML)' },
-  'org.new': { zh: '新建机构', en: 'New organisation' },
+  'org.new': { zh: '新建单位', en: 'New organisation' },
   'org.pick': {
-    zh: '点选左边的机构，可修改名称、简称、上级和位置，或撤销',
+    zh: '点选左边的单位，可修改名称、简称、上级和位置，或撤销',
     en: 'Choose an organisation on the left to change its name, short name, parent or place, or to close it',
   },
   'org.saved': { zh: '已保存：{name}', en: 'Saved: {name}' },
@@ -82,8 +82,8 @@ export const t = dictionary({
     en: 'Choose a reason before closing. The former name is kept, and earlier matters are still found by it.',
   },
   'org.closed': { zh: '已撤销', en: 'closed' },
-  'org.close': { zh: '撤销机构', en: 'Close it' },
-  'org.open': { zh: '恢复机构', en: 'Open it again' },
+  'org.close': { zh: '撤销单位', en: 'Close it' },
+  'org.open': { zh: '恢复单位', en: 'Open it again' },
   'org.closeAsk': { zh: '撤销{name}？旧事项保留，今后不能再选它', en: 'Close {name}? Earlier matters stay; nothing new can be sent there' },
   'org.openAsk': { zh: '恢复{name}？', en: 'Open {name} again?' },
   'backup.title': { zh: '每夜备份', en: 'Backup every night' },
@@ -102,7 +102,7 @@ export const t = dictionary({
   'backup.end': { zh: '停止每夜备份', en: 'End it' },
   'backup.endSure': { zh: '以后不再自动备份？已有的备份保留。', en: 'Make no backup by night any more? The archives stay.' },
   'backup.hint': {
-    zh: '把 U 盘或移动硬盘接在本机上，在这里指定一次即可。每份写完后读回核对，之后才清理多出的旧备份。备份是加密的，只有应急单上的密钥能打开。',
+    zh: '把 U 盘或移动硬盘接在本机上，在这里指定一次即可。每份写完后读回核对，之后才清理多出的旧备份。备份是加密的，只有密钥封存单上的密钥能打开。',
     en:
       'Plug a stick or disk into the box and name it here once. Each archive is read back after writing, and only then do ' +
       'old ones go. Archives are sealed: only the key on the emergency sheet opens them.',
