@@ -244,6 +244,13 @@ type RecordRow struct {
 	Underway string `json:"underway,omitempty"`
 	// Word is a question to the reader, or an answer that they have not read.
 	Word *Word `json:"word,omitempty"`
+	// Source is the code of the way by which the matter came, such as "hotline".
+	Source     string `json:"source,omitempty"`
+	SourceText string `json:"source_text,omitempty"`
+	// Calls counts the calls about an open matter, from the second call on.
+	Calls int `json:"calls,omitempty"`
+	// Closed is true once nobody works on the matter any more.
+	Closed bool `json:"closed,omitempty"`
 }
 
 // Word is what one colleague says to another on a matter.

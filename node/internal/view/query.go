@@ -313,6 +313,18 @@ func matches(q Query, tenants []string, def *domain.Definition, r *domain.Record
 	return true
 }
 
+// SourceField names the coded field that says how a kind of matter arrives, or "" if the kind has none.
+func SourceField(def *domain.Definition) string {
+	key := "source"
+	if def.Family == domain.FamilyPetition {
+		key = "channel"
+	}
+	if f, ok := def.FieldAt(key); ok && f.Type == domain.TypeCode {
+		return key
+	}
+	return ""
+}
+
 // A cursor is the place of the last row, opaque to clients.
 func formatCursor(place []byte) string { return base64.RawURLEncoding.EncodeToString(place) }
 

@@ -65,7 +65,14 @@ func (v *Viewer) Row(f lookup.Found) (api.RecordRow, error) {
 		HolderName: v.Policy.Name(r.Holder), Village: r.Text(domain.FieldVillage),
 		Urgency: r.Text("urgency"), CreatedAt: cmp.Or(ledger.CameUp(r), r.CreatedAt), ChangedAt: r.ChangedAt, Card: r.HighestCard(),
 		Restricted: domain.Restricted(def, r), Urged: r.Urged, Returns: r.Returns, Mine: v.Mine(r), Unread: v.unread(r),
-		Helps: v.helps(r),
+		Helps: v.helps(r), Closed: !records.IsOpen(def, r),
+	}
+	if field := SourceField(def); field != "" {
+		row.Source = r.Text(field)
+		row.SourceText = v.FieldLabel(def, field, row.Source)
+	}
+	if calls, _ := records.Calls(r); calls > 1 && !row.Closed {
+		row.Calls = calls
 	}
 	if s, ok := def.State(r.State); ok {
 		row.StateTitle, row.Tone = s.Title.In(v.Lang), s.Tone
@@ -113,6 +120,7 @@ func (v *Viewer) withheld(f lookup.Found) (api.RecordRow, error) {
 		Type:          r.Text(def.Search.Type),
 		Restricted:    true,
 		Withheld:      true,
+		Closed:        !records.IsOpen(def, r),
 	}
 	row.TypeText = v.FieldLabel(def, def.Search.Type, row.Type)
 	row.Heading = cmp.Or(row.TypeText, row.KindTitle)
