@@ -1,9 +1,10 @@
 <script setup lang="ts" generic="Row">
 // The table of console and phone. The caller sorts the rows; rows of one group must be adjacent.
 // Binding `v-model:selected` adds tick boxes. A slot named after a column draws its cells.
-import { computed } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { t } from '../shared/i18n'
 import { nextSort, toggle, type Column, type Sort } from './table'
+import { useWindow } from './window'
 
 const props = defineProps<{
   label: string
@@ -14,12 +15,24 @@ const props = defineProps<{
   rowName?: (row: Row) => string | undefined
   rowClass?: (row: Row) => string | undefined
   group?: (row: Row) => string
+  /** Every row is one line high and columns keep their widths. A table without groups then draws only the rows near the screen. */
+  fixed?: boolean
 }>()
+const emit = defineEmits<{ drawn: [from: number, to: number] }>()
 defineSlots<Record<string, (cell: { row: Row }) => unknown>>()
 const selected = defineModel<string[]>('selected')
 const sort = defineModel<Sort>('sort')
 
+const table = ref<HTMLTableElement>()
+const windowed = computed(() => props.fixed && !props.group)
+const { from, to, above, below } = useWindow(table, () => props.rows.length, () => windowed.value)
+watch([from, to], () => emit('drawn', from.value, to.value), { immediate: true })
+/** A column without a width takes what is left, and at least 15em. On a narrower screen the table scrolls sideways. */
+const minWidth = computed(() => (props.fixed ? `calc(32px + ${props.columns.map((c) => c.width ?? '15em').join(' + ')})` : undefined))
+const span = computed(() => props.columns.length + (selected.value ? 1 : 0))
+
 const groups = computed(() => {
+  if (windowed.value) return [{ title: undefined, rows: props.rows.slice(from.value, to.value) }]
   const all: { title?: string; rows: Row[] }[] = []
   for (const row of props.rows) {
     const title = props.group?.(row)
@@ -30,7 +43,7 @@ const groups = computed(() => {
 })
 const selectable = computed(() => props.rows.filter((row) => props.rowName?.(row) !== undefined).map(props.rowKey))
 const ticked = computed(() => new Set(selected.value))
-const allTicked = computed(() => selectable.value.length > 0 && selectable.value.every((key) => ticked.value.has(key)))
+const allTicked = computed(() => ticked.value.size > 0 && selectable.value.every((key) => ticked.value.has(key)))
 let anchor: string | undefined
 function tick(row: Row, e: MouseEvent) {
   const key = props.rowKey(row)
@@ -43,9 +56,9 @@ const classes = (column: Column<Row>) => ({ 'right num': column.numeric, 'action
 
 <template>
   <div class="table-scroll" role="region" :aria-label="label" tabindex="0">
-    <table class="data">
+    <table ref="table" class="data" :class="{ fixed }" :style="{ minWidth }" :aria-rowcount="windowed ? rows.length + 1 : undefined">
       <thead>
-        <tr>
+        <tr :aria-rowindex="windowed ? 1 : undefined">
           <th v-if="selected" class="tick noprint">
             <input
               type="checkbox" :aria-label="t('common.selectAll')" :checked="allTicked" :indeterminate="!allTicked && ticked.size > 0"
@@ -62,9 +75,13 @@ const classes = (column: Column<Row>) => ({ 'right num': column.numeric, 'action
       </thead>
       <tbody v-for="(g, i) in groups" :key="g.title ?? i">
         <tr v-if="g.title" class="group">
-          <th scope="rowgroup" :colspan="columns.length + (selected ? 1 : 0)">{{ g.title }} <span class="num">{{ g.rows.length }}</span></th>
+          <th scope="rowgroup" :colspan="span">{{ g.title }} <span class="num">{{ g.rows.length }}</span></th>
         </tr>
-        <tr v-for="row in g.rows" :key="rowKey(row)" :class="[rowClass?.(row), { ticked: ticked.has(rowKey(row)) }]">
+        <tr v-if="windowed && above" class="gap" aria-hidden="true"><td :colspan="span" :style="{ height: `${above}px` }" /></tr>
+        <tr
+          v-for="(row, n) in g.rows" :key="rowKey(row)" :class="[rowClass?.(row), { ticked: ticked.has(rowKey(row)) }]"
+          :aria-rowindex="windowed ? from + n + 2 : undefined"
+        >
           <td v-if="selected" class="tick noprint">
             <input
               v-if="rowName?.(row) !== undefined" type="checkbox" :aria-label="rowName(row)" :checked="ticked.has(rowKey(row))"
@@ -73,7 +90,18 @@ const classes = (column: Column<Row>) => ({ 'right num': column.numeric, 'action
           </td>
           <td v-for="c in columns" :key="c.id" :class="classes(c)"><slot :name="c.id" :row="row">{{ c.text?.(row) }}</slot></td>
         </tr>
+        <tr v-if="windowed && below" class="gap" aria-hidden="true"><td :colspan="span" :style="{ height: `${below}px` }" /></tr>
       </tbody>
     </table>
   </div>
 </template>
+
+<style>
+table.data.fixed { table-layout: fixed; overflow-anchor: none; }
+table.data.fixed td { height: 34px; padding-top: 0; padding-bottom: 0; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+table.data.fixed .gap td { padding: 0; border: 0; background: none !important; }
+@media print {
+  table.data.fixed { min-width: 0 !important; table-layout: auto; }
+  table.data.fixed td { white-space: normal; }
+}
+</style>

@@ -1,13 +1,14 @@
 <script setup lang="ts">
-// A card of supervision: shape, word and colour.
+// A card of supervision. A yellow card warns of a deadline, so it is not shown beside a clock that is late.
 import { computed } from 'vue'
 import { t, type Key } from './i18n'
-import { cardLook } from './state'
+import { cardLook, isLate } from './state'
+import type { Clock } from './types'
 
-const props = defineProps<{ colour: string }>()
+const props = defineProps<{ colour: string; clock?: Clock }>()
 const look = computed(() => cardLook[props.colour] ?? cardLook.normal)
 </script>
 
 <template>
-  <span class="tag" :class="look.tone"><span aria-hidden="true">{{ look.shape }}</span> {{ t(`card.${colour}` as Key) }}</span>
+  <span v-if="colour !== 'yellow' || !clock || !isLate(clock)" class="tag" :class="look.tone">{{ t(`card.${colour}` as Key) }}</span>
 </template>

@@ -1,13 +1,14 @@
 <script setup lang="ts">
-// One clock: shape, word, colour and what is left; the rule on hover and
-// for screen readers.
+// One clock: how long is left, or how late it is. A late or nearly late one has a shape as well as a colour; the rule shows on hover.
 import { computed } from 'vue'
-import { dateTime, t, type Key } from './i18n'
-import { clockLook } from './state'
+import { dateTime, t } from './i18n'
+import { clockLook, isLate } from './state'
 import type { Clock } from './types'
 
 const props = defineProps<{ clock: Clock; titled?: boolean }>()
-const look = computed(() => clockLook[props.clock.state] ?? clockLook.normal)
+const look = computed(() => clockLook[isLate(props.clock) ? 'red' : props.clock.state] ?? clockLook.normal)
+/** The number stands apart from the Chinese words around it. */
+const text = computed(() => props.clock.text.replace(/\s*(\d+)\s*/, ' $1 ').trim())
 const tip = computed(() => {
   const c = props.clock
   const parts = [c.title, c.rule, c.due_at ? `${t('clock.due')} ${dateTime(c.due_at)}` : '']
@@ -18,17 +19,17 @@ const tip = computed(() => {
 </script>
 
 <template>
-  <span class="tag clock" :class="look.tone" :title="tip">
-    <span class="shape" aria-hidden="true">{{ look.shape }}</span>
+  <span class="clock" :class="look.tone" :title="tip">
+    <span v-if="clock.state !== 'normal'" class="shape" aria-hidden="true">{{ look.shape }}</span>
     <b v-if="titled">{{ clock.title }}</b>
-    {{ t(`clock.${clock.state}` as Key) }} {{ clock.text }}
+    {{ text }}
     <small v-if="titled && clock.uncertain && clock.state !== 'stopped'">{{ t('clock.noCalendar') }}</small>
   </span>
 </template>
 
 <style scoped>
-.clock > * { margin-right: 4px; }
-.clock { font-variant-numeric: tabular-nums; }
-.clock.red { background: var(--red-pale); font-weight: 600; }
-.clock.amber { background: var(--amber-pale); font-weight: 600; }
+.clock { font-size: 14px; font-variant-numeric: tabular-nums; white-space: nowrap; }
+.clock b { margin-left: 4px; }
+.clock.plain { color: inherit; }
+.clock.red, .clock.amber { font-weight: 600; }
 </style>

@@ -12,6 +12,7 @@ import { notable } from './state'
 import StateTag from './StateTag.vue'
 import { useSession } from './stores/session'
 import type { Row } from './types'
+import UrgencyTag from './UrgencyTag.vue'
 import WordLine from './WordLine.vue'
 
 const box = useSession().session?.box
@@ -45,9 +46,11 @@ function toggle(id: string) {
       <component :is="r.withheld ? 'div' : 'a'" class="matter" :href="r.withheld ? undefined : href(r)">
         <span class="row first">
           <b class="grow wrap"><template v-if="r.task">{{ t('row.task', { task: r.task }) }} · </template><MatterName :row="r" /></b>
+          <UrgencyTag :row="r" />
+          <span v-if="r.calls" class="tag quiet">{{ t('row.calls', { n: r.calls }) }}</span>
           <span v-if="r.helps" class="tag blue">{{ t('row.helps') }}</span>
-          <span v-if="r.urged" class="tag amber">{{ t('list.urged') }}</span>
-          <CardTag v-if="r.card" :colour="r.card" />
+          <span v-if="r.urged && !r.closed" class="tag amber">{{ t('list.urged') }}</span>
+          <CardTag v-if="r.card && !r.closed" :colour="r.card" :clock="r.clock" />
           <ClockTag v-if="r.clock && r.clock.state !== 'stopped'" :clock="r.clock" />
         </span>
         <span class="row soft small">
@@ -57,7 +60,7 @@ function toggle(id: string) {
           <span v-if="r.custodian !== box?.organisation && r.custodian_name !== r.holder_name">{{ r.custodian_name }}</span>
           <span v-if="r.withheld">{{ t('row.withheld') }}</span>
           <b v-else-if="r.underway" :class="{ onscreen: r.restricted }">{{ r.underway }}</b>
-          <span v-else :class="{ onscreen: r.restricted }">{{ t('row.with') }} {{ r.holder_name }}</span>
+          <span v-else-if="!r.closed" :class="{ onscreen: r.restricted }">{{ t('row.with', { who: r.holder_name }) }}</span>
           <StateTag :title="r.state_title" :tone="r.tone" />
           <b v-if="r.next" class="next">→ {{ r.next.title }}</b>
           <BadgeTag v-if="notable(r.badge, alone)" :badge="r.badge" />

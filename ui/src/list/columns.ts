@@ -1,0 +1,31 @@
+// The columns that a list of matters can have. Their ids are those by which the box sorts and exports.
+import type { Column } from '../kit/table'
+import { dateTime } from '../shared/format'
+import { useReference } from '../shared/stores/reference'
+import type { Row } from '../shared/types'
+import { t, type Key } from './words'
+
+const when = (ms: number) => (ms ? dateTime(ms) : '')
+const cells = {
+  number: { width: '13.5em', text: (r) => r.number },
+  title: { text: (r) => r.title || r.heading },
+  kind: { width: '7.5em', text: (r) => r.kind_title },
+  type: { width: '9em', text: (r) => r.type_text },
+  source: { width: '8em', text: (r) => r.source_text },
+  urgency: { width: '6em', text: (r) => r.urgency && useReference().label('urgency', r.urgency) },
+  town: { width: '7.5em', text: (r) => r.custodian_name },
+  village: { width: '7.5em', text: (r) => r.village && useReference().orgName(r.village) },
+  holder: { width: '9.5em', text: (r) => (r.withheld ? t('row.withheld') : r.holder_name) },
+  state: { width: '9em', text: (r) => r.state_title },
+  due: { width: '9.5em', text: (r) => r.clock?.text },
+  created: { width: '10.5em', text: (r) => when(r.created_at) },
+  changed: { width: '10.5em', text: (r) => when(r.changed_at) },
+} satisfies Record<string, Pick<Column<Row>, 'width' | 'text'>>
+
+export type ColumnId = keyof typeof cells
+export const allColumns = Object.keys(cells) as ColumnId[]
+export const usualColumns: ColumnId[] = ['title', 'village', 'holder', 'state', 'due']
+export const columnOf = (id: ColumnId): Column<Row> => ({ id, title: t(`column.${id}` as Key), ...cells[id] })
+
+/** A row that has not been fetched yet holds only its id. */
+export const isLoaded = (row: Row) => !!row.kind
