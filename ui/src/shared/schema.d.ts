@@ -5954,12 +5954,14 @@ export interface components {
             asked?: components["schemas"]["Asked"][];
             assists?: components["schemas"]["Copy"][];
             badge: components["schemas"]["Badge"];
+            calls?: number;
             card?: string;
             cards?: components["schemas"]["Card"][];
             changed_at: number;
             children?: components["schemas"]["Link"][];
             clock?: components["schemas"]["Clock"];
             clocks: components["schemas"]["Clock"][];
+            closed?: boolean;
             conflicts?: string[];
             copies?: components["schemas"]["Copy"][];
             counts?: components["schemas"]["Counts"];
@@ -6002,6 +6004,8 @@ export interface components {
             scene?: components["schemas"]["Scene"];
             /** @enum {string} */
             sight: "summary" | "text" | "team";
+            source?: string;
+            source_text?: string;
             state: string;
             state_title: string;
             suspended?: boolean;
@@ -6035,9 +6039,11 @@ export interface components {
         };
         RecordRow: {
             badge: components["schemas"]["Badge"];
+            calls?: number;
             card?: string;
             changed_at: number;
             clock?: components["schemas"]["Clock"];
+            closed?: boolean;
             counts?: components["schemas"]["Counts"];
             created_at: number;
             custodian: string;
@@ -6055,6 +6061,8 @@ export interface components {
             restricted?: boolean;
             returns?: number;
             scene?: components["schemas"]["Scene"];
+            source?: string;
+            source_text?: string;
             state: string;
             state_title: string;
             task?: string;
@@ -6147,9 +6155,11 @@ export interface components {
         };
         Registered: {
             badge: components["schemas"]["Badge"];
+            calls?: number;
             card?: string;
             changed_at: number;
             clock?: components["schemas"]["Clock"];
+            closed?: boolean;
             counts?: components["schemas"]["Counts"];
             created_at: number;
             custodian: string;
@@ -6167,6 +6177,8 @@ export interface components {
             restricted?: boolean;
             returns?: number;
             scene?: components["schemas"]["Scene"];
+            source?: string;
+            source_text?: string;
             state: string;
             state_title: string;
             task?: string;
