@@ -60,7 +60,7 @@ function toggle(id: string) {
           <span v-if="r.custodian !== box?.organisation && r.custodian_name !== r.holder_name">{{ r.custodian_name }}</span>
           <span v-if="r.withheld">{{ t('row.withheld') }}</span>
           <b v-else-if="r.underway" :class="{ onscreen: r.restricted }">{{ r.underway }}</b>
-          <span v-else-if="!r.closed" :class="{ onscreen: r.restricted }">{{ t('row.with', { who: r.holder_name }) }}</span>
+          <span v-else-if="!r.closed" :class="{ onscreen: r.restricted }">{{ t('row.holder', { who: r.holder_name }) }}</span>
           <StateTag :title="r.state_title" :tone="r.tone" />
           <b v-if="r.next" class="next">→ {{ r.next.title }}</b>
           <BadgeTag v-if="notable(r.badge, alone)" :badge="r.badge" />

@@ -1,6 +1,6 @@
 // How states look: a shape and a word beside every tone, because colour
 // alone does not reach everybody (UI tones are defined in tokens.css).
-import type { Badge } from './types'
+import type { Badge, Clock } from './types'
 
 export type Tone = 'plain' | 'blue' | 'amber' | 'red' | 'green'
 
@@ -12,6 +12,8 @@ export const clockLook: Record<string, { shape: string; tone: Tone }> = {
   paused: { shape: '‖', tone: 'plain' },
   stopped: { shape: '✓', tone: 'green' },
 }
+/** A yellow card may stand on a clock that has run out since; that clock is late, not yellow. */
+export const isLate = (c: Clock) => c.state === 'red' || (c.state === 'yellow' && c.next_at !== c.due_at)
 export const levelLook: Record<number, string> = { 1: '●', 2: '▲', 3: '■', 4: '○' }
 export const levelTone = (level: number): Tone => (level === 1 ? 'red' : level === 2 ? 'amber' : 'plain')
 export const cardLook: Record<string, { shape: string; tone: Tone }> = {
