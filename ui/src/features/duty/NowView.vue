@@ -6,9 +6,6 @@ import { t } from './words'
 </script>
 
 <template>
-  <PageHead :title="t('now.title')" :hint="t('now.hint')">
-    <RouterLink to="/duty/timeline">{{ t('night.title') }}</RouterLink>
-    <RouterLink to="/duty">{{ t('nav.duty') }}</RouterLink>
-  </PageHead>
+  <PageHead :title="t('now.title')" :hint="t('now.hint')" />
   <NowBoard :href="(id) => `/app/r/${id}`" />
 </template>

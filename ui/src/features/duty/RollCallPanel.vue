@@ -47,7 +47,7 @@ const save = () =>
     </fieldset>
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <p class="row">
-      <el-button type="primary" :disabled="!whole" :loading="busy" @click="save">{{ t('rollcall.save') }}</el-button>
+      <button type="button" class="btn main" :disabled="!whole || busy" @click="save">{{ t('rollcall.save') }}</button>
       <span v-if="shift.checked" class="soft small">{{ t('rollcall.last') }} {{ shift.checked }}</span>
     </p>
   </section>

@@ -1,49 +1,43 @@
 <script setup lang="ts">
+import { computed } from 'vue'
+import DataTable from '../../kit/DataTable.vue'
+import type { Column } from '../../kit/table'
 import { say } from '../../shared/i18n'
 import StateTag from '../../shared/StateTag.vue'
 import { useReference } from '../../shared/stores/reference'
 import type { Shift } from '../../shared/types'
 import { t } from './words'
 
-defineProps<{ shifts: Shift[]; current?: (s: Shift) => boolean }>()
+defineProps<{ label: string; shifts: Shift[]; current?: (s: Shift) => boolean }>()
 const reference = useReference()
 const state = (id: string) => reference.kind('shift')?.states.find((s) => s.id === id)
 const names = (s: Shift) => (s.staff ?? []).map((u) => u.name).join(t('mark.and'))
+const columns = computed<Column<Shift>[]>(() => [
+  { id: 'when', title: t('duty.when'), width: '32%' },
+  { id: 'leader', title: t('bench.leader'), width: '18%', text: (s) => s.leader?.name },
+  { id: 'staff', title: t('bench.staff') },
+  { id: 'state', title: t('list.state'), width: '14%' },
+])
 </script>
 
 <template>
-  <table>
-    <thead>
-      <tr>
-        <th scope="col">{{ t('duty.when') }}</th>
-        <th scope="col">{{ t('bench.leader') }}</th>
-        <th scope="col">{{ t('bench.staff') }}</th>
-        <th scope="col">{{ t('list.state') }}</th>
-      </tr>
-    </thead>
-    <tbody>
-      <tr v-for="s in shifts" :key="s.id" :class="{ current: current?.(s) }">
-        <td>
-          <RouterLink :to="`/r/${s.id}`" class="num">{{ s.date }}</RouterLink> <b v-if="current?.(s)" class="blue small">
-            ● {{ t('duty.now') }}
-          </b>
-          <span class="soft small slot">{{ reference.label('shift_slot', s.slot) }}</span>
-        </td>
-        <td>{{ s.leader?.name }}</td>
-        <td>
-          {{ names(s) }} <span v-if="s.checked" class="soft small">✓ {{ s.checked }}</span>
-          <RouterLink v-if="s.swap" :to="`/r/${s.id}`" class="swap small">◆ {{ t('duty.swapAsked', { who: s.swap.with }) }}</RouterLink>
-        </td>
-        <td><StateTag :title="say(state(s.state)?.title) || s.state" :tone="state(s.state)?.tone ?? ''" /></td>
-      </tr>
-    </tbody>
-  </table>
+  <DataTable :label="label" :columns="columns" :rows="shifts" :row-key="(s) => s.id" :row-class="(s) => (current?.(s) ? 'current' : '')">
+    <template #when="{ row: s }">
+      <span class="row">
+        <RouterLink :to="`/r/${s.id}`" class="num">{{ s.date }}</RouterLink>
+        <span class="soft small">{{ reference.label('shift_slot', s.slot) }}</span>
+        <b v-if="current?.(s)" class="blue small">● {{ t('duty.now') }}</b>
+      </span>
+    </template>
+    <template #staff="{ row: s }">
+      {{ names(s) }} <span v-if="s.checked" class="soft small">✓ {{ s.checked }}</span>
+      <RouterLink v-if="s.swap" :to="`/r/${s.id}`" class="swap small">◆ {{ t('duty.swapAsked', { who: s.swap.with }) }}</RouterLink>
+    </template>
+    <template #state="{ row: s }"><StateTag :title="say(state(s.state)?.title) || s.state" :tone="state(s.state)?.tone ?? ''" /></template>
+  </DataTable>
 </template>
 
 <style scoped>
-table { width: 100%; border-collapse: collapse; }
-th { padding: 6px 8px; font-size: 13px; font-weight: 600; color: var(--soft); text-align: left; white-space: nowrap; }
-td { padding: 7px 8px; border-top: 1px solid var(--line); vertical-align: top; }
-.slot, .swap { display: block; }
-.current td { background: var(--brand-pale); }
+.swap { display: block; }
+:deep(.current td) { background: var(--brand-pale); }
 </style>

@@ -1,19 +1,25 @@
 <script setup lang="ts">
-// What happened between two times: every emergency, alarm, call and report in one
+// The duty log, and what happened between two times: every emergency, alarm, call and report in one
 // row, who opened it and on which picture was decided, to read, print and export.
 import { computed, reactive, ref } from 'vue'
 import ChoiceSelect from '../../forms/ChoiceSelect.vue'
 import FieldInput from '../../forms/FieldInput.vue'
+import DataTable from '../../kit/DataTable.vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
+import PrintButton from '../../kit/PrintButton.vue'
+import type { Column } from '../../kit/table'
 import { api } from '../../shared/api'
 import { dateTime, hourMinute } from '../../shared/i18n'
 import { now } from '../../shared/live'
 import { useResource } from '../../shared/resource'
+import { useSession } from '../../shared/stores/session'
 import type { Field, Moment } from '../../shared/types'
 import KnewPanel from './KnewPanel.vue'
+import LogPanel from './LogPanel.vue'
 import { t } from './words'
 
+const session = useSession()
 const night = 12 * 3600_000
 const minute = 60_000
 const asked = reactive<Record<string, unknown>>({
@@ -26,7 +32,7 @@ const time = (key: string, title: string): Field => ({ key, type: 'time', title:
 const read = computed(() => typeof asked.from === 'number' && typeof asked.to === 'number' && asked.from < asked.to)
 const period = computed(() => ({ from: asked.from as number, to: asked.to as number }))
 const { data, problem, trace, load } = useResource(
-  async () => (read.value ? api.get('/duty/timeline', { query: period.value }) : null),
+  async () => (read.value && session.runsDesk ? api.get('/duty/timeline', { query: period.value }) : null),
   [() => `${asked.from} ${asked.to}`],
 )
 const when = (m: Moment) => m.happened_at || m.at
@@ -49,15 +55,26 @@ const file = (kind: string) => {
   const query = { from: `${from}`, to: `${to}`, grave: `${grave.value}`, ...(one.value ? { record: one.value } : {}) }
   return `/api/v1/duty/timeline/${kind}?${new URLSearchParams(query)}`
 }
+const rows = computed(() => items.value.map((m, i) => ({ ...m, line: i, gap: gap(i) })))
+const columns = computed<Column<(typeof rows.value)[number]>[]>(() => [
+  { id: 'when', title: t('duty.when'), width: '170px' },
+  ...(one.value ? [{ id: 'gap', title: t('night.gap') }] : []),
+  { id: 'matter', title: t('night.matter') },
+  { id: 'what', title: t('night.what') },
+])
 </script>
 
 <template>
-  <PageHead :title="t('night.title')" :hint="t('night.hint')">
-    <a v-if="read" :href="file('paper')" target="_blank" rel="noopener">{{ t('record.print') }}</a>
-    <a v-if="read" :href="file('sheet')">{{ t('night.export') }}</a>
-  </PageHead>
-  <KnewPanel />
-  <section class="card">
+  <PageHead />
+  <LogPanel class="log" />
+  <KnewPanel v-if="session.runsDesk" />
+  <section v-if="session.runsDesk" class="card">
+    <div class="row">
+      <h2>{{ t('night.title') }}</h2>
+      <span class="soft small grow">{{ t('night.hint') }}</span>
+      <PrintButton v-if="read" :href="file('paper')" />
+      <a v-if="read" class="btn" :href="file('sheet')">{{ t('night.export') }}</a>
+    </div>
     <el-form label-position="top" class="period" @submit.prevent>
       <FieldInput :field="time('from', t('night.from'))" path="from" :values="asked" :errors="{}" @change="(p, v) => { asked[p] = v }" />
       <FieldInput :field="time('to', t('night.to'))" path="to" :values="asked" :errors="{}" @change="(p, v) => { asked[p] = v }" />
@@ -68,41 +85,30 @@ const file = (kind: string) => {
     <p v-else-if="!items.length" class="soft">{{ t('night.none') }}</p>
     <template v-else>
       <p v-if="data.more" class="note">{{ t('night.more') }}</p>
-      <table>
-        <thead>
-          <tr>
-            <th scope="col">{{ t('duty.when') }}</th>
-            <th v-if="one" scope="col">{{ t('night.gap') }}</th>
-            <th scope="col">{{ t('night.matter') }}</th>
-            <th scope="col">{{ t('night.what') }}</th>
-          </tr>
-        </thead>
-        <tbody>
-          <tr v-for="(m, i) in items" :key="i">
-            <td>
-              <time>{{ dateTime(m.happened_at || m.at) }}</time>
-              <span v-if="m.happened_at" class="soft small late">{{ t('record.written', { time: dateTime(m.at) }) }}</span>
-            </td>
-            <td v-if="one" :class="{ red: gap(i) >= long }"><b v-if="gap(i)" class="num">{{ t('night.minutes', { n: gap(i) }) }}</b></td>
-            <td><RouterLink :to="`/r/${m.record}`">{{ m.matter }}</RouterLink> <span class="soft small">{{ m.place_name }}</span></td>
-            <td>
-              <component :is="m.opened ? 'span' : 'b'">{{ m.title }}</component> <span class="soft small">{{ m.by }} {{ m.office }}</span>
-              <p v-if="m.text" class="wrap">{{ m.text }}</p>
-              <p v-if="m.decided" class="soft small">{{ saw(m) }}</p>
-            </td>
-          </tr>
-        </tbody>
-      </table>
+      <DataTable :label="t('night.title')" :columns="columns" :rows="rows" :row-key="(m) => `${m.line}`">
+        <template #when="{ row: m }">
+          <time>{{ dateTime(when(m)) }}</time>
+          <span v-if="m.happened_at" class="soft small late">{{ t('record.written', { time: dateTime(m.at) }) }}</span>
+        </template>
+        <template #gap="{ row: m }">
+          <b v-if="m.gap" class="num" :class="{ red: m.gap >= long }">{{ t('night.minutes', { n: m.gap }) }}</b>
+        </template>
+        <template #matter="{ row: m }">
+          <RouterLink :to="`/r/${m.record}`">{{ m.matter }}</RouterLink> <span class="soft small">{{ m.place_name }}</span>
+        </template>
+        <template #what="{ row: m }">
+          <component :is="m.opened ? 'span' : 'b'">{{ m.title }}</component> <span class="soft small">{{ m.by }} {{ m.office }}</span>
+          <p v-if="m.text" class="wrap">{{ m.text }}</p>
+          <p v-if="m.decided" class="soft small">{{ saw(m) }}</p>
+        </template>
+      </DataTable>
     </template>
   </section>
 </template>
 
 <style scoped>
 .period { display: flex; flex-wrap: wrap; gap: 12px 16px; align-items: flex-end; margin-bottom: 12px; }
-table { width: 100%; border-collapse: collapse; }
-th { padding: 6px 8px; font-size: 13px; color: var(--soft); text-align: left; }
-td { padding: 7px 8px; border-top: 1px solid var(--line); vertical-align: top; }
-td:first-child { width: 170px; }
+.log { margin-bottom: var(--gap); }
 .late { display: block; }
 .one { width: 260px; }
 </style>

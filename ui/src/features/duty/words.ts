@@ -27,6 +27,7 @@ export const t = dictionary({
   'duty.and': { zh: '；', en: '; ' },
   'duty.equipmentChecked': { zh: '设备已核对', en: 'Equipment checked' },
   'duty.goOn': { zh: '上岗', en: 'Go on duty' },
+  'duty.wholeLog': { zh: '全部日志', en: 'The whole log' },
   'duty.noLog': { zh: '没有日志', en: 'No entries' },
   'duty.planned': { zh: '本班次还未上岗', en: 'This shift has not gone on duty yet' },
   'duty.record': { zh: '班次详情', en: 'The shift' },
@@ -126,5 +127,4 @@ export const t = dictionary({
   'rollcall.noPhone': { zh: '没有登记电话', en: 'no number on file' },
   'rollcall.save': { zh: '记入查岗', en: 'Note the check' },
   'rollcall.last': { zh: '上次查岗：', en: 'Last check:' },
-  'nav.duty': { zh: '值班', en: 'Duty' },
 })

@@ -1,0 +1,34 @@
+<script setup lang="ts">
+// The roster, and the form for a new shift.
+import { ref } from 'vue'
+import EntryDialog from '../../forms/EntryDialog.vue'
+import LoadState from '../../kit/LoadState.vue'
+import PageHead from '../../kit/PageHead.vue'
+import { api } from '../../shared/api'
+import { useResource } from '../../shared/resource'
+import { useSession } from '../../shared/stores/session'
+import { useWorkbench } from '../../shared/stores/workbench'
+import RosterPanel from './RosterPanel.vue'
+import { t } from './words'
+
+const session = useSession()
+const workbench = useWorkbench()
+const adding = ref(false)
+const { data, problem, trace, load } = useResource(() => api.get('/duty/roster'), [() => workbench.tick])
+function added() {
+  adding.value = false
+  void load()
+}
+</script>
+
+<template>
+  <PageHead>
+    <button v-if="session.runsDesk" type="button" class="btn main" @click="adding = true">＋ {{ t('duty.newShift') }}</button>
+  </PageHead>
+  <div v-if="!data" class="card"><LoadState :problem="problem" :trace="trace" :rows="8" @retry="load" /></div>
+  <div v-else class="pile">
+    <p v-if="problem" class="error" role="alert">{{ problem }}</p>
+    <RosterPanel :shifts="data.items" :loads="data.loads ?? []" />
+  </div>
+  <EntryDialog v-if="adding" kind="shift" :title="t('duty.newShift')" @done="added" @close="adding = false" />
+</template>
