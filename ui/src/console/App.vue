@@ -3,16 +3,19 @@ import { computed } from 'vue'
 import { useRouter } from 'vue-router'
 import enElement from 'element-plus/es/locale/lang/en'
 import zhElement from 'element-plus/es/locale/lang/zh-cn'
-import { loadSummons } from '../features/callout/own'
+import StepLayer from '../forms/StepLayer.vue'
 import { useApp } from '../shared/app'
 import { askEarly } from '../shared/early'
 import { lang, t } from '../shared/i18n'
 import { useBell } from '../shared/stores/bell'
 import { useSession } from '../shared/stores/session'
 import { useWorkbench } from '../shared/stores/workbench'
+import { homeOf } from './frame/nav'
+import { workbenchPage } from './frame/pages'
+import { refreshFeatures } from './frame/slots'
 import { loadAll, SignIn } from './later'
 import { useLock } from './lock'
-import AppShell from './parts/AppShell.vue'
+import AppShell from './frame/AppShell.vue'
 import { routes } from './routes'
 import { useTitle } from '../shared/title'
 
@@ -25,16 +28,18 @@ const locale = computed(() => (lang.value === 'en' ? enElement : zhElement))
 function refresh() {
   // The bar keeps the alarms it knows; the state of the line is shown.
   void bell.loadAlarms().catch(() => undefined)
-  if (!session.isAdmin) void loadSummons()
+  refreshFeatures()
   return !session.isAdmin && (!session.signInNeeded || session.session?.locked) && workbench.load()
 }
+// An administrator has no workbench, also where an unknown address leads there.
+router.beforeEach((to) => (session.isAdmin && to.meta.page === workbenchPage ? homeOf(session) : true))
 const calm = 3000 // ms after which the rest of the console is loaded
 useLock()
 useTitle()
 const { ready, problem, start } = useApp(refresh, async () => {
   if (!session.isAdmin && router.options.history.location === '/') askEarly()
   await router.isReady()
-  if (session.isAdmin && router.currentRoute.value.path === '/') await router.replace('/admin')
+  if (router.currentRoute.value.path === '/') await router.replace(homeOf(session))
   window.setTimeout(() => loadAll(routes), calm)
 })
 </script>
@@ -46,11 +51,12 @@ const { ready, problem, start } = useApp(refresh, async () => {
     <main v-else-if="problem && !ready" class="boot">
       <div class="card">
         <p class="error" role="alert">{{ problem }}</p>
-        <p><el-button type="primary" @click="start">{{ t('common.retry') }}</el-button></p>
+        <p><button type="button" class="btn main" @click="start">{{ t('common.retry') }}</button></p>
       </div>
     </main>
     <template v-else-if="ready">
       <AppShell :class="{ closed: session.signInNeeded }" />
+      <StepLayer />
       <div v-if="session.signInNeeded" class="backdrop"><SignIn over /></div>
     </template>
   </el-config-provider>

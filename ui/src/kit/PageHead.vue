@@ -1,4 +1,5 @@
 <script setup lang="ts">
+// A page's heading in one line: its title, what stands beside it, the link to the manual, and its buttons.
 import { computed, watchEffect } from 'vue'
 import { useRoute } from 'vue-router'
 import type { Page } from '../shared/features'
@@ -17,19 +18,29 @@ watchEffect(() => { pageTitle.value = props.tab ?? heading.value })
 
 <template>
   <header class="head">
-    <div class="grow">
+    <div class="name">
       <h1>{{ heading }}</h1>
-      <p v-if="hint || inManual" class="soft">
-        {{ hint }}
-        <a v-if="inManual" :href="`${manual()}/${inManual}`" target="_blank" rel="noopener" class="noprint">{{ t('help.about') }}</a>
-      </p>
+      <span v-if="$slots.beside" class="soft small"><slot name="beside" /></span>
+      <a
+        v-if="inManual" class="about noprint" :href="`${manual()}/${inManual}`" target="_blank" rel="noopener"
+        :title="t('help.about')" :aria-label="t('help.about')"
+      >?</a>
     </div>
-    <div class="tools"><slot /></div>
+    <div v-if="$slots.default" class="tools"><slot /></div>
+    <p v-if="hint" class="soft small hint">{{ hint }}</p>
   </header>
 </template>
 
 <style scoped>
-.tools { display: flex; gap: 8px; align-items: center; }
+.head { display: flex; gap: 2px 16px; align-items: center; flex-wrap: wrap; min-height: 34px; margin-bottom: 8px; }
+.name { display: flex; flex: 1 1 auto; gap: 0 8px; align-items: center; flex-wrap: wrap; min-width: 0; }
+h1 { min-width: 0; overflow-wrap: anywhere; }
+.about {
+  width: 24px; height: 24px; border: 1px solid var(--line); border-radius: 50%; color: var(--soft);
+  font-size: 13px; line-height: 22px; text-align: center; text-decoration: none;
+}
+.about:hover { border-color: var(--brand); color: var(--brand); }
+.tools { display: flex; gap: 8px; align-items: center; flex-wrap: wrap; min-width: 0; }
 .tools :deep(.el-input) { width: 260px; }
-.head { display: flex; gap: 16px; align-items: flex-end; flex-wrap: wrap; margin-bottom: 14px; }
+.hint { width: 100%; }
 </style>

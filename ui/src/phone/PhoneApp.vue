@@ -2,6 +2,7 @@
 // For grid members and village cadres: my day, a report, one matter.
 // The place is in the address after #, so that "back" works as expected.
 import { computed, defineAsyncComponent, onBeforeUnmount, onMounted, ref, watch } from 'vue'
+import FeatureSlot from '../kit/FeatureSlot.vue'
 import { renewed, useApp } from '../shared/app'
 import { pages } from '../shared/features'
 import { lang, otherLang, say, shortTime } from '../shared/i18n'
@@ -13,28 +14,19 @@ import { useBell } from '../shared/stores/bell'
 import { useReference } from '../shared/stores/reference'
 import { useSession } from '../shared/stores/session'
 import { useWorkbench } from '../shared/stores/workbench'
-import { loadSummons, summons } from '../features/callout/own'
 import { takeRest } from '../shared/offline/along'
-import '../features/field/looks'
+import '../shared/offline/looks'
 import { keepPage, newer, takeNewer } from '../shared/offline/worker'
-import OutboxList from '../features/field/OutboxList.vue'
-import { deliver, drain, items, waiting } from '../shared/offline/post'
+import OutboxList from '../shared/offline/OutboxList.vue'
+import { drain, items, waiting } from '../shared/offline/post'
 import { t } from '../shared/offline/words'
+import { contextOf, done, go, refreshFeatures, slots } from './frameslots'
 import PhoneSignIn from './PhoneSignIn.vue'
 import PhoneTasks from './PhoneTasks.vue'
 
-const PhoneReport = later(() => import('../features/field/PhoneReport.vue'))
+const UndoNotice = later(() => import('../forms/UndoNotice.vue'))
 const PhoneRecord = later(() => import('./PhoneRecord.vue'))
-const SummonsCards = later(() => import('../features/callout/SummonsCards.vue'))
-const PhoneCalls = later(() => import('../features/duty/PhoneCalls.vue'))
-const HeldSends = later(() => import('../features/door/HeldSends.vue'))
 const PhoneIntake = later(() => import('./PhoneIntake.vue'))
-const PhoneVisit = later(() => import('../features/rounds/PhoneVisit.vue'))
-const PhoneBook = later(() => import('../features/field/PhoneBook.vue'))
-const PhoneMap = later(() => import('../features/field/PhoneMap.vue'))
-const PhoneCheck = later(() => import('../features/trust/PhoneCheck.vue'))
-const PhoneDecisions = later(() => import('../features/decisions/PhoneDecisions.vue'))
-const PhoneDuty = later(() => import('../features/duty/PhoneDuty.vue'))
 const calm = 1000 // ms after the first picture, from which the rest is fetched
 const session = useSession()
 const workbench = useWorkbench()
@@ -44,7 +36,7 @@ const bell = useBell()
 bell.aside = true
 const { ready, problem, start } = useApp(() => {
   if (session.runsDesk) void bell.loadAlarms().catch(() => undefined) // as the console does, it keeps those it knows
-  void loadSummons()
+  refreshFeatures()
   return !session.signInNeeded && workbench.load()
 }, undefined, true)
 let resting = 0
@@ -62,6 +54,8 @@ const place = computed(() => address.value[0])
 const id = computed(() => address.value[1])
 const opened = computed(() => pages.find((p) => p.phone && p.may?.(session) && p.path === place.value))
 const View = computed(() => opened.value && defineAsyncComponent(opened.value.view))
+const context = computed(() => contextOf(place.value, id.value))
+const screen = computed(() => slots.find((slot) => slot.at === 'screen' && slot.when?.(context.value)))
 const tabs = { '': 'day', map: 'map', book: 'book', outbox: 'outbox' } as const
 /** closed: without a session one can still write a report, since the signal may be gone again before one has signed in. */
 const closed = computed(() => session.signInNeeded && (place.value !== 'report' || !session.session?.seal))
@@ -71,9 +65,6 @@ function moved() {
   address.value = location.hash.slice(1).split('/')
   window.scrollTo(0, 0)
 }
-const go = (hash: string) => { location.hash = hash }
-/** done leaves a form so that "back" does not lead into it again. */
-const done = (hash = '') => location.replace(`#${hash}`)
 const back = () => (place.value === 'map' ? history.back() : go(''))
 const { problem: stays, run } = useTask()
 const leave = () => run(async () => (!waiting.value.length || confirm(t('leaveWaiting', { n: waiting.value.length }))) && signOut())
@@ -83,7 +74,7 @@ onBeforeUnmount(() => window.removeEventListener('hashchange', moved))
 </script>
 
 <template>
-  <main v-if="place === 'check' && !ready" class="phone"><PhoneCheck /></main>
+  <main v-if="screen?.anonymous && !ready" class="phone"><component :is="screen.view" /></main>
   <PhoneSignIn v-else-if="session.signInNeeded && !ready" />
   <main v-else-if="!ready" class="boot">
     <div v-if="problem" class="card stack">
@@ -101,7 +92,7 @@ onBeforeUnmount(() => window.removeEventListener('hashchange', moved))
       <button type="button" @click="leave">{{ t('nav.out') }}</button>
     </header>
     <p v-if="notice" class="notice" role="alert">▲ {{ notice[lang] }}</p>
-    <HeldSends v-if="workbench.bench?.held_sends && !closed" class="notice" />
+    <FeatureSlot v-if="!closed" at="notice" :slots="slots" :context="context" />
     <p v-if="lost && workbench.bench && !place && !closed" class="notice" role="status">
       {{ t('asOf', { time: shortTime(workbench.bench.as_of) }) }}
     </p>
@@ -109,19 +100,12 @@ onBeforeUnmount(() => window.removeEventListener('hashchange', moved))
     <p v-if="stays" class="error" role="alert">{{ stays }}</p>
     <button v-if="newer && !place" type="button" class="btn notice" @click="takeNewer">{{ t('newer') }}</button>
     <main class="phone" :class="{ closed }">
-      <PhoneCalls v-if="bell.calls.length && !session.signInNeeded" />
-      <SummonsCards v-if="summons && !session.signInNeeded" :deliver="deliver" />
+      <FeatureSlot v-if="!session.signInNeeded" at="top" :slots="slots" :context="context" />
       <p v-if="place && !known" class="soft" aria-busy="true">{{ t('common.loading') }}</p>
       <PhoneRecord v-else-if="place === 'r'" :id="id" :key="id" :step="address[2]" />
-      <PhoneReport v-else-if="place === 'report'" @done="done" />
       <PhoneIntake v-else-if="place === 'new'" :key="id" :refused="id" @done="(to?: string) => done(to && `r/${to}`)" @cancel="go('')" />
-      <PhoneVisit v-else-if="place === 'visit'" :id="id" :key="id" @done="done" />
-      <PhoneMap v-else-if="place === 'map'" :id="id" :key="id" />
-      <PhoneBook v-else-if="place === 'book'" />
-      <PhoneCheck v-else-if="place === 'check'" />
       <OutboxList v-else-if="place === 'outbox'" all />
-      <PhoneDuty v-else-if="['now', 'handover', 'relief'].includes(place)" :key="place" :part="place" @taken="go('now')" @cancel="go('')" />
-      <PhoneDecisions v-else-if="place === 'decisions'" />
+      <component :is="screen.view" v-else-if="screen" :key="`${place}/${id}`" v-bind="screen.props?.(context)" />
       <template v-else-if="opened">
         <h1>{{ say(opened.title) }}</h1>
         <View />
@@ -133,6 +117,7 @@ onBeforeUnmount(() => window.removeEventListener('hashchange', moved))
         {{ t(name) }} <b v-if="to === 'outbox' && unsent" class="num">{{ unsent }}</b>
       </a>
     </nav>
+    <UndoNotice v-if="known" phone />
     <div v-if="closed" class="over">
       <PhoneSignIn over><a class="btn link" href="#report">{{ t('reportFirst') }}</a></PhoneSignIn>
     </div>
@@ -148,7 +133,7 @@ onBeforeUnmount(() => window.removeEventListener('hashchange', moved))
 .bar a, .bar button { min-height: 44px; padding: 8px; border: 0; background: none; color: #fff; line-height: 28px; text-decoration: none; }
 .bar b { padding-left: 4px; font-size: 1.0625rem; }
 .lost { padding: 0 6px; border-radius: 4px; background: #fff; color: var(--red); font-size: 14px; }
-.notice { padding: 10px 14px; background: var(--amber-pale); color: var(--amber); font-weight: 600; }
+.bar ~ :deep(.notice) { padding: 10px 14px; background: var(--amber-pale); color: var(--amber); font-weight: 600; }
 .phone { max-width: 720px; margin: 0 auto; padding: 12px 12px 5.5rem; }
 .phone > h1 { margin-bottom: 8px; }
 .closed { visibility: hidden; }

@@ -1,5 +1,5 @@
 // The top of the first page as markup, for early.js. It has nothing that the kept lists lack, and goes with them.
-import { photographed } from '../features/field/camera'
+import { photographed } from '../shared/offline/camera'
 import { glimpsePlace } from '../shared/person'
 
 /** copyOf takes only what is named: the outbox, for one, lies sealed. */

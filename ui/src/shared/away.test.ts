@@ -3,7 +3,7 @@ import 'fake-indexeddb/auto'
 import { flushPromises, mount } from '@vue/test-utils'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { defineComponent, h, ref } from 'vue'
-import BellBar from '../console/parts/BellBar.vue'
+import BellBar from '../console/frame/BellBar.vue'
 import { api, ApiError, sentence } from './api'
 import { drafts, useKept } from './drafts'
 import { creatable, useIntake, usualKind } from './intake'
@@ -396,7 +396,7 @@ describe('ten thousand alarms', () => {
     const w = mount(BellBar, { global: { plugins: [pinia], stubs: { RouterLink: true } } })
     expect(w.findAll('.alarm').length).toBe(1)
     expect(w.find('.alarm').text()).toContain('特急事件')
-    expect(w.text()).toContain('+9999')
+    expect(w.text()).toContain('另 9999 条')
     await w.find('.more').trigger('click')
     expect(w.findAll('.alarm').length).toBe(100)
     expect(w.text()).toContain('10000')

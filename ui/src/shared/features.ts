@@ -1,32 +1,49 @@
-// Collects the pages that each folder of features/ lists in its index.ts. The console
-// shows all of them, the phone those marked for it. Only pages are registered here:
-// the console and the phone import a feature's other components directly.
+// Collects the pages and links that each folder of features/ lists in its index.ts. The console shows them as tabs of its
+// menu places, and the phone shows the pages marked for it. A feature cannot add a place (see console/frame/places.ts).
 import type { Component } from 'vue'
-import type * as icons from './icons'
 import type { useSession } from './stores/session'
 
-export interface Page {
-  /** path of the page: /app/… on the console, #… on the phone. */
+export type Who = ReturnType<typeof useSession>
+export type PlaceId =
+  | 'overview' | 'approvals' | 'workbench' | 'matters' | 'duty' | 'cases' | 'rounds' | 'contacts' | 'figures' | 'settings' | 'person'
+  | 'health' | 'organisations' | 'rules' | 'systems' | 'displays' | 'county' | 'data' | 'accounts' | 'roles' | 'signIn' | 'audit'
+
+/** An address that the menu and the search box know. */
+export interface Link {
+  /** The address below /app/, which may have a query. On the phone, a page's path follows the #. */
   path: string
-  /** more of the path, as the router reads it. */
-  more?: string
-  /** title stands on its link and over the page; one without a link may say its own. */
-  title?: { zh: string; en: string }
-  /** at is where its link stands in the console: with the person's name, or in a
-   *  group of the menu, there with an icon and by its place. */
-  at?: 'person' | 'matters' | 'figures' | 'admin'
-  place?: number
-  icon?: keyof typeof icons
-  /** initials of the Chinese title, for the command palette. */
+  title: { zh: string; en: string }
+  /** The places where it is a tab. The first one that the person's menu has is used. */
+  at: PlaceId[]
+  /** Tabs with lower numbers come first, and a place opens its first tab. */
+  order?: number
+  /** It belongs to its place and the search box finds it, but it has no tab. */
+  unlisted?: boolean
+  /** The initials of the Chinese title. */
   initials?: string
-  /** may tells who finds the link; the server decides what the page shows. */
-  may?: (session: ReturnType<typeof useSession>) => boolean
-  /** phone: the page serves phones too, and leaves its title to console and phone. */
+  /** Other words by which the search box finds it, such as the tasks that are done there. */
+  also?: string
+  /** A number of things to do, shown on the tab. */
+  count?: () => number
+  /** Tells who is offered the link; without it, everybody who has the place. The server decides what the page shows. */
+  may?: (session: Who) => boolean
+}
+
+export interface Page extends Link {
+  /** The rest of the path, as the router reads it. */
+  more?: string
+  /** The page serves phones too, and leaves its heading to console and phone. */
   phone?: boolean
-  /** manual is the page of the manual about it. */
-  manual?: string
+  /** The page of the manual about it, with the anchor of the English heading where it is a part of that page. */
+  manual: string
   view: () => Promise<Component>
 }
 
-export const pages: Page[] = Object.values(import.meta.glob<{ pages: Page[] }>('../features/*/index.ts', { eager: true }))
-  .flatMap((m) => m.pages)
+interface Feature {
+  pages: Page[]
+  /** Addresses within pages. They may depend on the catalogue. */
+  links?: () => Link[]
+}
+const features = Object.values(import.meta.glob<Feature>('../features/*/index.ts', { eager: true }))
+export const pages: Page[] = features.flatMap((feature) => feature.pages)
+export const featureLinks = (): Link[] => features.flatMap((feature) => feature.links?.() ?? [])

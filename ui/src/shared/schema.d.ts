@@ -5827,9 +5827,13 @@ export interface components {
             items: components["schemas"]["PhonebookLine"][];
         };
         PhonebookLine: {
+            initials?: string;
+            level?: string;
             name: string;
             office?: string;
+            organisation?: string;
             phone: string;
+            pinyin?: string;
         };
         PictureInput: {
             entry: string;

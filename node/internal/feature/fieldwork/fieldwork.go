@@ -8,6 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -57,6 +58,12 @@ type PhonebookLine struct {
 	Name   string `json:"name"`
 	Office string `json:"office,omitempty"`
 	Phone  string `json:"phone"`
+	// Organisation is the code of the office, or of the colleague's office.
+	Organisation string `json:"organisation,omitempty"`
+	// Level is the level of an office, such as "village" or "station". A colleague has none.
+	Level    string `json:"level,omitempty"`
+	Pinyin   string `json:"pinyin,omitempty"`
+	Initials string `json:"initials,omitempty"`
 }
 
 // phonebook leaves the people of other villages out for those who work in one.
@@ -65,13 +72,14 @@ func (b Fieldwork) phonebook(c *route.Call, _ route.None) (Phonebook, error) {
 	tenant := p.TenantOfCaller(c.Caller)
 	for _, code := range p.Within(tenant) {
 		if o := p.ByCode[code]; o != nil && !o.Closed && (p.TenantOf(code) == tenant || o.Parent == tenant) {
-			out.add(PhonebookLine{Name: o.Name, Phone: b.app.Directory.UnitPhone(p, code)})
+			out.add(PhonebookLine{Name: o.Name, Phone: b.app.Directory.UnitPhone(p, code), Organisation: code, Level: o.Level})
 		}
 	}
 	offices := len(out.Items)
 	for _, id := range p.People(tenant) {
 		if acc := p.Accounts[id]; acc.Active() && id != c.Caller.User && worksBeside(p, c.Caller, acc) {
-			out.add(PhonebookLine{Name: b.app.Directory.StaffName(id), Office: p.Name(acc.Home), Phone: b.app.Directory.OfficePhone(id)})
+			out.add(PhonebookLine{Name: b.app.Directory.StaffName(id), Office: p.Name(acc.Home), Phone: b.app.Directory.OfficePhone(id),
+				Organisation: acc.Home})
 		}
 	}
 	slices.SortStableFunc(out.Items[offices:], func(x, y PhonebookLine) int { return cmp.Compare(x.Office, y.Office) })
@@ -80,6 +88,7 @@ func (b Fieldwork) phonebook(c *route.Call, _ route.None) (Phonebook, error) {
 
 func (book *Phonebook) add(l PhonebookLine) {
 	if l.Phone != "" {
+		l.Pinyin, l.Initials = catalog.Spell(l.Name)
 		book.Items = append(book.Items, l)
 	}
 }

@@ -1,11 +1,15 @@
 import type { Page } from '../../shared/features'
 
-export const pages: Page[] = [{
-  path: 'account',
-  title: { zh: '我的账号', en: 'My account' },
-  at: 'person',
-  initials: 'wdzh',
-  may: (session) => !session.session?.break_glass,
-  phone: true,
-  view: () => import('./AccountView.vue'),
-}]
+export const pages: Page[] = [
+  {
+    path: 'account',
+    title: { zh: '我的账号', en: 'My account' },
+    at: ['person'],
+    initials: 'wdzh',
+    also: '修改密码 password pin',
+    may: (session) => !session.session?.break_glass,
+    phone: true,
+    manual: 'administration#accounts',
+    view: () => import('./AccountView.vue'),
+  },
+]

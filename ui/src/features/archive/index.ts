@@ -1,18 +1,24 @@
 import type { Page } from '../../shared/features'
 
-const inCounty: NonNullable<Page['may']> = (s) => !!s.session?.box.county
-const archive: Omit<Page, 'path' | 'at' | 'place' | 'may'> = {
-  title: { zh: '县级调解档案库', en: 'Mediation archive' },
-  icon: 'FolderOpened',
-  initials: 'dak',
-  manual: 'mediation',
-  view: () => import('./ArchiveView.vue'),
-}
-
 export const pages: Page[] = [
   {
-    ...archive, path: 'archive', at: 'matters', place: 5,
-    may: (s) => inCounty(s) && s.has('county_officer', 'leader', 'justice_officer'),
+    path: 'archive',
+    title: { zh: '县级调解档案库', en: 'Mediation archive' },
+    at: ['matters'],
+    order: 8,
+    initials: 'dak',
+    may: (session) => !!session.session?.box.county && session.has('county_officer', 'leader', 'justice_officer'),
+    manual: 'mediation#the-countys-archive',
+    view: () => import('./ArchiveView.vue'),
   },
-  { ...archive, path: 'admin/archive', at: 'admin', place: 6, may: (s) => inCounty(s) && s.has('system_admin') },
+  {
+    path: 'admin/archive',
+    title: { zh: '县级调解档案库', en: 'Mediation archive' },
+    at: ['county'],
+    order: 2,
+    initials: 'dak',
+    may: (session) => !!session.session?.box.county && session.has('system_admin'),
+    manual: 'mediation#the-countys-archive',
+    view: () => import('./ArchiveView.vue'),
+  },
 ]

@@ -3,11 +3,11 @@ import type { Page } from '../../shared/features'
 export const pages: Page[] = [
   {
     path: 'callouts',
-    title: { zh: '紧急召集', en: 'Call-outs' },
-    at: 'matters',
-    place: 6,
-    icon: 'Phone',
-    initials: 'jjzj',
+    title: { zh: '应急调度', en: 'Call-outs' },
+    at: ['duty'],
+    order: 5,
+    initials: 'yjdd',
+    also: '紧急召集 jjzj',
     may: (session) => session.runsDesk,
     phone: true,
     manual: 'callout',
@@ -16,12 +16,12 @@ export const pages: Page[] = [
   {
     path: 'admin/gateway',
     title: { zh: '短信语音网关', en: 'Gateway' },
-    at: 'admin',
-    place: 5,
-    icon: 'Message',
+    at: ['systems'],
+    order: 2,
     initials: 'dxyywg',
+    also: 'sms',
     may: (session) => session.has('system_admin'),
-    manual: 'callout',
+    manual: 'callout#the-gateway',
     view: () => import('./GatewayView.vue'),
   },
 ]

@@ -4,11 +4,11 @@ export const pages: Page[] = [
   {
     path: 'admin/county',
     title: { zh: '县级联网', en: 'County' },
-    at: 'admin',
-    place: 9,
-    icon: 'Connection',
+    at: ['county', 'settings'],
+    order: 1,
     initials: 'xjlw',
-    may: (session) => session.isAdmin || session.runsDesk,
+    // Without a county there is nothing to see, but the system administrator founds or joins one here.
+    may: (session) => session.has('system_admin') || (!!session.session?.box.county && (session.isAdmin || session.runsDesk)),
     manual: 'county',
     view: () => import('./CountyView.vue'),
   },

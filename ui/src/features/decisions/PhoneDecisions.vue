@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import PhoneStep from '../../phone/PhoneStep.vue'
+import type { Component } from 'vue'
 import { useDecisions } from '../../shared/stores/decisions'
 import { useWorkbench } from '../../shared/stores/workbench'
 import { useAgain } from './again'
@@ -7,6 +7,7 @@ import DecisionCard from './DecisionCard.vue'
 import LostCard from './LostCard.vue'
 import { t } from './words'
 
+defineProps<{ stepForm: Component }>()
 const decisions = useDecisions()
 const workbench = useWorkbench()
 const { form, problem, again } = useAgain()
@@ -31,6 +32,6 @@ function decided() {
       @done="decided"
       @form="(c, s) => again(d, c, s)"
     />
-    <PhoneStep v-if="form" v-bind="form" @done="decided" @close="form = null" />
+    <component :is="stepForm" v-if="form" v-bind="form" @done="decided" @close="form = null" />
   </div>
 </template>

@@ -1,25 +1,35 @@
 import type { Page } from '../../shared/features'
 
-const systems = {
-  title: { zh: '外部系统', en: 'Other systems' },
-  icon: 'Link' as const,
-  initials: 'wbxt',
-  manual: 'systems',
-  view: () => import('./SystemsView.vue'),
-}
-
 export const pages: Page[] = [
-  { ...systems, path: 'admin/systems', at: 'admin', place: 5, may: (session) => session.has('system_admin') },
-  { ...systems, path: 'systems', at: 'matters', place: 7, may: (session) => session.has('duty_officer', 'leader') },
+  {
+    path: 'admin/systems',
+    title: { zh: '外部系统', en: 'Other systems' },
+    at: ['systems'],
+    order: 1,
+    initials: 'wbxt',
+    also: '接口 密钥 12345 api key',
+    may: (session) => session.has('system_admin'),
+    manual: 'systems',
+    view: () => import('./SystemsView.vue'),
+  },
+  {
+    path: 'systems',
+    title: { zh: '外部系统', en: 'Other systems' },
+    at: ['settings'],
+    order: 4,
+    initials: 'wbxt',
+    may: (session) => session.runsDesk,
+    manual: 'systems#what-goes-out',
+    view: () => import('./SystemsView.vue'),
+  },
   {
     path: 'admin/sign-in',
-    title: { zh: '统一登录', en: 'Ways to sign in' },
-    at: 'admin',
-    place: 5,
-    icon: 'Unlock',
-    initials: 'tydl',
+    title: { zh: '登录方式', en: 'Ways to sign in' },
+    at: ['signIn'],
+    initials: 'dlfs',
+    also: '统一登录',
     may: (session) => session.has('security_admin'),
-    manual: 'systems',
+    manual: 'systems#signing-in-by-another-server',
     view: () => import('./SignInWays.vue'),
   },
 ]

@@ -1,14 +1,13 @@
 <script setup lang="ts">
 // Whom to call. A voice gets through where data does not.
 import { computed, onMounted, ref } from 'vue'
-import type { Answer } from '../../shared/api'
+import { findContacts, type Contact } from '../../shared/contacts'
 import { takeRest } from '../../shared/offline/along'
 import { recall } from '../../shared/offline/kept'
 import { t } from '../../shared/offline/words'
 
 const typed = ref('')
-const lines = computed(() => (recall<Answer<'/phonebook', 'get'>>('phonebook')?.items ?? [])
-  .filter((l) => `${l.name} ${l.office ?? ''} ${l.phone}`.includes(typed.value.trim())))
+const lines = computed(() => findContacts(recall<{ items: Contact[] }>('phonebook')?.items ?? [], typed.value))
 onMounted(takeRest)
 </script>
 

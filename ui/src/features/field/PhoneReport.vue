@@ -4,7 +4,7 @@ import { computed, defineAsyncComponent, onMounted, ref, shallowRef, watch } fro
 import { createStep } from '../../shared/intake'
 import { useTask } from '../../shared/resource'
 import { useReference } from '../../shared/stores/reference'
-import { taken } from './camera'
+import { taken } from '../../shared/offline/camera'
 import { recall, recallThing, remember, rememberThing } from '../../shared/offline/kept'
 import type { Attachment } from '../../shared/offline/outbox'
 import PhotoPicker from '../../shared/offline/PhotoPicker.vue'

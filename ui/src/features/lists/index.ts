@@ -1,15 +1,27 @@
-import type { Page } from '../../shared/features'
+import type { Link, Page } from '../../shared/features'
 
 export const pages: Page[] = [
   {
     path: 'import',
     title: { zh: '导入', en: 'Import' },
-    at: 'matters',
-    place: 4,
-    icon: 'Upload',
+    at: ['matters'],
+    unlisted: true,
     initials: 'dr',
-    may: (session) => session.has('duty_officer', 'leader', 'justice_officer', 'petition_officer', 'system_admin', 'security_admin'),
-    manual: 'lists',
+    also: '表格 excel',
+    may: (session) => session.has('duty_officer', 'leader', 'justice_officer', 'petition_officer'),
+    manual: 'lists#who-brings-what',
     view: () => import('./ImportsView.vue'),
+  },
+]
+
+export const links = (): Link[] => [
+  {
+    path: 'import',
+    title: { zh: '导入和迁入', en: 'Import' },
+    at: ['data', 'accounts'],
+    order: 2,
+    initials: 'drhqr',
+    also: '整体迁入 表格 excel',
+    may: (session) => session.has('system_admin', 'security_admin'),
   },
 ]

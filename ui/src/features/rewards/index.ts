@@ -1,14 +1,15 @@
 import type { Page } from '../../shared/features'
 
-export const pages: Page[] = [{
-  path: 'rewards',
-  title: { zh: '奖补', en: 'Rewards' },
-  at: 'figures',
-  place: 6,
-  icon: 'Coin',
-  initials: 'jb',
-  may: (session) => !session.isAdmin,
-  phone: true,
-  manual: 'assessment',
-  view: () => import('./RewardsView.vue'),
-}]
+export const pages: Page[] = [
+  {
+    path: 'rewards',
+    title: { zh: '奖补', en: 'Rewards' },
+    at: ['figures'],
+    order: 6,
+    initials: 'jb',
+    also: '补贴',
+    phone: true,
+    manual: 'assessment#rewards',
+    view: () => import('./RewardsView.vue'),
+  },
+]

@@ -4,11 +4,8 @@ export const pages: Page[] = [
   {
     path: 'search',
     title: { zh: '搜索', en: 'Search' },
-    at: 'matters',
-    place: 1,
-    icon: 'Search',
-    initials: 'ss',
-    may: (session) => !session.isAdmin,
+    at: [],
+    manual: 'find',
     view: () => import('./SearchView.vue'),
   },
 ]

@@ -1,14 +1,26 @@
 import type { Page } from '../../shared/features'
 
-const shared = {
-  title: { zh: '群众窗口', en: 'Public window' },
-  icon: 'ChatLineSquare' as const,
-  initials: 'qzck',
-  manual: 'window',
-  view: () => import('./WindowView.vue'),
-}
-
 export const pages: Page[] = [
-  { ...shared, path: 'admin/window', at: 'admin', place: 5, may: (session) => session.has('system_admin') },
-  { ...shared, path: 'window', at: 'matters', place: 6, may: (session) => session.has('duty_officer', 'leader') },
+  {
+    path: 'admin/window',
+    title: { zh: '群众窗口', en: 'Public window' },
+    at: ['systems'],
+    order: 3,
+    initials: 'qzck',
+    also: '二维码 qr',
+    may: (session) => session.has('system_admin'),
+    manual: 'window',
+    view: () => import('./WindowView.vue'),
+  },
+  {
+    path: 'window',
+    title: { zh: '群众窗口', en: 'Public window' },
+    at: ['settings'],
+    order: 2,
+    initials: 'qzck',
+    also: '二维码 qr',
+    may: (session) => session.runsDesk,
+    manual: 'window',
+    view: () => import('./WindowView.vue'),
+  },
 ]

@@ -1,9 +1,14 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { t, type Key } from '../../shared/i18n'
+import { useRoute } from 'vue-router'
+import ModalDialog from '../../kit/ModalDialog.vue'
+import type { Page } from '../../shared/features'
+import { manual } from '../../shared/manual'
+import { t, type Key } from './words'
 import { letters, lettersOn, setLetter, setLetters, type Letter } from '../keys'
 
-const open = defineModel<boolean>({ required: true })
+defineEmits<{ close: [] }>()
+const about = (useRoute().meta.page as Page | undefined)?.manual
 const keys: [string, Key][] = [
   ['Alt+N', 'help.new'],
   ['Ctrl+K', 'help.palette'],
@@ -33,14 +38,19 @@ function press(e: KeyboardEvent) {
 </script>
 
 <template>
-  <el-dialog v-model="open" :title="t('help.title')" width="440px">
+  <ModalDialog :title="t('frame.help')" @close="$emit('close')">
+    <p class="row manual">
+      <a v-if="about" class="btn main" :href="`${manual()}/${about}`" target="_blank" rel="noopener">{{ t('frame.about') }}</a>
+      <a class="btn" :href="manual()" target="_blank" rel="noopener">{{ t('help.manual') }}</a>
+    </p>
+    <h3>{{ t('help.title') }}</h3>
     <dl class="keys">
       <template v-for="[key, text] in keys" :key="key">
         <dt><kbd>{{ key }}</kbd></dt>
         <dd>{{ t(text) }}</dd>
       </template>
     </dl>
-    <el-checkbox :model-value="lettersOn" @change="(on: unknown) => setLetters(!!on)">{{ t('help.letters') }}</el-checkbox>
+    <label class="row"><input type="checkbox" :checked="lettersOn" @change="setLetters(!lettersOn)"> {{ t('help.letters') }}</label>
     <p class="soft small typing">{{ t('help.typing') }}</p>
     <dl v-if="lettersOn" class="keys">
       <template v-for="s in single" :key="s">
@@ -61,11 +71,12 @@ function press(e: KeyboardEvent) {
         </dd>
       </template>
     </dl>
-  </el-dialog>
+  </ModalDialog>
 </template>
 
 <style scoped>
-.keys { display: grid; grid-template-columns: 110px 1fr; gap: 10px; margin: 0 0 14px; }
+.manual, h3 { margin-bottom: 10px; }
+.keys { display: grid; grid-template-columns: 110px 1fr; gap: 6px 10px; margin: 0 0 14px; }
 .keys kbd { font-size: 14px; }
 .typing { margin-bottom: 12px; }
 button { min-width: 32px; padding: 2px 0; border: 0; background: none; color: inherit; font: inherit; text-align: left; cursor: pointer; }

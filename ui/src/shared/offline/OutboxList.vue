@@ -1,12 +1,12 @@
 <script setup lang="ts">
 // What was written on this phone, and how far each has got: on the phone, sent, accepted.
 import { computed, ref } from 'vue'
-import { ApiError, newKey, sentence } from '../../shared/api'
-import { shortTime } from '../../shared/i18n'
-import { serverNow } from '../../shared/live'
-import { waits, type Item } from '../../shared/offline/outbox'
-import { again, drain, items, own, stuck } from '../../shared/offline/post'
-import { t } from '../../shared/offline/words'
+import { ApiError, newKey, sentence } from '../api'
+import { shortTime } from '../i18n'
+import { serverNow } from '../live'
+import { waits, type Item } from './outbox'
+import { again, drain, items, own, stuck } from './post'
+import { t } from './words'
 
 const props = defineProps<{ all?: boolean; record?: string }>()
 const stations = ['here', 'sent', 'accepted'] as const

@@ -3,13 +3,15 @@
 // there: nothing moves under a hand that types. The gravest alarm stands in it,
 // the others open over the page. The sound is in the store.
 import { computed, ref } from 'vue'
-import { t, type Key } from '../../shared/i18n'
 import { useTask } from '../../shared/resource'
 import { useBell, type Arrival } from '../../shared/stores/bell'
 import { useSession } from '../../shared/stores/session'
 import type { Alarm } from '../../shared/types'
+import { t, type Key } from './words'
 import AlarmLine from './AlarmLine.vue'
 
+/** The list's view of overdue matters, whose number the bar repeats. */
+defineProps<{ overdue?: { to: string; count?: number } }>()
 const bell = useBell()
 const session = useSession()
 const { busy, problem, run } = useTask()
@@ -46,25 +48,27 @@ const take = (a: Alarm) => run(() => bell.acknowledge(a))
   >
     <div class="bar">
       <AlarmLine v-if="first" :key="first.id" :alarm="first" class="first" @take="take" />
-      <span v-else-if="!counts.length" class="soft">{{ t('alarm.none') }}</span>
-      <button v-if="rest" type="button" class="more" :aria-expanded="open" @click="open = !open">
-        {{ first ? `+${rest}` : t('alarm.taken', { n: rest }) }} <span aria-hidden="true">{{ open ? '▴' : '▾' }}</span>
+      <span v-else-if="!counts.length" class="soft small">{{ t('alarm.none') }}</span>
+      <button v-if="rest" type="button" class="btn small more" :aria-expanded="open" @click="open = !open">
+        {{ first ? t('frame.others', { n: rest }) : t('alarm.taken', { n: rest }) }} <span aria-hidden="true">{{ open ? '▴' : '▾' }}</span>
       </button>
       <span class="grow" />
       <div v-if="counts.length" class="arrivals" role="status" :aria-label="t('bell.title')">
         <span v-for="c in counts" :key="c.why" :class="c.tone">
-          <span aria-hidden="true">{{ c.shape }}</span>
-          {{ t(`bell.${c.why}` as Key) }}
-          <b class="num">{{ c.n }}</b>
+          <span class="shape" aria-hidden="true">{{ c.shape }}</span>
+          <RouterLink v-if="c.why === 'overdue' && overdue" class="late" :to="overdue.to">
+            {{ t('bell.overdue') }} <b class="num">{{ overdue.count }}</b>
+          </RouterLink>
+          <template v-else>{{ t(`bell.${c.why}` as Key) }} <b class="num">{{ c.n }}</b></template>
         </span>
         <RouterLink v-if="latest" class="latest" :to="latest.why === 'decide' ? '/decisions' : `/r/${latest.row.id}`">
           {{ latest.row.title || latest.row.heading }}
         </RouterLink>
-        <el-button size="small" type="primary" plain @click="bell.takeNote">{{ t('bell.note') }}</el-button>
+        <button type="button" class="btn small" @click="bell.takeNote">{{ t('bell.note') }}</button>
       </div>
-      <el-button v-if="silent" size="small" type="warning" :title="t('alarm.silent')" @click="bell.enable">
+      <button v-if="silent" type="button" class="btn small sound" :title="t('alarm.silent')" @click="bell.enable">
         ▲ {{ t('alarm.sound') }}
-      </el-button>
+      </button>
     </div>
     <div v-if="open && rest || problem" class="list">
       <p v-if="problem" class="error" role="alert">{{ problem }}</p>
@@ -72,9 +76,9 @@ const take = (a: Alarm) => run(() => bell.acknowledge(a))
         <p v-if="bell.raised > flood" class="flood">
           <b>▲ {{ t('alarm.flood', { n: bell.raised }) }}</b>
           <span class="grow soft">{{ t('alarm.gravest') }}</span>
-          <el-button v-if="session.runsDesk" type="danger" size="small" :loading="busy" @click="run(bell.takeAll)">
+          <button v-if="session.runsDesk" type="button" class="btn small danger" :disabled="busy" @click="run(bell.takeAll)">
             {{ t('alarm.takeAll') }}
-          </el-button>
+          </button>
         </p>
         <AlarmLine v-for="a in others" :key="a.id" :alarm="a" @take="take" />
         <p v-if="rest > others.length" class="soft small">{{ t('alarm.more', { n: rest - others.length }) }}</p>
@@ -84,23 +88,33 @@ const take = (a: Alarm) => run(() => bell.acknowledge(a))
 </template>
 
 <style scoped>
-.bell { position: sticky; top: 0; z-index: 6; border-bottom: 1px solid var(--line); background: var(--inset); }
-.bell.loud { background: var(--red-pale); box-shadow: inset 4px 0 var(--red); }
-.bar { display: flex; gap: 12px; align-items: center; height: 40px; padding: 0 20px; overflow: hidden; white-space: nowrap; }
+.bell {
+  position: sticky; top: calc(var(--frame-top) - 38px); z-index: 20; border-bottom: 1px solid var(--line); background: var(--inset);
+  font-size: 14px;
+}
+.bar { display: flex; gap: 10px; align-items: center; height: 37px; padding: 0 18px; overflow: auto hidden; white-space: nowrap; }
+/* On red, every tone is white. */
+.loud > .bar {
+  --red: #fff; --amber: #fff; --blue: #fff; --brand: #fff; --soft: #fff; --card: transparent;
+  background: #961a20; color: #fff;
+}
 .bar > * { flex: none; }
 .bar > .first { flex: 0 1 auto; }
 .bar > .grow { flex: 1 1 0; }
-.more {
-  padding: 2px 10px; border: 1px solid var(--edge); border-radius: 12px; background: var(--card);
-  color: var(--ink); font-weight: 600; cursor: pointer;
-}
+.sound { border-color: var(--amber); color: var(--amber); font-weight: 600; }
+.shape { margin-right: 4px; }
+.late { padding: 4px 0; color: inherit; }
 .arrivals { display: flex; gap: 10px; align-items: center; }
 .latest { max-width: 12em; overflow: hidden; text-overflow: ellipsis; }
 .list {
-  position: absolute; z-index: 20; inset: 100% 0 auto; max-height: 60vh; overflow: auto; padding: 6px 20px;
+  position: absolute; z-index: 20; inset: 100% 0 auto; max-height: 60vh; overflow: auto; padding: 6px 18px;
   border-bottom: 1px solid var(--line); background: var(--card); box-shadow: 0 8px 24px rgba(16, 42, 80, .2);
 }
 .flood { display: flex; gap: 12px; align-items: center; height: 40px; }
 .flood b { color: var(--red); }
-@media (max-width: 1000px) { .latest { display: none; } }
+@media (max-width: 1000px) {
+  .latest { display: none; }
+  .bar { gap: 6px; padding: 0 8px; }
+  .bar > .first { min-width: 240px; }
+}
 </style>

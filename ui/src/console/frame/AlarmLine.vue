@@ -1,11 +1,12 @@
 <script setup lang="ts">
 // One alarm: which matter, where, why, and who takes it on.
 import { computed } from 'vue'
-import { shortTime, t, type Key } from '../../shared/i18n'
+import { shortTime } from '../../shared/i18n'
 import { levelLook } from '../../shared/state'
 import { useBell } from '../../shared/stores/bell'
 import { useSession } from '../../shared/stores/session'
 import type { Alarm } from '../../shared/types'
+import { t, type Key } from './words'
 
 const props = defineProps<{ alarm: Alarm }>()
 defineEmits<{ take: [alarm: Alarm] }>()
@@ -14,6 +15,7 @@ const session = useSession()
 const where = computed(() => (props.alarm.unit ? props.alarm.matter : props.alarm.place_name || props.alarm.organisation_name))
 const what = computed(() => [bell.nameOf(props.alarm), where.value, props.alarm.underway].filter(Boolean).join(' · '))
 const call = computed(() => bell.callText(props.alarm))
+const phone = computed(() => (call.value && !props.alarm.call?.rang_at && props.alarm.call?.phone) || props.alarm.phone)
 </script>
 
 <template>
@@ -34,20 +36,23 @@ const call = computed(() => bell.callText(props.alarm))
     <time class="soft">{{ shortTime(alarm.raised_at) }}</time>
     <RouterLink v-if="alarm.reason === 'backup' && session.isAdmin" to="/admin/health#backup">{{ t('alarm.see') }}</RouterLink>
     <RouterLink v-if="alarm.reason === 'calendar'" to="/admin/calendar">{{ t('alarm.see') }}</RouterLink>
+    <a v-if="phone" class="btn small dial" :href="`tel:${phone}`" :title="phone">{{ t('frame.dial') }}</a>
     <span v-if="alarm.acknowledged_by" class="soft">✓ {{ t('alarm.acked', { name: alarm.acknowledged_by }) }}</span>
-    <el-button v-else-if="bell.mayTake(alarm)" type="danger" size="small" @click="$emit('take', alarm)">{{ t('alarm.ack') }}</el-button>
+    <button v-else-if="bell.mayTake(alarm)" type="button" class="btn small danger" @click="$emit('take', alarm)">
+      {{ t('alarm.ack') }}
+    </button>
   </p>
 </template>
 
 <style scoped>
-.alarm { display: flex; gap: 10px; align-items: center; min-width: 0; height: 40px; white-space: nowrap; }
+.alarm { display: flex; gap: 10px; align-items: center; min-width: 0; height: 37px; white-space: nowrap; }
 .alarm > * { flex: none; }
 .alarm > .what { flex: 0 1 auto; min-width: 6em; overflow: hidden; text-overflow: ellipsis; font-weight: 600; }
 .alarm > .call { flex: 0 1 auto; min-width: 12em; overflow: hidden; text-overflow: ellipsis; }
 .alarm > .why { flex: 0 1 auto; min-width: 0; overflow: hidden; text-overflow: ellipsis; }
 .loud b { color: var(--red); }
 @media (max-width: 1000px) {
-  .alarm > time, .alarm > .why { display: none; }
+  .alarm > time, .alarm > .why, .alarm > .dial { display: none; }
   .alarm > .what, .alarm > .call { min-width: 3em; }
 }
 </style>
