@@ -127,6 +127,8 @@ type Account struct {
 	Status   string  `json:"status"`
 	Grants   []Grant `json:"grants"`
 	Initial  string  `json:"initial_password,omitempty"` // shown once
+	Phone    string  `json:"phone,omitempty"`
+	SignIn   string  `json:"sign_in,omitempty"` // the name to sign in with, while another organisation's box stands in
 }
 
 // AccountList is every account of the box.
@@ -391,12 +393,15 @@ type AuditEntry struct {
 	ResultTitle      string            `json:"result_title"`
 	Address          string            `json:"address,omitempty"`
 	Details          map[string]string `json:"details,omitempty"`
+	Sentence         string            `json:"sentence,omitempty"` // action, object and details in words
 }
 
 // AuditPage is a part of the audit, newest first.
 type AuditPage struct {
 	Items []AuditEntry `json:"items"`
 	Next  string       `json:"next"`
+	// SearchedTo is set when the search stopped at this time before the page was full. Next continues it.
+	SearchedTo int64 `json:"searched_to,omitempty"`
 }
 
 // Check is one line of readiness.

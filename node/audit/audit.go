@@ -190,8 +190,11 @@ func unfinished(b []byte, at int) bool {
 	return frame.ZeroSector(rest, int64(at)) || !bytes.HasSuffix(bytes.TrimRight(rest, "\x00"), frame.EndMark[:])
 }
 
+// fileName names the file that begins with an entry. Names sort like their numbers.
+func fileName(seq uint64) string { return fmt.Sprintf("%020d.log", seq) }
+
 func (l *Log) next() error {
-	name := filepath.Join(l.dir, fmt.Sprintf("%020d.log", l.head.Seq+1))
+	name := filepath.Join(l.dir, fileName(l.head.Seq+1))
 	f, err := os.OpenFile(name, os.O_CREATE|os.O_EXCL|os.O_RDWR, 0o600)
 	if err != nil {
 		return err
@@ -257,6 +260,7 @@ type Filter struct {
 	Action   string
 	Object   string
 	Before   uint64 // sequence: entries older than it; 0 from the newest
+	After    uint64 // sequence: reading stops at it, which bounds the work; 0 reads to the oldest
 	Limit    int
 	// Soon ends the reading at the first mostOlder entries in a row from before
 	// From. Where the clock was wrong for long it misses what is behind them, so
@@ -266,7 +270,8 @@ type Filter struct {
 
 func (f Filter) matches(e Entry) bool {
 	return (f.From == 0 || e.At >= f.From) && (f.To == 0 || e.At < f.To) && (f.Actor == "" || e.Actor == f.Actor) &&
-		(f.Action == "" || e.Action == f.Action) && (f.Object == "" || e.Object == f.Object) && (f.Before == 0 || e.Seq < f.Before)
+		(f.Action == "" || e.Action == f.Action) && (f.Object == "" || e.Object == f.Object) && (f.Before == 0 || e.Seq < f.Before) &&
+		e.Seq > f.After
 }
 
 // Read lists matching entries, newest first, and verifies what it reads. It
@@ -282,6 +287,9 @@ func (l *Log) Read(f Filter) ([]Entry, error) {
 		return nil, err
 	}
 	for i, name := range slices.Backward(names) {
+		if f.Before > 0 && name > fileName(f.Before) {
+			continue
+		}
 		b, err := os.ReadFile(filepath.Join(l.dir, name))
 		if err != nil {
 			return nil, err
@@ -301,7 +309,8 @@ type backward struct {
 	filter Filter
 	want   envelope.Hash // of the entry that comes next
 	out    []Entry
-	older  int // entries in a row from before the time that is asked for
+	ended  bool // the entry behind Filter.After was reached
+	older  int  // entries in a row from before the time that is asked for
 }
 
 // mostOlder in a row end a period, see Filter.Soon. A few say nothing: the clock
@@ -309,7 +318,7 @@ type backward struct {
 const mostOlder = 500
 
 func (w *backward) enough() bool {
-	return w.filter.Soon && w.older >= mostOlder || w.filter.Limit > 0 && len(w.out) >= w.filter.Limit
+	return w.ended || w.filter.Soon && w.older >= mostOlder || w.filter.Limit > 0 && len(w.out) >= w.filter.Limit
 }
 
 // file takes the entries of one file, the last first. Its name is the
@@ -318,9 +327,6 @@ func (w *backward) file(name string, b []byte) error {
 	first, err := strconv.ParseUint(strings.TrimSuffix(name, ".log"), 10, 64)
 	if err != nil {
 		return &DamageError{File: name, Reason: "name"}
-	}
-	if w.filter.Before > 0 && first > w.filter.Before {
-		return nil
 	}
 	places, err := split(name, b)
 	if err != nil {
@@ -361,7 +367,7 @@ func (w *backward) entry(name string, b []byte, at int, seq uint64) error {
 	if e.Seq != seq || !edge && envelope.Sum(body) != w.want {
 		return &DamageError{File: name, Offset: int64(at), Reason: fmt.Sprintf("entry %d is not what %d follows", e.Seq, seq+1)}
 	}
-	w.want = e.Prev
+	w.want, w.ended = e.Prev, seq-1 <= w.filter.After
 	if w.older++; e.At >= w.filter.From {
 		w.older = 0
 	}

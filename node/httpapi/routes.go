@@ -49,13 +49,6 @@ func boxRoutes(g *registry) {
 	add(g, Route{Method: post, Path: "/decisions/:id", ID: "settleLostDecision", Permission: PermDesk, Status: 204,
 		Repeat: RepeatHarmless, Summary: "Say that one looked at what the county does not hold to any more since a recovery"},
 		func(c *call, _ none) (none, error) { return c.toBox("county_settle", "", c.server.o.County.Settle) })
-	add(g, Route{Method: get, Path: "/audit", ID: "listAudit", Permission: PermAudit, Status: 200,
-		Query: []Param{{Name: "action", Kind: text, Max: 64}, {Name: "object", Kind: text, Max: 64}, {Name: "from", Kind: whole},
-			{Name: "to", Kind: whole}, {Name: "cursor", Kind: text, Max: 40}},
-		Summary: "Who read and revealed what"},
-		func(c *call, _ none) (api.AuditPage, error) {
-			return c.server.box.AuditPage(c.caller, c.Query("action"), c.Query("object"), c.int("from"), c.int("to"), c.Query("cursor"))
-		})
 	add(g, Route{Method: get, Path: "/health", ID: "getHealth", Permission: PermHealth, Status: 200, Summary: "How the box is"},
 		func(c *call, _ none) (api.Health, error) {
 			h, err := c.server.box.Health(c.lang())

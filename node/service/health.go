@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strconv"
-	"strings"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/audit"
@@ -13,7 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/health"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
-	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
 	"github.com/fengqiao/fengqiao/node/internal/timesource"
 )
 
@@ -73,56 +71,9 @@ func (b *Box) Health(lang string) (api.Health, error) {
 	return h, err
 }
 
-// reasonsOf is the table that the reasons of an audited action belong to.
-func reasonsOf(action string) string {
-	if strings.HasPrefix(action, "erase_") {
-		return "erase_reason"
-	}
-	return "reveal_reason"
-}
-
 // AuditPage lists the audit, newest first, for the audit administrator.
 func (b *Box) AuditPage(c policy.Caller, action, object string, from, to int64, cursor string) (api.AuditPage, error) {
-	const pageSize = 100
-	v := b.Viewer(c)
-	before, _ := strconv.ParseUint(cursor, 10, 64)
-	entries, err := b.Storage.Audit.Read(audit.Filter{Action: action, Object: object, From: from, To: to, Before: before, Limit: pageSize})
-	out := api.AuditPage{Items: []api.AuditEntry{}}
-	for _, e := range entries {
-		item := api.AuditEntry{
-			Seq:              e.Seq,
-			At:               e.At,
-			Actor:            e.Actor,
-			Role:             v.Label("role", e.Role),
-			OrganisationName: v.Policy.Name(e.Organisation),
-			Action:           e.Action,
-			ActionTitle:      v.Label("audit_action", e.Action),
-			ObjectKind:       e.ObjectKind,
-			KindTitle:        v.KindTitle(e.ObjectKind),
-			Object:           e.Object,
-			Reason:           v.Label(reasonsOf(e.Action), e.Reason),
-			Result:           e.Result,
-			ResultTitle:      v.Label("audit_result", e.Result),
-			Address:          e.Address,
-			Details:          e.Details,
-		}
-		if e.Address == records.Terminal {
-			item.Address = v.Say("现场终端", "the box's terminal")
-		}
-		if e.Actor != "" {
-			item.ActorName = v.AccountName(e.Actor)
-		}
-		name, err := v.ObjectName(e.Object)
-		if err != nil {
-			return out, err
-		}
-		item.ObjectName = name
-		out.Items = append(out.Items, item)
-	}
-	if len(entries) == pageSize {
-		out.Next = strconv.FormatUint(entries[pageSize-1].Seq, 10)
-	}
-	return out, err
+	return upkeep.ReadAudit(b.Viewer(c), audit.Filter{Action: action, Object: object, From: from, To: to}, cursor, upkeep.AuditWindow)
 }
 
 // housekeep removes what has expired and moves whole segments to history.

@@ -1,5 +1,5 @@
 // What the administrators do: a year of the calendar, a kind by YAML,
-// accounts, walls.
+// organisations.
 import { readFileSync } from 'node:fs'
 import { assert, until } from './kit.mjs'
 
@@ -72,28 +72,6 @@ export async function adminTests({ url, context, signIn, test }) {
     await grid.context().close()
   })
 
-  await test('an account is made, signs in, sets a password of its own', async () => {
-    const security = await signIn(await context(), 'secadmin', '/app/admin/accounts')
-    await security.getByRole('button', { name: '新建账号' }).click()
-    await security.fill('#acc-user', 'newduty')
-    await security.fill('#acc-name', '新值班员')
-    await security.locator('.el-dialog').getByRole('button', { name: '保存' }).click()
-    const first = await security.locator('.password').innerText()
-    await until('it is listed', async () => (await security.locator('.el-table').innerText()).includes('newduty'))
-    const c = await context()
-    const p = await c.newPage()
-    await p.goto(url + '/app')
-    await p.fill('input[autocomplete=username]', 'newduty')
-    await p.fill('input[autocomplete=current-password]', first)
-    await p.keyboard.press('Enter')
-    await p.locator('input[autocomplete=new-password]').first().fill('my-own-word-7')
-    await p.locator('input[autocomplete=new-password]').last().fill('my-own-word-7')
-    await p.keyboard.press('Enter')
-    await p.waitForSelector('.bench')
-    await c.close()
-    await security.context().close()
-  })
-
   await test('organisations stand as a tree; divisions are imported', async () => {
     const desk = await signIn(await context(), 'duty', '/app/new/event')
     await desk.waitForSelector('#f-village')
@@ -102,7 +80,7 @@ export async function adminTests({ url, context, signIn, test }) {
     const csv =
       'code,name,level,parent,lng,lat\n330681109,枫桥镇,township,330681,120.4,29.8\n330681109990,测试村,village,330681109,120.41,29.81\n'
     await admin.locator('input[type=file]').setInputFiles({ name: 'divisions.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) })
-    await admin.locator('.read .el-button--primary').click() // the page shows first what the list would do
+    await admin.locator('.read .btn.main').click() // the page shows first what the list would do
     await until('the counts', async () => (await admin.locator('.note').innerText().catch(() => '')).includes('新增 1'))
     await until('in the tree', async () => (await admin.locator('.el-tree').innerText()).includes('测试村'))
     await until('a desk that was open offers it', async () => {

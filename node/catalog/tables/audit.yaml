@@ -10,6 +10,7 @@ tables:
       - {code: change_password, zh: 修改密码, en: Password changed}
       - {code: reset_password, zh: 重置密码, en: Password reset}
       - {code: create_account, zh: 新建账号, en: Account made}
+      - {code: amend_account, zh: 修改姓名或手机, en: Name or phone changed}
       - {code: disable_account, zh: 停用账号, en: Account disabled}
       - {code: enable_account, zh: 启用账号, en: Account enabled}
       - {code: unlock, zh: 解锁, en: Unlocked}
@@ -83,6 +84,7 @@ tables:
       - {code: dataset_fetch, zh: 外部系统取走数据集, en: A system fetched a data set}
       - {code: handoff_package, zh: 生成移送材料包, en: Made a hand-off package}
       - {code: handoff_receipt, zh: 登记移送回执, en: Entered a receipt}
+      - {code: open_picture, zh: 查看视频点位, en: Opened a camera's picture}
       - {code: take_along, zh: 存到手机, en: Kept on a phone}
       - {code: set_gateway, zh: 修改短信语音网关, en: Changed the gateway}
       - {code: sign_in_ways, zh: 修改统一登录, en: Changed the ways to sign in}

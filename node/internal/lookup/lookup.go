@@ -3,6 +3,7 @@ package lookup
 
 import (
 	"sync"
+	"sync/atomic"
 
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
@@ -13,12 +14,15 @@ type Lookup struct {
 	*ledger.Ledger
 
 	Names sync.Map // account → name, until the account changes
+
+	accountChanges atomic.Uint64
 }
 
 // New wraps the ledger and registers the job that rebuilds outdated indexes.
 func New(below *ledger.Ledger) *Lookup {
 	b := &Lookup{Ledger: below}
 	b.Added.Loads = append(b.Added.Loads, b.beginLists)
+	b.Added.Carried = append(b.Added.Carried, b.forgetChangedNames)
 	b.Added.Jobs.Add(jobs.Job{Name: "indexes.rebuild", Every: renewEvery, Run: b.RenewLists})
 	return b
 }

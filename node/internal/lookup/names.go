@@ -3,7 +3,9 @@ package lookup
 import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/seal"
 )
 
@@ -77,6 +79,7 @@ func (b *Lookup) PersonalName(id envelope.RecordID) (string, bool) {
 	if name, ok := b.Names.Load(id); ok {
 		return name.(string), true
 	}
+	changes := b.accountChanges.Load()
 	r, err := b.Record(id)
 	if err != nil {
 		return "", false
@@ -90,7 +93,20 @@ func (b *Lookup) PersonalName(id envelope.RecordID) (string, bool) {
 		return "", false
 	}
 	b.Names.Store(id, name)
+	if b.accountChanges.Load() != changes { // The name may have changed while it was read.
+		b.Names.Delete(id)
+	}
 	return name, true
+}
+
+// forgetChangedNames drops the remembered names of accounts that were written, here or at another box.
+func (b *Lookup) forgetChangedNames(l *ledger.Load) {
+	for _, row := range l.Batch.Rows {
+		if row.Record != nil && row.Record.Definition.ID == records.KindAccount {
+			b.accountChanges.Add(1)
+			b.Names.Delete(row.Record.ID)
+		}
+	}
 }
 
 // TargetName names an organisation or a colleague.

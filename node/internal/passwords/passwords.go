@@ -22,7 +22,7 @@ type ArgonCost struct {
 var NewHashes = ArgonCost{Time: 2, Memory: 19 << 10}
 
 // DrawnHashes is for first passwords of whole lists. Nobody guesses them by
-// word lists: two more characters than a person would like to read out make up
+// word lists: three more characters than a person would like to read out make up
 // for the cheaper hash fifty times over, and thousands of people come in while
 // others sign in.
 var DrawnHashes = ArgonCost{Time: 1, Memory: 2 << 10}
@@ -121,20 +121,29 @@ func GoodPassword(password, username string) bool {
 	return digit && letter || digit && other || letter && other
 }
 
-// InitialPassword is easy to read out and has digits and letters.
-func InitialPassword() string { return DrawnPassword(6) }
+// First passwords are copied from paper, so they lack the characters that look like others: 0 o, 1 i l, b, g, q, s, v and z.
+const (
+	plainLetters = "acdefhjkmnprtuwxy"
+	plainDigits  = "23456789"
+)
 
+// InitialPassword is easy to read out and has digits and letters. It has 44 random bits.
+func InitialPassword() string { return DrawnPassword(8) }
+
+// DrawnPassword draws that many letters and four digits.
 func DrawnPassword(letters int) string {
-	return strings.ToLower(rand.Text()[:letters]) + "-" + digitsOf(4)
+	return draw(plainLetters, letters) + "-" + draw(plainDigits, 4)
 }
 
-func digitsOf(n int) string {
-	b := make([]byte, n)
-	rand.Read(b)
-	for i := range b {
-		b[i] = '0' + b[i]%10
+func draw(alphabet string, n int) string {
+	out := make([]byte, 0, n)
+	for b := make([]byte, 1); len(out) < n; {
+		rand.Read(b)
+		if int(b[0]) < 256-256%len(alphabet) { // The remaining values would favour the first characters.
+			out = append(out, alphabet[int(b[0])%len(alphabet)])
+		}
 	}
-	return string(b)
+	return string(out)
 }
 
 // SessionKey keeps tokens themselves off the disk.

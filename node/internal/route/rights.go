@@ -62,6 +62,7 @@ var (
 	// guestRoutes are about the caller's own organisation, though others of their permission are not.
 	guestRoutes = []string{
 		"listAccounts", "createAccount", "disableAccount", "enableAccount", "setGrants", "passwordAccount", "unlockAccount",
+		"proposeUsername", "amendAccount", "getSlipAddress",
 		"createOrganisation", "getRegisterForm", "putRegisterForm",
 		"createSystem", "changeSystem", "renewSystemKey", "getGateway", "putGateway", "tryGateway",
 		"listImports", "beginImport", "getImportTemplate", "getImport", "commitImport", "putImportFiles", "mapImport",

@@ -68,6 +68,66 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/accounts/address": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The addresses and the QR code for a sign-in slip, given the origin under which people reach the box
+         * @description The addresses and the QR code for a sign-in slip, given the origin under which people reach the box. For security_admin.
+         */
+        get: operations["getSlipAddress"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/accounts/username": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Propose a free user name from the pinyin of a name
+         * @description Propose a free user name from the pinyin of a name. For security_admin.
+         */
+        post: operations["proposeUsername"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/accounts/{id}/details": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Change the name or the mobile number of an account
+         * @description Change the name or the mobile number of an account. For security_admin.
+         */
+        post: operations["amendAccount"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/accounts/{id}/disable": {
         parameters: {
             query?: never;
@@ -468,6 +528,26 @@ export interface paths {
          * @description Who read and revealed what. For audit_admin.
          */
         get: operations["listAudit"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/audit/people": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The people by whom the audit can be filtered
+         * @description The people by whom the audit can be filtered. For audit_admin.
+         */
+        get: operations["listAuditPeople"];
         put?: never;
         post?: never;
         delete?: never;
@@ -4269,6 +4349,8 @@ export interface components {
             id: string;
             initial_password?: string;
             name: string;
+            phone?: string;
+            sign_in?: string;
             status: string;
             username: string;
         };
@@ -4484,11 +4566,21 @@ export interface components {
             result: string;
             result_title: string;
             role: string;
+            sentence?: string;
             seq: number;
         };
         AuditPage: {
             items: components["schemas"]["AuditEntry"][];
             next: string;
+            searched_to?: number;
+        };
+        AuditPeople: {
+            items: components["schemas"]["AuditPerson"][];
+        };
+        AuditPerson: {
+            id: string;
+            name: string;
+            username: string;
         };
         Badge: {
             arrived?: boolean;
@@ -4723,6 +4815,13 @@ export interface components {
         };
         Codes: {
             items: components["schemas"]["Code"][];
+        };
+        ColleagueDetails: {
+            name?: null | string;
+            phone?: null | string;
+        };
+        ColleagueName: {
+            name: string;
         };
         Contact: {
             name: string;
@@ -5932,6 +6031,9 @@ export interface components {
         ProposalList: {
             items: components["schemas"]["Proposal"][];
         };
+        ProposedUsername: {
+            username: string;
+        };
         Protection: {
             path: string;
             text: string;
@@ -6648,6 +6750,11 @@ export interface components {
             out: components["schemas"]["Errand"][];
             running: components["schemas"]["RecordRow"][];
             said: components["schemas"]["Moment"][];
+        };
+        SlipAddress: {
+            console: string;
+            phone: string;
+            qr: string[];
         };
         Snippet: {
             field: string;
@@ -7372,6 +7479,132 @@ export interface operations {
             400: components["responses"]["400"];
             401: components["responses"]["401"];
             403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getSlipAddress: {
+        parameters: {
+            query?: {
+                origin?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SlipAddress"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    proposeUsername: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ColleagueName"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ProposedUsername"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    amendAccount: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ColleagueDetails"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Account"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
             409: components["responses"]["409"];
             413: components["responses"]["413"];
             422: components["responses"]["422"];
@@ -8230,6 +8463,7 @@ export interface operations {
     listAudit: {
         parameters: {
             query?: {
+                actor?: string;
                 action?: string;
                 object?: string;
                 from?: number;
@@ -8266,9 +8500,46 @@ export interface operations {
             };
         };
     };
+    listAuditPeople: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AuditPeople"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     listWrites: {
         parameters: {
             query?: {
+                actor?: string;
+                action?: string;
+                object?: string;
+                from?: number;
+                to?: number;
                 cursor?: string;
             };
             header?: never;

@@ -401,7 +401,7 @@ func (j *ImportJob) givePasswords(part []importRow) {
 				first[i] = api.FirstPassword{
 					Username: records.Text(f["username"]),
 					Name:     records.Text(f["name"]),
-					Password: passwords.DrawnPassword(8),
+					Password: passwords.DrawnPassword(11),
 				}
 				f[records.FieldPassword] = passwords.DrawnHashes.Hash(first[i].Password)
 				part[i].In.Fields = f

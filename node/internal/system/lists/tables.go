@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
@@ -255,12 +254,7 @@ func (in *intake) proposeUsername(name, phone string) string {
 	if phone = domain.NormalNumber(phone); len(phone) == 11 && phone[0] == '1' && free(phone) {
 		return phone
 	}
-	letters, _ := catalog.Spell(name)
-	letters = strings.ReplaceAll(letters, " ", "")
-	for n := 2; letters != "" && !free(letters); n++ {
-		letters = strings.TrimRight(letters, "0123456789") + strconv.Itoa(n)
-	}
-	return letters
+	return policy.ProposeUsername(name, free)
 }
 
 func (b *Lists) personValues(r *domain.Record) (map[string]any, error) {

@@ -73,9 +73,15 @@ func (b *People) Account(c policy.Caller, id envelope.RecordID) (api.Account, er
 	if b.keptOut(b.Policy.Load(), acc) {
 		status = "disabled"
 	}
+	var signIn string
+	if own := b.Policy.Load().Box.Tenant; own != "" && acc.Tenant != own {
+		signIn = acc.Username + "@" + acc.Tenant
+	}
 	return api.Account{
 		ID:       id.String(),
 		Username: acc.Username,
+		SignIn:   signIn,
+		Phone:    b.OfficePhone(id),
 		Name:     b.StaffName(id),
 		Status:   status,
 		Grants:   b.viewer(c).Grants(acc.Grants),

@@ -27,6 +27,7 @@ func (b *People) prepare() {
 	b.Guard = NewGuard()
 	b.Added.Left = func(account envelope.RecordID) error { return b.Sessions.EndOf(account, "") }
 	b.Routes = append(b.Routes, b.routes()...)
+	b.Routes = append(b.Routes, b.colleagueRoutes()...)
 	b.Routes = append(b.Routes, b.wayRoutes()...)
 	b.Added.Health = append(b.Added.Health, b.checkDirectory)
 }

@@ -63,11 +63,5 @@ func (b *Upkeep) routes() []route.Route {
 		route.New(route.Route{Right: route.System, Method: route.Post, Path: "/backup", ID: "hurryNightly",
 			Status: http.StatusNoContent, Repeat: route.Harmless, Summary: "Make the next backup now"},
 			func(c *route.Call, _ route.None) (route.None, error) { return route.None{}, b.HurryNightly() }),
-		route.New(route.Route{Right: auditors, Method: route.Get, Path: "/audit/writes", ID: "listWrites",
-			Query:   []route.Param{{Name: "cursor", Kind: route.Text, Max: 40}},
-			Summary: "Who wrote what: operations by step and record, without content"},
-			func(c *route.Call, _ route.None) (api.AuditPage, error) {
-				return b.Writes(c.Context, c.Caller, c.Query("cursor"))
-			}),
 	}
 }

@@ -39,4 +39,5 @@ func (b *Upkeep) prepare() {
 		jobs.Job{Name: "backup.watch", Every: nightlyLook, Run: b.WatchNightly},
 	)
 	b.Routes = append(b.Routes, b.routes()...)
+	b.Routes = append(b.Routes, b.auditRoutes()...)
 }

@@ -1,6 +1,7 @@
 package upkeep
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
@@ -19,27 +21,54 @@ import (
 // content. cursor is the operation before which the page begins, "" for the
 // newest.
 func (b *Upkeep) Writes(ctx context.Context, c policy.Caller, cursor string) (api.AuditPage, error) {
+	return b.writes(ctx, c, audit.Filter{}, cursor)
+}
+
+// writesWindow is how many operations one request looks through at most. Each of them costs reading its record.
+const writesWindow = 5_000
+
+func (b *Upkeep) writes(ctx context.Context, c policy.Caller, f audit.Filter, cursor string) (api.AuditPage, error) {
 	out := api.AuditPage{Items: []api.AuditEntry{}}
 	if err := b.Settled(ctx); err != nil {
 		return out, err
 	}
-	rows, err := b.Store.VerdictsBefore(b.writesCursor(cursor), view.WritesPage)
-	if err != nil {
-		return out, err
-	}
-	v := b.viewer(c)
-	for _, row := range rows {
-		item, err := v.Write(row.ID, row.Record, row.Verdict)
-		if err != nil {
+	v, next := b.Viewer(c), b.writesCursor(cursor)
+	var searchedTo int64
+	for read := 0; read < writesWindow; read += view.WritesPage {
+		rows, err := b.Store.VerdictsBefore(next, view.WritesPage)
+		if err = cmp.Or(err, ctx.Err()); err != nil {
 			return out, err
 		}
-		out.Items = append(out.Items, item)
+		for _, row := range rows {
+			item, err := v.Write(row.ID, row.Record, row.Verdict)
+			if err != nil {
+				return out, err
+			}
+			next, searchedTo = row.ID, cmp.Or(item.At, searchedTo)
+			if !writeMatches(f, item) {
+				continue
+			}
+			step := cmp.Or(item.ActionTitle, v.Say("办理", "A step"))
+			item.Sentence = step + v.Say("：", ": ") + kindAndName(v, item.KindTitle, item.ObjectName)
+			if life := item.Details["incarnation"]; life != "" {
+				item.Sentence += v.Say("，", ", ") + life
+			}
+			if out.Items = append(out.Items, item); len(out.Items) == view.WritesPage {
+				out.Next = fmt.Sprintf("%d.%d", next.Incarnation, next.Seq)
+				return out, nil
+			}
+		}
+		if len(rows) < view.WritesPage {
+			return out, nil
+		}
 	}
-	if len(rows) == view.WritesPage {
-		last := rows[view.WritesPage-1].ID
-		out.Next = fmt.Sprintf("%d.%d", last.Incarnation, last.Seq)
-	}
+	out.Next, out.SearchedTo = fmt.Sprintf("%d.%d", next.Incarnation, next.Seq), searchedTo
 	return out, nil
+}
+
+func writeMatches(f audit.Filter, e api.AuditEntry) bool {
+	return (f.From == 0 || e.At >= f.From) && (f.To == 0 || e.At != 0 && e.At < f.To) && (f.Actor == "" || e.Actor == f.Actor) &&
+		(f.Action == "" || e.Action == f.Action) && (f.Object == "" || e.Object == f.Object)
 }
 
 // writesCursor reads incarnation.seq; anything else begins with the newest.

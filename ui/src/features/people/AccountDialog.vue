@@ -1,91 +1,141 @@
 <script setup lang="ts">
-// A new account, or the grants of one: each a role in an organisation.
-import { computed, ref } from 'vue'
+// The one form for a new colleague, and for changing a colleague's name, mobile number and roles.
+import { computed, reactive, ref, watch } from 'vue'
 import ChoiceSelect from '../../forms/ChoiceSelect.vue'
-import { api, fieldErrors, newKey } from '../../shared/api'
+import { useSubmitKey } from '../../forms/submitkey'
+import ModalDialog from '../../kit/ModalDialog.vue'
+import { api, fieldErrors, newKey, sentence } from '../../shared/api'
 import { useTask } from '../../shared/resource'
 import { optionText, useReference } from '../../shared/stores/reference'
 import { useSession } from '../../shared/stores/session'
 import type { Account } from '../../shared/types'
 import { t } from './words'
 
+type GrantDraft = { role?: string; organisation?: string }
 const props = defineProps<{ account: Account | null }>()
 const emit = defineEmits<{ done: [Account]; close: [] }>()
 const reference = useReference()
-const home = useSession().session!.box.organisation
-const username = ref('')
-const name = ref('')
-const phone = ref('')
-const grants = ref(
-  props.account?.grants.map((g) => ({ role: g.role, organisation: g.organisation })) ?? [{ role: 'duty_officer', organisation: home }],
-)
+const session = useSession().session!
+const home = session.grants[0]?.organisation ?? session.box.organisation
+const own = props.account?.id === session.user.id
+const before = props.account?.grants.map((g) => ({ role: g.role, organisation: g.organisation }))
+const name = ref(props.account?.name ?? '')
+const phone = ref(props.account?.phone ?? '')
+const grants = reactive<GrantDraft[]>(before?.map((g) => ({ ...g })) ?? [{}])
 const errors = ref<Record<string, string>>({})
 const { busy, problem, run } = useTask()
 const key = newKey()
-const roles = computed(() => (reference.catalogue?.roles ?? []).map((r) => ({ value: r.code, text: optionText(r) })))
+const roles = computed(() =>
+  (reference.catalogue?.roles ?? []).map((r) => ({ value: r.code, text: optionText(r), pinyin: r.pinyin, initials: r.initials })),
+)
 
-const save = () =>
-  run(async () => {
+// These roles work for the whole township. The others get no default, because the township would give them too much.
+const townshipRoles = ['duty_officer', 'leader', 'petition_officer', 'county_officer', 'system_admin', 'security_admin', 'audit_admin']
+const unitOf = (g: GrantDraft) => g.organisation || (townshipRoles.includes(g.role ?? '') ? home : undefined)
+
+// The user name follows the name until somebody types one.
+const username = ref('')
+const typedUsername = ref(false)
+let proposing: Promise<void> = Promise.resolve()
+watch(name, (asked) => {
+  if (props.account || typedUsername.value) return
+  proposing = proposing.then(async () => {
+    if (asked !== name.value) return
     try {
-      emit(
-        'done',
-        props.account
-          ? await api.post('/accounts/{id}/grants', { path: { id: props.account.id }, body: { grants: grants.value }, key })
-          : await api.post('/accounts', {
-              body: { username: username.value, name: name.value, phone: phone.value || undefined, grants: grants.value },
-              key,
-            }),
-      )
+      const proposal = asked.trim() ? (await api.post('/accounts/username', { body: { name: asked } })).username : ''
+      if (!typedUsername.value) username.value = proposal
     } catch (e) {
-      errors.value = fieldErrors(e)
-      throw e
+      if (!typedUsername.value) username.value = ''
+      problem.value = sentence(e)
     }
   })
+})
+
+function missing(): Record<string, string> {
+  if (!name.value.trim()) return { name: t('colleague.needName') }
+  if (grants.some((g) => !g.role || !unitOf(g))) return { grants: t('colleague.needRole') }
+  return props.account || username.value ? {} : { username: t('colleague.needUser') }
+}
+async function send(): Promise<Account> {
+  const wanted = grants.map((g) => ({ role: g.role!, organisation: unitOf(g)! }))
+  if (!props.account) {
+    return api.post('/accounts', { body: { username: username.value, name: name.value, phone: phone.value || undefined, grants: wanted }, key })
+  }
+  const path = { id: props.account.id }
+  const changed = (now: string, old = '') => (now === old ? undefined : now)
+  const body = { name: changed(name.value, props.account.name), phone: changed(phone.value, props.account.phone) }
+  const amended = await api.post('/accounts/{id}/details', { path, body })
+  // New roles sign the colleague out, so they are sent only if they changed.
+  if (JSON.stringify(wanted) === JSON.stringify(before)) return amended
+  return api.post('/accounts/{id}/grants', { path, body: { grants: wanted }, key })
+}
+const save = () => run(async () => {
+  await proposing
+  errors.value = missing()
+  try {
+    if (!Object.keys(errors.value).length) return emit('done', await send())
+  } catch (e) {
+    errors.value = fieldErrors(e)
+    if (!['name', 'phone', 'grants', 'username'].some((field) => errors.value[field])) throw e
+  }
+  document.getElementById(`colleague-${Object.keys(errors.value)[0].replace('grants', 'role-0')}`)?.focus()
+})
+useSubmitKey(save)
 </script>
 
 <template>
-  <el-dialog
-    :model-value="true"
-    width="640px"
-    :title="account ? `${t('admin.grants')}${t('mark.colon')}${account.name}` : t('admin.newAccount')"
-    @close="emit('close')"
-  >
-    <el-form label-position="top" class="form" @submit.prevent="save">
-      <template v-if="!account">
-        <div class="three">
-          <el-form-item :label="t('sign.user')" label-for="acc-user" required :error="errors.username">
-            <el-input id="acc-user" v-model="username" maxlength="32" autocomplete="off" />
-          </el-form-item>
-          <el-form-item :label="t('sign.name')" label-for="acc-name" required :error="errors.name">
-            <el-input id="acc-name" v-model="name" maxlength="40" />
-          </el-form-item>
-          <el-form-item :label="t('admin.phone')" label-for="acc-phone" :error="errors.phone">
-            <el-input id="acc-phone" v-model="phone" maxlength="20" />
-          </el-form-item>
+  <ModalDialog :title="account ? t('colleague.change', { name: account.name }) : t('colleague.add')" @close="emit('close')">
+    <form id="colleague" class="pile" novalidate @submit.prevent="save">
+      <div class="pair">
+        <div class="field">
+          <label for="colleague-name">{{ t('sign.name') }}</label>
+          <input id="colleague-name" v-model="name" maxlength="40" autocomplete="off" required :aria-invalid="!!errors.name">
         </div>
+        <div class="field">
+          <label for="colleague-phone">{{ t('admin.phone') }}</label>
+          <input id="colleague-phone" v-model="phone" type="tel" maxlength="20" autocomplete="off" :aria-invalid="!!errors.phone">
+        </div>
+      </div>
+      <p v-if="errors.name || errors.phone" class="error" role="alert">{{ errors.name || errors.phone }}</p>
+      <p v-if="own" class="soft small">{{ t('colleague.ownRoles') }}</p>
+      <template v-else>
+        <div v-for="(g, i) in grants" :key="i" class="pair">
+          <div class="field">
+            <label :for="`colleague-role-${i}`">{{ t('admin.role') }}</label>
+            <ChoiceSelect :id="`colleague-role-${i}`" v-model="g.role" :choices="roles" counts />
+          </div>
+          <div class="field">
+            <label :for="`colleague-unit-${i}`">{{ t('colleague.unit') }}</label>
+            <ChoiceSelect
+              :id="`colleague-unit-${i}`" :model-value="unitOf(g)" :choices="reference.orgChoices()" counts
+              @update:model-value="g.organisation = $event as string | undefined"
+            />
+          </div>
+          <p v-if="grants.length > 1">
+            <button type="button" class="btn small" @click="grants.splice(i, 1)">{{ t('colleague.removeRole') }}</button>
+          </p>
+        </div>
+        <p v-if="errors.grants" class="error" role="alert">{{ errors.grants }}</p>
       </template>
-      <fieldset>
-        <legend>{{ t('admin.role') }}</legend>
-        <div v-for="(g, i) in grants" :key="i" class="grant">
-          <ChoiceSelect v-model="g.role" :choices="roles" :label="t('admin.role')" />
-          <ChoiceSelect v-model="g.organisation" :choices="reference.orgChoices()" :label="t('admin.organisation')" />
-          <el-button :disabled="grants.length === 1" @click="grants.splice(i, 1)">{{ t('form.remove') }}</el-button>
-        </div>
-        <el-button plain @click="grants.push({ role: '', organisation: home })">＋ {{ t('admin.addGrant') }}</el-button>
-      </fieldset>
+      <div v-if="!account" class="field">
+        <label for="colleague-username">{{ t('sign.user') }}</label>
+        <input
+          id="colleague-username" v-model="username" maxlength="32" autocomplete="off" required :placeholder="t('colleague.proposed')"
+          :aria-invalid="!!errors.username" @input="typedUsername = username !== ''"
+        >
+        <p v-if="errors.username" class="error" role="alert">{{ errors.username }}</p>
+      </div>
+      <p v-if="!own"><button type="button" class="btn small" @click="grants.push({})">＋ {{ t('colleague.addRole') }}</button></p>
       <p v-if="problem" class="error" role="alert">{{ problem }}</p>
-    </el-form>
+    </form>
     <template #footer>
-      <el-button @click="emit('close')">{{ t('common.cancel') }}</el-button>
-      <el-button type="primary" :loading="busy" @click="save">{{ t('form.save') }}</el-button>
+      <button type="button" class="btn" @click="emit('close')">{{ t('common.cancel') }}</button>
+      <button type="submit" form="colleague" class="btn main" :disabled="busy">{{ t('form.save') }} <kbd>Ctrl+Enter</kbd></button>
     </template>
-  </el-dialog>
+  </ModalDialog>
 </template>
 
 <style scoped>
-.form { display: grid; gap: 14px; }
-.three { display: grid; grid-template-columns: repeat(3, 1fr); gap: 12px; }
-fieldset { margin: 0; padding: 12px; border: 1px solid var(--line); border-radius: 6px; }
-legend { padding: 0 6px; font-weight: 600; }
-.grant { display: grid; grid-template-columns: 1fr 1fr auto; gap: 10px; margin-bottom: 10px; }
+.pair { display: grid; grid-template-columns: repeat(auto-fit, minmax(200px, 1fr)); gap: 8px 12px; }
+.field :deep(.el-select__input) { padding: 0 !important; border: 0 !important; background: none !important; }
 </style>

@@ -1,59 +1,75 @@
 <script setup lang="ts">
 // People of the box: accounts, their grants, first passwords.
 import { computed, ref } from 'vue'
+import DataTable from '../../kit/DataTable.vue'
+import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'
+import ModalDialog from '../../kit/ModalDialog.vue'
 import PageHead from '../../kit/PageHead.vue'
+import type { Column, Sort } from '../../kit/table'
 import { api } from '../../shared/api'
 import { dateTime } from '../../shared/i18n'
 import { useResource, useTask } from '../../shared/resource'
 import { useSession } from '../../shared/stores/session'
 import type { Account } from '../../shared/types'
 import AccountDialog from './AccountDialog.vue'
+import SignInSlip from './SignInSlip.vue'
 import { t } from './words'
 
-type Deed = 'password' | 'unlock' | 'enable'
+type Deed = 'password' | 'unlock'
 const session = useSession()
 const { data, problem, trace, load } = useResource(() => api.get('/accounts'))
 const { busy, problem: refused, run } = useTask()
 const editing = ref<Account | 'new' | null>(null)
-const fresh = ref<Account | null>(null)
+const asking = ref<{ account: Account; deed: 'password' | 'disable' } | null>(null)
+/** Slips stay until they are closed, because their password cannot be shown again. Only the newest is in view. */
+const slips = ref<Account[]>([])
+const said = ref('')
 const word = ref('')
-const shown = computed(() =>
-  (data.value?.items ?? []).filter((a) =>
-    `${a.username} ${a.name} ${a.grants.map((g) => g.role_title + g.organisation_name).join(' ')}`.includes(word.value.trim()),
-  ),
-)
+const sort = ref<Sort>()
+const shown = computed(() => {
+  const found = (data.value?.items ?? []).filter((a) =>
+    [a.username, a.name, a.phone, ...a.grants.map((g) => g.role_title + g.organisation_name)].join(' ').includes(word.value.trim()),
+  )
+  const by = sort.value?.by === 'name' ? 'name' : 'username'
+  return found.sort((a, b) => a[by].localeCompare(b[by], 'zh') * (sort.value?.descending ? -1 : 1))
+})
+const columns = computed<Column<Account>[]>(() => [
+  { id: 'name', title: t('sign.name'), sortable: true, text: (a) => a.name },
+  { id: 'username', title: t('sign.user'), sortable: true, text: (a) => a.username },
+  { id: 'phone', title: t('admin.phone') },
+  { id: 'grants', title: t('admin.role') },
+  { id: 'state', title: t('list.state') },
+  { id: 'do', title: t('admin.do'), actions: true },
+])
 
-const manage = (a: Account, deed: Deed) => run(async () => {
-  fresh.value = await api.post(`/accounts/{id}/${deed}`, { path: { id: a.id } })
-  await load()
-})
-const decide = (id: string, deed: 'enable' | 'disable') => run(async () => {
-  if (deed === 'enable') await api.post('/accounts/{id}/enable', { path: { id } })
-  else await api.post('/accounts/{id}/disable', { path: { id }, body: { cause: false } })
-  await load()
-})
-const disable = (a: Account, cause: boolean) => run(async () => {
-  fresh.value = await api.post('/accounts/{id}/disable', { path: { id: a.id }, body: { cause } })
-  await load()
-})
-async function saved(a: Account) {
+async function saved(a: Account, text = t('colleague.saved', { name: a.name })) {
   editing.value = null
-  fresh.value = a
+  said.value = a.initial_password ? '' : text
+  if (a.initial_password) slips.value = [a, ...slips.value.filter((slip) => slip.id !== a.id)]
   await load()
 }
+const manage = (a: Account, deed: Deed) => run(async () => {
+  asking.value = null
+  const after = await api.post(`/accounts/{id}/${deed}`, { path: { id: a.id } })
+  await saved(after, deed === 'unlock' ? t('colleague.unlocked', { name: a.name }) : undefined)
+})
+const disable = (id: string, cause: boolean) => run(async () => {
+  asking.value = null
+  await saved(await api.post('/accounts/{id}/disable', { path: { id }, body: { cause } }))
+})
+const enable = (id: string) => run(async () => saved(await api.post('/accounts/{id}/enable', { path: { id } })))
 </script>
 
 <template>
-  <PageHead :hint="t('admin.accountsHint')">
-    <el-input v-model="word" clearable :placeholder="t('admin.filter')" :aria-label="t('admin.filter')" />
-    <el-button type="primary" @click="editing = 'new'">＋ {{ t('admin.newAccount') }}</el-button>
+  <PageHead :hint="t('admin.accountsHint')" about="colleague" :class="{ noprint: slips.length }">
+    <span class="field find"><input v-model="word" type="search" :placeholder="t('admin.filter')" :aria-label="t('admin.filter')"></span>
+    <button type="button" class="btn main" @click="editing = 'new'">＋ {{ t('colleague.add') }}</button>
   </PageHead>
-  <div class="stack">
+  <SignInSlip v-if="slips.length" :key="slips[0].initial_password" class="given" :account="slips[0]" @close="slips.shift()" />
+  <div class="stack" :class="{ noprint: slips.length }">
     <p v-if="refused" class="error" role="alert">{{ refused }}</p>
-    <p v-if="fresh?.initial_password" class="note" role="status">
-      {{ t('admin.initial', { name: fresh.name, user: fresh.username }) }} <b class="password num">{{ fresh.initial_password }}</b>
-    </p>
+    <p v-else-if="said" class="green" role="status">✓ {{ said }}</p>
     <section v-if="data?.apart?.length" class="card">
       <h2>▲ {{ t('admin.apart') }} <b class="num">{{ data.apart.length }}</b></h2>
       <p class="soft">{{ t('admin.apartHint') }}</p>
@@ -62,66 +78,40 @@ async function saved(a: Account) {
           <p><b>{{ a.name }}</b> {{ a.username }}</p>
           <p>{{ t('admin.here', { state: a.here }) }}{{ t('mark.also') }}{{ a.there }}</p>
           <p class="row">
-            <el-button size="small" :disabled="busy" @click="decide(a.id, 'enable')">{{ a.enable }}</el-button>
-            <el-button v-if="a.disable" size="small" :disabled="busy" @click="decide(a.id, 'disable')">{{ a.disable }}</el-button>
+            <button type="button" class="btn small" :disabled="busy" @click="enable(a.id)">{{ a.enable }}</button>
+            <button v-if="a.disable" type="button" class="btn small" :disabled="busy" @click="disable(a.id, false)">{{ a.disable }}</button>
           </p>
         </li>
       </ul>
     </section>
     <section class="card">
       <LoadState v-if="!data" :problem="problem" :trace="trace" :rows="10" @retry="load" />
-      <el-table v-else :data="shown" :empty-text="t('list.none')">
-        <el-table-column prop="name" :label="t('sign.name')" min-width="120" sortable />
-        <el-table-column prop="username" :label="t('sign.user')" min-width="110" sortable />
-        <el-table-column :label="t('admin.role')" min-width="240">
-          <template #default="{ row }: { row: Account }">
-            <p v-for="g in row.grants" :key="g.role + g.organisation">
-              <b>{{ g.role_title }}</b> <span class="soft">{{ g.organisation_name }}</span>
-            </p>
-          </template>
-        </el-table-column>
-        <el-table-column :label="t('list.state')" width="100">
-          <template #default="{ row }: { row: Account }">
-            <span :class="row.status === 'active' ? 'green' : 'red'">
-              {{ row.status === 'active' ? `✓ ${t('admin.active')}` : `× ${t('admin.disabled')}` }}
-            </span>
-          </template>
-        </el-table-column>
-        <el-table-column :label="t('admin.do')" width="340">
-          <template #default="{ row }: { row: Account }">
-            <span v-if="row.id !== session.session?.user.id" class="row">
-              <el-button size="small" @click="editing = row">{{ t('admin.grants') }}</el-button>
-              <el-popconfirm :title="t('admin.resetAsk', { name: row.name })" width="240" @confirm="manage(row, 'password')">
-                <template #reference><el-button size="small" :disabled="busy">{{ t('admin.reset') }}</el-button></template>
-              </el-popconfirm>
-              <el-button size="small" :disabled="busy" @click="manage(row, 'unlock')">{{ t('admin.unlock') }}</el-button>
-              <el-popconfirm
-                v-if="row.status === 'active'"
-                :title="t('admin.disableAsk', { name: row.name })"
-                width="320"
-                @confirm="disable(row, false)"
-              >
-                <template #reference>
-                  <el-button size="small" type="danger" plain :disabled="busy">{{ t('admin.disable') }}</el-button>
-                </template>
-                <template #actions="{ confirm, cancel }">
-                  <el-button size="small" @click="cancel">{{ t('common.cancel') }}</el-button>
-                  <el-button
-                    size="small"
-                    type="danger"
-                    plain
-                    @click="cancel($event); disable(row, true)"
-                  >
-                    {{ t('admin.disableCause') }}
-                  </el-button>
-                  <el-button size="small" type="danger" @click="confirm">{{ t('admin.disable') }}</el-button>
-                </template>
-              </el-popconfirm>
-              <el-button v-else size="small" :disabled="busy" @click="manage(row, 'enable')">{{ t('admin.enable') }}</el-button>
-            </span>
-          </template>
-        </el-table-column>
-      </el-table>
+      <EmptyState v-else-if="!shown.length" :text="t('list.none')" />
+      <DataTable v-else v-model:sort="sort" :label="t('admin.accounts')" :columns="columns" :rows="shown" :row-key="(a) => a.id">
+        <template #phone="{ row }"><span :class="row.phone ? 'num' : 'soft'">{{ row.phone || t('colleague.noPhone') }}</span></template>
+        <template #grants="{ row }">
+          <p v-for="g in row.grants" :key="g.role + g.organisation">
+            <b>{{ g.role_title }}</b> <span class="soft">{{ g.organisation_name }}</span>
+          </p>
+        </template>
+        <template #state="{ row }">
+          <span v-if="row.status === 'active'" class="green">✓ {{ t('admin.active') }}</span>
+          <span v-else class="red">× {{ t('admin.disabled') }}</span>
+        </template>
+        <template #do="{ row }">
+          <span class="row deeds">
+            <button v-if="row.status === 'active'" type="button" class="btn small" @click="editing = row">{{ t('colleague.edit') }}</button>
+            <button v-else type="button" class="btn small" :disabled="busy" @click="enable(row.id)">{{ t('admin.enable') }}</button>
+            <template v-if="row.status === 'active' && row.id !== session.session?.user.id">
+              <button type="button" class="btn small" @click="asking = { account: row, deed: 'password' }">{{ t('admin.reset') }}</button>
+              <button type="button" class="btn small" :disabled="busy" @click="manage(row, 'unlock')">{{ t('admin.unlock') }}</button>
+              <button type="button" class="btn small danger" @click="asking = { account: row, deed: 'disable' }">
+                {{ t('admin.disable') }}
+              </button>
+            </template>
+          </span>
+        </template>
+      </DataTable>
     </section>
     <section v-if="data?.after.length" class="card">
       <h2>{{ t('admin.after') }} <b class="num">{{ data.after.length }}</b></h2>
@@ -136,10 +126,25 @@ async function saved(a: Account) {
     </section>
   </div>
   <AccountDialog v-if="editing" :account="editing === 'new' ? null : editing" @done="saved" @close="editing = null" />
+  <ModalDialog v-if="asking" :title="t(asking.deed === 'password' ? 'admin.reset' : 'admin.disable')" @close="asking = null">
+    <p>{{ t(asking.deed === 'password' ? 'admin.resetAsk' : 'admin.disableAsk', { name: asking.account.name }) }}</p>
+    <template #footer>
+      <button type="button" class="btn" @click="asking = null">{{ t('common.cancel') }}</button>
+      <button v-if="asking.deed === 'password'" type="button" class="btn main" @click="manage(asking.account, 'password')">
+        {{ t('admin.reset') }}
+      </button>
+      <template v-else>
+        <button type="button" class="btn danger" @click="disable(asking.account.id, true)">{{ t('admin.disableCause') }}</button>
+        <button type="button" class="btn main" @click="disable(asking.account.id, false)">{{ t('admin.disable') }}</button>
+      </template>
+    </template>
+  </ModalDialog>
 </template>
 
 <style scoped>
 .stack { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap); }
 .apart { display: grid; gap: 12px; }
-.password { font-size: 18px; user-select: all; }
+.find { width: 260px; max-width: 100%; }
+.given { margin-bottom: var(--gap); }
+.deeds { flex-wrap: nowrap; gap: 6px; }
 </style>

@@ -1,7 +1,10 @@
 <script setup lang="ts">
 // What each role may do, as the kinds say it: by kind, the steps of a role.
 import { computed, ref } from 'vue'
+import DataTable from '../../kit/DataTable.vue'
+import EmptyState from '../../kit/EmptyState.vue'
 import PageHead from '../../kit/PageHead.vue'
+import type { Column } from '../../kit/table'
 import { say } from '../../shared/i18n'
 import { optionText, useReference } from '../../shared/stores/reference'
 import { t } from './words'
@@ -13,6 +16,10 @@ const rows = computed(() => (reference.catalogue?.kinds ?? []).map((k) => ({
   kind: k,
   steps: k.steps.filter((s) => s.roles.includes(role.value)).map((s) => say(s.title)),
 })).filter((r) => r.steps.length))
+const columns = computed<Column<(typeof rows.value)[number]>[]>(() => [
+  { id: 'kind', title: t('form.kind'), width: '160px' },
+  { id: 'steps', title: t('admin.steps'), text: (r) => r.steps.join(t('mark.and')) },
+])
 </script>
 
 <template>
@@ -20,18 +27,14 @@ const rows = computed(() => (reference.catalogue?.kinds ?? []).map((k) => ({
   <div class="roles">
     <section class="card list" role="listbox" :aria-label="t('admin.role')">
       <button v-for="r in roles" :key="r.code" type="button" role="option" :aria-selected="r.code === role" @click="role = r.code">
-        {{ optionText(r) }}<small class="soft">{{ r.code }}</small>
+        {{ optionText(r) }}
       </button>
     </section>
     <section class="card">
-      <el-table :data="rows" :empty-text="t('admin.noSteps')">
-        <el-table-column :label="t('form.kind')" width="160">
-          <template #default="{ row }"><b>{{ say(row.kind.title) }}</b></template>
-        </el-table-column>
-        <el-table-column :label="t('admin.steps')">
-          <template #default="{ row }">{{ row.steps.join(t('mark.and')) }}</template>
-        </el-table-column>
-      </el-table>
+      <DataTable v-if="rows.length" :label="t('admin.steps')" :columns="columns" :rows="rows" :row-key="(r) => r.kind.id">
+        <template #kind="{ row }"><b>{{ say(row.kind.title) }}</b></template>
+      </DataTable>
+      <EmptyState v-else :text="t('admin.noSteps')" />
     </section>
   </div>
 </template>

@@ -1,0 +1,249 @@
+package upkeep
+
+import (
+	"cmp"
+	"errors"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/audit"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+)
+
+// An entry of the audit is told in a sentence that names matters by number, and fields by title. It never has their content.
+
+// sentences tell the actions that have an object. Any other action is told by its title in the table audit_action.
+var sentences = map[string]domain.Text{
+	"reveal":          {ZH: "查看了{object}的{field}", EN: "Read {field} of {object}"},
+	"open_matter":     {ZH: "打开了{object}", EN: "Opened {object}"},
+	"open_file":       {ZH: "打开了{object}的附件", EN: "Opened an attachment of {object}"},
+	"print":           {ZH: "打印了{object}的{paper}", EN: "Printed {paper} of {object}"},
+	"take_along":      {ZH: "把{object}存到了手机", EN: "Kept {object} on a phone"},
+	"correct":         {ZH: "更正了已办结的{object}", EN: "Corrected the closed {object}"},
+	"create_account":  {ZH: "新建了{object}的账号", EN: "Made the account of {object}"},
+	"amend_account":   {ZH: "修改了{object}的{field}", EN: "Changed {field} of {object}"},
+	"disable_account": {ZH: "停用了{object}的账号", EN: "Disabled the account of {object}"},
+	"enable_account":  {ZH: "启用了{object}的账号", EN: "Enabled the account of {object}"},
+	"unlock":          {ZH: "解锁了{object}的账号", EN: "Unlocked the account of {object}"},
+	"grant":           {ZH: "调整了{object}的角色", EN: "Changed the roles of {object}"},
+	"reset_password":  {ZH: "重置了{object}的密码", EN: "Reset the password of {object}"},
+	"act_as":          {ZH: "以{object}的身份执行了命令", EN: "Ran a command as {object}"},
+}
+
+// detailWords tell the details of an entry. The key is a detail's name, or name=value where the value is a code.
+// A detail with empty words, such as a checksum, means nothing to a reader and is only in the API.
+var detailWords = map[string]domain.Text{
+	"field":            {ZH: "含{}", EN: "with {}"},
+	"paper":            {ZH: "{}", EN: "{}"},
+	"record":           {ZH: "为了{}", EN: "for {}"},
+	"reason":           {ZH: "原因：{}", EN: "reason: {}"},
+	"rows":             {ZH: "共 {} 行", EN: "{} rows"},
+	"kept":             {ZH: "保留 {} 条", EN: "{} kept"},
+	"new":              {ZH: "新增 {} 个", EN: "{} new"},
+	"changed":          {ZH: "修改 {} 个", EN: "{} changed"},
+	"version":          {ZH: "第 {} 版", EN: "version {}"},
+	"bytes":            {ZH: "{} 字节", EN: "{} bytes"},
+	"set":              {ZH: "数据集 {}", EN: "data set {}"},
+	"what":             {ZH: "件数或编号：{}", EN: "count or number: {}"},
+	"display":          {ZH: "在大屏“{}”上", EN: "on the display “{}”"},
+	"directory":        {ZH: "目录 {}", EN: "directory {}"},
+	"issuer":           {ZH: "认证服务 {}", EN: "provider {}"},
+	"server":           {ZH: "服务器 {}", EN: "server {}"},
+	"browser":          {ZH: "与操作者的电脑相差 {}", EN: "{} from the person's PC"},
+	"username":         {ZH: "用户名 {}", EN: "user name {}"},
+	"name":             {ZH: "使用人 {}", EN: "used by {}"},
+	"masked=true":      {ZH: "个人信息已遮盖", EN: "personal data masked"},
+	"masked=false":     {ZH: "个人信息未遮盖", EN: "personal data not masked"},
+	"by=ldap":          {ZH: "经目录服务", EN: "through the directory"},
+	"by=oidc":          {ZH: "经统一登录", EN: "through the provider"},
+	"source=ntp":       {ZH: "用时间服务器", EN: "a time server"},
+	"source=own":       {ZH: "用本机时钟", EN: "the box's own clock"},
+	"outcome=received": {ZH: "对方已接收", EN: "received"},
+	"outcome=returned": {ZH: "对方退回", EN: "returned"},
+	"outcome=void":     {ZH: "已作废", EN: "void"},
+	"sha256":           {},
+	"digest":           {},
+	"newest":           {},
+}
+
+// ownPapers are printed by code, so the catalogue has no form for them.
+var ownPapers = map[string]domain.Text{
+	"dossier":  {ZH: "卷宗", EN: "Dossier"},
+	"outage":   {ZH: "应急通讯单", EN: "Outage sheet"},
+	"timeline": {ZH: "值班纪事", EN: "Timeline"},
+}
+
+var (
+	placeholder = regexp.MustCompile(`\{\w+\}`)
+	rawID       = regexp.MustCompile(`^[0-9A-Za-z_-]{12,}$`)
+)
+
+// reasonsOf is the table that the reasons of an audited action belong to.
+func reasonsOf(action string) string {
+	if strings.HasPrefix(action, "erase_") {
+		return "erase_reason"
+	}
+	return "reveal_reason"
+}
+
+func auditSentence(v *view.Viewer, e audit.Entry) (string, error) {
+	values, err := auditValues(v, e)
+	if err != nil {
+		return "", err
+	}
+	sentence := sentences[e.Action].In(v.Lang)
+	needed := placeholder.FindAllString(sentence, -1)
+	if sentence != "" && e.Object != "" && !slices.ContainsFunc(needed, func(p string) bool { return values[strings.Trim(p, "{}")] == "" }) {
+		sentence = placeholder.ReplaceAllStringFunc(sentence, func(p string) string {
+			defer delete(values, strings.Trim(p, "{}"))
+			return values[strings.Trim(p, "{}")]
+		})
+	} else {
+		if sentence = v.Label("audit_action", e.Action); sentence == e.Action { // A later release wrote the entry.
+			sentence = v.Say("其他操作（"+e.Action+"）", "Another action ("+e.Action+")")
+		}
+		what := values["object"]
+		if e.Object == "" && values["paper"] != "" {
+			what, values["paper"] = values["paper"], ""
+		}
+		if what != "" {
+			sentence += v.Say("：", ": ") + what
+		}
+	}
+	for _, key := range slices.Sorted(maps.Keys(values)) {
+		words := cmp.Or(detailWords[key+"="+values[key]], detailWords[key]).In(v.Lang)
+		if words != "" && values[key] != "" {
+			sentence += v.Say("，", ", ") + strings.Replace(words, "{}", values[key], 1)
+		}
+	}
+	return sentence, nil
+}
+
+// auditValues returns the object and the details of an entry, with ids and keys replaced by names.
+func auditValues(v *view.Viewer, e audit.Entry) (map[string]string, error) {
+	values := map[string]string{}
+	maps.Copy(values, e.Details)
+	object, def, err := auditObject(v, e.Object)
+	if err != nil {
+		return nil, err
+	}
+	if kind, _, known := v.Policy.Kind(e.ObjectKind); known && object == "" {
+		object = kind.Title.In(v.Lang)
+	}
+	values["object"] = cmp.Or(object, listTitles[e.ObjectKind].In(v.Lang))
+	if paths := values["field"]; paths != "" {
+		values["field"] = fieldTitles(v, def, paths)
+	}
+	if paper := values["paper"]; paper != "" {
+		title := paperTitle(v, def, paper)
+		values["paper"] = v.Say("《"+title+"》", "“"+title+"”")
+	}
+	values["record"], _, err = auditObject(v, values["record"])
+	return values, err
+}
+
+// listTitles name the lists for import and export that are no kinds.
+var listTitles = map[string]domain.Text{
+	"people": {ZH: "人员", EN: "People"}, "stations": {ZH: "站所和网格", EN: "Stations and grids"},
+	"committees": {ZH: "调解委员会", EN: "Mediation committees"}, "rosters": {ZH: "排班", EN: "Rosters"},
+	"divisions": {ZH: "区划", EN: "Divisions"},
+}
+
+// auditObject names a record by its kind and number, and an account by its person. It also returns the record's definition.
+func auditObject(v *view.Viewer, object string) (string, *domain.Definition, error) {
+	id, err := envelope.ParseRecordID(object)
+	if err != nil {
+		return otherObject(v, object), nil, nil
+	}
+	r, err := v.Box.Record(id)
+	if errors.Is(err, errs.ErrNotFound) {
+		return "", nil, nil
+	} else if err != nil {
+		return "", nil, err
+	}
+	def, _ := v.Policy.Definition(r.Definition)
+	if r.Definition.ID == records.KindAccount {
+		return v.Box.StaffName(id) + v.Say("（"+r.Text("username")+"）", " ("+r.Text("username")+")"), def, nil
+	}
+	name, err := v.ObjectName(object)
+	return kindAndName(v, v.KindTitle(r.Definition.ID), name), def, err
+}
+
+func kindAndName(v *view.Viewer, kind, name string) string {
+	if name == "" || name == kind {
+		return kind
+	}
+	return kind + v.Say("“"+name+"”", " “"+name+"”")
+}
+
+// otherObject names organisations, boxes and kinds, keeps file names and numbers, and drops ids that name nothing here.
+func otherObject(v *view.Viewer, object string) string {
+	var names []string
+	for _, word := range strings.Fields(object) {
+		if _, _, known := v.Policy.Kind(word); known {
+			names = append(names, v.KindTitle(word))
+		} else if tenant := tenantOfBox(v, word); tenant != "" {
+			names = append(names, v.Say(v.Policy.Name(tenant)+"的机器", "the box of "+v.Policy.Name(tenant)))
+		} else if name := v.Policy.Name(word); name != word || !rawID.MatchString(word) {
+			names = append(names, name)
+		}
+	}
+	return strings.Join(names, " ")
+}
+
+func tenantOfBox(v *view.Viewer, origin string) string {
+	const shortestOrigin = 8
+	if v.Policy.Members == nil || len(origin) < shortestOrigin {
+		return ""
+	}
+	for _, box := range v.Policy.Members.Boxes {
+		if strings.HasPrefix(box.Origin.String(), origin) {
+			return box.Organisation
+		}
+	}
+	return ""
+}
+
+// fieldTitles names a list of paths such as "place, parties/0/name".
+func fieldTitles(v *view.Viewer, def *domain.Definition, paths string) string {
+	var titles []string
+	for path := range strings.SplitSeq(paths, ", ") {
+		title := v.Say("个人信息", "personal data")
+		if path == "phone" {
+			title = v.Say("电话", "telephone")
+		}
+		if def != nil {
+			if f, ok := def.FieldAt(path); ok {
+				title = f.Title.In(v.Lang)
+			}
+			key, _, nested := strings.Cut(path, "/")
+			if i := slices.IndexFunc(def.Fields, func(f domain.Field) bool { return f.Key == key }); nested && i >= 0 {
+				title = def.Fields[i].Title.In(v.Lang) + v.Say("", ": ") + title
+			}
+		}
+		titles = append(titles, title)
+	}
+	return strings.Join(slices.Compact(titles), v.Say("、", ", "))
+}
+
+// paperTitle names a form, or a filed document such as "mediation_record.0".
+func paperTitle(v *view.Viewer, def *domain.Definition, paper string) string {
+	id, _, _ := strings.Cut(paper, ".")
+	if def != nil {
+		if document, ok := def.Document(id); ok {
+			return document.Title.In(v.Lang)
+		}
+	}
+	for _, form := range v.Box.Kinds.Embedded.Papers() {
+		if form.ID == id {
+			return form.Title.In(v.Lang)
+		}
+	}
+	return cmp.Or(ownPapers[id].In(v.Lang), v.Say("文书", "Paper"))
+}
