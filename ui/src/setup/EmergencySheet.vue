@@ -56,7 +56,7 @@ function print() {
       <p class="sealed">{{ t('setup.sealed') }} <span /> <span /></p>
     </section>
     <p class="row noprint after">
-      <el-button type="primary" size="large" @click="print">{{ t('setup.print') }}</el-button>
+      <button type="button" class="btn main" @click="print">{{ t('setup.print') }}</button>
       <a v-if="printed" href="/app">{{ t('setup.done') }}</a>
     </p>
   </div>

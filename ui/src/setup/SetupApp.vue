@@ -2,6 +2,7 @@
 // The first run: code of the terminal, organisation, time, three
 // administrators; then the emergency sheet, shown once, to print.
 import { computed, ref } from 'vue'
+import LoadState from '../kit/LoadState.vue'
 import { api, fieldErrors, newKey, sentence } from '../shared/api'
 import { lang, otherLang, t } from '../shared/i18n'
 import { setServerTime } from '../shared/live'
@@ -86,7 +87,7 @@ async function found() {
       <img src="/assets/icon.svg" alt="" width="36" height="36">
       <h1 class="grow">{{ t('app.name') }} · {{ t('setup.title') }}</h1>
       <a :href="`${manual()}/install`" target="_blank" rel="noopener">{{ t('help.manual') }}</a>
-      <el-button link @click="otherLang">{{ lang === 'en' ? '中文' : 'English' }}</el-button>
+      <button type="button" class="btn link" @click="otherLang">{{ lang === 'en' ? '中文' : 'English' }}</button>
     </header>
     <template v-if="sheet">
       <EmergencySheet v-model:printed="printed" :sheet="sheet" />
@@ -98,9 +99,9 @@ async function found() {
     </template>
     <section v-else-if="away" class="card">
       <p class="error" role="alert">{{ away }}</p>
-      <p><el-button @click="load">{{ t('common.retry') }}</el-button></p>
+      <p><button type="button" class="btn" @click="load">{{ t('common.retry') }}</button></p>
     </section>
-    <el-skeleton v-else-if="!state" :throttle="300" :rows="5" animated />
+    <LoadState v-else-if="!state" problem="" />
     <section v-else-if="!state.needed" class="card">{{ t('setup.already') }} <a href="/app">{{ t('sign.in') }}</a></section>
     <el-form v-else label-position="top" class="card wizard" @submit.prevent="next">
       <el-steps :active="at" finish-status="success" align-center>
@@ -137,11 +138,11 @@ async function found() {
       </div>
       <p v-if="problem" class="error" role="alert">{{ problem }}</p>
       <footer class="row">
-        <el-button v-if="at > 0" @click="at--">{{ t('setup.back') }}</el-button>
+        <button v-if="at > 0" type="button" class="btn" @click="at--">{{ t('setup.back') }}</button>
         <span class="grow" />
-        <el-button type="primary" size="large" native-type="submit" :disabled="!filled[at]" :loading="busy">
+        <button type="submit" class="btn main" :disabled="!filled[at] || busy">
           {{ t(at === last ? 'setup.found' : 'setup.next') }}
-        </el-button>
+        </button>
       </footer>
     </el-form>
   </main>

@@ -29,13 +29,13 @@ const probe = () => run(async () => {
   <div class="source">
     <ClockCompare :ok="state.clock_ok" :text="state.clock_text" />
     <ClockSource v-model:source="source" v-model:server="server" :error="errors.time_server">
-      <el-button :disabled="!server.trim()" :loading="busy" @click="probe">{{ t('clockset.try') }}</el-button>
+      <button type="button" class="btn" :disabled="!server.trim() || busy" @click="probe">{{ t('clockset.try') }}</button>
     </ClockSource>
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <p v-if="measured" role="status">{{ offset(measured.offset_ms, measured.uncertain_ms) }}</p>
     <p v-if="!state.clock_ok" class="note">
       {{ t('setup.clockHint') }}
-      <el-button size="small" @click="emit('again')">{{ t('common.reload') }}</el-button>
+      <button type="button" class="btn small" @click="emit('again')">{{ t('common.reload') }}</button>
     </p>
     <el-checkbox v-model="checked">{{ t('setup.clockOK') }}</el-checkbox>
     <p v-if="errors.time_checked" class="error" role="alert">{{ errors.time_checked }}</p>

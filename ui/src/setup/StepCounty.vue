@@ -38,7 +38,7 @@ const begin = () => run(async () => {
     <template v-else>
       <p class="soft">{{ t('setup.joinLater') }}</p>
       <p v-if="problem" class="error" role="alert">{{ problem }}</p>
-      <p><el-button :loading="busy" @click="begin">{{ t('setup.joinNow') }}</el-button></p>
+      <p><button type="button" class="btn" :disabled="busy" @click="begin">{{ t('setup.joinNow') }}</button></p>
     </template>
   </section>
 </template>

@@ -1,9 +1,11 @@
 <script setup lang="ts">
 // The county's archive of mediation: whether there is one, what is in it, who read what.
 import { computed } from 'vue'
+import DataTable from '../../kit/DataTable.vue'
 import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
+import type { Column } from '../../kit/table'
 import { api } from '../../shared/api'
 import { dateTime } from '../../shared/i18n'
 import { useResource, useTask } from '../../shared/resource'
@@ -19,6 +21,12 @@ const decide = (open: boolean) => run(async () => {
   await load()
 })
 const reads = computed(() => data.value?.county && session.has('county_officer', 'leader'))
+const columns = computed<Column<NonNullable<typeof data.value>['loans'][number]>[]>(() => [
+  { id: 'when', title: t('when'), text: (l) => dateTime(l.at) },
+  { id: 'who', title: t('who') },
+  { id: 'case', title: t('case') },
+  { id: 'reason', title: t('reason'), text: (l) => l.reason },
+])
 </script>
 
 <template>
@@ -36,26 +44,12 @@ const reads = computed(() => data.value?.county && session.has('county_officer',
     <section v-if="data.open || data.loans.length" class="card">
       <h2>{{ t(data.county ? 'loans' : 'loansTown') }}</h2>
       <p v-if="!data.loans.length" class="soft">{{ t('noLoans') }}</p>
-      <div v-else class="scroll">
-        <table>
-          <thead>
-            <tr>
-              <th scope="col">{{ t('when') }}</th><th scope="col">{{ t('who') }}</th>
-              <th scope="col">{{ t('case') }}</th><th scope="col">{{ t('reason') }}</th>
-            </tr>
-          </thead>
-          <tbody>
-            <tr v-for="l in data.loans" :key="`${l.id}/${l.at}`">
-              <td class="num">{{ dateTime(l.at) }}</td>
-              <td>{{ l.by }} <span class="soft small">{{ l.office }}</span></td>
-              <td>
-                <RouterLink :to="`/r/${l.id}`">{{ l.number || l.heading }}</RouterLink> <span class="soft small">{{ l.organisation }}</span>
-              </td>
-              <td>{{ l.reason }}</td>
-            </tr>
-          </tbody>
-        </table>
-      </div>
+      <DataTable v-else :label="t('loans')" :columns="columns" :rows="data.loans" :row-key="(l) => `${l.id}/${l.at}`">
+        <template #who="{ row: l }">{{ l.by }} <span class="soft small">{{ l.office }}</span></template>
+        <template #case="{ row: l }">
+          <RouterLink :to="`/r/${l.id}`">{{ l.number || l.heading }}</RouterLink> <span class="soft small">{{ l.organisation }}</span>
+        </template>
+      </DataTable>
     </section>
   </div>
 </template>
@@ -63,8 +57,4 @@ const reads = computed(() => data.value?.county && session.has('county_officer',
 <style scoped>
 .stack { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap); }
 .rule { display: grid; gap: 8px; }
-.scroll { overflow-x: auto; }
-table { width: 100%; border-collapse: collapse; }
-th, td { padding: 9px 10px; border-bottom: 1px solid var(--line); text-align: left; }
-th { color: var(--soft); font-weight: 500; }
 </style>

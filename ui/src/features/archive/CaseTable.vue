@@ -2,8 +2,10 @@
 // The catalogue of the archive: what was filed, found by words and by codes. What
 // is looked for goes in the body of a request, so that no address tells it.
 import { computed, ref } from 'vue'
+import DataTable from '../../kit/DataTable.vue'
 import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'
+import type { Column } from '../../kit/table'
 import { api } from '../../shared/api'
 import { useFurther, useResource } from '../../shared/resource'
 import type { SearchInput } from '../../shared/types'
@@ -21,6 +23,13 @@ const hits = computed(() => further.pages.value.flatMap((p) => p.items))
 /** said is what of a case has the words; its codes stand in the columns. */
 const said = (h: (typeof hits.value)[number]) => (h.snippets ?? []).filter((s) => !s.text.includes(h.row.heading))
 const narrow = (facet: typeof facets[number], value: string) => { q.value = { ...q.value, [facet]: value || undefined } }
+const columns = computed<Column<(typeof hits.value)[number]>[]>(() => [
+  { id: 'case', title: t('case') },
+  { id: 'type', title: t('type'), text: (h) => h.row.type_text },
+  { id: 'committee', title: t('committee') },
+  { id: 'year', title: t('year'), text: (h) => new Date(h.row.created_at).getFullYear() },
+  { id: 'outcome', title: t('outcome'), text: (h) => h.outcome },
+])
 </script>
 
 <template>
@@ -35,36 +44,23 @@ const narrow = (facet: typeof facets[number], value: string) => { q.value = { ..
           v-for="c in data?.facets[f] ?? []" :key="c.code" :value="c.code" :label="c.text + t('mark.aside', { text: c.count })"
         />
       </el-select>
-      <el-button type="primary" native-type="submit">{{ t('search') }}</el-button>
+      <button type="submit" class="btn main">{{ t('search') }}</button>
     </form>
     <LoadState v-if="!data" :problem="problem" :rows="8" @retry="load" />
     <template v-else>
       <p class="soft">{{ t('total', { n: data.total }) }} · {{ t('why') }}</p>
       <EmptyState v-if="!hits.length" :text="t('none')" />
-      <div v-else class="scroll">
-        <table>
-          <thead>
-            <tr>
-              <th scope="col">{{ t('case') }}</th><th scope="col">{{ t('type') }}</th><th scope="col">{{ t('committee') }}</th>
-              <th scope="col">{{ t('year') }}</th><th scope="col">{{ t('outcome') }}</th>
-            </tr>
-          </thead>
-          <tbody>
-            <tr v-for="h in hits" :key="h.row.id">
-              <td>
-                <RouterLink :to="`/r/${h.row.id}`">{{ h.row.number || h.row.heading }}</RouterLink> {{ h.row.title }}
-                <span v-for="(s, i) in said(h)" :key="i" class="soft small snippet">{{ s.field }}{{ t('mark.colon') }}{{ s.text }}</span>
-              </td>
-              <td>{{ h.row.type_text }}</td>
-              <td>{{ h.committee || h.row.custodian_name }} <span class="soft small">{{ h.row.custodian_name }}</span></td>
-              <td class="num">{{ new Date(h.row.created_at).getFullYear() }}</td>
-              <td>{{ h.outcome }}</td>
-            </tr>
-          </tbody>
-        </table>
-      </div>
+      <DataTable v-else :label="t('case')" :columns="columns" :rows="hits" :row-key="(h) => h.row.id">
+        <template #case="{ row: h }">
+          <RouterLink :to="`/r/${h.row.id}`">{{ h.row.number || h.row.heading }}</RouterLink> {{ h.row.title }}
+          <span v-for="(s, i) in said(h)" :key="i" class="soft small snippet">{{ s.field }}{{ t('mark.colon') }}{{ s.text }}</span>
+        </template>
+        <template #committee="{ row: h }">
+          {{ h.committee || h.row.custodian_name }} <span class="soft small">{{ h.row.custodian_name }}</span>
+        </template>
+      </DataTable>
       <p v-if="data.total > hits.length" class="further">
-        <el-button :loading="further.busy.value" @click="further.more">{{ t('more') }}</el-button>
+        <button type="button" class="btn" :disabled="further.busy.value" @click="further.more">{{ t('more') }}</button>
       </p>
     </template>
   </section>
@@ -74,10 +70,6 @@ const narrow = (facet: typeof facets[number], value: string) => { q.value = { ..
 .bar { flex-wrap: wrap; gap: 8px; margin-bottom: 10px; }
 .bar .grow { min-width: 240px; }
 .facet { width: 150px; }
-.scroll { overflow-x: auto; }
-table { width: 100%; border-collapse: collapse; }
-th, td { padding: 9px 10px; border-bottom: 1px solid var(--line); text-align: left; vertical-align: top; }
-th { color: var(--soft); font-weight: 500; white-space: nowrap; }
 .snippet { display: block; }
 .further { padding-top: 12px; text-align: center; }
 </style>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import TabBar from '../../kit/TabBar.vue'
 import { api } from '../../shared/api'
 import { chosen } from '../../shared/place'
 import LoadState from '../../kit/LoadState.vue'
@@ -14,6 +15,7 @@ const behind = provideBehind('assessment')
 const { data, problem, load } = useResource(() => api.get('/assessments'))
 const wanted = chosen('assessment', '')
 const id = computed(() => wanted.value || data.value?.items[0]?.id)
+const tabs = computed(() => data.value?.items.map((a) => ({ id: a.id, text: a.title + (a.objections ? ` ▲${a.objections}` : '') })) ?? [])
 const editing = ref<Schemas['SchemeInput']>()
 function begin(list: Schemas['AssessmentList']) {
   editing.value = { scheme: { ...list.model, level: list.levels[0] as Schemas['Scheme']['level'] } }
@@ -30,12 +32,9 @@ async function issued(made: string) {
   <p v-else-if="!data.in_force" class="note">{{ t('notInForce') }}</p>
   <SchemeForm v-else-if="editing" :from="editing" :list="data" @done="issued" @cancel="editing = undefined" />
   <div v-else class="pile">
-    <div class="chips schemes">
-      <button v-for="a in data.items" :key="a.id" type="button" class="btn" :aria-pressed="a.id === id" @click="wanted = a.id">
-        {{ a.title }}{{ a.objections ? ` ▲${a.objections}` : '' }}
-      </button>
+    <TabBar class="schemes" :model-value="id" :tabs="tabs" :label="t('schemes')" @update:model-value="wanted = $event ?? ''">
       <button v-if="data.levels.length" type="button" class="btn link" @click="begin(data)">＋ {{ t('begin') }}</button>
-    </div>
+    </TabBar>
     <ScoreBoard v-if="id" :id="id" :key="id" @revise="editing = $event" @changed="load" />
     <p v-else class="card soft">{{ t('noScheme') }}</p>
   </div>

@@ -1,6 +1,7 @@
 import { dictionary } from '../../shared/i18n'
 
 export const t = dictionary({
+  schemes: { zh: '考核方案', en: 'Schemes' },
   notInForce: {
     zh: '启用新规则后才能考核，请联系系统管理员。',
     en: 'Assessments need the newer rules. Ask the system administrator.',

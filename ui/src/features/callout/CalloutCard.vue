@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // One call-out: how many are coming, there and cannot, and for each person what was tried.
 import { computed } from 'vue'
+import PrintButton from '../../kit/PrintButton.vue'
 import { api } from '../../shared/api'
 import { dateTime, hourMinute } from '../../shared/i18n'
 import { useTask } from '../../shared/resource'
@@ -68,7 +69,7 @@ const end = () => act((path) => api.post('/callouts/{id}/end', { path }))
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <p class="row">
       <button v-if="callout.running" type="button" class="btn" :disabled="busy" @click="end">{{ t('end') }}</button>
-      <a :href="`/api/v1/callouts/${callout.id}/paper`" target="_blank" rel="noopener">{{ t(callout.drill ? 'drillReport' : 'report') }}</a>
+      <PrintButton :href="`/api/v1/callouts/${callout.id}/paper`" :text="t(callout.drill ? 'drillReport' : 'report')" />
     </p>
   </section>
 </template>

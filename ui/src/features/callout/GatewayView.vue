@@ -54,8 +54,10 @@ const save = (way?: (typeof ways)[number]) => run(async () => {
     <div class="across"><TextField v-model="phone" type="tel" :label="t('trialPhone')" :problem="errors.phone" /></div>
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <p class="row">
-      <el-button type="primary" native-type="submit" :loading="busy">{{ t('form.save') }}</el-button>
-      <el-button v-for="w in ways" :key="w" :disabled="busy || !gateway[w].address" @click="save(w)">{{ t(`try.${w}`) }}</el-button>
+      <button type="submit" class="btn main" :disabled="busy">{{ t('form.save') }}</button>
+      <button v-for="w in ways" :key="w" type="button" class="btn" :disabled="busy || !gateway[w].address" @click="save(w)">
+        {{ t(`try.${w}`) }}
+      </button>
       <b v-if="done" class="green" role="status">✓ {{ done }}</b>
     </p>
   </form>

@@ -3,9 +3,11 @@
 import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import ChoiceSelect from '../../forms/ChoiceSelect.vue'
+import DataTable from '../../kit/DataTable.vue'
 import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
+import type { Column } from '../../kit/table'
 import { api, newKey } from '../../shared/api'
 import { useResource, useTask } from '../../shared/resource'
 import type { components } from '../../shared/schema'
@@ -27,10 +29,18 @@ const { data, problem, load } = useResource(
   async () => (type.value ? api.get('/practice', { query: { type: type.value, since } }) : null),
   [type],
 )
-const columns = ['town', 'ended', 'agreed', 'days', 'amount', 'kept', 'breached'] as const
 const fen = 100
 const yuan = (amount: number) => (amount ? Math.round(amount / fen).toLocaleString('zh-CN') : '—')
 const share = (part: number, whole: number) => (whole ? part + t('mark.aside', { text: `${Math.round((part / whole) * 100)}%` }) : '—')
+const columns = computed<Column<Figures>[]>(() => [
+  { id: 'town', title: t('town') },
+  { id: 'ended', title: t('ended'), numeric: true, text: (f) => f.ended },
+  { id: 'agreed', title: t('agreed'), numeric: true, text: (f) => share(f.agreed, f.ended) },
+  { id: 'days', title: t('days'), numeric: true, text: (f) => (f.agreed ? Math.max(1, f.days) : '—') },
+  { id: 'amount', title: t('amount'), numeric: true, text: (f) => yuan(f.amount) },
+  { id: 'kept', title: t('kept'), numeric: true, text: (f) => share(f.kept, f.agreed) },
+  { id: 'breached', title: t('breached'), numeric: true },
+])
 const cases = (f: Figures) => ({ path: '/records', query: { kind: 'mediation', type: type.value, town: f.code, queue: 'all' } })
 
 const { busy, problem: refused, run } = useTask()
@@ -60,29 +70,18 @@ const draft = () => run(async () => {
     <LoadState v-else-if="!data" :problem="problem" :rows="6" @retry="load" />
     <EmptyState v-else-if="!data.items.length" :text="t('none')" />
     <template v-else>
-      <div class="scroll">
-        <table>
-          <thead>
-            <tr>
-              <th v-for="k in columns" :key="k" scope="col">{{ t(k) }}</th>
-            </tr>
-          </thead>
-          <tbody>
-            <tr v-for="f in [...data.items, { ...data.all, name: t('all') }]" :key="f.code ?? 'all'" :class="{ all: !f.code }">
-              <td><RouterLink v-if="f.code" :to="cases(f)">{{ f.name }}</RouterLink><b v-else>{{ f.name }}</b></td>
-              <td class="num">{{ f.ended }}</td>
-              <td class="num">{{ share(f.agreed, f.ended) }}</td>
-              <td class="num">{{ f.agreed ? Math.max(1, f.days) : '—' }}</td>
-              <td class="num">{{ yuan(f.amount) }}</td>
-              <td class="num">{{ share(f.kept, f.agreed) }}</td>
-              <td class="num" :class="{ amber: f.breached }">{{ f.breached }}</td>
-            </tr>
-          </tbody>
-        </table>
-      </div>
+      <DataTable
+        :label="t('type')" :columns="columns" :rows="[...data.items, { ...data.all, name: t('all') }]" :row-key="(f) => f.code ?? 'all'"
+        :row-class="(f) => (f.code ? undefined : 'total')"
+      >
+        <template #town="{ row: f }">
+          <RouterLink v-if="f.code" :to="cases(f)">{{ f.name }}</RouterLink><b v-else>{{ f.name }}</b>
+        </template>
+        <template #breached="{ row: f }"><span :class="{ amber: f.breached }">{{ f.breached }}</span></template>
+      </DataTable>
       <p v-if="refused" class="error" role="alert">{{ refused }}</p>
       <p class="row draft">
-        <el-button type="primary" :loading="busy" @click="draft">{{ t('opinion') }}</el-button>
+        <button type="button" class="btn main" :disabled="busy" @click="draft">{{ t('opinion') }}</button>
         <span class="soft">{{ t('opinionWhy') }}</span>
       </p>
     </template>
@@ -91,11 +90,5 @@ const draft = () => run(async () => {
 
 <style scoped>
 .type { gap: 12px; max-width: 560px; margin-bottom: 12px; }
-.scroll { overflow-x: auto; }
-table { width: 100%; border-collapse: collapse; }
-th, td { padding: 9px 10px; border-bottom: 1px solid var(--line); text-align: right; }
-th { color: var(--soft); font-weight: 500; }
-th:first-child, td:first-child { text-align: left; }
-.all td { font-weight: 600; }
 .draft { gap: 12px; margin-top: 14px; }
 </style>

@@ -2,6 +2,7 @@
 // What is done to a box of the county: what it means first, then the button.
 import { computed, reactive, ref } from 'vue'
 import ChoiceSelect from '../../forms/ChoiceSelect.vue'
+import ModalDialog from '../../kit/ModalDialog.vue'
 import { api } from '../../shared/api'
 import { useTask } from '../../shared/resource'
 import { useReference } from '../../shared/stores/reference'
@@ -36,8 +37,8 @@ const act = () =>
 </script>
 
 <template>
-  <el-dialog :model-value="true" width="560px" :title="`${t(`deed.${deed}`)}${t('mark.colon')}${name}`" @close="emit('close')">
-    <form class="body" @submit.prevent="act">
+  <ModalDialog :title="`${t(`deed.${deed}`)}${t('mark.colon')}${name}`" @close="emit('close')">
+    <form class="pile" @submit.prevent="act">
       <p>{{ t(`meaning.${deed}`, { name }) }}</p>
       <template v-if="votes">
         <p><b>{{ t('county.after') }}</b> {{ toleranceText(after) }}</p>
@@ -66,16 +67,15 @@ const act = () =>
       <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     </form>
     <template #footer>
-      <el-button @click="emit('close')">{{ t('common.cancel') }}</el-button>
-      <el-button :type="deed === 'remove' ? 'danger' : 'primary'" :disabled="!ready" :loading="busy" @click="act">
+      <button type="button" class="btn" @click="emit('close')">{{ t('common.cancel') }}</button>
+      <button type="button" class="btn" :disabled="!ready || busy" :class="deed === 'remove' ? 'danger' : 'main'" @click="act">
         {{ t(`deed.${deed}`) }}
-      </el-button>
+      </button>
     </template>
-  </el-dialog>
+  </ModalDialog>
 </template>
 
 <style scoped>
-.body { display: grid; gap: 12px; }
 .named { display: grid; gap: 4px; }
 fieldset { display: grid; grid-template-columns: 1fr 1fr; gap: 4px 12px; margin: 0; padding: 0; border: 0; }
 legend { padding: 0 0 6px; font-weight: 600; }

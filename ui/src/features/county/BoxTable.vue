@@ -37,8 +37,8 @@ function deeds(b: CountyBox): Deed[] {
       <el-checkbox v-if="removed" v-model="gone">{{ t('county.showRemoved', { n: removed }) }}</el-checkbox>
       <el-input v-model="words" clearable class="filter" :placeholder="t('county.filter')" :aria-label="t('county.filter')" />
     </div>
-    <div class="scroll" tabindex="0" role="region" :aria-label="t('county.boxes')">
-      <table>
+    <div class="table-scroll" tabindex="0" role="region" :aria-label="t('county.boxes')">
+      <table class="data">
         <thead>
           <tr>
             <th scope="col">{{ t('county.organisation') }}</th>
@@ -61,7 +61,7 @@ function deeds(b: CountyBox): Deed[] {
                 <button
                   v-if="deeds(box).length"
                   type="button"
-                  class="btn"
+                  class="btn small"
                   :aria-label="`${t('admin.do')} ${box.organisation_name}`"
                   :aria-expanded="opened === box.origin"
                   @click="opened = opened === box.origin ? '' : box.origin"
@@ -72,9 +72,9 @@ function deeds(b: CountyBox): Deed[] {
             </tr>
             <tr v-if="opened === box.origin && deeds(box).length">
               <td :colspan="columns.length + 2">
-                <div class="actions" role="group" :aria-label="box.organisation_name">
+                <div class="deeds" role="group" :aria-label="box.organisation_name">
                   <b>{{ box.organisation_name }}</b>
-                  <button v-for="d in deeds(box)" :key="d" type="button" class="btn" @click="emit('act', d, box)">
+                  <button v-for="d in deeds(box)" :key="d" type="button" class="btn small" @click="emit('act', d, box)">
                     {{ t(`deed.${d}`) }}
                   </button>
                 </div>
@@ -91,11 +91,7 @@ function deeds(b: CountyBox): Deed[] {
 <style scoped>
 .head { margin-bottom: 8px; }
 .filter { width: 240px; }
-.scroll { overflow-x: auto; }
-table { border-collapse: collapse; width: 100%; }
-th, td { padding: 9px 10px; border-bottom: 1px solid var(--line); text-align: left; font-weight: 400; white-space: nowrap; }
-thead th { font-weight: 600; color: var(--soft); font-size: 13px; }
-.actions { display: flex; align-items: center; gap: 8px; width: fit-content; margin-left: auto; position: sticky; right: 10px; }
+th, td { font-weight: 400; white-space: nowrap; }
+.deeds { display: flex; align-items: center; gap: 8px; width: fit-content; margin-left: auto; position: sticky; right: 10px; }
 .as { display: block; line-height: 1.3; }
-.btn { min-height: 0; padding: 3px 10px; font-size: 13px; }
 </style>

@@ -3,6 +3,7 @@
 // it, so the page is not left before it is on paper.
 import { onBeforeUnmount, onMounted, ref } from 'vue'
 import { onBeforeRouteLeave } from 'vue-router'
+import PrintButton from '../../kit/PrintButton.vue'
 import type { components } from '../../shared/schema'
 import { dateTime } from '../../shared/i18n'
 import { t } from './words'
@@ -19,7 +20,6 @@ const hold = (e: BeforeUnloadEvent) => {
 onMounted(() => window.addEventListener('beforeunload', hold))
 onBeforeUnmount(() => window.removeEventListener('beforeunload', hold))
 onBeforeRouteLeave(() => kept.value || window.confirm(t('recovery.leave')))
-const print = () => window.print()
 </script>
 
 <template>
@@ -29,7 +29,7 @@ const print = () => window.print()
       <p v-for="k in code.earlier" :key="k.organisation" class="amber">
         {{ t('county.earlierCode', { n: k.version, name: k.organisation_name }) }}
       </p>
-      <p><button type="button" class="btn main" @click="print">{{ t('recovery.print') }}</button></p>
+      <p><PrintButton main :text="t('recovery.print')" /></p>
       <label class="kept"><input v-model="kept" type="checkbox"> {{ t('recovery.kept') }}</label>
       <p><button type="button" class="btn" :disabled="!kept" @click="emit('done')">{{ t('recovery.done') }}</button></p>
     </section>

@@ -22,7 +22,7 @@ const take = ([f]: File[]) => run(async () => {
     <h2>{{ t('stick.title') }}</h2>
     <p class="soft">{{ t('stick.hint') }}</p>
     <p class="row">
-      <el-button :disabled="busy" @click="save">{{ t('incident.stick') }}</el-button>
+      <button type="button" class="btn" :disabled="busy" @click="save">{{ t('incident.stick') }}</button>
       <FilePick :text="t('stick.take')" accept=".relay" :disabled="busy" @pick="take" />
     </p>
     <p v-if="got" role="status" class="green">

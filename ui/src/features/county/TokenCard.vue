@@ -4,6 +4,7 @@
 import { computed, ref } from 'vue'
 import ChoiceSelect from '../../forms/ChoiceSelect.vue'
 import { api } from '../../shared/api'
+import { copyTextOf } from '../../shared/copy'
 import { dateTime } from '../../shared/i18n'
 import { useTask } from '../../shared/resource'
 import { useReference } from '../../shared/stores/reference'
@@ -26,12 +27,7 @@ const invite = () => run(async () => {
   copied.value = false
   organisation.value = ''
 })
-/** copy works on plain http too, where the clipboard API is missing. */
-function copy(e: Event) {
-  const text = (e.currentTarget as HTMLElement).closest('.given')!.querySelector('.token')!
-  getSelection()?.selectAllChildren(text)
-  copied.value = document.execCommand('copy')
-}
+const token = ref<HTMLElement>()
 </script>
 
 <template>
@@ -45,16 +41,16 @@ function copy(e: Event) {
         :label="t('county.township')"
         :placeholder="t('county.township')"
       />
-      <el-button type="primary" native-type="submit" :disabled="!organisation" :loading="busy">{{ t('county.give') }}</el-button>
+      <button type="submit" class="btn main" :disabled="!organisation || busy">{{ t('county.give') }}</button>
     </form>
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <div v-if="fresh" class="given" role="status">
       <QrCode :rows="fresh.qr" :label="t('county.token')" class="qr" />
       <div>
         <p>{{ t('county.given', { name: reference.orgName(fresh.organisation), time: dateTime(fresh.expires) }) }}</p>
-        <p class="token num">{{ fresh.token }}</p>
+        <p ref="token" class="token num">{{ fresh.token }}</p>
         <p class="row">
-          <el-button @click="copy">{{ t('county.copy') }}</el-button>
+          <button type="button" class="btn" @click="copied = copyTextOf(token!)">{{ t('county.copy') }}</button>
           <span v-if="copied" class="green">✓ {{ t('county.copied') }}</span>
         </p>
         <p class="soft small">{{ t('county.use') }}</p>

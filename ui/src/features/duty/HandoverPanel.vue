@@ -3,6 +3,7 @@
 // changed in the shift, the rest under one tick. The one who leaves signs, then
 // the one who comes, each under their own name, at the desk or on a phone.
 import { computed, ref } from 'vue'
+import PrintButton from '../../kit/PrintButton.vue'
 import { api } from '../../shared/api'
 import { useKept } from '../../shared/drafts'
 import { dateTime } from '../../shared/i18n'
@@ -107,9 +108,7 @@ function relieved() {
         <span class="soft">{{ shift.date }} {{ reference.label('shift_slot', shift.slot) }}</span>
       </h2>
       <a :href="now">{{ t('now.title') }}</a>
-      <a v-if="shift.state !== 'planned'" :href="`/api/v1/records/${shift.id}/papers/handover`" target="_blank" rel="noopener">
-        {{ t('record.print') }}
-      </a>
+      <PrintButton v-if="shift.state !== 'planned'" :href="`/api/v1/records/${shift.id}/papers/handover`" />
       <button v-if="mayRelieve && !relieving" type="button" class="btn danger" @click="relieving = true">{{ t('relief.title') }}</button>
     </div>
     <ReliefForm v-if="relieving" class="relieving" :shift="shift" @done="relieved" @close="relieving = false" />

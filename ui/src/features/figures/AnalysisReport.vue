@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // The analysis of a kind's month; without a kind the digest of a week.
 import { computed } from 'vue'
+import PrintButton from '../../kit/PrintButton.vue'
 import { api } from '../../shared/api'
 import { date } from '../../shared/format'
 import { now } from '../../shared/live'
@@ -49,8 +50,7 @@ const makeTask = (key: string) => run(async () => {
       <AsOf :scope="data.scope" />
       <template v-if="!onPhone">
         <span class="grow" />
-        <a class="btn" :href="file('paper')" target="_blank" rel="noopener">{{ t('record.print') }}</a>
-        <a class="btn" :href="file('docx')">Word</a>
+        <PrintButton :href="file('paper')" :word="file('docx')" />
         <a class="btn" :href="file('sheet')">Excel</a>
       </template>
     </div>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // The month of a kind, the week of a grid, or any figure by itself.
 import { computed } from 'vue'
+import TabBar from '../../kit/TabBar.vue'
 import { say } from '../../shared/i18n'
 import { chosen } from '../../shared/place'
 import { useReference } from '../../shared/stores/reference'
@@ -16,19 +17,15 @@ const centre = useSession().has('duty_officer', 'leader', 'county_officer')
 const behind = provideBehind('analysis')
 const tab = chosen('analysis', centre ? 'event' : 'digest')
 const tabs = computed(() => [
-  ...['event', 'mediation', 'petition', 'hazard'].map((id) => [id, say(reference.kind(id)?.title)]),
-  ['digest', t('digest')],
-  ['figures', t('figures')],
+  ...['event', 'mediation', 'petition', 'hazard'].map((id) => ({ id, text: say(reference.kind(id)?.title) })),
+  { id: 'digest', text: t('digest') },
+  { id: 'figures', text: t('figures') },
 ])
 </script>
 
 <template>
   <div class="pile">
-    <div v-if="centre" class="chips">
-      <button v-for="[id, title] in tabs" :key="id" type="button" class="btn" :aria-pressed="id === tab" @click="tab = id">
-        {{ title }}
-      </button>
-    </div>
+    <TabBar v-if="centre" v-model="tab" :tabs="tabs" :label="t('form.kind')" />
     <OneFigure v-if="tab === 'figures'" />
     <AnalysisReport v-else :key="tab" :kind="tab === 'digest' ? '' : tab" />
   </div>

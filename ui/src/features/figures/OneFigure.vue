@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // Any figure of the catalogue, in any days, by any of its parts.
 import { computed } from 'vue'
+import TabBar from '../../kit/TabBar.vue'
 import { api } from '../../shared/api'
 import { date } from '../../shared/format'
 import { now } from '../../shared/live'
@@ -34,9 +35,10 @@ const { data, problem, load } = useResource(async () => figure.value && api.get(
       <label class="field">{{ t('to') }}<input v-model="asked.to" type="date"></label>
     </div>
     <p class="soft">{{ figure?.says }}{{ figure?.least ? t('mark.aside', { text: t('least', { n: figure.least }) }) : '' }}</p>
-    <div class="chips">
-      <button v-for="p in parts" :key="p" type="button" class="btn" :aria-pressed="p === query.by" @click="asked.by = p">{{ t(p) }}</button>
-    </div>
+    <TabBar
+      :model-value="query.by" :tabs="parts.map((p) => ({ id: p, text: t(p) }))" :label="t('splitBy')"
+      @update:model-value="asked.by = $event as typeof asked.by"
+    />
     <LoadState v-if="!data" :problem="problem" @retry="load" />
     <template v-else>
       <div class="row"><FigureTile :value="data.total" /><AsOf :scope="data.scope" /></div>

@@ -1,6 +1,7 @@
 import { dictionary } from '../../shared/i18n'
 
 export const t = dictionary({
+  splitBy: { zh: '分组方式', en: 'Split by' },
   thisWeek: { zh: '本周{what}', en: '{what} this week' },
   few: { zh: '件数太少，不算百分比', en: 'Too few for per cent' },
   county: { zh: '全县', en: 'The whole county' },

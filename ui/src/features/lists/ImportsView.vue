@@ -6,13 +6,17 @@ import { useRoute } from 'vue-router'
 import FilePick from '../../forms/FilePick.vue'
 import ImportErrors from '../../forms/ImportErrors.vue'
 import ImportMapping from '../../forms/ImportMapping.vue'
+import DataTable from '../../kit/DataTable.vue'
+import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
+import type { Column } from '../../kit/table'
+import MatterTable from '../../list/MatterTable.vue'
 import { api, download } from '../../shared/api'
 import { dateTime } from '../../shared/i18n'
 import { useResource, useTask } from '../../shared/resource'
-import RowList from '../../shared/RowList.vue'
 import type { Import, MappingInput } from '../../shared/types'
+import FirstPasswords from './FirstPasswords.vue'
 import ImportQuestions from './ImportQuestions.vue'
 import ImportScans from './ImportScans.vue'
 import ImportTotals from './ImportTotals.vue'
@@ -72,6 +76,14 @@ async function follow() {
   await load()
 }
 const percent = computed(() => (job.value?.rows ? Math.round((job.value.done / job.value.rows) * 100) : 0))
+const columns = computed<Column<Import>[]>(() => [
+  { id: 'when', title: t('duty.when'), text: (i) => dateTime(i.created_at) },
+  { id: 'kind', title: t('form.kind'), text: (i) => i.title },
+  { id: 'file', title: t('import.fileName') },
+  { id: 'count', title: t('import.count'), numeric: true, text: (i) => `${i.done} / ${i.rows}` },
+  { id: 'state', title: t('list.state'), text: (i) => t(`import.${i.state}` as Key) },
+  { id: 'do', title: t('admin.do'), actions: true },
+])
 </script>
 
 <template>
@@ -90,7 +102,7 @@ const percent = computed(() => (job.value?.rows ? Math.round((job.value.done / j
           <el-option v-for="k in data.kinds" :key="k.id" :value="k.id" :label="k.title" />
         </el-select>
         <FilePick primary :disabled="busy" :text="t('import.file')" @pick="begin" />
-        <el-button :disabled="busy" @click="template">{{ t('import.template') }}</el-button>
+        <button type="button" class="btn" :disabled="busy" @click="template">{{ t('import.template') }}</button>
         <span v-if="busy" class="soft" role="status">{{ t('import.working') }}</span>
       </div>
       <p v-if="problem" class="error" role="alert">{{ problem }}</p>
@@ -122,66 +134,49 @@ const percent = computed(() => (job.value?.rows ? Math.round((job.value.done / j
         <el-progress v-if="job.state === 'running'" :percentage="percent" :aria-label="t('import.running')" />
         <p v-if="job.state === 'checked'" class="row">
           <b class="green">✓ {{ t('import.right') }}</b>
-          <el-button type="primary" :loading="busy" @click="commit">{{ t('import.commit', { n: job.rows }) }}</el-button>
+          <button type="button" class="btn main" :disabled="busy" @click="commit">{{ t('import.commit', { n: job.rows }) }}</button>
         </p>
-        <template v-if="job.first_passwords?.length">
-          <p class="note">{{ t('import.passwords') }}</p>
-          <el-table :data="job.first_passwords" size="small" max-height="320">
-            <el-table-column prop="name" :label="t('sign.name')" />
-            <el-table-column prop="username" :label="t('sign.user')" />
-            <el-table-column prop="password" :label="t('import.password')" />
-          </el-table>
-        </template>
+        <FirstPasswords v-if="job.first_passwords?.length" :people="job.first_passwords" />
         <template v-if="job.touched?.length">
           <p class="note">{{ t('import.touched') }}</p>
-          <RowList :rows="job.touched" :href="(r) => `/app/r/${r.id}`" empty="" />
+          <MatterTable :label="t('import.touched')" :rows="job.touched" />
         </template>
       </template>
     </section>
     <MoveIn @brought="load" />
     <section class="card list">
       <h2>{{ t('import.list') }}</h2>
-      <el-table :data="data.items" :empty-text="t('import.none')">
-        <el-table-column :label="t('duty.when')" width="160">
-          <template #default="{ row }: { row: Import }"><time>{{ dateTime(row.created_at) }}</time></template>
-        </el-table-column>
-        <el-table-column prop="title" :label="t('form.kind')" width="130" />
-        <el-table-column prop="file" :label="t('import.fileName')" min-width="160" show-overflow-tooltip />
-        <el-table-column :label="t('import.count')" width="110">
-          <template #default="{ row }: { row: Import }"><span class="num">{{ row.done }} / {{ row.rows }}</span></template>
-        </el-table-column>
-        <el-table-column :label="t('list.state')" width="100">
-          <template #default="{ row }: { row: Import }">{{ t(`import.${row.state}` as Key) }}</template>
-        </el-table-column>
-        <el-table-column width="110" :label="t('admin.do')">
-          <template #default="{ row }: { row: Import }">
-            <el-button
-              v-if="['mapping', 'checked'].includes(row.state) && row.id !== job?.id"
-              size="small"
-              :disabled="busy"
-              @click="goOn(row.id)"
-            >
-              {{ t('import.goOn') }}
-            </el-button>
-            <el-popconfirm
-              v-if="row.state === 'done'"
-              :title="t('import.undoAsk', { n: row.done })"
-              :confirm-button-text="t('import.undo')"
-              width="260"
-              @confirm="undo(row.id)"
-            >
-              <template #reference>
-                <el-button size="small" type="danger" plain :disabled="busy">{{ t('import.undo') }}</el-button>
-              </template>
-            </el-popconfirm>
-          </template>
-        </el-table-column>
-      </el-table>
+      <EmptyState v-if="!data.items.length" :text="t('import.none')" />
+      <DataTable v-else :label="t('import.list')" :columns="columns" :rows="data.items" :row-key="(i) => i.id">
+        <template #file="{ row }"><span class="wrap">{{ row.file }}</span></template>
+        <template #do="{ row }">
+          <button
+            v-if="['mapping', 'checked'].includes(row.state) && row.id !== job?.id"
+            type="button"
+            class="btn small"
+            :disabled="busy"
+            @click="goOn(row.id)"
+          >
+            {{ t('import.goOn') }}
+          </button>
+          <el-popconfirm
+            v-if="row.state === 'done'"
+            :title="t('import.undoAsk', { n: row.done })"
+            :confirm-button-text="t('import.undo')"
+            width="260"
+            @confirm="undo(row.id)"
+          >
+            <template #reference>
+              <button type="button" class="btn small danger" :disabled="busy">{{ t('import.undo') }}</button>
+            </template>
+          </el-popconfirm>
+        </template>
+      </DataTable>
     </section>
   </div>
 </template>
 
 <style scoped>
-.imports, .imports > section { display: grid; gap: var(--gap); }
+.imports, .imports > section { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap); }
 .kind { width: 200px; }
 </style>

@@ -5,9 +5,12 @@ import { computed, onBeforeUnmount, ref } from 'vue'
 import FilePick from '../../forms/FilePick.vue'
 import ImportErrors from '../../forms/ImportErrors.vue'
 import ImportMapping from '../../forms/ImportMapping.vue'
+import DataTable from '../../kit/DataTable.vue'
+import type { Column } from '../../kit/table'
 import { api, sentence } from '../../shared/api'
 import { useResource, useTask } from '../../shared/resource'
 import type { Import, MappingInput, MoveIn } from '../../shared/types'
+import FirstPasswords from './FirstPasswords.vue'
 import ImportQuestions from './ImportQuestions.vue'
 import ImportScans from './ImportScans.vue'
 import ImportTotals from './ImportTotals.vue'
@@ -82,6 +85,18 @@ const bring = () => run(async () => {
   emit('brought')
 })
 const out = (l: List) => l.totals?.out.reduce((n, o) => n + o.count, 0) || ''
+const columns = computed<Column<List>[]>(() => [
+  { id: 'order', title: '#', text: (l) => lists.value.indexOf(l) + 1 },
+  { id: 'file', title: t('import.fileName') },
+  { id: 'list', title: t('move.list'), width: '170px' },
+  { id: 'count', title: t('import.count'), numeric: true },
+  { id: 'open', title: t('move.open'), numeric: true },
+  { id: 'ended', title: t('move.ended'), numeric: true, text: (l) => l.totals?.ended || '' },
+  { id: 'days', title: t('move.days'), text: (l) => (l.totals?.first ? `${l.totals.first} – ${l.totals.last}` : '') },
+  { id: 'out', title: t('move.out'), numeric: true, text: out },
+  { id: 'state', title: t('list.state') },
+  { id: 'do', title: t('admin.do'), actions: true },
+])
 </script>
 
 <template>
@@ -90,87 +105,61 @@ const out = (l: List) => l.totals?.out.reduce((n, o) => n + o.count, 0) || ''
     <p class="soft">{{ t('move.hint') }}</p>
     <div class="row">
       <FilePick multiple :disabled="busy" :text="t('move.add')" @pick="add" />
-      <el-button v-if="lists.length" :disabled="busy" @click="forget">{{ t('move.forget') }}</el-button>
+      <button v-if="lists.length" type="button" class="btn" :disabled="busy" @click="forget">{{ t('move.forget') }}</button>
       <span v-if="busy" class="soft" role="status">{{ t('import.working') }}</span>
     </div>
     <p v-if="problem || move?.problem" class="error" role="alert">{{ problem || move?.problem }}</p>
     <p v-for="f in move?.strange" :key="f.file" class="note">{{ f.file }}{{ t('mark.colon') }}{{ f.why }}</p>
     <template v-if="lists.length">
-      <el-table :data="lists" row-key="id">
-        <el-table-column type="index" width="44" />
-        <el-table-column :label="t('import.fileName')" min-width="130" show-overflow-tooltip>
-          <template #default="{ row }: { row: List }">{{ row.file }} {{ row.sheet }}</template>
-        </el-table-column>
-        <el-table-column :label="t('move.list')" width="170">
-          <template #default="{ row }: { row: List }">
-            <el-select
-              v-if="editable(row)"
-              :model-value="row.kind"
-              size="small"
-              :disabled="busy"
-              :aria-label="`${row.file} ${t('move.list')}`"
-              @change="(kind: string) => choose(row, kind)"
-            >
-              <el-option value="" :label="t('import.leave')" />
-              <el-option v-for="k in move?.kinds" :key="k.id" :value="k.id" :label="k.title" />
-            </el-select>
-            <span v-else>{{ row.title }}</span>
-            <el-button v-if="editable(row) && !row.sure" link type="primary" :disabled="busy" @click="choose(row, row.kind)">
-              {{ t('move.sure', { list: row.title }) }}
-            </el-button>
+      <DataTable :label="t('move.list')" :columns="columns" :rows="lists" :row-key="(l) => l.id">
+        <template #file="{ row }"><span class="wrap">{{ row.file }} {{ row.sheet }}</span></template>
+        <template #list="{ row }">
+          <el-select
+            v-if="editable(row)"
+            :model-value="row.kind"
+            class="kind"
+            size="small"
+            :disabled="busy"
+            :aria-label="`${row.file} ${t('move.list')}`"
+            @change="(kind: string) => choose(row, kind)"
+          >
+            <el-option value="" :label="t('import.leave')" />
+            <el-option v-for="k in move?.kinds" :key="k.id" :value="k.id" :label="k.title" />
+          </el-select>
+          <span v-else>{{ row.title }}</span>
+          <button v-if="editable(row) && !row.sure" type="button" class="btn link small" :disabled="busy" @click="choose(row, row.kind)">
+            {{ t('move.sure', { list: row.title }) }}
+          </button>
+        </template>
+        <template #count="{ row }"><b>{{ row.totals?.rows ?? row.rows }}</b></template>
+        <template #open="{ row }">
+          <template v-if="row.totals && row.totals.open + row.totals.ended">
+            <span v-if="row.totals.overdue" class="late red">{{ t('move.overdue', { n: row.totals.overdue }) }}</span>
+            <span>{{ row.totals.open }}</span>
           </template>
-        </el-table-column>
-        <el-table-column :label="t('import.count')" width="64" align="right">
-          <template #default="{ row }: { row: List }"><b class="num">{{ row.totals?.rows ?? row.rows }}</b></template>
-        </el-table-column>
-        <el-table-column :label="t('move.open')" width="104" align="right">
-          <template #default="{ row }: { row: List }">
-            <template v-if="row.totals && row.totals.open + row.totals.ended">
-              <span v-if="row.totals.overdue" class="late red">{{ t('move.overdue', { n: row.totals.overdue }) }}</span>
-              <span class="num">{{ row.totals.open }}</span>
-            </template>
-          </template>
-        </el-table-column>
-        <el-table-column :label="t('move.ended')" width="72" align="right">
-          <template #default="{ row }: { row: List }"><span class="num">{{ row.totals?.ended || '' }}</span></template>
-        </el-table-column>
-        <el-table-column :label="t('move.days')" width="196">
-          <template #default="{ row }: { row: List }">
-            <span v-if="row.totals?.first" class="num">{{ row.totals.first }} – {{ row.totals.last }}</span>
-          </template>
-        </el-table-column>
-        <el-table-column :label="t('move.out')" width="72" align="right">
-          <template #default="{ row }: { row: List }"><span class="num">{{ out(row) }}</span></template>
-        </el-table-column>
-        <el-table-column :label="t('list.state')" min-width="130">
-          <template #default="{ row }: { row: List }">
-            <span :class="{ green: row.state === 'checked' || row.state === 'done', red: row.state === 'mapping' }">{{
-              t(`import.${row.state}` as Key)
-            }}</span>
-            <span v-if="!row.mine && editable(row)" class="soft"> · {{ t('move.by', { who: row.by?.join(t('mark.and')) ?? '' }) }}</span>
-          </template>
-        </el-table-column>
-        <el-table-column width="80" :label="t('admin.do')">
-          <template #default="{ row }: { row: List }">
-            <el-button v-if="editable(row) || row.totals" size="small" :disabled="busy" @click="look(row)">{{ t('move.look') }}</el-button>
-          </template>
-        </el-table-column>
-      </el-table>
+        </template>
+        <template #state="{ row }">
+          <span :class="{ green: row.state === 'checked' || row.state === 'done', red: row.state === 'mapping' }">
+            {{ t(`import.${row.state}` as Key) }}
+          </span>
+          <span v-if="!row.mine && editable(row)" class="soft"> · {{ t('move.by', { who: row.by?.join(t('mark.and')) ?? '' }) }}</span>
+        </template>
+        <template #do="{ row }">
+          <button v-if="editable(row) || row.totals" type="button" class="btn small" :disabled="busy" @click="look(row)">
+            {{ t('move.look') }}
+          </button>
+        </template>
+      </DataTable>
       <p v-if="ready.length" class="row">
         <el-popconfirm :title="t('move.ask')" :confirm-button-text="t('move.bring', { n: ready.length })" width="320" @confirm="bring">
-          <template #reference><el-button type="primary" :loading="busy">{{ t('move.bring', { n: ready.length }) }}</el-button></template>
+          <template #reference>
+            <button type="button" class="btn main" :disabled="busy">{{ t('move.bring', { n: ready.length }) }}</button>
+          </template>
         </el-popconfirm>
         <span class="soft">{{ t('move.compare') }}</span>
       </p>
     </template>
-    <template v-if="passwords.length">
-      <p class="note">{{ t('import.passwords') }}</p>
-      <el-table :data="passwords" size="small" max-height="320">
-        <el-table-column prop="name" :label="t('sign.name')" />
-        <el-table-column prop="username" :label="t('sign.user')" />
-        <el-table-column prop="password" :label="t('import.password')" />
-      </el-table>
-    </template>
+    <FirstPasswords v-if="passwords.length" :people="passwords" />
     <section v-if="shown" class="look">
       <h3>{{ shown.file }} {{ shown.sheet }} · {{ shown.title }}</h3>
       <p v-if="shown.problem" class="error">{{ shown.problem }}</p>
@@ -187,6 +176,7 @@ const out = (l: List) => l.totals?.out.reduce((n, o) => n + o.count, 0) || ''
 </template>
 
 <style scoped>
-.move, .look { display: grid; gap: var(--gap); }
+.move, .look { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap); }
+.kind { min-width: 150px; }
 .late { margin-right: 8px; }
 </style>

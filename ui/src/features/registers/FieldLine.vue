@@ -34,9 +34,9 @@ function pick(kind: Field['kind']) {
       <td><el-checkbox v-model="field.unique" :aria-label="`${field.title} ${t('unique')}`" /></td>
       <td class="tools">
         <template v-if="!isName()">
-          <el-button text :aria-label="`${t('up')} ${field.title}`" @click="emit('move', -1)">↑</el-button>
-          <el-button text :aria-label="`${t('down')} ${field.title}`" @click="emit('move', 1)">↓</el-button>
-          <el-button text :aria-label="`${t('remove')} ${field.title}`" @click="emit('remove')">✕</el-button>
+          <button type="button" class="btn link" :aria-label="`${t('up')} ${field.title}`" @click="emit('move', -1)">↑</button>
+          <button type="button" class="btn link" :aria-label="`${t('down')} ${field.title}`" @click="emit('move', 1)">↓</button>
+          <button type="button" class="btn link" :aria-label="`${t('remove')} ${field.title}`" @click="emit('remove')">✕</button>
         </template>
       </td>
     </tr>
@@ -47,9 +47,9 @@ function pick(kind: Field['kind']) {
           <span class="soft">{{ t('options') }}</span>
           <span v-for="(o, i) in field.options" :key="i" class="option">
             <el-input :id="`r-o${no}-${i}`" v-model="o.title" :maxlength="30" :aria-label="`${field.title} ${t('options')} ${i + 1}`" />
-            <el-button text :aria-label="`${t('remove')} ${o.title}`" @click="field.options?.splice(i, 1)">✕</el-button>
+            <button type="button" class="btn link" :aria-label="`${t('remove')} ${o.title}`" @click="field.options?.splice(i, 1)">✕</button>
           </span>
-          <el-button text @click="add">＋ {{ t('optionAdd') }}</el-button>
+          <button type="button" class="btn link" @click="add">＋ {{ t('optionAdd') }}</button>
         </template>
       </td>
     </tr>
@@ -58,13 +58,11 @@ function pick(kind: Field['kind']) {
 </template>
 
 <style scoped>
-td { padding: 4px 8px; }
 td:first-child { min-width: 160px; }
 td:nth-child(2) { width: 190px; }
 .tools { white-space: nowrap; }
-.tools .el-button { padding: 6px; margin: 0; }
-.options { padding: 2px 8px 10px 24px; }
+.btn { padding: 6px; }
+table.data td.options { padding: 2px 8px 10px 24px; }
 .options > .soft { margin-right: 8px; }
 .option { display: inline-flex; align-items: center; width: 170px; margin: 2px 6px 2px 0; }
-.option .el-button { padding: 6px; }
 </style>

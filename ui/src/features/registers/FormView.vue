@@ -75,15 +75,20 @@ function move(i: number, by: number) {
       <li v-for="k in all" :key="k.id">
         <span class="grow"><b>{{ say(k.title) }}</b> <small v-if="retired(k)" class="tag">{{ t('retired') }}</small></span>
         <template v-if="own(k.id)">
-          <el-button v-if="!retired(k)" @click="begin(k.id, false)">{{ t('change') }}</el-button>
-          <el-button
+          <button v-if="!retired(k)" type="button" class="btn" @click="begin(k.id, false)">{{ t('change') }}</button>
+          <button
+            type="button"
+            class="btn"
+            :disabled="busy"
             :aria-label="`${t(retired(k) ? 'bringBack' : 'retire')}${t('mark.colon')}${say(k.title)}`"
-            :disabled="busy" @click="retire(k, !retired(k))"
+            @click="retire(k, !retired(k))"
           >
             {{ t(retired(k) ? 'bringBack' : 'retire') }}
-          </el-button>
+          </button>
         </template>
-        <el-button :aria-label="`${t('copy')}${t('mark.colon')}${say(k.title)}`" @click="begin(k.id, true)">＋ {{ t('copy') }}</el-button>
+        <button type="button" class="btn" :aria-label="`${t('copy')}${t('mark.colon')}${say(k.title)}`" @click="begin(k.id, true)">
+          ＋ {{ t('copy') }}
+        </button>
       </li>
     </ul>
     <p v-if="!all.length" class="soft">{{ t('later') }}</p>
@@ -114,7 +119,7 @@ function move(i: number, by: number) {
         <el-checkbox v-for="r in roles" :key="r.code" :value="r.code" :disabled="desk.includes(r.code)">{{ optionText(r) }}</el-checkbox>
       </el-checkbox-group>
     </fieldset>
-    <table>
+    <table class="data">
       <thead>
         <tr>
           <th scope="col">{{ t('fieldTitle') }}</th>
@@ -134,13 +139,13 @@ function move(i: number, by: number) {
         @remove="form.fields.splice(i, 1)"
       />
     </table>
-    <p><el-button id="r-more" @click="form.fields.push({ title: '', kind: 'text', listed: true })">＋ {{ t('fieldAdd') }}</el-button></p>
+    <p><button type="button" class="btn" id="r-more" @click="form.fields.push({ title: '', kind: 'text', listed: true })">＋ {{ t('fieldAdd') }}</button></p>
     <p class="soft small">{{ t('formPeople') }}</p>
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <p class="row">
-      <el-button type="primary" native-type="submit" :loading="busy" :disabled="!form.title.trim()">{{ t('formSave') }}</el-button>
-      <el-button :disabled="!form.title.trim()" @click="put(true)">{{ t('formText') }}</el-button>
-      <el-button @click="form = undefined">{{ t('formLeave') }}</el-button>
+      <button type="submit" class="btn main" :disabled="busy || !form.title.trim()">{{ t('formSave') }}</button>
+      <button type="button" class="btn" :disabled="!form.title.trim()" @click="put(true)">{{ t('formText') }}</button>
+      <button type="button" class="btn" @click="form = undefined">{{ t('formLeave') }}</button>
     </p>
     <details v-if="text" open>
       <summary>{{ t('formTextHint') }}</summary>
@@ -158,8 +163,6 @@ function move(i: number, by: number) {
 .top label { display: grid; gap: 5px; min-width: 200px; }
 fieldset { padding: 0; border: 0; }
 legend { margin-bottom: 4px; font-weight: 600; }
-table { width: 100%; border-collapse: collapse; }
-th { padding: 6px 8px; color: var(--soft); font-weight: 500; text-align: left; white-space: nowrap; }
 pre { max-height: 50vh; padding: 12px; overflow: auto; border: 1px solid var(--line); background: var(--inset); font-size: 13px; }
 .card + .card { margin-top: var(--gap); }
 </style>

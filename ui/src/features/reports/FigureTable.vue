@@ -18,15 +18,18 @@ const differs = (r: ReportRow, i: number) => !!r.now && r.now[i] !== r.figures[i
 </script>
 
 <template>
-  <div class="scroll" tabindex="0" role="region" :aria-label="table.title">
-    <table>
+  <div class="table-scroll" tabindex="0" role="region" :aria-label="table.title">
+    <table class="data">
       <thead>
-        <tr><th scope="col">{{ table.title }}</th><th v-for="{ c } in shown" :key="c.key" scope="col">{{ c.title }}</th></tr>
+        <tr>
+          <th scope="col">{{ table.title }}</th>
+          <th v-for="{ c } in shown" :key="c.key" scope="col" class="right">{{ c.title }}</th>
+        </tr>
       </thead>
       <tbody>
         <tr v-for="r in rows" :key="r.key" :class="{ total: r.key === 'total' }">
           <th scope="row">{{ r.title }}</th>
-          <td v-for="{ c, i } in shown" :key="c.key" class="num" :class="{ zero: !r.figures[i] }">
+          <td v-for="{ c, i } in shown" :key="c.key" class="num right" :class="{ zero: !r.figures[i] }">
             <button
               v-if="c.cases && r.figures[i]"
               type="button"
@@ -46,13 +49,10 @@ const differs = (r: ReportRow, i: number) => !!r.now && r.now[i] !== r.figures[i
 </template>
 
 <style scoped>
-.scroll { overflow-x: auto; }
-table { border-collapse: collapse; width: 100%; }
-th, td { padding: 6px 6px; border-bottom: 1px solid var(--line); text-align: right; white-space: nowrap; }
-thead th { font-weight: 600; color: var(--soft); font-size: 13px; white-space: normal; min-width: 2.4em; vertical-align: bottom; }
-th:first-child { position: sticky; left: 0; background: var(--card); text-align: left; }
+th, td { white-space: nowrap; }
+table.data thead th { min-width: 2.4em; white-space: normal; vertical-align: bottom; }
+th:first-child { position: sticky; left: 0; background: var(--card); }
 tbody th { font-weight: 500; }
-.total th, .total td { font-weight: 700; border-top: 2px solid var(--line); border-bottom: 0; }
 .zero { color: var(--soft); }
 button {
   all: unset; cursor: pointer; color: var(--brand); text-decoration: underline; text-underline-offset: 3px;

@@ -12,10 +12,10 @@ const most = computed(() => Math.max(1, ...props.prevention.days.flatMap((d) => 
 
 <template>
   <section class="card two">
-    <div class="scroll" tabindex="0" role="region" :aria-label="t('hours')">
-      <table>
+    <div class="table-scroll" tabindex="0" role="region" :aria-label="t('hours')">
+      <table class="data">
         <caption>{{ t('hours') }}</caption>
-        <thead><tr><td /><th v-for="b in prevention.bands" :key="b" scope="col">{{ b }}</th></tr></thead>
+        <thead><tr><td /><th v-for="b in prevention.bands" :key="b" scope="col" class="band">{{ b }}</th></tr></thead>
         <tbody>
           <tr v-for="(d, day) in prevention.days" :key="d.title">
             <th scope="row">{{ d.title }}</th>
@@ -35,25 +35,25 @@ const most = computed(() => Math.max(1, ...props.prevention.days.flatMap((d) => 
       </table>
     </div>
     <div>
-      <table>
+      <table class="data">
         <caption>{{ t('spots') }}</caption>
         <thead>
           <tr>
             <th scope="col">{{ t('list.village') }}</th>
-            <th scope="col" class="num">{{ t('thisMonth') }}</th>
-            <th scope="col" class="num">{{ t('lastMonth') }}</th>
+            <th scope="col" class="right">{{ t('thisMonth') }}</th>
+            <th scope="col" class="right">{{ t('lastMonth') }}</th>
             <td />
           </tr>
         </thead>
         <tbody>
           <tr v-for="s in prevention.spots" :key="s.code">
             <th scope="row">{{ s.title }}</th>
-            <td class="num">
+            <td class="num right">
               <button type="button" :aria-label="`${s.title} ${s.now}`" @click="emit('open', 'spots', s.code, 'now', s.title)">
                 {{ s.now }}
               </button>
             </td>
-            <td class="num">{{ s.before }}</td>
+            <td class="num right">{{ s.before }}</td>
             <td class="amber">{{ s.rises ? `▲ ${t('rises')}` : '' }}</td>
           </tr>
           <tr v-if="!prevention.spots.length"><td colspan="4" class="soft">{{ t('noSpots') }}</td></tr>
@@ -65,12 +65,9 @@ const most = computed(() => Math.max(1, ...props.prevention.days.flatMap((d) => 
 
 <style scoped>
 .two { display: grid; grid-template-columns: minmax(0, 3fr) minmax(260px, 2fr); gap: 28px; align-items: start; }
-.scroll { overflow-x: auto; }
-table { border-collapse: collapse; width: 100%; }
 caption { text-align: left; font-weight: 600; padding-bottom: 8px; }
-th, td { padding: 6px 9px; border-bottom: 1px solid var(--line); text-align: left; white-space: nowrap; font-weight: 500; }
-thead th { color: var(--soft); font-size: 13px; }
-.num { text-align: right; }
+th, td { font-weight: 400; white-space: nowrap; }
+table.data .band { text-align: center; }
 .heat { position: relative; text-align: center; }
 .heat::before {
   content: ''; position: absolute; top: 1px; right: 1px; bottom: 1px; left: 1px; background: var(--brand);

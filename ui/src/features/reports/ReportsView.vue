@@ -3,15 +3,18 @@
 // by people, every figure open to the cases behind it.
 import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
+import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'
+import ModalDialog from '../../kit/ModalDialog.vue'
 import PageHead from '../../kit/PageHead.vue'
+import PrintButton from '../../kit/PrintButton.vue'
+import MatterTable from '../../list/MatterTable.vue'
 import { api } from '../../shared/api'
 import BarList from '../../shared/BarList.vue'
 import { onBehind } from '../../shared/behind'
 import { DraftKeeper, drafts } from '../../shared/drafts'
 import { dateTime } from '../../shared/format'
 import { useResource, useTask } from '../../shared/resource'
-import RowList from '../../shared/RowList.vue'
 import { useReference } from '../../shared/stores/reference'
 import type { ReportColumn, ReportRow, ReportTable, Row } from '../../shared/types'
 import { unused } from './figure'
@@ -114,15 +117,21 @@ const left = computed(() => unused(data.value?.columns ?? [], tables.value.map((
       <el-option v-for="m in months.data.value" :key="m.month" :value="m.month" :label="`${m.month} ${t(m.state)}`" />
     </el-select>
     <template v-if="data">
-      <a class="el-button" :href="`/api/v1/reports/${month}/paper`" target="_blank" rel="noopener">{{ t('record.print') }}</a>
-      <a class="el-button" :href="`/api/v1/reports/${month}/docx`">Word</a>
-      <a class="el-button" :href="`/api/v1/reports/${month}/sheet`">Excel</a>
-      <el-button v-if="data.state === 'signed' && announces" :title="t('announceWhy')" :loading="task.busy.value" @click="announce">
+      <PrintButton :href="`/api/v1/reports/${month}/paper`" :word="`/api/v1/reports/${month}/docx`" />
+      <a class="btn" :href="`/api/v1/reports/${month}/sheet`">Excel</a>
+      <button
+        v-if="data.state === 'signed' && announces"
+        type="button"
+        class="btn"
+        :disabled="task.busy.value"
+        :title="t('announceWhy')"
+        @click="announce"
+      >
         {{ t('announce') }}
-      </el-button>
-      <el-button v-if="data.may_reopen" @click="reopening = true">{{ t('reopen') }}</el-button>
-      <el-button v-if="data.may_begin" type="primary" :loading="task.busy.value" @click="begin">{{ t('begin') }}</el-button>
-      <el-button v-if="data.may_sign" type="primary" :loading="task.busy.value" @click="sign">{{ t('sign') }}</el-button>
+      </button>
+      <button v-if="data.may_reopen" type="button" class="btn" @click="reopening = true">{{ t('reopen') }}</button>
+      <button v-if="data.may_begin" type="button" class="btn main" :disabled="task.busy.value" @click="begin">{{ t('begin') }}</button>
+      <button v-if="data.may_sign" type="button" class="btn main" :disabled="task.busy.value" @click="sign">{{ t('sign') }}</button>
     </template>
   </PageHead>
   <div v-if="!data" class="card"><LoadState :problem="problem || months.problem.value" :trace="trace" :rows="10" @retry="load" /></div>
@@ -161,7 +170,7 @@ const left = computed(() => unused(data.value?.columns ?? [], tables.value.map((
         </template>
         <p v-else-if="!s.lines.length" class="soft">—</p>
       </section>
-      <el-button v-if="data.may_write" :disabled="!touched" :loading="task.busy.value" @click="save">{{ t('save') }}</el-button>
+      <button v-if="data.may_write" type="button" class="btn" :disabled="!touched || task.busy.value" @click="save">{{ t('save') }}</button>
     </section>
     <section v-for="[id, table] in tables" :key="id" class="card">
       <FigureTable
@@ -177,16 +186,18 @@ const left = computed(() => unused(data.value?.columns ?? [], tables.value.map((
     <p v-if="left.length" class="soft small">{{ t('unused', { names: left.map((c) => c.title).join(t('and')) }) }}</p>
     <PreventionCard v-if="data.prevention" :prevention="data.prevention" @open="open" />
   </div>
-  <el-dialog v-if="behind" :model-value="true" :title="behind.title" width="720" @close="behind = null">
+  <ModalDialog v-if="behind" :title="behind.title" wide @close="behind = null">
     <LoadState v-if="!behind.rows" :problem="task.problem.value" />
-    <RowList v-else :rows="behind.rows" :href="(r: Row) => `/app/r/${r.id}`" :empty="t('hidden')" />
-  </el-dialog>
-  <el-dialog v-model="reopening" :title="t('reopen')" width="480">
+    <EmptyState v-else-if="!behind.rows.length" :text="t('hidden')" />
+    <MatterTable v-else :label="behind.title" :rows="behind.rows" />
+  </ModalDialog>
+  <ModalDialog v-if="reopening" :title="t('reopen')" @close="reopening = false">
     <el-input v-model="why" type="textarea" :rows="3" :aria-label="t('why')" :placeholder="t('why')" />
+    <p v-if="task.problem.value" class="error" role="alert">{{ task.problem.value }}</p>
     <template #footer>
-      <el-button type="primary" :disabled="!why.trim()" :loading="task.busy.value" @click="reopen">{{ t('reopen') }}</el-button>
+      <button type="button" class="btn main" :disabled="!why.trim() || task.busy.value" @click="reopen">{{ t('reopen') }}</button>
     </template>
-  </el-dialog>
+  </ModalDialog>
 </template>
 
 <style scoped>
@@ -196,5 +207,4 @@ const left = computed(() => unused(data.value?.columns ?? [], tables.value.map((
 .part p { margin-block: 4px; line-height: 1.7; }
 .drift { color: var(--red); }
 .month { width: 190px; }
-a.el-button { text-decoration: none; }
 </style>

@@ -33,7 +33,9 @@ const begin = (type: Type) => ({ type, rhythm: rhythms[type], ...(type === 'insp
       <label class="field"><input v-model="day" type="date" :aria-label="t('day')" required></label>
       <span class="grow" />
       <template v-if="mayPlan">
-        <el-button v-for="(_, type) in rhythms" :key="type" @click="planning = type">＋ {{ t(`type.${type}`) }}</el-button>
+        <button v-for="(_, type) in rhythms" :key="type" type="button" class="btn" @click="planning = type">
+          ＋ {{ t(`type.${type}`) }}
+        </button>
       </template>
     </p>
     <div v-if="!data" class="card"><LoadState :problem="problem" :trace="trace" @retry="load" /></div>

@@ -4,6 +4,7 @@
 import { computed, ref } from 'vue'
 import ChoiceSelect from '../../forms/ChoiceSelect.vue'
 import LoadState from '../../kit/LoadState.vue'
+import ModalDialog from '../../kit/ModalDialog.vue'
 import { api } from '../../shared/api'
 import { groupFacts, type Fact } from '../../shared/facts'
 import { dateTime } from '../../shared/format'
@@ -59,10 +60,10 @@ const merge = () =>
 </script>
 
 <template>
-  <el-dialog :model-value="true" :title="t('merge.title')" width="900" @close="emit('close')">
+  <ModalDialog :title="t('merge.title')" @close="emit('close')" wide>
     <LoadState v-if="!other" :problem="problem" @retry="load" />
     <template v-else>
-      <table>
+      <table class="data">
         <thead>
           <tr>
             <th scope="col"><span class="sr">{{ t('merge.field') }}</span></th>
@@ -86,17 +87,18 @@ const merge = () =>
     </template>
     <template #footer>
       <ChoiceSelect v-model="reason" class="reason" :choices="reasons" :label="t('merge.reason')" :placeholder="t('merge.reason')" />
-      <el-button @click="emit('close')">{{ t('merge.apart') }}</el-button>
-      <el-button type="primary" :disabled="!may?.allowed || !reason" :loading="task.busy.value" @click="merge">
+      <button type="button" class="btn" @click="emit('close')">{{ t('merge.apart') }}</button>
+      <button type="button" class="btn main" :disabled="!may?.allowed || !reason || task.busy.value" @click="merge">
         {{ t('merge.do') }}
-      </el-button>
+      </button>
     </template>
-  </el-dialog>
+  </ModalDialog>
 </template>
 
 <style scoped>
-table { width: 100%; border-collapse: collapse; table-layout: fixed; }
-th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); text-align: left; vertical-align: top; overflow-wrap: anywhere; }
+table { table-layout: fixed; }
+th, td { vertical-align: top; overflow-wrap: anywhere; }
+table.data thead th { color: inherit; font-size: inherit; white-space: normal; }
 tbody th { color: var(--soft); font-weight: 500; }
 th:first-child { width: 150px; }
 thead label, thead b, thead span { display: block; }

@@ -76,16 +76,16 @@ const end = () => run(async () => {
       </div>
       <p v-if="data.places.length" class="row soft small">
         {{ t('backup.places') }}
-        <el-button v-for="place in data.places" :key="place" size="small" @click="choose(place)">{{ place }}</el-button>
+        <button v-for="place in data.places" :key="place" type="button" class="btn small" @click="choose(place)">{{ place }}</button>
       </p>
       <el-checkbox v-if="same" v-model="form.own_disk" @change="touched = true">{{ t('backup.ownDisk') }}</el-checkbox>
       <p v-if="refused" class="error" role="alert">{{ refused }}</p>
       <p class="row">
-        <el-button type="primary" native-type="submit" :loading="busy" :disabled="!form.dir.trim()">{{ t('backup.save') }}</el-button>
+        <button type="submit" class="btn main" :disabled="busy || !form.dir.trim()">{{ t('backup.save') }}</button>
         <template v-if="data.dir">
-          <el-button :disabled="busy || data.running" @click="now">{{ t('backup.now') }}</el-button>
+          <button type="button" class="btn" :disabled="busy || data.running" @click="now">{{ t('backup.now') }}</button>
           <el-popconfirm :title="t('backup.endSure')" width="260" @confirm="end">
-            <template #reference><el-button :disabled="busy">{{ t('backup.end') }}</el-button></template>
+            <template #reference><button type="button" class="btn" :disabled="busy">{{ t('backup.end') }}</button></template>
           </el-popconfirm>
         </template>
       </p>

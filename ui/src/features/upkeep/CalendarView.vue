@@ -6,6 +6,7 @@ import EmptyState from '../../kit/EmptyState.vue'
 import FilePick from '../../forms/FilePick.vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
+import TabBar from '../../kit/TabBar.vue'
 import { api } from '../../shared/api'
 import { useResource, useTask } from '../../shared/resource'
 import { useBell } from '../../shared/stores/bell'
@@ -44,9 +45,10 @@ const bring = ([f]: File[]) => run(async () => {
   <EmptyState v-else-if="!data.length" class="card" :text="t('admin.noYears')" />
   <section v-else class="card">
     <div class="row head">
-      <el-radio-group v-model="year" :aria-label="t('admin.calendar')">
-        <el-radio-button v-for="y in data" :key="y.year" :value="y.year">{{ y.year }}</el-radio-button>
-      </el-radio-group>
+      <TabBar
+        :model-value="`${year}`" :tabs="data.map((y) => ({ id: `${y.year}`, text: `${y.year}` }))" :label="t('admin.calendar')"
+        @update:model-value="year = Number($event)"
+      />
       <template v-if="chosen">
         <span>{{ t('admin.off') }} <b class="num">{{ chosen.off }}</b></span>
         <span>{{ t('admin.work') }} <b class="num">{{ chosen.work }}</b></span>

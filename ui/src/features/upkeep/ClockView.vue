@@ -48,9 +48,9 @@ const save = () =>
     <el-checkbox v-model="compared">{{ t('setup.clockOK') }}</el-checkbox>
     <p v-if="refused" class="error" role="alert">{{ refused }}</p>
     <p>
-      <el-button type="primary" native-type="submit" :loading="busy" :disabled="!source || (source === 'ntp' && !server.trim())">
+      <button type="submit" class="btn main" :disabled="busy || !source || (source === 'ntp' && !server.trim())">
         {{ t('clockset.save') }}
-      </el-button>
+      </button>
     </p>
   </form>
 </template>

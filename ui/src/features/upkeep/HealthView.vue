@@ -1,8 +1,10 @@
 <script setup lang="ts">
 // How the box is: checks in words, space, memory, walls.
 import { computed, onBeforeUnmount, onMounted } from 'vue'
+import DataTable from '../../kit/DataTable.vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
+import type { Column } from '../../kit/table'
 import { api } from '../../shared/api'
 import { dateTime, size } from '../../shared/i18n'
 import { useResource, useTask } from '../../shared/resource'
@@ -59,6 +61,14 @@ const figures = computed(() => {
     { title: t('admin.running'), value: h.version, hint: t('admin.started', { time: dateTime(h.started_at) }) },
   ]
 })
+const columns = computed<Column<NonNullable<typeof data.value>['walls'][number]>[]>(() => [
+  { id: 'name', title: t('admin.displayName'), text: (w) => w.name },
+  { id: 'seen', title: t('admin.seen'), text: (w) => dateTime(w.seen_at) },
+  { id: 'audio', title: t('admin.audio'), text: (w) => t(`screen.audio.${w.audio}` as Key) },
+  { id: 'layout', title: t('admin.layout'), text: (w) => w.layout },
+  { id: 'version', title: t('admin.version'), text: (w) => w.version },
+])
+const wallKey = (w: { name: string; seen_at: number }) => `${w.name} ${w.seen_at}`
 </script>
 
 <template>
@@ -85,7 +95,7 @@ const figures = computed(() => {
     <section v-if="session.has('system_admin')" class="card row">
       <span v-if="data.rebuilding" class="amber grow">▲ {{ t('admin.rebuildBegun') }}</span>
       <span v-else class="soft grow">{{ t('admin.rebuildHint') }}</span>
-      <el-button :disabled="data.rebuilding" :loading="busy" @click="rebuild">{{ t('admin.rebuild') }}</el-button>
+      <button type="button" class="btn" :disabled="data.rebuilding || busy" @click="rebuild">{{ t('admin.rebuild') }}</button>
       <span v-if="refused" class="error" role="alert">{{ refused }}</span>
     </section>
     <section class="card bars">
@@ -96,17 +106,8 @@ const figures = computed(() => {
     </section>
     <section class="card">
       <h2>{{ t('admin.walls') }}</h2>
-      <el-table :data="data.walls" :empty-text="t('admin.noWalls')" size="small">
-        <el-table-column prop="name" :label="t('admin.displayName')" />
-        <el-table-column :label="t('admin.seen')">
-          <template #default="{ row }"><time>{{ dateTime(row.seen_at) }}</time></template>
-        </el-table-column>
-        <el-table-column :label="t('admin.audio')" min-width="140">
-          <template #default="{ row }">{{ t(`screen.audio.${row.audio}` as Key) }}</template>
-        </el-table-column>
-        <el-table-column prop="layout" :label="t('admin.layout')" />
-        <el-table-column prop="version" :label="t('admin.version')" />
-      </el-table>
+      <DataTable v-if="data.walls.length" :label="t('admin.walls')" :columns="columns" :rows="data.walls" :row-key="wallKey" />
+      <p v-else class="soft">{{ t('admin.noWalls') }}</p>
     </section>
     <p class="small"><a href="/licences.txt" target="_blank">{{ t('admin.licences') }}</a></p>
   </div>

@@ -3,7 +3,9 @@
 // reason, then adopted.
 import { computed, ref } from 'vue'
 import FilePick from '../../forms/FilePick.vue'
+import DataTable from '../../kit/DataTable.vue'
 import PageHead from '../../kit/PageHead.vue'
+import type { Column } from '../../kit/table'
 import { api } from '../../shared/api'
 import { say } from '../../shared/i18n'
 import { useTask } from '../../shared/resource'
@@ -34,29 +36,23 @@ function goTo(line: number) {
   area.value?.focus()
   area.value?.setSelectionRange(start, start)
 }
+const kinds = computed(() => reference.catalogue?.kinds ?? [])
+const columns = computed<Column<(typeof kinds.value)[number]>[]>(() => [
+  { id: 'kind', title: t('form.kind') },
+  { id: 'version', title: t('admin.version'), numeric: true, text: (k) => `v${k.version}` },
+  { id: 'fields', title: t('admin.fields'), numeric: true, text: (k) => k.fields.length },
+  { id: 'states', title: t('admin.states'), numeric: true, text: (k) => k.states.length },
+  { id: 'steps', title: t('admin.steps'), numeric: true, text: (k) => k.steps.length },
+])
 </script>
 
 <template>
   <PageHead :hint="t('admin.kindsHint')" />
   <div class="kinds">
     <section class="card">
-      <el-table :data="reference.catalogue?.kinds" size="small">
-        <el-table-column :label="t('form.kind')" min-width="150">
-          <template #default="{ row }"><b>{{ say(row.title) }}</b> <span class="soft">{{ row.id }}</span></template>
-        </el-table-column>
-        <el-table-column :label="t('admin.version')" width="70">
-          <template #default="{ row }">v{{ row.version }}</template>
-        </el-table-column>
-        <el-table-column :label="t('admin.fields')" width="70">
-          <template #default="{ row }">{{ row.fields.length }}</template>
-        </el-table-column>
-        <el-table-column :label="t('admin.states')" width="70">
-          <template #default="{ row }">{{ row.states.length }}</template>
-        </el-table-column>
-        <el-table-column :label="t('admin.steps')" width="70">
-          <template #default="{ row }">{{ row.steps.length }}</template>
-        </el-table-column>
-      </el-table>
+      <DataTable :label="t('form.kind')" :columns="columns" :rows="kinds" :row-key="(k) => k.id">
+        <template #kind="{ row }"><b>{{ say(row.title) }}</b> <span class="soft">{{ row.id }}</span></template>
+      </DataTable>
     </section>
     <section class="card yaml">
       <div class="row">
@@ -68,8 +64,8 @@ function goTo(line: number) {
         <textarea ref="area" v-model="yaml" :rows="lines" spellcheck="false" wrap="off" :aria-label="t('admin.yaml')" />
       </div>
       <p class="row">
-        <el-button :disabled="!yaml" :loading="busy" @click="put(true)">{{ t('admin.check') }}</el-button>
-        <el-button type="primary" :disabled="!yaml" :loading="busy" @click="put(false)">{{ t('admin.adopt') }}</el-button>
+        <button type="button" class="btn" :disabled="!yaml || busy" @click="put(true)">{{ t('admin.check') }}</button>
+        <button type="button" class="btn main" :disabled="!yaml || busy" @click="put(false)">{{ t('admin.adopt') }}</button>
       </p>
       <p v-if="problem" class="error" role="alert">{{ problem }}</p>
       <ul v-if="result?.problems?.length" class="error problems" role="alert">

@@ -84,7 +84,7 @@ const turn = () => attempt(() => step(old!.closed ? 'restore' : 'retire', { inpu
     <div class="row">
       <h2 class="grow">{{ old ? old.name : t('org.new') }} <span class="soft num">{{ old?.code }}</span></h2>
       <span v-if="old?.closed" class="tag amber">{{ t('org.closed') }}</span>
-      <el-button text :aria-label="t('common.cancel')" @click="emit('close')">×</el-button>
+      <button type="button" class="btn link" :aria-label="t('common.cancel')" @click="emit('close')">×</button>
     </div>
     <p v-if="keeper" class="note">{{ t('org.keeper', { name: keeper }) }}</p>
     <el-form v-else label-position="top" class="form" @submit.prevent="save">
@@ -135,14 +135,9 @@ const turn = () => attempt(() => step(old!.closed ? 'restore' : 'retire', { inpu
       </el-form-item>
       <p v-if="problem" class="error wide" role="alert">{{ problem }}</p>
       <p class="row wide">
-        <el-button
-          type="primary"
-          native-type="submit"
-          :disabled="!form.name.trim() || (!!old && !Object.keys(changed()).length)"
-          :loading="busy"
-        >
+        <button type="submit" class="btn main" :disabled="!form.name.trim() || (!!old && !Object.keys(changed()).length) || busy">
           {{ t('form.save') }}
-        </el-button>
+        </button>
         <span class="grow" />
         <el-popconfirm
           v-if="old && old.level !== 'county'"
@@ -151,9 +146,9 @@ const turn = () => attempt(() => step(old!.closed ? 'restore' : 'retire', { inpu
           @confirm="turn"
         >
           <template #reference>
-            <el-button :type="old.closed ? 'default' : 'danger'" plain :disabled="!reason">
+            <button type="button" class="btn" :disabled="!reason" :class="{ danger: !old.closed }">
               {{ t(old.closed ? 'org.open' : 'org.close') }}
-            </el-button>
+            </button>
           </template>
         </el-popconfirm>
       </p>

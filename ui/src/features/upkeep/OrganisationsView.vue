@@ -102,7 +102,7 @@ const importList = () => run(async () => {
       :aria-label="t('picker.hint')"
       @input="(w: string) => treeView?.filter(w)"
     />
-    <el-button type="primary" @click="make">＋ {{ t('org.new') }}</el-button>
+    <button type="button" class="btn main" @click="make">＋ {{ t('org.new') }}</button>
     <FilePick :disabled="busy" :text="t('admin.importDivisions')" @pick="pick" />
   </PageHead>
   <p v-if="problem" class="error" role="alert">{{ problem }}</p>
@@ -118,11 +118,11 @@ const importList = () => run(async () => {
     <p class="row">
       <template v-if="!list.read.error_count">
         <b>{{ t('admin.divisionsWill', { n: list.new, c: list.changed, s: list.same }) }}</b>
-        <el-button type="primary" :loading="busy" :disabled="!list.new && !list.changed" @click="importList">
+        <button type="button" class="btn main" :disabled="busy || !list.new && !list.changed" @click="importList">
           {{ t('admin.importDivisions') }}
-        </el-button>
+        </button>
       </template>
-      <el-button :disabled="busy" @click="list = null">{{ t('common.cancel') }}</el-button>
+      <button type="button" class="btn" :disabled="busy" @click="list = null">{{ t('common.cancel') }}</button>
     </p>
   </section>
   <p class="row counts">

@@ -2,6 +2,7 @@
 // What a display is called, and how its wall is built: from that the wall
 // takes its text sizes, and keeps panels off the bezels.
 import { computed, reactive } from 'vue'
+import ModalDialog from '../../kit/ModalDialog.vue'
 import { api } from '../../shared/api'
 import { useTask } from '../../shared/resource'
 import type { Display } from '../../shared/types'
@@ -49,8 +50,8 @@ const save = () =>
 </script>
 
 <template>
-  <el-dialog :model-value="true" width="560px" :title="t('screen.about')" @close="emit('close')">
-    <form class="body" @submit.prevent="save">
+  <ModalDialog :title="t('screen.about')" @close="emit('close')">
+    <form class="fields" @submit.prevent="save">
       <label for="display-name">{{ t('admin.displayName') }}</label>
       <el-input id="display-name" v-model="form.name" maxlength="60" />
       <label for="display-address">{{ t('screen.address') }}</label>
@@ -71,14 +72,14 @@ const save = () =>
       <p v-if="problem" class="whole error" role="alert">{{ problem }}</p>
     </form>
     <template #footer>
-      <el-button @click="emit('close')">{{ t('common.cancel') }}</el-button>
-      <el-button type="primary" :disabled="!form.name.trim()" :loading="busy" @click="save">{{ t('screen.save') }}</el-button>
+      <button type="button" class="btn" @click="emit('close')">{{ t('common.cancel') }}</button>
+      <button type="button" class="btn main" :disabled="!form.name.trim() || busy" @click="save">{{ t('screen.save') }}</button>
     </template>
-  </el-dialog>
+  </ModalDialog>
 </template>
 
 <style scoped>
-.body { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 10px 16px; align-items: center; }
-.body .el-input-number { width: 100%; }
+.fields { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 10px 16px; align-items: center; }
+.fields .el-input-number { width: 100%; }
 .whole { grid-column: 1 / -1; }
 </style>

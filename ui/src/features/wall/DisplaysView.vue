@@ -2,10 +2,13 @@
 // Walls: addresses that show the wall without signing in, what each shows
 // and how it is built, the layouts, and the map of outlines that they draw.
 // Whoever runs the desk switches walls; the rest is the administrator's.
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import FilePick from '../../forms/FilePick.vue'
+import DataTable from '../../kit/DataTable.vue'
+import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
+import type { Column } from '../../kit/table'
 import { api } from '../../shared/api'
 import { countdown, dateTime, size } from '../../shared/i18n'
 import { serverNow } from '../../shared/live'
@@ -88,6 +91,13 @@ const removeOutlines = () => run(async () => {
   await api.del('/outlines')
   await load()
 })
+const columns = computed<Column<Display>[]>(() => [
+  { id: 'name', title: t('admin.displayName') },
+  { id: 'when', title: t('duty.when'), text: (d) => dateTime(d.created_at) },
+  { id: 'shows', title: t('screen.shows'), width: '170px' },
+  { id: 'audio', title: t('admin.audio') },
+  ...(mayBuild ? [{ id: 'do', title: t('admin.do'), actions: true }] : []),
+])
 </script>
 
 <template>
@@ -101,70 +111,60 @@ const removeOutlines = () => run(async () => {
           <el-input v-model="name" maxlength="60" class="name" :placeholder="t('admin.displayName')" :aria-label="t('admin.displayName')" />
           <el-input v-model="code" maxlength="12" class="code" :placeholder="t('screen.code')" :aria-label="t('screen.code')" />
           <el-checkbox v-model="room">{{ t('screen.room') }}</el-checkbox>
-          <el-button type="primary" native-type="submit" :disabled="!name.trim()" :loading="busy">{{ t('admin.create') }}</el-button>
+          <button type="submit" class="btn main" :disabled="!name.trim() || busy">{{ t('admin.create') }}</button>
         </form>
         <p v-if="fresh?.url" class="note" role="status">
           {{ t('admin.displayURL') }} <b class="wrap url">{{ origin }}{{ fresh.url }}</b>
           <br>{{ t('admin.displayStart') }} <code class="wrap">{{ kiosk }} '{{ origin }}{{ fresh.url }}'</code>
         </p>
-        <el-table :data="data.displays" :empty-text="t('admin.noDisplays')">
-          <el-table-column :label="t('admin.displayName')" min-width="200">
-            <template #default="{ row }: { row: Display }">
-              {{ row.name }} <span v-if="row.room" class="tag blue">{{ t('screen.inRoom') }}</span>
-              <small v-if="row.address" class="soft num">{{ row.address }}</small>
-              <p v-if="row.refused" class="amber">
-                ▲ {{ t('screen.refused', { from: row.refused.address, time: dateTime(row.refused.at) }) }}
-              </p>
-            </template>
-          </el-table-column>
-          <el-table-column :label="t('duty.when')" width="170">
-            <template #default="{ row }: { row: Display }"><time>{{ dateTime(row.created_at) }}</time></template>
-          </el-table-column>
-          <el-table-column :label="t('screen.shows')" width="170">
-            <template #default="{ row }: { row: Display }">
-              <el-select
-                :model-value="row.layout"
-                :disabled="busy"
-                :aria-label="t('screen.shows')"
-                @change="(l: string) => show(row, l)"
-              >
-                <el-option
-                  v-for="l in data!.layouts.layouts"
-                  :key="l.id"
-                  :value="l.id"
-                  :label="t(`screen.layout.${l.id}` as 'screen.layout.normal')"
-                />
-              </el-select>
-            </template>
-          </el-table-column>
-          <el-table-column :label="t('admin.audio')" min-width="260">
-            <template #default="{ row }: { row: Display }">
-              <p :class="{ amber: row.wall?.audio === 'blocked' }">
-                {{ t(`screen.audio.${row.wall?.audio ?? 'none'}` as Key) }} <time v-if="row.wall" class="soft">
-                  {{ dateTime(row.wall.seen_at) }}
-                </time>
-              </p>
-              <p v-if="row.mute && row.mute.until > serverNow" class="amber" role="status">
-                ▲ {{ t('screen.muted', { by: row.mute.by, left: countdown(row.mute.until - serverNow) }) }}
-              </p>
-              <el-button size="small" :disabled="busy" @click="hear(row)">{{ t('screen.try') }}</el-button>
-              <el-button v-if="row.mute && row.mute.until > serverNow" size="small" :disabled="busy" @click="mute(row, 0)">
-                {{ t('screen.unmute') }}
-              </el-button>
-              <el-button v-else size="small" :disabled="busy" :title="t('screen.muteHint')" @click="mute(row, 30)">
-                {{ t('screen.mute') }}
-              </el-button>
-            </template>
-          </el-table-column>
-          <el-table-column v-if="mayBuild" :label="t('admin.do')" width="190">
-            <template #default="{ row }: { row: Display }">
-              <el-button size="small" @click="building = row">{{ t('screen.build') }}</el-button>
-              <el-popconfirm :title="t('admin.displayAsk')" width="240" @confirm="remove(row)">
-                <template #reference><el-button size="small" type="danger" plain>{{ t('form.remove') }}</el-button></template>
-              </el-popconfirm>
-            </template>
-          </el-table-column>
-        </el-table>
+        <EmptyState v-if="!data.displays.length" :text="t('admin.noDisplays')" />
+        <DataTable v-else :label="t('admin.displayName')" :columns="columns" :rows="data.displays" :row-key="(d) => d.id">
+          <template #name="{ row }">
+            {{ row.name }} <span v-if="row.room" class="tag blue">{{ t('screen.inRoom') }}</span>
+            <small v-if="row.address" class="soft num">{{ row.address }}</small>
+            <p v-if="row.refused" class="amber">
+              ▲ {{ t('screen.refused', { from: row.refused.address, time: dateTime(row.refused.at) }) }}
+            </p>
+          </template>
+          <template #shows="{ row }">
+            <el-select
+              :model-value="row.layout"
+              :disabled="busy"
+              :aria-label="t('screen.shows')"
+              @change="(l: string) => show(row, l)"
+            >
+              <el-option
+                v-for="l in data!.layouts.layouts"
+                :key="l.id"
+                :value="l.id"
+                :label="t(`screen.layout.${l.id}` as 'screen.layout.normal')"
+              />
+            </el-select>
+          </template>
+          <template #audio="{ row }">
+            <p :class="{ amber: row.wall?.audio === 'blocked' }">
+              {{ t(`screen.audio.${row.wall?.audio ?? 'none'}` as Key) }} <time v-if="row.wall" class="soft">
+                {{ dateTime(row.wall.seen_at) }}
+              </time>
+            </p>
+            <p v-if="row.mute && row.mute.until > serverNow" class="amber" role="status">
+              ▲ {{ t('screen.muted', { by: row.mute.by, left: countdown(row.mute.until - serverNow) }) }}
+            </p>
+            <button type="button" class="btn small" :disabled="busy" @click="hear(row)">{{ t('screen.try') }}</button>
+            <button v-if="row.mute && row.mute.until > serverNow" type="button" class="btn small" :disabled="busy" @click="mute(row, 0)">
+              {{ t('screen.unmute') }}
+            </button>
+            <button v-else type="button" class="btn small" :disabled="busy" :title="t('screen.muteHint')" @click="mute(row, 30)">
+              {{ t('screen.mute') }}
+            </button>
+          </template>
+          <template #do="{ row }">
+            <button type="button" class="btn small" @click="building = row">{{ t('screen.build') }}</button>
+            <el-popconfirm :title="t('admin.displayAsk')" width="240" @confirm="remove(row)">
+              <template #reference><button type="button" class="btn small danger">{{ t('form.remove') }}</button></template>
+            </el-popconfirm>
+          </template>
+        </DataTable>
       </template>
     </section>
     <LayoutsCard v-if="data && mayBuild" :key="data.layouts.version" :layouts="data.layouts" @saved="load" />
@@ -181,7 +181,9 @@ const removeOutlines = () => run(async () => {
       </p>
       <p class="row">
         <FilePick :disabled="busy" :text="t('admin.outlinesImport')" @pick="bringOutlines" />
-        <el-button v-if="data.outlines.areas" :disabled="busy" @click="removeOutlines">{{ t('admin.outlinesRemove') }}</el-button>
+        <button v-if="data.outlines.areas" type="button" class="btn" :disabled="busy" @click="removeOutlines">
+          {{ t('admin.outlinesRemove') }}
+        </button>
       </p>
     </section>
     <section v-if="data?.base" class="card map">
@@ -196,7 +198,9 @@ const removeOutlines = () => run(async () => {
       </p>
       <p class="row">
         <FilePick accept=".pmtiles" :disabled="busy" :text="t('admin.baseMapImport')" @pick="bringBase" />
-        <el-button v-if="data.base.version" :disabled="busy" @click="removeBase">{{ t('admin.baseMapRemove') }}</el-button>
+        <button v-if="data.base.version" type="button" class="btn" :disabled="busy" @click="removeBase">
+          {{ t('admin.baseMapRemove') }}
+        </button>
       </p>
     </section>
     <DisplayDialog v-if="building" :display="building" @done="built" @close="building = null" />
@@ -207,6 +211,8 @@ const removeOutlines = () => run(async () => {
 .stack { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap); }
 .add { margin-bottom: 12px; }
 .name, .code { width: 240px; }
+td .el-select { min-width: 130px; }
+td .btn + .btn { margin-left: 6px; }
 .url { user-select: all; }
 .map { display: grid; gap: 8px; }
 </style>

@@ -3,6 +3,7 @@
 // document can be taken to another box. Rules are the server's.
 import { computed, ref } from 'vue'
 import FilePick from '../../forms/FilePick.vue'
+import TabBar from '../../kit/TabBar.vue'
 import { api } from '../../shared/api'
 import { say } from '../../shared/i18n'
 import { useTask } from '../../shared/resource'
@@ -68,11 +69,10 @@ const file = computed(() => `data:application/json;charset=utf-8,${encodeURIComp
     <h2>{{ t('screen.layouts') }}</h2>
     <p class="soft">{{ t('screen.layoutsHint') }}</p>
     <div class="row">
-      <el-radio-group v-model="at" :aria-label="t('screen.layouts')">
-        <el-radio-button v-for="l in edited.layouts" :key="l.id" :value="l.id">
-          {{ t(`screen.layout.${l.id}` as 'screen.layout.normal') }}
-        </el-radio-button>
-      </el-radio-group>
+      <TabBar
+        v-model="at" :label="t('screen.layouts')"
+        :tabs="edited.layouts.map((l) => ({ id: l.id, text: t(`screen.layout.${l.id}` as 'screen.layout.normal') }))"
+      />
       <label class="row">
         {{ t('screen.seconds') }}
         <el-input-number
@@ -87,7 +87,7 @@ const file = computed(() => `data:application/json;charset=utf-8,${encodeURIComp
     </div>
     <div class="row">
       <DragList v-model="layout.pages" :label="t('screen.onePage')" :name="titleOf" :current="page" @choose="chosen = $event" />
-      <el-button :disabled="layout.pages.length > 11" @click="add">＋ {{ t('screen.add') }}</el-button>
+      <button type="button" class="btn" :disabled="layout.pages.length > 11" @click="add">＋ {{ t('screen.add') }}</button>
     </div>
     <div class="row">
       <el-select v-model="page.id" class="pick" :aria-label="t('screen.onePage')">
@@ -104,11 +104,11 @@ const file = computed(() => `data:application/json;charset=utf-8,${encodeURIComp
     <WallPreview :layout="at" :page="page" />
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <p class="row">
-      <el-button type="primary" :disabled="!changed" :loading="busy" @click="save">{{ t('screen.save') }}</el-button>
-      <el-button v-if="changed" @click="edited = copy(layouts)">{{ t('screen.discard') }}</el-button>
-      <el-button v-else :disabled="!layouts.back || busy" @click="back()">{{ t('screen.back') }}</el-button>
-      <el-button :disabled="!layouts.version || busy" @click="back(true)">{{ t('screen.release') }}</el-button>
-      <a class="el-button" :href="file" download="fengqiao-wall.json">{{ t('screen.take') }}</a>
+      <button type="button" class="btn main" :disabled="!changed || busy" @click="save">{{ t('screen.save') }}</button>
+      <button v-if="changed" type="button" class="btn" @click="edited = copy(layouts)">{{ t('screen.discard') }}</button>
+      <button v-else type="button" class="btn" :disabled="!layouts.back || busy" @click="back()">{{ t('screen.back') }}</button>
+      <button type="button" class="btn" :disabled="!layouts.version || busy" @click="back(true)">{{ t('screen.release') }}</button>
+      <a class="btn" :href="file" download="fengqiao-wall.json">{{ t('screen.take') }}</a>
       <FilePick accept=".json" :disabled="busy" :text="t('screen.bring')" @pick="bring" />
     </p>
   </section>

@@ -28,6 +28,7 @@ const { data, problem, trace, forbidden, load } = useResource(
 
 const own = computed(() => session.session?.box.organisation)
 const villages = computed(() => data.value?.places.every((p) => p.level === 'village') ?? false)
+const title = computed(() => t(villages.value ? 'places.villages' : 'places.townships', { name: data.value?.of_name ?? '' }))
 const shown = computed(() => columns.filter((c) => !villages.value || c.village))
 const rows = computed(() => worstPlaces(data.value?.places ?? []))
 const sum = computed(
@@ -56,7 +57,7 @@ const cutOff = (p: Place) => t('places.silent', { span: span(data.value!.now - p
 </script>
 
 <template>
-  <PageHead :title="data ? t('places.title', { name: data.of_name }) : t('nav.overview')">
+  <PageHead :title="data ? title : undefined">
     <RouterLink v-if="data && data.of !== own" to="/overview">← {{ session.session?.box.organisation_name }}</RouterLink>
     <span v-if="data" class="soft small">
       {{ t('common.asof') }}
@@ -71,23 +72,23 @@ const cutOff = (p: Place) => t('places.silent', { span: span(data.value!.now - p
         ▲ {{ t('places.behind', { names: data.silent.join(t('mark.and')), time: dateTime(data.as_of) }) }}
       </p>
       <p v-if="data.missing.length" class="amber gaps">▲ {{ t('places.without', { names: data.missing.join(t('mark.and')) }) }}</p>
-      <div class="scroll" tabindex="0" role="region" :aria-label="t('places.title', { name: data.of_name })">
-        <table>
+      <div class="table-scroll" tabindex="0" role="region" :aria-label="title">
+        <table class="data">
           <thead>
             <tr>
               <th scope="col">{{ t('places.place') }}</th>
-              <th v-for="c in shown" :key="c.id" scope="col">{{ t(c.text) }}</th>
-              <th v-if="!villages" scope="col" class="state">{{ t('places.state') }}</th>
+              <th v-for="c in shown" :key="c.id" scope="col" class="right">{{ t(c.text) }}</th>
+              <th v-if="!villages" scope="col">{{ t('places.state') }}</th>
             </tr>
           </thead>
           <tbody>
             <tr class="total">
               <th scope="row">{{ t('report.total') }}</th>
-              <td v-for="c in shown" :key="c.id" class="num" :class="{ [c.tone ?? '']: sum![c.id] }">
+              <td v-for="c in shown" :key="c.id" class="num right" :class="{ [c.tone ?? '']: sum![c.id] }">
                 <RouterLink v-if="sum![c.id]" :to="behind(c)">{{ sum![c.id] }}</RouterLink>
                 <template v-else>{{ sum![c.id] ?? '—' }}</template>
               </td>
-              <td v-if="!villages" class="state" />
+              <td v-if="!villages" />
             </tr>
             <tr v-for="p in rows" :key="p.code">
               <th scope="row">
@@ -96,11 +97,11 @@ const cutOff = (p: Place) => t('places.silent', { span: span(data.value!.now - p
                 </RouterLink>
                 <template v-else>{{ p.level === 'county' ? t('places.own', { name: p.name }) : p.name }}</template>
               </th>
-              <td v-for="c in shown" :key="c.id" class="num" :class="{ [c.tone ?? '']: p[c.id], soft: !p[c.id] }">
+              <td v-for="c in shown" :key="c.id" class="num right" :class="{ [c.tone ?? '']: p[c.id], soft: !p[c.id] }">
                 <RouterLink v-if="p[c.id]" :to="behind(c, p)" :aria-label="`${p.name} ${t(c.text)} ${p[c.id]}`">{{ p[c.id] }}</RouterLink>
                 <template v-else>{{ p[c.id] ?? '—' }}</template>
               </td>
-              <td v-if="!villages" class="state">
+              <td v-if="!villages">
                 <template v-if="silent(p)">
                   <b class="tag red">{{ cutOff(p) }}</b>
                   <span class="call">{{ p.phone ? t('places.phone', { phone: p.phone }) : t('places.noPhone') }}</span>
@@ -111,7 +112,7 @@ const cutOff = (p: Place) => t('places.silent', { span: span(data.value!.now - p
             </tr>
             <tr v-if="data.rest">
               <th scope="row">{{ t('places.rest') }}</th>
-              <td v-for="c in shown" :key="c.id" class="num soft">{{ data.rest[c.id] ?? '—' }}</td>
+              <td v-for="c in shown" :key="c.id" class="num right soft">{{ data.rest[c.id] ?? '—' }}</td>
             </tr>
           </tbody>
         </table>
@@ -123,13 +124,8 @@ const cutOff = (p: Place) => t('places.silent', { span: span(data.value!.now - p
 
 <style scoped>
 .gaps { margin-bottom: 8px; }
-.scroll { overflow-x: auto; }
-table { border-collapse: collapse; width: 100%; }
-th, td { padding: 9px 12px; border-bottom: 1px solid var(--line); text-align: right; white-space: nowrap; }
-th:first-child, .state { text-align: left; }
-thead th { font-weight: 600; color: var(--soft); font-size: 13px; }
+th, td { white-space: nowrap; }
 tbody th { font-weight: 500; }
-.total th, .total td { font-weight: 700; border-bottom: 2px solid var(--line); }
 td a { color: inherit; text-underline-offset: 3px; padding: 4px; margin: -4px; }
 .call { margin-left: 8px; font-weight: 600; }
 .foot { margin-top: 10px; }

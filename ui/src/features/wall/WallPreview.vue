@@ -1,12 +1,15 @@
 <script setup lang="ts">
 // The wall itself, small, with the page as it is being arranged.
-import { onBeforeUnmount, ref, watch } from 'vue'
+import { computed, onBeforeUnmount, ref, watch } from 'vue'
+import TabBar from '../../kit/TabBar.vue'
 import type { WallLayouts } from '../../shared/types'
 import { t } from './words'
 
 const props = defineProps<{ layout: string; page: WallLayouts['layouts'][0]['pages'][0] }>()
 const shapes = { usual: [960, 540], broad: [1120, 315], tall: [405, 720] }
-const shape = ref<keyof typeof shapes>('usual')
+type Shape = keyof typeof shapes
+const shape = ref<Shape>('usual')
+const tabs = computed(() => (Object.keys(shapes) as Shape[]).map((id) => ({ id, text: t(`screen.shape.${id}`) })))
 const frame = ref<HTMLIFrameElement>()
 const tell = () => frame.value?.contentWindow?.postMessage({ id: props.page.id, panels: [...props.page.panels] }, location.origin)
 watch(() => props.page, tell, { deep: true })
@@ -16,9 +19,7 @@ onBeforeUnmount(() => window.removeEventListener('message', tell))
 
 <template>
   <div class="row">
-    <el-radio-group v-model="shape" size="small" :aria-label="t('screen.look')">
-      <el-radio-button v-for="(_, s) in shapes" :key="s" :value="s">{{ t(`screen.shape.${s}`) }}</el-radio-button>
-    </el-radio-group>
+    <TabBar :model-value="shape" :tabs="tabs" :label="t('screen.look')" @update:model-value="shape = $event as Shape" />
     <a :href="`/wall?layout=${layout}`" target="_blank" rel="noopener">{{ t('screen.open') }}</a>
   </div>
   <iframe

@@ -114,7 +114,8 @@ export const t = dictionary({
   'admin.outlinesMissing': { zh: '以下单位没有边界：', en: 'Without an outline:' },
   'admin.outlinesNone': { zh: '未导入，按中心点示意', en: 'None: schematic from centre points' },
   'admin.outlinesRemove': { zh: '恢复示意图', en: 'Back to the schematic map' },
-  'places.title': { zh: '{name}各地情况', en: '{name}: by place' },
+  'places.villages': { zh: '{name}各村情况', en: '{name}: by village' },
+  'places.townships': { zh: '{name}各乡镇情况', en: '{name}: by township' },
   'places.own': { zh: '{name}本级', en: '{name} itself' },
   'places.none': {
     zh: '还没有下级单位：请系统管理员导入行政区划',
@@ -152,5 +153,4 @@ export const t = dictionary({
   'admin.baseMapNone': { zh: '没有底图：大屏按边界或示意图绘制', en: 'No base map: walls draw outlines or the schematic' },
   'admin.baseMapImport': { zh: '选择底图文件', en: 'Choose a file' },
   'admin.baseMapRemove': { zh: '去掉底图', en: 'Remove it' },
-  'nav.overview': { zh: '各地情况', en: 'By place' },
 })

@@ -1,6 +1,8 @@
 <script setup lang="ts">
 // Where the public meets the office: whether it is reached, and the codes that lead there.
 import { computed, onBeforeUnmount, ref } from 'vue'
+import PageHead from '../../kit/PageHead.vue'
+import PrintButton from '../../kit/PrintButton.vue'
 import { api } from '../../shared/api'
 import { dateTime } from '../../shared/i18n'
 import QrCode from '../../shared/QrCode.vue'
@@ -35,13 +37,13 @@ const end = () => run(async () => {
   ending.value = false
 })
 const saw = () => run(async () => { data.value = await api.post('/window/gaps') })
-const print = () => window.print()
 
 const looking = setInterval(() => { if (!document.hidden && !busy.value) void load() }, 10_000)
 onBeforeUnmount(() => clearInterval(looking))
 </script>
 
 <template>
+  <PageHead class="noprint" />
   <p v-if="!data" class="card soft" :aria-busy="!problem">
     {{ problem || t('common.loading') }}
     <button v-if="problem" type="button" class="btn" @click="load">{{ t('common.retry') }}</button>
@@ -91,7 +93,7 @@ onBeforeUnmount(() => clearInterval(looking))
           <h2>{{ t('codes') }}</h2>
           <p class="soft">{{ t('post') }}</p>
         </div>
-        <button type="button" class="btn" @click="print">{{ t('print') }}</button>
+        <PrintButton :text="t('print')" />
       </div>
       <ul>
         <li v-for="c in codes.data.value.items" :key="c.url">
@@ -115,7 +117,6 @@ ul {
 li { display: grid; justify-items: center; text-align: center; break-inside: avoid; }
 li :deep(svg) { width: 100%; max-width: 190px; }
 @media print {
-
   ul { grid-template-columns: repeat(3, 1fr); gap: 12mm 8mm; }
 }
 </style>
