@@ -16,9 +16,13 @@ export async function until(what, f, ms = patience) {
   }
 }
 
+/** unfold opens the optional part of a step's form if the control is in it. */
+const unfold = (control) => control.evaluate((e) => e.closest('details.rest')?.setAttribute('open', ''), null, { timeout: patience })
+
 /** choose takes a value of a list: what fits the typed words, by Enter. */
 export async function choose(p, id, words, within = p) {
   const control = within.locator(`[id="${id}"]`)
+  await unfold(control)
   await control.waitFor({ timeout: patience })
   if ((await control.getAttribute('role')) === 'radiogroup') return control.getByText(words, { exact: true }).click()
   const first = p.locator('.el-select-dropdown__item:visible').first()
@@ -45,6 +49,7 @@ export async function choose(p, id, words, within = p) {
 /** write fills a text, a number, a date or a time. */
 export async function write(p, id, text) {
   const control = p.locator(`[id="${id}"]`)
+  await unfold(control)
   await control.fill(text, { timeout: patience })
   if (!/^\d{4}-\d\d-\d\d/.test(text)) return
   // The calendar opens by itself, and would stand over what comes next.
@@ -56,23 +61,51 @@ export async function write(p, id, text) {
 /** tick sets a box of the open dialog by its words. */
 export const tick = (p, words) => p.locator('.step .el-checkbox', { hasText: words }).first().click({ timeout: patience })
 
-/** act takes a step of the open record and fills what is asked. */
-export async function act(p, step, fill = async () => {}) {
-  await p.locator('.actions').getByRole('button', { name: step, exact: true }).click({ timeout: patience })
-  await confirm(p, fill)
+const detailsOf = (within, step) => within.getByRole('button', { name: `${step}：填写详情`, exact: true })
+/** press takes a step by its button: with one click where that is enough and nothing is to be filled in, else through its form. */
+async function press(p, within, step, fill) {
+  const button = within.getByRole('button', { name: step, exact: true })
+  await until(`${step} is offered`, async () => (await button.count()) && button.isEnabled())
+  const direct = await detailsOf(within, step).count()
+  if (!direct || fill) {
+    await (direct ? detailsOf(within, step) : button).click({ timeout: patience })
+    return confirm(p, fill)
+  }
+  await button.click({ timeout: patience })
+  const outcome = p.locator('.undo-notice.failed, .step').or(p.locator('.undo-notice', { hasText: `已办理：${step}` })).first()
+  await outcome.waitFor({ timeout: patience })
+  if (await p.locator('.step').count()) return confirm(p)
+  assert(!(await p.locator('.undo-notice.failed').count()), `refused: ${await outcome.innerText()}`)
 }
-/** more takes a step that stands in the menu of further steps. */
-export async function more(p, step, fill = async () => {}) {
-  await openMore(p, step)
-  await confirm(p, fill)
+async function menu(p) {
+  await p.locator('.actions').getByRole('button', { name: /^更多/ }).click({ timeout: patience })
+  return p.locator('.actions .menu')
 }
+/** act takes a step of the open record, from its button or from the menu of further steps, and fills what is asked. */
+export async function act(p, step, fill) {
+  const actions = p.locator('.actions')
+  const button = actions.getByRole('button', { name: step, exact: true })
+  await until(`${step} is offered`, async () => {
+    if (await button.count()) return true
+    const opener = actions.getByRole('button', { name: /^更多/ })
+    if (!(await opener.count())) return false
+    await opener.click()
+    if (await button.count()) return true
+    await p.keyboard.press('Escape')
+  })
+  await press(p, actions, step, fill)
+}
+export const more = act
+/** openMore opens the form of a step that stands in the menu of further steps. */
 export async function openMore(p, step) {
-  await p.getByRole('button', { name: '更多操作' }).click({ timeout: patience })
-  await p.locator('.el-dropdown-menu__item:visible', { hasText: step }).first().click({ timeout: patience })
+  const entries = await menu(p)
+  const direct = await detailsOf(entries, step).count()
+  await (direct ? detailsOf(entries, step) : entries.getByRole('button', { name: step }).first()).click({ timeout: patience })
   await p.waitForSelector('.step', { timeout: patience })
 }
-async function confirm(p, fill) {
+async function confirm(p, fill = async () => {}) {
   await p.waitForSelector('.step', { timeout: patience })
+  await p.evaluate(() => document.querySelector('.step details.rest')?.setAttribute('open', ''))
   await fill()
   await p.keyboard.press('Control+Enter')
   try {
@@ -104,6 +137,7 @@ export async function takeCall(p, subject, caller) {
   await press('Tab')
   await type(caller)
   await press('Tab')
+  await press('Tab') // The caller gives no name.
   await type('fyc') // initials
   await offered('枫源村')
   await press('Enter')

@@ -21,7 +21,3 @@ defineProps<{ changes: TimelineEntry[] }>()
     <p>{{ t('step.repeat') }}</p>
   </section>
 </template>
-
-<style scoped>
-.changes { margin-bottom: 12px; }
-</style>

@@ -9,12 +9,12 @@ const emit = defineEmits<{ restore: []; discard: [] }>()
 
 <template>
   <p class="note row draft">
-    {{ t('form.draft', { time: dateTime(draft.saved_at) }) }} <b class="grow">{{ draft.data.title ?? draft.data.note }}</b>
-    <el-button size="small" type="primary" @click="emit('restore')">{{ t('form.restore') }}</el-button>
-    <el-button size="small" @click="emit('discard')">{{ t('form.discard') }}</el-button>
+    <span class="what">{{ t('form.draft', { time: dateTime(draft.saved_at) }) }} <b>{{ draft.data.title ?? draft.data.note }}</b></span>
+    <button type="button" class="btn main" @click="emit('restore')">{{ t('form.restore') }}</button>
+    <button type="button" class="btn" @click="emit('discard')">{{ t('form.discard') }}</button>
   </p>
 </template>
 
 <style scoped>
-.draft { margin-bottom: 12px; }
+.what { flex: 1 1 240px; overflow-wrap: anywhere; }
 </style>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // A new entry of a list, as its kind defines it: a shift, a plan, an expert.
 import { computed, nextTick, onMounted, ref } from 'vue'
+import ModalDialog from '../kit/ModalDialog.vue'
 import { api, fieldErrors, newKey } from '../shared/api'
 import { useKept } from '../shared/drafts'
 import { t } from '../shared/i18n'
@@ -45,7 +46,7 @@ useSubmitKey(save)
 </script>
 
 <template>
-  <el-dialog :model-value="true" width="680px" :title="title" @close="emit('close')">
+  <ModalDialog wide :title="title" @close="emit('close')">
     <div ref="body">
       <el-form label-position="top" class="fields" @submit.prevent>
         <FieldInput
@@ -59,16 +60,15 @@ useSubmitKey(save)
           @change="(p, v) => (values = { ...values, [p]: v })"
         />
       </el-form>
-      <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     </div>
     <template #footer>
-      <el-button @click="emit('close')">{{ t('common.cancel') }}</el-button>
-      <el-button type="primary" :loading="busy" @click="save">{{ t('form.save') }} <kbd>Ctrl+Enter</kbd></el-button>
+      <button type="button" class="btn" @click="emit('close')">{{ t('common.cancel') }}</button>
+      <button type="button" class="btn main" :aria-busy="busy" @click="save">{{ t('form.save') }} <kbd>Ctrl+Enter</kbd></button>
     </template>
-  </el-dialog>
+    <template #notes><p v-if="problem" class="error" role="alert">{{ problem }}</p></template>
+  </ModalDialog>
 </template>
 
 <style scoped>
 .fields { display: grid; grid-template-columns: repeat(auto-fill, minmax(240px, 1fr)); gap: 12px 16px; }
-.error { margin-top: 12px; }
 </style>

@@ -51,6 +51,7 @@ function left() {
     @focusout="left"
     @input="typeDay"
   >
+    <template v-if="aside" #label>{{ say(field.title) }} <small class="aside">{{ aside }}</small></template>
     <el-checkbox v-if="type === 'bool'" :id="id" v-model="value">
       {{ say(field.title) }}<b v-if="required" class="red" aria-hidden="true"> *</b>
     </el-checkbox>
@@ -83,6 +84,7 @@ function left() {
 <style scoped>
 .wide { grid-column: 1 / -1; }
 :deep(.el-radio-button__inner) { padding: 8px 11px; }
+.aside { margin-left: 6px; color: var(--amber); font-size: 13px; font-weight: 400; line-height: 1; }
 .el-select { width: 100%; }
 :deep(.entry > input) {
   height: 32px; padding-left: 11px; font: inherit; color: var(--el-text-color-regular);

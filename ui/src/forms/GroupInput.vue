@@ -16,7 +16,7 @@ const { standing: kept, items, asked, folded, nameOf, add, remove } = useGroup(p
       <p class="row head">
         <b>{{ say(field.title) }} {{ n + 1 }} {{ nameOf(n) }}</b>
         <span class="grow" />
-        <el-button v-if="!kept.includes(n)" link type="danger" @click="remove(n)">{{ t('form.remove') }}</el-button>
+        <button v-if="!kept.includes(n)" type="button" class="btn small danger" @click="remove(n)">{{ t('form.remove') }}</button>
       </p>
       <div class="fields">
         <FieldInput
@@ -35,7 +35,7 @@ const { standing: kept, items, asked, folded, nameOf, add, remove } = useGroup(p
       </details>
     </div>
     <p v-if="errors[path]" class="error">{{ errors[path] }}</p>
-    <el-button plain @click="add">＋ {{ t('form.add', { what: say(field.title) }) }}</el-button>
+    <button type="button" class="btn" @click="add">＋ {{ t('form.add', { what: say(field.title) }) }}</button>
   </fieldset>
 </template>
 

@@ -1,28 +1,39 @@
 <script setup lang="ts">
-import { nextTick, onMounted, ref, watch } from 'vue'
+import { computed, nextTick, onMounted, ref, watch } from 'vue'
+import FeatureSlot from '../kit/FeatureSlot.vue'
+import ModalDialog from '../kit/ModalDialog.vue'
 import { dateTime, say, type Key } from '../shared/i18n'
 import { limits, useStep, type Given, type StepBody } from '../shared/step'
 import type { Action, RecordView } from '../shared/types'
-import ChangesNote from './ChangesNote.vue'
-import DraftNote from './DraftNote.vue'
-import ProposalList from '../features/registers/ProposalList.vue'
-import { useAcceptKey, useSubmitKey } from './submitkey'
 import FieldInput from './FieldInput.vue'
+import StepIntro from './StepIntro.vue'
+import { useStepLayout } from './steplayout'
+import StepNotes from './StepNotes.vue'
+import { slots } from './stepslots'
+import { useAcceptKey, useSubmitKey } from './submitkey'
 import { t } from './words'
 
 // With `alike` the step is for so many matters: what was said is handed over.
 const props = defineProps<{ record: RecordView; action: Action; given?: Given; alike?: number }>()
 const emit = defineEmits<{ done: [RecordView]; said: [StepBody]; close: [] }>()
 const step = useStep(props.record, props.action, props.given)
-const {
-  kind, values, inputs, note, errors, problem, changes, busy, found, asked, extra, clocks, colours, amendable,
-  amended, documentFields, protection,
-} = step
+const { kind, inputs, note, errors, changes, busy, clocks, colours, amendable, amended } = step
+const { main, folded, unfolded, propsOf, outward, reviewed, title, final } = useStepLayout(step, props.record, props.action, props.given)
+const about = props.alike ? t('bulk.count', { n: props.alike }) : [props.record.number, props.record.title].filter(Boolean).join(' ')
 const body = ref<HTMLElement>()
 const late = ref(false) // it was not just now
 watch(() => props.record, step.moved)
 const fitting = 'input:not([type=hidden]), textarea'
 onMounted(() => nextTick(() => body.value?.querySelector<HTMLElement>(fitting)?.focus()))
+
+function sendTo(unit: string) {
+  step.setInput('to', unit)
+  void send()
+}
+const dispatches = props.action.holder === 'to' && !props.alike && !step.accusing
+const context = computed(() => ({
+  record: props.record, action: props.action, asks: step.asks.value, take: step.take, sendTo: dispatches ? sendTo : undefined,
+}))
 
 async function send() {
   if (props.alike) {
@@ -38,25 +49,15 @@ async function send() {
 }
 useSubmitKey(send)
 useAcceptKey(step.protect)
-const final = props.action.effect === 'erase'
 const filedItems = (props.record.documents ?? []).filter((d) => !d.void)
 </script>
 
 <template>
-  <el-dialog :model-value="true" class="step" width="760px" top="max(6vh, 104px)" :close-on-click-modal="false" @close="emit('close')">
-    <template #header>
-      <h1>
-        {{ given?.first ? t('both', { first: given.first.title, what: action.title }) : action.title }}
-        <small class="soft">{{ alike ? t('bulk.count', { n: alike }) : record.number || record.kind_title }}</small>
-      </h1>
-    </template>
-    <div ref="body">
-      <ChangesNote v-if="changes.length" :changes="changes" />
-      <DraftNote v-if="found" :draft="found" @restore="step.restore" @discard="step.discard" />
-      <p v-if="step.accusing" class="note">◆ {{ step.accusing }}</p>
-      <p v-if="final" class="error final">{{ t('step.erases') }}</p>
-      <ProposalList v-if="!alike" :record="record.id" :asks="step.asks.value" @take="step.take" />
-      <el-form label-position="top" class="fields" @submit.prevent>
+  <ModalDialog class="step" wide :title="title" @close="emit('close')">
+    <el-form label-position="top" class="pile" @submit.prevent>
+      <StepIntro :about="about" :action="action" :accusing="step.accusing" :reviewed="alike ? [] : reviewed" />
+      <FeatureSlot v-if="dispatches" at="units" :slots="slots" :context="context" />
+      <div ref="body" class="fields">
         <el-form-item v-if="step.amends" :label="t('step.which')" label-for="f-which">
           <el-select id="f-which" :model-value="amended" filterable default-first-option @update:model-value="step.chooseAmended">
             <el-option v-for="f in amendable" :key="f.key" :value="f.key" :label="say(f.title)" />
@@ -86,20 +87,7 @@ const filedItems = (props.record.documents ?? []).filter((d) => !d.void)
           </el-select>
         </el-form-item>
 
-        <FieldInput
-          v-for="a in [...asked, ...documentFields]" :key="a.path" :field="a.field" :path="a.path" :values="values" :errors="errors"
-          :standing="record.fields" :required="a.required" :brief="a.brief" @change="step.set"
-        />
-        <FieldInput
-          v-for="f in extra"
-          :key="`in-${f.key}`"
-          :field="f"
-          :path="f.key"
-          :values="inputs"
-          :errors="errors"
-          :required="f.required"
-          @change="step.setInput"
-        />
+        <FieldInput v-for="item in main" :key="item.path" v-bind="propsOf(item)" />
 
         <el-form-item v-if="step.wantsClock" :label="t('step.clock')" label-for="f-clock">
           <el-select id="f-clock" v-model="inputs.clock">
@@ -117,49 +105,49 @@ const filedItems = (props.record.documents ?? []).filter((d) => !d.void)
           </el-radio-group>
         </el-form-item>
 
-        <FieldInput
-          v-if="step.whenField && (late || inputs.start)"
-          :field="step.whenField"
-          path="start"
-          :values="inputs"
-          :errors="errors"
-          @change="step.setInput"
-        />
         <el-form-item
-          v-if="action.note"
-          class="wide"
-          :label="t('step.note')"
-          label-for="step-note"
-          :required="action.note === 'required'"
+          v-if="action.note" class="whole" :label="t('step.note')" label-for="step-note" :required="action.note === 'required'"
           :error="errors.note"
         >
-          <el-input id="step-note" v-model="note" type="textarea" :rows="3" maxlength="4000" />
+          <template v-if="outward('note')" #label>{{ t('step.note') }} <small class="amber">{{ outward('note') }}</small></template>
+          <el-input id="step-note" v-model="note" type="textarea" :rows="action.note === 'required' ? 3 : 2" maxlength="4000" />
         </el-form-item>
-      </el-form>
+      </div>
+      <details v-if="folded.length" class="rest" :open="unfolded" @toggle="unfolded = ($event.target as HTMLDetailsElement).open">
+        <summary>
+          {{ t('rest') }} <span class="soft small">{{ folded.map((item) => say(item.field.title)).join(t('mark.and')) }}</span>
+        </summary>
+        <div class="fields"><FieldInput v-for="item in folded" :key="item.path" v-bind="propsOf(item)" /></div>
+      </details>
+      <div v-if="step.whenField && (late || inputs.start)" class="fields">
+        <FieldInput :field="step.whenField" path="start" :values="inputs" :errors="errors" @change="step.setInput" />
+      </div>
+    </el-form>
+    <template #footer>
       <button v-if="step.whenField && !late && !inputs.start" type="button" class="btn link late" @click="late = true">
         {{ t('step.late') }}
       </button>
-      <p v-if="protection" class="row note proposed" role="status">
-        <span class="grow">▲ {{ t('protect.ask', { what: protection.text, why: protection.why }) }}</span>
-        <el-button type="primary" @click="step.protect">{{ t('protect.set') }} <kbd>Alt+R</kbd></el-button>
-      </p>
-      <p v-if="problem" class="error" role="alert">{{ problem }}</p>
-    </div>
-    <template #footer>
-      <el-button @click="emit('close')">{{ changes.length ? t('step.drop') : t('common.cancel') }}</el-button>
-      <el-button :type="final ? 'danger' : 'primary'" class="send" :loading="busy" @click="send">
-        {{ changes.length ? t('step.again') : action.title }}
-        <kbd>Ctrl+Enter</kbd>
-      </el-button>
+      <span class="grow soft small right">{{ final }}</span>
+      <button type="button" class="btn" @click="emit('close')">{{ changes.length ? t('step.drop') : t('common.cancel') }}</button>
+      <button type="button" class="btn send" :class="action.effect === 'erase' ? 'danger' : 'main'" :aria-busy="busy" @click="send">
+        {{ changes.length ? t('step.again') : title }} <kbd>Ctrl+Enter</kbd>
+      </button>
     </template>
-  </el-dialog>
+    <template #notes>
+      <StepNotes :step="step" :action="action" :given="given">
+        <FeatureSlot v-if="!alike" at="notes" :slots="slots" :context="context" />
+      </StepNotes>
+    </template>
+  </ModalDialog>
 </template>
 
 <style scoped>
-h1 small { font-weight: 400; font-size: 14px; }
-.fields { display: grid; grid-template-columns: repeat(auto-fill, minmax(240px, 1fr)); gap: 12px 16px; margin-bottom: 12px; }
-.final { margin-bottom: 12px; }
+.fields { display: grid; grid-template-columns: repeat(auto-fill, minmax(240px, 1fr)); gap: 22px 16px; padding-bottom: 10px; }
+/* A field's error stands in the gap below it. */
+.fields > .el-form-item :deep(.el-form-item__error) { position: absolute; z-index: 1; padding-top: 2px; background: var(--card); }
+.whole { grid-column: 1 / -1; }
+small { margin-left: 6px; font-size: 13px; font-weight: 400; }
+summary { padding-bottom: 6px; color: var(--brand); cursor: pointer; }
 .late { padding: 4px 0; }
-.proposed { position: sticky; bottom: 0; z-index: 1; } /* in sight also in a long form */
-.wide { grid-column: 1 / -1; }
+.grow { flex-basis: auto; }
 </style>

@@ -1,7 +1,7 @@
 // Ctrl+Enter submits what is open, wherever the focus stands, and Ctrl+S
 // keeps it as a draft instead of saving the web page. Both are caught before
 // the lists of choices, which would open on them.
-import { onBeforeUnmount, onMounted } from 'vue'
+import { getCurrentInstance, onBeforeUnmount, onMounted } from 'vue'
 
 export function useSubmitKey(submit: () => unknown, keep?: () => unknown) {
   onKeys((e) => (!e.ctrlKey || e.altKey ? undefined : e.key === 'Enter' ? submit : e.key.toLowerCase() === 's' ? keep : undefined))
@@ -12,10 +12,22 @@ export function useAcceptKey(accept: () => unknown) {
   onKeys((e) => (e.altKey && !e.ctrlKey && e.code === 'KeyR' ? accept : undefined))
 }
 
+/** Alt+1, Alt+2 and so on choose one of the proposed units. */
+export function useNumberKeys(choose: (index: number) => unknown) {
+  onKeys((e) => (e.altKey && !e.ctrlKey && /^Digit[1-3]$/.test(e.code) ? () => choose(Number(e.code.slice(-1)) - 1) : undefined))
+}
+
 function onKeys(actOf: (e: KeyboardEvent) => (() => unknown) | undefined) {
+  const instance = getCurrentInstance()
+  /** A form that lies under a dialog leaves the keys to the dialog. */
+  function covered() {
+    const top = [...document.querySelectorAll('dialog[open]')].pop()
+    const own = instance?.proxy?.$el as Node | undefined
+    return !!top && !!own && !top.contains(own)
+  }
   function onKey(e: KeyboardEvent) {
     const act = e.isComposing ? undefined : actOf(e)
-    if (!act) return
+    if (!act || covered()) return
     e.preventDefault()
     e.stopPropagation()
     void act()

@@ -34,7 +34,9 @@ const time = computed(() => text.value.replace(' ', 'T'))
   <div v-else class="field" :class="{ 'is-error': problem }" @focusin="begin" @focusout="leave">
     <label v-if="type === 'bool'" class="row" :for="id"><input :id="id" v-model="value" type="checkbox"> {{ say(field.title) }}</label>
     <template v-else>
-      <label :for="id">{{ say(field.title) }}<b v-if="required" class="red" aria-hidden="true"> *</b></label>
+      <label :for="id">
+        {{ say(field.title) }}<b v-if="required" class="red" aria-hidden="true"> *</b> <small v-if="aside" class="amber">{{ aside }}</small>
+      </label>
       <textarea
         v-if="type === 'text' && (field.lines ?? 1) > 1"
         :id="id"

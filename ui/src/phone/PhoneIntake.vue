@@ -1,13 +1,20 @@
 <script setup lang="ts">
-import { onMounted, ref } from 'vue'
+import { computed, onMounted, ref } from 'vue'
+import { announceIntake } from '../forms/intakenotice'
+import IntakeNotes from '../forms/IntakeNotes.vue'
+import UndispatchedNote from '../forms/UndispatchedNote.vue'
+import { t } from '../forms/words'
+import FeatureSlot from '../kit/FeatureSlot.vue'
+import { collect } from '../kit/slots'
 import { again, deliver, items, own } from '../shared/offline/post'
 import { newKey } from '../shared/api'
-import { dateTime, say, t } from '../shared/i18n'
+import { say } from '../shared/i18n'
 import InformNote from '../shared/InformNote.vue'
-import { useIntake, usualKind } from '../shared/intake'
-import RowList from '../shared/RowList.vue'
+import { everyday, useIntake, usualKind } from '../shared/intake'
+import type { IntakeSlot } from '../shared/slots/intake'
 import PhoneField from './PhoneField.vue'
 
+const slots = collect(import.meta.glob<{ slots: IntakeSlot[] }>('../features/*/phoneintake.slot.ts', { eager: true }))
 /** refused names a report in the outbox that the box did not take: it is put right here, and keeps its pictures. */
 const props = defineProps<{ refused?: string }>()
 const emit = defineEmits<{ done: [id?: string]; cancel: [] }>()
@@ -17,13 +24,18 @@ const intake = useIntake(
   (k) => {
     kindID.value = k
   },
-  (r) => emit('done', r.id),
+  (r, how) => {
+    if (how !== 'registered') announceIntake(r, how)
+    emit('done', r.id)
+  },
   { deliver: async (parcel) => (props.refused ? void again(props.refused, parcel) : deliver(parcel)), waits: () => emit('done') },
 )
 const {
-  addable, conflicts, kind, kinds, values, errors, problem, standing, busy, all, draftKept, duplicates, accusing,
-  named, proposed, protection, found, shown, required,
+  kind, kinds, step, values, errors, busy, all, draftKept, accusing, found, placed, shown, suggested, dispatches, undispatched,
 } = intake
+const href = (id: string) => `#r/${id}`
+const others = computed(() => kinds.value.filter((k) => !everyday().includes(k.id)))
+const context = computed(() => ({ intake, noUnits: t(accusing.value ? 'accusedUnits' : 'noUnits') }))
 
 onMounted(async () => {
   if (!props.refused) return
@@ -41,69 +53,40 @@ onMounted(async () => {
 </script>
 
 <template>
-  <h1 class="title">{{ t('nav.new') }}</h1>
+  <!-- The newest draft is offered in the heading's own line, so that its arrival moves nothing. -->
+  <header class="row title">
+    <h1 class="grow">{{ t('nav.new') }}</h1>
+    <button v-if="found.length" type="button" class="btn" @click="intake.restore(found[0])">{{ t('resumeDraft') }}</button>
+  </header>
   <p v-if="!kind" class="card soft">{{ t('form.noKinds') }}</p>
-  <form v-else class="card stack" autocomplete="off" novalidate @submit.prevent="intake.save">
-    <div v-for="d in found" :key="d.id" class="note">
-      <p>{{ t('form.draft', { time: dateTime(d.saved_at) }) }} <b>{{ d.data.title }}</b></p>
-      <p class="row">
-        <button type="button" class="btn main" @click="intake.restore(d)">{{ t('form.restore') }}</button>
-        <button type="button" class="btn" @click="intake.discard(d)">{{ t('form.discard') }}</button>
-      </p>
-    </div>
+  <UndispatchedNote v-else-if="undispatched" :intake="intake" :failure="undispatched" :href="href(undispatched.matter.id)" />
+  <form v-else class="card stack" autocomplete="off" novalidate data-form @submit.prevent="intake.save()">
     <div v-if="kinds.length > 1" class="field">
       <label for="p-kind">{{ t('form.kind') }}</label>
       <select id="p-kind" v-model="kindID">
-        <option v-for="k in kinds" :key="k.id" :value="k.id">{{ say(k.title) }}</option>
+        <option v-for="k in kinds.filter((x) => !others.includes(x))" :key="k.id" :value="k.id">{{ say(k.title) }}</option>
+        <optgroup v-if="others.length" :label="t('otherKinds')">
+          <option v-for="k in others" :key="k.id" :value="k.id">{{ say(k.title) }}</option>
+        </optgroup>
       </select>
     </div>
     <PhoneField
-      v-for="f in shown"
-      :key="f.key"
-      :field="f"
-      :path="f.key"
-      :values="values"
-      :errors="errors"
-      :required="required(f)"
-      @change="intake.set"
+      v-for="f in placed" :key="f.key" :class="{ kept: !shown.includes(f) }" :field="f" :path="f.key" :values="values" :errors="errors"
+      :required="intake.required(f)" :aside="f.key === 'type' && suggested ? t('suggested') : undefined" @change="intake.set"
     />
-    <div v-if="protection" class="note stack" role="status">
-      <p>▲ {{ t('protect.ask', { what: protection.text, why: protection.why }) }}</p>
-      <button type="button" class="btn main" @click="intake.accept">{{ t('protect.set') }}</button>
-    </div>
-    <p v-if="conflicts.length" class="note" role="status">▲ {{ t('cases.conflict', { names: conflicts.join(t('mark.and')) }) }}</p>
-    <p v-if="accusing" class="note" role="status">
-      ◆ {{ named.length ? t('accuse.goes', { names: named.join(t('mark.and')) }) : t('accuse.why') }}
-    </p>
-    <p v-if="proposed" class="row" role="status">
-      {{ t('form.usual') }}
-      <button type="button" class="btn" @click="intake.set(proposed.path, proposed.value)">{{ proposed.text }}</button>
-    </p>
     <InformNote :kind="kind" />
     <label class="row all"><input v-model="all" type="checkbox"> {{ t('form.all') }}</label>
-    <section v-if="duplicates.length" class="note">
-      <h2>{{ t('form.duplicates') }}</h2>
-      <RowList :rows="duplicates.map((d) => d.row)" :href="(r) => `#r/${r.id}`" empty="">
-        <template #beside="{ row }">
-          <button v-if="addable.includes(row.id)" type="button" class="btn" :disabled="busy" @click="intake.join(row.id)">
-            {{ t('form.join') }}
-          </button>
-        </template>
-      </RowList>
-    </section>
-    <p v-if="standing" class="note" role="alert">
-      {{ t('form.arrived') }}
-      <button type="button" class="btn" @click="emit('done', standing.id)">{{ standing.number }} {{ standing.title }}</button>
-    </p>
-    <p v-else-if="problem" class="error" role="alert">{{ problem }}</p>
-    <p class="soft" aria-live="polite">{{ draftKept ? t('form.saved') : '' }}</p>
-    <button type="submit" class="btn main save" :disabled="busy">{{ t('form.send') }}</button>
+    <FeatureSlot v-if="dispatches && !refused" at="units" :slots="slots" :context="context" />
+    <button type="submit" class="btn main save" :disabled="busy">{{ dispatches ? say(step?.title) : t('form.send') }}</button>
+    <IntakeNotes :intake="intake" :href="href" />
     <button type="button" class="btn" @click="emit('cancel')">{{ t('common.cancel') }}</button>
+    <p class="soft" aria-live="polite">{{ draftKept ? t('form.saved') : '' }}</p>
   </form>
 </template>
 
 <style scoped>
-.title { margin-bottom: 10px; }
+.title { min-height: 46px; margin-bottom: 10px; }
+.kept { visibility: hidden; }
 .all { min-height: 44px; }
 .all input { width: 22px; height: 22px; }
 .save { font-size: 1.125rem; }

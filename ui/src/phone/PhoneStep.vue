@@ -1,7 +1,13 @@
 <script setup lang="ts">
-// A step as a sheet over the page.
-import { ref, shallowRef } from 'vue'
-import { dateTime, say, type Key } from '../shared/i18n'
+// The form of a step, with the phone's own controls.
+import { computed, ref, shallowRef } from 'vue'
+import StepIntro from '../forms/StepIntro.vue'
+import { useStepLayout } from '../forms/steplayout'
+import StepNotes from '../forms/StepNotes.vue'
+import { slots } from '../forms/stepslots'
+import FeatureSlot from '../kit/FeatureSlot.vue'
+import ModalDialog from '../kit/ModalDialog.vue'
+import { say, type Key } from '../shared/i18n'
 import { after } from '../shared/photos'
 import { limits, useStep, type Given } from '../shared/step'
 import type { Action, RecordView } from '../shared/types'
@@ -9,45 +15,40 @@ import type { Attachment } from '../shared/offline/outbox'
 import PhotoPicker from '../shared/offline/PhotoPicker.vue'
 import { deliver } from '../shared/offline/post'
 import { t } from '../shared/offline/words'
-import ProposalList from '../features/registers/ProposalList.vue'
 import PhoneField from './PhoneField.vue'
 
 const props = defineProps<{ record: RecordView; action: Action; given?: Given; mayAttach?: boolean }>()
-const emit = defineEmits<{ done: [RecordView]; close: [] }>()
+/** `waits` tells that the step is in the outbox, and has not reached the box. */
+const emit = defineEmits<{ done: [after: RecordView, waits: boolean]; close: [] }>()
 const files = shallowRef<Attachment[]>([])
 const picker = ref<InstanceType<typeof PhotoPicker>>()
 /** ends: the step says what was done, so its pictures are those of afterwards. */
 const ends = props.action.fields?.some((f) => f.key === 'result')
-const step = useStep(props.record, props.action, props.given, (parcel) => deliver(parcel, files.value))
-const {
-  kind, values, inputs, note, errors, problem, changes, busy, found, asked, extra, clocks, colours, amendable,
-  amended, documentFields, protection,
-} = step
+const opened = props.record
+const step = useStep(opened, props.action, props.given, (parcel) => deliver(parcel, files.value))
+const { kind, inputs, note, errors, changes, busy, clocks, colours, amendable, amended } = step
+const layout = useStepLayout(step, opened, props.action, props.given)
+const { main, folded, unfolded, restTitle, propsOf, outward, reviewed, title, final } = layout
 const late = ref(false) // it was not just now
 async function send() {
   const r = (await picker.value?.ready()) !== false && (await step.send())
-  if (r) emit('done', r)
+  if (r) emit('done', r, r === opened)
 }
+function sendTo(unit: string) {
+  step.setInput('to', unit)
+  void send()
+}
+const dispatches = props.action.holder === 'to' && !step.accusing
+const context = computed(() => ({
+  record: props.record, action: props.action, asks: step.asks.value, take: step.take, sendTo: dispatches ? sendTo : undefined,
+}))
 </script>
 
 <template>
-  <div class="sheet" role="dialog" aria-modal="true" :aria-label="action.title">
-    <form class="card stack" autocomplete="off" novalidate @submit.prevent="send">
-      <h1>{{ action.title }}</h1>
-      <section v-if="changes.length" class="note" role="alert">
-        <h2>{{ t('step.changed') }}</h2>
-        <p v-for="c in changes" :key="c.op">{{ dateTime(c.at) }} {{ c.actor.name }}{{ t('mark.colon') }}{{ c.title }}</p>
-        <p>{{ t('step.repeat') }}</p>
-      </section>
-      <div v-if="found" class="note">
-        <p>{{ t('form.draft', { time: dateTime(found.saved_at) }) }}</p>
-        <p class="row">
-          <button type="button" class="btn main" @click="step.restore">{{ t('form.restore') }}</button>
-          <button type="button" class="btn" @click="step.discard">{{ t('form.discard') }}</button>
-        </p>
-      </div>
-      <p v-if="step.accusing" class="note">◆ {{ step.accusing }}</p>
-      <p v-if="action.effect === 'erase'" class="error">{{ t('step.erases') }}</p>
+  <ModalDialog class="step" :title="title" @close="emit('close')">
+    <form id="p-step" class="stack" autocomplete="off" novalidate @submit.prevent="send">
+      <StepIntro :about="record.title || record.heading" :action="action" :accusing="step.accusing" :reviewed="reviewed" />
+      <FeatureSlot v-if="dispatches" at="units" :slots="slots" :context="context" />
       <div v-if="step.amends" class="field">
         <label for="p-which">{{ t('step.which') }}</label>
         <select id="p-which" :value="amended" @change="step.chooseAmended(($event.target as HTMLSelectElement).value)">
@@ -61,21 +62,7 @@ async function send() {
           <option v-for="d in kind.documents" :key="d.id" :value="d.id">{{ d.no }} {{ say(d.title) }}</option>
         </select>
       </div>
-      <ProposalList :record="record.id" :asks="step.asks.value" @take="step.take" />
-      <PhoneField
-        v-for="a in [...asked, ...documentFields]" :key="a.path" :field="a.field" :path="a.path" :values="values" :errors="errors"
-        :standing="record.fields" :required="a.required" :brief="a.brief" @change="step.set"
-      />
-      <PhoneField
-        v-for="f in extra"
-        :key="`in-${f.key}`"
-        :field="f"
-        :path="f.key"
-        :values="inputs"
-        :errors="errors"
-        :required="f.required"
-        @change="step.setInput"
-      />
+      <PhoneField v-for="item in main" :key="item.path" v-bind="propsOf(item)" />
       <div v-if="step.wantsClock" class="field">
         <label for="p-clock">{{ t('step.clock') }}</label>
         <select id="p-clock" v-model="inputs.clock">
@@ -94,17 +81,10 @@ async function send() {
           <option v-for="c in colours" :key="c" :value="c">{{ t(`card.${c}` as Key) }}</option>
         </select>
       </div>
-      <PhoneField
-        v-if="step.whenField && (late || inputs.start)"
-        :field="step.whenField"
-        path="start"
-        :values="inputs"
-        :errors="errors"
-        @change="step.setInput"
-      />
-      <button v-else-if="step.whenField" type="button" class="btn link" @click="late = true">{{ t('step.late') }}</button>
       <div v-if="action.note" class="field" :class="{ 'is-error': errors.note }">
-        <label for="p-note">{{ t('step.note') }}<b v-if="action.note === 'required'" class="red"> *</b></label>
+        <label for="p-note">
+          {{ t('step.note') }}<b v-if="action.note === 'required'" class="red"> *</b> <small class="amber">{{ outward('note') }}</small>
+        </label>
         <textarea id="p-note" v-model="note" rows="3" :required="action.note === 'required'" />
         <p v-if="errors.note" class="error">{{ errors.note }}</p>
       </div>
@@ -112,13 +92,27 @@ async function send() {
         v-if="mayAttach && (ends || action.note === 'required')" ref="picker" v-model="files"
         :prefix="ends ? after : ''" :label="ends ? t('afterPhoto') : undefined"
       />
-      <div v-if="protection" class="note stack" role="status">
-        <p>▲ {{ t('protect.ask', { what: protection.text, why: protection.why }) }}</p>
-        <button type="button" class="btn main" @click="step.protect">{{ t('protect.set') }}</button>
-      </div>
-      <p v-if="problem" class="error" role="alert">{{ problem }}</p>
-      <button type="submit" class="btn main" :disabled="busy">{{ changes.length ? t('step.again') : action.title }}</button>
-      <button type="button" class="btn" @click="emit('close')">{{ changes.length ? t('step.drop') : t('common.cancel') }}</button>
+      <details v-if="folded.length" class="rest" :open="unfolded" @toggle="unfolded = ($event.target as HTMLDetailsElement).open">
+        <summary>{{ restTitle }}</summary>
+        <div class="stack"><PhoneField v-for="item in folded" :key="item.path" v-bind="propsOf(item)" /></div>
+      </details>
+      <PhoneField
+        v-if="step.whenField && (late || inputs.start)" :field="step.whenField" path="start" :values="inputs" :errors="errors"
+        @change="step.setInput"
+      />
+      <button v-else-if="step.whenField" type="button" class="btn link" @click="late = true">{{ t('step.late') }}</button>
     </form>
-  </div>
+    <template #footer>
+      <p v-if="final" class="soft small final">{{ final }}</p>
+      <button type="button" class="btn" @click="emit('close')">{{ changes.length ? t('step.drop') : t('common.cancel') }}</button>
+      <button type="submit" form="p-step" class="btn main grow" :disabled="busy">{{ changes.length ? t('step.again') : title }}</button>
+    </template>
+    <template #notes>
+      <StepNotes :step="step" :action="action" :given="given"><FeatureSlot at="notes" :slots="slots" :context="context" /></StepNotes>
+    </template>
+  </ModalDialog>
 </template>
+
+<style scoped>
+.final { width: 100%; }
+</style>

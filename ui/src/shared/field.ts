@@ -5,21 +5,50 @@ import { accusedField, useAccused } from './accuse'
 import { listed, peopleCount, type GroupProps } from './group'
 import { t } from './i18n'
 import { matches, useReference, type Choice } from './stores/reference'
+import { useSession } from './stores/session'
 import { isRead, read, written } from './typed'
+import type { Organisation } from './types'
 
-export type FieldProps = GroupProps
+export interface FieldProps extends GroupProps {
+  /** A short remark beside the label, such as where a value came from. */
+  aside?: string
+}
 
 /** meant is what typed letters mean in a list: the one that they fit, or the
  *  letters, which the box will not know. */
 export function meant(choices: Choice[], typed: string): string {
   const fit = choices.filter((c) => matches(c, typed))
-  return fit.length === 1 ? fit[0].value : (fit.find((c) => c.text === typed.trim())?.value ?? typed.trim())
+  const exact = fit.filter((c) => c.text === typed.trim() || c.initials === typed.trim().toLowerCase())
+  return [fit, exact].find((list) => list.length === 1)?.[0].value ?? typed.trim()
 }
+
+const unitLevels = ['station', 'committee', 'village', 'grid']
+const placeLevels = ['village', 'grid']
+/** Puts what belongs to this township first: its villages where a place is asked for, and otherwise its units. */
+export function ownFirst(choices: Choice[], organisations: Organisation[], home: string | undefined, key: string): Choice[] {
+  const byCode = new Map(organisations.map((o) => [o.code, o]))
+  const levels = placeLevels.includes(key) ? [key] : unitLevels
+  function rank({ value }: Choice) {
+    let above = byCode.get(value)
+    while (above && above.code !== home) above = byCode.get(above.parent ?? '')
+    const level = levels.indexOf(byCode.get(value)?.level ?? '')
+    return !above ? levels.length + 1 : level < 0 ? levels.length : level
+  }
+  return choices.map((choice) => ({ choice, rank: rank(choice) })).sort((a, b) => a.rank - b.rank).map((x) => x.choice)
+}
+
+/** The urgency of what came through 网络问政. It sets that source's deadlines, and nobody chooses it. */
+export const onlineUrgency = 'online'
 
 export function useField(props: FieldProps, change: (path: string, value: unknown) => void) {
   const reference = useReference()
   const offered = useAccused(props.field, () => reference.organisations, () => reference.people)
-  const choices = computed(() => offered(reference.choices(props.field)))
+  const choices = computed(() => {
+    const { type, table, key } = props.field
+    const all = offered(reference.choices(props.field))
+    if (table === 'urgency' && props.standing?.[props.path]?.v !== onlineUrgency) return all.filter((c) => c.value !== onlineUrgency)
+    return type === 'org' || type === 'orgs' ? ownFirst(all, reference.organisations, useSession().session?.box.organisation, key) : all
+  })
   const typing = ref(false) // or choosing, until the field is left
   // '' is a value of its own: it clears what stands.
   function set(v: unknown) {

@@ -49,11 +49,14 @@ export function notYet(kind: Kind | undefined, step: StepDef | undefined, group:
   return next.flatMap((s) => ofEach(kind, s, group)).filter((key) => !now.includes(key) && !usual.includes(key))
 }
 
+const named = (c: Condition): string[] => [
+  ...[c.field, c.present, c.absent, c.items, c.every].flatMap((path) => path?.split('/')[0] ?? []),
+  ...[...(c.all ?? []), ...(c.any ?? []), ...(c.not ? [c.not] : [])].flatMap(named),
+]
+/** judged lists the fields that the rules of a step look at, in any case. */
+export const judged = (kind: Kind | undefined, step: StepDef | undefined): string[] =>
+  rulesOf(kind, step).flatMap((r) => [...named(r), ...(r.when ? named(r.when) : [])])
 /** unmet lists the fields named by rules that are not met, or that only the box can judge. */
 export function unmet(kind: Kind | undefined, step: StepDef | undefined, known: Known): string[] {
-  const named = (c: Condition): string[] => [
-    ...[c.field, c.present, c.absent, c.items, c.every].flatMap((path) => path?.split('/')[0] ?? []),
-    ...[...(c.all ?? []), ...(c.any ?? []), ...(c.not ? [c.not] : [])].flatMap(named),
-  ]
   return [...new Set(rulesOf(kind, step).filter((r) => (!r.when || holds(r.when, known)) && !holds(r, known)).flatMap(named))]
 }

@@ -3240,6 +3240,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/registers/proposals/draft": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * The likely type of a matter that is being written, and the likely units with the reason
+         * @description The likely type of a matter that is being written, and the likely units with the reason. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        post: operations["proposeForDraft"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/registers/uses": {
         parameters: {
             query?: never;
@@ -5094,6 +5114,10 @@ export interface components {
         DraftList: {
             items: components["schemas"]["Draft"][];
         };
+        DraftProposals: {
+            type?: components["schemas"]["Usual"];
+            units: components["schemas"]["Proposal"][];
+        };
         Drafted: {
             record: string;
         };
@@ -6024,6 +6048,7 @@ export interface components {
             reason: string;
             text?: string;
             title: string;
+            unit?: string;
             values: {
                 [key: string]: unknown;
             };
@@ -14514,6 +14539,50 @@ export interface operations {
             401: components["responses"]["401"];
             403: components["responses"]["403"];
             422: components["responses"]["422"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    proposeForDraft: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SimilarInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DraftProposals"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {

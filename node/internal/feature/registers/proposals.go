@@ -25,7 +25,8 @@ type Proposal struct {
 	Title  string         `json:"title"`
 	Text   string         `json:"text,omitempty"` // what it proposes, in words
 	Reason string         `json:"reason"`
-	Values map[string]any `json:"values"` // by what the step asks
+	Unit   string         `json:"unit,omitempty"` // the short name of the unit that it proposes for a dispatch
+	Values map[string]any `json:"values"`         // by what the step asks
 
 	fits, load int
 }
@@ -55,28 +56,61 @@ func (b *Registers) proposals(c *route.Call, _ route.None) (ProposalList, error)
 	if err != nil {
 		return out, err
 	}
-	m := matched{wanted: b.fitsOf(def, r), text: text}
-	asked := strings.Split(c.Query("asks"), ",")
+	m := matched{def: def, record: r, wanted: b.fitsOf(def, r), text: text}
+	out.Items, err = b.proposalsFor(c, m, strings.Split(c.Query("asks"), ","))
+	return out, err
+}
+
+// proposalsFor lists the best proposals for a matter or a draft, with each unit once.
+func (b *Registers) proposalsFor(c *route.Call, m matched, asked []string) ([]Proposal, error) {
+	p, viewer := b.app.Node.Policy(), b.app.Views.For(c.Caller)
+	items := []Proposal{}
+	err := b.eachProposer(c, m.record.Custodian, asked, func(register *domain.Definition, e *entry) {
+		if item, ok := b.propose(viewer, register, e, m, asked); ok {
+			items = append(items, item)
+		}
+	})
+	if err != nil {
+		return items, err
+	}
+	slices.SortStableFunc(items, func(x, y Proposal) int { return cmp.Or(cmp.Compare(y.fits, x.fits), cmp.Compare(x.load, y.load)) })
+	if weak := slices.IndexFunc(items, func(item Proposal) bool { return 2*item.fits < items[0].fits }); weak >= 0 {
+		items = items[:weak] // beside what fits well
+	}
+	if slices.Contains(asked, askedUnit) {
+		items = distinctUnits(p, m.record.Custodian, withConflictUnits(viewer, m, items))
+	}
+	return items[:min(mostProposals, len(items))], nil
+}
+
+// eachProposer visits the entries in use of the registers that answer what is asked and that the caller reads.
+func (b *Registers) eachProposer(c *route.Call, custodian string, asked []string, visit func(*domain.Definition, *entry)) error {
+	p := b.app.Node.Policy()
 	for _, kind := range p.Registers() {
 		register, _, _ := p.Kind(kind)
-		if !proposes(register, asked) || !b.reads(c.Caller, register, r.Custodian) {
+		if !proposes(register, asked) || !b.reads(c.Caller, register, custodian) {
 			continue
 		}
-		found, err := b.found(c.Context, register, r.Custodian, "", func(e *entry) bool { return e.open })
+		found, err := b.found(c.Context, register, custodian, "", func(e *entry) bool { return e.open })
 		if err != nil {
-			return out, err
+			return err
 		}
 		for _, e := range found {
-			if item, ok := b.propose(b.app.Views.For(c.Caller), register, e, m, asked); ok {
-				out.Items = append(out.Items, item)
-			}
+			visit(register, e)
 		}
 	}
-	slices.SortStableFunc(out.Items, func(x, y Proposal) int { return cmp.Or(cmp.Compare(y.fits, x.fits), cmp.Compare(x.load, y.load)) })
-	out.Items = slices.DeleteFunc(out.Items[:min(mostProposals, len(out.Items))], func(p Proposal) bool {
-		return 2*p.fits < out.Items[0].fits // beside what fits well
-	})
-	return out, nil
+	return nil
+}
+
+// wordsIn lists the words of an entry that occur in a text.
+func wordsIn(e *entry, text string) []string {
+	between := func(r rune) bool { return strings.ContainsRune(" 、，,；;", r) }
+	words := strings.FieldsFunc(records.Text(e.values[fieldWords]), between)
+	return slices.DeleteFunc(words, func(word string) bool { return !strings.Contains(text, word) })
+}
+
+func mentions(viewer *view.Viewer, word string) string {
+	return viewer.Say("提到“"+word+"”", "it says “"+word+"”")
 }
 
 func proposes(register *domain.Definition, asked []string) bool {
@@ -85,7 +119,9 @@ func proposes(register *domain.Definition, asked []string) bool {
 
 // matched is what a matter has that entries may fit.
 type matched struct {
-	wanted []string // as table:code
+	def    *domain.Definition
+	record *domain.Record // of a draft, only the custodian and the codes
+	wanted []string       // as table:code
 	text   string
 }
 
@@ -137,12 +173,9 @@ func (b *Registers) propose(viewer *view.Viewer, register *domain.Definition, e 
 	choice.explain(viewer, register, m.wanted)
 	out := Proposal{Entry: e.id.String(), Title: e.title, Values: map[string]any{}, fits: fits(register, e, m.wanted)}
 	reasons := []string{choice.Reason}
-	between := func(r rune) bool { return strings.ContainsRune(" 、，,；;", r) }
-	for _, word := range strings.FieldsFunc(records.Text(e.values[fieldWords]), between) {
-		if strings.Contains(m.text, word) {
-			out.fits += 2 // says more than a type that many things have
-			reasons = append(reasons, viewer.Say("提到“"+word+"”", "it says “"+word+"”"))
-		}
+	for _, word := range wordsIn(e, m.text) {
+		out.fits += 2 // says more than a type that many things have
+		reasons = slices.Insert(reasons, len(reasons)-1, mentions(viewer, word))
 	}
 	var texts []string
 	for _, target := range asked {

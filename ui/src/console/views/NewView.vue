@@ -1,34 +1,36 @@
 <script setup lang="ts">
-// A new matter by keyboard: the few fields that a desk needs first, hints
-// of duplicates beside them, the draft kept while typing.
+// From the call to the dispatch in one form. The fields and the buttons keep their places; all hints stand beside them.
 import { computed, nextTick, onMounted, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
+import ChoiceSelect from '../../forms/ChoiceSelect.vue'
+import FieldInput from '../../forms/FieldInput.vue'
+import { announceIntake } from '../../forms/intakenotice'
+import IntakeNotes from '../../forms/IntakeNotes.vue'
+import KindTabs from '../../forms/KindTabs.vue'
+import { useAcceptKey, useSubmitKey } from '../../forms/submitkey'
+import UndispatchedNote from '../../forms/UndispatchedNote.vue'
+import { t } from '../../forms/words'
+import EmptyState from '../../kit/EmptyState.vue'
+import FeatureSlot from '../../kit/FeatureSlot.vue'
+import PageHead from '../../kit/PageHead.vue'
+import { collect } from '../../kit/slots'
 import { accuses, valuesOf } from '../../shared/accuse'
 import { api, sentence } from '../../shared/api'
-import { say, t } from '../../shared/i18n'
+import { ownFirst } from '../../shared/field'
+import { say } from '../../shared/i18n'
 import InformNote from '../../shared/InformNote.vue'
 import { useIntake, usualKind } from '../../shared/intake'
-import { useTask } from '../../shared/resource'
-import RowList from '../../shared/RowList.vue'
+import type { IntakeSlot } from '../../shared/slots/intake'
 import { useBell } from '../../shared/stores/bell'
 import { useReference } from '../../shared/stores/reference'
 import { useSession } from '../../shared/stores/session'
-import type { Row } from '../../shared/types'
-import ChoiceSelect from '../../forms/ChoiceSelect.vue'
-import DraftNote from '../../forms/DraftNote.vue'
-import EmptyState from '../../kit/EmptyState.vue'
-import EntryDialog from '../../forms/EntryDialog.vue'
-import FieldInput from '../../forms/FieldInput.vue'
-import PageHead from '../../kit/PageHead.vue'
-import { caller } from '../../features/door/caller'
-import DraftProposal from '../../features/registers/DraftProposal.vue'
-import { firstPlan, planValues, usePlan } from '../../features/responses/plan'
-import CasesPanel from '../../features/search/CasesPanel.vue'
-import { useAcceptKey, useSubmitKey } from '../../forms/submitkey'
+import type { Field } from '../../shared/types'
 
+const slots = collect(import.meta.glob<{ slots: IntakeSlot[] }>('../../features/*/intake.slot.ts', { eager: true }))
 const route = useRoute()
 const router = useRouter()
 const bell = useBell()
+const reference = useReference()
 const usual = usualKind()
 const kindID = computed(() => (route.params.kind as string) || usual)
 // A kind made here has a slash in its id: as a parameter it is escaped.
@@ -36,7 +38,7 @@ const begin = (kind: string) => void router.replace({ name: 'new', params: { kin
 // What an incident began with is named in the address, and linked when it stands.
 const from = computed(() => route.query.from as string | undefined)
 const unlinked = ref<{ id: string; why: string }>()
-const intake = useIntake(kindID, begin, async (r) => {
+const intake = useIntake(kindID, begin, async (r, how) => {
   bell.mine(r.id)
   const link = { record: from.value, relation: 'follows' }
   // Saving once more is the same matter, and links it then.
@@ -44,14 +46,25 @@ const intake = useIntake(kindID, begin, async (r) => {
     link.record &&
     (await api.post('/records/{id}/steps/{step}', { path: { id: r.id, step: 'link' }, body: { inputs: link } }).then(() => '', sentence))
   unlinked.value = why ? { id: r.id, why } : undefined
-  if (!why) void router.push(`/r/${r.id}`)
+  if (why) return
+  announceIntake(r, how)
+  void router.push(`/r/${r.id}`)
 })
-const {
-  addable, pressing, kinds, values, errors, problem, standing, busy, all, draftKept, earlier, duplicates, cases,
-  guides, conflicts, accusing, named, proposed, protection, found, shown, required, kind,
-} = intake
-const href = (r: Row) => `/app/r/${r.id}`
-const reasons = (id: string) => duplicates.value.find((d) => d.row.id === id)?.reasons.join(t('mark.also'))
+const { kinds, kind, step, values, errors, busy, all, draftKept, accusing, placed, shown, suggested, dispatches, undispatched } = intake
+const href = (id: string) => `/app/r/${id}`
+const context = computed(() => ({
+  intake,
+  noUnits: t(accusing.value ? 'accusedUnits' : values.value.title ? 'noneProposed' : 'noUnits'),
+}))
+
+/** A unit that was chosen from the whole list. */
+const other = ref<string>()
+const to = computed(() => (dispatches.value && !accusing.value && other.value) || undefined)
+const units = computed(() => ownFirst(reference.orgChoices(), reference.organisations, useSession().session?.box.organisation, 'to'))
+const saveText = computed(() => (to.value ? t('registerTo', { unit: reference.orgName(to.value) }) : say(step.value?.title)))
+const save = () => intake.save(to.value)
+useSubmitKey(save, intake.keepDraft)
+useAcceptKey(intake.accept)
 
 // The first fields are drawn at once and can be typed into; the others follow
 // picture by picture, since all of them take a slow PC a second in which it
@@ -60,35 +73,18 @@ const atOnce = 2
 const drawn = ref(atOnce)
 function drawOn() {
   requestAnimationFrame(() => window.setTimeout(() => {
-    drawn.value = drawn.value < shown.value.length ? drawn.value + atOnce : Infinity
+    drawn.value = drawn.value < placed.value.length ? drawn.value + atOnce : Infinity
     if (drawn.value < Infinity) drawOn()
   }))
 }
 onMounted(drawOn)
+/** The subject takes two columns, and so does an event's description, which has the scale beside it. */
+const double = (f: Field) => f.key === 'title' || (f.key === 'content' && kindID.value === 'event')
 const focusFirst = () => nextTick(() => document.querySelector<HTMLElement>('#intake .fields input')?.focus())
-const { asked: posts, answers, answer } = usePlan(kindID, values, intake.set)
-/** A leader changes the plan that a response begins from. */
-const session = useSession()
-const reference = useReference()
-const leads = computed(() => kindID.value === 'incident' && session.has('leader'))
-const plan = computed(() => (leads.value ? reference.catalogue?.plans.find((p) => p.id === values.value.plan) : undefined))
-const planning = ref<'new' | 'change'>()
-const { busy: withdrawing, problem: notWithdrawn, run } = useTask()
-const units = (villages?: boolean) => reference.organisations.filter((o) => !o.closed && (o.level === 'village') === !!villages)
-  .map((o) => ({ value: o.code, text: o.name, pinyin: o.pinyin, initials: o.initials }))
-async function planned(made: Record<string, unknown>) {
-  planning.value = undefined
-  await reference.loadCatalogue()
-  intake.set('plan', made.plan)
-}
-/** withdraw puts the plan before this one in force again, or none. */
-const withdraw = () => run(async () => {
-  await api.post('/records/{id}/steps/{step}', { path: { id: plan.value!.record!, step: 'withdraw' }, body: {} })
-  await reference.loadCatalogue()
-  if (!plan.value) intake.set('plan', undefined)
+watch([kindID, undispatched], () => {
+  other.value = undefined
+  void focusFirst()
 })
-useSubmitKey(intake.save, intake.keepDraft)
-useAcceptKey(intake.accept)
 onMounted(async () => {
   void focusFirst()
   if (!from.value) return
@@ -99,150 +95,76 @@ onMounted(async () => {
   // What a device proposes.
   for (const path of ['plan', 'level']) if (route.query[path]) intake.set(path, route.query[path])
 })
-watch([caller, kindID], ([phone]) => {
-  if (phone === undefined || kindID.value !== 'event') return
-  intake.set('reporter_phone', phone)
-  intake.set('source', 'phone')
-  caller.value = undefined
-}, { immediate: true, flush: 'post' })
-watch(kindID, focusFirst)
 </script>
 
 <template>
-  <PageHead :title="t('nav.new')">
-    <el-radio-group v-if="kinds.length > 1" :model-value="kindID" :aria-label="t('form.kind')" @change="begin">
-      <el-radio-button v-for="k in kinds" :key="k.id" :value="k.id">{{ say(k.title) }}</el-radio-button>
-    </el-radio-group>
-  </PageHead>
-
-  <EmptyState v-if="!kind" class="card" :text="t('form.noKinds')" />
-  <div v-else class="intake">
-    <section id="intake" class="card" @keydown.tab.capture="drawn = Infinity">
-      <DraftNote v-for="d in found" :key="d.id" :draft="d" @restore="intake.restore(d)" @discard="intake.discard(d)" />
-      <el-form label-position="top" class="fields" @submit.prevent>
-        <FieldInput
-          v-for="f in shown.slice(0, drawn)"
-          :key="f.key"
-          :field="f"
-          :path="f.key"
-          :values="values"
-          :errors="errors"
-          :required="required(f)"
-          @change="intake.set"
-        />
-      </el-form>
-      <InformNote v-if="drawn === Infinity" :kind="kind" />
-      <div v-if="posts.length" class="note named posts" role="status">
-        <p v-for="p in posts" :key="p.name" class="row">
-          <label :for="`post-${p.name}`">▲ {{ t(p.villages ? 'incident.whichVillages' : 'incident.whichUnit', { post: p.name }) }}</label>
-          <ChoiceSelect
-            :id="`post-${p.name}`"
-            class="grow"
-            multiple
-            counts
-            :choices="units(p.villages)"
-            :model-value="answers[p.name] ?? []"
-            @update:model-value="(v) => answer(p.name, v as string[])"
-          />
+  <div id="intake" class="fill" data-form>
+    <div class="fill-main">
+      <PageHead :title="t('nav.new')" about="call" class="title">
+        <span class="soft small" aria-live="polite">{{ draftKept && !undispatched ? t('form.saved') : '' }}</span>
+      </PageHead>
+      <UndispatchedNote v-if="undispatched" :intake="intake" :failure="undispatched" :href="href(undispatched.matter.id)" />
+      <KindTabs v-else-if="kinds.length > 1" :kinds="kinds" :model-value="kindID" @update:model-value="begin" />
+      <EmptyState v-if="!kind" :text="t('form.noKinds')" />
+      <template v-else-if="!undispatched">
+        <div class="fill-rest sheet" @keydown.tab.capture="drawn = Infinity">
+          <el-form label-position="top" class="fields" @submit.prevent>
+            <FieldInput
+              v-for="f in placed.slice(0, drawn)" :key="f.key" :class="{ double: double(f), kept: !shown.includes(f) }"
+              :field="f" :path="f.key" :values="values" :errors="errors" :required="intake.required(f)"
+              :aside="f.key === 'type' && suggested ? t('suggested') : undefined" @change="intake.set"
+            />
+          </el-form>
+          <template v-if="drawn === Infinity">
+            <label class="all"><input v-model="all" type="checkbox"> {{ t('form.all') }}</label>
+            <InformNote :kind="kind" />
+          </template>
+        </div>
+        <footer class="pile">
+          <FeatureSlot v-if="dispatches" at="units" :slots="slots" :context="context" />
+          <div class="buttons">
+            <ChoiceSelect
+              v-if="dispatches" id="f-to" v-model="other" counts :disabled="accusing" :choices="units" :label="t('otherUnit')"
+              :placeholder="t('otherUnit')"
+            />
+            <button type="button" class="btn save" :class="{ main: to || !dispatches }" :aria-busy="busy" @click="save">
+              <span>{{ saveText }}</span> <kbd>Ctrl+Enter</kbd>
+            </button>
+            <button type="button" class="btn link" @click="router.back()">{{ t('common.cancel') }}</button>
+          </div>
+        </footer>
+      </template>
+    </div>
+    <aside class="fill-side pile hints" :aria-label="t('hints')" tabindex="0">
+      <template v-if="kind && !undispatched">
+        <p v-if="unlinked" class="note" role="alert">
+          {{ t('incident.unlinked') }} {{ unlinked.why }} <a :href="href(unlinked.id)">{{ t('alarm.open') }}</a>
         </p>
-      </div>
-      <p v-if="protection" class="row note named" role="status">
-        <span class="grow">▲ {{ t('protect.ask', { what: protection.text, why: protection.why }) }}</span>
-        <el-button type="primary" @click="intake.accept">{{ t('protect.set') }} <kbd>Alt+R</kbd></el-button>
-      </p>
-      <p v-if="pressing" class="row note named" role="status">
-        <span class="grow">
-          ▲ {{ t('form.pressing', { what: pressing.row.title || pressing.row.heading }) }} <span class="soft small">
-            {{ pressing.reasons.join(t('mark.also')) }}
-          </span>
-        </span>
-        <el-button type="primary" :loading="busy" @click="intake.join(pressing.row.id)">{{ t('form.join') }}</el-button>
-      </p>
-      <p v-if="accusing" class="note named" role="status">
-        ◆ {{ named.length ? t('accuse.goes', { names: named.join(t('mark.and')) }) : t('accuse.why') }}
-      </p>
-      <p v-if="unlinked" class="note" role="alert">
-        {{ t('incident.unlinked') }} {{ unlinked.why }} <RouterLink :to="`/r/${unlinked.id}`">{{ t('alarm.open') }}</RouterLink>
-      </p>
-      <p v-else-if="standing" class="note" role="alert">
-        {{ t('form.arrived') }} <RouterLink :to="`/r/${standing.id}`">{{ standing.number }} {{ standing.title }}</RouterLink>
-      </p>
-      <p v-else-if="problem || notWithdrawn" class="error" role="alert">{{ problem || notWithdrawn }}</p>
-      <footer class="row foot">
-        <el-button type="primary" size="large" class="save" :loading="busy" @click="intake.save">
-          {{ t('form.save') }}
-          <kbd>Ctrl+Enter</kbd>
-        </el-button>
-        <el-button size="large" @click="router.back()">{{ t('common.cancel') }}</el-button>
-        <el-button v-if="plan" size="large" @click="planning = 'change'">{{ t('plan.change') }}</el-button>
-        <el-button v-if="plan?.record" size="large" :disabled="withdrawing" @click="withdraw">{{ t('plan.withdraw') }}</el-button>
-        <el-button v-if="leads && !plan" size="large" @click="planning = 'new'">{{ t('plan.add') }}</el-button>
-        <el-checkbox v-model="all">{{ t('form.all') }}</el-checkbox>
-        <span class="grow" />
-        <span class="soft" aria-live="polite">{{ draftKept ? t('form.saved') : '' }}</span>
-      </footer>
-    </section>
-    <aside v-if="drawn === Infinity" class="hints">
-      <p v-if="proposed" class="row note proposed" role="status">
-        {{ t('form.usual') }}
-        <el-button size="small" @click="intake.set(proposed.path, proposed.value)">{{ proposed.text }}</el-button>
-      </p>
-      <DraftProposal :kind="kind" :values="values" @take="intake.set" />
-      <p v-if="conflicts.length" class="note amber" role="status">▲ {{ t('cases.conflict', { names: conflicts.join(t('mark.and')) }) }}</p>
-      <section v-if="duplicates.length || !earlier.length" class="card">
-        <h2>{{ t('form.duplicates') }}</h2>
-        <RowList :rows="duplicates.map((d) => d.row)" :href="href" :empty="t('form.noDuplicates')">
-          <template #default="{ row }">
-            <span class="amber small">▲ {{ reasons(row.id) }}</span>
-          </template>
-          <template #beside="{ row }">
-            <el-button v-if="addable.includes(row.id)" size="small" class="join" :disabled="busy" @click="intake.join(row.id)">
-              {{ t('form.join') }}
-            </el-button>
-          </template>
-        </RowList>
-      </section>
-      <section v-if="earlier.length" class="card">
-        <h2>{{ t('form.earlier') }}</h2>
-        <RowList :rows="earlier" :href="href" empty="">
-          <template #beside="{ row }">
-            <el-button
-              v-if="addable.includes(row.id) && !reasons(row.id)"
-              size="small"
-              class="join"
-              :disabled="busy"
-              @click="intake.join(row.id)"
-            >
-              {{ t('form.join') }}
-            </el-button>
-          </template>
-        </RowList>
-      </section>
-      <CasesPanel :cases="cases" :guides="guides" />
+        <IntakeNotes :intake="intake" :href="href"><FeatureSlot at="notes" :slots="slots" :context="context" /></IntakeNotes>
+        <p v-if="!intake.duplicates.value.length" class="soft">{{ t(values.title ? 'form.noDuplicates' : 'hintsCome') }}</p>
+        <FeatureSlot at="related" :slots="slots" :context="context" />
+      </template>
     </aside>
-    <EntryDialog
-      v-if="planning"
-      kind="plan"
-      :title="t(planning === 'new' ? 'plan.add' : 'plan.change')"
-      :begin="planning === 'change' && plan ? planValues(plan) : firstPlan(reference.catalogue?.plans ?? [])"
-      @done="planned"
-      @close="planning = undefined"
-    />
   </div>
 </template>
 
 <style scoped>
-.intake { display: grid; grid-template-columns: minmax(0, 1fr) 360px; gap: var(--gap); align-items: start; }
-.fields { display: grid; grid-template-columns: repeat(auto-fill, minmax(250px, 1fr)); gap: 14px 18px; }
-.error, .named { margin-top: 12px; }
-.foot {
-  position: sticky; bottom: 0; margin: 18px -16px -16px; padding: 12px 16px;
-  border-top: 1px solid var(--line); border-radius: 0 0 var(--radius) var(--radius); background: var(--card);
-}
-.posts { position: sticky; bottom: 62px; z-index: 2; }
-.join { margin: 0 8px 10px; }
-.hints { display: grid; gap: var(--gap); }
-@media (max-width: 1100px) {
-  .intake { grid-template-columns: minmax(0, 1fr); }
+.fill { --side-width: 320px; }
+.title { margin-bottom: 0; }
+.sheet { margin: 0 -6px; padding: 12px 6px; }
+.fields, .buttons { display: grid; grid-template-columns: repeat(3, minmax(0, 1fr)); gap: 22px 16px; }
+.fields > .double { grid-column: span 2; }
+.kept { visibility: hidden; }
+/* A field's error stands in the gap below it. */
+.fields > .el-form-item :deep(.el-form-item__error) { position: absolute; z-index: 1; padding-top: 2px; background: var(--card); }
+.all { display: inline-block; margin-top: 14px; }
+footer { gap: 8px; padding-top: 10px; border-top: 1px solid var(--line); }
+.buttons { gap: 8px; align-items: center; }
+.buttons .link { justify-self: start; }
+.save { display: flex; gap: 8px; align-items: center; justify-content: space-between; padding: 4px 12px; }
+.save span { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+@media (max-width: 640px) {
+  .fields, .buttons { grid-template-columns: minmax(0, 1fr); }
+  .fields > .double { grid-column: auto; }
 }
 </style>

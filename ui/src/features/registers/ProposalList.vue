@@ -2,6 +2,7 @@
 // Who should have a matter, as the registers know it: one press fills the form
 // of the step.
 import { computed } from 'vue'
+import UnitButtons from '../../forms/UnitButtons.vue'
 import { api } from '../../shared/api'
 import { useResource } from '../../shared/resource'
 import type { components } from '../../shared/schema'
@@ -9,8 +10,8 @@ import { t } from './words'
 
 type Proposal = components['schemas']['Proposal']
 
-/** asks are the paths that the step wants filled. */
-const props = defineProps<{ record: string; asks: string[] }>()
+/** asks are the paths that the step wants filled. With `sendTo`, each proposed unit is a button that dispatches the matter. */
+const props = defineProps<{ record: string; asks: string[]; sendTo?: (unit: string) => void }>()
 const emit = defineEmits<{ take: [values: Record<string, unknown>] }>()
 const known = ['assigned', 'committee', 'to', 'targets']
 const asks = computed(() => props.asks.filter((path) => known.includes(path)).join(','))
@@ -25,7 +26,8 @@ const take = (p: Proposal) =>
 </script>
 
 <template>
-  <section v-if="data?.items.length" class="proposed note" :aria-label="t('proposed')">
+  <UnitButtons v-if="sendTo" :units="data?.items" @pick="sendTo" />
+  <section v-else-if="data?.items.length" class="proposed note" :aria-label="t('proposed')">
     <p v-for="p in data.items" :key="p.entry" class="row">
       <span class="grow wrap">
         <b>{{ p.title }}</b> <template v-if="p.text">{{ p.text }}</template>
@@ -37,7 +39,6 @@ const take = (p: Proposal) =>
 </template>
 
 <style scoped>
-.proposed { margin-bottom: 12px; }
 small { display: block; }
 p + p { margin-top: 6px; }
 </style>

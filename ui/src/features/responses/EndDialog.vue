@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // A response ends with a name on every line that is still open.
 import { computed, ref } from 'vue'
+import ModalDialog from '../../kit/ModalDialog.vue'
 import { api, fieldErrors, sentence } from '../../shared/api'
 import type { RecordView } from '../../shared/types'
 import { t } from './words'
@@ -36,30 +37,30 @@ function toAll() {
 </script>
 
 <template>
-  <el-dialog :model-value="true" width="760px" top="6vh" :title="t('incident.end')" :close-on-click-modal="false" @close="emit('close')">
-    <form class="end" @submit.prevent="end">
+  <ModalDialog wide :title="t('incident.end')" @close="emit('close')">
+    <form class="end field" @submit.prevent="end">
       <template v-if="lines.length">
         <p><b class="amber">▲ {{ t('incident.stillOpen', { n: lines.length }) }}</b></p>
         <div v-for="(l, i) in lines" :key="l.path" class="line">
           <label :for="`end-${i}`">{{ l.text }}</label>
-          <el-input :id="`end-${i}`" v-model="names[l.path]" maxlength="60" :placeholder="t('incident.goesOn')" />
+          <input :id="`end-${i}`" v-model="names[l.path]" maxlength="60" autocomplete="off" :placeholder="t('incident.goesOn')">
           <p v-if="errors[l.path]" class="error">{{ errors[l.path] }}</p>
         </div>
-        <p v-if="lines.length > 1"><el-button link type="primary" @click="toAll">{{ t('incident.toAll') }}</el-button></p>
+        <p v-if="lines.length > 1"><button type="button" class="btn link" @click="toAll">{{ t('incident.toAll') }}</button></p>
       </template>
       <label for="end-result">{{ t('incident.result') }}</label>
-      <el-input id="end-result" v-model="result" type="textarea" :rows="4" maxlength="4000" />
+      <textarea id="end-result" v-model="result" rows="4" maxlength="4000" />
       <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     </form>
     <template #footer>
-      <el-button @click="emit('close')">{{ t('common.cancel') }}</el-button>
-      <el-button type="primary" :disabled="busy || lacks" @click="end">{{ t('incident.end') }}</el-button>
+      <button type="button" class="btn" @click="emit('close')">{{ t('common.cancel') }}</button>
+      <button type="button" class="btn main" :disabled="busy || lacks" @click="end">{{ t('incident.end') }}</button>
     </template>
-  </el-dialog>
+  </ModalDialog>
 </template>
 
 <style scoped>
 .end { display: grid; gap: 10px; }
-.line { display: grid; grid-template-columns: minmax(0, 1fr) 280px; gap: 4px 12px; align-items: center; }
+.line { display: grid; grid-template-columns: repeat(auto-fit, minmax(240px, 1fr)); gap: 4px 12px; align-items: center; }
 .line .error { grid-column: 1 / -1; }
 </style>

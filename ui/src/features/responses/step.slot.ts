@@ -1,6 +1,6 @@
-import { later } from '../../shared/later'
 import type { StepSlot } from '../../shared/slots/step'
+import EndDialog from './EndDialog.vue'
 
 export const slots: StepSlot[] = [
-  { at: 'dialog', order: 10, view: later(() => import('./EndDialog.vue')), when: (c) => c.record.response && c.action.step === 'end' },
+  { at: 'dialog', order: 10, view: EndDialog, when: (c) => c.record.response && c.action.step === 'end' },
 ]

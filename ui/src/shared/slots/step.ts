@@ -7,11 +7,14 @@ export interface StepContext {
   action: Action
   /** The fields and inputs that the step asks for. */
   asks?: string[]
-  /** What the form holds now. */
-  chosen?: Record<string, unknown>
   /** Fills in fields and inputs. */
   take?: (values: Record<string, unknown>) => void
+  /** Takes the step with this unit as its receiver. */
+  sendTo?: (unit: string) => void
 }
 
-/** `proposals` stands with the required fields. A `dialog` replaces the console's form: it gets `record` and emits `done` and `close`. */
-export type StepSlot = Slot<'proposals' | 'dialog', StepContext>
+/**
+ * `units` is a place of fixed height above the receiver of a dispatch, and `notes` is below the buttons.
+ * A `dialog` replaces the console's form: it gets `record` and emits `done` and `close`.
+ */
+export type StepSlot = Slot<'units' | 'notes' | 'dialog', StepContext>

@@ -1,0 +1,169 @@
+package registers
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+)
+
+// DraftProposals is what is proposed while a matter is being written.
+type DraftProposals struct {
+	Type  *api.Usual `json:"type,omitempty"` // from the words alone, whichever type the draft has
+	Units []Proposal `json:"units"`
+}
+
+// askedUnit is the input of a step that names the receiving unit.
+const askedUnit = "to"
+
+// Types of an event.
+const (
+	typeDispute     = "02"
+	typePublicOrder = "03"
+)
+
+// Quarrels and violence have proposals in every township, also before it has entered its list of responsibilities.
+var (
+	violenceWords = regexp.MustCompile(`动手|打架|打起来|打人|打伤|殴打|斗殴|互殴|持刀|拿刀|动刀|砍人|行凶|家暴`)
+	quarrelWords  = regexp.MustCompile(`吵架|争吵|吵起来|口角|争执|对骂`)
+	otherMeanings = regexp.MustCompile(`动手[术能]|(自己|自行)动手|(没|没有|未)(动手|打架|打人|打起来)|打人工`)
+)
+
+// conflictIn returns the words by which an event tells of violence and of a quarrel.
+func conflictIn(m matched) (violence, quarrel string) {
+	if m.def.ID != records.KindEvent {
+		return "", ""
+	}
+	text := otherMeanings.ReplaceAllString(m.text, " ")
+	return violenceWords.FindString(text), quarrelWords.FindString(text)
+}
+
+// withConflictUnits puts the police first for violence and for an urgent quarrel, and adds the justice office for a quarrel.
+func withConflictUnits(viewer *view.Viewer, m matched, items []Proposal) []Proposal {
+	named := func(name, reason string) (out []Proposal) {
+		for _, code := range viewer.Policy.UnitsNamed(m.record.Custodian, name) {
+			out = append(out, Proposal{Title: viewer.Policy.Name(code), Reason: reason, Values: map[string]any{askedUnit: code}})
+		}
+		return out
+	}
+	violence, quarrel := conflictIn(m)
+	urgent := m.record.Text(records.FieldUrgency) == "urgent" || records.IsEmergency(m.record)
+	switch {
+	case violence != "":
+		items = append(named("派出所", mentions(viewer, violence)), items...)
+	case quarrel != "" && urgent:
+		items = append(named("派出所", viewer.Say("情况紧急，", "urgent, and ")+mentions(viewer, quarrel)), items...)
+	}
+	if quarrel != "" {
+		// It stands before what fits by its type alone.
+		at := slices.IndexFunc(items, func(item Proposal) bool { return item.fits == 1 })
+		if at < 0 {
+			at = len(items)
+		}
+		items = slices.Insert(items, at, named("司法所", mentions(viewer, quarrel))...)
+	}
+	return items
+}
+
+// distinctUnits keeps the first proposal of each unit that is open, and gives it the unit's short name.
+func distinctUnits(p *policy.Policy, tenant string, items []Proposal) []Proposal {
+	out, seen := []Proposal{}, map[string]bool{}
+	for _, item := range items {
+		if code := records.Text(item.Values[askedUnit]); code != "" {
+			if unit := p.ByCode[code]; unit == nil || unit.Closed || seen[code] {
+				continue
+			}
+			seen[code], item.Unit = true, p.Name(code)
+			if p.ByCode[code].Level == domain.LevelStation {
+				item.Unit = shortName(p.Name(tenant), item.Unit)
+			}
+		}
+		out = append(out, item)
+	}
+	return out
+}
+
+// shortName drops the township from the name of one of its units: in 枫桥镇, 枫桥派出所 is 派出所.
+func shortName(tenant, unit string) string {
+	for _, ending := range []string{"", "镇", "乡", "街道"} {
+		if rest, ok := strings.CutPrefix(unit, strings.TrimSuffix(tenant, ending)); ok && utf8.RuneCountInString(rest) >= 3 {
+			return rest
+		}
+	}
+	return unit
+}
+
+// draftProposals proposes a type and units for a matter that is not saved yet. Nobody is proposed where somebody is accused.
+func (b *Registers) draftProposals(c *route.Call, in api.SimilarInput) (DraftProposals, error) {
+	out := DraftProposals{Units: []Proposal{}}
+	p := b.app.Node.Policy()
+	def, _, known := p.Kind(in.Kind)
+	if !known {
+		return out, errs.ErrUnknownKind
+	}
+	draft := &domain.Record{Custodian: p.HomeOf(c.Caller, b.app.Node.Organisation()), Open: map[string]any{}}
+	m := matched{def: def, record: draft}
+	for _, f := range def.Fields {
+		if code, ok := in.Fields[f.Key].(string); ok && isCoded(&f) {
+			draft.Open[f.Key] = code
+		}
+	}
+	for _, key := range def.Search.Text {
+		text, _ := in.Fields[key].(string)
+		m.text += text + "\n"
+	}
+	code, err := b.likelyType(c, m)
+	if err != nil {
+		return out, err
+	}
+	if path := def.Search.Type; code != "" {
+		out.Type = &api.Usual{Path: path, Value: code, Text: b.app.Views.For(c.Caller).FieldLabel(def, path, code)}
+		if draft.Text(path) == "" {
+			draft.Open[path] = code
+		}
+	}
+	if domain.Accuses(def, draft) {
+		return out, nil
+	}
+	m.wanted = b.fitsOf(def, draft)
+	out.Units, err = b.proposalsFor(c, m, []string{askedUnit})
+	return out, err
+}
+
+// likelyType returns the type of the entries whose words fit the text best, or "" if they disagree.
+func (b *Registers) likelyType(c *route.Call, m matched) (string, error) {
+	switch violence, quarrel := conflictIn(m); {
+	case quarrel != "":
+		return typeDispute, nil
+	case violence != "":
+		return typePublicOrder, nil
+	}
+	field, typed := m.def.FieldAt(m.def.Search.Type)
+	if !typed || field.Table == "" {
+		return "", nil
+	}
+	best, likely := 0, ""
+	err := b.eachProposer(c, m.record.Custodian, []string{askedUnit}, func(register *domain.Definition, e *entry) {
+		// A single character, such as 火 in 火锅, says too little.
+		words := slices.DeleteFunc(wordsIn(e, m.text), func(word string) bool { return utf8.RuneCountInString(word) < 2 })
+		for _, f := range register.Fields {
+			codes, _ := e.values[f.Key].([]string)
+			switch {
+			case f.Table != field.Table || len(codes) != 1 || len(words) == 0:
+			case len(words) > best:
+				best, likely = len(words), codes[0]
+			case len(words) == best && likely != codes[0]:
+				likely = ""
+			}
+		}
+	})
+	return likely, err
+}

@@ -1,0 +1,91 @@
+package registers_test
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/apptest"
+	"github.com/fengqiao/fengqiao/node/internal/feature/registers"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/system/lists"
+)
+
+// TestDispatchProposals: a draft gets the same units as the saved matter, each once and with a reason, and a type from its words.
+func TestDispatchProposals(t *testing.T) {
+	t.Parallel()
+	const police, enforcement = fixture.Fengqiao + "-S08", fixture.Fengqiao + "-S09"
+	b := apptest.New(t)
+	if _, err := b.ImportDivisions(t.Context(), []lists.Division{
+		{Code: police, Name: "枫桥派出所", Level: domain.LevelStation, Parent: fixture.Fengqiao},
+		{Code: enforcement, Name: "枫桥镇综合执法队", Level: domain.LevelStation, Parent: fixture.Fengqiao},
+	}); err != nil {
+		t.Fatal(err)
+	}
+	for _, item := range []map[string]any{
+		{"title": "路灯", "types": []any{"01"}, "words": "路灯", "lead": enforcement},
+		{"title": "噪音", "types": []any{"01"}, "words": "噪音", "lead": enforcement},
+		{"title": "邻里纠纷", "types": []any{"02"}, "words": "邻居", "lead": fixture.Station},
+		{"title": "山林火情", "types": []any{"07"}, "words": "火", "lead": enforcement},
+	} {
+		if err := enter(b, "duty", "duty_item", item); err != nil {
+			t.Fatal(err)
+		}
+	}
+	names := func(items []registers.Proposal) (out []string) {
+		for _, item := range items {
+			if out = append(out, item.Unit); item.Reason == "" {
+				t.Errorf("%s is proposed without a reason", item.Unit)
+			}
+		}
+		return out
+	}
+	draft := func(fields map[string]any) registers.DraftProposals {
+		return apptest.Call[registers.DraftProposals](b, "duty", "proposeForDraft", "", api.SimilarInput{Kind: "event", Fields: fields})
+	}
+	for _, c := range []struct {
+		title, urgency, typ string
+		units               []string
+	}{
+		{"邻居吵架要动手", "urgent", "02", []string{"派出所", "司法所"}},
+		{"两个摊主吵架", "urgent", "02", []string{"派出所", "司法所"}},
+		{"两个摊主吵架", "normal", "02", []string{"司法所"}},
+		{"吵架，没有动手", "normal", "02", []string{"司法所"}},
+		{"街上有人持刀", "normal", "03", []string{"派出所"}},
+		{"路灯坏了还有噪音", "normal", "01", []string{"综合执法队"}},
+		{"老人要动手术", "urgent", "", nil},
+		{"邻居家的路灯", "normal", "", []string{"综合执法队", "司法所"}},
+		{"火锅店", "normal", "", []string{"综合执法队"}},
+	} {
+		fields := map[string]any{"title": c.title, "urgency": c.urgency}
+		got, typ := draft(fields), ""
+		if got.Type != nil {
+			typ = got.Type.Value
+		}
+		units := names(got.Units)
+		if c.typ == "" { // Entries that fit equally have no order.
+			slices.Sort(units)
+			slices.Sort(c.units)
+		}
+		if typ != c.typ || !slices.Equal(units, c.units) {
+			t.Errorf("%s (%s): type %q and %q, want %q and %q", c.title, c.urgency, typ, units, c.typ, c.units)
+		}
+		if typ == "" {
+			continue
+		}
+		fields["type"], fields["scale"] = typ, "01"
+		r, err := b.Create(t.Context(), b.People["duty"], "event", "register", matter.Input{Fields: fields})
+		if err != nil {
+			t.Fatal(err)
+		}
+		saved, err := apptest.Read[registers.ProposalList](b, "duty", "listProposals", map[string]string{"record": r.ID.String(), "asks": "to"})
+		if err != nil || !slices.Equal(names(saved.Items), c.units) {
+			t.Errorf("%s, saved: %q, %v", c.title, names(saved.Items), err)
+		}
+	}
+	if got := draft(map[string]any{"title": "村干部动手打人", "restricted": "informer"}); len(got.Units) > 0 {
+		t.Errorf("units are proposed for an accusation: %q", names(got.Units))
+	}
+}

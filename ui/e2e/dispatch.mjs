@@ -1,0 +1,208 @@
+// From the ringing telephone to the dispatch in one form, and steps with one click.
+import { accessible } from './accessible.mjs'
+import { effort } from './effort.mjs'
+import { assert, choose, person, until } from './kit.mjs'
+import { picture } from './picture.mjs'
+
+const phone = '13905850777'
+const focusIn = (p, id) => until(`focus in ${id}`, () => p.evaluate((x) => !!document.activeElement?.closest(`#${x}`), id))
+const notice = (p, text) => p.locator('.undo-notice', { hasText: text }).waitFor()
+/** Where the form's fields and buttons are. */
+const positions = (p, selector) => p.locator(selector).evaluateAll((all) => all.map((e) => {
+  const { x, y } = e.getBoundingClientRect()
+  return `${e.id || e.className} ${Math.round(x)},${Math.round(y)}`
+}).join('; '))
+
+export default async function ({ url, context, signIn, test }) {
+  const api = await person(url, 'duty2')
+  const get = async (id) => (await api('GET', `/records/${id}`)).body
+  const titled = async (title) => (await api('GET', '/records?kind=event')).body.items.filter((row) => row.title === title)
+  const stepsOf = (matter) => matter.timeline.map((e) => e.step).filter((step) => !['opened', 'receipt'].includes(step)).join()
+  const arrives = async (title) =>
+    (await (await person(url, 'grid'))('POST', '/records', { kind: 'event', fields: { title, type: '01' } })).body.id
+  const duty = await signIn(await context({ viewport: { width: 1366, height: 768 } }), 'duty', '/app')
+  const police = duty.getByRole('button', { name: '登记并交派出所' })
+  async function begin(title) {
+    await duty.goto(`${url}/app/new/event`)
+    await duty.fill('#f-title', title)
+  }
+  let quarrel
+
+  await test('a quarrel goes to the police in one form, with one click and 35 keys', async () => {
+    await duty.waitForSelector('nav')
+    const hands = await effort(duty)
+    await hands.press('Alt+n')
+    await focusIn(duty, 'f-title')
+    for (const words of ['邻居砌墙吵架要动手', phone, '赵大姐', 'lsc']) {
+      await hands.type(words)
+      await hands.press('Tab')
+    }
+    await focusIn(duty, 'f-type')
+    await duty.locator('.el-form-item', { hasText: '按事由推荐' }).getByText('矛盾劝解').waitFor()
+    await hands.press('Tab')
+    await hands.press('ArrowRight')
+    await until('the police first, with the reason', async () => /派出所[^]*动手/.test(await duty.locator('.units .btn').first().innerText()))
+    await picture(duty, 'call')
+    await accessible(duty, 'the call form')
+    await hands.click(police)
+    await notice(duty, '已登记，已交枫桥派出所')
+    await duty.waitForURL(/\/app\/r\//)
+    await hands.atMost('quarrel, send the police', { forms: 1, clicks: 1, keys: 35 })
+    quarrel = await get(duty.url().split('/').pop())
+    const { village, type, urgency, scale, reporter_name: name, reporter_phone: number } = quarrel.fields
+    const facts = [village.text, type.text, urgency.text, scale.text, name.v[0], number.v.slice(-4), quarrel.holder_name].join()
+    assert(facts === '乐山村,矛盾劝解,紧急,个体性事件,赵,0777,枫桥派出所', facts)
+    assert(stepsOf(quarrel) === 'register,dispatch', stepsOf(quarrel))
+  })
+
+  await test('a second call alerts the police with one click, says so, and Ctrl+Z leaves the dispatch alone', async () => {
+    const hands = await effort(duty)
+    await hands.press('Alt+n')
+    await focusIn(duty, 'f-title')
+    await hands.type('已经动手了')
+    await hands.press('Tab')
+    await hands.type(phone)
+    const join = duty.getByRole('button', { name: '记入这一件' })
+    await join.waitFor()
+    await picture(duty, 'call-again')
+    await hands.click(join)
+    await notice(duty, /第 2 次来电已记入，已提醒枫桥派出所/)
+    await hands.atMost('second call, police alerted', { forms: 1, clicks: 1 })
+    await duty.waitForURL(`**/r/${quarrel.id}`)
+    await duty.keyboard.press('Control+z')
+    const after = await get(quarrel.id)
+    assert(after.urged && after.state === 'dispatched', `urged ${after.urged}, ${after.state}`)
+  })
+
+  await test('nothing moves while hints, proposals, errors and late fields come, and → after the type is the urgency', async () => {
+    await begin('草稿')
+    await duty.keyboard.press('Control+s')
+    await duty.getByText('草稿已存').waitFor()
+    for (const size of [{ width: 683, height: 384 }, { width: 1366, height: 768 }]) {
+      await duty.setViewportSize(size)
+      await duty.goto(`${url}/app/new/event`)
+      await duty.locator('label.all').waitFor()
+      const controls = '#f-title, #f-reporter_phone, #f-urgency, #f-place, #f-content, #intake .units, #intake .save'
+      const places = async () => {
+        await duty.evaluate(() => [document.scrollingElement, ...document.querySelectorAll('#intake *')].forEach((e) => e.scrollTo(0, 0)))
+        return positions(duty, controls)
+      }
+      const before = await places()
+      const still = async (what, locator) => {
+        await locator.first().waitFor()
+        assert(await places() === before, `${what} moved the form at ${size.width} px:\n${before}\n${await places()}`)
+      }
+      await still('a draft', duty.getByRole('button', { name: '继续填写' }))
+      await duty.keyboard.press('Control+Enter')
+      await still('an error', duty.getByText('请填写事件名称'))
+      await duty.fill('#f-title', '邻居被丈夫殴打')
+      await still('a proposed unit', police)
+      await still('a proposed restriction', duty.getByText('涉及家庭暴力'))
+      await duty.fill('#f-reporter_phone', phone)
+      await still('an earlier matter', duty.getByText('此人以前的事项'))
+      await duty.focus('#f-type')
+      await duty.keyboard.type('mdqj')
+      await still('the scale', duty.locator('#f-scale'))
+      await duty.keyboard.press('Tab')
+      await duty.keyboard.press('ArrowRight')
+      const chosen = await duty.locator('#f-urgency .is-active, #f-scale .is-active').allInnerTexts()
+      assert(chosen.join() === '紧急,个体性事件', `the keys chose ${chosen}`)
+    }
+  })
+
+  await test('the everyday kinds come first, and 网络问政 is a source that keeps its deadlines', async () => {
+    await begin('网上反映公园座椅损坏')
+    const tabs = await duty.locator('#intake .tabbar button').allInnerTexts()
+    assert(tabs.map((x) => x.trim().slice(0, 2)).join() === '事件,纠纷,信访,隐患,其他', `tabs ${tabs}`)
+    await choose(duty, 'f-type', '民生')
+    assert(!(await duty.locator('#f-urgency').innerText()).includes('网络问政'), '网络问政 is a degree of urgency')
+    await choose(duty, 'f-source', '网络问政')
+    await duty.keyboard.press('Control+Enter')
+    await duty.waitForURL(/\/app\/r\//)
+    const saved = await get(duty.url().split('/').pop())
+    assert(saved.state === 'accepted' && saved.urgency === 'online', `${saved.state}, ${saved.urgency}`)
+  })
+
+  await test('a dispatch whose answer is lost says so, and is repeated without doubling anything', async () => {
+    await begin('断线时有人打架')
+    await duty.route('**/steps/dispatch', async (r) => { await r.fetch(); await r.abort() }, { times: 1 })
+    await police.waitFor()
+    await duty.keyboard.press('Alt+1')
+    await duty.getByText(/已登记 枫事.*但不确定是否已交给枫桥派出所/).waitFor()
+    await accessible(duty, 'a failed dispatch')
+    await duty.getByRole('button', { name: '再交一次' }).click()
+    await notice(duty, '已交枫桥派出所')
+    const rows = await titled('断线时有人打架')
+    assert(rows.length === 1 && stepsOf(await get(rows[0].id)) === 'register,dispatch', `${rows.length} matters`)
+  })
+
+  await test('a refused dispatch leaves the matter accepted, and the dialog offers the units again', async () => {
+    await begin('被拒时有人打架')
+    await police.waitFor()
+    await duty.focus('#f-to')
+    await duty.keyboard.type('没有这个单位')
+    await duty.keyboard.press('Control+Enter')
+    await duty.getByText(/已登记 枫事.*但没有交给/).waitFor()
+    const [row] = await titled('被拒时有人打架')
+    assert(row.state === 'accepted', row.state)
+    await duty.getByRole('link', { name: '打开事项' }).click()
+    await duty.locator('.actions').getByRole('button', { name: '交办', exact: true }).click()
+    const dialog = duty.locator('.step')
+    await focusIn(duty, 'f-to')
+    const before = await positions(duty, '.step #f-to, .step .send')
+    await dialog.getByRole('button', { name: '交派出所' }).waitFor()
+    assert(await positions(duty, '.step #f-to, .step .send') === before, 'the proposals moved the dialog')
+    assert(!(await duty.locator('#f-line').isVisible()), 'an optional field is not folded away')
+    await picture(duty, 'dispatch')
+    await accessible(duty, 'the dialog of a dispatch')
+    await duty.keyboard.press('ArrowDown')
+    const first = duty.locator('.el-select-dropdown__item:visible').first()
+    assert(/队|站|所|办|庭/.test(await first.innerText()), `the list begins with ${await first.innerText()}`)
+    await first.hover() // The list is above the dialog.
+    await duty.keyboard.press('Escape')
+    await first.waitFor({ state: 'hidden' })
+    await dialog.getByRole('button', { name: '补录' }).click()
+    await duty.click('#f-start')
+    await duty.locator('.el-picker-panel:visible td.today').click()
+    await duty.locator('.el-picker-panel:visible').getByRole('button', { name: '确定' }).click()
+    await until('the day is taken', () => duty.inputValue('#f-start'))
+    await duty.focus('#step-note')
+    await duty.keyboard.press('Escape')
+    await dialog.waitFor({ state: 'detached' })
+    assert(await duty.evaluate(() => document.activeElement.innerText.trim()) === '交办', 'the focus did not return')
+    await duty.keyboard.press('Enter')
+    await dialog.getByRole('button', { name: '交派出所' }).click()
+    await notice(duty, '已交枫桥派出所')
+  })
+
+  await test('a step that requires nothing is one click with an undo, and one that cannot be undone says so first', async () => {
+    const id = await arrives('路灯不亮')
+    await duty.goto(`${url}/app/r/${id}`)
+    const actions = duty.locator('.actions')
+    await actions.getByRole('button', { name: '受理', exact: true }).waitFor()
+    const hands = await effort(duty)
+    await hands.click(actions.getByRole('button', { name: '受理', exact: true }))
+    await notice(duty, '已办理：受理')
+    await hands.atMost('accept', { forms: 0, clicks: 1 })
+    await duty.reload()
+    await notice(duty, '撤销')
+    await duty.keyboard.press('Control+z')
+    await notice(duty, '已撤销：受理')
+    assert((await get(id)).state === 'reported', 'it was not undone')
+    await actions.getByRole('button', { name: '受理：填写详情' }).click()
+    await duty.locator('.step #f-urgency').waitFor()
+    await duty.goto(`${url}/app/r/${quarrel.id}`)
+    await actions.waitFor()
+    if (!(await actions.getByRole('button', { name: '催办' }).count())) await actions.getByRole('button', { name: /^更多/ }).click()
+    await actions.getByRole('button', { name: '催办' }).click()
+    await duty.locator('.step').getByText('不能撤销').waitFor()
+  })
+
+  await test('one click never accepts a matter that may need protection', async () => {
+    const id = await arrives('有人被丈夫殴打')
+    await duty.goto(`${url}/app/r/${id}`)
+    await duty.locator('.actions').getByRole('button', { name: '受理', exact: true }).click()
+    await duty.locator('.step .note', { hasText: '涉及家庭暴力' }).waitFor()
+    assert((await get(id)).state === 'reported', 'it was accepted unasked')
+  })
+}

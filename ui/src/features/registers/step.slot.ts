@@ -1,0 +1,10 @@
+import type { StepSlot } from '../../shared/slots/step'
+import ProposalList from './ProposalList.vue'
+
+export const slots: StepSlot[] = [
+  { at: 'units', order: 10, view: ProposalList, props: (c) => ({ record: c.record.id, asks: ['to'], sendTo: c.sendTo }) },
+  {
+    at: 'notes', order: 10, view: ProposalList,
+    props: (c) => ({ record: c.record.id, asks: c.asks?.filter((path) => path !== 'to' || !c.sendTo), onTake: c.take }),
+  },
+]
