@@ -61,48 +61,35 @@ export async function write(p, id, text) {
 /** tick sets a box of the open dialog by its words. */
 export const tick = (p, words) => p.locator('.step .el-checkbox', { hasText: words }).first().click({ timeout: patience })
 
-const detailsOf = (within, step) => within.getByRole('button', { name: `${step}：填写详情`, exact: true })
-/** press takes a step by its button: with one click where that is enough and nothing is to be filled in, else through its form. */
-async function press(p, within, step, fill) {
-  const button = within.getByRole('button', { name: step, exact: true })
-  await until(`${step} is offered`, async () => (await button.count()) && button.isEnabled())
-  const direct = await detailsOf(within, step).count()
-  if (!direct || fill) {
-    await (direct ? detailsOf(within, step) : button).click({ timeout: patience })
-    return confirm(p, fill)
-  }
+const detailsOf = (p, step) => p.locator('.actions').getByRole('button', { name: `${step}：填写详情`, exact: true })
+/** offered finds the button of a step, and opens the menu of further steps if it is there. */
+async function offered(p, step) {
+  const button = p.locator('.actions').getByRole('button', { name: step, exact: true }).or(p.getByRole('menuitem', { name: step })).first()
+  const opener = p.locator('.actions').getByRole('button', { name: /^更多/ })
+  await until(`${step} is offered`, async () => {
+    if (await button.count()) return button.isEnabled()
+    if ((await opener.count()) && (await opener.getAttribute('aria-expanded')) !== 'true') await opener.click()
+  })
+  return button
+}
+/** openMore opens the form of a step of the open record, also if one click would take it. */
+export async function openMore(p, step) {
+  const button = await offered(p, step)
+  await ((await detailsOf(p, step).count()) ? detailsOf(p, step) : button).click({ timeout: patience })
+  await p.waitForSelector('.step', { timeout: patience })
+}
+/** act takes a step of the open record: with one click where that is enough and nothing is to be filled in, else through its form. */
+export async function act(p, step, fill) {
+  const button = await offered(p, step)
+  if (fill || !(await detailsOf(p, step).count())) return openMore(p, step).then(() => confirm(p, fill))
+  await p.evaluate(() => document.querySelector('.undo-notice > :last-child')?.click()) // The notice of the step before.
   await button.click({ timeout: patience })
-  const outcome = p.locator('.undo-notice.failed, .step').or(p.locator('.undo-notice', { hasText: `已办理：${step}` })).first()
+  const outcome = p.locator('.undo-notice, .step').first()
   await outcome.waitFor({ timeout: patience })
   if (await p.locator('.step').count()) return confirm(p)
   assert(!(await p.locator('.undo-notice.failed').count()), `refused: ${await outcome.innerText()}`)
 }
-async function menu(p) {
-  await p.locator('.actions').getByRole('button', { name: /^更多/ }).click({ timeout: patience })
-  return p.locator('.actions .menu')
-}
-/** act takes a step of the open record, from its button or from the menu of further steps, and fills what is asked. */
-export async function act(p, step, fill) {
-  const actions = p.locator('.actions')
-  const button = actions.getByRole('button', { name: step, exact: true })
-  await until(`${step} is offered`, async () => {
-    if (await button.count()) return true
-    const opener = actions.getByRole('button', { name: /^更多/ })
-    if (!(await opener.count())) return false
-    await opener.click()
-    if (await button.count()) return true
-    await p.keyboard.press('Escape')
-  })
-  await press(p, actions, step, fill)
-}
 export const more = act
-/** openMore opens the form of a step that stands in the menu of further steps. */
-export async function openMore(p, step) {
-  const entries = await menu(p)
-  const direct = await detailsOf(entries, step).count()
-  await (direct ? detailsOf(entries, step) : entries.getByRole('button', { name: step }).first()).click({ timeout: patience })
-  await p.waitForSelector('.step', { timeout: patience })
-}
 async function confirm(p, fill = async () => {}) {
   await p.waitForSelector('.step', { timeout: patience })
   await p.evaluate(() => document.querySelector('.step details.rest')?.setAttribute('open', ''))
