@@ -42,7 +42,7 @@ export async function registerTests({ context, signIn, test }) {
 
   await test('a township makes a register of its own from a form, fills it, and a matter chooses from it', async () => {
     const admin = await signIn(await context(), 'sysadmin', '/app/admin/registers')
-    await admin.getByRole('button', { name: '照着新建：企业和重点场所' }).click()
+    await admin.getByRole('button', { name: '复制新建：企业和重点场所' }).click()
     await admin.locator('#r-title').fill('爱心商户')
     await admin.getByRole('button', { name: '删除 统一社会信用代码' }).click()
     await admin.locator('#r-more').click()

@@ -26,11 +26,11 @@ export const t = dictionary({
   dueHint: { zh: '问一下对方。没有变化就按“核对无误”；有变化就点名称修改。', en: 'Ask them. Press “Still right” if nothing changed, or open it and change it.' },
   dueRest: { zh: '还有 {n} 条', en: '{n} more' },
   formHint: {
-    zh: '本单位自己的台账：挑一本相近的照着新建，改好名称和内容就能用。程序自带的台账不在这里修改。',
+    zh: '本单位自己的台账：挑一本相近的复制新建，改好名称和内容就能用。程序自带的台账不在这里修改。',
     en: 'Registers of your own: begin with one that is alike and change its name and fields. Those of the release stay.',
   },
   formDone: { zh: '“{title}”已启用，在“台账”页就能登记和导入。', en: '“{title}” is there: enter and import on the page Registers.' },
-  copy: { zh: '照着新建', en: 'Begin like this one' },
+  copy: { zh: '复制新建', en: 'Begin like this one' },
   change: { zh: '修改', en: 'Change' },
   retire: { zh: '停用', en: 'Retire' },
   retired: { zh: '已停用', en: 'Retired' },

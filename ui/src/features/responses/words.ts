@@ -8,7 +8,7 @@ export const t = dictionary({
   'incident.departed': { zh: '{time} 出发', en: 'set out {time}' },
   'incident.arrive': { zh: '到了', en: 'We are there' },
   'incident.arrived': { zh: '{time} 到达', en: 'there {time}' },
-  'incident.earlier': { zh: '补记时间', en: 'It was earlier' },
+  'incident.earlier': { zh: '补录时间', en: 'It was earlier' },
   'incident.happened': { zh: '当时是几点', en: 'What time was it' },
   'incident.unsigned': { zh: '还没有签收', en: 'not signed for yet' },
   'incident.told': { zh: '已电话通知', en: 'Told by telephone' },
