@@ -188,6 +188,13 @@ func (d doorway) along() {
 		bytes.Contains(book, []byte("13900000002")) {
 		d.Errorf("%s", book)
 	}
+	var book fieldwork.Phonebook
+	d.clients[member].want(200, "GET", "/phonebook", nil, &book)
+	for _, line := range book.Items {
+		if line.Organisation == "" || line.Initials == "" || (line.Level == "") == (line.Office == "") {
+			d.Errorf("a line needs its organisation, its initials, and either a level or an office: %+v", line)
+		}
+	}
 }
 
 // upright says in a JPEG that it is to be turned a quarter.

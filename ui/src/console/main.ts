@@ -12,7 +12,11 @@ import { unheard } from '../shared/resource'
 import App from './App.vue'
 import { routes } from './routes'
 
-const router = createRouter({ history: createWebHistory('/app'), routes })
+const router = createRouter({
+  history: createWebHistory('/app'),
+  routes,
+  scrollBehavior: (to, from, saved) => saved ?? (to.path !== from.path && !to.hash && { top: 0 }),
+})
 const load = (path: string) => location.assign(router.resolve(path).href)
 // After an upgrade of the box the next page is one of the new release.
 router.beforeEach((to) => {

@@ -4,6 +4,7 @@
 // the others open over the page. The sound is in the store.
 import { computed, ref } from 'vue'
 import { useTask } from '../../shared/resource'
+import { levelLook } from '../../shared/state'
 import { useBell, type Arrival } from '../../shared/stores/bell'
 import { useSession } from '../../shared/stores/session'
 import type { Alarm } from '../../shared/types'
@@ -18,6 +19,8 @@ const { busy, problem, run } = useTask()
 const open = ref(false)
 const flood = 10 // alarms that people can take on one by one
 const first = computed(() => bell.alarms.find((a) => a.state === 'raised'))
+/** With nothing to acknowledge, the bar names the emergency that is still being handled. */
+const running = computed(() => (first.value || session.isAdmin ? undefined : bell.alarms.find((a) => a.level <= 2 && a.record)))
 const others = computed(() => bell.alarms.filter((a) => a !== first.value))
 const taken = computed(() => bell.alarms.filter((a) => a.state !== 'raised').length)
 const rest = computed(() => Math.max(bell.raised + taken.value - (first.value ? 1 : 0), others.value.length))
@@ -48,6 +51,10 @@ const take = (a: Alarm) => run(() => bell.acknowledge(a))
   >
     <div class="bar">
       <AlarmLine v-if="first" :key="first.id" :alarm="first" class="first" @take="take" />
+      <p v-else-if="running" class="running">
+        <b class="red">{{ levelLook[running.level] }} {{ t(`alarm.level${running.level}` as Key) }}</b>
+        <RouterLink :to="`/r/${running.record}`">{{ [bell.nameOf(running), running.underway].filter(Boolean).join(' · ') }}</RouterLink>
+      </p>
       <span v-else-if="!counts.length" class="soft small">{{ t('alarm.none') }}</span>
       <button v-if="rest" type="button" class="btn small more" :aria-expanded="open" @click="open = !open">
         {{ first ? t('frame.others', { n: rest }) : t('alarm.taken', { n: rest }) }} <span aria-hidden="true">{{ open ? '▴' : '▾' }}</span>
@@ -100,6 +107,8 @@ const take = (a: Alarm) => run(() => bell.acknowledge(a))
 }
 .bar > * { flex: none; }
 .bar > .first { flex: 0 1 auto; }
+.bar > .running { flex: 0 1 auto; min-width: 0; overflow: hidden; text-overflow: ellipsis; }
+.running a { margin-left: 10px; color: inherit; }
 .bar > .grow { flex: 1 1 0; }
 .sound { border-color: var(--amber); color: var(--amber); font-weight: 600; }
 .shape { margin-right: 4px; }
@@ -113,7 +122,7 @@ const take = (a: Alarm) => run(() => bell.acknowledge(a))
 .flood { display: flex; gap: 12px; align-items: center; height: 40px; }
 .flood b { color: var(--red); }
 @media (max-width: 1000px) {
-  .latest { display: none; }
+  .latest, .running { display: none; }
   .bar { gap: 6px; padding: 0 8px; }
   .bar > .first { min-width: 240px; }
 }

@@ -1,0 +1,83 @@
+import { describe, expect, it } from 'vitest'
+import { pages } from '../../shared/features'
+import { useSession } from '../../shared/stores/session'
+import type { Session } from '../../shared/types'
+import { destinations, fitting, isNamed } from './commands'
+import { currentOf, homeOf, isMain, menuOf, whereIs } from './nav'
+
+const business = [
+  'grid_member', 'village_cadre', 'mediator', 'duty_officer', 'station_officer', 'leader', 'justice_officer', 'petition_officer',
+  'county_officer',
+]
+const administrators = ['system_admin', 'security_admin', 'audit_admin']
+/** Every set of roles that one account may hold. */
+const everybody = [
+  ...Array.from({ length: 2 ** business.length - 1 }, (_, n) => business.filter((_, bit) => (n + 1) & (1 << bit))),
+  ...administrators.map((role) => [role]),
+]
+
+function signIn(roles: string[], county = false) {
+  const who = useSession()
+  who.session = { grants: roles.map((role) => ({ role })), box: { county }, user: { id: 'u' } } as Session
+  return who
+}
+const addresses = (roles: string[], county = false) =>
+  menuOf(signIn(roles, county)).flatMap((place) => [...place.tabs, ...place.unlisted]).map((entry) => entry.to)
+
+describe('the menu', () => {
+  it('has at most seven places, whatever roles a person holds', () => {
+    for (const roles of everybody)
+      for (const county of [false, true]) expect(menuOf(signIn(roles, county)).filter(isMain).length, roles.join()).toBeLessThanOrEqual(7)
+  })
+  it('takes no page from a person who gets a further role', () => {
+    const same = (address: string) => (address === '/' ? '/workbench' : address)
+    const ofRole = new Map(business.map((role) => [role, addresses([role], true).map(same)]))
+    for (const roles of everybody.filter((held) => held.length > 1)) {
+      const offered = addresses(roles, true).map(same)
+      expect(roles.flatMap((role) => ofRole.get(role)!).filter((address) => !offered.includes(address)), roles.join()).toEqual([])
+    }
+  })
+  it('has a place for every page that names its readers', () => {
+    for (const role of [...business, ...administrators]) {
+      const offered = addresses([role], true)
+      const allowed = pages.filter((page) => page.at.length && page.may?.(useSession())).map((page) => `/${page.path}`)
+      expect(allowed.filter((address) => !offered.includes(address)), role).toEqual([])
+    }
+  })
+  it('shows the county only where there is one, or to the administrator who would join it', () => {
+    for (const role of [...business, ...administrators]) {
+      const ofCounty = addresses([role]).filter((address) => /county|archive|decisions/.test(address))
+      expect(ofCounty, role).toEqual(role === 'system_admin' ? ['/admin/county'] : [])
+    }
+    expect(addresses(['leader'], true)).toEqual(expect.arrayContaining(['/admin/county', '/archive']))
+  })
+  it('starts each role at its home', () => {
+    const homes = ['duty_officer', 'leader', ...administrators].map((role) => homeOf(signIn([role])))
+    expect(homes).toEqual(['/', '/leader', '/admin/health', '/admin/accounts', '/admin/audit'])
+  })
+  it('finds the place and tab of an address', () => {
+    const menu = menuOf(signIn(['duty_officer']))
+    const found = (address: string) => `${whereIs(menu, address)?.place.id} ${whereIs(menu, address)?.tab?.to}`
+    expect(['/', '/workbench', '/duty', '/duty/now', '/reports/2026-11', '/import?kind=x', '/r/1'].map(found)).toEqual([
+      'workbench /', 'workbench /', 'duty /duty', 'duty /duty/now', 'figures /reports', 'matters undefined', 'undefined undefined',
+    ])
+    const views = [{ to: '/records?view=a' }, { to: '/records?view=ab' }]
+    expect(currentOf(views, '/records?show=map&view=a')).toBe(views[0])
+    expect(currentOf(views, '/records')).toBeUndefined()
+  })
+})
+
+describe('the search box', () => {
+  const commands = () => destinations(menuOf(signIn(['duty_officer'])), [{ to: '/records?view=tickets', text: '12345 工单' }])
+    .map((entry) => ({ ...entry, run: () => entry.to }))
+  it.each([
+    ['交接班', '/duty'], ['jjb', '/duty'], ['交班', '/duty'], ['导出', '/records'], ['值班应急', '/duty/now'], ['领导看板', '/leader'],
+    ['通讯录', '/contacts'], ['修改密码', '/account'], ['12345', '/records?view=tickets'],
+  ])('takes %s to %s', (typed, to) => {
+    const [first] = fitting(commands(), typed)
+    expect([first.run(), isNamed(first, typed)]).toEqual([to, true])
+  })
+  it('leaves the end of a telephone number to the search of matters', () => {
+    expect(commands().filter((command) => isNamed(command, '1234') || isNamed(command, '2345'))).toEqual([])
+  })
+})
