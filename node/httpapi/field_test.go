@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/feature/fieldwork"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 

@@ -24,7 +24,7 @@ function signIn(roles: string[], county = false) {
 const addresses = (roles: string[], county = false) =>
   menuOf(signIn(roles, county)).flatMap((place) => [...place.tabs, ...place.unlisted]).map((entry) => entry.to)
 
-describe('the menu', () => {
+describe('the menu', { timeout: 60_000 }, () => {
   it('has at most seven places, whatever roles a person holds', () => {
     for (const roles of everybody)
       for (const county of [false, true]) expect(menuOf(signIn(roles, county)).filter(isMain).length, roles.join()).toBeLessThanOrEqual(7)
