@@ -1,6 +1,17 @@
 import vue from 'eslint-plugin-vue'
 import ts from 'typescript-eslint'
 
+/** Forbids imports whose path fits a pattern, both static and dynamic ones. */
+const forbid = (files, patterns) => ({
+  files,
+  ignores: ['**/*.test.ts'],
+  rules: {
+    'no-restricted-imports': ['error', { patterns }],
+    'no-restricted-syntax': ['error', ...patterns.map(({ regex, message }) => (
+      { selector: `ImportExpression > Literal[value=/${regex.replaceAll('/', '\\x2f')}/]`, message }))],
+  },
+})
+
 export default ts.config(
   ...ts.configs.recommended,
   ...vue.configs['flat/recommended'],
@@ -22,18 +33,12 @@ export default ts.config(
       'vue/singleline-html-element-content-newline': 'off',
     },
   },
-  {
-    files: ['src/features/**'],
-    rules: {
-      'no-restricted-imports': [
-        'error',
-        {
-          patterns: [
-            { regex: '^\\.\\./[^.]', message: 'Abilities know nothing of one another; what two need stands in shared or console.' },
-          ],
-        },
-      ],
-    },
-  },
+  forbid(['src/features/**'], [
+    { regex: '^\\.\\./[^.]', message: 'Features know nothing of one another; what two need stands in shared.' },
+    { regex: '^(\\.\\./)+(console|phone)/', message: 'A feature imports neither console nor phone; it fills their slots.' },
+  ]),
+  forbid(['src/{console,phone,kit,forms,list,inbox,shared}/**'], [
+    { regex: '^(\\.\\./)+features/', message: 'The shell imports no feature; give the page a slot (kit/slots.ts).' },
+  ]),
   { ignores: ['dist', 'src/shared/schema.d.ts'] },
 )

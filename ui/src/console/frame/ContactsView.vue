@@ -7,14 +7,14 @@ import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
 import PrintButton from '../../kit/PrintButton.vue'
 import { findContacts, useContacts, type Contact } from '../../shared/contacts'
+import { handedWords } from '../../shared/handed'
 import { t } from './words'
 
 const { lines, loaded, problem, load } = useContacts()
 void load()
-/** The search box hands its words over in the history entry, also while this page is open. */
-const handed = () => String(history.state?.q ?? '')
-const typed = ref(handed())
-onBeforeUnmount(useRouter().afterEach(() => { typed.value = handed() }))
+const typed = ref(handedWords())
+// The search box may hand over other words while this page is open.
+onBeforeUnmount(useRouter().afterEach(() => { typed.value = handedWords() }))
 
 const groupOf = (line: Contact) => (!line.level ? 'people' : ['village', 'grid'].includes(line.level) ? 'villages' : 'units')
 const found = computed(() => findContacts(lines.value, typed.value))

@@ -5,6 +5,7 @@ import { computed, nextTick, onBeforeUnmount, ref, shallowRef, watch } from 'vue
 import { useRouter } from 'vue-router'
 import { api, sentence } from '../../shared/api'
 import { findContacts, useContacts } from '../../shared/contacts'
+import { openWithWords } from '../../shared/handed'
 import { here } from '../../shared/here'
 import { otherLang } from '../../shared/i18n'
 import { creatable } from '../../shared/intake'
@@ -30,8 +31,7 @@ const problem = ref('')
 const mostOfEach = 6
 const lookPause = 200
 const words = computed(() => props.typed.trim())
-/** The words travel in the history entry, never in the address. */
-const openWith = (path: string, q: string) => () => router.push({ path, state: { q }, force: true })
+const openWith = (path: string, q: string) => () => openWithWords(router, path, q)
 
 const steps = computed<Command[]>(() => (here.value?.actions ?? []).filter((action) => action.allowed)
   .map((action) => ({ text: action.title, hint: here.value?.title, initials: action.initials, run: () => here.value?.take(action) })))
