@@ -18,6 +18,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/feature/fieldwork"
 	"github.com/fengqiao/fengqiao/node/internal/feature/figures"
 	"github.com/fengqiao/fengqiao/node/internal/feature/handoff"
+	"github.com/fengqiao/fengqiao/node/internal/feature/inbox"
 	"github.com/fengqiao/fengqiao/node/internal/feature/notices"
 	"github.com/fengqiao/fengqiao/node/internal/feature/open311"
 	"github.com/fengqiao/fengqiao/node/internal/feature/outbox"
@@ -102,6 +103,7 @@ func newBox(o Options) *Box {
 
 	incident.Register(a, reg)
 	roster.Register(a, reg)
+	inbox.New(a, reg)
 	b := &Box{
 		viewPart:      core,
 		dutyPart:      duty.New(a, reg),

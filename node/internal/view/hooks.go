@@ -1,6 +1,8 @@
 package view
 
 import (
+	"context"
+
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
@@ -17,6 +19,8 @@ type Hooks struct {
 	HeldSends    func(policy.Caller) (string, error)
 	SecondOnCall func(*Viewer) (*api.User, error)
 	ReadsArchive func(*Viewer) (bool, error)
+	Inbox        []InboxSource
+	LikelyUnit   func(context.Context, *Viewer, lookup.Found) (Proposed, error)
 }
 
 // sharedWork reports whether several units work on a record at once.

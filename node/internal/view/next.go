@@ -76,3 +76,24 @@ func (v *Viewer) Possible(def *domain.Definition, step *domain.Step, r *domain.R
 	v.blocked(def, step, r, &a)
 	return a.Allowed
 }
+
+// Next returns the step that the viewer would most likely take next, or nil.
+func (v *Viewer) Next(def *domain.Definition, r *domain.Record) *domain.Step {
+	next := v.next(def, r)
+	if next == nil {
+		return nil
+	}
+	step, _ := def.Step(next.Step)
+	return step
+}
+
+// HasStepAhead reports whether the viewer's roles have a step that leads ahead, even if it still lacks a document or a value.
+func (v *Viewer) HasStepAhead(def *domain.Definition, r *domain.Record) bool {
+	here := slices.IndexFunc(def.States, func(s domain.State) bool { return s.ID == r.State })
+	for i := range def.Steps {
+		if _, ahead := distance(def, &def.Steps[i], here); ahead && v.Offers(def, &def.Steps[i], r) {
+			return true
+		}
+	}
+	return false
+}

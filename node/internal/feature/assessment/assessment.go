@@ -46,6 +46,7 @@ var (
 func New(a *app.App, reg *app.Registry) {
 	b := &Assessments{app: a}
 	reg.Index(ledger.Lists{Part: "assessment", Version: 1, Of: listEntry})
+	b.joinInbox(reg)
 	reg.OwnRoutesOnly(kindScheme, kindEntry)
 	reg.Routes(
 		route.New(route.Route{Right: takingPart, Method: route.Get, Path: "/assessments", ID: "listAssessments",

@@ -44,6 +44,7 @@ func New(a *app.App, reg *app.Registry) {
 		}}, b.practice))
 	reg.Routes(route.New(route.Route{Right: compares, Method: route.Get, Path: "/examples/orphans", ID: "listOrphans",
 		Summary: "Typical cases of the caller whose original was erased, to keep or withdraw"}, b.orphans))
+	b.joinInbox(reg)
 	reg.StepHook(app.StepHook{Validate: b.guard})
 	reg.StepHook(app.StepHook{Validate: guardQuestion, Compute: b.answers})
 }

@@ -36,7 +36,7 @@ type queue struct{ id, zh, en string }
 // queuesOf are the lists of a person's workbench. Whoever answers for petitions has
 // the first ones apart: what is settled now does not come again.
 func queuesOf(c policy.Caller) []queue {
-	out := []queue{{"mine", "轮到我办", "My turn"}}
+	out := []queue{{"mine", "待办", "My turn"}}
 	if slices.ContainsFunc(c.Grants, func(g domain.Grant) bool {
 		return g.Role == domain.RolePetitionOfficer || g.Role == domain.RoleLeader
 	}) {

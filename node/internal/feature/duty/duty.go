@@ -46,5 +46,6 @@ func (b *Duty) register(reg *app.Registry) {
 	reg.StepHook(app.StepHook{Companions: b.comeOn})
 	reg.Copies(matter.Copy{Name: "duty timeline"})
 	reg.RecordSection(annotateCalls)
+	b.joinInbox(reg)
 	reg.Routes(b.routes()...)
 }

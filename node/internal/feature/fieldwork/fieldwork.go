@@ -29,6 +29,7 @@ var planners = route.Right{Permission: "rounds", Who: []string{domain.RoleDutyOf
 // New registers the feature.
 func New(a *app.App, reg *app.Registry) Fieldwork {
 	b := Fieldwork{app: a, rounds: rounds.Of(a)}
+	b.joinInbox(reg)
 	reg.Routes(
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/rounds/mine", ID: "listOwnRounds",
 			Summary: "The planned work of one's own units"}, b.mine),

@@ -2,6 +2,7 @@ package registers
 
 import (
 	"cmp"
+	"context"
 	"maps"
 	"slices"
 	"time"
@@ -10,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
+	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 // DueEntries are those that a person is to look at again, the oldest first.
@@ -154,44 +156,61 @@ func approves(c policy.Caller, def *domain.Definition, e *entry) bool {
 }
 
 func (b *Registers) due(c *route.Call, _ route.None) (DueEntries, error) {
-	out := DueEntries{Items: []DueEntry{}}
-	p := b.app.Node.Policy()
-	custodian := p.HomeOf(c.Caller, b.app.Node.Organisation())
 	viewer := b.app.Views.For(c.Caller)
-	now, _ := b.app.Node.Now()
-	for _, id := range p.Registers() {
-		def, _, _ := p.Kind(id)
-		keepers := keepersOf(p, def, custodian)
-		if !b.reads(c.Caller, def, custodian) {
+	all, err := b.allDue(c.Context, viewer)
+	out := DueEntries{Items: []DueEntry{}, Found: len(all)}
+	for _, d := range all[:min(mostDue, len(all))] {
+		out.Items = append(out.Items, d.describe(viewer))
+	}
+	return out, err
+}
+
+// dueEntry is an entry that waits for a person to check or approve it.
+type dueEntry struct {
+	*entry
+	def     *domain.Definition
+	keepers *keepers
+	check   bool // Otherwise it waits for approval.
+}
+
+// allDue returns the entries that wait for a viewer, the oldest first.
+func (b *Registers) allDue(ctx context.Context, v *view.Viewer) (all []dueEntry, err error) {
+	custodian := v.Policy.HomeOf(v.Caller, b.app.Node.Organisation())
+	for _, id := range v.Policy.Registers() {
+		def, _, _ := v.Policy.Kind(id)
+		keepers := keepersOf(v.Policy, def, custodian)
+		if !b.reads(v.Caller, def, custodian) {
 			continue
 		}
-		found, err := b.found(c.Context, def, custodian, "", func(e *entry) bool {
-			return keepers.asks(c.Caller, e, now) || approves(c.Caller, def, e)
+		found, err := b.found(ctx, def, custodian, "", func(e *entry) bool {
+			return keepers.asks(v.Caller, e, v.Now) || approves(v.Caller, def, e)
 		})
 		if err != nil {
-			return out, err
+			return nil, err
 		}
-		out.Found += len(found)
 		for _, e := range found {
-			choice := RegisterChoice{Values: maps.Clone(e.values)}
-			delete(choice.Values, fieldPhone) // has its own place
-			choice.explain(viewer, def, nil)
-			entry := DueEntry{ID: e.id.String(), Title: e.title, Register: def.Title.In(c.Caller.Lang),
-				Hint: choice.Hint, Phone: records.Text(e.values[fieldPhone]), LookBy: e.due}
-			switch {
-			case !keepers.asks(c.Caller, e, now):
-				entry.Hint = viewer.StateTitle(def, e.state)
-			case keepers.ends(e):
-				if clock, ok := def.Clock(e.clock); ok {
-					entry.Ends = clock.Title.In(c.Caller.Lang)
-				}
-			default:
-				entry.Step = keepers.step.ID
-			}
-			out.Items = append(out.Items, entry)
+			all = append(all, dueEntry{e, def, keepers, keepers.asks(v.Caller, e, v.Now)})
 		}
 	}
-	slices.SortStableFunc(out.Items, func(x, y DueEntry) int { return cmp.Compare(x.LookBy, y.LookBy) })
-	out.Items = out.Items[:min(mostDue, len(out.Items))]
-	return out, nil
+	slices.SortStableFunc(all, func(x, y dueEntry) int { return cmp.Compare(x.due, y.due) })
+	return all, nil
+}
+
+func (d dueEntry) describe(v *view.Viewer) DueEntry {
+	choice := RegisterChoice{Values: maps.Clone(d.values)}
+	delete(choice.Values, fieldPhone) // has its own place
+	choice.explain(v, d.def, nil)
+	out := DueEntry{ID: d.id.String(), Title: d.title, Register: d.def.Title.In(v.Lang),
+		Hint: choice.Hint, Phone: records.Text(d.values[fieldPhone]), LookBy: d.due}
+	switch {
+	case !d.check:
+		out.Hint = v.StateTitle(d.def, d.state)
+	case d.keepers.ends(d.entry):
+		if clock, ok := d.def.Clock(d.clock); ok {
+			out.Ends = clock.Title.In(v.Lang)
+		}
+	default:
+		out.Step = d.keepers.step.ID
+	}
+	return out
 }

@@ -33,6 +33,7 @@ type Registers struct {
 func New(a *app.App, reg *app.Registry) *Registers {
 	b := &Registers{app: a, pools: map[string]*pool{}}
 	reg.Routes(b.routes()...)
+	b.joinInbox(reg)
 	reg.Index(ledger.Lists{Part: "registers", Version: 2, Of: uses, Feeds: wantedErased})
 	reg.StepHook(app.StepHook{Validate: b.guardTwice, Companions: b.handOver})
 	reg.OnErase(b.strike)

@@ -21,5 +21,6 @@ func New(a *app.App, reg *app.Registry) *Reports {
 func (b *Reports) register(reg *app.Registry) {
 	reg.Index(ledger.Lists{Part: "reports", Version: 1, Of: disputes})
 	reg.OnDeadlineCheck(b.BeginMonthly)
+	b.joinInbox(reg)
 	reg.Routes(b.routes()...)
 }

@@ -49,6 +49,7 @@ type Rewards struct {
 // New registers the feature.
 func New(a *app.App, reg *app.Registry) {
 	b := &Rewards{app: a}
+	b.joinInbox(reg)
 	reg.OwnRoutesOnly(kindList)
 	reg.Routes(
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/rewards", ID: "listRewards",

@@ -33,6 +33,7 @@ const mostSystems = 200
 func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Systems {
 	b := &Systems{app: a, integrations: integrations}
 	leader := route.Right{Permission: "approve_systems", Who: []string{domain.RoleLeader}}
+	b.joinInbox(reg)
 	reg.Routes(
 		route.New(route.Route{Right: integration.Sees, Method: route.Get, Path: "/systems", ID: "listSystems",
 			Summary: "Other systems and devices, and what is wrong with them"}, b.list),

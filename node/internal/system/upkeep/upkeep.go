@@ -5,6 +5,7 @@ package upkeep
 import (
 	"sync/atomic"
 
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
@@ -19,6 +20,7 @@ type Upkeep struct {
 	certificate Certificates
 	Night       Nightly
 	sure        sure // read at the start, and by rounds of Supervise
+	lost        atomic.Pointer[func(lang string) ([]api.LostDecision, error)]
 	recovery    atomic.Pointer[func() ([]domain.Text, error)]
 }
 
@@ -38,6 +40,7 @@ func (b *Upkeep) prepare() {
 		jobs.Job{Name: "clock.check", Every: ledger.TendEvery, Run: b.holdClock},
 		jobs.Job{Name: "backup.watch", Every: nightlyLook, Run: b.WatchNightly},
 	)
+	b.joinInbox()
 	b.Routes = append(b.Routes, b.routes()...)
 	b.Routes = append(b.Routes, b.auditRoutes()...)
 }

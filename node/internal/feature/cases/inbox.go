@@ -1,0 +1,28 @@
+package cases
+
+import (
+	"context"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+)
+
+func (b *Cases) joinInbox(reg *app.Registry) {
+	reg.Inbox(view.InboxSource{ID: "orphans", Title: domain.Text{ZH: "典型案例", EN: "Typical cases"}, Who: compares.Who, Read: b.inboxRows})
+}
+
+// inboxRows returns the typical cases whose original was erased. Their issuer keeps or withdraws them.
+func (b *Cases) inboxRows(ctx context.Context, v *view.Viewer) (rows []view.InboxRow, err error) {
+	list, err := b.orphans(&route.Call{Context: ctx, Caller: v.Caller}, route.None{})
+	for _, o := range list.Items {
+		rows = append(rows, view.InboxRow{
+			Key: "orphan/" + o.ID, Group: view.GroupOther, Title: o.Title, Tag: v.Say("典型案例", "Typical case"),
+			Progress: v.Say("原案已清除", "Original erased"), Page: "r/" + o.ID, PhonePage: "r/" + o.ID,
+			Action: view.InboxAction{Title: v.Say("保留", "Keep"), Record: o.ID, Step: stepKeep, Hint: v.Say(
+				"请看一遍：认不出是谁的可以保留，否则打开后撤回", "Read it once more. Keep it if nobody can be recognised, or open and withdraw it.")},
+		})
+	}
+	return rows, err
+}

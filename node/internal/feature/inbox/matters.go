@@ -1,0 +1,143 @@
+package inbox
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/roster"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+)
+
+// mostMatters bounds what is read of each of a person's queues. Beyond it the inbox says that it is incomplete.
+const mostMatters = 2000
+
+var errTooMany = errors.New("inbox: a queue is longer than the limit")
+
+// reader decides for one person which matters are rows.
+type reader struct {
+	ctx    context.Context
+	app    *app.App
+	view   *view.Viewer
+	tenant string
+	desk   bool // The person does the duty officer's work.
+}
+
+func (b *service) visible(v *view.Viewer, id envelope.RecordID) (lookup.Found, error) {
+	r, def, err := b.app.Records.Visible(v.Policy, v.Caller.Subject, id)
+	if err != nil {
+		return lookup.Found{}, err
+	}
+	return lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)}, nil
+}
+
+// matters returns a row for each matter in which the viewer has something to do. The rows found before an error are kept.
+func (b *service) matters(ctx context.Context, v *view.Viewer) (rows []view.InboxRow, err error) {
+	m := &reader{ctx: ctx, app: b.app, view: v, tenant: v.Policy.TenantOfCaller(v.Caller)}
+	if m.desk, err = m.keepsDesk(); err != nil {
+		return nil, err
+	}
+	var failed error
+	seen := map[envelope.RecordID]bool{}
+	take := func(f lookup.Found) {
+		if seen[f.Record.ID] {
+			return
+		}
+		seen[f.Record.ID] = true
+		row, err := m.row(f)
+		if failed = errors.Join(failed, err); row.Group != "" {
+			row.Key, row.Matter = f.Record.ID.String(), &f
+			rows = append(rows, row)
+		}
+	}
+	cut := false
+	for _, q := range m.queues() {
+		more, err := m.each(q, take)
+		cut, failed = cut || more, errors.Join(failed, err)
+	}
+	hits, err := b.app.Records.Scan(watchedIndex(m.tenant), nil, true, mostMatters)
+	for _, hit := range hits {
+		if seen[hit.ID] {
+			continue
+		}
+		if f, err := b.visible(v, hit.ID); err == nil {
+			take(f)
+		} else if !errors.Is(err, errs.ErrNotFound) {
+			failed = errors.Join(failed, err)
+		}
+	}
+	if failed = errors.Join(failed, err); failed == nil && (cut || len(hits) == mostMatters) {
+		return rows, errTooMany
+	}
+	return rows, failed
+}
+
+// keepsDesk is true for duty officers. A leader does their work only while on the staff of the shift, or where there is no duty officer.
+func (m *reader) keepsDesk() (bool, error) {
+	if m.has(domain.RoleDutyOfficer) || m.has(domain.RoleCountyOfficer) {
+		return true, nil
+	}
+	if !m.has(domain.RoleLeader) {
+		return false, nil
+	}
+	staffed := false
+	for _, account := range m.view.Policy.Accounts {
+		staffed = staffed || account.Active() && slices.ContainsFunc(account.Grants, func(g domain.Grant) bool {
+			return (g.Role == domain.RoleDutyOfficer || g.Role == domain.RoleCountyOfficer) && m.view.Policy.TenantOf(g.Organisation) == m.tenant
+		})
+	}
+	duty, err := roster.For(m.app, m.view).Now()
+	me := m.view.Caller.User.String()
+	return !staffed || duty.Shift != nil && slices.ContainsFunc(duty.Shift.Staff, func(u api.User) bool { return u.ID == me }), err
+}
+
+func (m *reader) has(role string) bool { return policy.HasRole(m.view.Caller.Grants, role) }
+
+// specialties returns the kinds of matter that the person's roles take up while the township itself holds them.
+func (m *reader) specialties() (kinds []string) {
+	if m.has(domain.RolePetitionOfficer) {
+		kinds = m.view.Policy.Petitions()
+	}
+	if m.has(domain.RoleJusticeOfficer) {
+		kinds = slices.Concat(kinds, []string{records.KindMediation, "legal_aid"})
+	}
+	return kinds
+}
+
+func (m *reader) queues() []view.Query {
+	queues := []view.Query{{Queue: "mine", Open: true}, {Queue: "unread"}}
+	if kinds := m.specialties(); len(kinds) > 0 {
+		queues = append(queues, view.Query{Kinds: kinds, Open: true})
+	}
+	return queues
+}
+
+// each visits the first mostMatters of a queue, and reports whether there are more.
+func (m *reader) each(q view.Query, visit func(lookup.Found)) (more bool, err error) {
+	q.Limit = ledger.MaxPage
+	for n := 0; m.ctx.Err() == nil; {
+		page, err := m.app.Records.Query(m.ctx, m.view.Caller, q)
+		if err != nil {
+			return false, err
+		}
+		for _, f := range page.Items {
+			if n++; n > mostMatters {
+				return true, nil
+			}
+			visit(f)
+		}
+		if q.Cursor = page.Next; q.Cursor == "" {
+			break
+		}
+	}
+	return false, m.ctx.Err()
+}
