@@ -1832,6 +1832,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/duty/summary": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * What came in and was closed in this shift, and the note that the last shift left
+         * @description What came in and was closed in this shift, and the note that the last shift left. For duty_officer, leader.
+         */
+        get: operations["getShiftSummary"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/duty/timeline": {
         parameters: {
             query?: never;
@@ -2302,6 +2322,46 @@ export interface paths {
          * @description Take an import back; rows worked on since stay and are listed. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
          */
         post: operations["undoImport"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/inbox": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Everything that waits for the caller; a group shows 20 rows, or 200 if expand names it
+         * @description Everything that waits for the caller; a group shows 20 rows, or 200 if expand names it. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        get: operations["getInbox"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/inbox/put-off": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Put rows off until a day, or bring them back
+         * @description Put rows off until a day, or bring them back. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        put: operations["putOffInboxRows"];
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -5525,6 +5585,60 @@ export interface components {
             types: components["schemas"]["ImportCount"][];
             years: components["schemas"]["ImportCount"][];
         };
+        Inbox: {
+            as_of: number;
+            groups: components["schemas"]["InboxGroup"][];
+            meetings: components["schemas"]["InboxMeeting"][];
+            problems: string[];
+        };
+        InboxAction: {
+            contacts?: components["schemas"]["Contact"][];
+            hint?: string;
+            record?: string;
+            step?: string;
+            title: string;
+            to?: string;
+        };
+        InboxGroup: {
+            count: number;
+            id: string;
+            rows: components["schemas"]["InboxRow"][];
+            title: string;
+        };
+        InboxMeeting: {
+            at: number;
+            record: string;
+            restricted?: boolean;
+            title: string;
+        };
+        InboxPutOff: {
+            rows: components["schemas"]["InboxSeen"][];
+            until?: string;
+        };
+        InboxRow: {
+            action: components["schemas"]["InboxAction"];
+            choice?: string;
+            due_at?: number;
+            /** @enum {string} */
+            group: "sent" | "emergency" | "shift" | "approve" | "mention" | "conflict" | "dispatch" | "sign" | "handle" | "verify" | "other" | "read";
+            key: string;
+            page?: string;
+            phone?: string;
+            phone_page?: string;
+            pinned?: boolean;
+            progress?: string;
+            record?: components["schemas"]["RecordRow"];
+            source: string;
+            stamp: string;
+            tag?: string;
+            title?: string;
+            until?: string;
+            village?: string;
+        };
+        InboxSeen: {
+            key: string;
+            stamp: string;
+        };
         IncomingCall: {
             at: number;
             n: number;
@@ -6712,6 +6826,11 @@ export interface components {
             start: number;
             state: string;
             swap?: components["schemas"]["SwapRequest"];
+        };
+        ShiftSummary: {
+            closed: number;
+            note?: components["schemas"]["Words"];
+            received: number;
         };
         SignInWays: {
             claim?: string;
@@ -11433,6 +11552,38 @@ export interface operations {
             };
         };
     };
+    getShiftSummary: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ShiftSummary"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     getTimeline: {
         parameters: {
             query?: {
@@ -12468,6 +12619,83 @@ export interface operations {
             401: components["responses"]["401"];
             403: components["responses"]["403"];
             404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getInbox: {
+        parameters: {
+            query?: {
+                expand?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Inbox"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    putOffInboxRows: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["InboxPutOff"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
             409: components["responses"]["409"];
             413: components["responses"]["413"];
             422: components["responses"]["422"];
