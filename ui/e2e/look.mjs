@@ -2,38 +2,21 @@
 // themes without a fault of accessibility.
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { assert, until } from './kit.mjs'
+import { assert, openMore, until } from './kit.mjs'
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 const pages = [
-  [
-    'duty',
-    [
-      '/app',
-      '/app/new',
-      '/app/decisions',
-      '/app/records',
-      '/app/overview',
-      '/app/reports',
-      '/app/leader',
-      '/app/analysis',
-      '/app/assessment',
-      '/app/rewards',
-      '/app/search?q=a',
-      '/app/duty',
-      '/app/duty/now',
-      '/app/duty/timeline',
-      '/app/rounds',
-      '/app/callouts',
-      '/app/import',
-      '/app/admin/health',
-    ],
-  ],
-  [
-    'sysadmin',
-    ['/app/admin/organisations', '/app/admin/county', '/app/admin/calendar', '/app/admin/kinds', '/app/admin/displays', '/app/admin/roles',
-      '/app/admin/systems', '/app/admin/gateway'],
-  ],
+  ['duty', [
+    '/app', '/app/new', '/app/decisions', '/app/records', '/app/records?show=map', '/app/records?view=tickets', '/app/contacts',
+    '/app/registers', '/app/overview', '/app/reports', '/app/leader', '/app/analysis', '/app/assessment', '/app/rewards', '/app/duty',
+    '/app/duty/now', '/app/duty/roster', '/app/duty/timeline', '/app/rounds', '/app/callouts', '/app/import', '/app/window',
+    '/app/account', '/app/admin/health',
+  ]],
+  ['leader', ['/app/approvals']],
+  ['sysadmin', [
+    '/app/admin/organisations', '/app/admin/county', '/app/admin/calendar', '/app/admin/kinds', '/app/admin/displays', '/app/admin/roles',
+    '/app/admin/systems', '/app/admin/gateway',
+  ]],
   ['secadmin', ['/app/admin/accounts', '/app/admin/sign-in']],
   ['justice', ['/app/practice', '/app/registers?register=typical_case']],
   ['auditor', ['/app/admin/audit']],
@@ -47,6 +30,8 @@ const dark = [
   '/app/leader',
   '/app',
   '/app/new',
+  '/app/records',
+  '/app/contacts',
   '/app/duty',
   '/app/import',
   '/app/admin/county',
@@ -55,7 +40,7 @@ const dark = [
   'several',
   'record',
   'step',
-  '.palette',
+  '.palette [role=option]',
 ]
 
 export async function lookTests({ url, context, signIn, test }) {
@@ -68,22 +53,21 @@ export async function lookTests({ url, context, signIn, test }) {
         await visit(p, path)
         found.push(...await faults(p, path))
         if (path === '/app') { // what is my turn has steps to take
-          await p.locator('.pick input').first().check()
-          await p.waitForSelector('.bulk .el-button--primary')
+          await p.locator('#page tbody input[type=checkbox]').first().check()
+          await p.waitForSelector('.bulk button')
           found.push(...await faults(p, 'several'))
-          for (const [key, dialog] of [['Control+k', '.palette'], ['Shift+?', '.keys']]) {
-            await p.locator('.rows a').first().focus()
+          for (const [key, dialog] of [['Control+k', '.palette [role=option]'], ['Shift+?', '.keys']]) {
+            await p.locator('#page [data-stop]').first().focus()
             await p.keyboard.press(key)
             await p.waitForSelector(dialog)
             found.push(...await faults(p, dialog))
             await p.keyboard.press('Escape')
             await p.waitForSelector(dialog, { state: 'hidden' })
           }
-          await p.locator('.rows a').first().click()
+          await p.locator('#page a[data-stop][href*="/r/"]').first().click()
           await p.waitForSelector('article')
           found.push(...await faults(p, 'record'))
-          await p.locator('.actions .el-button').first().click()
-          await p.waitForSelector('.step')
+          await openMore(p, '催办')
           found.push(...await faults(p, 'step'))
         }
       }
@@ -231,7 +215,7 @@ function chinese() {
   const own = 'nav a, nav p, h1, h2, h3, th, label, button:not(.facets button), .el-form-item__label, [role=tab], .tools, .bell b'
   const data =
     '.rows, .el-tree, td, tbody th, .incoming, .onduty dd, .who, .brand b, .demo, .el-radio-group, ' +
-    '.el-select__selected-item, .alarm, .list button, .page [lang=zh-CN], button.bar, .findings .bare, .units, ' +
+    '.el-select__selected-item, .alarm, .running, .list button, .page [lang=zh-CN], button.bar, .findings .bare, .units, ' +
     '.score h2, .score h3, .schemes [aria-pressed], .round h2, .round [title], .round progress, form header h1'
   const place = '枫桥镇'
   const seen = new Set()
