@@ -8,7 +8,7 @@ export async function accessible(page, what) {
   const found = []
   for (const theme of ['dark', 'light']) {
     await page.evaluate((name) => { document.documentElement.dataset.theme = name }, theme)
-    await page.evaluate(() => Promise.allSettled(document.getAnimations().filter((a) => 'transitionProperty' in a).map((a) => a.finished)))
+    await page.evaluate(() => document.getAnimations().filter((a) => 'transitionProperty' in a).forEach((a) => a.finish()))
     const runOnly = theme === 'dark' ? ['color-contrast'] : ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa']
     const { violations } = await page.evaluate((only) => window.axe.run(document, { runOnly: only, resultTypes: ['violations'] }), runOnly)
     found.push(...violations.map((v) => `${theme}: ${v.id} ${v.nodes.slice(0, 3).map((n) => n.html.slice(0, 140)).join(' ¦ ')}`))

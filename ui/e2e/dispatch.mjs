@@ -81,7 +81,7 @@ export default async function ({ url, context, signIn, test }) {
     for (const size of [{ width: 683, height: 384 }, { width: 1366, height: 768 }]) {
       await duty.setViewportSize(size)
       await duty.goto(`${url}/app/new/event`)
-      await duty.locator('label.all').waitFor()
+      await duty.locator('#intake .inform').waitFor()
       const controls = '#f-title, #f-reporter_phone, #f-urgency, #f-place, #f-content, #intake .units, #intake .save'
       const places = async () => {
         await duty.evaluate(() => [document.scrollingElement, ...document.querySelectorAll('#intake *')].forEach((e) => e.scrollTo(0, 0)))
@@ -105,8 +105,8 @@ export default async function ({ url, context, signIn, test }) {
       await still('the scale', duty.locator('#f-scale'))
       await duty.keyboard.press('Tab')
       await duty.keyboard.press('ArrowRight')
-      const chosen = await duty.locator('#f-urgency .is-active, #f-scale .is-active').allInnerTexts()
-      assert(chosen.join() === '紧急,个体性事件', `the keys chose ${chosen}`)
+      const chosen = await duty.locator('#f-urgency .is-active, .el-select:has(#f-scale)').allInnerTexts()
+      assert(chosen.map((x) => x.trim()).join() === '紧急,个体性事件', `the keys chose ${chosen}`)
     }
   })
 

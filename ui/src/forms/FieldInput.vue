@@ -14,7 +14,7 @@ const props = defineProps<FieldProps>()
 const emit = defineEmits<{ change: [path: string, value: unknown] }>()
 
 const fewEnough = 5 // choices that stand side by side,
-const shortEnough = 50 // as far as their words are no longer, in Latin letters
+const shortEnough = 48 // as far as their words are no longer, in Latin letters
 const { id, type, choices, hint, problem, value, text, enter, leave } = useField(props, (p, v) => emit('change', p, v))
 const wide = computed(() => (props.field.lines ?? 1) > 1)
 const length = (c: Choice) => [...c.text].reduce((n, letter) => n + (letter > '\u2e80' ? 2 : 1), 4)

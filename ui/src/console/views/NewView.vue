@@ -115,10 +115,6 @@ onMounted(async () => {
               :aside="f.key === 'type' && suggested ? t('suggested') : undefined" @change="intake.set"
             />
           </el-form>
-          <template v-if="drawn === Infinity">
-            <label class="all"><input v-model="all" type="checkbox"> {{ t('form.all') }}</label>
-            <InformNote :kind="kind" />
-          </template>
         </div>
         <footer class="pile">
           <FeatureSlot v-if="dispatches" at="units" :slots="slots" :context="context" />
@@ -130,7 +126,10 @@ onMounted(async () => {
             <button type="button" class="btn save" :class="{ main: to || !dispatches }" :aria-busy="busy" @click="save">
               <span>{{ saveText }}</span> <kbd>Ctrl+Enter</kbd>
             </button>
-            <button type="button" class="btn link" @click="router.back()">{{ t('common.cancel') }}</button>
+            <p class="row">
+              <button type="button" class="btn link" @click="router.back()">{{ t('common.cancel') }}</button>
+              <label><input v-model="all" type="checkbox"> {{ t('form.all') }}</label>
+            </p>
           </div>
         </footer>
       </template>
@@ -142,6 +141,7 @@ onMounted(async () => {
         </p>
         <IntakeNotes :intake="intake" :href="href"><FeatureSlot at="notes" :slots="slots" :context="context" /></IntakeNotes>
         <p v-if="!intake.duplicates.value.length" class="soft">{{ t(values.title ? 'form.noDuplicates' : 'hintsCome') }}</p>
+        <InformNote v-if="drawn === Infinity" :kind="kind" />
         <FeatureSlot at="related" :slots="slots" :context="context" />
       </template>
     </aside>
@@ -157,10 +157,8 @@ onMounted(async () => {
 .kept { visibility: hidden; }
 /* A field's error stands in the gap below it. */
 .fields > .el-form-item :deep(.el-form-item__error) { position: absolute; z-index: 1; padding-top: 2px; background: var(--card); }
-.all { display: inline-block; margin-top: 14px; }
 footer { gap: 8px; padding-top: 10px; border-top: 1px solid var(--line); }
 .buttons { gap: 8px; align-items: center; }
-.buttons .link { justify-self: start; }
 .save { display: flex; gap: 8px; align-items: center; justify-content: space-between; padding: 4px 12px; }
 .save span { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 @media (max-width: 640px) {

@@ -34,7 +34,7 @@ async function ask() {
 watch(fields, () => {
   stop()
   timer = window.setTimeout(ask, pause)
-})
+}, { immediate: !!values.value.title })
 onBeforeUnmount(stop)
 </script>
 
