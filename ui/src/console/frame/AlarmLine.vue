@@ -53,6 +53,10 @@ const phone = computed(() => (call.value && !props.alarm.call?.rang_at && props.
 .loud b { color: var(--red); }
 @media (max-width: 1000px) {
   .alarm > time, .alarm > .why, .alarm > .dial { display: none; }
-  .alarm > .what, .alarm > .call { min-width: 3em; }
+  .alarm > .what { min-width: 3em; }
+  .alarm > .call { min-width: 10em; } /* The number to call stays readable. */
+}
+@media (max-width: 420px) {
+  .alarm > .call { min-width: 3em; }
 }
 </style>

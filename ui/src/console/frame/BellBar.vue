@@ -124,6 +124,6 @@ const take = (a: Alarm) => run(() => bell.acknowledge(a))
 @media (max-width: 1000px) {
   .latest, .running { display: none; }
   .bar { gap: 6px; padding: 0 8px; }
-  .bar > .first { min-width: 240px; }
+  .bar > .first { min-width: min(400px, 100%); }
 }
 </style>

@@ -11,7 +11,7 @@ defineEmits<{ close: [] }>()
 const about = (useRoute().meta.page as Page | undefined)?.manual
 const keys: [string, Key][] = [
   ['Alt+N', 'help.new'],
-  ['Ctrl+K', 'help.palette'],
+  ['Ctrl+K', 'find.keys'],
   ['Ctrl+Enter', 'help.save'],
   ['Ctrl+S', 'help.draft'],
   ['Ctrl+Z', 'help.undo'],

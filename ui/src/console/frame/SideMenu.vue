@@ -63,6 +63,7 @@ small { color: #c5d7ec; font-size: 13px; }
 .late { color: #ffc4be; font-weight: 700; }
 .view { padding: 3px 10px 3px 22px; font-size: 13.5px; }
 .begin, .begin:hover { margin-bottom: 8px; background: #fff; color: #0b4a8f; font-weight: 700; }
+.begin { gap: 2px; white-space: nowrap; }
 .begin:hover { background: #e9f1fa; }
 .begin small { color: #46566a; }
 .foot { margin-top: auto; padding-top: 12px; }

@@ -333,7 +333,6 @@ const en: Record<keyof typeof zh, string> = {
   'help.previous': 'Previous in a list',
   'help.close': 'Close what is on top',
   'help.help': 'Show this help',
-  'help.palette': 'Command palette: pages, steps, matters',
   'help.draft': 'Keep the draft',
   'help.undo': 'Take back the step just taken (within 2 minutes)',
   'help.accept': 'While registering: take the proposal to restrict',

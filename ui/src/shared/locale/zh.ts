@@ -322,7 +322,6 @@ export default {
   'help.previous': '列表中的上一项',
   'help.close': '关闭最上层',
   'help.help': '显示本说明',
-  'help.palette': '搜索：页面、操作、事项',
   'help.draft': '保存草稿',
   'help.undo': '撤销刚办的一步（2 分钟内）',
   'help.accept': '登记时接受限制知悉的建议',
