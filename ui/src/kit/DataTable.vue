@@ -1,6 +1,7 @@
 <script setup lang="ts" generic="Row">
 // The table of console and phone. The caller sorts the rows; rows of one group must be adjacent.
-// Binding `v-model:selected` adds tick boxes. A slot named after a column draws its cells.
+// Binding `v-model:selected` adds tick boxes. A slot named after a column draws its cells,
+// and the slot `group` draws the heading of a group from its first row.
 import { computed, ref, watch } from 'vue'
 import { t } from '../shared/i18n'
 import { nextSort, toggle, type Column, type Sort } from './table'
@@ -75,7 +76,9 @@ const classes = (column: Column<Row>) => ({ 'right num': column.numeric, 'action
       </thead>
       <tbody v-for="(g, i) in groups" :key="g.title ?? i">
         <tr v-if="g.title" class="group">
-          <th scope="rowgroup" :colspan="span">{{ g.title }} <span class="num">{{ g.rows.length }}</span></th>
+          <th scope="rowgroup" :colspan="span">
+            <slot name="group" :row="g.rows[0]">{{ g.title }} <span class="num">{{ g.rows.length }}</span></slot>
+          </th>
         </tr>
         <tr v-if="windowed && above" class="gap" aria-hidden="true"><td :colspan="span" :style="{ height: `${above}px` }" /></tr>
         <tr

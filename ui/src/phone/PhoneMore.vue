@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// The foot of my day: what can wait, the other pages, and how this phone looks and is reached.
+// The foot of my day: the other pages, and how this phone looks and is reached.
 import { computed } from 'vue'
 import FeatureSlot from '../kit/FeatureSlot.vue'
 import { pages } from '../shared/features'
@@ -16,7 +16,6 @@ const own = computed(() => pages.filter((p) => p.phone && p.may?.(session)))
 </script>
 
 <template>
-  <FeatureSlot at="later" :slots="slots" :context="context" />
   <p class="chips">
     <button v-for="(on, name) in looks" :key="name" type="button" class="btn grow" :aria-pressed="on" @click="looks[name] = !on">
       {{ t(name) }}

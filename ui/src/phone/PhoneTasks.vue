@@ -1,11 +1,10 @@
 <script setup lang="ts">
-// My day: the camera, what has not left the phone, what waits for me, where I am to go.
+// My day: the camera, what has not left the phone, the inbox, and where I am to go. A leader gets approvals and the overview instead.
 import { computed, defineAsyncComponent, onMounted, ref, useTemplateRef, watch } from 'vue'
-import ErasingList from '../shared/ErasingList.vue'
-import { connected, lost } from '../shared/live'
-import { lang, say } from '../shared/i18n'
+import FeatureSlot from '../kit/FeatureSlot.vue'
+import { lost } from '../shared/live'
+import { lang } from '../shared/i18n'
 import { useBell } from '../shared/stores/bell'
-import { useDecisions } from '../shared/stores/decisions'
 import { useReference } from '../shared/stores/reference'
 import { useSession } from '../shared/stores/session'
 import { useWorkbench } from '../shared/stores/workbench'
@@ -13,70 +12,60 @@ import { photographed } from '../shared/offline/camera'
 import { looks } from '../shared/offline/looks'
 import OutboxList from '../shared/offline/OutboxList.vue'
 import { t } from '../shared/offline/words'
-import { pages } from '../features/figures'
+import { slots } from './dayslots'
 import { keepGlimpse } from './glimpse'
+import PhoneInbox from './PhoneInbox.vue'
 import TaskCard from './TaskCard.vue'
 
-const PhoneRounds = defineAsyncComponent(() => import('../features/rounds/PhoneRounds.vue'))
 const PhoneMore = defineAsyncComponent(() => import('./PhoneMore.vue'))
-const [glance] = pages
 const workbench = useWorkbench()
-const decisions = useDecisions()
 const bell = useBell()
 const session = useSession()
 const reference = useReference()
+const leads = computed(() => session.has('leader'))
 /** reports: until the catalogue has come, those do who always could. */
 const reports = computed(() => session.has(...reference.kind('event')?.steps[0].roles ?? ['grid_member', 'village_cadre']))
-const queues = computed(() => workbench.bench?.queues.filter((q) => q.id === 'mine' || q.items.length) ?? [])
-const mine = computed(() => new Set(queues.value.find((q) => q.id === 'mine')?.items.map((r) => r.id)))
-/** shown has no matter twice. */
-const shown = computed(() => queues.value
-  .map((q) => ({ ...q, items: q.items.filter((r) => q.id === 'mine' || !mine.value.has(r.id)) }))
-  .filter((q) => q.id === 'mine' || q.items.length))
-/** runs: an emergency stands before all that can wait for days. */
-const runs = computed(() => queues.value.some((q) => q.items.some((r) => r.scene || r.kind === 'incident')))
+/** What one has reported follows the inbox, without the matters that are in it. */
+const reported = computed(() => {
+  const queue = workbench.bench?.queues.find((q) => q.id === 'reported')
+  const above = new Set(workbench.inbox?.groups.flatMap((g) => g.rows.map((row) => row.key)))
+  return queue && { ...queue, items: queue.items.filter((r) => !above.has(r.id)) }
+})
 /** whole: the first picture has what fits the screen, and the next one the rest. */
 const whole = ref(false)
 onMounted(() => requestAnimationFrame(() => setTimeout(() => { whole.value = true })))
 const day = useTemplateRef<HTMLElement>('day')
-watch([whole, () => workbench.bench, lang, looks], () => !session.signInNeeded && keepGlimpse(day.value!), { flush: 'post' })
+watch([whole, () => workbench.inbox, lang, looks], () => !session.signInNeeded && keepGlimpse(day.value!), { flush: 'post' })
 </script>
 
 <template>
   <div ref="day" class="stack">
     <p v-if="bell.blocked && (bell.waiting.length || bell.summoned.length)" class="note silent">▲ {{ t('alarm.silent') }}</p>
-    <label v-if="reports" class="camera">
+    <label v-if="reports && !leads" class="camera">
       <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M3 7h4l2-3h6l2 3h4v13H3Z" /><circle cx="12" cy="13" r="4" /></svg>
       {{ t('camera') }}
       <input class="sr" type="file" accept="image/*" capture="environment" @change="photographed($event.target as HTMLInputElement)">
     </label>
-    <p class="pair">
+    <p v-if="!leads" class="pair">
       <a v-if="reports" class="btn" href="#report">{{ t('noPhoto') }}</a>
       <a class="btn" href="#new">{{ t('nav.new') }}</a>
     </p>
-    <a v-if="session.has('leader', 'county_officer')" class="btn" href="#leader">{{ say(glance.title) }} ›</a>
     <p v-if="session.runsDesk" class="pair">
       <a class="btn" href="#now">{{ t('now.title') }}</a> <a class="btn" href="#handover">{{ t('duty.handover') }}</a>
       <a class="btn danger" href="#relief">{{ t('relief.title') }}</a>
     </p>
     <OutboxList />
-    <p v-if="decisions.list?.items.length" class="note decide">
-      <a href="#decisions">▲ {{ t('nav.decisions') }} <b class="num">{{ decisions.list.items.length }}</b></a>
-    </p>
-    <ErasingList v-if="connected && !runs" :href="(id) => `#r/${id}`" :tick="workbench.tick" />
-    <p v-if="!workbench.bench && !workbench.problem && !lost" class="soft" aria-busy="true">{{ t('common.loading') }}</p>
-    <template v-for="q in whole ? shown : shown.slice(0, 1)" :key="q.id">
-      <section class="queue">
-        <h1>
-          {{ q.title }} <span class="num soft">{{ q.count }}{{ q.more ? '+' : '' }}</span>
-          <small v-if="q.overdue" class="red">● {{ t('bench.overdue') }} {{ q.overdue }}</small>
-        </h1>
-        <p v-if="!q.items.length" class="card soft none">{{ t('phone.nothing') }}</p>
-        <TaskCard v-for="r in whole ? q.items : q.items.slice(0, 3)" :key="r.id" :row="r" :mine="q.id === 'mine'" />
+    <p v-if="!workbench.inbox && !workbench.problem && !lost" class="soft" aria-busy="true">{{ t('common.loading') }}</p>
+    <PhoneInbox :whole="whole" />
+    <template v-if="whole">
+      <FeatureSlot v-if="leads && !lost" at="overview" :slots="slots" :context="{}" />
+      <p v-if="leads" class="pair"><a class="btn" href="#report">{{ t('camera') }}</a> <a class="btn" href="#new">{{ t('nav.new') }}</a></p>
+      <FeatureSlot at="rounds" :slots="slots" :context="{}" />
+      <section v-if="reported?.items.length" class="queue">
+        <h1>{{ reported.title }} <span class="num soft">{{ reported.items.length }}{{ reported.more ? '+' : '' }}</span></h1>
+        <TaskCard v-for="r in reported.items" :key="r.id" :row="r" :mine="false" />
       </section>
-      <PhoneRounds v-if="whole && q.id === 'mine'" />
     </template>
-    <ErasingList v-if="connected && runs" :href="(id) => `#r/${id}`" :tick="workbench.tick" />
     <PhoneMore v-if="whole" />
   </div>
 </template>
@@ -90,8 +79,5 @@ watch([whole, () => workbench.bench, lang, looks], () => !session.signInNeeded &
 .camera svg { width: 2.2rem; fill: none; stroke: currentColor; stroke-width: 2; stroke-linejoin: round; }
 .pair { display: flex; flex-wrap: wrap; gap: 10px; }
 .pair a { flex: 1 1 auto; }
-.decide a { display: block; padding: 6px 0; }
 h1 { margin: 6px 0 8px; font-size: 1.125rem; }
-h1 small { margin-left: 6px; font-size: .875rem; }
-.none { padding: 22px; text-align: center; }
 </style>

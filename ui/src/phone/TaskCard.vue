@@ -3,8 +3,8 @@
 import { computed } from 'vue'
 import { keptMatters } from '../shared/offline/along'
 import { asItWillBe, placeOf, waitingOn } from '../shared/offline/matter'
-import MatterButtons from '../features/field/MatterButtons.vue'
-import SceneBox from '../features/responses/SceneBox.vue'
+import FeatureSlot from '../kit/FeatureSlot.vue'
+import type { InboxRow } from '../inbox/rows'
 import BadgeTag from '../shared/BadgeTag.vue'
 import CardTag from '../shared/CardTag.vue'
 import ClockTag from '../shared/ClockTag.vue'
@@ -13,17 +13,18 @@ import PeopleLine from '../shared/PeopleLine.vue'
 import { notable } from '../shared/state'
 import StateTag from '../shared/StateTag.vue'
 import { useSession } from '../shared/stores/session'
-import type { Action, Row } from '../shared/types'
+import type { Row } from '../shared/types'
 import WordLine from '../shared/WordLine.vue'
+import { slots } from './dayslots'
 
-const props = defineProps<{ row: Row; mine: boolean }>()
+const props = defineProps<{ row: Row; mine: boolean; task?: InboxRow }>()
 const alone = !useSession().session?.box.county
 const record = computed(() => {
   const kept = props.mine ? keptMatters.recall(props.row.id) : undefined
   return kept && kept.changed_at >= props.row.changed_at && !kept.response ? asItWillBe(kept) : undefined
 })
 const state = computed(() => (waitingOn(props.row.id).length && record.value) || props.row)
-const ask = (a: Action) => { location.hash = `r/${props.row.id}/${a.step}` }
+const phone = computed(() => props.task?.action.contacts?.[0])
 </script>
 
 <template>
@@ -35,9 +36,9 @@ const ask = (a: Action) => { location.hash = `r/${props.row.id}/${a.step}` }
     <p v-if="record && !row.scene && placeOf(record)" class="wrap">{{ placeOf(record) }}</p>
     <WordLine v-if="row.word" :word="row.word" />
     <PeopleLine v-if="row.counts && !row.task" :counts="row.counts" />
-    <SceneBox v-if="row.scene" class="above" :scene="row.scene" brief />
+    <div v-if="row.scene" class="above"><FeatureSlot at="scene" :slots="slots" :context="{ row }" /></div>
     <span class="row">
-      <StateTag :title="state.state_title" :tone="state.tone" />
+      <StateTag :title="(state === row && task?.progress) || state.state_title" :tone="state.tone" />
       <span v-if="row.helps" class="tag blue">{{ t('row.helps') }}</span>
       <span v-if="row.urged" class="tag amber">{{ t('list.urged') }}</span>
       <CardTag v-if="row.card" :colour="row.card" />
@@ -45,13 +46,15 @@ const ask = (a: Action) => { location.hash = `r/${props.row.id}/${a.step}` }
       <BadgeTag v-if="notable(row.badge, alone)" :badge="row.badge" />
       <span v-if="row.unread" class="tag red">{{ t('row.unread') }}</span>
     </span>
-    <MatterButtons v-if="record" :record="record" @ask="ask" @done="keptMatters.remember" />
+    <a v-if="phone" class="btn above" :href="`tel:${phone.phone}`">☎ {{ phone.name }} {{ phone.phone }}</a>
+    <FeatureSlot v-else-if="record" at="buttons" :slots="slots" :context="{ row, record }" />
     <a v-else-if="row.scene" class="btn above" :href="`#r/${row.id}`">{{ row.next?.title ?? t('alarm.open') }} ›</a>
     <span v-else class="soft small row">
       <span class="num">{{ row.number || row.kind_title }}</span>
       <span class="grow">{{ row.underway || `${t('row.with')} ${row.holder_name}` }}</span>
       <time>{{ shortTime(row.created_at) }}</time>
     </span>
+    <slot />
   </article>
 </template>
 

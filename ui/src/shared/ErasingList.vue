@@ -1,18 +1,14 @@
 <script setup lang="ts">
-// What somebody wants erased, for who may agree or stop it, who registered
-// it, and the auditor; nothing where there is nothing.
+// What somebody wants erased, for the auditor. Everybody else finds it in the inbox.
 import { computed, ref, toRef } from 'vue'
 import { api } from './api'
-import { early } from './early'
 import ErasingNote from './ErasingNote.vue'
 import { t } from './i18n'
 import { useResource } from './resource'
 import type { ErasingRow } from './types'
 
-/** Without `href` the matters are named and not linked. */
-const props = defineProps<{ href?: (id: string) => string; tick: number }>()
+const props = defineProps<{ tick: number }>()
 const { data, problem, load } = useResource(() => api.get('/erasings'), [toRef(props, 'tick')])
-data.value = early('/erasings')
 const most = 3 // until somebody asks for the rest
 const whole = ref(false)
 const shown = computed(() => data.value?.items.slice(0, whole.value ? undefined : most) ?? [])
@@ -24,7 +20,7 @@ const name = ({ record: r }: ErasingRow) => `${r.number || r.kind_title} ${r.tit
     <h2>{{ t('erasing.title') }} <span v-if="data" class="num soft">{{ data.items.length }}</span></h2>
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <div v-for="e in shown" :key="e.record.id">
-      <p class="wrap"><a v-if="href && e.erasing.may_stop" :href="href(e.record.id)">{{ name(e) }}</a><b v-else>{{ name(e) }}</b></p>
+      <p class="wrap"><b>{{ name(e) }}</b></p>
       <ErasingNote :id="e.record.id" :erasing="e.erasing" @done="load" />
     </div>
     <button v-if="data && shown.length < data.items.length" type="button" class="btn link" @click="whole = true">

@@ -1,16 +1,19 @@
-// What the cards beside the workbench show is asked for together with it, so that they stand in its first
-// picture and push nothing down after. Nobody waits for them, and each card asks again by itself.
+// What the workbench's side column shows is asked for together with the inbox, so that it stands in the first
+// picture and pushes nothing down after. Nobody waits for it, and each part asks again by itself.
 import { api, type Answer } from './api'
+import { useContacts } from './contacts'
+import { useSession } from './stores/session'
 
-const paths = ['/erasings', '/registers/due'] as const
+const paths = ['/duty/summary'] as const
 type Path = (typeof paths)[number]
 const asked = new Map<Path, { answer?: unknown }>()
 
 export function askEarly() {
-  for (const path of paths) {
+  void useContacts().load()
+  for (const path of useSession().runsDesk ? paths : []) {
     const slot: { answer?: unknown } = {}
     asked.set(path, slot)
-    api.get(path).then((answer) => { slot.answer = answer }, () => undefined) // the card's own request tells of a failure
+    api.get(path).then((answer) => { slot.answer = answer }, () => undefined) // the part's own request tells of a failure
   }
 }
 

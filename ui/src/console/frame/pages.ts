@@ -20,6 +20,15 @@ export const workbenchPage: Omit<Page, 'view'> = {
 
 export const ownPages: Page[] = [
   {
+    path: 'approvals',
+    title: named('place.approvals'),
+    at: ['approvals'],
+    order: 1,
+    initials: 'dwsp',
+    manual: 'workbench#my-approvals',
+    view: () => import('../../inbox/ApprovalsView.vue'),
+  },
+  {
     path: 'records',
     title: titled(() => nameOf('matters', useSession())),
     at: ['matters'],

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 // The week, where it burns and who is late. Every figure opens its matters.
-import { ref, watch } from 'vue'
+import { defineAsyncComponent, ref, watch } from 'vue'
 import { api } from '../../shared/api'
 import LoadState from '../../kit/LoadState.vue'
+import { onPhone } from '../../shared/place'
 import { useResource } from '../../shared/resource'
 import { useSession } from '../../shared/stores/session'
 import { useWorkbench } from '../../shared/stores/workbench'
@@ -13,10 +14,11 @@ import FigureTile from './FigureTile.vue'
 import HourGrid from './HourGrid.vue'
 import LateTable from './LateTable.vue'
 import LoadMap from './LoadMap.vue'
-import MyWord from './MyWord.vue'
 import RowsDialog from '../../shared/RowsDialog.vue'
 import { t } from './words'
 
+// The phone shows approvals as cards of its own, above this view.
+const ApprovalsCard = defineAsyncComponent(() => import('../../inbox/ApprovalsCard.vue'))
 const session = useSession()
 const workbench = useWorkbench()
 const behind = provideBehind('leader')
@@ -41,8 +43,6 @@ const tall = (n: number, days: number[]) => ({ height: `${2 + (30 * n) / Math.ma
         </select>
       </span>
       <AsOf :scope="data.scope" />
-      <span class="grow" />
-      <MyWord v-if="session.has('leader', 'county_officer')" />
     </div>
     <div class="tiles">
       <FigureTile v-for="w in data.week" :key="w.value.code" :value="w.value" :title="t('thisWeek', { what: w.value.title })">
@@ -50,6 +50,7 @@ const tall = (n: number, days: number[]) => ({ height: `${2 + (30 * n) / Math.ma
       </FigureTile>
       <FigureTile v-for="v in data.now" :key="v.code" :value="v" :tone="tones[v.code]" />
     </div>
+    <ApprovalsCard v-if="!onPhone && session.has('leader', 'county_officer')" />
     <div class="panels">
       <section class="card pile"><h2>{{ t('where') }}</h2><LoadMap :places="data.places" /></section>
       <div class="beside">

@@ -19,12 +19,7 @@ export const t = dictionary({
   menuLast: { zh: '单列一项，最后', en: 'The last line' },
   lookBy: { zh: '核对期限', en: 'Look by' },
   keeper: { zh: '由谁核对', en: 'Looked at by' },
-  approve: { zh: '去审核', en: 'Read and approve' },
-  renew: { zh: '去更新', en: 'Renew or close' },
   confirm: { zh: '核对无误', en: 'Still right' },
-  dueTitle: { zh: '待核对', en: 'To look at again' },
-  dueHint: { zh: '问一下对方。没有变化就按“核对无误”；有变化就点名称修改。', en: 'Ask them. Press “Still right” if nothing changed, or open it and change it.' },
-  dueRest: { zh: '还有 {n} 条', en: '{n} more' },
   formHint: {
     zh: '本单位自己的台账：挑一本相近的复制新建，改好名称和内容就能用。程序自带的台账不在这里修改。',
     en: 'Registers of your own: begin with one that is alike and change its name and fields. Those of the release stay.',

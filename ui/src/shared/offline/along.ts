@@ -6,7 +6,7 @@ import { isOwner } from '../person'
 import { useReference } from '../stores/reference'
 import { useSession } from '../stores/session'
 import { useWorkbench } from '../stores/workbench'
-import type { RecordView, Session, Workbench } from '../types'
+import type { RecordView, Session } from '../types'
 import { boxTime, forget, heardTime, recall, remember, unpack } from './kept'
 
 const mostMatters = 40
@@ -33,6 +33,7 @@ export async function takeOut() {
     reference.organisations = recall('organisations') ?? []
     reference.people = recall('people') ?? []
     workbench.bench = recall('bench') ?? null
+    workbench.inbox = recall('inbox') ?? null
     setServerTime(boxTime())
   } else forget(() => true)
   watch(() => session.session, (s) => {
@@ -45,18 +46,23 @@ export async function takeOut() {
   watch(() => workbench.bench, (bench) => {
     void remember('bench', bench)
     heardTime(bench!.as_of)
-    taking = taking.then(() => (bench === workbench.bench ? takeMatters(bench!) : undefined))
+  })
+  watch(() => workbench.inbox, (inbox) => {
+    void remember('inbox', inbox)
+    taking = taking.then(() => (inbox === workbench.inbox ? takeMatters() : undefined))
   })
   watch(() => session.signInNeeded, (ended) => (ended ? forget() : takeRest()))
   document.addEventListener('visibilitychange', () => setServerTime(boxTime())) // a page's own clock stands still while the phone sleeps
 }
 
 /** takeMatters keeps those that wait for this person. That is not reading them. */
-async function takeMatters(bench: Workbench) {
-  const all = bench.queues.flatMap((q) => q.items)
+async function takeMatters() {
+  const { inbox, bench } = useWorkbench()
+  const waiting = inbox?.groups.flatMap((g) => g.rows).flatMap((row) => (row.source === 'matters' && row.record) || []) ?? []
+  const all = [...waiting, ...bench?.queues.flatMap((q) => q.items) ?? []]
   forget((key) => key.startsWith('r/') && !all.some((r) => key.startsWith(`r/${r.id}`)))
   if (useSession().runsDesk) return // the desk's turn is a township's
-  for (const row of bench.queues.find((q) => q.id === 'mine')?.items.slice(0, mostMatters) ?? []) {
+  for (const row of waiting.filter((r) => r.mine || r.helps || r.word).slice(0, mostMatters)) {
     if (recall<Taken>(`r/${row.id}/taken`)?.changed === row.changed_at) continue
     try {
       const record = (await api.get('/records/{id}/along', { path: { id: row.id }, anonymous: true })) as RecordView

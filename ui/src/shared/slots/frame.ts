@@ -18,8 +18,7 @@ export type PhonePlace =
   | 'top'
   /** A whole screen, whose `when` looks at the address. */
   | 'screen'
-  /** At the foot of the first screen, above and below the buttons for the phone's look. */
-  | 'later'
+  /** At the foot of the first screen, below the buttons for the phone's look. */
   | 'foot'
 
 export interface PhoneContext {

@@ -1,0 +1,26 @@
+<script setup lang="ts">
+// What a row shows in place of a page: whom to call, a request for erasure, or a feature's own content.
+import FeatureSlot from '../kit/FeatureSlot.vue'
+import ModalDialog from '../kit/ModalDialog.vue'
+import ErasureRequest from './ErasureRequest.vue'
+import { nameOf, type InboxRow } from './rows'
+import { slots } from './slots'
+
+defineProps<{ row: InboxRow }>()
+const emit = defineEmits<{ close: [] }>()
+</script>
+
+<template>
+  <ModalDialog :title="nameOf(row)" @close="emit('close')">
+    <p v-for="c in row.action.contacts" :key="c.name + c.phone" class="row contact">
+      <span class="grow">{{ c.name }}</span> <a class="num" :href="`tel:${c.phone}`">{{ c.phone }}</a>
+    </p>
+    <ErasureRequest v-if="row.source === 'erasures' && row.record" :id="row.record.id" />
+    <FeatureSlot at="dialog" :slots="slots" :context="{ row, close: () => emit('close') }" />
+  </ModalDialog>
+</template>
+
+<style scoped>
+.contact { padding: 8px 0; }
+.contact a { font-size: 22px; font-weight: 600; }
+</style>

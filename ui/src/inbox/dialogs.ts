@@ -1,0 +1,16 @@
+// The dialogs of a list of rows. They belong to the list, so that a row may move while one is open.
+import { computed, ref, shallowRef } from 'vue'
+import { later } from '../shared/later'
+import { useWorkbench } from '../shared/stores/workbench'
+import type { InboxRow } from './rows'
+
+export const RowDialog = later(() => import('./RowDialog.vue'))
+export const PutOffDialog = later(() => import('./PutOffDialog.vue'))
+
+export function useRowDialogs() {
+  const workbench = useWorkbench()
+  const openKey = ref('')
+  /** The dialog closes by itself when its row no longer waits. */
+  const opened = computed(() => workbench.inbox?.groups.flatMap((g) => g.rows).find((row) => row.key === openKey.value))
+  return { openKey, opened, puttingOff: shallowRef<InboxRow[]>([]) }
+}
