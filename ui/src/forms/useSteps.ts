@@ -79,7 +79,8 @@ export function useSteps(record: Readonly<Ref<RecordView | null | undefined>>, d
         first = undefined
         done(before)
       }
-      const body = { seen: before.version, inputs: given?.inputs }
+      // A step that waits in a phone's outbox must not fail because the desk corrected something meanwhile.
+      const body = { seen: deliver ? undefined : before.version, inputs: given?.inputs }
       const after = (await (deliver
         ? deliver({ ...stepParcel(before, action), body })
         : api.post('/records/{id}/steps/{step}', { path: { id: before.id, step: action.step }, body }))) as RecordView | undefined

@@ -226,7 +226,7 @@ describe('a new matter', () => {
     expect([form(), out.values.value.scale]).toEqual([['title', 'type', 'content'], undefined])
     out.set('type', '02')
     await flushPromises()
-    expect([form(), out.values.value.scale]).toEqual([['title', 'type', 'scale*', 'content'], '01'])
+    expect([form(), out.values.value.scale]).toEqual([['title', 'type', 'content', 'scale*'], '01'])
     out.set('type', '01')
     await flushPromises()
     expect([form(), out.values.value.scale]).toEqual([['title', 'type', 'content'], undefined])
