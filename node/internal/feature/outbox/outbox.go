@@ -78,6 +78,7 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Outb
 	b.integrations.AddSender(integration.Sender{Held: b.held, Wake: func() { ledger.Signal(b.wake) }})
 	reg.Routes(b.routes()...)
 	reg.Job(jobs.Job{Name: "outbox.send", Every: every, Wake: b.wake, Run: b.work, Unchecked: true})
+	b.joinInbox(reg)
 	reg.OnErase(b.forget)
 	reg.RecordSection(b.annotate)
 	reg.OnDeadlineCheck(b.ringWaiting)

@@ -52,8 +52,8 @@ onBeforeUnmount(() => window.clearTimeout(timer))
   <div class="calls noprint" role="status">
     <p v-for="c in waiting" :key="c.n" class="card row">
       <span class="grow">☎ <b class="num">{{ c.phone || t('withheld') }}</b> <small class="soft">{{ hourMinute(c.at) }}</small></span>
-      <el-button type="primary" @click="take(c)">{{ t('takeCall') }}</el-button>
-      <el-button @click="dismiss(c)">{{ t('notMine') }}</el-button>
+      <button type="button" class="btn main" @click="take(c)">{{ t('takeCall') }}</button>
+      <button type="button" class="btn" @click="dismiss(c)">{{ t('notMine') }}</button>
     </p>
   </div>
 </template>

@@ -11,14 +11,14 @@ const base = `${location.origin}/api/v1`
 <template>
   <section class="card pile key" role="status">
     <h2>✓ {{ t('keyOnce') }}</h2>
-    <table>
+    <table class="data">
       <tbody>
         <tr><th scope="row">{{ t('base') }}</th><td><code>{{ base }}</code></td></tr>
         <tr><th scope="row">{{ t('key') }}</th><td><code id="system-key">{{ given.key }}</code></td></tr>
         <tr v-if="signs"><th scope="row">{{ t('signing') }}</th><td><code>{{ given.signing }}</code></td></tr>
       </tbody>
     </table>
-    <p><el-button type="primary" @click="emit('close')">{{ t('keyKept') }}</el-button></p>
+    <p><button type="button" class="btn main" @click="emit('close')">{{ t('keyKept') }}</button></p>
   </section>
 </template>
 

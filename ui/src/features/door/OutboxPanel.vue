@@ -1,38 +1,28 @@
 <script setup lang="ts">
 // What waits for a system, and what it refused and why.
-import { api, download } from '../../shared/api'
 import { shortTime } from '../../shared/format'
-import { useResource, useTask } from '../../shared/resource'
-import type { components } from '../../shared/schema'
+import { useOutbox } from './exchange'
 import { t } from './words'
 
-const props = defineProps<{ id: string; byHand: boolean; tick: number }>()
-const path = { id: props.id }
-const { data, problem: unread, load } = useResource(() => api.get('/systems/{id}/outbox', { path }), [() => props.tick])
-const { busy, problem, run } = useTask()
-const decide = (what: components['schemas']['OutboxDecision']['do'], matter?: string) => run(async () => {
-  data.value = await api.post('/systems/{id}/outbox', { path, body: { do: what, matter } })
-})
-const workbook = () => run(async () => {
-  await download(`/systems/${props.id}/outbox/file`)
-  await load()
-})
+const props = defineProps<{ id: string; byHand: boolean; answers: boolean; tick: number }>()
+const { data, busy, problem, decide, workbook } = useOutbox(props.id, () => props.tick)
 </script>
 
 <template>
   <div class="pile">
     <p v-if="data" class="row">
-      <b :class="data.waiting ? 'amber' : 'green'">{{ data.waiting ? `▲ ${t('waiting', { n: data.waiting })}` : `✓ ${t('allOut')}` }}</b>
+      <b v-if="data.waiting" class="amber">▲ {{ t(answers ? 'waiting' : 'toPush', { n: data.waiting }) }}</b>
+      <b v-else-if="!data.refused.length" class="green">✓ {{ t('allOut') }}</b>
       <span v-if="data.held" class="amber">{{ t('held', { n: data.held }) }}</span>
       <template v-if="data.waiting > (data.held ?? 0)">
-        <el-button :disabled="busy" @click="workbook">{{ t('workbook') }}</el-button>
-        <el-button v-if="data.in_file" type="primary" :disabled="busy" @click="decide('handed_in')">
+        <button type="button" class="btn" :disabled="busy" @click="workbook">{{ t('workbook') }}</button>
+        <button v-if="data.in_file" type="button" class="btn main" :disabled="busy" @click="decide('handed_in')">
           {{ t('handedIn', { n: data.in_file }) }}
-        </el-button>
-        <el-button v-if="!byHand" :disabled="busy" @click="decide('again')">{{ t('tryNow') }}</el-button>
+        </button>
+        <button v-if="!byHand" type="button" class="btn" :disabled="busy" @click="decide('again')">{{ t('tryNow') }}</button>
       </template>
     </p>
-    <table v-if="data?.refused.length">
+    <table v-if="data?.refused.length" class="data">
       <thead>
         <tr><th scope="col">{{ t('refusedMatter') }}</th><th scope="col">{{ t('refusedWhy') }}</th><td /></tr>
       </thead>
@@ -41,13 +31,13 @@ const workbook = () => run(async () => {
           <td><RouterLink :to="`/r/${r.id}`">{{ r.number || '—' }}</RouterLink> <small class="soft num">{{ shortTime(r.at) }}</small></td>
           <td class="wrap">{{ r.why }}</td>
           <td class="row">
-            <el-button size="small" :disabled="busy" @click="decide('again', r.id)">{{ t('again') }}</el-button>
-            <el-button size="small" :disabled="busy" @click="decide('give_up', r.id)">{{ t('giveUp') }}</el-button>
+            <button type="button" class="btn small" :disabled="busy" @click="decide('again', r.id)">{{ t('again') }}</button>
+            <button type="button" class="btn small" :disabled="busy" @click="decide('give_up', r.id)">{{ t('giveUp') }}</button>
           </td>
         </tr>
       </tbody>
     </table>
-    <p v-if="problem || unread" class="error" role="alert">{{ problem || unread }}</p>
+    <p v-if="problem" class="error" role="alert">{{ problem }}</p>
   </div>
 </template>
 

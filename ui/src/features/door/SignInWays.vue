@@ -48,7 +48,7 @@ const save = () => run(async () => {
     <label class="field">{{ t('root') }} <textarea v-model="ways.root" rows="3" placeholder="-----BEGIN CERTIFICATE-----" /></label>
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <p class="row">
-      <el-button type="primary" native-type="submit" :loading="busy">{{ t('tryAndSave') }}</el-button>
+      <button type="submit" class="btn main" :disabled="busy">{{ t('tryAndSave') }}</button>
       <b v-if="saved" class="green" role="status">✓ {{ t('saved') }}</b>
     </p>
   </form>

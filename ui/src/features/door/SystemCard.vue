@@ -53,26 +53,30 @@ const renew = () => change(async () => emit('key', await api.post('/systems/{id}
         {{ t(system.approved ? 'goesOut' : 'wouldGoOut') }}{{ outward }}
         <template v-if="s.sends && (s.address || s.folder)"> → <code>{{ s.address || s.folder }}</code></template>
       </span>
-      <el-button v-if="session.has('leader')" :type="system.approved ? '' : 'primary'" :disabled="busy" @click="approve(!system.approved)">
+      <button
+        v-if="session.has('leader')" type="button" class="btn" :class="{ main: !system.approved }" :disabled="busy"
+        @click="approve(!system.approved)"
+      >
         {{ t(system.approved ? 'withhold' : 'approve') }}
-      </el-button>
+      </button>
     </p>
     <TicketFiles
       v-if="s.may.includes('tickets')" :id="system.id" :brings="lives && session.runsDesk" :tick="tick" @brought="emit('changed')"
     />
     <OutboxPanel
-      v-if="s.sends && system.state === 'active' && session.runsDesk" :id="system.id" :by-hand="!s.address && !s.folder" :tick="tick"
+      v-if="s.sends && system.state === 'active' && session.runsDesk" :id="system.id" :by-hand="!s.address && !s.folder"
+      :answers="s.sends === 'answers'" :tick="tick"
     />
     <p class="row">
-      <el-button size="small" :aria-expanded="logged" @click="logged = !logged">{{ t('log') }}</el-button>
+      <button type="button" class="btn small" :aria-expanded="logged" @click="logged = !logged">{{ t('log') }}</button>
       <template v-if="session.has('system_admin')">
-        <el-button size="small" @click="emit('edit')">{{ t('edit') }}</el-button>
+        <button type="button" class="btn small" @click="emit('edit')">{{ t('edit') }}</button>
         <el-popconfirm :title="t('renewAsk')" width="260" @confirm="renew">
-          <template #reference><el-button size="small" :disabled="busy">{{ t('renew') }}</el-button></template>
+          <template #reference><button type="button" class="btn small" :disabled="busy">{{ t('renew') }}</button></template>
         </el-popconfirm>
       </template>
       <el-popconfirm v-if="system.state !== 'revoked'" :title="t('revokeAsk')" width="260" @confirm="revoke">
-        <template #reference><el-button size="small" :disabled="busy">{{ t('revoke') }}</el-button></template>
+        <template #reference><button type="button" class="btn small" :disabled="busy">{{ t('revoke') }}</button></template>
       </el-popconfirm>
       <small class="soft num">{{ t('until') }} {{ s.until }}</small>
     </p>

@@ -95,8 +95,8 @@ const submit = () => run(() => props.save(s.value).catch((e: unknown) => {
     </div>
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <p class="row">
-      <el-button type="primary" native-type="submit" :loading="busy">{{ t('save') }}</el-button>
-      <el-button @click="emit('close')">{{ t('common.cancel') }}</el-button>
+      <button type="submit" class="btn main" :disabled="busy">{{ t('save') }}</button>
+      <button type="button" class="btn" @click="emit('close')">{{ t('common.cancel') }}</button>
     </p>
   </form>
 </template>

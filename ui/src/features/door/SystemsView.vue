@@ -60,7 +60,7 @@ function show(key: components['schemas']['SystemKey']) {
     />
     <section class="card pile">
       <h2>{{ t('catalogue') }}</h2>
-      <table>
+      <table class="data">
         <thead>
           <tr><th v-for="c in (['datasets', 'owner', 'cycle', 'fields', 'takers'] as const)" :key="c" scope="col">{{ t(c) }}</th></tr>
         </thead>

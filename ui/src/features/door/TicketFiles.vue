@@ -5,6 +5,7 @@ import { api } from '../../shared/api'
 import { shortTime } from '../../shared/format'
 import { say } from '../../shared/i18n'
 import { useResource, useTask } from '../../shared/resource'
+import { importTickets, summary, ticketFiles } from './exchange'
 import { t } from './words'
 
 const props = defineProps<{ id: string; brings: boolean; tick: number }>()
@@ -12,20 +13,17 @@ const emit = defineEmits<{ brought: [] }>()
 const path = { id: props.id }
 const { data } = useResource(() => api.get('/systems/{id}/tickets', { path }), [() => props.tick])
 const { busy, problem, run } = useTask()
-const bring = ([picked]: File[]) => run(async () => {
-  const file = { data: picked, type: 'application/octet-stream' }
-  await api.post('/systems/{id}/tickets', { path, query: { name: picked.name }, file }).finally(() => emit('brought'))
-})
+const bring = ([picked]: File[]) => run(() => importTickets(props.id, picked).finally(() => emit('brought')))
 </script>
 
 <template>
   <div v-if="brings || data?.items.length" class="pile">
-    <p v-if="brings"><FilePick :text="t(busy ? 'bringing' : 'bringFile')" accept=".csv,.txt,.xlsx" :disabled="busy" @pick="bring" /></p>
+    <p v-if="brings"><FilePick :text="t(busy ? 'bringing' : 'bringFile')" :accept="ticketFiles" :disabled="busy" @pick="bring" /></p>
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <div v-for="(b, i) in data?.items.slice(0, 3)" :key="i" :role="i ? undefined : 'status'">
       <span class="soft num">{{ shortTime(b.at) }}</span> {{ b.file }}
       <b v-if="b.problem" class="red">✕ {{ say(b.problem) }}</b>
-      <b v-else>{{ t('batch', { new: b.new, added: b.added, same: b.same, refused: b.refused }) }}</b>
+      <b v-else>{{ summary(b) }}</b>
       <p v-for="r in b.rows" :key="r.row" class="small">▲ {{ t('row', { n: r.row }) }} {{ say(r.why ?? undefined) }}</p>
     </div>
   </div>

@@ -18,7 +18,7 @@ const named: Record<string, Word> = {
 <template>
   <p v-if="problem" class="error" role="alert">{{ problem }}</p>
   <p v-else-if="data && !data.items.length" class="soft">{{ t('unused') }}</p>
-  <table v-else-if="data">
+  <table v-else-if="data" class="data">
     <tbody>
       <tr v-for="(u, i) in data.items" :key="i">
         <td class="num">{{ shortTime(u.at) }}</td>

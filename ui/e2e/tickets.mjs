@@ -1,0 +1,66 @@
+// A 12345 ticket from the hotline's table to the answer that goes back, without leaving the list.
+import { effort } from './effort.mjs'
+import { assert, person, until } from './kit.mjs'
+import { picture } from './picture.mjs'
+
+const table = (...rows) => ({
+  name: '今日工单.csv', mimeType: 'text/csv', buffer: Buffer.from(['工单编号,诉求内容,所属村社,联系电话', ...rows].join('\n')),
+})
+
+export default async function ({ url, context, signIn, test }) {
+  const desk = await signIn(await context({ viewport: { width: 1366, height: 768 } }), 'duty', '/app')
+  const button = (name, within = desk) => within.getByRole('button', { name })
+  const row = (text, page = desk) => page.locator('tbody tr', { hasText: text })
+  const view = desk.getByRole('navigation').getByRole('link', { name: '12345 工单' })
+  async function importFile(hands, file) {
+    const [chooser] = await Promise.all([desk.waitForEvent('filechooser'), hands.click(desk.getByLabel('导入工单'))])
+    await chooser.setFiles(file)
+  }
+  async function sendBack(hands) {
+    const [file] = await Promise.all([desk.waitForEvent('download'), hands.click(button('回传答复（1）'))])
+    assert(/^12345 热线-.*xlsx$/.test(file.suggestedFilename()), `the answers came as ${file.suggestedFilename()}`)
+    await desk.getByText('答复表已下载，还没有送出').waitFor()
+    await hands.click(button('表里的 1 件已交给对方'))
+    await button('回传答复').waitFor({ state: 'detached' })
+  }
+  async function check(hands, text, answer) {
+    await hands.click(button('核实结案', row(text)))
+    await desk.getByRole('dialog').getByText(answer).waitFor()
+    await hands.press('Control+Enter')
+    await row(text).waitFor({ state: 'detached' })
+  }
+
+  await test('the view says what is missing until the hotline is connected and a leader agrees', async () => {
+    await view.click()
+    await desk.getByText('请系统管理员先接入 12345 热线').waitFor()
+    const [admin, leader] = [await person(url, 'sysadmin'), await person(url, 'leader')]
+    const until = new Date(Date.now() + 30 * 86_400_000).toISOString().slice(0, 10)
+    await admin('POST', '/systems', { name: '12345 热线', may: ['tickets'], source: 'hotline', sends: 'answers', pace: 600, until })
+    await desk.reload()
+    await desk.getByText('领导同意后才能回传答复').waitFor()
+    const [hotline] = (await leader('GET', '/systems')).body.items
+    await leader('PUT', `/systems/${hotline.id}/approval`, { agreed: true, seen: hotline.version })
+    await desk.goto(`${url}/app`)
+  })
+
+  await test('the desk answers a ticket itself in 2 forms and 7 clicks', async () => {
+    await view.waitFor()
+    const hands = await effort(desk)
+    await hands.click(view)
+    await importFile(hands, table('SX-1,问医保缴费时间（虚构）,枫源村,13905850777'))
+    await hands.click(button('答复', row('问医保缴费时间')))
+    await until('the cursor is in the answer', () => desk.evaluate(() => document.activeElement?.id === 'f-result'))
+    await hands.type('已电话告知')
+    await hands.press('Control+Enter')
+    await check(hands, '问医保缴费时间', '已电话告知')
+    await sendBack(hands)
+    await hands.atMost('12345 ticket, answered by the desk', { forms: 2, clicks: 7 })
+  })
+
+  await test('a row that cannot be imported is named, and the same ticket is not doubled', async () => {
+    await importFile(await effort(desk), table('SX-1,问医保缴费时间（虚构）,枫源村,13905850777', ',没有编号,,'))
+    await desk.getByRole('dialog').getByText('新工单 0，补充 0，已有 1，失败 1').waitFor()
+    await desk.getByRole('dialog').getByText('第 3 行').waitFor()
+    await desk.keyboard.press('Escape')
+  })
+}
