@@ -16,7 +16,7 @@ DEMO    ?= tmp/demo
 export CGO_ENABLED := 0
 export GOFLAGS     += -trimpath
 
-.PHONY: help run dev build ui pages api deb clean vuln measures setup-e2e
+.PHONY: help run dev build ui pages pictures api deb clean vuln measures setup-e2e
 .PHONY: test test-full test-lint test-go test-race test-ui test-e2e test-deb
 .PHONY: faults faults-possible faults-box faults-county-1 faults-county-2 judges
 .PHONY: bench bench-ui bench-county bench-search bench-large
@@ -232,6 +232,9 @@ lint: test-lint ui/node_modules/.installed ## Go and pages
 
 pages: ui ## keep the built pages beside the sources, for "go install"; at the end of a piece of work on them
 	$(GO) test ./ui -run TestPages -update
+
+pictures: build setup-e2e ## have the browser tests take the pictures of the manual and the README again
+	cd ui && MANUAL_PICTURES=1 npm run e2e
 
 api: ui/node_modules/.installed ## write the OpenAPI document and the TypeScript types from the routes
 	$(GO) test ./node/httpapi -run TestOpenAPI -update

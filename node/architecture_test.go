@@ -47,9 +47,10 @@ var doors = map[string][]string{
 	"cluster/envelope/disk":  {},
 	"cluster/envelope/frame": {},
 	"search":                 {},
+	"search/passages":        {},
 	"backup":                 {},
 	"ui":                     {},
-	"ui/manual":              {},
+	"ui/manual":              {"search/passages"},
 
 	"node/api":             {},
 	"node/domain":          {"cluster/envelope"},

@@ -3,6 +3,7 @@ package httpapi
 import (
 	"net/http"
 	"path"
+	"slices"
 	"strings"
 
 	"github.com/gin-gonic/gin"
@@ -22,10 +23,23 @@ func (s *Server) manual(c *gin.Context) {
 		c.Data(http.StatusOK, "text/css; charset=utf-8", manual.Style)
 		return
 	}
-	page, found := manual.Page(lang, name)
+	body, found := manual.Page(lang, name)
+	media := "text/html; charset=utf-8"
+	switch {
+	case lang == "pictures":
+		body, found = manual.Picture(name)
+		media = "image/jpeg"
+	case name == "search" && slices.Contains(manual.Languages, lang):
+		var err error
+		if body, err = manual.Search(lang, c.Query("q")); err != nil {
+			s.refuse(c, err)
+			return
+		}
+		found = true
+	}
 	if !found {
 		s.missing(c, http.StatusNotFound)
 		return
 	}
-	c.Data(http.StatusOK, "text/html; charset=utf-8", page)
+	c.Data(http.StatusOK, media, body)
 }

@@ -19,6 +19,10 @@ func TestManualIsOpen(t *testing.T) {
 		{"/manual/", "", http.StatusOK, `<html lang="zh-CN">`},
 		{"/manual/zh-CN/offline", "en", http.StatusOK, "<h1"},
 		{"/manual/manual.css", "", http.StatusOK, "--brand"},
+		{"/manual/en/search?q=backup", "", http.StatusOK, "<mark>"},
+		{"/manual/pictures/workbench.jpg", "", http.StatusOK, "JFIF"},
+		{"/manual/pictures/nothing.jpg", "", http.StatusNotFound, "no_such_address"},
+		{"/manual/fr/search?q=backup", "", http.StatusNotFound, "no_such_address"},
 		{"/manual/en/nothing", "", http.StatusNotFound, "no_such_address"},
 		{"/manual/../manual.go", "", http.StatusNotFound, ""},
 	} {

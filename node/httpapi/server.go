@@ -138,7 +138,7 @@ var errOrigin = problem{
 }
 
 // refuse answers a request that no route takes.
-func (s *Server) refuse(g *gin.Context, p problem) {
+func (s *Server) refuse(g *gin.Context, p error) {
 	c := &call{Context: g, server: s, route: &Route{ID: "none"}, requestID: g.GetString("request_id")}
 	c.fail(p)
 }

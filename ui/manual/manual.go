@@ -9,6 +9,7 @@ import (
 	"html/template"
 	"io/fs"
 	"path"
+	"slices"
 	"strings"
 	"sync"
 	"unicode"
@@ -29,7 +30,10 @@ var Languages = []string{"zh-CN", "en"}
 // contents is the page that lists the others, in the order in which they stand.
 const contents = "README"
 
-//go:embed zh-CN/*.md en/*.md
+// searchPage is the name under which search results are served.
+const searchPage = "search"
+
+//go:embed zh-CN/*.md en/*.md pictures/*.jpg
 var sources embed.FS
 
 // Style is the look of all pages.
@@ -39,6 +43,8 @@ var Style []byte
 
 //go:embed page.html
 var layout string
+
+var frame = sync.OnceValue(func() *template.Template { return template.Must(template.New("page").Parse(layout)) })
 
 // part is a section of a page, as its table of contents has it.
 type part struct{ ID, Text string }
@@ -52,6 +58,8 @@ type page struct {
 	Body              template.HTML // ours, and the renderer leaves raw HTML out
 	Parts             []part
 	Entries           []entry
+	Query             string
+	Hits              []hit
 }
 
 // Page gives a page as HTML; no name is that of the contents.
@@ -61,6 +69,12 @@ func Page(lang, name string) (html []byte, found bool) {
 	}
 	html, found = pages()[path.Join(lang, name)]
 	return html, found
+}
+
+// Picture returns a JPEG file that a page shows. The browser tests take them (make pictures).
+func Picture(name string) (jpeg []byte, found bool) {
+	jpeg, err := sources.ReadFile("pictures/" + name)
+	return jpeg, err == nil
 }
 
 // Preferred picks the language that a browser asks for.
@@ -78,7 +92,6 @@ func Preferred(accept string) string {
 // pages renders the manual when somebody first asks for it.
 var pages = sync.OnceValue(func() map[string][]byte {
 	html := map[string][]byte{}
-	show := template.Must(template.New("page").Parse(layout))
 	for _, lang := range Languages {
 		entries := entriesOf(lang)
 		names, err := fs.Glob(sources, lang+"/*.md")
@@ -89,7 +102,7 @@ var pages = sync.OnceValue(func() map[string][]byte {
 			p := read(file)
 			p.Entries = entries
 			var out bytes.Buffer
-			if err := show.Execute(&out, p); err != nil {
+			if err := frame().Execute(&out, p); err != nil {
 				panic(fmt.Errorf("%s: %w", file, err)) // it is embedded, and a test reads it
 			}
 			html[path.Join(lang, p.Name)] = out.Bytes()
@@ -126,14 +139,38 @@ func read(file string) page {
 			}
 		case *ast.Link:
 			n.Destination = []byte(address(p.Lang, string(n.Destination)))
+		case *ast.Image:
+			n.Destination = []byte(path.Join(Root, p.Lang, string(n.Destination)))
 		}
 	})
 	var body bytes.Buffer
 	if err := markdown.Renderer().Render(&body, source, doc); err != nil {
 		panic(fmt.Errorf("%s: %w", file, err)) // it writes to memory
 	}
-	p.Body = template.HTML(body.String())
+	p.Body = template.HTML(withEnglishAnchors(body.String(), file))
 	return p
+}
+
+// withEnglishAnchors lets each heading answer to the anchor of its English version too, so that one link serves both languages.
+func withEnglishAnchors(html, file string) string {
+	own, english := headingIDs(file), headingIDs("en/"+path.Base(file))
+	for i, id := range own[:min(len(own), len(english))] {
+		if !slices.Contains(own, english[i]) {
+			tag := ` id="` + id + `">`
+			html = strings.Replace(html, tag, tag+`<span id="`+english[i]+`"></span>`, 1)
+		}
+	}
+	return html
+}
+
+func headingIDs(file string) (ids []string) {
+	_, doc := parse(file)
+	walk(doc, func(n ast.Node) {
+		if id, has := n.AttributeString("id"); has {
+			ids = append(ids, string(id.([]byte)))
+		}
+	})
+	return ids
 }
 
 // entriesOf lists the pages that the contents name, under their headings.

@@ -44,6 +44,8 @@ func shapes(t *testing.T, lang string) map[string][]string {
 				shape = append(shape, strings.Repeat("#", n.Level))
 			case *ast.Link:
 				shape = append(shape, "link")
+			case *ast.Image:
+				shape = append(shape, string(n.Destination))
 			default:
 				switch kind := n.Kind().String(); kind {
 				case "Table", "TableRow", "ListItem", "FencedCodeBlock", "Blockquote":
