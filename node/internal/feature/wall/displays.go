@@ -75,7 +75,13 @@ func (b *Wall) furnish(c policy.Caller, action, object string, change func(*Scre
 	if err := b.saveScreens(next); err != nil {
 		return err
 	}
-	return errors.Join(b.tellWalls(), b.app.Audit.Log(c.User, audit.Entry{Action: action, Object: object, Result: "ok"}))
+	entry := audit.Entry{Action: action, Object: object, Result: "ok"}
+	for _, d := range slices.AppendSeq(slices.Collect(maps.Values(before.Displays)), maps.Values(next.Displays)) {
+		if d.ID == object {
+			entry.Details = map[string]string{"display": d.Name}
+		}
+	}
+	return errors.Join(b.tellWalls(), b.app.Audit.Log(c.User, entry))
 }
 
 func (s *Screens) clone() *Screens {

@@ -37,7 +37,8 @@ func TestProposedUsernamesAreFreeAndAccepted(t *testing.T) {
 		grants := []api.GrantInput{{Role: domain.RoleDutyOfficer, Organisation: b.Organisation()}}
 		apptest.Call[api.Account](b, "security", "createAccount", "", api.AccountInput{Username: got, Name: c[0], Grants: grants})
 	}
-	if got := apptest.Call[people.ProposedUsername](b, "security", "proposeUsername", "", people.ColleagueName{Name: "？"}); got.Username != "" {
+	got := apptest.Call[people.ProposedUsername](b, "security", "proposeUsername", "", people.ColleagueName{Name: "？"})
+	if got.Username != "" {
 		t.Errorf("a name without letters gets %q", got.Username)
 	}
 }

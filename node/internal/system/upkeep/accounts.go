@@ -51,10 +51,10 @@ func (b *Upkeep) Catalogue() (api.Catalogue, error) {
 	out := api.Catalogue{Version: fmt.Sprint(p.Version), Tables: map[string][]api.Option{}}
 	for _, def := range p.Kinds() {
 		out.Kinds = append(out.Kinds, def)
-		full, initials := catalog.Spell(def.Title.ZH)
+		full, initials := catalog.Spell(def.Title.In("zh"))
 		out.Tables["kind"] = append(
 			out.Tables["kind"],
-			api.Option{Code: def.ID, ZH: def.Title.ZH, EN: def.Title.EN, Pinyin: full, Initials: initials},
+			api.Option{Code: def.ID, ZH: def.Title.In("zh"), EN: def.Title.EN, Pinyin: full, Initials: initials},
 		)
 	}
 	for _, t := range b.Kinds.Embedded.Tables() {

@@ -51,7 +51,7 @@ var detailWords = map[string]domain.Text{
 	"bytes":            {ZH: "{} 字节", EN: "{} bytes"},
 	"set":              {ZH: "数据集 {}", EN: "data set {}"},
 	"what":             {ZH: "件数或编号：{}", EN: "count or number: {}"},
-	"display":          {ZH: "在大屏“{}”上", EN: "on the display “{}”"},
+	"display":          {ZH: "大屏“{}”", EN: "display “{}”"},
 	"directory":        {ZH: "目录 {}", EN: "directory {}"},
 	"issuer":           {ZH: "认证服务 {}", EN: "provider {}"},
 	"server":           {ZH: "服务器 {}", EN: "server {}"},
@@ -81,7 +81,7 @@ var ownPapers = map[string]domain.Text{
 
 var (
 	placeholder = regexp.MustCompile(`\{\w+\}`)
-	rawID       = regexp.MustCompile(`^[0-9A-Za-z_-]{12,}$`)
+	rawID       = regexp.MustCompile(`^([0-9A-Za-z_-]{12,}|[A-Z2-7]{10})$`)
 )
 
 // reasonsOf is the table that the reasons of an audited action belong to.

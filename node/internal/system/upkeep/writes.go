@@ -49,7 +49,10 @@ func (b *Upkeep) writes(ctx context.Context, c policy.Caller, f audit.Filter, cu
 				continue
 			}
 			step := cmp.Or(item.ActionTitle, v.Say("办理", "A step"))
-			item.Sentence = step + v.Say("：", ": ") + kindAndName(v, item.KindTitle, item.ObjectName)
+			item.Sentence = step
+			if what := kindAndName(v, item.KindTitle, item.ObjectName); what != step {
+				item.Sentence += v.Say("：", ": ") + what
+			}
 			if life := item.Details["incarnation"]; life != "" {
 				item.Sentence += v.Say("，", ", ") + life
 			}

@@ -36,7 +36,7 @@ function added() {
 <template>
   <section class="card pile">
     <div class="row">
-      <h2 class="grow">{{ t('duty.log') }}</h2>
+      <h2 class="grow">{{ t('duty.latestLog') }}</h2>
       <RouterLink v-if="data?.next" to="/records?kind=duty_log">{{ t('duty.wholeLog') }}</RouterLink>
       <button v-if="session.runsDesk" type="button" class="btn main" @click="adding = true">＋ {{ t('duty.newLog') }}</button>
     </div>

@@ -6,6 +6,6 @@ import { t } from './words'
 </script>
 
 <template>
-  <PageHead :title="t('now.title')" :hint="t('now.hint')" />
+  <PageHead :hint="t('now.hint')" />
   <NowBoard :href="(id) => `/app/r/${id}`" />
 </template>

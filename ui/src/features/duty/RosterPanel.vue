@@ -26,7 +26,6 @@ const columns = computed<Column<DutyLoad>[]>(() => [
 
 <template>
   <section class="card roster">
-    <h2>{{ t('duty.roster') }}</h2>
     <ShiftTable v-if="coming.length" :label="t('duty.roster')" :shifts="coming.slice(0, near)" :current="current" />
     <p v-else class="soft">{{ t('duty.noRoster') }}</p>
     <details v-if="coming.length > near">

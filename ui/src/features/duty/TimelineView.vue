@@ -13,13 +13,11 @@ import { api } from '../../shared/api'
 import { dateTime, hourMinute } from '../../shared/i18n'
 import { now } from '../../shared/live'
 import { useResource } from '../../shared/resource'
-import { useSession } from '../../shared/stores/session'
 import type { Field, Moment } from '../../shared/types'
 import KnewPanel from './KnewPanel.vue'
 import LogPanel from './LogPanel.vue'
 import { t } from './words'
 
-const session = useSession()
 const night = 12 * 3600_000
 const minute = 60_000
 const asked = reactive<Record<string, unknown>>({
@@ -32,7 +30,7 @@ const time = (key: string, title: string): Field => ({ key, type: 'time', title:
 const read = computed(() => typeof asked.from === 'number' && typeof asked.to === 'number' && asked.from < asked.to)
 const period = computed(() => ({ from: asked.from as number, to: asked.to as number }))
 const { data, problem, trace, load } = useResource(
-  async () => (read.value && session.runsDesk ? api.get('/duty/timeline', { query: period.value }) : null),
+  async () => (read.value ? api.get('/duty/timeline', { query: period.value }) : null),
   [() => `${asked.from} ${asked.to}`],
 )
 const when = (m: Moment) => m.happened_at || m.at
@@ -67,8 +65,8 @@ const columns = computed<Column<(typeof rows.value)[number]>[]>(() => [
 <template>
   <PageHead />
   <LogPanel class="log" />
-  <KnewPanel v-if="session.runsDesk" />
-  <section v-if="session.runsDesk" class="card">
+  <KnewPanel />
+  <section class="card">
     <div class="row">
       <h2>{{ t('night.title') }}</h2>
       <span class="soft small grow">{{ t('night.hint') }}</span>

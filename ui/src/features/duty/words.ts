@@ -32,6 +32,7 @@ export const t = dictionary({
   'duty.equipmentChecked': { zh: '设备已核对', en: 'Equipment checked' },
   'duty.goOn': { zh: '上岗', en: 'Go on duty' },
   'duty.wholeLog': { zh: '全部日志', en: 'The whole log' },
+  'duty.latestLog': { zh: '最近的日志', en: 'Latest entries' },
   'duty.noLog': { zh: '没有日志', en: 'No entries' },
   'duty.planned': { zh: '本班次还未上岗', en: 'This shift has not gone on duty yet' },
   'duty.record': { zh: '班次详情', en: 'The shift' },

@@ -25,9 +25,10 @@ const grants = reactive<GrantDraft[]>(before?.map((g) => ({ ...g })) ?? [{}])
 const errors = ref<Record<string, string>>({})
 const { busy, problem, run } = useTask()
 const key = newKey()
-const roles = computed(() =>
-  (reference.catalogue?.roles ?? []).map((r) => ({ value: r.code, text: optionText(r), pinyin: r.pinyin, initials: r.initials })),
-)
+const roles = computed(() => {
+  const given = reference.table('role').filter((r) => reference.catalogue?.roles.some((role) => role.code === r.code))
+  return given.map((r) => ({ value: r.code, text: optionText(r), pinyin: r.pinyin, initials: r.initials }))
+})
 
 // These roles work for the whole township. The others get no default, because the township would give them too much.
 const townshipRoles = ['duty_officer', 'leader', 'petition_officer', 'county_officer', 'system_admin', 'security_admin', 'audit_admin']
@@ -59,7 +60,8 @@ function missing(): Record<string, string> {
 async function send(): Promise<Account> {
   const wanted = grants.map((g) => ({ role: g.role!, organisation: unitOf(g)! }))
   if (!props.account) {
-    return api.post('/accounts', { body: { username: username.value, name: name.value, phone: phone.value || undefined, grants: wanted }, key })
+    const body = { username: username.value, name: name.value, phone: phone.value || undefined, grants: wanted }
+    return api.post('/accounts', { body, key })
   }
   const path = { id: props.account.id }
   const changed = (now: string, old = '') => (now === old ? undefined : now)

@@ -35,7 +35,9 @@ onMounted(() => root.value?.focus())
           <span class="soft">{{ t('admin.role') }}{{ t('mark.colon') }}</span>
           {{ account.grants.map((g) => `${g.organisation_name} ${g.role_title}`).join(t('mark.and')) }}
         </p>
-        <p><span class="soft">{{ t('sign.user') }}{{ t('mark.colon') }}</span><b class="code">{{ account.sign_in ?? account.username }}</b></p>
+        <p>
+          <span class="soft">{{ t('sign.user') }}{{ t('mark.colon') }}</span><b class="code">{{ account.sign_in ?? account.username }}</b>
+        </p>
         <p><span class="soft">{{ t('slip.password') }}{{ t('mark.colon') }}</span><b class="code">{{ account.initial_password }}</b></p>
         <template v-if="address">
           <p><span class="soft">{{ t('slip.console') }}{{ t('mark.colon') }}</span>{{ address.console }}</p>

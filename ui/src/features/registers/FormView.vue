@@ -139,7 +139,11 @@ function move(i: number, by: number) {
         @remove="form.fields.splice(i, 1)"
       />
     </table>
-    <p><button type="button" class="btn" id="r-more" @click="form.fields.push({ title: '', kind: 'text', listed: true })">＋ {{ t('fieldAdd') }}</button></p>
+    <p>
+      <button id="r-more" type="button" class="btn" @click="form.fields.push({ title: '', kind: 'text', listed: true })">
+        ＋ {{ t('fieldAdd') }}
+      </button>
+    </p>
     <p class="soft small">{{ t('formPeople') }}</p>
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <p class="row">

@@ -60,7 +60,7 @@ const merge = () =>
 </script>
 
 <template>
-  <ModalDialog :title="t('merge.title')" @close="emit('close')" wide>
+  <ModalDialog :title="t('merge.title')" wide @close="emit('close')">
     <LoadState v-if="!other" :problem="problem" @retry="load" />
     <template v-else>
       <table class="data">
