@@ -20,6 +20,8 @@ export default ts.config(
     rules: {
       'vue/multi-word-component-names': 'error',
       'vue/no-v-html': 'error',
+      // The kit has one table, one dialog, one shape of tabs and one loading state.
+      'vue/no-restricted-html-elements': ['error', 'el-table', 'el-dialog', 'el-tabs', 'el-skeleton'],
       // One that was not imported is drawn as nothing, without a word.
       'vue/no-undef-components': ['error', { ignorePatterns: ['^el-', '^El', '^Router'] }],
       'vue/no-unused-refs': 'error',
