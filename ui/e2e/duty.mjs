@@ -18,7 +18,17 @@ async function onDuty(url) {
   return shift.staff.some((u) => u.name === '演示值班员') ? ['duty', 'duty2'] : ['duty2', 'duty']
 }
 
+/** Waits until the next shift has begun if this one is about to end, so that no test sees two shifts. */
+async function outlastShiftChange(url) {
+  const duty = await person(url, 'duty')
+  const shift = async () => (await duty('GET', '/duty')).body.shift
+  const { id, end } = await shift()
+  const margin = 120_000
+  if (end - Date.now() < margin) await until('the next shift', async () => (await shift()).id !== id, 2 * margin)
+}
+
 export async function dutyTests({ url, context, signIn, test }) {
+  await outlastShiftChange(url)
   await test('a line of the log is written; the shift is handed over with two signatures', async () => {
     const [leaves, comes] = await onDuty(url)
     const duty = await signIn(await context(), leaves, '/app/duty')
@@ -84,10 +94,10 @@ export async function dutyTests({ url, context, signIn, test }) {
     )
     await grid.getByLabel(/共享我的位置/).check()
     const duty = await signIn(await context(), 'duty', '/app/records?kind=event&state=in_progress')
-    await duty.waitForSelector('.rows a')
+    await duty.waitForSelector('main [data-stop], .rows a')
     await until('the grid member with distance and age', async () => {
       await duty.goto(url + '/app/records?kind=event&state=in_progress')
-      await duty.locator('.rows a').first().click()
+      await duty.locator('main [data-stop], .rows a').first().click()
       await duty.waitForSelector('.near ol')
       return /(米|公里) · 位置为 0 分钟前，误差 12 米/.test(await duty.locator('.near').innerText())
     })
@@ -113,7 +123,7 @@ export async function dutyTests({ url, context, signIn, test }) {
       })
     })
     const leader = await signIn(pocket, 'leader', '/m')
-    await leader.waitForSelector('.phone .camera')
+    await leader.waitForSelector('.phone .queue')
     await leader.waitForTimeout(500)
     assert(!(await leader.locator('.call').count()), 'it calls at once')
     passed = 120_000
@@ -125,7 +135,7 @@ export async function dutyTests({ url, context, signIn, test }) {
   })
   await test('an emergency starts a response: tasks of the plan, done one by one', async () => {
     const duty = await signIn(await context(), 'duty', '/app/records?kind=event&state=in_progress')
-    await duty.locator('.rows a').first().click()
+    await duty.locator('main [data-stop], .rows a').first().click()
     await duty.getByRole('link', { name: '启动应急响应' }).click()
     await duty.waitForSelector('#f-plan')
     await choose(duty, 'f-plan', 'slfh') // 森林防火
@@ -148,7 +158,7 @@ export async function dutyTests({ url, context, signIn, test }) {
     assert((await duty.locator('.head').first().innerText()).includes('信息初报'), 'the report to the county has no time')
     const leader = await signIn(await context({ viewport: { width: 390, height: 844 } }), 'leader', '/m')
     await leader.locator('.task').first().waitFor()
-    const erasings = leader.locator('.erasings')
+    const erasings = leader.locator('.chore', { hasText: '清除个人信息' }).first()
     await erasings.waitFor()
     assert(
       await erasings.evaluate((e) => e.compareDocumentPosition(document.querySelector('.task')) & Node.DOCUMENT_POSITION_PRECEDING),

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/incident"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
@@ -158,7 +159,7 @@ func (m *reader) turn(f lookup.Found) view.InboxRow {
 	}
 	own := offered && m.desk || m.holds(f)
 	if own || m.has(domain.RoleLeader) && v.Mine(r) {
-		step := v.Next(def, r)
+		step := m.next(f)
 		switch {
 		case step == nil:
 			// Mediation moves on through documents, so its next step is often blocked by work that is still to do.
@@ -175,6 +176,23 @@ func (m *reader) turn(f lookup.Found) view.InboxRow {
 		return view.InboxRow{Group: view.GroupHandle, Action: m.byEffect(f, domain.AssistDone), Fill: m.fillTurn}
 	}
 	return view.InboxRow{}
+}
+
+// next returns the reader's next step. Asking for a review is the petitioner's step: the office waits while
+// the petitioner may still ask, and closes the petition after that.
+func (m *reader) next(f lookup.Found) *domain.Step {
+	step := m.view.Next(f.Def, f.Record)
+	if step == nil || step.ID != "request_review" && step.ID != "request_rereview" {
+		return step
+	}
+	deadlines, err := m.view.Clocks(f.Def, f.Record)
+	mayAsk := err == nil && slices.ContainsFunc(deadlines, func(c api.Clock) bool {
+		return (c.ID == "ask_review" || c.ID == "ask_rereview") && c.State != "stopped" && c.DueAt > m.view.Now
+	})
+	if end, ok := f.Def.Step("close"); ok && !mayAsk && m.view.Offers(f.Def, end, f.Record) {
+		return end
+	}
+	return nil
 }
 
 // holds reports whether a matter is in the reader's hands. Many roles belong to the township itself,
@@ -205,8 +223,10 @@ func takesItself(def *domain.Definition, r *domain.Record, step *domain.Step) bo
 }
 
 func (m *reader) groupOf(f lookup.Found, step *domain.Step) string {
-	atCentre := f.Record.Holder == f.Record.Custodian
+	atCentre := f.Record.Holder == f.Record.Custodian && f.Def.Family != domain.FamilyMediation
 	switch {
+	case f.Def.Family == domain.FamilyNotice:
+		return view.GroupOther
 	case step.Holder == domain.HolderTo, atCentre && slices.Contains([]string{stepAccept, "register", "name", "order"}, step.ID):
 		return view.GroupDispatch
 	case step.Effect == domain.TakeOver, step.ID == records.StepSign, step.ID == stepAccept:

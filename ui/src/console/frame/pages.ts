@@ -1,6 +1,7 @@
 // The pages that the console brings itself, described as features describe theirs.
 import type { Link, Page } from '../../shared/features'
 import { useSession } from '../../shared/stores/session'
+import { useWorkbench } from '../../shared/stores/workbench'
 import { nameOf } from './places'
 import { t, type Key } from './words'
 
@@ -15,6 +16,7 @@ export const workbenchPage: Omit<Page, 'view'> = {
   at: ['workbench', 'approvals'],
   order: 2,
   initials: 'gzt',
+  count: () => useWorkbench().waiting,
   manual: 'workbench',
 }
 
@@ -25,6 +27,7 @@ export const ownPages: Page[] = [
     at: ['approvals'],
     order: 1,
     initials: 'dwsp',
+    count: () => useWorkbench().approvals,
     manual: 'workbench#my-approvals',
     view: () => import('../../inbox/ApprovalsView.vue'),
   },

@@ -1,0 +1,89 @@
+// The inbox: its rows for each role, a step from a row, putting a row off, and rows that keep their places.
+import { accessible } from './accessible.mjs'
+import { assert, person, until } from './kit.mjs'
+import { picture } from './picture.mjs'
+
+const desk = { viewport: { width: 1366, height: 768 } }
+const rowOf = (p, text) => p.locator('.queue tbody tr', { hasText: text }).first()
+const headings = (p) => p.locator('.queue tr.group').allInnerTexts()
+
+export default async function ({ url, context, signIn, test }) {
+  const grid = await person(url, 'grid')
+  const report = async (title, urgency) =>
+    (await grid('POST', '/records', { kind: 'event', step: 'report', fields: { title, type: '01', urgency } })).body
+
+  await test('the duty officer sends an urgent matter with one click, and then waits for the unit', async () => {
+    const p = await signIn(await context(desk), 'duty', '/app')
+    await rowOf(p, '山脚处有烟雾').waitFor()
+    assert((await headings(p))[0].includes('已派出，等到场'), 'what was sent does not come first')
+    assert(!(await rowOf(p, '山脚处有烟雾').getByRole('button', { name: /^暂缓/ }).count()), 'an emergency can be put off')
+    assert(!(await p.locator('.queue .tag', { hasText: '人民调解' }).count()), 'mediation cases are rows of the duty officer')
+    await picture(p, 'workbench')
+    await accessible(p, 'the workbench')
+    await rowOf(p, '山脚处有烟雾').getByRole('button', { name: '拨打' }).click()
+    await p.locator('dialog[open] a[href^="tel:"]').first().waitFor()
+    await p.keyboard.press('Escape')
+
+    await report('有人翻围墙撬门', 'urgent')
+    await p.mouse.move(600, 5)
+    await p.locator('h1').click()
+    await rowOf(p, '有人翻围墙撬门').getByRole('button', { name: '交派出所' }).click()
+    await p.locator('h1').click()
+    await p.locator('.queue tbody', { hasText: '已派出，等到场' }).getByText('有人翻围墙撬门').waitFor()
+    await p.context().close()
+  })
+
+  await test('no row moves under the pointer; a row is put off and brought back', async () => {
+    const p = await signIn(await context(desk), 'duty', '/app')
+    const row = rowOf(p, '建议增设公交站点')
+    await row.hover()
+    const { y } = await row.boundingBox()
+    await report('水沟盖板松动')
+    await p.getByRole('button', { name: /件新待办/ }).waitFor()
+    assert((await row.boundingBox()).y === y, 'the row moved under the pointer')
+    await p.mouse.move(600, 5)
+    await rowOf(p, '水沟盖板松动').getByRole('button', { name: /^暂缓/ }).click()
+    await p.locator('dialog[open]', { hasText: '时限照常计算' }).waitFor()
+    await accessible(p, 'putting off')
+    await p.locator('dialog[open]').getByRole('button', { name: '暂缓', exact: true }).click()
+    await p.getByText('已暂缓 1 件').waitFor()
+    await p.reload()
+    await p.getByText('已暂缓 1 件').click()
+    assert(!(await rowOf(p, '水沟盖板松动').count()), 'it still waits')
+    await p.getByRole('button', { name: '放回待办' }).click()
+    await rowOf(p, '水沟盖板松动').waitFor()
+    await p.locator('h1').click()
+    await p.keyboard.press('j')
+    await p.keyboard.press('Enter')
+    await p.waitForURL(/\/app\/r\//)
+    await p.context().close()
+  })
+
+  await test("a leader has approvals at home and on the phone, and none of the duty officer's rows", async () => {
+    const p = await signIn(await context(desk), 'leader', '/app')
+    await p.locator('.approvals').getByRole('link', { name: /全部 \d+ 件/ }).click()
+    for (const text of ['申请延期', '清除个人信息', '月度报告', '申诉', '奖补']) await rowOf(p, text).waitFor()
+    assert(!(await headings(p)).some((h) => /待分派|待核实|已派出/.test(h)), "the duty officer's rows are there")
+    await picture(p, 'approvals')
+    await accessible(p, 'approvals')
+    await rowOf(p, '误收的成绩单').getByRole('button', { name: '审批' }).click()
+    await p.getByRole('button', { name: '同意清除' }).waitFor()
+    await p.setViewportSize({ width: 390, height: 844 })
+    await p.goto(`${url}/m`)
+    await p.locator('.glance').waitFor()
+    assert((await p.locator('main h1').first().innerText()).includes('待我审批'), 'the phone opens with something else')
+    assert(!(await p.locator('.camera').count()), "the leader's phone opens with the camera")
+    await accessible(p, "a leader's phone")
+    await p.context().close()
+  })
+
+  await test('every other role has its own rows', async () => {
+    const wanted = { mediator: 'handle', station: 'emergency', justice: 'mention', petition: 'dispatch', village: 'sign' }
+    for (const [login, group] of Object.entries(wanted)) {
+      const who = await person(url, login)
+      const { groups, problems } = await until(login, async () => (await who('GET', '/inbox')).body)
+      assert(!problems.length && groups.some((g) => g.id === group), `${login}: ${groups.map((g) => g.id)} ${problems}`)
+      assert(!JSON.stringify(groups).includes('建议增设公交站点'), `${login} has a row of the desk`)
+    }
+  })
+}
