@@ -10,7 +10,9 @@ const workbench = useWorkbench()
 <template>
   <div class="fill">
     <div class="fill-main">
-      <InboxPage :title="t('inbox.approvals')" about="workbench#my-approvals" :groups="workbench.approvalGroups" :empty="t('inbox.noApprovals')" />
+      <InboxPage
+        :title="t('inbox.approvals')" about="workbench#my-approvals" :groups="workbench.approvalGroups" :empty="t('inbox.noApprovals')"
+      />
     </div>
   </div>
 </template>

@@ -51,8 +51,8 @@ const columns = computed<Column<Line>[]>(() => [
   { id: 'village', title: t('inbox.village'), width: '6.5em' },
   { id: 'holder', title: t('inbox.holder'), width: '7.5em' },
   { id: 'progress', title: t('inbox.progress'), width: '9.5em' },
-  { id: 'due', title: t('inbox.due'), width: '8.5em' },
-  { id: 'next', title: t('inbox.next'), width: '12em', actions: true },
+  { id: 'due', title: t('inbox.due'), width: '9.5em' },
+  { id: 'next', title: t('inbox.next'), width: '11.5em', actions: true },
 ])
 const groupOf = (id: string) => props.groups.find((g) => g.id === id)
 const hidden = (id: string) => (groupOf(id)?.count ?? 0) - (groupOf(id)?.rows.length ?? 0)
@@ -114,7 +114,9 @@ defineExpose({ putOff: (keys: string[]) => { puttingOff.value = fresh.value.filt
       <template #village="{ row }">
         <span :class="{ onscreen: row.record?.restricted }">{{ villageOf(row) && reference.orgName(villageOf(row)) }}</span>
       </template>
-      <template #holder="{ row }"><span :class="{ onscreen: row.record?.restricted }" :title="holderOf(row)">{{ holderOf(row) }}</span></template>
+      <template #holder="{ row }">
+        <span :class="{ onscreen: row.record?.restricted }" :title="holderOf(row)">{{ holderOf(row) }}</span>
+      </template>
       <template #progress="{ row }">
         <span :class="{ onscreen: row.record?.restricted }" :title="progressOf(row)">{{ progressOf(row) }}</span>
       </template>
@@ -125,7 +127,8 @@ defineExpose({ putOff: (keys: string[]) => { puttingOff.value = fresh.value.filt
           <StepButton
             v-else-if="row.action.step && row.action.record" :id="row.action.record" :step="row.action.step" :label="row.action.title"
             :inputs="row.action.to ? { to: row.action.to } : undefined" :state="isMatter(row) ? row.record?.state : undefined"
-            :review="row.action.step === 'verify' ? ['result'] : undefined" :title="row.action.hint || row.action.title" @done="workbench.load"
+            :review="row.action.step === 'verify' ? ['result'] : undefined" :title="row.action.hint || row.action.title"
+            @done="workbench.load"
           />
           <a v-else-if="addressOf(row) && !row.action.contacts" class="btn small" :href="addressOf(row)" @click="open(row)">
             {{ row.action.title }}
@@ -148,6 +151,7 @@ defineExpose({ putOff: (keys: string[]) => { puttingOff.value = fresh.value.filt
 .inbox { position: relative; }
 .news { position: absolute; top: 2px; right: 4px; z-index: 2; }
 .inbox :deep(.gone td), .inbox :deep(.gone a) { color: var(--soft); font-weight: 400; }
+.inbox :deep(th.actions .sr) { position: static; clip: auto; clip-path: none; }
 .rest { margin-left: 8px; font-weight: 400; }
 .rest > * { display: inline-block; min-height: 24px; margin-left: 12px; color: var(--brand); line-height: 24px; text-decoration: underline; }
 .named, .next { display: flex; gap: 5px; align-items: center; }

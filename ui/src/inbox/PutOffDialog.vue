@@ -15,7 +15,9 @@ const emit = defineEmits<{ close: []; done: [] }>()
 const after = (days: number) => date(now() + days * 86_400_000)
 const usual = [[after(1), 'inbox.tomorrow'], [after(3), 'inbox.threeDays'], [after(7), 'inbox.week']] as const
 const until = ref(after(1))
-const title = props.rows.length > 1 ? t('inbox.putOffChosen', { n: props.rows.length }) : t('inbox.putOffOne', { what: nameOf(props.rows[0]) })
+const title = props.rows.length > 1
+  ? t('inbox.putOffChosen', { n: props.rows.length })
+  : t('inbox.putOffOne', { what: nameOf(props.rows[0]) })
 const missed = computed(() => props.rows.map(dueOf).filter((due) => due > now() && date(due) < until.value).sort((a, b) => a - b)[0])
 const { busy, problem, run } = useTask()
 const refused = ref('')

@@ -23,6 +23,7 @@ const groups = computed(() => workbench.groups.map((g) => {
   return { ...g, rows, count: g.count - (g.rows.length - rows.length) }
 }).filter((g) => g.rows.length))
 const shelf = computed(() => workbench.inbox?.groups.find((g) => g.id === putOffGroup))
+const isCard = (row: InboxRow) => isMatter(row) && !row.page && row.group !== 'approve'
 const bringBack = (row: InboxRow) => run(() => putOff([row]))
 </script>
 
@@ -35,8 +36,8 @@ const bringBack = (row: InboxRow) => run(() => putOff([row]))
   <section v-for="g in whole ? groups : groups.slice(0, 1)" :key="g.id" class="queue">
     <h1>{{ g.title }} <span class="num soft">{{ g.count }}</span></h1>
     <component
-      :is="isMatter(row) && !row.page ? TaskCard : TaskRow" v-for="row in whole ? g.rows : g.rows.slice(0, 3)" :key="row.key"
-      v-bind="isMatter(row) && !row.page ? { row: row.record, task: row, mine: true } : { row, onOpen: () => (openKey = row.key) }"
+      :is="isCard(row) ? TaskCard : TaskRow" v-for="row in whole ? g.rows : g.rows.slice(0, 3)" :key="row.key"
+      v-bind="isCard(row) ? { row: row.record, task: row, mine: true } : { row, onOpen: () => (openKey = row.key) }"
     >
       <button
         v-if="!row.pinned && !lost" type="button" class="btn link later" :aria-label="t('inbox.putOffOne', { what: nameOf(row) })"

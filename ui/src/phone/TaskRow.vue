@@ -17,12 +17,17 @@ const take = () => run(async () => {
 
 <template>
   <article class="card chore">
-    <b class="wrap"><a v-if="addressOf(row)" :href="addressOf(row)" @click="choose(row)">{{ nameOf(row) }}</a><template v-else>{{ nameOf(row) }}</template></b>
+    <b class="wrap">
+      <a v-if="addressOf(row)" :href="addressOf(row)" @click="choose(row)">{{ nameOf(row) }}</a>
+      <template v-else>{{ nameOf(row) }}</template>
+    </b>
     <span class="row small"><span v-if="row.tag" class="tag quiet">{{ row.tag }}</span> {{ row.progress }} <DueText :row="row" /></span>
     <p v-if="row.action.hint" class="soft small wrap">{{ row.action.hint }}</p>
     <p class="row">
       <a v-if="row.phone" class="btn grow num" :href="`tel:${row.phone}`">☎ {{ row.phone }}</a>
-      <button v-if="row.action.step && !row.record" type="button" class="btn grow" :disabled="busy" @click="take">{{ row.action.title }}</button>
+      <button v-if="row.action.step && !row.record" type="button" class="btn grow" :disabled="busy" @click="take">
+        {{ row.action.title }}
+      </button>
       <a v-else-if="addressOf(row)" class="btn grow" :href="addressOf(row)" @click="choose(row)">{{ row.action.title }} ›</a>
       <button v-else type="button" class="btn grow" @click="emit('open')">{{ row.action.title }}</button>
       <slot />

@@ -185,6 +185,7 @@ func (m *reader) next(f lookup.Found) *domain.Step {
 	if step == nil || step.ID != "request_review" && step.ID != "request_rereview" {
 		return step
 	}
+	// If the clocks cannot be read, the row stays, and completing it reports the error.
 	deadlines, err := m.view.Clocks(f.Def, f.Record)
 	mayAsk := err == nil && slices.ContainsFunc(deadlines, func(c api.Clock) bool {
 		return (c.ID == "ask_review" || c.ID == "ask_rereview") && c.State != "stopped" && c.DueAt > m.view.Now

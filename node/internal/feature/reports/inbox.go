@@ -24,7 +24,7 @@ func (b *Reports) inboxRows(_ context.Context, v *view.Viewer) ([]view.InboxRow,
 	}
 	month := report.MonthOf(v.Now).Add(-1)
 	row := view.InboxRow{
-		Key: "report/" + month.String(), Group: view.GroupApprove, Title: v.Say(month.Title()+"月度报告", "Report for "+month.String()),
+		Key: "report/" + month.String(), Group: view.GroupApprove, Title: v.Say(month.Title()+"报告", "Report for "+month.String()),
 		Tag: v.Say("月度报告", "Monthly report"), Progress: v.Say("待签发", "To be signed"), Page: "reports/" + month.String(),
 		Action: view.InboxAction{Title: v.Say("签发", "Sign")},
 	}

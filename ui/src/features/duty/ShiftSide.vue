@@ -3,7 +3,6 @@
 import { computed } from 'vue'
 import { api } from '../../shared/api'
 import { early } from '../../shared/early'
-import { hourMinute } from '../../shared/i18n'
 import { useResource } from '../../shared/resource'
 import { useSession } from '../../shared/stores/session'
 import { useWorkbench } from '../../shared/stores/workbench'
@@ -19,7 +18,7 @@ const handsOver = computed(() => shift.value?.state === 'on' && shift.value.staf
 
 <template>
   <section v-if="shift" class="onduty">
-    <h2>{{ t('side.shift', { slot: shift.slot, from: hourMinute(shift.start), to: hourMinute(shift.end) }) }}</h2>
+    <h2>{{ t('side.shift', { slot: shift.slot }) }}</h2>
     <p v-if="shift.leader" class="line">
       <span class="grow">{{ t('bench.leader') }} {{ shift.leader.name }}</span>
       <a v-if="shift.leader.phone" class="num" :href="`tel:${shift.leader.phone}`">{{ shift.leader.phone }}</a>
