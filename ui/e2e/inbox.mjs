@@ -9,8 +9,8 @@ const headings = (p) => p.locator('.queue tr.group').allInnerTexts()
 
 export default async function ({ url, context, signIn, test }) {
   const grid = await person(url, 'grid')
-  const report = async (title, urgency) =>
-    (await grid('POST', '/records', { kind: 'event', step: 'report', fields: { title, type: '01', urgency } })).body
+  const report = async (title, urgency, type = '01') =>
+    (await grid('POST', '/records', { kind: 'event', step: 'report', fields: { title, type, urgency, scale: '01' } })).body
 
   await test('the duty officer sends an urgent matter with one click, and then waits for the unit', async () => {
     const p = await signIn(await context(desk), 'duty', '/app')
@@ -24,12 +24,12 @@ export default async function ({ url, context, signIn, test }) {
     await p.locator('dialog[open] a[href^="tel:"]').first().waitFor()
     await p.keyboard.press('Escape')
 
-    await report('有人翻围墙撬门', 'urgent')
+    await report('邻居吵架要动手', 'urgent', '02')
     await p.mouse.move(600, 5)
     await p.locator('h1').click()
-    await rowOf(p, '有人翻围墙撬门').getByRole('button', { name: '交派出所' }).click()
+    await rowOf(p, '邻居吵架要动手').getByRole('button', { name: '交派出所' }).click()
     await p.locator('h1').click()
-    await p.locator('.queue tbody', { hasText: '已派出，等到场' }).getByText('有人翻围墙撬门').waitFor()
+    await p.locator('.queue tbody', { hasText: '已派出，等到场' }).getByText('邻居吵架要动手').waitFor()
     await p.context().close()
   })
 

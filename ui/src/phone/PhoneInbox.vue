@@ -5,10 +5,10 @@ import { PutOffDialog, RowDialog, useRowDialogs } from '../inbox/dialogs'
 import { putOff } from '../inbox/putoff'
 import { isMatter, nameOf, putOffGroup, type InboxRow } from '../inbox/rows'
 import { t } from '../inbox/words'
-import { lost } from '../shared/live'
 import { useTask } from '../shared/resource'
 import { useSession } from '../shared/stores/session'
 import { useWorkbench } from '../shared/stores/workbench'
+import PutOffLink from './PutOffLink.vue'
 import TaskCard from './TaskCard.vue'
 import TaskRow from './TaskRow.vue'
 
@@ -35,17 +35,12 @@ const bringBack = (row: InboxRow) => run(() => putOff([row]))
   </section>
   <section v-for="g in whole ? groups : groups.slice(0, 1)" :key="g.id" class="queue">
     <h1>{{ g.title }} <span class="num soft">{{ g.count }}</span></h1>
-    <component
-      :is="isCard(row) ? TaskCard : TaskRow" v-for="row in whole ? g.rows : g.rows.slice(0, 3)" :key="row.key"
-      v-bind="isCard(row) ? { row: row.record, task: row, mine: true } : { row, onOpen: () => (openKey = row.key) }"
-    >
-      <button
-        v-if="!row.pinned && !lost" type="button" class="btn link later" :aria-label="t('inbox.putOffOne', { what: nameOf(row) })"
-        @click="puttingOff = [row]"
-      >
-        {{ t('inbox.putOff') }}
-      </button>
-    </component>
+    <template v-for="row in whole ? g.rows : g.rows.slice(0, 3)" :key="row.key">
+      <TaskCard v-if="row.record && isCard(row)" :row="row.record" :task="row" mine>
+        <PutOffLink :row="row" @click="puttingOff = [row]" />
+      </TaskCard>
+      <TaskRow v-else :row="row" @open="openKey = row.key"><PutOffLink :row="row" @click="puttingOff = [row]" /></TaskRow>
+    </template>
     <button v-if="g.count > g.rows.length && !workbench.expanded.includes(g.id)" type="button" class="btn" @click="workbench.expand(g.id)">
       {{ t('inbox.expand', { n: g.count - g.rows.length }) }}
     </button>
@@ -64,7 +59,6 @@ const bringBack = (row: InboxRow) => run(() => putOff([row]))
 
 <style scoped>
 h1 { margin: 6px 0 8px; font-size: 1.125rem; }
-.later { position: relative; justify-self: end; }
 .shelf summary { padding: 8px 0; }
 .none { padding: 22px; text-align: center; }
 </style>

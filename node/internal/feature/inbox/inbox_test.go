@@ -102,7 +102,7 @@ func TestAHandoverWaitsForTheOtherOfficer(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	b.Hire("second", domain.RoleDutyOfficer, fixture.Fengqiao)
-	shift := b.Take("duty", b.StartShift("duty"), "hand_over", matter.Input{Fields: map[string]any{"summary": "无异常"}})
+	shift := b.Take("duty", b.StartShift("duty"), "hand_over", matter.Input{Fields: map[string]any{"summary": "无异常", "equipment_ok": true}})
 	expect(b, "second", shift, view.GroupShift)
 	expect(b, "duty", shift, "")
 	expect(b, "leader", shift, "")
