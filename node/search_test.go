@@ -208,7 +208,9 @@ func TestSearchShowsWhatIsSeen(t *testing.T) {
 		"王晓明":          "team",
 		"2026":         "summary",
 		"电话":           "text",
-		"1234":         "none",
+		"1234":         "team", // the end of the telephone
+		"0000":         "none", // its middle
+		"1237":         "none", // the end of the ID card
 		"受阻":           "text",
 	}
 	year := time.Now().Format("2006")
@@ -217,16 +219,17 @@ func TestSearchShowsWhatIsSeen(t *testing.T) {
 	holds := func(r *domain.Record, word string) bool {
 		event := r.Definition.ID == "event"
 		switch word {
-		case "王小明", "小明", "wangxiaoming", "wxm", "王晓明", phone, idcard:
+		case "王小明", "小明", "wangxiaoming", "wxm", "王晓明", phone, idcard, "1234":
 			_, named := r.SealedAt("people/0/name", 0)
 			_, party := r.SealedAt("parties/0/name", 0)
 			_, card := r.SealedAt("people/0/idcard", 0)
-			return word == idcard && card || word == phone && (event || party) || word != idcard && word != phone && (named || party)
+			isPhone := word == phone || word == "1234"
+			return word == idcard && card || isPhone && (event || party) || word != idcard && !isPhone && (named || party)
 		case "电话", "受阻":
 			return event
 		case "2026", year:
 			return strings.Contains(r.Number, word)
-		case "1234":
+		case "0000", "1237":
 			return false
 		}
 		return true
@@ -247,6 +250,12 @@ func TestSearchShowsWhatIsSeen(t *testing.T) {
 			out := w.search(who, service.SearchQuery{Text: word, Limit: 50})
 			if got := found(out); !slices.Equal(got, want) || int(out.Total) != len(want) {
 				t.Errorf("%s finds %d of %d by %q, want %d", who, len(got), out.Total, word, len(want))
+			}
+			var list struct{ IDs []string }
+			asked := map[string]any{"filter": map[string]string{"q": word}}
+			err := w.node.Box.Call(t.Context(), c, "listMatters", nil, asked, &list)
+			if slices.Sort(list.IDs); err != nil && len(want) > 0 || !slices.Equal(list.IDs, want) {
+				t.Errorf("%s lists %d by %q, want %d: %v", who, len(list.IDs), word, len(want), err)
 			}
 			for facet, counts := range out.Facets {
 				sum := 0

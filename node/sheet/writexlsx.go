@@ -82,6 +82,7 @@ type Book struct {
 	Header []string
 	Rows   Output
 	Charts []chart.Bars // stand below the rows
+	Widths []int        // of the first columns, in characters; the others have 16
 }
 
 // Write writes the workbook.
@@ -165,7 +166,7 @@ func (b Book) writeSheet(z *zip.Writer) error {
 	if err != nil {
 		return err
 	}
-	out := sheetWriter{Writer: bufio.NewWriterSize(part, 64<<10), above: b.Above, last: map[int]int{}}
+	out := sheetWriter{Writer: bufio.NewWriterSize(part, 64<<10), above: b.Above, widths: b.Widths, last: map[int]int{}}
 	fmt.Fprintf(out, xmlHead+sheetHead, len(b.Above)+1, len(b.Above)+2)
 	if err := eachRow(b.Header, b.Rows, out.row); err != nil {
 		return err
@@ -185,6 +186,7 @@ func (b Book) writeSheet(z *zip.Writer) error {
 type sheetWriter struct {
 	*bufio.Writer
 	above  []string
+	widths []int
 	header []Cell // until it is written
 	merges []merge
 	last   map[int]int // of them, by column
@@ -212,7 +214,11 @@ func (w *sheetWriter) begin(first []Cell) {
 			if i < len(first) && first[i].Kind == Number {
 				style = int(first[i].Style)
 			}
-			w.WriteString(`<col min="` + itoa(i+1) + `" max="` + itoa(i+1) + `" width="16" style="` + itoa(style) + `"/>`)
+			width := 16
+			if i < len(w.widths) {
+				width = w.widths[i]
+			}
+			w.WriteString(`<col min="` + itoa(i+1) + `" max="` + itoa(i+1) + `" width="` + itoa(width) + `" style="` + itoa(style) + `"/>`)
 		}
 		w.WriteString(`</cols>`)
 	}

@@ -10,7 +10,8 @@ import { phone } from './phone.mjs'
 import { launch } from './screen.mjs'
 import { still } from './still.mjs'
 
-const parts = { heap, wall, still, desk, list, leader, flood, phone }
+// The list comes last, because it imports 10,000 matters.
+const parts = { heap, wall, still, desk, leader, flood, phone, list }
 const wanted = process.env.PARTS?.split(',') ?? Object.keys(parts)
 let missed = 0
 const report = (what, target, measured, ok) => {

@@ -1,5 +1,6 @@
 // How smoothly screens are drawn and how fast they open on weak PCs.
 import { groundAround } from './ground.mjs'
+import { until } from './kit.mjs'
 import { openPage, openWall, rewriteSnapshot } from './screen.mjs'
 
 const runs = Number(process.env.RUNS ?? 3)
@@ -252,36 +253,31 @@ async function interactions(page, slower, report) {
 }
 
 const rows = 10_000
-export async function list({ launch, url, report }) {
+export async function list({ launch, url, duty, report }) {
+  const table = ['事件名称,事件大类,发生时间,反映人,反映人电话,状态', ...Array.from({ length: rows }, (_, i) =>
+    `路灯不亮 ${i},民生服务,2019-03-01 09:00,张建国,138${String(i).padStart(8, '0')},已结案`)].join('\n')
+  const { id } = (await duty('POST', '/imports?kind=event&name=old.csv', table, 'application/octet-stream')).body
+  await duty('PUT', `/imports/${id}/mapping`, {})
+  const settled = () => until('the import', async () => {
+    const job = (await duty('GET', `/imports/${id}`)).body
+    if (job.error_count) throw new Error(JSON.stringify(job.errors[0]))
+    return job.state !== 'running'
+  }, 600_000)
+  await settled()
+  await duty('POST', `/imports/${id}/commit`)
+  await settled()
+
   const browser = await launch()
   const usual = await reference(browser, { width: 1920, height: 1080 })
-  const page = await openPage(browser, url, '/app', {
-    prepare: (p) =>
-      p.route('**/api/v1/records?*', async (route) => {
-        const from = Number(new URL(route.request().url()).searchParams.get('cursor') ?? 0)
-        const response = await route.fetch({ url: `${url}/api/v1/records?limit=50` })
-        const { items, ...page } = await response.json()
-        const next = from + items.length
-        await route.fulfill({
-          response,
-          json: {
-            ...page,
-            items: items.map((r, i) => ({ ...r, id: `${r.id}${from + i}`, title: `${from + i}` })),
-            next: next < rows ? String(next) : '',
-          },
-        })
-      }),
-  })
-  await page.goto(`${url}/app/records`)
-  const drawn = () => page.locator('.rows li').count()
-  await page.waitForSelector('.rows a')
-  for (const end = Date.now() + 240_000; await page.locator('.more').count();) {
-    if (Date.now() > end) throw new Error('the list does not end')
-    await page.evaluate(() => scrollTo(0, document.body.scrollHeight))
-    await page.waitForTimeout(20)
-  }
-  const found = tell(await watchFrames(page, 8, 'scrollTo(0, document.body.scrollHeight / 2 + 3000 * Math.sin(ms / 700))'))
-  const kept = await drawn()
+  const page = await openPage(browser, url, '/app')
+  await page.goto(`${url}/app/records?year=2019`)
+  await page.getByText(`共 ${rows.toLocaleString('en')} 件`).waitFor({ timeout: 120_000 })
+  const scroll = 'const e = document.querySelector(".fill-rest"); e.scrollTop = e.scrollHeight / 2 + 3000 * Math.sin(ms / 700)'
+  const found = tell(await watchFrames(page, 8, scroll))
+  const kept = await page.locator('.matters tbody tr').count()
+  const began = Date.now()
+  await Promise.all([page.waitForEvent('download', { timeout: 120_000 }), page.getByRole('button', { name: '导出 Excel' }).click()])
+  const seconds = (Date.now() - began) / 1000
   await browser.close()
   report(
     `list of ${rows} rows, scrolled through`,
@@ -289,4 +285,5 @@ export async function list({ launch, url, report }) {
     `${found.text}, ${kept} rows drawn; reference ${usual.fps.toFixed(0)} fps`,
     found.fps >= 30 && kept < rows / 10,
   )
+  report(`${rows} rows to Excel`, '≤ 5 s', `${seconds.toFixed(1)} s`, seconds <= 5)
 }

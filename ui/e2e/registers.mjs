@@ -57,8 +57,8 @@ export async function registerTests({ context, signIn, test }) {
     await admin.getByText('“爱心商户”已启用').waitFor()
 
     const duty = await signIn(await context(), 'duty', '/app/registers')
-    await duty.locator('aside').getByRole('link', { name: '爱心商户' }).click()
-    await duty.locator('aside [aria-current]', { hasText: '爱心商户' }).waitFor()
+    await duty.locator('.place-tabs').getByRole('link', { name: '爱心商户' }).click()
+    await duty.locator('.place-tabs [aria-current]', { hasText: '爱心商户' }).waitFor()
     await duty.getByRole('button', { name: /爱心商户/, pressed: true }).waitFor()
     await duty.getByRole('button', { name: '新增' }).click()
     await write(duty, 'f-title', '老街面馆')
@@ -115,7 +115,7 @@ export async function registerTests({ context, signIn, test }) {
 
   await test('registers are layers of the map, and a press says whom to call', async () => {
     const duty = await signIn(await context(), 'duty', '/app/map')
-    await duty.locator('.el-checkbox', { hasText: '避灾安置场所' }).click()
+    await duty.getByRole('checkbox', { name: '避灾安置场所' }).check()
     await duty.getByRole('button', { name: /文化礼堂/ }).first().click()
     await duty.getByRole('status').getByText(/138/).waitFor()
   })

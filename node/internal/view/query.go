@@ -78,16 +78,11 @@ func (b *Views) Records(ctx context.Context, c policy.Caller, q Query) (Page, er
 	}
 	now, _ := b.Clock.Now()
 	page := Page{AsOf: now}
-	if q.Queue == "first" {
-		q.Open, q.Kinds = true, b.Policy.Load().Petitions()
-	}
+	q = q.filled(b.Policy.Load())
 	if q.Overdue || q.Queue == "overdue" {
 		q.Due = now + 1
 	}
 	limit := min(max(q.Limit, 1), ledger.MaxPage)
-	if q.Town != "" && len(q.Kinds) == 0 {
-		q.Kinds = b.Policy.Load().Casework()
-	}
 	after, err := parseCursor(q.Cursor)
 	if err != nil {
 		return page, err

@@ -2,6 +2,7 @@
 // What can be done with the selected matters together, and afterwards what
 // was done, what was refused and why, and the way back.
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
+import MenuButton from '../kit/MenuButton.vue'
 import { t } from '../shared/i18n'
 import { serverNow } from '../shared/live'
 import { useTask } from '../shared/resource'
@@ -12,6 +13,8 @@ import { alike, loadAll, mostTogether, sharedSteps, takeAll, undoAll, type Outco
 // The dialog brings every kind of field with it; pages with lists open without.
 const StepDialog = defineAsyncComponent(() => import('../forms/StepDialog.vue'))
 const MergeMany = defineAsyncComponent(() => import('./MergeMany.vue'))
+/** With `up` the bar stands at the foot of its page, and its menu opens upwards. */
+defineProps<{ up?: boolean }>()
 const selected = defineModel<string[]>({ required: true })
 const emit = defineEmits<{ done: [] }>()
 const records = ref<RecordView[]>([])
@@ -20,6 +23,8 @@ const title = ref('')
 const outcomes = ref<Outcome[]>([])
 const { busy, problem, run } = useTask()
 const frequent = 4
+const demand = ref('')
+const tooMany = computed(() => selected.value.length > mostTogether)
 
 const steps = computed(() => sharedSteps(records.value))
 const done = computed(() => outcomes.value.filter((o) => o.after && !o.why))
@@ -34,7 +39,7 @@ watch(selected, async (ids) => {
   if (ids.length) outcomes.value = []
   const known = new Map(records.value.map((r) => [r.id, r]))
   try {
-    const missing = await loadAll(ids.slice(0, mostTogether).filter((id) => !known.has(id)))
+    const missing = await loadAll((tooMany.value ? [] : ids).filter((id) => !known.has(id)))
     if (mine !== turn) return
     for (const r of missing) known.set(r.id, r)
     records.value = ids.flatMap((id) => known.get(id) ?? [])
@@ -64,6 +69,13 @@ function merge(main: RecordView, reason: string) {
   })
 }
 
+/** Urging asks for nothing but the words that the bar offers a line for, so it needs no dialog. */
+function begin(step: Action) {
+  action.value = step
+  if (step.effect !== 'urge') return
+  take({ fields: {}, inputs: {}, note: demand.value })
+  demand.value = ''
+}
 function take(body: StepBody) {
   const step = action.value!
   const of = model.value!
@@ -86,44 +98,39 @@ const undo = () => run(async () => {
 </script>
 
 <template>
-  <section v-if="selected.length || outcomes.length || busy" class="bulk" :aria-label="t('bulk.title')" :aria-busy="busy">
+  <section v-if="selected.length || outcomes.length || busy" class="bulk noprint" :aria-label="t('bulk.title')" :aria-busy="busy">
     <div v-if="selected.length" class="row">
       <b>{{ t('bulk.count', { n: selected.length }) }}</b>
-      <el-button
-        v-for="s in steps.slice(0, frequent)"
-        :key="`${s.action.step}${s.action.title}`"
-        size="small"
-        type="primary"
-        plain
-        :disabled="busy"
-        @click="action = s.action"
-      >
-        {{ s.action.title }}<span class="num n">{{ s.possible }}</span>
-      </el-button>
-      <el-dropdown v-if="steps.length > frequent" trigger="click" @command="(a: Action) => (action = a)">
-        <el-button size="small">{{ t('record.more') }} ▾</el-button>
-        <template #dropdown>
-          <el-dropdown-menu>
-            <el-dropdown-item v-for="s in steps.slice(frequent)" :key="`${s.action.step}${s.action.title}`" :command="s.action">
-              {{ s.action.title }} {{ s.possible }}
-            </el-dropdown-item>
-          </el-dropdown-menu>
-        </template>
-      </el-dropdown>
-      <el-button v-if="mergeable.length > 1" size="small" :disabled="busy" @click="merging = true">
-        {{ t('merge.one') }}<span class="num n">{{ mergeable.length }}</span>
-      </el-button>
+      <span v-if="tooMany" class="amber small">▲ {{ t('bulk.most', { n: mostTogether }) }}</span>
+      <template v-else-if="records.length === selected.length">
+        <button
+          v-for="s in steps.slice(0, frequent)" :key="`${s.action.step}${s.action.title}`" type="button" class="btn small"
+          :disabled="busy" @click="begin(s.action)"
+        >
+          {{ s.action.title }} <span class="num">{{ s.possible }}</span>
+        </button>
+        <MenuButton v-if="steps.length > frequent" :text="t('common.more')" :up="up" side="left" plain>
+          <button v-for="s in steps.slice(frequent)" :key="`${s.action.step}${s.action.title}`" type="button" @click="begin(s.action)">
+            {{ s.action.title }} {{ s.possible }}
+          </button>
+        </MenuButton>
+        <button v-if="mergeable.length > 1" type="button" class="btn small" :disabled="busy" @click="merging = true">
+          {{ t('merge.one') }} <span class="num">{{ mergeable.length }}</span>
+        </button>
+        <span v-if="steps.some((s) => s.action.effect === 'urge')" class="field demand">
+          <input v-model="demand" maxlength="500" :aria-label="t('figure.demand')" :placeholder="t('figure.demand')">
+        </span>
+      </template>
       <span class="grow" />
-      <span v-if="selected.length > mostTogether" class="amber small">▲ {{ t('bulk.most', { n: mostTogether }) }}</span>
-      <el-button size="small" text @click="selected = []">{{ t('bulk.none') }}</el-button>
+      <button type="button" class="btn small link" @click="selected = []">{{ t('bulk.none') }}</button>
     </div>
     <div v-if="outcomes.length" role="status">
       <p v-if="done.length" class="row">
         <span class="green">✓ {{ t('bulk.done', { what: title, n: done.length }) }}</span>
-        <el-button v-if="undoSeconds > 0" size="small" :loading="busy" @click="undo">{{ t('undo.take') }}</el-button>
+        <button v-if="undoSeconds > 0" type="button" class="btn small" :disabled="busy" @click="undo">{{ t('undo.take') }}</button>
         <span v-if="undoSeconds > 0" class="soft small">{{ t('undo.left', { n: undoSeconds }) }}</span>
         <span class="grow" />
-        <el-button size="small" text @click="outcomes = []">{{ t('bulk.close') }}</el-button>
+        <button type="button" class="btn small link" @click="outcomes = []">{{ t('bulk.close') }}</button>
       </p>
       <template v-if="refused.length">
         <p class="red">● {{ t('bulk.refused', { n: refused.length }) }}</p>
@@ -149,9 +156,9 @@ const undo = () => run(async () => {
 
 <style scoped>
 .bulk {
-  position: sticky; top: 41px; z-index: 3; display: grid; gap: 6px; padding: 8px 10px; margin-bottom: 6px;
+  position: sticky; top: var(--frame-top, 0); z-index: 3; display: grid; gap: 6px; padding: 8px 10px; margin-bottom: 6px;
   border: 1px solid var(--brand); border-radius: 6px; background: var(--brand-pale);
 }
-button .n { margin-left: 6px; }
-ul { padding-left: 20px; }
+.bulk .demand input { width: 180px; padding: 1px 8px; font-size: 13px; }
+ul { max-height: 20vh; padding-left: 20px; overflow: auto; }
 </style>

@@ -5,6 +5,7 @@ import { computed, ref } from 'vue'
 import { dateTime, t } from '../shared/i18n'
 import { useReference } from '../shared/stores/reference'
 import type { RecordView } from '../shared/types'
+import ModalDialog from '../kit/ModalDialog.vue'
 import ChoiceSelect from '../forms/ChoiceSelect.vue'
 
 const props = defineProps<{ records: RecordView[] }>()
@@ -22,7 +23,7 @@ const reason = ref('same_matter')
 </script>
 
 <template>
-  <el-dialog :model-value="true" :title="t('merge.many', { n: records.length })" width="720" @close="emit('close')">
+  <ModalDialog :title="t('merge.many', { n: records.length })" wide @close="emit('close')">
     <ul>
       <li v-for="r in inOrder" :key="r.id">
         <label>
@@ -37,10 +38,10 @@ const reason = ref('same_matter')
     <p class="soft">{{ t('merge.effect') }}</p>
     <template #footer>
       <ChoiceSelect v-model="reason" class="reason" :choices="reasons" :label="t('merge.reason')" :placeholder="t('merge.reason')" />
-      <el-button @click="emit('close')">{{ t('common.cancel') }}</el-button>
-      <el-button type="primary" :disabled="!reason" @click="emit('merge', main, reason)">{{ t('merge.do') }}</el-button>
+      <button type="button" class="btn" @click="emit('close')">{{ t('common.cancel') }}</button>
+      <button type="button" class="btn main" :disabled="!reason" @click="emit('merge', main, reason)">{{ t('merge.do') }}</button>
     </template>
-  </el-dialog>
+  </ModalDialog>
 </template>
 
 <style scoped>

@@ -7,7 +7,7 @@ import type { Action, RecordView } from '../shared/types'
 // What is said alike to many. Papers, handovers and merges are for each alone.
 const together = ['urge', 'card', 'move', 'note', 'instruct', 'copy', 'assist', 'assist_done', 'receipt', 'link']
 const atOnce = 4
-export const mostTogether = 50
+export const mostTogether = 100
 
 export interface Shared {
   action: Action
@@ -17,6 +17,7 @@ export interface Shared {
 /** alike names what is one step for several matters: urging, cards and words ask
  *  the same of every kind, a move is its kind's own. */
 export const alike = (r: RecordView, a: Action) => (a.effect === 'move' || a.fields?.length ? `${r.kind}/${a.step}` : a.step)
+const urges = (s: Shared) => Number(s.action.effect === 'urge')
 /** sharedSteps lists the steps of some of the records, most common first. */
 export function sharedSteps(records: RecordView[]): Shared[] {
   const steps = new Map<string, Shared>()
@@ -29,7 +30,7 @@ export function sharedSteps(records: RecordView[]): Shared[] {
       else steps.set(key, { action, possible: 1 })
     }
   }
-  return [...steps.values()].sort((a, b) => b.possible - a.possible)
+  return [...steps.values()].sort((a, b) => b.possible - a.possible || urges(b) - urges(a))
 }
 
 async function inTurn<T, R>(items: T[], f: (item: T) => Promise<R>): Promise<R[]> {

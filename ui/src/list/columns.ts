@@ -1,7 +1,9 @@
 // The columns that a list of matters can have. Their ids are those by which the box sorts and exports.
+import { computed, ref } from 'vue'
 import type { Column } from '../kit/table'
 import { dateTime } from '../shared/format'
 import { useReference } from '../shared/stores/reference'
+import { useSession } from '../shared/stores/session'
 import type { Row } from '../shared/types'
 import { t, type Key } from './words'
 
@@ -29,3 +31,25 @@ export const columnOf = (id: ColumnId): Column<Row> => ({ id, title: t(`column.$
 
 /** A row that has not been fetched yet holds only its id. */
 export const isLoaded = (row: Row) => !!row.kind
+
+/** The columns that a person chose for a list. This browser remembers them; they say nothing of any matter. */
+export function useChosenColumns(list: () => string, usual: () => string[]) {
+  const key = () => `columns:${useSession().session?.user.id}:${list()}`
+  const choices = ref(0)
+  return computed<string[]>({
+    get: () => (choices.value >= 0 && localStorage.getItem(key())?.split(',')) || usual(),
+    set(ids) {
+      localStorage.setItem(key(), ids.join(','))
+      choices.value++
+    },
+  })
+}
+
+/** The columns of a printed list begin with the number. Paper lies about, so a restricted matter stands by type, state and clock alone. */
+export const paperColumns = (ids: ColumnId[]) => [...new Set<ColumnId>(['number', ...ids])].map(columnOf).map((column): Column<Row> => ({
+  ...column,
+  text(row) {
+    if (!row.restricted || ['number', 'kind', 'type', 'town', 'state', 'due'].includes(column.id)) return column.text?.(row)
+    return column.id === 'title' ? row.type_text || row.kind_title : ''
+  },
+}))

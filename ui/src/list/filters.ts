@@ -1,5 +1,6 @@
-// What the list of records can be asked for.
-import type { Key } from '../shared/i18n'
+// The conditions of a list: as they stand in the address, and as the box takes them.
+import type { Schemas } from '../shared/behind'
+import type { Filter } from '../shared/slots/views'
 import { useReference } from '../shared/stores/reference'
 import { useSession } from '../shared/stores/session'
 
@@ -13,11 +14,22 @@ export const overTowns = () => {
   )
 }
 
-/** clocks of the list's filter, as conditions of the server. */
-export const clockFilters: Record<string, { text: Key; query: (now: number) => Record<string, string> }> = {
-  overdue: { text: 'bench.overdue', query: () => ({ overdue: 'true' }) },
-  soon: { text: 'list.soon', query: (now) => ({ due: String(now + 24 * 3_600_000) }) },
-  yellow: { text: 'places.yellow', query: () => ({ card: 'yellow' }) },
-  red: { text: 'places.red', query: () => ({ card: 'red' }) },
-  urged: { text: 'list.urged', query: () => ({ urged: 'true' }) },
+export const clocks = ['overdue', 'soon', 'yellow', 'red', 'urged'] as const
+const times = ['from', 'to', 'closed']
+const conditions = [
+  'queue', 'topic', 'family', 'kind', 'state', 'type', 'town', 'village', 'holder', 'source', 'urgency', 'outcome', 'mediator',
+  'typical', 'year', 'open', 'clock', ...times,
+]
+
+/** Reads the conditions of an address, also in the form of earlier releases. An empty one lifts a condition of the view. */
+export function filterOf(query: Record<string, unknown>): Filter {
+  const filter = Object.fromEntries(conditions.filter((key) => key in query).map((key) => [key, String(query[key] ?? '')]))
+  if (query.overdue === 'true' || query.queue === 'overdue') filter.clock = 'overdue'
+  else if (query.urged === 'true') filter.clock = 'urged'
+  else if (query.card) filter.clock = String(query.card)
+  if (['all', 'incoming', 'overdue'].includes(filter.queue)) filter.queue = ''
+  return filter
 }
+
+export const bodyOf = (filter: Filter): Schemas['ListFilter'] =>
+  Object.fromEntries(Object.entries(filter).filter(([, v]) => v).map(([key, v]) => [key, times.includes(key) ? Number(v) : v]))

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 // The matters behind a figure; several are urged or supervised at once.
-import { computed, ref } from 'vue'
+import { computed, defineAsyncComponent, ref } from 'vue'
 import { api, sentence } from './api'
 import { dateTime } from './format'
-import { href } from './place'
+import { href, onPhone } from './place'
 import ModalDialog from '../kit/ModalDialog.vue'
 import LoadState from '../kit/LoadState.vue'
 import { useFurther, useResource, useTask } from './resource'
@@ -13,6 +13,8 @@ import type { Row } from './types'
 import type { Behind } from './behind'
 import { t } from './i18n'
 
+// A phone has no room for a table, and shows the same rows as cards.
+const MatterTable = defineAsyncComponent(() => import('../list/MatterTable.vue'))
 const props = defineProps<{ behind: Behind }>()
 const emit = defineEmits<{ close: [] }>()
 const session = useSession()
@@ -46,7 +48,10 @@ const press = (what: 'urge' | 'supervise') => run(async () => {
   <ModalDialog :title="behind.title" wide @close="emit('close')">
     <LoadState v-if="!data" :problem="problem" @retry="load" />
     <div v-else class="pile">
-      <p class="soft small">{{ data.says }} · {{ t('common.asof') }} {{ dateTime(data.as_of) }}</p>
+      <p class="soft small">
+        <b>{{ t('figure.rows', { n: rows.length + (pages[pages.length - 1].more ? '+' : '') }) }}</b> · {{ data.says }} ·
+        {{ t('common.asof') }} {{ dateTime(data.as_of) }}
+      </p>
       <div v-if="presses" class="row press">
         <button type="button" class="btn" @click="selected = selected.length ? [] : running.map((r) => r.id)">
           {{ selected.length ? t('bulk.none') : t('common.selectAll') }}
@@ -63,7 +68,18 @@ const press = (what: 'urge' | 'supervise') => run(async () => {
         <p v-if="outcome.n" class="green">✓ {{ t('bulk.done', { what: outcome.what, n: outcome.n }) }}</p>
         <p v-for="why in outcome.refused" :key="why" class="red">● {{ why }}</p>
       </div>
+      <MatterTable
+        v-if="!onPhone && rows.length" :selected="presses ? selected : undefined" :label="behind.title" :rows="rows"
+        @update:selected="selected = $event ?? []"
+      >
+        <template #tags="{ row }">
+          <span v-if="items.get(row.id)?.adds" class="tag" :class="items.get(row.id)?.spoil ? 'red' : 'plain'">
+            {{ items.get(row.id)?.adds }}
+          </span>
+        </template>
+      </MatterTable>
       <RowList
+        v-else
         :selected="presses ? selected : undefined" :rows="rows" :href="(r: Row) => href(`r/${r.id}`)" :empty="t('figure.noRows')"
         @update:selected="selected = $event ?? []"
       >
@@ -81,7 +97,7 @@ const press = (what: 'urge' | 'supervise') => run(async () => {
 </template>
 
 <style scoped>
-.press { position: sticky; top: -16px; z-index: 1; padding: 8px; border-radius: 6px; background: var(--brand-pale); }
+.press { position: sticky; top: -4px; z-index: 1; padding: 8px; border-radius: 6px; background: var(--brand-pale); }
 @media (max-width: 640px) {
   .press .field { flex-basis: 100%; order: -1; }
   .press .btn { flex: 1; }

@@ -201,9 +201,10 @@ function transferProblem(x: XMLHttpRequest): ApiError {
 export const fileOf = async (path: string) => (await send(new Request(base + path, { headers: { 'Accept-Language': language() } }))).blob()
 
 /** download saves a file, whose answer may be a refusal, under the name that
- *  the box gives it. */
-export async function download(path: string): Promise<void> {
-  const response = await send(new Request(base + path, { headers: { 'Accept-Language': language() } }))
+ *  the box gives it. With a body it is asked for by POST. */
+export async function download(path: string, body?: object): Promise<void> {
+  const headers = { 'Accept-Language': language(), ...(body && { 'Content-Type': 'application/json', 'Idempotency-Key': newKey() }) }
+  const response = await send(new Request(base + path, { headers, ...(body && { method: 'POST', body: JSON.stringify(body) }) }))
   const link = document.createElement('a')
   link.href = URL.createObjectURL(await response.blob())
   link.download = decodeURIComponent(response.headers.get('Content-Disposition')?.split("''")[1] ?? '')

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { pieces } from '../features/search/marks'
+import { pieces } from '../list/marks'
 import { groupFacts } from './facts'
 import { itemsOf } from './group'
 import type { Kind } from './types'

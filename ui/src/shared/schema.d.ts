@@ -2388,6 +2388,130 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/lists/counts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * How many matters each of several filters selects
+         * @description How many matters each of several filters selects. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        post: operations["countLists"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/lists/export": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * A list of at most 10,000 matters as a workbook, masked and audited
+         * @description A list of at most 10,000 matters as a workbook, masked and audited. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        post: operations["exportList"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/lists/matters": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * The matters that a filter selects, in order, with facets and the first rows
+         * @description The matters that a filter selects, in order, with facets and the first rows. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        post: operations["listMatters"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/lists/rows": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Further rows of a list, by their ids
+         * @description Further rows of a list, by their ids. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        post: operations["listMatterRows"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/lists/views": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The views that the caller saved on this box
+         * @description The views that the caller saved on this box. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        get: operations["listSavedViews"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/lists/views/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Save a view of the list, or replace it
+         * @description Save a view of the list, or replace it. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        put: operations["saveView"];
+        post?: never;
+        /**
+         * Delete a saved view
+         * @description Delete a saved view. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        delete: operations["deleteView"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/map/base": {
         parameters: {
             query?: never;
@@ -3190,6 +3314,26 @@ export interface paths {
         get: operations["listRegisterEntries"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/registers/export": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Entries of a register as a workbook, masked and audited
+         * @description Entries of a register as a workbook, masked and audited. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        post: operations["exportRegister"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5709,6 +5853,81 @@ export interface components {
             number?: string;
             relation: string;
         };
+        ListCount: {
+            more?: boolean;
+            n: number;
+        };
+        ListCounts: {
+            items: components["schemas"]["ListCount"][];
+        };
+        ListCountsInput: {
+            filters: components["schemas"]["ListFilter"][];
+        };
+        ListExportInput: {
+            ids?: string[];
+            query?: components["schemas"]["ListQuery"];
+            title: string;
+        };
+        ListFilter: {
+            /** @enum {string} */
+            clock?: "overdue" | "soon" | "yellow" | "red" | "urged";
+            closed?: number;
+            /** @enum {string} */
+            family?: "event" | "mediation" | "petition" | "notice";
+            from?: number;
+            holder?: string;
+            kind?: string;
+            mediator?: string;
+            /** @enum {string} */
+            open?: "true" | "false";
+            outcome?: string;
+            q?: string;
+            /** @enum {string} */
+            queue?: "mine" | "reported" | "copied" | "unread" | "assigned" | "first";
+            source?: string;
+            state?: string;
+            to?: number;
+            /** @enum {string} */
+            topic?: "disputes" | "responsible";
+            town?: string;
+            type?: string;
+            /** @enum {string} */
+            typical?: "yes";
+            urgency?: string;
+            village?: string;
+            year?: string;
+        };
+        ListPlace: {
+            id: string;
+            lat?: number;
+            late?: boolean;
+            lng?: number;
+            town: string;
+            village?: string;
+        };
+        ListQuery: {
+            descending?: boolean;
+            filter?: components["schemas"]["ListFilter"];
+            places?: boolean;
+            quick?: boolean;
+            /** @enum {string} */
+            sort?: "number" | "title" | "kind" | "type" | "source" | "urgency" | "town" | "village" | "holder" | "state" | "due" | "created" | "changed";
+        };
+        ListRows: {
+            items: components["schemas"]["SearchHit"][];
+        };
+        ListRowsInput: {
+            filter?: components["schemas"]["ListFilter"];
+            ids: string[];
+        };
+        ListSearch: {
+            alike?: boolean;
+            behind?: boolean;
+            instead?: string;
+            partial?: boolean;
+            percent?: number;
+            rebuilding?: boolean;
+        };
         Loan: {
             at: number;
             by: string;
@@ -5743,6 +5962,17 @@ export interface components {
                 [key: string]: string;
             };
             skip_hidden?: null | boolean;
+        };
+        MatterList: {
+            as_of: number;
+            facets: {
+                [key: string]: components["schemas"]["FacetCount"][];
+            };
+            ids: string[];
+            items: components["schemas"]["SearchHit"][];
+            more?: boolean;
+            places?: components["schemas"]["ListPlace"][];
+            search?: components["schemas"]["ListSearch"];
         };
         Missing: {
             message: string;
@@ -6351,6 +6581,7 @@ export interface components {
             items: components["schemas"]["RegisterChoice"][];
         };
         RegisterColumn: {
+            extra?: boolean;
             key: string;
             title: string;
         };
@@ -6365,6 +6596,10 @@ export interface components {
             step?: string;
             title: string;
             twin?: string;
+        };
+        RegisterExportInput: {
+            ids: string[];
+            register: string;
         };
         RegisterForm: {
             beside?: string;
@@ -6647,6 +6882,21 @@ export interface components {
             left: string[];
             name: string;
             phone?: string;
+        };
+        SavedView: {
+            columns?: string[];
+            id: string;
+            name: string;
+            query: components["schemas"]["ListQuery"];
+            saved_at: number;
+        };
+        SavedViewInput: {
+            columns?: string[];
+            name: string;
+            query?: components["schemas"]["ListQuery"];
+        };
+        SavedViews: {
+            items: components["schemas"]["SavedView"][];
         };
         Scene: {
             name?: string;
@@ -12747,6 +12997,300 @@ export interface operations {
             };
         };
     };
+    countLists: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ListCountsInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListCounts"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    exportList: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ListExportInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listMatters: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ListQuery"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MatterList"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listMatterRows: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ListRowsInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListRows"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listSavedViews: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SavedViews"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    saveView: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SavedViewInput"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    deleteView: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     readMapBase: {
         parameters: {
             query?: never;
@@ -14519,6 +15063,7 @@ export interface operations {
                 q?: string;
                 show?: "" | "open" | "due" | "closed";
                 limit?: number;
+                extra?: boolean;
             };
             header?: never;
             path?: never;
@@ -14538,6 +15083,50 @@ export interface operations {
             401: components["responses"]["401"];
             403: components["responses"]["403"];
             422: components["responses"]["422"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    exportRegister: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RegisterExportInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {

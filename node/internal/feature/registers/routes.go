@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"net/http"
+	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
@@ -41,6 +42,7 @@ type RegisterPage struct {
 type RegisterColumn struct {
 	Key   string `json:"key"`
 	Title string `json:"title"`
+	Extra bool   `json:"extra,omitempty"` // shown only when somebody chooses it
 }
 
 // RegisterEntry is one line.
@@ -59,7 +61,7 @@ type RegisterEntry struct {
 
 const (
 	pageSize = 50
-	mostPage = 200
+	mostPage = 10_000
 )
 
 func (b *Registers) routes() []route.Route {
@@ -82,7 +84,10 @@ func (b *Registers) routes() []route.Route {
 				{Name: "q", Kind: route.Text, Max: 100},
 				{Name: "show", Kind: route.Text, Max: 8, Enum: []string{"open", "due", "closed"}},
 				{Name: "limit", Kind: route.Whole, Max: mostPage},
+				{Name: "extra", Kind: route.Boolean},
 			}}), b.entries),
+		route.New(route.Route{Right: forStaff(route.Route{}).Right, Method: route.Post, Path: "/registers/export", ID: "exportRegister",
+			Repeat: route.Harmless, Answers: route.MediaExcel, Summary: "Entries of a register as a workbook, masked and audited"}, b.export),
 		route.New(forStaff(route.Route{Path: "/registers/choices", ID: "listRegisterChoices",
 			Summary: "Entries to choose from for a field, those that fit the matter first, with the reason",
 			Query: []route.Param{
@@ -203,9 +208,9 @@ func (b *Registers) entries(c *route.Call, _ route.None) (RegisterPage, error) {
 	}
 	limit := int(cmp.Or(max(c.Whole("limit"), 0), pageSize))
 	view := b.app.Views.For(c.Caller)
-	for _, key := range def.Columns {
-		if f, ok := def.FieldAt(key); ok {
-			out.Columns = append(out.Columns, RegisterColumn{Key: key, Title: f.Title.In(c.Caller.Lang)})
+	for _, f := range columnsOf(def) {
+		if extra := !slices.Contains(def.Columns, f.Key); !extra || c.Query("extra") == "true" {
+			out.Columns = append(out.Columns, RegisterColumn{Key: f.Key, Title: f.Title.In(c.Caller.Lang), Extra: extra})
 		}
 	}
 	out.Found = len(found)

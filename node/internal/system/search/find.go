@@ -189,15 +189,8 @@ func (b *Search) CheckIndex(ctx context.Context) error {
 // is shown is judged on the record once more.
 func (b *Search) Search(ctx context.Context, c policy.Caller, q SearchQuery) (api.SearchResult, error) {
 	start := time.Now()
-	if err := q.check(); err != nil {
-		return api.SearchResult{}, err
-	}
-	if b.Finder == nil {
-		return api.SearchResult{}, errs.ErrBehind
-	}
-	s := &searching{viewer: b.viewer(c), q: q}
-	var err error
-	if s.archive, err = s.ReadsArchive(); err != nil {
+	s, err := b.newSearch(c, q)
+	if err != nil {
 		return api.SearchResult{}, err
 	}
 	out, err := s.run(ctx)
@@ -208,6 +201,20 @@ func (b *Search) Search(ctx context.Context, c policy.Caller, q SearchQuery) (ap
 	out.IndexedTo, out.Rebuilding, out.Percent = status.IndexedTo, status.Rebuilding, status.Percent
 	out.TookMS = time.Since(start).Milliseconds()
 	return out, err
+}
+
+// newSearch checks a query and splits it into words.
+func (b *Search) newSearch(c policy.Caller, q SearchQuery) (s *searching, err error) {
+	if err := q.check(); err != nil {
+		return nil, err
+	}
+	if b.Finder == nil {
+		return nil, errs.ErrBehind
+	}
+	s = &searching{viewer: b.viewer(c), q: q}
+	s.split()
+	s.archive, err = s.ReadsArchive()
+	return s, err
 }
 
 func (q SearchQuery) check() error {
@@ -252,6 +259,7 @@ func (s *searching) scopes() [3]domain.Scope {
 type match struct {
 	lookup.Found
 	passages []view.Passage
+	numbers  []string
 }
 
 func (s *searching) run(ctx context.Context) (api.SearchResult, error) {
@@ -260,7 +268,6 @@ func (s *searching) run(ctx context.Context) (api.SearchResult, error) {
 	if err != nil {
 		return out, err
 	}
-	s.split()
 	limit := min(max(s.q.Limit, 1), maxHits)
 	if s.q.Limit == 0 {
 		limit = hitsPage
@@ -392,6 +399,8 @@ func (s *searching) split() {
 		if n := domain.NormalNumber(text); domain.ValidIDCard(n) || domain.ValidCreditCode(n) ||
 			len(n) >= minPhone && domain.ValidPhone(domain.NormalPhone(text)) {
 			w.Hash = s.Box.numberHash(domain.SoughtNumber(text))
+		} else if end, ok := askedEnd(text); ok {
+			w.Hash = s.Box.numberHash(end)
 		}
 		s.words = append(s.words, w)
 	}
@@ -432,11 +441,10 @@ func (s *searching) judge(ids []string) ([]match, error) {
 			continue
 		}
 		m := match{Found: f}
-		var numbers []string
-		if m.passages, numbers, err = s.passages(f); err != nil {
+		if m.passages, m.numbers, err = s.passages(f); err != nil {
 			return nil, err
 		}
-		if s.matches(m, numbers) {
+		if s.matches(m) {
 			out = append(out, m)
 		}
 	}
@@ -504,17 +512,21 @@ func valuesOf(def *domain.Definition, r *domain.Record) (out FacetValues) {
 }
 
 // matches: every word stands in what the caller may see of the record.
-func (s *searching) matches(m match, numbers []string) bool {
+func (s *searching) matches(m match) bool {
 	if s.alike {
 		return slices.ContainsFunc(m.passages, func(p view.Passage) bool { return len(s.mark(p)) > 0 })
 	}
 	for _, w := range s.words {
-		hash := w.Hash != "" && slices.ContainsFunc(numbers, func(n string) bool { return s.Box.numberHash(n) == w.Hash })
-		if !hash && !s.isNumber(m.Record, w.Text) && !s.contains(m.passages, w.Text) {
+		if !s.hasNumber(m, w) && !s.isNumber(m.Record, w.Text) && !s.contains(m.passages, w.Text) {
 			return false
 		}
 	}
 	return true
+}
+
+// hasNumber reports whether a word is one of a record's ID cards or telephones, or the end of a telephone.
+func (s *searching) hasNumber(m match, w FinderWord) bool {
+	return w.Hash != "" && slices.ContainsFunc(withEnds(m.numbers), func(n string) bool { return s.Box.numberHash(n) == w.Hash })
 }
 
 // mark finds what matches in a passage. A name that is written otherwise
@@ -642,6 +654,7 @@ func (s *searching) hits(found []match) ([]api.SearchHit, error) {
 			out[i].Committee = s.Policy.Name(m.Record.Text(domain.FieldCommittee))
 			out[i].Outcome = s.FieldLabel(m.Def, m.Def.Search.Outcome, m.Record.Text(m.Def.Search.Outcome))
 		}
+		out[i].Snippets = s.endSnippets(m)
 		for _, p := range m.passages {
 			if marks := s.mark(p); len(marks) > 0 && len(out[i].Snippets) < maxSnippets {
 				out[i].Snippets = append(out[i].Snippets, p.Snippet(marks))

@@ -108,7 +108,7 @@ func (v *viewer) searchText(r *domain.Record) (SearchText, error) {
 			out.Names = append(out.Names, p.Text)
 		}
 	}
-	for _, n := range numbers {
+	for _, n := range withEnds(numbers) {
 		out.Hashes = append(out.Hashes, v.Box.numberHash(n))
 	}
 	return out, nil

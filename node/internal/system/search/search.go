@@ -1,4 +1,4 @@
-// Package search finds matters by their words, cases like one, and what may be
+// Package search lists and exports matters, finds them by their words, and finds cases like one and what may be
 // the same matter.
 package search
 
@@ -13,11 +13,12 @@ type Search struct {
 	*view.Views
 
 	Finder Finder
+	most   effort // for a whole list
 }
 
 // New stands on the layer below, and adds its work there.
 func New(below *view.Views) *Search {
-	b := &Search{Views: below}
+	b := &Search{Views: below, most: fullEffort}
 	b.prepare()
 	return b
 }
@@ -27,4 +28,5 @@ func (b *Search) prepare() {
 	b.Added.Health = append(b.Added.Health, b.indexCheck)
 	b.Abilities = append(b.Abilities, matter.Ability{Beside: b.tellFirst})
 	b.Routes = append(b.Routes, b.routes()...)
+	b.Routes = append(b.Routes, b.listRoutes()...)
 }

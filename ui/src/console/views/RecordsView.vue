@@ -1,169 +1,182 @@
 <script setup lang="ts">
-// Matters by queue, kind, type, state, place and clock, at a county across
-// its townships; the address holds the filter.
-import { computed, ref, watch } from 'vue'
+// The one list of matters: views, search results and the rows behind a link, as a table or a map.
+import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
-import { api } from '../../shared/api'
-import { dateTime, say, t, type Key } from '../../shared/i18n'
-import { serverNow } from '../../shared/live'
-import { nextOf, useFurther, useResource } from '../../shared/resource'
-import RowList from '../../shared/RowList.vue'
-import { useReference } from '../../shared/stores/reference'
-import { useSession } from '../../shared/stores/session'
-import { useWorkbench } from '../../shared/stores/workbench'
-import type { Field, Row } from '../../shared/types'
-import { clockFilters, overTowns } from '../../list/filters'
-import BulkBar from '../../list/BulkBar.vue'
-import ChoiceSelect from '../../forms/ChoiceSelect.vue'
 import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'
-import NearScreen from '../../list/NearScreen.vue'
+import MenuButton from '../../kit/MenuButton.vue'
 import PageHead from '../../kit/PageHead.vue'
+import { useListAddress } from '../../list/address'
+import BulkBar from '../../list/BulkBar.vue'
+import { allColumns, columnOf, isLoaded, paperColumns, useChosenColumns, usualColumns, type ColumnId } from '../../list/columns'
+import ColumnsMenu from '../../list/ColumnsMenu.vue'
+import { bodyOf } from '../../list/filters'
+import ListFilters from '../../list/ListFilters.vue'
+import { pieces } from '../../list/marks'
+import { useMatters } from '../../list/matters'
+import MatterTable from '../../list/MatterTable.vue'
+import NextStep from '../../list/NextStep.vue'
+import PrintSheet from '../../list/PrintSheet.vue'
+import SaveView from '../../list/SaveView.vue'
+import { sheetTitle } from '../../list/title'
+import { addressOf, allViews, loadSavedViews, savedViewsKnown } from '../../list/views'
+import { t } from '../../list/words'
+import { api, download } from '../../shared/api'
+import type { Schemas } from '../../shared/behind'
+import { useTask } from '../../shared/resource'
+import { useReference } from '../../shared/stores/reference'
+import { useSession } from '../../shared/stores/session'
 
+const ListMap = defineAsyncComponent(() => import('../../list/ListMap.vue'))
 const route = useRoute()
 const router = useRouter()
 const reference = useReference()
-const workbench = useWorkbench()
-const pageSize = 50
-const queues: [string, Key][] = [
-  ['mine', 'list.mine'],
-  ['overdue', 'bench.overdue'],
-  ['copied', 'list.copied'],
-  ['reported', 'list.reported'],
-  ...(useSession().has('petition_officer', 'leader') ? [['first', 'list.first'] as [string, Key]] : []),
-]
+const { view, viewId, filter, words, sort, narrowed, onMap, set, clear, change, search } = useListAddress()
+const task = useTask()
+if (!savedViewsKnown()) void task.run(loadSavedViews)
+/** The address names a view that is not known: a saved one on its way, or one that the person does not have. */
+const unknownView = computed(() => !!viewId.value && !view.value)
 
-const q = computed(() => route.query as Record<string, string>)
-const filtered = computed(() => Object.keys(q.value).length > 0)
-const kinds = computed(() =>
-  (reference.catalogue?.kinds ?? []).filter((k) => ['event', 'mediation', 'petition', 'notice'].includes(k.family)),
-)
-const kind = computed(() => reference.kind(q.value.kind ?? ''))
-const states = computed(() => kind.value?.states ?? [])
-const types = computed(() => {
-  const field = kind.value?.fields.find((f) => f.key === kind.value!.search.type)
-  return field ? reference.choices(field) : []
-})
-/** Who works for a county lists the matters of all townships. */
-const towns = computed(() => {
-  const below = reference.orgChoices(['township'], true)
-  return overTowns() && below.length ? [{ value: 'all', text: t('list.wholeCounty') }, ...below] : []
-})
-const villages = computed(() =>
-  reference.orgChoices(['village'], true).filter((v) => !q.value.town || q.value.town === 'all' || v.value.startsWith(q.value.town)),
-)
-const urgencies = computed(() => reference.choices({ key: 'urgency', type: 'code', table: 'urgency' } as Field))
-const since = computed(() => (['from', 'closed'] as const).filter((k) => q.value[k]))
-/** asked turns the address into the server's conditions. */
-function asked(): Record<string, string> {
-  const { clock, ...rest } = q.value
-  return { ...rest, ...clockFilters[clock ?? '']?.query(serverNow.value) }
-}
-
+const query = computed(() => (unknownView.value ? undefined : {
+  filter: bodyOf({ ...filter.value, q: words.value }), sort: sort.value?.by, descending: sort.value?.descending, places: onMap.value,
+}) as Schemas['ListQuery'] | undefined)
+const { list, hits, rows, counting, changed, problem, trace, load, show, ensure } = useMatters(query)
 const selected = ref<string[]>([])
-const changed = ref(false)
-const fetchPage = (cursor?: string) => api.get('/records', { query: { limit: pageSize, ...asked(), cursor } })
-const { data, problem, trace, load } = useResource(() => fetchPage(), [() => route.query])
-const { pages, more, busy, problem: moreProblem } = useFurther(data, (of) => (nextOf(of) ? fetchPage(nextOf(of)) : undefined))
-watch(data, () => { changed.value = false })
-watch(() => workbench.tick, () => {
-  if (pages.value.length > 1) changed.value = true // who reads far down is not thrown back to the top
-  else void load()
+watch(() => JSON.stringify(query.value?.filter), () => { selected.value = [] })
+watch(list, (now) => {
+  const there = new Set(now?.ids)
+  if (now && !counting.value && selected.value.some((id) => !there.has(id))) selected.value = selected.value.filter((id) => there.has(id))
 })
 
-/** below names what was chosen within another choice. */
-const below: Record<string, string[]> = { kind: ['state', 'type'], town: ['village'] }
-function set(key: string, value: unknown) {
-  const query: Record<string, string> = { ...q.value, [key]: String(value ?? '') }
-  if (!value) delete query[key]
-  for (const narrower of below[key] ?? []) delete query[narrower]
-  void router.replace({ query })
+const usual = (): string[] => view.value?.columns ??
+  [...usualColumns, ...(filter.value.town === 'all' ? ['town'] : []), ...(filter.value.open === 'true' ? [] : ['created'])]
+const chosenColumns = useChosenColumns(() => view.value?.id ?? '', usual)
+const columns = computed(() => allColumns.filter((id) => id === 'title' || chosenColumns.value.includes(id)) as ColumnId[])
+
+const heading = computed(() => (words.value ? t('found') : view.value?.title() ?? t('view.all')))
+const length = computed(() => rows.value.length.toLocaleString('en') + (list.value?.more ? '+' : ''))
+const title = computed(() => sheetTitle(filter.value, view.value, !!words.value))
+const sheet = ref<{ print: () => void; busy: boolean }>()
+const onPaper = computed(() => rows.value.filter(isLoaded))
+const exportList = () => task.run(() =>
+  download('/lists/export', { query: { ...query.value, places: false }, title: title.value, ids: selected.value }))
+
+const mayImport = useSession().has('duty_officer', 'leader', 'justice_officer', 'petition_officer')
+const saving = ref(false)
+function saved(id: string) {
+  saving.value = false
+  void router.push(`/records?view=${id}`)
 }
-const href = (r: Row) => `/app/r/${r.id}`
+const removeView = () => task.run(async () => {
+  await api.del('/lists/views/{id}', { path: { id: viewId.value } })
+  await router.replace('/records')
+  await loadSavedViews()
+})
+function narrow(by: string, code: string) {
+  void change({ view: view.value?.id, [by]: code, show: by === 'town' ? 'map' : undefined })
+}
 </script>
 
 <template>
-  <PageHead :title="t('nav.records')" />
-  <section class="card">
-    <div class="filters">
-      <el-select :model-value="q.queue ?? ''" :aria-label="t('list.queue')" @change="(v: string) => set('queue', v)">
-        <el-option value="" :label="t('list.everything')" />
-        <el-option v-for="[id, text] in queues" :key="id" :value="id" :label="t(text)" />
-      </el-select>
-      <el-select :model-value="q.kind ?? ''" :aria-label="t('form.kind')" @change="(v: string) => set('kind', v)">
-        <el-option value="" :label="t('list.allKinds')" />
-        <el-option v-for="k in kinds" :key="k.id" :value="k.id" :label="say(k.title)" />
-      </el-select>
-      <ChoiceSelect
-        v-if="types.length"
-        :model-value="q.type"
-        :choices="types"
-        :label="t('list.type')"
-        :placeholder="t('list.allTypes')"
-        @update:model-value="(v) => set('type', v)"
-      />
-      <el-select v-if="q.kind" :model-value="q.state ?? ''" :aria-label="t('list.state')" @change="(v: string) => set('state', v)">
-        <el-option value="" :label="t('list.allStates')" />
-        <el-option v-for="s in states" :key="s.id" :value="s.id" :label="say(s.title)" />
-      </el-select>
-      <ChoiceSelect
-        v-if="towns.length"
-        :model-value="q.town"
-        :choices="towns"
-        :label="t('list.town')"
-        :placeholder="t('list.ownTown')"
-        @update:model-value="(v) => set('town', v)"
-      />
-      <ChoiceSelect
-        :model-value="q.village"
-        :choices="villages"
-        :label="t('list.village')"
-        :placeholder="t('list.allVillages')"
-        @update:model-value="(v) => set('village', v)"
-      />
-      <el-select :model-value="q.clock ?? ''" :aria-label="t('list.clock')" @change="(v: string) => set('clock', v)">
-        <el-option value="" :label="t('list.anyClock')" />
-        <el-option v-for="(f, id) in clockFilters" :key="id" :value="id" :label="t(f.text)" />
-      </el-select>
-      <el-select :model-value="q.urgency ?? ''" :aria-label="t('list.urgency')" @change="(v: string) => set('urgency', v)">
-        <el-option value="" :label="t('list.anyUrgency')" />
-        <el-option v-for="u in urgencies" :key="u.value" :value="u.value" :label="u.text" />
-      </el-select>
-      <el-tag v-for="k in since" :key="k" closable @close="set(k, '')">
-        {{ t(k === 'from' ? 'list.reportedSince' : 'list.closedSince', { date: dateTime(Number(q[k])).slice(0, 10) }) }}
-      </el-tag>
-      <el-checkbox :model-value="q.open === 'true'" @change="(v: unknown) => set('open', v ? 'true' : '')">
-        {{ t('list.open') }}
-      </el-checkbox>
-      <el-button v-if="filtered" text @click="router.replace({ query: {} })">{{ t('list.clear') }}</el-button>
-    </div>
-    <LoadState v-if="!data" :problem="problem" :trace="trace" :rows="10" @retry="load" />
-    <EmptyState v-else-if="!data.items.length" :text="t(filtered ? 'list.none' : 'list.nothing')">
-      <el-button v-if="filtered" @click="router.replace({ query: {} })">{{ t('list.clear') }}</el-button>
-    </EmptyState>
-    <template v-else>
-      <BulkBar v-model="selected" @done="load" />
-      <p v-if="changed" class="changed" role="status">
-        <el-button type="primary" size="small" @click="load">{{ t('list.changed') }}</el-button>
+  <div class="fill noprint">
+    <div class="fill-main">
+      <PageHead :title="heading" :tab="view?.saved ? t('view.all') : heading" :about="view?.about ?? 'find'">
+        <template #beside><span v-if="list" class="total" role="status">{{ t('total', { n: length }) }}</span></template>
+        <component :is="tool" v-for="(tool, i) in view?.tools" :key="i" @done="load" />
+        <MenuButton :text="t('views')">
+          <RouterLink v-for="v in allViews()" :key="v.id" :to="addressOf(v)">{{ v.saved ? '☆ ' : '' }}{{ v.title() }}</RouterLink>
+          <button v-if="query && !words" type="button" @click="saving = true">＋ {{ t('save') }}</button>
+          <button v-if="view?.saved" type="button" @click="removeView">{{ t('save.remove') }}</button>
+        </MenuButton>
+        <span class="chips">
+          <button type="button" class="btn" :aria-pressed="!onMap" @click="change({ show: undefined })">{{ t('table') }}</button>
+          <button type="button" class="btn" :aria-pressed="onMap" @click="change({ show: 'map' })">{{ t('map') }}</button>
+        </span>
+        <ColumnsMenu v-if="!onMap" v-model="chosenColumns" :columns="allColumns.map(columnOf)" always="title" />
+        <RouterLink v-if="mayImport && !view?.tools" class="btn" :to="{ path: '/import', query: { kind: filter.kind ?? filter.family } }">
+          {{ t('import') }}
+        </RouterLink>
+        <button type="button" class="btn" :disabled="!rows.length || counting || sheet?.busy" @click="sheet?.print()">
+          {{ t('record.print') }}
+        </button>
+        <button type="button" class="btn" :disabled="!rows.length || task.busy.value" @click="exportList">
+          {{ selected.length ? t('exportSome', { n: selected.length }) : t('export') }}
+        </button>
+      </PageHead>
+      <ListFilters :filter="filter" :words="words" :facets="list?.facets" :narrowed="narrowed" @set="set" @search="search" @clear="clear">
+        <button v-if="changed" type="button" class="btn small main" @click="load">{{ t('list.changed') }}</button>
+      </ListFilters>
+      <p v-if="task.problem.value" class="error" role="alert">{{ task.problem.value }}</p>
+      <p v-if="list && problem" class="error" role="alert">
+        {{ problem }} <button type="button" class="btn small" @click="load">{{ t('common.retry') }}</button>
       </p>
-      <NearScreen v-for="(page, i) in pages" :key="i" class="page-of-rows">
-        <RowList v-model:selected="selected" :rows="page.items" :href="href" empty="" />
-      </NearScreen>
-      <p v-if="moreProblem" class="error" role="alert">{{ moreProblem }}</p>
-      <NearScreen v-if="nextOf(pages)" :key="nextOf(pages)" class="more" @near="more">
-        <el-button :loading="busy" @click="more">{{ t('common.more') }}</el-button>
-      </NearScreen>
-    </template>
-  </section>
+      <div class="notes small amber" role="status">
+        <p v-if="list?.more && !counting">▲ {{ t('bounded', { n: rows.length.toLocaleString('en') }) }}</p>
+        <p v-if="list?.search?.alike">▲ {{ t('alike') }}</p>
+        <p v-if="list?.search?.partial">▲ {{ t('partial') }}</p>
+        <p v-if="list?.search?.rebuilding">▲ {{ t('rebuilding', { n: list.search.percent ?? 0 }) }}</p>
+        <p v-else-if="list?.search?.behind">▲ {{ t('behind') }}</p>
+        <button v-if="list?.search?.instead" type="button" class="btn small link" @click="search(list.search.instead)">
+          {{ t('instead', { words: list.search.instead }) }}
+        </button>
+      </div>
+      <div class="fill-rest">
+        <EmptyState v-if="unknownView && savedViewsKnown()" :text="t('noView')" />
+        <LoadState v-else-if="!list" :problem="problem" :trace="trace" :rows="10" @retry="load" />
+        <ListMap
+          v-else-if="onMap" :places="list.places ?? []" :rows="rows" :ensure="ensure" :town="filter.town"
+          :layer="route.query.layer?.toString()" @narrow="narrow"
+        />
+        <EmptyState v-else-if="!rows.length" :text="t(words ? 'notFound' : 'list.none')">
+          <button v-if="filter.open" type="button" class="btn" @click="set({ open: '' })">{{ t('withClosed') }}</button>
+        </EmptyState>
+        <MatterTable
+          v-else v-model:selected="selected" v-model:sort="sort" :class="{ searched: words }" sortable :label="heading" :rows="rows"
+          :columns="columns" @drawn="show"
+        >
+          <template #village="{ row }">
+            <button v-if="row.village" type="button" class="bare place" :title="t('onlyThis')" @click="set({ village: row.village })">
+              {{ reference.orgName(row.village) }}
+            </button>
+          </template>
+          <template v-if="words" #under="{ row }">
+            <span class="snippets small">
+              <span v-for="(s, i) in hits.get(row.id)?.snippets" :key="i" class="snippet">
+                <span class="soft">{{ s.field }}{{ t('mark.colon') }}</span>
+                <component :is="p.hit ? 'mark' : 'span'" v-for="(p, j) in pieces(s)" :key="j">{{ p.text }}</component>
+              </span>
+            </span>
+          </template>
+          <template #action="{ row }">
+            <component :is="view.action" v-if="view?.action" :row="row" @done="load"><NextStep :row="row" /></component>
+            <NextStep v-else :row="row" />
+          </template>
+        </MatterTable>
+      </div>
+      <BulkBar v-model="selected" class="at-foot" up @done="load" />
+    </div>
+  </div>
+  <PrintSheet
+    ref="sheet" :title="t('sheet.counted', { title, n: length })" :columns="paperColumns(columns)" :rows="onPaper"
+    :whole="!list?.more && onPaper.length === rows.length" :prepare="() => ensure(list?.ids ?? [])"
+  />
+  <SaveView
+    v-if="saving && query" :query="query" :columns="columns" :proposed="view?.saved ? view.title() : title"
+    @saved="saved" @close="saving = false"
+  />
 </template>
 
 <style scoped>
-.filters {
-  display: flex; flex-wrap: wrap; gap: 10px; align-items: center; padding-bottom: 12px; margin-bottom: 6px;
-  border-bottom: 1px solid var(--line);
+.chips { gap: 2px; }
+.place { min-height: 24px; }
+.place:hover { color: var(--brand); text-decoration: underline; }
+.snippets { display: block; height: 20px; overflow: hidden; text-overflow: ellipsis; }
+.snippet { margin-right: 12px; }
+.searched :deep(table.data.fixed tr:not(.gap) td) { height: 52px; }
+.fill-main .at-foot { top: auto; bottom: 0; margin: 6px 0 0; }
+@media screen and (min-width: 1001px) and (min-height: 501px) {
+  .fill-rest :deep(.table-scroll) { overflow: visible; }
+  .fill-rest :deep(thead th) { position: sticky; top: 0; z-index: 1; background: var(--card); }
+  .fill-rest { scroll-padding-top: 40px; }
 }
-.filters .el-select { width: 190px; }
-.page-of-rows + .page-of-rows { border-top: 1px solid var(--line); }
-.changed { position: sticky; top: 48px; z-index: 2; text-align: center; }
-.more { padding-top: 12px; text-align: center; }
 </style>

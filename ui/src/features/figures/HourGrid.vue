@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useBehind, type Schemas } from '../../shared/behind'
-import { heat } from './heat'
+import { heat } from '../../shared/heat'
 
 const props = defineProps<{ hours: Schemas['FigureHours'] }>()
 const open = useBehind()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useBehind, type Schemas } from '../../shared/behind'
-import { heat } from './heat'
+import { heat } from '../../shared/heat'
 import { t } from './words'
 
 const props = defineProps<{ late: Schemas['LeaderLate'][] }>()

@@ -3,8 +3,8 @@
 import { computed } from 'vue'
 import BarList from '../../shared/BarList.vue'
 import { useBehind, type Schemas } from '../../shared/behind'
-import { cells, frame } from './cells'
-import { heat, shades } from './heat'
+import { cells, frame } from '../../shared/cells'
+import { heat, shades } from '../../shared/heat'
 import { t } from './words'
 
 const props = defineProps<{ places: Schemas['LeaderPlace'][] }>()

@@ -3,18 +3,29 @@
 // entry one press from its page.
 import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
+import DataTable from '../../kit/DataTable.vue'
 import EmptyState from '../../kit/EmptyState.vue'
 import EntryDialog from '../../forms/EntryDialog.vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
-import { api } from '../../shared/api'
-import { dateTime } from '../../shared/format'
+import TabBar from '../../kit/TabBar.vue'
+import type { Column, Sort } from '../../kit/table'
+import { useChosenColumns } from '../../list/columns'
+import ColumnsMenu from '../../list/ColumnsMenu.vue'
+import PrintSheet from '../../list/PrintSheet.vue'
+import { api, download } from '../../shared/api'
+import type { Schemas } from '../../shared/behind'
+import { date } from '../../shared/format'
 import { useResource, useTask } from '../../shared/resource'
 import { useSession } from '../../shared/stores/session'
 import { useWorkbench } from '../../shared/stores/workbench'
+import { groupOf, groups } from './groups'
 import { t } from './words'
 
 type Show = 'open' | 'due' | 'closed'
+type Entry = Schemas['RegisterEntry']
+const shows: Show[] = ['open', 'due', 'closed']
+const mostListed = 10_000
 
 const route = useRoute()
 const router = useRouter()
@@ -23,7 +34,11 @@ const workbench = useWorkbench()
 const tick = () => workbench.tick
 const registers = useResource(() => api.get('/registers'), [tick])
 const all = computed(() => registers.data.value?.items ?? [])
-const chosen = computed(() => all.value.find((r) => r.id === route.query.register) ?? all.value[0])
+const chosen = computed(() => all.value.find((r) => r.id === route.query.register) ??
+  groups.flatMap(inGroup)[0])
+const inGroup = (group: string) => all.value.filter((r) => groupOf(r.id) === group)
+const tabs = computed(() => groups.filter((id) => inGroup(id).length).map((id) => ({ id, text: t(`group.${id}`) })))
+const group = computed({ get: () => groupOf(chosen.value?.id ?? ''), set: (id) => go({ register: inGroup(id)[0].id, show: 'open' }) })
 const show = computed(() => (route.query.show as Show) || 'open')
 const go = (query: Record<string, string>) => void router.replace({ query: { register: chosen.value?.id, show: show.value, ...query } })
 
@@ -38,7 +53,8 @@ watch(typed, (q) => {
 const { data, problem, trace, load } = useResource(
   async () => {
     if (!chosen.value) return null
-    return api.get('/registers/entries', { query: { register: chosen.value.id, show: show.value, q: asked.value } })
+    const query = { register: chosen.value.id, show: show.value, q: asked.value, limit: mostListed, extra: true }
+    return api.get('/registers/entries', { query })
   },
   [() => chosen.value?.id, show, asked, tick],
 )
@@ -54,83 +70,125 @@ const confirm = (id: string, step: string, inputs = {}) => run(async () => {
   await again()
 })
 const merge = (id: string, record: string) => confirm(id, 'merge_into', { record, reason: 'same_matter' })
+
+const everyColumn = computed<Column<Entry>[]>(() => [
+  ...(data.value?.columns ?? []).map(({ key, title }, i) => ({ id: key, title, text: (e: Entry) => e.cells[i], width: i ? '9em' : undefined })),
+  { id: '_lookBy', title: t('lookBy'), text: (e: Entry) => (e.look_by ? date(e.look_by) : ''), width: '8em' },
+  { id: '_keeper', title: t('keeper'), text: (e: Entry) => e.keeper, width: '8em' },
+].map((column) => ({ ...column, sortable: true })))
+const first = computed(() => everyColumn.value[0].id)
+const chosenColumns = useChosenColumns(
+  () => `register/${chosen.value?.id}`, () => [...(data.value?.columns ?? []).filter((c) => !c.extra).map((c) => c.key), '_lookBy'])
+const columns = computed(() => everyColumn.value.filter((c, i) => !i || chosenColumns.value.includes(c.id)))
+const sort = ref<Sort>()
+const selected = ref<string[]>([])
+watch([() => chosen.value?.id, show, asked], () => { selected.value = [] })
+const order = new Intl.Collator('zh', { numeric: true })
+const rows = computed(() => {
+  const text = everyColumn.value.find((c) => c.id === sort.value?.by)?.text
+  const entries = data.value?.items ?? []
+  const direction = sort.value?.descending ? -1 : 1
+  return text ? [...entries].sort((a, b) => direction * order.compare(String(text(a) ?? ''), String(text(b) ?? ''))) : entries
+})
+const ticked = computed(() => {
+  const ids = new Set(selected.value)
+  return rows.value.filter((e) => ids.has(e.id))
+})
+const confirmable = computed(() => ticked.value.filter((e) => e.step && !e.twin))
+const confirmAll = () => run(async () => {
+  try {
+    for (const e of confirmable.value) {
+      await api.post('/records/{id}/steps/{step}', { path: { id: e.id, step: e.step! }, body: {} })
+      selected.value = selected.value.filter((id) => id !== e.id)
+    }
+  } finally {
+    await again()
+  }
+})
+const whole = computed(() => data.value?.found === rows.value.length)
+const sheet = ref<{ print: () => void }>()
+const exportList = () => run(async () => {
+  if (!whole.value && !ticked.value.length) throw new Error(t('tooLong'))
+  await download('/registers/export', { register: chosen.value?.id, ids: (ticked.value.length ? ticked.value : rows.value).map((e) => e.id) })
+})
 </script>
 
 <template>
-  <PageHead>
-    <template v-if="chosen?.may_add">
-      <RouterLink class="el-button" :to="{ path: '/import', query: { kind: chosen.id } }">{{ t('bring') }}</RouterLink>
-      <el-button type="primary" @click="adding = true">＋ {{ t('add') }}</el-button>
-    </template>
-  </PageHead>
-  <div v-if="!registers.data.value" class="card">
-    <LoadState :problem="registers.problem.value" :trace="registers.trace.value" @retry="registers.load" />
-  </div>
-  <section v-else-if="!chosen" class="card">
-    <EmptyState :text="t('later')" />
-  </section>
-  <section v-else class="card">
-    <nav class="tabs" :aria-label="t('which')">
-      <button
-        v-for="r in all"
-        :key="r.id"
-        type="button"
-        :aria-pressed="r.id === chosen.id"
-        @click="go({ register: r.id })"
+  <div class="noprint">
+    <PageHead :title="chosen?.title">
+      <template #beside><span v-if="data" role="status">{{ t('total', { n: data.found }) }}</span></template>
+      <template v-if="chosen">
+        <RouterLink v-if="chosen.places" class="btn" :to="{ path: '/records', query: { show: 'map', layer: chosen.id } }">
+          {{ t('map') }}
+        </RouterLink>
+        <ColumnsMenu v-model="chosenColumns" :columns="everyColumn" :always="first" />
+        <RouterLink v-if="chosen.may_add" class="btn" :to="{ path: '/import', query: { kind: chosen.id } }">{{ t('bring') }}</RouterLink>
+        <button type="button" class="btn" :disabled="!rows.length" @click="sheet?.print()">{{ t('record.print') }}</button>
+        <button type="button" class="btn" :disabled="!rows.length || busy" @click="exportList">{{ t('export') }}</button>
+        <button v-if="chosen.may_add" type="button" class="btn main" @click="adding = true">＋ {{ t('add') }}</button>
+      </template>
+    </PageHead>
+    <div v-if="!registers.data.value" class="card">
+      <LoadState :problem="registers.problem.value" :trace="registers.trace.value" @retry="registers.load" />
+    </div>
+    <EmptyState v-else-if="!chosen" class="card" :text="t('later')" />
+    <section v-else class="card register">
+      <TabBar v-model="group" :tabs="tabs" :label="t('which')" />
+      <div class="chips" role="group" :aria-label="t(`group.${group}`)">
+        <button
+          v-for="r in inGroup(group)" :key="r.id" type="button" class="btn small" :aria-pressed="r.id === chosen.id"
+          @click="go({ register: r.id })"
+        >
+          {{ r.title }} <span class="num">{{ r.entries }}</span> <small v-if="r.retired">{{ t('retired') }}</small>
+          <b v-if="r.due" class="num" :title="t('due', { n: r.due })">▲{{ r.due }}</b>
+        </button>
+      </div>
+      <div class="row">
+        <span class="field words"><input v-model="typed" type="search" autocomplete="off" :placeholder="t('hint')" :aria-label="t('hint')"></span>
+        <span class="chips">
+          <button v-for="s in shows" :key="s" type="button" class="btn small" :aria-pressed="s === show" @click="go({ show: s })">
+            {{ t(s, { n: s === 'due' ? chosen.due : chosen.entries }) }}
+          </button>
+        </span>
+        <b v-if="ticked.length" class="small">{{ t('bulk.count', { n: ticked.length }) }}</b>
+        <button v-if="confirmable.length" type="button" class="btn small" :disabled="busy" @click="confirmAll">
+          {{ t('confirm') }} {{ confirmable.length }}
+        </button>
+        <details v-if="data?.without?.length" class="soft small">
+          <summary>{{ t('without', { n: data.without.length }) }}</summary>
+          <p class="wrap">{{ data.without.join(t('mark.and')) }}</p>
+        </details>
+      </div>
+      <p v-if="refused" class="error" role="alert">{{ refused }}</p>
+      <p v-if="data && !whole" class="amber small">{{ t('more', { n: data.found, shown: rows.length }) }}</p>
+      <LoadState v-if="!data" :problem="problem" :trace="trace" :rows="8" @retry="load" />
+      <EmptyState v-else-if="!rows.length" :text="t(asked || show !== 'open' ? 'none' : 'empty')" />
+      <DataTable
+        v-else v-model:selected="selected" v-model:sort="sort" fixed :label="chosen.title" :rows="rows" :row-key="(e) => e.id"
+        :columns="[...columns, { id: '_step', title: t('confirm'), width: '9em', actions: true }]"
+        :row-name="(e) => t('bulk.pick', { what: e.title })"
       >
-        {{ r.title }} <span class="num soft">{{ r.entries }}</span> <small v-if="r.retired" class="soft">{{ t('retired') }}</small>
-        <b v-if="r.due" class="amber num" :title="t('due', { n: r.due })">▲{{ r.due }}</b>
-      </button>
-    </nav>
-    <div class="row tools">
-      <el-input v-model="typed" clearable class="grow" :placeholder="t('hint')" :aria-label="t('hint')" />
-      <el-radio-group :model-value="show" @change="(s: unknown) => go({ show: String(s) })">
-        <el-radio-button value="open">{{ t('open', { n: chosen.entries }) }}</el-radio-button>
-        <el-radio-button value="due">{{ t('due', { n: chosen.due }) }}</el-radio-button>
-        <el-radio-button value="closed">{{ t('closed') }}</el-radio-button>
-      </el-radio-group>
-    </div>
-    <details v-if="data?.without?.length" class="without">
-      <summary>{{ t('without', { n: data.without.length }) }}</summary>
-      <p class="wrap">{{ data.without.join(t('mark.and')) }}</p>
-    </details>
-    <p v-if="refused" class="error" role="alert">{{ refused }}</p>
-    <LoadState v-if="!data" :problem="problem" :trace="trace" :rows="8" @retry="load" />
-    <EmptyState v-else-if="!data.items.length" :text="t(asked || show !== 'open' ? 'none' : 'empty')" />
-    <div v-else class="scroll">
-      <table>
-        <thead>
-          <tr>
-            <th v-for="c in data.columns" :key="c.key" scope="col">{{ c.title }}</th>
-            <th scope="col">{{ t('lookBy') }}</th>
-            <th scope="col">{{ t('keeper') }}</th>
-          </tr>
-        </thead>
-        <tbody>
-          <tr v-for="e in data.items" :key="e.id">
-            <td v-for="(cell, i) in e.cells" :key="i">
-              <RouterLink v-if="i === 0" :to="`/r/${e.id}`">{{ cell }}</RouterLink>
-              <a v-else-if="data.columns[i].key === 'phone'" class="num" :href="`tel:${cell}`">{{ cell }}</a>
-              <template v-else>{{ cell }}</template>
-            </td>
-            <td class="num">
-              <b v-if="e.twin" class="amber">▲ {{ t('twin') }}</b>
-              <b v-else-if="e.late" class="amber">▲ {{ t('late') }}</b>
-              <template v-else-if="e.look_by">{{ dateTime(e.look_by).slice(0, 10) }}</template>
-            </td>
-            <td>
-              {{ e.keeper }}
-              <el-button v-if="e.twin && session.has('duty_officer', 'leader')" size="small" :loading="busy" @click="merge(e.id, e.twin)">
-                {{ t('mergeTwin') }}
-              </el-button>
-              <el-button v-else-if="e.step" size="small" :loading="busy" @click="confirm(e.id, e.step)">✓ {{ t('confirm') }}</el-button>
-            </td>
-          </tr>
-        </tbody>
-      </table>
-      <p v-if="data.found > data.items.length" class="soft">{{ t('more', { n: data.found, shown: data.items.length }) }}</p>
-    </div>
-  </section>
+        <template v-for="c in columns" :key="c.id" #[c.id]="{ row }">
+          <RouterLink v-if="c.id === first" :to="`/r/${row.id}`" class="name" data-stop>{{ c.text?.(row) }}</RouterLink>
+          <a v-else-if="c.id === 'phone' && c.text?.(row)" class="num" :href="`tel:${c.text(row)}`">{{ c.text(row) }}</a>
+          <b v-else-if="c.id === '_lookBy' && (row.twin || row.late)" class="amber">▲ {{ t(row.twin ? 'twin' : 'late') }}</b>
+          <span v-else :title="String(c.text?.(row) ?? '')">{{ c.text?.(row) }}</span>
+        </template>
+        <template #_step="{ row }">
+          <button v-if="row.twin && session.runsDesk" type="button" class="btn small" :disabled="busy" @click="merge(row.id, row.twin)">
+            {{ t('mergeTwin') }}
+          </button>
+          <button v-else-if="row.step" type="button" class="btn small" :disabled="busy" @click="confirm(row.id, row.step)">
+            {{ t('confirm') }}
+          </button>
+        </template>
+      </DataTable>
+    </section>
+  </div>
+  <PrintSheet
+    ref="sheet" :title="t('sheet', { place: session.session?.box.organisation_name ?? '', what: chosen?.title ?? '', n: rows.length })"
+    :columns="columns" :rows="rows" :whole="whole"
+  />
   <EntryDialog
     v-if="adding && chosen" :kind="chosen.id" :title="`${t('add')}${t('mark.colon')}${chosen.title}`"
     @done="added" @close="adding = false"
@@ -138,18 +196,8 @@ const merge = (id: string, record: string) => confirm(id, 'merge_into', { record
 </template>
 
 <style scoped>
-.tabs { display: flex; flex-wrap: wrap; gap: 6px; padding-bottom: 12px; border-bottom: 1px solid var(--line); }
-.tabs button {
-  min-height: 36px; padding: 0 14px; border: 1px solid var(--line); border-radius: 18px;
-  background: none; color: inherit; font: inherit; cursor: pointer;
-}
-.tabs [aria-pressed=true] { border-color: var(--blue); color: var(--blue); font-weight: 600; }
-.without { margin-bottom: 10px; color: var(--soft); }
-.tools { margin: 12px 0; gap: 12px; }
-.scroll { overflow-x: auto; }
-table { width: 100%; border-collapse: collapse; }
-th, td { padding: 9px 10px; border-bottom: 1px solid var(--line); text-align: left; vertical-align: top; }
-th { color: var(--soft); font-weight: 500; white-space: nowrap; }
-td:first-child { min-width: 9em; font-weight: 600; }
-a.el-button { text-decoration: none; }
+.register { display: grid; gap: 8px; grid-template-columns: minmax(0, 1fr); padding-top: 4px; }
+.words { width: 300px; max-width: 100%; }
+.register .words input { padding: 3px 8px; font-size: 14px; }
+.name { font-weight: 600; text-decoration: none; }
 </style>

@@ -13,15 +13,6 @@ export const pages: Page[] = [
     view: () => import('./RegistersView.vue'),
   },
   {
-    path: 'map',
-    title: { zh: '地图', en: 'Map' },
-    at: ['matters'],
-    unlisted: true,
-    initials: 'dt',
-    manual: 'find',
-    view: () => import('./MapView.vue'),
-  },
-  {
     path: 'admin/registers',
     title: { zh: '台账设置', en: 'Own registers' },
     at: ['rules'],

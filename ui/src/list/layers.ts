@@ -7,7 +7,7 @@ import VectorLayer from 'ol/layer/Vector'
 import OLMap from 'ol/Map'
 import { fromLonLat } from 'ol/proj'
 import VectorSource from 'ol/source/Vector'
-import { Circle, Fill, RegularShape, Stroke, Style, Text } from 'ol/style'
+import { Circle, Fill, Stroke, Style, Text } from 'ol/style'
 import View from 'ol/View'
 
 export interface Spot {
@@ -16,7 +16,7 @@ export interface Spot {
   lat: number
   title: string
   colour: string
-  letter: string // '' for a matter
+  letter: string // of a register, or the number of matters at this place
 }
 
 const font = '"Noto Sans SC", "Microsoft YaHei", sans-serif'
@@ -37,11 +37,10 @@ function spotStyle(f: FeatureLike): Style {
   const s = f.get('spot') as Spot
   const displacement = beside(f.get('nth'))
   const look = { fill: new Fill({ color: s.colour }), stroke: new Stroke({ color: white, width: 2 }), displacement }
-  if (!s.letter) return new Style({ image: new RegularShape({ points: 3, radius: 11, ...look }) })
   const letter = new Text({
     text: s.letter, font: `600 13px ${font}`, fill: new Fill({ color: white }), offsetX: displacement[0], offsetY: 1 - displacement[1],
   })
-  return new Style({ image: new Circle({ radius: 12, ...look }), text: letter })
+  return new Style({ image: new Circle({ radius: 9 + 3 * s.letter.length, ...look }), text: letter })
 }
 
 export class TownMap {

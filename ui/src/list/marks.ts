@@ -1,4 +1,4 @@
-import type { Snippet } from '../../shared/types'
+import type { Snippet } from '../shared/types'
 
 /** pieces cuts a snippet at its marks, which count characters; text stays text. */
 export function pieces(s: Pick<Snippet, 'text' | 'marks'>): { text: string; hit: boolean }[] {

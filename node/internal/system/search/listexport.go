@@ -1,0 +1,168 @@
+package search
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/fengqiao/fengqiao/node/audit"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+	"github.com/fengqiao/fengqiao/node/seal"
+	"github.com/fengqiao/fengqiao/node/sheet"
+)
+
+// exportColumns are in the order of exportRow's cells.
+var exportColumns = []domain.Text{
+	{ZH: "编号", EN: "Number"}, {ZH: "事项", EN: "Matter"}, {ZH: "种类", EN: "Kind"}, {ZH: "类别", EN: "Type"},
+	{ZH: "状态", EN: "State"}, {ZH: "时限", EN: "Time left"}, {ZH: "截止时间", EN: "Due"}, {ZH: "乡镇（街道）", EN: "Township"},
+	{ZH: "村（社区）", EN: "Village"}, {ZH: "承办单位", EN: "Handled by"}, {ZH: "来源", EN: "Source"}, {ZH: "紧急程度", EN: "Urgency"},
+	{ZH: "当事人", EN: "People"}, {ZH: "电话", EN: "Telephones"}, {ZH: "登记时间", EN: "Registered"}, {ZH: "办结时间", EN: "Closed"},
+}
+
+// exportList writes a list as a workbook. It is given out only once the audit has its entry.
+func (b *Search) exportList(c *route.Call, in ListExportInput) (route.File, error) {
+	s, err := b.selection(c.Caller, in.Query.Filter)
+	if err != nil {
+		return route.File{}, err
+	}
+	ids, more, err := s.ordered(c.Context, in.Query, b.most, func(lookup.Found) error { return nil })
+	if err != nil {
+		return route.File{}, err
+	}
+	if len(in.IDs) > 0 {
+		chosen := map[string]bool{}
+		for _, id := range in.IDs {
+			chosen[id] = true
+		}
+		ids = slices.DeleteFunc(ids, func(id string) bool { return !chosen[id] })
+	} else if more {
+		return route.File{}, tooLongToExport(s.search != nil)
+	}
+	rows := make([][]sheet.Cell, 0, len(ids))
+	for _, id := range ids {
+		f, ok, err := s.found(id)
+		if err = cmp.Or(err, c.Context.Err()); err != nil {
+			return route.File{}, err
+		}
+		if !ok {
+			continue
+		}
+		cells, err := s.exportRow(f)
+		if err != nil {
+			return route.File{}, err
+		}
+		rows = append(rows, cells)
+	}
+	file, err := s.Workbook(in.Title, exportColumns, rows)
+	if err != nil {
+		return route.File{}, err
+	}
+	return file, b.NoteFor(c.Caller.User, s.exportEntry(c, len(rows)))
+}
+
+func tooLongToExport(searched bool) error {
+	wrong := &errs.InputError{}
+	if searched {
+		wrong.Add("filter", "too_many", "搜索结果一次最多导出 1,000 件，请加词或加筛选条件",
+			"At most 1,000 search results can be exported at once. Add words or filters.")
+	} else {
+		wrong.Add("filter", "too_many", "清单太长：一次最多导出 10,000 件，请按日期、村或种类分批导出",
+			"The list is too long: at most 10,000 matters can be exported at once. Narrow it by date, village or kind.")
+	}
+	return wrong
+}
+
+// exportEntry says how many rows left the box. The words of a search and the title may name a person, and stay out.
+func (s *selection) exportEntry(c *route.Call, rows int) audit.Entry {
+	e := audit.Entry{Action: "export", Result: "ok", Details: map[string]string{"rows": strconv.Itoa(rows), "masked": "true"}}
+	if c.Session != nil {
+		e.Address = c.Session.Address
+	}
+	if kinds := s.query.Kinds; len(kinds) == 1 && slices.Contains(s.Policy.MatterKinds(), kinds[0]) {
+		e.ObjectKind = kinds[0]
+	}
+	return e
+}
+
+// exportRow masks people for every caller, because a file travels. A restricted matter stands by number, type, state and clock.
+func (v *viewer) exportRow(f lookup.Found) ([]sheet.Cell, error) {
+	row, err := v.Row(f)
+	if err != nil {
+		return nil, err
+	}
+	var left, due string
+	if row.Clock != nil {
+		left, due = row.Clock.Text, timeText(row.Clock.DueAt)
+	}
+	texts := []string{row.Number, cmp.Or(row.TypeText, row.KindTitle) + v.Say("（限制知悉）", " (restricted)"), row.KindTitle, row.TypeText,
+		row.StateTitle, left, due, row.CustodianName}
+	if !row.Restricted {
+		title, names, phones, err := v.masked(f, cmp.Or(row.Title, row.Heading))
+		if err != nil {
+			return nil, err
+		}
+		texts[1] = title
+		texts = append(texts, v.Policy.Name(row.Village), row.HolderName, row.SourceText, v.Label("urgency", row.Urgency),
+			strings.Join(names, "、"), strings.Join(phones, "、"), timeText(row.CreatedAt), timeText(records.ClosedAt(f.Def, f.Record)))
+	}
+	cells := make([]sheet.Cell, len(exportColumns))
+	for i, text := range texts {
+		cells[i].Text = text
+	}
+	return cells, nil
+}
+
+// masked hides the matter's people and all personal numbers in its title. Those who work on it also get masked names and telephones.
+func (v *viewer) masked(f lookup.Found, title string) (_ string, names, phones []string, err error) {
+	if f.Sight < domain.SightText {
+		return title, nil, nil, nil
+	}
+	hidden := v.Policy.WithholdsReporter(v.Caller, f.Record)
+	var known []string
+	for _, s := range f.Record.Sealed {
+		field, ok := f.Def.FieldAt(s.Path)
+		if !ok || s.Part != seal.Full || field.Sensitivity == domain.SenseSecret ||
+			field.Mask != domain.MaskName && field.Mask != domain.MaskPhone {
+			continue
+		}
+		value, err := v.Box.Open(f.Record, s)
+		if ledger.Unreadable(err) || err == nil && value == "" {
+			continue
+		} else if err != nil {
+			return "", nil, nil, err
+		}
+		list := &phones
+		if field.Mask == domain.MaskName {
+			list, known = &names, append(known, value)
+		}
+		onPaper := strings.HasPrefix(s.Path, "documents/") // The papers also name staff and witnesses.
+		if f.Sight >= domain.SightTeam && !onPaper && (!hidden || !lookup.IdentifiesReporter(f.Def, f.Record, s.Path)) {
+			*list = append(*list, domain.MaskValue(field.Mask, value))
+		}
+	}
+	if start, cut := strings.CutSuffix(title, "…"); cut { // A number that was cut off would not be recognised.
+		title = strings.TrimRight(start, "0123456789０１２３４５６７８９ -") + "…"
+	}
+	// The longest name goes first, so that a shorter one within it leaves no rest.
+	slices.SortFunc(known, func(a, b string) int { return len(b) - len(a) })
+	for _, name := range known {
+		if utf8.RuneCountInString(name) > 1 {
+			title = strings.ReplaceAll(title, name, domain.MaskValue(domain.MaskName, name))
+		}
+	}
+	return domain.MaskText(title), names, phones, nil
+}
+
+func timeText(ms int64) string {
+	if ms == 0 {
+		return ""
+	}
+	return records.ClockTime(ms)
+}

@@ -1,0 +1,94 @@
+package search_test
+
+import (
+	"archive/zip"
+	"bytes"
+	"fmt"
+	"io"
+	"strings"
+	"testing"
+
+	"github.com/fengqiao/fengqiao/node/audit"
+	"github.com/fengqiao/fengqiao/node/internal/apptest"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+	"github.com/fengqiao/fengqiao/node/internal/system/search"
+)
+
+// export returns a workbook's name and the XML of its sheet.
+func export(b *apptest.Box, who string, in search.ListExportInput) (name, cells string) {
+	b.T.Helper()
+	file := apptest.Call[route.File](b, who, "exportList", "", in)
+	book, err := zip.NewReader(bytes.NewReader(file.Body), int64(len(file.Body)))
+	if err != nil {
+		b.T.Fatal(err)
+	}
+	part, err := book.Open("xl/worksheets/sheet1.xml")
+	if err != nil {
+		b.T.Fatal(err)
+	}
+	text, err := io.ReadAll(part)
+	if err != nil {
+		b.T.Fatal(err)
+	}
+	return file.Name, string(text)
+}
+
+func exports(b *apptest.Box) []audit.Entry {
+	b.T.Helper()
+	entries, err := b.Storage.Audit.Read(audit.Filter{Action: "export"})
+	if err != nil {
+		b.T.Fatal(err)
+	}
+	return entries
+}
+
+func TestExportIsMaskedAndAudited(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	b.NewEvent("duty", "张建国来电 13800001234 反映路灯")
+	b.NewEvent("duty", `=HYPERLINK("x")`)
+	b.MustCreate("duty", "event", "", map[string]any{"title": "孩子辍学", "type": "01", "village": fixture.Village, "restricted": "minor",
+		"reporter_name": "李秀英", "assigned": []string{b.UserID("duty")}})
+
+	name, cells := export(b, "duty", search.ListExportInput{Title: "在办/事项\r\n清单"})
+	if name != "在办-事项--清单-20260302.xlsx" {
+		t.Errorf("the file is named %q", name)
+	}
+	for _, want := range []string{"张**来电 138****1234 反映路灯", "民生服务（限制知悉）", "共 3 条", "HYPERLINK"} {
+		if !strings.Contains(cells, want) {
+			t.Errorf("the sheet lacks %q", want)
+		}
+	}
+	for _, secret := range []string{"张建国", "13800001234", "孩子辍学", "李*", "<f>", ">=HYPERLINK"} {
+		if strings.Contains(cells, secret) {
+			t.Errorf("the sheet has %q", secret)
+		}
+	}
+	if n := strings.Count(cells, "枫源村"); n != 2 {
+		t.Errorf("the village stands %d times, though one of three matters is restricted", n)
+	}
+	if log := exports(b); len(log) != 1 || log[0].Actor != b.UserID("duty") || log[0].Details["rows"] != "3" {
+		t.Errorf("the audit has %+v", log)
+	}
+	if _, cells := export(b, "mediator", search.ListExportInput{Title: "清单"}); !strings.Contains(cells, "共 0 条") {
+		t.Error("a mediator exports matters that are not theirs")
+	}
+}
+
+func TestExportRefusesAListThatIsTooLong(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	for i := range 3 {
+		b.NewEvent("duty", fmt.Sprint("路灯", i))
+	}
+	b.LimitLists(2, 100)
+	b.ExpectRefusal("too_many", "duty", "exportList", "", search.ListExportInput{Title: "清单"})
+	if log := exports(b); len(log) > 0 {
+		t.Errorf("a refused export is in the audit: %+v", log)
+	}
+	chosen := list(b, "duty", search.ListQuery{}).IDs[:1]
+	if _, cells := export(b, "duty", search.ListExportInput{Title: "清单", IDs: chosen}); strings.Count(cells, "路灯") != 1 {
+		t.Errorf("one selected row gives %s", cells)
+	}
+}

@@ -1,0 +1,224 @@
+package search
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+)
+
+// effort bounds the work for one list, whatever the size of the store.
+type effort struct {
+	listed int // matters in the result
+	read   int // records read from the store's indexes
+	hits   int // hits of a search, each of which is decrypted and checked
+}
+
+// mostListed is the length of the longest list and of the longest export.
+const mostListed = 10_000
+
+var (
+	quickEffort = effort{listed: 200, read: 2_000, hits: judged}
+	countEffort = effort{listed: 999, read: 2_000, hits: judged}
+	fullEffort  = effort{listed: mostListed, read: 3 * mostListed, hits: maxOffset}
+)
+
+// selection is a filter as it applies to one person.
+type selection struct {
+	*viewer
+	filter ListFilter
+	query  view.Query // the conditions that the store's indexes know
+	search *searching // nil without words
+	notes  *ListSearch
+}
+
+func (b *Search) selection(c policy.Caller, f ListFilter) (s *selection, err error) {
+	s = &selection{viewer: b.viewer(c), filter: f}
+	q := view.Query{Queue: f.Queue, Town: f.Town, Holder: f.Holder, Village: f.Village, Urgency: f.Urgency,
+		Open: f.Open == "true" || f.Clock != "", From: f.From, To: f.To, Closed: f.Closed, Kinds: parts(f.Kind), Type: f.Type}
+	if at := strings.LastIndex(f.Type, "/"); at >= 0 {
+		q.Kinds, q.Type = []string{f.Type[:at]}, f.Type[at+1:]
+	}
+	if len(q.Kinds) == 0 && f.Family != "" {
+		q.Kinds = slices.DeleteFunc(s.Policy.MatterKinds(), func(id string) bool {
+			def, _, _ := s.Policy.Kind(id)
+			return string(def.Family) != f.Family
+		})
+	}
+	if !strings.Contains(f.State, ",") {
+		q.State = f.State
+	}
+	if year, err := time.ParseInLocation("2006", f.Year, records.Local); err == nil {
+		q.From = max(q.From, year.UnixMilli())
+		if end := year.AddDate(1, 0, 0).UnixMilli(); q.To == 0 || end < q.To {
+			q.To = end
+		}
+	}
+	switch f.Clock {
+	case "overdue":
+		q.Due = s.Now + 1
+	case "soon":
+		q.Due = s.Now + records.Day.Milliseconds()
+	case "urged":
+		q.Urged = true
+	default:
+		q.Card = f.Clock
+	}
+	s.query = q
+	if strings.TrimSpace(f.Q) != "" {
+		s.search, err = b.newSearch(c, SearchQuery{Text: f.Q})
+	}
+	return s, err
+}
+
+func parts(list string) []string {
+	return strings.FieldsFunc(list, func(r rune) bool { return r == ',' })
+}
+
+// each visits the selected matters, and reports whether there may be more than the effort allowed.
+func (s *selection) each(ctx context.Context, most effort, visit func(lookup.Found) error) (more bool, err error) {
+	listed := 0
+	take := func(f lookup.Found) (bool, error) {
+		if ok, err := s.takes(f); err != nil || !ok {
+			return true, err
+		}
+		if listed++; listed > most.listed {
+			return false, nil
+		}
+		return true, visit(f)
+	}
+	if s.search != nil {
+		return s.eachHit(ctx, most, take)
+	}
+	complete, err := s.Box.Each(ctx, s.Caller, s.query, most.read, take)
+	return !complete, err
+}
+
+// eachHit visits what holds the words, the best first. Every hit is checked on its record, so that none is counted that the caller
+// may not find.
+func (s *selection) eachHit(ctx context.Context, most effort, take func(lookup.Found) (bool, error)) (more bool, err error) {
+	hits, err := s.ask(ctx, most.hits)
+	if err != nil {
+		return false, err
+	}
+	more = hits.Total > int64(len(hits.IDs))
+	queued := map[envelope.RecordID]bool{}
+	if s.query.Queue != "" {
+		complete, err := s.Box.Each(ctx, s.Caller, s.query, most.read, func(f lookup.Found) (bool, error) {
+			queued[f.Record.ID] = true
+			return true, nil
+		})
+		if more = more || !complete; err != nil {
+			return false, err
+		}
+	}
+	for _, id := range hits.IDs {
+		found, err := s.search.judge([]string{id})
+		if err != nil || ctx.Err() != nil {
+			return false, cmp.Or(err, ctx.Err())
+		}
+		if len(found) == 0 || !s.Box.Matches(s.query, found[0].Found) || s.query.Queue != "" && !queued[found[0].Record.ID] {
+			continue
+		}
+		if goOn, err := take(found[0].Found); err != nil || !goOn {
+			return true, err
+		}
+	}
+	return more, nil
+}
+
+// ask gives the index the words and those conditions that it knows.
+func (s *selection) ask(ctx context.Context, limit int) (FinderHits, error) {
+	var state api.SearchResult
+	except, _, err := s.search.awaitIndex(ctx, &state)
+	if err != nil {
+		return FinderHits{}, err
+	}
+	q, f := s.query, s.filter
+	only := Facets{FacetVillage: q.Village, FacetState: q.State, FacetOutcome: f.Outcome, FacetMediator: f.Mediator, FacetTypical: f.Typical}
+	if q.Town != view.AllTowns {
+		only[FacetTown] = q.Town
+	}
+	if len(q.Kinds) == 1 {
+		if only[FacetKind] = q.Kinds[0]; q.Type != "" {
+			only[FacetType] = q.Kinds[0] + "/" + q.Type
+		}
+	}
+	// The index knows when a record was entered. An imported matter came up earlier, so only the start of a period narrows it.
+	hits, err := s.Box.Finder.Find(ctx, FinderQuery{Words: s.search.words, Only: only, From: q.From, Scopes: s.search.scopes(),
+		Except: except, Limit: limit})
+	if err != nil {
+		return hits, s.search.failed(ctx, err)
+	}
+	status := s.Box.Finder.Status()
+	s.search.alike = hits.Alike
+	s.notes = &ListSearch{Alike: hits.Alike, Partial: hits.Partial, Behind: status.IndexedTo < state.Head,
+		Rebuilding: status.Rebuilding, Percent: status.Percent}
+	if hits.Alike || hits.Total == 0 {
+		s.notes.Instead, err = s.search.instead(ctx)
+	}
+	return hits, err
+}
+
+// takes applies the conditions that view.Query does not know.
+func (s *selection) takes(f lookup.Found) (bool, error) {
+	def, r, want := f.Def, f.Record, s.filter
+	// A withheld row shows little, so conditions on anything else must not select it.
+	if f.Withheld && want.Topic+want.Source+want.Outcome+want.Mediator+want.Typical != "" {
+		return false, nil
+	}
+	values := valuesOf(def, r)
+	lacks := func(wanted string, values ...string) bool { return wanted != "" && !slices.Contains(values, wanted) }
+	switch {
+	case lacks(want.Family, string(def.Family)),
+		lacks(want.Source, r.Text(view.SourceField(def))),
+		lacks(want.Outcome, values[FacetOutcome]...),
+		lacks(want.Mediator, values[FacetMediator]...),
+		lacks(want.Typical, values[FacetTypical]...),
+		want.Kind != "" && !slices.Contains(parts(want.Kind), def.ID),
+		want.State != "" && !slices.Contains(parts(want.State), r.State),
+		want.Open == "false" && records.IsOpen(def, r),
+		want.Topic == "disputes" && !isDispute(def, r),
+		want.Topic == "responsible" && !slices.Contains(r.List("responsible"), s.Caller.User.String()):
+		return false, nil
+	case s.query.Due > 0:
+		due, err := s.dueOf(f)
+		return due < s.query.Due, err
+	}
+	return true, nil
+}
+
+// typeDispute is the type of an event about a quarrel.
+const typeDispute = "02"
+
+func isDispute(def *domain.Definition, r *domain.Record) bool {
+	return def.Family == domain.FamilyMediation || def.ID == records.KindEvent && (r.Text("type") == typeDispute || r.Has("dispute_type"))
+}
+
+// dueOf is when the first running clock of an open matter ends, or records.NoDue.
+func (v *viewer) dueOf(f lookup.Found) (int64, error) {
+	due := int64(records.NoDue)
+	if !records.IsOpen(f.Def, f.Record) {
+		return due, nil
+	}
+	deadlines, err := v.Box.Deadlines(v.Policy, f.Def, f.Record)
+	for _, d := range deadlines {
+		if d.IsRunning() {
+			due = min(due, d.Due)
+		}
+	}
+	return due, err
+}
+
+// cameUp is the time that a row shows as its beginning.
+func cameUp(r *domain.Record) int64 { return cmp.Or(ledger.CameUp(r), r.CreatedAt) }
