@@ -144,7 +144,7 @@ export async function countyTests({ bin, data, port, password, context, test, en
       const figure = officer.locator('tr', { hasText: '店口镇' }).locator('td').nth(2).locator('a')
       const open = Number(await figure.innerText())
       await figure.click()
-      await until('as many matters as the figure says', async () => (await officer.locator('#page [data-stop]').count()) === open)
+      await until('as many matters as the figure says', async () => (await officer.locator('.total').innerText()).includes(`共 ${open} 件`))
       await Promise.all([officer.context().close(), wall.context().close()])
     })
 

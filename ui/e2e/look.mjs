@@ -99,7 +99,7 @@ export async function lookTests({ url, context, signIn, test }) {
       await p.goto(`${url}/manual/${lang}`)
       const pages = await p.$$eval('main li a', (all) => all.map((a) => a.pathname))
       assert(pages.length > 10, `${pages.length} pages`)
-      for (const path of [`/manual/${lang}`, ...pages]) {
+      for (const path of [`/manual/${lang}`, `/manual/${lang}/search?q=12345`, ...pages]) {
         await p.goto(url + path)
         found.push(...await faults(p, path))
       }
@@ -215,7 +215,7 @@ function chinese() {
   const own = 'nav a, nav p, h1, h2, h3, th, label, button:not(.facets button), .el-form-item__label, [role=tab], .tools, .bell b'
   const data =
     '.rows, .el-tree, td, tbody th, .incoming, .onduty dd, .who, .brand b, .demo, .el-radio-group, ' +
-    '.el-select__selected-item, .alarm, .running, .list button, .page [lang=zh-CN], button.bar, .findings .bare, .units, ' +
+    '.el-select__selected-item, .alarm, .running, .fill-side .cut, .list button, .page [lang=zh-CN], button.bar, .findings .bare, .units, ' +
     '.score h2, .score h3, .schemes [aria-pressed], .round h2, .round [title], .round progress, form header h1'
   const place = '枫桥镇'
   const seen = new Set()
@@ -226,7 +226,9 @@ function chinese() {
   }
   for (const e of document.querySelectorAll('input, textarea, [aria-label], [title]')) {
     for (const a of ['placeholder', 'aria-label', 'title']) {
-      const text = (e.getAttribute(a) ?? '').replace(place, '')
+      // A label may name the matter of its card.
+      const matter = e.closest('.task')?.querySelector('a')?.innerText.split('\n').find((line) => e.getAttribute(a)?.endsWith(line))
+      const text = (e.getAttribute(a) ?? '').replace(place, '').replace(matter ?? '', '')
       if (!e.closest(data) && /[\u4e00-\u9fff]/.test(text)) seen.add(`${a}=${text.slice(0, 40)}`)
     }
   }

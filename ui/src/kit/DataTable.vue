@@ -57,7 +57,7 @@ const classes = (column: Column<Row>) => ({ 'right num': column.numeric, 'action
 
 <template>
   <div class="table-scroll" role="region" :aria-label="label" tabindex="0">
-    <table ref="table" class="data" :class="{ fixed }" :style="{ minWidth }" :aria-rowcount="windowed ? rows.length + 1 : undefined">
+    <table ref="table" class="data" :class="{ fixed, windowed }" :style="{ minWidth }" :aria-rowcount="windowed ? rows.length + 1 : undefined">
       <thead>
         <tr :aria-rowindex="windowed ? 1 : undefined">
           <th v-if="selected" class="tick noprint">
@@ -103,6 +103,11 @@ const classes = (column: Column<Row>) => ({ 'right num': column.numeric, 'action
 table.data.fixed { table-layout: fixed; overflow-anchor: none; }
 table.data.fixed td { height: 34px; padding-top: 0; padding-bottom: 0; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 table.data.fixed .gap td { padding: 0; border: 0; background: none !important; }
+/* An enlarged page cuts no text. Windowed rows must keep their height, so their table grows and scrolls sideways; others wrap. */
+@media screen and (max-width: 1000px) {
+  table.data.windowed { table-layout: auto; }
+  table.data.fixed:not(.windowed) td, table.data.fixed:not(.windowed) td > :deep(*) { flex-wrap: wrap; white-space: normal; }
+}
 @media print {
   table.data.fixed { min-width: 0 !important; table-layout: auto; }
   table.data.fixed td { white-space: normal; }

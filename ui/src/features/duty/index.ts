@@ -9,7 +9,7 @@ export const pages: Page[] = [
     initials: 'dqts',
     also: '现在的情况',
     may: (session) => session.runsDesk,
-    manual: 'handover',
+    manual: 'emergency',
     view: () => import('./NowView.vue'),
   },
   {
