@@ -40,7 +40,6 @@ var permitted = map[string][]string{
 	"PUT /drafts/:id":               business,
 	"DELETE /drafts/:id":            business,
 	"GET /wall/events":              {duty, leader, system},
-	"GET /audit":                    {auditor},
 	"GET /health":                   {system, security, auditor, duty, leader},
 	"GET /county/stick":             {duty, leader},
 	"POST /county/stick":            {duty, leader},
