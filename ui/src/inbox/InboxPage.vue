@@ -5,10 +5,13 @@ import EmptyState from '../kit/EmptyState.vue'
 import LoadState from '../kit/LoadState.vue'
 import MenuButton from '../kit/MenuButton.vue'
 import PageHead from '../kit/PageHead.vue'
-import PrintButton from '../kit/PrintButton.vue'
+import PrintSheet from '../list/PrintSheet.vue'
+import { download } from '../shared/api'
 import { later } from '../shared/later'
+import { useTask } from '../shared/resource'
 import { useWorkbench } from '../shared/stores/workbench'
 import InboxTable from './InboxTable.vue'
+import { paperColumns } from './paper'
 import { isMatter, putOffGroup, type InboxGroup } from './rows'
 import { t } from './words'
 
@@ -31,10 +34,21 @@ const matters = ref<string[]>([])
 watch(() => chosen.value.filter(isMatter).map((row) => row.key).join(), (ids) => { matters.value = ids ? ids.split(',') : [] })
 const several = ref(false) // The bulk bar is loaded with the first selection.
 watch(matters, () => { several.value = true })
+
+const sheet = ref<{ print: () => void; busy: boolean }>()
+const task = useTask()
+const showAll = () => workbench.expand(...shown.value.filter((g) => g.count > g.rows.length).map((g) => g.id))
+const exportable = (list: typeof rows.value) => list.filter((row) => isMatter(row) && row.source !== 'log').map((row) => row.key)
+const exportMatters = () => task.run(async () => {
+  if (!chosen.value.length) await showAll()
+  if (!chosen.value.length && rows.value.length < total.value) throw new Error(t('inbox.exportTooLong'))
+  const ids = exportable(chosen.value.length ? chosen.value : rows.value)
+  if (ids.length) await download('/lists/export', { query: { filter: { open: 'true' } }, title: t('inbox.exportTitle'), ids })
+})
 </script>
 
 <template>
-  <PageHead :title="title" :about="about">
+  <PageHead class="noprint" :title="title" :about="about">
     <template v-if="workbench.inbox" #beside><span class="soft small total">{{ t('inbox.total', { n: total }) }}</span></template>
     <button v-if="postponable.length" type="button" class="btn noprint" @click="table?.putOff(postponable)">
       {{ t('inbox.putOffChosen', { n: postponable.length }) }}
@@ -43,12 +57,23 @@ watch(matters, () => { several.value = true })
       <button type="button" @click="only = ''">{{ t('inbox.allGroups') }}</button>
       <button v-for="g in groups" :key="g.id" type="button" @click="only = g.id">{{ g.title }} {{ g.count }}</button>
     </MenuButton>
-    <PrintButton v-if="rows.length" />
+    <button v-if="rows.length" type="button" class="btn" :disabled="sheet?.busy" @click="sheet?.print()">{{ t('record.print') }}</button>
+    <button
+      v-if="exportable(chosen.length ? chosen : rows).length" type="button" class="btn" :title="t('inbox.exportHint')"
+      :disabled="task.busy.value" @click="exportMatters"
+    >
+      {{ t('inbox.export') }}
+    </button>
   </PageHead>
   <LoadState v-if="!workbench.inbox" :problem="workbench.problem" :rows="8" @retry="workbench.load" />
   <template v-else>
     <p v-for="problem in workbench.inbox.problems" :key="problem" class="note" role="alert">▲ {{ problem }}</p>
-    <div class="fill-rest">
+    <p v-if="task.problem.value" class="error" role="alert">{{ task.problem.value }}</p>
+    <PrintSheet
+      ref="sheet" :title="t('inbox.sheet', { n: total })" :columns="paperColumns(shown)" :rows="rows" :whole="rows.length === total"
+      :prepare="showAll"
+    />
+    <div class="fill-rest noprint">
       <InboxTable ref="table" :key="filter?.id" v-model:selected="selected" class="queue" :label="title" :groups="shown">
         <EmptyState :text="`✓ ${empty}`" />
       </InboxTable>

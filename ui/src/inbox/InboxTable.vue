@@ -153,7 +153,7 @@ defineExpose({ putOff: (keys: string[]) => { puttingOff.value = fresh.value.filt
 .inbox :deep(.gone td), .inbox :deep(.gone a) { color: var(--soft); font-weight: 400; }
 .inbox :deep(th.actions .sr) { position: static; clip: auto; clip-path: none; }
 .rest { margin-left: 8px; font-weight: 400; }
-.rest > * { display: inline-block; min-height: 24px; margin-left: 12px; color: var(--brand); line-height: 24px; text-decoration: underline; }
+.rest > * { display: inline-block; min-height: 24px; margin-left: 12px; color: var(--brand); text-decoration: underline; }
 .named, .next { display: flex; gap: 5px; align-items: center; }
 .named .bare { min-width: 4em; overflow: hidden; color: inherit; font-weight: 600; text-decoration: none; text-overflow: ellipsis; }
 .named .bare:hover { color: var(--brand); text-decoration: underline; }

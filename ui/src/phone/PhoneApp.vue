@@ -130,7 +130,9 @@ onBeforeUnmount(() => window.removeEventListener('hashchange', moved))
   position: sticky; top: 0; z-index: 5; display: flex; align-items: center; gap: 4px; min-height: 52px;
   padding: 2px 12px; background: var(--brand); color: var(--on-brand);
 }
-.bar a, .bar button { min-height: 44px; padding: 8px; border: 0; background: none; color: inherit; line-height: 28px; text-decoration: none; }
+.bar a, .bar button {
+  min-height: 44px; padding: 8px; border: 0; background: none; color: inherit; line-height: 28px; text-decoration: none;
+}
 .bar b { padding-left: 4px; font-size: 1.0625rem; }
 .lost { padding: 0 6px; border-radius: 4px; background: #fff; color: var(--red); font-size: 14px; }
 .bar ~ :deep(.notice) { padding: 10px 14px; background: var(--amber-pale); color: var(--amber); font-weight: 600; }

@@ -35,7 +35,8 @@ func (b *Duty) shiftRows(_ context.Context, v *view.Viewer) (rows []view.InboxRo
 	}
 	for i, r := range shifts {
 		shift := roster.For(b.app, v).Shift(r)
-		row := view.InboxRow{Key: "shift/" + shift.ID, Group: view.GroupShift, Stamp: lookup.Version(r), Page: "duty", PhonePage: "handover"}
+		row := view.InboxRow{Key: "shift/" + shift.ID, Group: view.GroupShift, Stamp: lookup.Version(r),
+			Page: "duty", PhonePage: "handover"}
 		name, signed := shift.Date+" "+shift.Slot, records.LastStep(r, records.StepHandOver)
 		switch {
 		case r.State == "handing_over" && signed.Actor.User != v.Caller.User &&
@@ -43,7 +44,8 @@ func (b *Duty) shiftRows(_ context.Context, v *view.Viewer) (rows []view.InboxRo
 			by := v.ActorName(signed.Actor)
 			row.Title, row.Progress = v.Say(by+"已交班，等您接班", by+" has handed over and waits for you"), shift.Slot
 			row.Action.Title, row.Pinned = v.Say("接班", "Take over"), true
-		case r.State == "planned" && shift.Start <= v.Now && v.Now < shift.End && onStaff(r) && (i == 0 || shifts[i-1].State != "handing_over"):
+		case r.State == "planned" && shift.Start <= v.Now && v.Now < shift.End && onStaff(r) &&
+			(i == 0 || shifts[i-1].State != "handing_over"):
 			row.Title, row.Progress = v.Say(shift.Slot+"已经开始", "Your shift has begun"), v.Say("待上岗", "Not on duty yet")
 			row.Action, row.Pinned = view.InboxAction{Title: v.Say("上岗", "Go on duty"), Record: shift.ID, Step: stepGoOn}, true
 		case shift.Swap != nil && v.Now < shift.End && (r.State == "planned" || r.State == "on") &&

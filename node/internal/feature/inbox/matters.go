@@ -92,7 +92,8 @@ func (m *reader) keepsDesk() (bool, error) {
 	staffed := false
 	for _, account := range m.view.Policy.Accounts {
 		staffed = staffed || account.Active() && slices.ContainsFunc(account.Grants, func(g domain.Grant) bool {
-			return (g.Role == domain.RoleDutyOfficer || g.Role == domain.RoleCountyOfficer) && m.view.Policy.TenantOf(g.Organisation) == m.tenant
+			return (g.Role == domain.RoleDutyOfficer || g.Role == domain.RoleCountyOfficer) &&
+				m.view.Policy.TenantOf(g.Organisation) == m.tenant
 		})
 	}
 	duty, err := roster.For(m.app, m.view).Now()

@@ -88,7 +88,8 @@ func (b *service) putOff(c *route.Call, in InboxPutOff) (none route.None, err er
 		case in.Until == "":
 			delete(later, seen.Key)
 		case row.Pinned:
-			return none, errs.Wrong("rows", "pinned", "正在处置的特急事项和不能等的事不能暂缓", "A running emergency, and what cannot wait, cannot be put off.")
+			return none, errs.Wrong("rows", "pinned", "正在处置的特急事项和不能等的事不能暂缓",
+				"A running emergency, and what cannot wait, cannot be put off.")
 		case !waits || row.Stamp != seen.Stamp:
 			return none, errs.Wrong("rows", "changed", "刚有新的进展，请看过之后再暂缓", "Something has just happened on it. Look at it first.")
 		default:

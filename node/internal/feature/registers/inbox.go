@@ -24,7 +24,8 @@ func (b *Registers) inboxRows(ctx context.Context, v *view.Viewer) (rows []view.
 	for _, d := range all {
 		id := d.id.String()
 		row := view.InboxRow{
-			Key: "entry/" + id, Group: view.GroupApprove, Stamp: fmt.Sprint(d.state, "/", d.due), Title: d.title, Tag: d.def.Title.In(v.Lang),
+			Key: "entry/" + id, Group: view.GroupApprove, Stamp: fmt.Sprint(d.state, "/", d.due),
+			Title: d.title, Tag: d.def.Title.In(v.Lang),
 			Village: records.Text(d.values[domain.FieldVillage]), Page: "r/" + id, PhonePage: "r/" + id,
 			Progress: v.StateTitle(d.def, d.state), Action: view.InboxAction{Title: v.Say("审批", "Decide")},
 		}

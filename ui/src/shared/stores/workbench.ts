@@ -55,8 +55,8 @@ const define = defineStore('workbench', () => {
       freshness.failed(e)
     }
   }
-  function expand(group: string) {
-    expanded.value.push(group)
+  function expand(...ids: string[]) {
+    expanded.value = [...new Set([...expanded.value, ...ids])]
     return load()
   }
   return { bench, inbox, groups, approvalGroups, waiting, approvals, expanded, expand, problem, tick, load }
