@@ -10,7 +10,8 @@ import { picture } from './picture.mjs'
 function sheetRows(file) {
   const name = 'xl/worksheets/sheet1.xml'
   const xml = inflateRawSync(file.subarray(file.indexOf(name) + name.length)).toString()
-  return [...xml.matchAll(/<row .*?<\/row>/g)].map(([row]) => [...row.matchAll(/<t[ >][^<]*/g)].map(([cell]) => cell.replace(/^[^>]*>/, '')))
+  const cellsOf = (row) => [...row.matchAll(/<t[ >][^<]*/g)].map(([cell]) => cell.replace(/^[^>]*>/, ''))
+  return [...xml.matchAll(/<row .*?<\/row>/g)].map(([row]) => cellsOf(row))
 }
 
 export default async function ({ url, context, signIn, test }) {

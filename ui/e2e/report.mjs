@@ -8,7 +8,7 @@ export async function reportTests({ url, context, signIn, test }) {
     const figure = p.locator('tr.total button').nth(1)
     const counted = Number(await figure.innerText())
     await figure.click()
-    await until('the cases behind a figure', async () => (await p.locator('dialog .rows li').count()) === counted)
+    await until('the cases behind a figure', async () => (await p.locator('dialog .matters tbody tr').count()) === counted)
     await p.keyboard.press('Escape')
     await p.getByLabel('七、下一步措施').fill('逐村走访，集中化解。')
     await p.waitForTimeout(1000) // what is typed later than this may be lost

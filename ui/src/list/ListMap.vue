@@ -62,7 +62,8 @@ const shown = computed(() => layers.value.filter((l) => on.value.includes(l.id))
 const piles = computed(() => groups((place) => (place.lng ? `${place.lng},${place.lat}` : undefined)))
 const spots = computed<Spot[]>(() => [
   ...[...piles.value].filter(([id]) => id).map(([id, all]) => ({
-    id: id!, lng: all[0].lng!, lat: all[0].lat!, title: '', letter: String(all.length), colour: all.some((m) => m.late) ? '#b3261e' : '#52606d',
+    id: id!, lng: all[0].lng!, lat: all[0].lat!, title: '', letter: String(all.length),
+    colour: all.some((m) => m.late) ? '#b3261e' : '#52606d',
   })),
   ...shown.value,
 ])
@@ -90,11 +91,16 @@ const pickedRows = computed(() => {
         </span>
         <span class="small placed">{{ t('map.placed', { n: placed }) }}</span>
         <span v-if="placed < places.length" class="small soft">{{ t('map.unplaced', { n: places.length - placed }) }}</span>
-        <span v-if="!real" class="soft small"><i v-for="s in shades.slice(1)" :key="s" :style="{ background: s }" /> {{ t('map.legend') }}</span>
+        <span v-if="!real" class="soft small">
+          <i v-for="s in shades.slice(1)" :key="s" :style="{ background: s }" /> {{ t('map.legend') }}
+        </span>
       </p>
       <PlacesMap v-if="real" :spots="spots" :town="town" @pick="picked = $event" />
       <svg v-else-if="drawn.length" :viewBox="frame(drawn)" :font-size="Math.min(16, 72 / Math.sqrt(drawn.length))" aria-hidden="true">
-        <path v-for="c in drawn" :key="c.code" :d="c.path" :class="{ idle: !c.n }" :fill="c.background" @click="emit('narrow', by, c.code)" />
+        <path
+          v-for="c in drawn" :key="c.code" :d="c.path" :class="{ idle: !c.n }" :fill="c.background"
+          @click="emit('narrow', by, c.code)"
+        />
         <text v-for="c in drawn" :key="c.code" :x="c.x" :y="c.y" :fill="c.color" :class="{ idle: !c.n }">
           {{ c.name.slice(0, 4) }}
           <tspan :x="c.x" dy="1.15em">{{ c.n || '' }}{{ c.late ? ` ▲${c.late}` : '' }}</tspan>
@@ -119,7 +125,10 @@ const pickedRows = computed(() => {
           <span class="letter" :style="{ background: l.colour }" aria-hidden="true">{{ l.letter }}</span>
           <span class="grow">{{ l.title }}</span><span class="num soft">{{ l.entries }}</span>
         </label>
-        <button v-for="e in shown" :key="e.id" type="button" class="bare line" :aria-pressed="e.id === picked" @click="picked = e.id; real = true">
+        <button
+          v-for="e in shown" :key="e.id" type="button" class="bare line" :aria-pressed="e.id === picked"
+          @click="picked = e.id; real = true"
+        >
           {{ e.letter }} {{ e.title }}
         </button>
       </div>

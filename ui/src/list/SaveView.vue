@@ -16,7 +16,8 @@ const { busy, problem, run } = useTask()
 const save = () => run(async () => {
   const id = allViews().find((view) => view.saved && view.title() === name.value.trim())?.id ?? newId
   const { filter, sort, descending } = props.query
-  await api.put('/lists/views/{id}', { path: { id }, body: { name: name.value, query: { filter, sort, descending }, columns: props.columns } })
+  const body = { name: name.value, query: { filter, sort, descending }, columns: props.columns }
+  await api.put('/lists/views/{id}', { path: { id }, body })
   await loadSavedViews()
   emit('saved', id)
 })

@@ -68,6 +68,7 @@ func TestListIsWhatItsRowsSay(t *testing.T) {
 		{Open: "true"}:                           func(r api.RecordRow) bool { return !r.Closed },
 		{Open: "false"}:                          func(r api.RecordRow) bool { return r.Closed },
 		{Source: "hotline"}:                      func(r api.RecordRow) bool { return r.Source == "hotline" },
+		{Urgency: "low"}:                         func(r api.RecordRow) bool { return r.Urgency == "low" },
 		{Family: "mediation"}:                    func(r api.RecordRow) bool { return r.Kind == "mediation" },
 		{Type: "event/02"}:                       func(r api.RecordRow) bool { return r.Kind == "event" && r.Type == "02" },
 		{Topic: "disputes"}:                      func(r api.RecordRow) bool { return r.Kind == "mediation" || r.Type == "02" },

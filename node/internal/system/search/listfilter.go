@@ -44,7 +44,7 @@ type selection struct {
 
 func (b *Search) selection(c policy.Caller, f ListFilter) (s *selection, err error) {
 	s = &selection{viewer: b.viewer(c), filter: f}
-	q := view.Query{Queue: f.Queue, Town: f.Town, Holder: f.Holder, Village: f.Village, Urgency: f.Urgency,
+	q := view.Query{Queue: f.Queue, Town: f.Town, Holder: f.Holder, Village: f.Village,
 		Open: f.Open == "true" || f.Clock != "", From: f.From, To: f.To, Closed: f.Closed, Kinds: parts(f.Kind), Type: f.Type}
 	if at := strings.LastIndex(f.Type, "/"); at >= 0 {
 		q.Kinds, q.Type = []string{f.Type[:at]}, f.Type[at+1:]
@@ -182,6 +182,7 @@ func (s *selection) takes(f lookup.Found) (bool, error) {
 	switch {
 	case lacks(want.Family, string(def.Family)),
 		lacks(want.Source, r.Text(view.SourceField(def))),
+		lacks(want.Urgency, r.Text("urgency")),
 		lacks(want.Outcome, values[FacetOutcome]...),
 		lacks(want.Mediator, values[FacetMediator]...),
 		lacks(want.Typical, values[FacetTypical]...),

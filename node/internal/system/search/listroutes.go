@@ -121,7 +121,8 @@ func (b *Search) listRoutes() []route.Route {
 	export := asking("/lists/export", "exportList", "A list of at most 10,000 matters as a workbook, masked and audited")
 	export.Answers = route.MediaExcel
 	return []route.Route{
-		route.New(asking("/lists/matters", "listMatters", "The matters that a filter selects, in order, with facets and the first rows"), b.list),
+		route.New(asking("/lists/matters", "listMatters", "The matters that a filter selects, in order, with facets and the first rows"),
+			b.list),
 		route.New(asking("/lists/rows", "listMatterRows", "Further rows of a list, by their ids"), b.listRows),
 		route.New(asking("/lists/counts", "countLists", "How many matters each of several filters selects"), b.countLists),
 		route.New(export, b.exportList),

@@ -72,7 +72,8 @@ const confirm = (id: string, step: string, inputs = {}) => run(async () => {
 const merge = (id: string, record: string) => confirm(id, 'merge_into', { record, reason: 'same_matter' })
 
 const everyColumn = computed<Column<Entry>[]>(() => [
-  ...(data.value?.columns ?? []).map(({ key, title }, i) => ({ id: key, title, text: (e: Entry) => e.cells[i], width: i ? '9em' : undefined })),
+  ...(data.value?.columns ?? [])
+    .map(({ key, title }, i) => ({ id: key, title, text: (e: Entry) => e.cells[i], width: i ? '9em' : undefined })),
   { id: '_lookBy', title: t('lookBy'), text: (e: Entry) => (e.look_by ? date(e.look_by) : ''), width: '8em' },
   { id: '_keeper', title: t('keeper'), text: (e: Entry) => e.keeper, width: '8em' },
 ].map((column) => ({ ...column, sortable: true })))
@@ -109,7 +110,8 @@ const whole = computed(() => data.value?.found === rows.value.length)
 const sheet = ref<{ print: () => void }>()
 const exportList = () => run(async () => {
   if (!whole.value && !ticked.value.length) throw new Error(t('tooLong'))
-  await download('/registers/export', { register: chosen.value?.id, ids: (ticked.value.length ? ticked.value : rows.value).map((e) => e.id) })
+  const ids = (ticked.value.length ? ticked.value : rows.value).map((e) => e.id)
+  await download('/registers/export', { register: chosen.value?.id, ids })
 })
 </script>
 
@@ -144,7 +146,9 @@ const exportList = () => run(async () => {
         </button>
       </div>
       <div class="row">
-        <span class="field words"><input v-model="typed" type="search" autocomplete="off" :placeholder="t('hint')" :aria-label="t('hint')"></span>
+        <span class="field words">
+          <input v-model="typed" type="search" autocomplete="off" :placeholder="t('hint')" :aria-label="t('hint')">
+        </span>
         <span class="chips">
           <button v-for="s in shows" :key="s" type="button" class="btn small" :aria-pressed="s === show" @click="go({ show: s })">
             {{ t(s, { n: s === 'due' ? chosen.due : chosen.entries }) }}
