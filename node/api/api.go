@@ -244,6 +244,8 @@ type RecordRow struct {
 	Underway string `json:"underway,omitempty"`
 	// Word is a question to the reader, or an answer that they have not read.
 	Word *Word `json:"word,omitempty"`
+	// Mention is the newest message that names the reader or their unit, until they open the matter's conversation.
+	Mention *Word `json:"mention,omitempty"`
 	// Source is the code of the way by which the matter came, such as "hotline".
 	Source     string `json:"source,omitempty"`
 	SourceText string `json:"source_text,omitempty"`
@@ -300,6 +302,7 @@ type Value struct {
 	Masked     bool   `json:"masked,omitempty"`
 	Revealable bool   `json:"revealable,omitempty"`
 	Hidden     bool   `json:"hidden,omitempty"`
+	Full       string `json:"full,omitempty"` // of a masked value, in a Conversation of whoever holds the matter
 }
 
 // Actor is who took a step.
@@ -335,6 +338,10 @@ type TimelineEntry struct {
 	Inputs      map[string]Value `json:"inputs,omitempty"`
 	Changed     []FieldChange    `json:"changed,omitempty"`
 	AfterClose  bool             `json:"after_close,omitempty"`
+	// The rest, and the values after each change, are given only in a Conversation.
+	Undone   bool        `json:"undone,omitempty"`
+	Mark     string      `json:"mark,omitempty"` // what a note stands for, such as called_again
+	Mentions []Mentioned `json:"mentions,omitempty"`
 }
 
 // Missing is something that stands between a record and a step.
@@ -370,6 +377,7 @@ type ActionField struct {
 // File is an attachment.
 type File struct {
 	Hash     string `json:"hash"`
+	Op       string `json:"op,omitempty"` // of the entry in the timeline that attached it
 	Name     string `json:"name"`
 	Size     int64  `json:"size"`
 	Media    string `json:"media"`

@@ -377,6 +377,11 @@ var walks = map[string]func(testing.TB, *world) *walker{
 	"association": walkEntry("association", open{"type": "rescue"}, "phone"),
 	"volunteer":   walkEntry("volunteer", open{"agreed_on": "2026-01-05"}, "phone"),
 	"grid_team":   walkEntry("grid_team", open{"grid": town, "ground": "office"}, "phone"),
+	"phrase": func(t testing.TB, w *world) *walker {
+		k := walk(t, w, "phrase").do("add", duty, nil, "title").in("active", town)
+		k.refused(envelope.Unauthorised, domain.ReasonPermission, "close", mediator, nil)
+		return k.do("close", duty, nil).in("closed", town)
+	},
 	"volunteering": func(t testing.TB, w *world) *walker {
 		k := walk(t, w, "volunteering").do("add", duty, open{"held_on": "2026-01-05", "hours": int64(3)}, "title", "association")
 		return k.do("close", duty, nil).in("closed", town)

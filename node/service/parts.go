@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/feature/callout"
 	"github.com/fengqiao/fengqiao/node/internal/feature/cases"
 	"github.com/fengqiao/fengqiao/node/internal/feature/citizens"
+	"github.com/fengqiao/fengqiao/node/internal/feature/conversation"
 	"github.com/fengqiao/fengqiao/node/internal/feature/duty"
 	"github.com/fengqiao/fengqiao/node/internal/feature/fieldwork"
 	"github.com/fengqiao/fengqiao/node/internal/feature/figures"
@@ -124,6 +125,7 @@ func newBox(o Options) *Box {
 	notices.New(reg)
 	registers.New(a, reg)
 	cases.New(a, reg)
+	conversation.New(a, reg)
 	figures.New(a, reg)
 	assessment.New(a, reg)
 	rewards.New(a, reg)

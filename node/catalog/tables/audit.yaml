@@ -15,8 +15,8 @@ tables:
       - {code: enable_account, zh: 启用账号, en: Account enabled}
       - {code: unlock, zh: 解锁, en: Unlocked}
       - {code: grant, zh: 调整授权, en: Roles changed}
-      - {code: reveal, zh: 查看全文, en: Full value read}
-      - {code: open_matter, zh: 打开紧急事项, en: Emergency opened}
+      - {code: reveal, zh: 显示个人信息, en: Full value read}
+      - {code: open_matter, zh: 打开事项, en: Matter opened}
       - {code: open_file, zh: 打开附件, en: Attachment opened}
       - {code: open_original, zh: 打开附件原件（含拍摄地点）, en: "Attachment opened as it was taken, with its place"}
       - {code: print, zh: 打印文书, en: Paper printed}

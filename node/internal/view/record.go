@@ -31,6 +31,9 @@ type Viewer struct {
 	Caller policy.Caller
 	Lang   string
 	Now    int64
+
+	conversation bool // the matter is opened for its page
+	inFull       bool // masked values come with their full ones
 }
 
 func (b *Views) Viewer(c policy.Caller) *Viewer {
@@ -369,7 +372,11 @@ func (v *Viewer) Sealed(f lookup.Found, field *domain.Field, s envelope.SealedFi
 		if err != nil {
 			return nil, err
 		}
-		return &api.Value{V: masked, Masked: true, Revealable: f.Sight >= domain.SightTeam}, nil
+		value := &api.Value{V: masked, Masked: true, Revealable: f.Sight >= domain.SightTeam}
+		if v.inFull {
+			value.Full, err = v.OpenOrErased(f.Record, s)
+		}
+		return value, err
 	}
 	text, err := v.OpenOrErased(f.Record, s)
 	if err != nil {
@@ -393,15 +400,8 @@ func (v *Viewer) maskedValue(def *domain.Definition, field *domain.Field, s enve
 // Record gives one record as the caller may see it.
 func (b *Views) View(c policy.Caller, id envelope.RecordID) (api.Record, error) {
 	v := b.Viewer(c)
-	r, def, err := b.Visible(v.Policy, c.Subject, id)
+	f, _, err := v.open(id)
 	if err != nil {
-		return api.Record{}, err
-	}
-	if err := b.NoteShown(c, def, r, true); err != nil {
-		return api.Record{}, err
-	}
-	f := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, c.Subject, def, r)}
-	if err := v.noteOpened(f); err != nil {
 		return api.Record{}, err
 	}
 	return v.Page(f)
@@ -852,6 +852,7 @@ func (v *Viewer) files(f lookup.Found) ([]api.File, error) {
 			note, open = v.Box.cramped(copies > 0)
 		}
 		item := api.File{Hash: fmt.Sprintf("%x", file.Hash[:]), Size: file.Size, Media: file.Media, Document: file.Document,
+			Op:       domain.OpText(file.Op),
 			Readable: opens && open, Tells: photo.Tells(file.Media), State: state, Copies: copies, Note: note.In(v.Lang),
 			MayDeclareLost: state == files.FileMissing && files.MayDeclareLost(v.Policy, v.Caller, f.Record)}
 		own := false

@@ -119,6 +119,9 @@ func (v *Viewer) openAtOnce(f lookup.Found) (map[string]string, error) {
 }
 
 func (v *Viewer) noteAtOnce(f lookup.Found) error {
+	if v.openedInFull(f.Record) {
+		return nil
+	}
 	key := append(v.Caller.User[:], f.Record.ID[:]...)
 	if _, noted, err := v.Box.Local.Get(bucketAtOnce, key); noted || err != nil {
 		return err

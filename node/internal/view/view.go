@@ -36,8 +36,8 @@ type Views struct {
 	Routes    []route.Route                                    // that abilities bring
 	Annotate  []func(*Viewer, lookup.Found, *api.Record) error // what abilities add to the page of a matter
 
-	receipts *facts.Set
-	asides   *facts.Set
+	readings
+	asides *facts.Set
 }
 
 // New stands on the layer below, and adds its work there.
@@ -55,6 +55,7 @@ func (b *Views) prepare() {
 	b.Sessions.Local = func() *store.Local { return b.Local }
 	b.Late = matter.LateWords{Enter: b.enters, PutAside: b.putAside, IsAside: b.isAside}
 	b.receipts = facts.New(b.Ledger, "receipts", &facts.Legacy{Bucket: bucketShown, Life: shownLife, Tenant: b.receiptTenant})
+	b.sightings = facts.New(b.Ledger, "sightings", nil)
 	b.asides = facts.New(b.Ledger, "asides", &facts.Legacy{Bucket: records.BucketBox, Prefix: records.AsidePrefix,
 		Tenant: func(string) (string, error) { return b.Organisation(), nil }})
 	b.Abilities = append(b.Abilities, matter.Ability{Inbox: b.ringPressed, Copies: []matter.Copy{{Name: "phones"}}})

@@ -5,6 +5,7 @@ import { computed } from 'vue'
 import { useField, type FieldProps } from '../shared/field'
 import { say, t } from '../shared/i18n'
 import type { Choice } from '../shared/stores/reference'
+import PhrasePicker from '../shared/conversation/PhrasePicker.vue'
 import EntryField from '../shared/EntryField.vue'
 import { isRead, written } from '../shared/typed'
 import ChoiceSelect from './ChoiceSelect.vue'
@@ -78,6 +79,7 @@ function left() {
       :placeholder="hint"
       :aria-required="required"
     />
+    <PhrasePicker v-if="wide && field.key === 'result'" :model-value="String(value ?? '')" @update:model-value="value = $event" />
   </el-form-item>
 </template>
 

@@ -9,6 +9,7 @@ import FieldInput from './FieldInput.vue'
 import StepIntro from './StepIntro.vue'
 import { useStepLayout } from './steplayout'
 import StepNotes from './StepNotes.vue'
+import PhrasePicker from '../shared/conversation/PhrasePicker.vue'
 import { slots } from './stepslots'
 import { useAcceptKey, useSubmitKey } from './submitkey'
 import { t } from './words'
@@ -111,6 +112,7 @@ const filedItems = (props.record.documents ?? []).filter((d) => !d.void)
         >
           <template v-if="outward('note')" #label>{{ t('step.note') }} <small class="amber">{{ outward('note') }}</small></template>
           <el-input id="step-note" v-model="note" type="textarea" :rows="action.note === 'required' ? 3 : 2" maxlength="4000" />
+          <PhrasePicker v-if="action.note === 'required'" v-model="note" />
         </el-form-item>
       </div>
       <details v-if="folded.length" class="rest" :open="unfolded" @toggle="unfolded = ($event.target as HTMLDetailsElement).open">

@@ -1,62 +1,89 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef, toRef } from 'vue'
-import { unasked } from '../shared/accuse'
+// A matter on the phone: one next step, whom to call, the conversation, and a box whose messages go through the outbox.
+import { computed, onMounted, ref, toRef, watch } from 'vue'
+import { useSteps } from '../forms/useSteps'
+import FeatureSlot from '../kit/FeatureSlot.vue'
+import FoldCard from '../kit/FoldCard.vue'
+import { collect } from '../kit/slots'
 import AddressedNote from '../shared/AddressedNote.vue'
 import BadgeTag from '../shared/BadgeTag.vue'
 import ClockTag from '../shared/ClockTag.vue'
-import ErasingNote from '../shared/ErasingNote.vue'
-import ErasureNote from '../shared/ErasureNote.vue'
-import FileLink from '../shared/FileLink.vue'
-import { dateTime, size } from '../shared/i18n'
-import PhotoGallery from '../shared/PhotoGallery.vue'
-import { shows } from '../shared/photos'
-import { useTask } from '../shared/resource'
-import { useRecord } from '../shared/record'
-import RecordNotes from '../shared/RecordNotes.vue'
-import OfferNote from '../shared/OfferNote.vue'
+import BlockedStep from '../shared/conversation/BlockedStep.vue'
+import { arrange } from '../shared/conversation/buttons'
+import { conversationOf } from '../shared/conversation/history'
+import HistoryEntry from '../shared/conversation/HistoryEntry.vue'
+import MatterNotices from '../shared/conversation/MatterNotices.vue'
+import MatterPeople from '../shared/conversation/MatterPeople.vue'
+import MessageBox, { type Send } from '../shared/conversation/MessageBox.vue'
+import { knownPhrases, loadPhrases } from '../shared/conversation/phrases'
+import ProgressBar from '../shared/conversation/ProgressBar.vue'
+import RevealDialog from '../shared/conversation/RevealDialog.vue'
+import { t } from '../shared/conversation/words'
+import { stepParcel } from '../shared/deliver'
+import FactList from '../shared/FactList.vue'
 import { keptMatters } from '../shared/offline/along'
+import { recall, remember } from '../shared/offline/kept'
 import { asItWillBe, placeOf } from '../shared/offline/matter'
-import MatterButtons from '../features/field/MatterButtons.vue'
-import type { Attachment } from '../shared/offline/outbox'
 import OutboxList from '../shared/offline/OutboxList.vue'
-import PhotoPicker from '../shared/offline/PhotoPicker.vue'
-import { post } from '../shared/offline/post'
-import { t } from '../shared/offline/words'
-import SceneBox from '../features/responses/SceneBox.vue'
+import { deliver, post } from '../shared/offline/post'
+import { shrink } from '../shared/offline/shrink'
+import { useRecord } from '../shared/record'
+import type { RecordContext, RecordSlot } from '../shared/slots/record'
 import StateTag from '../shared/StateTag.vue'
+import { useSession } from '../shared/stores/session'
 import { useWorkbench } from '../shared/stores/workbench'
-import type { Action, RecordView } from '../shared/types'
-import PhoneReveal from './PhoneReveal.vue'
-import PhoneIncident from '../features/responses/PhoneIncident.vue'
+import type { RecordView } from '../shared/types'
 import PhoneStep from './PhoneStep.vue'
 
+const slots = collect(import.meta.glob<{ slots: RecordSlot[] }>('../features/*/phone-record.slot.ts', { eager: true }))
 /** step is one whose form opens with the page. */
 const props = defineProps<{ id: string; step?: string }>()
+const session = useSession()
 const r = useRecord(toRef(props, 'id'), toRef(useWorkbench(), 'tick'), undefined, { ...keptMatters, ahead: asItWillBe })
-const { shown: record, kind, facts, problem, gone, mainActions, moreActions, firstMove, mayAttach, revealed, title } = r
-const action = ref<Action | null>(record.value?.actions.find((a) => a.step === props.step) ?? null)
-const revealing = ref('')
-/** One button leads on; where the box names no next step, those that move the matter stand beside one another. */
-const leads = computed(() => !!firstMove.value?.allowed)
-const others = computed(() => [...(leads.value ? mainActions.value.filter((a) => a !== firstMove.value) : []), ...moreActions.value])
+const { shown: record, kind, facts, sideFacts, isMatter, problem, gone, offered, mayAttach, mayWrite, revealed, title } = r
+const steps = useSteps(record, r.taken, deliver)
+const first = record.value?.actions.find((a) => a.step === props.step)
+if (first) void steps.open(first)
 
-function done(after: RecordView) {
-  action.value = null
-  if (after.timeline && after.version) r.record.value = after
-  void r.load()
-}
-const files = shallowRef<Attachment[]>([])
-const picker = ref<InstanceType<typeof PhotoPicker>>()
-const { busy, run } = useTask()
-const attach = () => run(async () => {
-  if (!(await picker.value!.ready())) return
-  await post({ record: props.id, title: `${t('photo')} · ${record.value!.title || record.value!.heading}` }, files.value)
-  files.value = []
+const revealing = ref('')
+const reveal = (path: string) => { revealing.value = path }
+const context = computed<RecordContext>(() => ({
+  record: record.value!, kind: kind.value!, facts: facts.value!, revealed: revealed.value, reload: r.load, take: steps.open, reveal,
+  taken: r.taken,
+}))
+/** The next step has its own large button, which a feature draws. Without one, a few steps stand in its place. */
+const buttons = computed(() => {
+  const next = offered.value.find((a) => a.step === record.value!.next?.step && a.allowed)
+  const { main, others, blocked } = arrange(kind.value!, record.value!, offered.value, 3)
+  const shown = next ? [] : [...(main ? [main] : []), ...others]
+  return { shown, more: offered.value.filter((a) => a !== next && !shown.includes(a)), blocked }
 })
+const listed = computed(() => {
+  const { single, groups } = isMatter.value ? sideFacts.value : facts.value!
+  return [...single, ...groups.flatMap((g) => g.items.flatMap((i) => i.facts.map((f) => ({ ...f, title: title(f.path) }))))]
+})
+
+knownPhrases.value ??= recall('phrases')
+watch(knownPhrases, (known) => remember('phrases', known))
+onMounted(() => loadPhrases().catch(() => undefined)) // Without a signal, those that the phone has kept are offered.
+
+const send: Send = async (message, files, left) => {
+  const attachments = []
+  for (const [i, file] of files.entries()) attachments.push(await shrink(file, `${Date.now()}-${i + 1}`))
+  const parcel = stepParcel(record.value!, { step: message?.reply ? 'reply' : 'note', title: t('talk.label'), effect: 'note' })
+  const route = message?.reply ? {} : { path: `/records/${props.id}/messages`, when: 'start' }
+  const body = { note: message?.note, mentions: message?.reply ? undefined : message?.mentions }
+  if (!message) await post({ record: props.id, title: parcel.title }, attachments)
+  const answer = message && ((await deliver({ ...parcel, ...route, body }, attachments)) as Awaited<ReturnType<Send>>)
+  for (const part of [undefined, ...files]) left(part)
+  void r.load()
+  return answer ?? { waits: !!message }
+}
+const finish = (after: RecordView) => steps.finish(after, after === record.value)
 </script>
 
 <template>
-  <div v-if="!record" class="card stack">
+  <div v-if="!record || !kind || !facts" class="card stack">
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <p v-else class="soft" aria-busy="true">{{ t('common.loading') }}</p>
     <button v-if="problem && !gone" type="button" class="btn main" @click="r.load">{{ t('common.retry') }}</button>
@@ -67,100 +94,62 @@ const attach = () => run(async () => {
         <span class="num">{{ record.number || record.kind_title }}</span>
         <span class="grow" />
         <StateTag :title="record.state_title" :tone="record.tone" />
-        <BadgeTag :badge="record.badge" />
+        <BadgeTag v-if="session.session?.box.county || record.badge.code !== 'saved'" :badge="record.badge" />
       </p>
       <h1 class="wrap">{{ record.title || record.heading }}</h1>
-      <SceneBox v-if="record.scene" :scene="record.scene" />
-      <p v-else-if="placeOf(record)" class="wrap place">{{ placeOf(record) }}</p>
-      <PhotoGallery :record="record.id" :files="record.files" />
+      <FeatureSlot at="notice" :slots="slots" :context="context" />
+      <p v-if="!record.scene && placeOf(record)" class="wrap place">{{ placeOf(record) }}</p>
       <AddressedNote :record="record" />
-      <OfferNote :record="record" />
-      <p>{{ t('row.with') }} <b>{{ record.holder_name }}</b></p>
-      <p v-if="record.helps && !record.response" class="note" role="status">◆ {{ t('record.helps', { who: record.holder_name }) }}</p>
-      <p class="row"><ClockTag v-for="c in record.clocks.filter((x) => x.state !== 'stopped')" :key="c.id" :clock="c" titled /></p>
-      <RecordNotes :record="record" @done="r.load" />
-      <p v-if="unasked(kind, record)" class="note" role="status">▲ {{ t('accuse.open') }}</p>
-      <p v-for="u in (record.unreached ?? []).slice(0, 5)" :key="u.id" class="note" role="status">▲ {{ u.text }}</p>
-      <p v-if="(record.unreached?.length ?? 0) > 5" class="note">{{ t('record.unreached', { n: record.unreached!.length - 5 }) }}</p>
-      <p v-if="record.restricted && record.sight === 'summary'" class="note">{{ t('record.follows') }}</p>
-      <ErasingNote v-if="record.erasing" :id="record.id" :erasing="record.erasing" @done="r.load" />
-      <ErasureNote v-if="record.erasure" :erasure="record.erasure" />
+      <ProgressBar v-if="isMatter" :record="record" :kind="kind" />
+      <p v-if="isMatter && !record.closed" class="row">
+        <span>{{ t('talk.holder', { name: record.holder_name }) }}</span>
+        <ClockTag v-for="c in record.clocks.filter((x) => x.state !== 'stopped')" :key="c.id" :clock="c" titled />
+      </p>
+      <MatterNotices :record="record" :kind="kind" @take="steps.open" @done="r.load" />
       <p v-if="problem" class="error" role="alert">{{ problem }}</p>
-      <MatterButtons :record="record" @ask="action = $event" @done="done" />
-      <template v-for="a in leads ? [] : mainActions" :key="a.step">
-        <button type="button" class="btn" :disabled="!a.allowed" @click="action = a">
-          {{ a.title }}
-        </button>
-        <p v-if="!a.allowed && a.why" class="soft small">{{ a.why }}</p>
-      </template>
-      <details v-if="others.length">
+      <FeatureSlot at="tools" :slots="slots" :context="context" />
+      <button v-for="a in buttons.shown" :key="a.step" type="button" class="btn" @click="steps.open(a)">{{ a.title }}</button>
+      <BlockedStep v-if="buttons.blocked" :record="record" :blocked="buttons.blocked" @open="steps.open" />
+      <details v-if="buttons.more.length">
         <summary>{{ t('record.more') }}</summary>
         <p class="row">
-          <button v-for="a in others" :key="a.step" type="button" class="btn" :disabled="!a.allowed" @click="action = a">
+          <button v-for="a in buttons.more" :key="a.step" type="button" class="btn" :disabled="!a.allowed" @click="steps.open(a)">
             {{ a.title }}
           </button>
         </p>
       </details>
     </header>
 
-    <OutboxList :record="id" />
-    <PhoneIncident v-if="record.response" :record="record" @done="r.load" />
-
-    <section v-if="facts" class="card">
-      <h2>{{ t('record.facts') }}</h2>
-      <dl>
-        <template
-          v-for="f in [...facts.single, ...(record.response ? [] : facts.groups).flatMap((g) => g.items.flatMap((i) => i.facts))]"
-          :key="f.path"
-        >
-          <dt>{{ title(f.path) }}</dt>
-          <dd class="wrap">
-            {{ revealed[f.path] ?? f.text }}
-            <button v-if="f.revealable && !revealed[f.path]" type="button" class="btn link" @click="revealing = f.path">
-              {{ t('record.reveal') }}
-            </button>
-          </dd>
-        </template>
-      </dl>
-    </section>
-
-    <section v-if="record.children?.length" class="card">
-      <h2>{{ t('record.children') }}</h2>
+    <FeatureSlot at="tab" :slots="slots" :context="context" />
+    <MatterPeople v-if="isMatter" :record="record" :facts="facts" :revealed="revealed" @reveal="reveal" />
+    <FoldCard v-if="listed.length" :title="t('record.facts')" :open="!isMatter || !record.timeline[0]?.changed">
+      <FactList :facts="listed" :revealed="revealed" @reveal="reveal" />
+    </FoldCard>
+    <FoldCard v-if="record.children?.length" :title="t('record.children')" :count="record.children.length" open>
       <p v-for="l in record.children" :key="l.id"><a :href="`#r/${l.id}`">{{ l.number }} {{ l.heading }}</a></p>
-    </section>
-
-    <section class="card stack">
-      <h2>{{ t('record.files') }}</h2>
-      <p v-if="!record.files.length" class="soft">{{ t('record.nofiles') }}</p>
-      <p v-for="f in record.files.filter((x) => !shows(x))" :key="f.hash">
-        <FileLink v-if="f.readable" :record="record.id" :file="f" /><span v-else>{{ f.name }}</span>
-        <span class="soft small"> {{ size(f.size) }} {{ f.note }}</span>
-      </p>
-      <PhotoPicker v-if="mayAttach" ref="picker" v-model="files" />
-      <button v-if="files.length" type="button" class="btn main" :disabled="busy" @click="attach">{{ t('sendPhotos') }}</button>
-    </section>
-
+    </FoldCard>
     <section class="card">
       <h2>{{ t('record.timeline') }}</h2>
       <ol class="timeline">
-        <li v-for="e in [...record.timeline].reverse()" :key="e.op">
-          <p class="row"><b>{{ e.title }}</b><span class="grow" /><time class="soft small">{{ dateTime(e.happened_at || e.at) }}</time></p>
-          <p v-if="e.happened_at" class="soft small">{{ t('record.written', { time: dateTime(e.at) }) }}</p>
-          <p class="soft small">{{ e.actor.organisation_name }} {{ e.actor.name }}</p>
-          <p v-if="e.note" class="wrap">{{ e.note.hidden ? t('record.hidden') : e.note.v }}</p>
-        </li>
+        <HistoryEntry v-for="told in conversationOf(record)" :key="told.entry.op" :record="id" :kind="kind" :told="told" />
       </ol>
     </section>
+    <OutboxList :record="id" />
+    <MessageBox v-if="mayWrite" :record="record" :may-attach="mayAttach" :send="send" />
 
-    <PhoneStep v-if="action" :record="record" :action="action" :may-attach="mayAttach" @done="done" @close="action = null" />
-    <PhoneReveal v-if="revealing" :title="title(revealing)" :reveal="(reason) => r.reveal(revealing, reason)" @close="revealing = ''" />
+    <PhoneStep
+      v-if="steps.form.value" :record="record" :action="steps.form.value.action" :given="steps.form.value.given" :may-attach="mayAttach"
+      @done="finish" @close="steps.close"
+    />
+    <RevealDialog v-if="revealing" :title="title(revealing)" :reveal="(reason) => r.reveal(revealing, reason)" @close="revealing = ''" />
   </article>
 </template>
 
 <style scoped>
-dl { display: grid; grid-template-columns: minmax(90px, 32%) 1fr; gap: 6px 12px; margin-top: 6px; }
-dt { color: var(--soft); }
-.timeline { list-style: none; padding: 0; margin-top: 6px; }
-.timeline li { padding: 8px 0; border-top: 1px solid var(--line); }
+.timeline { margin-top: 6px; padding: 0; list-style: none; }
 .place { font-size: 1.125rem; }
+.stack > .message-box { position: sticky; bottom: 4px; z-index: 4; }
+.stack :deep(.fold > summary), .stack :deep(.choices li) { padding-top: 10px; padding-bottom: 10px; }
+.stack :deep(.phones a), .stack :deep(.facts a) { display: inline-block; padding: 10px 0; }
+.stack :deep(.message-box .btn), .stack :deep(textarea) { min-width: 44px; min-height: 44px; }
 </style>

@@ -1,31 +1,36 @@
 <script setup lang="ts">
-import { t } from './i18n'
+// Values with their names. A telephone number dials, and a masked value can be asked for.
+import MatterLink from './conversation/MatterLink.vue'
+import { t } from '../shared/conversation/words'
 import type { Fact } from './facts'
 
-defineProps<{ facts: Fact[]; revealed: Record<string, string> }>()
+const props = defineProps<{ facts: Fact[]; revealed: Record<string, string> }>()
 const emit = defineEmits<{ reveal: [path: string] }>()
-const long = (f: Fact) => f.text.length > 36
+const text = (f: Fact) => props.revealed[f.path] ?? f.text
+const isPhone = (f: Fact) => f.mask === 'phone' || f.mask === 'landline'
+const dials = (f: Fact) => isPhone(f) && /^[\d+ -]+$/.test(text(f))
+const ask = (f: Fact) => t(f.mask === 'name' ? 'talk.showName' : f.mask === 'address' ? 'talk.showAddress' : 'talk.showPhone')
 </script>
 
 <template>
   <dl class="facts">
-    <div v-for="f in facts" :key="f.path" :class="{ long: long(f) }">
+    <div v-for="f in facts" :key="f.path" :class="{ long: f.text.length > 36 }">
       <dt>{{ f.title }}</dt>
       <dd class="wrap">
-        <RouterLink v-if="f.entry" :to="`/r/${f.entry}`">{{ f.text }}</RouterLink>
-        <span v-else :class="{ soft: f.hidden, shown: revealed[f.path] }">{{ revealed[f.path] ?? f.text }}</span>
-        <el-button v-if="f.revealable && !revealed[f.path]" link type="primary" @click="emit('reveal', f.path)">
-          {{ t('record.reveal') }}
-        </el-button>
+        <MatterLink v-if="f.entry" :id="f.entry">{{ f.text }}</MatterLink>
+        <a v-else-if="dials(f)" class="num" :class="{ shown: revealed[f.path] }" :href="`tel:${text(f).replace(/ /g, '')}`">{{ text(f) }}</a>
+        <span v-else :class="{ soft: f.hidden, shown: revealed[f.path] }">{{ text(f) }}</span>
+        <button v-if="f.revealable && !revealed[f.path]" type="button" class="btn link" @click="emit('reveal', f.path)">{{ ask(f) }}</button>
       </dd>
     </div>
   </dl>
 </template>
 
 <style scoped>
-.facts { display: grid; grid-template-columns: repeat(auto-fill, minmax(230px, 1fr)); gap: 10px 18px; }
-.long { grid-column: 1 / -1; }
-dt { font-size: 13px; color: var(--soft); }
+.facts { display: grid; gap: 4px; }
+.facts > div { display: grid; grid-template-columns: 7em minmax(0, 1fr); gap: 0 8px; align-items: baseline; }
+.facts > .long { grid-template-columns: minmax(0, 1fr); }
+dt { color: var(--soft); }
 .shown { background: var(--hit); }
-.el-button { margin-left: 8px; vertical-align: baseline; }
+.btn.link { padding: 1px 8px; }
 </style>

@@ -11,6 +11,7 @@ export interface Fact {
   masked: boolean
   hidden: boolean
   revealable: boolean
+  mask?: string
   entry?: string // of a register, which it names
 }
 export interface Facts {
@@ -45,11 +46,11 @@ export function fieldTitle(kind: Kind, path: string): string {
   return `${say(kind.fields.find((f) => f.key === parts[0])?.title)} ${Number(parts[1]) + 1} · ${own}`
 }
 
-function textOf(field: Field | undefined, v: Value): string {
+export function textOf(field: Field | undefined, v: Value): string {
   if (v.hidden) return t('record.hidden')
   if (field?.type === 'time') return dateTime(v.v as number)
   if (field?.type === 'bool') return t(v.v ? 'form.yes' : 'form.no')
-  return v.text || String(v.v ?? '')
+  return v.full || v.text || String(v.v ?? '')
 }
 function factOf(kind: Kind, path: string, v: Value): Fact {
   const field = fieldAt(kind, path)
@@ -57,11 +58,15 @@ function factOf(kind: Kind, path: string, v: Value): Fact {
     path,
     title: say(field?.title) || path,
     text: textOf(field, v),
-    masked: !!v.masked,
+    mask: field?.mask,
+    masked: !!v.masked && !v.full,
     hidden: !!v.hidden,
-    revealable: !!v.revealable,
+    revealable: !!v.revealable && !v.full,
   }
 }
+export const isCaller = (f: Fact) => f.path.startsWith('reporter_')
+export const isPerson = (group: Facts['groups'][number]) => group.items.some((item) => item.facts.some((f) => f.mask === 'name'))
+
 /** ofEntry tells the id of an entry from a field of its own. */
 const ofEntry = (kind: Kind, path: string) => path.endsWith('/id') && fieldAt(kind, path.slice(0, -3))?.type === 'ref'
 

@@ -2,7 +2,7 @@
 // it, revealing masked values, attaching files.
 import { computed, onBeforeUnmount, onMounted, ref, watch, type Ref } from 'vue'
 import { api, ApiError, sentence, upload } from './api'
-import { fieldTitle, groupFacts } from './facts'
+import { fieldAt, fieldTitle, groupFacts, isCaller, isPerson, type Facts } from './facts'
 import { presence, serverNow } from './live'
 import { useFreshness } from './resource'
 import { useReference } from './stores/reference'
@@ -12,6 +12,7 @@ import type { Action, Present, RecordView } from './types'
 const presencePause = 10_000
 const revealedFor = 60_000
 const inRoom = ['report', 'phoned', 'take', 'sign', 'told', 'depart', 'arrive', 'finish', 'done', 'people']
+const counted = ['moved', 'trapped', 'injured', 'missing', 'dead', 'counted_at', 'counted_by']
 
 /** answering are steps that answer something: a request, an offer, a pause. */
 const answering = ['extend', 'refuse', 'suspend', 'resume', 'take_over', 'return_offer', 'withdraw_offer', 'adopt', 'lift_card']
@@ -44,7 +45,7 @@ export function useRecord(id: Ref<string>, tick: Ref<number>, step: () => string
   async function load() {
     const [of, mine] = [id.value, ++asked]
     try {
-      const got = (await api.get('/records/{id}', { path: { id: of } })) as RecordView
+      const got = (await api.get('/records/{id}/conversation', { path: { id: of } })) as RecordView
       if (of !== id.value || mine < landed) return
       landed = mine
       record.value = got
@@ -84,39 +85,44 @@ export function useRecord(id: Ref<string>, tick: Ref<number>, step: () => string
     }
   }
 
-  const ofMoves = ['move', 'take_over', 'return_offer', 'document', 'offer', 'resume']
   // What has its place among tasks, people and reports of a response is no button more,
   // nor is what opening the page says by itself.
   const elsewhere = (a: Action) => a.step === 'opened' || (!!record.value?.response && inRoom.includes(a.step))
   const offered = computed(
     () => shown.value?.actions.filter((a) => !hollow(a) && !elsewhere(a)) ?? [],
   )
-  const isNext = (a: Action) => a.step === shown.value?.next?.step
-  /** main: what moves the matter, or all there is where that is little; in a response
-   *  a unit's task comes first. */
-  const isMain = (a: Action) =>
-    a.step === 'borrow' || (ofMoves.includes(a.effect) && a.step !== 'opinion') ||
-    !record.value!.response && offered.value.length <= 3
-  const mainActions = computed(() => offered.value.filter(isMain).sort((a, b) => Number(isNext(b)) - Number(isNext(a))))
-  const moreActions = computed(() => offered.value.filter((a) => !isMain(a)))
-  /** firstMove is what most would do next. */
-  const firstMove = computed(() => mainActions.value.find(isNext))
+  const mayWrite = computed(() => offered.value.some((a) => a.step === 'note' && a.allowed))
   const mayAttach = computed(() =>
     !record.value?.erasure && !!kind.value?.steps.some((s) => s.effect === 'attach' && session.has(...s.roles)),
   )
 
-  /** undo takes back this person's own newest step. */
-  async function undo() {
-    if (!record.value) return
-    try {
-      await api.post('/records/{id}/undo', { path: { id: id.value }, body: { seen: record.value.version } })
-      problem.value = ''
-      await load()
-    } catch (e) {
-      await load()
-      problem.value = sentence(e)
+  /** Shows a step's answer at once. It lacks what only the conversation has, which is kept until that is loaded again. */
+  function taken(after: RecordView) {
+    const before = record.value
+    if (before?.id === after.id && after.timeline && after.version) {
+      const { mentionable, phones, earlier } = before
+      const fields = Object.entries(after.fields).map(([path, v]) => [path, before.fields[path]?.v === v.v ? before.fields[path] : v])
+      const timeline = after.timeline.map((e) => before.timeline.find((known) => known.op === e.op) ?? e)
+      landed = ++asked
+      record.value = { ...after, mentionable, phones, earlier, timeline, fields: Object.fromEntries(fields) }
     }
+    void load()
   }
+
+  /** A register entry or a notice is read for its values, and a matter for its history. */
+  const isMatter = computed(() => ['event', 'mediation', 'petition'].includes(kind.value?.family ?? ''))
+  /** The values that stand nowhere else on a matter's page. */
+  const sideFacts = computed<Facts>(() => {
+    const told = record.value!.timeline.flatMap((e) => e.changed ?? [])
+    const inHistory = (path: string) =>
+      (fieldAt(kind.value!, path)?.lines ?? 0) > 1 && told.some((c) => c.path === path && c.after?.v === record.value!.fields[path].v)
+    const incident = !!record.value!.response
+    return {
+      single: facts.value!.single.filter((f) => !isCaller(f) && !inHistory(f.path) && !(incident && counted.includes(f.path))),
+      groups: incident ? [] : facts.value!.groups.filter((g) => !isPerson(g)),
+      documents: {},
+    }
+  })
 
   const { revealed, reveal } = useReveal(id)
   const files = useFiles(id, load)
@@ -127,7 +133,8 @@ export function useRecord(id: Ref<string>, tick: Ref<number>, step: () => string
     record.value = null // never one matter under the address of another
     others.value = []
     gone.value = false
-    void load().then(present)
+    revealed.value = {}
+    void load().then(present).then(receipt)
   })
   watch(() => Math.floor(serverNow.value / presencePause), present) // by the clock, which rests with a hidden phone
   onMounted(async () => {
@@ -139,7 +146,7 @@ export function useRecord(id: Ref<string>, tick: Ref<number>, step: () => string
 
   const title = (path: string) => (kind.value ? fieldTitle(kind.value, path) : path)
   return {
-    record, shown, kind, facts, problem, gone, others, load, mainActions, moreActions, firstMove, mayAttach, undo,
+    record, shown, kind, facts, problem, gone, others, load, taken, offered, isMatter, sideFacts, mayAttach, mayWrite,
     revealed, reveal, title, ...files,
   }
 }

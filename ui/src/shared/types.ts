@@ -104,7 +104,7 @@ export interface Field {
   fills?: Record<string, string>
 }
 export type Action = Omit<S['Action'], 'inputs'> & { inputs?: Field[] }
-export type RecordView = Omit<S['Record'], 'actions'> & { actions: Action[] }
+export type RecordView = Omit<S['Conversation'], 'actions'> & { actions: Action[] }
 export interface KindState {
   id: string
   title: Text

@@ -28,6 +28,7 @@ const shapes: [Arrival, string, string][] = [
   ['decide', '▲', 'amber'],
   ['offered', '◆', 'blue'],
   ['overdue', '●', 'red'],
+  ['mention', '@', 'blue'],
   ['new', '■', 'blue'],
 ]
 const counts = computed(() => shapes.map(([why, shape, tone]) => ({ why, shape, tone, n: bell.count(why) })).filter((c) => c.n))

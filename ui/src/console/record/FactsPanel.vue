@@ -8,8 +8,8 @@ const emit = defineEmits<{ reveal: [path: string] }>()
 </script>
 
 <template>
-  <section class="card">
-    <h2>{{ t('record.facts') }}</h2>
+  <section v-if="facts.single.length || facts.groups.length" class="card">
+    <div class="row"><h2 class="grow">{{ t('record.facts') }}</h2><slot /></div>
     <FactList :facts="facts.single" :revealed="revealed" @reveal="(p) => emit('reveal', p)" />
     <template v-for="g in facts.groups" :key="g.key">
       <div v-for="item in g.items" :key="item.n" class="item">
@@ -21,7 +21,6 @@ const emit = defineEmits<{ reveal: [path: string] }>()
 </template>
 
 <style scoped>
-h2 { margin-bottom: 8px; }
-.item { margin-top: 12px; padding: 10px 12px; border-radius: 6px; background: var(--inset); }
-.item h3 { margin-bottom: 4px; color: var(--brand); }
+.item { margin-top: 8px; padding-top: 6px; border-top: 1px solid var(--line); }
+.item h3 { font-size: inherit; }
 </style>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
+import FoldCard from '../../kit/FoldCard.vue'
 import { computed, ref } from 'vue'
 import { dateTime, say, size, t } from '../../shared/i18n'
 import FileLink from '../../shared/FileLink.vue'
-import PhotoGallery from '../../shared/PhotoGallery.vue'
 import FilePick from '../../forms/FilePick.vue'
 import type { DocumentType, RecordView } from '../../shared/types'
 
@@ -10,21 +10,25 @@ const props = defineProps<{
   record: RecordView
   documents: DocumentType[]
   mayAttach: boolean
+  /** The page has a message box, which takes ordinary files. */
+  hasBox: boolean
   progress: { name: string; percent: number } | null
   problem: string
 }>()
 const emit = defineEmits<{ attach: [files: File[], documentType: string]; lost: [hash: string] }>()
 const documentType = ref('')
 const scans = computed(() => props.documents.filter((d) => d.scan))
+const adds = computed(() => props.mayAttach && (scans.value.length > 0 || !props.hasBox))
+const lose = (name: string, hash: string) => confirm(t('record.lostAsk', { name })) && emit('lost', hash)
 const titleOf = (id: string | undefined) => say(props.documents.find((d) => d.id === id)?.title)
 </script>
 
 <template>
-  <section class="card files">
-    <h2>{{ t('record.files') }} <span class="soft num">{{ record.files.length }}</span></h2>
-    <PhotoGallery :record="record.id" :files="record.files" />
-    <p v-if="!record.files.length" class="soft">{{ t('record.nofiles') }}</p>
-    <ul v-else>
+  <FoldCard
+    v-if="record.files.length || adds" class="files" :title="t('record.files')" :count="record.files.length"
+    :open="record.files.some((f) => f.note)"
+  >
+    <ul>
       <li v-for="f in record.files" :key="f.hash" class="row">
         <FileLink v-if="f.readable" :record="record.id" :file="f" />
         <span v-else>{{ f.name || t('record.hidden') }}</span>
@@ -35,36 +39,22 @@ const titleOf = (id: string | undefined) => say(props.documents.find((d) => d.id
           </template>
         </span>
         <span v-if="f.note" class="soft small note">{{ f.note }}</span>
-        <el-popconfirm
-          v-if="f.may_declare_lost"
-          :title="t('record.lostAsk', { name: f.name })"
-          :confirm-button-text="t('record.lost')"
-          width="260"
-          @confirm="emit('lost', f.hash)"
-        >
-          <template #reference>
-            <el-button size="small" type="danger" plain>{{ t('record.lost') }}</el-button>
-          </template>
-        </el-popconfirm>
+        <button v-if="f.may_declare_lost" type="button" class="btn small danger" @click="lose(f.name, f.hash)">{{ t('record.lost') }}</button>
       </li>
     </ul>
-    <div v-if="mayAttach" class="row add">
+    <div v-if="adds" class="row add">
       <el-select v-if="scans.length" v-model="documentType" :aria-label="t('record.standsfor')" class="kind">
         <el-option value="" :label="t('record.plainFile')" />
         <el-option v-for="d in scans" :key="d.id" :value="d.id" :label="`${d.no} ${say(d.title)}`" />
       </el-select>
       <FilePick multiple :disabled="!!progress" :text="t('record.attach')" @pick="(files) => emit('attach', files, documentType)" />
     </div>
-    <div v-if="progress" role="status">
-      <p>{{ progress.name }}</p>
-      <el-progress :percentage="progress.percent" :aria-label="t('record.files')" />
-    </div>
+    <progress v-if="progress" :value="progress.percent" max="100" :aria-label="progress.name" />
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
-  </section>
+  </FoldCard>
 </template>
 
 <style scoped>
-.files { display: grid; gap: 8px; }
 .files ul { list-style: none; padding: 0; }
 .files li { padding: 5px 0; border-top: 1px solid var(--line); }
 .note { flex-basis: 100%; }

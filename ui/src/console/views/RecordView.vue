@@ -1,183 +1,161 @@
 <script setup lang="ts">
-// One matter: what it is, whose turn, how long still, what next.
-import { computed, nextTick, ref, toRef } from 'vue'
+// One matter: progress on top, the conversation in the middle with a box to write in below, and everything else at the side.
+import { computed, nextTick, ref, toRef, watch } from 'vue'
 import { useRoute } from 'vue-router'
-import { api } from '../../shared/api'
-import { t } from '../../shared/i18n'
-import { serverNow } from '../../shared/live'
-import { useRecord } from '../../shared/record'
-import { useResource } from '../../shared/resource'
-import type { Given, Values } from '../../shared/step'
-import { useSession } from '../../shared/stores/session'
-import { useWorkbench } from '../../shared/stores/workbench'
-import type { Action, RecordView } from '../../shared/types'
-import { offer } from '../../shared/here'
+import { dismissNotice } from '../../forms/notice'
+import StepHost from '../../forms/StepHost.vue'
+import { useSteps } from '../../forms/useSteps'
 import EmptyState from '../../kit/EmptyState.vue'
+import FeatureSlot from '../../kit/FeatureSlot.vue'
 import LoadState from '../../kit/LoadState.vue'
-import RevealDialog from '../parts/RevealDialog.vue'
-import StepDialog from '../../forms/StepDialog.vue'
-import CasesPanel from '../../features/search/CasesPanel.vue'
-import AdvicePanel from '../../features/cases/AdvicePanel.vue'
-import ExampleLink from '../../features/cases/ExampleLink.vue'
-import ReadersCard from '../../features/cases/ReadersCard.vue'
-import CalloutsView from '../../features/callout/CalloutsView.vue'
-import PublicCard from '../../features/window/PublicCard.vue'
-import ReceiptCard from '../../features/window/ReceiptCard.vue'
-import HandoffCard from '../../features/door/HandoffCard.vue'
-import SensorCard from '../../features/door/SensorCard.vue'
-import EndDialog from '../../features/responses/EndDialog.vue'
-import DossierPanel from '../../features/papers/DossierPanel.vue'
+import { collect } from '../../kit/slots'
+import TabBar from '../../kit/TabBar.vue'
+import AddressedNote from '../../shared/AddressedNote.vue'
+import { api, upload } from '../../shared/api'
+import BlockedStep from '../../shared/conversation/BlockedStep.vue'
+import { arrange } from '../../shared/conversation/buttons'
+import { conversationOf } from '../../shared/conversation/history'
+import HistoryEntry from '../../shared/conversation/HistoryEntry.vue'
+import MatterNotices from '../../shared/conversation/MatterNotices.vue'
+import MatterPeople from '../../shared/conversation/MatterPeople.vue'
+import MessageBox, { type Send } from '../../shared/conversation/MessageBox.vue'
+import RevealDialog from '../../shared/conversation/RevealDialog.vue'
+import { t } from '../../shared/conversation/words'
+import { offer } from '../../shared/here'
+import { useRecord } from '../../shared/record'
+import type { RecordContext, RecordSlot } from '../../shared/slots/record'
+import { useWorkbench } from '../../shared/stores/workbench'
 import FactsPanel from '../record/FactsPanel.vue'
 import FilesPanel from '../record/FilesPanel.vue'
 import LinksPanel from '../record/LinksPanel.vue'
-import NearPanel from '../../features/duty/NearPanel.vue'
-import PapersPanel from '../../features/papers/PapersPanel.vue'
 import RecordHead from '../record/RecordHead.vue'
-import ReportPanel from '../../features/responses/ReportPanel.vue'
-import IncidentPanel from '../../features/responses/IncidentPanel.vue'
-import SamePanel from '../../features/search/SamePanel.vue'
-import NearPlaces from '../../features/registers/NearPlaces.vue'
-import UsesPanel from '../../features/registers/UsesPanel.vue'
-import TimelinePanel from '../record/TimelinePanel.vue'
 
+const slots = collect(import.meta.glob<{ slots: RecordSlot[] }>('../../features/*/record.slot.ts', { eager: true }))
 const route = useRoute()
-const workbench = useWorkbench()
-const session = useSession()
 // While the page is left, the address is that of the next one already.
 const id = computed((before?: string) => (route.params.id as string) ?? before ?? '')
-const action = ref<Action | null>(null)
-const r = useRecord(id, toRef(workbench, 'tick'), () => action.value?.step)
-const {
-  record, kind, facts, problem, gone, others, mainActions, moreActions, firstMove, mayAttach, revealed, title,
-  progress, fileProblem,
-} = r
+const formStep = ref<string>()
+const r = useRecord(id, toRef(useWorkbench(), 'tick'), () => formStep.value)
+const { record, kind, facts, sideFacts, isMatter, problem, gone, others, offered, mayAttach, mayWrite, revealed, title, progress } = r
+const steps = useSteps(record, r.taken)
+watch(() => steps.form.value?.action.step, (step) => {
+  formStep.value = step
+  if (!step) void nextTick(() => document.getElementById('page')?.focus({ preventScroll: true })) // so that keys work at once
+})
+offer(() => record.value && { title: record.value.title || record.value.heading, actions: record.value.actions, take: steps.take })
 
-// Hints only: without them the page is whole.
-const { data: cases } = useResource(() => api.get('/records/{id}/cases', { path: { id: id.value } }), [id])
-
-offer(
-  () =>
-    record.value && {
-      title: record.value.title || record.value.heading,
-      actions: record.value.actions,
-      take: (a) => take(a),
-      undo: record.value.undo && !action.value ? () => void r.undo() : undefined,
-    },
-)
-const given = ref<Given>()
 const revealing = ref('')
+const reveal = (path: string) => { revealing.value = path }
+const context = computed<RecordContext>(() =>
+  ({ record: record.value!, kind: kind.value!, facts: facts.value!, revealed: revealed.value, reload: r.load, take: steps.open, reveal }))
+const active = (at: string) => (record.value && kind.value ? slots.filter((s) => s.at === at && (!s.when || s.when(context.value))) : [])
+const buttons = computed(() => arrange(kind.value!, record.value!, offered.value, 3 - active('tools').length))
+const amend = computed(() => offered.value.find((a) => a.effect === 'amend' && a.allowed))
 
-function take(a: Action, inputs?: Values) {
-  given.value = { inputs }
-  action.value = a
+const tabs = computed(() => {
+  const added = [...new Map(active('tab').map((s) => [s.tab!.id, { ...s.tab!, text: s.tab!.text() }])).values()]
+  const own = [...(isMatter.value ? [] : [{ id: 'facts', text: t('record.facts') }]), { id: 'history', text: t('record.timeline') }]
+  return [...added.filter((x) => x.first), ...own, ...added.filter((x) => !x.first)]
+})
+const chosenTab = ref<string>()
+const tab = computed({
+  get: () => (tabs.value.find((x) => x.id === chosenTab.value) ?? tabs.value[0]).id,
+  set: (to) => { chosenTab.value = to },
+})
+watch(id, () => { chosenTab.value = undefined })
+
+// The newest entry stays in view, unless the reader has scrolled up.
+const middle = ref<HTMLElement>()
+watch([middle, tab, () => record.value?.timeline.length], async ([box, now], [boxBefore, before]) => {
+  if (!box) return
+  const follows = box !== boxBefore || now !== before || box.scrollHeight - box.scrollTop - box.clientHeight < 80
+  await nextTick()
+  if (now === 'history' ? follows : now !== before) box.scrollTop = now === 'history' ? box.scrollHeight : 0
+})
+
+const send: Send = async (message, files, left) => {
+  const path = { id: id.value }
+  try {
+    let answer
+    if (message?.reply) await api.post('/records/{id}/steps/{step}', { path: { ...path, step: 'reply' }, body: { note: message.note } })
+    else if (message) answer = await api.post('/records/{id}/messages', { path, body: { note: message.note, mentions: message.mentions } })
+    left()
+    dismissNotice()
+    for (const file of files) {
+      await upload(path.id, file, '', (percent) => { progress.value = { name: file.name, percent } })
+      left(file)
+    }
+    tab.value = 'history'
+    return answer
+  } finally {
+    progress.value = null
+    await r.load()
+    middle.value?.scrollTo(0, middle.value.scrollHeight)
+  }
 }
-function close() {
-  action.value = null
-  // Focus goes back to the page, so that keys work at once.
-  void nextTick(() => document.getElementById('page')?.focus({ preventScroll: true }))
-}
-function done(after: RecordView) {
-  close()
-  if (after.timeline) record.value = after
-  void r.load()
-}
-const closed = computed(() => kind.value?.states.find((s) => s.id === record.value?.state)?.closed)
-// What happens at a place, while somebody can still go there.
-const sends = computed(
-  () => session.runsDesk && kind.value?.family === 'event' && kind.value.fields.some((f) => f.type === 'point') && !closed.value,
-)
-/** talked: people asked one another about it, which stands first. */
-const talked = computed(() => record.value?.timeline.some((e) => e.step === 'consult'))
-const incident = computed(() => !!record.value?.response)
-// People stand above, tasks and resources with the incident.
-const counted = ['moved', 'trapped', 'injured', 'missing', 'dead', 'counted_at', 'counted_by']
-const shownFacts = computed(
-  () =>
-    facts.value &&
-    (incident.value ? { ...facts.value, groups: [], single: facts.value.single.filter((f) => !counted.includes(f.path)) } : facts.value),
-)
-/** ask opens the form of a step that has its place with the incident. */
-function ask(step: string, values: Given['values'] = {}, inputs: Given['inputs'] = {}) {
-  given.value = { values, inputs }
-  action.value = record.value?.actions.find((a) => a.step === step) ?? null
-}
-const response = computed(() => ({ path: '/new/incident', query: { from: record.value?.id } }))
-const fileAction = computed(() => record.value?.actions.find((a) => a.effect === 'document' && !a.document && a.allowed))
 </script>
 
 <template>
-  <LoadState v-if="!record && !gone" :problem="problem" :rows="8" @retry="r.load" />
-  <EmptyState v-else-if="!record" class="card" :text="problem"><RouterLink to="/records">{{ t('nav.records') }}</RouterLink></EmptyState>
-  <article v-else class="record">
-    <RecordHead
-      :record="record"
-      :others="others"
-      :main="mainActions"
-      :more="moreActions"
-      :first="firstMove"
-      @take="take"
-      @undo="r.undo"
-      @erasing="r.load"
-    />
-    <p v-if="problem" class="error" role="alert">{{ problem }}</p>
-    <div class="columns">
-      <div class="stack">
-        <ReportPanel
-          v-if="record.response && (session.runsDesk || record.response.report.may_take)"
-          :record="record"
-          @done="r.load"
-          @report="(next) => ask('report', {}, { kind: next })"
-        />
-        <IncidentPanel v-if="incident" :record="record" @done="r.load" @people="ask('people', { counted_at: Math.round(serverNow) })" />
-        <CalloutsView
-          v-if="session.runsDesk && (incident || record.urgency === 'emergency') && record.custodian === session.session?.box.organisation"
-          :record="record.id" :village="record.village" :closed="closed"
-        />
-        <AdvicePanel v-if="talked" :record="record" @take="take" />
-        <FactsPanel v-if="shownFacts" :facts="shownFacts" :revealed="revealed" @reveal="(p) => (revealing = p)" />
-        <DossierPanel
-          v-if="kind?.documents?.length" :record="record" :documents="kind.documents" :facts="facts?.documents ?? {}" :revealed="revealed"
-          :may-file="!!fileAction" @file="(type, item) => take(fileAction!, { document: type, item })" @reveal="(p) => (revealing = p)"
-        />
-        <FilesPanel
-          :record="record" :documents="kind?.documents ?? []" :may-attach="mayAttach" :progress="progress" :problem="fileProblem"
-          @attach="r.attach" @lost="r.declareLost"
-        />
+  <LoadState v-if="(!record || !kind || !facts) && !gone" :problem="problem" :rows="8" @retry="r.load" />
+  <EmptyState v-else-if="!record || !kind || !facts" class="card" :text="problem">
+    <RouterLink to="/records">{{ t('nav.records') }}</RouterLink>
+  </EmptyState>
+  <article v-else :key="record.id" class="record fill">
+    <div class="fill-main">
+      <RecordHead :record="record" :kind="kind" :others="others" :buttons="buttons" :steps="steps" :has-links="active('menu').length > 0">
+        <template #tools><FeatureSlot at="tools" :slots="slots" :context="context" /></template>
+        <template #menu><FeatureSlot at="menu" :slots="slots" :context="context" /></template>
+      </RecordHead>
+      <div class="notices">
+        <p v-if="problem" class="error" role="alert">{{ problem }}</p>
+        <BlockedStep v-if="buttons.blocked" :record="record" :blocked="buttons.blocked" @open="steps.open" />
+        <AddressedNote v-if="tab !== 'history'" :record="record" />
+        <MatterNotices :record="record" :kind="kind" @take="steps.open" @done="r.load" />
+        <FeatureSlot at="notice" :slots="slots" :context="context" />
       </div>
-      <div class="stack">
-        <NearPanel v-if="sends" :id="record.id">
-          <RouterLink v-if="!incident" :to="response">{{ t('incident.start') }}</RouterLink>
-        </NearPanel>
-        <SensorCard v-if="record.kind === 'sensor' || record.fields.source?.v === 'iot'" :record="record" />
-        <ReceiptCard :record="record" />
-        <PublicCard :record="record" />
-        <NearPlaces v-if="sends" :id="record.id" />
-        <PapersPanel :record="record" :documents="kind?.documents ?? []" />
-        <HandoffCard v-if="record.papers?.length && !session.isAdmin" :id="record.id" />
-        <LinksPanel :record="record" />
-        <UsesPanel v-if="kind?.family === 'register'" :id="record.id" />
-        <SamePanel v-if="record.actions.some((a) => a.effect === 'merge_into')" :record="record" @done="r.load" />
-        <ReadersCard :key="record.id" :record="record" />
-        <TimelinePanel :entries="record.timeline.filter((e) => e.step !== 'opened')" :documents="kind?.documents ?? []" />
-        <AdvicePanel v-if="!talked" :record="record" @take="take" />
-        <ExampleLink :record="record" />
-        <CasesPanel v-if="cases" :cases="cases.items" :guides="cases.guides" :library="cases.library" />
+      <TabBar v-if="tabs.length > 1" v-model="tab" :tabs="tabs" :label="t('talk.parts')" />
+      <div ref="middle" class="fill-rest middle" role="region" tabindex="0" :aria-label="tabs.find((x) => x.id === tab)?.text">
+        <ol v-if="tab === 'history'" class="timeline">
+          <HistoryEntry v-for="told in conversationOf(record)" :key="told.entry.op" :record="record.id" :kind="kind" :told="told">
+            <FeatureSlot at="entry" :slots="slots" :context="{ ...context, entry: told.entry }" />
+          </HistoryEntry>
+        </ol>
+        <FactsPanel v-else-if="tab === 'facts'" :facts="facts" :revealed="revealed" @reveal="reveal" />
+        <div v-else class="pile"><FeatureSlot at="tab" :slots="slots.filter((s) => s.tab?.id === tab)" :context="context" /></div>
       </div>
+      <MessageBox v-if="mayWrite" :record="record" :may-attach="mayAttach" :send="send">
+        <progress v-if="progress" :value="progress.percent" max="100" :aria-label="progress.name" />
+      </MessageBox>
     </div>
-    <EndDialog v-if="action && incident && action.step === 'end'" :record="record" @done="done" @close="close" />
-    <StepDialog v-else-if="action" :record="record" :action="action" :given="given" @done="done" @close="close" />
+    <aside class="fill-side">
+      <template v-if="isMatter">
+        <MatterPeople :record="record" :facts="facts" :revealed="revealed" @reveal="reveal" />
+        <FactsPanel :facts="sideFacts" :revealed="revealed" @reveal="reveal">
+          <button v-if="amend" type="button" class="btn link small noprint" @click="steps.open(amend)">{{ t('talk.amend') }}</button>
+        </FactsPanel>
+      </template>
+      <LinksPanel :record="record" />
+      <FeatureSlot at="side" :slots="slots" :context="context" />
+      <FilesPanel
+        :record="record" :documents="kind.documents ?? []" :may-attach="mayAttach" :progress="progress" :problem="r.fileProblem.value"
+        :has-box="mayWrite" @attach="r.attach" @lost="r.declareLost"
+      />
+    </aside>
+    <StepHost :steps="steps" />
     <RevealDialog v-if="revealing" :title="title(revealing)" :reveal="(reason) => r.reveal(revealing, reason)" @close="revealing = ''" />
   </article>
 </template>
 
 <style scoped>
-.record { display: grid; gap: var(--gap); }
-.columns {
-  display: grid; grid-template-columns: minmax(0, 1.35fr) minmax(320px, 1fr); gap: var(--gap);
-  align-items: start; overflow-wrap: anywhere;
-}
-.stack { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap); }
-@media (max-width: 1100px) {
-  .columns { grid-template-columns: minmax(0, 1fr); }
-}
+.record { --side-width: 320px; }
+.notices > :deep(*) { margin-top: 6px; padding-top: 4px; padding-bottom: 4px; font-size: 14px; }
+.notices :deep(.btn) { padding: 2px 10px; }
+.middle { padding: 12px 0 0; }
+.fill-main > .middle.fill-rest { min-height: 120px; }
+.timeline { padding: 0; list-style: none; }
+.fill-main > .message-box { position: sticky; bottom: 0; z-index: 4; margin-top: 8px; }
+.fill-side { overflow-wrap: anywhere; }
+.fill-side > :deep(.card) { width: 100%; margin-bottom: 14px; padding: 0; border: 0; background: none; box-shadow: none; }
+.fill-side > :deep(.fold) { margin-bottom: 8px; }
+.fill-side > :deep(.card h2) { color: var(--soft); font-size: 13px; }
 </style>

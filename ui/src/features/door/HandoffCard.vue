@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // The whole file of a matter: as one PDF, or as a package for another authority, whose
 // receipt is waited for.
+import FoldCard from '../../kit/FoldCard.vue'
 import { reactive, ref } from 'vue'
 import { api, download } from '../../shared/api'
 import { date } from '../../shared/format'
@@ -33,15 +34,14 @@ const close = (outcome: Schemas['HandoffReceipt']['outcome']) => run(async () =>
 </script>
 
 <template>
-  <section v-if="data && (data.may || data.items.length)" class="card pile handoff">
-    <h2>{{ t('wholeFile') }}</h2>
+  <FoldCard v-if="data && (data.may || data.items.length)" class="handoff" :title="t('wholeFile')" :open="data.items.length > 0">
     <div v-for="h in data.items" :key="h.id" class="pile">
       <p class="row">
         <span class="grow"><b>{{ h.office }}</b> <small class="soft num">{{ date(h.at) }} {{ h.receipt }}</small></span>
         <span class="tag" :class="tones[h.state]">{{ h.state_title }}</span>
         <template v-if="h.state === 'sent' && data.may">
-          <el-button size="small" :disabled="busy" @click="run(() => pack(h.id))">{{ t('package') }}</el-button>
-          <el-button size="small" @click="receipt.of = h.id">{{ t('enterReceipt') }}</el-button>
+          <button type="button" class="btn small" :disabled="busy" @click="run(() => pack(h.id))">{{ t('package') }}</button>
+          <button type="button" class="btn small" @click="receipt.of = h.id">{{ t('enterReceipt') }}</button>
         </template>
       </p>
       <form v-if="receipt.of === h.id" class="pile" @submit.prevent="close('received')">
@@ -68,10 +68,10 @@ const close = (outcome: Schemas['HandoffReceipt']['outcome']) => run(async () =>
       </p>
     </form>
     <p v-else-if="data.may" class="row">
-      <el-button :disabled="busy" @click="run(() => download(`/dossiers/${id}`))">{{ t('asPDF') }}</el-button>
-      <el-button @click="form = { to: 'court', office: '', why: '' }">{{ t('handOff') }}</el-button>
+      <button type="button" class="btn" :disabled="busy" @click="run(() => download(`/dossiers/${id}`))">{{ t('asPDF') }}</button>
+      <button type="button" class="btn" @click="form = { to: 'court', office: '', why: '' }">{{ t('handOff') }}</button>
     </p>
     <p v-if="busy" class="soft" role="status">{{ t('binding') }}</p>
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
-  </section>
+  </FoldCard>
 </template>

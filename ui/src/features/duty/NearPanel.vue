@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // Who can be sent: nearest first, as a list to call from and as a small map.
 // Places are those that phones said themselves, with how old they are.
+import FoldCard from '../../kit/FoldCard.vue'
 import { computed } from 'vue'
 import LoadState from '../../kit/LoadState.vue'
 import { api } from '../../shared/api'
@@ -9,7 +10,7 @@ import { useResource } from '../../shared/resource'
 import type { NearPerson } from '../../shared/types'
 import { t } from './words'
 
-const props = defineProps<{ id: string }>()
+const props = defineProps<{ id: string; open: boolean; respond: boolean }>()
 const { data, problem, trace, forbidden, load } = useResource(
   () => api.get('/records/{id}/near', { path: { id: props.id } }),
   [() => props.id],
@@ -32,8 +33,10 @@ const dots = computed(() => placed.value.map((p, i) => {
 </script>
 
 <template>
-  <section class="card near">
-    <div class="row head"><h2 class="grow">{{ t('near.title') }}</h2><slot /></div>
+  <FoldCard class="near" :title="t('near.title')" :open="open">
+    <p v-if="respond" class="respond">
+      <RouterLink :to="{ path: '/new/incident', query: { from: id } }">{{ t('incident.start') }}</RouterLink>
+    </p>
     <LoadState v-if="!data" :problem="problem" :trace="trace" :forbidden="forbidden" :rows="2" @retry="load" />
     <p v-else-if="!data.items.length" class="soft">{{ t('near.none') }}</p>
     <div v-else class="both">
@@ -63,11 +66,11 @@ const dots = computed(() => placed.value.map((p, i) => {
         </g>
       </svg>
     </div>
-  </section>
+  </FoldCard>
 </template>
 
 <style scoped>
-.head { margin-bottom: 8px; }
+.respond { margin-bottom: 8px; }
 .both { display: flex; flex-wrap: wrap; gap: 12px; }
 ol { flex: 1 1 260px; padding-left: 22px; }
 li + li { margin-top: 8px; }

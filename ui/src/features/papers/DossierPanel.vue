@@ -52,14 +52,13 @@ const taken = computed(() => new Set(props.documents.filter((d) => filed(d).some
             <span v-if="missing(d)" class="amber small">▲ {{ t('record.lacking') }}</span>
             <span class="grow" />
             <a v-if="blank(d)" :href="address(blank(d)!)" target="_blank" rel="noopener">{{ t('record.printBlank') }}</a>
-            <el-button
-              v-if="mayFile"
-              size="small"
+            <button
+              v-if="mayFile" type="button" class="btn small"
               :aria-label="`${t('record.make')} ${say(d.title)}`"
               @click="emit('file', d.id, nextItem(d))"
             >
               {{ t(d.many && filed(d).length ? 'record.makeMore' : 'record.make') }}
-            </el-button>
+            </button>
           </div>
           <details v-for="x in filed(d)" :key="x.n">
             <summary :class="x.void ? 'red' : 'green'">
@@ -69,7 +68,7 @@ const taken = computed(() => new Set(props.documents.filter((d) => filed(d).some
             </summary>
             <FactList :facts="facts[`${d.id}/${x.n}`] ?? []" :revealed="revealed" @reveal="(p) => emit('reveal', p)" />
             <p v-if="mayFile && !x.void">
-              <el-button link type="primary" @click="emit('file', d.id, x.n)">{{ t('record.revise') }}</el-button>
+              <button type="button" class="btn link" @click="emit('file', d.id, x.n)">{{ t('record.revise') }}</button>
             </p>
           </details>
         </div>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // What stands close to a matter: shelters, stores, enterprises, cameras. The
 // picture of a camera opens beside the page, and the audit keeps who looked.
+import FoldCard from '../../kit/FoldCard.vue'
 import { api } from '../../shared/api'
 import { useResource, useTask } from '../../shared/resource'
 import type { components } from '../../shared/schema'
@@ -17,8 +18,7 @@ const look = (p: components['schemas']['RegisterPlace']) => run(async () => {
 </script>
 
 <template>
-  <section v-if="data?.items.length" class="card">
-    <h2>{{ t('near') }}</h2>
+  <FoldCard v-if="data?.items.length" :title="t('near')" :count="data.items.length">
     <ul>
       <li v-for="p in data.items" :key="p.id">
         <p class="row">
@@ -32,7 +32,7 @@ const look = (p: components['schemas']['RegisterPlace']) => run(async () => {
       </li>
     </ul>
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
-  </section>
+  </FoldCard>
 </template>
 
 <style scoped>

@@ -1,16 +1,25 @@
 <script setup lang="ts">
 // Ended matters like this one, why they are alike and how they ended; guidance on
 // such matters, and typical cases of the whole county.
-import type { Row, SimilarCase } from '../../shared/types'
+import FoldCard from '../../kit/FoldCard.vue'
+import { computed } from 'vue'
+import { api } from '../../shared/api'
+import { useResource } from '../../shared/resource'
 import { t } from './words'
 
-defineProps<{ cases: SimilarCase[]; guides: Row[]; library?: Row[] }>()
+const props = defineProps<{ id: string }>()
+// These are hints: without them the page is whole.
+const { data } = useResource(() => api.get('/records/{id}/cases', { path: { id: props.id } }), [() => props.id])
+const cases = computed(() => data.value?.items ?? [])
+const guides = computed(() => data.value?.guides ?? [])
+const library = computed(() => data.value?.library ?? [])
+const count = computed(() => cases.value.length + guides.value.length + library.value.length)
 const fen = 100
 const yuan = (amount: number) => (amount / fen).toLocaleString('zh-CN')
 </script>
 
 <template>
-  <section v-if="cases.length || guides.length || library?.length" class="card cases">
+  <FoldCard v-if="count" class="cases" :title="t('cases.title')" :count="count" :open="guides.length > 0">
     <template v-if="guides.length">
       <h2>{{ t('cases.guides') }}</h2>
       <ul>
@@ -26,7 +35,7 @@ const yuan = (amount: number) => (amount / fen).toLocaleString('zh-CN')
         </li>
       </ul>
     </template>
-    <h2 v-if="cases.length">{{ t('cases.title') }}</h2>
+    <h2 v-if="cases.length && cases.length < count">{{ t('cases.title') }}</h2>
     <ul>
       <li v-for="c in cases" :key="c.row.id">
         <RouterLink :to="`/r/${c.row.id}`">{{ c.row.title || c.row.heading }}</RouterLink>
@@ -40,7 +49,7 @@ const yuan = (amount: number) => (amount / fen).toLocaleString('zh-CN')
         <p v-if="c.shared.length" class="soft">{{ t('cases.shared') }} <mark v-for="w in c.shared" :key="w">{{ w }}</mark></p>
       </li>
     </ul>
-  </section>
+  </FoldCard>
 </template>
 
 <style scoped>

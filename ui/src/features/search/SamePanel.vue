@@ -32,7 +32,7 @@ function merged() {
           <RouterLink :to="`/r/${d.row.id}`">{{ d.row.title || d.row.heading }}</RouterLink>
           <p class="soft small">{{ d.reasons.join(' · ') }}</p>
         </div>
-        <el-button @click="other = d.row.id">{{ t('merge.compare') }}</el-button>
+        <button type="button" class="btn" @click="other = d.row.id">{{ t('merge.compare') }}</button>
       </li>
     </ul>
     <MergeDialog v-if="other" :record="record" :other="other" @done="merged" @close="other = ''" />

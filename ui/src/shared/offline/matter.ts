@@ -20,7 +20,7 @@ export function asItWillBe(record: RecordView): RecordView {
 export const plain = (a: Action) => ['sign', 'arrive'].includes(a.step) && a.allowed && !a.fields?.length && a.note !== 'required'
 
 export const placeOf = (record: RecordView) =>
-  [record.fields.village?.text, keptMatters.place(record.id) ?? record.fields.place?.v].filter(Boolean).join(' ')
+  [record.fields.village?.text, record.fields.place?.full ?? keptMatters.place(record.id) ?? record.fields.place?.v].filter(Boolean).join(' ')
 
 /** pointOf is in 1e-6 degree; exact for those who may know. */
 export function pointOf({ fields }: RecordView): { lng: number; lat: number } | undefined {
@@ -34,7 +34,8 @@ export const phoneOf = (record: RecordView) =>
 
 /** call dials the person concerned. The number is masked until then, and the matter has that they were called. */
 export async function call(record: RecordView) {
-  const { value } = await api.post('/records/{id}/reveal', { path: { id: record.id }, body: { path: phoneOf(record)!, reason: 'contact' } })
+  const body = { path: phoneOf(record)!, reason: 'contact' }
+  const value = record.fields[body.path].full ?? (await api.post('/records/{id}/reveal', { path: { id: record.id }, body })).value
   await post({ ...stepParcel(record, { step: 'note', title: t('called'), effect: 'note' }), body: { note: t('called') } })
   location.href = `tel:${value}`
 }

@@ -13,29 +13,23 @@ export type RecordPlace =
   | 'menu'
   /** Under one entry of the history, which the context names. */
   | 'entry'
-  /** After the last entry of the history. */
-  | 'history'
   /** Cards at the side. One that has nothing to show draws nothing. */
   | 'side'
   /** A tab beside the conversation. Slots with the same `tab.id` share it. */
   | 'tab'
-  /** A dialog that replaces the usual one for the step that the context names. */
-  | 'step'
 
 export interface RecordContext {
   record: RecordView
-  kind?: Kind
-  facts: Facts | null
-  closed: boolean
+  kind: Kind
+  facts: Facts
   /** Full values that the reader asked for, by path. */
   revealed: Record<string, string>
   entry?: TimelineEntry
-  action?: Action
   reload: () => Promise<void>
   take: (action: Action, given?: Given) => void
   reveal: (path: string) => void
-  /** Ends a step's own dialog, with the record if the step was taken. */
-  endStep: (after?: RecordView) => void
+  /** Shows the matter as the answer to a step has it. Only the phone has steps that the page does not take itself. */
+  taken?: (after: RecordView) => void
 }
 
 export interface RecordSlot extends Slot<RecordPlace, RecordContext> {
@@ -44,7 +38,5 @@ export interface RecordSlot extends Slot<RecordPlace, RecordContext> {
     text: () => string
     /** The page opens on this tab. */
     first?: boolean
-    /** Whether what a blocked step lacks at this path is put right in this tab. */
-    unlocks?: (path: string) => boolean
   }
 }

@@ -11,7 +11,7 @@ import type { Alarm, Decision, Row, Workbench } from '../types'
 import { decidable } from './decisions'
 import { useSession } from './session'
 
-export type Arrival = 'new' | 'overdue' | 'urged' | 'offered' | 'decide'
+export type Arrival = 'new' | 'overdue' | 'urged' | 'offered' | 'decide' | 'mention'
 export interface Arrived {
   key: string
   why: Arrival
@@ -90,7 +90,15 @@ const define = defineStore('bell', () => {
     const all = arrivals(bench, session.runsDesk, decisions)
     if (!noted()) note(all.filter((a) => a.why === 'new' && !a.row.task && !a.row.scene).map((a) => a.key))
     const known = new Set(noted())
-    waiting.value = all.filter((a) => !known.has(a.key))
+    waiting.value = [...all, ...waiting.value.filter((a) => a.why === 'mention')].filter((a) => !known.has(a.key))
+    sound()
+  }
+  /** Rings once for each new mention on the rows of the inbox. */
+  function takeMentions(rows: Row[]) {
+    const known = new Set(noted())
+    const mentions = new Map(rows.filter((row) => row.mention).map((row) => [`${row.id}:mention${row.mention!.at}`, row]))
+    const fresh = [...mentions].filter(([key]) => !known.has(key)).map(([key, row]): Arrived => ({ key, why: 'mention', row }))
+    waiting.value = [...waiting.value.filter((a) => a.why !== 'mention'), ...fresh]
     sound()
   }
   /** mine keeps what I have just made myself from ringing. */
@@ -162,7 +170,7 @@ const define = defineStore('bell', () => {
   const enable = () => play(loud.value[0]?.level ?? 3)
   return {
     aside, summoned, calls, callText, nameOf, alarms, raised, takeAll, waiting, blocked, loud,
-    count, loadAlarms, take, mine, takeNote, seen, mayTake, acknowledge, enable,
+    count, loadAlarms, take, takeMentions, mine, takeNote, seen, mayTake, acknowledge, enable,
   }
 })
 export const useBell = () => define(pinia)

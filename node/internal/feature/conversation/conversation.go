@@ -1,0 +1,60 @@
+// Package conversation is the page of a matter on which people write to one another: messages with mentions,
+// the telephones of those who take part, and each office's reply templates.
+package conversation
+
+import (
+	"embed"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/catalog"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
+	"github.com/fengqiao/fengqiao/node/internal/facts"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+)
+
+//go:embed kinds
+var kinds embed.FS
+
+func init() { catalog.Bring(kinds) }
+
+type conversations struct {
+	app  *app.App
+	read *facts.Set // when a person read a message that mentions them
+}
+
+// New registers the feature.
+func New(a *app.App, reg *app.Registry) {
+	b := &conversations{app: a, read: reg.Facts("mentions_read", nil)}
+	reg.Routes(
+		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/records/:id/conversation", ID: "getConversation",
+			Summary: "A matter as its page shows it, with full values for whoever holds it"}, route.About(b.open)),
+		route.New(route.Route{Right: route.Matters, Method: route.Post, Path: "/records/:id/messages", ID: "postMessage",
+			Repeat: route.Operation, Summary: "Write on a matter, and alert those of the mentioned who may read it"}, route.About(b.post)),
+		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/phrases", ID: "listPhrases",
+			Summary: "The reply templates of one's own office"}, b.phrases),
+	)
+	reg.Index(ledger.Lists{Part: "conversation", Version: 1, Of: indexMentions, Feeds: hasMentions})
+	reg.StepHook(app.StepHook{Validate: guardMentions})
+	reg.RowSection(b.markRow)
+	reg.Inbox(view.InboxSource{ID: "mentions", Title: domain.Text{ZH: "提到我的", EN: "Mentions"}, Who: route.Matters.Who, Read: b.inboxRows})
+}
+
+func (b *conversations) open(c *route.Call, id envelope.RecordID, _ route.None) (out api.Conversation, err error) {
+	v := b.app.Views.For(c.Caller)
+	f, page, err := v.Conversation(id)
+	if err != nil {
+		return out, err
+	}
+	out = api.Conversation{Record: page, Mentionable: b.mentionable(v, f), Phones: b.phones(v, f)}
+	if out.Earlier, err = earlier(v, f); err != nil {
+		return out, err
+	}
+	if err := b.markRead(c.Context, v, f); err != nil {
+		return out, err
+	}
+	return out, b.showMentions(v, f, out.Timeline)
+}

@@ -1,0 +1,184 @@
+package conversation
+
+import (
+	"context"
+	"errors"
+	"math"
+	"slices"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/facts"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+)
+
+// mentionWaits is how long an unread mention stays in the inbox.
+const mentionWaits = 30 * records.Day
+
+func since(v *view.Viewer) int64 { return v.Now - mentionWaits.Milliseconds() }
+
+func isMention(e domain.Entry) bool {
+	return e.Step == records.StepNote && records.MarkOf(e) == "" && len(records.SentTo(&e)) > 0
+}
+
+func hasMentions(r *domain.Record) bool { return slices.ContainsFunc(r.Appended, isMention) }
+
+func mentionsOf(target string) []byte { return records.KeyOf("mention", target) }
+
+// indexMentions lists a matter under each target, at the time of its newest mention.
+func indexMentions(d *ledger.Deriver, _ *policy.Policy, _ string) {
+	newest := map[string]int64{}
+	for _, e := range d.R.Appended {
+		if isMention(e) && !d.R.Erased {
+			for _, target := range records.SentTo(&e) {
+				newest[target] = max(newest[target], e.At)
+			}
+		}
+	}
+	for target, at := range newest {
+		d.Key(mentionsOf(target), at)
+	}
+}
+
+func readKey(message domain.Entry, target string, reader envelope.RecordID) string {
+	return domain.OpText(message.Op) + "/" + target + "/" + reader.String()
+}
+
+// mention is one target of one message.
+type mention struct {
+	message domain.Entry
+	target  string
+}
+
+// unread returns the mentions of the viewer and their units that they have not read, if they may read the matter now.
+func (b *conversations) unread(v *view.Viewer, f lookup.Found) (out []mention, err error) {
+	me := v.Caller.User
+	if f.Sight < domain.SightText || f.Record.Erased {
+		return nil, nil
+	}
+	for _, e := range f.Record.Appended {
+		if !isMention(e) || e.Actor.User == me {
+			continue
+		}
+		for _, target := range records.SentTo(&e) {
+			if target != me.String() && !worksAt(v.Policy, me, v.Caller.Grants, target) {
+				continue
+			}
+			read, err := b.read.Get(v.Policy.TenantOfCaller(v.Caller), readKey(e, target, me), nil)
+			if err != nil {
+				return nil, err
+			}
+			if !read {
+				out = append(out, mention{e, target})
+			}
+		}
+	}
+	return out, nil
+}
+
+// answered reports whether somebody else of a mentioned unit has written since, so that the rest of it need not look.
+func answered(p *policy.Policy, r *domain.Record, m mention) bool {
+	return slices.ContainsFunc(r.Appended, func(e domain.Entry) bool {
+		return e.Step == records.StepNote && e.At > m.message.At && !e.Actor.User.IsZero() && e.Actor.User != m.message.Actor.User &&
+			records.MarkOf(e) == "" && domain.IsOffice(p, e.Actor, m.target)
+	})
+}
+
+// markRow puts the newest mention that waits for the viewer on a matter's row.
+func (b *conversations) markRow(v *view.Viewer, f lookup.Found, row *api.RecordRow) error {
+	unread, err := b.unread(v, f)
+	var newest *domain.Entry
+	for i, m := range unread {
+		if m.message.At >= since(v) && !answered(v.Policy, f.Record, m) && (newest == nil || m.message.At >= newest.At) {
+			newest = &unread[i].message
+		}
+	}
+	if newest == nil {
+		return err
+	}
+	row.Mention = &api.Word{By: v.ActorName(newest.Actor), At: newest.At}
+	if v.Caller.Away {
+		return nil
+	}
+	told, err := v.Entry(f, *newest)
+	row.Mention.Text = records.NoteText(told)
+	return err
+}
+
+// inboxRows returns one row for each matter on which a mention waits for the viewer.
+func (b *conversations) inboxRows(_ context.Context, v *view.Viewer) (rows []view.InboxRow, err error) {
+	targets := append(view.OwnOrganisations(v.Caller), v.Caller.User.String(), v.Policy.TenantOfCaller(v.Caller))
+	seen := map[envelope.RecordID]bool{}
+	visit := func(r *domain.Record) error {
+		def, known := v.Policy.Definition(r.Definition)
+		if !known || seen[r.ID] {
+			return nil
+		}
+		seen[r.ID] = true
+		f := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)}
+		var marked api.RecordRow
+		if err := b.markRow(v, f, &marked); err != nil || marked.Mention == nil {
+			return err
+		}
+		rows = append(rows, view.InboxRow{Key: "mention/" + r.ID.String(), Group: view.GroupMention, Matter: &f,
+			Stamp: records.Itoa(marked.Mention.At), Progress: marked.Mention.By,
+			Action: view.InboxAction{Title: v.Say("查看回复", "Read and reply"), Hint: marked.Mention.Text}})
+		return nil
+	}
+	slices.Sort(targets)
+	for _, target := range slices.Compact(targets) {
+		if err := b.app.Records.Each(mentionsOf(target), since(v), math.MaxInt64, visit); err != nil {
+			return nil, err
+		}
+	}
+	return rows, nil
+}
+
+// markRead notes that the viewer has the matter's mentions before them. On a full disk they stay unread.
+func (b *conversations) markRead(ctx context.Context, v *view.Viewer, f lookup.Found) error {
+	unread, err := b.unread(v, f)
+	tenant := v.Policy.TenantOfCaller(v.Caller)
+	if err != nil || len(unread) == 0 || v.Caller.Away || !b.read.Writable(tenant) {
+		return err
+	}
+	entries := make([]facts.Entry, len(unread))
+	for i, m := range unread {
+		entries[i] = facts.Entry{Key: readKey(m.message, m.target, v.Caller.User), Value: v.Now}
+	}
+	if err = b.read.PutAll(ctx, tenant, entries); errors.Is(err, errs.ErrFull) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	// The reader's inbox and the writer's page learn of it as of any change.
+	return b.app.Records.Reindex([]envelope.RecordID{f.Record.ID}, true)
+}
+
+// showMentions says under each message whom it reached, and whether anybody there has read it.
+func (b *conversations) showMentions(v *view.Viewer, f lookup.Found, timeline []api.TimelineEntry) error {
+	for _, e := range f.Record.Appended {
+		if !isMention(e) {
+			continue
+		}
+		op := domain.OpText(e.Op)
+		entry := &timeline[slices.IndexFunc(timeline, func(t api.TimelineEntry) bool { return t.Op == op })]
+		for _, target := range records.SentTo(&e) {
+			tenant := v.Policy.TenantOf(target)
+			if id, err := envelope.ParseRecordID(target); err == nil && v.Policy.Accounts[id] != nil {
+				tenant = v.Policy.Accounts[id].Tenant
+			}
+			readers, err := b.read.Scan(tenant, op+"/"+target+"/")
+			if err != nil {
+				return err
+			}
+			entry.Mentions = append(entry.Mentions, api.Mentioned{Name: nameOf(v, target), Read: len(readers) > 0})
+		}
+	}
+	return nil
+}

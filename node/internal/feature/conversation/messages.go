@@ -1,0 +1,90 @@
+package conversation
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+)
+
+// A message is the step "note", and those whom it mentions are its input "targets". Every release folds that input and gives
+// it no meaning on a note, so mentions need no new rules level and change nobody's rights.
+
+const mostMentions = 20
+
+// NewMessage is what somebody writes on a matter.
+type NewMessage struct {
+	Note     string   `json:"note" required:"true" maxLength:"8000"`
+	Mentions []string `json:"mentions,omitempty"` // codes of units and ids of accounts
+	Start    int64    `json:"start,omitempty"`    // when it was written, if it has waited on a phone
+}
+
+// PostedMessage names those of the mentioned whom a message reached, and those whom it did not.
+type PostedMessage struct {
+	Reached   []string `json:"reached"`
+	Unreached []string `json:"unreached"`
+}
+
+// post keeps a message even if somebody whom it mentions may not read the matter, because a phone may send it hours after it
+// was written. Such a mention is dropped, and a line under the message says so.
+func (b *conversations) post(c *route.Call, id envelope.RecordID, in NewMessage) (PostedMessage, error) {
+	out, v := PostedMessage{Reached: []string{}, Unreached: []string{}}, b.app.Views.For(c.Caller)
+	r, def, err := b.app.Records.Visible(v.Policy, c.Caller.Subject, id)
+	if err != nil {
+		return out, err
+	}
+	if len(in.Mentions) > mostMentions {
+		return out, errs.Wrong("mentions", "too_many", fmt.Sprintf("一条最多提醒 %d 个单位或同事", mostMentions),
+			fmt.Sprintf("A message can mention at most %d units or colleagues.", mostMentions))
+	}
+	readers := audienceOf(v.Policy, def, r, c.Caller.User)
+	var targets []string
+	for i, target := range in.Mentions {
+		account, _ := envelope.ParseRecordID(target) // The code of a unit is no account.
+		switch {
+		case v.Policy.ByCode[target] == nil && v.Policy.Accounts[account] == nil:
+			return out, errs.Wrong("mentions", "unknown_code", "没有这个单位或同事", "There is no such unit or colleague.")
+		case slices.Index(in.Mentions, target) < i:
+		case readers.reaches(target):
+			targets, out.Reached = append(targets, target), append(out.Reached, nameOf(v, target))
+		default:
+			out.Unreached = append(out.Unreached, nameOf(v, target))
+		}
+	}
+	input := matter.Input{Note: in.Note}
+	if in.Start > 0 {
+		input.Inputs = map[string]any{"start": in.Start}
+	}
+	if len(out.Unreached) > 0 {
+		input.Said = v.Say("\n（没有提醒到"+strings.Join(out.Unreached, "、")+"：对方看不到这一件）",
+			"\n(Not alerted, because they cannot read this matter: "+strings.Join(out.Unreached, ", ")+")")
+	}
+	var system map[string]any
+	if len(targets) > 0 {
+		system = map[string]any{domain.InTargets: targets}
+	}
+	_, err = b.app.Commands.StepWith(c.Context, c.Caller, id, records.StepNote, "", input, system)
+	return out, err
+}
+
+// guardMentions checks the readers again in the writer's turn, and also for a note that comes through the route of all steps.
+func guardMentions(t *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
+	if r == nil || d.Step.ID != records.StepNote || d.Open[domain.InRelation] != nil {
+		return
+	}
+	given, _ := d.Values.Open[domain.InTargets].([]string)
+	chosen, _ := d.Open[domain.InTargets].([]string)
+	if len(given)+len(chosen) == 0 {
+		return
+	}
+	readers := audienceOf(t.Policy(), d.Def, r, d.Caller.User)
+	if slices.ContainsFunc(slices.Concat(given, chosen), func(target string) bool { return !readers.reaches(target) }) {
+		wrong.Add("targets", "nobody_reads", "要提醒的单位或同事看不到这一件", "Somebody whom you mention cannot read this matter.")
+	}
+}

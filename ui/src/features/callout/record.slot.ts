@@ -1,0 +1,13 @@
+import { later } from '../../shared/later'
+import type { RecordContext, RecordSlot } from '../../shared/slots/record'
+import { responseTab } from '../../shared/conversation/scene'
+import { useSession } from '../../shared/stores/session'
+
+const view = later(() => import('./CalloutsView.vue'))
+const ours = ({ record }: RecordContext) => useSession().runsDesk && record.custodian === useSession().session?.box.organisation
+const props = ({ record }: RecordContext) => ({ record: record.id, village: record.village, closed: record.closed })
+
+export const slots: RecordSlot[] = [
+  { at: 'tab', order: 12, tab: responseTab, view, props, when: (c) => c.record.response && ours(c) },
+  { at: 'side', order: 10, view, props, when: (c) => !c.record.response && c.record.urgency === 'emergency' && ours(c) },
+]

@@ -1,0 +1,23 @@
+import { later } from '../../shared/later'
+import type { RecordContext, RecordSlot } from '../../shared/slots/record'
+import { useReference } from '../../shared/stores/reference'
+import { useSession } from '../../shared/stores/session'
+
+/** A settled case is offered to those who may write typical cases. */
+function makesExample({ kind, record }: RecordContext) {
+  const state = kind.states.find((s) => s.id === record.state)
+  const writers = useReference().kind('typical_case')?.steps.find((s) => s.effect === 'create')?.roles ?? []
+  return kind.family === 'mediation' && (state?.closed || state?.tone === 'good') && useSession().has(...writers)
+}
+
+export const slots: RecordSlot[] = [
+  {
+    at: 'entry', order: 10, view: later(() => import('./AdvicePanel.vue')), when: (c) => ['consult', 'advise'].includes(c.entry!.step),
+    props: ({ record, entry }) => ({ record, entry }),
+  },
+  {
+    at: 'side', order: 50, view: later(() => import('./ReadersCard.vue')), when: (c) => c.kind.steps.some((s) => s.id === 'opened'),
+    props: ({ record }) => ({ record }),
+  },
+  { at: 'side', order: 75, view: later(() => import('./ExampleLink.vue')), when: makesExample, props: (c) => ({ id: c.record.id }) },
+]

@@ -1,0 +1,11 @@
+import { later } from '../../shared/later'
+import type { RecordSlot } from '../../shared/slots/record'
+import { needsSomebodyThere } from '../../shared/conversation/scene'
+
+export const slots: RecordSlot[] = [
+  { at: 'side', order: 31, view: later(() => import('./NearPlaces.vue')), when: needsSomebodyThere, props: (c) => ({ id: c.record.id }) },
+  {
+    at: 'side', order: 40, view: later(() => import('./UsesPanel.vue')), when: (c) => c.kind.family === 'register',
+    props: (c) => ({ id: c.record.id }),
+  },
+]

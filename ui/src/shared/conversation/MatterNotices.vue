@@ -1,0 +1,44 @@
+<script setup lang="ts">
+// What the reader of a matter must know before anything else. The console and the phone say the same.
+import { computed } from 'vue'
+import { unasked } from '../accuse'
+import ErasingNote from '../ErasingNote.vue'
+import ErasureNote from '../ErasureNote.vue'
+import { dateTime, t, type Key } from '../i18n'
+import OfferNote from '../OfferNote.vue'
+import RecordNotes from '../RecordNotes.vue'
+import type { Given } from '../step'
+import type { Action, Kind, RecordView } from '../types'
+import MatterLink from './MatterLink.vue'
+
+const props = defineProps<{ record: RecordView; kind?: Kind }>()
+const emit = defineEmits<{ take: [Action, Given]; done: [] }>()
+/** A tenant above is answered with a copy, and reads the matter from then on. */
+const answer = computed(() => props.record.actions.find((a) => a.step === 'copy' && a.allowed))
+</script>
+
+<template>
+  <p v-if="record.helps && !record.response" class="note" role="status">◆ {{ t('record.helps', { who: record.holder_name }) }}</p>
+  <p v-if="record.parent" class="note"><MatterLink :id="record.parent">{{ t('record.merged') }}</MatterLink></p>
+  <ErasingNote v-if="record.erasing" :id="record.id" :erasing="record.erasing" @done="emit('done')" />
+  <ErasureNote v-if="record.erasure" :erasure="record.erasure" />
+  <RecordNotes :record="record" @done="emit('done')" />
+  <p v-if="unasked(kind, record)" class="note amber" role="status">▲ {{ t('accuse.open') }}</p>
+  <p v-for="u in (record.unreached ?? []).slice(0, 5)" :key="u.id" class="note amber" role="status">▲ {{ u.text }}</p>
+  <p v-if="(record.unreached?.length ?? 0) > 5" class="note amber">{{ t('record.unreached', { n: record.unreached!.length - 5 }) }}</p>
+  <p v-if="record.restricted && record.sight === 'summary'" class="note">{{ t('record.follows') }}</p>
+  <p v-if="record.conflicts?.length" class="note amber" role="status">
+    ▲ {{ t('cases.conflict', { names: record.conflicts.join(t('mark.and')) }) }}
+  </p>
+  <p v-for="p in record.pressed ?? []" :key="p.organisation" class="row note amber" role="status">
+    <span class="grow">▲ {{ t('record.pressed', { who: p.organisation_name, what: p.title, time: dateTime(p.at) }) }} {{ p.note }}</span>
+    <button v-if="answer" type="button" class="btn" @click="emit('take', answer, { inputs: { targets: [p.organisation] } })">
+      {{ t('record.answer') }}
+    </button>
+  </p>
+  <OfferNote :record="record" />
+  <p v-for="a in record.asked ?? []" :key="a.kind" class="note">
+    {{ t('record.asked') }} {{ t(a.kind === 'ask_extension' ? 'record.extension' : 'record.suspension') }}
+    {{ a.limit ? t(`limit.${a.limit}` as Key) : '' }}
+  </p>
+</template>

@@ -1,0 +1,50 @@
+import { expect, it } from 'vitest'
+import type { Action, Kind, RecordView } from '../types'
+import { arrange, unlocking } from './buttons'
+import { conversationOf } from './history'
+import { distinct, mentionsIn, queryBefore } from './mentions'
+
+function seeded(seed: number) {
+  return (n: number) => (seed = (seed * 48271) % 2147483647) % n
+}
+
+it('finds exactly the people who were picked, also if names are shared or begin alike', () => {
+  const random = seeded(7)
+  const names = ['张伟', '张伟', '张伟明', '派出所', '派出所一队']
+  const targets = distinct(names.map((name, i) => ({ id: String(i), name, office: '镇' })))
+  for (let round = 0; round < 200; round++) {
+    const picked = targets.filter(() => random(2))
+    const text = `写给 a@b.cn ${picked.map((x) => `@${x.name} 请看`).join('')}`
+    expect(mentionsIn(text, targets)).toEqual({ ids: picked.map((x) => x.id), unknown: [] })
+  }
+  expect(mentionsIn('@李四 在吗', targets).unknown).toEqual(['李四'])
+  expect([queryBefore('请@pcs'), queryBefore('a@b'), queryBefore('@张伟 ')]).toEqual(['pcs', undefined, undefined])
+})
+
+it('gives every step one place, and keeps the order of the kind', () => {
+  const random = seeded(11)
+  const states = ['a', 'b', 'c'].map((id) => ({ id, tone: 'active' }))
+  const steps = [...'pqrstuvw'].map((id, i) => ({ id, effect: 'move', to: states[i % 3].id }))
+  for (let round = 0; round < 200; round++) {
+    const offered = steps.filter(() => random(4)).map((s) => ({ step: s.id, effect: 'move', allowed: random(3) > 0 }) as Action)
+    const record = { state: 'a', mine: true, next: { step: steps[random(8)].id } } as RecordView
+    const { main, others, more } = arrange({ states, steps } as Kind, record, offered, 3)
+    const ids = (list: Action[]) => list.map((a) => a.step)
+    expect(ids([...(main ? [main] : []), ...others, ...more]).sort()).toEqual(ids(offered))
+    expect(ids(others)).toEqual(ids(others).sort())
+    expect(others.length <= 3 && others.every((a) => a.allowed) && main?.allowed !== false).toBe(true)
+  }
+})
+
+it('leads from a blocked step to the paper that it lacks', () => {
+  const file = { step: 'file', effect: 'document', allowed: true } as Action
+  const blocked = { missing: [{ path: 'documents/agreement', message: '' }] } as Action
+  expect(unlocking({ actions: [file] } as RecordView, blocked)).toEqual({ action: file, inputs: { document: 'agreement', item: 0 } })
+})
+
+it('shows photos with the words of the person who sent them', () => {
+  const entry = (op: string, who: string, at: number) => ({ op, step: 'x', actor: { id: who }, at })
+  const timeline = [entry('words', 'a', 0), entry('own', 'a', 1000), entry('other', 'b', 2000), entry('late', 'b', 9e6)]
+  const told = conversationOf({ timeline, files: ['own', 'other', 'late'].map((op) => ({ op })) } as RecordView)
+  expect(told.map((x) => [x.entry.op, ...x.files.map((f) => f.op)])).toEqual([['words', 'own'], ['other', 'other'], ['late', 'late']])
+})
