@@ -36,6 +36,7 @@ const define = defineStore('workbench', () => {
     const mine = ++asked
     const got = await api.get('/inbox', { query: { expand: expanded.value.join() } })
     if (mine > answered) [answered, inbox.value] = [mine, got]
+    useBell().takeMentions(groups.value.flatMap((g) => g.rows.flatMap((row) => row.record ?? [])))
   }
   /** For a locked session the queues come without titles, for the bell alone. */
   async function loadQueues(locked: boolean) {
