@@ -13,9 +13,17 @@ async function say(p, text) {
 export default async function ({ url, context, signIn, test }) {
   const duty = await person(url, 'duty')
   const units = (await duty('GET', '/organisations')).body.items
-  const [police, village] = ['派出所', '枫源村'].map((name) => units.find((o) => o.name.includes(name)))
-  const fields = { type: '02', village: village.code, reporter_name: '赵建国', reporter_phone: '13905850123' }
-  const register = async (more) => (await duty('POST', '/records', { kind: 'event', step: 'register', fields: { ...fields, ...more } })).body
+  const unitOf = async (login) => {
+    const { grants } = (await (await person(url, login))('GET', '/session')).body
+    return units.find((o) => o.code === grants[0].organisation)
+  }
+  const [police, village] = [await unitOf('police'), await unitOf('village')]
+  const fields = { type: '02', scale: '01', village: village.code, reporter_name: '赵建国', reporter_phone: '13905850123' }
+  async function register(more) {
+    const { status, body } = await duty('POST', '/records', { kind: 'event', step: 'register', fields: { ...fields, ...more } })
+    assert(status < 300, JSON.stringify(body))
+    return body
+  }
   await register({ title: '宅基地界址争议' })
   const { id } = await register({ title: '邻居砌墙吵架要动手', urgency: 'urgent', content: '邻居在巷道上砌墙，两家吵起来了，对方拿着铁锹。' })
   await duty('POST', `/records/${id}/steps/dispatch`, { inputs: { to: police.code } })
