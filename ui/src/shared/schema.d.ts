@@ -2796,6 +2796,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/phrases": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The reply templates of one's own office
+         * @description The reply templates of one's own office. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        get: operations["listPhrases"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/practice": {
         parameters: {
             query?: never;
@@ -2940,6 +2960,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/records/{id}/conversation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * A matter as its page shows it, with full values for whoever holds it
+         * @description A matter as its page shows it, with full values for whoever holds it. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        get: operations["getConversation"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/records/{id}/duplicates": {
         parameters: {
             query?: never;
@@ -3054,6 +3094,26 @@ export interface paths {
         get: operations["getSmallPicture"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/records/{id}/messages": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Write on a matter, and alert those of the mentioned who may read it
+         * @description Write on a matter, and alert those of the mentioned who may read it. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        post: operations["postMessage"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5051,6 +5111,91 @@ export interface components {
             name: string;
             phone: string;
         };
+        Conversation: {
+            actions: components["schemas"]["Action"][];
+            addressed?: components["schemas"]["Addressed"][];
+            aliases?: string[];
+            asked?: components["schemas"]["Asked"][];
+            assists?: components["schemas"]["Copy"][];
+            badge: components["schemas"]["Badge"];
+            calls?: number;
+            card?: string;
+            cards?: components["schemas"]["Card"][];
+            changed_at: number;
+            children?: components["schemas"]["Link"][];
+            clock?: components["schemas"]["Clock"];
+            clocks: components["schemas"]["Clock"][];
+            closed?: boolean;
+            conflicts?: string[];
+            copies?: components["schemas"]["Copy"][];
+            counts?: components["schemas"]["Counts"];
+            created_at: number;
+            custodian: string;
+            custodian_name: string;
+            definition_version: number;
+            dispatch?: components["schemas"]["Dispatch"];
+            documents?: components["schemas"]["FiledDocument"][];
+            dossier?: components["schemas"]["Dossier"];
+            earlier?: {
+                [key: string]: components["schemas"]["EarlierMatter"][];
+            };
+            erasing?: components["schemas"]["Erasing"];
+            erasure?: components["schemas"]["Erasure"];
+            fields: {
+                [key: string]: components["schemas"]["Value"];
+            };
+            files: components["schemas"]["File"][];
+            heading: string;
+            helps?: boolean;
+            holder: string;
+            holder_name: string;
+            id: string;
+            kind: string;
+            kind_title: string;
+            links?: components["schemas"]["Link"][];
+            mention?: components["schemas"]["Word"];
+            mentionable?: components["schemas"]["Mentionable"][];
+            mine: boolean;
+            next?: components["schemas"]["NextStep"];
+            notes?: components["schemas"]["RecordNote"][];
+            number?: string;
+            offered_phone?: string;
+            offered_to?: string;
+            papers?: components["schemas"]["PaperRef"][];
+            parent?: string;
+            phones?: components["schemas"]["MatterPhone"][];
+            presence?: components["schemas"]["Present"][];
+            pressed?: components["schemas"]["Pressed"][];
+            reporter: string;
+            reporter_name: string;
+            response?: components["schemas"]["Response"];
+            restricted?: boolean;
+            returns?: number;
+            scene?: components["schemas"]["Scene"];
+            /** @enum {string} */
+            sight: "summary" | "text" | "team";
+            source?: string;
+            source_text?: string;
+            state: string;
+            state_title: string;
+            suspended?: boolean;
+            task?: string;
+            timeline: components["schemas"]["TimelineEntry"][];
+            title: string;
+            tone: string;
+            type?: string;
+            type_text?: string;
+            underway?: string;
+            undo?: components["schemas"]["Undoable"];
+            unreached?: components["schemas"]["Unreached"][];
+            unread: boolean;
+            urged?: number;
+            urgency?: string;
+            version: string;
+            village?: string;
+            withheld?: boolean;
+            word?: components["schemas"]["Word"];
+        };
         Copy: {
             name: string;
             read_by?: components["schemas"]["User"][];
@@ -5359,6 +5504,12 @@ export interface components {
             sheet_due?: number;
             shift?: components["schemas"]["Shift"];
         };
+        EarlierMatter: {
+            at: number;
+            id: string;
+            state: string;
+            title: string;
+        };
         Erasing: {
             agreed_at?: number;
             agreed_by?: string;
@@ -5493,6 +5644,7 @@ export interface components {
             media: string;
             name: string;
             note?: string;
+            op?: string;
             readable: boolean;
             size: number;
             state: string;
@@ -5974,6 +6126,23 @@ export interface components {
             places?: components["schemas"]["ListPlace"][];
             search?: components["schemas"]["ListSearch"];
         };
+        MatterPhone: {
+            name: string;
+            /** @enum {string} */
+            part: "handler" | "helper" | "reporter" | "village" | "desk";
+            phone: string;
+        };
+        Mentionable: {
+            id: string;
+            initials: string;
+            name: string;
+            office?: string;
+            pinyin: string;
+        };
+        Mentioned: {
+            name: string;
+            read?: boolean;
+        };
         Missing: {
             message: string;
             path?: string;
@@ -6061,6 +6230,11 @@ export interface components {
             /** @enum {string} */
             to: "court" | "police" | "procuratorate" | "legal_aid";
             why: string;
+        };
+        NewMessage: {
+            mentions?: string[];
+            note: string;
+            start?: number;
         };
         NextStep: {
             step: string;
@@ -6302,6 +6476,13 @@ export interface components {
             phone: string;
             pinyin?: string;
         };
+        Phrase: {
+            id: string;
+            text: string;
+        };
+        Phrases: {
+            items: components["schemas"]["Phrase"][];
+        };
         PictureInput: {
             entry: string;
             reason?: string;
@@ -6324,6 +6505,10 @@ export interface components {
             name: string;
             units?: string[];
             villages?: boolean;
+        };
+        PostedMessage: {
+            reached: string[];
+            unreached: string[];
         };
         Practice: {
             all: components["schemas"]["PracticeOf"];
@@ -6461,6 +6646,7 @@ export interface components {
             kind: string;
             kind_title: string;
             links?: components["schemas"]["Link"][];
+            mention?: components["schemas"]["Word"];
             mine: boolean;
             next?: components["schemas"]["NextStep"];
             notes?: components["schemas"]["RecordNote"][];
@@ -6530,6 +6716,7 @@ export interface components {
             id: string;
             kind: string;
             kind_title: string;
+            mention?: components["schemas"]["Word"];
             mine: boolean;
             next?: components["schemas"]["NextStep"];
             number?: string;
@@ -6651,6 +6838,7 @@ export interface components {
             id: string;
             kind: string;
             kind_title: string;
+            mention?: components["schemas"]["Word"];
             mine: boolean;
             next?: components["schemas"]["NextStep"];
             number?: string;
@@ -7285,6 +7473,8 @@ export interface components {
             inputs?: {
                 [key: string]: components["schemas"]["Value"];
             };
+            mark?: string;
+            mentions?: components["schemas"]["Mentioned"][];
             note?: components["schemas"]["Value"];
             op: string;
             step: string;
@@ -7292,6 +7482,7 @@ export interface components {
             time_quality: number;
             title: string;
             to?: string;
+            undone?: boolean;
         };
         Turnout: {
             cannot: number;
@@ -7339,6 +7530,7 @@ export interface components {
             value: string;
         };
         Value: {
+            full?: string;
             hidden?: boolean;
             masked?: boolean;
             revealable?: boolean;
@@ -14007,6 +14199,38 @@ export interface operations {
             };
         };
     };
+    listPhrases: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Phrases"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     comparePractice: {
         parameters: {
             query: {
@@ -14329,6 +14553,41 @@ export interface operations {
             };
         };
     };
+    getConversation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Conversation"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     listDuplicates: {
         parameters: {
             query?: never;
@@ -14557,6 +14816,53 @@ export interface operations {
             401: components["responses"]["401"];
             403: components["responses"]["403"];
             404: components["responses"]["404"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    postMessage: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewMessage"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PostedMessage"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {
