@@ -21,9 +21,9 @@ export async function figureTests({ context, signIn, test }) {
   })
 
   await test('an objection is decided, an unfair rule refused, the result frozen, rewards published', async () => {
-    const p = await signIn(await context(), 'leader', '/app/leader')
+    const p = await signIn(await context(), 'leader', '/app/approvals')
     await p.addLocatorHandler(p.locator('.card.offer'), (offer) => offer.getByRole('button').click()) // of another walk's response
-    await p.getByRole('link', { name: '1 条申诉等我决定' }).click()
+    await p.locator('tr', { hasText: '1 条申诉待处理' }).getByText('处理申诉').click()
     const points = async () => Math.round(100 * Number(await p.locator('.score .total').innerText()))
     const before = await points()
     await press(p, '申诉成立')

@@ -256,8 +256,9 @@ const rows = 10_000
 export async function list({ launch, url, duty, report }) {
   const table = ['事件名称,事件大类,发生时间,反映人,反映人电话,状态', ...Array.from({ length: rows }, (_, i) =>
     `路灯不亮 ${i},民生服务,2019-03-01 09:00,张建国,138${String(i).padStart(8, '0')},已结案`)].join('\n')
-  const { id } = (await duty('POST', '/imports?kind=event&name=old.csv', table, 'application/octet-stream')).body
-  await duty('PUT', `/imports/${id}/mapping`, {})
+  const { id, columns } = (await duty('POST', '/imports?kind=event&name=old.csv', table, 'application/octet-stream')).body
+  const mapped = await duty('PUT', `/imports/${id}/mapping`, { columns: Object.fromEntries(columns.map((c) => [c.header, c.field])) })
+  if (mapped.status !== 200) throw new Error(JSON.stringify(mapped.body))
   const settled = () => until('the import', async () => {
     const job = (await duty('GET', `/imports/${id}`)).body
     if (job.error_count) throw new Error(JSON.stringify(job.errors[0]))

@@ -14,7 +14,7 @@ export async function registerTests({ context, signIn, test }) {
     await duty.locator('table').getByText('泰顺针织厂').waitFor()
 
     await duty.keyboard.press('Alt+n')
-    await duty.getByText('安全隐患', { exact: true }).click()
+    await duty.locator('#intake .tabbar button', { hasText: '隐患' }).click()
     await write(duty, 'f-title', '通道堆放纱锭')
     await duty.locator('#f-unit').click()
     await duty.keyboard.type('tszzc')
@@ -32,10 +32,9 @@ export async function registerTests({ context, signIn, test }) {
 
   await test('an entry whose time is over is a task of the desk, and one press moves the date on', async () => {
     const duty = await signIn(await context(), 'duty', '/app/')
-    const due = duty.locator('section', { has: duty.getByRole('heading', { name: /待核对/ }) })
-    await due.getByText('防汛物资仓库').waitFor()
-    await due.getByRole('button', { name: /核对无误.*防汛物资仓库/ }).click()
-    await due.getByText('防汛物资仓库').waitFor({ state: 'detached' })
+    const due = duty.locator('.queue tbody tr', { hasText: '防汛物资仓库' })
+    await due.getByRole('button', { name: /核对无误/ }).click()
+    await due.waitFor({ state: 'detached' })
     await duty.goto(duty.url().replace(/\/app.*/, '/app/registers?register=force'))
     await duty.getByText('待核对 0').waitFor()
   })
@@ -77,7 +76,7 @@ export async function registerTests({ context, signIn, test }) {
     await duty.getByText('已导入').first().waitFor()
 
     await duty.keyboard.press('Alt+n')
-    await duty.getByText('安全隐患', { exact: true }).click()
+    await duty.locator('#intake .tabbar button', { hasText: '隐患' }).click()
     await duty.locator('#f-unit').click()
     await duty.keyboard.type('qtyd')
     await duty.getByRole('option', { name: '桥头药店' }).waitFor()
@@ -93,7 +92,7 @@ export async function registerTests({ context, signIn, test }) {
     await duty.locator('.step').waitFor({ state: 'detached' })
 
     await duty.keyboard.press('Alt+n')
-    await duty.getByText('信访事项', { exact: true }).click()
+    await duty.locator('#intake .tabbar button', { hasText: '信访' }).click()
     await duty.locator('#f-proxy_point').fill('tzsq')
     await duty.getByRole('option', { name: /天竺社区便民代办点/ }).click()
   })
@@ -138,7 +137,7 @@ export async function registerTests({ context, signIn, test }) {
 
   await test('a mediator invites a notable whom the register knows', async () => {
     const mediator = await signIn(await context(), 'mediator', '/app/')
-    await mediator.locator('.rows li', { hasText: '→ 记录调解' }).first().getByRole('link').click()
+    await mediator.locator('.queue tbody tr', { hasText: '记录调解' }).first().locator('a.name').click()
     await mediator.locator('.actions').getByRole('button', { name: '记录调解', exact: true }).click()
     const invited = mediator.locator('.step [id$=-invited]').first()
     await invited.fill('txjs')
