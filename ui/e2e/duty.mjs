@@ -31,13 +31,14 @@ export async function dutyTests({ url, context, signIn, test }) {
   await outlastShiftChange(url)
   await test('a line of the log is written; the shift is handed over with two signatures', async () => {
     const [leaves, comes] = await onDuty(url)
-    const duty = await signIn(await context(), leaves, '/app/duty')
-    await duty.waitForSelector('.handover')
+    const duty = await signIn(await context(), leaves, '/app/duty/timeline')
     await duty.getByRole('button', { name: '记一条日志' }).click()
     await choose(duty, 'f-kind', '来电')
     await write(duty, 'f-content', '县中心询问汛情，已答复。')
     await duty.keyboard.press('Control+Enter')
     await until('the dialog is closed', async () => !(await duty.locator('#f-content').count()))
+    await duty.goto(`${url}/app/duty`)
+    await duty.waitForSelector('.handover')
 
     for (;;) { // an alarm that nobody took note of forbids the handover
       const raised = duty.locator('.bell').getByRole('button', { name: '确认', exact: true })
