@@ -9,7 +9,7 @@ const slow = 90_000 // ms for five boxes to come together on a busy machine
 /** removeBox starts from a box whose actions are shown. It needs the name typed, and a second person. */
 async function removeBox(admin, name) {
   await admin.getByRole('group', { name }).getByRole('button', { name: '移出县级联网' }).click()
-  const dialog = admin.locator('.el-dialog')
+  const dialog = admin.locator('dialog')
   const go = dialog.getByRole('button', { name: '移出县级联网' })
   const sign = async (username, password) => {
     await dialog.getByLabel('用户名').fill(username)
@@ -157,10 +157,10 @@ export async function countyTests({ bin, data, port, password, context, test, en
       )
       await admin.getByRole('button', { name: '操作 牌头镇' }).click()
       await admin.getByRole('group', { name: '牌头镇' }).getByRole('button', { name: '给表决权' }).click()
-      await admin.locator('.el-dialog').getByRole('button', { name: '给表决权' }).click()
-      await until('the refusal', async () => (await admin.locator('.el-dialog .error').innerText().catch(() => '')).includes('没有自己的地址'))
+      await admin.locator('dialog').getByRole('button', { name: '给表决权' }).click()
+      await until('the refusal', async () => (await admin.locator('dialog .error').innerText().catch(() => '')).includes('没有自己的地址'))
       await admin.keyboard.press('Escape')
-      await admin.locator('.el-dialog').waitFor({ state: 'hidden' })
+      await admin.locator('dialog').waitFor({ state: 'hidden' })
       await removeBox(admin, '牌头镇')
       await admin.locator('.organisation input').fill('dkz')
       await admin.locator('.el-select-dropdown__item:visible', { hasText: '店口镇' }).click()

@@ -227,7 +227,7 @@ function chinese() {
   for (const e of document.querySelectorAll('input, textarea, [aria-label], [title]')) {
     for (const a of ['placeholder', 'aria-label', 'title']) {
       // A label may name the matter of its card.
-      const matter = e.closest('.task')?.querySelector('a')?.innerText.split('\n').find((line) => e.getAttribute(a)?.endsWith(line))
+      const matter = e.closest('.task')?.querySelector('a.open')?.textContent
       const text = (e.getAttribute(a) ?? '').replace(place, '').replace(matter ?? '', '')
       if (!e.closest(data) && /[\u4e00-\u9fff]/.test(text)) seen.add(`${a}=${text.slice(0, 40)}`)
     }

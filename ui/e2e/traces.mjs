@@ -64,7 +64,7 @@ export async function traceTests({ url, signIn, test }) {
     await p.goto(url + '/app/new')
     await p.waitForSelector('#f-title')
     await p.fill('#f-title', draft)
-    await p.locator('.foot [aria-live]', { hasText: '草稿' }).waitFor()
+    await p.locator('#page [aria-live]', { hasText: '草稿' }).waitFor()
     await silent('with a draft')
   })
 

@@ -52,7 +52,7 @@ const matters = computed<Command[]>(() => found.value.map((row) => ({
   text: row.title || row.heading, hint: [row.number, row.state_title].filter(Boolean).join(' · '), run: () => router.push(`/r/${row.id}`),
 })))
 
-const groups = computed(() => {
+const groups = computed<{ title: string; items: Command[] }[]>(() => {
   const commands = [
     { title: t('palette.steps'), items: fitting(steps.value, words.value) },
     { title: t('find.pages'), items: fitting(pages.value, words.value) },
