@@ -57,6 +57,34 @@ export default async function ({ url, context, signIn, test }) {
     await hands.atMost('12345 ticket, answered by the desk', { forms: 2, clicks: 7 })
   })
 
+  await test('a ticket goes to a unit and back in 2 forms and 7 clicks, and its answer waits on the workbench', async () => {
+    const station = await signIn(await context(), 'station', '/app')
+    await station.locator('.queue').waitFor()
+    const [hands, stationHands] = [await effort(desk), await effort(station)]
+    await importFile(hands, table('SX-2,桥头路灯不亮（虚构）,枫源村,13905850778', 'SX-3,邻居深夜吵架（虚构）,乐山村,'))
+    await button('交综合执法队', row('桥头路灯不亮')).waitFor()
+    await picture(desk, 'tickets')
+    await hands.click(button('交综合执法队', row('桥头路灯不亮')))
+    await stationHands.click(button('签收', row('桥头路灯不亮', station)))
+    await stationHands.click(button('办结', row('桥头路灯不亮', station)))
+    await station.getByRole('dialog').getByText('热线').first().waitFor()
+    await station.locator('#f-result:focus').fill('已更换灯泡')
+    await stationHands.press('Control+Enter')
+    await check(hands, '桥头路灯不亮', '已更换灯泡')
+
+    const colleague = await signIn(await context(), 'duty2', '/app')
+    await row('1 件答复待回传', colleague).getByRole('link', { name: '回传答复' }).click()
+    await button('回传答复（1）', colleague).waitFor()
+    await colleague.goBack()
+    await sendBack(hands)
+    await colleague.reload()
+    await row('邻居深夜吵架', colleague).waitFor()
+    assert(!(await row('答复待回传', colleague).count()), 'an answer that was handed in still waits')
+    await hands.atMost('12345 ticket through a unit, at the desk', { forms: 1, clicks: 5 })
+    await stationHands.atMost('12345 ticket through a unit, at the unit', { forms: 1, clicks: 2 })
+    await Promise.all([station, colleague].map((page) => page.context().close()))
+  })
+
   await test('a row that cannot be imported is named, and the same ticket is not doubled', async () => {
     await importFile(await effort(desk), table('SX-1,问医保缴费时间（虚构）,枫源村,13905850777', ',没有编号,,'))
     await desk.getByRole('dialog').getByText('新工单 0，补充 0，已有 1，失败 1').waitFor()

@@ -80,6 +80,7 @@ export const t = dictionary({
   toPush: { zh: '{n} 件待推送', en: '{n} to push' },
   ticketView: { zh: '12345 工单', en: '12345 tickets' },
   noHotline: { zh: '导入工单前，请系统管理员先接入 12345 热线', en: 'To import tickets, ask the system administrator to connect the hotline.' },
+  dispatch: { zh: '交办', en: 'Dispatch' },
   answer: { zh: '答复', en: 'Answer' },
   checkAndClose: { zh: '核实结案', en: 'Check and close' },
   sendAnswers: { zh: '回传答复（{n}）', en: 'Send answers back ({n})' },
