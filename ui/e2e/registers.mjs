@@ -27,7 +27,7 @@ export async function registerTests({ context, signIn, test }) {
     await duty.getByRole('link', { name: '泰顺针织厂' }).click()
     await duty.getByRole('heading', { name: '泰顺针织厂' }).waitFor()
     assert((await duty.locator('.page').innerText()).includes('13905850123'), 'who is to be called stands there')
-    await duty.getByRole('link', { name: /通道堆放纱锭/ }).waitFor()
+    await duty.getByRole('link', { name: '通道堆放纱锭', exact: true }).waitFor()
   })
 
   await test('an entry whose time is over is a task of the desk, and one press moves the date on', async () => {
