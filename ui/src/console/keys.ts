@@ -6,7 +6,7 @@ import { computed, ref } from 'vue'
 
 const usual = { search: '/', help: '?', next: 'j', previous: 'k', select: 'x' }
 export type Letter = keyof typeof usual
-export type Shortcut = Letter | 'new' | 'palette' | 'undo'
+export type Shortcut = Letter | 'new' | 'palette'
 
 interface Choice {
   off?: boolean
@@ -47,7 +47,6 @@ export function shortcutOf(e: KeyboardEvent): Shortcut | null {
   if (e.altKey && !e.ctrlKey && key === 'n') return 'new'
   if (e.ctrlKey && !e.altKey && key === 'k') return 'palette'
   if (typedInto(e.target as HTMLElement)) return null
-  if (e.ctrlKey && !e.shiftKey && key === 'z') return 'undo'
   if (e.altKey || e.ctrlKey || e.metaKey || !lettersOn.value) return null
   return holderOf(key)
 }

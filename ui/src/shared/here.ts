@@ -7,7 +7,6 @@ export interface Here {
   title: string
   actions: Action[]
   take: (a: Action) => void
-  undo?: () => void
 }
 export const here = shallowRef<Here | null>(null)
 

@@ -108,7 +108,7 @@ func (l *line) stands(lang string) (heard int64, fault string, ahead int64) {
 	case errors.Is(l.fault, wire.ErrReplaced):
 		fault = domain.Text{ZH: "另一台主机已接替本单位", EN: "Another box has this organisation's seat."}.In(lang)
 	case errors.Is(l.fault, errNotEntered):
-		fault = domain.Text{ZH: "有来件登记不了，请查看本机状态；排除后自动继续",
+		fault = domain.Text{ZH: "有来件登记不了，请查看运行状态；排除后自动继续",
 			EN: "A message cannot be entered. See how the box is; it goes on by itself."}.In(lang)
 	case l.fault != nil:
 		fault = domain.Text{ZH: "连不上窗口，恢复后自动取回来件", EN: "The window is not reached. What lies there comes when it is."}.In(lang)

@@ -66,10 +66,8 @@ function onKey(e: KeyboardEvent) {
   const shortcut = shortcutOf(e)
   if (!shortcut || session.signInNeeded) return
   if (session.isAdmin && !['help', 'palette', 'search'].includes(shortcut)) return
-  if (shortcut === 'undo' && !here.value?.undo) return
   e.preventDefault()
   if (shortcut === 'palette' || shortcut === 'search') search.value?.focus()
-  else if (shortcut === 'undo') here.value?.undo?.()
   else if (shortcut === 'select') document.activeElement?.closest('li, tr')?.querySelector<HTMLElement>('input[type=checkbox]')?.click()
   else if (shortcut === 'new') void router.push('/new')
   else if (shortcut === 'help') help.value = !help.value

@@ -142,8 +142,8 @@ export const t = dictionary({
   'county.copy': { zh: '复制', en: 'Copy' },
   'county.copied': { zh: '已复制', en: 'Copied' },
   'county.use': {
-    zh: '在该乡镇的机器上打开“首次设置”的最后一步，或“系统管理 → 县级联网”，粘贴或扫码。',
-    en: 'On the township’s box paste or scan it in the last step of the first run, or under Administration → County.',
+    zh: '在该乡镇的机器上打开“首次设置”的最后一步，或“县级联网”，粘贴或扫码。',
+    en: 'On the township’s box paste or scan it in the last step of the first run, or under County.',
   },
   'county.after': { zh: '办理后：', en: 'Afterwards:' },
   'county.even': { zh: '双数台不比少一台更可靠，建议保持 3、5 或 7 台。', en: 'An even number is no safer than one less; keep 3, 5 or 7.' },

@@ -10,7 +10,7 @@ export const pages: Page[] = [
     also: '领导看板 ldkb 督办',
     may: (session) => session.has('duty_officer', 'leader', 'county_officer'),
     phone: true,
-    manual: 'figures#at-a-glance',
+    manual: 'figures#overview',
     view: () => import('./LeaderView.vue'),
   },
   {

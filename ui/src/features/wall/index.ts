@@ -9,7 +9,7 @@ export const pages: Page[] = [
     initials: 'gcqk',
     also: '各地情况 各乡镇情况',
     may: (session) => session.has('duty_officer', 'leader', 'county_officer'),
-    manual: 'figures#at-a-glance',
+    manual: 'figures#overview',
     view: () => import('./OverviewView.vue'),
   },
   {

@@ -351,7 +351,7 @@ const en: Record<keyof typeof zh, string> = {
     'no cards. The operating system sets the clock, so name the same server there (chrony: server 10.1.2.3 iburst).',
   'clockset.own': "The machine's own clock, compared by people",
   'clockset.ownHint':
-    'Where there is no time server. Compare with a telephone or satellite clock; after 35 days without, box health says so.',
+    'Where there is no time server. Compare with a telephone or satellite clock; after 35 days without, the Health page says so.',
   'clockset.proposal': 'If this PC is right, run on the terminal of the box:',
   'clockset.server': 'Address of the server',
   'clockset.state': 'Clock',
@@ -372,7 +372,7 @@ const en: Record<keyof typeof zh, string> = {
   'setup.done': 'Printed; go to the console',
   'setup.join': 'Join the county (may wait)',
   'setup.joinLater':
-    'If the county gave you a token you can join now, or later under Administration → County. The box works in full ' +
+    'If the county gave you a token you can join now, or later under County. The box works in full ' +
     'without it.',
   'setup.joinNow': 'Join now',
   'setup.joined': 'The box has joined its county',
