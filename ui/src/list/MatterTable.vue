@@ -17,6 +17,8 @@ const props = defineProps<{
   rows: Row[]
   columns?: ColumnId[]
   sortable?: boolean
+  /** The action column has room for two buttons. */
+  wideAction?: boolean
   group?: (row: Row) => string
   /** Tells rows apart where one matter can stand twice. It is also what `selected` holds. */
   rowKey?: (row: Row) => string
@@ -29,7 +31,7 @@ const sort = defineModel<Sort>('sort')
 
 const shown = computed<Column<Row>[]>(() => [
   ...(props.columns ?? usualColumns).map((id) => ({ ...columnOf(id), sortable: props.sortable })),
-  ...(slots.action ? [{ id: 'action', title: t('column.action'), width: '9em', actions: true }] : []),
+  ...(slots.action ? [{ id: 'action', title: t('column.action'), width: props.wideAction ? '15em' : '9em', actions: true }] : []),
 ])
 const nameOf = (row: Row) => (row.withheld ? undefined : t('bulk.pick', { what: row.title || row.heading || '' }))
 const opened = () => cameFrom(props.label, props.rows.filter((row) => !row.withheld).map((row) => row.id))

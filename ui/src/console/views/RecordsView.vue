@@ -132,7 +132,7 @@ function narrow(by: string, code: string) {
         </EmptyState>
         <MatterTable
           v-else v-model:selected="selected" v-model:sort="sort" :class="{ searched: words }" sortable :label="heading" :rows="rows"
-          :columns="columns" @drawn="show"
+          :columns="columns" :wide-action="!!view?.action" @drawn="show"
         >
           <template #village="{ row }">
             <button v-if="row.village" type="button" class="bare place" :title="t('onlyThis')" @click="set({ village: row.village })">
