@@ -1,6 +1,6 @@
 // Two people want a record erased, and one stops it; what is left of one that
 // is gone, and what is said of the rest.
-import { assert, choose, more, until } from './kit.mjs'
+import { assert, choose, more, person, until } from './kit.mjs'
 
 export async function eraseTests({ url, context, signIn, test }) {
   await test('erasing takes two people, and either stops it', async () => {
@@ -14,12 +14,10 @@ export async function eraseTests({ url, context, signIn, test }) {
     const leader = await signIn(await context(), 'leader', pathname)
     await leader.getByRole('button', { name: '更多操作' }).click()
     assert(
-      (await leader.locator('.el-dropdown-menu__item.is-disabled', { hasText: '清除个人信息' }).innerText()).includes('没有办结'),
+      (await leader.locator('.actions .menu button:disabled', { hasText: '清除个人信息' }).innerText()).includes('没有办结'),
       'an open matter can be erased',
     )
-    await desk.getByRole('button', { name: '备案', exact: true }).click()
-    await desk.keyboard.press('Control+Enter')
-    await desk.waitForSelector('.step', { state: 'detached' })
+    await more(desk, '备案')
 
     await leader.reload()
     await more(leader, '清除个人信息', async () => {
@@ -27,24 +25,25 @@ export async function eraseTests({ url, context, signIn, test }) {
       await choose(leader, 'f-reason', '误收')
       await leader.fill('#step-note', '当事人提出，经核实属误收。')
     })
-    const waiting = leader.locator('.head .note', { hasText: '等待另一人同意' })
+    const waiting = leader.locator('.notices .note', { hasText: '等待另一人同意' })
     await waiting.waitFor()
     assert(!(await waiting.getByRole('button', { name: '同意清除' }).count()), 'one person agrees with themselves')
 
-    const mayor = await signIn(await context(), 'mayor', '/app')
+    const mayor = await signIn(await context(), 'mayor', '/app/approvals')
+    await mayor.locator('.queue tbody tr', { hasText: '误收的病历' }).getByRole('button', { name: '审批' }).click()
     const task = mayor.locator('.erasings > div', { hasText: '误收的病历' })
     await task.getByRole('button', { name: '同意清除' }).click()
     await task.getByText(/两人已同意清除，\d{4}-\d\d-\d\d \d\d:\d\d 前可以停止/).waitFor()
     await leader.reload()
-    await leader.locator('.head .note').getByRole('button', { name: '停止清除' }).click()
-    await until('it is stopped', async () => !(await leader.locator('.head .note', { hasText: '清除' }).count()))
+    await leader.locator('.notices .note').getByRole('button', { name: '停止清除' }).click()
+    await until('it is stopped', async () => !(await leader.locator('.notices .note', { hasText: '清除' }).count()))
     assert((await leader.locator('article').innerText()).includes('误收的病历'), 'the matter is gone')
     for (const p of [desk, leader, mayor]) await p.context().close()
   })
 
   await test('of an erased record its codes and course stay, and no text', async () => {
     const leader = await signIn(await context(), 'leader', '/app')
-    await leader.waitForSelector('.queue')
+    await leader.waitForSelector('nav a.place')
     const gone = await leader.evaluate(async () => {
       const list = await (await fetch('/api/v1/records?kind=event&state=filed_only&limit=200')).json()
       return list.items.find((r) => !r.title)
@@ -60,11 +59,11 @@ export async function eraseTests({ url, context, signIn, test }) {
     for (const text of ['诊断证明', '演示数据', '登记时误收']) assert(!left.includes(text), `${text} is still there`)
     for (const kept of [gone.number, '民生服务', '提请清除', '同意清除', '误收不应收集的信息', '备份']) assert(left.includes(kept), `${kept} is gone`)
     assert(/尚待确认[^]*备份至迟于 \d{4}-\d\d-\d\d 到期/.test(left), 'nobody learns until when backups hold it')
-    assert(!(await leader.locator('.actions, .clocks .clock, .files .add').count()), 'a step is offered that nobody can take')
-    await leader.goto(`${url}/app/search?q=${encodeURIComponent('诊断证明')}`)
+    assert(!(await leader.locator('.actions, .head .clock, .files .add').count()), 'a step is offered that nobody can take')
+    const reader = await person(url, 'leader')
     await until('the search has forgotten it', async () => {
-      await leader.waitForSelector('[aria-busy=true]', { state: 'detached' })
-      return !(await leader.locator('.found .rows a').allInnerTexts()).some((t) => t.includes(gone.number))
+      const found = await reader('POST', '/search', { q: '诊断证明' })
+      return found.status === 200 && !JSON.stringify(found.body).includes(gone.id)
     })
     await leader.context().close()
   })

@@ -1,6 +1,6 @@
 // What was settled once helps others: a typical case names nobody, two people see
 // to that, and whoever has a case like it finds it beside that.
-import { assert, choose, person, until, write } from './kit.mjs'
+import { act, assert, choose, person, until, write } from './kit.mjs'
 
 export async function exampleTests({ url, context, signIn, test }) {
   await test('a settled case becomes a typical one without names, and a mediator finds it beside a case like it', async () => {
@@ -18,13 +18,13 @@ export async function exampleTests({ url, context, signIn, test }) {
     const alone = await justice('POST', `/records/${made}/steps/issue`, {})
     assert(alone.status === 422, `whoever wrote it does not issue it: ${alone.status}`)
 
-    const leader = await signIn(await context(), 'leader', '/app/')
-    await leader.locator(`a[href$="${made}"]`, { hasText: '去审核' }).click()
-    await leader.getByRole('button', { name: '审核发布' }).click()
-    await leader.getByRole('dialog').getByRole('button', { name: '审核发布' }).click()
+    const leader = await signIn(await context(), 'leader', '/app/approvals')
+    await leader.locator(`.queue a[href$="${made}"]`).click()
+    await act(leader, '审核发布')
     await leader.getByText('已发布').first().waitFor()
 
     const mediator = await signIn(await context(), 'mediator', `/app/r/${(alike ?? settled).id}`)
+    await mediator.locator('.cases:not([open]) summary, .cases[open] h2').first().click()
     await mediator.locator('.cases').getByRole('heading', { name: '典型案例和资料' }).waitFor()
     await mediator.locator(`.cases a[href$="${made}"]`).click()
     await mediator.getByText('先看现场，再谈费用，分两次付清').waitFor()
@@ -36,22 +36,22 @@ export async function exampleTests({ url, context, signIn, test }) {
 
   await test('a mediator asks the court about a case, and reads the answer on the workbench', async () => {
     const mediator = await signIn(await context(), 'mediator', '/app/')
-    await mediator.locator('.matter', { hasText: '宅基地界址纠纷' }).first().click()
-    await mediator.locator('.talk').getByRole('button', { name: '征询意见' }).click()
-    await choose(mediator, 'f-targets', '演示法官')
-    await write(mediator, 'step-note', '界址没有图纸，以哪年的丈量为准？')
-    await mediator.keyboard.press('Control+Enter')
+    await mediator.locator('.queue [data-stop]', { hasText: '宅基地界址纠纷' }).first().click()
+    await act(mediator, '征询意见', async () => {
+      await choose(mediator, 'f-targets', '演示法官')
+      await write(mediator, 'step-note', '界址没有图纸，以哪年的丈量为准？')
+    })
     await mediator.getByText('等待答复').waitFor()
 
     const judge = await signIn(await context(), 'judge', '/app/')
-    await judge.locator('.word', { hasText: '以哪年的丈量为准' }).click()
-    await judge.locator('.talk').getByRole('button', { name: '答复征询' }).click()
+    await judge.getByRole('link', { name: /以哪年的丈量为准/ }).click()
+    await judge.locator('.actions .main', { hasText: '答复征询' }).click()
     await write(judge, 'step-note', '以确权登记时的丈量为准。')
     await judge.keyboard.press('Control+Enter')
-    await judge.locator('.answer').waitFor()
+    await judge.locator('.timeline .bubble', { hasText: '确权登记' }).waitFor()
 
     await mediator.goto(`${url}/app/`)
-    await mediator.locator('.word', { hasText: '演示法官已答复' }).filter({ hasText: '确权登记' }).waitFor()
+    await mediator.getByRole('link', { name: /演示法官/ }).filter({ hasText: '确权登记' }).waitFor()
   })
 
   await test('how a type of dispute was settled stands side by side, and becomes a draft of guidance', async () => {

@@ -11,6 +11,7 @@ export async function mediationTests({ context, signIn, test }) {
   async function file(title, fill) {
     await p.getByRole('button', { name: `制作 ${title}`, exact: true }).click()
     await p.waitForSelector('.step')
+    await p.evaluate(() => document.querySelector('.step details.rest')?.setAttribute('open', ''))
     await fill()
     await p.keyboard.press('Control+Enter')
     await p.waitForSelector('.step', { state: 'detached' }).catch(async () => {
@@ -35,6 +36,7 @@ export async function mediationTests({ context, signIn, test }) {
     }
     await p.keyboard.press('Control+Enter')
     await p.waitForURL(/\/app\/r\//)
+    await p.getByRole('button', { name: '卷宗', exact: true }).click()
     await p.waitForSelector('.dossier')
     await act(p, '受理', () => choose(p, 'f-violence_check', '未发现'))
     assert(/枫人调〔\d{4}〕\d{4}号|人调〔\d{4}〕\d{4}号/.test(await p.locator('.head .number').innerText()), 'no case number')
@@ -60,6 +62,9 @@ export async function mediationTests({ context, signIn, test }) {
       await write(p, doc('mediation_record', 'place'), '调解室')
       await write(p, doc('mediation_record', 'content'), '双方同意恢复通行。')
     })
+    await p.locator('.blocked', { hasText: '达成书面协议' }).getByRole('button', { name: '去补上' }).click()
+    await p.locator(`[id="${doc('agreement', 'terms')}"]`).waitFor() // The blocked step leads to the paper that it lacks.
+    await p.keyboard.press('Escape')
     await file('人民调解协议书', async () => {
       await write(p, doc('agreement', 'terms'), '三日内恢复通行。')
       await write(p, doc('agreement', 'manner'), '当场履行')
@@ -75,7 +80,7 @@ export async function mediationTests({ context, signIn, test }) {
       await p.fill('#f-perform_by', '2099年12月31日') // typed, and not confirmed
       await p.fill('#f-agreed_amount', '1,280.5')
     })
-    const agreed = await p.locator('.facts').first().innerText()
+    const agreed = await p.locator('.fill-side').innerText()
     assert(/1,?280\.50/.test(agreed) && agreed.includes('2099-12-31'), `typed and lost: ${agreed}`)
     await act(p, '履行完毕', () => p.fill('#f-performed_on', day))
     await act(p, '回访', async () => {
@@ -97,6 +102,7 @@ export async function mediationTests({ context, signIn, test }) {
   })
 
   await test('every paper of the dossier opens, laid out for A4', async () => {
+    await p.locator('.actions').getByRole('button', { name: '打印' }).click()
     const links = await p
       .locator('article a[href*="/papers/"]:not([download])')
       .evaluateAll((list) => [...new Set(list.map((a) => a.href))])

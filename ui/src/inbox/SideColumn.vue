@@ -15,7 +15,10 @@ const contacts = useContacts()
 onMounted(() => contacts.loaded.value || contacts.load())
 
 const rows = computed(() => workbench.inbox?.groups.flatMap((g) => g.rows) ?? [])
-const mentions = computed(() => rows.value.flatMap(({ record }) => (record?.word ? [{ id: record.id, ...record.word }] : []))
+const mentions = computed(() => rows.value.flatMap(({ record, source }) => {
+  const word = source === 'mentions' ? record?.mention : record?.word
+  return record && word ? [{ id: record.id, ...word }] : []
+})
   .sort((a, b) => b.at - a.at).slice(0, few))
 const today = computed(() => {
   const now = workbench.inbox?.as_of ?? 0

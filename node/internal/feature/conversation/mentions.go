@@ -156,8 +156,9 @@ func (b *conversations) markRead(ctx context.Context, v *view.Viewer, f lookup.F
 	} else if err != nil {
 		return err
 	}
-	// The reader's inbox and the writer's page learn of it as of any change.
-	return b.app.Records.Reindex([]envelope.RecordID{f.Record.ID}, true)
+	// The record has not changed, but the reader's inbox and the writer's page have.
+	b.app.Node.Publish([]ledger.Event{{Record: f.Record.ID, Kind: f.Def.ID, Badge: true}})
+	return nil
 }
 
 // showMentions says under each message whom it reached, and whether anybody there has read it.
