@@ -106,7 +106,8 @@ export default async function ({ url, context, signIn, test }) {
     await accessible(desk, 'a matter')
     const me = (await duty('GET', '/session')).body.user.id
     const { body } = await (await person(url, 'auditor'))('GET', '/audit?limit=200')
-    const opened = body.items.filter((e) => e.object === id && JSON.stringify(e).includes(me) && ['open_matter', 'reveal'].includes(e.action))
+    const opened = body.items.filter((e) => e.object === id && JSON.stringify(e).includes(me))
+      .filter((e) => ['open_matter', 'reveal'].includes(e.action))
     assert(opened.length === 1, `${opened.length} entries`)
   })
 }

@@ -79,8 +79,8 @@ func (b *Views) turnDay(now int64) {
 	if b.openedDay == records.DayOf(now) {
 		return
 	}
-	day := startOfDay(now)
-	log, err := b.Storage.Audit.Read(audit.Filter{Action: actionOpened, From: day.UnixMilli(), To: day.AddDate(0, 0, 1).UnixMilli(), Soon: true})
+	from := startOfDay(now).UnixMilli()
+	log, err := b.Storage.Audit.Read(audit.Filter{Action: actionOpened, From: from, To: from + records.Day.Milliseconds(), Soon: true})
 	if err != nil { // A damaged log must not close every matter. An opening may then be entered twice.
 		slog.Warn("reading today's openings from the audit log", "error", err)
 	}

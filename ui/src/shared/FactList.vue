@@ -9,6 +9,8 @@ const emit = defineEmits<{ reveal: [path: string] }>()
 const text = (f: Fact) => props.revealed[f.path] ?? f.text
 const isPhone = (f: Fact) => f.mask === 'phone' || f.mask === 'landline'
 const dials = (f: Fact) => isPhone(f) && /^[\d+ -]+$/.test(text(f))
+const link = (f: Fact) => `tel:${text(f).replace(/ /g, '')}`
+const asks = (f: Fact) => f.revealable && !props.revealed[f.path]
 const ask = (f: Fact) => t(f.mask === 'name' ? 'talk.showName' : f.mask === 'address' ? 'talk.showAddress' : 'talk.showPhone')
 </script>
 
@@ -18,9 +20,9 @@ const ask = (f: Fact) => t(f.mask === 'name' ? 'talk.showName' : f.mask === 'add
       <dt>{{ f.title }}</dt>
       <dd class="wrap">
         <MatterLink v-if="f.entry" :id="f.entry">{{ f.text }}</MatterLink>
-        <a v-else-if="dials(f)" class="num" :class="{ shown: revealed[f.path] }" :href="`tel:${text(f).replace(/ /g, '')}`">{{ text(f) }}</a>
+        <a v-else-if="dials(f)" class="num" :class="{ shown: revealed[f.path] }" :href="link(f)">{{ text(f) }}</a>
         <span v-else :class="{ soft: f.hidden, shown: revealed[f.path] }">{{ text(f) }}</span>
-        <button v-if="f.revealable && !revealed[f.path]" type="button" class="btn link" @click="emit('reveal', f.path)">{{ ask(f) }}</button>
+        <button v-if="asks(f)" type="button" class="btn link" @click="emit('reveal', f.path)">{{ ask(f) }}</button>
       </dd>
     </div>
   </dl>

@@ -197,8 +197,8 @@ func TestTelephonesAndEarlierMattersOfTheCaller(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	for code, phone := range map[string]string{fixture.Station: "0575-87020005", fixture.Village: "0575-87020026"} {
-		unit := b.Policy.Load().ByCode[code].Record
-		if _, err := b.Step(context.Background(), b.Technician(), unit, "amend", "", matter.Input{Fields: map[string]any{"phone": phone}}); err != nil {
+		unit, in := b.Policy.Load().ByCode[code].Record, matter.Input{Fields: map[string]any{"phone": phone}}
+		if _, err := b.Step(context.Background(), b.Technician(), unit, "amend", "", in); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -240,7 +240,8 @@ func TestEachOfficeKeepsItsOwnPhrases(t *testing.T) {
 	if got := []string{list("leader"), list("station"), list("grid")}; !slices.Equal(got, []string{"请反馈进展", "已出警", ""}) {
 		t.Errorf("%q", got)
 	}
-	if _, err := b.Step(context.Background(), b.People["station"], desk.ID, "close", "", matter.Input{}); !errors.Is(err, errs.ErrForbidden) {
+	_, err := b.Step(context.Background(), b.People["station"], desk.ID, "close", "", matter.Input{})
+	if !errors.Is(err, errs.ErrForbidden) {
 		t.Errorf("another office removes it: %v", err)
 	}
 	if b.Take("leader", desk, "close", matter.Input{}); list("duty") != "" {

@@ -99,7 +99,8 @@ func TestAMentionReachesExactlyThoseWhoMayRead(t *testing.T) {
 		if told := write(b, "duty", r, fixture.Village); offered[fixture.Village] || len(told.Reached) > 0 {
 			t.Errorf("%s: the village is reached: %+v", name, told)
 		}
-		b.ExpectRefusal("unknown_code", "duty", "postMessage", "id="+r.ID.String(), conversation.NewMessage{Note: "x", Mentions: []string{"x"}})
+		b.ExpectRefusal("unknown_code", "duty", "postMessage", "id="+r.ID.String(),
+			conversation.NewMessage{Note: "x", Mentions: []string{"x"}})
 	}
 }
 
@@ -109,8 +110,9 @@ func TestStoredSampleOfReadings(t *testing.T) {
 	b := apptest.New(t)
 	r, leader := register(b, nil), b.People["leader"].User.String()
 	write(b, "duty", r, leader)
+	key := domain.OpText(b.MustRecord(r.ID).Appended[0].Op) + "/" + leader + "/" + leader
 	for key, value := range map[string]string{
-		"mentions_read\x00" + fixture.Fengqiao + "\x00" + domain.OpText(b.MustRecord(r.ID).Appended[0].Op) + "/" + leader + "/" + leader: "1",
+		"mentions_read\x00" + fixture.Fengqiao + "\x00" + key: "1",
 		"sightings\x00" + fixture.Fengqiao + "\x0020260302/x": `{"at":1772413200000,"user":"` + leader + `","record":"x","newest":7}`,
 	} {
 		if err := b.Local.Put("facts", []byte(key), []byte(value), time.Time{}); err != nil {

@@ -39,7 +39,9 @@ const titleOf = (id: string | undefined) => say(props.documents.find((d) => d.id
           </template>
         </span>
         <span v-if="f.note" class="soft small note">{{ f.note }}</span>
-        <button v-if="f.may_declare_lost" type="button" class="btn small danger" @click="lose(f.name, f.hash)">{{ t('record.lost') }}</button>
+        <button v-if="f.may_declare_lost" type="button" class="btn small danger" @click="lose(f.name, f.hash)">
+          {{ t('record.lost') }}
+        </button>
       </li>
     </ul>
     <div v-if="adds" class="row add">

@@ -156,6 +156,7 @@ const send: Send = async (message, files, left) => {
 .fill-main > .message-box { position: sticky; bottom: 0; z-index: 4; margin-top: 8px; }
 .fill-side { overflow-wrap: anywhere; }
 .fill-side > :deep(.card) { width: 100%; margin-bottom: 14px; padding: 0; border: 0; background: none; box-shadow: none; }
+.fill-side > :deep(.pile) { margin-bottom: 14px; }
 .fill-side > :deep(.fold) { margin-bottom: 8px; }
 .fill-side > :deep(.card h2) { color: var(--soft); font-size: 13px; }
 </style>

@@ -14,6 +14,7 @@ import { t } from './words'
 const props = defineProps<{ record: string; kind: Kind; told: Told }>()
 const e = computed(() => props.told.entry)
 const at = computed(() => e.value.happened_at || e.value.at)
+const day = computed(() => date(at.value).slice(date(at.value).startsWith(date(serverNow.value).slice(0, 4)) ? 5 : 2))
 const message = computed(() => e.value.step === 'note' && !e.value.mark)
 const documentTitle = (id: unknown) => say(props.kind.documents?.find((d) => d.id === id)?.title)
 
@@ -40,7 +41,7 @@ const note = computed(() => e.value.note && (e.value.note.hidden ? t('record.hid
 <template>
   <li :class="{ undone: e.undone }">
     <time class="soft small" :title="dateTime(at)">
-      <span v-if="date(at) !== date(serverNow)" class="day">{{ date(at).slice(date(at).startsWith(date(serverNow).slice(0, 4)) ? 5 : 2) }} </span>
+      <span v-if="date(at) !== date(serverNow)" class="day">{{ day }} </span>
       {{ hourMinute(at) }}
     </time>
     <div class="what">
@@ -83,7 +84,9 @@ li { display: flex; break-inside: avoid; }
 time { flex: none; width: 4.4em; padding-top: 2px; }
 .day { display: block; }
 .what { position: relative; flex: 1; min-width: 0; padding: 0 0 14px 16px; border-left: 1px solid var(--line); overflow-wrap: anywhere; }
-.what::before { content: ''; position: absolute; top: .5em; left: -5px; width: 9px; height: 9px; border-radius: 50%; background: var(--edge); }
+.what::before {
+  content: ''; position: absolute; top: .5em; left: -5px; width: 9px; height: 9px; border-radius: 50%; background: var(--edge);
+}
 .by > * { margin-right: 6px; }
 .bubble { display: grid; gap: 6px; margin: 3px 0; padding: 7px 12px; border-radius: var(--radius); background: var(--inset); }
 .undone .deed { text-decoration: line-through; }

@@ -159,9 +159,13 @@ const submit = () => run(async () => {
 </template>
 
 <style scoped>
-.message-box { position: relative; padding: 8px 10px; border: 1px solid var(--brand); border-radius: var(--radius); background: var(--card); }
+.message-box {
+  position: relative; padding: 8px 10px; border: 1px solid var(--brand); border-radius: var(--radius); background: var(--card);
+}
 .message-box:focus-within { box-shadow: 0 0 0 2px var(--focus); }
-textarea { display: block; width: 100%; padding: 2px; border: 0; outline: none; background: none; color: inherit; font: inherit; resize: none; }
+textarea {
+  display: block; width: 100%; padding: 2px; border: 0; outline: none; background: none; color: inherit; font: inherit; resize: none;
+}
 textarea::placeholder { color: var(--soft); opacity: 1; }
 .tools { margin-top: 6px; gap: 6px; }
 .tools :deep(.btn) { padding: 2px 9px; border-color: var(--edge); font-size: .875rem; }

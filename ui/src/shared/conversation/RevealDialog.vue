@@ -20,7 +20,9 @@ const choose = (reason: string) => run(async () => {
     <div class="pile">
       <p class="note">{{ t('record.revealHint') }}</p>
       <div class="chips" role="group" :aria-label="t('record.reason')">
-        <button v-for="o in reference.table('reveal_reason')" :key="o.code" type="button" class="btn" :disabled="busy" @click="choose(o.code)">
+        <button
+          v-for="o in reference.table('reveal_reason')" :key="o.code" type="button" class="btn" :disabled="busy" @click="choose(o.code)"
+        >
           {{ optionText(o) }}
         </button>
       </div>

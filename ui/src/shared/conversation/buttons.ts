@@ -20,8 +20,10 @@ export function arrange(kind: Kind, record: RecordView, offered: Action[], most:
   const settles = (a: Action) => target(a) < 0 || ['active', 'good'].includes(kind.states[target(a)].tone ?? '')
   const urge = record.mine || record.offered_to ? undefined : allowed('urge')
   const sentOut = record.dispatch && record.holder !== record.custodian
+  /** The step that the matter's state is about, such as another meeting of a mediation. */
+  const again = record.mine ? offered.find((a) => a.allowed && here >= 0 && target(a) === here) : undefined
   const main = (record.word?.asks ? allowed('advise') : undefined) ?? (sentOut ? urge : undefined) ?? allowed(record.next?.step) ??
-    (record.helps ? allowed('assist_done') : undefined) ?? allowed('borrow') ?? urge
+    (record.helps ? allowed('assist_done') : undefined) ?? allowed('borrow') ?? urge ?? again
 
   const rank = (a: Action) => {
     if (a.step === record.next?.step || a.step === 'dispatch' || ['extend', 'refuse', 'suspend'].includes(a.effect)) return 0
@@ -31,7 +33,7 @@ export function arrange(kind: Kind, record: RecordView, offered: Action[], most:
   const rest = offered.filter((a) => a !== main)
   const likely = rest.filter((a) => a.allowed && (rest.length <= most || (forward.includes(a.effect) && settles(a))))
   const chosen = [...likely].sort((a, b) => rank(a) - rank(b)).slice(0, most)
-  const held = rest.filter((a) => !a.allowed && a.missing?.length && target(a) > here && (settles(a) || !main))
+  const held = rest.filter((a) => !a.allowed && a.missing?.length && target(a) > here && (settles(a) || !main || main === again))
   const blocked = held.sort((a, b) => target(a) - target(b))[0] as Action | undefined
   const passed = main && blocked && target(main) > here && target(main) < target(blocked)
   return {

@@ -13,9 +13,10 @@ export interface Stage {
 function usualStep(kind: Kind, state: string): StepDef | undefined {
   const here = kind.states.findIndex((s) => s.id === state)
   if (here < 0 || kind.states[here].closed) return
+  const moves = kind.steps.filter((s) => s.effect === 'move' && s.from?.includes(state) && s.roles.some((r) => r !== 'box'))
   const settled = kind.states[here].tone === 'good'
   for (const to of kind.states.slice(here + 1).filter((s) => s.tone === 'active' || s.tone === 'good' || (settled && s.id === 'closed'))) {
-    const step = kind.steps.find((s) => s.effect === 'move' && s.to === to.id && s.from?.includes(state) && s.roles.some((r) => r !== 'box'))
+    const step = moves.find((s) => s.to === to.id)
     if (step) return step
   }
 }

@@ -20,7 +20,8 @@ export function asItWillBe(record: RecordView): RecordView {
 export const plain = (a: Action) => ['sign', 'arrive'].includes(a.step) && a.allowed && !a.fields?.length && a.note !== 'required'
 
 export const placeOf = (record: RecordView) =>
-  [record.fields.village?.text, record.fields.place?.full ?? keptMatters.place(record.id) ?? record.fields.place?.v].filter(Boolean).join(' ')
+  [record.fields.village?.text, record.fields.place?.full ?? keptMatters.place(record.id) ?? record.fields.place?.v]
+    .filter(Boolean).join(' ')
 
 /** pointOf is in 1e-6 degree; exact for those who may know. */
 export function pointOf({ fields }: RecordView): { lng: number; lat: number } | undefined {
