@@ -2,7 +2,7 @@
 // look elsewhere, the power goes in the middle of twenty calls, the line is cut, a
 // colleague falls ill, and in the end each open thing has a name and the hours can
 // be read. `make test` plays it once, `make faults` again and again.
-import { act, assert, choose, patience, person, until } from './kit.mjs'
+import { act, assert, choose, offered, patience, person, until } from './kit.mjs'
 
 const rounds = process.env.FENGQIAO_FAULTS === 'full' ? 12 : 1
 const pocket = { viewport: { width: 390, height: 844 } }
@@ -113,13 +113,13 @@ export async function nightTests({ url, context, signIn, test, box }) {
       await leader.locator('.counts', { hasText: new RegExp(`${120 + round}.*2.*1`, 's') }).first().waitFor()
 
       const end = await open('leader', `/app/r/${response}`)
-      await end.getByRole('button', { name: '终止响应' }).click()
+      await (await offered(end, '终止响应')).click()
       const names = end.locator('.end .line input')
       assert(await names.count() > 3, 'it may end with nobody named')
       await names.first().fill('李站长 13900001111')
       await end.getByRole('button', { name: '其余各项也由此人负责' }).click()
       await end.fill('#end-result', '水已退，两人救出，一人仍在搜救。')
-      await end.locator('.el-dialog').getByRole('button', { name: '终止响应' }).click()
+      await end.locator('dialog').getByRole('button', { name: '终止响应' }).click()
       await end.locator('.head', { hasText: '响应终止' }).first().waitFor()
 
       // The inquiry: who knew, who had been told and had not looked, in which order.
