@@ -64,7 +64,7 @@ export const tick = (p, words) => p.locator('.step .el-checkbox', { hasText: wor
 const detailsOf = (p, step) => p.locator('.actions').getByRole('button', { name: `${step}：填写详情`, exact: true })
 /** offered finds the button of a step, and opens the menu of further steps if it is there. */
 export async function offered(p, step) {
-  const button = p.locator('.actions').getByRole('button', { name: step, exact: true }).or(p.getByRole('menuitem', { name: step })).first()
+  const button = p.locator('.actions').getByRole('button', { name: step, exact: true }).first()
   const opener = p.locator('.actions').getByRole('button', { name: /^更多/ })
   await until(`${step} is offered`, async () => {
     if (await button.count()) return button.isEnabled()

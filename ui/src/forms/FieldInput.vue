@@ -79,7 +79,7 @@ function left() {
       :placeholder="hint"
       :aria-required="required"
     />
-    <PhrasePicker v-if="wide && field.key === 'result'" :model-value="String(value ?? '')" @update:model-value="value = $event" />
+    <slot v-if="wide" :id="id" name="below" />
   </el-form-item>
 </template>
 

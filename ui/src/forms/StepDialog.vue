@@ -9,7 +9,7 @@ import FieldInput from './FieldInput.vue'
 import StepIntro from './StepIntro.vue'
 import { useStepLayout } from './steplayout'
 import StepNotes from './StepNotes.vue'
-import PhrasePicker from '../shared/conversation/PhrasePicker.vue'
+import StepPhrases from './StepPhrases.vue'
 import { slots } from './stepslots'
 import { useAcceptKey, useSubmitKey } from './submitkey'
 import { t } from './words'
@@ -19,7 +19,8 @@ const props = defineProps<{ record: RecordView; action: Action; given?: Given; a
 const emit = defineEmits<{ done: [RecordView]; said: [StepBody]; close: [] }>()
 const step = useStep(props.record, props.action, props.given)
 const { kind, inputs, note, errors, changes, busy, clocks, colours, amendable, amended } = step
-const { main, folded, unfolded, propsOf, outward, reviewed, title, final } = useStepLayout(step, props.record, props.action, props.given)
+const layout = useStepLayout(step, props.record, props.action, props.given)
+const { main, folded, unfolded, propsOf, textOf, outward, reviewed, title, final } = layout
 const about = props.alike ? t('bulk.count', { n: props.alike }) : [props.record.number, props.record.title].filter(Boolean).join(' ')
 const body = ref<HTMLElement>()
 const late = ref(false) // it was not just now
@@ -88,7 +89,9 @@ const filedItems = (props.record.documents ?? []).filter((d) => !d.void)
           </el-select>
         </el-form-item>
 
-        <FieldInput v-for="item in main" :key="item.path" v-bind="propsOf(item)" />
+        <FieldInput v-for="item in main" :key="item.path" v-bind="propsOf(item)">
+          <template #below="{ id }"><StepPhrases :field="id" v-bind="textOf(item)" /></template>
+        </FieldInput>
 
         <el-form-item v-if="step.wantsClock" :label="t('step.clock')" label-for="f-clock">
           <el-select id="f-clock" v-model="inputs.clock">
@@ -112,7 +115,7 @@ const filedItems = (props.record.documents ?? []).filter((d) => !d.void)
         >
           <template v-if="outward('note')" #label>{{ t('step.note') }} <small class="amber">{{ outward('note') }}</small></template>
           <el-input id="step-note" v-model="note" type="textarea" :rows="action.note === 'required' ? 3 : 2" maxlength="4000" />
-          <PhrasePicker v-if="action.note === 'required'" v-model="note" />
+          <StepPhrases v-model="note" field="step-note" />
         </el-form-item>
       </div>
       <details v-if="folded.length" class="rest" :open="unfolded" @toggle="unfolded = ($event.target as HTMLDetailsElement).open">

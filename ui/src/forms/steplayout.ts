@@ -54,6 +54,11 @@ export function useStepLayout(step: ReturnType<typeof useStep>, record: RecordVi
     standing: item.input ? undefined : record.fields,
     onChange: item.input ? step.setInput : step.set,
   })
+  /** The model of an item's text. */
+  function textOf(item: Item) {
+    const { values, onChange } = propsOf(item)
+    return { modelValue: values[item.path] as string | undefined, 'onUpdate:modelValue': (text?: string) => onChange(item.path, text) }
+  }
   const reviewed = step.kind.fields
     .filter((f) => (given.review ?? (action.step === 'verify' ? ['result'] : [])).includes(f.key) && record.fields[f.key])
     .map((field) => ({ field, value: record.fields[field.key] }))
@@ -61,7 +66,7 @@ export function useStepLayout(step: ReturnType<typeof useStep>, record: RecordVi
   const final = !canUndo(step.kind, record, action) && !['erase', 'amend', 'document'].includes(action.effect)
 
   return {
-    main, folded, unfolded, propsOf, outward, reviewed,
+    main, folded, unfolded, propsOf, textOf, outward, reviewed,
     title: given.first ? t('both', { first: given.first.title, what: action.title }) : action.title,
     restTitle: t('rest'),
     final: final ? t('final') : '',

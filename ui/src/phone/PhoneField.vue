@@ -92,6 +92,7 @@ const time = computed(() => text.value.replace(' ', 'T'))
         @input="write"
       >
     </template>
+    <slot v-if="(field.lines ?? 1) > 1" :id="id" name="below" />
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
   </div>
 </template>

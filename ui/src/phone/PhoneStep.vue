@@ -4,6 +4,7 @@ import { computed, ref, shallowRef } from 'vue'
 import StepIntro from '../forms/StepIntro.vue'
 import { useStepLayout } from '../forms/steplayout'
 import StepNotes from '../forms/StepNotes.vue'
+import StepPhrases from '../forms/StepPhrases.vue'
 import { slots } from '../forms/stepslots'
 import FeatureSlot from '../kit/FeatureSlot.vue'
 import ModalDialog from '../kit/ModalDialog.vue'
@@ -28,7 +29,7 @@ const opened = props.record
 const step = useStep(opened, props.action, props.given, (parcel) => deliver(parcel, files.value))
 const { kind, inputs, note, errors, changes, busy, clocks, colours, amendable, amended } = step
 const layout = useStepLayout(step, opened, props.action, props.given)
-const { main, folded, unfolded, restTitle, propsOf, outward, reviewed, title, final } = layout
+const { main, folded, unfolded, restTitle, propsOf, textOf, outward, reviewed, title, final } = layout
 const late = ref(false) // it was not just now
 async function send() {
   const r = (await picker.value?.ready()) !== false && (await step.send())
@@ -62,7 +63,9 @@ const context = computed(() => ({
           <option v-for="d in kind.documents" :key="d.id" :value="d.id">{{ d.no }} {{ say(d.title) }}</option>
         </select>
       </div>
-      <PhoneField v-for="item in main" :key="item.path" v-bind="propsOf(item)" />
+      <PhoneField v-for="item in main" :key="item.path" v-bind="propsOf(item)">
+        <template #below="{ id }"><StepPhrases :field="id" v-bind="textOf(item)" /></template>
+      </PhoneField>
       <div v-if="step.wantsClock" class="field">
         <label for="p-clock">{{ t('step.clock') }}</label>
         <select id="p-clock" v-model="inputs.clock">
@@ -86,6 +89,7 @@ const context = computed(() => ({
           {{ t('step.note') }}<b v-if="action.note === 'required'" class="red"> *</b> <small class="amber">{{ outward('note') }}</small>
         </label>
         <textarea id="p-note" v-model="note" rows="3" :required="action.note === 'required'" />
+        <StepPhrases v-model="note" field="p-note" />
         <p v-if="errors.note" class="error">{{ errors.note }}</p>
       </div>
       <PhotoPicker
