@@ -32,4 +32,7 @@ const look = computed(() => (props.menu ? 'bare' : { btn: true, main: props.main
 .entry > button { padding: 6px 12px; border-radius: 4px; }
 .entry > button:disabled { background: none; color: var(--soft); cursor: default; }
 small { margin-left: 10px; }
+@media (hover: none) {
+  .btn.details { min-width: 44px; }
+}
 </style>
