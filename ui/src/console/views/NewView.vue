@@ -78,6 +78,7 @@ function drawOn() {
   }))
 }
 onMounted(drawOn)
+watch(errors, (now) => { if (Object.keys(now).length) drawn.value = Infinity }) // The form leads to the field that is wrong.
 /** The subject takes two columns, and so does an event's description, which has the scale beside it. */
 const double = (f: Field) => f.key === 'title' || (f.key === 'content' && kindID.value === 'event')
 const focusFirst = () => nextTick(() => document.querySelector<HTMLElement>('#intake .fields input')?.focus())
