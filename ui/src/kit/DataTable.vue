@@ -106,7 +106,8 @@ table.data.fixed .gap td { padding: 0; border: 0; background: none !important; }
 /* An enlarged page cuts no text. Windowed rows must keep their height, so their table grows and scrolls sideways; others wrap. */
 @media screen and (max-width: 1000px) {
   table.data.windowed { table-layout: auto; }
-  table.data.fixed:not(.windowed) td, table.data.fixed:not(.windowed) td > :deep(*) { flex-wrap: wrap; white-space: normal; }
+  table.data.fixed:not(.windowed) td { overflow-wrap: anywhere; white-space: normal; }
+  table.data.fixed:not(.windowed) td > :deep(*) { flex-wrap: wrap; }
 }
 @media print {
   table.data.fixed { min-width: 0 !important; table-layout: auto; }
