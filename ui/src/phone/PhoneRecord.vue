@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // A matter on the phone: one next step, whom to call, the conversation, and a box whose messages go through the outbox.
 import { computed, onMounted, ref, toRef, watch } from 'vue'
+import ActionButton from '../forms/ActionButton.vue'
 import { useSteps } from '../forms/useSteps'
 import FeatureSlot from '../kit/FeatureSlot.vue'
 import FoldCard from '../kit/FoldCard.vue'
@@ -49,7 +50,7 @@ const revealing = ref('')
 const reveal = (path: string) => { revealing.value = path }
 const context = computed<RecordContext>(() => ({
   record: record.value!, kind: kind.value!, facts: facts.value!, revealed: revealed.value, reload: r.load, take: steps.open, reveal,
-  taken: r.taken,
+  steps,
 }))
 /** The next step has its own large button, which a feature draws. Without one, a few steps stand in its place. */
 const buttons = computed(() => {
@@ -108,14 +109,12 @@ const finish = (after: RecordView) => steps.finish(after, after === record.value
       <MatterNotices :record="record" :kind="kind" @take="steps.open" @done="r.load" />
       <p v-if="problem" class="error" role="alert">{{ problem }}</p>
       <FeatureSlot at="tools" :slots="slots" :context="context" />
-      <button v-for="a in buttons.shown" :key="a.step" type="button" class="btn" @click="steps.open(a)">{{ a.title }}</button>
+      <ActionButton v-for="a in buttons.shown" :key="a.step" :steps="steps" :action="a" />
       <BlockedStep v-if="buttons.blocked" :record="record" :blocked="buttons.blocked" @open="steps.open" />
       <details v-if="buttons.more.length">
         <summary>{{ t('record.more') }}</summary>
         <p class="row">
-          <button v-for="a in buttons.more" :key="a.step" type="button" class="btn" :disabled="!a.allowed" @click="steps.open(a)">
-            {{ a.title }}
-          </button>
+          <ActionButton v-for="a in buttons.more" :key="a.step" :steps="steps" :action="a" />
         </p>
       </details>
     </header>

@@ -1,27 +1,21 @@
 <script setup lang="ts">
 // The three things that one does on the way: the next step, a call, the way there.
 import { computed } from 'vue'
-import { stepParcel } from '../../shared/deliver'
+import ActionButton from '../../forms/ActionButton.vue'
+import type { Steps } from '../../forms/useSteps'
 import { useTask } from '../../shared/resource'
-import type { Action, RecordView } from '../../shared/types'
-import { call, phoneOf, plain, pointOf } from '../../shared/offline/matter'
-import { deliver } from '../../shared/offline/post'
+import type { RecordView } from '../../shared/types'
+import { call, phoneOf, pointOf } from '../../shared/offline/matter'
 import { t } from '../../shared/offline/words'
 
-const props = defineProps<{ record: RecordView }>()
-const emit = defineEmits<{ ask: [Action]; done: [RecordView] }>()
+const props = defineProps<{ record: RecordView; steps: Steps }>()
 const next = computed(() => props.record.actions.find((a) => a.step === props.record.next?.step && a.allowed))
 const { busy, problem, run } = useTask()
-const take = (a: Action) => run(async () => {
-  if (!plain(a) || props.record.response) return emit('ask', a)
-  const after = (await deliver({ ...stepParcel(props.record, a), body: {} })) as RecordView | undefined
-  if (after?.timeline) emit('done', after)
-})
 </script>
 
 <template>
   <p class="buttons">
-    <button v-if="next" type="button" class="btn main" :disabled="busy" @click="take(next)">{{ next.title }}</button>
+    <ActionButton v-if="next" class="next" :steps="steps" :action="next" main />
     <button v-if="!record.scene?.phone && phoneOf(record)" type="button" class="btn" :disabled="busy" @click="run(() => call(record))">
       <span aria-hidden="true">☎</span> {{ t('call') }}
     </button>
@@ -34,5 +28,5 @@ const take = (a: Action) => run(async () => {
 .buttons { position: relative; display: flex; flex-wrap: wrap; gap: 8px; }
 .buttons:empty { display: none; }
 .btn { flex: 1 1 auto; white-space: nowrap; }
-.main { flex-grow: 4; white-space: normal; }
+.next { flex: 4 1 auto; }
 </style>

@@ -3,7 +3,7 @@ import { api } from '../api'
 import { stepParcel } from '../deliver'
 import { useReference } from '../stores/reference'
 import { useSession } from '../stores/session'
-import type { Action, RecordView } from '../types'
+import type { RecordView } from '../types'
 import { ahead } from './ahead'
 import { keptMatters } from './along'
 import { post, waiting } from './post'
@@ -15,9 +15,6 @@ export function asItWillBe(record: RecordView): RecordView {
   const kind = useReference().kind(record.kind)
   return kind ? ahead(record, kind, waitingOn(record.id).flatMap((x) => x.step ?? []), useSession().has) : record
 }
-
-/** plain steps ask nothing, so one press takes them. */
-export const plain = (a: Action) => ['sign', 'arrive'].includes(a.step) && a.allowed && !a.fields?.length && a.note !== 'required'
 
 export const placeOf = (record: RecordView) =>
   [record.fields.village?.text, record.fields.place?.full ?? keptMatters.place(record.id) ?? record.fields.place?.v]

@@ -1,4 +1,5 @@
 // What features add to a matter's page, in `features/*/record.slot.ts` (console) and `phone-record.slot.ts` (phone).
+import type { Steps } from '../../forms/useSteps'
 import type { Slot } from '../../kit/slots'
 import type { Facts } from '../facts'
 import type { Given } from '../step'
@@ -28,8 +29,8 @@ export interface RecordContext {
   reload: () => Promise<void>
   take: (action: Action, given?: Given) => void
   reveal: (path: string) => void
-  /** Shows the matter as the answer to a step has it. Only the phone has steps that the page does not take itself. */
-  taken?: (after: RecordView) => void
+  /** On the phone, where a feature draws the button of the next step. */
+  steps?: Steps
 }
 
 export interface RecordSlot extends Slot<RecordPlace, RecordContext> {
