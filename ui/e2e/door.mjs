@@ -24,7 +24,7 @@ export async function doorTests({ url, context, signIn, test }) {
     const card = duty.getByRole('region', { name: '12345 热线' })
     const table = '工单编号,诉求内容,所属村社,联系电话\nSX-1,村口路灯不亮（虚构）,枫源村,13905850777\n,没有编号,,\n'
     await card.locator('input[type=file]').setInputFiles({ name: '今日工单.csv', mimeType: 'text/csv', buffer: Buffer.from(table) })
-    await card.getByText('新工单 1，补充 0，已有 0，没收下 1').waitFor()
+    await card.getByText('新工单 1，补充 0，已有 0，失败 1').waitFor()
     const { rows } = await (await post('tickets', { tickets: [{ number: 'SX-1', content: '村口路灯不亮（虚构）' }] })).json()
     assert(rows[0].outcome === 'same', `the same number by request is ${rows[0].outcome}`)
     await desk('POST', `/records/${rows[0].id}/steps/accept`, {})
@@ -46,14 +46,14 @@ export async function doorTests({ url, context, signIn, test }) {
   await test('the telephone opens the form with the caller’s earlier matters, and takes nothing from a hand that types', async () => {
     const post = await connect('值班电话')
     await duty.goto(`${url}/app`)
-    await duty.locator('.bench .rows a').first().waitFor()
+    await duty.locator('.queue [data-stop]').first().waitFor()
     const fields = { title: '上回的来电（虚构）', type: '01', urgency: 'urgent', reporter_phone: '13905850888' }
     await desk('POST', '/records', { kind: 'event', fields })
     const loads = () => performance.getEntriesByType('resource').filter((e) => e.name.includes('/api/v1/workbench')).length
     await until('the stream is open, and has the workbench read again', async () => await duty.evaluate(loads) > 1)
     const rang = Date.now()
     await post('calls', { from: '+8613905850888' })
-    await duty.locator('.intake').getByText('上回的来电（虚构）').first().waitFor()
+    await duty.locator('.hints').getByText('上回的来电（虚构）').first().waitFor()
     console.log(`     ring → form with earlier matters: ${Date.now() - rang} ms`)
     await duty.locator('#f-title').fill('正在记')
     await post('calls', { from: '13905850999' })
@@ -71,6 +71,7 @@ export async function doorTests({ url, context, signIn, test }) {
     await desk('POST', '/records', { kind: 'sensor', fields })
     const { id } = await (await post('alarms', { device: 'SW-9', value: 12.8 })).json()
     await duty.goto(`${url}/app/r/${id}`)
+    await duty.locator('.handoff summary').click()
     await duty.getByRole('button', { name: '移送材料' }).click()
     await duty.getByLabel('接收单位').fill('枫桥派出所')
     await duty.getByLabel('移送事由').fill('有人破坏堤坝')

@@ -66,6 +66,7 @@ export default async function ({ url, context, signIn, test }) {
     await picture(desk, 'tickets')
     await hands.click(button('交综合执法队', row('桥头路灯不亮')))
     await stationHands.click(button('签收', row('桥头路灯不亮', station)))
+    await station.mouse.move(0, 0) // Rows keep their places under the pointer.
     await stationHands.click(button('办结', row('桥头路灯不亮', station)))
     await station.getByRole('dialog').getByText('热线').first().waitFor()
     await station.locator('#f-result:focus').fill('已更换灯泡')
