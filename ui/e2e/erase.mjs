@@ -31,9 +31,9 @@ export async function eraseTests({ url, context, signIn, test }) {
 
     const mayor = await signIn(await context(), 'mayor', '/app/approvals')
     await mayor.locator('.queue tbody tr', { hasText: '误收的病历' }).getByRole('button', { name: '审批' }).click()
-    const task = mayor.locator('.erasings > div', { hasText: '误收的病历' })
+    const task = mayor.locator('dialog[open]', { hasText: '误收的病历' })
     await task.getByRole('button', { name: '同意清除' }).click()
-    await task.getByText(/两人已同意清除，\d{4}-\d\d-\d\d \d\d:\d\d 前可以停止/).waitFor()
+    await leader.locator('.notices').getByText(/两人已同意清除，\d{4}-\d\d-\d\d \d\d:\d\d 前可以停止/).waitFor()
     await leader.reload()
     await leader.locator('.notices .note').getByRole('button', { name: '停止清除' }).click()
     await until('it is stopped', async () => !(await leader.locator('.notices .note', { hasText: '清除' }).count()))
@@ -59,7 +59,7 @@ export async function eraseTests({ url, context, signIn, test }) {
     for (const text of ['诊断证明', '演示数据', '登记时误收']) assert(!left.includes(text), `${text} is still there`)
     for (const kept of [gone.number, '民生服务', '提请清除', '同意清除', '误收不应收集的信息', '备份']) assert(left.includes(kept), `${kept} is gone`)
     assert(/尚待确认[^]*备份至迟于 \d{4}-\d\d-\d\d 到期/.test(left), 'nobody learns until when backups hold it')
-    assert(!(await leader.locator('.actions, .head .clock, .files .add').count()), 'a step is offered that nobody can take')
+    assert(!(await leader.locator('.actions .action, .head .clock, .files .add, .message-box').count()), 'a step is offered that nobody can take')
     const reader = await person(url, 'leader')
     await until('the search has forgotten it', async () => {
       const found = await reader('POST', '/search', { q: '诊断证明' })

@@ -19,7 +19,7 @@ export async function exampleTests({ url, context, signIn, test }) {
     assert(alone.status === 422, `whoever wrote it does not issue it: ${alone.status}`)
 
     const leader = await signIn(await context(), 'leader', '/app/approvals')
-    await leader.locator(`.queue a[href$="${made}"]`).click()
+    await leader.locator(`.queue a[data-stop][href$="${made}"]`).click()
     await act(leader, '审核发布')
     await leader.getByText('已发布').first().waitFor()
 
