@@ -2,9 +2,10 @@
 // The table of console and phone. The caller sorts the rows; rows of one group must be adjacent.
 // Binding `v-model:selected` adds tick boxes. A slot named after a column draws its cells,
 // and the slot `group` draws the heading of a group from its first row.
-import { computed, ref, watch } from 'vue'
+import { computed, onBeforeUpdate, ref, shallowRef, useSlots, watch, type Slots } from 'vue'
 import { t } from '../shared/i18n'
-import { nextSort, toggle, type Column, type Sort } from './table'
+import { DataRow } from './DataRow'
+import { cellClasses, nextSort, toggle, type Column, type Sort } from './table'
 import { useWindow } from './window'
 
 const props = defineProps<{
@@ -52,12 +53,20 @@ function tick(row: Row, e: MouseEvent) {
   anchor = key
 }
 const order = (column: Column<Row>) => (sort.value?.by !== column.id ? undefined : sort.value.descending ? 'descending' : 'ascending')
-const classes = (column: Column<Row>) => ({ 'right num': column.numeric, 'actions noprint': column.actions })
+
+// The rows get a new copy of the slots only when the caller has passed new ones, and not when the table scrolls.
+const slots: Slots = useSlots()
+const cells = shallowRef({ ...slots })
+onBeforeUpdate(() => {
+  if (props.columns.some((c) => slots[c.id] !== cells.value[c.id])) cells.value = { ...slots }
+})
 </script>
 
 <template>
   <div class="table-scroll" role="region" :aria-label="label" tabindex="0">
-    <table ref="table" class="data" :class="{ fixed, windowed }" :style="{ minWidth }" :aria-rowcount="windowed ? rows.length + 1 : undefined">
+    <table
+      ref="table" class="data" :class="{ fixed, windowed }" :style="{ minWidth }" :aria-rowcount="windowed ? rows.length + 1 : undefined"
+    >
       <thead>
         <tr :aria-rowindex="windowed ? 1 : undefined">
           <th v-if="selected" class="tick noprint">
@@ -66,7 +75,7 @@ const classes = (column: Column<Row>) => ({ 'right num': column.numeric, 'action
               @change="selected = allTicked ? [] : selectable"
             >
           </th>
-          <th v-for="c in columns" :key="c.id" scope="col" :class="classes(c)" :style="{ width: c.width }" :aria-sort="order(c)">
+          <th v-for="c in columns" :key="c.id" scope="col" :class="cellClasses(c)" :style="{ width: c.width }" :aria-sort="order(c)">
             <button v-if="c.sortable" type="button" class="bare" @click="sort = nextSort(sort, c.id)">
               {{ c.title }} <span v-if="order(c)" aria-hidden="true">{{ sort?.descending ? '↓' : '↑' }}</span>
             </button>
@@ -81,18 +90,10 @@ const classes = (column: Column<Row>) => ({ 'right num': column.numeric, 'action
           </th>
         </tr>
         <tr v-if="windowed && above" class="gap" aria-hidden="true"><td :colspan="span" :style="{ height: `${above}px` }" /></tr>
-        <tr
-          v-for="(row, n) in g.rows" :key="rowKey(row)" :class="[rowClass?.(row), { ticked: ticked.has(rowKey(row)) }]"
-          :aria-rowindex="windowed ? from + n + 2 : undefined"
-        >
-          <td v-if="selected" class="tick noprint">
-            <input
-              v-if="rowName?.(row) !== undefined" type="checkbox" :aria-label="rowName(row)" :checked="ticked.has(rowKey(row))"
-              @click="tick(row, $event)"
-            >
-          </td>
-          <td v-for="c in columns" :key="c.id" :class="classes(c)"><slot :name="c.id" :row="row">{{ c.text?.(row) }}</slot></td>
-        </tr>
+        <DataRow
+          v-for="(row, n) in g.rows" :key="rowKey(row)" :class="rowClass?.(row)" :aria-rowindex="windowed ? from + n + 2 : undefined"
+          :row="row" :columns="columns" :cells="cells" :ticked="selected && ticked.has(rowKey(row))" :row-name="rowName" :tick="tick"
+        />
         <tr v-if="windowed && below" class="gap" aria-hidden="true"><td :colspan="span" :style="{ height: `${below}px` }" /></tr>
       </tbody>
     </table>
@@ -107,7 +108,7 @@ table.data.fixed .gap td { padding: 0; border: 0; background: none !important; }
 @media screen and (max-width: 1000px) {
   table.data.windowed { table-layout: auto; }
   table.data.fixed:not(.windowed) td { overflow-wrap: anywhere; white-space: normal; }
-  table.data.fixed:not(.windowed) td > :deep(*) { flex-wrap: wrap; }
+  table.data.fixed:not(.windowed) td > * { flex-wrap: wrap; }
 }
 @media print {
   table.data.fixed { min-width: 0 !important; table-layout: auto; }

@@ -12,6 +12,8 @@ export interface Column<Row> {
   actions?: boolean
 }
 
+export const cellClasses = <Row>(column: Column<Row>) => ({ 'right num': column.numeric, 'actions noprint': column.actions })
+
 export interface Sort {
   by: string
   descending: boolean

@@ -58,8 +58,11 @@ const length = computed(() => rows.value.length.toLocaleString('en') + (list.val
 const title = computed(() => sheetTitle(filter.value, view.value, !!words.value))
 const sheet = ref<{ print: () => void; busy: boolean }>()
 const onPaper = computed(() => rows.value.filter(isLoaded))
-const exportList = () => task.run(() =>
-  download('/lists/export', { query: { ...query.value, places: false }, title: title.value, ids: selected.value }))
+const exportList = () => task.run(() => {
+  const ticked = new Set(selected.value)
+  const ids = list.value?.ids.filter((id) => ticked.has(id))
+  return download('/lists/export', { query: { ...query.value, places: false }, title: title.value, ids })
+})
 
 const mayImport = useSession().has('duty_officer', 'leader', 'justice_officer', 'petition_officer')
 const saving = ref(false)
@@ -177,6 +180,7 @@ function narrow(by: string, code: string) {
 @media screen and (min-width: 1001px) and (min-height: 501px) {
   .fill-rest :deep(.table-scroll) { overflow: visible; }
   .fill-rest :deep(thead th) { position: sticky; top: 0; z-index: 1; background: var(--card); }
-  .fill-rest { scroll-padding-top: 40px; }
+  /* With an opaque background the browser moves the rows that it has painted, and does not paint them again. */
+  .fill-rest { background: var(--card); scroll-padding-top: 40px; }
 }
 </style>
