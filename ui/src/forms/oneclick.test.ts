@@ -21,6 +21,13 @@ it('takes a step with one click only if nothing is required and it can be undone
   expect(oneClick({ holder: 'to' }, { fields: { restricted: { v: 'informer' } } }, { to: 'police' })).toBe(false)
 })
 
+it('confirms an entry of a register with one click, and asks before it is closed', () => {
+  const steps = [{ id: 'confirm', effect: 'move' }, { id: 'close', effect: 'move', to: 'closed' }]
+  const kind = { family: 'register', fields: [], steps } as unknown as Kind
+  const taken = (step: string) => isOneClick(kind, { fields: {} } as RecordView, { step, effect: 'move', allowed: true } as Action)
+  expect([taken('confirm'), taken('close')]).toEqual([true, false])
+})
+
 it('opens the form while a gate wants one of its fields', () => {
   const step = { fields: [{ key: 'scale' }], needs: [{ when: { field: 'type', in: ['02'] }, present: 'scale' }] }
   expect(oneClick(step, { fields: { type: { v: '01' } } })).toBe(true)

@@ -13,10 +13,11 @@ export function canUndo(kind: Kind, record: RecordView, action: Action): boolean
   return !record.offered_to && !record.parent && !(record.response && action.step === 'report')
 }
 
-/** Whether the step needs nothing beyond the given inputs, and can be undone. */
+/** Whether the step needs nothing beyond the given inputs, and can be undone or only confirms a register's entry. */
 export function isOneClick(kind: Kind, record: RecordView, action: Action, inputs: Values = {}): boolean {
   const step = kind.steps.find((s) => s.id === action.step)
-  if (!step || !action.allowed || !canUndo(kind, record, action) || action.note === 'required') return false
+  const harmless = canUndo(kind, record, action) || (kind.family === 'register' && action.step === 'confirm')
+  if (!step || !action.allowed || !harmless || action.note === 'required') return false
   const fields = (action.fields ?? []).filter((f) => !f.value)
   if (fields.some((f) => f.required) || step.inputs?.some((f) => f.required && !inputs[f.key])) return false
   if (fields.length && !step.to) return false // The step only sets its fields.
