@@ -1,6 +1,6 @@
 // The columns that a list of matters can have. Their ids are those by which the box sorts and exports.
 import { computed, ref } from 'vue'
-import type { Column } from '../kit/table'
+import type { Column, Sort } from '../kit/table'
 import { dateTime } from '../shared/format'
 import { useReference } from '../shared/stores/reference'
 import { useSession } from '../shared/stores/session'
@@ -28,6 +28,21 @@ export type ColumnId = keyof typeof cells
 export const allColumns = Object.keys(cells) as ColumnId[]
 export const usualColumns: ColumnId[] = ['title', 'village', 'holder', 'state', 'due']
 export const columnOf = (id: ColumnId): Column<Row> => ({ id, title: t(`column.${id}` as Key), ...cells[id] })
+
+const ranks: Partial<Record<ColumnId, (row: Row) => number>> = {
+  due: (r) => (r.clock?.state !== 'stopped' && r.clock?.due_at) || Number.MAX_SAFE_INTEGER,
+  urgency: (r) => -['urgent', 'emergency'].indexOf(r.urgency ?? ''),
+}
+const alphabet = new Intl.Collator('zh', { numeric: true })
+
+/** Sorts rows that the browser holds: by deadline, by urgency, or else by the text of the column. */
+export function sortRows(rows: Row[], sort?: Sort): Row[] {
+  if (!sort) return rows
+  const id = sort.by as ColumnId
+  const rank = ranks[id]
+  const text = (row: Row) => String(cells[id].text(row) ?? '')
+  return [...rows].sort((a, b) => (sort.descending ? -1 : 1) * (rank ? rank(a) - rank(b) : alphabet.compare(text(a), text(b))))
+}
 
 /** A row that has not been fetched yet holds only its id. */
 export const isLoaded = (row: Row) => !!row.kind

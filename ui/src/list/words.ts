@@ -88,6 +88,7 @@ export const t = dictionary({
   import: { zh: '导入', en: 'Import' },
   export: { zh: '导出 Excel', en: 'Export to Excel' },
   exportSome: { zh: '导出所选 {n} 件', en: 'Export {n} selected' },
+  exportPart: { zh: '清单没有列完，不能整份导出。请勾选要导出的事项。', en: 'The list is incomplete. Select the matters to export.' },
   'map.areas': { zh: '分布图', en: 'By area' },
   'map.real': { zh: '实际位置', en: 'Real positions' },
   'map.placed': { zh: '图上 {n} 件', en: '{n} on the map' },

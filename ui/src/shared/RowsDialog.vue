@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The matters behind a figure; several are urged or supervised at once.
-import { computed, defineAsyncComponent, ref } from 'vue'
+import { computed, defineAsyncComponent, onBeforeUnmount, ref, watch } from 'vue'
 import { api, sentence } from './api'
 import { dateTime } from './format'
 import { href, onPhone } from './place'
@@ -14,15 +14,27 @@ import type { Behind } from './behind'
 import { t } from './i18n'
 
 // A phone has no room for a table, and shows the same rows as cards.
-const MatterTable = defineAsyncComponent(() => import('../list/MatterTable.vue'))
+const GivenList = defineAsyncComponent(() => import('../list/GivenList.vue'))
 const props = defineProps<{ behind: Behind }>()
 const emit = defineEmits<{ close: [] }>()
 const session = useSession()
 const page = (skip: number) => api.get('/figures/rows', { query: { ...Object.fromEntries(new URLSearchParams(props.behind.rows)), skip } })
 const { data, problem, load } = useResource(() => page(0))
-const { pages, more, problem: stuck } = useFurther(data, (all) => page(all.flatMap((p) => p.items).length))
+const { pages, more, busy: fetching, problem: stuck } = useFurther(data, (all) => page(all.flatMap((p) => p.items).length))
 const items = computed(() => new Map(pages.value.flatMap((p) => p.items).map((i) => [i.row.id, i])))
 const rows = computed(() => [...items.value.values()].map((i) => i.row))
+const whole = computed(() => !pages.value[pages.value.length - 1]?.more)
+let completing: Promise<void> | undefined
+let open = true
+onBeforeUnmount(() => { open = false })
+async function fetchRest() {
+  while (open && !whole.value) {
+    await (fetching.value ? new Promise((resume) => watch(fetching, resume, { once: true })) : more())
+    if (stuck.value) return
+  }
+}
+/** Fetches all further pages. If one fails, the dialog says why and the list stays incomplete. */
+const complete = () => (completing ??= fetchRest().finally(() => { completing = undefined }))
 const hidden = computed(() => pages.value.reduce((n, p) => n + p.hidden, 0))
 
 const running = computed(() => rows.value.filter((r) => r.clock && r.clock.state !== 'stopped' && !r.withheld))
@@ -49,7 +61,7 @@ const press = (what: 'urge' | 'supervise') => run(async () => {
     <LoadState v-if="!data" :problem="problem" @retry="load" />
     <div v-else class="pile">
       <p class="soft small">
-        <b>{{ t('figure.rows', { n: rows.length + (pages[pages.length - 1].more ? '+' : '') }) }}</b> · {{ data.says }} ·
+        <b>{{ t('figure.rows', { n: rows.length + (whole ? '' : '+') }) }}</b> · {{ data.says }} ·
         {{ t('common.asof') }} {{ dateTime(data.as_of) }}
       </p>
       <div v-if="presses" class="row press">
@@ -68,16 +80,16 @@ const press = (what: 'urge' | 'supervise') => run(async () => {
         <p v-if="outcome.n" class="green">✓ {{ t('bulk.done', { what: outcome.what, n: outcome.n }) }}</p>
         <p v-for="why in outcome.refused" :key="why" class="red">● {{ why }}</p>
       </div>
-      <MatterTable
+      <GivenList
         v-if="!onPhone && rows.length" :selected="presses ? selected : undefined" :label="behind.title" :rows="rows"
-        @update:selected="selected = $event ?? []"
+        :whole="whole" :complete="complete" @update:selected="selected = $event ?? []"
       >
         <template #tags="{ row }">
           <span v-if="items.get(row.id)?.adds" class="tag" :class="items.get(row.id)?.spoil ? 'red' : 'plain'">
             {{ items.get(row.id)?.adds }}
           </span>
         </template>
-      </MatterTable>
+      </GivenList>
       <RowList
         v-else
         :selected="presses ? selected : undefined" :rows="rows" :href="(r: Row) => href(`r/${r.id}`)" :empty="t('figure.noRows')"
@@ -91,7 +103,7 @@ const press = (what: 'urge' | 'supervise') => run(async () => {
       </RowList>
       <p v-if="hidden" class="soft small">{{ t('figure.hidden', { n: hidden }) }}</p>
       <p v-if="stuck" class="error" role="alert">{{ stuck }}</p>
-      <button v-if="pages[pages.length - 1].more" type="button" class="btn" @click="more">{{ t('common.more') }}</button>
+      <button v-if="!whole" type="button" class="btn" @click="more">{{ t('common.more') }}</button>
     </div>
   </ModalDialog>
 </template>

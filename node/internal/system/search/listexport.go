@@ -2,6 +2,7 @@ package search
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"strconv"
 	"strings"
@@ -32,18 +33,9 @@ func (b *Search) exportList(c *route.Call, in ListExportInput) (route.File, erro
 	if err != nil {
 		return route.File{}, err
 	}
-	ids, more, err := s.ordered(c.Context, in.Query, b.most, func(lookup.Found) error { return nil })
+	ids, err := s.exported(c.Context, in, b.most)
 	if err != nil {
 		return route.File{}, err
-	}
-	if len(in.IDs) > 0 {
-		chosen := map[string]bool{}
-		for _, id := range in.IDs {
-			chosen[id] = true
-		}
-		ids = slices.DeleteFunc(ids, func(id string) bool { return !chosen[id] })
-	} else if more {
-		return route.File{}, tooLongToExport(s.search != nil)
 	}
 	rows := make([][]sheet.Cell, 0, len(ids))
 	for _, id := range ids {
@@ -65,6 +57,28 @@ func (b *Search) exportList(c *route.Call, in ListExportInput) (route.File, erro
 		return route.File{}, err
 	}
 	return file, b.NoteFor(c.Caller.User, s.exportEntry(c, len(rows)))
+}
+
+// exported returns the ids of the workbook's rows. Given ids without a query are the list itself, however many other matters there are.
+func (s *selection) exported(ctx context.Context, in ListExportInput, most effort) ([]string, error) {
+	if len(in.IDs) > 0 && in.Query == (ListQuery{}) {
+		return in.IDs, nil
+	}
+	ids, more, err := s.ordered(ctx, in.Query, most, func(lookup.Found) error { return nil })
+	if err != nil {
+		return nil, err
+	}
+	if len(in.IDs) == 0 {
+		if more {
+			return nil, tooLongToExport(s.search != nil)
+		}
+		return ids, nil
+	}
+	chosen := map[string]bool{}
+	for _, id := range in.IDs {
+		chosen[id] = true
+	}
+	return slices.DeleteFunc(ids, func(id string) bool { return !chosen[id] }), nil
 }
 
 func tooLongToExport(searched bool) error {

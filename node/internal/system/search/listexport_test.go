@@ -92,3 +92,20 @@ func TestExportRefusesAListThatIsTooLong(t *testing.T) {
 		t.Errorf("one selected row gives %s", cells)
 	}
 }
+
+func TestExportOfGivenMattersKeepsTheirOrderAndTheCallersRights(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	for i := range 3 {
+		b.NewEvent("duty", fmt.Sprint("路灯", i))
+	}
+	given := search.ListExportInput{Title: "清单", IDs: list(b, "duty", search.ListQuery{Sort: "title"}).IDs}
+	b.LimitLists(2, 100)
+	_, cells := export(b, "duty", given)
+	if first, last := strings.Index(cells, "路灯0"), strings.Index(cells, "路灯2"); first < 0 || last < first {
+		t.Errorf("three given matters give %s", cells)
+	}
+	if _, cells := export(b, "mediator", given); !strings.Contains(cells, "共 0 条") {
+		t.Error("a mediator exports matters that are not theirs")
+	}
+}

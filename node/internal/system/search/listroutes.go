@@ -109,7 +109,7 @@ type ListCount struct {
 type ListExportInput struct {
 	Query ListQuery `json:"query"`
 	Title string    `json:"title" required:"true" minLength:"1" maxLength:"100"`
-	// IDs narrows the list to the rows that somebody selected.
+	// IDs narrows the list to the rows that somebody selected. Without a query they are the list, in their order.
 	IDs []string `json:"ids,omitempty" maxItems:"10000"`
 }
 
