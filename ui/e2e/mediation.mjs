@@ -8,8 +8,8 @@ export async function mediationTests({ context, signIn, test }) {
   let p
   const doc = (type, key, n = 0) => `f-documents-${type}-${n}-${key}`
   /** file makes one document of the dossier. */
-  async function file(title, fill) {
-    await p.getByRole('button', { name: `制作 ${title}`, exact: true }).click()
+  async function file(title, fill, opener = p.getByRole('button', { name: `制作 ${title}`, exact: true })) {
+    await opener.click()
     await p.waitForSelector('.step')
     await p.evaluate(() => document.querySelector('.step details.rest')?.setAttribute('open', ''))
     await fill()
@@ -62,15 +62,13 @@ export async function mediationTests({ context, signIn, test }) {
       await write(p, doc('mediation_record', 'place'), '调解室')
       await write(p, doc('mediation_record', 'content'), '双方同意恢复通行。')
     })
-    await p.locator('.blocked', { hasText: '达成书面协议' }).getByRole('button', { name: '去补上' }).click()
-    await p.locator(`[id="${doc('agreement', 'terms')}"]`).waitFor() // The blocked step leads to the paper that it lacks.
-    await p.keyboard.press('Escape')
+    const unlock = p.locator('.blocked', { hasText: '达成书面协议' }).getByRole('button', { name: '去补上' })
     await file('人民调解协议书', async () => {
       await write(p, doc('agreement', 'terms'), '三日内恢复通行。')
       await write(p, doc('agreement', 'manner'), '当场履行')
       await write(p, doc('agreement', 'copies'), '3')
       await write(p, doc('agreement', 'signed_on'), day)
-    })
+    }, unlock)
     await act(p, '达成书面协议', async () => {
       for (const n of [0, 1]) await p.locator('.step .item').nth(n).locator('.el-checkbox', { hasText: '已在协议上签字' }).click()
       await tick(p, '调解员已签名')
