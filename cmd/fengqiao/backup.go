@@ -46,6 +46,9 @@ func backupCreate() *cobra.Command {
 					return door.Fetch(c.Context(), "backup", nil, &meter{w: w, show: percent("备份 / archive"), total: plan.Bytes})
 				})
 				statusLine("")
+				if err == nil {
+					path, err = nameByHeader(path)
+				}
 				if err != nil {
 					return err
 				}
@@ -60,6 +63,16 @@ func backupCreate() *cobra.Command {
 		panic(err)
 	}
 	return c
+}
+
+// nameByHeader gives an archive the name under which the box remembers it. The planned name can be a few seconds older.
+func nameByHeader(path string) (string, error) {
+	h, err := backup.ReadHeader(path)
+	if err != nil {
+		return "", err
+	}
+	named := filepath.Join(filepath.Dir(path), backup.Name(h))
+	return named, os.Rename(path, named)
 }
 
 // backupSchedule has the box make archives by itself, or says how that goes.
