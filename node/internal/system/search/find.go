@@ -199,6 +199,9 @@ func (b *Search) Search(ctx context.Context, c policy.Caller, q SearchQuery) (ap
 	}
 	status := b.Finder.Status()
 	out.IndexedTo, out.Rebuilding, out.Percent = status.IndexedTo, status.Rebuilding, status.Percent
+	if status.Renewing { // The old index still answers in full.
+		out.Percent = 100
+	}
 	out.TookMS = time.Since(start).Milliseconds()
 	return out, err
 }

@@ -9,8 +9,10 @@ type Schemas = components['schemas']
 
 export const ticketFiles = '.csv,.txt,.xlsx'
 
-export const importTickets = (id: string, picked: File) =>
-  api.post('/systems/{id}/tickets', { path: { id }, query: { name: picked.name }, file: { data: picked, type: 'application/octet-stream' } })
+export function importTickets(id: string, picked: File) {
+  const file = { data: picked, type: 'application/octet-stream' }
+  return api.post('/systems/{id}/tickets', { path: { id }, query: { name: picked.name }, file })
+}
 
 export const summary = (b: Schemas['TicketBatch']) => t('batch', { new: b.new, added: b.added, same: b.same, refused: b.refused })
 
