@@ -218,6 +218,7 @@ export default async function ({ url, context, signIn, test }) {
     await notice(pocket, '已撤销：签收')
     assert((await get(quarrel.id)).state === 'dispatched', 'it was not undone')
     await sign.click()
+    await notice(pocket, '已办理：签收')
     await pocket.getByRole('button', { name: '办结', exact: true }).first().click()
     const submit = pocket.locator('.step footer').getByRole('button', { name: '办结' })
     const { y, height } = await submit.boundingBox()
