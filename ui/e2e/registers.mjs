@@ -88,10 +88,10 @@ export async function registerTests({ context, signIn, test }) {
     const duty = await signIn(await context(), 'duty', '/app/')
     await duty.getByText('路面塌陷').first().click()
     await duty.locator('.actions').getByRole('button', { name: '交办', exact: true }).click()
-    await duty.getByRole('button', { name: '选用：路灯和道路破损' }).click()
-    await duty.locator('.step').getByText('综合执法队').nth(1).waitFor()
-    await duty.keyboard.press('Control+Enter')
+    await duty.locator('.step').getByText('提到“路面”').waitFor()
+    await duty.locator('.step').getByRole('button', { name: /^交综合执法队/ }).click()
     await duty.locator('.step').waitFor({ state: 'detached' })
+    await duty.locator('.timeline li', { hasText: '综合执法队' }).first().waitFor()
 
     await duty.keyboard.press('Alt+n')
     await duty.locator('#intake .tabbar button', { hasText: '信访' }).click()
