@@ -3,9 +3,9 @@ import { computed, nextTick, onBeforeUnmount, onMounted, ref, watch, type Ref } 
 
 /** Up to this many rows are all drawn, so that the browser's own search finds them. */
 const drawnWhole = 100
-const margin = 15
+const margin = 10
 /** The window moves by this many rows at a time, so that most scroll events draw nothing. */
-const stride = 5
+const stride = 12
 
 /** The rows to draw when the first row starts `top` pixels below the top of a screen of that height. */
 export function windowOf(count: number, rowHeight: number, top: number, screen: number): [from: number, to: number] {
