@@ -5,6 +5,7 @@ import { computed } from 'vue'
 import DataTable from '../kit/DataTable.vue'
 import type { Column, Sort } from '../kit/table'
 import ClockTag from '../shared/ClockTag.vue'
+import { lang } from '../shared/i18n'
 import { cameFrom } from '../shared/trail'
 import type { Row } from '../shared/types'
 import { columnOf, isLoaded, usualColumns, type ColumnId } from './columns'
@@ -29,9 +30,10 @@ const slots = defineSlots<Partial<Record<ColumnId | 'action' | 'tags' | 'under',
 const selected = defineModel<string[]>('selected')
 const sort = defineModel<Sort>('sort')
 
+const actionWidth = () => (!props.wideAction ? '9em' : lang.value === 'en' ? '19em' : '15em')
 const shown = computed<Column<Row>[]>(() => [
   ...(props.columns ?? usualColumns).map((id) => ({ ...columnOf(id), sortable: props.sortable })),
-  ...(slots.action ? [{ id: 'action', title: t('column.action'), width: props.wideAction ? '15em' : '9em', actions: true }] : []),
+  ...(slots.action ? [{ id: 'action', title: t('column.action'), width: actionWidth(), actions: true }] : []),
 ])
 const nameOf = (row: Row) => (row.withheld ? undefined : t('bulk.pick', { what: row.title || row.heading || '' }))
 const opened = () => cameFrom(props.label, props.rows.filter((row) => !row.withheld).map((row) => row.id))

@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import type { Column, Sort } from '../kit/table'
 import { dateTime } from '../shared/format'
+import { lang } from '../shared/i18n'
 import { useReference } from '../shared/stores/reference'
 import { useSession } from '../shared/stores/session'
 import type { Row } from '../shared/types'
@@ -27,7 +28,10 @@ const cells = {
 export type ColumnId = keyof typeof cells
 export const allColumns = Object.keys(cells) as ColumnId[]
 export const usualColumns: ColumnId[] = ['title', 'village', 'holder', 'state', 'due']
-export const columnOf = (id: ColumnId): Column<Row> => ({ id, title: t(`column.${id}` as Key), ...cells[id] })
+/** A deadline in English is longer, and its end says whether the time is left or over. */
+export const columnOf = (id: ColumnId): Column<Row> => ({
+  id, title: t(`column.${id}` as Key), ...cells[id], ...(id === 'due' && lang.value === 'en' && { width: '13em' }),
+})
 
 const ranks: Partial<Record<ColumnId, (row: Row) => number>> = {
   due: (r) => (r.clock?.state !== 'stopped' && r.clock?.due_at) || Number.MAX_SAFE_INTEGER,
