@@ -87,6 +87,7 @@ export async function registerTests({ context, signIn, test }) {
   await test('an event is proposed to the unit that answers for it, and a petition finds its proxy', async () => {
     const duty = await signIn(await context(), 'duty', '/app/')
     await duty.getByText('路面塌陷').first().click()
+    await duty.locator('.queue').waitFor({ state: 'detached' }) // Its rows have buttons of the same name.
     await duty.locator('.actions').getByRole('button', { name: '交办', exact: true }).click()
     await duty.locator('.step').getByText('提到“路面”').waitFor()
     await duty.locator('.step').getByRole('button', { name: /^交综合执法队/ }).click()
@@ -140,6 +141,7 @@ export async function registerTests({ context, signIn, test }) {
   await test('a mediator invites a notable whom the register knows', async () => {
     const mediator = await signIn(await context(), 'mediator', '/app/')
     await mediator.locator('.queue tbody tr', { hasText: '记录调解' }).first().locator('a.name').click()
+    await mediator.locator('.queue').waitFor({ state: 'detached' })
     await mediator.locator('.actions').getByRole('button', { name: '记录调解', exact: true }).click()
     const invited = mediator.locator('.step [id$=-invited]').first()
     await invited.fill('txjs')
