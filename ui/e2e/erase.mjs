@@ -59,7 +59,8 @@ export async function eraseTests({ url, context, signIn, test }) {
     for (const text of ['诊断证明', '演示数据', '登记时误收']) assert(!left.includes(text), `${text} is still there`)
     for (const kept of [gone.number, '民生服务', '提请清除', '同意清除', '误收不应收集的信息', '备份']) assert(left.includes(kept), `${kept} is gone`)
     assert(/尚待确认[^]*备份至迟于 \d{4}-\d\d-\d\d 到期/.test(left), 'nobody learns until when backups hold it')
-    assert(!(await leader.locator('.actions .action, .head .clock, .files .add, .message-box').count()), 'a step is offered that nobody can take')
+    const offered = leader.locator('.actions .action, .head .clock, .files .add, .message-box')
+    assert(!(await offered.count()), 'a step is offered that nobody can take')
     const reader = await person(url, 'leader')
     await until('the search has forgotten it', async () => {
       const found = await reader('POST', '/search', { q: '诊断证明' })

@@ -215,7 +215,8 @@ function chinese() {
   const own = 'nav a, nav p, h1, h2, h3, th, label, button:not(.facets button), .el-form-item__label, [role=tab], .tools, .bell b'
   const data =
     '.rows, .el-tree, td, tbody th, .incoming, .onduty dd, .who, .brand b, .demo, .el-radio-group, ' +
-    '.el-select__selected-item, .alarm, .running, .fill-side .cut, button.bare.line, .list button, .page [lang=zh-CN], button.bar, .findings .bare, .units, ' +
+    '.el-select__selected-item, .alarm, .running, .fill-side .cut, button.bare.line, .list button, ' +
+    '.page [lang=zh-CN], button.bar, .findings .bare, .units, ' +
     '.score h2, .score h3, .schemes [aria-pressed], .round h2, .round [title], .round progress, form header h1'
   const place = '枫桥镇'
   const seen = new Set()

@@ -40,8 +40,12 @@ const { record, kind, facts, sideFacts, isMatter, problem, gone, others, offered
 const steps = useSteps(record, r.taken)
 watch(() => steps.form.value?.action.step, (step) => {
   formStep.value = step
-  if (!step) void nextTick(() => document.getElementById('page')?.focus({ preventScroll: true })) // so that keys work at once
+  if (!step) void nextTick(keepFocus)
 })
+/** The focus returns to a step's button. If that has left with the step, the page takes it, so that keys work at once. */
+function keepFocus() {
+  if (document.activeElement === document.body) document.getElementById('page')?.focus({ preventScroll: true })
+}
 offer(() => record.value && { title: record.value.title || record.value.heading, actions: record.value.actions, take: steps.take })
 
 const revealing = ref('')
