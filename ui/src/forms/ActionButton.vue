@@ -14,7 +14,10 @@ const look = computed(() => (props.menu ? 'bare' : { btn: true, main: props.main
 
 <template>
   <span class="action" :class="{ split, entry: menu }">
-    <button type="button" :class="look" :disabled="!action.allowed" :title="action.why" @click="steps.take(action)">
+    <button
+      type="button" :class="look" :disabled="!action.allowed" :aria-disabled="steps.busy.value || undefined" :title="action.why"
+      @click="steps.take(action)"
+    >
       {{ action.title }}<small v-if="menu && action.why">{{ action.why }}</small>
     </button>
     <button v-if="split" type="button" class="details" :class="look" :aria-label="details" :title="details" @click="steps.open(action)">
@@ -32,6 +35,7 @@ const look = computed(() => (props.menu ? 'bare' : { btn: true, main: props.main
 .entry > button { padding: 6px 12px; border-radius: 4px; }
 .entry > button:disabled { background: none; color: var(--soft); cursor: default; }
 small { margin-left: 10px; }
+[aria-disabled] { filter: grayscale(1); cursor: progress; }
 @media (hover: none) {
   .btn.details { min-width: 44px; }
 }
