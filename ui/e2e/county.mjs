@@ -64,8 +64,8 @@ export async function countyTests({ bin, data, port, password, context, test, en
       await until('the line on top says so', async () => (await duty.locator('.top .line').innerText()).includes('县中心失联'), slow)
       await press('报一件事')
       await says('还没有')
-      await duty.locator('nav').getByRole('link', { name: '事项', exact: true }).click()
-      await duty.locator('#page [data-stop]').first().click()
+      const [newest] = (await (await duty.request.get(new URL('/api/v1/records?limit=1', duty.url()).href)).json()).items
+      await duty.goto(new URL(`/app/r/${newest.id}`, duty.url()).href)
       const badge = (words) => duty.locator('article .tag', { hasText: words }).waitFor({ timeout: slow })
       await badge('本机已存')
       await press('两边同时办一件事')

@@ -50,6 +50,7 @@ export async function choose(p, id, words, within = p) {
 export async function write(p, id, text) {
   const control = p.locator(`[id="${id}"]`)
   await unfold(control)
+  await control.blur({ timeout: patience }) // A dialog may have begun with this field, and then its calendar is closed.
   await control.fill(text, { timeout: patience })
   if (!/^\d{4}-\d\d-\d\d/.test(text)) return
   // The calendar opens by itself, and would stand over what comes next.

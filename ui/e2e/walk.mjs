@@ -71,7 +71,8 @@ async function signIn(c, user, path) {
   await p.goto(url + path)
   await p.fill('input[autocomplete=username]', user)
   await p.fill('input[type=password]', password)
-  await p.keyboard.press('Enter')
+  // A page that is left before the answer would not be signed in.
+  await Promise.all([p.waitForResponse((r) => r.request().method() === 'POST' && /\/session\b/.test(r.url())), p.keyboard.press('Enter')])
   return p
 }
 const traces = fileURLToPath(new URL('../../tmp/walks/', import.meta.url))

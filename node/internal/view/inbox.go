@@ -12,7 +12,7 @@ import (
 const (
 	GroupSent      = "sent"      // A unit was sent and has not arrived.
 	GroupEmergency = "emergency" // An emergency or a response runs, and it is the reader's turn.
-	GroupShift     = "shift"     // The desk itself needs attention: a handover, or sends that are held.
+	GroupDesk      = "desk"      // The desk itself needs attention: a handover, or sends that are held.
 	GroupApprove   = "approve"
 	GroupMention   = "mention" // Somebody asked, answered or mentioned the reader.
 	GroupConflict  = "conflict"
@@ -40,7 +40,7 @@ type InboxRow struct {
 	// Key stays the same while the thing waits. Of rows with one key, the last source's is shown,
 	// so a feature replaces a matter's own row by using the matter's ID.
 	Key    string `json:"key"`
-	Group  string `json:"group" enum:"sent,emergency,shift,approve,mention,conflict,dispatch,sign,handle,verify,other,read"`
+	Group  string `json:"group" enum:"sent,emergency,desk,approve,mention,conflict,dispatch,sign,handle,verify,other,read"`
 	Source string `json:"source"` // The inbox sets it.
 	// Stamp changes when something new happens, which brings back a row that was put off.
 	// The inbox adds the history of Matter to it.

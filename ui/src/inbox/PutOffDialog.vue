@@ -46,7 +46,9 @@ const send = () => run(async () => {
       <p v-if="missed" class="note">▲ {{ t('inbox.dueBefore', { time: dateTime(missed) }) }}</p>
       <p v-if="problem" class="error" role="alert">{{ refused || problem }}</p>
     </form>
-    <template #footer><button form="put-off" class="btn main" :disabled="busy">{{ t('inbox.putOff') }}</button></template>
+    <template #footer>
+      <button type="submit" form="put-off" class="btn main" :disabled="busy">{{ t('inbox.putOff') }}</button>
+    </template>
   </ModalDialog>
 </template>
 

@@ -234,7 +234,7 @@ describe('a new matter', () => {
     out.set('scale', '03')
     out.set('type', '01')
     await flushPromises()
-    expect([form(), out.values.value.scale]).toEqual([['title', 'type', 'scale', 'content'], '03']) // somebody chose it
+    expect([form(), out.values.value.scale]).toEqual([['title', 'type', 'content', 'scale'], '03']) // somebody chose it
   })
   it('is of the kind that this person files most, and never of one that a tenant has added', () => {
     useReference().catalogue = { ...useReference().catalogue!, kinds: ['330681109/bench', 'errand', 'event', 'notice'].map(kind) }

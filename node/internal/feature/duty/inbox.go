@@ -35,7 +35,7 @@ func (b *Duty) shiftRows(_ context.Context, v *view.Viewer) (rows []view.InboxRo
 	}
 	for i, r := range shifts {
 		shift := roster.For(b.app, v).Shift(r)
-		row := view.InboxRow{Key: "shift/" + shift.ID, Group: view.GroupShift, Stamp: lookup.Version(r),
+		row := view.InboxRow{Key: "shift/" + shift.ID, Group: view.GroupDesk, Stamp: lookup.Version(r),
 			Page: "duty", PhonePage: "handover"}
 		name, signed := shift.Date+" "+shift.Slot, records.LastStep(r, records.StepHandOver)
 		switch {

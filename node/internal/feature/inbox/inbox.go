@@ -32,7 +32,7 @@ const (
 var groups = []struct{ id, zh, en string }{
 	{view.GroupSent, "已派出，等到场", "Sent, not yet on site"},
 	{view.GroupEmergency, "紧急处置", "Emergencies"},
-	{view.GroupShift, "值班", "Duty"},
+	{view.GroupDesk, "值班", "Duty"},
 	{view.GroupApprove, "待我审批", "To approve"},
 	{view.GroupMention, "提到我的", "Mentions"},
 	{view.GroupConflict, "断网冲突", "Line conflicts"},

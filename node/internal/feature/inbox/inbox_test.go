@@ -103,7 +103,7 @@ func TestAHandoverWaitsForTheOtherOfficer(t *testing.T) {
 	b := apptest.New(t)
 	b.Hire("second", domain.RoleDutyOfficer, fixture.Fengqiao)
 	shift := b.Take("duty", b.StartShift("duty"), "hand_over", matter.Input{Fields: map[string]any{"summary": "无异常", "equipment_ok": true}})
-	expect(b, "second", shift, view.GroupShift)
+	expect(b, "second", shift, view.GroupDesk)
 	expect(b, "duty", shift, "")
 	expect(b, "leader", shift, "")
 }

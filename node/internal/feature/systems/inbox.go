@@ -44,7 +44,7 @@ func (b *Systems) heldRows(_ context.Context, v *view.Viewer) ([]view.InboxRow, 
 		return nil, err
 	}
 	return []view.InboxRow{{
-		Key: "sends", Group: view.GroupShift, Pinned: true, Title: v.Say("以前的内容暂停发送", "Older work is not being sent"),
+		Key: "sends", Group: view.GroupDesk, Pinned: true, Title: v.Say("以前的内容暂停发送", "Older work is not being sent"),
 		Progress: v.Say("恢复备份或换机后", "Since a restore or a move"), Action: view.InboxAction{Title: v.Say("核对", "Check"), Hint: held},
 	}}, nil
 }
