@@ -184,8 +184,20 @@ var roleWords = []sheet.Word{
 		Code: domain.RoleGridMember,
 	}, {Text: "兼职网格员", Code: domain.RoleGridMember}, {Text: "网格长", Code: domain.RoleGridMember}, {Text: "人民调解员", Code: domain.RoleMediator},
 	{Text: "专职调解员", Code: domain.RoleMediator}, {Text: "Duty", Code: domain.RoleDutyOfficer},
-	// Earlier releases exported these two roles under other names.
-	{Text: "指挥室坐席", Code: domain.RoleDutyOfficer}, {Text: "站办所人员", Code: domain.RoleStationOfficer},
+	{Text: "值班员", Code: domain.RoleDutyOfficer}, {Text: "站所人员", Code: domain.RoleStationOfficer},
+}
+
+// exportedAs holds the words that released exports have for some codes. Programs may read them, so they stay although the screens changed.
+var exportedAs = map[string]string{domain.RoleDutyOfficer: "指挥室坐席", domain.RoleStationOfficer: "站办所人员", domain.LevelStation: "站办所"}
+
+func asExported(codes []domain.Code) []domain.Code {
+	codes = slices.Clone(codes)
+	for i, c := range codes {
+		if word, differs := exportedAs[c.Code]; differs {
+			codes[i].ZH = word
+		}
+	}
+	return codes
 }
 
 // peopleList: accounts with a business role. The three administrators are
@@ -207,6 +219,7 @@ func (b *Lists) peopleList(l *list) {
 				role.Codes = append(role.Codes, r.Code)
 			}
 		}
+		role.Codes = asExported(role.Codes)
 	}
 	l.Fields = append(
 		l.Fields,
@@ -294,8 +307,8 @@ func (b *Lists) organisationList(l *list) {
 	if l.id == ListStations {
 		f := l.pick(b, "level", "类别", "类型", "级别")
 		f.Required = false
-		f.Words = []sheet.Word{{Text: "站办所", Code: domain.LevelStation}} // as earlier releases exported it
-		f.Codes = slices.DeleteFunc(f.Codes, func(c domain.Code) bool { return !slices.Contains(levels, c.Code) })
+		f.Words = []sheet.Word{{Text: "站所", Code: domain.LevelStation}}
+		f.Codes = slices.DeleteFunc(asExported(f.Codes), func(c domain.Code) bool { return !slices.Contains(levels, c.Code) })
 		l.pick(b, "grid_kind")
 		l.pick(b, "households")
 		l.pick(b, "population")
