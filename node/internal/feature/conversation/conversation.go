@@ -11,7 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/facts"
-	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
@@ -37,7 +37,7 @@ func New(a *app.App, reg *app.Registry) {
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/phrases", ID: "listPhrases",
 			Summary: "The reply templates of one's own office"}, b.phrases),
 	)
-	reg.Index(ledger.Lists{Part: "conversation", Version: 1, Of: indexMentions, Feeds: hasMentions})
+	reg.Consumer(jobs.Consumer{Name: "conversation.mentions", Handle: b.listMentions, Unchecked: true})
 	reg.StepHook(app.StepHook{Validate: guardMentions})
 	reg.RowSection(b.markRow)
 	reg.Inbox(view.InboxSource{ID: "mentions", Title: domain.Text{ZH: "提到我的", EN: "Mentions"}, Who: route.Matters.Who, Read: b.inboxRows})

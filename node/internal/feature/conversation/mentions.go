@@ -3,7 +3,6 @@ package conversation
 import (
 	"context"
 	"errors"
-	"math"
 	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -25,25 +24,6 @@ func since(v *view.Viewer) int64 { return v.Now - mentionWaits.Milliseconds() }
 
 func isMention(e domain.Entry) bool {
 	return e.Step == records.StepNote && records.MarkOf(e) == "" && len(records.SentTo(&e)) > 0
-}
-
-func hasMentions(r *domain.Record) bool { return slices.ContainsFunc(r.Appended, isMention) }
-
-func mentionsOf(target string) []byte { return records.KeyOf("mention", target) }
-
-// indexMentions lists a matter under each target, at the time of its newest mention.
-func indexMentions(d *ledger.Deriver, _ *policy.Policy, _ string) {
-	newest := map[string]int64{}
-	for _, e := range d.R.Appended {
-		if isMention(e) && !d.R.Erased {
-			for _, target := range records.SentTo(&e) {
-				newest[target] = max(newest[target], e.At)
-			}
-		}
-	}
-	for target, at := range newest {
-		d.Key(mentionsOf(target), at)
-	}
 }
 
 func readKey(message domain.Entry, target string, reader envelope.RecordID) string {
@@ -133,7 +113,7 @@ func (b *conversations) inboxRows(_ context.Context, v *view.Viewer) (rows []vie
 	}
 	slices.Sort(targets)
 	for _, target := range slices.Compact(targets) {
-		if err := b.app.Records.Each(mentionsOf(target), since(v), math.MaxInt64, visit); err != nil {
+		if err := b.eachMentioning(target, visit); err != nil {
 			return nil, err
 		}
 	}

@@ -69,8 +69,14 @@ func (b *conversations) post(c *route.Call, id envelope.RecordID, in NewMessage)
 	if len(targets) > 0 {
 		system = map[string]any{domain.InTargets: targets}
 	}
-	_, err = b.app.Commands.StepWith(c.Context, c.Caller, id, records.StepNote, "", input, system)
-	return out, err
+	if _, err = b.app.Commands.StepWith(c.Context, c.Caller, id, records.StepNote, "", input, system); err != nil || len(targets) == 0 {
+		return out, err
+	}
+	// The consumer would list it too, but only after the writer has been told that it arrived.
+	if r, err = b.app.Records.Get(id); err != nil {
+		return out, err
+	}
+	return out, b.listMentions(c.Context, r)
 }
 
 // guardMentions checks the readers again in the writer's turn, and also for a note that comes through the route of all steps.

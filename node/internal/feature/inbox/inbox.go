@@ -13,7 +13,6 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
-	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
@@ -71,7 +70,6 @@ type service struct {
 // New registers the feature. It comes before the features that replace rows of matters.
 func New(a *app.App, reg *app.Registry) {
 	b := &service{app: a}
-	reg.Index(ledger.Lists{Part: "inbox", Version: 1, Of: index, Feeds: indexed})
 	reg.Inbox(view.InboxSource{ID: "matters", Title: domain.Text{ZH: "事项", EN: "Matters"}, Who: route.Matters.Who, Read: b.matters})
 	reg.Inbox(view.InboxSource{ID: "erasures", Title: domain.Text{ZH: "待清除的个人信息", EN: "Erasures"}, Who: route.Matters.Who,
 		Read: b.erasures})

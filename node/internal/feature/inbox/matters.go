@@ -9,7 +9,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
-	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -64,18 +63,17 @@ func (b *service) matters(ctx context.Context, v *view.Viewer) (rows []view.Inbo
 		more, err := m.each(q, take)
 		cut, failed = cut || more, errors.Join(failed, err)
 	}
-	hits, err := b.app.Records.Scan(watchedIndex(m.tenant), nil, true, mostMatters)
-	for _, hit := range hits {
-		if seen[hit.ID] {
-			continue
+	more, err := b.eachOpen(v, m.tenant, func(r *domain.Record) error {
+		if seen[r.ID] || !watched(r) {
+			return nil
 		}
-		if f, err := b.visible(v, hit.ID); err == nil {
+		f, err := b.visible(v, r.ID)
+		if err == nil {
 			take(f)
-		} else if !errors.Is(err, errs.ErrNotFound) {
-			failed = errors.Join(failed, err)
 		}
-	}
-	if failed = errors.Join(failed, err); failed == nil && (cut || len(hits) == mostMatters) {
+		return err
+	})
+	if failed = errors.Join(failed, err); failed == nil && (cut || more) {
 		return rows, errTooMany
 	}
 	return rows, failed

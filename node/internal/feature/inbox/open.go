@@ -1,45 +1,46 @@
 package inbox
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
-	"github.com/fengqiao/fengqiao/node/internal/ledger"
-	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
-// watchedIndex lists a tenant's open matters that may concern the desk while another unit holds them:
-// urgent ones, and those with a request for more time or a pause.
-func watchedIndex(tenant string) []byte { return records.KeyOf("inbox", "watched", tenant) }
+// eachOpen visits a tenant's open matters, and reports whether there are more of one kind than it reads. It uses the core's index,
+// because an earlier release would report a new one as damage after an upgrade is taken back.
+func (b *service) eachOpen(v *view.Viewer, tenant string, visit func(*domain.Record) error) (more bool, err error) {
+	for _, kind := range v.Policy.MatterKinds() {
+		hits, err := b.app.Records.Scan(records.KeyOf("o", tenant, kind), nil, false, mostMatters)
+		if err != nil {
+			return more, err
+		}
+		more = more || len(hits) == mostMatters
+		for _, hit := range hits {
+			r, err := b.app.Records.Get(hit.ID)
+			if err == nil {
+				err = visit(r)
+			}
+			if err != nil && !errors.Is(err, errs.ErrNotFound) {
+				return more, err
+			}
+		}
+	}
+	return more, nil
+}
 
-// meetingIndex lists a tenant's open matters by the time of their arranged meeting.
-func meetingIndex(tenant string) []byte { return records.KeyOf("inbox", "meeting", tenant) }
-
-func indexed(r *domain.Record) bool { return watched(r) || meetingOf(r) != 0 }
-
+// watched matters may concern the desk while another unit holds them: urgent ones, and those with a request for more time or a pause.
 func watched(r *domain.Record) bool {
 	return pressing(r) || len(r.Asked) > 0 || r.Definition.ID == records.KindIncident
 }
 
 func pressing(r *domain.Record) bool {
 	return records.IsEmergency(r) || r.Text(records.FieldUrgency) == "urgent"
-}
-
-func index(d *ledger.Deriver, _ *policy.Policy, _ string) {
-	if !d.Open || !policy.IsMatter(d.Def) {
-		return
-	}
-	if watched(d.R) {
-		d.Key(watchedIndex(d.R.Custodian), d.R.ChangedAt)
-	}
-	if at := meetingOf(d.R); at != 0 {
-		d.Key(meetingIndex(d.R.Custodian), at)
-	}
 }
 
 // meetingOf returns the time that was arranged last, or 0.
@@ -66,7 +67,10 @@ func (b *service) meetings(v *view.Viewer) ([]InboxMeeting, error) {
 	year, month, date := time.UnixMilli(v.Now).In(records.Local).Date()
 	from := time.Date(year, month, date, 0, 0, 0, 0, records.Local)
 	tenant := v.Policy.TenantOfCaller(v.Caller)
-	err := b.app.Records.Each(meetingIndex(tenant), from.UnixMilli(), from.AddDate(0, 0, 1).UnixMilli(), func(r *domain.Record) error {
+	_, err := b.eachOpen(v, tenant, func(r *domain.Record) error { // The rows of matters say when there are too many.
+		if at := meetingOf(r); at < from.UnixMilli() || at >= from.AddDate(0, 0, 1).UnixMilli() {
+			return nil
+		}
 		f, err := b.visible(v, r.ID)
 		if errors.Is(err, errs.ErrNotFound) {
 			return nil
@@ -83,5 +87,6 @@ func (b *service) meetings(v *view.Viewer) ([]InboxMeeting, error) {
 		}
 		return err
 	})
+	slices.SortFunc(out, func(x, y InboxMeeting) int { return cmp.Compare(x.At, y.At) })
 	return out, err
 }

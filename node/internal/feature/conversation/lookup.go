@@ -1,0 +1,74 @@
+package conversation
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+)
+
+// The matters that mention a target are listed in local.db. An index in the store would not do: after an upgrade
+// is taken back, the earlier release's check reports index keys that it does not know as damage.
+const (
+	bucketMentions = "mentions"
+	mostMentioning = 5000 // matters that are read for one target
+)
+
+func prefixOf(target string) []byte { return []byte(target + "\x00") }
+
+// listMentions lists a matter under each of its targets for as long as the newest mention of that target waits.
+func (b *conversations) listMentions(_ context.Context, r *domain.Record) error {
+	newest := map[string]int64{}
+	for _, e := range r.Appended {
+		if isMention(e) {
+			for _, target := range records.SentTo(&e) {
+				newest[target] = max(newest[target], e.At)
+			}
+		}
+	}
+	now, _ := b.app.Node.Now()
+	for target, at := range newest {
+		left := mentionWaits - time.Duration(now-at)*time.Millisecond // local.db expires rows by the system's clock, not the box's.
+		if left <= 0 {
+			continue
+		}
+		key, value := append(prefixOf(target), r.ID[:]...), records.Itoa(at)
+		listed, _, err := b.app.KV.Get(bucketMentions, key)
+		if err != nil {
+			return err
+		}
+		if string(listed) == value {
+			continue
+		}
+		if err := b.app.KV.Put(bucketMentions, key, []byte(value), time.Now().Add(left)); err != nil {
+			return err
+		}
+		// Open pages may have loaded their inbox between the message and this entry.
+		b.app.Node.Publish([]ledger.Event{{Record: r.ID, Kind: r.Definition.ID, Badge: true}})
+	}
+	return nil
+}
+
+// eachMentioning visits the matters that have mentioned a target lately.
+func (b *conversations) eachMentioning(target string, visit func(*domain.Record) error) error {
+	prefix := prefixOf(target)
+	rows, err := b.app.KV.Scan(bucketMentions, prefix, mostMentioning)
+	if err != nil {
+		return err
+	}
+	for _, row := range rows {
+		r, err := b.app.Records.Get(envelope.RecordID(row.Key[len(prefix):]))
+		if err == nil {
+			err = visit(r)
+		}
+		if err != nil && !errors.Is(err, errs.ErrNotFound) { // A restored store may lack the matter.
+			return err
+		}
+	}
+	return nil
+}
