@@ -99,7 +99,7 @@ export async function countyTests({ bin, data, port, password, context, test, en
       await card.getByRole('button', { name: '采纳', exact: true }).press('Enter')
       await duty.getByText('没有需要决定的事').waitFor()
       await duty.goto(county + record)
-      await until('the adopted value', async () => /紧急程度\s*紧急/.test(await duty.locator('.facts').first().innerText()))
+      await duty.locator('article .head .tag').getByText('紧急', { exact: true }).waitFor() // the adopted value
       await duty.context().close()
     })
 

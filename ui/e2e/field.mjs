@@ -54,7 +54,7 @@ export async function fieldTests({ url, context, signIn, test: walk }) {
       point: { lng: home.lng + 3000, lat: home.lat } }
     const { body } = await desk('POST', '/records', { kind: 'event', step: 'register', fields })
     await desk('POST', `/records/${body.id}/steps/dispatch`, { inputs: { to: grid } })
-    await phone.locator('.task', { hasText: title }).getByRole('button', { name: '签收' }).waitFor()
+    await phone.locator('.task', { hasText: title }).getByRole('button', { name: '签收', exact: true }).waitFor()
     return body.id
   }
   let picture
@@ -145,8 +145,8 @@ export async function fieldTests({ url, context, signIn, test: walk }) {
     await press('签收', task)
     await press('办结', task)
     await phone.fill('#f-result', '已换新盖')
-    await phone.locator('.sheet input[capture]').setInputFiles(picture)
-    await press('办结', phone.locator('.sheet'))
+    await phone.locator('.step input[capture]').setInputFiles(picture)
+    await press('办结', phone.locator('.step'))
     await parcel('办结').waitFor()
     await look(phone, 'matter')
     await phone.getByRole('link', { name: '返回' }).click()
@@ -190,12 +190,12 @@ export async function fieldTests({ url, context, signIn, test: walk }) {
     await open()
     const task = phone.locator('.task', { hasText: '路灯杆歪了' })
     await press('签收', task)
-    await task.getByRole('button', { name: '办结' }).waitFor()
+    await task.getByRole('button', { name: '办结', exact: true }).waitFor()
     await until('all has gone', async () => !(await phone.locator('nav b').count()))
     line.set('cut')
     await press('办结', task)
     await phone.fill('#f-result', '已扶正加固')
-    await press('办结', phone.locator('.sheet'))
+    await press('办结', phone.locator('.step'))
     await parcel('办结').waitFor()
     await member('POST', `/records/${id}/steps/resolve`, { fields: { result: '另一部手机先办结了' } })
     await phone.getByRole('link', { name: '返回' }).click()
