@@ -5916,7 +5916,7 @@ export interface components {
             choice?: string;
             due_at?: number;
             /** @enum {string} */
-            group: "sent" | "emergency" | "shift" | "approve" | "mention" | "conflict" | "dispatch" | "sign" | "handle" | "verify" | "other" | "read";
+            group: "sent" | "emergency" | "desk" | "approve" | "mention" | "conflict" | "dispatch" | "sign" | "handle" | "verify" | "other" | "read";
             key: string;
             page?: string;
             phone?: string;
