@@ -79,6 +79,7 @@ export default async function ({ url, context, signIn, test }) {
     const p = await desk('/app/')
     const hands = await effort(p)
     await hands.click(p.locator('nav a.view', { hasText: '已超期' }))
+    await p.getByRole('heading', { name: '已超期' }).waitFor() // The workbench has a total too.
     const late = await total(p)
     await hands.click(p.getByRole('checkbox', { name: '全选' }))
     await hands.click(p.locator('.bulk').getByRole('button', { name: /^催办/ }))

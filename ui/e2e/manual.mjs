@@ -13,7 +13,7 @@ export default async function ({ url, context, signIn, test }) {
 
   await test('handover, emergency and report lead to their own pages of the manual', async () => {
     await helpOfPage('交接班')
-    await p.getByRole('button', { name: /签字交班|接班签收|上岗/ }).first().waitFor()
+    await p.locator('.duty').waitFor()
     await picture(p, 'handover')
     await p.goto(`${url}/app/duty/now`)
     await p.getByText('山脚处有烟雾').first().waitFor()

@@ -327,7 +327,8 @@ func (b *Lists) recognise(c policy.Caller, f moved) ([]*moving, error) {
 		out = append(out, &moving{job: l, sure: sure})
 	}
 	if len(out) == 0 && empty != (domain.Text{}) {
-		return nil, badBundle("no_rows", "“"+empty.ZH+"”表中没有数据，不用导入", "This list of "+empty.EN+" has no rows. There is nothing to import.")
+		return nil, badBundle("no_rows", "“"+empty.In("zh")+"”表中没有数据，不用导入",
+			"This list of "+empty.EN+" has no rows. There is nothing to import.")
 	}
 	if len(out) == 0 {
 		return nil, badBundle("no_list", "没有认出这是哪种清单，请单独导入", "No list is known by these headings. Import it by itself.")

@@ -23,7 +23,7 @@ const people = computed(() => [
     <FactList :facts="p.facts" :revealed="revealed" @reveal="(path) => emit('reveal', path)" />
     <p v-for="m in p.earlier" :key="m.id" class="small earlier">
       <span class="soft">{{ t('talk.earlier') }}{{ t('mark.colon') }}</span><MatterLink :id="m.id">{{ m.title }}</MatterLink>
-      <span class="soft"> {{ date(m.at) }} {{ m.state }}</span>
+      <span class="soft">&ensp;{{ date(m.at) }} {{ m.state }}</span>
     </p>
   </section>
   <slot />
