@@ -61,5 +61,6 @@ button { flex: none; }
 @media (max-width: 1000px) {
   .undo-notice { right: 8px; left: auto; max-width: calc(100% - 16px); }
 }
+.undo-notice.phone { top: 56px; } /* below the bar, whose buttons must stay within reach */
 .phone .btn { min-width: 44px; min-height: 44px; }
 </style>
