@@ -104,6 +104,7 @@ export async function windowTests({ url, window, context, signIn, test }) {
     await citizen.getByRole('heading', { name: '意见已收到' }).waitFor()
     const notices = (await officer('GET', '/records?kind=notice&queue=all&limit=50')).body.items
     const duty = await signIn(await context(), 'duty', `/app/r/${notices.find((n) => n.title?.startsWith('文化礼堂晚上')).id}`)
+    await duty.locator('article .tabbar').getByRole('button', { name: '办理经过' }).click()
     await duty.getByText('九点就关').first().waitFor()
 
     const fields = { title: '村道的路灯坏了（虚构）', type: '01' }
@@ -149,6 +150,7 @@ export async function windowTests({ url, window, context, signIn, test }) {
     await boss.getByRole('button', { name: '已阅知' }).first().click()
     await boss.getByText('✓ 已阅知').first().waitFor()
     await duty.goto(`${url}/app/r/${made.body.id}`)
+    await duty.locator('article .tabbar').getByRole('button', { name: '办理经过' }).click()
     await duty.getByText(/已阅知/).first().waitFor()
 
     await asks(boss, window, number, words)

@@ -4,6 +4,7 @@ package inbox
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"math"
 	"net/http"
@@ -145,7 +146,7 @@ func (b *service) gather(c *route.Call, v *view.Viewer, out *Inbox) (rows []view
 // report tells the reader that something is missing, and the log why.
 func (b *service) report(v *view.Viewer, out *Inbox, what domain.Text, err error) {
 	text := v.Say("“"+what.ZH+"”暂时读不出来，下面可能不全", what.EN+" could not be read, so rows may be missing.")
-	if err == errTooMany {
+	if errors.Is(err, errTooMany) {
 		text = v.Say(fmt.Sprintf("待办事项太多，这里只计入时限最近的 %d 件；全部请到“事项”查看", mostMatters),
 			fmt.Sprintf("Only the %d matters that are due first are counted here. All of them are under Matters.", mostMatters))
 	} else {
