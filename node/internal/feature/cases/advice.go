@@ -6,6 +6,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/deidentify"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -44,7 +45,7 @@ func guardQuestion(t *matter.Turn, d *matter.Draft, r *domain.Record, wrong *err
 }
 
 // guidance tells a question and its answer so that nobody is named.
-func (b *Cases) guidance(c policy.Caller, f lookup.Found, advice string, secrets []Secret) ([]ExamplePart, error) {
+func (b *Cases) guidance(c policy.Caller, f lookup.Found, advice string, secrets []deidentify.Secret) ([]ExamplePart, error) {
 	r, v := f.Record, b.app.Views.For(c)
 	said := func(step, op string) (string, error) {
 		at := slices.IndexFunc(r.Appended, func(e domain.Entry) bool { return e.Step == step && domain.OpText(e.Op) == op })
@@ -65,8 +66,8 @@ func (b *Cases) guidance(c policy.Caller, f lookup.Found, advice string, secrets
 	}
 	about := v.FieldLabel(f.Def, f.Def.Search.Type, r.Text(f.Def.Search.Type))
 	return []ExamplePart{
-		{domain.FieldTitle, []Piece{{Text: v.Say("关于"+about+"的处置意见", "Guidance on "+about)}}},
-		{"content", slices.Concat([]Piece{{Text: v.Say("问：", "Question: ")}}, Rewrite(question, secrets),
-			[]Piece{{Text: v.Say("\n答：", "\nAnswer: ")}}, Rewrite(answer, secrets))},
+		{domain.FieldTitle, []deidentify.Piece{{Text: v.Say("关于"+about+"的处置意见", "Guidance on "+about)}}},
+		{"content", slices.Concat([]deidentify.Piece{{Text: v.Say("问：", "Question: ")}}, deidentify.Rewrite(question, secrets),
+			[]deidentify.Piece{{Text: v.Say("\n答：", "\nAnswer: ")}}, deidentify.Rewrite(answer, secrets))},
 	}, nil
 }

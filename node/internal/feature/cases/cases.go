@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
+	"github.com/fengqiao/fengqiao/node/internal/deidentify"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
@@ -57,8 +58,8 @@ type Example struct {
 
 // ExamplePart is the text for one field of a typical case.
 type ExamplePart struct {
-	Field  string  `json:"field"`
-	Pieces []Piece `json:"pieces"`
+	Field  string             `json:"field"`
+	Pieces []deidentify.Piece `json:"pieces"`
 }
 
 // parts are the fields of an example and where a case has their text.
@@ -100,7 +101,7 @@ func (b *Cases) draft(c *route.Call, id envelope.RecordID, _ route.None) (out Ex
 		if err != nil {
 			return out, err
 		}
-		out.Parts = append(out.Parts, ExamplePart{part.field, Rewrite(text, secrets)})
+		out.Parts = append(out.Parts, ExamplePart{part.field, deidentify.Rewrite(text, secrets)})
 	}
 	return out, nil
 }
@@ -179,73 +180,32 @@ func (b *Cases) refuseNames(texts map[string]string, wrong *errs.InputError) {
 		b.app.Log.Warn("cases: a typical case is not compared with its source", "record", id, "err", err)
 	}
 	for field, text := range texts {
-		if word, left := Left(text, secrets); left && field != fieldFrom {
+		if word, left := deidentify.Left(text, secrets); left && field != fieldFrom {
 			wrong.Add(field, "names", "文中还有“"+word+"”，请改成不能辨认的说法", "The text still has “"+word+"”. Say it so that nobody is known by it.")
 		}
 	}
 }
 
-// partyNames is where a case has the names of its parties.
-const partyNames = "parties/*/name"
-
-// secretsOf are the words by which a case can be known: who and where. Parties
-// are called 甲, 乙 and so on, as in a judgment.
-func (b *Cases) secretsOf(def *domain.Definition, r *domain.Record) (all []Secret, err error) {
-	parties := []rune("甲乙丙丁戊己庚辛壬癸")
-	for _, f := range r.Sealed {
-		field, known := def.FieldAt(f.Path)
-		if !known || f.Part != seal.Full || field.Mask == "" {
-			continue
-		}
+// secretsOf are the words by which a case can be known: who and where.
+func (b *Cases) secretsOf(def *domain.Definition, r *domain.Record) ([]deidentify.Secret, error) {
+	all, err := deidentify.OfRecord(def, r, func(f envelope.SealedField) (string, error) {
 		value, err := b.app.Records.DecryptField(r, f)
 		if ledger.Unreadable(err) {
-			continue
+			return "", nil
 		}
-		if err != nil {
-			return nil, err
-		}
-		instead := "某处"
-		switch {
-		case matches(partyNames, f.Path) && len(parties) > 0:
-			instead, parties = string(parties[0]), parties[1:]
-		case field.Mask == domain.MaskName:
-			instead = "某某"
-		case field.Mask != domain.MaskAddress:
-			instead = "某号码"
-		}
-		for _, word := range strings.FieldsFunc(value, func(c rune) bool { return strings.ContainsRune("、，,；;/ （）()", c) }) {
-			all = append(all, Secret{word, instead})
-		}
-	}
-	return slices.Concat(b.placesNear(), all, b.staffOf(r.Custodian)), nil
-}
-
-// placesNear are the names of townships and villages, with and without what they
-// are: 枫源村 and 枫源.
-func (b *Cases) placesNear() (all []Secret) {
+		return value, err
+	})
 	for _, o := range b.app.Node.Policy().ByCode {
-		switch o.Level {
-		case domain.LevelCounty, domain.LevelTownship, domain.LevelVillage:
-		default:
-			continue
-		}
-		kind := ""
-		for _, ending := range []string{"社区", "街道", "村", "镇", "乡", "市", "县", "区"} {
-			if strings.HasSuffix(o.Name, ending) {
-				kind = ending
-				break
-			}
-		}
-		all = append(all, Secret{o.Name, "某" + kind}, Secret{strings.TrimSuffix(o.Name, kind), "某地"})
+		all = append(all, deidentify.OfPlace(o.Level, o.Name)...)
 	}
-	return all
+	return append(all, b.staffOf(r.Custodian)...), err
 }
 
 // staffOf are the people who work for a tenant: a text names them by their office.
-func (b *Cases) staffOf(tenant string) (all []Secret) {
+func (b *Cases) staffOf(tenant string) (all []deidentify.Secret) {
 	for id, a := range b.app.Node.Policy().Accounts {
 		if name, ok := b.app.Directory.PersonalName(id); ok && a.Tenant == tenant {
-			all = append(all, Secret{name, "某工作人员"})
+			all = append(all, deidentify.Secret{Word: name, Instead: "某工作人员"})
 		}
 	}
 	return all

@@ -1,4 +1,4 @@
-package cases
+package deidentify
 
 import (
 	"fmt"
@@ -40,13 +40,6 @@ func invent(r *rand.Rand) planted {
 	return planted{text: text, secrets: []Secret{{a, "甲"}, {b, "乙"}}, values: []string{a, b, witness, place, phone, date, money, house}}
 }
 
-func read(pieces []Piece) (out string) {
-	for _, p := range pieces {
-		out += p.Text
-	}
-	return out
-}
-
 // TestNobodyIsNamed: whoever accepts all that is proposed, without reading it,
 // issues a text that has none of the names, places, dates and numbers.
 func TestNobodyIsNamed(t *testing.T) {
@@ -66,7 +59,7 @@ func TestNobodyIsNamed(t *testing.T) {
 			t.Fatalf("the pieces are not the text:\n%s\n%s", was, c.text)
 		}
 		for _, v := range c.values {
-			if got := read(pieces); strings.Contains(got, v) {
+			if got := Plain(pieces); strings.Contains(got, v) {
 				t.Errorf("%q stays in\n%s\nof\n%s", v, got, c.text)
 			}
 		}
@@ -82,7 +75,7 @@ func TestOrdinaryWordsStay(t *testing.T) {
 		"申请人认为被申请人应当承担医疗费、误工费等损失，被申请人表示只愿意承担部分费用。",
 		"协议签订后，双方握手言和，关系恢复正常。",
 	} {
-		if got := read(Rewrite(text, nil)); got != text {
+		if got := Plain(Rewrite(text, nil)); got != text {
 			t.Errorf("%s\nreads\n%s", text, got)
 		}
 	}
@@ -96,7 +89,7 @@ func TestRewrite(t *testing.T) {
 		"欠款3.65万元":     "欠款数万元",
 		"车牌浙D12345的货车": "车牌某号牌的货车",
 	} {
-		if got := read(Rewrite(text, secrets)); got != want {
+		if got := Plain(Rewrite(text, secrets)); got != want {
 			t.Errorf("%s reads %s, want %s", text, got, want)
 		}
 	}

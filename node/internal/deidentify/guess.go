@@ -1,4 +1,4 @@
-package cases
+package deidentify
 
 import (
 	_ "embed"

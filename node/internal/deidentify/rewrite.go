@@ -1,4 +1,4 @@
-package cases
+package deidentify
 
 import (
 	"cmp"
@@ -19,9 +19,6 @@ type Piece struct {
 	Was  string `json:"was,omitempty"`  // in the case, where Text stands for something else
 	Sure bool   `json:"sure,omitempty"` // that it must go
 }
-
-// Secret is a word that a case must not keep, and what stands for it.
-type Secret struct{ Word, Instead string }
 
 // found is a place in a text that gets other words.
 type found struct {
