@@ -84,9 +84,7 @@ func (d *dossier) bind() ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	documents := slices.Clone(d.Def.Documents)
-	slices.SortStableFunc(documents, func(x, y domain.DocumentType) int { return cmp.Compare(x.No, y.No) })
-	for _, doc := range append(documents, domain.DocumentType{}) { // last what stands for no document
+	for _, doc := range append(inDossierOrder(d.Def), domain.DocumentType{}) { // last what stands for no document
 		if err := errors.Join(d.filed(doc), d.attached(doc)); err != nil {
 			return nil, err
 		}
@@ -111,11 +109,8 @@ func (d *dossier) bind() ([]byte, error) {
 // papers sets the cover in front; of a kind without documents, its forms that fit the state.
 func (d *dossier) papers() (front *pdf.Document, err error) {
 	front = new(pdf.Document)
-	for i, p := range d.Def.Papers {
-		if i > 0 && (len(d.Def.Documents) > 0 || !slices.Contains(p.States, d.Record.State)) {
-			continue
-		}
-		forms, err := d.sheets(d.Found, p.ID)
+	for _, paper := range filePapers(d.Found) {
+		forms, err := d.sheets(d.Found, paper)
 		if err != nil {
 			return nil, err
 		}
@@ -129,7 +124,7 @@ func (d *dossier) papers() (front *pdf.Document, err error) {
 }
 
 func (d *dossier) filed(doc domain.DocumentType) error {
-	if doc.Paper == "" || !slices.ContainsFunc(d.Record.Documents, func(f domain.Document) bool { return f.Type == doc.ID && !f.Void }) {
+	if !hasPaper(d.Record, doc) {
 		return nil
 	}
 	forms, err := d.sheets(d.Found, doc.ID)

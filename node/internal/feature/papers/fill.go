@@ -26,8 +26,8 @@ import (
 
 // Paper prints a form of a record, or a dossier document, on A4. The case
 // team gets full values, others who may read the text masked ones; every
-// print is logged. paper is a form of the kind, a document type, or one
-// document such as agreement.0.
+// print is logged. paper is a form of the kind, a document type, one
+// document such as agreement.0, or "all".
 func (b *Papers) Paper(c policy.Caller, id envelope.RecordID, paper string) ([]byte, error) {
 	out, err := b.printout(c, id, paper)
 	if err != nil {
@@ -58,6 +58,9 @@ func (b *Papers) printout(c policy.Caller, id envelope.RecordID, paper string) (
 	}
 	out.Masked = slices.ContainsFunc(out.Sheets, func(s printing.Form) bool { return s.Masked })
 	out.Title = out.Sheets[0].Title
+	if paper == allPapers {
+		out.Title = cmp.Or(r.Number, def.Title.ZH) + "全部文书"
+	}
 	details := map[string]string{"paper": paper, "masked": strconv.FormatBool(out.Masked)}
 	return out, b.app.Audit.Log(c.User, audit.Entry{Action: "print", ObjectKind: def.ID, Object: id.String(), Result: "ok", Details: details})
 }
@@ -74,6 +77,9 @@ func fingerprint(r *domain.Record) string {
 
 // sheets finds what to print.
 func (v *viewer) sheets(f lookup.Found, paper string) ([]printing.Form, error) {
+	if paper == allPapers {
+		return v.all(f)
+	}
 	if title, ok := reportTitle(f, paper); ok {
 		s, err := v.reportSheet(f, title)
 		return []printing.Form{s}, err
@@ -128,7 +134,7 @@ func (v *viewer) form(f lookup.Found, template, document string, draft bool) (pr
 		Title:        t.Title.ZH,
 		Organisation: v.view.Policy.Name(f.Record.Custodian),
 		Number:       f.Record.Number,
-		Draft:        draft && !t.Letter || p.blank,
+		Draft:        draft && !t.Letter && !p.blank,
 		Cover:        t.Cover,
 	}
 	if at := matter.LastCorrection(f.Record); at != 0 {
@@ -182,7 +188,7 @@ func (p *filler) fill(b *catalog.PaperBlock) []printing.Block {
 	case len(b.Sign) > 0:
 		return []printing.Block{{Kind: "sign", Lines: b.Sign}}
 	case b.SignGroup != "":
-		return []printing.Block{{Kind: "sign", Lines: append(p.signers(b.SignGroup), b.Also...)}}
+		return []printing.Block{{Kind: "sign", Lines: append(p.signers(b.SignGroup, b.Item), b.Also...)}}
 	case b.Seal != "":
 		return p.seal(b)
 	case b.Steps:
@@ -321,11 +327,9 @@ func (p *filler) fixed(name string) string {
 	case "$today":
 		return records.ChineseDate(p.v.view.Now)
 	case "$created":
-		return records.ChineseDate(r.CreatedAt)
+		return p.opened()
 	case "$closed":
-		if at := records.ClosedAt(p.f.Def, r); at != 0 {
-			return records.ChineseDate(at)
-		}
+		return p.closed()
 	case "$reason":
 		return p.lastReason()
 	case "$discipline":
@@ -380,6 +384,9 @@ func (p *filler) title(name string) string {
 func (p *filler) value(name string) string {
 	if strings.HasPrefix(name, "$") {
 		return p.fixed(name)
+	}
+	if key, ok := strings.CutPrefix(name, "doc."); ok && p.blank {
+		return p.known(key)
 	}
 	return p.at(p.path(name))
 }
@@ -485,12 +492,12 @@ func (p *filler) group(group string, columns []string) []printing.Block {
 	return []printing.Block{b}
 }
 
-// signers names a place for every item: its role and name.
-func (p *filler) signers(group string) []string {
+// signers names a place for every item: its role, or the label if there is one, and its name.
+func (p *filler) signers(group, label string) []string {
 	var out []string
 	for _, n := range p.f.Record.Items(group) {
 		item := group + "/" + records.Itoa(int64(n)) + "/"
-		out = append(out, strings.TrimSpace(p.at(item+"role")+" "+p.at(item+"name"))+"（签名、盖章或按指印）")
+		out = append(out, strings.TrimSpace(cmp.Or(label, p.at(item+"role"))+" "+p.at(item+"name"))+"（签名、盖章或按指印）")
 	}
 	return out
 }

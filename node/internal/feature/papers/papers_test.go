@@ -284,14 +284,14 @@ func TestMaskedPaper(t *testing.T) {
 	}
 }
 
-// TestDrafts: the watermark until a document is filed or a matter closed;
-// no letter and no other number has one.
+// TestDrafts: the watermark until a matter is closed; no letter and no
+// form to fill in by hand has one.
 func TestDrafts(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	r := b.NewCase(nil)
-	if page := printed(b, "mediator", r, "agreement"); !strings.Contains(page, `class="sheet draft"`) || !strings.Contains(page, "赵甲一") {
-		t.Error("an empty form is no draft, or lacks the parties")
+	if page := printed(b, "mediator", r, "agreement"); strings.Contains(page, `draft`) || !strings.Contains(page, "赵甲一") {
+		t.Error("a form to fill in by hand is a draft, or lacks the parties")
 	}
 	for _, missing := range []string{"agreement.0", "agreement.x", "nothing", "../cover"} {
 		if _, err := b.Paper(b.People["mediator"], r.ID, missing); !errors.Is(err, errs.ErrNotFound) {
