@@ -19,7 +19,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 )
 
-//go:embed kinds/*.yaml kinds/shipped tables/*.yaml generic/*.yaml vocabulary papers.yaml
+//go:embed kinds/*.yaml kinds/shipped tables/*.yaml generic/*.yaml vocabulary papers/*.yaml
 var files embed.FS
 
 // Kind is a definition with its text and its name in operations.

@@ -2,6 +2,7 @@ package catalog
 
 import (
 	"fmt"
+	"io/fs"
 
 	"github.com/fengqiao/fengqiao/node/domain"
 )
@@ -21,7 +22,7 @@ type PaperTemplate struct {
 }
 
 // PaperBlock is one part of a form. Exactly one of the contents is used.
-// Words in braces are replaced, see papers.yaml.
+// Words in braces are replaced, see papers/general.yaml.
 type PaperBlock struct {
 	Text      string     `yaml:"text"`       // indented paragraph
 	Plain     string     `yaml:"plain"`      // paragraph without indent
@@ -59,6 +60,21 @@ func (b *PaperBlock) kinds() int {
 		}
 	}
 	return n
+}
+
+func readPapers() (all []PaperTemplate, err error) {
+	names, err := fs.Glob(files, "papers/*.yaml")
+	if err != nil {
+		return nil, err
+	}
+	for _, name := range names {
+		var some []PaperTemplate
+		if err := readStrict(name, &some); err != nil {
+			return nil, err
+		}
+		all = append(all, some...)
+	}
+	return all, nil
 }
 
 func checkPapers(papers []PaperTemplate) error {

@@ -86,7 +86,7 @@ func loadBase() (*base, error) {
 	if err := b.checkMappings(); err != nil {
 		return nil, err
 	}
-	if err := readStrict("papers.yaml", &b.papers); err != nil {
+	if b.papers, err = readPapers(); err != nil {
 		return nil, err
 	}
 	if err := checkPapers(b.papers); err != nil {

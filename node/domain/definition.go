@@ -244,6 +244,13 @@ type Opening struct {
 	Note     string            `yaml:"note" json:"note,omitempty"` // its text that receives the note of the step
 	Relation string            `yaml:"relation" json:"relation"`   // what the new matter is to this one
 	Inverse  string            `yaml:"inverse" json:"inverse"`     // and this one to the new
+
+	// An opening with outcomes is a conversion: the new matter takes the place of this one. See conversion.go.
+	Holder   string                       `yaml:"holder" json:"holder,omitempty"` // its field that names who gets it
+	Codes    map[string]map[string]string `yaml:"codes" json:"codes,omitempty"`   // translates the copied codes of its fields
+	Carry    map[string]string            `yaml:"carry" json:"carry,omitempty"`   // its fields: encrypted fields of this kind
+	People   *CarriedPeople               `yaml:"people" json:"people,omitempty"`
+	Outcomes []Outcome                    `yaml:"outcomes" json:"outcomes,omitempty"`
 }
 
 // StepField names a field of the kind that the step may set.

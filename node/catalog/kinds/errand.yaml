@@ -1,11 +1,11 @@
 # 代办: somebody of the village carries people's papers to the window, and brings
 # back papers and answer.
 id: errand
-version: 1
-level: 2
+version: 2
+level: 3
 title: {zh: 代办, en: Errand}
 family: event
-number: {step: receive, pattern: "{abbr}代〔{year}〕{seq:4}号", per: [year]}
+number: {step: receive, also: [take_in, take_from], pattern: "{abbr}代〔{year}〕{seq:4}号", per: [year]}
 
 fields:
   - {key: title, title: {zh: 代办事项, en: What is wanted}, type: text, sensitivity: team, max: 60, required: true}
@@ -29,6 +29,8 @@ fields:
   - {key: promised, title: {zh: 窗口答复的办结日期, en: Promised for}, type: date, future: true}
   - {key: result, title: {zh: 办理结果, en: Result}, type: text, sensitivity: team, max: 500, lines: 2}
   - {key: rating, title: {zh: 满意度, en: Satisfaction}, type: code, table: rating}
+  - {key: followed, title: {zh: 群众可查进度, en: Followed by a citizen}, type: bool}
+  - {key: receipt, title: {zh: 查询凭证, en: Receipt}, type: text, sensitivity: secret, max: 200}
 
 states:
   - {id: lacking, title: {zh: 待补材料, en: Papers are lacking}, tone: active}
@@ -133,6 +135,42 @@ steps:
     gate: handing
     stop: [carry, finish]
     note: required
+
+  # The box opens it for an application at the portal, or in place of a matter of another kind.
+  - {id: take_in, title: {zh: 群众窗口申请, en: Applied for at the portal}, effect: create, to: received, roles: [box], holder: to,
+      start: [carry]}
+  - {id: take_from, title: {zh: 由事件转入, en: Converted from an event}, effect: create, to: received, roles: [box], holder: to,
+      start: [carry]}
+  - {id: signal, title: {zh: 外部系统补充, en: Added by another system}, effect: note, from: ["*"], roles: [box], note: required}
+
+  # Whoever has a receipt reads the answers, and may add to the matter.
+  - id: answer
+    title: {zh: 答复群众, en: Answer the citizen}
+    effect: move
+    from: ["*"]
+    roles: [village_cadre, grid_member, duty_officer]
+    where: [holder, reporter, custodian]
+    needs: [{field: followed, in: ["true"]}]
+    note: required
+  - {id: told_more, title: {zh: 群众补充, en: Added by the citizen}, effect: note, from: ["*"], roles: [box], note: required}
+  - id: give_receipt
+    title: {zh: 给群众查询凭证, en: Give a receipt}
+    effect: move
+    from: ["*"]
+    roles: [box]
+    fields: [{key: followed, required: true}, {key: receipt, required: true}]
+
+  - id: rate
+    title: {zh: 满意度评价, en: Rate}
+    effect: rate
+    from: [refused, closed]
+    roles: [box]
+    fields: [{key: rating, required: true}]
+  - id: attach
+    title: {zh: 添加附件, en: Attach}
+    effect: attach
+    from: ["*"]
+    roles: [duty_officer, leader, grid_member, village_cadre, box]
 
 generic:
   version: 2

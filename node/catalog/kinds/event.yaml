@@ -1,8 +1,8 @@
 # 事件: what grid members, villages, the public and sensors report, and how
 # a township deals with it.
 id: event
-version: 5
-level: 1
+version: 6
+level: 3
 title: {zh: 事件, en: Event}
 family: event
 number: {step: report,
@@ -67,6 +67,7 @@ states:
   - {id: self_resolved, title: {zh: 当场办结, en: Resolved on the spot}, tone: active}
   - {id: verified, title: {zh: 核实通过, en: Verified}, tone: good}
   - {id: suspended, title: {zh: 中止, en: Suspended}, tone: neutral}
+  - {id: referred, title: {zh: 已转办, en: Converted}, tone: neutral}
   - {id: rejected, title: {zh: 不予受理, en: Rejected}, closed: true, tone: bad}
   - {id: filed_only, title: {zh: 备案, en: Filed only}, closed: true, tone: neutral}
   - {id: withdrawn, title: {zh: 已撤回, en: Withdrawn}, closed: true, tone: neutral}
@@ -404,6 +405,139 @@ steps:
     roles: [box]
     inputs:
       - {key: reason, title: {zh: 移交原因, en: Reason}, type: code, table: offer_reason, required: true}
+
+  # Converting it. A matter of another kind does the work, and its outcome closes this one. The deadline of a
+  # source system goes on running, because that system knows nothing of the conversion.
+  - id: to_mediation
+    title: {zh: 转为调解案件, en: Convert to a mediation case}
+    effect: move
+    from: [reported, accepted, dispatched, in_progress]
+    to: referred
+    roles: [duty_officer, leader, county_officer, village_cadre, mediator, justice_officer, station_officer]
+    where: [custodian, holder]
+    needs: [{not: {field: restricted, in: [informer]}}]
+    holder: custodian
+    stop: [accept, sign, handle, feedback]
+    note: optional
+    opens:
+      step: take_from
+      relation: converted_from
+      inverse: converted_to
+      kind: mediation
+      holder: committee
+      values: {type: "99", source: application}
+      copy: {type: dispute_type, source: source, village: village, scale: scale, people_count: people_count, warning: warning,
+        followed: followed}
+      codes:
+        source: {police: police, department: government, superior: government, grid: initiative, campaign: initiative}
+      carry: {title: title, facts: content, place: place, point: point}
+      people: {group: parties, caller: {role: applicant}, others: {role: respondent}}
+      outcomes:
+        - {states: [agreed_written, agreed_oral], step: settle, values: {solved: "true", method: "01"}, text: "经{committee}调解，双方已达成协议。"}
+        - {states: [failed, terminated], step: settle, values: {solved: "false"}, text: "经{committee}调解，未能达成协议，已告知其他解决途径。"}
+        - {states: [withdrawn], step: settle, text: 当事人已撤回调解申请。}
+        - {states: [rejected], step: come_back, text: "{committee}不予受理，请另行办理。"}
+  - id: to_petition
+    title: {zh: 转为信访事项, en: Convert to a petition}
+    effect: move
+    from: [reported, accepted, dispatched, in_progress]
+    to: referred
+    roles: [duty_officer, leader, county_officer, petition_officer, village_cadre]
+    where: [custodian, holder]
+    needs: [{not: {field: restricted, in: [informer]}}]
+    holder: custodian
+    stop: [accept, sign, handle, feedback]
+    note: optional
+    opens:
+      step: take_from
+      relation: converted_from
+      inverse: converted_to
+      kind: petition
+      values: {class: claim, channel: phone}
+      copy: {type: dispute_type, channel: source, village: village, people_count: people_count, followed: followed}
+      codes:
+        channel: {hotline: hotline, window: visit, grid: visit, public: web, web: web}
+      carry: {title: title, content: content|title, respondent: organisation_involved}
+      people: {group: petitioners}
+      outcomes:
+        - {states: [replied], step: settle, values: {method: "07"}, text: "已作为信访事项办理并答复。{reply}"}
+        - {states: [not_accepted], step: come_back, text: 信访不予受理，请另行办理。}
+        - {states: [forwarded], step: settle, text: 已转送有关机关办理。}
+  - id: to_legal_aid
+    title: {zh: 转为法律援助, en: Convert to legal aid}
+    effect: move
+    from: [reported, accepted, dispatched, in_progress]
+    to: referred
+    roles: [duty_officer, leader, justice_officer]
+    where: [custodian, holder]
+    needs: [{not: {field: restricted, in: [informer]}}]
+    holder: custodian
+    stop: [accept, sign, handle, feedback]
+    note: optional
+    opens:
+      step: take_from
+      relation: converted_from
+      inverse: converted_to
+      kind: legal_aid
+      values: {type: other}
+      copy: {village: village, followed: followed}
+      carry: {title: title, content: content|title, reporter_name: reporter_name, reporter_phone: reporter_phone}
+      outcomes:
+        - {states: [granted], step: settle, text: 已给予法律援助，援助律师会与申请人联系。}
+        - {states: [refused], step: come_back, text: 不符合法律援助条件，请另行办理。}
+  - id: to_errand
+    title: {zh: 转为代办, en: Convert to an errand}
+    effect: move
+    from: [reported, accepted, dispatched, in_progress]
+    to: referred
+    roles: [duty_officer, leader, village_cadre, grid_member]
+    where: [custodian, holder]
+    needs: [{not: {field: restricted, in: [informer, minor, domestic_violence, sexual]}}]
+    holder: custodian
+    stop: [accept, sign, handle, feedback]
+    note: optional
+    opens:
+      step: take_from
+      relation: converted_from
+      inverse: converted_to
+      kind: errand
+      holder: village
+      values: {type: other}
+      copy: {village: village, followed: followed}
+      carry: {title: title, content: content, reporter_name: reporter_name, reporter_phone: reporter_phone}
+      outcomes:
+        - {states: [done], step: settle, values: {solved: "true"}, text: "代办事项已办成。{result}"}
+        - {states: [refused], step: come_back, text: 代办未能办成，请另行办理。}
+  - id: join_other # the same complaint is a matter of one of those kinds already
+    title: {zh: 并入另一件办理, en: Answer it with another matter}
+    effect: move
+    from: [reported, accepted, dispatched, in_progress]
+    to: referred
+    roles: [duty_officer, leader, county_officer]
+    where: [custodian]
+    needs: [{not: {field: restricted, in: [informer]}}]
+    holder: custodian
+    stop: [accept, sign, handle, feedback]
+    note: optional
+  - id: settle
+    title: {zh: 转办件已有结果, en: Closed by the outcome}
+    effect: move
+    from: [referred]
+    to: closed
+    roles: [box]
+    fields: [{key: result, required: true}, {key: method}, {key: solved}]
+    holder: custodian
+    stop: [outer]
+  - id: come_back
+    title: {zh: 收回自办, en: Take it back}
+    effect: move
+    from: [referred]
+    to: accepted
+    roles: [duty_officer, leader, county_officer, box]
+    where: [custodian, box]
+    holder: custodian
+    start: [handle]
+    note: required
 
   # Ending it.
   - id: resolve

@@ -1,11 +1,11 @@
 # 法律援助: the justice office looks at an application first, and passes it to the
 # county's legal aid centre. Some go through a green channel.
 id: legal_aid
-version: 1
-level: 2
+version: 2
+level: 3
 title: {zh: 法律援助, en: Legal aid}
 family: event
-number: {step: apply, pattern: "{abbr}援〔{year}〕{seq:4}号", per: [year]}
+number: {step: apply, also: [take_in, take_from], pattern: "{abbr}援〔{year}〕{seq:4}号", per: [year]}
 
 tables:
   - id: legal_aid_type
@@ -38,6 +38,9 @@ fields:
   - {key: lawyer_phone, title: {zh: 律师电话, en: Telephone of the lawyer}, type: text, sensitivity: identity, mask: phone, max: 20}
   - {key: result, title: {zh: 援助结果, en: Result}, type: text, sensitivity: team, max: 1000, lines: 3}
   - {key: rating, title: {zh: 满意度, en: Satisfaction}, type: code, table: rating}
+  - {key: restricted, title: {zh: 限制知悉, en: Restricted}, type: code, table: restricted_reason}
+  - {key: followed, title: {zh: 群众可查进度, en: Followed by a citizen}, type: bool}
+  - {key: receipt, title: {zh: 查询凭证, en: Receipt}, type: text, sensitivity: secret, max: 200}
 
 states:
   - {id: applied, title: {zh: 待初审, en: To be looked at}, tone: active}
@@ -126,6 +129,42 @@ steps:
     fields: [{key: result, required: true}, {key: rating}]
     note: optional
 
+  # The box opens it for an application at the portal, or in place of a matter of another kind.
+  - {id: take_in, title: {zh: 群众窗口申请, en: Applied for at the portal}, effect: create, to: applied, roles: [box], holder: to,
+      start: [review]}
+  - {id: take_from, title: {zh: 由事件转入, en: Converted from an event}, effect: create, to: applied, roles: [box], holder: to,
+      start: [review]}
+  - {id: signal, title: {zh: 外部系统补充, en: Added by another system}, effect: note, from: ["*"], roles: [box], note: required}
+
+  # Whoever has a receipt reads the answers, and may add to the matter.
+  - id: answer
+    title: {zh: 答复群众, en: Answer the citizen}
+    effect: move
+    from: ["*"]
+    roles: [justice_officer, duty_officer]
+    where: [holder, reporter, custodian]
+    needs: [{field: followed, in: ["true"]}]
+    note: required
+  - {id: told_more, title: {zh: 群众补充, en: Added by the citizen}, effect: note, from: ["*"], roles: [box], note: required}
+  - id: give_receipt
+    title: {zh: 给群众查询凭证, en: Give a receipt}
+    effect: move
+    from: ["*"]
+    roles: [box]
+    fields: [{key: followed, required: true}, {key: receipt, required: true}]
+
+  - id: rate
+    title: {zh: 满意度评价, en: Rate}
+    effect: rate
+    from: [refused, closed]
+    roles: [box]
+    fields: [{key: rating, required: true}]
+  - id: attach
+    title: {zh: 添加附件, en: Attach}
+    effect: attach
+    from: ["*"]
+    roles: [duty_officer, leader, justice_officer, box]
+
 generic:
   version: 2
   start: applied
@@ -145,3 +184,4 @@ search:
   names: [reporter_name]
   hashes: [reporter_phone, reporter_idcard]
   text: [title, content, result]
+restricted: {field: restricted, in: [minor, domestic_violence, sexual]}

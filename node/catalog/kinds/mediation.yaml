@@ -2,8 +2,8 @@
 # Thirteen places of the dossier; place 1 has two forms,
 # place 8 three: written, oral, or the notice that mediation has ended.
 id: mediation
-version: 6
-level: 2
+version: 7
+level: 3
 title: {zh: 调解案件, en: Mediation case}
 family: mediation
 number: {step: accept, also: [go_on_accepted, go_on_mediating, go_on_agreed_written, go_on_performing],
@@ -117,6 +117,8 @@ fields:
   # Of old registers: the day of a mediation that came to no agreement.
   - {key: mediated_on, title: {zh: 调解日期, en: Mediated on}, type: date}
   - {key: screened, title: {zh: 排查发现, en: Found by screening}, type: bool}
+  - {key: followed, title: {zh: 群众可查进度, en: Followed by a citizen}, type: bool}
+  - {key: receipt, title: {zh: 查询凭证, en: Receipt}, type: text, sensitivity: secret, max: 200}
 
 states:
   - {id: registered, title: {zh: 待受理, en: Registered}, tone: active}
@@ -735,8 +737,8 @@ steps:
     title: {zh: 满意度评价, en: Rate}
     effect: rate
     from: [performing, performed, breached, failed, terminated, closed]
-    roles: [mediator, justice_officer]
-    where: [assigned, custodian]
+    roles: [mediator, justice_officer, box]
+    where: [assigned, custodian, box]
     fields: [{key: rating, required: true}]
 
   # The dossier.
@@ -862,13 +864,36 @@ steps:
     title: {zh: 添加附件, en: Attach}
     effect: attach
     from: ["*"]
-    roles: [mediator, justice_officer, leader, duty_officer, village_cadre, station_officer]
+    roles: [mediator, justice_officer, leader, duty_officer, village_cadre, station_officer, box]
   - id: urge
     title: {zh: 催办, en: Urge}
     effect: urge
     roles: [justice_officer, leader, county_officer, duty_officer, village_cadre, station_officer]
     where: [custodian, reporter, above]
     note: optional
+
+  # The box opens it for an application at the portal, or in place of a matter of another kind.
+  - {id: take_in, title: {zh: 群众窗口申请, en: Applied for at the portal}, effect: create, to: registered, roles: [box], holder: to,
+      start: [accept, consent]}
+  - {id: take_from, title: {zh: 由事件转入, en: Converted from an event}, effect: create, to: registered, roles: [box], holder: to,
+      start: [accept, consent]}
+
+  # Whoever has a receipt reads the answers, and may add to the matter.
+  - id: answer
+    title: {zh: 答复群众, en: Answer the citizen}
+    effect: move
+    from: ["*"]
+    roles: [mediator, justice_officer]
+    where: [assigned, committee, custodian]
+    needs: [{field: followed, in: ["true"]}]
+    note: required
+  - {id: told_more, title: {zh: 群众补充, en: Added by the citizen}, effect: note, from: ["*"], roles: [box], note: required}
+  - id: give_receipt
+    title: {zh: 给群众查询凭证, en: Give a receipt}
+    effect: move
+    from: ["*"]
+    roles: [box]
+    fields: [{key: followed, required: true}, {key: receipt, required: true}]
 
 generic:
   version: 2

@@ -2,8 +2,8 @@
 # regulations of 2022 （信访工作条例）. Each level may also be a
 # record of its own, linked to the one before. YAML alone.
 id: petition
-version: 6
-level: 2
+version: 7
+level: 3
 title: {zh: 信访事项, en: Petition}
 family: petition
 number: {step: register,
@@ -78,6 +78,8 @@ fields:
   - {key: hearing_result, title: {zh: 听证结论, en: Conclusion of the hearing}, type: code, table: petition_decision}
   - {key: hearing_text, title: {zh: 听证查明和建议, en: What the hearing found}, type: text, sensitivity: team, max: 4000, lines: 5}
   - {key: external_due, title: {zh: 来源系统要求的期限, en: Deadline of the source}, type: time, future: true}
+  - {key: followed, title: {zh: 群众可查进度, en: Followed by a citizen}, type: bool}
+  - {key: receipt, title: {zh: 查询凭证, en: Receipt}, type: text, sensitivity: secret, max: 200}
 
 states:
   - {id: received, title: {zh: 已收到, en: Received}, tone: active}
@@ -486,8 +488,8 @@ steps:
     title: {zh: 满意度评价, en: Rate}
     effect: rate
     from: [replied, reviewed, rereviewed, closed]
-    roles: [petition_officer, duty_officer, village_cadre]
-    where: [custodian, reporter]
+    roles: [petition_officer, duty_officer, village_cadre, box]
+    where: [custodian, reporter, box]
     fields: [{key: rating, required: true}]
   - id: close
     title: {zh: 办结, en: Close}
@@ -559,7 +561,7 @@ steps:
     title: {zh: 添加附件, en: Attach}
     effect: attach
     from: ["*"]
-    roles: [petition_officer, leader, duty_officer, grid_member, station_officer, village_cadre, mediator, justice_officer]
+    roles: [petition_officer, leader, duty_officer, grid_member, station_officer, village_cadre, mediator, justice_officer, box]
   - id: urge
     title: {zh: 催办, en: Urge}
     effect: urge
@@ -574,6 +576,27 @@ steps:
     inputs:
       - {key: reason, title: {zh: 延期原因, en: Reason}, type: code, table: extend_reason, required: true}
     note: optional
+
+  # The box opens it in place of a matter of another kind.
+  - {id: take_from, title: {zh: 由事件转入, en: Converted from an event}, effect: create, to: received, roles: [box], holder: to,
+      start: [register]}
+
+  # Whoever has a receipt reads the answers, and may add to the matter.
+  - id: answer
+    title: {zh: 答复群众, en: Answer the citizen}
+    effect: move
+    from: ["*"]
+    roles: [petition_officer, duty_officer, station_officer, village_cadre, mediator, justice_officer, leader]
+    where: [custodian, holder, assigned]
+    needs: [{field: followed, in: ["true"]}]
+    note: required
+  - {id: told_more, title: {zh: 群众补充, en: Added by the citizen}, effect: note, from: ["*"], roles: [box], note: required}
+  - id: give_receipt
+    title: {zh: 给群众查询凭证, en: Give a receipt}
+    effect: move
+    from: ["*"]
+    roles: [box]
+    fields: [{key: followed, required: true}, {key: receipt, required: true}]
 
 generic:
   version: 2

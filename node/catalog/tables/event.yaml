@@ -125,6 +125,8 @@ tables:
       - {code: published, zh: 给群众的公告, en: Notice to the public}
       - {code: addition, zh: 补充的原件, en: Added to, hidden: true}
       - {code: same_number, zh: 工单编号相同的另一件, en: Another ticket with this number, hidden: true}
+      - {code: converted_from, zh: 由其转来, en: Converted from, hidden: true}
+      - {code: converted_to, zh: 转办为, en: Converted to, hidden: true}
       - {code: warning, zh: 预警的事件, en: Warning about, hidden: true}
       - {code: other, zh: 其他, en: Other}
   - id: step_mark # what a note or a restatement stands for, where a kind has no step for it

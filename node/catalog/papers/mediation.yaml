@@ -1,0 +1,180 @@
+# The forms of people's mediation follow the set that the justice ministry unified in 2010.
+# general.yaml explains the format.
+- id: mediation_cover
+  title: {zh: 人民调解卷宗, en: Dossier cover}
+  cover: true
+  blocks:
+    - table: [[$number], [title], [committee], [assigned], [type, moj_type], [village], [$created, $closed], [retention]]
+- id: mediation_catalogue
+  title: {zh: 卷内目录, en: Dossier contents}
+  blocks:
+    - contents: true
+- id: mediation_application
+  title: {zh: 人民调解申请书, en: Application for mediation}
+  informs: true
+  blocks:
+    - each: parties
+      item: "{role}：{name}，{sex}，{ethnicity}，{occupation}，身份证号{idcard}，电话{phone}，住址{address}，代理人{agent}"
+    - value: doc.facts
+    - value: doc.claims
+    - text: 人民调解委员会已将申请人民调解的相关规定告知我，现自愿申请人民调解。
+    - plain: 此致
+    - plain: "{committee}"
+    - sign: [申请人（签名、盖章或按指印）]
+    - right: "{doc.applied_on}"
+- id: mediation_acceptance
+  title: {zh: 人民调解受理登记表, en: Acceptance form}
+  informs: true
+  blocks:
+    - table: [[$number, source], [type, occurred_on], [village, place]]
+    - each: parties
+      item: "{role}：{name}，{sex}，{ethnicity}，{occupation}，身份证号{idcard}，电话{phone}，住址{address}，代理人{agent}"
+    - value: doc.facts
+    - sign: [当事人（签名、盖章或按指印）, 登记人]
+    - seal: "{committee}"
+      on: "{doc.registered_on}"
+- id: mediation_rights
+  title: {zh: 人民调解当事人权利义务告知书, en: Notice of rights and duties}
+  informs: true
+  blocks:
+    - text: 根据《中华人民共和国人民调解法》，现将当事人在人民调解活动中的权利和义务告知如下：
+    - heading: 一、当事人的权利
+    - text: （一）选择或者接受人民调解员；
+    - text: （二）接受调解、拒绝调解或者要求终止调解；
+    - text: （三）要求调解公开进行或者不公开进行；
+    - text: （四）自主表达意愿、自愿达成调解协议。
+    - heading: 二、当事人的义务
+    - text: （一）如实陈述纠纷事实；
+    - text: （二）遵守调解现场秩序，尊重人民调解员；
+    - text: （三）尊重对方当事人行使权利。
+    - heading: 三、其他事项
+    - text: （一）人民调解委员会调解民间纠纷，不收取任何费用；
+    - text: （二）调解不阻碍当事人依法通过仲裁、行政、司法等途径维护自己的权利；
+    - text: （三）经调解达成的调解协议具有法律约束力，当事人应当按照约定履行；双方认为有必要的，可以自调解协议生效之日起三十日内共同向人民法院申请司法确认。
+    - text: 以上内容已向本人告知，本人已经知悉。
+    - table: [[doc.signed_by]]
+    - sign: [被告知人（签名、盖章或按指印）, 告知人]
+    - right: "{doc.given_on}"
+- id: mediation_identity
+  title: {zh: 当事人身份证明, en: Proof of identity}
+  informs: true
+  blocks:
+    - table: [[doc.of, doc.checked_on]]
+    - group: parties
+      columns: [role, name, kind, sex, idcard, phone, address]
+    - text: 当事人身份证件复印件（或者营业执照、法定代表人身份证明）粘贴于后，经核对与原件一致。
+    - sign: [当事人, 核对人]
+- id: mediation_power
+  title: {zh: 授权委托书, en: Power of attorney}
+  informs: true
+  blocks:
+    - table: [[doc.principal], [doc.agent, doc.agent_phone]]
+    - text: 委托人{doc.principal}现委托{doc.agent}在“{title}”一案的人民调解活动中作为代理人，委托事项和权限如下：
+    - value: doc.scope
+    - sign: [委托人（签名、盖章或按指印）, 受委托人（签名、盖章或按指印）]
+    - right: "{doc.signed_on}"
+- id: mediation_investigation
+  title: {zh: 人民调解调查记录, en: Investigation record}
+  informs: true
+  blocks:
+    - table: [[doc.held_at, doc.place], [doc.person, doc.investigators]]
+    - value: doc.content
+    - sign: [被调查人（签名、盖章或按指印）, 调查人, 记录人]
+- id: mediation_evidence
+  title: {zh: 证据材料, en: Evidence}
+  blocks:
+    - table: [[doc.name, doc.pages], [doc.from]]
+    - value: doc.proves
+    - text: 证据材料附后。
+    - sign: [提供人, 接收人]
+- id: mediation_record
+  title: {zh: 人民调解记录, en: Mediation record}
+  blocks:
+    - table: [[doc.held_at, doc.place], [doc.participants]]
+    - group: parties
+      columns: [role, name, agent]
+    - value: doc.content
+    - table: [[doc.result, doc.recorder]]
+    - sign_group: parties
+      also: [人民调解员, 记录人]
+- id: mediation_agreement
+  title: {zh: 人民调解协议书, en: Mediation agreement}
+  blocks:
+    - each: parties
+      item: "{role}：{name}，{sex}，{ethnicity}，{occupation}，身份证号{idcard}，电话{phone}，住址{address}，代理人{agent}"
+    - value: doc.facts
+    - value: doc.responsibilities
+    - text: 经人民调解委员会调解，双方当事人自愿达成如下协议：
+    - value: doc.terms
+    - value: doc.manner
+    - group: instalments
+      columns: [due_on, amount, remark]
+    - text: 本协议自各方当事人签名、盖章或者按指印，人民调解员签名并加盖人民调解委员会印章之日起生效。本协议一式{doc.copies}份，当事人各执一份，人民调解委员会留存一份。
+    - sign_group: parties
+      also: [人民调解员]
+    - seal: "{committee}"
+      on: "{doc.signed_on}"
+- id: mediation_oral
+  title: {zh: 人民调解口头协议登记表, en: Oral agreement form}
+  informs: true
+  blocks:
+    - each: parties
+      item: "{role}：{name}，{sex}，{ethnicity}，{occupation}，身份证号{idcard}，电话{phone}，住址{address}，代理人{agent}"
+    - value: doc.facts
+    - value: doc.terms
+    - table: [[performance_kind, doc.reached_on]]
+    - sign: [人民调解员]
+    - seal: "{committee}"
+      on: "{doc.reached_on}"
+- id: mediation_performance
+  title: {zh: 履行凭证, en: Proof of performance}
+  blocks:
+    - table: [[doc.kind, doc.amount], [doc.performed_on, performance_kind]]
+    - text: 收条、汇款凭证等粘贴于后。
+    - sign: [履行人, 接收人]
+- id: mediation_follow_up
+  title: {zh: 人民调解回访记录, en: Return visit record}
+  informs: true
+  blocks:
+    - table: [[$number, doc.visited_on], [doc.result, doc.rating], [doc.visitor]]
+    - group: parties
+      columns: [role, name, phone]
+    - value: doc.content
+    - sign: [被回访人（签名、盖章或按指印）, 回访人]
+- id: mediation_confirmation
+  title: {zh: 司法确认申请书, en: Application for judicial confirmation}
+  letter: true
+  blocks:
+    - each: parties
+      item: "{role}：{name}，{sex}，{ethnicity}，{occupation}，身份证号{idcard}，电话{phone}，住址{address}，代理人{agent}"
+    - text: 申请人因“{title}”于{agreed_on}经{committee}主持调解，达成编号为{$number}的人民调解协议。现依照《中华人民共和国民事诉讼法》第二百零五条的规定，自协议生效之日起三十日内共同提出申请。
+    - value: doc.request
+    - text: 申请人承诺：达成协议出于自愿，没有恶意串通、规避法律的行为；协议内容不损害国家利益、社会公共利益和他人合法权益；协议不涉及身份关系，也不涉及物权、知识产权的确权。
+    - plain: 此致
+    - plain: "{doc.court}"
+    - text: 附：人民调解协议书、调解组织主持调解的证明、当事人身份证明和相关证据材料。
+    - sign_group: parties
+    - right: "{doc.applied_on}"
+- id: mediation_note
+  title: {zh: 卷宗情况说明, en: Dossier note}
+  blocks:
+    - value: doc.content
+    - sign: [立卷人, 日期]
+- id: mediation_back
+  title: {zh: 封底, en: Back cover}
+  cover: true
+  blocks:
+    - table: [[$number], [doc.pages], [doc.compiled_by], [doc.compiled_on], [retention]]
+    - sign: [立卷人, 检查人]
+- id: mediation_end
+  title: {zh: 终止调解通知书, en: Notice of termination}
+  informs: true
+  letter: true
+  blocks:
+    - plain: "{parties/name}："
+    - text: 你们之间的“{title}”（{$number}），经{committee}调解，现因“{doc.reason}”，依照《中华人民共和国人民调解法》第二十六条的规定终止调解。
+    - text: 你们可以依法通过下列途径维护自己的权利：{doc.remedies}。人民调解不阻碍当事人依法通过仲裁、行政、司法等途径维护权利；请注意法律规定的时效和期限。
+    - sign_group: parties
+      also: [人民调解员]
+    - seal: "{committee}"
+      on: "{doc.given_on}"

@@ -1,0 +1,121 @@
+# The forms and letters of petitions. general.yaml explains the format.
+- id: petition_registration
+  title: {zh: 信访事项登记表, en: Petition registration}
+  informs: true
+  blocks:
+    - table: [[$number, channel], [class, legal_route], [title], [type, village], [people_count, first],
+        [repeat_no, external_number], [respondent]]
+    - group: petitioners
+      columns: [name, phone, address, representative]
+    - value: content
+    - value: claims
+    - steps: true
+    - sign: [登记人, 负责人]
+- id: petition_acceptance
+  title: {zh: 信访事项受理告知书, en: Notice of acceptance}
+  informs: true
+  letter: true
+  blocks:
+    - plain: "{petitioners/name}："
+    - text: "你（们）反映的“{title}”信访事项（{$number}）收悉。依照《信访工作条例》第二十三条的规定，决定于{accepted_on}予以受理，\
+        由{$holder}办理，自受理之日起六十日内办结；情况复杂需要延长的，延长期限不超过三十日，并告知延期理由。"
+    - text: 你（们）可以凭本告知书编号查询办理进展和结果，并对办理情况作出评价。
+    - seal: "{$organisation}"
+      on: "{accepted_on}"
+- id: petition_rejection
+  title: {zh: 信访事项不予受理告知书, en: Notice of non-acceptance}
+  informs: true
+  letter: true
+  blocks:
+    - plain: "{petitioners/name}："
+    - text: 你（们）反映的“{title}”信访事项（{$number}）收悉。经审核，因“{$reason}”，依照《信访工作条例》的有关规定，决定不予受理。
+    - note: not_accept
+    - text: 请依法通过有权处理的机关或者法定途径（{legal_route}）反映诉求。
+    - seal: "{$organisation}"
+- id: petition_extension
+  title: {zh: 延期办理告知书, en: Notice of extension}
+  informs: true
+  letter: true
+  blocks:
+    - plain: "{petitioners/name}："
+    - text: 你（们）反映的“{title}”信访事项（{$number}）正在办理。因情况复杂，依照《信访工作条例》第三十四条的规定，经批准延长办理期限，延长期限不超过三十日。
+    - note: ask_extension
+    - clocks: true
+    - seal: "{$organisation}"
+- id: petition_hearing
+  title: {zh: 听证会通知书, en: Notice of the hearing}
+  informs: true
+  letter: true
+  blocks:
+    - plain: "{petitioners/name}、{hearing_panel/member}："
+    - text: 信访事项“{title}”（{$number}）定于{hearing_at}在{hearing_place}举行听证。
+    - heading: 要听清的问题
+      value: hearing_issue
+    - text: 听证不公开进行。请参加人对听到的情况保密，不录音录像，不转发。
+    - seal: "{$organisation}"
+- id: hearing_opinion
+  title: {zh: 听证意见书, en: Opinion of the panel}
+  needs: hearing_text
+  letter: true
+  blocks:
+    - text: 信访事项“{title}”（{$number}）于{hearing_at}在{hearing_place}不公开听证。
+    - heading: 一、要听清的问题
+      value: hearing_issue
+    - heading: 二、听证查明和建议
+      value: hearing_text
+    - heading: 三、听证员意见
+    - group: hearing_panel
+      columns: [member, role, vote]
+    - text: 听证结论：{hearing_result}。
+    - text: 本意见供办理参考，处理决定以处理意见书为准。
+    - sign: [主持人, 听证员, 记录人]
+- id: petition_opinion
+  title: {zh: 信访事项处理意见书, en: Opinion}
+  informs: true
+  letter: true
+  blocks:
+    - plain: "{petitioners/name}："
+    - heading: 一、信访人的请求
+      value: claims
+      or: content # the law wants the request in this letter
+    - heading: 二、事实和理由
+      value: reply
+    - heading: 三、处理意见
+    - text: "{decision}。"
+    - heading: 四、法律政策依据
+      value: basis
+    - text: 如不服本处理意见，可以自收到本意见书之日起三十日内，请求原办理机关、单位的上一级机关、单位复查；逾期不申请复查的，本意见为终结意见。
+    - seal: "{$organisation}"
+      on: "{replied_on}"
+- id: petition_review
+  title: {zh: 信访事项复查意见书, en: Review opinion}
+  informs: true
+  letter: true
+  blocks:
+    - plain: "{petitioners/name}："
+    - text: 你（们）对“{title}”信访事项（{$number}）的处理意见不服，请求复查。经复查，意见为：{review_decision}。
+    - value: review_text
+    - text: 如不服本复查意见，可以自收到本意见书之日起三十日内，向复查机关、单位的上一级机关、单位请求复核。
+    - seal: "{$organisation}"
+- id: petition_rereview
+  title: {zh: 信访事项复核意见书, en: Re-review opinion}
+  informs: true
+  letter: true
+  blocks:
+    - plain: "{petitioners/name}："
+    - text: 你（们）对“{title}”信访事项（{$number}）的复查意见不服，请求复核。经复核，意见为：{rereview_decision}。
+    - value: rereview_text
+    - text: 本意见为信访终结意见。以同一事实和理由提出投诉请求的，各级机关、单位不再受理。
+    - seal: "{$organisation}"
+
+- id: forwarded # what informs nobody of who is accused, nor of who wrote
+  title: {zh: 检举控告转送函, en: Letter to discipline inspection}
+  letter: true
+  blocks:
+    - plain: "{$discipline}："
+    - text: 我单位收到检举控告一件（{$number}），现将全部材料转送你单位，请依规依纪依法处理。
+    - note: forward
+    - text: 举报人的情况和举报内容，不得透露或者转给被检举控告的人员和单位。
+    - seal: "{$organisation}"
+      on: "{$today}"
+    - sign: [接收单位, 接收人, 接收时间]
