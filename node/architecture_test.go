@@ -46,7 +46,8 @@ var doors = map[string][]string{
 	"cluster/history":        {"cluster/envelope", "cluster/envelope/disk", "cluster/envelope/frame"},
 	"cluster/envelope/disk":  {},
 	"cluster/envelope/frame": {},
-	"search":                 {},
+	"search":                 {"search/fold"},
+	"search/fold":            {},
 	"search/passages":        {},
 	"backup":                 {},
 	"ui":                     {},
@@ -169,6 +170,7 @@ var ground = []string{
 	"node/seal",
 	"node/sheet",
 	"node/store",
+	"search/fold",
 }
 
 // layerOf is the row of a package, -1 for one outside node/internal.

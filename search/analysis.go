@@ -8,10 +8,9 @@ import (
 	"unicode/utf8"
 
 	index "github.com/blevesearch/bleve_index_api"
-)
 
-//go:embed traditional.txt
-var traditionalTable string
+	"github.com/fengqiao/fengqiao/search/fold"
+)
 
 //go:embed official.txt
 var officialTable string
@@ -45,41 +44,10 @@ func officialTerms(text string) (out []string) {
 	return out
 }
 
-// folds gives the form in which characters of the first plane are compared.
-var folds = readFolds(traditionalTable)
-
-func readFolds(traditional string) *[1 << 16]rune {
-	var out [1 << 16]rune
-	for i := range out {
-		r := rune(i)
-		if r >= '！' && r <= '～' {
-			r += '!' - '！'
-		}
-		out[i] = unicode.ToLower(r)
-	}
-	out['　'] = ' '
-	for line := range strings.Lines(traditional) {
-		if strings.HasPrefix(line, "#") {
-			continue
-		}
-		for pair := range slices.Chunk([]rune(strings.TrimSpace(line)), 2) {
-			if int(pair[0]) < len(out) {
-				out[pair[0]] = pair[1]
-			}
-		}
-	}
-	return &out
-}
-
 // Fold gives the form in which runes are compared: full width to half,
 // capitals to small, traditional to simplified. One rune stays one rune, so
 // that places in the folded text are places in the text.
-func Fold(r rune) rune {
-	if r >= 0 && int(r) < len(folds) {
-		return folds[r]
-	}
-	return unicode.ToLower(r)
-}
+func Fold(r rune) rune { return fold.Rune(r) }
 
 // FoldString folds every rune; the number of runes stays the same.
 func FoldString(s string) string { return strings.Map(Fold, s) }

@@ -6,11 +6,9 @@ import (
 	"io/fs"
 	"maps"
 	"slices"
-	"strings"
 	"sync"
 
 	"github.com/goccy/go-yaml"
-	"github.com/mozillazg/go-pinyin"
 
 	"github.com/fengqiao/fengqiao/node/domain"
 )
@@ -226,22 +224,4 @@ func (c *Catalogue) Label(table, code string) domain.Text {
 func (c *Catalogue) Mapping(id string) (*Mapping, bool) {
 	m, ok := c.mappings[id]
 	return m, ok
-}
-
-// Spell gives the pinyin of a label without tones, and its initials; other
-// letters and digits stay.
-func Spell(s string) (full, initials string) {
-	var all, first strings.Builder
-	args := pinyin.NewArgs()
-	for _, r := range strings.ToLower(s) {
-		switch p := pinyin.SinglePinyin(r, args); {
-		case len(p) > 0:
-			all.WriteString(p[0])
-			first.WriteByte(p[0][0])
-		case r >= 'a' && r <= 'z' || r >= '0' && r <= '9':
-			all.WriteRune(r)
-			first.WriteRune(r)
-		}
-	}
-	return all.String(), first.String()
 }

@@ -28,6 +28,8 @@ type ahead struct {
 	prefix, after []byte
 	hits          []store.Hit
 	chunk         int // to read next; 0 at the end
+	since         int64
+	wanted        func(store.Hit) (bool, error) // nil takes every entry
 }
 
 const firstChunk = 16
@@ -38,6 +40,13 @@ func (b *Lookup) Sweep(reverse bool, prefixes ...[]byte) *Sweep {
 		s.lists = append(s.lists, &ahead{prefix: p, chunk: firstChunk})
 	}
 	return s
+}
+
+// AddRecent adds lists to a sweep that goes from new to old. It takes the wanted entries back to a time.
+func (s *Sweep) AddRecent(since int64, wanted func(store.Hit) (bool, error), prefixes ...[]byte) {
+	for _, p := range prefixes {
+		s.lists = append(s.lists, &ahead{prefix: p, chunk: firstChunk, since: since, wanted: wanted})
+	}
 }
 
 // Seek goes on behind a place; from the beginning without one.
@@ -68,6 +77,17 @@ func (s *Sweep) Next() (store.Hit, bool, error) {
 		}
 		hit := first.hits[0]
 		first.hits = first.hits[1:]
+		if first.wanted != nil {
+			if ledger.DueOfKey(hit.Key) < first.since {
+				first.hits, first.chunk = nil, 0
+				continue
+			}
+			if wanted, err := first.wanted(hit); err != nil {
+				return store.Hit{}, false, err
+			} else if !wanted {
+				continue
+			}
+		}
 		if place := PlaceOf(hit.Key); !bytes.Equal(place, s.last) {
 			s.last = place
 			return hit, true, nil

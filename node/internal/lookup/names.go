@@ -50,21 +50,36 @@ func (b *Lookup) StepName(op *envelope.Operation) domain.Text {
 	return name
 }
 
-func (b *Lookup) AccountName(id string) string {
+// AccountName is StaffName for an ID as it stands in a field.
+func (b *Lookup) AccountName(id string) string { return AccountNameIn(b, id, "zh") }
+
+// AccountNameIn is AccountName with role and township in a language.
+func AccountNameIn(b *Lookup, id, lang string) string {
 	rid, err := envelope.ParseRecordID(id)
 	if err != nil {
 		return id
 	}
-	return b.StaffName(rid)
+	return b.staffName(rid, lang)
 }
 
-// StaffName opens the name of an account; the box itself has a name too.
-func (b *Lookup) StaffName(id envelope.RecordID) string {
+// StaffName opens the name of an account; the box itself has a name too. This box cannot read the names
+// of another tenant's staff, so it calls them by role and township.
+func (b *Lookup) StaffName(id envelope.RecordID) string { return b.staffName(id, "zh") }
+
+func (b *Lookup) staffName(id envelope.RecordID, lang string) string {
 	if id.IsZero() {
 		return "本机"
 	}
 	if name, ok := b.PersonalName(id); ok {
 		return name
+	}
+	p := b.Policy.Load()
+	if account, ok := p.Accounts[id]; ok && account.Tenant != b.Organisation() {
+		role, place := domain.Text{ZH: "工作人员", EN: "Staff"}.In(lang), p.Name(account.Tenant)
+		if len(account.Grants) > 0 {
+			role = b.RoleName(account.Grants[0].Role, lang)
+		}
+		return domain.Text{ZH: role + "（" + place + "）", EN: role + " (" + place + ")"}.In(lang)
 	}
 	r, err := b.Record(id)
 	if err != nil {

@@ -130,7 +130,7 @@ func (b *Views) personal(c policy.Caller, q Query) *lookup.Sweep {
 	case "copied":
 		return b.Sweep(true, targetLists(b.Policy.Load(), c, "t")...)
 	case "unread":
-		return b.Sweep(true, targetLists(b.Policy.Load(), c, "tu")...)
+		return b.unreadLists(c)
 	}
 	return nil
 }
@@ -248,6 +248,9 @@ func (b *Views) Find(c policy.Caller, q Query, id envelope.RecordID) (lookup.Fou
 	}
 	if q.Queue == "unread" && records.IsOpen(def, r) && b.Viewer(c).helps(r) {
 		return lookup.Found{}, false, nil // it stands with what is theirs to do
+	}
+	if q.Queue == "unread" && def.Family == domain.FamilyNotice && !b.Viewer(c).unread(r) {
+		return lookup.Found{}, false, nil // each reader reads a notice for themselves
 	}
 	if q.Queue == "first" && !isFirst(def, r) {
 		return lookup.Found{}, false, nil

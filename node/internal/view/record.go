@@ -268,7 +268,7 @@ func (v *Viewer) Say(zh, en string) string { return domain.Text{ZH: zh, EN: en}.
 
 // AccountName gives a colleague's name: staff act in office, their names
 // are not masked to staff.
-func (v *Viewer) AccountName(id string) string { return v.Box.AccountName(id) }
+func (v *Viewer) AccountName(id string) string { return lookup.AccountNameIn(v.Box.Lookup, id, v.Lang) }
 
 // Mine reports whether it is the reader's turn. That of an entry in a register is
 // nobody's.
@@ -543,6 +543,9 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 		if t.HappenedAt == 0 && late.At < e.At {
 			t.HappenedAt = late.At
 		}
+	}
+	if v.HidesDraft(f.Def, f.Record, e) {
+		return t, nil
 	}
 	t.Inputs = v.Inputs(f.Def, step, e)
 	for _, s := range e.Sealed {

@@ -88,7 +88,7 @@ func (b *conversations) mentionable(v *view.Viewer, f lookup.Found) (out []api.M
 			return
 		}
 		m := api.Mentionable{ID: target, Name: nameOf(v, target), Office: office}
-		m.Pinyin, m.Initials = catalog.Spell(m.Name)
+		m.Pinyin, m.Initials = catalog.SpellName(m.Name)
 		rank[target], out = place, append(out, m)
 	}
 	add(f.Record.Holder, "", 0)

@@ -89,7 +89,7 @@ func (b Fieldwork) phonebook(c *route.Call, _ route.None) (Phonebook, error) {
 
 func (book *Phonebook) add(l PhonebookLine) {
 	if l.Phone != "" {
-		l.Pinyin, l.Initials = catalog.Spell(l.Name)
+		l.Pinyin, l.Initials = catalog.SpellName(l.Name)
 		book.Items = append(book.Items, l)
 	}
 }

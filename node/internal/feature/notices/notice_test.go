@@ -2,13 +2,17 @@ package notices_test
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/fengqiao/fengqiao/node/internal/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 // TestNoticeGoesToItsAddressees: who publishes a notice says to whom, and they have
@@ -52,5 +56,61 @@ func TestNoticeIsCopiedAfterwards(t *testing.T) {
 	r = b.Take("leader", r, "copy", matter.Input{Inputs: map[string]any{"targets": []any{fixture.Station}}})
 	if r.State != "issued" || len(r.Copies) != 1 {
 		t.Errorf("%s, sent to %+v", r.State, r.Copies)
+	}
+}
+
+func unreadNotices(t *testing.T, b *apptest.Box, who string) int {
+	t.Helper()
+	page, err := b.Records(t.Context(), b.People[who], view.Query{Queue: "unread", Limit: 50})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return len(page.Items)
+}
+
+func TestNoticeWaitsForEachReader(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	r, err := b.Create(t.Context(), b.People["duty"], "notice", "draft", matter.Input{Fields: map[string]any{
+		"title": "相邻排水纠纷处置意见", "class": "guidance", "content": "先到现场。"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	r = b.Take("leader", r, "issue", matter.Input{Inputs: map[string]any{"units": []any{fixture.Fengqiao}}})
+	if n := unreadNotices(t, b, "grid"); n != 1 {
+		t.Errorf("%d notices wait before anybody has read", n)
+	}
+	b.Take("station", r, "receipt", matter.Input{})
+	if first, second := unreadNotices(t, b, "station"), unreadNotices(t, b, "grid"); first != 0 || second != 1 {
+		t.Errorf("%d wait for the first reader and %d for a colleague", first, second)
+	}
+	b.Advance(91 * 24 * time.Hour)
+	if n := unreadNotices(t, b, "grid"); n != 0 {
+		t.Errorf("%d notices still wait after three months", n)
+	}
+	b.Verify()
+}
+
+func TestAddresseesDoNotReadTheDraft(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	r, err := b.Create(t.Context(), b.People["duty"], "notice", "draft", matter.Input{Fields: map[string]any{
+		"title": "处置意见", "class": "guidance", "content": "初稿措辞"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	r = b.Take("duty", r, "amend", matter.Input{Fields: map[string]any{"content": "定稿措辞"}, Note: "内部批注"})
+	r = b.Take("leader", r, "issue", matter.Input{Inputs: map[string]any{"units": []any{fixture.Station}}, Note: "请遵照执行"})
+	for who, readsDraft := range map[string]bool{"station": false, "leader": true} {
+		page, err := b.View(b.People[who], r.ID)
+		text, failed := json.Marshal(page)
+		if err != nil || failed != nil {
+			t.Fatal(err, failed)
+		}
+		for words, want := range map[string]bool{"初稿措辞": readsDraft, "内部批注": readsDraft, "定稿措辞": true, "请遵照执行": true} {
+			if strings.Contains(string(text), words) != want {
+				t.Errorf("%s reads %s: %v", who, words, !want)
+			}
+		}
 	}
 }

@@ -303,7 +303,7 @@ func (v *viewer) outagePhones(context.Context) ([]printing.Block, error) {
 			continue
 		}
 		name := v.app.Directory.StaffName(id)
-		sound, _ := catalog.Spell(name)
+		sound, _ := catalog.SpellName(name)
 		lines = append(lines, line{sound + name, []string{name, v.view.Policy.Name(acc.Home), v.view.Label("role", acc.Grants[0].Role), phone}})
 	}
 	slices.SortFunc(lines, func(a, b line) int { return strings.Compare(a.sound, b.sound) })

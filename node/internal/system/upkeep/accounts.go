@@ -1,6 +1,7 @@
 package upkeep
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -117,7 +118,8 @@ func (b *Upkeep) CreateOrganisation(ctx context.Context, c policy.Caller, in api
 	return view.Describe(b.Policy.Load(), in.Code), nil
 }
 
-// People lists active colleagues with a role ("" for every business role).
+// People lists active colleagues with a role ("" for every business role). Those of the box's own tenant come first,
+// and the others follow by tenant.
 func (b *Upkeep) People(role string) api.PersonList {
 	p := b.Policy.Load()
 	out := api.PersonList{Items: []api.Person{}}
@@ -134,10 +136,18 @@ func (b *Upkeep) People(role string) api.PersonList {
 			continue
 		}
 		person.Name = b.StaffName(id)
-		person.Pinyin, person.Initials = catalog.Spell(person.Name)
+		person.Pinyin, person.Initials = catalog.SpellName(person.Name)
 		out.Items = append(out.Items, person)
 	}
-	slices.SortFunc(out.Items, func(a, b api.Person) int { return strings.Compare(a.Pinyin+a.ID, b.Pinyin+b.ID) })
+	otherTenant := func(person api.Person) string {
+		if tenant := p.TenantOf(person.Organisation); tenant != b.Organisation() {
+			return tenant
+		}
+		return ""
+	}
+	slices.SortFunc(out.Items, func(x, y api.Person) int {
+		return cmp.Or(cmp.Compare(otherTenant(x), otherTenant(y)), strings.Compare(x.Pinyin+x.ID, y.Pinyin+y.ID))
+	})
 	return out
 }
 

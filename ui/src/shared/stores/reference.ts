@@ -118,7 +118,9 @@ export function matches(c: Choice, typed: string): boolean {
   const bare = (s = '') => s.toLowerCase().replace(/\s+/g, '')
   const q = bare(typed)
   if (!q || c.also?.includes(q)) return true
-  return bare(c.text).includes(q) || bare(c.initials).includes(q) || bare(c.pinyin).startsWith(q) || c.value.startsWith(q)
+  // A few letters occur inside almost every name, so only a longer spelling is looked for there.
+  const spelt = q.length > 4 ? bare(c.pinyin).includes(q) : bare(c.pinyin).startsWith(q)
+  return bare(c.text).includes(q) || bare(c.initials).includes(q) || spelt || c.value.startsWith(q)
 }
 
 /** defaults of fields, for a new form. */
