@@ -18,6 +18,9 @@ import (
 // with the same word the first counts.
 type Secret struct{ Word, Instead string }
 
+// Staff stands for somebody who works for the township.
+const Staff = "某工作人员"
+
 // partyNames is where a case has the names of its parties.
 const partyNames = "parties/*/name"
 
@@ -26,7 +29,7 @@ const partyNames = "parties/*/name"
 // field, and returns "" for one that cannot be read any more.
 func OfRecord(def *domain.Definition, r *domain.Record, read func(envelope.SealedField) (string, error)) ([]Secret, error) {
 	var parties, others []Secret
-	letters := []rune("甲乙丙丁戊己庚辛壬癸")
+	letters := []rune(partyLetters)
 	for _, f := range r.Sealed {
 		field, known := def.FieldAt(f.Path)
 		if !known || f.Part != seal.Full || field.Mask == "" {
@@ -40,7 +43,7 @@ func OfRecord(def *domain.Definition, r *domain.Record, read func(envelope.Seale
 		case party && len(letters) > 0:
 			parties, letters = append(parties, listed(value, string(letters[0]))...), letters[1:]
 		case field.Mask == domain.MaskName:
-			others = append(others, listed(value, "某某")...)
+			others = append(others, listed(value, someone)...)
 		case field.Mask == domain.MaskAddress:
 			others = append(others, listed(value, "某处")...)
 		default:
@@ -50,10 +53,15 @@ func OfRecord(def *domain.Definition, r *domain.Record, read func(envelope.Seale
 	return slices.Concat(parties, others), nil
 }
 
-// listed cuts a field that holds several values.
+// listed cuts a field that holds several values. A blank may part two names or stand inside one, so both are kept.
 func listed(value, instead string) (all []Secret) {
-	for _, word := range strings.FieldsFunc(value, func(c rune) bool { return strings.ContainsRune("、，,；;/ （）()", c) }) {
+	for _, word := range strings.FieldsFunc(value, func(c rune) bool { return strings.ContainsRune("、，,；;/（）()", c) }) {
 		all = append(all, Secret{word, instead})
+		if parts := strings.Fields(word); len(parts) > 1 {
+			for _, part := range parts {
+				all = append(all, Secret{part, instead})
+			}
+		}
 	}
 	return all
 }
@@ -66,10 +74,10 @@ func OfPlace(level, name string) []Secret {
 	}
 	for _, ending := range []string{"社区", "街道", "村", "镇", "乡", "市", "县", "区"} {
 		if own, ok := strings.CutSuffix(name, ending); ok {
-			return []Secret{{name, "某" + ending}, {own, "某地"}}
+			return []Secret{{name, "某" + ending}, {own, somewhere}}
 		}
 	}
-	return []Secret{{name, "某地"}}
+	return []Secret{{name, somewhere}}
 }
 
 // Plain joins the pieces of a rewritten text. Unlike the pieces, it keeps nothing of what was replaced.

@@ -1,6 +1,7 @@
 package deidentify
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"strings"
@@ -21,13 +22,16 @@ type planted struct {
 }
 
 const (
+	surnames = "王李张刘陈杨黄赵吴周徐孙朱胡郭何林罗郑梁谢宋唐许韩冯邓曹彭曾肖董袁潘蒋蔡余杜叶苏魏吕丁沈姚卢姜崔钟谭陆汪范廖贾韦邹孟秦邱尹薛闫" +
+		"侯陶黎贺顾郝龚邵钱覃戴莫孔汤俞楼斯阮章寿宣屠祝骆倪郦傅葛柴裘竺鲍虞詹裴翁邢樊霍柯聂焦岑蒙奚娄乔赖庞兰缪殷霍房" +
+		"高马田于程任夏方白熊江段雷龙史毛万严武向石金付应边包项施华康易文安常成伍单平齐温池车水连甘计古关凌欧陈路盛冷匡耿"
 	givenNames = "国强 美凤 伯龙 阿毛 水根 建和 桂英 小明 文武 秀兰 德法 海 燕 志刚 春花 金木 方方 成立 家豪 有为 雅琴 子轩 永康 云"
 	rarePlaces = "野猫坞 癞头山 杜黄桥 后畈塘 东溪弄 双龙水库 石宕岭 湖墩村 大林自然村 聚福楼饭店 恒达五金厂 宏发建材有限公司 李家台门 金钩湾"
 )
 
 func invent(r *rand.Rand) planted {
 	name := func() string {
-		all := []rune(surnames + ambiguous)
+		all := []rune(surnames)
 		return string(all[r.IntN(len(all))]) + pick(r, givenNames)
 	}
 	a, b, witness, place := name(), name(), name(), pick(r, rarePlaces)
@@ -73,6 +77,7 @@ func TestOrdinaryWordsStay(t *testing.T) {
 		"调解员向双方讲明法律规定，建议提高赔偿标准，任何一方不得反悔。",
 		"由于工程款未及时支付，工人多次到公司要求付清工资。",
 		"申请人认为被申请人应当承担医疗费、误工费等损失，被申请人表示只愿意承担部分费用。",
+		"房地产开发商没有修好公房漏水，物业公司说道路是村里的。",
 		"协议签订后，双方握手言和，关系恢复正常。",
 	} {
 		if got := Plain(Rewrite(text, nil)); got != text {
@@ -99,4 +104,52 @@ func TestRewrite(t *testing.T) {
 	if word, left := Left("后来钱美凤同意了", secrets); !left || word != "钱美凤" {
 		t.Errorf("left: %q", word)
 	}
+}
+
+// TestSpellings: a party is the same letter however the name is written, and strangers are guessed.
+func TestSpellings(t *testing.T) {
+	var secrets []Secret
+	for i, name := range []string{"马 强", "热依汗·艾买提", "陈水根", "刘德胜"} {
+		secrets = append(secrets, listed(name, string([]rune(partyLetters)[i]))...)
+	}
+	secrets = append(secrets, OfPlace("village", "和平村")...)
+	for text, want := range map[string]string{
+		"申请人热依汗•艾买提被拖欠工资。马　强不认可，马强的电话１３８００００２３０１。": "申请人乙被拖欠工资。甲不认可，甲的电话某号码。",
+		"被申请人的母亲说，德胜一直在外地。":                        "被申请人的母亲说，丁一直在外地。",
+		"水根妻子和热依汗去找老刘，陳水根不在。":                      "丙妻子和乙去找丁，丙不在。",
+		"邻居李德胜在场，王师傅也来了。":                          "邻居某某在场，某某师傅也来了。",
+		"补偿陆仟元整，另付三十二万六千元和1,200.50元。":              "补偿数千元，另付数十万元和数千元。",
+		"邻居马志强当时在场。调解员随后走访了田秀英家，主任谷建华也来劝说。":        "邻居某某当时在场。调解员随后走访了某某家，主任某某也来劝说。",
+		"王国栋作证。工友吐尔逊·卡德尔、扎西顿珠都看见了。":                "某某作证。工友某某、某某都看见了。",
+	} {
+		if got := Plain(Rewrite(text, secrets)); got != want {
+			t.Errorf("%s\nreads %s\nwant  %s", text, got, want)
+		}
+	}
+	if word, left := Left("后来陳 水根同意了", secrets); !left || word != "陳 水根" {
+		t.Errorf("left: %q", word)
+	}
+	if word, left := Left("两家和平相处", secrets); left {
+		t.Errorf("an everyday word is refused as the name of a village: %q", word)
+	}
+	if got := Plain(Rewrite("老陈不同意", []Secret{{"陈水根", "甲"}, {"陈小明", "乙"}})); got != "某某不同意" {
+		t.Errorf("a form that fits both parties reads %s", got)
+	}
+}
+
+// FuzzRewrite: the pieces always add up to the text.
+func FuzzRewrite(f *testing.F) {
+	for _, text := range []string{"王", "王 ", "欧阳", "村民", "吐尔逊·", "·𠮷村", "老陈水根水根村", "阿"} {
+		f.Add(text, "陈水根")
+		f.Add(text, text)
+	}
+	f.Fuzz(func(t *testing.T, text, party string) {
+		was := ""
+		for _, p := range Rewrite(text, []Secret{{party, "甲"}}) {
+			was += cmp.Or(p.Was, p.Text)
+		}
+		if was != string([]rune(text)) {
+			t.Errorf("%q became %q", text, was)
+		}
+	})
 }

@@ -205,7 +205,7 @@ func (b *Cases) secretsOf(def *domain.Definition, r *domain.Record) ([]deidentif
 func (b *Cases) staffOf(tenant string) (all []deidentify.Secret) {
 	for id, a := range b.app.Node.Policy().Accounts {
 		if name, ok := b.app.Directory.PersonalName(id); ok && a.Tenant == tenant {
-			all = append(all, deidentify.Secret{Word: name, Instead: "某工作人员"})
+			all = append(all, deidentify.Secret{Word: name, Instead: deidentify.Staff})
 		}
 	}
 	return all
