@@ -365,6 +365,7 @@ type Action struct {
 	Document string        `json:"document,omitempty"`
 	Holder   string        `json:"holder,omitempty"`
 	Missing  []Missing     `json:"missing,omitempty"`
+	Likely   bool          `json:"likely,omitempty"` // it deserves a button beside the main one
 }
 
 // ActionField is a field of the record that a step asks for.

@@ -174,6 +174,7 @@ func (v *validator) opens(path string, s *domain.Step) {
 	if o.Note != "" && s.Note != "required" {
 		v.bad(path+".note", "要把说明转给另一件，说明须为必填", "A note that is passed on must be required.")
 	}
+	v.conversion(path, s)
 	relations, _ := v.codes("relation")
 	if !relations[o.Relation] || !relations[o.Inverse] {
 		v.bad(path+".relation", "没有这种关联关系", "There is no such relation.")

@@ -18,3 +18,6 @@ type Outcome struct {
 
 // Converts reports whether the step opens a matter that takes the place of its own.
 func (s *Step) Converts() bool { return s.Opens != nil && len(s.Opens.Outcomes) > 0 }
+
+// StateConverted is the state in which a matter waits for the outcome of the one that took its place.
+const StateConverted = "referred"

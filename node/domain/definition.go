@@ -247,6 +247,7 @@ type Opening struct {
 
 	// An opening with outcomes is a conversion: the new matter takes the place of this one. See conversion.go.
 	Holder   string                       `yaml:"holder" json:"holder,omitempty"` // its field that names who gets it
+	Likely   *Condition                   `yaml:"likely" json:"likely,omitempty"` // when it is a button and not a line of the menu
 	Codes    map[string]map[string]string `yaml:"codes" json:"codes,omitempty"`   // translates the copied codes of its fields
 	Carry    map[string]string            `yaml:"carry" json:"carry,omitempty"`   // its fields: encrypted fields of this kind
 	People   *CarriedPeople               `yaml:"people" json:"people,omitempty"`

@@ -74,6 +74,7 @@ var copyProbes = map[string]func(*testBox, *domain.Record) func() string{
 
 // copiesTestedElsewhere lie outside the box, and name their test.
 var copiesTestedElsewhere = map[string]string{
+	"conversions":     "conversion.TestTheOtherHalfIsNamedWhenOneIsErased",
 	"portal receipts": "node.TestErasingReachesPortal",
 	"hand-offs":       "TestErasingNamesHandoffs",
 	"outbox":          "httpapi.TestDoorLosesNothing/texts",

@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/feature/cases"
 	"github.com/fengqiao/fengqiao/node/internal/feature/citizens"
 	"github.com/fengqiao/fengqiao/node/internal/feature/conversation"
+	"github.com/fengqiao/fengqiao/node/internal/feature/conversion"
 	"github.com/fengqiao/fengqiao/node/internal/feature/duty"
 	"github.com/fengqiao/fengqiao/node/internal/feature/fieldwork"
 	"github.com/fengqiao/fengqiao/node/internal/feature/figures"
@@ -126,6 +127,7 @@ func newBox(o Options) *Box {
 	registers.New(a, reg)
 	cases.New(a, reg)
 	conversation.New(a, reg)
+	conversion.New(a, reg)
 	figures.New(a, reg)
 	assessment.New(a, reg)
 	rewards.New(a, reg)

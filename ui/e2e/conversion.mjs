@@ -1,1 +1,151 @@
-export default async function () {}
+// A call, a 12345 ticket or an application becomes the right kind of matter, and the outcome goes back the way that it came.
+import { effort } from './effort.mjs'
+import { assert, person, until } from './kit.mjs'
+import { picture } from './picture.mjs'
+
+const today = () => new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 10)
+
+export default async function ({ url, window, context, signIn, test }) {
+  const [duty, mediator, officer, admin, leader] = await Promise.all(
+    ['duty', 'mediator', 'petition', 'sysadmin', 'leader'].map((name) => person(url, name)))
+  const desk = await signIn(await context({ viewport: { width: 1366, height: 768 } }), 'duty', '/app')
+  const citizen = await (await context({ viewport: { width: 390, height: 844 }, javaScriptEnabled: false })).newPage()
+  await until('the portal is connected', async () => (await admin('GET', '/window')).body.heard > 0)
+
+  async function step(who, id, name, body = {}) {
+    const answer = await who('POST', `/records/${id}/steps/${name}`, body)
+    assert(answer.status === 200, `${name}: ${answer.status} ${JSON.stringify(answer.body)}`)
+    return answer.body
+  }
+  async function find(who, kind, title) {
+    const rows = async () => (await who('GET', `/records?queue=all&kind=${kind}&limit=20`)).body.items.filter((r) => r.title?.startsWith(title))
+    await until(`${kind} ${title} is there`, async () => (await rows()).length === 1)
+    return (await rows())[0]
+  }
+  const reads = ({ number, words }, text) => until(`the citizen reads ${text}`, async () => {
+    await citizen.waitForTimeout(700) // Too many tries before the receipt has reached the portal would lock it.
+    await citizen.goto(`${window}/receipt`)
+    await citizen.getByLabel('12 位编号').fill(number)
+    await citizen.getByLabel('四个词').fill(words)
+    await citizen.getByRole('button', { name: '查看' }).click()
+    return citizen.getByText(text).first().isVisible()
+  })
+  async function send(button = '提交') {
+    await citizen.waitForTimeout(2100) // The portal refuses a form that was filled in faster.
+    await citizen.getByRole('button', { name: button }).click()
+  }
+  async function receipt() {
+    const [number, words] = await Promise.all(['.number', '.words'].map((c) => citizen.locator(c).innerText()))
+    return { number, words }
+  }
+
+  await test('a call becomes a mediation case with one press, and its receipt shows the case and the result', async () => {
+    const fields = { title: '两家为排水沟吵架（虚构）', type: '02', scale: '01', content: '雨水流进院子，两家吵了三天',
+      reporter_name: '骆试一', reporter_phone: '13905850661' }
+    const { body: event } = await duty('POST', '/records', { kind: 'event', step: 'register', fields: { ...fields, 'people/0/name': '陈试二' } })
+    const { body: given } = await duty('POST', `/records/${event.id}/receipt`)
+    await desk.goto(`${url}/app/r/${event.id}`)
+    const press = desk.getByRole('button', { name: '转为调解案件', exact: true })
+    await press.waitFor()
+    await picture(desk, 'conversion')
+    const hands = await effort(desk)
+    await hands.click(press)
+    await desk.getByText('已转为调解案件，现在：待受理').waitFor()
+    await hands.atMost('a call becomes a mediation case', { forms: 0, clicks: 1 })
+
+    const page = await signIn(await context({ viewport: { width: 1366, height: 768 } }), 'mediator', '/app')
+    await page.getByRole('link', { name: fields.title }).first().click()
+    await page.getByText(`本件有结果后，自动办结并答复 ${event.number}`).waitFor()
+    for (const known of ['骆试一', '陈试二', fields.content]) await page.getByText(known).first().waitFor()
+    await page.locator('.message-box textarea').fill('周三上午九点到调解室来')
+    await page.locator('.message-box').getByRole('checkbox').check()
+    await page.keyboard.press('Control+Enter')
+    await reads(given, '周三上午九点到调解室来')
+    await citizen.getByText('已转为调解案件').waitFor()
+    await citizen.getByText('补充情况或照片').click()
+    await citizen.getByLabel('补充', { exact: true }).fill('周三要上班，能不能改周四')
+    await send('提交补充')
+    await page.getByText('能不能改周四').first().waitFor()
+
+    const { id } = await find(mediator, 'mediation', fields.title)
+    const consent = { 'parties/0/consent': 'given', 'parties/1/consent': 'given' }
+    const me = (await mediator('GET', '/session')).body.user.id
+    await step(mediator, id, 'accept', { fields: { ...consent, violence_check: 'none', assigned: [me] } })
+    await step(mediator, id, 'fail', { fields: { end_reason: 'refuse', remedies: ['lawsuit'] } })
+    await reads(given, '未能达成协议，已告知其他解决途径')
+    await citizen.getByText('您满意吗').waitFor()
+    await desk.getByText('已结案').first().waitFor()
+    await page.context().close()
+  })
+
+  await test('a 12345 ticket and its twin in the petition system get one answer', async () => {
+    const limit = new Date(Date.now() + 30 * 86_400_000).toISOString().slice(0, 10)
+    await admin('POST', '/systems', { name: '12345 热线', may: ['tickets'], source: 'hotline', sends: 'answers', pace: 600, until: limit })
+    const [hotline] = (await leader('GET', '/systems')).body.items
+    await leader('PUT', `/systems/${hotline.id}/approval`, { agreed: true, seen: hotline.version })
+    const words = '征地补偿款少发了两万元，要求补发（虚构）'
+    const { body: petition } = await officer('POST', '/records', { kind: 'petition', fields: {
+      title: words, content: words, channel: 'national', class: 'suggestion',
+      'petitioners/0/name': '楼试三', 'petitioners/0/phone': '13905850662',
+    } })
+    await desk.goto(`${url}/app`)
+    await desk.getByRole('navigation').getByRole('link', { name: '12345 工单' }).click()
+    const [chooser] = await Promise.all([desk.waitForEvent('filechooser'), desk.getByLabel('导入工单').click()])
+    await chooser.setFiles({ name: '工单.csv', mimeType: 'text/csv', buffer: Buffer.from(`工单编号,诉求内容,联系电话\nSX-9,${words},13905850662`) })
+    await desk.getByRole('link', { name: '征地补偿款少发' }).first().click()
+    await desk.getByText('信访事项 · 内容相近').waitFor()
+    const hands = await effort(desk)
+    await hands.click(desk.getByRole('button', { name: '对比' }))
+    const dialog = desk.getByRole('dialog')
+    await dialog.getByText('用同一个结果自动办结并答复').waitFor()
+    await hands.click(dialog.locator('.reason'))
+    await hands.click(desk.getByRole('option').first())
+    await hands.click(dialog.locator('.btn.main'))
+    await desk.getByText('已转为信访事项').waitFor()
+    await hands.atMost('two channels are joined', { forms: 1, clicks: 4 })
+
+    await step(officer, petition.id, 'register')
+    await step(officer, petition.id, 'accept', { fields: { accepted_on: today() } })
+    await step(officer, petition.id, 'reply', { fields: { decision: 'support', reply: '差额已补发。', basis: '土地管理法', replied_on: today() } })
+    await desk.getByText('已作为信访事项办理并答复。差额已补发。').first().waitFor()
+    await desk.getByRole('navigation').getByRole('link', { name: '12345 工单' }).click()
+    await desk.getByRole('button', { name: '回传答复（1）' }).waitFor()
+  })
+
+  await test('an application at the portal arrives as its kind, and as no event', async () => {
+    for (const [link, kind, type, who] of [
+      ['申请调解', 'mediation', '邻里纠纷', mediator], ['法律咨询和援助', 'legal_aid', '劳动报酬', duty], ['请人代办', 'errand', '社保医保', duty],
+    ]) {
+      const text = `${link}的事（虚构）`
+      await citizen.goto(window)
+      await citizen.getByRole('link', { name: link }).click()
+      await citizen.getByLabel('哪一类').selectOption({ label: type })
+      if (kind === 'mediation') await citizen.getByLabel('对方的姓名').fill('陈试五')
+      await citizen.getByLabel('什么事').fill(text)
+      await citizen.getByLabel('姓名', { exact: true }).fill('骆试四')
+      if (kind === 'legal_aid') {
+        await send()
+        await citizen.getByText('提出申请要留姓名和电话').waitFor()
+      }
+      await citizen.getByLabel('电话').fill('13905850663')
+      await send()
+      const given = await receipt()
+      const row = await find(who, kind, text)
+      const events = (await duty('GET', '/records?queue=all&kind=event&limit=20')).body.items
+      assert(!events.some((r) => r.title?.startsWith(text)), `${kind} also came as an event`)
+      await step(who, row.id, 'answer', { note: `收到${link}` })
+      await reads(given, `收到${link}`)
+    }
+  })
+
+  await test('the petition officer gives a receipt, as the letter of acceptance promises', async () => {
+    const page = await signIn(await context(), 'petition', '/app')
+    const { body } = await officer('POST', '/records', { kind: 'petition', fields: {
+      title: '来访反映修路（虚构）', content: '村道坑洼', channel: 'visit', class: 'suggestion',
+    } })
+    await page.goto(`${url}/app/r/${body.id}`)
+    await page.getByRole('button', { name: '查询编号' }).click()
+    const [number, words] = await Promise.all([0, 1].map((n) => page.locator('section[role=status] dd').nth(n).innerText()))
+    await reads({ number, words }, '村道坑洼')
+  })
+}

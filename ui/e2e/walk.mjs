@@ -163,7 +163,7 @@ const walks = {
   },
 }
 // Any other walk is a file of its name, whose default export takes the kit.
-await (walks[walk] ?? (async () => (await import(`./${walk}.mjs`)).default(kit)))()
+await (walks[walk] ?? (async () => (await import(`./${walk}.mjs`)).default({ ...kit, window })))()
 
 await test(`no page of ${walk} asked another host, no script failed`, async () => {
   assert(foreign.length === 0, foreign.join(' '))

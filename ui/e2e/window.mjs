@@ -69,7 +69,7 @@ export async function windowTests({ url, window, context, signIn, test }) {
     const title = '巷口的水管漏水（虚构）'
     const { body } = await officer('POST', '/records', { kind: 'event', step: 'register', fields: { title, type: '01' } })
     const duty = await signIn(await context(), 'duty', `/app/r/${body.id}`)
-    await duty.getByRole('button', { name: '给来电群众一个查询编号' }).click()
+    await duty.getByRole('button', { name: '给群众一个查询编号' }).click()
     const card = duty.locator('section', { hasText: '四个词' })
     const [number, words] = await Promise.all([0, 1].map((i) => card.locator('dd').nth(i).innerText()))
     const citizen = await (await context(phone)).newPage()

@@ -82,6 +82,14 @@ steps:
     effect: create
     to: closed
     roles: [duty_officer, leader, technician, box]
+  - id: dispatch
+    title: {zh: 交代办员, en: Give it to a village}
+    effect: move
+    from: [received]
+    roles: [duty_officer]
+    where: [custodian]
+    holder: to
+    note: optional
   - id: carry
     title: {zh: 送到窗口, en: Carry it to the window}
     effect: move

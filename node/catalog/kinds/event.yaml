@@ -425,6 +425,7 @@ steps:
       inverse: converted_to
       kind: mediation
       holder: committee
+      likely: {any: [{field: type, in: ["02"]}, {field: line, in: [dispute]}]}
       values: {type: "99", source: application}
       copy: {type: dispute_type, source: source, village: village, scale: scale, people_count: people_count, warning: warning,
         followed: followed}
@@ -479,6 +480,7 @@ steps:
       relation: converted_from
       inverse: converted_to
       kind: legal_aid
+      likely: {field: type, in: ["06"]}
       values: {type: other}
       copy: {village: village, followed: followed}
       carry: {title: title, content: content|title, reporter_name: reporter_name, reporter_phone: reporter_phone}
@@ -528,6 +530,13 @@ steps:
     fields: [{key: result, required: true}, {key: method}, {key: solved}]
     holder: custodian
     stop: [outer]
+  - id: unsettle
+    title: {zh: 转办件的结果已撤销, en: The outcome was taken back}
+    effect: move
+    from: [closed]
+    to: referred
+    roles: [box]
+    start: [outer]
   - id: come_back
     title: {zh: 收回自办, en: Take it back}
     effect: move

@@ -51,7 +51,7 @@ func (in Intake) Add(ctx context.Context, box policy.Caller, r *domain.Record, a
 	if err != nil {
 		return nil, err
 	}
-	if r.Merged() && in.restricted(r) && !in.restricted(lead) {
+	if in.restricted(r) && !in.restricted(lead) {
 		a.Confidential = true
 	}
 	for _, to := range []*domain.Record{r, lead} {
@@ -92,6 +92,12 @@ func (in Intake) Holds(r *domain.Record, a Addition) (bool, error) {
 	return reason == matter.Informed || reason != "" && !domain.Restricted(def, r), err
 }
 
+// MayArriveAs reports whether a kind can protect a text from outside. What accuses somebody has to be an event, which the desk holds.
+func (in Intake) MayArriveAs(def *domain.Definition, tenant, text string, confidential bool) (bool, error) {
+	reason, err := in.reasonToHold(tenant, text, confidential)
+	return reason == "" || reason != matter.Informed && matter.MayRestrict(def, reason), err
+}
+
 // write adds the texts to a matter and, if that was merged, to the one that people work on.
 func (in Intake) write(ctx context.Context, box policy.Caller, r *domain.Record, a Addition) (*domain.Record, error) {
 	m := in.matters
@@ -112,17 +118,21 @@ func (in Intake) write(ctx context.Context, box policy.Caller, r *domain.Record,
 		private := map[string]any{domain.InRelation: records.MarkReporter}
 		note(r.ID, StepSignal, fmt.Sprintf("%s/private %d", a.Key, i), chunks(text, longestPart)[0], private)
 	}
+	former, takesFiles := "归并件 ", lead
+	if lead.Definition.ID != r.Definition.ID { // The files of a converted matter are copied to its successor.
+		former, takesFiles = "原件 ", r
+	}
 	for i, text := range parts {
 		key := a.Key + strings.TrimSuffix(fmt.Sprint("/", i), "/0")
 		if lead.ID != r.ID { // as a signal, since the leading matter's reporter reads only their own additions
-			note(lead.ID, StepSignal, key+"/merged", "归并件 "+r.Number+" 的补充："+text, nil)
+			note(lead.ID, StepSignal, key+"/merged", former+r.Number+" 的补充："+text, nil)
 		}
 		note(r.ID, a.Step, key, text, a.Open)
 	}
 	if err != nil || len(parts) == 0 {
-		return lead, err
+		return takesFiles, err
 	}
-	return lead, in.ringAdded(ctx, lead.ID, a.Step)
+	return takesFiles, in.ringAdded(ctx, lead.ID, a.Step)
 }
 
 // longestPart leaves room in a note for the words that stand before it.
@@ -270,7 +280,7 @@ func (in Intake) passOn(ctx context.Context, held, origin *domain.Record) error 
 	}
 	box, key := m.BoxCallerFor(held.Custodian), "lifted/"+held.ID.String()
 	a := Addition{Key: key, Step: StepSignal, Texts: []string{text}}
-	if held.Open["followed"] == true && origin.Definition.ID == records.KindEvent {
+	if held.Open["followed"] == true && origin.Open["followed"] == true {
 		a.Step = StepToldMore
 	} else if origin.Definition.ID == kindNotice {
 		a.Step = StepOpinion

@@ -91,10 +91,21 @@ func hasMark(entries []domain.Entry, mark string) bool {
 	return slices.ContainsFunc(entries, func(e domain.Entry) bool { return records.MarkOf(e) == mark })
 }
 
-// leading returns the matter that people work on in place of one that was merged.
+// leading returns the matter that people work on in place of one that was merged or converted.
 func (in Intake) leading(r *domain.Record) (_ *domain.Record, err error) {
-	for err == nil && r.Merged() {
-		r, err = in.matters.Record(r.Parent)
+	for err == nil {
+		next, converted := records.Successor(r)
+		switch {
+		case r.Merged():
+			next = r.Parent
+		case !converted || r.State != domain.StateConverted:
+			return r, nil
+		}
+		var lead *domain.Record
+		if lead, err = in.matters.Record(next); err == nil && converted && lead.Erased {
+			return r, nil
+		}
+		r = lead
 	}
-	return r, err
+	return nil, err
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 // Report is a new matter from outside.
@@ -43,6 +44,42 @@ func (in Intake) TakeIn(ctx context.Context, box policy.Caller, report Report) (
 	if err := in.hold(def, tenant, &report); err != nil {
 		return nil, err
 	}
+	drafts, err := in.draft(box, def, report)
+	if err != nil {
+		return nil, err
+	}
+	r, err := matter.CreateAll(ctx, m, drafts[0], drafts[1:])
+	if err != nil {
+		return nil, err
+	}
+	return r, in.offerAbove(ctx, r)
+}
+
+// DraftSuccessor drafts a matter that takes the place of another, with the notes that came to that one from outside.
+// People have read those, so nothing is held.
+func (in Intake) DraftSuccessor(source *domain.Record, def *domain.Definition, report Report) (drafts []*matter.Draft, err error) {
+	for _, e := range source.Appended {
+		if e.Step != StepSignal && e.Step != StepToldMore || records.MarkOf(e) == records.MarkReporter {
+			continue
+		}
+		for _, sealed := range e.Sealed {
+			if sealed.Path != domain.InNote || sealed.Part != seal.Full {
+				continue
+			}
+			note, err := in.matters.Open(source, sealed)
+			if err != nil {
+				return nil, err
+			}
+			report.Notes = append(report.Notes, note)
+		}
+	}
+	report.clean()
+	return in.draft(in.matters.BoxCallerFor(source.Custodian), def, report)
+}
+
+// draft returns the creation of a report, followed by its notes.
+func (in Intake) draft(box policy.Caller, def *domain.Definition, report Report) ([]*matter.Draft, error) {
+	m := in.matters
 	report.fit(def)
 	d, err := m.DraftCreate(box, report.ID, report.Kind, report.Step, matter.Input{Fields: report.Fields})
 	if wrong := new(errs.InputError); errors.As(err, &wrong) {
@@ -56,14 +93,7 @@ func (in Intake) TakeIn(ctx context.Context, box policy.Caller, report Report) (
 	d.Open = report.Open
 	notes, err := in.draftNotes(d, report.Notes, nil)
 	private, failed := in.draftNotes(d, report.Private, map[string]any{domain.InRelation: records.MarkReporter})
-	if err = errors.Join(err, failed); err != nil {
-		return nil, err
-	}
-	r, err := matter.CreateAll(ctx, m, d, append(notes, private...))
-	if err != nil {
-		return nil, err
-	}
-	return r, in.offerAbove(ctx, r)
+	return slices.Concat([]*matter.Draft{d}, notes, private), errors.Join(err, failed)
 }
 
 func (in Intake) draftNotes(create *matter.Draft, texts []string, open map[string]any) (drafts []*matter.Draft, err error) {

@@ -281,7 +281,7 @@ func newestOf(records []*domain.Record) *domain.Record {
 
 // besides gives the steps on other records that belong to d.
 func (b *Matters) besides(c policy.Caller, d *Draft, r *domain.Record) ([]*Draft, error) {
-	if d.Step.Opens != nil {
+	if d.Step.Opens != nil && !d.Step.Converts() {
 		return b.opening(c, d, r)
 	}
 	if err := b.guardHelp(b.Policy.Load(), d, r); err != nil {

@@ -953,6 +953,9 @@ func (v *Viewer) link(id envelope.RecordID, relation string) []api.Link {
 	return []api.Link{{ID: id.String(), Relation: title, Number: r.Number, Heading: v.linked(def, r)}}
 }
 
+// Link returns the link to another record, or none if the viewer may not know of it.
+func (v *Viewer) Link(id envelope.RecordID, relation string) []api.Link { return v.link(id, relation) }
+
 // linked is what a matter is called beside its number on the page of another one,
 // which may be printed.
 func (v *Viewer) linked(def *domain.Definition, r *domain.Record) string {

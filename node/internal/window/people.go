@@ -372,7 +372,7 @@ func (w *Window) report(p *page, s *sent) (m *wire.Message, err error) {
 	if slices.ContainsFunc(p.Town.Villages, func(v wire.Village) bool { return v.Code == s.fields["village"] }) {
 		m.Village = s.fields["village"]
 	}
-	return m, nil
+	return m, p.application(s, m)
 }
 
 // held is a receipt whose words fit.

@@ -45,6 +45,8 @@ type Message struct {
 	Point   *Point    `json:"point,omitempty"`
 	Name    string    `json:"name,omitempty"`
 	Phone   string    `json:"phone,omitempty"`
+	Type    string    `json:"type,omitempty"`   // of an application: a code that the site offers for its wish
+	Other   string    `json:"other,omitempty"`  // of an application for mediation: the other party
 	Rating  string    `json:"rating,omitempty"` // code of the table rating
 	Lang    string    `json:"lang,omitempty"`
 	Files   []Picture `json:"files,omitempty"` // what follows, in this order
@@ -229,6 +231,15 @@ type Site struct {
 	News     []News    `json:"news"`            // the newest first
 	Rules    []News    `json:"rules"`           // that villages gave themselves
 	Holds    bool      `json:"holds,omitempty"` // its box keeps a confidential message for the desk; an earlier release does not
+
+	// Applications has the types to choose from, for each wish that the box takes as a matter of its own kind.
+	Applications map[string][]Choice `json:"applications,omitempty"`
+}
+
+// Choice is one type of an application.
+type Choice struct {
+	Code string      `json:"code"`
+	Name domain.Text `json:"name"`
 }
 
 // Office is whom people call.

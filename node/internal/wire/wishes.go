@@ -9,6 +9,13 @@ type Wish struct {
 	Hint domain.Text // what to write
 }
 
+// The wishes that are applications. Each has the id of the kind that it arrives as.
+const (
+	WishMediation = "mediation"
+	WishLegalAid  = "legal_aid"
+	WishErrand    = "errand"
+)
+
 // Wishes in the order in which the window offers them.
 var Wishes = []Wish{
 	{"hazard", domain.Text{ZH: "安全隐患", EN: "A danger"},

@@ -1,5 +1,6 @@
 // Arranges the form of a step: what is required comes first, and what is optional or already known is folded away.
 import { computed, ref, watch } from 'vue'
+import { answerStep } from '../shared/conversation/answer'
 import { accusedField } from '../shared/accuse'
 import { judged } from '../shared/gates'
 import type { Asked, Given, useStep } from '../shared/step'
@@ -42,7 +43,7 @@ export function useStepLayout(step: ReturnType<typeof useStep>, record: RecordVi
 
   /** Says of a text that it leaves the office. */
   function outward(path: string): string | undefined {
-    if (path === 'note' && action.step === 'reply' && record.fields.followed?.v) return t('toCitizen')
+    if (path === 'note' && action.step === answerStep(record) && record.fields.followed?.v) return t('toCitizen')
     const ticket = record.timeline.some((e) => e.step === 'take_in') && !!record.fields.external_number && !record.restricted
     const rejects = step.kind.states.some((s) => s.id === definition?.to && s.closed && s.tone === 'bad')
     return ticket && (path === 'note' ? rejects : ['result', 'reply'].includes(path)) ? t('toHotline') : undefined

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // A matter on the phone: one next step, whom to call, the conversation, and a box whose messages go through the outbox.
 import { computed, onMounted, ref, toRef, watch } from 'vue'
+import { answerStep } from '../shared/conversation/answer'
 import ActionButton from '../forms/ActionButton.vue'
 import { useSteps } from '../forms/useSteps'
 import FeatureSlot from '../kit/FeatureSlot.vue'
@@ -71,7 +72,8 @@ onMounted(() => loadPhrases().catch(() => undefined)) // Without a signal, those
 const send: Send = async (message, files, left) => {
   const attachments = []
   for (const [i, file] of files.entries()) attachments.push(await shrink(file, `${Date.now()}-${i + 1}`))
-  const parcel = stepParcel(record.value!, { step: message?.reply ? 'reply' : 'note', title: t('talk.label'), effect: 'note' })
+  const step = message?.reply ? answerStep(record.value!) : 'note'
+  const parcel = stepParcel(record.value!, { step, title: t('talk.label'), effect: 'note' })
   const route = message?.reply ? {} : { path: `/records/${props.id}/messages`, when: 'start' }
   const body = { note: message?.note, mentions: message?.reply ? undefined : message?.mentions }
   if (!message) await post({ record: props.id, title: parcel.title }, attachments)

@@ -4669,6 +4669,7 @@ export interface components {
             holder?: string;
             initials?: string;
             inputs?: unknown[];
+            likely?: boolean;
             missing?: components["schemas"]["Missing"][];
             note?: string;
             step: string;

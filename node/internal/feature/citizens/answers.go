@@ -243,6 +243,9 @@ func (b *Citizens) answerOf(r *domain.Record) (a wire.Answer, err error) {
 	if err = b.addHeld(r, &a); err == nil && r.Merged() {
 		err = b.follow(r, &a)
 	}
+	if err == nil {
+		err = b.addSuccessor(r, &a)
+	}
 	slices.SortStableFunc(a.Lines, func(x, y wire.Line) int { return cmp.Compare(x.At, y.At) })
 	return a, err
 }
@@ -291,11 +294,48 @@ func (b *Citizens) follow(r *domain.Record, a *wire.Answer) error {
 	return nil
 }
 
+// addSuccessor adds the progress and the answers of the matter that this one was converted to. One that existed before
+// may be somebody else's, so only its outcome is told.
+func (b *Citizens) addSuccessor(r *domain.Record, a *wire.Answer) error {
+	id, converted := records.Successor(r)
+	if !converted {
+		return nil
+	}
+	successor, err := b.app.Records.Get(id)
+	if errors.Is(err, errs.ErrNotFound) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	def, known := b.app.Node.Policy().Definition(successor.Definition)
+	if origin, _ := records.Origin(successor); origin != r.ID || !known || successor.Erased {
+		return nil
+	}
+	other, err := b.answerOf(successor)
+	if err != nil {
+		return err
+	}
+	if r.State == domain.StateConverted {
+		a.Due = cmp.Or(other.Due, a.Due)
+	}
+	// Its first line is its creation, which takes the place of the line that says "converted".
+	other.Lines[0].What = domain.Text{ZH: "已转为" + def.Title.ZH, EN: "Now handled as: " + def.Title.EN}
+	other.Lines[0].Said = ""
+	own, _ := b.app.Node.Policy().Definition(r.Definition)
+	state, _ := own.State(domain.StateConverted)
+	a.Lines = append(slices.DeleteFunc(a.Lines, func(l wire.Line) bool { return l.What == state.Title }), other.Lines...)
+	return nil
+}
+
+// unread are the states of a matter that nobody has taken up.
+var unread = []string{"reported", "received", "applied"}
+
 func stateOf(def *domain.Definition, r *domain.Record) string {
 	switch i := slices.IndexFunc(def.States, func(s domain.State) bool { return s.ID == r.State }); {
-	case i < 0 || r.State == "reported":
+	case i < 0 || slices.Contains(unread, r.State) || def.Family == domain.FamilyMediation && r.State == "registered":
 		return wire.StateOffice
-	case def.States[i].Closed || def.States[i].Tone == "good":
+	case def.States[i].Closed || def.States[i].Tone == "good" || r.Has("outcome") && r.State != "mediating":
 		return wire.StateDone
 	}
 	return wire.StateWork
@@ -305,8 +345,13 @@ func stateOf(def *domain.Definition, r *domain.Record) string {
 func (b *Citizens) lineOf(def *domain.Definition, r *domain.Record, e *domain.Entry) (l wire.Line, says bool, err error) {
 	p := b.app.Node.Policy()
 	l = wire.Line{At: e.At, By: p.Name(cmp.Or(e.Target, e.Actor.Organisation))}
+	answer, answers := records.AnswerStep(def)
 	switch {
-	case e.Step == stepReply:
+	case e.From == domain.StateConverted && slices.Contains(e.Changed, fieldResult):
+		values, err := b.app.Records.Decrypt(r, fieldResult)
+		l.What, l.Said = domain.Text{ZH: "办理结果", EN: "Result"}, records.Text(values[fieldResult])
+		return l, true, err
+	case answers && e.Step == answer.ID:
 		l.What = domain.Text{ZH: "答复", EN: "Answer"}
 		l.Said, err = b.noteOf(r, e)
 		return l, true, err
@@ -336,13 +381,17 @@ func (b *Citizens) lineOf(def *domain.Definition, r *domain.Record, e *domain.En
 
 // ownWords are those of the citizen, unless the office has put its own in their place.
 func (b *Citizens) ownWords(r *domain.Record) (string, error) {
+	field := fieldContent
+	if r.Definition.ID == records.KindMediation && r.Steps[0].Step == records.StepTakeIn {
+		field = "facts"
+	}
 	if slices.ContainsFunc(r.Steps, func(e domain.Entry) bool {
-		return e.Effect != domain.Create && slices.Contains(e.Changed, fieldContent)
+		return e.Effect != domain.Create && slices.Contains(e.Changed, field)
 	}) {
 		return "", nil
 	}
-	values, err := b.app.Records.Decrypt(r, fieldContent)
-	said, _ := values[fieldContent].(string)
+	values, err := b.app.Records.Decrypt(r, field)
+	said, _ := values[field].(string)
 	return said, err
 }
 

@@ -63,7 +63,8 @@ func New(a *app.App, reg *app.Registry) *Citizens {
 		jobs.Job{Name: "portal.pending", Every: retryEvery, Run: b.retryPending},
 		jobs.Job{Name: "portal.release", Every: releaseEvery, Run: b.releaseAll},
 	)
-	reg.Consumer(jobs.Consumer{Name: "portal.additions", Kinds: []string{records.KindEvent},
+	reg.Consumer(jobs.Consumer{Name: "portal.additions",
+		Kinds: append([]string{records.KindEvent, records.KindPetition}, applicationKinds...),
 		Scope: b.app.Intake.SeatScope, Rescan: b.rescanFollowed, Handle: b.handleAdditions})
 	return b
 }
@@ -73,6 +74,7 @@ const (
 	fieldFollowed = "followed"
 	fieldReceipt  = "receipt"
 	fieldContent  = "content"
+	fieldResult   = "result"
 )
 
 func isFollowed(r *domain.Record) bool {
@@ -103,7 +105,7 @@ func (b *Citizens) changed(rows []store.Row) {
 			b.stale[child] = struct{}{}
 			some = true
 		}
-		if origin, relation := records.Origin(r); relation == records.RelationAddition { // it stands on that receipt
+		if origin, relation := records.Origin(r); slices.Contains(onReceiptOfOrigin, relation) {
 			b.stale[origin] = struct{}{}
 		}
 		switch {
@@ -127,6 +129,9 @@ func (b *Citizens) changed(rows []store.Row) {
 		ledger.Signal(b.touched)
 	}
 }
+
+// onReceiptOfOrigin are the relations of matters whose progress is read with the receipt of the one that they came from.
+var onReceiptOfOrigin = []string{records.RelationAddition, records.RelationConvertedFrom}
 
 // shown are the kinds that make up what an organisation shows.
 var shown = []string{records.KindOrganisation, kindNotice, kindCovenant}

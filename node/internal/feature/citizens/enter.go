@@ -231,8 +231,11 @@ func (b *Citizens) report(ctx context.Context, caller policy.Caller, id envelope
 		return err
 	}
 	open := map[string]any{domain.InStart: a.at} // the citizen waits since then
-	_, err := b.app.Intake.TakeIn(ctx, caller,
-		intake.Report{ID: id, Kind: records.KindEvent, Step: "report", Fields: b.fields(a), Open: open, Confidential: a.Confidential})
+	report := intake.Report{ID: id, Kind: records.KindEvent, Step: "report", Fields: b.fields(a), Open: open, Confidential: a.Confidential}
+	if err := b.asApplication(&report, a); err != nil {
+		return err
+	}
+	_, err := b.app.Intake.TakeIn(ctx, caller, report)
 	return err
 }
 
@@ -250,6 +253,12 @@ func (b *Citizens) fields(a *arrival) map[string]any {
 		"content": content, "place": a.Place, "village": a.Village, "reporter_name": a.Name, "reporter_phone": a.Phone,
 		fieldFollowed: true,
 		fieldReceipt:  secretOf(a.window, a.Number, a.Answer),
+	}
+	if a.Other != "" {
+		f["people/0/name"], f["people/0/remark"] = a.Other, "对方当事人"
+	}
+	if a.Wish == wire.WishMediation && a.Type != "" {
+		f["dispute_type"] = a.Type
 	}
 	if a.Point != nil && b.near(a.tenant, *a.Point) {
 		f["point"] = map[string]any{"lng": a.Point.Lng, "lat": a.Point.Lat}

@@ -23,6 +23,7 @@ import (
 
 const (
 	stepRate      = "rate"
+	fieldRemark   = "rating_text"
 	longestRemark = 500 // characters
 )
 
@@ -45,7 +46,9 @@ func (b *Citizens) rate(ctx context.Context, caller policy.Caller, r *domain.Rec
 		return false, err
 	}
 	control := strings.ContainsFunc(a.Text, func(r rune) bool { return r != '\n' && unicode.IsControl(r) })
-	complete = !held && !control && len([]rune(a.Text)) <= longestRemark
+	def, _ := b.app.Node.Policy().Definition(r.Definition) // Holds has found it.
+	_, takesRemark := def.FieldAt(fieldRemark)
+	complete = !held && !control && len([]rune(a.Text)) <= longestRemark && (takesRemark || a.Text == "")
 	for _, part := range []string{"rate", "rated"} {
 		if entered, err := b.hasKey(a.key(part)); entered || err != nil {
 			return complete, err
@@ -73,7 +76,7 @@ func (b *Citizens) rate(ctx context.Context, caller policy.Caller, r *domain.Rec
 func ratingInput(rating, remark string) matter.Input {
 	fields := map[string]any{"rating": rating}
 	if remark != "" {
-		fields["rating_text"] = remark
+		fields[fieldRemark] = remark
 	}
 	return matter.Input{Fields: fields}
 }

@@ -45,7 +45,7 @@ func (b *Citizens) giveReceipt(c *route.Call, id envelope.RecordID, _ route.None
 	}
 	var wrong errs.InputError
 	given := map[string]any{fieldFollowed: true}
-	step, ok := def.Step(stepReply)
+	step, ok := records.AnswerStep(def)
 	if def.ID == kindSite {
 		step, ok = def.Step(records.StepAmend)
 		given = map[string]any{}

@@ -73,7 +73,7 @@ func phoneOf(o *policy.Organisation) string {
 func (b *Citizens) siteOf(tenant string) (wire.Site, error) {
 	p := b.app.Node.Policy()
 	site := wire.Site{Name: p.Name(tenant), Phone: phoneOf(p.ByCode[tenant]), Holds: true,
-		Villages: []wire.Village{}, Offices: []wire.Office{}}
+		Villages: []wire.Village{}, Offices: []wire.Office{}, Applications: b.applications(tenant)}
 	if o := p.ByCode[tenant]; o != nil && o.Parent != "" {
 		site.Region = p.Name(o.Parent)
 	}

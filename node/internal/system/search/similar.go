@@ -131,7 +131,7 @@ func (b *Search) Duplicates(ctx context.Context, c policy.Caller, id envelope.Re
 	}
 	v := b.viewer(c)
 	r, def, err := b.Visible(v.Policy, c.Subject, id)
-	if err != nil || domain.SightOf(v.Policy, c.Subject, def, r) < domain.SightText || r.Merged() {
+	if err != nil || domain.SightOf(v.Policy, c.Subject, def, r) < domain.SightText || r.Merged() || r.State == domain.StateConverted {
 		return out, err
 	}
 	fields, err := b.PlainValues(r, slices.Concat([]string{domain.FieldVillage}, def.Search.Text, records.PathsOf(r, def.Search.Hashes))...)
@@ -318,10 +318,14 @@ func (v *viewer) duplicate(id envelope.RecordID, s sought) (*api.Duplicate, erro
 		return nil, err
 	}
 	f := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)}
-	if def.ID != s.kind || f.Sight < domain.SightText || r.Merged() || ledger.CameUp(r) < v.Now-alikeSince.Milliseconds() {
+	paths := s.paths
+	if def.ID != s.kind {
+		paths = teamText(def)
+	}
+	if def.ID != s.kind && !s.mayBeTwin(def, r) || f.Sight < domain.SightText || r.Merged() || ledger.CameUp(r) < v.Now-alikeSince.Milliseconds() {
 		return nil, nil
 	}
-	text, err := v.textAt(r, s.paths)
+	text, err := v.textAt(r, paths)
 	if err != nil {
 		return nil, err
 	}
@@ -349,6 +353,14 @@ func (v *viewer) duplicate(id envelope.RecordID, s sought) (*api.Duplicate, erro
 		d.Reasons = append(d.Reasons, v.Say("证件号或电话相同", "Same ID card or phone"))
 	}
 	return d, nil
+}
+
+// mayBeTwin reports whether a matter of another kind may be the same complaint through another channel: it is the same
+// person's, open, and not joined to another one already.
+func (s sought) mayBeTwin(def *domain.Definition, r *domain.Record) bool {
+	_, converted := records.Successor(r)
+	casework := []domain.Family{domain.FamilyEvent, domain.FamilyMediation, domain.FamilyPetition}
+	return s.same[r.ID] && slices.Contains(casework, def.Family) && records.IsOpen(def, r) && !converted
 }
 
 // likeness says how much a matter seems to be the one that is sought, 0 for not

@@ -12,6 +12,7 @@ import { collect } from '../../kit/slots'
 import TabBar from '../../kit/TabBar.vue'
 import AddressedNote from '../../shared/AddressedNote.vue'
 import { api, upload } from '../../shared/api'
+import { answerStep } from '../../shared/conversation/answer'
 import BlockedStep from '../../shared/conversation/BlockedStep.vue'
 import { arrange } from '../../shared/conversation/buttons'
 import { conversationOf } from '../../shared/conversation/history'
@@ -81,7 +82,8 @@ const send: Send = async (message, files, left) => {
   const path = { id: id.value }
   try {
     let answer
-    if (message?.reply) await api.post('/records/{id}/steps/{step}', { path: { ...path, step: 'reply' }, body: { note: message.note } })
+    const step = answerStep(record.value!)
+    if (message?.reply) await api.post('/records/{id}/steps/{step}', { path: { ...path, step }, body: { note: message.note } })
     else if (message) answer = await api.post('/records/{id}/messages', { path, body: { note: message.note, mentions: message.mentions } })
     left()
     dismissNotice()

@@ -23,9 +23,9 @@ const {
 } = useResource(async () => (await api.get('/records/{id}', { path: { id: props.other } })) as RecordView)
 
 const both = computed(() => (other.value ? [props.record, other.value] : []))
-const kind = computed(() => reference.kind(props.record.kind))
 function flat(r: RecordView): Map<string, string> {
-  const facts = kind.value ? groupFacts(kind.value, r.fields) : { single: [], groups: [] }
+  const kind = reference.kind(r.kind)
+  const facts = kind ? groupFacts(kind, r.fields) : { single: [], groups: [] }
   const named = (prefix: string, list: Fact[]) => list.map((f): [string, string] => [prefix + f.title, f.text])
   return new Map([
     [t('merge.reported'), dateTime(r.created_at)], [t('merge.state'), r.state_title], [t('merge.holder'), r.holder_name],
@@ -39,12 +39,16 @@ const lines = computed(() => {
 
 // The earlier one usually goes on: its clocks began first.
 const chosen = ref('')
-const main = computed(() => chosen.value || [...both.value].sort((x, y) => x.created_at - y.created_at)[0]?.id || '')
+// Of two kinds, the event waits for the outcome of the other.
+const mixed = computed(() => other.value?.kind !== props.record.kind)
+const fixed = computed(() => (mixed.value ? both.value.find((r) => r.kind !== 'event')?.id : undefined))
+const main = computed(() => fixed.value || chosen.value || [...both.value].sort((x, y) => x.created_at - y.created_at)[0]?.id || '')
 const child = computed(() => both.value.find((r) => r.id !== main.value))
-const may = computed(() => child.value?.actions.find((a) => a.effect === 'merge_into'))
+const joins = computed(() => !mixed.value || child.value?.kind === 'event')
+const may = computed(() => (joins.value ? child.value?.actions.find((a) => a.effect === 'merge_into') : undefined))
 const reason = ref('')
 const reasons = computed(() => {
-  const asked = kind.value?.steps.find((s) => s.id === may.value?.step)?.inputs?.find((i) => i.key === 'reason')
+  const asked = reference.kind(child.value?.kind ?? '')?.steps.find((s) => s.id === may.value?.step)?.inputs?.find((i) => i.key === 'reason')
   return asked ? reference.choices(asked) : []
 })
 const task = useTask()
@@ -68,8 +72,10 @@ const merge = () =>
           <tr>
             <th scope="col"><span class="sr">{{ t('merge.field') }}</span></th>
             <th v-for="r in both" :key="r.id" scope="col">
-              <label><input type="radio" name="main" :checked="main === r.id" @change="chosen = r.id"> {{ t('merge.main') }}</label>
-              <b>{{ r.title || r.heading }}</b><span class="soft num">{{ r.number }}</span>
+              <label>
+                <input type="radio" name="main" :checked="main === r.id" :disabled="mixed" @change="chosen = r.id"> {{ t('merge.main') }}
+              </label>
+              <b>{{ r.title || r.heading }}</b><span class="soft num">{{ r.number || r.kind_title }}</span>
             </th>
           </tr>
         </thead>
@@ -81,7 +87,7 @@ const merge = () =>
           </tr>
         </tbody>
       </table>
-      <p class="soft">{{ t('merge.effect') }}</p>
+      <p class="soft">{{ t(mixed ? 'merge.joins' : 'merge.effect') }}</p>
       <p v-if="!may?.allowed" class="error">{{ may?.why || t('merge.cannot') }}</p>
       <p v-if="task.problem.value" class="error" role="alert">{{ task.problem.value }}</p>
     </template>

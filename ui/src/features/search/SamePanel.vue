@@ -30,7 +30,7 @@ function merged() {
       <li v-for="d in data.items" :key="d.row.id">
         <div class="grow">
           <RouterLink :to="`/r/${d.row.id}`">{{ d.row.title || d.row.heading }}</RouterLink>
-          <p class="soft small">{{ d.reasons.join(' · ') }}</p>
+          <p class="soft small">{{ [...(d.row.kind === record.kind ? [] : [d.row.kind_title]), ...d.reasons].join(' · ') }}</p>
         </div>
         <button type="button" class="btn" @click="other = d.row.id">{{ t('merge.compare') }}</button>
       </li>

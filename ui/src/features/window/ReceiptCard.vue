@@ -2,6 +2,7 @@
 // Whoever telephoned can follow the matter too: a number and four words are read out.
 import { computed, ref } from 'vue'
 import { api } from '../../shared/api'
+import { answerStep } from '../../shared/conversation/answer'
 import { useTask } from '../../shared/resource'
 import { useReference } from '../../shared/stores/reference'
 import { useSession } from '../../shared/stores/session'
@@ -14,9 +15,13 @@ const reference = useReference()
 const session = useSession()
 const given = ref<Answer<'/records/{id}/receipt', 'post'>>()
 const { busy, problem, run } = useTask()
-const gives = computed(() => reference.kind(props.record.kind)?.steps.some((s) => s.id === 'give_receipt'))
-const offered = computed(() => gives.value && session.has('duty_officer', 'leader'))
-const followed = computed(() => props.record.actions.some((a) => a.step === 'reply'))
+const stepOf = (id: string) => reference.kind(props.record.kind)?.steps.find((s) => s.id === id)
+const givers = computed(() => {
+  const roles = stepOf('answer')?.roles
+  return roles && props.record.sight === 'team' ? roles : roles ? [] : ['duty_officer', 'leader']
+})
+const offered = computed(() => stepOf('give_receipt') && session.has(...givers.value))
+const followed = computed(() => props.record.actions.some((a) => a.step === answerStep(props.record)))
 const give = () => run(async () => {
   given.value = await api.post('/records/{id}/receipt', { path: { id: props.record.id } })
 })

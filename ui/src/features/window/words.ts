@@ -36,7 +36,7 @@ export const t = dictionary({
     en: 'Messages {gaps} were fetched and are not here, most likely since this box was restored from an older backup.',
   },
   saw: { zh: '知道了', en: 'I have seen it' },
-  give: { zh: '给来电群众一个查询编号', en: 'Give the caller a receipt' },
+  give: { zh: '给群众一个查询编号', en: 'Give the citizen a receipt' },
   why: { zh: '报给对方，以后自己就能查进度、补充、评价', en: 'Read it out: with it they follow the matter themselves' },
   replace: { zh: '重新给一个查询编号', en: 'Give another receipt' },
   lost: { zh: '对方丢了编号时用，原来的停止更新', en: 'For whoever lost the first, which then stands still' },

@@ -13,6 +13,7 @@ export type Send = (message: Message | undefined, files: File[], gone: (file?: F
 <script setup lang="ts">
 // The box in which one writes on a matter: text with mentions, files, pasted photos and reply templates. The text is kept as a draft.
 import { computed, nextTick, onMounted, ref, shallowRef, watch } from 'vue'
+import { answerStep } from './answer'
 import { DraftKeeper, drafts } from '../drafts'
 import { useTask } from '../resource'
 import { useReference } from '../stores/reference'
@@ -29,7 +30,7 @@ const files = shallowRef<File[]>([])
 const reply = ref(false)
 const outcome = ref({ text: '', warns: false })
 const { busy, problem, run } = useTask()
-const mayReply = computed(() => props.record.actions.some((a) => a.step === 'reply' && a.allowed))
+const mayReply = computed(() => props.record.actions.some((a) => a.step === answerStep(props.record) && a.allowed))
 
 const keeper = new DraftKeeper(`${props.record.id}-message`, 'message')
 onMounted(async () => {

@@ -26,12 +26,13 @@ export function arrange(kind: Kind, record: RecordView, offered: Action[], most:
     (record.helps ? allowed('assist_done') : undefined) ?? allowed('borrow') ?? urge ?? again
 
   const rank = (a: Action) => {
+    if (a.likely) return -1
     if (a.step === record.next?.step || a.step === 'dispatch' || ['extend', 'refuse', 'suspend'].includes(a.effect)) return 0
     if ('opens' in (stepOf(a) ?? {}) || (sentOut && a.step === 'told')) return 1
     return target(a) >= 0 ? 2 : 3
   }
   const rest = offered.filter((a) => a !== main)
-  const likely = rest.filter((a) => a.allowed && (rest.length <= most || (forward.includes(a.effect) && settles(a))))
+  const likely = rest.filter((a) => a.allowed && (a.likely || rest.length <= most || (forward.includes(a.effect) && settles(a))))
   const chosen = [...likely].sort((a, b) => rank(a) - rank(b)).slice(0, most)
   const held = rest.filter((a) => !a.allowed && a.missing?.length && target(a) > here && (settles(a) || !main || main === again))
   const blocked = held.sort((a, b) => target(a) - target(b))[0] as Action | undefined

@@ -426,6 +426,7 @@ const en: Record<keyof typeof zh, string> = {
   'merge.one': 'Merge into one',
   'merge.many': 'Merge {n} into one',
   'merge.main': 'This one goes on',
+  'merge.joins': 'The event keeps its number. The outcome of the other matter closes and answers it. You can take it back at any time.',
   'merge.effect':
     'The other one keeps its number and is answered for itself; it is handled with this one, by the earlier deadline. A ' +
     'merge can be undone at any time.',

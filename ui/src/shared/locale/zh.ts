@@ -406,6 +406,7 @@ export default {
   'merge.one': '归并为一件',
   'merge.many': '{n} 件归并为一件',
   'merge.main': '以这件为主',
+  'merge.joins': '事件保留自己的编号，等另一件有了结果，用同一个结果自动办结并答复；随时可以收回自办。',
   'merge.effect': '归并后另一件保留自己的编号和答复义务，随主件一起办理，时限取较早的；随时可以取消归并。',
   'merge.reason': '归并原因',
   'merge.do': '归并',

@@ -1,0 +1,153 @@
+package conversion
+
+import (
+	"context"
+	"errors"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/files"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+)
+
+const fieldResult = "result"
+
+// follow gives a source the outcome of its successor, and the successor the files of its source.
+func (s *service) follow(ctx context.Context, source *domain.Record) error {
+	def, known := s.app.Node.Policy().Definition(source.Definition)
+	if !known || source.Erased || source.Refused || !s.app.Node.HoldsSeat(source.Custodian) {
+		return nil
+	}
+	successor, kind, err := s.successorOf(source)
+	if err != nil || successor.Erased {
+		return ignoreMissing(err) // It is handled again when the successor arrives.
+	}
+	opening := openingTo(def, kind.ID)
+	if opening == nil {
+		return nil
+	}
+	box := s.app.Commands.SystemCaller(source.Custodian)
+	switch outcome := outcomeOf(opening, successor); {
+	case outcome != nil && source.State == domain.StateConverted:
+		var in matter.Input
+		if in, err = s.inputOf(outcome, def, source, kind, successor); err == nil {
+			_, err = s.app.Commands.Step(ctx, box, source.ID, outcome.Step, "", in)
+		}
+	case outcome == nil && source.State == "closed": // The step that gave the outcome was undone.
+		_, err = s.app.Commands.Step(ctx, box, source.ID, stepUnsettle, "", matter.Input{})
+	}
+	if errors.As(err, new(*errs.Refusal)) && source.Offer != nil {
+		err = nil // It is handled again when the offer has been answered.
+	}
+	if err != nil {
+		return err
+	}
+	return s.copyFiles(ctx, def, source, successor)
+}
+
+// outcomeOf returns the newest outcome that a successor has reached, or nil.
+func outcomeOf(opening *domain.Opening, successor *domain.Record) *domain.Outcome {
+	for _, e := range slices.Backward(records.StandingSteps(successor)) {
+		for i := range opening.Outcomes {
+			if slices.Contains(opening.Outcomes[i].States, e.To) {
+				return &opening.Outcomes[i]
+			}
+		}
+	}
+	return nil
+}
+
+var placeholder = regexp.MustCompile(`\{(\w+)\}`)
+
+// inputOf fills in an outcome. The texts of a successor stay out of a source that more people may read.
+func (s *service) inputOf(
+	outcome *domain.Outcome, def *domain.Definition, source *domain.Record, kind *domain.Definition, successor *domain.Record,
+) (in matter.Input, failed error) {
+	withheld := domain.Accuses(kind, successor) || domain.Restricted(kind, successor) && !domain.Restricted(def, source)
+	viewer := s.app.Views.For(policy.Caller{Lang: "zh"})
+	text := placeholder.ReplaceAllStringFunc(outcome.Text, func(word string) string {
+		key := strings.Trim(word, "{}")
+		if field, has := kind.FieldAt(key); has && !field.Sealed() {
+			return viewer.FieldText(kind, key, successor.Open[key])
+		}
+		values, err := s.app.Records.Decrypt(successor, key)
+		if failed = errors.Join(failed, err); withheld || values[key] == nil {
+			return "详情请联系承办单位。"
+		}
+		return records.Text(values[key])
+	})
+	step, _ := def.Step(outcome.Step)
+	if !step.Takes(fieldResult) {
+		return matter.Input{Note: shorten(text, matter.MaxNote)}, failed
+	}
+	result, _ := def.FieldAt(fieldResult)
+	in.Fields = map[string]any{fieldResult: shorten(text, int(result.Max))}
+	for key, value := range outcome.Values {
+		if in.Fields[key] = value; value == "true" || value == "false" {
+			in.Fields[key] = value == "true"
+		}
+	}
+	return in, failed
+}
+
+// shorten cuts a text to a length, and says so.
+func shorten(text string, most int) string {
+	const mark = "……（未完，全文见书面答复）"
+	runes := []rune(text)
+	if len(runes) <= most {
+		return text
+	}
+	return string(runes[:most-len([]rune(mark))]) + mark
+}
+
+// copyFiles attaches the files of a source to the matter that was opened for it, each once. That includes those
+// which come later, such as a photo from a phone that had no signal.
+func (s *service) copyFiles(ctx context.Context, def *domain.Definition, source, successor *domain.Record) error {
+	id, _ := records.Successor(source)
+	opened, err := s.app.Records.Get(id)
+	if err != nil {
+		return err
+	}
+	if origin, _ := records.Origin(opened); origin != source.ID || source.State != domain.StateConverted {
+		return nil
+	}
+	type copied struct {
+		name string
+		size int64
+	}
+	there := map[copied]int{}
+	for _, r := range slices.CompactFunc([]*domain.Record{opened, successor}, func(a, b *domain.Record) bool { return a.ID == b.ID }) {
+		kind, _ := s.app.Node.Policy().Definition(r.Definition)
+		for _, file := range r.Files {
+			there[copied{s.app.Files.Name(kind, r, file), file.Size}]++
+		}
+	}
+	box := s.app.Commands.SystemCaller(source.Custodian)
+	var waits error
+	for _, file := range source.Files {
+		name := s.app.Files.Name(def, source, file)
+		if key := (copied{name, file.Size}); there[key] > 0 {
+			there[key]--
+			continue
+		}
+		if !s.app.Files.Has(file) {
+			waits = jobs.ErrNotYet
+			continue
+		}
+		body, err := s.app.Files.Open(s.app.Node.Policy(), source, file)
+		if err != nil {
+			return err
+		}
+		_, err = s.app.Files.Attach(ctx, box, successor.ID, files.Upload{Name: name, Media: file.Media, Body: body})
+		if err = errors.Join(err, body.Close()); err != nil {
+			return err
+		}
+	}
+	return waits
+}
