@@ -366,6 +366,8 @@ type Action struct {
 	Holder   string        `json:"holder,omitempty"`
 	Missing  []Missing     `json:"missing,omitempty"`
 	Likely   bool          `json:"likely,omitempty"` // it deserves a button beside the main one
+	// NoteTitle labels the note of a step that asks for something particular in it.
+	NoteTitle string `json:"note_title,omitempty"`
 }
 
 // ActionField is a field of the record that a step asks for.
@@ -448,6 +450,18 @@ type Link struct {
 type PaperRef struct {
 	ID    string `json:"id"`
 	Title string `json:"title"`
+	// Letter is set for a paper that was issued and no longer changes.
+	Letter *Letter `json:"letter,omitempty"`
+}
+
+// Letter says who issued a paper, and how it was served.
+type Letter struct {
+	Organ     string `json:"organ"`
+	Day       string `json:"day"`                  // YYYY-MM-DD
+	ServedOn  string `json:"served_on,omitempty"`  // YYYY-MM-DD
+	ServedHow string `json:"served_how,omitempty"` // in words
+	// Awaits is the letter's code in the table petition_letter while it still has to be served.
+	Awaits string `json:"awaits,omitempty"`
 }
 
 // Dispatch is how far a matter that was sent out has got. Times are 0 until

@@ -130,6 +130,13 @@ func (d doorway) petitions() {
 	if r := d.record(petition, id); r.Kind != "petition" || dueOf(r, "register") == 0 || r.Fields["petitioners/0/name"].V == nil {
 		d.Errorf("%+v", r)
 	}
+	for people, want := range map[string]string{"３０人": "30", "很多": "1"} {
+		r := d.record(petition, m.brings("new", values{"信访编号": "XF-" + people, "信访内容": "欠薪", "被反映单位": "鑫源纺织厂", "信访人数": people}))
+		if said := strings.Join(notes(r), ""); r.Fields["respondent"].V == nil || strings.Contains(said, "鑫源") ||
+			r.Fields["people_count"].Text != want || strings.Contains(said, people) != (want == "1") {
+			d.Errorf("%s: %+v, with the note %q", people, r.Fields, said)
+		}
+	}
 	accusation := m.brings("new", values{"信访编号": "XF-2", "信访内容": "某干部收钱", "信访目的": "检举控告"})
 	d.clients[cadre].want(404, "GET", "/records/"+accusation, nil, nil)
 	if err := d.node.Box.KeepNamed(d.Context()); err != nil {

@@ -25,6 +25,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/feature/open311"
 	"github.com/fengqiao/fengqiao/node/internal/feature/outbox"
 	"github.com/fengqiao/fengqiao/node/internal/feature/papers"
+	"github.com/fengqiao/fengqiao/node/internal/feature/petitions"
 	"github.com/fengqiao/fengqiao/node/internal/feature/pictures"
 	"github.com/fengqiao/fengqiao/node/internal/feature/registers"
 	"github.com/fengqiao/fengqiao/node/internal/feature/reports"
@@ -124,6 +125,7 @@ func newBox(o Options) *Box {
 	intake.Register(core)
 	b.features.archive = archive.New(a, reg)
 	notices.New(reg)
+	petitions.New(a, reg)
 	registers.New(a, reg)
 	cases.New(a, reg)
 	conversation.New(a, reg)

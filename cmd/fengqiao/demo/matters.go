@@ -22,14 +22,14 @@ func (s *seeder) petitions() {
 			dated(move{after: 6 * day, who: "station", step: "reply",
 				in: values(map[string]any{"decision": "partly", "reply": "经核实，反映情况部分属实，已责成整改（演示）。",
 					"basis": "《信访工作条例》第三十二条（演示）。", "public_reply": true})}, "replied_on"),
-			dated(move{after: day, who: "petition", step: "serve"}, "served_on"),
+			dated(move{after: day, who: "petition", step: "serve", in: inputs(map[string]any{"how": "in_person"}, "")}, "served_on"),
 			{after: 3 * day, who: "petition", step: "request_review", in: said("信访人不服处理意见。")},
 			{after: 8 * day, who: "petition", step: "review",
-				in: values(map[string]any{"review_decision": "support", "review_text": "维持原处理意见（演示）。"})},
+				in: values(map[string]any{"review_organ": "诸暨市人民政府", "review_decision": "partly", "review_text": "维持原处理意见（演示）。"})},
 			dated(move{after: day, who: "petition", step: "serve"}, "served_on"),
 			{after: 3 * day, who: "petition", step: "request_rereview", in: said("信访人申请复核。")},
 			{after: 8 * day, who: "petition", step: "rereview",
-				in: values(map[string]any{"rereview_decision": "support", "rereview_text": "复核终结（演示）。"})},
+				in: values(map[string]any{"rereview_organ": "绍兴市人民政府", "rereview_decision": "partly", "rereview_text": "复核终结（演示）。"})},
 			{after: day, who: "petition", step: "close", in: values(map[string]any{"close_reason": "final", "retention": "y30"})},
 			{after: 2 * day, who: "petition", step: "archive", in: values(map[string]any{"retention": "y30"})},
 		}[:upTo]
@@ -55,9 +55,11 @@ func (s *seeder) petitions() {
 	))
 	s.petition(s.morning(3), "accusation", way(1))
 	s.petition(s.morning(7), "claim", append(way(4), s.hearing(2)))
-	s.petition(s.morning(30), "claim", append(way(4), s.hearing(-20), move{after: 5 * day, who: "station", step: "heard",
+	s.petition(s.morning(30), "claim", append(way(4), s.hearing(-23), move{after: 5 * day, who: "station", step: "heard",
 		in: values(map[string]any{"hearing_panel/0/vote": "partly", "hearing_panel/1/vote": "partly", "hearing_panel/2/vote": "support",
-			"hearing_result": "partly", "hearing_text": "情况基本属实，建议一个月内整改并当面答复（演示）。"})}))
+			"hearing_minutes": "信访人陈述了经过，承办单位出示了核查记录，双方对记录无异议（演示）。",
+			"hearing_result":  "partly", "hearing_text": "情况基本属实，建议一个月内整改并当面答复（演示）。"})}))
+	s.sharedComplaint()
 	for i := range 4 { // answered in the end, as most are
 		s.petition(
 			s.morning(48-5*i),
@@ -74,6 +76,20 @@ func (s *seeder) petitions() {
 				},
 			),
 		)
+	}
+}
+
+// sharedComplaint tells of one employer who is complained of through three channels, once by a proxy.
+func (s *seeder) sharedComplaint() {
+	for i, channel := range []string{"web", "letter", "proxy"} {
+		who, at := "petition", s.morning(i)
+		fields := map[string]any{"title": "反映纺织厂拖欠工资（演示）", "channel": channel, "class": "claim", "village": s.villages[0].Code,
+			"content": "已有两个月没有发工资。本条为演示数据。", "claims": "要求补发工资。", "respondent": "演示纺织厂",
+			"people_count": int64(i + 1), "petitioners/0/name": s.person(), "petitioners/0/phone": s.phone()}
+		if channel == "proxy" {
+			who, fields["mandate_on"] = "village", time.UnixMilli(at).In(zone).Format(time.DateOnly)
+		}
+		s.life(at, who, "petition", "receive", fields, nil)
 	}
 }
 

@@ -1,6 +1,6 @@
 # 信访事项: handling, review and re-review with the periods of the petition
-# regulations of 2022 （信访工作条例）. Each level may also be a
-# record of its own, linked to the one before. YAML alone.
+# regulations of 2022 （信访工作条例）. The rules that hold for every version
+# of this kind are in node/internal/feature/petitions.
 id: petition
 version: 7
 level: 3
@@ -80,6 +80,9 @@ fields:
   - {key: external_due, title: {zh: 来源系统要求的期限, en: Deadline of the source}, type: time, future: true}
   - {key: followed, title: {zh: 群众可查进度, en: Followed by a citizen}, type: bool}
   - {key: receipt, title: {zh: 查询凭证, en: Receipt}, type: text, sensitivity: secret, max: 200}
+  - {key: review_organ, title: {zh: 复查机关, en: Reviewing organ}, type: text, sensitivity: team, max: 60}
+  - {key: rereview_organ, title: {zh: 复核机关, en: Organ of the re-review}, type: text, sensitivity: team, max: 60}
+  - {key: hearing_minutes, title: {zh: 各方陈述和质证, en: Statements and evidence}, type: text, sensitivity: team, max: 8000, lines: 6}
 
 states:
   - {id: received, title: {zh: 已收到, en: Received}, tone: active}
@@ -112,10 +115,11 @@ clocks:
   - {id: serve, title: {zh: 送达书面答复, en: Serve the written answer}, profile: petition_serve}
   - {id: ask_review, title: {zh: 申请复查期限, en: Time to ask for a review}, profile: petition_ask_review, since: served_on,
       when: {state: [replied]}, then: lapse}
-  - {id: review, title: {zh: 复查, en: Review}, profile: petition_review, cards: true}
+  # The periods of both reviews bind the higher organ, so the holder gets no cards for them.
+  - {id: review, title: {zh: 复查, en: Review}, profile: petition_review}
   - {id: ask_rereview, title: {zh: 申请复核期限, en: Time to ask for a re-review}, profile: petition_ask_review, since: served_on,
       when: {state: [reviewed]}, then: lapse}
-  - {id: rereview, title: {zh: 复核, en: Re-review}, profile: petition_review, cards: true}
+  - {id: rereview, title: {zh: 复核, en: Re-review}, profile: petition_review}
   - {id: hearing, title: {zh: 举行听证, en: Hearing}, profile: petition_hearing, until: hearing_at}
   - {id: outer, title: {zh: 来源系统期限, en: Deadline of the source}, profile: event_handle, until: external_due, cards: true,
       when: {present: external_due}}
@@ -158,6 +162,24 @@ tables:
       - {code: own, zh: 本级纪检监察机关, en: Of this level}
       - {code: above, zh: 上一级纪检监察机关, en: Of the level above}
 
+  - id: petition_service
+    title: {zh: 送达方式, en: How it was served}
+    codes:
+      - {code: in_person, zh: 当面, en: In person}
+      - {code: post, zh: 邮寄, en: By post}
+      - {code: proxy, zh: 代理员转交, en: By the proxy}
+      - {code: electronic, zh: 电子, en: Electronically}
+      - {code: left, zh: 留置, en: Left at the address}
+  - id: petition_letter # the ids of papers
+    title: {zh: 文书, en: Letter}
+    codes:
+      - {code: acceptance, zh: 受理告知书, en: Notice of acceptance}
+      - {code: rejection, zh: 不予受理告知书, en: Notice of non-acceptance}
+      - {code: extension, zh: 延期办理告知书, en: Notice of extension}
+      - {code: hearing, zh: 听证会通知书, en: Notice of the hearing}
+      - {code: opinion, zh: 处理意见书, en: Opinion}
+      - {code: review, zh: 复查意见书, en: Review opinion}
+      - {code: rereview, zh: 复核意见书, en: Re-review opinion}
   - id: hearing_role
     title: {zh: 职责, en: Role}
     codes:
@@ -283,7 +305,7 @@ steps:
     roles: [petition_officer, duty_officer]
     where: [custodian]
     fields: [{key: class}, {key: legal_route}, {key: first}, {key: repeat_no}, {key: people_count}, {key: petitioners},
-      {key: type}, {key: restricted}, {key: accused}, {key: assigned}]
+      {key: type}, {key: restricted}, {key: accused}, {key: assigned}, {key: respondent}, {key: mandate_on}]
     note: optional
   # An accusation is seen by those whom this names, and by nobody else.
   - id: name
@@ -319,6 +341,13 @@ steps:
     stop: [register, object, inform]
     start: [object, inform]
     note: optional
+  - id: take_charge
+    title: {zh: 包案, en: Take in charge}
+    effect: move
+    roles: [leader]
+    where: [custodian]
+    fields: [{key: responsible}]
+    note: optional
   - id: object
     title: {zh: 提出异议退回, en: Object and return}
     effect: move
@@ -339,7 +368,7 @@ steps:
     to: accepted
     roles: [petition_officer, station_officer, village_cadre, mediator, justice_officer]
     where: [holder]
-    fields: [{key: accepted_on, required: true}, {key: assigned}, {key: legal_route}]
+    fields: [{key: accepted_on, required: true}, {key: assigned}, {key: legal_route}, {key: mandate_on}]
     gate: accepting
     stop: [register, object, inform]
     start: [handle]
@@ -383,7 +412,7 @@ steps:
     from: [hearing]
     roles: [petition_officer, station_officer, justice_officer, leader]
     where: [holder, assigned, custodian]
-    fields: [{key: hearing_panel}, {key: hearing_text, required: true}, {key: hearing_result, required: true}]
+    fields: [{key: hearing_panel}, {key: hearing_minutes}, {key: hearing_text, required: true}, {key: hearing_result, required: true}]
     gate: heard
     stop: [hearing]
     note: optional
@@ -412,11 +441,24 @@ steps:
     title: {zh: 登记送达, en: Served}
     effect: move
     from: [replied, reviewed]
-    roles: [petition_officer, station_officer, village_cadre, mediator, justice_officer]
-    where: [custodian, assigned]
+    roles: [petition_officer, station_officer, village_cadre, mediator, justice_officer, grid_member]
+    where: [custodian, assigned, reporter, copied] # the last two are for the proxy
     fields: [{key: served_on, required: true}]
+    inputs:
+      - {key: how, title: {zh: 送达方式, en: How it was served}, type: code, table: petition_service, default: in_person}
     stop: [serve]
     start: [ask_review, ask_rereview]
+    note: optional
+  - id: serve_letter # a letter from which no period counts
+    title: {zh: 登记文书送达, en: Letter served}
+    effect: note
+    from: ["*"]
+    roles: [petition_officer, station_officer, village_cadre, mediator, justice_officer, grid_member]
+    where: [custodian, holder, assigned, reporter, copied]
+    inputs:
+      - {key: letter, title: {zh: 文书, en: Letter}, type: code, table: petition_letter, required: true}
+      - {key: day, title: {zh: 送达日期, en: Served on}, type: date, required: true}
+      - {key: how, title: {zh: 送达方式, en: How it was served}, type: code, table: petition_service, required: true}
     note: optional
   - id: handle_again
     title: {zh: 退回重办, en: Handle again}
@@ -444,14 +486,35 @@ steps:
     stop: [serve, ask_review]
     start: [review]
     note: optional
+  # Art. 35, 36: the next higher organ reviews. A county that was asked decides on its own box, and the township's
+  # box enters the result. The decision of any other organ is recorded under that organ's name.
+  - id: decide_review
+    title: {zh: 出具复查意见, en: Decide the review}
+    effect: assist_done
+    from: [review_requested]
+    roles: [county_officer, petition_officer, leader]
+    where: [assist]
+    inputs:
+      - {key: decision, title: {zh: 对诉求的复查意见, en: Review opinion on the request}, type: code, table: petition_decision, required: true}
+    note: required
+  - id: review_came
+    title: {zh: 收到复查意见, en: Review opinion received}
+    effect: move
+    from: [review_requested]
+    to: reviewed
+    roles: [box]
+    where: [box]
+    fields: [{key: review_organ, required: true}, {key: review_decision, required: true}, {key: review_text, required: true}]
+    stop: [review]
+    start: [serve]
   - id: review
-    title: {zh: 出具复查意见, en: Review}
+    title: {zh: 登记复查意见, en: Record the review}
     effect: move
     from: [review_requested]
     to: reviewed
     roles: [petition_officer, leader]
     where: [custodian]
-    fields: [{key: review_decision, required: true}, {key: review_text, required: true}]
+    fields: [{key: review_organ}, {key: review_decision, required: true}, {key: review_text, required: true}]
     stop: [review]
     start: [serve]
   - id: request_rereview
@@ -467,14 +530,32 @@ steps:
     stop: [serve, ask_rereview]
     start: [rereview]
     note: optional
+  - id: decide_rereview
+    title: {zh: 出具复核意见, en: Decide the re-review}
+    effect: assist_done
+    from: [rereview_requested]
+    roles: [county_officer, petition_officer, leader]
+    where: [assist]
+    inputs:
+      - {key: decision, title: {zh: 对诉求的复核意见, en: Final opinion on the request}, type: code, table: petition_decision, required: true}
+    note: required
+  - id: rereview_came
+    title: {zh: 收到复核意见, en: Re-review opinion received}
+    effect: move
+    from: [rereview_requested]
+    to: rereviewed
+    roles: [box]
+    where: [box]
+    fields: [{key: rereview_organ, required: true}, {key: rereview_decision, required: true}, {key: rereview_text, required: true}]
+    stop: [rereview]
   - id: rereview
-    title: {zh: 登记复核意见, en: Re-review}
+    title: {zh: 登记复核意见, en: Record the re-review}
     effect: move
     from: [rereview_requested]
     to: rereviewed
     roles: [petition_officer, leader]
     where: [custodian]
-    fields: [{key: rereview_decision, required: true}, {key: rereview_text, required: true}]
+    fields: [{key: rereview_organ}, {key: rereview_decision, required: true}, {key: rereview_text, required: true}]
     stop: [rereview]
   - id: implement
     title: {zh: 登记落实情况, en: Carried out}
@@ -609,15 +690,17 @@ generic:
 
 papers:
   - {id: registration, title: {zh: 信访事项登记表, en: Registration}, template: petition_registration}
-  - {id: acceptance, title: {zh: 受理告知书, en: Notice of acceptance}, template: petition_acceptance, states: [accepted, handling]}
-  - {id: rejection, title: {zh: 不予受理告知书, en: Notice of non-acceptance}, template: petition_rejection, states: [not_accepted]}
-  - {id: extension, title: {zh: 延期办理告知书, en: Notice of extension}, template: petition_extension, states: [accepted, handling]}
-  - {id: hearing, title: {zh: 听证会通知书, en: Notice of the hearing}, template: petition_hearing, states: [hearing]}
-  - {id: heard, title: {zh: 听证意见书, en: Opinion of the panel}, template: hearing_opinion,
-      states: [accepted, handling, review_requested, rereview_requested, replied, reviewed, rereviewed, closed, archived]}
-  - {id: opinion, title: {zh: 处理意见书, en: Opinion}, template: petition_opinion, states: [replied, closed, archived]}
-  - {id: review, title: {zh: 复查意见书, en: Review opinion}, template: petition_review, states: [reviewed]}
-  - {id: rereview, title: {zh: 复核意见书, en: Re-review opinion}, template: petition_rereview, states: [rereviewed]}
+  # Each of these exists from the step that issues it, see node/internal/view/letters.go.
+  - {id: mandate, title: {zh: 信访代理委托书, en: Mandate of the proxy}, template: petition_mandate}
+  - {id: acceptance, title: {zh: 受理告知书, en: Notice of acceptance}, template: petition_acceptance}
+  - {id: rejection, title: {zh: 不予受理告知书, en: Notice of non-acceptance}, template: petition_rejection}
+  - {id: extension, title: {zh: 延期办理告知书, en: Notice of extension}, template: petition_extension}
+  - {id: hearing, title: {zh: 听证会通知书, en: Notice of the hearing}, template: petition_hearing}
+  - {id: minutes, title: {zh: 听证笔录, en: Minutes of the hearing}, template: hearing_minutes}
+  - {id: heard, title: {zh: 听证意见书, en: Opinion of the panel}, template: hearing_opinion}
+  - {id: opinion, title: {zh: 处理意见书, en: Opinion}, template: petition_opinion}
+  - {id: review, title: {zh: 复查意见书, en: Review opinion}, template: petition_review}
+  - {id: rereview, title: {zh: 复核意见书, en: Re-review opinion}, template: petition_rereview}
 
 columns: [number, title, channel, class, state, holder, created, due]
 heading: [class, channel, village]

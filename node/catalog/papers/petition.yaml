@@ -1,16 +1,37 @@
 # The forms and letters of petitions. general.yaml explains the format.
+#
+# A letter is filled from the petition as it stood when the letter was issued. These words exist only in letters:
+#
+#   {$organ} {$issued}     the organ that issued it, and the day
+#   {$above}               the organ that reviews its decisions
+#   {$decision} {$words}   the decision of a review, and the text that was written with the issuing step
+#   {$why} {$until}        the reason for an extension, and the new last day
 - id: petition_registration
   title: {zh: 信访事项登记表, en: Petition registration}
   informs: true
   blocks:
     - table: [[$number, channel], [class, legal_route], [title], [type, village], [people_count, first],
-        [repeat_no, external_number], [respondent]]
+        [repeat_no, external_number], [respondent], [proxy, mandate_on], [proxy_point]]
     - group: petitioners
       columns: [name, phone, address, representative]
     - value: content
     - value: claims
     - steps: true
     - sign: [登记人, 负责人]
+- id: petition_mandate
+  title: {zh: 信访代理委托书, en: Mandate of the proxy}
+  informs: true
+  letter: true
+  blocks:
+    - each: petitioners
+      item: 委托人：{name}，电话{phone}，住址{address}
+    - table: [[proxy, mandate_on], [proxy_point]]
+    - text: 委托人自愿就“{title}”一事，委托上列信访代理员代为向{$organ}反映情况、递交材料、询问办理进展，并转交告知书和书面答复。
+    - value: claims
+    - text: 变更或者撤回诉求、接受调解和解、申请复查复核，由委托人本人决定。委托人可以随时撤回委托。代理不收取费用，代理员对知悉的情况负有保密义务。
+    - sign_group: petitioners
+      item: 委托人
+      also: [信访代理员]
 - id: petition_acceptance
   title: {zh: 信访事项受理告知书, en: Notice of acceptance}
   informs: true
@@ -20,8 +41,8 @@
     - text: "你（们）反映的“{title}”信访事项（{$number}）收悉。依照《信访工作条例》第二十三条的规定，决定于{accepted_on}予以受理，\
         由{$holder}办理，自受理之日起六十日内办结；情况复杂需要延长的，延长期限不超过三十日，并告知延期理由。"
     - text: 你（们）可以凭本告知书编号查询办理进展和结果，并对办理情况作出评价。
-    - seal: "{$organisation}"
-      on: "{accepted_on}"
+    - seal: "{$organ}"
+      on: "{$issued}"
 - id: petition_rejection
   title: {zh: 信访事项不予受理告知书, en: Notice of non-acceptance}
   informs: true
@@ -30,18 +51,20 @@
     - plain: "{petitioners/name}："
     - text: 你（们）反映的“{title}”信访事项（{$number}）收悉。经审核，因“{$reason}”，依照《信访工作条例》的有关规定，决定不予受理。
     - note: not_accept
-    - text: 请依法通过有权处理的机关或者法定途径（{legal_route}）反映诉求。
-    - seal: "{$organisation}"
+    - text: 请依法通过有权处理的机关或者法定途径反映诉求。
+    - seal: "{$organ}"
+      on: "{$issued}"
 - id: petition_extension
   title: {zh: 延期办理告知书, en: Notice of extension}
   informs: true
   letter: true
   blocks:
     - plain: "{petitioners/name}："
-    - text: 你（们）反映的“{title}”信访事项（{$number}）正在办理。因情况复杂，依照《信访工作条例》第三十四条的规定，经批准延长办理期限，延长期限不超过三十日。
-    - note: ask_extension
-    - clocks: true
-    - seal: "{$organisation}"
+    - text: 你（们）反映的“{title}”信访事项（{$number}）正在办理。依照《信访工作条例》第三十四条的规定，经批准延长办理期限，将于{$until}前办结并书面答复。
+    - text: 延期理由：{$why}。
+    - value: $words
+    - seal: "{$organ}"
+      on: "{$issued}"
 - id: petition_hearing
   title: {zh: 听证会通知书, en: Notice of the hearing}
   informs: true
@@ -52,10 +75,26 @@
     - heading: 要听清的问题
       value: hearing_issue
     - text: 听证不公开进行。请参加人对听到的情况保密，不录音录像，不转发。
-    - seal: "{$organisation}"
+    - seal: "{$organ}"
+      on: "{$issued}"
+- id: hearing_minutes
+  title: {zh: 听证笔录, en: Minutes of the hearing}
+  letter: true
+  blocks:
+    - table: [[title], [hearing_at, hearing_place]]
+    - plain: 信访人：{petitioners/name}
+    - group: hearing_panel
+      columns: [member, role, vote]
+    - heading: 一、要听清的问题
+      value: hearing_issue
+    - heading: 二、各方陈述和质证
+      value: $words
+    - heading: 三、听证查明和建议
+      value: hearing_text
+    - text: 以上笔录经参加人核对无误后签名。
+    - sign: [信访人, 承办单位, 主持人, 记录人]
 - id: hearing_opinion
   title: {zh: 听证意见书, en: Opinion of the panel}
-  needs: hearing_text
   letter: true
   blocks:
     - text: 信访事项“{title}”（{$number}）于{hearing_at}在{hearing_place}不公开听证。
@@ -75,6 +114,7 @@
   letter: true
   blocks:
     - plain: "{petitioners/name}："
+    - text: 你（们）反映的“{title}”信访事项（{$number}），现答复如下。
     - heading: 一、信访人的请求
       value: claims
       or: content # the law wants the request in this letter
@@ -84,29 +124,33 @@
     - text: "{decision}。"
     - heading: 四、法律政策依据
       value: basis
-    - text: 如不服本处理意见，可以自收到本意见书之日起三十日内，请求原办理机关、单位的上一级机关、单位复查；逾期不申请复查的，本意见为终结意见。
-    - seal: "{$organisation}"
-      on: "{replied_on}"
+    - text: 如不服本处理意见，可以自收到本意见书之日起三十日内，请求{$above}复查；逾期不申请复查的，本意见为终结意见。
+    - seal: "{$organ}"
+      on: "{$issued}"
 - id: petition_review
   title: {zh: 信访事项复查意见书, en: Review opinion}
   informs: true
   letter: true
   blocks:
     - plain: "{petitioners/name}："
-    - text: 你（们）对“{title}”信访事项（{$number}）的处理意见不服，请求复查。经复查，意见为：{review_decision}。
-    - value: review_text
-    - text: 如不服本复查意见，可以自收到本意见书之日起三十日内，向复查机关、单位的上一级机关、单位请求复核。
-    - seal: "{$organisation}"
+    - text: 你（们）对“{title}”信访事项（{$number}）的处理意见不服，请求复查。经复查，对你（们）的诉求，意见为：{$decision}。
+    - heading: 事实、理由和依据
+      value: $words
+    - text: 如不服本复查意见，可以自收到本意见书之日起三十日内，向{$above}请求复核。
+    - seal: "{$organ}"
+      on: "{$issued}"
 - id: petition_rereview
   title: {zh: 信访事项复核意见书, en: Re-review opinion}
   informs: true
   letter: true
   blocks:
     - plain: "{petitioners/name}："
-    - text: 你（们）对“{title}”信访事项（{$number}）的复查意见不服，请求复核。经复核，意见为：{rereview_decision}。
-    - value: rereview_text
+    - text: 你（们）对“{title}”信访事项（{$number}）的复查意见不服，请求复核。经复核，对你（们）的诉求，意见为：{$decision}。
+    - heading: 事实、理由和依据
+      value: $words
     - text: 本意见为信访终结意见。以同一事实和理由提出投诉请求的，各级机关、单位不再受理。
-    - seal: "{$organisation}"
+    - seal: "{$organ}"
+      on: "{$issued}"
 
 - id: forwarded # what informs nobody of who is accused, nor of who wrote
   title: {zh: 检举控告转送函, en: Letter to discipline inspection}

@@ -63,7 +63,7 @@ func (s *System) Out() []Column {
 
 // KeysIn are what a column of tickets may hold.
 var KeysIn = []string{"number", "title", "content", "name", "phone", "idcard", "place", "village", "township", "type", "urgency", "at",
-	"due", "confidential", "ignore"}
+	"due", "confidential", "ignore", "respondent", "people"}
 
 // KeysOut are what may be said of a matter. None names a person.
 var KeysOut = func() (keys []string) {

@@ -386,7 +386,7 @@ func (b *Matters) watch(ctx context.Context, def *domain.Definition, r *domain.R
 			return err
 		}
 	}
-	return nil
+	return b.watchCrowd(ctx, def, r, last)
 }
 
 // superviseEvery is how often thresholds are looked at; cards are dated by

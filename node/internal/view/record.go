@@ -372,7 +372,7 @@ func (v *Viewer) Sealed(f lookup.Found, field *domain.Field, s envelope.SealedFi
 		if err != nil {
 			return nil, err
 		}
-		value := &api.Value{V: masked, Masked: true, Revealable: f.Sight >= domain.SightTeam}
+		value := &api.Value{V: masked, Masked: true, Revealable: v.reveals(f, field)}
 		if v.inFull {
 			value.Full, err = v.OpenOrErased(f.Record, s)
 		}
@@ -996,12 +996,16 @@ func (v *Viewer) sees(id string) bool {
 func (v *Viewer) papers(f lookup.Found) []api.PaperRef {
 	out := v.ownPapers(f.Def, f.Record)
 	for _, p := range f.Def.Papers {
+		if IsLetter(f.Def, p.ID) {
+			continue
+		}
 		t, ok := v.Box.Kinds.Embedded.Paper(p.Template)
 		written := !ok || t.Needs == "" || f.Record.Has(t.Needs)
 		if written && (len(p.States) == 0 || slices.Contains(p.States, f.Record.State)) {
 			out = append(out, api.PaperRef{ID: p.ID, Title: p.Title.In(v.Lang)})
 		}
 	}
+	out = append(out, v.letterRefs(f)...)
 	for i := range f.Def.Documents {
 		doc := &f.Def.Documents[i]
 		if doc.Paper == "" {

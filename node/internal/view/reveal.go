@@ -32,7 +32,8 @@ func (b *Views) Reveal(c policy.Caller, id envelope.RecordID, path, reason, addr
 	if !ok || field.Mask == "" {
 		return api.Revealed{}, errs.ErrNotFound
 	}
-	if domain.SightOf(p, c.Subject, def, r) < domain.SightTeam || b.Viewer(c).withholds(def, r, path) {
+	found := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(p, c.Subject, def, r)}
+	if v := b.Viewer(c); !v.reveals(found, field) || v.withholds(def, r, path) {
 		return api.Revealed{}, errs.ErrForbidden
 	}
 	if !b.HasCode(nil, "reveal_reason", reason) {

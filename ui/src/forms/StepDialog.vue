@@ -110,8 +110,8 @@ const filedItems = (props.record.documents ?? []).filter((d) => !d.void)
         </el-form-item>
 
         <el-form-item
-          v-if="action.note" class="whole" :label="t('step.note')" label-for="step-note" :required="action.note === 'required'"
-          :error="errors.note"
+          v-if="action.note" class="whole" :label="action.note_title ?? t('step.note')" label-for="step-note"
+          :required="action.note === 'required'" :error="errors.note"
         >
           <template v-if="outward('note')" #label>{{ t('step.note') }} <small class="amber">{{ outward('note') }}</small></template>
           <el-input id="step-note" v-model="note" type="textarea" :rows="action.note === 'required' ? 3 : 2" maxlength="4000" />

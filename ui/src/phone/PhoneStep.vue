@@ -86,7 +86,8 @@ const context = computed(() => ({
       </div>
       <div v-if="action.note" class="field" :class="{ 'is-error': errors.note }">
         <label for="p-note">
-          {{ t('step.note') }}<b v-if="action.note === 'required'" class="red"> *</b> <small class="amber">{{ outward('note') }}</small>
+          {{ action.note_title ?? t('step.note') }}<b v-if="action.note === 'required'" class="red"> *</b>
+          <small class="amber">{{ outward('note') }}</small>
         </label>
         <textarea id="p-note" v-model="note" rows="3" :required="action.note === 'required'" />
         <StepPhrases v-model="note" field="p-note" />

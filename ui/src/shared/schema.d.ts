@@ -277,7 +277,7 @@ export interface paths {
         };
         /**
          * The routine and preventive analysis of a kind in a month
-         * @description The routine and preventive analysis of a kind in a month. For duty_officer, leader, county_officer.
+         * @description The routine and preventive analysis of a kind in a month. For petition_officer, duty_officer, leader, county_officer.
          */
         get: operations["getAnalysis"];
         put?: never;
@@ -297,7 +297,7 @@ export interface paths {
         };
         /**
          * The routine and preventive analysis of a kind in a month, as docx
-         * @description The routine and preventive analysis of a kind in a month, as docx. For duty_officer, leader, county_officer.
+         * @description The routine and preventive analysis of a kind in a month, as docx. For petition_officer, duty_officer, leader, county_officer.
          */
         get: operations["getAnalysisDocx"];
         put?: never;
@@ -317,7 +317,7 @@ export interface paths {
         };
         /**
          * The routine and preventive analysis of a kind in a month, as paper
-         * @description The routine and preventive analysis of a kind in a month, as paper. For duty_officer, leader, county_officer.
+         * @description The routine and preventive analysis of a kind in a month, as paper. For petition_officer, duty_officer, leader, county_officer.
          */
         get: operations["getAnalysisPaper"];
         put?: never;
@@ -337,7 +337,7 @@ export interface paths {
         };
         /**
          * The routine and preventive analysis of a kind in a month, as sheet
-         * @description The routine and preventive analysis of a kind in a month, as sheet. For duty_officer, leader, county_officer.
+         * @description The routine and preventive analysis of a kind in a month, as sheet. For petition_officer, duty_officer, leader, county_officer.
          */
         get: operations["getAnalysisSheet"];
         put?: never;
@@ -4672,6 +4672,7 @@ export interface components {
             likely?: boolean;
             missing?: components["schemas"]["Missing"][];
             note?: string;
+            note_title?: string;
             step: string;
             title: string;
             why?: string;
@@ -5997,6 +5998,13 @@ export interface components {
             days: number[];
             value: components["schemas"]["FigureValue"];
         };
+        Letter: {
+            awaits?: string;
+            day: string;
+            organ: string;
+            served_how?: string;
+            served_on?: string;
+        };
         LevelRaise: {
             level?: number;
         };
@@ -6442,6 +6450,7 @@ export interface components {
         };
         PaperRef: {
             id: string;
+            letter?: components["schemas"]["Letter"];
             title: string;
         };
         PasswordChange: {

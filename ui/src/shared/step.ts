@@ -170,6 +170,7 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
     if (wantsColour) inputs.value.round = 1
     // An empty list says that nobody was chosen; programs leave it out.
     for (const f of definition?.inputs ?? []) if (f.type === 'orgs') inputs.value[f.key] ??= []
+    for (const f of definition?.inputs ?? []) if (f.default) inputs.value[f.key] ??= f.default
     const chosen = action.document || (inputs.value.document as string) || (kind.documents?.[0]?.id ?? '')
     if (picksDocument) chooseDocument(chosen, inputs.value.item as number | undefined)
     const offer = record.timeline.filter((e) => e.effect === 'offer').pop()
@@ -265,7 +266,7 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
     ].filter((w) => !['group', 'bool'].includes(w.field.type) && empty(w.value))
     const out = Object.fromEntries(wanted.map((w) => [w.path, t('form.required', { what: say(w.field.title) })]))
     if (unanswered(kind, whole()) && asked.value.some((a) => a.path === accusedField)) out[accusedField] = t('accuse.ask')
-    if (action.note === 'required' && !note.value.trim()) out.note = t('form.required', { what: t('step.note') })
+    if (action.note === 'required' && !note.value.trim()) out.note = t('form.required', { what: action.note_title ?? t('step.note') })
     return out
   }
 

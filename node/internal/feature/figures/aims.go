@@ -5,14 +5,18 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"maps"
 	"regexp"
 	"slices"
+	"strings"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/figure"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/tally"
+	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 // aim is what several petitions have in common: the organisation that they are about, or
@@ -21,13 +25,28 @@ type aim struct {
 	title, village string
 	rows           []tally.Row
 	people         int64
+	channels       channelCounts
+	organisation   bool // The title names who is complained of.
+}
+
+// channelCounts counts petitions by the name of their channel.
+type channelCounts map[string]int
+
+// text lists the channels, the most used first.
+func (t channelCounts) text(v *view.Viewer) string {
+	names := slices.SortedFunc(maps.Keys(t), func(x, y string) int { return cmp.Or(cmp.Compare(t[y], t[x]), cmp.Compare(x, y)) })
+	for i, name := range names {
+		names[i] = fmt.Sprintf(v.Say("%s %d 件", "%s %d"), name, t[name])
+	}
+	return strings.Join(names, v.Say("、", ", "))
 }
 
 // So many petitions, or so many people, are many.
 const manyPetitions, manyPeople = 3, 5
 
 // Endings of the names of organisations; none of them ends a person's name or office.
-var organisation = regexp.MustCompile(`^[\p{Han}\w（）()]{2,}(公司|集团|厂|合作社|委员会|村委会|居委会|政府|办事处|局|中心|学校|小学|中学|幼儿园|医院|银行|物业|项目部)$`)
+var organisation = regexp.MustCompile(`^[\p{Han}\w（）()]{2,}(公司|集团|厂|合作社|委员会|村委会|居委会|政府|办事处|局|中心|学校|小学|中学|幼儿园|医院|银行|物业|项目部|` +
+	`派出所|司法所|供电所|管理所|管理站|服务站|卫生院|敬老院|养老院|执法队|养殖场|采石场|市场|超市|酒店)$`)
 
 // aims reads the petitions of some days. Whom they are about is sealed, so no sum has it.
 func (r *reading) aims(q tally.Query) (map[string]*aim, error) {
@@ -44,7 +63,7 @@ func (r *reading) aims(q tally.Query) (map[string]*aim, error) {
 		if err != nil {
 			return nil, err
 		}
-		one, key := &aim{title: target}, target
+		one, key := &aim{title: target, organisation: target != "", channels: channelCounts{}}, target
 		if target == "" {
 			if row.Village == "" || row.Type == "" {
 				continue
@@ -55,6 +74,9 @@ func (r *reading) aims(q tally.Query) (map[string]*aim, error) {
 		code := fmt.Sprintf("%.8x", r.app.Node.Pseudonym(key)) // it stands in addresses
 		one = cmp.Or(out[code], one)
 		one.rows, out[code] = append(one.rows, row), one
+		if channel := r.view.FieldLabel(def, view.SourceField(def), record.Text(view.SourceField(def))); channel != "" {
+			one.channels[channel]++
+		}
 		one.people += max(1, record.Int("people_count"), int64(len(record.Items("petitioners"))))
 	}
 	return out, nil
@@ -76,20 +98,35 @@ func (r *reading) withAim(q tally.Query, code string) (iter.Seq[tally.Row], erro
 	return slices.Values(cmp.Or(all[code], &aim{}).rows), err
 }
 
+// sharedAims adds the organisations that are complained of, and the aims that many people share.
 func (a *analyst) sharedAims() error {
 	all, err := a.aims(a.q)
-	var bars []FigureValue
+	var bars, named, shared []FigureValue
 	for code, one := range all {
-		if len(one.rows) >= manyPetitions || one.people >= manyPeople {
-			text := a.sayf("%d 件 %d 人", "%d by %d people", len(one.rows), one.people)
-			bars = append(bars, FigureValue{Code: code, Title: one.title, Text: text, N: one.people, Rows: a.q.Link(a.of) + "&aim=" + code})
-		}
+		text := a.sayf("%d 件 %d 人", "%d by %d people", len(one.rows), one.people)
+		bars = append(bars, FigureValue{Code: code, Title: one.title, Text: text, N: one.people, Rows: a.q.Link(a.of) + "&aim=" + code})
 	}
 	slices.SortFunc(bars, func(x, y FigureValue) int { return cmp.Or(cmp.Compare(y.N, x.N), cmp.Compare(x.Title, y.Title)) })
-	bars = bars[:min(len(bars), 2*mostBars)]
 	for _, v := range bars {
-		a.find("aim", v, all[v.Code].village, a.sayf("多人反映同一问题：%s，%s", "Many with one aim: %s, %s", v.Title, v.Text))
+		one := all[v.Code]
+		if (len(one.rows) >= manyPetitions || one.people >= manyPeople) && len(shared) < 2*mostBars {
+			shared = append(shared, v)
+			a.find("aim", v, one.village, a.sayf("多人反映同一问题：%s，%s", "Many with one aim: %s, %s", v.Title, v.Text))
+		}
+		if one.organisation && len(named) < 2*mostBars {
+			v.Title = a.sayf("%s（%s）", "%s (%s)", v.Title, one.channels.text(a.view))
+			named = append(named, v)
+		}
 	}
-	a.out.add(a.view.Say("多人同一诉求（人数）", "Many with one aim (people)"), bars)
+	a.out.add(a.view.Say("被反映单位和信访渠道", "Organisations complained of, with channels"), named)
+	a.out.add(a.view.Say("多人同一诉求（人数）", "Many with one aim (people)"), shared)
 	return err
+}
+
+// covers reports whether the reader's sight covers all matters of a kind in the place. A petition officer's covers the petitions.
+func (r *reading) covers(kind string) bool {
+	officer := slices.ContainsFunc(r.view.Caller.Actors(), func(a envelope.Actor) bool {
+		return a.Role == domain.RolePetitionOfficer && domain.IsOffice(r.view.Policy, a, r.of)
+	})
+	return r.whole || officer && slices.Contains(r.view.Policy.Petitions(), kind)
 }

@@ -2,7 +2,6 @@ package figures
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/internal/errs"
@@ -43,8 +42,11 @@ func (b *Figures) analysis(c *route.Call) (Analysis, error) {
 }
 
 func (b *Figures) analyse(c *route.Call, of AnalysisTask) (out Analysis, err error) {
-	err = b.readWhole(c, of.Of, func(r *reading) error {
+	err = b.read(c, of.Of, func(r *reading) error {
 		kind := cmp.Or(of.Kind, records.KindEvent)
+		if !r.covers(kind) {
+			return errs.ErrForbidden
+		}
 		month, ok := report.ParseMonth(cmp.Or(of.Month, report.MonthOf(r.view.Now).String()))
 		if !ok || month.From() > r.view.Now || month.From() < 0 || !r.view.Policy.IsCasework(kind) {
 			return errs.ErrNotFound
@@ -53,8 +55,11 @@ func (b *Figures) analyse(c *route.Call, of AnalysisTask) (out Analysis, err err
 		a.q = tally.Query{Figure: "reported", Kind: kind, Period: a.days(0)}
 		out = Analysis{Scope: r.scope(a.q.To), Findings: []AnalysisFinding{},
 			Title: r.view.Say(month.Title()+r.view.KindTitle(kind)+"分析研判", r.view.KindTitle(kind)+": analysis of "+month.String())}
-		a.routine()
-		return errors.Join(a.preventive(), a.findTasks())
+		if err := a.routine(); err != nil {
+			return err
+		}
+		a.preventive()
+		return a.findTasks()
 	})
 	return out, err
 }
@@ -84,7 +89,7 @@ func (a *analyst) bars(by figure.By) []FigureValue {
 	return a.split(a.q, by, mostBars, new(a.days(-1)))
 }
 
-func (a *analyst) routine() {
+func (a *analyst) routine() error {
 	for _, q := range []tally.Query{a.q, a.ask("closed")} {
 		a.out.Totals = append(a.out.Totals, a.total(q).against(a.Sum(during(q, a.days(-1))).N))
 	}
@@ -94,11 +99,17 @@ func (a *analyst) routine() {
 		}
 	}
 	a.out.add(a.view.Say("总体情况", "Overall"), nil, a.overall(), a.forecast())
+	if slices.Contains(a.view.Policy.Petitions(), a.q.Kind) {
+		if err := a.sharedAims(); err != nil {
+			return err
+		}
+	}
 	a.out.add(a.view.Say("分类情况", "By type"), a.bars(figure.ByType))
 	a.out.add(a.view.Say("区域分布", "By place"), a.bars(a.places()))
 	a.out.add(a.view.Say("超期环节", "Deadlines missed"), a.split(a.ask("missed"), figure.ByUnit, mostBars, new(a.days(-1))))
 	a.findRising(figure.ByType)
 	a.findRising(a.places())
+	return nil
 }
 
 func (a *analyst) overall() string {
@@ -140,7 +151,7 @@ func (a *analyst) forecast() string {
 // leastSpot matters at one spot are more than chance.
 const leastSpot = 3
 
-func (a *analyst) preventive() error {
+func (a *analyst) preventive() {
 	given := func(by figure.By, least int64) []FigureValue {
 		return slices.DeleteFunc(a.bars(by), func(v FigureValue) bool { return v.Code == "" || v.N < least })
 	}
@@ -153,10 +164,6 @@ func (a *analyst) preventive() error {
 		a.find(figure.BySpot, v, village, a.sayf("%s一带集中发生 %d 件", "%s: %d at one spot", v.Title, v.N))
 	}
 	a.out.add(a.view.Say("民生领域", "Livelihood topics"), given(figure.ByTopic, 1))
-	if !slices.Contains(a.view.Policy.Petitions(), a.q.Kind) {
-		return nil
-	}
-	return a.sharedAims()
 }
 
 // leastHours matters make a sentence about their hours.

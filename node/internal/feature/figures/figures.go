@@ -17,7 +17,7 @@ type Figures struct{ app *app.App }
 func New(a *app.App, reg *app.Registry) {
 	b := &Figures{app: a}
 	reg.Routes(slices.Concat(b.routes(),
-		b.printed(route.Route{Right: route.Reports, Path: "/analysis", ID: "getAnalysis", Query: texts("of", "kind", "month"),
+		b.printed(route.Route{Right: analyses, Path: "/analysis", ID: "getAnalysis", Query: texts("of", "kind", "month"),
 			Summary: "The routine and preventive analysis of a kind in a month"}, b.analysis),
 		b.printed(route.Route{Right: digests, Path: "/digest", ID: "getDigest", Query: texts("place", "day"),
 			Summary: "The week of a grid or village"}, b.digest))...)
@@ -25,6 +25,7 @@ func New(a *app.App, reg *app.Registry) {
 
 var (
 	catalogues = route.Right{Permission: "figures", Who: append([]string{domain.RoleSystemAdmin}, route.Reports.Who...)}
+	analyses   = route.Right{Permission: "analysis", Who: append([]string{domain.RolePetitionOfficer}, route.Reports.Who...)}
 	digests    = route.Right{Permission: "digest", Who: append([]string{domain.RoleGridMember, domain.RoleVillageCadre}, route.Reports.Who...)}
 )
 

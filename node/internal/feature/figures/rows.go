@@ -45,7 +45,7 @@ func (b *Figures) rows(c *route.Call, _ route.None) (out FigureRows, err error) 
 		if q = q.Part(figure.By(c.Query("by")), code); c.Query("below") == "true" {
 			q.Codes = r.view.Policy.Within(code)
 		}
-		if !r.whole && (!r.answersFor(code) || c.Query("aim") != "") {
+		if r.whole = r.covers(q.Kind); !r.whole && (!r.answersFor(code) || c.Query("aim") != "") {
 			return errs.ErrNotFound
 		}
 		rows := r.Reader.Rows(q)

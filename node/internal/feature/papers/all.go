@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/printing"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 // allPapers is the name under which all papers of a matter are printed at once.
@@ -20,7 +21,7 @@ func (v *viewer) all(f lookup.Found) (out []printing.Form, err error) {
 	var names []string
 	switch {
 	case len(f.Def.Documents) == 0:
-		names = filePapers(f)
+		names = v.filePapers(f)
 	case !records.IsOpen(f.Def, f.Record):
 		names = v.frontPapers(f.Def)
 	}
@@ -43,12 +44,18 @@ func (v *viewer) all(f lookup.Found) (out []printing.Form, err error) {
 }
 
 // filePapers names the forms of the kind that belong in a matter's file: the first one and, for a kind
-// without documents, those that fit its state.
-func filePapers(f lookup.Found) (names []string) {
+// without documents, those that fit its state. A petition has every letter that was issued.
+func (v *viewer) filePapers(f lookup.Found) (names []string) {
 	for i, p := range f.Def.Papers {
+		if view.IsLetter(f.Def, p.ID) {
+			continue
+		}
 		if i == 0 || len(f.Def.Documents) == 0 && slices.Contains(p.States, f.Record.State) {
 			names = append(names, p.ID)
 		}
+	}
+	for _, l := range view.Letters(v.view.Policy, f.Def, f.Record) {
+		names = append(names, l.ID)
 	}
 	return names
 }

@@ -109,7 +109,7 @@ func (d *dossier) bind() ([]byte, error) {
 // papers sets the cover in front; of a kind without documents, its forms that fit the state.
 func (d *dossier) papers() (front *pdf.Document, err error) {
 	front = new(pdf.Document)
-	for _, paper := range filePapers(d.Found) {
+	for _, paper := range d.filePapers(d.Found) {
 		forms, err := d.sheets(d.Found, paper)
 		if err != nil {
 			return nil, err

@@ -80,6 +80,9 @@ func (v *viewer) sheets(f lookup.Found, paper string) ([]printing.Form, error) {
 	if paper == allPapers {
 		return v.all(f)
 	}
+	if view.IsLetter(f.Def, paper) {
+		return v.letter(f, paper)
+	}
 	if title, ok := reportTitle(f, paper); ok {
 		s, err := v.reportSheet(f, title)
 		return []printing.Form{s}, err
@@ -310,6 +313,9 @@ func (p *filler) named(name string) string {
 
 // fixed are the words that every record has.
 func (p *filler) fixed(name string) string {
+	if value, ok := p.v.issued[name]; ok {
+		return value
+	}
 	r := p.f.Record
 	switch name {
 	case "$number":

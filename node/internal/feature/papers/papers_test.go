@@ -17,6 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 // sample fills fields of any kind with values that can be found again.
@@ -190,6 +191,10 @@ func TestEveryPaperPrints(t *testing.T) {
 		r, def := whole(b, kind)
 		papers := map[string]string{}
 		for _, p := range def.Papers {
+			if view.IsLetter(def, p.ID) { // It needs the step that issues it; feature/petitions prints each.
+				seen[p.Template] = true
+				continue
+			}
 			papers[p.ID] = p.Template
 		}
 		for _, d := range def.Documents {

@@ -11,6 +11,7 @@ type viewer struct {
 	app     *app.App
 	view    *view.Viewer
 	feature *Papers
+	issued  map[string]string // the fixed words of the letter that is being filled
 }
 
 func (b *Papers) viewer(c policy.Caller) *viewer {

@@ -5,8 +5,11 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
+
+	"golang.org/x/text/unicode/norm"
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
@@ -134,6 +137,10 @@ func (t *ticket) fields(s *integration.System, village string) (kind string, f m
 	if s.Source == integration.SourcePetition {
 		f["channel"], f["class"] = "national", classOf(t.text["type"])
 		f["petitioners/0/name"], f["petitioners/0/phone"], f["petitioners/0/idcard"] = name, t.text["phone"], t.text["idcard"]
+		f["respondent"] = t.text["respondent"]
+		if n := t.people(); n > 0 {
+			f[records.FieldPeople] = n
+		}
 		return records.KindPetition, f
 	}
 	f["source"], f["type"], f["line"], f["scale"] = s.Source, typeOf(s.Source, t.text["type"]), "appeal", "01"
@@ -143,6 +150,21 @@ func (t *ticket) fields(s *integration.System, village string) (kind string, f m
 	}
 	return records.KindEvent, f
 }
+
+// petitionKeys are the columns for which only a petition has a field.
+var petitionKeys = []string{"respondent", "people"}
+
+// people returns the number of petitioners, written as 30 or 30人. It is 0 if the cell holds anything else.
+func (t *ticket) people() int64 {
+	n, err := strconv.ParseInt(strings.TrimSpace(strings.TrimSuffix(norm.NFKC.String(t.text["people"]), "人")), 10, 64)
+	if err != nil || n < 1 || n > mostPetitioners {
+		return 0
+	}
+	return n
+}
+
+// mostPetitioners is the limit of the field people_count.
+const mostPetitioners = 99_999
 
 func classOf(word string) string {
 	switch {
@@ -170,7 +192,7 @@ func typeOf(source, word string) string {
 func (t *ticket) rest(s *integration.System, village string) string {
 	lines := slices.Clone(t.more)
 	unplaced := map[string]bool{"type": true, "township": village == "", "village": village == "",
-		"place": s.Source == integration.SourcePetition}
+		"place": s.Source == integration.SourcePetition, "people": t.people() == 0}
 	for _, key := range integration.KeysIn {
 		if unplaced[key] && t.text[key] != "" {
 			lines = append(lines, strings.Fields(headings[key])[0]+"："+t.text[key])

@@ -53,11 +53,16 @@ var headings = map[string]string{
 	"due":      "办理期限 截止时间 要求完成时间 办结时限 限办日期 到期时间",
 
 	"confidential": "是否保密 是否要求保密 要求保密 保密 保密标识",
+	"respondent":   "被反映单位 被反映对象 被投诉单位 被投诉对象 涉事单位",
+	"people":       "信访人数 来访人数 联名人数",
 }
 
 // fieldsOf knows the system's own headings beside the usual ones.
 func fieldsOf(s *integration.System) (out []sheet.Field) {
 	for _, key := range slices.DeleteFunc(slices.Clone(integration.KeysIn), func(key string) bool { return key == keyIgnore }) {
+		if slices.Contains(petitionKeys, key) && s.Source != integration.SourcePetition {
+			continue
+		}
 		names := append(strings.Fields(headings[key]), key)
 		for _, own := range integration.Columns(s.ColumnsIn) {
 			if own.Key == key {

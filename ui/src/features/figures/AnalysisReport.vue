@@ -15,7 +15,7 @@ import FigureTile from './FigureTile.vue'
 import HourGrid from './HourGrid.vue'
 import { t } from './words'
 
-const props = defineProps<{ kind: string }>()
+const props = defineProps<{ kind: string; makesTasks: boolean }>()
 const open = useBehind()
 const path = props.kind ? '/analysis' : '/digest'
 const back = chosen(`${path}/back`, 0)
@@ -59,7 +59,8 @@ const makeTask = (key: string) => run(async () => {
       <h3 class="across">{{ t('findings') }}</h3>
       <p v-for="f in data.findings" :key="f.key" class="row">
         <button type="button" class="bare grow" @click="open({ title: f.text, rows: f.rows })">{{ f.text }}</button>
-        <a v-if="f.task" :href="href(`r/${f.task}`)">✓ {{ t('taskMade') }} ›</a>
+        <span v-if="!makesTasks" class="soft">{{ f.task ? t('taskMade') : '' }}</span>
+        <a v-else-if="f.task" :href="href(`r/${f.task}`)">✓ {{ t('taskMade') }} ›</a>
         <button v-else type="button" class="btn" :disabled="busy" @click="makeTask(f.key)">{{ t('makeTask') }}</button>
       </p>
       <p v-if="refused" class="error" role="alert">{{ refused }}</p>

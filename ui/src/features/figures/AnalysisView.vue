@@ -13,21 +13,23 @@ import RowsDialog from '../../shared/RowsDialog.vue'
 import { t } from './words'
 
 const reference = useReference()
-const centre = useSession().has('duty_officer', 'leader', 'county_officer')
+const { has } = useSession()
+const centre = has('duty_officer', 'leader', 'county_officer')
+const own = [...(has('petition_officer') ? ['petition'] : []), ...(has('grid_member', 'village_cadre') ? ['digest'] : [])]
 const behind = provideBehind('analysis')
-const tab = chosen('analysis', centre ? 'event' : 'digest')
+const tab = chosen('analysis', centre ? 'event' : own[0])
 const tabs = computed(() => [
   ...['event', 'mediation', 'petition', 'hazard'].map((id) => ({ id, text: say(reference.kind(id)?.title) })),
   { id: 'digest', text: t('digest') },
   { id: 'figures', text: t('figures') },
-])
+].filter(({ id }) => centre || own.includes(id)))
 </script>
 
 <template>
   <div class="pile">
-    <TabBar v-if="centre" v-model="tab" :tabs="tabs" :label="t('form.kind')" />
+    <TabBar v-if="tabs.length > 1" v-model="tab" :tabs="tabs" :label="t('form.kind')" />
     <OneFigure v-if="tab === 'figures'" />
-    <AnalysisReport v-else :key="tab" :kind="tab === 'digest' ? '' : tab" />
+    <AnalysisReport v-else :key="tab" :kind="tab === 'digest' ? '' : tab" :makes-tasks="centre" />
   </div>
   <RowsDialog v-if="behind" :behind="behind" @close="behind = null" />
 </template>

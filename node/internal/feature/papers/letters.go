@@ -1,0 +1,113 @@
+package papers
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/printing"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+)
+
+// letter fills a letter of a petition as it was issued. An id without a number means the newest of its type.
+func (v *viewer) letter(f lookup.Found, id string) ([]printing.Form, error) {
+	letters := view.Letters(v.view.Policy, f.Def, f.Record)
+	at := slices.IndexFunc(letters, func(l view.Letter) bool { return l.ID == id || l.Paper == id && l.Newest })
+	if at < 0 {
+		return nil, errs.ErrNotFound
+	}
+	l := letters[at]
+	if v.view.IsProxy(f) && (l.Served || l.Paper == "mandate") { // The proxy takes these to the petitioner.
+		f.Sight = domain.SightTeam
+	}
+	f.Record = l.Record
+	filling := *v
+	var err error
+	if filling.issued, err = v.wordsOfLetter(f, l); err != nil {
+		return nil, err
+	}
+	form, err := filling.form(f, l.Template, "", false)
+	return []printing.Form{form}, err
+}
+
+// wordsOfLetter returns the fixed words that catalog/papers/petition.yaml lists.
+func (v *viewer) wordsOfLetter(f lookup.Found, l view.Letter) (map[string]string, error) {
+	day, err := time.ParseInLocation(time.DateOnly, l.Day, records.Local)
+	if err != nil {
+		return nil, err
+	}
+	issued := records.ChineseDate(day.UnixMilli())
+	words := map[string]string{"$organ": l.Organ, "$issued": issued, "$today": issued, "$above": "本机关的上一级机关"}
+	if above := v.view.Policy.AboveTenant(f.Record.Custodian); above != "" {
+		words["$above"] = v.view.Policy.Organ(above)
+	}
+	source := l.Entry
+	if l.Paper == "extension" {
+		source = requestOf(f.Record)
+		if words["$until"], err = v.extendedUntil(f); err != nil {
+			return nil, err
+		}
+	}
+	told, err := v.view.Entry(f, source)
+	words["$words"], words["$why"], words["$decision"] = records.NoteText(told), told.Inputs["reason"].Text, told.Inputs["decision"].Text
+	if l.Paper == "minutes" && err == nil {
+		words["$words"], err = v.minutes(f, l.Entry, words["$words"])
+	}
+	return words, err
+}
+
+// requestOf returns the newest request to extend the statutory period.
+func requestOf(r *domain.Record) domain.Entry {
+	for _, e := range slices.Backward(r.Steps) {
+		if e.Effect == domain.AskExtension && e.Inputs["clock"] == view.StatutoryClock {
+			return e
+		}
+	}
+	return domain.Entry{}
+}
+
+// extendedUntil returns the last day of the statutory period as the record's newest extension left it.
+func (v *viewer) extendedUntil(f lookup.Found) (string, error) {
+	granted := 0
+	for _, e := range f.Record.Steps {
+		if e.Effect == domain.Extend {
+			granted++
+		}
+	}
+	then := *f.Record
+	for i, event := range then.Clocks {
+		if event.Kind != domain.ClockExtend || !event.Child.IsZero() {
+			continue
+		}
+		if granted--; granted == 0 {
+			then.Clocks = then.Clocks[:i+1]
+			break
+		}
+	}
+	deadlines, err := v.app.Records.Deadlines(v.view.Policy, f.Def, &then)
+	for _, d := range deadlines {
+		if d.Clock == view.StatutoryClock && d.Due != 0 {
+			return records.ChineseDate(d.Due - 1), err
+		}
+	}
+	return "", err
+}
+
+// minutes returns what was said at a hearing. Versions of the kind without a field for it keep it in the step's note.
+// If nothing was typed, the paper has lines to write on.
+func (v *viewer) minutes(f lookup.Found, heard domain.Entry, note string) (string, error) {
+	const field = "hearing_minutes"
+	if slices.Contains(heard.Changed, field) {
+		p := filler{v: v, f: f}
+		if typed := p.at(field); typed != "" || p.err != nil {
+			return typed, p.err
+		}
+	}
+	line := strings.Repeat(printing.Unfilled, 4)
+	return cmp.Or(note, line+"\n"+line+"\n"+line), nil
+}

@@ -1,0 +1,261 @@
+package petitions
+
+import (
+	"context"
+	"math"
+	"slices"
+	"unicode/utf8"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/seal"
+)
+
+// A petition stays in the township's custody during a review, so the township can work on it with its line cut.
+// The county is asked as a helper, which lets it read the whole file. It appends its decision, and the township's
+// box then takes the step that enters the result.
+
+// stage is the review or the re-review. Its id is the step that records a decision, and begins the names of its fields.
+type stage struct {
+	id    string
+	title domain.Text
+}
+
+var (
+	review   = stage{"review", domain.Text{ZH: "复查", EN: "review"}}
+	rereview = stage{"rereview", domain.Text{ZH: "复核", EN: "re-review"}}
+	stages   = []stage{review, rereview}
+)
+
+func (s stage) state() string   { return s.id + "_requested" }
+func (s stage) request() string { return "request_" + s.id }
+func (s stage) decide() string  { return "decide_" + s.id }
+func (s stage) came() string    { return s.id + "_came" }
+func (s stage) organ() string   { return s.id + "_organ" }
+
+// stepRefer asks the county for its review. The feature carries it out with the step "assist", which every version has.
+const (
+	stepRefer  = "refer_review"
+	stepAssist = "assist"
+)
+
+// mostOrganName is the limit of the fields that name an organ, in characters.
+const mostOrganName = 60
+
+// stageOf returns the stage that a petition waits for.
+func stageOf(r *domain.Record) (stage, bool) {
+	for _, s := range stages {
+		if r.Definition.ID == records.KindPetition && r.State == s.state() && !r.Erased {
+			return s, true
+		}
+	}
+	return stage{}, false
+}
+
+// lastIndex returns the place of the newest entry of a step, or -1.
+func lastIndex(steps []domain.Entry, step string) int {
+	for i, e := range slices.Backward(steps) {
+		if e.Step == step {
+			return i
+		}
+	}
+	return -1
+}
+
+// decider returns the tenant that answered a petition.
+func decider(p *policy.Policy, r *domain.Record) string {
+	steps := records.StandingSteps(r)
+	if at := lastIndex(steps, "reply"); at >= 0 {
+		return p.TenantOf(r.AuthorOf(steps[at]).Organisation)
+	}
+	return p.TenantOf(r.Reporter) // The answer was imported.
+}
+
+func noteOf(e domain.Entry) (envelope.SealedField, bool) {
+	at := slices.IndexFunc(e.Sealed, func(f envelope.SealedField) bool { return f.Path == domain.InNote && f.Part == seal.Full })
+	if at < 0 {
+		return envelope.SealedField{}, false
+	}
+	return e.Sealed[at], true
+}
+
+// reviewedBy returns the name of the organ that made the review. It is empty if none was recorded, or this box may not read it.
+func (b *petitions) reviewedBy(r *domain.Record) (string, error) {
+	field, found := r.SealedAt(review.organ(), seal.Full)
+	if steps := records.StandingSteps(r); !found && lastIndex(steps, review.id) >= 0 {
+		field, found = noteOf(steps[lastIndex(steps, review.id)])
+	}
+	if !found {
+		return "", nil
+	}
+	name, err := b.app.Records.DecryptField(r, field)
+	if ledger.Unreadable(err) {
+		return "", nil
+	}
+	return name, err
+}
+
+// referral says how a petition's review stands with the county.
+type referral struct {
+	stage
+	county   string // empty if no organisation of this system may decide
+	open     bool   // The county was asked and has not answered.
+	answered bool
+}
+
+func (b *petitions) referralOf(p *policy.Policy, def *domain.Definition, r *domain.Record, s stage) (referral, error) {
+	out, county := referral{stage: s}, p.AboveTenant(decider(p, r))
+	if county == r.Custodian || !slices.Contains(p.MemberTenants(), county) || domain.Accuses(def, r) ||
+		b.app.Node.Level() < domain.LevelWords {
+		return out, nil
+	}
+	if s == rereview {
+		if organ, err := b.reviewedBy(r); err != nil || sameOrgan(organ, p.Organ(county)) {
+			return out, err
+		}
+	}
+	out.county = county
+	steps := records.StandingSteps(r)
+	since := steps[lastIndex(steps, s.request())+1:]
+	for _, a := range r.Assists {
+		if a.Organisation == county {
+			out.open = !a.Done
+			out.answered = a.Done && slices.ContainsFunc(since, func(e domain.Entry) bool { return e.Op == a.Op })
+		}
+	}
+	return out, nil
+}
+
+// due reports whether the petition still has to be sent to the county.
+func (f referral) due() bool { return f.county != "" && !f.open && !f.answered }
+
+// refer sends a petition to the county for its review.
+func (b *petitions) refer(ctx context.Context, c policy.Caller, id envelope.RecordID) (*domain.Record, error) {
+	p := b.app.Node.Policy()
+	r, def, err := b.app.Records.Visible(p, c.Subject, id)
+	if err != nil {
+		return nil, err
+	}
+	s, waits := stageOf(r)
+	if !waits {
+		return nil, errs.ErrNotFound
+	}
+	f, err := b.referralOf(p, def, r, s)
+	if err != nil || f.open {
+		return r, err
+	}
+	if f.county == "" {
+		var wrong errs.InputError
+		wrong.Add("step", "no_reviewer", "上一级机关不在本系统内，请按原渠道报送，收到意见后登记",
+			"The higher organ does not use this system. Send it the file, and record its decision.")
+		return nil, &wrong
+	}
+	in := matter.Input{Inputs: map[string]any{"targets": []string{f.county}}, Note: "信访人申请" + s.title.ZH + "，报请" + s.title.ZH + "。"}
+	return b.app.Commands.Step(ctx, c, id, stepAssist, "", in)
+}
+
+// guardReview lets only a higher organ decide a review, and a township only record the decision of one.
+func (b *petitions) guardReview(p *policy.Policy, step string, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
+	s, waits := stageOf(r)
+	switch {
+	case !waits: // The fold refuses these steps in any other state.
+	case step == s.id && d.Step.Effect == domain.Adopt:
+		wrong.Add("step", "own_review", "迟到的"+s.title.ZH+"意见不能直接采纳，请核对作出意见的机关后重新登记",
+			"A late review is not adopted. Check which organ decided, and record it again.")
+	case step == s.id:
+		b.guardOrgan(p, s, d, r, wrong)
+	case step == s.decide() && d.Step.Effect != domain.Adopt:
+		f, err := b.referralOf(p, d.Def, r, s)
+		if err != nil {
+			b.unchecked(err, wrong)
+		} else if !f.open || p.TenantOfCaller(d.Caller) != f.county {
+			wrong.Add("decision", "not_reviewer", "本单位不是这件信访的"+s.title.ZH+"机关，或者已经作出意见",
+				"Your organisation does not review this petition, or has decided already.")
+		}
+	}
+}
+
+// guardOrgan checks the organ whose decision is recorded. A version of the kind without a field for it has it in the note.
+func (b *petitions) guardOrgan(p *policy.Policy, s stage, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
+	path, shown := s.organ(), s.organ()
+	if !d.Step.Takes(path) {
+		path, shown = domain.InNote, "note"
+	}
+	var name string
+	for _, text := range d.Values.Text {
+		if text.Path == path {
+			name = text.Value
+		}
+	}
+	if !isNamed(name) || utf8.RuneCountInString(name) > mostOrganName {
+		wrong.Add(shown, "organ_unnamed", s.title.ZH+"由上一级机关作出，请写明该机关的全称（信访工作条例第三十五、三十六条）",
+			"The next higher organ makes the "+s.title.EN+". Give its full name (art. 35, 36).")
+		return
+	}
+	own := isNoHigher(p, name, decider(p, r))
+	if s == rereview {
+		earlier, err := b.reviewedBy(r)
+		if err != nil {
+			b.unchecked(err, wrong)
+			return
+		}
+		county := p.CountyOf(r.Custodian)
+		own = own || sameOrgan(name, earlier) || sameOrgan(earlier, p.Organ(county)) && isNoHigher(p, name, county)
+	}
+	if own {
+		wrong.Add(shown, "own_review", "作出原意见的机关及其同级、下级不能"+s.title.ZH+"，请写它的上一级机关",
+			"The organ that decided cannot review, nor can its peers or units. Name the organ above it.")
+	}
+}
+
+// unchecked refuses a step whose guard could not read what it needs.
+func (b *petitions) unchecked(err error, wrong *errs.InputError) {
+	b.app.Log.Error("the organ of a petition's review cannot be read", "error", err)
+	wrong.Add("step", "unreadable", "读不出复查机关，请稍后再试", "The reviewing organ cannot be read. Try again later.")
+}
+
+// enterDecision enters the decision that the county has appended to a petition of this box.
+func (b *petitions) enterDecision(ctx context.Context, r *domain.Record) error {
+	s, waits := stageOf(r)
+	if !waits || !b.app.Node.HoldsSeat(r.Custodian) {
+		return nil
+	}
+	all := records.AllEntries(r)
+	only := func(step string) []domain.Entry {
+		return slices.DeleteFunc(slices.Clone(all), func(e domain.Entry) bool { return e.Step != step })
+	}
+	decisions := only(s.decide())
+	if len(decisions) <= len(only(s.came())) {
+		return nil
+	}
+	decision := decisions[len(decisions)-1]
+	note, _ := noteOf(decision) // The step requires it.
+	text, err := b.app.Records.DecryptField(r, note)
+	if err != nil {
+		return err
+	}
+	p := b.app.Node.Policy()
+	fields := map[string]any{s.organ(): p.Organ(p.TenantOf(r.AuthorOf(decision).Organisation)),
+		s.id + "_decision": decision.Inputs["decision"], s.id + "_text": text}
+	_, err = b.app.Commands.Step(ctx, b.app.Commands.SystemCaller(r.Custodian), r.ID, s.came(), "", matter.Input{Fields: fields})
+	return err
+}
+
+// eachOpen visits the open petitions of the tenants for which this box writes.
+func (b *petitions) eachOpen(_ context.Context, visit func(envelope.RecordID) error) error {
+	for _, tenant := range b.app.Intake.Seats() {
+		hits, err := b.app.Records.Scan(records.KeyOf("o", tenant, records.KindPetition), nil, false, math.MaxInt)
+		for i := 0; err == nil && i < len(hits); i++ {
+			err = visit(hits[i].ID)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

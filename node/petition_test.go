@@ -1,0 +1,158 @@
+package node_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/service"
+)
+
+// appeal is a petition that a township has answered, and whose petitioner asks for a review.
+type appeal struct {
+	*testing.T
+	county, town      *countyBox
+	officer, reviewer service.Caller
+	id                envelope.RecordID
+}
+
+func newAppeal(t *testing.T, level uint16) *appeal {
+	a := &appeal{T: t, county: newCountyBoxAt(t, countyCode, level), town: newCountyBoxAt(t, townA, level)}
+	a.officer = a.town.person(t, "officer", domain.Grant{Role: domain.RolePetitionOfficer, Organisation: townA})
+	a.reviewer = a.county.person(t, "reviewer", domain.Grant{Role: domain.RoleCountyOfficer, Organisation: countyCode})
+	federate(t, a.county, a.town)
+	converge(t, time.Minute, a.county, a.town)
+	until(t, "the level is not in force", func() bool { return a.town.Box.Level() == level })
+	r, err := a.town.Box.Create(t.Context(), a.officer, "petition", "", service.Input{Fields: map[string]any{"title": "补偿款少发",
+		"channel": "visit", "class": "claim", "legal_route": "petition", "content": "少发三千元", "petitioners/0/name": "楼金花"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	a.id = r.ID
+	today := time.Now().Format(time.DateOnly)
+	a.step("register", nil)
+	a.step("accept", map[string]any{"accepted_on": today})
+	a.step("reply", map[string]any{"decision": "refuse", "reply": "没有少发", "basis": "土地管理法", "replied_on": today})
+	a.step("request_review", nil)
+	return a
+}
+
+func (a *appeal) step(step string, fields map[string]any) {
+	a.Helper()
+	if _, err := a.town.Box.Step(a.Context(), a.officer, a.id, step, "", service.Input{Fields: fields}); err != nil {
+		a.Fatalf("%s: %+v", step, err)
+	}
+}
+
+// says waits until a box's page of the petition has a note with these words.
+func (a *appeal) says(b *countyBox, c service.Caller, words string) (page api.Record) {
+	a.Helper()
+	until(a.T, "the page does not say "+words, func() bool {
+		var err error
+		page, err = b.Box.View(c, a.id)
+		return err == nil && page.Title != "" &&
+			slices.ContainsFunc(page.Notes, func(n api.RecordNote) bool { return strings.Contains(n.Text, words) })
+	})
+	return page
+}
+
+func (a *appeal) decide(step string) error {
+	_, err := a.county.Box.Step(a.Context(), a.reviewer, a.id, step, "",
+		service.Input{Inputs: map[string]any{"decision": "support"}, Note: "应当补发"})
+	return err
+}
+
+func (a *appeal) reaches(state string) (page api.Record) {
+	a.Helper()
+	until(a.T, "the township's petition is not "+state, func() bool {
+		var err error
+		page, err = a.town.Box.View(a.officer, a.id)
+		return err == nil && page.State == state
+	})
+	return page
+}
+
+func (a *appeal) printed(b *countyBox, c service.Caller, paper string, words ...string) {
+	a.Helper()
+	page, err := b.Box.Paper(c, a.id, paper)
+	for _, w := range words {
+		if err != nil || !strings.Contains(string(page), w) {
+			a.Errorf("%s at %s lacks %s: %v %s", paper, b.Box.Organisation(), w, err, page)
+		}
+	}
+}
+
+func TestCountyReviewsAPetitionOverACutLine(t *testing.T) {
+	t.Parallel()
+	a := newAppeal(t, envelope.Level)
+	converge(t, time.Minute, a.county, a.town)
+	if a.decide("decide_review") == nil {
+		t.Fatal("the county decides before it was asked")
+	}
+	a.town.line.set(true)
+	if page := a.says(a.town, a.officer, "还没有报诸暨市复查"); page.Next.Step != "refer_review" {
+		t.Errorf("next is %+v", page.Next)
+	}
+	a.step("refer_review", nil)
+	a.says(a.town, a.officer, "待送到诸暨市复查")
+	a.town.line.set(false)
+	a.says(a.town, a.officer, "诸暨市正在复查")
+	if page := a.says(a.county, a.reviewer, "枫桥镇报请复查"); page.Next.Step != "decide_review" {
+		t.Errorf("next at the county is %+v", page.Next)
+	}
+	a.printed(a.county, a.reviewer, "opinion", "没有少发", "枫桥镇人民政府（印章）")
+	if err := a.decide("decide_review"); err != nil {
+		t.Fatal(err)
+	}
+	a.printed(a.county, a.reviewer, "review", "楼金花", "予以支持", "应当补发", "诸暨市人民政府（印章）")
+	if a.decide("decide_review") == nil {
+		t.Error("the county decides twice")
+	}
+	if page := a.reaches("reviewed"); page.Fields["review_organ"].V != "诸暨市人民政府" || page.Fields["review_text"].V != "应当补发" ||
+		page.Next.Step != "serve" {
+		t.Errorf("the result at the township: %+v, next %+v", page.Fields, page.Next)
+	}
+	a.step("request_rereview", nil)
+	a.says(a.town, a.officer, "由上一级机关复核")
+	converge(t, time.Minute, a.county, a.town)
+	if a.decide("decide_rereview") == nil {
+		t.Error("the county reviews its own review")
+	}
+	a.step("rereview", map[string]any{"rereview_organ": "绍兴市人民政府", "rereview_decision": "support", "rereview_text": "维持"})
+	a.step("close", map[string]any{"close_reason": "final"})
+	a.printed(a.town, a.officer, "all", "没有少发", "应当补发", "诸暨市人民政府（印章）")
+}
+
+func TestCountyMakesTheFinalReviewAfterOneOfItsDepartments(t *testing.T) {
+	t.Parallel()
+	a := newAppeal(t, envelope.Level)
+	a.step("review", map[string]any{"review_organ": "诸暨市自然资源局", "review_decision": "refuse", "review_text": "维持"})
+	a.step("request_rereview", nil)
+	a.step("refer_review", nil)
+	a.says(a.county, a.reviewer, "枫桥镇报请复核")
+	if err := a.decide("decide_rereview"); err != nil {
+		t.Fatal(err)
+	}
+	a.reaches("rereviewed")
+	a.printed(a.town, a.officer, "rereview", "应当补发", "信访终结意见", "诸暨市人民政府（印章）")
+}
+
+func TestCountyAtLevelTwoReadsThePetitionAndAnswers(t *testing.T) {
+	t.Parallel()
+	a := newAppeal(t, 2)
+	a.step("refer_review", nil)
+	page := a.says(a.county, a.reviewer, "协办完成")
+	if _, err := a.county.Box.Step(t.Context(), a.reviewer, a.id, page.Next.Step, "", service.Input{Note: "应当补发"}); err != nil {
+		t.Fatal(err)
+	}
+	a.says(a.town, a.officer, "收到其意见后登记")
+	in := service.Input{Fields: map[string]any{"review_decision": "support", "review_text": "应当补发"}, Note: "诸暨市人民政府"}
+	if _, err := a.town.Box.Step(t.Context(), a.officer, a.id, "review", "", in); err != nil {
+		t.Fatal(err)
+	}
+	converge(t, time.Minute, a.county, a.town)
+}

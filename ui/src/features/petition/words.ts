@@ -1,0 +1,10 @@
+import { dictionary } from '../../shared/i18n'
+
+export const t = dictionary({
+  letters: { zh: '已出具的文书', en: 'Letters issued' },
+  served: { zh: '{day} 送达', en: 'Served on {day}' },
+  servedHow: { zh: '{day} {how}送达', en: 'Served on {day}: {how}' },
+  unserved: { zh: '未登记送达', en: 'No service entered' },
+  serve: { zh: '登记送达', en: 'Enter the service' },
+  serveLetter: { zh: '登记送达：{title}', en: 'Enter the service: {title}' },
+})
