@@ -18,7 +18,8 @@ export default async function ({ url, window, context, signIn, test }) {
     return answer.body
   }
   async function find(who, kind, title) {
-    const rows = async () => (await who('GET', `/records?queue=all&kind=${kind}&limit=20`)).body.items.filter((r) => r.title?.startsWith(title))
+    const address = `/records?queue=all&kind=${kind}&limit=20`
+    const rows = async () => (await who('GET', address)).body.items.filter((r) => r.title?.startsWith(title))
     await until(`${kind} ${title} is there`, async () => (await rows()).length === 1)
     return (await rows())[0]
   }
@@ -40,9 +41,11 @@ export default async function ({ url, window, context, signIn, test }) {
   }
 
   await test('a call becomes a mediation case with one press, and its receipt shows the case and the result', async () => {
-    const fields = { title: '两家为排水沟吵架（虚构）', type: '02', scale: '01', content: '雨水流进院子，两家吵了三天',
-      reporter_name: '骆试一', reporter_phone: '13905850661' }
-    const { body: event } = await duty('POST', '/records', { kind: 'event', step: 'register', fields: { ...fields, 'people/0/name': '陈试二' } })
+    const fields = {
+      title: '两家为排水沟吵架（虚构）', type: '02', scale: '01', content: '雨水流进院子，两家吵了三天',
+      reporter_name: '骆试一', reporter_phone: '13905850661', 'people/0/name': '陈试二',
+    }
+    const { body: event } = await duty('POST', '/records', { kind: 'event', step: 'register', fields })
     const { body: given } = await duty('POST', `/records/${event.id}/receipt`)
     await desk.goto(`${url}/app/r/${event.id}`)
     const press = desk.getByRole('button', { name: '转为调解案件', exact: true })

@@ -963,10 +963,13 @@ func (v *Viewer) linked(def *domain.Definition, r *domain.Record) string {
 		return v.Heading(def, r)
 	}
 	title, err := v.title(lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)})
-	if err != nil || title == "" {
-		return v.Heading(def, r)
+	switch {
+	case err == nil && title != "":
+		return title
+	case r.Number == "": // Nothing else would say what kind of matter it is.
+		return def.Title.In(v.Lang) + " · " + v.Heading(def, r)
 	}
-	return title
+	return v.Heading(def, r)
 }
 
 // named is the number and the heading of a record.

@@ -3,6 +3,7 @@ package conversation
 import (
 	"context"
 	"errors"
+	"fmt"
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -69,6 +70,9 @@ func (b *conversations) eachMentioning(target string, visit func(*domain.Record)
 		if err != nil && !errors.Is(err, errs.ErrNotFound) { // A restored store may lack the matter.
 			return err
 		}
+	}
+	if len(rows) == mostMentioning {
+		return fmt.Errorf("conversation: more than %d matters mention %s", mostMentioning, target)
 	}
 	return nil
 }

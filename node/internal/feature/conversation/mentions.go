@@ -114,7 +114,7 @@ func (b *conversations) inboxRows(_ context.Context, v *view.Viewer) (rows []vie
 	slices.Sort(targets)
 	for _, target := range slices.Compact(targets) {
 		if err := b.eachMentioning(target, visit); err != nil {
-			return nil, err
+			return rows, err // The inbox shows these, and says that some may be missing.
 		}
 	}
 	return rows, nil

@@ -72,11 +72,15 @@ func (b *conversations) post(c *route.Call, id envelope.RecordID, in NewMessage)
 	if _, err = b.app.Commands.StepWith(c.Context, c.Caller, id, records.StepNote, "", input, system); err != nil || len(targets) == 0 {
 		return out, err
 	}
-	// The consumer would list it too, but only after the writer has been told that it arrived.
-	if r, err = b.app.Records.Get(id); err != nil {
-		return out, err
+	// The consumer would list it too, but only after the writer has been told that it arrived. The message is stored, so
+	// a failure here must not make the writer send it again.
+	if r, err = b.app.Records.Get(id); err == nil {
+		err = b.listMentions(c.Context, r)
 	}
-	return out, b.listMentions(c.Context, r)
+	if err != nil {
+		b.app.Log.Warn("a mention is left to the background job", "record", id, "error", err)
+	}
+	return out, nil
 }
 
 // guardMentions checks the readers again in the writer's turn, and also for a note that comes through the route of all steps.

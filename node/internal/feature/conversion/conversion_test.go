@@ -108,6 +108,9 @@ func TestACallBecomesACaseWithAllThatIsKnown(t *testing.T) {
 	if running := slices.IndexFunc(page(b, "duty", source).Clocks, func(c api.Clock) bool { return c.State != "stopped" }); running >= 0 {
 		t.Errorf("the event's clock %d runs on", running)
 	}
+	if links := page(b, "duty", source).Links; len(links) != 1 || !strings.HasPrefix(links[0].Heading, "调解案件") {
+		t.Errorf("the desk, which may not read the case, has the links %+v", links)
+	}
 	if queue := b.OwnQueue("mediator"); len(queue) != 1 || queue[0].ID != mediation.ID.String() {
 		t.Errorf("the mediator's queue is %+v", queue)
 	}
@@ -161,7 +164,8 @@ func TestAMatterThatIsTurnedAwayComesBackToTheDesk(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	source, first := convert(b, "duty", call(b, nil), "to_mediation")
-	b.Take("mediator", first, "reject", matter.Input{Note: "不属于调解范围", Inputs: map[string]any{"reason": b.FirstCode("mediation_reject_reason")}})
+	reason := map[string]any{"reason": b.FirstCode("mediation_reject_reason")}
+	b.Take("mediator", first, "reject", matter.Input{Note: "不属于调解范围", Inputs: reason})
 	expectState(b, source, "accepted")
 	if _, second := convert(b, "duty", b.MustRecord(source.ID), "to_mediation"); second.ID == first.ID {
 		t.Error("the second conversion leads to the case that was turned away")

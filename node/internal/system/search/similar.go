@@ -322,7 +322,8 @@ func (v *viewer) duplicate(id envelope.RecordID, s sought) (*api.Duplicate, erro
 	if def.ID != s.kind {
 		paths = teamText(def)
 	}
-	if def.ID != s.kind && !s.mayBeTwin(def, r) || f.Sight < domain.SightText || r.Merged() || ledger.CameUp(r) < v.Now-alikeSince.Milliseconds() {
+	if def.ID != s.kind && !s.mayBeTwin(def, r) || f.Sight < domain.SightText || r.Merged() ||
+		ledger.CameUp(r) < v.Now-alikeSince.Milliseconds() {
 		return nil, nil
 	}
 	text, err := v.textAt(r, paths)

@@ -48,7 +48,8 @@ const joins = computed(() => !mixed.value || child.value?.kind === 'event')
 const may = computed(() => (joins.value ? child.value?.actions.find((a) => a.effect === 'merge_into') : undefined))
 const reason = ref('')
 const reasons = computed(() => {
-  const asked = reference.kind(child.value?.kind ?? '')?.steps.find((s) => s.id === may.value?.step)?.inputs?.find((i) => i.key === 'reason')
+  const step = reference.kind(child.value?.kind ?? '')?.steps.find((s) => s.id === may.value?.step)
+  const asked = step?.inputs?.find((i) => i.key === 'reason')
   return asked ? reference.choices(asked) : []
 })
 const task = useTask()

@@ -153,7 +153,9 @@ const submit = () => run(async () => {
       </button>
       <slot />
       <span class="grow" />
-      <label v-if="mayReply" class="small"><input v-model="reply" type="checkbox"> {{ t('talk.public') }}</label>
+      <label v-if="mayReply" class="small">
+        <input v-model="reply" type="checkbox" @keydown.ctrl.enter="submit"> {{ t('talk.public') }}
+      </label>
       <button type="submit" class="btn send" title="Ctrl+Enter" :disabled="busy">{{ t('talk.send') }}</button>
     </div>
   </form>
