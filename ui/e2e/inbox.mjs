@@ -85,6 +85,13 @@ export default async function ({ url, context, signIn, test }) {
     await p.context().close()
   })
 
+  await test('at 200 % the next step of a row is on the screen', async () => {
+    const p = await signIn(await context({ viewport: { width: 683, height: 384 } }), 'duty', '/app')
+    const button = await rowOf(p, '山脚处有烟雾').locator('.next .btn').boundingBox()
+    assert(button.x + button.width <= 683, `the button ends at ${button.x + button.width} px`)
+    await p.context().close()
+  })
+
   await test('every other role has its own rows', async () => {
     const wanted = { mediator: 'handle', station: 'emergency', justice: 'mention', petition: 'dispatch', village: 'sign' }
     for (const [login, group] of Object.entries(wanted)) {

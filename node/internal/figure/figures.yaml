@@ -34,7 +34,7 @@ figures:
     of: open
     where: {any: [{field: urgency, in: [emergency]}, {all: [{present: plan}, {present: level}]}]}
   - id: awaiting
-    title: {zh: 待批准, en: To approve}
+    title: {zh: 延期中止待批, en: Ask for more time}
     says: {zh: 已申请延期或中止、尚未决定的事项, en: Requests for more time or a pause that nobody has decided}
     of: open
     where: {not: {rule: nothing_asked/1}}

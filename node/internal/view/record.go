@@ -647,6 +647,9 @@ func (v *Viewer) inputText(def *domain.Definition, step *domain.Step, name strin
 	case domain.InRecord:
 		return v.named(text)
 	case domain.InRelation:
+		if text == records.RelationConvertedFrom { // The title of the step says so.
+			return ""
+		}
 		return v.Label("relation", text)
 	case domain.InStep:
 		return v.StepTitle(def, text)

@@ -1,10 +1,11 @@
 <script setup lang="ts">
 // Groups of the inbox as one table, each row with its next step. Rows keep their places while the pointer or the keyboard is on them.
-import { computed, ref, shallowRef, watch } from 'vue'
+import { computed, onUnmounted, ref, shallowRef, watch } from 'vue'
 import StepButton from '../forms/StepButton.vue'
 import DataTable from '../kit/DataTable.vue'
 import type { Column } from '../kit/table'
 import TitleCell from '../list/TitleCell.vue'
+import { lang } from '../shared/i18n'
 import MatterName from '../shared/MatterName.vue'
 import { useTask } from '../shared/resource'
 import { useReference } from '../shared/stores/reference'
@@ -46,14 +47,23 @@ function progressOf(line: Line) {
   if (line.gone) return t('inbox.gone')
   return line.until ? t('inbox.returns', { day: line.until.slice(5) }) : line.progress || line.record?.underway || line.record?.state_title
 }
-const columns = computed<Column<Line>[]>(() => [
-  { id: 'title', title: t('inbox.matter') },
-  { id: 'village', title: t('inbox.village'), width: '6.5em' },
-  { id: 'holder', title: t('inbox.holder'), width: '7.5em' },
-  { id: 'progress', title: t('inbox.progress'), width: '9.5em' },
-  { id: 'due', title: t('inbox.due'), width: '9.5em' },
-  { id: 'next', title: t('inbox.next'), width: '11.5em', actions: true },
-])
+// On an enlarged page the next step must stay in sight, and English needs wider cells than Chinese.
+const narrowQuery = matchMedia('screen and (max-width: 800px)')
+const narrow = ref(narrowQuery.matches)
+narrowQuery.onchange = () => { narrow.value = narrowQuery.matches }
+onUnmounted(() => { narrowQuery.onchange = null })
+const columns = computed<Column<Line>[]>(() => {
+  const wider = lang.value === 'en' && !narrow.value ? 2 : 0
+  const others = lines.value.some((line) => line.record && line.record.holder !== line.record.custodian)
+  return [
+    { id: 'title', title: t('inbox.matter') },
+    ...(narrow.value ? [] : [{ id: 'village', title: t('inbox.village'), width: '6.5em' }]),
+    ...(narrow.value || !others ? [] : [{ id: 'holder', title: t('inbox.holder'), width: '7.5em' }]),
+    { id: 'progress', title: t('inbox.progress'), width: narrow.value ? '7em' : '9.5em' },
+    { id: 'due', title: t('inbox.due'), width: `${(narrow.value ? 8 : 9.5) + wider}em` },
+    { id: 'next', title: t('inbox.next'), width: `${11.5 + wider}em`, actions: true },
+  ]
+})
 const groupOf = (id: string) => props.groups.find((g) => g.id === id)
 const hidden = (id: string) => (groupOf(id)?.count ?? 0) - (groupOf(id)?.rows.length ?? 0)
 const listOf = (id: string) => groupOf(id)?.rows.some(isMatter) && `/records?view=${['read', 'mention'].includes(id) ? 'unread' : 'mine'}`

@@ -143,7 +143,7 @@ func (b *Citizens) handleAdditions(ctx context.Context, r *domain.Record) error 
 		}
 	}
 	e, said := lastSaid(r)
-	rangAtLead := r.Merged() && e.Op.Origin == b.app.Node.Origin()
+	rangAtLead := (r.Merged() || r.State == domain.StateConverted) && e.Op.Origin == b.app.Node.Origin()
 	if !said || rangAtLead || b.now().Sub(time.UnixMilli(e.At)) > ringsFor && b.ended(r) {
 		return nil
 	}

@@ -347,7 +347,7 @@ func (v *viewer) duplicate(id envelope.RecordID, s sought) (*api.Duplicate, erro
 		return nil, err
 	}
 	d := &api.Duplicate{Row: row, Score: score, Reasons: []string{why}}
-	if r.Text(domain.FieldVillage) == s.village {
+	if s.village != "" && r.Text(domain.FieldVillage) == s.village {
 		d.Reasons = append(d.Reasons, v.Say("同一村（社区）", "Same village"))
 	}
 	if s.same[id] {

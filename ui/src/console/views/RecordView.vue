@@ -160,6 +160,8 @@ const send: Send = async (message, files, left) => {
 .fill-main > .middle.fill-rest { min-height: 120px; }
 .timeline { padding: 0; list-style: none; }
 .fill-main > .message-box { position: sticky; bottom: 0; z-index: 4; margin-top: 8px; }
+/* On an enlarged page the box would cover the history. */
+@media (max-height: 500px) { .fill-main > .message-box { position: static; } }
 .fill-side { overflow-wrap: anywhere; }
 .fill-side > :deep(.card) { width: 100%; margin-bottom: 14px; padding: 0; border: 0; background: none; box-shadow: none; }
 .fill-side > :deep(.pile) { margin-bottom: 14px; }

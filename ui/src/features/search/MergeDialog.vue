@@ -68,6 +68,7 @@ const merge = () =>
   <ModalDialog :title="t('merge.title')" wide @close="emit('close')">
     <LoadState v-if="!other" :problem="problem" @retry="load" />
     <template v-else>
+      <p class="soft">{{ t(mixed ? 'merge.joins' : 'merge.effect') }}</p>
       <table class="data">
         <thead>
           <tr>
@@ -88,7 +89,6 @@ const merge = () =>
           </tr>
         </tbody>
       </table>
-      <p class="soft">{{ t(mixed ? 'merge.joins' : 'merge.effect') }}</p>
       <p v-if="!may?.allowed" class="error">{{ may?.why || t('merge.cannot') }}</p>
       <p v-if="task.problem.value" class="error" role="alert">{{ task.problem.value }}</p>
     </template>
