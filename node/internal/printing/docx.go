@@ -56,6 +56,7 @@ func (s Form) word(newPage bool) []docx.Block {
 	if s.Corrected != "" {
 		out = append(out, docx.Paragraph{Style: number, Text: "内容已于" + s.Corrected + "更正", Keep: true})
 	}
+	s.Blocks = splitFigures(slices.Concat(s.Blocks, rareNote(s)), wordLetters, CellMargins)
 	for i, b := range s.Blocks {
 		signed := i+1 < len(s.Blocks) && (s.Blocks[i+1].Kind == "sign" || s.Blocks[i+1].Kind == "seal")
 		out = append(out, b.word(signed)...) // signatures stand on a page with text
@@ -121,6 +122,9 @@ func (b Block) pairsTable() docx.Table {
 	}
 	return t
 }
+
+// wordLetters of figures fit beside the names of the rows on a page that lies across.
+const wordLetters = 128
 
 // wholeRows of figures stand on a page that lies across.
 const wholeRows = 20

@@ -1,23 +1,16 @@
 package printing
 
 import (
-	"bytes"
-	_ "embed"
-	"html/template"
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/chart"
 )
 
-//go:embed paper.html
-var paperHTML string
-
-var paperTemplate = template.Must(template.New("paper").Parse(paperHTML))
-
 // Printout is one print: a form, or every document of one type.
 type Printout struct {
 	Title, By, At, State, Hash string
 	Masked                     bool
+	Loose                      bool // The forms are separate papers, so the pages of the print are not numbered.
 	Sheets                     []Form
 }
 
@@ -39,7 +32,11 @@ type Block struct {
 	Rows       [][]string
 	Pairs      [][]Pair
 	Chart      chart.Bars
+	whole      *Block // the grid of which this is a part, and whose columns it shares
 }
+
+// Continues reports whether the block holds the last rows of the grid before it.
+func (b Block) Continues() bool { return b.whole != nil && len(b.Head) == 0 }
 
 // Bar is one of a chart, with its length in per cent of the longest.
 type Bar struct {
@@ -57,10 +54,43 @@ func (b Block) Bars() (out []Bar) {
 
 type Pair struct{ Title, Value string }
 
-func (p Printout) Page() ([]byte, error) {
-	var page bytes.Buffer
-	err := paperTemplate.Execute(&page, p)
-	return page.Bytes(), err
+// Subtitles are the lines under the title. A cover that lists the number in its table does not repeat it.
+func (f Form) Subtitles() (lines []string) {
+	listed := f.Cover && slices.ContainsFunc(f.Blocks, func(b Block) bool {
+		return slices.ContainsFunc(slices.Concat(b.Pairs...), func(p Pair) bool { return p.Value == f.Number })
+	})
+	if f.Number != "" && !listed {
+		lines = append(lines, f.Number)
+	}
+	if f.Corrected != "" {
+		lines = append(lines, "内容已于"+f.Corrected+"更正")
+	}
+	return lines
+}
+
+// withTexts returns a copy of the form in which every text has gone through change.
+func (f Form) withTexts(change func(string) string) Form {
+	f.Title, f.Organisation, f.Number = change(f.Title), change(f.Organisation), change(f.Number)
+	f.Blocks = mapped(f.Blocks, func(b Block) Block { return b.withTexts(change) })
+	return f
+}
+
+func (b Block) withTexts(change func(string) string) Block {
+	b.Text, b.Date, b.Lines, b.Head = change(b.Text), change(b.Date), mapped(b.Lines, change), mapped(b.Head, change)
+	b.Rows = mapped(b.Rows, func(row []string) []string { return mapped(row, change) })
+	b.Pairs = mapped(b.Pairs, func(row []Pair) []Pair {
+		return mapped(row, func(p Pair) Pair { return Pair{change(p.Title), change(p.Value)} })
+	})
+	b.Chart.Names = mapped(b.Chart.Names, change)
+	return b
+}
+
+func mapped[T any](values []T, change func(T) T) []T {
+	out := make([]T, len(values))
+	for i, v := range values {
+		out[i] = change(v)
+	}
+	return out
 }
 
 const Unfilled = "＿＿＿＿＿＿"

@@ -21,7 +21,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
-	"github.com/fengqiao/fengqiao/node/internal/pdf"
 	"github.com/fengqiao/fengqiao/node/internal/printing"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
@@ -120,9 +119,7 @@ func (c contents) whole(by string, now time.Time) (members []member, digest stri
 		fmt.Fprintf(&sums, "%s  %s\n", m.SHA256, m.Name)
 	}
 	hashes := held("SHA256SUMS", sums.Bytes())
-	var cover pdf.Document
-	c.cover(by, now, hashes.SHA256[:short]).Set(&cover)
-	sheet, failed := cover.Bytes()
+	sheet, failed := c.cover(by, now, hashes.SHA256[:short]).PDF(now)
 	return slices.Concat([]member{held("移送单.pdf", sheet)}, members, []member{hashes}), hashes.SHA256[:short], errors.Join(err, failed)
 }
 

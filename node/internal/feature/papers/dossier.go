@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/http"
 	"slices"
 	"strconv"
 	"strings"
@@ -27,7 +28,14 @@ import (
 const (
 	mostBound   = 48 << 20 // bytes of attachments in one dossier; it is made in memory
 	bindingTime = 3 * time.Minute
+	scanMargin  = 30 // points around a picture or a scan, below which its page number stands
 )
+
+// errNoFont tells the person who asked for a PDF what is missing, and how to get on without it.
+var errNoFont = &route.TurnedAway{Status: http.StatusConflict, Code: "font_missing",
+	ZH: "本机没有安装宋体字库，无法生成 PDF。请系统管理员安装软件包 fonts-noto-cjk，装好即可，不用重启。各份文书仍可用“打印”打出。",
+	EN: "This box has no Song font, so it cannot make a PDF. Ask the system administrator to install the package fonts-noto-cjk; " +
+		"no restart is needed. Each paper can still be printed from its page."}
 
 // binding lets one dossier be made at a time.
 var binding = make(chan struct{}, 1)
@@ -37,9 +45,9 @@ type dossier struct {
 	*viewer
 	lookup.Found
 	ctx      context.Context
-	body     pdf.Document
-	numbers  []int // of its pages, between which those of scans stand
-	pages    int
+	front    pdf.Document // the cover and the contents
+	body     pdf.Document // the numbered pages
+	back     []printing.Form
 	contents [][]string
 	scans    []extract.Insertion
 	reader   extract.Reader
@@ -71,8 +79,15 @@ func (b *Papers) Dossier(ctx context.Context, c policy.Caller, id envelope.Recor
 	}
 	d.ctx = ctx
 	out.Name = cmp.Or(d.Record.Number, d.Def.Title.ZH) + "卷宗.pdf"
+	fonts := pdf.SystemFonts()
+	if err := fonts.Missing(); err != nil {
+		return out, errors.Join(errNoFont, err)
+	}
+	d.front = pdf.Document{Fonts: fonts, Title: strings.TrimSuffix(out.Name, ".pdf"), Author: d.view.Policy.Name(d.Record.Custodian),
+		Made: time.UnixMilli(d.view.Now)}
+	d.body.Fonts = fonts
 	out.Body, err = d.bind()
-	if err = errors.Join(err, d.reader.Close()); err != nil {
+	if err = errors.Join(err, d.reader.Close(), fonts.Close()); err != nil {
 		return out, err
 	}
 	return out, b.app.Audit.Log(c.User, audit.Entry{Action: "print", ObjectKind: d.Def.ID, Object: id.String(), Result: "ok",
@@ -80,8 +95,7 @@ func (b *Papers) Dossier(ctx context.Context, c policy.Caller, id envelope.Recor
 }
 
 func (d *dossier) bind() ([]byte, error) {
-	front, err := d.papers()
-	if err != nil {
+	if err := d.papers(); err != nil {
 		return nil, err
 	}
 	for _, doc := range append(inDossierOrder(d.Def), domain.DocumentType{}) { // last what stands for no document
@@ -89,38 +103,43 @@ func (d *dossier) bind() ([]byte, error) {
 			return nil, err
 		}
 	}
-	printing.Form{Title: "卷内目录", Organisation: d.view.Policy.Name(d.Record.Custodian), Number: d.Record.Number,
-		Blocks: []printing.Block{{Kind: "grid", Head: []string{"序号", "材料名称", "页号"}, Rows: d.contents}}}.Set(front)
+	printing.Form{Title: "卷内目录", Number: d.Record.Number,
+		Blocks: []printing.Block{{Kind: "grid", Head: []string{"序号", "材料名称", "页号"}, Rows: d.contents}}}.Set(&d.front)
 	for i, page := range d.body.Pages {
-		number := fmt.Sprintf("- %d -", d.numbers[i])
-		page.Text((pdf.Width-pdf.Breadth(number, 10))/2, pdf.Height-32, 10, number)
+		number := fmt.Sprintf("- %d -", i+1)
+		page.Write(pdf.Text{X: pdf.Width/2 - 2.5*float64(len(number)), Y: pdf.Height - 18, Size: 10, Text: number})
 	}
 	for i := range d.scans {
-		d.scans[i].At = len(front.Pages) + d.scans[i].Number - 1
+		d.scans[i].At += len(d.front.Pages)
 	}
-	front.Pages = append(front.Pages, d.body.Pages...)
-	file, err := front.Bytes()
+	d.front.Pages, d.front.Mixed = append(d.front.Pages, d.body.Pages...), len(d.scans) > 0
+	for _, cover := range d.back {
+		d.countPages(cover)
+		cover.Set(&d.front)
+	}
+	file, err := d.front.Bytes()
 	if err != nil {
 		return nil, err
 	}
-	return d.reader.Insert(d.ctx, file, d.scans)
+	return d.reader.Place(d.ctx, file, d.scans, scanMargin)
 }
 
 // papers sets the cover in front; of a kind without documents, its forms that fit the state.
-func (d *dossier) papers() (front *pdf.Document, err error) {
-	front = new(pdf.Document)
+func (d *dossier) papers() error {
 	for _, paper := range d.filePapers(d.Found) {
 		forms, err := d.sheets(d.Found, paper)
 		if err != nil {
-			return nil, err
+			return err
 		}
-		if forms[0].Cover {
-			forms[0].Set(front)
-		} else {
-			d.add(forms[0].Title, forms[0].Set)
+		for _, form := range forms {
+			if form.Cover {
+				form.Set(&d.front)
+			} else {
+				d.add(form.Title, form.Set)
+			}
 		}
 	}
-	return front, nil
+	return nil
 }
 
 func (d *dossier) filed(doc domain.DocumentType) error {
@@ -129,31 +148,43 @@ func (d *dossier) filed(doc domain.DocumentType) error {
 	}
 	forms, err := d.sheets(d.Found, doc.ID)
 	for _, form := range forms {
-		d.add(form.Title, form.Set)
+		if form.Cover {
+			d.back = append(d.back, form)
+		} else {
+			d.add(form.Title, form.Set)
+		}
 	}
 	return err
+}
+
+// countPages enters the number of pages on the back cover, unless somebody has counted them by hand.
+func (d *dossier) countPages(cover printing.Form) {
+	field, ok := d.Def.FieldAt(documentPath("back_cover", 0) + "pages")
+	for _, b := range cover.Blocks {
+		for _, row := range b.Pairs {
+			for i, pair := range row {
+				if ok && pair.Title == field.Title.ZH && pair.Value == "" {
+					row[i].Value = strconv.Itoa(len(d.body.Pages))
+				}
+			}
+		}
+	}
 }
 
 func (d *dossier) list(title, pages string) {
 	d.contents = append(d.contents, []string{strconv.Itoa(len(d.contents) + 1), title, pages})
 }
 
-// take gives some pages their line of the contents.
-func (d *dossier) take(title string, pages int) {
-	span := strconv.Itoa(d.pages + 1)
-	if d.pages += pages; pages > 1 {
-		span += "-" + strconv.Itoa(d.pages)
-	}
-	d.list(title, span)
-}
-
+// add gives the pages that set adds a line in the contents and a bookmark.
 func (d *dossier) add(title string, set func(*pdf.Document)) {
 	had := len(d.body.Pages)
 	set(&d.body)
-	for i := range len(d.body.Pages) - had {
-		d.numbers = append(d.numbers, d.pages+1+i)
+	d.body.Pages[had].Bookmark = title
+	span := strconv.Itoa(had + 1)
+	if len(d.body.Pages) > had+1 {
+		span += "-" + strconv.Itoa(len(d.body.Pages))
 	}
-	d.take(title, len(d.body.Pages)-had)
+	d.list(title, span)
 }
 
 // attached adds the files that stand for a document, in the order in which they came. What
@@ -200,19 +231,45 @@ func (d *dossier) show(title string, f domain.File) error {
 	if err = errors.Join(err, got.Body.Close()); err != nil {
 		return err
 	}
-	if d.bound += f.Size; f.Media == "application/pdf" {
-		pages, err := d.reader.Pages(d.ctx, file)
-		if err == nil {
-			d.scans = append(d.scans, extract.Insertion{File: file, Number: d.pages + 1})
-			d.take(title, pages)
+	if f.Media == "application/pdf" {
+		return d.scan(title, file)
+	}
+	return d.pictures(title, file)
+}
+
+// scan reserves a page for each page of a PDF. They are drawn there when the file has been written.
+func (d *dossier) scan(title string, file []byte) error {
+	pages, err := d.reader.Pages(d.ctx, file)
+	if err != nil {
+		return err
+	}
+	d.bound += int64(len(file))
+	d.scans = append(d.scans, extract.Insertion{File: file, At: len(d.body.Pages)})
+	d.add(title, func(doc *pdf.Document) {
+		for range pages {
+			doc.Add()
 		}
+	})
+	return nil
+}
+
+// pictures adds a photo, or all pages of a TIFF scan. If one of them cannot be shown, none is.
+func (d *dossier) pictures(title string, file []byte) error {
+	var pages []*pdf.Page
+	bound := d.bound
+	err := pdf.EachPicture(file, func(picture pdf.Picture) error {
+		if bound += int64(picture.Size()); bound > mostBound {
+			return errApart
+		}
+		page := new(pdf.Page)
+		page.Show(picture, photo.Turns(file), scanMargin, scanMargin, pdf.Width-2*scanMargin, pdf.Height-2*scanMargin)
+		pages = append(pages, page)
+		return d.ctx.Err()
+	})
+	if err != nil {
 		return err
 	}
-	const edge = printing.Margin / 2
-	page := new(pdf.Page)
-	if err := page.Picture(file, photo.Turns(file), edge, edge, pdf.Width-2*edge, pdf.Height-3*edge); err != nil {
-		return err
-	}
-	d.add(title, func(doc *pdf.Document) { doc.Pages = append(doc.Pages, page) })
+	d.bound = bound
+	d.add(title, func(doc *pdf.Document) { doc.Pages = append(doc.Pages, pages...) })
 	return nil
 }

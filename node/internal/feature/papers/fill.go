@@ -59,7 +59,7 @@ func (b *Papers) printout(c policy.Caller, id envelope.RecordID, paper string) (
 	out.Masked = slices.ContainsFunc(out.Sheets, func(s printing.Form) bool { return s.Masked })
 	out.Title = out.Sheets[0].Title
 	if paper == allPapers {
-		out.Title = cmp.Or(r.Number, def.Title.ZH) + "全部文书"
+		out.Title, out.Loose = cmp.Or(r.Number, def.Title.ZH)+"全部文书", true
 	}
 	details := map[string]string{"paper": paper, "masked": strconv.FormatBool(out.Masked)}
 	return out, b.app.Audit.Log(c.User, audit.Entry{Action: "print", ObjectKind: def.ID, Object: id.String(), Result: "ok", Details: details})

@@ -17,9 +17,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/sheet"
 )
 
-// paperLetters of figures fit beside the names of places on A4 that lies across.
-const paperLetters = 128
-
 // ReportPaper gives the report to print on A4.
 func (b *Reports) ReportPaper(c policy.Caller, month string) ([]byte, error) {
 	p, err := b.reportPrintout(c, month)
@@ -39,8 +36,7 @@ func (b *Reports) ReportFile(c policy.Caller, month string) (string, []byte, err
 	return p.Title, file, err
 }
 
-// reportPrintout lays out the analysis, then the tables in parts that fit
-// the page.
+// reportPrintout lays out the analysis, then the tables.
 func (b *Reports) reportPrintout(c policy.Caller, month string) (printing.Printout, error) {
 	c.Lang = "zh" // papers are Chinese whatever the screen speaks
 	r, err := b.Report(c, month)
@@ -99,7 +95,7 @@ func chartOf(r *api.Report, t api.ReportTable) chart.Bars {
 	return out
 }
 
-// annexOf has the tables, in parts where they are wider than the page. Rows and
+// annexOf has the tables. Rows and
 // columns without anything are only named: a zero is a report too.
 func annexOf(r *api.Report, title string) printing.Form {
 	out := printing.Form{Title: "附表：" + title, Organisation: r.Organisation, Draft: r.State != StateSigned, Across: true}
@@ -123,10 +119,8 @@ func annexOf(r *api.Report, title string) printing.Form {
 			}
 		}
 		t.Rows = slices.DeleteFunc(slices.Clone(t.Rows), Empty)
-		for rest := shown; len(rest) > 0; {
-			n := fitting(r.Columns, t, rest)
-			out.Blocks = append(out.Blocks, figuresOf(r.Columns, t, rest[:n]))
-			rest = rest[n:]
+		if len(shown) > 0 {
+			out.Blocks = append(out.Blocks, figuresOf(r.Columns, t, shown))
 		}
 		if len(idle) > 0 {
 			text := fmt.Sprintf("本月为零的有 %d 个：%s。", len(idle), strings.Join(idle, "、"))
@@ -161,21 +155,6 @@ func tablesOf(r *api.Report) []api.ReportTable {
 		}
 	}
 	return out
-}
-
-// fitting is how many of the columns the page has room for.
-func fitting(columns []api.ReportColumn, t api.ReportTable, shown []int) int {
-	letters := 0
-	for n, i := range shown {
-		widest := 4 // two characters of its title
-		for _, r := range append(slices.Clone(t.Rows), t.Total) {
-			widest = max(widest, printing.Breadth(FigureText(columns[i], r.Figures[i])))
-		}
-		if letters += widest + printing.CellMargins; letters > paperLetters && n > 0 {
-			return n
-		}
-	}
-	return len(shown)
 }
 
 func figuresOf(columns []api.ReportColumn, t api.ReportTable, shown []int) printing.Block {
