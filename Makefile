@@ -16,7 +16,7 @@ DEMO    ?= tmp/demo
 export CGO_ENABLED := 0
 export GOFLAGS     += -trimpath
 
-.PHONY: help run dev build ui pages pictures api deb clean vuln measures setup-e2e
+.PHONY: help run dev build ui pages pictures api deb clean vuln measures setup-e2e setup-font
 .PHONY: test test-full test-lint test-go test-race test-ui test-e2e test-deb
 .PHONY: faults faults-possible faults-box faults-county-1 faults-county-2 judges
 .PHONY: bench bench-ui bench-county bench-search bench-large
@@ -25,6 +25,7 @@ help: ## show this list
 	@awk -F':.*## ' '/^[a-z0-9-]+:.*## /{printf "  %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 run: build ## build everything and start a demo county of five boxes
+	@packaging/test/install-font.sh || echo "The demo starts all the same, and makes no PDF files."
 	@$(BIN) demo-county --data $(DEMO)
 
 # where its box and its pages listen
@@ -90,13 +91,16 @@ test-lint: ## format and linters of Go; every Go module is tidy and compiles
 # Many tests wait for elections and timers, so more of them run at once than there are cores.
 GOTEST = $(call tool,gotestsum) --format pkgname --format-hide-empty-pkg --hide-summary skipped --jsonfile tmp/$@.json -- -count=1
 
-test-go: ## every Go test once, without the race detector
+setup-font:
+	@packaging/test/install-font.sh
+
+test-go: setup-font ## every Go test once, without the race detector
 	$(BEGIN)
 	$(GOTEST) -p 3 -parallel 4 -timeout 30m ./...
 	@echo "The slowest Go tests:"; $(call tool,gotestsum) tool slowest --num 20 --jsonfile tmp/$@.json
 	$(TOOK)
 
-test-race: ## the race detector, on what packaging/test/race.sh selects
+test-race: setup-font ## the race detector, on what packaging/test/race.sh selects
 	$(BEGIN)
 	CGO_ENABLED=1 packaging/test/race.sh $(GOTEST)
 	$(TOOK)
@@ -168,9 +172,10 @@ JUDGES := khal slapd sip-tester poppler-utils poppler-data ruby ruby-httparty ru
 	libxml-simple-perl libwww-perl libdatetime-format-w3cdtf-perl libpath-tiny-perl libtry-tiny-perl kannel kannel-extras python3-aiosmtpd
 
 # OPEN311_VALIDATOR and FIXMYSTREET name checkouts of SeeClickFix/open311-validator and mysociety/fixmystreet
-judges: build setup-e2e ## what others judge, fetched for it: the public window, the door for machines, gateways
+judges: build setup-e2e ## what others judge, fetched for it: the public window, the door for machines, gateways, PDF/A
 	@dpkg -s $(JUDGES) >/dev/null 2>&1 || DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $(JUDGES) >/dev/null
 	cd packaging/judges && npm ci --silent --ignore-scripts && node door.mjs && node gateway.mjs && node window.mjs
+	packaging/judges/pdfa.sh
 
 bench: bin/bench setup-e2e ## durable creates beside PocketBase, accepted to drawn, packages; figures go to packaging/bench/README.md
 	bin/bench create -binary $(BIN) -dir $(BENCH) $(if $(BEFORE),-before $(BEFORE))

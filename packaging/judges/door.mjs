@@ -143,7 +143,8 @@ TLSCertificateFile ${certificate}\nTLSCertificateKeyFile ${key}\ndatabase mdb\ns
     assert((await justice.fetch(`/records/${id}/files?name=scan.pdf`, { method: 'PUT', body: scan })).ok, 'the scan is not attached')
     const whole = await text(await fetched('dossier.pdf', `/dossiers/${id}`))
     assert(whole.split('\f').length - 1 === 2 * pages && whole.includes('卷内目录'), 'pages are lacking')
-    assert(whole.includes(`- ${2 * pages - 2} -`), 'the last page of the scan has no number')
+    const unnumbered = 3 // the two covers and the contents
+    assert(whole.replaceAll(' ', '').includes(`-${2 * pages - unnumbered}-`), 'the last page of the scan has no number')
     const made = well(await justice('POST', `/handoffs?record=${id}`, { to: 'court', office: '枫桥人民法庭', why: '司法确认' }))
     await run('python3', ['-m', 'zipfile', '-e', await fetched('package.zip', `/handoffs/${made.id}/package`), join(root, 'package')])
     await run('sha256sum', ['-c', 'SHA256SUMS'], { cwd: join(root, 'package') })

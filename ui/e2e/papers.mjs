@@ -1,10 +1,23 @@
 // Prints the papers of the demo in the browser and counts their sheets. FENGQIAO_PAPERS=DIR keeps the prints for the eye.
 import { join } from 'node:path'
 import { accessible } from './accessible.mjs'
-import { assert, person } from './kit.mjs'
+import { assert, person, until } from './kit.mjs'
 
 // These list every step of a matter, so they grow with it.
 const withTimeline = ['event.sheet', 'incident.sheet', 'petition.registration', 'shift.handover']
+
+async function importCases(duty, table) {
+  const { id, columns } = (await duty('POST', '/imports?kind=mediation&name=old.csv', table, 'application/octet-stream')).body
+  const settled = () => until('the import', async () => {
+    const job = (await duty('GET', `/imports/${id}`)).body
+    assert(!job.error_count, JSON.stringify(job.errors))
+    return job.state !== 'running'
+  })
+  await duty('PUT', `/imports/${id}/mapping`, { columns: Object.fromEntries(columns.map((c) => [c.header, c.field])) })
+  await settled()
+  await duty('POST', `/imports/${id}/commit`)
+  await settled()
+}
 
 export default async function ({ url, context, test }) {
   const browser = await context()
@@ -68,17 +81,21 @@ export default async function ({ url, context, test }) {
     for (const words of ['当场以现金付清', '以下无正文', '按指印', '印章', 'U+2CC56']) assert(closing.includes(words), `the closing lacks ${words}`)
   })
 
-  await test('the monthly report takes at most four sheets', async () => {
-    const months = (await leader('GET', '/reports')).body.items.slice(0, 2)
-    let most = 0
-    for (const { month } of months) {
-      const { columns, places } = (await leader('GET', `/reports/${month}`)).body
-      const cases = ['carried', 'new'].reduce((n, key) => n + places.total.figures[columns.findIndex((c) => c.key === key)], 0)
-      const sheets = await print(leader, `/reports/${month}/paper`, `report-${month}-of-${cases}`)
-      assert(sheets <= 4, `the report on ${cases} cases takes ${sheets} sheets`)
-      most = Math.max(most, cases)
+  await test('the monthly report of 22 cases takes at most four sheets', async () => {
+    const months = (await leader('GET', '/reports')).body.items.slice(0, 2).map((item) => item.month)
+    const known = (await leader('GET', `/reports/${months[0]}`)).body
+    const [villages, types] = [known.places, known.statistics].map((table) => table.rows.map((row) => row.title))
+    const rows = Array.from({ length: 22 }, (_, i) => [`旧${i}号`, '纠纷', types[i % 8], '2019-03-05', '调解成功', '2019-03-20', 1000 + i,
+      villages[i], '枫桥镇人民调解委员会'].join())
+    await importCases(duty, ['编号,纠纷名称,纠纷类型,受理日期,调解结果,协议日期,协议金额,发生村（社区）,调解委员会', ...rows].join('\n'))
+    for (const month of [...months, '2019-03']) {
+      const sheets = await print(leader, `/reports/${month}/paper`, `report-${month}`)
+      assert(sheets <= 4, `the report of ${month} takes ${sheets} sheets`)
     }
-    assert(most >= 22, `the larger month has only ${most} cases`)
+    const text = await page.innerText('body')
+    assert(text.includes('受理矛盾纠纷 22 件'), 'the last report is not on 22 cases')
+    const lacking = [...villages, ...types, ...known.columns.map((column) => column.title)].filter((name) => !text.includes(name))
+    assert(!lacking.length, `the report leaves out ${lacking}`)
   })
   await browser.close()
 }

@@ -129,8 +129,8 @@ func TestDamagedFontIsNamed(t *testing.T) {
 	dir := t.TempDir()
 	t.Setenv("XDG_DATA_DIRS", dir)
 	t.Setenv("XDG_DATA_HOME", dir)
-	err := errors.Join(os.Mkdir(filepath.Join(dir, "fonts"), 0o700), os.WriteFile(filepath.Join(dir, "fonts/uming.ttc"), []byte("ttcf"), 0o600))
-	if err != nil {
+	fonts := filepath.Join(dir, "fonts")
+	if err := errors.Join(os.Mkdir(fonts, 0o700), os.WriteFile(filepath.Join(fonts, "uming.ttc"), []byte("ttcf"), 0o600)); err != nil {
 		t.Fatal(err)
 	}
 	doc := Document{Fonts: SystemFonts()}

@@ -64,7 +64,9 @@ func fit(f Form, m medium) (best fitted) {
 	whole := partsOf(f, false)
 	for _, size := range typeSizes {
 		if one := set(size, whole); len(one.sheets) == 1 {
-			return one
+			spare := int((m.height - heightOf(one.sheets[0])) / size.text.line)
+			f.Blocks = withRoomToWrite(f.Blocks, spare)
+			return set(size, partsOf(f, false))
 		}
 	}
 	for i, size := range typeSizes[:len(typeSizes)-1] {
@@ -73,6 +75,21 @@ func fit(f Form, m medium) (best fitted) {
 		}
 	}
 	return best
+}
+
+// withRoomToWrite shares the spare lines of a sheet among the texts that people fill in by hand.
+func withRoomToWrite(blocks []Block, spare int) []Block {
+	var empty []int
+	for i, b := range blocks {
+		if b.Kind == "value" && len(b.Lines) > 1 && strings.Join(b.Lines, "") == "" {
+			empty = append(empty, i)
+		}
+	}
+	blocks = slices.Clone(blocks)
+	for _, i := range empty {
+		blocks[i].Lines = make([]string, len(blocks[i].Lines)+spare/len(empty))
+	}
+	return blocks
 }
 
 func onePairPerRow(blocks []Block) []Block {

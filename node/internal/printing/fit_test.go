@@ -51,6 +51,14 @@ func TestTypeShrinksUntilAFormFitsOneSheet(t *testing.T) {
 	}
 }
 
+func TestBlankFormGivesItsSheetToHandwriting(t *testing.T) {
+	t.Parallel()
+	f := Form{Title: "调解记录", Blocks: []Block{{Kind: "value", Text: "记录", Lines: make([]string, 3)}, {Kind: "sign", Lines: []string{"记录人"}}}}
+	if sheets := fit(f, inBrowser).sheets; len(sheets) != 1 || heightOf(sheets[0]) < inBrowser.height-28 {
+		t.Errorf("%d sheets, of which the first is filled to %v pt", len(sheets), heightOf(sheets[0]))
+	}
+}
+
 func TestNoSignatureStandsOnASheetWithoutTerms(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
