@@ -119,7 +119,9 @@ func NotifiedTenants(p *Policy, r *domain.Record) (tenants []string) {
 	for _, a := range r.Assists {
 		targets = append(targets, a.Organisation)
 	}
-	if len(r.Steps) > 0 && r.Steps[0].Step == records.StepTakeIn { // who had it from another system answers that
+	// Who had it from another system, or converted it from another matter, answers that.
+	if _, relation := records.Origin(r); relation == records.RelationConvertedFrom ||
+		len(r.Steps) > 0 && r.Steps[0].Step == records.StepTakeIn {
 		targets = append(targets, r.Reporter)
 	}
 	for _, target := range targets {
