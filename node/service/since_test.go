@@ -112,7 +112,8 @@ func TestPetitionersHaveThirtyDaysFromReceipt(t *testing.T) {
 	later(5*day, "closed") // the last day may be one off
 	for i, r := range made {
 		r = b.step("petition", r, "request_review", matter.Input{Note: "期满前已提出"})
-		r = b.step("leader", r, "review", matter.Input{Fields: map[string]any{"review_decision": "support", "review_text": "维持"}})
+		r = b.step("leader", r, "review", matter.Input{Fields: map[string]any{"review_decision": "support", "review_text": "维持",
+			"review_organ": "诸暨市人民政府"}})
 		if r.ClockRunning("ask_rereview") {
 			t.Error("the time to ask again runs before the opinion was received")
 		}

@@ -2,6 +2,7 @@ package petitions_test
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -12,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/packaging/test/scale"
 )
 
 const day = 24 * time.Hour
@@ -89,6 +91,43 @@ func TestLettersStayAsTheyWereIssued(t *testing.T) {
 		o.expect("officer", r, "all", "补发一千元", "补发三千元", "信访事项登记表")
 		if a, b := o.letter(r, "opinion.0"), o.letter(r, "opinion.1"); a.ServedOn != "2026-03-02" || b.ServedOn != "2026-03-05" {
 			t.Errorf("served: %+v, %+v", a, b)
+		}
+	})
+}
+
+// TestNoLaterStepChangesALetter takes random steps, of which many are refused or undone.
+func TestNoLaterStepChangesALetter(t *testing.T) {
+	atEveryLevel(t, func(t *testing.T, o office) {
+		dice, issued := scale.Rand(t), map[string]string{}
+		r := o.accept(o.receive("officer", nil))
+		for n := range 80 {
+			o.Time.Add(time.Duration(dice.IntN(20)) * time.Hour)
+			text := "第" + strconv.Itoa(n) + "稿"
+			field := []string{"title", "claims", "reply", "basis", "petitioners/0/name", "petitioners/1/name"}[dice.IntN(6)]
+			moves := []struct {
+				step string
+				in   matter.Input
+			}{
+				{"amend", matter.Input{Fields: values{field: text}, Inputs: values{"reason": "typo"}}},
+				{"amend", matter.Input{Fields: values{"claims": nil, "accepted_on": o.today()}, Inputs: values{"reason": "typo"}}},
+				{"reply", matter.Input{Fields: values{"decision": "partly", "reply": text, "basis": text, "replied_on": o.today()}}},
+				{"handle_again", matter.Input{Inputs: values{"reason": "incomplete"}, Note: text}},
+				{"transfer", matter.Input{Inputs: values{"to": fixture.Station}}},
+				{"accept", matter.Input{Fields: values{"accepted_on": o.today()}}},
+			}
+			move := moves[dice.IntN(len(moves))]
+			if o.refusal("officer", r, move.step, move.in) == "" && move.step != "amend" && dice.IntN(4) == 0 {
+				if err := o.Undo(t.Context(), o.People["officer"], r.ID, lookup.Version(o.MustRecord(r.ID))); err != nil {
+					t.Fatal(err)
+				}
+			}
+			for _, id := range strings.Fields(o.listed(r))[1:] {
+				key, now := strings.TrimSuffix(id, ".0"), o.printed("officer", r, id)
+				if was, known := issued[key]; known && was != now {
+					t.Fatalf("%s changed %s from\n%s to\n%s", move.step, id, was, now)
+				}
+				issued[key] = now
+			}
 		}
 	})
 }

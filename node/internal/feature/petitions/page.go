@@ -97,6 +97,9 @@ func (b *petitions) fillPage(v *view.Viewer, f lookup.Found, out *api.Record) er
 	if out.Next != nil && out.Next.Step == policy.StepServe && !mayServe(v, f) {
 		out.Next = nil
 	}
+	if policy.Unserved(f.Def, f.Record) { // The day that stands is that of an earlier answer, and the form must not offer it.
+		delete(out.Fields, policy.FieldServed)
+	}
 	if why, early := notHeldYet(f.Record, v.Now); early {
 		out.Notes = append(out.Notes, api.RecordNote{ID: "hearing", Text: why.In(v.Lang)})
 	}

@@ -102,10 +102,10 @@ func (b *petitions) proxyRows(ctx context.Context, v *view.Viewer) (rows []view.
 
 func proxyRow(v *view.Viewer, f lookup.Found) (view.InboxRow, bool) {
 	r := f.Record
-	row := view.InboxRow{Key: r.ID.String(), Matter: &f, Group: view.GroupRead, Progress: v.Say("您代理的信访已答复", "Your petitioner has an answer"),
+	row := view.InboxRow{Key: r.ID.String(), Matter: &f, Group: view.GroupRead, Progress: v.Say("已答复信访人", "Answered"),
 		Action: view.InboxAction{Title: v.Say("查看答复", "Read the answer")}}
 	if policy.Unserved(f.Def, r) {
-		row.Group, row.Progress = view.GroupHandle, v.Say("已答复，请转交信访人", "Answered; take it to the petitioner")
+		row.Group, row.Progress = view.GroupHandle, v.Say("答复待转交", "Answer to deliver")
 		return row, true
 	}
 	var answered int64

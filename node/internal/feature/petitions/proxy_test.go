@@ -55,7 +55,7 @@ func TestProxyHearsOfAPetitionThatTheOfficerEntered(t *testing.T) {
 		mandate := values{"channel": "proxy", "mandate_on": o.today(), "proxy": o.UserID("cadre")}
 		r := o.Take("officer", o.step(o.receive("officer", mandate), "register", nil), "not_accept",
 			matter.Input{Inputs: values{"reason": "litigation"}, Note: "请向法院起诉"})
-		if row := o.row("cadre", r); row.Progress != "您代理的信访已答复" {
+		if row := o.row("cadre", r); row.Progress != "已答复信访人" {
 			t.Errorf("the refusal: %+v", row)
 		}
 		mandate["restricted"] = "minor"

@@ -193,8 +193,8 @@ func (b *petitions) guardOrgan(p *policy.Policy, s stage, d *matter.Draft, r *do
 		}
 	}
 	if !isNamed(name) || utf8.RuneCountInString(name) > mostOrganName {
-		wrong.Add(shown, "organ_unnamed", s.title.ZH+"由上一级机关作出，请写明该机关的全称（信访工作条例第三十五、三十六条）",
-			"The next higher organ makes the "+s.title.EN+". Give its full name (art. 35, 36).")
+		wrong.Add(shown, "organ_unnamed", "请写明作出"+s.title.ZH+"的上一级机关全称",
+			"The next higher organ makes the "+s.title.EN+". Give its full name.")
 		return
 	}
 	own := isNoHigher(p, name, decider(p, r))
@@ -208,7 +208,7 @@ func (b *petitions) guardOrgan(p *policy.Policy, s stage, d *matter.Draft, r *do
 		own = own || sameOrgan(name, earlier) || sameOrgan(earlier, p.Organ(county)) && isNoHigher(p, name, county)
 	}
 	if own {
-		wrong.Add(shown, "own_review", "作出原意见的机关及其同级、下级不能"+s.title.ZH+"，请写它的上一级机关",
+		wrong.Add(shown, "own_review", "须由原机关的上一级机关"+s.title.ZH,
 			"The organ that decided cannot review, nor can its peers or units. Name the organ above it.")
 	}
 }
