@@ -142,7 +142,7 @@ var doors = map[string][]string{
 // node/service puts them together, and nobody else enters them.
 var layers = []string{
 	"errs jobs", "health", "records", "pdf",
-	"countylink deidentify diskspace figure media passwords printing thumbnail timesource wire",
+	"countylink deidentify diskspace figure media passwords printing statute thumbnail timesource wire",
 	"muster window",
 	"policy sessions", "route", "ledger", "facts lookup", "custody", "files", "matter", "tally", "view", "intake",
 	"app", "roster", "incident integration rounds", "feature system", "fixture", "apptest",

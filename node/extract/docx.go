@@ -24,7 +24,21 @@ const (
 // the first document2.
 var withText = regexp.MustCompile(`^word/(document\d*|header\d*|footer\d*|footnotes|endnotes)\.xml$`)
 
-func docx(file []byte) (string, error) {
+// body is the document without its headers, footers and notes.
+var body = regexp.MustCompile(`^word/document\d*\.xml$`)
+
+// WordBody returns the text of a DOCX file's body, with a line for each paragraph. Unlike Reader.Text, it refuses a text that is too long.
+func WordBody(file []byte) (string, error) {
+	text, err := wordParts(file, body)
+	if len(text) >= MaxText*4 {
+		return "", ErrUnreadable
+	}
+	return text, err
+}
+
+func docx(file []byte) (string, error) { return wordParts(file, withText) }
+
+func wordParts(file []byte, parts *regexp.Regexp) (string, error) {
 	if bytes.Count(file, []byte("PK\x01\x02")) > maxParts {
 		return "", ErrUnreadable
 	}
@@ -36,7 +50,7 @@ func docx(file []byte) (string, error) {
 	var out strings.Builder
 	left := int64(maxUnzipped)
 	for _, f := range z.File {
-		if !withText.MatchString(f.Name) {
+		if !parts.MatchString(f.Name) {
 			continue
 		}
 		part, err := f.Open()

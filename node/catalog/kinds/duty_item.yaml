@@ -1,8 +1,8 @@
 # 权责清单: which unit leads and which assist, for each thing that people report.
 # An event proposes where it goes.
 id: duty_item
-version: 1
-level: 2
+version: 2
+level: 3
 title: {zh: 权责清单, en: Who answers for what}
 family: register
 readers: [grid_member, village_cadre, mediator, station_officer, duty_officer, leader, justice_officer, petition_officer]
@@ -17,6 +17,7 @@ fields:
   - {key: assists, title: {zh: 协助单位, en: Assist}, type: orgs, max: 10}
   - {key: basis, title: {zh: 依据, en: Basis}, type: text, sensitivity: team, max: 200}
   - {key: remark, title: {zh: 备注, en: Remark}, type: text, sensitivity: team, max: 500, lines: 3}
+  - {key: line, title: {zh: 业务条线, en: Business line}, type: code, table: business_line}
 
 states:
   - {id: active, title: {zh: 在用, en: In use}, tone: good}
@@ -87,7 +88,7 @@ generic:
     hands: []
     all: [grid_member, village_cadre, mediator, station_officer, duty_officer, leader, justice_officer, petition_officer]
 
-columns: [title, types, words, lead, assists]
+columns: [title, types, words, lead, assists, line]
 heading: [lead]
 search:
   text: [title, words, basis, remark]

@@ -2173,13 +2173,13 @@ export interface paths {
         };
         /**
          * What one may import, and the jobs of it
-         * @description What one may import, and the jobs of it. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         * @description What one may import, and the jobs of it. For duty_officer, leader, justice_officer, petition_officer, county_officer, system_admin, security_admin.
          */
         get: operations["listImports"];
         put?: never;
         /**
-         * Upload a table (CSV or XLSX) of one of the kinds that listImports names
-         * @description Upload a table (CSV or XLSX) of one of the kinds that listImports names. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         * Upload a table (CSV or XLSX) of one of the kinds that listImports names, or for reference a law (DOCX or text)
+         * @description Upload a table (CSV or XLSX) of one of the kinds that listImports names, or for reference a law (DOCX or text). For duty_officer, leader, justice_officer, petition_officer, county_officer, system_admin, security_admin.
          */
         post: operations["beginImport"];
         delete?: never;
@@ -2197,7 +2197,7 @@ export interface paths {
         };
         /**
          * An empty list with its headings, as a workbook
-         * @description An empty list with its headings, as a workbook. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         * @description An empty list with its headings, as a workbook. For duty_officer, leader, justice_officer, petition_officer, county_officer, system_admin, security_admin.
          */
         get: operations["getImportTemplate"];
         put?: never;
@@ -2217,7 +2217,7 @@ export interface paths {
         };
         /**
          * One import; first passwords of people are given once
-         * @description One import; first passwords of people are given once. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         * @description One import; first passwords of people are given once. For duty_officer, leader, justice_officer, petition_officer, county_officer, system_admin, security_admin.
          */
         get: operations["getImport"];
         put?: never;
@@ -2239,7 +2239,7 @@ export interface paths {
         put?: never;
         /**
          * Bring all rows, or none; a long job answers while it runs
-         * @description Bring all rows, or none; a long job answers while it runs. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         * @description Bring all rows, or none; a long job answers while it runs. For duty_officer, leader, justice_officer, petition_officer, county_officer, system_admin, security_admin.
          */
         post: operations["commitImport"];
         delete?: never;
@@ -2258,7 +2258,7 @@ export interface paths {
         get?: never;
         /**
          * The attachments of the rows as one ZIP; tries every row again
-         * @description The attachments of the rows as one ZIP; tries every row again. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         * @description The attachments of the rows as one ZIP; tries every row again. For duty_officer, leader, justice_officer, petition_officer, county_officer, system_admin, security_admin.
          */
         put: operations["putImportFiles"];
         post?: never;
@@ -2278,7 +2278,7 @@ export interface paths {
         get?: never;
         /**
          * Set the columns and try every row
-         * @description Set the columns and try every row. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         * @description Set the columns and try every row. For duty_officer, leader, justice_officer, petition_officer, county_officer, system_admin, security_admin.
          */
         put: operations["mapImport"];
         post?: never;
@@ -2297,7 +2297,7 @@ export interface paths {
         };
         /**
          * The table with its wrong cells marked, to be mended and brought again
-         * @description The table with its wrong cells marked, to be mended and brought again. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         * @description The table with its wrong cells marked, to be mended and brought again. For duty_officer, leader, justice_officer, petition_officer, county_officer, system_admin, security_admin.
          */
         get: operations["getImportMistakes"];
         put?: never;
@@ -2319,7 +2319,7 @@ export interface paths {
         put?: never;
         /**
          * Take an import back; rows worked on since stay and are listed
-         * @description Take an import back; rows worked on since stay and are listed. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         * @description Take an import back; rows worked on since stay and are listed. For duty_officer, leader, justice_officer, petition_officer, county_officer, system_admin, security_admin.
          */
         post: operations["undoImport"];
         delete?: never;
@@ -2561,18 +2561,18 @@ export interface paths {
         };
         /**
          * The lists that are moving in together, with their totals
-         * @description The lists that are moving in together, with their totals. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         * @description The lists that are moving in together, with their totals. For duty_officer, leader, justice_officer, petition_officer, county_officer, system_admin, security_admin.
          */
         get: operations["getMoveIn"];
         put?: never;
         /**
          * Add a table, a workbook or a ZIP of them; one of the same name is replaced
-         * @description Add a table, a workbook or a ZIP of them; one of the same name is replaced. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         * @description Add a table, a workbook or a ZIP of them; one of the same name is replaced. For duty_officer, leader, justice_officer, petition_officer, county_officer, system_admin, security_admin.
          */
         post: operations["addToMoveIn"];
         /**
          * Forget what was not brought
-         * @description Forget what was not brought. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         * @description Forget what was not brought. For duty_officer, leader, justice_officer, petition_officer, county_officer, system_admin, security_admin.
          */
         delete: operations["forgetMoveIn"];
         options?: never;
@@ -2591,7 +2591,7 @@ export interface paths {
         put?: never;
         /**
          * Try every list, each as if those before it stood; writes nothing
-         * @description Try every list, each as if those before it stood; writes nothing. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         * @description Try every list, each as if those before it stood; writes nothing. For duty_officer, leader, justice_officer, petition_officer, county_officer, system_admin, security_admin.
          */
         post: operations["checkMoveIn"];
         delete?: never;
@@ -2611,7 +2611,7 @@ export interface paths {
         put?: never;
         /**
          * Bring the lists that the caller may, in order, each whole or not at all; answers while it runs
-         * @description Bring the lists that the caller may, in order, each whole or not at all; answers while it runs. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         * @description Bring the lists that the caller may, in order, each whole or not at all; answers while it runs. For duty_officer, leader, justice_officer, petition_officer, county_officer, system_admin, security_admin.
          */
         post: operations["commitMoveIn"];
         delete?: never;
@@ -2630,7 +2630,7 @@ export interface paths {
         get?: never;
         /**
          * Say what list a table is, or leave it out
-         * @description Say what list a table is, or leave it out. For duty_officer, leader, justice_officer, petition_officer, system_admin, security_admin.
+         * @description Say what list a table is, or leave it out. For duty_officer, leader, justice_officer, petition_officer, county_officer, system_admin, security_admin.
          */
         put: operations["chooseMoveInList"];
         post?: never;
@@ -4328,6 +4328,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/templates": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The starter content of a register, to be checked locally
+         * @description The starter content of a register, to be checked locally. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        get: operations["listTemplates"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/wall/basemap": {
         parameters: {
             query?: never;
@@ -5511,6 +5531,15 @@ export interface components {
             id: string;
             state: string;
             title: string;
+        };
+        EntryTemplate: {
+            group: string;
+            laws?: string[];
+            lines: components["schemas"]["TemplateLine"][];
+            title: string;
+            values: {
+                [key: string]: unknown;
+            };
         };
         Erasing: {
             agreed_at?: number;
@@ -7439,6 +7468,13 @@ export interface components {
             phone?: string;
             signed_at?: number;
             signed_by?: string;
+        };
+        TemplateLine: {
+            label: string;
+            text: string;
+        };
+        TemplateList: {
+            items: components["schemas"]["EntryTemplate"][];
         };
         Text: {
             en: string;
@@ -17625,6 +17661,42 @@ export interface operations {
             401: components["responses"]["401"];
             403: components["responses"]["403"];
             404: components["responses"]["404"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listTemplates: {
+        parameters: {
+            query?: {
+                register?: string;
+                type?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TemplateList"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {

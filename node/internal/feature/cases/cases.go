@@ -45,6 +45,9 @@ func New(a *app.App, reg *app.Registry) {
 		}}, b.practice))
 	reg.Routes(route.New(route.Route{Right: compares, Method: route.Get, Path: "/examples/orphans", ID: "listOrphans",
 		Summary: "Typical cases of the caller whose original was erased, to keep or withdraw"}, b.orphans))
+	reg.Routes(route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/templates", ID: "listTemplates",
+		Summary: "The starter content of a register, to be checked locally",
+		Query:   []route.Param{{Name: "register", Kind: route.Text, Max: 64}, {Name: "type", Kind: route.Text, Max: 8}}}, b.templates))
 	b.joinInbox(reg)
 	reg.StepHook(app.StepHook{Validate: b.guard})
 	reg.StepHook(app.StepHook{Validate: guardQuestion, Compute: b.answers})

@@ -16,6 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/statute"
 	"github.com/fengqiao/fengqiao/node/seal"
 )
 
@@ -190,7 +191,7 @@ func (b *Registers) entryOf(def *domain.Definition, r *domain.Record) (*entry, e
 	}
 	e.values, e.title, e.key = values, records.Text(values[domain.FieldTitle]), uniqueKey(def, values)
 	full, initials := catalog.Spell(e.title)
-	words := []string{e.title, full, initials}
+	words := []string{e.title, full, initials, statute.InFigures(e.title)}
 	for _, key := range append(slices.Clone(def.Columns), def.Search.Text...) {
 		words = append(words, b.inWords(def, key, values[key]))
 	}

@@ -81,12 +81,19 @@ func (p *pool) own(key string) (id envelope.RecordID, there bool) {
 }
 
 // claimed finds an entry that was written a moment ago. One whose request was
-// refused after all does not stand anywhere.
+// refused after all, or whose import was undone, does not stand anywhere.
 func (b *Registers) claimed(p *pool, key string) (envelope.RecordID, bool) {
 	id, there := p.claims[key]
-	if there {
-		_, err := b.app.Records.Get(id)
-		there = err == nil
+	if !there {
+		return id, false
 	}
-	return id, there
+	r, err := b.app.Records.Get(id)
+	if err != nil {
+		return id, false
+	}
+	if job, err := envelope.ParseRecordID(r.Import); err == nil {
+		r, err = b.app.Records.Get(job)
+		return id, err != nil || r.State != records.ImportUndone
+	}
+	return id, true
 }

@@ -74,6 +74,11 @@ func (b *Lists) newJob(c policy.Caller, id, part, name string, data []byte, hash
 			Fields:    []api.ImportField{},
 			Errors:    []api.ImportError{},
 		}}
+	if id == kindLibrary {
+		if err := b.readLaw(c, j); err != nil {
+			return nil, err
+		}
+	}
 	if err := b.readTable(p, j); err != nil {
 		return nil, err
 	}
@@ -91,11 +96,15 @@ func (b *Lists) newJob(c policy.Caller, id, part, name string, data []byte, hash
 // readTable reads the file of a job. Its header sizes the list, whose groups
 // have as many columns as the table asks for.
 func (b *Lists) readTable(p *policy.Policy, j *ImportJob) error {
+	name := j.view.File
+	if j.law != nil {
+		name = "articles.csv"
+	}
 	table, err := sheet.ReadFor(
 		j.list.Fields,
 		bytes.NewReader(j.data),
 		int64(len(j.data)),
-		sheet.Options{Name: j.view.File, Sheet: j.sheet, SkipHidden: j.view.SkipHidden, Limits: sheet.Limits{Rows: maxImportRows}},
+		sheet.Options{Name: name, Sheet: j.sheet, SkipHidden: j.view.SkipHidden, Limits: sheet.Limits{Rows: maxImportRows}},
 	)
 	if err != nil {
 		return fileError(err)
@@ -268,7 +277,7 @@ func (b *Lists) dryRun(c policy.Caller, j *ImportJob) error {
 	}
 	j.countFiles()
 	j.remarks.crowds = in.crowds
-	for _, s := range slices.Concat(j.unread(), j.drawnNotes(), j.standingNotes(in.former), j.remarks.say(j.list)) {
+	for _, s := range slices.Concat(j.law, j.unread(), j.drawnNotes(), j.standingNotes(in.former), j.remarks.say(j.list)) {
 		j.view.Notes = append(j.view.Notes, s.In(c.Lang))
 	}
 	j.view.Questions = b.questions(c, p, j)

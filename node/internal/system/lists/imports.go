@@ -68,7 +68,8 @@ type findings struct {
 	remarks remarks
 	drawn   drawn
 	totals  totals
-	tried   int // records, right or wrong
+	law     []domain.Text // how the file was read, if it is a law; data then holds the table of its articles
+	tried   int           // records, right or wrong
 }
 
 // company is what a list has to do with others that move in with it.

@@ -21,6 +21,7 @@ var bringers = route.Right{Permission: "import", Who: []string{
 	domain.RoleLeader,
 	domain.RoleJusticeOfficer,
 	domain.RolePetitionOfficer,
+	domain.RoleCountyOfficer,
 	domain.RoleSystemAdmin,
 	domain.RoleSecurityAdmin,
 }}
@@ -41,7 +42,7 @@ func (b *Lists) routes() []route.Route {
 		route.New(route.Route{Right: bringers, Method: route.Post, Path: "/imports", ID: "beginImport", Status: http.StatusCreated,
 			Repeat: route.Answer, Accepts: "application/octet-stream", Limit: 32 << 20,
 			Query:   []route.Param{{Name: "kind", Kind: route.Text, Max: 64}, {Name: "name", Kind: route.Text, Max: 400}},
-			Summary: "Upload a table (CSV or XLSX) of one of the kinds that listImports names"},
+			Summary: "Upload a table (CSV or XLSX) of one of the kinds that listImports names, or for reference a law (DOCX or text)"},
 			func(c *route.Call, data []byte) (api.Import, error) {
 				return b.BeginImport(c.Caller, c.Query("kind"), c.Query("name"), data)
 			}),

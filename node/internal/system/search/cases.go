@@ -2,6 +2,7 @@ package search
 
 import (
 	"context"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -21,7 +22,6 @@ const (
 	maxCases   = 5
 	maxTypical = 2 // of them
 	maxGuides  = 3
-	maxLibrary = 3
 	likeCases  = 100 // of which many are not over yet
 	leastRunes = 8   // a shorter text resembles everything
 )
@@ -38,10 +38,6 @@ const (
 	classGuidance  = kindNotice + "/guidance"
 	stateCancelled = "cancelled"
 )
-
-// libraryKinds are the registers that help with a case: typical ones of the whole
-// county, then manuals, law and answers.
-var libraryKinds = []string{"typical_case", "reference"}
 
 const (
 	fieldAgreedAmount = "agreed_amount"
@@ -96,7 +92,17 @@ func (l likeness) facetType() string {
 // that resemble the text, examples for others first, and guidance.
 func (v *viewer) cases(ctx context.Context, l likeness) (api.SimilarCases, error) {
 	out := api.SimilarCases{Items: []api.SimilarCase{}, Guides: []api.RecordRow{}, Library: []api.RecordRow{}}
-	if v.Box.Finder == nil || l.def.Search.Outcome == "" || utf8.RuneCountInString(l.text) < leastRunes {
+	if v.Box.Finder == nil || l.def.Search.Outcome == "" {
+		return out, nil
+	}
+	if l.typ != "" {
+		for _, kind := range libraryKinds {
+			if err := v.addLibrary(ctx, &out, l, kind); err != nil {
+				return out, err
+			}
+		}
+	}
+	if utf8.RuneCountInString(l.text) < leastRunes {
 		return out, nil
 	}
 	if l.typ != "" {
@@ -106,11 +112,6 @@ func (v *viewer) cases(ctx context.Context, l likeness) (api.SimilarCases, error
 		}
 		if err := v.addGuides(ctx, &out, l); err != nil {
 			return out, err
-		}
-		for _, kind := range libraryKinds {
-			if err := v.addLibrary(ctx, &out, l, kind); err != nil {
-				return out, err
-			}
 		}
 	}
 	err := v.addCases(ctx, &out, l, Facets{FacetKind: l.def.ID}, maxCases)
@@ -139,6 +140,9 @@ func (v *viewer) addCases(ctx context.Context, out *api.SimilarCases, l likeness
 				return true, nil
 			}
 			c, err := v.similarCase(f, l.text, shared)
+			if l.typ != "" && f.Record.Text(l.def.Search.Type) != l.typ {
+				c.Shared = distinctive(c.Shared)
+			}
 			if err == nil && (only[FacetTypical] != "" || telling(c.Shared)) {
 				out.Items = append(out.Items, c)
 			}
@@ -160,36 +164,12 @@ func (v *viewer) addGuides(ctx context.Context, out *api.SimilarCases, l likenes
 				return true, nil
 			}
 			said, err := v.caseText(f)
-			if err != nil || !telling(shared(text, said)) {
+			if err != nil || !telling(distinctive(shared(text, said))) {
 				return true, err
 			}
 			row, err := v.Row(f)
 			out.Guides = append(out.Guides, row)
 			return len(out.Guides) < maxGuides, err
-		},
-	)
-}
-
-// addLibrary adds entries of a register: those for disputes of this type or its
-// group, and those for all that have enough in common.
-func (v *viewer) addLibrary(ctx context.Context, out *api.SimilarCases, l likeness, kind string) error {
-	most := len(out.Library) + maxLibrary
-	text := v.FieldLabel(l.def, l.def.Search.Type, l.typ) + "\n" + l.text
-	return v.eachLike(
-		ctx,
-		FinderLike{Text: text, Only: Facets{FacetKind: kind}, Prefer: Facets{FacetType: kind + "/" + l.typ}},
-		func(f lookup.Found, shared func(a, b string) []string) (bool, error) {
-			if !domain.IsShared(f.Def, f.Record) {
-				return true, nil
-			}
-			said, err := v.caseText(f)
-			typ := f.Record.Text(f.Def.Search.Type)
-			if err != nil || typ != "" && groupOf(typ) != groupOf(l.typ) || typ == "" && !telling(shared(text, said)) {
-				return true, err
-			}
-			row, err := v.Row(f)
-			out.Library = append(out.Library, row)
-			return len(out.Library) < most, err
 		},
 	)
 }
@@ -204,6 +184,18 @@ func groupOf(typ string) string {
 // officers begin (反映人说).
 func telling(shared []string) bool {
 	return len(shared) >= leastShared || len(shared) > 0 && utf8.RuneCountInString(shared[0]) >= longShared && catalog.Says(shared[0])
+}
+
+// commonplace are the words that disputes and complaints of every type have.
+var commonplace = regexp.MustCompile(`被?申请人?|当事人|双方|对方|一方|纠纷|争议|争执|矛盾|要求|请求|反映人?|诉求|投诉|希望|认为|表示|同意|拒绝|不肯|` +
+	`调解员?|协商|协议|达成|解决|处理|发生|产生|引起|引发|造成|导致|赔偿|补偿|损失|费用|支付|承担|责任|一次性|问题|情况|多次|至今|村民|群众|` +
+	`应当|可以|按照|规定|某+|[的了在和与因为是不未已]`)
+
+// distinctive keeps the shared phrases that have two characters in a row beside commonplace words.
+func distinctive(shared []string) []string {
+	return slices.DeleteFunc(shared, func(phrase string) bool {
+		return !slices.ContainsFunc(commonplace.Split(phrase, -1), func(rest string) bool { return utf8.RuneCountInString(rest) > 1 })
+	})
 }
 
 // eachLike visits records that are alike and whose texts the viewer may read,

@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/statute"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 	"github.com/fengqiao/fengqiao/node/seal"
 )
@@ -173,6 +174,11 @@ func (v *viewer) read(def *domain.Definition, r *domain.Record, sight domain.Sig
 			p.Masked = domain.MaskValue(field.Mask, p.Text)
 		}
 		out = append(out, p)
+		if def.ID == kindReference && s.Path == domain.FieldTitle {
+			if p.Text = statute.InFigures(p.Text); p.Text != "" { // 第二百八十八条 is found by 第288条.
+				out = append(out, p)
+			}
+		}
 	}
 	notes, err := v.notes(def, r)
 	if err != nil {

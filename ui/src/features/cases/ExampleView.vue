@@ -48,7 +48,7 @@ useSubmitKey(save)
 <template>
   <PageHead :title="advice && t('guide')" />
   <section v-if="!data" class="card"><LoadState :problem="problem" :rows="8" @retry="load" /></section>
-  <section v-else class="card">
+  <section v-else class="card" data-form>
     <p class="legend soft">
       <span><i class="sure" /> {{ t('sure') }}</span>
       <span><i class="maybe" /> {{ t('maybe') }}</span>
@@ -81,6 +81,7 @@ useSubmitKey(save)
       </template>
     </el-form>
     <p v-if="refused" class="error" role="alert">{{ refused }}</p>
+    <p class="note">{{ t('remain') }}</p>
     <p class="soft">{{ t(advice ? 'nextGuide' : 'next') }}</p>
     <div class="row buttons">
       <el-button type="primary" :loading="busy" @click="save">{{ t('save') }}</el-button>

@@ -2,6 +2,7 @@ import { later } from '../../shared/later'
 import type { RecordContext, RecordSlot } from '../../shared/slots/record'
 import { useReference } from '../../shared/stores/reference'
 import { useSession } from '../../shared/stores/session'
+import { awaitsApproval } from './approval'
 
 /** A settled case is offered to those who may write typical cases. */
 function makesExample({ kind, record }: RecordContext) {
@@ -11,6 +12,11 @@ function makesExample({ kind, record }: RecordContext) {
 }
 
 export const slots: RecordSlot[] = [
+  { at: 'notice', order: 50, view: later(() => import('./NamesNote.vue')), when: awaitsApproval },
+  {
+    at: 'side', order: 60, view: later(() => import('./CasesPanel.vue')),
+    props: ({ kind, record }) => ({ id: record.id, type: record.type, dispute: kind.family === 'mediation' }),
+  },
   {
     at: 'entry', order: 10, view: later(() => import('./AdvicePanel.vue')), when: (c) => ['consult', 'advise'].includes(c.entry!.step),
     props: ({ record, entry }) => ({ record, entry }),

@@ -90,7 +90,7 @@ const columns = computed<Column<Import>[]>(() => [
   <PageHead :title="t('import.title')" :hint="t('import.hint')" />
   <div v-if="!data" class="card"><LoadState :problem="failed" :trace="trace" @retry="load" /></div>
   <div v-else class="imports">
-    <section class="card">
+    <section class="card" data-form>
       <el-steps :active="at" finish-status="success" simple>
         <el-step :title="t('import.step1')" />
         <el-step :title="t('import.step2')" />
@@ -105,6 +105,7 @@ const columns = computed<Column<Import>[]>(() => [
         <button type="button" class="btn" :disabled="busy" @click="template">{{ t('import.template') }}</button>
         <span v-if="busy" class="soft" role="status">{{ t('import.working') }}</span>
       </div>
+      <p v-if="chosen === 'reference'" class="soft">{{ t('import.law') }}</p>
       <p v-if="problem" class="error" role="alert">{{ problem }}</p>
       <template v-if="job">
         <h2>{{ job.file }} · {{ job.title }} · {{ t('import.rows', { n: job.rows }) }} · {{ t(`import.${job.state}` as Key) }}</h2>

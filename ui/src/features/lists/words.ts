@@ -10,6 +10,10 @@ export const t = dictionary({
       'nothing is written; an import can be taken back. Ended matters are history; open ones go on, their time counts from ' +
       'the day on which they were accepted.',
   },
+  'import.law': {
+    zh: '法律法规可以直接选公布的 Word（DOCX）或 TXT 文件，自动分成条文，全县各乡镇都能查到。',
+    en: 'A law can be imported as it was published, in DOCX or TXT. It is cut into articles, which every township finds.',
+  },
   'import.mediation': { zh: '调解案件', en: 'Mediation cases' },
   'import.event': { zh: '事件', en: 'Events' },
   'import.file': { zh: '选择文件', en: 'File' },

@@ -6,8 +6,10 @@ import { useRoute, useRouter } from 'vue-router'
 import DataTable from '../../kit/DataTable.vue'
 import EmptyState from '../../kit/EmptyState.vue'
 import EntryDialog from '../../forms/EntryDialog.vue'
+import FeatureSlot from '../../kit/FeatureSlot.vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
+import { collect } from '../../kit/slots'
 import TabBar from '../../kit/TabBar.vue'
 import type { Column, Sort } from '../../kit/table'
 import { useChosenColumns } from '../../list/columns'
@@ -17,6 +19,7 @@ import { api, download } from '../../shared/api'
 import type { Schemas } from '../../shared/behind'
 import { date } from '../../shared/format'
 import { useResource, useTask } from '../../shared/resource'
+import type { RegisterSlot } from '../../shared/slots/register'
 import { useSession } from '../../shared/stores/session'
 import { useWorkbench } from '../../shared/stores/workbench'
 import { groupOf, groups } from './groups'
@@ -26,6 +29,8 @@ type Show = 'open' | 'due' | 'closed'
 type Entry = Schemas['RegisterEntry']
 const shows: Show[] = ['open', 'due', 'closed']
 const mostListed = 10_000
+
+const slots = collect(import.meta.glob<{ slots: RegisterSlot[] }>('../*/register.slot.ts', { eager: true }))
 
 const route = useRoute()
 const router = useRouter()
@@ -124,7 +129,9 @@ const exportList = () => run(async () => {
           {{ t('map') }}
         </RouterLink>
         <ColumnsMenu v-model="chosenColumns" :columns="everyColumn" :always="first" />
-        <RouterLink v-if="chosen.may_add" class="btn" :to="{ path: '/import', query: { kind: chosen.id } }">{{ t('bring') }}</RouterLink>
+        <RouterLink v-if="chosen.may_add" class="btn" :to="{ path: '/import', query: { kind: chosen.id } }">
+          {{ t(chosen.id === 'reference' ? 'bringLaw' : 'bring') }}
+        </RouterLink>
         <button type="button" class="btn" :disabled="!rows.length" @click="sheet?.print()">{{ t('record.print') }}</button>
         <button type="button" class="btn" :disabled="!rows.length || busy" @click="exportList">{{ t('export') }}</button>
         <button v-if="chosen.may_add" type="button" class="btn main" @click="adding = true">＋ {{ t('add') }}</button>
@@ -188,6 +195,10 @@ const exportList = () => run(async () => {
         </template>
       </DataTable>
     </section>
+    <FeatureSlot
+      v-if="chosen && data && show === 'open'" at="below" :slots="slots"
+      :context="{ register: chosen.id, mayAdd: chosen.may_add, typed: asked, titles: rows.map((e) => e.title), reload: again }"
+    />
   </div>
   <PrintSheet
     ref="sheet" :title="t('sheet', { place: session.session?.box.organisation_name ?? '', what: chosen?.title ?? '', n: rows.length })"

@@ -14,6 +14,7 @@ export const t = dictionary({
   hint: { zh: '名称、电话、村名、拼音或首字母', en: 'Name, telephone, village, pinyin or initials' },
   add: { zh: '新增', en: 'Add' },
   bring: { zh: '从表格导入', en: 'Bring a table' },
+  bringLaw: { zh: '导入法律或表格', en: 'Import a law or a table' },
   open: { zh: '在用 {n}', en: 'In use {n}' },
   due: { zh: '待核对 {n}', en: 'To look at {n}' },
   closed: { zh: '已停用', en: 'Closed' },

@@ -7,5 +7,4 @@ export const slots: RecordSlot[] = [
     when: (c) => c.record.actions.some((a) => a.effect === 'merge_into'),
     props: (c) => ({ record: c.record, onDone: c.reload }),
   },
-  { at: 'side', order: 60, view: later(() => import('./CasesPanel.vue')), props: (c) => ({ id: c.record.id }) },
 ]

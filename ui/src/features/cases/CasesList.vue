@@ -1,25 +1,20 @@
 <script setup lang="ts">
 // Ended matters like this one, why they are alike and how they ended; guidance on
 // such matters, and typical cases of the whole county.
-import FoldCard from '../../kit/FoldCard.vue'
 import { computed } from 'vue'
-import { api } from '../../shared/api'
-import { useResource } from '../../shared/resource'
+import FoldCard from '../../kit/FoldCard.vue'
+import type { Schemas } from '../../shared/behind'
+import type { Row } from '../../shared/types'
 import { t } from './words'
 
-const props = defineProps<{ id: string }>()
-// These are hints: without them the page is whole.
-const { data } = useResource(() => api.get('/records/{id}/cases', { path: { id: props.id } }), [() => props.id])
-const cases = computed(() => data.value?.items ?? [])
-const guides = computed(() => data.value?.guides ?? [])
-const library = computed(() => data.value?.library ?? [])
-const count = computed(() => cases.value.length + guides.value.length + library.value.length)
+const props = defineProps<{ cases: Schemas['SimilarCase'][]; guides: Row[]; library?: Row[]; open?: boolean }>()
+const count = computed(() => props.cases.length + props.guides.length + (props.library?.length ?? 0))
 const fen = 100
 const yuan = (amount: number) => (amount / fen).toLocaleString('zh-CN')
 </script>
 
 <template>
-  <FoldCard v-if="count" class="cases" :title="t('cases.title')" :count="count" :open="guides.length > 0">
+  <FoldCard v-if="count" class="cases" :title="t('cases.title')" :count="count" :open="open || guides.length > 0">
     <template v-if="guides.length">
       <h2>{{ t('cases.guides') }}</h2>
       <ul>
@@ -54,6 +49,7 @@ const yuan = (amount: number) => (amount / fen).toLocaleString('zh-CN')
 
 <style scoped>
 .cases ul { display: grid; gap: 12px; margin: 0; padding: 0; list-style: none; }
+.cases ul + h2 { margin-top: 14px; }
 .cases p { margin-top: 2px; font-size: 14px; }
 .cases .tag { margin-left: 8px; }
 .cases mark { margin-right: 6px; }

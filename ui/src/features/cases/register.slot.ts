@@ -1,0 +1,9 @@
+import { later } from '../../shared/later'
+import type { RegisterSlot } from '../../shared/slots/register'
+
+export const slots: RegisterSlot[] = [
+  {
+    at: 'below', order: 10, view: later(() => import('./TemplatesCard.vue')), when: (c) => ['reference', 'duty_item'].includes(c.register),
+    props: ({ reload, ...shown }) => ({ ...shown, key: shown.register, onAdopted: reload }),
+  },
+]
