@@ -76,6 +76,7 @@ var copyProbes = map[string]func(*testBox, *domain.Record) func() string{
 var copiesTestedElsewhere = map[string]string{
 	"conversions":     "conversion.TestTheOtherHalfIsNamedWhenOneIsErased",
 	"portal receipts": "node.TestErasingReachesPortal",
+	"archive":         "node.TestDigestsAndLoansFollowTheirCase",
 	"hand-offs":       "TestErasingNamesHandoffs",
 	"outbox":          "httpapi.TestDoorLosesNothing/texts",
 	"wall":            "httpapi.TestDoorLosesNothing/scene",

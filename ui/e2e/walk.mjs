@@ -161,6 +161,11 @@ const walks = {
     await ended(box)
     await countyTests({ bin, data: join(root, 'demo'), port: port + 2, password, context, test, ended })
   },
+  pool: async () => {
+    box.child.kill('SIGTERM')
+    await ended(box)
+    await (await import('./pool.mjs')).default({ ...kit, bin, data: join(root, 'demo'), port: port + 2, ended })
+  },
 }
 // Any other walk is a file of its name, whose default export takes the kit.
 await (walks[walk] ?? (async () => (await import(`./${walk}.mjs`)).default({ ...kit, window })))()

@@ -5,6 +5,7 @@ import (
 	_ "embed"
 	"errors"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -29,7 +30,7 @@ var (
 )
 
 // SeedPlace makes the box of a tenant with a few people and, in a township,
-// some matters of the last days.
+// some matters of the last days and its filed disputes.
 func SeedPlace(ctx context.Context, dir string, p Place) ([]Login, error) {
 	if err := service.Init(dir); err != nil {
 		return nil, err
@@ -45,7 +46,7 @@ func SeedPlace(ctx context.Context, dir string, p Place) ([]Login, error) {
 		box:    box,
 		ctx:    ctx,
 		clock:  clock,
-		dice:   rand.New(rand.NewPCG(2017, uint64(len(p.Name)))),
+		dice:   rand.New(rand.NewPCG(2017, uint64(slices.Index(Neighbours, p)+1))),
 		people: map[string]service.Caller{},
 		end:    end,
 	}
@@ -64,6 +65,9 @@ func SeedPlace(ctx context.Context, dir string, p Place) ([]Login, error) {
 			s.tell(pick(s, stories), pick(s, s.villages)),
 			[]move{{after: 10 * minute, who: "duty", step: "accept"}}[:i%2],
 		)
+	}
+	if len(s.villages) > 0 && s.err == nil {
+		s.neighbourDisputes(p)
 	}
 	s.play()
 	if p == County {
@@ -86,6 +90,9 @@ func (s *seeder) place(p Place) error {
 		if r.Level == domain.LevelVillage && r.Parent == p.Code {
 			s.villages = append(s.villages, r)
 		}
+	}
+	if len(s.villages) > 0 {
+		own = append(own, mediationOffices(p)...)
 	}
 	if _, err := s.box.ImportDivisions(s.ctx, own); err != nil {
 		return err
@@ -112,6 +119,7 @@ func (s *seeder) place(p Place) error {
 	}
 	if len(s.villages) > 0 {
 		staff = append(staff, person{"grid", "网格员", "演示网格员", "/m", domain.RoleGridMember, s.villages[0].Code})
+		staff = append(staff, disputeStaff(p)...)
 	} else {
 		staff = append(staff, person{"officer", "县中心", "演示县中心人员", "/app", domain.RoleCountyOfficer, p.Code})
 	}

@@ -34,7 +34,8 @@ func (s *seeder) registers() {
 		{title: "医疗损害", kind: "expert", content: "医疗纠纷、伤残等级"},
 	} {
 		entry("expert", surnames[i]+"某某·"+e.title, e.kind,
-			map[string]any{"skills": e.content, "ground": "consent", "agreed_on": s.date(-200), "until": s.date(300*i - 3)})
+			map[string]any{"skills": e.content, "ground": "consent", "agreed_on": s.date(-200), "until": s.date(300*i - 3),
+				"disputes": [][]any{{"06"}, {"01", "06", "07"}, {"0503"}, {"01"}, {"02", "0902"}, {"0502"}}[i]})
 	}
 	for _, a := range []story{
 		{title: "平安志愿者协会", kind: "peace", content: "巡逻、劝导、守护路口"},
@@ -111,7 +112,7 @@ func (s *seeder) admissions() {
 	}
 	for i, c := range []story{
 		{title: "枫桥镇人民调解委员会", kind: "town", content: "02"},
-		{title: "劳动争议调解委员会", kind: "trade", content: "06"},
+		{title: "劳动争议调解委员会", kind: "trade", content: "07"},
 	} {
 		s.life(s.morning(30+i), "justice", "committee", "add", map[string]any{"title": c.title + "（演示）", "type": c.kind, "office": committee,
 			"disputes": []any{c.content}, "contact": s.person(), "phone": s.phone(), "remark": "本条为演示数据。"}, nil)
@@ -169,7 +170,7 @@ func (s *seeder) answering() {
 	for i, m := range []story{
 		{title: "演示调解员", kind: "02", content: "邻里和宅基地，从事调解 12 年"},
 		{title: surnames[4] + "某某（演示）", kind: "01", content: "婚姻家庭"},
-		{title: surnames[5] + "某某（演示）", kind: "06", content: "劳动报酬、工伤"},
+		{title: surnames[5] + "某某（演示）", kind: "07", content: "劳动报酬、工伤"},
 	} {
 		fields := map[string]any{"title": m.title, "committee": committee, "disputes": []any{m.kind}, "skills": m.content,
 			"phone": s.phone(), "village": s.villages[i].Code, "ground": "appointed", "until": s.date(400)}

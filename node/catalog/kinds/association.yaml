@@ -1,10 +1,11 @@
 # 社会组织和志愿队伍: who helps, with how many people, whom to call.
 id: association
-version: 1
-level: 2
+version: 2
+level: 3
 title: {zh: 社会组织和志愿队伍, en: Associations and volunteers}
 family: register
-readers: [grid_member, village_cadre, mediator, station_officer, duty_officer, leader, justice_officer, petition_officer]
+readers: [grid_member, village_cadre, mediator, station_officer, duty_officer, leader, justice_officer, petition_officer, county_officer]
+shared: [active]
 unique: [title]
 
 tables:

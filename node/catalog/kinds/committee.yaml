@@ -1,11 +1,12 @@
 # 调解委员会: where disputes are mediated, of which kinds, for which villages. A case
 # proposes those that fit it.
 id: committee
-version: 1
-level: 2
+version: 2
+level: 3
 title: {zh: 调解委员会, en: Committees}
 family: register
-readers: [grid_member, village_cadre, mediator, station_officer, duty_officer, leader, justice_officer, petition_officer]
+readers: [grid_member, village_cadre, mediator, station_officer, duty_officer, leader, justice_officer, petition_officer, county_officer]
+shared: [active]
 unique: [title]
 proposes: {committee: office}
 

@@ -1,11 +1,12 @@
 # 专家、顾问和乡贤: whom a mediation, a matter or a response asks for advice.
 # They agreed to stand here, or do so by their office.
 id: expert
-version: 1
-level: 2
+version: 2
+level: 3
 title: {zh: 专家、顾问和乡贤, en: Experts and advisers}
 family: register
-readers: [grid_member, village_cadre, mediator, station_officer, duty_officer, leader, justice_officer, petition_officer]
+readers: [grid_member, village_cadre, mediator, station_officer, duty_officer, leader, justice_officer, petition_officer, county_officer]
+shared: [active]
 unique: [title, phone]
 
 tables:
@@ -112,7 +113,7 @@ generic:
     hands: [station_officer, justice_officer]
     all: [grid_member, village_cadre, mediator, station_officer, duty_officer, leader, justice_officer, petition_officer]
 
-columns: [title, type, skills, unit, phone, village]
+columns: [title, type, disputes, skills, unit, phone, village]
 heading: [type]
 search:
   type: type

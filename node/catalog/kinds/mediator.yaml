@@ -1,11 +1,12 @@
 # 调解员: who mediates which disputes. A case proposes those who fit it, and who of
 # them has least in hand.
 id: mediator
-version: 1
-level: 2
+version: 2
+level: 3
 title: {zh: 调解员, en: Mediators}
 family: register
-readers: [grid_member, village_cadre, mediator, station_officer, duty_officer, leader, justice_officer, petition_officer]
+readers: [grid_member, village_cadre, mediator, station_officer, duty_officer, leader, justice_officer, petition_officer, county_officer]
+shared: [active]
 unique: [title, phone]
 proposes: {assigned: account}
 

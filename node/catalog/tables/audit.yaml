@@ -16,6 +16,10 @@ tables:
       - {code: unlock, zh: 解锁, en: Unlocked}
       - {code: grant, zh: 调整授权, en: Roles changed}
       - {code: reveal, zh: 显示个人信息, en: Full value read}
+      - {code: archive_ask, zh: 申请调阅卷宗, en: File asked for}
+      - {code: archive_lend, zh: 同意调阅卷宗, en: File lent}
+      - {code: archive_refuse, zh: 不同意调阅卷宗, en: File refused}
+      - {code: archive_read, zh: 查看借阅的卷宗, en: Lent file read}
       - {code: open_matter, zh: 打开事项, en: Matter opened}
       - {code: open_file, zh: 打开附件, en: Attachment opened}
       - {code: open_original, zh: 打开附件原件（含拍摄地点）, en: "Attachment opened as it was taken, with its place"}

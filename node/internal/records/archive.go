@@ -49,3 +49,9 @@ func ArchiveScope(custodians []string) domain.Scope {
 
 // archiveTerm is none that domain.ScopeTerms gives.
 func archiveTerm(custodian string) string { return "archive:" + custodian }
+
+// KindDigest is the de-identified form of a filed case, which the mediators of the whole county search.
+const KindDigest = "case_digest"
+
+// DigestTerm is the only index term of a digest that a township shares. No ordinary search asks for it.
+func DigestTerm(custodian string) string { return "digest:" + custodian }

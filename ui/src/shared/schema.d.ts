@@ -377,7 +377,7 @@ export interface paths {
         };
         /**
          * Whether the county keeps an archive of mediation, and who read what in it
-         * @description Whether the county keeps an archive of mediation, and who read what in it. For county_officer, leader, justice_officer, system_admin.
+         * @description Whether the county keeps an archive of mediation, and who read what in it. For system_admin, mediator, justice_officer, leader, county_officer.
          */
         get: operations["getArchive"];
         put?: never;
@@ -386,6 +386,86 @@ export interface paths {
          * @description Open or stop the county's archive of mediation. For system_admin.
          */
         post: operations["openArchive"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/archive/requests": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Ask a township for the full file behind a digest
+         * @description Ask a township for the full file behind a digest. For mediator, justice_officer, leader.
+         */
+        post: operations["requestFile"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/archive/requests/{id}/decision": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Lend a file for 30 days, or refuse with a reason
+         * @description Lend a file for 30 days, or refuse with a reason. For justice_officer, leader.
+         */
+        post: operations["decideFileRequest"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/archive/requests/{id}/reading": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * The answer to one's request, with the file if it is lent; its owner sees each look
+         * @description The answer to one's request, with the file if it is lent; its owner sees each look. For mediator, justice_officer, leader.
+         */
+        post: operations["readLentFile"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/archive/requests/{id}/scan": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * An attachment of a lent file; its owner sees each look
+         * @description An attachment of a lent file; its owner sees each look. For mediator, justice_officer, leader.
+         */
+        post: operations["readLentScan"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4780,8 +4860,10 @@ export interface components {
         };
         ArchiveState: {
             county: boolean;
+            digests: boolean;
             loans: components["schemas"]["Loan"][];
             open: boolean;
+            requests: components["schemas"]["FileRequest"][];
         };
         Asked: {
             clock?: string;
@@ -5680,6 +5762,54 @@ export interface components {
             size: number;
             state: string;
             tells?: boolean;
+        };
+        FileDecision: {
+            lend?: boolean;
+            reason?: string;
+        };
+        FileLine: {
+            text: string;
+            title: string;
+        };
+        FileReading: {
+            left: number;
+            request: components["schemas"]["FileRequest"];
+            scans: components["schemas"]["FileScan"][];
+            sections: components["schemas"]["FileSection"][];
+        };
+        FileRequest: {
+            answer?: string;
+            at: number;
+            case?: string;
+            decider?: string;
+            decides: boolean;
+            digest?: string;
+            id: string;
+            mine: boolean;
+            office: string;
+            purpose: string;
+            reader: string;
+            /** @enum {string} */
+            state: "waiting" | "lent" | "refused" | "ended";
+            title: string;
+            township: string;
+            until?: number;
+        };
+        FileRequestInput: {
+            digest: string;
+            purpose: string;
+        };
+        FileScan: {
+            hash: string;
+            name: string;
+            size: number;
+        };
+        FileScanInput: {
+            hash: string;
+        };
+        FileSection: {
+            lines: components["schemas"]["FileLine"][];
+            title: string;
         };
         FiledDocument: {
             filed_at: number;
@@ -8802,6 +8932,187 @@ export interface operations {
             400: components["responses"]["400"];
             401: components["responses"]["401"];
             403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    requestFile: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["FileRequestInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FileRequest"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    decideFileRequest: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["FileDecision"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FileRequest"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    readLentFile: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FileReading"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    readLentScan: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["FileScanInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/octet-stream": string;
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
             409: components["responses"]["409"];
             413: components["responses"]["413"];
             422: components["responses"]["422"];

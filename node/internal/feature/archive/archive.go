@@ -1,12 +1,15 @@
-// Package archive keeps the county's archive of mediation: townships give it what
-// they have filed, and see who read it.
+// Package archive keeps the county's archive of mediation. Townships give the county what they have filed, share it
+// with one another in de-identified form, lend single files on request, and see who read them. See DESIGN.md.
 package archive
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"math"
+	"slices"
+	"sync"
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -29,6 +32,8 @@ const listLent = "lent" // cases that were read, by tenant, the newest first
 // Archive is what the box does for it.
 type Archive struct {
 	app *app.App
+	// answering is held from the check of a request to its write, so that a double press writes once.
+	answering sync.Mutex
 }
 
 // New registers the feature.
@@ -39,6 +44,15 @@ func New(a *app.App, reg *app.Registry) *Archive {
 	reg.StepHook(app.StepHook{Compute: b.lend, Validate: b.signed})
 	reg.Consumer(jobs.Consumer{Name: "archive.give", Kinds: []string{records.KindMediation},
 		Scope: b.scope, Rescan: b.eachCase, Handle: b.give})
+	reg.Consumer(jobs.Consumer{Name: "archive.digests", Kinds: []string{records.KindMediation},
+		Scope: b.digestScope, Rescan: b.eachCase, Handle: b.keepDigest})
+	reg.Index(ledger.Lists{Part: "archive.requests", Version: 1, Of: indexRequest,
+		Feeds: func(r *domain.Record) bool { return r.Definition.ID == kindRequest }})
+	reg.StepHook(app.StepHook{Companions: sendRequest})
+	reg.Copies(matter.Copy{Name: "archive", Is: func(r *domain.Record) bool {
+		return r.Definition.ID == records.KindDigest || r.Definition.ID == kindCopy
+	}})
+	reg.Inbox(view.InboxSource{ID: "archive", Title: domain.Text{ZH: "调阅申请", EN: "Requests for files"}, Who: searchers, Read: b.inboxRows})
 	reg.Routes(b.routes()...)
 	reg.ArchiveReaders(b.mayRead)
 	return b
@@ -73,7 +87,11 @@ func (b *Archive) scope() (scope string, active bool, err error) {
 	if !open || err != nil || own == p.Members.County || !b.app.Node.HoldsSeat(own) {
 		return "", false, err
 	}
-	return fmt.Sprint(p.Members.County, "/", p.Seat(own).Term), true, nil
+	return seatScope(p, own), true, nil
+}
+
+func seatScope(p *policy.Policy, own string) string {
+	return fmt.Sprint(p.Members.County, "/", p.Seat(own).Term)
 }
 
 func (b *Archive) eachCase(_ context.Context, visit func(envelope.RecordID) error) error {
@@ -102,14 +120,21 @@ func (b *Archive) give(ctx context.Context, r *domain.Record) error {
 	if !known || r.Custodian != b.app.Node.Organisation() || !records.Filed(def, r) || records.InArchive(def, r, p.Members.County) {
 		return nil
 	}
+	if err := b.yieldToLink(ctx); err != nil {
+		return err
+	}
+	return b.app.Commands.Tx(ctx, func(t *matter.Turn) error { return t.GrantContent(r, p.Members.County) })
+}
+
+// yieldToLink pauses while much waits for the link to the county.
+func (b *Archive) yieldToLink(ctx context.Context) error {
 	if link, _ := b.app.Node.CountyLink(); link.Out > maxBacklog {
 		select {
 		case <-time.After(backlogPause):
 		case <-ctx.Done():
-			return ctx.Err()
 		}
 	}
-	return b.app.Commands.Tx(ctx, func(t *matter.Turn) error { return t.GrantContent(r, p.Members.County) })
+	return ctx.Err()
 }
 
 // lend lets whoever says why read a case.
@@ -139,9 +164,10 @@ func (b *Archive) signed(_ *matter.Turn, d *matter.Draft, _ *domain.Record, wron
 }
 
 var (
-	sees = route.Right{Permission: "archive", Who: []string{domain.RoleCountyOfficer, domain.RoleLeader, domain.RoleJusticeOfficer,
-		domain.RoleSystemAdmin}}
-	opens = route.Right{Permission: "archive_rule", Who: []string{domain.RoleSystemAdmin}}
+	sees    = route.Right{Permission: "archive", Who: append([]string{domain.RoleSystemAdmin}, searchers...)}
+	asks    = route.Right{Permission: "archive_request", Who: []string{domain.RoleMediator, domain.RoleJusticeOfficer, domain.RoleLeader}}
+	decides = route.Right{Permission: "archive_decision", Who: []string{domain.RoleJusticeOfficer, domain.RoleLeader}}
+	opens   = route.Right{Permission: "archive_rule", Who: []string{domain.RoleSystemAdmin}}
 )
 
 func (b *Archive) routes() []route.Route {
@@ -150,6 +176,16 @@ func (b *Archive) routes() []route.Route {
 			Summary: "Whether the county keeps an archive of mediation, and who read what in it"}, b.state),
 		route.New(route.Route{Right: opens, Method: route.Post, Path: "/archive", ID: "openArchive", Repeat: route.Harmless,
 			Summary: "Open or stop the county's archive of mediation"}, b.open),
+		route.New(route.Route{Right: asks, Method: route.Post, Path: "/archive/requests", ID: "requestFile", Repeat: route.Answer,
+			Summary: "Ask a township for the full file behind a digest"}, b.ask),
+		route.New(route.Route{Right: decides, Method: route.Post, Path: "/archive/requests/:id/decision", ID: "decideFileRequest",
+			Repeat: route.Answer, Summary: "Lend a file for 30 days, or refuse with a reason"}, route.About(b.decide)),
+		route.New(route.Route{Right: asks, Method: route.Post, Path: "/archive/requests/:id/reading", ID: "readLentFile",
+			Repeat: route.Harmless, Summary: "The answer to one's request, with the file if it is lent; its owner sees each look"},
+			route.About(b.read)),
+		route.New(route.Route{Right: asks, Method: route.Post, Path: "/archive/requests/:id/scan", ID: "readLentScan",
+			Repeat: route.Harmless, Answers: "application/octet-stream", Summary: "An attachment of a lent file; its owner sees each look"},
+			route.About(b.readScan)),
 	}
 }
 
@@ -158,6 +194,10 @@ type ArchiveState struct {
 	Open   bool   `json:"open"`
 	County bool   `json:"county"` // the box is the county's, which decides
 	Loans  []Loan `json:"loans"`  // of the reader's tenant, at the county of all; the newest first
+	// Digests reports whether townships share digests, which they do from rules level 3.
+	Digests bool `json:"digests"`
+	// Requests are the reader's own, and those for the files for which the reader answers.
+	Requests []FileRequest `json:"requests"`
 }
 
 // Loan is one reading of a case.
@@ -176,38 +216,51 @@ const mostLoans = 200
 
 func (b *Archive) state(c *route.Call, _ route.None) (out ArchiveState, err error) {
 	p := b.app.Node.Policy()
-	out = ArchiveState{County: b.app.Directory.IsCounty(b.app.Node.Organisation()), Loans: []Loan{}}
+	out = ArchiveState{County: b.app.Directory.IsCounty(b.app.Node.Organisation()), Loans: []Loan{}, Requests: []FileRequest{}}
+	_, _, out.Digests = p.Kind(records.KindDigest)
 	if out.Open, err = b.ArchiveOpen(p); err != nil || onlyAdministers(c.Caller) {
 		return out, err
 	}
 	if err := b.app.Records.Sync(c.Context); err != nil {
 		return out, err
 	}
+	v := b.app.Views.For(c.Caller)
+	if home := p.HomeOf(c.Caller, b.app.Node.Organisation()); v.IsArchivist() || answersFor(v, home) {
+		if err := b.addBorrowed(v, home, &out); err != nil {
+			return out, err
+		}
+	}
+	err = b.addRequests(v, &out)
+	slices.SortStableFunc(out.Loans, func(x, y Loan) int { return cmp.Compare(y.At, x.At) })
+	return out, err
+}
+
+// addBorrowed adds who of the county borrowed the cases of a tenant and of those below it.
+func (b *Archive) addBorrowed(v *view.Viewer, home string, out *ArchiveState) error {
 	var all [][]byte
-	for _, tenant := range p.Tenants(p.HomeOf(c.Caller, b.app.Node.Organisation())) {
+	for _, tenant := range v.Policy.Tenants(home) {
 		all = append(all, records.KeyOf(listLent, tenant))
 	}
-	v := b.app.Views.For(c.Caller)
 	rows := b.app.Records.Merge(false, all...)
 	for len(out.Loans) < mostLoans {
 		hit, more, err := rows.Next()
 		if err != nil || !more {
-			return out, err
+			return err
 		}
-		r, def, err := b.app.Records.Visible(p, c.Caller.Subject, hit.ID)
+		r, def, err := b.app.Records.Visible(v.Policy, v.Caller.Subject, hit.ID)
 		if errors.Is(err, errs.ErrNotFound) {
 			continue
 		}
 		if err != nil {
-			return out, err
+			return err
 		}
-		some, err := b.loansOf(v, lookup.Found{Record: r, Def: def, Sight: domain.SightOf(p, c.Caller.Subject, def, r)})
+		some, err := b.loansOf(v, lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)})
 		if err != nil {
-			return out, err
+			return err
 		}
 		out.Loans = append(out.Loans, some...)
 	}
-	return out, nil
+	return nil
 }
 
 func onlyAdministers(c policy.Caller) bool {

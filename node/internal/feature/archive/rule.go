@@ -28,15 +28,12 @@ func (b *Archive) ArchiveOpen(p *policy.Policy) (bool, error) {
 	return r != nil && r.State == records.ArchiveInUse, err
 }
 
-// archivists are who reads in the archive, at the county.
-var archivists = []string{domain.RoleCountyOfficer, domain.RoleLeader}
+// searchers may search the archive in de-identified form.
+var searchers = []string{domain.RoleMediator, domain.RoleJusticeOfficer, domain.RoleLeader, domain.RoleCountyOfficer}
 
 // mayRead reports whether the caller may look for words in the archive.
 func (b *Archive) mayRead(v *view.Viewer) (bool, error) {
-	m := v.Policy.Members
-	if m == nil || !slices.ContainsFunc(v.Caller.Grants, func(g domain.Grant) bool {
-		return slices.Contains(archivists, g.Role) && g.Organisation == m.County
-	}) {
+	if !slices.ContainsFunc(v.Caller.Grants, func(g domain.Grant) bool { return slices.Contains(searchers, g.Role) }) {
 		return false, nil
 	}
 	return b.ArchiveOpen(v.Policy)

@@ -27,7 +27,8 @@ type RegisterChoice struct {
 	// Values may fill the fields beside it.
 	Values map[string]any `json:"values"`
 
-	fits int
+	fits     int
+	township string // another one that keeps it
 }
 
 const (
@@ -55,7 +56,7 @@ func (b *Registers) choices(c *route.Call, _ route.None) (RegisterChoices, error
 		out.Found += len(found)
 		for _, e := range found {
 			out.Items = append(out.Items, RegisterChoice{
-				ID: e.id.String(), Title: e.title, Register: id, Values: e.values, fits: fits(def, e, wanted),
+				ID: e.id.String(), Title: e.title, Register: id, Values: e.values, fits: fits(def, e.values, wanted), township: e.township,
 			})
 		}
 	}
@@ -71,6 +72,9 @@ func (b *Registers) choices(c *route.Call, _ route.None) (RegisterChoices, error
 // explain says what an entry is, and why it stands where it does.
 func (e *RegisterChoice) explain(viewer *view.Viewer, def *domain.Definition, wanted []string) {
 	var hints, reasons []string
+	if e.township != "" {
+		hints = append(hints, viewer.Policy.Name(e.township))
+	}
 	for _, key := range def.Columns {
 		if words := viewer.FieldText(def, key, e.Values[key]); words != "" && key != domain.FieldTitle {
 			hints = append(hints, words)
@@ -86,9 +90,16 @@ func (e *RegisterChoice) explain(viewer *view.Viewer, def *domain.Definition, wa
 	e.Hint, e.Reason = strings.Join(hints, " · "), strings.Join(reasons, viewer.Say("；", "; "))
 }
 
-func fits(def *domain.Definition, e *entry, wanted []string) (n int) {
+// specialityWeight lets a fitting speciality count for more than the same village and committee together.
+const specialityWeight = 3
+
+func fits(def *domain.Definition, values map[string]any, wanted []string) (n int) {
 	for _, f := range def.Fields {
-		n += len(inCommon(&f, e.values[f.Key], wanted))
+		common := len(inCommon(&f, values[f.Key], wanted))
+		if f.Table == specialities {
+			common *= specialityWeight
+		}
+		n += common
 	}
 	return n
 }

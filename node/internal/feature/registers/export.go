@@ -1,6 +1,7 @@
 package registers
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -68,13 +69,20 @@ func (b *Registers) export(c *route.Call, in RegisterExportInput) (route.File, e
 		if e.due != records.NoDue {
 			lookBy = records.ClockTime(e.due)[:len("2006-01-02")]
 		}
-		rows = append(rows, append(cells, sheet.Cell{Text: view.StateTitle(def, e.state)}, sheet.Cell{Text: lookBy}))
+		cells = append(cells, sheet.Cell{Text: view.StateTitle(def, e.state)}, sheet.Cell{Text: lookBy})
+		if spansCounty(p, def) {
+			cells = append(cells, sheet.Cell{Text: p.Name(cmp.Or(e.from, custodian))})
+		}
+		rows = append(rows, cells)
 	}
 	var columns []domain.Text
 	for _, f := range fields {
 		columns = append(columns, f.Title)
 	}
 	columns = append(columns, domain.Text{ZH: "状态", EN: "State"}, domain.Text{ZH: "核对期限", EN: "Look by"})
+	if spansCounty(p, def) {
+		columns = append(columns, townshipTitle)
+	}
 	file, err := view.Workbook(p.Name(custodian)+view.Say("", " ")+def.Title.In(c.Caller.Lang), columns, rows)
 	if err != nil {
 		return route.File{}, err

@@ -18,6 +18,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/statute"
 	"github.com/fengqiao/fengqiao/node/seal"
+	"github.com/fengqiao/fengqiao/search/fold"
 )
 
 // pool holds the entries of one register in memory, so that they are found
@@ -33,24 +34,25 @@ type pool struct {
 
 // entry is one line of a register as the pool knows it.
 type entry struct {
-	id      envelope.RecordID
-	changed int64
-	state   string
-	open    bool
-	due     int64  // when somebody must look at it again
-	clock   string // by which
-	hand    string // unit of whoever entered or changed it last
-	writers []envelope.RecordID
-	from    string // another tenant, whose entry the whole county reads
-	title   string
-	lng     int64 // in 1e-6 degree, 0 where nobody knows
-	lat     int64
-	picture bool           // it has the address of one
-	values  map[string]any // of its fields, codes as they are
-	words   string         // by which it is found, in small letters
-	key     string         // what no other entry may share
-	created int64
-	twin    *entry // the one that answers, where two boxes entered the same apart
+	id       envelope.RecordID
+	changed  int64
+	state    string
+	open     bool
+	due      int64  // when somebody must look at it again
+	clock    string // by which
+	hand     string // unit of whoever entered or changed it last
+	writers  []envelope.RecordID
+	from     string // another tenant, whose entry the whole county reads
+	township string // from, in a directory: its entries stand by township
+	title    string
+	lng      int64 // in 1e-6 degree, 0 where nobody knows
+	lat      int64
+	picture  bool           // it has the address of one
+	values   map[string]any // of its fields, codes as they are
+	words    string         // by which it is found, one a line, in the form of fold.Compact
+	key      string         // what no other entry may share
+	created  int64
+	twin     *entry // the one that answers, where two boxes entered the same apart
 }
 
 func (b *Registers) pool(custodian, kind string) *pool {
@@ -150,6 +152,12 @@ func (b *Registers) reread(p *pool, id envelope.RecordID, changed int64) error {
 		e.from, e.due = r.Custodian, records.NoDue
 	}
 	p.drop(id)
+	if e.from != "" && isDirectory(def) {
+		if e.title == "" {
+			return nil // Its keys have not arrived yet.
+		}
+		e.key, e.township = "", e.from
+	}
 	e.changed = changed
 	p.entries[id] = e
 	if e.open && e.key != "" {
@@ -190,13 +198,25 @@ func (b *Registers) entryOf(def *domain.Definition, r *domain.Record) (*entry, e
 		}
 	}
 	e.values, e.title, e.key = values, records.Text(values[domain.FieldTitle]), uniqueKey(def, values)
-	full, initials := catalog.Spell(e.title)
-	words := []string{e.title, full, initials, statute.InFigures(e.title)}
-	for _, key := range append(slices.Clone(def.Columns), def.Search.Text...) {
-		words = append(words, b.inWords(def, key, values[key]))
-	}
-	e.words = strings.ToLower(strings.Join(words, "\n"))
+	e.words = b.wordsOf(def, r.Custodian, e)
 	return e, nil
+}
+
+func (b *Registers) wordsOf(def *domain.Definition, custodian string, e *entry) string {
+	full, initials := catalog.Spell(e.title)
+	asName, nameInitials := catalog.SpellName(e.title)
+	words := []string{e.title, full, initials, asName, nameInitials, statute.InFigures(e.title)}
+	for _, key := range append(slices.Clone(def.Columns), def.Search.Text...) {
+		words = append(words, b.inWords(def, key, e.values[key]))
+	}
+	if isDirectory(def) {
+		words = append(words, b.app.Directory.OrganisationName(custodian))
+		words = append(words, b.specialityWords(def, e.values)...)
+	}
+	for i, word := range words {
+		words[i] = fold.Compact(word)
+	}
+	return strings.Join(words, "\n")
 }
 
 // inWords says a value in Chinese, the language in which people look for it.
@@ -219,9 +239,12 @@ func uniqueKey(def *domain.Definition, values map[string]any) string {
 }
 
 // find gives the entries that hold every word, those first whose name begins
-// with what was typed. Another tenant's twin is left out.
+// with what was typed, and the tenant's own before others'. Another tenant's twin is left out.
 func (p *pool) find(typed string, wanted func(*entry) bool) []*entry {
-	words := strings.Fields(strings.ToLower(typed))
+	words := strings.Fields(typed)
+	for i, word := range words {
+		words[i] = fold.Compact(word)
+	}
 	var out []*entry
 	for _, e := range p.entries {
 		if (e.twin == nil || e.from == "") && wanted(e) && !slices.ContainsFunc(words,
@@ -230,13 +253,14 @@ func (p *pool) find(typed string, wanted func(*entry) bool) []*entry {
 		}
 	}
 	rank := func(e *entry) int {
-		if len(words) > 0 && strings.HasPrefix(strings.ToLower(e.title), words[0]) {
+		if len(words) > 0 && strings.HasPrefix(e.words, words[0]) {
 			return 0
 		}
 		return 1
 	}
 	slices.SortFunc(out, func(x, y *entry) int {
-		return cmp.Or(cmp.Compare(rank(x), rank(y)), cmp.Compare(x.title, y.title), strings.Compare(x.id.String(), y.id.String()))
+		return cmp.Or(cmp.Compare(rank(x), rank(y)), cmp.Compare(x.township, y.township), cmp.Compare(x.title, y.title),
+			strings.Compare(x.id.String(), y.id.String()))
 	})
 	return out
 }

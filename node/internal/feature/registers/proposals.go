@@ -3,6 +3,7 @@ package registers
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -29,6 +30,7 @@ type Proposal struct {
 	Values map[string]any `json:"values"`         // by what the step asks
 
 	fits, load int
+	distance   int // among equals: 0 can be assigned, 1 has no login, 2 works in another township
 }
 
 const (
@@ -36,6 +38,8 @@ const (
 	mostLoad      = 99 // that is counted
 	// fieldWords of an entry are those by which a matter is known to be meant.
 	fieldWords = "words"
+	// askedWithoutLogin is the field of a case for mediators who cannot be assigned.
+	askedWithoutLogin = "former_mediators"
 )
 
 // proposals finds entries that fit a matter and name what its step asks for: a
@@ -73,7 +77,9 @@ func (b *Registers) proposalsFor(c *route.Call, m matched, asked []string) ([]Pr
 	if err != nil {
 		return items, err
 	}
-	slices.SortStableFunc(items, func(x, y Proposal) int { return cmp.Or(cmp.Compare(y.fits, x.fits), cmp.Compare(x.load, y.load)) })
+	slices.SortStableFunc(items, func(x, y Proposal) int {
+		return cmp.Or(cmp.Compare(y.fits, x.fits), cmp.Compare(x.distance, y.distance), cmp.Compare(x.load, y.load))
+	})
 	if weak := slices.IndexFunc(items, func(item Proposal) bool { return 2*item.fits < items[0].fits }); weak >= 0 {
 		items = items[:weak] // beside what fits well
 	}
@@ -169,9 +175,17 @@ func (b *Registers) withParents(wanted []string) []string {
 }
 
 func (b *Registers) propose(viewer *view.Viewer, register *domain.Definition, e *entry, m matched, asked []string) (Proposal, bool) {
-	choice := RegisterChoice{Values: e.values}
+	choice := RegisterChoice{Values: maps.Clone(e.values)}
+	delete(choice.Values, register.Proposes[domain.FieldCommittee]) // That a committee has the case says nothing for it.
 	choice.explain(viewer, register, m.wanted)
-	out := Proposal{Entry: e.id.String(), Title: e.title, Values: map[string]any{}, fits: fits(register, e, m.wanted)}
+	out := Proposal{Entry: e.id.String(), Title: e.title, Values: map[string]any{}, fits: fits(register, choice.Values, m.wanted)}
+	if register.ID == kindMediator && (e.from != "" || e.values[register.Proposes[domain.FieldAssigned]] == nil) {
+		out.Reason = choice.Reason
+		return withoutLogin(viewer, e, out, asked), out.fits > 0 && m.def.Family == domain.FamilyMediation
+	}
+	if e.township != "" {
+		return out, false // A case is not moved to another township's committee by naming it.
+	}
 	reasons := []string{choice.Reason}
 	for _, word := range wordsIn(e, m.text) {
 		out.fits += 2 // says more than a type that many things have
@@ -195,6 +209,21 @@ func (b *Registers) propose(viewer *view.Viewer, register *domain.Definition, e 
 	reasons = slices.DeleteFunc(reasons, func(s string) bool { return s == "" })
 	out.Text, out.Reason = strings.Join(texts, viewer.Say("；", "; ")), strings.Join(reasons, viewer.Say("；", "; "))
 	return out, out.fits > 0 && len(out.Values) > 0
+}
+
+// withoutLogin completes the proposal of a mediator who cannot work on the case at this box. The proposal says how
+// to reach them, and names them in the case where the step has a field for that.
+func withoutLogin(viewer *view.Viewer, e *entry, out Proposal, asked []string) Proposal {
+	name, where := e.title, viewer.Say("无账号", "no login")
+	if out.distance = 1; e.from != "" {
+		out.distance, where = 2, viewer.Policy.Name(e.from)
+		name += "（" + where + "）"
+	}
+	out.Text = where + viewer.Say("，电话 ", ", telephone ") + records.Text(e.values[fieldPhone])
+	if slices.Contains(asked, askedWithoutLogin) {
+		out.Values[askedWithoutLogin] = name
+	}
+	return out
 }
 
 // load counts the open matters that somebody has in hand.

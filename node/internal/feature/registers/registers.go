@@ -37,6 +37,7 @@ func New(a *app.App, reg *app.Registry) *Registers {
 	reg.Index(ledger.Lists{Part: "registers", Version: 2, Of: uses, Feeds: wantedErased})
 	reg.StepHook(app.StepHook{Validate: b.guardTwice, Companions: b.handOver})
 	reg.OnErase(b.strike)
+	reg.Consumer(b.sharing())
 	reg.Job(jobs.Job{Name: "registers.cache", Every: time.Minute, Run: b.readAhead})
 	return b
 }

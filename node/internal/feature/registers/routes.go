@@ -213,6 +213,9 @@ func (b *Registers) entries(c *route.Call, _ route.None) (RegisterPage, error) {
 			out.Columns = append(out.Columns, RegisterColumn{Key: f.Key, Title: f.Title.In(c.Caller.Lang), Extra: extra})
 		}
 	}
+	if spansCounty(p, def) {
+		out.Columns = slices.Insert(out.Columns, 1, RegisterColumn{Key: columnTownship, Title: townshipTitle.In(c.Caller.Lang)})
+	}
 	out.Found = len(found)
 	keepers := keepersOf(p, def, custodian)
 	for _, e := range found[:min(limit, len(found))] {
@@ -225,7 +228,11 @@ func (b *Registers) entries(c *route.Call, _ route.None) (RegisterPage, error) {
 		}
 		keepers.say(&line, c.Caller, e)
 		for _, column := range out.Columns {
-			line.Cells = append(line.Cells, view.FieldText(def, column.Key, e.values[column.Key]))
+			text := view.FieldText(def, column.Key, e.values[column.Key])
+			if column.Key == columnTownship {
+				text = p.Name(cmp.Or(e.from, custodian))
+			}
+			line.Cells = append(line.Cells, text)
 		}
 		out.Items = append(out.Items, line)
 	}
@@ -233,13 +240,16 @@ func (b *Registers) entries(c *route.Call, _ route.None) (RegisterPage, error) {
 	return out, err
 }
 
-// without names the villages that no entry in use stands for.
+// without names the villages that no entry in use stands for. A register that nobody has begun lacks none.
 func (b *Registers) without(ctx context.Context, def *domain.Definition, custodian string) ([]string, error) {
 	var names []string
 	if f, ok := def.FieldAt(domain.FieldVillage); !ok || !f.Required {
 		return nil, nil
 	}
 	found, err := b.found(ctx, def, custodian, "", func(e *entry) bool { return e.open })
+	if err != nil || len(found) == 0 {
+		return nil, err
+	}
 	there := map[string]bool{}
 	for _, e := range found {
 		there[records.Text(e.values[domain.FieldVillage])] = true
@@ -250,5 +260,5 @@ func (b *Registers) without(ctx context.Context, def *domain.Definition, custodi
 			names = append(names, o.Name)
 		}
 	}
-	return names, err
+	return names, nil
 }

@@ -20,7 +20,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
-	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
@@ -252,9 +251,8 @@ type searching struct {
 // scopes are the viewer's, with the archive.
 func (s *searching) scopes() [3]domain.Scope {
 	out := s.viewer.scopes()
-	if s.archive {
-		out[1] = append(out[1], records.ArchiveScope(s.Policy.MemberTenants())...)
-	}
+	archive := s.archiveScope()
+	out[0], out[1] = append(out[0], archive...), append(out[1], archive...)
 	return out
 }
 
@@ -263,6 +261,7 @@ type match struct {
 	lookup.Found
 	passages []view.Passage
 	numbers  []string
+	title    string // de-identified, of a case that the caller has not borrowed
 }
 
 func (s *searching) run(ctx context.Context) (api.SearchResult, error) {
@@ -447,6 +446,9 @@ func (s *searching) judge(ids []string) ([]match, error) {
 		if m.passages, m.numbers, err = s.passages(f); err != nil {
 			return nil, err
 		}
+		if err := s.addDigest(&m); err != nil {
+			return nil, err
+		}
 		if s.matches(m) {
 			out = append(out, m)
 		}
@@ -464,14 +466,10 @@ func (s *searching) visibleHit(text string) (lookup.Found, bool, error) {
 	if errors.Is(err, errs.ErrNotFound) {
 		return lookup.Found{}, false, nil
 	}
-	if err != nil || !Searchable(def) || r.Erased || !s.fits(def, r) {
+	if err != nil || !Searchable(def) && !isDigest(def) || r.Erased || !s.fits(def, r) {
 		return lookup.Found{}, false, err
 	}
-	f := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(s.Policy, s.Caller.Subject, def, r)}
-	if f.Sight == domain.SightSummary && s.archive && s.Lends(def, r) {
-		f.Sight = domain.SightText // found by its words; opened by whoever says why
-	}
-	return f, true, nil
+	return lookup.Found{Record: r, Def: def, Sight: domain.SightOf(s.Policy, s.Caller.Subject, def, r)}, true, nil
 }
 
 // fits: the record, which may be newer than the index, passes the filters.
@@ -502,7 +500,7 @@ func valuesOf(def *domain.Definition, r *domain.Record) (out FacetValues) {
 	within(FacetType, def.Search.Type)
 	add(FacetTown, r.Custodian)
 	add(FacetVillage, r.Text(domain.FieldVillage))
-	add(FacetYear, time.UnixMilli(r.CreatedAt).In(records.Local).Format("2006"))
+	add(FacetYear, filedUnder(def, r).Format("2006"))
 	add(FacetState, r.State)
 	within(FacetOutcome, def.Search.Outcome)
 	if def.Family == domain.FamilyMediation {
@@ -653,10 +651,7 @@ func (s *searching) hits(found []match) ([]api.SearchHit, error) {
 			return nil, err
 		}
 		out[i].Row = row
-		if m.Def.Family == domain.FamilyMediation {
-			out[i].Committee = s.Policy.Name(m.Record.Text(domain.FieldCommittee))
-			out[i].Outcome = s.FieldLabel(m.Def, m.Def.Search.Outcome, m.Record.Text(m.Def.Search.Outcome))
-		}
+		s.describeCase(m, &out[i])
 		out[i].Snippets = s.endSnippets(m)
 		for _, p := range m.passages {
 			if marks := s.mark(p); len(marks) > 0 && len(out[i].Snippets) < maxSnippets {

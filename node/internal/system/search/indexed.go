@@ -81,7 +81,7 @@ func (b *Search) SearchText(c policy.Caller, r *domain.Record) (SearchText, erro
 func (v *viewer) searchText(r *domain.Record) (SearchText, error) {
 	out := SearchText{ID: r.ID.String(), Gone: true, Erased: r.Erased}
 	def, ok := v.Policy.Definition(r.Definition)
-	if !ok || !Searchable(def) || r.Erased {
+	if !ok || !Searchable(def) && !(isDigest(def) && domain.IsShared(def, r)) || r.Erased {
 		return out, nil
 	}
 	if counts, err := v.Box.Imported(r); err != nil || !counts {
@@ -89,6 +89,9 @@ func (v *viewer) searchText(r *domain.Record) (SearchText, error) {
 	}
 	out = SearchText{ID: out.ID, Values: valuesOf(def, r), At: r.CreatedAt, Scope: domain.ScopeTerms(def, r)}
 	out.Scope = append(out.Scope, records.ArchiveTerms(def, r, v.Box.Organisation())...)
+	if isDigest(def) {
+		out.Scope = []string{records.DigestTerm(r.Custodian)}
+	}
 	for _, n := range append([]string{r.Number}, r.Aliases...) {
 		if n != "" {
 			out.Numbers = append(out.Numbers, n)
@@ -207,7 +210,7 @@ func (v *viewer) notes(def *domain.Definition, r *domain.Record) (out []view.Pas
 	title := v.Say("办理意见", "Note")
 	for _, e := range records.AllEntries(r) {
 		for _, s := range e.Sealed {
-			if s.Part != seal.Full || s.Path != domain.InNote {
+			if s.Part != seal.Full || s.Path != domain.InNote || v.HidesDraft(def, r, e) {
 				continue
 			}
 			text, err := v.Open(r, s)

@@ -11,29 +11,33 @@ import { useFurther, useResource } from '../../shared/resource'
 import type { SearchInput } from '../../shared/types'
 import { t } from './words'
 
+/** With `digests` it searches what townships share; otherwise the cases that the county's box holds. */
+const props = defineProps<{ digests: boolean }>()
+const filed = props.digests ? { kind: 'case_digest' } : { kind: 'mediation', state: 'archived' }
 const facets = ['town', 'type', 'year', 'outcome'] as const
 const page = 50
 const typed = ref('')
 const q = ref<SearchInput>({})
 const fetchPage = (offset = 0) =>
-  api.post('/search', { body: { ...q.value, kind: 'mediation', state: 'archived', sort: q.value.q ? '' : 'time', limit: page, offset } })
+  api.post('/search', { body: { ...q.value, ...filed, sort: q.value.q ? '' : 'time', limit: page, offset } })
 const { data, problem, load } = useResource(() => fetchPage(), [q])
 const further = useFurther(data, (pages) => fetchPage(pages.flatMap((p) => p.items).length))
 const hits = computed(() => further.pages.value.flatMap((p) => p.items))
 /** said is what of a case has the words; its codes stand in the columns. */
-const said = (h: (typeof hits.value)[number]) => (h.snippets ?? []).filter((s) => !s.text.includes(h.row.heading))
+const said = (h: (typeof hits.value)[number]) =>
+  (h.snippets ?? []).filter((s) => !s.text.includes(h.row.heading) && s.text !== h.row.title)
 const narrow = (facet: typeof facets[number], value: string) => { q.value = { ...q.value, [facet]: value || undefined } }
 const columns = computed<Column<(typeof hits.value)[number]>[]>(() => [
   { id: 'case', title: t('case') },
   { id: 'type', title: t('type'), text: (h) => h.row.type_text },
-  { id: 'committee', title: t('committee') },
+  { id: 'committee', title: t(props.digests ? 'town' : 'committee') },
   { id: 'year', title: t('year'), text: (h) => new Date(h.row.created_at).getFullYear() },
   { id: 'outcome', title: t('outcome'), text: (h) => h.outcome },
 ])
 </script>
 
 <template>
-  <section class="card">
+  <section>
     <form class="row bar" role="search" @submit.prevent="q = { ...q, q: typed.trim() }">
       <el-input v-model="typed" class="grow" maxlength="100" clearable :placeholder="t('find')" :aria-label="t('find')" />
       <el-select
@@ -48,15 +52,16 @@ const columns = computed<Column<(typeof hits.value)[number]>[]>(() => [
     </form>
     <LoadState v-if="!data" :problem="problem" :rows="8" @retry="load" />
     <template v-else>
-      <p class="soft">{{ t('total', { n: data.total }) }} · {{ t('why') }}</p>
+      <p class="soft">{{ t('total', { n: data.total }) }} · {{ t(digests ? 'whyDigests' : 'why') }}</p>
       <EmptyState v-if="!hits.length" :text="t('none')" />
       <DataTable v-else :label="t('case')" :columns="columns" :rows="hits" :row-key="(h) => h.row.id">
         <template #case="{ row: h }">
-          <RouterLink :to="`/r/${h.row.id}`">{{ h.row.number || h.row.heading }}</RouterLink> {{ h.row.title }}
+          <RouterLink :to="`/r/${h.row.id}`">{{ h.row.title || h.row.heading }}</RouterLink>
+          <span class="soft small number">{{ h.row.number }}</span>
           <span v-for="(s, i) in said(h)" :key="i" class="soft small snippet">{{ s.field }}{{ t('mark.colon') }}{{ s.text }}</span>
         </template>
         <template #committee="{ row: h }">
-          {{ h.committee || h.row.custodian_name }} <span class="soft small">{{ h.row.custodian_name }}</span>
+          {{ h.committee || h.row.custodian_name }} <span v-if="h.committee" class="soft small">{{ h.row.custodian_name }}</span>
         </template>
       </DataTable>
       <p v-if="data.total > hits.length" class="further">
@@ -70,6 +75,7 @@ const columns = computed<Column<(typeof hits.value)[number]>[]>(() => [
 .bar { flex-wrap: wrap; gap: 8px; margin-bottom: 10px; }
 .bar .grow { min-width: 240px; }
 .facet { width: 150px; }
+.number { margin-left: 8px; }
 .snippet { display: block; }
 .further { padding-top: 12px; text-align: center; }
 </style>

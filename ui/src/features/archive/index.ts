@@ -4,11 +4,11 @@ export const pages: Page[] = [
   {
     path: 'archive',
     title: { zh: '县级调解档案库', en: 'Mediation archive' },
-    at: ['matters'],
+    at: ['cases', 'matters'],
     order: 8,
     initials: 'dak',
-    may: (session) => !!session.session?.box.county && session.has('county_officer', 'leader', 'justice_officer'),
-    manual: 'mediation#the-countys-archive',
+    may: (session) => !!session.session?.box.county && session.has('county_officer', 'leader', 'justice_officer', 'mediator'),
+    manual: 'archive',
     view: () => import('./ArchiveView.vue'),
   },
   {
@@ -18,7 +18,7 @@ export const pages: Page[] = [
     order: 2,
     initials: 'dak',
     may: (session) => !!session.session?.box.county && session.has('system_admin'),
-    manual: 'mediation#the-countys-archive',
+    manual: 'archive',
     view: () => import('./ArchiveView.vue'),
   },
 ]

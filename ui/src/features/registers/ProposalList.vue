@@ -13,7 +13,7 @@ type Proposal = components['schemas']['Proposal']
 /** asks are the paths that the step wants filled. With `sendTo`, each proposed unit is a button that dispatches the matter. */
 const props = defineProps<{ record: string; asks: string[]; sendTo?: (unit: string) => void }>()
 const emit = defineEmits<{ take: [values: Record<string, unknown>] }>()
-const known = ['assigned', 'committee', 'to', 'targets']
+const known = ['assigned', 'former_mediators', 'committee', 'to', 'targets']
 const asks = computed(() => props.asks.filter((path) => known.includes(path)).join(','))
 const { data } = useResource(
   async () => (asks.value ? api.get('/registers/proposals', { query: { record: props.record, asks: asks.value } }) : null),
@@ -33,7 +33,12 @@ const take = (p: Proposal) =>
         <b>{{ p.title }}</b> <template v-if="p.text">{{ p.text }}</template>
         <small class="soft">{{ p.reason }}</small>
       </span>
-      <button type="button" class="btn" :aria-label="`${t('take')}${t('mark.colon')}${p.title}`" @click="take(p)">{{ t('take') }}</button>
+      <button
+        v-if="Object.keys(p.values).length" type="button" class="btn" :aria-label="`${t('take')}${t('mark.colon')}${p.title}`"
+        @click="take(p)"
+      >
+        {{ t('take') }}
+      </button>
     </p>
   </section>
 </template>

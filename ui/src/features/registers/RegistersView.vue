@@ -39,7 +39,8 @@ const workbench = useWorkbench()
 const tick = () => workbench.tick
 const registers = useResource(() => api.get('/registers'), [tick])
 const all = computed(() => registers.data.value?.items ?? [])
-const chosen = computed(() => all.value.find((r) => r.id === route.query.register) ??
+const usual = session.has('mediator', 'justice_officer', 'county_officer') ? 'mediator' : undefined
+const chosen = computed(() => all.value.find((r) => r.id === (route.query.register ?? usual)) ??
   groups.flatMap(inGroup)[0])
 const inGroup = (group: string) => all.value.filter((r) => groupOf(r.id) === group)
 const tabs = computed(() => groups.filter((id) => inGroup(id).length).map((id) => ({ id, text: t(`group.${id}`) })))

@@ -1,0 +1,303 @@
+package node_test
+
+import (
+	"encoding/json"
+	"errors"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/feature/archive"
+	"github.com/fengqiao/fengqiao/node/internal/feature/registers"
+	"github.com/fengqiao/fengqiao/node/service"
+)
+
+// sharedPool is a county with an open archive. One township owns cases, and a mediator of the other looks for them.
+type sharedPool struct {
+	*testing.T
+	county, owner, other                  *countyBox
+	officer, justice, mediator, colleague service.Caller
+}
+
+func newSharedPool(t *testing.T, level uint16) *sharedPool {
+	p := &sharedPool{T: t, county: newCountyBoxAt(t, countyCode, level), owner: newCountyBoxAt(t, townA, level),
+		other: newCountyBoxAt(t, townB, level)}
+	p.officer = p.county.person(t, "xianji", domain.Grant{Role: domain.RoleCountyOfficer, Organisation: countyCode})
+	system := p.county.person(t, "xitong", domain.Grant{Role: domain.RoleSystemAdmin, Organisation: countyCode})
+	p.justice = p.owner.person(t, "sifa", domain.Grant{Role: domain.RoleJusticeOfficer, Organisation: townA})
+	p.mediator = p.other.person(t, "tiaojie", domain.Grant{Role: domain.RoleMediator, Organisation: townB})
+	p.colleague = p.other.person(t, "tongshi", domain.Grant{Role: domain.RoleMediator, Organisation: townB})
+	federate(t, p.county, p.owner, p.other)
+	p.settle()
+	p.until("the archive does not open", func() bool {
+		_, err := p.county.Box.Create(t.Context(), system, "case_archive", "", service.Input{})
+		return err == nil
+	})
+	return p
+}
+
+func (p *sharedPool) settle() { converge(p.T, time.Minute, p.county, p.owner, p.other) }
+
+func (p *sharedPool) must(err error) {
+	p.Helper()
+	if err != nil {
+		p.Fatalf("%v: %+v", err, err)
+	}
+}
+
+func (p *sharedPool) until(what string, done func() bool) {
+	p.Helper()
+	until(p.T, what, func() bool {
+		p.must(p.owner.Box.Supervise(p.Context()))
+		return done()
+	})
+}
+
+func (p *sharedPool) file(facts string, more map[string]any) envelope.RecordID {
+	p.Helper()
+	fields := map[string]any{"title": "骆建国与陈水根排水纠纷", "type": "0201", "source": "application", "committee": townA, "facts": facts,
+		"outcome": "written", "parties/0/name": "骆建国", "parties/0/role": "applicant", "parties/0/phone": "13800001234",
+		"parties/1/name": "陈水根", "parties/1/role": "respondent"}
+	for key, value := range more {
+		fields[key] = value
+	}
+	r, err := p.owner.Box.Create(p.Context(), p.owner.Box.Technician(), "mediation", "import", service.Input{Fields: fields})
+	p.must(err)
+	return r.ID
+}
+
+func (p *sharedPool) search(at *countyBox, who service.Caller, kind, words string) []api.SearchHit {
+	p.Helper()
+	out, err := at.Box.Search(p.Context(), who, service.SearchQuery{Text: words, Only: service.Facets{kind}})
+	p.must(err)
+	return out.Items
+}
+
+func (p *sharedPool) digests(words string) []api.SearchHit {
+	return p.search(p.other, p.mediator, "case_digest", words)
+}
+
+func (p *sharedPool) state(at *countyBox, who service.Caller) (out archive.ArchiveState) {
+	p.Helper()
+	p.must(at.Box.Call(p.Context(), who, "getArchive", nil, nil, &out))
+	return out
+}
+
+func (p *sharedPool) ask(digest string) (map[string]string, error) {
+	var out archive.FileRequest
+	err := p.other.Box.Call(p.Context(), p.mediator, "requestFile", nil, archive.FileRequestInput{Digest: digest, Purpose: "办同类案件"}, &out)
+	return map[string]string{"id": out.ID}, err
+}
+
+// answer has the owner decide a request, and waits until the asker's box has the answer.
+func (p *sharedPool) answer(request map[string]string, in archive.FileDecision) {
+	p.Helper()
+	p.settle()
+	p.must(p.owner.Box.Call(p.Context(), p.justice, "decideFileRequest", request, in, nil))
+	p.settle()
+}
+
+func (p *sharedPool) read(who service.Caller, request map[string]string) (out archive.FileReading, err error) {
+	err = p.other.Box.Call(p.Context(), who, "readLentFile", request, nil, &out)
+	return out, err
+}
+
+func (p *sharedPool) json(v any) string {
+	text, err := json.Marshal(v)
+	p.must(err)
+	return string(text)
+}
+
+func (p *sharedPool) namesNobody(what string, v any) {
+	p.Helper()
+	for _, secret := range []string{"骆建国", "陈水根", "13800001234"} {
+		if text := p.json(v); strings.Contains(text, secret) {
+			p.Errorf("%s has %s: %s", what, secret, text)
+		}
+	}
+}
+
+const eaves = "陈水根的滴水檐越界，雨水冲坏骆建国的墙，电话13800001234。"
+
+func TestMediatorBorrowsAnotherTownshipsFile(t *testing.T) {
+	t.Parallel()
+	p := newSharedPool(t, envelope.Level)
+	p.file(eaves, map[string]any{"restricted": "minor"})
+	id := p.file(eaves, nil)
+	_, err := p.owner.Box.Attach(t.Context(), p.justice, id, service.Upload{Name: "协议.txt", Body: strings.NewReader("签字的协议")})
+	p.must(err)
+	p.until("no digest reaches the other township", func() bool { return len(p.digests("滴水檐")) > 0 })
+	p.settle()
+	hits := p.digests("滴水檐")
+	if len(hits) != 1 || hits[0].Row.Title != "甲与乙排水纠纷" || len(p.digests("骆建国")) > 0 || len(p.search(p.other, p.mediator, "", "滴水檐")) > 0 {
+		t.Fatalf("found %+v", hits)
+	}
+	p.namesNobody("the hit", hits)
+
+	refused, err := p.ask(hits[0].Row.ID)
+	p.must(err)
+	if _, err := p.ask(hits[0].Row.ID); err == nil {
+		t.Error("one file is asked for twice at once")
+	}
+	p.settle()
+	if asked := p.state(p.owner, p.justice).Requests; len(asked) != 1 || !asked[0].Decides || asked[0].Purpose != "办同类案件" {
+		t.Fatalf("the owner has %+v", asked)
+	}
+	if err := p.owner.Box.Call(t.Context(), p.justice, "decideFileRequest", refused, archive.FileDecision{}, nil); err == nil {
+		t.Error("a request is refused without a reason")
+	}
+	neighbour := p.other.person(t, "sifa2", domain.Grant{Role: domain.RoleJusticeOfficer, Organisation: townB})
+	err = p.other.Box.Call(t.Context(), neighbour, "decideFileRequest", refused, archive.FileDecision{Lend: true}, nil)
+	if !errors.Is(err, service.ErrNotFound) {
+		t.Errorf("the asker's own township decides: %v", err)
+	}
+	p.answer(refused, archive.FileDecision{Reason: "当事人不同意"})
+	if told, err := p.read(p.mediator, refused); err != nil || told.Request.Answer != "当事人不同意" || len(told.Sections) > 0 {
+		t.Errorf("the mediator is told %+v, %v", told, err)
+	}
+
+	lent, err := p.ask(hits[0].Row.ID)
+	p.must(err)
+	p.answer(lent, archive.FileDecision{Lend: true})
+	var file archive.FileReading
+	p.until("the copy does not arrive", func() bool {
+		file, err = p.read(p.mediator, lent)
+		return err == nil
+	})
+	if text := p.json(file); !strings.Contains(text, "雨水冲坏骆建国的墙") || strings.Contains(text, "13800001234") || len(file.Scans) != 1 {
+		t.Errorf("the lent file is %s", text)
+	}
+	if _, err := p.read(p.colleague, lent); !errors.Is(err, service.ErrNotFound) {
+		t.Errorf("a colleague reads the lent file: %v", err)
+	}
+	_, err = p.read(p.mediator, lent)
+	p.must(err)
+	p.settle()
+	if looks := p.state(p.owner, p.justice).Loans; len(looks) != 2 || looks[0].Reason != "办同类案件" || looks[0].By == "" {
+		t.Errorf("after two looks the owner sees %+v", looks)
+	}
+	theirs, err := p.other.Box.Record(id)
+	p.must(err)
+	if values, err := p.other.Box.PlainValues(theirs, "title", "facts"); err != nil || len(values) > 0 {
+		t.Errorf("the borrower's box opens the case itself: %v, %v", values, err)
+	}
+	p.other.clock.ahead.Add((31 * 24 * time.Hour).Milliseconds())
+	if late, err := p.read(p.mediator, lent); err != nil || late.Request.State != "ended" || len(late.Sections) > 0 {
+		t.Errorf("after a month the mediator gets %+v, %v", late, err)
+	}
+}
+
+func TestDigestsAndLoansFollowTheirCase(t *testing.T) {
+	t.Parallel()
+	p := newSharedPool(t, envelope.Level)
+	step := func(id envelope.RecordID, step string, in service.Input) {
+		t.Helper()
+		_, err := p.owner.Box.Step(t.Context(), p.justice, id, step, "", in)
+		p.must(err)
+	}
+	cases, loans := map[string]envelope.RecordID{}, map[string]map[string]string{}
+	for _, word := range []string{"围墙", "噪音", "停车"} {
+		cases[word] = p.file("双方因"+word+"问题发生争执。", nil)
+		p.until("no digest of "+word, func() bool { return len(p.digests(word)) == 1 })
+		request, err := p.ask(p.digests(word)[0].Row.ID)
+		p.must(err)
+		p.answer(request, archive.FileDecision{Lend: true})
+		loans[word] = request
+	}
+	withheld, err := envelope.ParseRecordID(p.digests("停车")[0].Row.ID)
+	p.must(err)
+	step(withheld, "withhold", service.Input{})
+	step(cases["停车"], "note", service.Input{Note: "摘要已撤下"})
+	step(cases["围墙"], "correct", service.Input{Fields: map[string]any{"restricted": "minor"}, Inputs: map[string]any{"reason": "typo"}, Note: "涉及孩子"})
+	leader := domain.Grant{Role: domain.RoleLeader, Organisation: townA}
+	eraseNow(t, p.owner.Box, [2]service.Caller{p.owner.person(t, "leader01", leader), p.owner.person(t, "leader02", leader)}, cases["噪音"],
+		&p.owner.clock, &p.county.clock, &p.other.clock)
+	p.file("双方因装修问题发生争执。", nil) // The consumer has passed the other cases when this one has its digest.
+	p.until("digests outlive their cases", func() bool { return len(p.digests("装修")) == 1 && len(p.digests("争执")) == 1 })
+	for _, word := range []string{"围墙", "噪音"} {
+		if file, err := p.read(p.mediator, loans[word]); err != nil || file.Request.State != "ended" || strings.Contains(p.json(file), word) {
+			t.Errorf("%s is still lent: %+v, %v", word, file, err)
+		}
+	}
+	erased, err := p.owner.Box.View(p.justice, cases["噪音"])
+	if err != nil || strings.Contains(p.json(erased.Erasure), "还没有清除") {
+		t.Errorf("copies of the erased case remain: %s, %v", p.json(erased.Erasure), err)
+	}
+}
+
+// TestCountySearchNamesNobody holds at rules level 2, which has no digests.
+func TestCountySearchNamesNobody(t *testing.T) {
+	t.Parallel()
+	p := newSharedPool(t, 2)
+	id := p.file(eaves, nil)
+	find := func(words string) []api.SearchHit { return p.search(p.county, p.officer, "", words) }
+	p.until("the county finds nothing", func() bool { return len(find("滴水檐")) == 1 })
+	p.namesNobody("the county's hit", find("滴水檐"))
+	if hits := find("骆建国"); len(hits) > 0 {
+		t.Errorf("a name finds %+v", hits)
+	}
+	if page, err := p.county.Box.View(p.officer, id); err != nil || page.Fields["facts"].V != nil {
+		t.Errorf("the case is open before it is borrowed: %v", err)
+	}
+	mine := p.county.Box.AccountName(p.officer.User.String())
+	_, err := p.county.Box.Step(t.Context(), p.officer, id, "borrow", "", service.Input{Note: "评查", Inputs: map[string]any{"reader": mine}})
+	p.must(err)
+	if len(find("骆建国")) != 1 {
+		t.Error("a borrowed case is not found by its words")
+	}
+}
+
+func TestDirectoryIsSharedWhenTheLevelRises(t *testing.T) {
+	t.Parallel()
+	p := newSharedPool(t, 2)
+	enter := func(at *countyBox, name, disputes string) {
+		_, err := at.Box.Create(t.Context(), at.duty, "mediator", "", service.Input{Fields: map[string]any{"title": name,
+			"committee": at.Box.Organisation(), "disputes": []any{disputes}, "phone": "13800005678", "ground": "consent"}})
+		p.must(err)
+	}
+	listed := func(at *countyBox, who service.Caller, words string) (lines []string) {
+		var page registers.RegisterPage
+		p.must(at.Box.Call(t.Context(), who, "listRegisterEntries", map[string]string{"register": "mediator", "q": words}, nil, &page))
+		for _, e := range page.Items {
+			lines = append(lines, e.Title+"@"+e.Cells[1])
+		}
+		return lines
+	}
+	enter(p.owner, "曾小试", "01")
+	enter(p.other, "曾小试", "07") // The same person may serve two townships.
+	p.settle()
+	if got := listed(p.other, p.mediator, ""); len(got) != 1 {
+		t.Errorf("at level 2 a township lists %v", got)
+	}
+	p.must(p.county.County().RaiseLevel(t.Context(), envelope.Level, false))
+	there, here := "曾小试@"+p.other.Box.NameOf(townA), "曾小试@"+p.other.Box.NameOf(townB)
+	p.until("the older entry is not shared", func() bool { return slices.Equal(listed(p.other, p.mediator, "zxs"), []string{here, there}) })
+	if got := listed(p.other, p.mediator, "继承"); !slices.Equal(got, []string{there}) {
+		t.Errorf("by speciality: %v", got)
+	}
+	p.until("the county does not see the registers", func() bool { return len(listed(p.county, p.officer, "")) == 2 })
+
+	family, err := p.other.Box.Create(t.Context(), p.mediator, "mediation", "", service.Input{Fields: map[string]any{
+		"title": "分家", "type": "0103", "source": "application", "committee": townB}})
+	p.must(err)
+	var proposed registers.ProposalList
+	query := map[string]string{"record": family.ID.String(), "asks": "assigned,former_mediators"}
+	p.must(p.other.Box.Call(t.Context(), p.mediator, "listProposals", query, nil, &proposed))
+	want := "曾小试（" + p.other.Box.NameOf(townA) + "）"
+	if len(proposed.Items) != 1 || proposed.Items[0].Values["former_mediators"] != want || proposed.Items[0].Values["assigned"] != nil {
+		t.Errorf("proposed %+v", proposed.Items)
+	}
+
+	people := p.other.Box.People("").Items
+	stranger := slices.IndexFunc(people, func(x api.Person) bool { return !strings.HasPrefix(x.Organisation, townB) })
+	if slices.ContainsFunc(people[stranger:], func(x api.Person) bool { return strings.HasPrefix(x.Organisation, townB) }) {
+		t.Errorf("the own township does not come first: %+v", people)
+	}
+	if name := p.other.Box.StaffName(p.justice.User); name != p.other.Box.RoleName(domain.RoleJusticeOfficer, "zh")+"（"+p.other.Box.NameOf(townA)+"）" {
+		t.Errorf("another township's officer is called %s", name)
+	}
+}

@@ -1,0 +1,9 @@
+import { later } from '../../shared/later'
+import type { RecordSlot } from '../../shared/slots/record'
+
+export const slots: RecordSlot[] = [
+  {
+    at: 'notice', order: 50, view: later(() => import('./DigestNote.vue')), when: (c) => c.kind.id === 'case_digest',
+    props: ({ record }) => ({ record }),
+  },
+]
