@@ -413,6 +413,9 @@ type FiledDocument struct {
 type Dossier struct {
 	Complete bool      `json:"complete"`
 	Missing  []Missing `json:"missing,omitempty"`
+	// Number (卷号) and ShelfMark (档号) are given when a mediation case is archived.
+	Number    string `json:"number,omitempty"`
+	ShelfMark string `json:"shelf_mark,omitempty"`
 }
 
 // Copy is somebody who was told, and who has read it.
@@ -527,6 +530,8 @@ type Record struct {
 	Addressed    []Addressed  `json:"addressed,omitempty"`
 	OfferedPhone string       `json:"offered_phone,omitempty"` // of the house to which it is offered
 	Notes        []RecordNote `json:"notes,omitempty"`
+	// MeetAt is when the parties of a mediation case meet next, in Unix milliseconds.
+	MeetAt int64 `json:"meet_at,omitempty"`
 }
 
 // RecordNote is something that the reader should know about a matter, with a button if one press settles it.

@@ -21,6 +21,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/feature/figures"
 	"github.com/fengqiao/fengqiao/node/internal/feature/handoff"
 	"github.com/fengqiao/fengqiao/node/internal/feature/inbox"
+	"github.com/fengqiao/fengqiao/node/internal/feature/mediation"
 	"github.com/fengqiao/fengqiao/node/internal/feature/notices"
 	"github.com/fengqiao/fengqiao/node/internal/feature/open311"
 	"github.com/fengqiao/fengqiao/node/internal/feature/outbox"
@@ -129,6 +130,7 @@ func newBox(o Options) *Box {
 	registers.New(a, reg)
 	cases.New(a, reg)
 	conversation.New(a, reg)
+	mediation.New(a, reg)
 	conversion.New(a, reg)
 	figures.New(a, reg)
 	assessment.New(a, reg)

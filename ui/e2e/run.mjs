@@ -16,7 +16,7 @@ import { patience, until } from './kit.mjs'
 
 // The longest come first, so that the workers finish at about the same time.
 const allWalks = [
-  'wall', 'look', 'desk', 'county', 'field', 'night', 'browsers', 'duty', 'mediation', 'outbox',
+  'wall', 'look', 'desk', 'county', 'field', 'night', 'browsers', 'duty', 'outbox',
   'registers', 'admin', 'window', 'outside', 'door', 'traces', 'setup', 'examples', 'erase', 'figures', 'report', 'film',
   'inbox', 'menu', 'list', 'conversation', 'dispatch', 'staff', 'tickets', 'manual',
   'conversion', 'settle', 'petition', 'pool', 'knowledge', 'papers',

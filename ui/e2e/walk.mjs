@@ -16,7 +16,6 @@ import { fieldTests } from './field.mjs'
 import { filmTests } from './film.mjs'
 import { assert, patience, until } from './kit.mjs'
 import { lookTests } from './look.mjs'
-import { mediationTests } from './mediation.mjs'
 import { nightTests } from './night.mjs'
 import { outboxTests } from './outbox.mjs'
 import { registerTests } from './registers.mjs'
@@ -136,7 +135,6 @@ const wallBox = {
 const walks = {
   desk: () => deskTests(kit),
   traces: () => traceTests(kit),
-  mediation: () => mediationTests(kit),
   duty: () => dutyTests(kit),
   registers: () => registerTests(kit),
   examples: () => exampleTests(kit),

@@ -34,14 +34,14 @@ func (s *seeder) cases() {
 	}
 	opening := s.opening()
 	s.mediate(s.end-30*minute, disputes[0], nil)
-	s.mediate(s.end-3*hour, disputes[7], opening[:1])
+	s.mediate(s.end-3*hour, disputes[7], append(opening[:1:1], meeting(s.end+2*hour, "镇调解室")))
 	s.mediate(s.morning(2), disputes[5], append(opening[:2:2],
 		s.ask("judge", "借条上没写利息，只有口头约定，出借人要求按一分计息，能支持吗？"),
 		move{after: 2 * hour, who: "judge", step: "advise", in: said(
 			"自然人之间借款，对利息没有约定或约定不明的，视为没有利息。建议先就本金达成一致，利息由双方自愿协商（演示）。")}))
 	s.mediate(s.morning(4), disputes[1], append(s.sessions(1),
 		s.ask("justice", "共用山墙已拆了一半，恢复原状费用很高，能不能改成补偿？协议里怎么写才稳妥？")))
-	s.mediate(s.morning(9), disputes[4], s.sessions(2))
+	s.mediate(s.morning(9), disputes[4], append(s.sessions(2), meeting(s.morning(0)+2*day, "村调解室")))
 	s.mediate(s.morning(33), disputes[2], s.sessions(2)) // over its thirty days
 	s.mediate(s.morning(12), disputes[8], append(s.sessions(1),
 		move{after: hour, who: "mediator", step: "ask_suspension", in: reason("expertise", "等待伤残鉴定。")},
@@ -97,6 +97,12 @@ func (s *seeder) mediate(at int64, d dispute, moves []move) {
 func (s *seeder) ask(who, question string) move {
 	in := inputs(map[string]any{"targets": []string{s.people[who].User.String()}}, question)
 	return move{after: hour, who: "mediator", step: "consult", in: in}
+}
+
+// meeting has the mediator arrange when and where the parties meet.
+func meeting(at int64, place string) move {
+	in := with(map[string]any{"meet_place": place}, map[string]any{"meet_at": at})
+	return move{after: 10 * minute, who: "mediator", step: "arrange", in: in}
 }
 
 // opening takes a case up to its mediators.
@@ -225,7 +231,7 @@ func (s *seeder) ending(retention string) []move {
 		{after: 4 * day, who: "mediator", step: "follow_up", in: visit},
 		{after: hour, who: "mediator", step: "rate", in: values(map[string]any{"rating": "satisfied"})},
 		{after: hour, who: "mediator", step: "close", in: values(map[string]any{"retention": retention})},
-		paper("back_cover", map[string]any{"compiled_by": "演示调解员", "compiled_on": today, "pages": 18}),
+		paper("back_cover", map[string]any{"compiled_by": "演示调解员", "compiled_on": today}),
 		{after: 2 * day, who: "justice", step: "archive", in: values(map[string]any{"retention": retention})},
 	}
 }

@@ -117,6 +117,7 @@ fields:
   # Of old registers: the day of a mediation that came to no agreement.
   - {key: mediated_on, title: {zh: 调解日期, en: Mediated on}, type: date}
   - {key: screened, title: {zh: 排查发现, en: Found by screening}, type: bool}
+  - {key: meet_place, title: {zh: 调解地点, en: Place of the meeting}, type: text, sensitivity: team, max: 100}
   - {key: followed, title: {zh: 群众可查进度, en: Followed by a citizen}, type: bool}
   - {key: receipt, title: {zh: 查询凭证, en: Receipt}, type: text, sensitivity: secret, max: 200}
 
@@ -310,7 +311,7 @@ documents:
     fields:
       - {key: compiled_by, title: {zh: 立卷人, en: Compiled by}, type: text, sensitivity: identity, mask: name, max: 40, required: true}
       - {key: compiled_on, title: {zh: 立卷日期, en: Compiled on}, type: date, required: true}
-      - {key: pages, title: {zh: 总页数, en: Pages}, type: int, min: 1, max: 100000, required: true}
+      - {key: pages, title: {zh: 总页数, en: Pages}, type: int, min: 1, max: 100000} # the bound dossier counts them
   - id: end_notice
     no: 8
     title: {zh: 终止调解通知书, en: Notice of termination}
@@ -478,7 +479,7 @@ steps:
     roles: [mediator, justice_officer]
     where: [assigned, committee, custodian]
     fields: [{key: parties}, {key: violence_check}, {key: violence_reported}, {key: restricted}, {key: moj_type},
-      {key: difficulty}, {key: assigned}, {key: entrustment}]
+      {key: difficulty}, {key: assigned}, {key: entrustment}, {key: type}, {key: facts}, {key: claims}, {key: former_mediators}]
     gate: accepting
     stop: [accept, consent]
     start: [mediate]
@@ -502,7 +503,7 @@ steps:
     to: assigned
     roles: [mediator, village_cadre, justice_officer]
     where: [assigned, committee, custodian]
-    fields: [{key: assigned, required: true}]
+    fields: [{key: assigned, required: true}, {key: former_mediators}]
     note: optional
   - id: reassign
     title: {zh: 更换调解员, en: Change mediators}
@@ -510,7 +511,7 @@ steps:
     from: [registered, mediating, suspended, agreed_written, agreed_oral, performing, performed, breached]
     roles: [justice_officer]
     where: [custodian]
-    fields: [{key: assigned, required: true}, {key: committee}]
+    fields: [{key: assigned, required: true}, {key: committee}, {key: former_mediators}]
     note: required
   - id: arrange # stands in the calendar of mediations
     title: {zh: 约定调解时间, en: Arrange a session}
@@ -518,6 +519,7 @@ steps:
     from: [accepted, assigned, mediating]
     roles: [mediator, justice_officer]
     where: [assigned, custodian]
+    fields: [{key: meet_place}]
     inputs:
       - {key: meet_at, title: {zh: 时间, en: Time}, type: time, future: true, required: true}
     note: optional
@@ -536,8 +538,16 @@ steps:
     where: [assigned, custodian]
     fields: [{key: sessions, required: true}, {key: parties}]
     gate: session
+  - id: draft_agreement # The parties sign its print, so it comes before the step that records their signatures.
+    title: {zh: 拟写协议书, en: Draft the agreement}
+    effect: document
+    document: agreement
+    from: [accepted, assigned, mediating]
+    roles: [mediator, justice_officer]
+    where: [assigned, custodian]
+    fields: [{key: performance_kind}, {key: perform_by}, {key: instalments}, {key: agreed_amount}]
   - id: agree_written
-    title: {zh: 达成书面协议, en: Agreed in writing}
+    title: {zh: 确认已签字盖章, en: Confirm signatures and seal}
     effect: move
     from: [accepted, assigned, mediating]
     to: agreed_written
@@ -749,6 +759,20 @@ steps:
       confirmed, confirmation_refused, performing, performed, breached, failed, terminated, withdrawn, rejected, closed]
     roles: [mediator, justice_officer]
     where: [assigned, committee, custodian]
+  - id: notify_end
+    title: {zh: 出具终止调解通知书, en: Issue the notice of termination}
+    effect: document
+    document: end_notice
+    from: [failed, terminated]
+    roles: [mediator, justice_officer]
+    where: [assigned, committee, custodian]
+  - id: compile
+    title: {zh: 立卷, en: Compile the dossier}
+    effect: document
+    document: back_cover
+    from: [closed]
+    roles: [mediator, justice_officer]
+    where: [assigned, committee, custodian]
   - id: void
     title: {zh: 文书作废, en: Void a document}
     effect: void_document
@@ -907,6 +931,8 @@ generic:
 papers:
   - {id: cover, title: {zh: 卷宗封面, en: Dossier cover}, template: mediation_cover}
   - {id: catalogue, title: {zh: 卷内目录, en: Dossier contents}, template: mediation_catalogue}
+  - {id: meeting_notice, title: {zh: 调解通知书, en: Notice of the meeting}, template: mediation_meeting,
+      states: [accepted, assigned, mediating]}
 
 columns: [number, title, type, state, committee, village, created, due]
 heading: [type, village, difficulty]

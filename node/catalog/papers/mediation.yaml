@@ -4,7 +4,8 @@
   title: {zh: 人民调解卷宗, en: Dossier cover}
   cover: true
   blocks:
-    - table: [[$number], [title], [committee], [assigned], [type, moj_type], [village], [$created, $closed], [retention]]
+    - table: [[$dossier_number], [$shelf_mark], [title], [committee], [assigned], [type, moj_type], [village, retention],
+        [$created, $closed]]
 - id: mediation_catalogue
   title: {zh: 卷内目录, en: Dossier contents}
   blocks:
@@ -33,6 +34,17 @@
     - sign: [当事人（签名、盖章或按指印）, 登记人]
     - seal: "{committee}"
       on: "{doc.registered_on}"
+- id: mediation_meeting
+  title: {zh: 调解通知书, en: Notice of the meeting}
+  informs: true
+  letter: true
+  needs: meet_place
+  blocks:
+    - plain: "{parties/name}："
+    - text: 你们之间的“{title}”（{$number}）已由{committee}受理。现定于{$meeting_time}在{meet_place}进行调解，请准时参加。
+    - text: 人民调解员：{assigned}。你们可以要求更换人民调解员，也可以要求调解公开或者不公开进行。
+    - text: 请携带本人身份证件和有关证据材料；委托他人参加的，请提交授权委托书。不能按时参加的，请提前告知本委员会。人民调解遵循自愿原则，不收取任何费用。
+    - seal: "{committee}"
 - id: mediation_rights
   title: {zh: 人民调解当事人权利义务告知书, en: Notice of rights and duties}
   informs: true
@@ -146,7 +158,7 @@
   letter: true
   blocks:
     - each: parties
-      item: "{role}：{name}，{sex}，{ethnicity}，{occupation}，身份证号{idcard}，电话{phone}，住址{address}，代理人{agent}"
+      item: "申请人：{name}，{sex}，{ethnicity}，{occupation}，身份证号{idcard}，电话{phone}，住址{address}，代理人{agent}"
     - text: 申请人因“{title}”于{agreed_on}经{committee}主持调解，达成编号为{$number}的人民调解协议。现依照《中华人民共和国民事诉讼法》第二百零五条的规定，自协议生效之日起三十日内共同提出申请。
     - value: doc.request
     - text: 申请人承诺：达成协议出于自愿，没有恶意串通、规避法律的行为；协议内容不损害国家利益、社会公共利益和他人合法权益；协议不涉及身份关系，也不涉及物权、知识产权的确权。
@@ -154,6 +166,7 @@
     - plain: "{doc.court}"
     - text: 附：人民调解协议书、调解组织主持调解的证明、当事人身份证明和相关证据材料。
     - sign_group: parties
+      item: 申请人
     - right: "{doc.applied_on}"
 - id: mediation_note
   title: {zh: 卷宗情况说明, en: Dossier note}

@@ -74,7 +74,7 @@ func (t *orderTurn) followSeries(j *judgement) error {
 func (t *Turn) Follow(def *domain.Definition, r *domain.Record, op *envelope.Operation, at int64) error {
 	number, ok := op.Open[domain.InNumber].(string)
 	if !ok || def.Number == nil {
-		return nil
+		return t.followDossiers(r, op)
 	}
 	s := t.seriesFor(def, r, op, at)
 	n, ok := s.Sequence(number)

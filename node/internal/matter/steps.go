@@ -569,6 +569,9 @@ func (t *Turn) number(d *Draft, r *domain.Record, op *envelope.Operation) error 
 	rule := d.Def.Number
 	renumberAdopted(r, op)
 	now, quality := t.Box.Clock.Now()
+	if err := t.NumberDossier(r, op, now); err != nil {
+		return err
+	}
 	if op.Open[domain.InNumber] != nil { // what an import brings has its own
 		return t.Follow(d.Def, r, op, now)
 	}

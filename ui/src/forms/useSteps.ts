@@ -8,6 +8,7 @@ import { useReference } from '../shared/stores/reference'
 import type { Action, RecordView } from '../shared/types'
 import { announce, announceFailure, announceStep, dismissNotice, notice } from './notice'
 import { isOneClick } from './oneclick'
+import { shortcutOf, type Shortcut } from './shortcuts'
 import { t } from './words'
 
 /** The matter after the step, or nothing if the step was cancelled or failed. */
@@ -31,6 +32,9 @@ export function useSteps(record: Readonly<Ref<RecordView | null | undefined>>, d
   function direct(action: Action, given?: Given): boolean {
     const kind = record.value && useReference().kind(record.value.kind)
     if (!kind || given?.review?.length || Object.keys(given?.values ?? {}).length) return false
+    const shortcut = shortcutOf(record.value!, action)
+    if (shortcut.confirms) return action.allowed
+    if (shortcut.asks && !deliver) return false
     return isOneClick(kind, record.value!, action, given?.inputs)
   }
   function close() {
@@ -40,7 +44,10 @@ export function useSteps(record: Readonly<Ref<RecordView | null | undefined>>, d
   /** Opens the step's form, also where nothing is required. */
   function open(action: Action, given?: Given): Outcome {
     close()
-    return new Promise((settle) => { form.value = { action, given, settle } })
+    const { known, omits } = record.value ? shortcutOf(record.value, action) : ({} as Shortcut)
+    const asked = omits ? { ...action, fields: action.fields?.filter((f) => !omits.includes(f.key)) } : action
+    const begun = known ? { ...given, values: { ...known, ...given?.values } } : given
+    return new Promise((settle) => { form.value = { action: asked, given: begun, settle } })
   }
   function taken(action: Action, after: RecordView, waits: boolean) {
     if (waits) announce(t('waiting', { what: action.title }), after)
@@ -80,7 +87,7 @@ export function useSteps(record: Readonly<Ref<RecordView | null | undefined>>, d
         done(before)
       }
       // A step that waits in a phone's outbox must not fail because the desk corrected something meanwhile.
-      const body = { seen: deliver ? undefined : before.version, inputs: given?.inputs }
+      const body = { seen: deliver ? undefined : before.version, inputs: given?.inputs, fields: shortcutOf(before, action).confirms }
       const after = (await (deliver
         ? deliver({ ...stepParcel(before, action), body })
         : api.post('/records/{id}/steps/{step}', { path: { id: before.id, step: action.step }, body }))) as RecordView | undefined

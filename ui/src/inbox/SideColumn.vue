@@ -22,9 +22,10 @@ const mentions = computed(() => rows.value.flatMap(({ record, source }) => {
   .sort((a, b) => b.at - a.at).slice(0, few))
 const today = computed(() => {
   const now = workbench.inbox?.as_of ?? 0
-  const meetings = (workbench.inbox?.meetings ?? []).map((m) => ({ at: m.at, title: m.title, to: `/app/r/${m.record}`, due: false }))
+  const meetings = (workbench.inbox?.meetings ?? [])
+    .map((m) => ({ at: m.at, title: m.title, place: m.place, to: `/app/r/${m.record}`, due: false }))
   const deadlines = rows.value.filter((row) => dueOf(row) > now && date(dueOf(row)) === date(now))
-    .map((row) => ({ at: dueOf(row), title: nameOf(row), to: addressOf(row), due: true })).sort((a, b) => a.at - b.at)
+    .map((row) => ({ at: dueOf(row), title: nameOf(row), place: '', to: addressOf(row), due: true })).sort((a, b) => a.at - b.at)
   return [...meetings, ...deadlines.slice(0, few)].sort((a, b) => a.at - b.at)
 })
 const phones = computed(() => contacts.lines.value.filter((c) => ['station', 'county', 'township'].includes(c.level ?? '')).slice(0, few))
@@ -41,10 +42,13 @@ const phones = computed(() => contacts.lines.value.filter((c) => ['station', 'co
     </section>
     <section v-if="today.length">
       <h2>{{ t('inbox.today') }}</h2>
-      <p v-for="(x, i) in today" :key="i" class="line">
-        <time class="num">{{ hourMinute(x.at) }}</time> <a class="grow cut" :href="x.to" :title="x.title">{{ x.title }}</a>
-        <span v-if="x.due" class="soft small">{{ t('inbox.dueToday') }}</span>
-      </p>
+      <template v-for="(x, i) in today" :key="i">
+        <p class="line">
+          <time class="num">{{ hourMinute(x.at) }}</time> <a class="grow cut" :href="x.to" :title="x.title">{{ x.title }}</a>
+          <span v-if="x.due" class="soft small">{{ t('inbox.dueToday') }}</span>
+        </p>
+        <p v-if="x.place" class="place soft small wrap">{{ x.place }}</p>
+      </template>
     </section>
     <section v-if="phones.length || contacts.problem.value">
       <h2>{{ t('inbox.phones') }}</h2>
@@ -65,6 +69,7 @@ const phones = computed(() => contacts.lines.value.filter((c) => ['station', 'co
 .side :deep(.line a) { text-decoration: none; }
 .line > :not(.cut) { flex: none; }
 .cut { overflow: hidden; color: inherit; text-overflow: ellipsis; white-space: nowrap; }
+.place { padding-left: 3.5em; }
 .mention {
   display: -webkit-box; overflow: hidden; margin: 6px 0; color: inherit; text-decoration: none;
   -webkit-box-orient: vertical; -webkit-line-clamp: 4;

@@ -149,8 +149,10 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
     if (action.effect !== 'document') return
     const known = Object.entries(d ? written(kind, d, inputs.value.item as number, standing) : {})
       .map(([key, v]) => [`${documentPath.value}/${key}`, v] as const)
+      .concat(Object.entries(given.values ?? {}).filter(([path]) => within(documentPath.value)(path)))
       .filter(([path]) => !record.fields[path]) // what stands masked is kept
-    values.value = { ...Object.fromEntries(known), ...shownValues(record, within(documentPath.value)) }
+    const ofMatter = Object.entries(values.value).filter(([path]) => !within('documents')(path))
+    values.value = { ...Object.fromEntries([...ofMatter, ...known]), ...shownValues(record, within(documentPath.value)) }
   }
   function chooseAmended(key: string) {
     amended.value = key

@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
@@ -43,14 +45,24 @@ func pressing(r *domain.Record) bool {
 	return records.IsEmergency(r) || r.Text(records.FieldUrgency) == "urgent"
 }
 
-// meetingOf returns the time that was arranged last, or 0.
-func meetingOf(r *domain.Record) int64 {
-	for _, e := range slices.Backward(records.StandingSteps(r)) {
-		if at, ok := e.Inputs["meet_at"].(int64); ok {
-			return at
-		}
+// meetingPlace returns where a meeting is held, for those who work on the matter.
+func meetingPlace(v *view.Viewer, f lookup.Found) (string, error) {
+	if f.Sight < domain.SightTeam || v.Caller.Away {
+		return "", nil
 	}
-	return 0
+	return v.Plain(f.Def, f.Record, "meet_place")
+}
+
+// showMeeting has the row of a case say when and where its parties meet.
+func (m *reader) showMeeting(row *view.InboxRow) error {
+	at := records.Meeting(row.Matter.Record)
+	if at == 0 {
+		return nil
+	}
+	place, err := meetingPlace(m.view, *row.Matter)
+	when := time.UnixMilli(at).In(records.Local).Format(m.view.Say("约在1月2日 15:04", "Meets 2 Jan 15:04"))
+	row.Progress = strings.TrimSpace(when + " " + place)
+	return err
 }
 
 // InboxMeeting is a meeting about a matter that the reader may open.
@@ -59,6 +71,7 @@ type InboxMeeting struct {
 	Record     string `json:"record"`
 	Title      string `json:"title"`
 	Restricted bool   `json:"restricted,omitempty"`
+	Place      string `json:"place,omitempty"`
 }
 
 // meetings returns those of today.
@@ -68,7 +81,7 @@ func (b *service) meetings(v *view.Viewer) ([]InboxMeeting, error) {
 	from := time.Date(year, month, date, 0, 0, 0, 0, records.Local)
 	tenant := v.Policy.TenantOfCaller(v.Caller)
 	_, err := b.eachOpen(v, tenant, func(r *domain.Record) error { // The rows of matters say when there are too many.
-		if at := meetingOf(r); at < from.UnixMilli() || at >= from.AddDate(0, 0, 1).UnixMilli() {
+		if at := records.Meeting(r); at < from.UnixMilli() || at >= from.AddDate(0, 0, 1).UnixMilli() {
 			return nil
 		}
 		f, err := b.visible(v, r.ID)
@@ -79,12 +92,12 @@ func (b *service) meetings(v *view.Viewer) ([]InboxMeeting, error) {
 			return err
 		}
 		row, err := v.Row(f)
-		if row.Title == "" {
-			row.Title = row.Heading
+		if err != nil {
+			return err
 		}
-		if err == nil {
-			out = append(out, InboxMeeting{At: meetingOf(r), Record: row.ID, Title: row.Title, Restricted: row.Restricted})
-		}
+		meeting := InboxMeeting{At: records.Meeting(r), Record: row.ID, Title: cmp.Or(row.Title, row.Heading), Restricted: row.Restricted}
+		meeting.Place, err = meetingPlace(v, f)
+		out = append(out, meeting)
 		return err
 	})
 	slices.SortFunc(out, func(x, y InboxMeeting) int { return cmp.Compare(x.At, y.At) })

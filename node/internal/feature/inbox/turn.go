@@ -242,6 +242,8 @@ func (m *reader) groupOf(f lookup.Found, step *domain.Step) string {
 func (m *reader) fillTurn(row *view.InboxRow) (err error) {
 	f := *row.Matter
 	switch {
+	case f.Def.Family == domain.FamilyMediation:
+		err = m.showMeeting(row)
 	case domain.IsResponse(f.Def):
 		row.Record.Scene, err = incident.For(m.app, m.view).TaskScene(f)
 	case f.Record.Holder != f.Record.Custodian:

@@ -341,10 +341,11 @@ func (p *filler) fixed(name string) string {
 	case "$discipline":
 		return p.v.view.Policy.Discipline(r.Custodian, r.Text(domain.FieldForwarded))
 	}
-	return ""
+	return mediationValue(r, name)
 }
 
-var fixedTitles = map[string]string{"$number": "编号", "$created": "立案日期", "$closed": "结案日期"}
+var fixedTitles = map[string]string{"$dossier_number": "卷号", "$shelf_mark": "档号",
+	"$number": "编号", "$created": "立案日期", "$closed": "结案日期"}
 
 // lastReason is what was chosen with the latest step that gives a reason.
 func (p *filler) lastReason() string {

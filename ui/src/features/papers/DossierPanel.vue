@@ -60,17 +60,19 @@ const taken = computed(() => new Set(props.documents.filter((d) => filed(d).some
               {{ t(d.many && filed(d).length ? 'record.makeMore' : 'record.make') }}
             </button>
           </div>
-          <details v-for="x in filed(d)" :key="x.n">
-            <summary :class="x.void ? 'red' : 'green'">
-              {{ x.void ? `× ${t('record.void')}` : `✓ ${t('record.filed')}` }} <span v-if="d.many" class="num">{{ x.n + 1 }}</span>
-              <time class="soft filed">{{ x.filed_at ? date(x.filed_at) : '' }}</time>
-              <a v-if="paper(d, x.n)" :href="address(paper(d, x.n)!)" target="_blank" rel="noopener">{{ t('record.print') }}</a>
-            </summary>
-            <FactList :facts="facts[`${d.id}/${x.n}`] ?? []" :revealed="revealed" @reveal="(p) => emit('reveal', p)" />
-            <p v-if="mayFile && !x.void">
-              <button type="button" class="btn link" @click="emit('file', d.id, x.n)">{{ t('record.revise') }}</button>
-            </p>
-          </details>
+          <div v-for="x in filed(d)" :key="x.n" class="copy">
+            <details class="grow">
+              <summary :class="x.void ? 'red' : 'green'">
+                {{ x.void ? `× ${t('record.void')}` : `✓ ${t('record.filed')}` }} <span v-if="d.many" class="num">{{ x.n + 1 }}</span>
+                <time class="soft filed">{{ x.filed_at ? date(x.filed_at) : '' }}</time>
+              </summary>
+              <FactList :facts="facts[`${d.id}/${x.n}`] ?? []" :revealed="revealed" @reveal="(p) => emit('reveal', p)" />
+              <p v-if="mayFile && !x.void">
+                <button type="button" class="btn link" @click="emit('file', d.id, x.n)">{{ t('record.revise') }}</button>
+              </p>
+            </details>
+            <a v-if="paper(d, x.n)" :href="address(paper(d, x.n)!)" target="_blank" rel="noopener">{{ t('record.print') }}</a>
+          </div>
         </div>
       </li>
     </ol>
@@ -86,9 +88,9 @@ const taken = computed(() => new Set(props.documents.filter((d) => filed(d).some
   font-weight: 600; line-height: 26px; text-align: center;
 }
 .lacking .no { background: var(--amber-pale); color: var(--amber); }
-details { margin-top: 4px; }
+.copy { display: flex; gap: 10px; align-items: flex-start; margin-top: 4px; line-height: 24px; }
+.copy > a { flex: none; }
 summary { cursor: pointer; }
-summary a { margin-left: 10px; }
 .filed { margin-left: 8px; }
 details > dl { padding: 8px 10px; }
 </style>

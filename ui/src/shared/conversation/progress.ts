@@ -9,6 +9,9 @@ export interface Stage {
   by?: string
 }
 
+/** States that most mediation cases pass by. */
+const detours = ['assigned', 'confirmation_pending', 'performing']
+
 /** The step to the nearest state ahead that does not end the matter unsettled. */
 function usualStep(kind: Kind, state: string): StepDef | undefined {
   const here = kind.states.findIndex((s) => s.id === state)
@@ -17,7 +20,7 @@ function usualStep(kind: Kind, state: string): StepDef | undefined {
   const settled = kind.states[here].tone === 'good'
   for (const to of kind.states.slice(here + 1).filter((s) => s.tone === 'active' || s.tone === 'good' || (settled && s.id === 'closed'))) {
     const step = moves.find((s) => s.to === to.id)
-    if (step) return step
+    if (step && !(kind.id === 'mediation' && detours.includes(to.id))) return step
   }
 }
 

@@ -15,6 +15,6 @@ export interface StepContext {
 
 /**
  * `units` is a place of fixed height above the receiver of a dispatch, and `notes` is below the buttons.
- * A `dialog` replaces the console's form: it gets `record` and emits `done` and `close`.
+ * A `dialog` replaces the console's form: it gets `record` and its `props`, and emits `done` and `close`.
  */
 export type StepSlot = Slot<'units' | 'notes' | 'dialog', StepContext>

@@ -1,0 +1,97 @@
+// Package mediation has the forms that take a mediation case from acceptance to the archive, and the model clauses for agreements.
+// Each form takes several steps of the kind and files their documents, all or nothing. It fills in what the case already says,
+// and records a notice, a check or a visit only if the mediator confirms it.
+package mediation
+
+import (
+	"embed"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/catalog"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+)
+
+//go:embed kinds
+var kinds embed.FS
+
+func init() { catalog.Bring(kinds) }
+
+type service struct{ app *app.App }
+
+// New registers the feature.
+func New(a *app.App, reg *app.Registry) {
+	s := &service{app: a}
+	reg.Routes(
+		s.form("acceptance", "acceptMediation", (*plan).acceptance,
+			"Accept a case and file its application. With the input meet_at, also arrange the meeting"),
+		s.form("session", "recordMediationSession", (*plan).session,
+			"Record a meeting with its papers and any agreement. Inputs: rights_told, identity_checked, oral, meet_at"),
+		s.form("agreement", "draftMediationAgreement", (*plan).agreement,
+			"File the agreement for signing. With the input oral, record an oral agreement"),
+		s.form("closing", "closeMediation", (*plan).closing,
+			"Record a return visit and the performance. With the input close or archive, also close or archive the case"),
+		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/mediations/:id/clauses", ID: "listModelClauses",
+			Summary: "The model clauses that fit a case"}, route.About(s.clauses)),
+	)
+	reg.RecordSection(showCase)
+	reg.StepHook(app.StepHook{Validate: guardConfirmation})
+}
+
+func (s *service) form(name, id string, fill func(*plan), summary string) route.Route {
+	take := func(c *route.Call, record envelope.RecordID, in api.StepInput) (api.Record, error) {
+		_, err := s.app.Commands.SubmitForm(c.Context, c.Caller, matter.Form{
+			Name: id, Record: record, Seen: in.Seen,
+			Input: matter.Input{Fields: route.Fields(in.Fields), Inputs: route.Fields(in.Inputs), Note: in.Note},
+			Plan: func(def *domain.Definition, r *domain.Record, in matter.Input) ([]matter.PlannedStep, error) {
+				v := s.app.Views.For(c.Caller)
+				if def.ID != records.KindMediation {
+					return nil, errs.ErrNotFound
+				}
+				if domain.SightOf(v.Policy, c.Caller.Subject, def, r) < domain.SightTeam { // The plan reads names in full.
+					return nil, errs.ErrForbidden
+				}
+				p := newPlan(s.app, v, def, r, in)
+				fill(p)
+				return p.finish()
+			},
+		})
+		if err != nil {
+			return api.Record{}, err
+		}
+		return s.app.Views.Record(c.Caller, record)
+	}
+	return route.New(route.Route{Right: route.Matters, Method: route.Post, Path: "/mediations/:id/" + name, ID: id,
+		Repeat: route.Operation, Summary: summary}, route.About(take))
+}
+
+// guardConfirmation refuses an application to the court with a tick that says no. The rules only demand that it is answered.
+func guardConfirmation(_ *matter.Turn, d *matter.Draft, _ *domain.Record, wrong *errs.InputError) {
+	if d.Def.ID != records.KindMediation || d.Step.ID != "apply_confirmation" {
+		return
+	}
+	for _, tick := range d.Step.Inputs {
+		if d.Values.Open["_"+tick.Key] == false {
+			wrong.Add(tick.Key, "required", "请确认后勾选："+tick.Title.ZH, "Confirm and tick: "+tick.Title.EN+".")
+		}
+	}
+}
+
+// showCase adds the coming meeting and the dossier's place in the archive to the page of a case.
+func showCase(_ *view.Viewer, f lookup.Found, out *api.Record) error {
+	if f.Def.ID != records.KindMediation {
+		return nil
+	}
+	out.MeetAt = records.Meeting(f.Record)
+	if number, ok := records.DossierNumberOf(f.Record); ok && out.Dossier != nil {
+		out.Dossier.Number, out.Dossier.ShelfMark = number.String(), records.ShelfMark(f.Record)
+	}
+	return nil
+}

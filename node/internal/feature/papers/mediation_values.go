@@ -1,0 +1,25 @@
+package papers
+
+import (
+	"time"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+)
+
+// mediationValue returns a word in braces that only a mediation case has, or "".
+func mediationValue(r *domain.Record, name string) string {
+	switch name {
+	case "$dossier_number":
+		if number, ok := records.DossierNumberOf(r); ok {
+			return number.String()
+		}
+	case "$shelf_mark":
+		return records.ShelfMark(r)
+	case "$meeting_time":
+		if at := records.Meeting(r); at != 0 {
+			return time.UnixMilli(at).In(records.Local).Format("2006年1月2日15时04分")
+		}
+	}
+	return ""
+}

@@ -1,0 +1,31 @@
+<script setup lang="ts">
+// Drafts the agreement after its meeting was recorded, or revises it before it is signed.
+import type { Action, RecordView } from '../../shared/types'
+import { agreementFields, isOral, shapeAgreement, termsPath } from './agreement'
+import AgreementFields from './AgreementFields.vue'
+import CaseDialog from './CaseDialog.vue'
+import DutyTicks from './DutyTicks.vue'
+import { useCaseForm, type CaseForm } from './form'
+import { t } from './words'
+
+const props = defineProps<{ record: RecordView; action: Action }>()
+const emit = defineEmits<{ done: [RecordView]; close: [] }>()
+const drafted = [termsPath, 'documents/agreement/0/responsibilities'].filter((path) => props.record.fields[path])
+const form: CaseForm = useCaseForm(props.record, props.action, {
+  route: 'agreement',
+  fields: agreementFields,
+  values: Object.fromEntries(drafted.map((path) => [path, props.record.fields[path].v])),
+  shape: (body) => shapeAgreement(form, body),
+})
+</script>
+
+<template>
+  <CaseDialog
+    :form="form" :record="record" :title="drafted.length ? t('revise') : t('draft')"
+    :submit="isOral(form) ? t('recordOral') : t('saveDraft')" :outcome="isOral(form) ? '' : t('signNext')"
+    @done="emit('done', $event)" @close="emit('close')"
+  >
+    <DutyTicks :form="form" :required="!isOral(form)" />
+    <AgreementFields :form="form" />
+  </CaseDialog>
+</template>

@@ -1,0 +1,20 @@
+// The part of a form that holds an agreement.
+import type { StepBody } from '../../shared/step'
+import { only, type CaseForm } from './form'
+
+export const termsPath = 'documents/agreement/0/terms'
+export const agreementFields = ['performance_kind', 'perform_by', 'instalments', 'agreed_amount']
+export const inAgreement = (path: string) => path.startsWith('documents/agreement/') || agreementFields.includes(path.split('/')[0])
+
+export const isOral = (form: CaseForm) => form.value('performance_kind') === 'immediate' && !!form.step.inputs.value.oral
+
+/** Leaves out the values of a manner of performance that was chosen and given up again. */
+export function shapeAgreement(form: CaseForm, body: StepBody): StepBody {
+  const manner = form.value('performance_kind')
+  const oral = isOral(form)
+  const applies = (path: string) =>
+    !(path.endsWith('/signed_on') && !body.fields[path]) &&
+    (path !== 'perform_by' || manner === 'dated') && (!path.startsWith('instalments/') || manner === 'instalments') &&
+    !(oral && /\/(responsibilities|signed_on)$/.test(path))
+  return { ...body, fields: only(body.fields, applies), inputs: { ...body.inputs, oral } }
+}

@@ -1,0 +1,14 @@
+// Reads a mediation case as its page has it.
+import { date } from '../../shared/format'
+import { now } from '../../shared/live'
+import type { RecordView } from '../../shared/types'
+
+export const offers = (record: RecordView, step: string) => record.actions.some((a) => a.step === step)
+
+/** The day of the agreement if it was to be performed at once, and otherwise today. */
+export const likelyPerformedOn = ({ fields }: RecordView) =>
+  (fields.performance_kind?.v === 'immediate' && fields.agreed_on?.v) || date(now())
+
+/** The number of the next document of a type. */
+export const nextItem = (record: RecordView, type: string) =>
+  Math.max(0, ...(record.documents ?? []).filter((d) => d.type === type).map((d) => d.n + 1))

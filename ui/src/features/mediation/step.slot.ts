@@ -1,0 +1,20 @@
+import { later } from '../../shared/later'
+import type { StepContext, StepSlot } from '../../shared/slots/step'
+import type { Given } from '../../shared/step'
+
+function dialog(steps: string[], view: StepSlot['view'], also?: (c: StepContext & { given?: Given }) => unknown): StepSlot {
+  return {
+    at: 'dialog', order: 20, view, props: ({ action }) => ({ action }),
+    when: (c) => c.record.kind === 'mediation' && (steps.includes(c.action.step) || also?.(c)),
+  }
+}
+
+export const slots: StepSlot[] = [
+  dialog(['accept'], later(() => import('./AcceptDialog.vue'))),
+  dialog(['session'], later(() => import('./SessionDialog.vue'))),
+  // Under older versions of the kind, the step that files any document drafts the agreement.
+  dialog(['draft_agreement'], later(() => import('./AgreementDialog.vue')), ({ record, action, given }) =>
+    action.step === 'file' && record.state === 'mediating' &&
+    (given?.inputs?.document ?? (record.next?.step === 'file' && 'agreement')) === 'agreement'),
+  dialog(['follow_up', 'close', 'compile', 'archive'], later(() => import('./ClosingDialog.vue'))),
+]

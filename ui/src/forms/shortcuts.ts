@@ -1,0 +1,20 @@
+// What features know about a step before anybody is asked, from `features/*/shortcut.slot.ts`.
+import type { Values } from '../shared/step'
+import type { Action, RecordView } from '../shared/types'
+
+export interface Shortcut {
+  /** Values with which the step's form begins. */
+  known?: Values
+  /** Fields that the form leaves out, because another one asks the same. */
+  omits?: string[]
+  /** What the step's title states, so that one click records it. */
+  confirms?: Values
+  /** The console opens a form although the step requires nothing. */
+  asks?: boolean
+}
+type Finder = (record: RecordView, action: Action) => Shortcut | undefined
+
+const finders = Object.values(import.meta.glob<{ shortcut: Finder }>('../features/*/shortcut.slot.ts', { eager: true }))
+
+export const shortcutOf = (record: RecordView, action: Action): Shortcut =>
+  finders.map(({ shortcut }) => shortcut(record, action)).find(Boolean) ?? {}
