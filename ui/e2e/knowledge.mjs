@@ -3,6 +3,7 @@
 import { accessible } from './accessible.mjs'
 import { effort } from './effort.mjs'
 import { act, assert, person, until } from './kit.mjs'
+import { look } from './picture.mjs'
 
 // Two articles of the Civil Code, which is outside copyright.
 const law = `中华人民共和国民法典
@@ -49,6 +50,7 @@ export default async function ({ url, context, signIn, test }) {
     await upload()
     await justice.getByText('《中华人民共和国民法典》，共 2 条').waitFor()
     await justice.getByText('中间缺 1 条').scrollIntoViewIfNeeded()
+    await look(justice, 'knowledge-import')
     await hands.click(justice.getByRole('button', { name: '导入 2 行' }))
     await justice.getByRole('heading', { name: /已导入/ }).waitFor()
     await hands.atMost('import a law', { forms: 1, clicks: 2 })
@@ -62,6 +64,7 @@ export default async function ({ url, context, signIn, test }) {
     await mediator.locator('.cases summary').click()
     await mediator.locator('.cases').getByText('相邻纠纷怎么调').waitFor()
     await accessible(mediator, 'a case with its guide')
+    await look(mediator, 'knowledge-guide')
     await mediator.locator('.guide').getByRole('link', { name: '民法典第290条' }).click()
     const article = mediator.getByRole('link', { name: /中华人民共和国民法典第290条/ }).first()
     await article.waitFor()
@@ -75,6 +78,7 @@ export default async function ({ url, context, signIn, test }) {
     await duty.locator('.templates summary').click()
     await duty.getByRole('heading', { level: 1 }).scrollIntoViewIfNeeded()
     await accessible(duty, 'the templates of a register')
+    await look(duty, 'knowledge-templates')
     const adopt = duty.getByRole('button', { name: '核对并采用 婚姻家庭纠纷' })
     const hands = await effort(duty)
     await hands.click(adopt)
@@ -101,6 +105,7 @@ export default async function ({ url, context, signIn, test }) {
     const leader = await open('leader', new URL(writer.url()).pathname)
     await leader.getByText(/文中仍可能留有人名/).waitFor()
     await leader.getByText('乙的屋檐越界，雨水冲坏甲的墙。乙妻子不肯赔数千元，甲要求修好。邻居某某当时在场，电话某号码。').first().waitFor()
+    await look(leader, 'knowledge-example')
     const approving = await effort(leader)
     await act(leader, '审核发布')
     await leader.getByText('已发布').first().waitFor()

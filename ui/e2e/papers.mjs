@@ -1,7 +1,7 @@
-// Prints the papers of the demo in the browser and counts their sheets. FENGQIAO_PAPERS=DIR keeps the prints for the eye.
-import { join } from 'node:path'
+// Prints the papers of the demo in the browser and counts their sheets.
 import { accessible } from './accessible.mjs'
 import { assert, person, until } from './kit.mjs'
+import { lookAtPrint } from './picture.mjs'
 
 // These list every step of a matter, so they grow with it.
 const withTimeline = ['event.sheet', 'incident.sheet', 'petition.registration', 'shift.handover']
@@ -28,8 +28,8 @@ export default async function ({ url, context, test }) {
     await browser.addCookies(who.cookie.split('; ').map((c) => ({ name: c.split('=')[0], value: c.slice(c.indexOf('=') + 1), url })))
     const answer = await page.goto(`${url}/api/v1${path}`)
     assert(answer.ok(), `${name} answers ${answer.status()}`)
-    const keep = process.env.FENGQIAO_PAPERS
-    const file = await page.pdf({ preferCSSPageSize: true, path: keep && join(keep, `${name}.pdf`) })
+    await lookAtPrint(page, name)
+    const file = await page.pdf({ preferCSSPageSize: true })
     return file.toString('latin1').match(/\/Type \/Page\b/g).length
   }
   const list = async (who, kind) => (await who('GET', `/records?kind=${kind}&queue=all&limit=100`)).body.items

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url'
 import { accessible } from './accessible.mjs'
 import { effort } from './effort.mjs'
 import { act, assert, choose, offered, person, until, write } from './kit.mjs'
-import { picture } from './picture.mjs'
+import { look, picture } from './picture.mjs'
 
 const slow = 120_000 // ms for the boxes to come together on a busy machine
 const today = () => new Date(Date.now() + 8 * 3600_000).toISOString().slice(0, 10)
@@ -80,7 +80,7 @@ async function journey({ county, township, lines, password, context, test }) {
     await proxy.fill('#f-petitioners-0-phone', '13905850999')
     await proxy.fill('#f-people_count', '30')
     assert((await proxy.inputValue('#f-mandate_on')) === today(), 'the form does not ask for the mandate')
-    await shot(proxy, 'intake')
+    await look(proxy, 'petition-intake')
     await proxy.keyboard.press('Control+Enter')
     await proxy.waitForURL(/\/app\/r\//)
     path = new URL(proxy.url()).pathname
@@ -124,11 +124,11 @@ async function journey({ county, township, lines, password, context, test }) {
   await test('the proxy finds the answer in the inbox, reads the number and serves the letter', async () => {
     await proxy.goto(`${township}/app`)
     await row(proxy).getByText('答复待转交').waitFor()
-    await shot(proxy, 'proxy-inbox')
+    await look(proxy, 'petition-proxy-inbox')
     await row(proxy).getByText('查看答复').click()
     await proxy.locator('.person .facts > div', { hasText: '电话' }).getByRole('button').click()
     await proxy.getByRole('dialog').waitFor()
-    await shot(proxy, 'reveal')
+    await look(proxy, 'petition-reveal')
     await proxy.keyboard.press('Enter')
     await proxy.locator('a[href="tel:13905850999"]').waitFor()
     await serve(proxy, '处理意见书', '代理员转交')
@@ -149,28 +149,28 @@ async function journey({ county, township, lines, password, context, test }) {
     await officer.fill('#f-review_text', '维持。')
     await officer.keyboard.press('Control+Enter')
     await officer.locator('.step').getByText('须由原机关的上一级机关复查').first().waitFor()
-    await shot(officer, 'refused')
+    await look(officer, 'petition-refused')
     await officer.locator('.step').getByRole('button', { name: '取消' }).click()
     hands = await effort(officer)
     await act(officer, '报诸暨市复查')
     await note(officer, '待送到诸暨市复查')
-    await shot(officer, 'waits')
+    await look(officer, 'petition-waits')
     await town.getByRole('button', { name: '恢复线路' }).click()
     await note(officer, '诸暨市正在复查')
     await demo.context().close()
 
     const reviewer = await open(county, 'officer', '/app')
     await row(reviewer).getByText('枫桥镇报请复查').waitFor({ timeout: slow })
-    await shot(reviewer, 'county-inbox')
+    await look(reviewer, 'petition-county-inbox')
     const counted = await effort(reviewer)
     await row(reviewer).getByText('出具复查意见').click()
     await prints(reviewer, '处理意见书', '已责令补发')
-    await shot(reviewer, 'county-page')
+    await look(reviewer, 'petition-county-page')
     await act(reviewer, '出具复查意见', async () => {
       await choose(reviewer, 'f-decision', '予以支持')
       await reviewer.getByLabel('事实、理由和依据').fill('经查工资台账，拖欠的是两个月工资，应当全额补发。')
       await accessible(reviewer, 'the form of the review')
-      await shot(reviewer, 'county-form')
+      await look(reviewer, 'petition-county-form')
     })
     await prints(reviewer, '复查意见书', '诸暨市人民政府（印章）', '应当全额补发')
     await counted.atMost('the review at the county', { forms: 1 })
@@ -193,8 +193,7 @@ async function journey({ county, township, lines, password, context, test }) {
     assert(titles === '信访代理委托书 受理告知书 处理意见书 复查意见书', `the file has ${titles}`)
     await accessible(officer, 'an archived petition')
     await picture(officer, 'petition')
-    await shot(officer, 'archived')
-    await allLetters(officer, township, path)
+    await look(officer, 'petition-archived')
   })
 
   await test('the petition officer sees who is complained of, by how many and through which channels', async () => {
@@ -202,22 +201,8 @@ async function journey({ county, township, lines, password, context, test }) {
     const bar = officer.getByRole('button', { name: /鑫源纺织厂（信访代理 1 件）/ })
     await bar.getByText('1 件 30 人').waitFor()
     await accessible(officer, 'the analysis of petitions')
-    await shot(officer, 'analysis')
+    await look(officer, 'petition-analysis')
     await bar.click()
     await officer.getByRole('dialog').getByText(subject).waitFor()
   })
-}
-//DEV
-const shot = (p, name) => p.screenshot({ path: `/tmp/petition-look/${name}.png` })
-async function allLetters(p, township, path) {
-  const page = await p.context().newPage()
-  const ids = [path.split('/').pop(), ...(await (await p.request.get(`${township}/api/v1/records?kind=petition&limit=100`)).json()).items.map((r) => r.id)]
-  const seen = new Set()
-  for (const id of ids) for (const paper of (await (await p.request.get(`${township}/api/v1/records/${id}`)).json()).papers ?? []) {
-    if (seen.has(paper.id)) continue
-    seen.add(paper.id)
-    await page.goto(`${township}/api/v1/records/${id}/papers/${paper.id}`)
-    await page.pdf({ path: `/tmp/petition-look/paper-${paper.id}.pdf`, preferCSSPageSize: true })
-  }
-  await page.close()
 }

@@ -9,3 +9,13 @@ export async function picture(page, name, part = page) {
   const path = fileURLToPath(new URL(`../manual/pictures/${name}.jpg`, import.meta.url))
   await part.screenshot({ path, quality: 70, animations: 'disabled' })
 }
+
+/** Saves what the page shows as $LOOK/NAME.png, for somebody who wants to look at a walk. Without LOOK it does nothing. */
+export async function look(page, name) {
+  if (process.env.LOOK) await page.screenshot({ path: `${process.env.LOOK}/${name}.png`, animations: 'disabled' })
+}
+
+/** Prints the page to $LOOK/NAME.pdf, for the same purpose. */
+export async function lookAtPrint(page, name) {
+  if (process.env.LOOK) await page.pdf({ path: `${process.env.LOOK}/${name}.pdf`, preferCSSPageSize: true })
+}

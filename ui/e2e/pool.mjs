@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process'
 import { accessible } from './accessible.mjs'
 import { effort } from './effort.mjs'
 import { assert, until } from './kit.mjs'
+import { look } from './picture.mjs'
 
 const slow = 90_000 // ms for five boxes to agree on a busy machine
 
@@ -33,7 +34,6 @@ export default async function ({ bin, data, port, password, context, test, ended
   }, [`/api/v1${path}`, body])
   const button = (page, name) => page.getByRole('button', { name, exact: true })
   const waiting = (page, words) => page.locator('.page tbody tr', { hasText: words })
-  const shot = async (page, name) => { if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/${name}.png` }) } //SHOT
 
   try {
     await until('the demo county', () => {
@@ -63,10 +63,10 @@ export default async function ({ bin, data, port, password, context, test, ended
       await hit.waitFor()
       assert(!/某某|138/.test(await mediator.locator('tbody').innerText()), 'a hit names somebody')
       await accessible(mediator, 'the search of the archive')
-      await shot(mediator, 'search') //SHOT
+      await look(mediator, 'pool-search')
       await hands.click(hit.getByRole('link'))
       await mediator.getByText(/甲与乙同住某/).first().waitFor()
-      await shot(mediator, 'digest') //SHOT
+      await look(mediator, 'pool-digest')
       await hands.click(button(mediator, '申请调阅全卷'))
       await hands.type('手头有同类案件')
       await accessible(mediator, 'the request')
@@ -80,12 +80,12 @@ export default async function ({ bin, data, port, password, context, test, ended
       const justice = await person(fengqiao, 'justice', '/')
       const row = waiting(justice, '店口镇人民调解委员会')
       await row.waitFor({ timeout: slow })
-      await shot(justice, 'inbox') //SHOT
+      await look(justice, 'pool-inbox')
       const hands = await effort(justice)
       await hands.click(row.getByText('审批', { exact: true }))
       await justice.locator('dialog').getByText('手头有同类案件').waitFor()
       await accessible(justice, 'the decision')
-      await shot(justice, 'decision') //SHOT
+      await look(justice, 'pool-decision')
       await hands.click(button(justice, '同意调阅'))
       await justice.getByText(/可查看至/).waitFor()
       await hands.atMost('lend a file', { forms: 1, clicks: 2 })
@@ -99,11 +99,11 @@ export default async function ({ bin, data, port, password, context, test, ended
       const text = await file.innerText()
       assert(/\S某某/.test(text) && text.includes('人民调解协议书') && !/1380000\d{4}/.test(text), `names and papers, no telephone: ${text}`)
       await accessible(mediator, 'the lent file')
-      await shot(mediator, 'file') //SHOT
+      await look(mediator, 'pool-file')
 
       await justice.getByRole('tab', { name: '调阅记录' }).click()
       await justice.locator('tbody tr', { hasText: /演示调解员.*店口镇人民调解委员会/s }).waitFor({ timeout: slow })
-      await shot(justice, 'log') //SHOT
+      await look(justice, 'pool-log')
 
       await askFor('老屋')
       await justice.getByRole('tab', { name: '调阅申请' }).click()
@@ -113,7 +113,7 @@ export default async function ({ bin, data, port, password, context, test, ended
       await justice.getByLabel(/意见/).fill('涉及家庭隐私')
       await button(justice, '不同意').click()
       await mediator.getByText(/涉及家庭隐私/).waitFor({ timeout: slow })
-      await shot(mediator, 'requests') //SHOT
+      await look(mediator, 'pool-requests')
       await mediator.goto(`${diankou}/app/`)
       await waiting(mediator, '枫桥镇已答复').getByText('查看', { exact: true }).click()
       await mediator.locator('dialog').getByText(/涉及家庭隐私/).waitFor()
@@ -128,7 +128,7 @@ export default async function ({ bin, data, port, password, context, test, ended
       await officer.getByText(/纠纷事实.*滴水檐/).first().waitFor({ timeout: slow })
       const text = await officer.locator('tbody').innerText()
       assert(text.includes('甲与乙屋檐滴水纠纷') && !text.includes('某某'), text)
-      await shot(officer, 'county-search') //SHOT
+      await look(officer, 'pool-county-search')
     })
 
     await test('mediators and experts of the county are found by speciality, the own township first', async () => {
@@ -136,14 +136,14 @@ export default async function ({ bin, data, port, password, context, test, ended
       const rows = mediator.locator('tbody tr')
       await until('all townships are listed', async () => (await rows.count()) === 9, slow)
       assert((await rows.first().innerText()).includes('店口镇'), 'the own township comes first')
-      await shot(mediator, 'mediators') //SHOT
+      await look(mediator, 'pool-mediators')
       await mediator.getByRole('searchbox').last().fill('继承')
       await until('two know family disputes', async () => (await rows.count()) === 2)
       assert(/枫桥镇.*赵家镇/s.test(await mediator.locator('tbody').innerText()), 'they work in two other townships')
       await accessible(mediator, 'the county\'s mediators')
       await officer.goto(`${county}/app/registers?register=expert`)
       await officer.locator('tbody tr', { hasText: '林地测绘' }).getByText('赵家镇').waitFor()
-      await shot(officer, 'experts') //SHOT
+      await look(officer, 'pool-experts')
       const { items } = await read(mediator, '/people')
       assert(items[0].organisation.startsWith('330681104') && !items.some((p) => /^[a-z]/.test(p.name)), items.map((p) => p.name).join(' '))
     })
@@ -156,7 +156,7 @@ export default async function ({ bin, data, port, password, context, test, ended
       const hands = await effort(officer)
       await hands.click(button(officer, '发布'))
       await hands.click(button(officer, '发给全部乡镇（4 个）'))
-      await shot(officer, 'issue') //SHOT
+      await look(officer, 'pool-issue')
       await hands.click(button(officer.locator('dialog'), '发布'))
       await officer.locator('dialog').waitFor({ state: 'detached' })
       await hands.atMost('issue guidance to all townships', { forms: 1, clicks: 3 })

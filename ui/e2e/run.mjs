@@ -4,6 +4,7 @@
 //   WALKS=desk,duty        only these walks
 //   TESTS='a call|by key'  only tests whose name matches
 //   TRACE=1                record Playwright traces, and keep those of failures in tmp/walks
+//   LOOK=dir               keep screenshots and prints of the journeys there
 //   WORKERS=1              how many walks run at once
 //   SEED_WITH=path         seed the demo with another binary, such as a release, whose rules level it then keeps
 import { fork, spawn } from 'node:child_process'

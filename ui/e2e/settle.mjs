@@ -2,14 +2,13 @@
 import { accessible } from './accessible.mjs'
 import { effort } from './effort.mjs'
 import { act, assert, choose, openMore, person, tick, until, write } from './kit.mjs'
-import { picture } from './picture.mjs'
+import { look, lookAtPrint, picture } from './picture.mjs'
 
 const day = new Date(Date.now() + 8 * 3600_000).toISOString().slice(0, 10) // today in UTC+8
 const doc = (type, key, n = 0) => `f-documents-${type}-${n}-${key}`
 const terms = `#${doc('agreement', 'terms')}`
 const viewport = { width: 1366, height: 768 }
 const button = (p, name) => p.getByRole('button', { name, exact: true })
-const look = (p, name) => process.env.LOOK && p.screenshot({ path: `${process.env.LOOK}/${name}.png` })
 
 /** Presses the page's one main button, which must name the given step. */
 async function next(p, step) {
@@ -30,7 +29,7 @@ async function submit(p, words) {
 async function print(p, link, name) {
   const [paper] = await Promise.all([p.context().waitForEvent('page'), p.locator('.case-notice').getByRole('link', { name: link }).click()])
   await paper.waitForSelector('h1')
-  if (process.env.LOOK) await paper.pdf({ path: `${process.env.LOOK}/${name}.pdf`, preferCSSPageSize: true })
+  await lookAtPrint(paper, name)
   const text = await paper.locator('body').innerText()
   await paper.close()
   return text
@@ -57,7 +56,7 @@ async function registerAndAccept(p) {
   await choose(p, 'f-violence_check', '未发现')
   await write(p, 'f-meet_at', `${day} 00:01`)
   await p.fill('#f-meet_place', '镇调解室')
-  await look(p, 'accept')
+  await look(p, 'settle-accept')
   await accessible(p, 'the form that accepts a case')
   await submit(p, '受理并约定调解')
   assert(!(await p.locator('.undo-notice').innerText()).includes('撤销'), 'an undo is offered that takes back only a part')
@@ -80,9 +79,9 @@ async function meetAndAgree(p) {
   holds(await refusal.innerText(), '告知权利义务', '核对各方的身份证件', '【位置】还没有填写')
   await tick(p, '已向各方告知权利义务')
   await tick(p, '已核对各方身份证件')
-  await look(p, 'session-top')
+  await look(p, 'settle-session-top')
   await p.fill(terms, (await p.inputValue(terms)).replace('【位置】', '东侧屋檐'))
-  await look(p, 'session')
+  await look(p, 'settle-session')
   await p.locator(terms).scrollIntoViewIfNeeded()
   await picture(p, 'agreement', p.locator('.step .panel'))
   await accessible(p, 'the form of a meeting')
@@ -97,17 +96,17 @@ async function shortWay({ context, signIn, test }) {
     const job = await effort(p)
     await registerAndAccept(p)
     holds(await print(p, '打印调解通知书', 'notice'), '钱某某、孙某某', '00时01分在镇调解室')
-    await look(p, 'accepted')
+    await look(p, 'settle-accepted')
     await p.getByRole('link', { name: '工作台' }).first().click()
     await p.locator('.side .line:has-text("屋檐滴水纠纷") + .place', { hasText: '镇调解室' }).waitFor()
-    await look(p, 'workbench')
+    await look(p, 'settle-workbench')
     await p.goBack()
 
     await meetAndAgree(p)
     const papers = await print(p, '打印全部文书', 'signing')
     holds(papers, '人民调解申请书', '权利义务告知书', '身份证明', '人民调解记录', '墙面受潮', '于2099年12月31日前在东侧屋檐', '人民币陆仟元整（¥6,000.00）', '一式3份')
     assert(!papers.includes('草稿') && (await p.locator('.head .tag').allInnerTexts()).join().includes('调解中'), 'signed before it was printed')
-    await look(p, 'signing')
+    await look(p, 'settle-signing')
     await next(p, '确认已签字盖章')
     await until('the agreement stands', async () => (await p.locator('.head .tag').allInnerTexts()).join().includes('达成书面协议'))
     holds(await p.locator('.fill-side').innerText(), '000.00', '2099-12-31')
@@ -117,14 +116,14 @@ async function shortWay({ context, signIn, test }) {
     await choose(p, doc('follow_up', 'result'), '已履行')
     await p.fill(`#${doc('follow_up', 'content')}`, '落水管已装好，补偿款已付清。')
     await choose(p, 'f-retention', '10 年')
-    await look(p, 'closing')
+    await look(p, 'settle-closing')
     await accessible(p, 'the form that ends a case')
     await submit(p, '回访并归档')
     await until('archived', async () => (await p.locator('.head .tag').allInnerTexts()).join().includes('已归档'))
     await job.atMost('a dispute to the archive', { forms: 4 })
     const [, number, mark] = /(\S+调卷〔\d{4}〕\d{4}号)\s+档号 (\d+-TJ·\d{4}-D10-\d{4})/.exec(await p.locator('.case-notice').innerText())
     holds(await print(p, '打印全部文书', 'dossier'), number, mark, '回访记录', '演示调解员')
-    await look(p, 'archived')
+    await look(p, 'settle-archived')
     await button(p, '卷宗').click()
     holds(await p.locator('.dossier').innerText(), '材料齐全')
     await accessible(p, 'an archived case')
@@ -174,7 +173,7 @@ async function longWay({ url, context, signIn, test }) {
     await button(p, '编辑条款').click()
     await button(p, '支付流转费').click()
     await p.fill('#f-clause-content', '被申请人【履行期限】经村会计付清流转费【金额】。')
-    await look(p, 'clause')
+    await look(p, 'settle-clause')
     await accessible(p, 'the editor of clauses')
     await button(p, '保存条款').click()
     await button(p, '支付流转费（本地）').click()
@@ -212,7 +211,7 @@ async function longWay({ url, context, signIn, test }) {
     assert((await p.locator('.step .el-checkbox', { hasText: '民转刑' }).count()) === 1, 'one fact has two ticks')
     await submit(p, '结案')
     holds(await p.locator('.dossier').innerText(), '材料不齐')
-    await look(p, 'lacking')
+    await look(p, 'settle-lacking')
     await file('人民调解申请书', async () => {
       assert((await p.inputValue(`#${doc('application', 'facts')}`)).includes('两年未付'), 'known facts are asked again')
       await tick(p, '自愿接受调解')
