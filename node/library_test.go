@@ -27,10 +27,10 @@ func TestKnowledgeStandsBesideTheCase(t *testing.T) {
 		_, err = county.Box.MapImport(officer, job.ID, nil)
 	}
 	if err == nil {
-		_, err = county.Box.CommitImport(ctx, officer, job.ID)
+		job, err = county.Box.CommitImport(ctx, officer, job.ID)
 	}
-	if err != nil {
-		t.Fatal(err)
+	if err != nil || job.State == "failed" {
+		t.Fatal(job.Errors, err)
 	}
 	create := func(box *countyBox, who service.Caller, kind, step string, fields map[string]any) *domain.Record {
 		t.Helper()

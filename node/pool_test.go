@@ -212,7 +212,8 @@ func TestDigestsAndLoansFollowTheirCase(t *testing.T) {
 	p.must(err)
 	step(withheld, "withhold", service.Input{})
 	step(cases["停车"], "note", service.Input{Note: "摘要已撤下"})
-	step(cases["围墙"], "correct", service.Input{Fields: map[string]any{"restricted": "minor"}, Inputs: map[string]any{"reason": "typo"}, Note: "涉及孩子"})
+	step(cases["围墙"], "correct", service.Input{Fields: map[string]any{"restricted": "minor"},
+		Inputs: map[string]any{"reason": "typo"}, Note: "涉及孩子"})
 	leader := domain.Grant{Role: domain.RoleLeader, Organisation: townA}
 	eraseNow(t, p.owner.Box, [2]service.Caller{p.owner.person(t, "leader01", leader), p.owner.person(t, "leader02", leader)}, cases["噪音"],
 		&p.owner.clock, &p.county.clock, &p.other.clock)
@@ -297,7 +298,8 @@ func TestDirectoryIsSharedWhenTheLevelRises(t *testing.T) {
 	if slices.ContainsFunc(people[stranger:], func(x api.Person) bool { return strings.HasPrefix(x.Organisation, townB) }) {
 		t.Errorf("the own township does not come first: %+v", people)
 	}
-	if name := p.other.Box.StaffName(p.justice.User); name != p.other.Box.RoleName(domain.RoleJusticeOfficer, "zh")+"（"+p.other.Box.NameOf(townA)+"）" {
+	titled := p.other.Box.RoleName(domain.RoleJusticeOfficer, "zh") + "（" + p.other.Box.NameOf(townA) + "）"
+	if name := p.other.Box.StaffName(p.justice.User); name != titled {
 		t.Errorf("another township's officer is called %s", name)
 	}
 }

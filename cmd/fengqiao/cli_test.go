@@ -323,10 +323,12 @@ func TestProgramInATechniciansHand(t *testing.T) {
 	mustTool(t, "user", "reset-password", "--data", dir, "duty01")
 	mustTool(t, "user", "unlock", "--data", dir, "duty01")
 	stick := t.TempDir()
+	// The running box may give the overdue import its card just before or after the backup.
+	running := mustTool(t, "check", "--data", dir, "--deep")
 	mustTool(t, "backup", "create", "--data", dir, "--to", stick)
+	running += mustTool(t, "check", "--data", dir, "--deep")
 	expires(t, dir, stick)
 	schedules(t, dir)
-	running := mustTool(t, "check", "--data", dir, "--deep")
 	s.stop(syscall.SIGTERM)
 	first := exported(t, dir)
 	takeBack(t, first)
@@ -447,7 +449,7 @@ func restored(t *testing.T, stick string, sheet api.Sheet, before string) {
 		t.Fatalf("over a box: %d %s", code, out)
 	}
 	after := mustTool(t, "check", "--data", dir, "--deep")
-	if a, b := digestLine.FindString(after), digestLine.FindString(before); a == "" || a != b {
+	if digest := digestLine.FindString(after); digest == "" || !strings.Contains(before, digest) {
 		t.Fatalf("before %s, after %s", before, after)
 	}
 	serve(t, dir).stop(syscall.SIGTERM)

@@ -402,6 +402,9 @@ func MayStep(rules Rules, a envelope.Actor, def *Definition, step *Step, r *Reco
 	if Restricted(def, r) && !Accuses(def, r) && !rel.any(teamBonds(a.Role, def.Family)) && !slices.Contains(Following, step.Effect) {
 		return false
 	}
+	if def.Level > LevelWords && ChangesEntry(def, step) && !rel.home {
+		return false
+	}
 	if len(step.Where) == 0 || step.Effect == Urge && rel.sent {
 		return true
 	}

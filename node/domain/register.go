@@ -1,6 +1,10 @@
 package domain
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+)
 
 // A register is a list that matters choose from: experts, shelters, teams. An
 // entry has nobody's turn and counts in no figure of matters. Its kind says by
@@ -9,6 +13,12 @@ import "slices"
 // IsShared reports whether an entry is read in the whole county.
 func IsShared(def *Definition, r *Record) bool {
 	return def.Family == FamilyRegister && slices.Contains(def.Shared, r.State)
+}
+
+// ChangesEntry reports whether a step changes an entry of a shared register without saying who may take it where.
+// Such a step is for the township that keeps the entry, although the whole county reads it.
+func ChangesEntry(def *Definition, step *Step) bool {
+	return len(def.Shared) > 0 && len(step.Where) == 0 && step.Class == envelope.ClassA
 }
 
 // sightOfEntry is SightOf for an entry of a register.

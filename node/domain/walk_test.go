@@ -382,6 +382,23 @@ var walks = map[string]func(testing.TB, *world) *walker{
 		k.refused(envelope.Unauthorised, domain.ReasonPermission, "close", mediator, nil)
 		return k.do("close", duty, nil).in("closed", town)
 	},
+	"clause": func(t testing.TB, w *world) *walker {
+		k := walk(t, w, "clause").do("add", mediator, nil, "title", "content").in("active", town)
+		k.refused(envelope.Unauthorised, domain.ReasonPermission, "close", duty, nil)
+		return k.do("close", mediator, nil).in("closed", town)
+	},
+	"case digest": func(t testing.TB, w *world) *walker {
+		k := walk(t, w, "case_digest").do("share", box, nil, "title").do("withhold", leader, nil).in("withheld", town)
+		return k.do("share_again", leader, nil).do("outdate", box, nil).in("outdated", town)
+	},
+	"file copy": func(t testing.TB, w *world) *walker {
+		return walk(t, w, "file_copy").do("make", box, nil, "title").in("lent", town)
+	},
+	"file request": func(t testing.TB, w *world) *walker {
+		asker := open{"account": mediator.User.String(), "office": panel, "owner": otherTown}
+		k := walk(t, w, "file_request").refused(envelope.Unauthorised, domain.ReasonPermission, "ask", mediator, asker, "title", "reader")
+		return k.do("ask", box, asker, "title", "reader").in("kept", town)
+	},
 	"volunteering": func(t testing.TB, w *world) *walker {
 		k := walk(t, w, "volunteering").do("add", duty, open{"held_on": "2026-01-05", "hours": int64(3)}, "title", "association")
 		return k.do("close", duty, nil).in("closed", town)

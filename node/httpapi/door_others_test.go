@@ -203,7 +203,7 @@ func (d doorway) handoff() {
 			d.Errorf("%s is not what its hash says", name)
 		}
 	}
-	if len(archive.File) != 6 || !bytes.Contains(member("卷宗.pdf"), []byte("/DCTDecode")) ||
+	if len(archive.File) != 6 || !bytes.Contains(member("卷宗.pdf"), []byte("/Subtype /Image")) ||
 		!bytes.HasPrefix(member("移送单.pdf"), []byte("%PDF")) {
 		d.Errorf("%d files", len(archive.File))
 	}

@@ -79,7 +79,7 @@ func (c *county) unheard(countyBox, a *testBox, force bool) *domain.Record {
 // whoever has the matter, with its words, and before those who wrote it.
 func TestWordsThatWentAstray(t *testing.T) {
 	t.Parallel()
-	c, countyBox, a, b := federation(t)
+	c, countyBox, a, b := olderFederation(t)
 	for _, force := range []bool{true, false} {
 		r := c.unheard(countyBox, a, force)
 		if len(r.Files) != 0 {
@@ -175,7 +175,7 @@ func saidIn(e api.TimelineEntry) (string, bool) {
 // was withdrawn. Its people read what they said, and put it away.
 func TestAcceptanceThatDoesNotStand(t *testing.T) {
 	t.Parallel()
-	c, _, a, b := federation(t)
+	c, _, a, b := olderFederation(t)
 	r := c.offered(a, other)
 	accept := quoting(r)
 	accept.Note = "我镇接收"
@@ -204,7 +204,7 @@ func TestAcceptanceThatDoesNotStand(t *testing.T) {
 // matter on meanwhile. What it wrote was sealed for the one that had it.
 func TestWordsUnderANewKey(t *testing.T) {
 	t.Parallel()
-	c, countyBox, a, b := federation(t)
+	c, countyBox, a, b := olderFederation(t)
 	r := a.step("duty", a.reportHere("要移交的事"), "accept", matter.Input{})
 	c.live(a)
 	c.everywhere()
@@ -230,7 +230,7 @@ func TestWordsUnderANewKey(t *testing.T) {
 // TestWordsAreLeft: whoever has the matter may leave them, and says why.
 func TestWordsAreLeft(t *testing.T) {
 	t.Parallel()
-	c, countyBox, a, _ := federation(t)
+	c, countyBox, a, _ := olderFederation(t)
 	r := c.unheard(countyBox, a, true)
 	card := countyBox.decision("duty", r.ID)
 	countyBox.choose("duty", card, 1, "不采纳", "与本件无关")
@@ -270,7 +270,7 @@ func (c *county) raise() {
 // TestWordsFollowTheMatter: from level 2 on they count wherever it lies by then.
 func TestWordsFollowTheMatter(t *testing.T) {
 	t.Parallel()
-	c, countyBox, a, _ := federation(t)
+	c, countyBox, a, _ := olderFederation(t)
 	c.raise()
 	for _, force := range []bool{true, false} {
 		r := c.unheard(countyBox, a, force)
@@ -297,7 +297,7 @@ func TestWordsFollowTheMatter(t *testing.T) {
 func TestLateEmergency(t *testing.T) {
 	t.Parallel()
 	for _, level := range []uint16{1, 2} {
-		c, countyBox, a, _ := federation(t)
+		c, countyBox, a, _ := olderFederation(t)
 		if level > 1 {
 			c.raise()
 		}
@@ -335,7 +335,7 @@ func TestLateEmergency(t *testing.T) {
 // answered last is sealed for the tenant that has left.
 func TestKeysGoWhileTheStoreIsBehind(t *testing.T) {
 	t.Parallel()
-	c, countyBox, a, _ := federation(t)
+	c, countyBox, a, _ := olderFederation(t)
 	c.hosts(countyBox, a, 2)
 	d := countyBox.reportFor(a, "最后一分钟登记的")
 	countyBox.Flow.Carrier.Staging.Lock()
@@ -356,7 +356,7 @@ func TestKeysGoWhileTheStoreIsBehind(t *testing.T) {
 func TestSeatGoesHomeWhilePeopleWrite(t *testing.T) {
 	t.Parallel()
 	for _, level := range []uint16{1, 2} {
-		c, countyBox, a, _ := federation(t)
+		c, countyBox, a, _ := olderFederation(t)
 		old := a.step("duty", a.reportHere("出借之前"), "accept", matter.Input{})
 		c.heal()
 		c.hosts(countyBox, a, 2)

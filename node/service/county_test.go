@@ -312,7 +312,11 @@ func newBoxOf(t testing.TB, org, level string) *testBox { return newBoxNamed(t, 
 // newBoxNamed is one of several boxes of an organisation.
 func newBoxNamed(t testing.TB, name, org, level string) *testBox {
 	t.Helper()
-	spec := fixture.CountyMember(org)
+	return newMember(t, name, org, level, fixture.CountyMember(org))
+}
+
+func newMember(t testing.TB, name, org, level string, spec fixture.Spec) *testBox {
+	t.Helper()
 	grants := map[string]domain.Grant{
 		"duty":     {Role: domain.RoleDutyOfficer, Organisation: org},
 		"leader":   {Role: domain.RoleLeader, Organisation: org},

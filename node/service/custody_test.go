@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -26,6 +27,22 @@ func federation(t *testing.T) (c *county, countyBox, a, b *testBox) {
 	for _, box := range []*testBox{countyBox, a, b} {
 		c.join(box)
 	}
+	c.heal()
+	return c, countyBox, a, b
+}
+
+// olderFederation is a federation whose boxes have the kinds of rules level 2, so its events can be written at level 1.
+func olderFederation(t *testing.T) (c *county, countyBox, a, b *testBox) {
+	t.Helper()
+	c = newCounty(t)
+	member := func(org, level string) *testBox {
+		spec := fixture.CountyMember(org)
+		spec.Level = 2
+		box := newMember(t, org+" at level 2", org, level, spec)
+		c.join(box)
+		return box
+	}
+	countyBox, a, b = member(fixture.County, domain.LevelCounty), member(township, domain.LevelTownship), member(other, domain.LevelTownship)
 	c.heal()
 	return c, countyBox, a, b
 }

@@ -33,7 +33,7 @@ func releaseWithLevel(t *testing.T, id string) *catalog.Catalogue {
 	for _, k := range embedded.Kinds() {
 		text := string(k.Source)
 		if k.Definition.ID == id {
-			text = strings.Replace(raised(text), "\nlevel: 1\n", "\nlevel: 2\n", 1)
+			text = strings.Replace(raised(firstLevelSource(embedded, id)), "\nlevel: 1\n", "\nlevel: 2\n", 1)
 		}
 		tree["kinds/"+k.Definition.ID+".yaml"] = &fstest.MapFile{Data: []byte(text)}
 	}
@@ -42,6 +42,17 @@ func releaseWithLevel(t *testing.T, id string) *catalog.Catalogue {
 		t.Fatal(err)
 	}
 	return c
+}
+
+// firstLevelSource returns the newest version of a kind that rules level 1 can read.
+func firstLevelSource(c *catalog.Catalogue, id string) (source string) {
+	var newest uint32
+	for _, k := range c.Versions() {
+		if k.Definition.ID == id && k.Definition.Level == 1 && k.Definition.Version > newest {
+			newest, source = k.Definition.Version, string(k.Source)
+		}
+	}
+	return source
 }
 
 // raised gives the text of a kind with a version far above.

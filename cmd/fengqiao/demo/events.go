@@ -313,6 +313,8 @@ func (s *seeder) today() {
 	minor["restricted"] = "minor"
 	s.life(s.end-6*hour, "duty", "event", "register", minor, nil)
 	s.merged()
+	s.life(s.end-7*hour, "duty", "event", "register", s.tell(stories[6], s.villages[0]),
+		[]move{{after: hour, who: "duty", step: "to_mediation"}})
 	s.erasings()
 }
 

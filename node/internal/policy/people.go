@@ -212,6 +212,10 @@ func MayTake(p *Policy, c Caller, def *domain.Definition, step *domain.Step, r *
 // MayStep decides by the present rules, as far as those of the level in force, by
 // which others judge it, let the box write it; see levelTo.
 func (p *Policy) MayStep(a envelope.Actor, def *domain.Definition, step *domain.Step, r *domain.Record) bool {
+	// For kinds of rules level 2 the fold cannot refuse this, so the box does not write it.
+	if !a.User.IsZero() && domain.ChangesEntry(def, step) && p.TenantOf(a.Organisation) != r.Custodian {
+		return false
+	}
 	return domain.MayStep(p, a, def, step, r) &&
 		(p.Box.Newest() >= domain.LevelWords || domain.MayStepAt(p.Box.Level(def), p, a, def, step, r))
 }

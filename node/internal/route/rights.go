@@ -57,7 +57,8 @@ var (
 var (
 	// guestPermissions are about the caller's own organisation on all their routes, but for hostRoutes.
 	guestPermissions = []Permission{Session, "matters", "alarms", "desk", "reports", "digest", "figures", "calls", "rounds", "registers",
-		"analysis", "practice", "assess", "assessed", "archive", "systems", "approve_systems", "health"}
+		"analysis", "practice", "assess", "assessed", "archive", "archive_request", "archive_decision", "systems",
+		"approve_systems", "health"}
 	hostRoutes = []string{"getStick", "putStick", "settleLostDecision"}
 	// guestRoutes are about the caller's own organisation, though others of their permission are not.
 	guestRoutes = []string{

@@ -98,7 +98,8 @@ func (b *Archive) offered(c policy.Caller, digestID string) (*domain.Record, err
 	if err = errors.Join(err, failed); err != nil {
 		return nil, err
 	}
-	if !open || digest.State != stateShared || file == nil || !records.Filed(def, file) || !slices.Contains(p.MemberTenants(), file.Custodian) {
+	if !open || digest.State != stateShared || file == nil || !records.Filed(def, file) ||
+		!slices.Contains(p.MemberTenants(), file.Custodian) {
 		return nil, errNotOffered
 	}
 	return file, nil

@@ -44,6 +44,9 @@ func (b *Figures) analysis(c *route.Call) (Analysis, error) {
 func (b *Figures) analyse(c *route.Call, of AnalysisTask) (out Analysis, err error) {
 	err = b.read(c, of.Of, func(r *reading) error {
 		kind := cmp.Or(of.Kind, records.KindEvent)
+		if of.Kind == "" && !r.whole {
+			kind = records.KindPetition
+		}
 		if !r.covers(kind) {
 			return errs.ErrForbidden
 		}

@@ -6,9 +6,8 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/goccy/go-yaml"
-
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
@@ -33,7 +32,7 @@ type ModelClause struct {
 var starterText []byte
 
 var starters = sync.OnceValues(func() (all []ModelClause, err error) {
-	err = yaml.Unmarshal(starterText, &all)
+	err = catalog.Decode("clauses.yaml", starterText, &all)
 	return all, err
 })
 

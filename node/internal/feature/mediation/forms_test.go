@@ -272,7 +272,8 @@ func TestOtherOutcomesReachTheArchive(t *testing.T) {
 
 	failed := register(b).accept()
 	failed.send("recordMediationSession", failed.meeting("0", "none"), confirmed)
-	failed.take("fail", matter.Input{Fields: values{"end_reason": "difference", "remedies": []string{"lawsuit"}}}).expect("failed", "notify_end")
+	failed.take("fail", matter.Input{Fields: values{"end_reason": "difference", "remedies": []string{"lawsuit"}}}).
+		expect("failed", "notify_end")
 	failed.refuses("documents/end_notice", "closeMediation", values{"retention": "y5"}, values{"archive": true})
 	failed.take("notify_end", matter.Input{Fields: values{"documents/end_notice/0/reason": "difference",
 		"documents/end_notice/0/remedies": []string{"lawsuit"}, "documents/end_notice/0/given_on": "2026-03-02"}}).expect("failed", "close")

@@ -113,7 +113,7 @@ func (o office) listed(r *domain.Record) string {
 	return strings.Join(ids, " ")
 }
 
-var markup = regexp.MustCompile(`(?s)<footer.*|<[^>]*>|\s`)
+var markup = regexp.MustCompile(`(?s)<footer.*?</footer>|<[^>]*>|\s`)
 
 // printed returns the text of a paper without the line that says who printed it, or "" if there is no such paper.
 func (o office) printed(who string, r *domain.Record, paper string) string {

@@ -52,7 +52,8 @@ func TestProposalsPreferTheSpeciality(t *testing.T) {
 	}
 	// A step of an earlier version has no field for a mediator without a login. The proposal then only says whom to call.
 	for asks, want := range map[string]any{"assigned,committee,former_mediators": "家事调解员", "assigned,committee": nil} {
-		list, err := apptest.Read[registers.ProposalList](b, "mediator", "listProposals", map[string]string{"record": r.ID.String(), "asks": asks})
+		list, err := apptest.Read[registers.ProposalList](b, "mediator", "listProposals",
+			map[string]string{"record": r.ID.String(), "asks": asks})
 		if err != nil || len(list.Items) != 1 || list.Items[0].Text != "无账号，电话 13800001234" || list.Items[0].Values["former_mediators"] != want {
 			t.Errorf("for %s: %+v, %v", asks, list.Items, err)
 		}

@@ -329,7 +329,7 @@ func (b *Lists) runImport(ctx context.Context, c policy.Caller, j *ImportJob) er
 	if j.Bundle != nil {
 		fields["bundle"], fields["files"] = j.Bundle.hash, int64(j.view.Files.Used)
 	}
-	if _, err := b.CreateWith(ctx, c, j.Record, records.KindImport, "", matter.Input{Fields: fields}, nil); err != nil {
+	if _, err := b.CreateWith(ctx, b.jobAuthor(c), j.Record, records.KindImport, "", matter.Input{Fields: fields}, nil); err != nil {
 		return err
 	}
 	if err := b.WriteRows(ctx, c, j); err != nil {
@@ -348,6 +348,18 @@ func (b *Lists) runImport(ctx context.Context, c policy.Caller, j *ImportJob) er
 		b.NoteFor(c.User, audit.Entry{Action: "import", ObjectKind: j.view.Kind, Object: j.view.ID, Result: "ok",
 			Details: map[string]string{"rows": fmt.Sprint(len(j.Rows)), "sha256": j.hash}}),
 	)
+}
+
+// jobAuthor returns who writes the record of an import. Its kind names no county officer, so the box writes theirs.
+// The rows and the audit entry have the person all the same.
+func (b *Lists) jobAuthor(c policy.Caller) policy.Caller {
+	p := b.Policy.Load()
+	if def, _, known := p.Kind(records.KindImport); known && !slices.ContainsFunc(c.Grants, func(g domain.Grant) bool {
+		return domain.MayCreate(def, g)
+	}) {
+		return b.BoxCaller()
+	}
+	return c
 }
 
 func (b *Lists) WriteRows(ctx context.Context, c policy.Caller, j *ImportJob) error {
