@@ -26,6 +26,7 @@ func FuzzFold(f *testing.F) {
 		if open, err := domain.Restatement(k.r); err == nil {
 			op := *k.ops[len(k.ops)-1]
 			op.Seq, op.Class, op.Step, op.Actor, op.Open, op.Sealed = op.Seq+1, envelope.ClassA, domain.StepRestate, box, open, nil
+			op.Prev = envelope.Sum([]byte("previous"))
 			addOp(f, &op)
 		}
 	}

@@ -141,7 +141,10 @@ func TestWordsThatWentAstray(t *testing.T) {
 // whoever decides on it reads it first. Once it is left, nothing waits for it.
 func TestFileThatWentAstray(t *testing.T) {
 	t.Parallel()
-	c, countyBox, a, _ := connected(t)
+	c, countyBox, a, _ := olderFederation(t)
+	for _, box := range c.boxes {
+		c.carry(box)
+	}
 	r := c.unheard(countyBox, a, true)
 	card := countyBox.decision("duty", r.ID)
 	file := card.Steps[1].Differs[0].File

@@ -136,7 +136,7 @@ func TestRepeatedInTheDark(t *testing.T) {
 	t.Parallel()
 	for level, tells := range map[uint16]string{1: "same_report", 2: "joined"} {
 		t.Run(tells, func(t *testing.T) {
-			c, _, a, _ := federation(t)
+			c, _, a, _ := olderFederation(t)
 			image, seq := a.image(), a.Flow.Overlay.Answered()
 			first, err := a.reportAs("report-1")
 			if err != nil {
@@ -482,7 +482,7 @@ func TestNumberOfAMergedMatter(t *testing.T) {
 	t.Parallel()
 	for _, level := range []uint16{1, 2} {
 		t.Run(strconv.Itoa(int(level)), func(t *testing.T) {
-			c, _, a, _ := federation(t)
+			c, _, a, _ := olderFederation(t)
 			main := a.reportHere("主事项")
 			first, second := c.twice(a, func(*domain.Record) {})
 			c.level(level)

@@ -73,8 +73,15 @@ func TestOpeningsSuitTheirKinds(t *testing.T) {
 			for field, source := range step.Opens.Copy {
 				to, okTo := other.FieldAt(field)
 				from, okFrom := def.FieldAt(source)
-				if !okTo || !okFrom || to.Type != from.Type || to.Table != from.Table {
+				translated := step.Opens.Codes[field]
+				if !okTo || !okFrom || to.Type != from.Type || to.Table != from.Table && translated == nil {
 					t.Errorf("%s.%s copies %s to %s.%s", def.ID, step.ID, source, other.ID, field)
+					continue
+				}
+				for was, code := range translated {
+					if !b.Kinds.Embedded.HasCode(def, from.Table, was) || !b.Kinds.Embedded.HasCode(other, to.Table, code) {
+						t.Errorf("%s.%s translates %s %s to %s, and one of them is no code", def.ID, step.ID, source, was, code)
+					}
 				}
 			}
 		}

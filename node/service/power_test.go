@@ -103,7 +103,8 @@ func TestFaultSyncFails(t *testing.T) {
 	b.close()
 	all := newAcks()
 	for _, suffix := range []string{".seg", "store.db", ".log", "local.db", ".seg"} {
-		c := startChild(t, order{Dir: b.dir, Small: true}, all)
+		// Jobs save their cursors in local.db and retry by themselves, so the failure must meet a draft.
+		c := startChild(t, order{Dir: b.dir, Small: true, Quiet: suffix == "local.db"}, all)
 		if !c.heard("ready") {
 			t.Fatalf("the child did not start: %s", c.stderr.String())
 		}

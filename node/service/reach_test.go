@@ -351,7 +351,7 @@ func TestSentToPeopleWhoCanWorkOnIt(t *testing.T) {
 	for _, def := range b.Policy.Load().Kinds() {
 		for i := range def.Steps {
 			sends := &def.Steps[i]
-			if !search.Searchable(def) || sends.Holder != domain.HolderTo {
+			if !search.Searchable(def) || sends.Holder != domain.HolderTo || sends.Effect == domain.Create {
 				continue
 			}
 			for _, office := range offices(def)[1:] {

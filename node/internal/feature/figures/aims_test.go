@@ -37,7 +37,10 @@ func TestPetitionOfficerSeesWhoIsComplainedOf(t *testing.T) {
 			t.Errorf("%d rows behind %s", len(rows.Items), link)
 		}
 	}
-	for _, kind := range []string{"", "event", "mediation"} {
+	if usual := apptest.Call[figures.Analysis](b, "officer", "getAnalysis", "", nil); !strings.Contains(usual.Title, "信访") {
+		t.Errorf("without a kind the officer reads %s", usual.Title)
+	}
+	for _, kind := range []string{"event", "mediation"} {
 		if err := b.Try("officer", "getAnalysis", "kind="+kind, nil, nil); !errors.Is(err, errs.ErrForbidden) {
 			t.Errorf("the analysis of %q: %v", kind, err)
 		}
