@@ -1,42 +1,14 @@
 // A petition from the proxy's mandate to the archive, with the county's review across a cut line, on the demo county.
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { accessible } from './accessible.mjs'
 import { effort } from './effort.mjs'
-import { act, assert, choose, offered, person, until, write } from './kit.mjs'
+import { act, assert, choose, offered, person, write } from './kit.mjs'
 import { look, picture } from './picture.mjs'
 
 const slow = 120_000 // ms for the boxes to come together on a busy machine
 const today = () => new Date(Date.now() + 8 * 3600_000).toISOString().slice(0, 10)
 const subject = '鑫源纺织厂拖欠工资（虚构）'
 
-export default async function (kit) {
-  const port = Number(new URL(kit.url).port) + 2
-  const data = mkdtempSync(join(tmpdir(), 'fengqiao-petition-'))
-  const bin = fileURLToPath(new URL('../../bin/fengqiao', import.meta.url))
-  const [county, township, lines] = [`http://127.0.0.1:${port}`, `http://127.0.0.2:${port}`, `http://127.0.0.1:${port + 1}`]
-  const args = ['demo-county', '--data', data, '--listen', new URL(county).host, '--page', new URL(lines).host, '--every', '0']
-  const boxes = spawn(bin, args, { stdio: ['ignore', 'ignore', 'inherit'] })
-  const ended = once(boxes, 'exit')
-  process.once('exit', () => boxes.kill('SIGKILL'))
-  try {
-    await until('the demo county', () => {
-      assert(boxes.exitCode === null, 'the demo county ended by itself')
-      return fetch(lines).then(() => true, () => false)
-    }, 300_000)
-    await journey({ ...kit, county, township, lines })
-  } finally {
-    boxes.kill('SIGTERM')
-    await ended
-    rmSync(data, { recursive: true, force: true })
-  }
-}
-
-async function journey({ county, township, lines, password, context, test }) {
+export async function petitionTests({ county, township, lines, password, context, test }) {
   async function open(box, username, path) {
     const p = await (await context({ viewport: { width: 1366, height: 768 } })).newPage()
     await p.goto(box + path)

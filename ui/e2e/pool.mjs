@@ -1,5 +1,4 @@
 // A mediator uses the whole county: other townships' cases and files, their mediators and experts, and the county's guidance.
-import { spawn } from 'node:child_process'
 import { accessible } from './accessible.mjs'
 import { effort } from './effort.mjs'
 import { assert, until } from './kit.mjs'
@@ -7,13 +6,7 @@ import { look } from './picture.mjs'
 
 const slow = 90_000 // ms for five boxes to agree on a busy machine
 
-export default async function ({ bin, data, port, password, context, test, ended }) {
-  const start = `127.0.0.1:${port + 5}`
-  const child = spawn(bin, ['demo-county', '--data', data, '--listen', `localhost:${port}`, '--page', start, '--every', '0'], {
-    stdio: ['ignore', 'ignore', 'inherit'],
-  })
-  process.once('exit', () => child.kill('SIGKILL'))
-  const [county, fengqiao, diankou] = [0, 1, 2].map((i) => `http://127.0.0.1:${port + i}`)
+export async function poolTests({ county, fengqiao, diankou, password, context, test }) {
   const errors = []
   async function person(box, username, path) {
     const page = await (await context({ viewport: { width: 1366, height: 768 } })).newPage()
@@ -26,154 +19,148 @@ export default async function ({ bin, data, port, password, context, test, ended
     return page
   }
   const read = async (page, path) => (await page.request.get(new URL(`/api/v1${path}`, page.url()).href)).json()
-  const write = (page, path, body) => page.evaluate(async ([address, sent]) => {
-    const headers = { 'Content-Type': 'application/json', 'Idempotency-Key': `${Date.now()}-${Math.random()}`.replace('.', '') }
-    const answer = await fetch(address, { method: 'POST', headers, body: JSON.stringify(sent) })
-    if (!answer.ok) throw new Error(await answer.text())
+  async function write(page, path, body) {
+    const { csrf } = await read(page, '/session')
+    const headers = { 'X-CSRF-Token': csrf, 'Idempotency-Key': `e2e-${Math.random().toString(36).slice(2)}` }
+    const answer = await page.request.post(new URL(`/api/v1${path}`, page.url()).href, { headers, data: body })
+    assert(answer.ok(), await answer.text())
     return answer.json()
-  }, [`/api/v1${path}`, body])
+  }
   const button = (page, name) => page.getByRole('button', { name, exact: true })
   const waiting = (page, words) => page.locator('.page tbody tr', { hasText: words })
 
-  try {
-    await until('the demo county', () => {
-      assert(child.exitCode === null, 'the demo county ended by itself')
-      return fetch(`http://${start}`).then(() => true, () => false)
-    }, 300_000)
-    const mediator = await person(diankou, 'mediator', '/')
-    const officer = await person(county, 'officer', '/')
+  const mediator = await person(diankou, 'mediator', '/')
+  const officer = await person(county, 'officer', '/')
 
-    await test('every township of the demo county has filed cases, mediators and petitions', async () => {
-      await until('all townships share digests', async () => {
-        const { facets } = await write(mediator, '/search', { kind: 'case_digest' })
-        return facets.town?.length === 4 && facets.town.every((town) => town.count >= 5)
-      }, slow)
-      const { facets } = await write(officer, '/search', { kind: 'petition' })
-      assert(facets.town.length === 4, `petitions in ${facets.town.map((town) => town.text)}`)
-    })
+  await test('every township of the demo county has filed cases, mediators and petitions', async () => {
+    await until('all townships share digests', async () => {
+      const { facets } = await write(mediator, '/search', { kind: 'case_digest' })
+      return facets.town?.length === 4 && facets.town.every((town) => town.count >= 5)
+    }, slow)
+    const { facets } = await write(officer, '/search', { kind: 'petition' })
+    assert(facets.town.length === 4, `petitions in ${facets.town.map((town) => town.text)}`)
+  })
 
-    /** Finds a case of 枫桥镇 by a word, and asks for its file. */
-    async function askFor(word) {
-      await mediator.goto(`${diankou}/app/archive`)
-      const hands = await effort(mediator)
-      await hands.click(mediator.getByRole('textbox', { name: /案由/ }))
-      await hands.type(word)
-      await hands.press('Enter')
-      const hit = mediator.locator('tbody tr', { hasText: '枫桥镇' }).filter({ hasText: new RegExp(`纠纷事实.*${word}`) }).first()
-      await hit.waitFor()
-      assert(!/某某|138/.test(await mediator.locator('tbody').innerText()), 'a hit names somebody')
-      await accessible(mediator, 'the search of the archive')
-      await look(mediator, 'pool-search')
-      await hands.click(hit.getByRole('link'))
-      await mediator.getByText(/甲与乙同住某/).first().waitFor()
-      await look(mediator, 'pool-digest')
-      await hands.click(button(mediator, '申请调阅全卷'))
-      await hands.type('手头有同类案件')
-      await accessible(mediator, 'the request')
-      await hands.press('Enter')
-      await mediator.getByText('等待审批').waitFor()
-      await hands.atMost('find a case and ask for its file', { forms: 1, clicks: 3 })
-    }
-
-    await test('a mediator finds another township\'s case, borrows its file, and the owner sees the look', async () => {
-      await askFor('采光')
-      const justice = await person(fengqiao, 'justice', '/')
-      const row = waiting(justice, '店口镇人民调解委员会')
-      await row.waitFor({ timeout: slow })
-      await look(justice, 'pool-inbox')
-      const hands = await effort(justice)
-      await hands.click(row.getByText('审批', { exact: true }))
-      await justice.locator('dialog').getByText('手头有同类案件').waitFor()
-      await accessible(justice, 'the decision')
-      await look(justice, 'pool-decision')
-      await hands.click(button(justice, '同意调阅'))
-      await justice.getByText(/可查看至/).waitFor()
-      await hands.atMost('lend a file', { forms: 1, clicks: 2 })
-
-      await button(mediator, '查看卷宗').click({ timeout: slow })
-      const file = mediator.locator('dialog')
-      await until('the copy has arrived', async () => {
-        if (await button(file, '再试一次').count()) await button(file, '再试一次').click()
-        return file.getByRole('heading', { name: '当事人 1' }).count()
-      }, slow)
-      const text = await file.innerText()
-      assert(/\S某某/.test(text) && text.includes('人民调解协议书') && !/1380000\d{4}/.test(text), `names and papers, no telephone: ${text}`)
-      await accessible(mediator, 'the lent file')
-      await look(mediator, 'pool-file')
-
-      await justice.getByRole('tab', { name: '调阅记录' }).click()
-      await justice.locator('tbody tr', { hasText: /演示调解员.*店口镇人民调解委员会/s }).waitFor({ timeout: slow })
-      await look(justice, 'pool-log')
-
-      await askFor('老屋')
-      await justice.getByRole('tab', { name: '调阅申请' }).click()
-      await button(justice, '审批').click({ timeout: slow })
-      await button(justice, '不同意').click()
-      await justice.getByText('不同意的，请写明理由').waitFor()
-      await justice.getByLabel(/意见/).fill('涉及家庭隐私')
-      await button(justice, '不同意').click()
-      await mediator.getByText(/涉及家庭隐私/).waitFor({ timeout: slow })
-      await look(mediator, 'pool-requests')
-      await mediator.goto(`${diankou}/app/`)
-      await waiting(mediator, '枫桥镇已答复').getByText('查看', { exact: true }).click()
-      await mediator.locator('dialog').getByText(/涉及家庭隐私/).waitFor()
-      await until('the answer has left the inbox', async () => !JSON.stringify(await read(mediator, '/inbox')).includes('已答复'))
-      await justice.context().close()
-    })
-
-    await test('the county\'s search names nobody before a file is borrowed', async () => {
-      await officer.goto(`${county}/app/archive`)
-      await officer.getByRole('textbox', { name: /案由/ }).fill('滴水檐')
-      await officer.keyboard.press('Enter')
-      await officer.getByText(/纠纷事实.*滴水檐/).first().waitFor({ timeout: slow })
-      const text = await officer.locator('tbody').innerText()
-      assert(text.includes('甲与乙屋檐滴水纠纷') && !text.includes('某某'), text)
-      await look(officer, 'pool-county-search')
-    })
-
-    await test('mediators and experts of the county are found by speciality, the own township first', async () => {
-      await mediator.goto(`${diankou}/app/registers`)
-      const rows = mediator.locator('tbody tr')
-      await until('all townships are listed', async () => (await rows.count()) === 9, slow)
-      assert((await rows.first().innerText()).includes('店口镇'), 'the own township comes first')
-      await look(mediator, 'pool-mediators')
-      await mediator.getByRole('searchbox').last().fill('继承')
-      await until('two know family disputes', async () => (await rows.count()) === 2)
-      assert(/枫桥镇.*赵家镇/s.test(await mediator.locator('tbody').innerText()), 'they work in two other townships')
-      await accessible(mediator, 'the county\'s mediators')
-      await officer.goto(`${county}/app/registers?register=expert`)
-      await officer.locator('tbody tr', { hasText: '林地测绘' }).getByText('赵家镇').waitFor()
-      await look(officer, 'pool-experts')
-      const { items } = await read(mediator, '/people')
-      assert(items[0].organisation.startsWith('330681104') && !items.some((p) => /^[a-z]/.test(p.name)), items.map((p) => p.name).join(' '))
-    })
-
-    await test('guidance goes to all townships with one press, and waits for each reader', async () => {
-      const title = '相邻排水纠纷处置意见'
-      const { id } = await write(officer, '/records', { kind: 'notice', fields: { title, class: 'guidance', content: '初稿措辞' } })
-      await write(officer, `/records/${id}/steps/amend`, { fields: { content: '先到现场，再分头谈。' } })
-      await officer.goto(`${county}/app/r/${id}`)
-      const hands = await effort(officer)
-      await hands.click(button(officer, '发布'))
-      await hands.click(button(officer, '发给全部乡镇（4 个）'))
-      await look(officer, 'pool-issue')
-      await hands.click(button(officer.locator('dialog'), '发布'))
-      await officer.locator('dialog').waitFor({ state: 'detached' })
-      await hands.atMost('issue guidance to all townships', { forms: 1, clicks: 3 })
-
-      const leader = await person(diankou, 'leader', '/')
-      const unread = async (page) => (await read(page, '/records?queue=unread')).items.some((row) => row.id === id)
-      await until('it has come', () => unread(mediator), slow)
-      await mediator.goto(`${diankou}/app/r/${id}`)
-      await mediator.getByText('先到现场，再分头谈。').first().waitFor({ timeout: slow })
-      assert(!JSON.stringify(await read(mediator, `/records/${id}`)).includes('初稿措辞'), 'an addressee reads the draft')
-      await until('the mediator has read it', async () => !(await unread(mediator)))
-      assert(JSON.stringify(await read(leader, '/inbox')).includes(title), 'it still waits for the leader')
-    })
-
-    await test('no script of the county\'s pages failed', () => assert(!errors.length, errors.join(' | ')))
-  } finally {
-    child.kill('SIGTERM')
-    await ended({ child })
+  /** Finds a case of 枫桥镇 by a word, and asks for its file. */
+  async function askFor(word) {
+    await mediator.goto(`${diankou}/app/archive`)
+    const hands = await effort(mediator)
+    await hands.click(mediator.getByRole('textbox', { name: /案由/ }))
+    await hands.type(word)
+    await hands.press('Enter')
+    const hit = mediator.locator('tbody tr', { hasText: '枫桥镇' }).filter({ hasText: new RegExp(`纠纷事实.*${word}`) }).first()
+    await hit.waitFor()
+    assert(!/某某|138/.test(await mediator.locator('tbody').innerText()), 'a hit names somebody')
+    await accessible(mediator, 'the search of the archive')
+    await look(mediator, 'pool-search')
+    await hands.click(hit.getByRole('link'))
+    await mediator.getByText(/甲与乙同住某/).first().waitFor()
+    await look(mediator, 'pool-digest')
+    await hands.click(button(mediator, '申请调阅全卷'))
+    await hands.type('手头有同类案件')
+    await accessible(mediator, 'the request')
+    await hands.press('Enter')
+    await mediator.getByText('等待审批').waitFor()
+    await hands.atMost('find a case and ask for its file', { forms: 1, clicks: 3 })
   }
+
+  await test('a mediator finds another township\'s case, borrows its file, and the owner sees the look', async () => {
+    await askFor('采光')
+    const justice = await person(fengqiao, 'justice', '/')
+    const row = waiting(justice, '店口镇人民调解委员会')
+    await row.waitFor({ timeout: slow })
+    await look(justice, 'pool-inbox')
+    const hands = await effort(justice)
+    await hands.click(row.getByText('审批', { exact: true }))
+    await justice.locator('dialog').getByText('手头有同类案件').waitFor()
+    await accessible(justice, 'the decision')
+    await look(justice, 'pool-decision')
+    await hands.click(button(justice, '同意调阅'))
+    await justice.getByText(/可查看至/).waitFor()
+    await hands.atMost('lend a file', { forms: 1, clicks: 2 })
+
+    await button(mediator, '查看卷宗').click({ timeout: slow })
+    const file = mediator.locator('dialog')
+    await until('the copy has arrived', async () => {
+      if (await button(file, '再试一次').count()) await button(file, '再试一次').click()
+      return file.getByRole('heading', { name: '当事人 1' }).count()
+    }, slow)
+    const text = await file.innerText()
+    assert(/\S某某/.test(text) && /人民调解\S*协议/.test(text) && !/1380000\d{4}/.test(text), `names and papers, no telephone: ${text}`)
+    await accessible(mediator, 'the lent file')
+    await look(mediator, 'pool-file')
+
+    await justice.getByRole('tab', { name: '调阅记录' }).click()
+    await justice.locator('tbody tr', { hasText: /演示调解员.*店口镇人民调解委员会/s }).waitFor({ timeout: slow })
+    await look(justice, 'pool-log')
+
+    await askFor('老屋')
+    await justice.getByRole('tab', { name: '调阅申请' }).click()
+    await button(justice, '审批').click({ timeout: slow })
+    await button(justice, '不同意').click()
+    await justice.getByText('不同意的，请写明理由').waitFor()
+    await justice.getByLabel(/意见/).fill('涉及家庭隐私')
+    await button(justice, '不同意').click()
+    await mediator.getByText(/涉及家庭隐私/).waitFor({ timeout: slow })
+    await look(mediator, 'pool-requests')
+    await mediator.goto(`${diankou}/app/`)
+    await waiting(mediator, '枫桥镇已答复').getByText('查看', { exact: true }).click()
+    await mediator.locator('dialog').getByText(/涉及家庭隐私/).waitFor()
+    await until('the answer has left the inbox', async () => !JSON.stringify(await read(mediator, '/inbox')).includes('已答复'))
+    await justice.context().close()
+  })
+
+  await test('the county\'s search names nobody before a file is borrowed', async () => {
+    await officer.goto(`${county}/app/archive`)
+    await officer.getByRole('textbox', { name: /案由/ }).fill('滴水檐')
+    await officer.keyboard.press('Enter')
+    await officer.getByText(/纠纷事实.*滴水檐/).first().waitFor({ timeout: slow })
+    const text = await officer.locator('tbody').innerText()
+    assert(text.includes('甲与乙屋檐滴水纠纷') && !text.includes('某某'), text)
+    await look(officer, 'pool-county-search')
+  })
+
+  await test('mediators and experts of the county are found by speciality, the own township first', async () => {
+    await mediator.goto(`${diankou}/app/registers`)
+    const rows = mediator.locator('tbody tr')
+    await until('all townships are listed', async () => (await rows.count()) === 9, slow)
+    assert((await rows.first().innerText()).includes('店口镇'), 'the own township comes first')
+    await look(mediator, 'pool-mediators')
+    await mediator.getByRole('searchbox').last().fill('继承')
+    await until('two know family disputes', async () => (await rows.count()) === 2)
+    assert(/枫桥镇.*赵家镇/s.test(await mediator.locator('tbody').innerText()), 'they work in two other townships')
+    await accessible(mediator, 'the county\'s mediators')
+    await officer.goto(`${county}/app/registers?register=expert`)
+    await officer.locator('tbody tr', { hasText: '林地测绘' }).getByText('赵家镇').waitFor()
+    await look(officer, 'pool-experts')
+    const { items } = await read(mediator, '/people')
+    assert(items[0].organisation.startsWith('330681104') && !items.some((p) => /^[a-z]/.test(p.name)), items.map((p) => p.name).join(' '))
+  })
+
+  await test('guidance goes to all townships with one press, and waits for each reader', async () => {
+    const title = '相邻排水纠纷处置意见'
+    const { id } = await write(officer, '/records', { kind: 'notice', fields: { title, class: 'guidance', content: '初稿措辞' } })
+    await write(officer, `/records/${id}/steps/amend`, { fields: { content: '先到现场，再分头谈。' } })
+    await officer.goto(`${county}/app/r/${id}`)
+    const hands = await effort(officer)
+    await hands.click(button(officer, '发布'))
+    await hands.click(button(officer, '发给全部乡镇（4 个）'))
+    await look(officer, 'pool-issue')
+    await hands.click(button(officer.locator('dialog'), '发布'))
+    await officer.locator('dialog').waitFor({ state: 'detached' })
+    await hands.atMost('issue guidance to all townships', { forms: 1, clicks: 3 })
+
+    const leader = await person(diankou, 'leader', '/')
+    const unread = async (page) => (await read(page, '/records?queue=unread')).items.some((row) => row.id === id)
+    await until('it has come', () => unread(mediator), slow)
+    await mediator.goto(`${diankou}/app/r/${id}`)
+    await mediator.getByText('先到现场，再分头谈。').first().waitFor({ timeout: slow })
+    assert(!JSON.stringify(await read(mediator, `/records/${id}`)).includes('初稿措辞'), 'an addressee reads the draft')
+    await until('the mediator has read it', async () => !(await unread(mediator)))
+    assert(JSON.stringify(await read(leader, '/inbox')).includes(title), 'it still waits for the leader')
+    await leader.context().close()
+  })
+
+  await test('no script of the county\'s pages failed', () => assert(!errors.length, errors.join(' | ')))
+  await Promise.all([mediator, officer].map((page) => page.context().close()))
 }

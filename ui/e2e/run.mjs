@@ -17,10 +17,10 @@ import { patience, until } from './kit.mjs'
 
 // The longest come first, so that the workers finish at about the same time.
 const allWalks = [
-  'wall', 'look', 'desk', 'county', 'field', 'night', 'browsers', 'duty', 'outbox',
+  'wall', 'look', 'desk', 'disputes', 'county', 'field', 'night', 'browsers', 'duty', 'outbox',
   'registers', 'admin', 'window', 'outside', 'door', 'traces', 'setup', 'examples', 'erase', 'figures', 'report', 'film',
   'inbox', 'menu', 'list', 'conversation', 'dispatch', 'staff', 'tickets', 'manual',
-  'conversion', 'settle', 'petition', 'pool', 'knowledge', 'papers',
+  'conversion', 'settle', 'knowledge', 'papers',
 ]
 // These work in real time and fail on a busy processor, so they run one by one after the others.
 const soloWalks = ['film']

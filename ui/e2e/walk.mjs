@@ -8,6 +8,7 @@ import { adminTests } from './admin.mjs'
 import { browserTests, launch } from './browsers.mjs'
 import { countyTests } from './county.mjs'
 import { deskTests } from './desk.mjs'
+import { disputeTests } from './disputes.mjs'
 import { doorTests } from './door.mjs'
 import { dutyTests } from './duty.mjs'
 import { eraseTests } from './erase.mjs'
@@ -159,10 +160,10 @@ const walks = {
     await ended(box)
     await countyTests({ bin, data: join(root, 'demo'), port: port + 2, password, context, test, ended })
   },
-  pool: async () => {
+  disputes: async () => {
     box.child.kill('SIGTERM')
     await ended(box)
-    await (await import('./pool.mjs')).default({ ...kit, bin, data: join(root, 'demo'), port: port + 2, ended })
+    await disputeTests({ ...kit, bin, data: join(root, 'demo'), port: port + 2, ended })
   },
 }
 // Any other walk is a file of its name, whose default export takes the kit.

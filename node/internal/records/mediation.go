@@ -49,7 +49,9 @@ func ParseDossierNumber(text string) (DossierNumber, bool) {
 	return DossierNumber{Abbr: parts[1], Year: year, N: n, Writer: parts[4]}, true
 }
 
-func (d DossierNumber) String() string { return fmt.Sprintf("%s调卷〔%04d〕%s号", d.Abbr, d.Year, d.item()) }
+func (d DossierNumber) String() string {
+	return fmt.Sprintf("%s调卷〔%04d〕%s号", d.Abbr, d.Year, d.item())
+}
 
 func (d DossierNumber) item() string {
 	if d.Writer == "" {

@@ -103,6 +103,7 @@ onBeforeUpdate(() => {
 <style>
 table.data.fixed { table-layout: fixed; overflow-anchor: none; }
 table.data.fixed td { height: 34px; padding-top: 0; padding-bottom: 0; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+table.data.fixed thead th { overflow: hidden; text-overflow: ellipsis; }
 table.data.fixed .gap td { padding: 0; border: 0; background: none !important; }
 /* An enlarged page cuts no text. Windowed rows must keep their height, so their table grows and scrolls sideways; others wrap. */
 @media screen and (max-width: 1000px) {

@@ -148,7 +148,7 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
     inputs.value.item = item ?? (d?.many ? filed.length : 0)
     if (action.effect !== 'document') return
     const known = Object.entries(d ? written(kind, d, inputs.value.item as number, standing) : {})
-      .map(([key, v]) => [`${documentPath.value}/${key}`, v] as const)
+      .map(([key, v]): [string, unknown] => [`${documentPath.value}/${key}`, v])
       .concat(Object.entries(given.values ?? {}).filter(([path]) => within(documentPath.value)(path)))
       .filter(([path]) => !record.fields[path]) // what stands masked is kept
     const ofMatter = Object.entries(values.value).filter(([path]) => !within('documents')(path))

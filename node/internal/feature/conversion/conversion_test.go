@@ -25,7 +25,7 @@ const callerPhone = "13905850123"
 func quarrel(more map[string]any) map[string]any {
 	fields := map[string]any{"title": "邻居砌墙吵架", "type": "02", "scale": "01", "village": fixture.Village,
 		"content": "两家为围墙占地吵起来了，要求处理",
-		"place": "村东头", "point": map[string]any{"lng": 120_412_345, "lat": 29_781_234},
+		"place":   "村东头", "point": map[string]any{"lng": 120_412_345, "lat": 29_781_234},
 		"reporter_name": "赵建国", "reporter_phone": callerPhone, "people/0/name": "钱水根"}
 	maps.Copy(fields, more)
 	return fields

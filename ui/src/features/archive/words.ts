@@ -8,8 +8,7 @@ export const t = dictionary({
   rule: { zh: '收存各乡镇已归档的调解案件', en: 'Keep the filed mediation cases of all townships' },
   ruleWhy: {
     zh: '开通后，各乡镇归档的案件自动进入县级档案库，全县调解员能查到隐去姓名的摘要；限制知悉的案件不进。停用后不再收存，也不再调阅。',
-    en: 'Filed cases then come in by themselves, restricted ones never, and all mediators search their de-identified digests. '
-      + 'Once stopped, nothing comes in and nothing more is read.',
+    en: 'Filed cases then come in, restricted ones never, and mediators search them without names. Stopping ends both.',
   },
   notHere: { zh: '由县中心的系统管理员决定是否开通。', en: 'The system administrator of the county decides whether there is one.' },
   isOn: { zh: '已开通', en: 'In use' },
@@ -61,8 +60,7 @@ export const t = dictionary({
   asksFor: { zh: '{office} {who} 申请调阅', en: '{who} of {office} asks for' },
   lendingMeans: {
     zh: '同意后，申请人本人 30 天内能看卷宗副本：姓名和附件照原样，文字里的证件号、电话和住址栏部分隐去。每次查看都记入“调阅记录”。',
-    en: 'They alone can then read a copy for 30 days. It has names and attachments; ID numbers, telephones and address fields are masked. '
-      + 'Each look is logged.',
+    en: 'They alone read a copy for 30 days, with names and attachments. Numbers and addresses are masked, and each look is logged.',
   },
   opinion: { zh: '意见（不同意的须写明理由）', en: 'Remark (a refusal needs a reason)' },
   lend: { zh: '同意调阅', en: 'Lend the file' },
@@ -71,7 +69,7 @@ export const t = dictionary({
   again: { zh: '再试一次', en: 'Try again' },
   lentNote: {
     zh: '{town}借给您本人查看，到 {day} 为止。每次查看，{town}都能看到记录。请勿转给他人。',
-    en: '{town} has lent this to you alone until {day}, and sees each time that you open it. Do not pass it on.',
+    en: '{town} lent this to you alone until {day}, and sees each time you open it. Do not pass it on.',
   },
   scans: { zh: '附件', en: 'Attachments' },
   scansLeft: { zh: '另有 {n} 份附件没有随卷借出，需要的请联系{town}。', en: '{n} more attachments were not lent. Ask {town} if you need them.' },

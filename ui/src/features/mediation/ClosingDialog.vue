@@ -20,7 +20,7 @@ const ticks = state === 'closed' ? [] : ['typical', 'prevented_crime', 'prevente
 const pages = 'documents/back_cover/0/pages'
 const lacking = dossier?.missing ?? []
 const countsPages = version < 7 && lacking.some((m) => m.path === 'documents/back_cover') // Later, the bound dossier counts them.
-const missing = lacking.filter((m) => !['documents/back_cover', 'retention'].includes(m.path))
+const missing = lacking.filter((m) => !['documents/back_cover', 'retention'].includes(m.path ?? ''))
 const mayPerform = offers(props.record, 'perform')
 const whole = ref(true)
 
