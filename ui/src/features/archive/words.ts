@@ -68,7 +68,7 @@ export const t = dictionary({
   read: { zh: '查看卷宗', en: 'Open the file' },
   again: { zh: '再试一次', en: 'Try again' },
   lentNote: {
-    zh: '{town}借给您本人查看，到 {day} 为止。每次查看，{town}都能看到记录。请勿转给他人。',
+    zh: '{town}借给您本人查看，到 {day} 为止。每次查看，对方都能看到记录。请勿转给他人。',
     en: '{town} lent this to you alone until {day}, and sees each time you open it. Do not pass it on.',
   },
   scans: { zh: '附件', en: 'Attachments' },
