@@ -11,6 +11,7 @@ import type { Column } from '../../kit/table'
 import { api } from '../../shared/api'
 import type { Schemas } from '../../shared/behind'
 import { dateTime } from '../../shared/i18n'
+import { serverNow } from '../../shared/live'
 import { useResource, useTask } from '../../shared/resource'
 import { useSession } from '../../shared/stores/session'
 import { useWorkbench } from '../../shared/stores/workbench'
@@ -24,7 +25,9 @@ const route = useRoute()
 const router = useRouter()
 const session = useSession()
 const workbench = useWorkbench()
-const { data, problem, load } = useResource(() => api.get('/archive'), [() => workbench.tick])
+// No role may open a request, so the event stream does not tell of its answer.
+const tenSeconds = () => Math.floor(serverNow.value / 10_000)
+const { data, problem, load } = useResource(() => api.get('/archive'), [() => workbench.tick, tenSeconds])
 const { busy, problem: refused, run } = useTask()
 const decide = (open: boolean) => run(async () => {
   await api.post('/archive', { body: { open } })
