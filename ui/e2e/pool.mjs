@@ -90,12 +90,12 @@ export async function poolTests({ county, fengqiao, diankou, password, context, 
     await accessible(mediator, 'the lent file')
     await look(mediator, 'pool-file')
 
-    await justice.getByRole('tab', { name: '调阅记录' }).click()
+    await justice.locator('.page .tabbar').getByText('调阅记录').click()
     await justice.locator('tbody tr', { hasText: /演示调解员.*店口镇人民调解委员会/s }).waitFor({ timeout: slow })
     await look(justice, 'pool-log')
 
     await askFor('老屋')
-    await justice.getByRole('tab', { name: '调阅申请' }).click()
+    await justice.locator('.page .tabbar').getByText('调阅申请').click()
     await button(justice, '审批').click({ timeout: slow })
     await button(justice, '不同意').click()
     await justice.getByText('不同意的，请写明理由').waitFor()
@@ -146,7 +146,7 @@ export async function poolTests({ county, fengqiao, diankou, password, context, 
     await hands.click(button(officer, '发布'))
     await hands.click(button(officer, '发给全部乡镇（4 个）'))
     await look(officer, 'pool-issue')
-    await hands.click(button(officer.locator('dialog'), '发布'))
+    await hands.click(officer.locator('dialog .send'))
     await officer.locator('dialog').waitFor({ state: 'detached' })
     await hands.atMost('issue guidance to all townships', { forms: 1, clicks: 3 })
 
