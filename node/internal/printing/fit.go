@@ -108,15 +108,6 @@ const (
 
 func isSigned(b Block) bool { return b.Kind == "sign" || b.Kind == "seal" }
 
-func signers(blocks []Block) (n int) {
-	for _, b := range blocks {
-		if b.Kind == "sign" {
-			n = max(n, len(b.Lines))
-		}
-	}
-	return n
-}
-
 // partsOf keeps the closing of a form, which is its signatures, seal, date and small print, together with the end of its text.
 func partsOf(f Form, long bool) []Part {
 	closing := slices.IndexFunc(f.Blocks, isSigned)
