@@ -22,7 +22,7 @@ import (
 )
 
 // windowFlags say where a window listens.
-type windowFlags struct{ dir, people, boxes, cert, key string }
+type windowFlags struct{ dir, people, boxes, cert, key, icp, police string }
 
 func windowCommand() *cobra.Command {
 	var f windowFlags
@@ -44,6 +44,8 @@ func windowCommand() *cobra.Command {
 	c.Flags().StringVar(&f.boxes, "boxes", "0.0.0.0:8091", "各单位主机接入的地址和端口 / address that boxes dial")
 	c.Flags().StringVar(&f.cert, "cert", "", "网页的证书链（PEM）；代理后面可以不写 / certificate chain of the pages (PEM); none behind a proxy")
 	c.Flags().StringVar(&f.key, "key", "", "该证书的密钥（PEM） / its key (PEM)")
+	c.Flags().StringVar(&f.icp, "icp", "", "ICP 备案号，显示在页脚 / ICP filing number, shown at the foot of the pages")
+	c.Flags().StringVar(&f.police, "police-filing", "", "公安备案号，显示在页脚 / police filing number, shown there too")
 	c.MarkFlagsRequiredTogether("cert", "key")
 	c.AddCommand(inviteCommand(), stickCommand())
 	return c
@@ -116,7 +118,7 @@ func inviteCommand() *cobra.Command {
 }
 
 func (f *windowFlags) serve(ctx context.Context, log *slog.Logger, ready func(people, boxes net.Addr)) error {
-	o := node.WindowOptions{Dir: f.dir, Log: log}
+	o := node.WindowOptions{Dir: f.dir, Log: log, ICP: f.icp, PoliceFiling: f.police}
 	if f.cert != "" {
 		given, err := certs.OpenGiven(f.cert, f.key)
 		if err != nil {

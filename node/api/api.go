@@ -503,6 +503,7 @@ type Record struct {
 	Actions           []Action         `json:"actions"`
 	Files             []File           `json:"files"`
 	Documents         []FiledDocument  `json:"documents,omitempty"`
+	Citizen           *Citizen         `json:"citizen,omitempty"`
 	Dossier           *Dossier         `json:"dossier,omitempty"`
 	Assists           []Copy           `json:"assists,omitempty"`
 	Copies            []Copy           `json:"copies,omitempty"`

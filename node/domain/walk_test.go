@@ -411,8 +411,11 @@ var walks = map[string]func(testing.TB, *world) *walker{
 	"duty item":   walkEntry("duty_item", open{"types": []string{"01"}, "lead": town}),
 	"camera":      walkEntry("camera", open{"type": "road", "village": village}, "unit", "phone"),
 	"proxy point": walkEntry("proxy_point", open{"village": village, "services": []string{"petition"}}, "contact", "phone"),
-	"example":     walkExample,
-	"covenant":    walkCovenant, "legal aid": walkLegalAid, "reply": walkReply,
+	"service":     walkEntry("service", open{"type": "service"}),
+	"goods":       walkGoods,
+	"danger zone": walkEntry("danger_zone", open{"village": village}, "households"),
+	"example":     walkExample, "group": walkGroup, "evacuation": walkEvacuation,
+	"covenant": walkCovenant, "legal aid": walkLegalAid, "reply": walkReply,
 	"hearing": walkHearing, "admission": walkAdmission,
 	"project": walkProject, "self-check": walkSelfCheck,
 	"reference": walkReference, "work plan": walkWorkPlan, "check-in": walkCheckIn, "call-out": walkCallOut, "gateway": walkGateway,
@@ -503,6 +506,21 @@ func walkWorkPlan(t testing.TB, w *world) *walker {
 	plan := open{"type": "patrol", "rhythm": "daily"}
 	k := walk(t, w, "work_plan").refused(envelope.Unauthorised, domain.ReasonPermission, "add", member, plan, "title")
 	return k.do("add", duty, plan, "title").in("active", "").do("close", leader, nil).in("closed", "").do("reopen", duty, nil).in("active", "")
+}
+
+func walkGoods(t testing.TB, w *world) *walker {
+	k := walk(t, w, "goods").do("add", duty, open{"type": "gas"}, "title", "seller").in("active", town).running("look")
+	return k.do("confirm", leader, open{"inspected_on": "2026-03-02", "next_on": "2026-06-02"}).do("close", duty, nil).in("closed", town)
+}
+
+func walkGroup(t testing.TB, w *world) *walker {
+	k := walk(t, w, "group").refused(envelope.Unauthorised, domain.ReasonPermission, "add", member, nil, "title")
+	return k.do("add", duty, nil, "title").in("active", "").do("close", leader, nil).in("closed", "")
+}
+
+func walkEvacuation(t testing.TB, w *world) *walker {
+	k := walk(t, w, "evacuation").do("begin", box, open{"village": village}, "title", "households").in("active", "")
+	return k.refused(envelope.Unauthorised, domain.ReasonPermission, "end", duty, nil).do("end", box, nil).in("purged", "")
 }
 
 func walkCheckIn(t testing.TB, w *world) *walker {

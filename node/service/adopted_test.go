@@ -69,9 +69,10 @@ func TestDeskAdoptsLateCheckInsAndCallOuts(t *testing.T) {
 	for level, want := range map[uint16]bool{2: false, domain.LevelFacts: true} {
 		c, countyBox, a := federationAt(t, level)
 		c.seat(township, countyBox, 2)
-		late := []*domain.Record{
-			a.createAs(a.people["grid"], matter.NewRecordID(), "check_in", "", checkInFields(a)),
-			a.createAs(a.people["duty"], matter.NewRecordID(), "callout", "", map[string]any{"title": "山洪", "type": "flood", "minutes": 3}),
+		late := []*domain.Record{a.createAs(a.people["grid"], matter.NewRecordID(), "check_in", "", checkInFields(a))}
+		if level >= domain.LevelFacts { // This county has the call-out of level 3, which no box writes at level 2.
+			fields := map[string]any{"title": "山洪", "type": "flood", "minutes": 3}
+			late = append(late, a.createAs(a.people["duty"], matter.NewRecordID(), "callout", "", fields))
 		}
 		c.live(a)
 		c.everywhere()

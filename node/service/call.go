@@ -21,7 +21,8 @@ func (b *Box) Call(ctx context.Context, c Caller, operation string, params map[s
 	}
 	r := b.Routes()[at]
 	holds := func(role string) bool { return policy.HasRole(c.Grants, role) }
-	if r.Permission == route.Session || !slices.ContainsFunc(r.Who, holds) { // a program has no session
+	byKey := r.Permission == route.Key && params["credential"] != ""                     // The route checks the key of that system.
+	if !byKey && (r.Permission == route.Session || !slices.ContainsFunc(r.Who, holds)) { // a program has no session
 		return errs.ErrForbidden
 	}
 	answer, err := r.Take(&route.Call{Context: ctx, Caller: c, Request: inProcess(params)}, func(body any) error { return recode(in, body) })
@@ -44,7 +45,7 @@ type inProcess map[string]string
 func (p inProcess) Param(name string) string { return p[name] }
 func (p inProcess) Query(name string) string { return p[name] }
 func (inProcess) Address() string            { return "" }
-func (inProcess) Credential() string         { return "" }
+func (p inProcess) Credential() string       { return p["credential"] }
 func (inProcess) Display() string            { return "" }
 func (inProcess) Browser() string            { return "" }
 func (inProcess) Box() api.Box               { return api.Box{} }

@@ -16,7 +16,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/feature/citizens"
 	"github.com/fengqiao/fengqiao/node/internal/feature/conversation"
 	"github.com/fengqiao/fengqiao/node/internal/feature/conversion"
+	"github.com/fengqiao/fengqiao/node/internal/feature/covenants"
 	"github.com/fengqiao/fengqiao/node/internal/feature/duty"
+	"github.com/fengqiao/fengqiao/node/internal/feature/evacuation"
 	"github.com/fengqiao/fengqiao/node/internal/feature/fieldwork"
 	"github.com/fengqiao/fengqiao/node/internal/feature/figures"
 	"github.com/fengqiao/fengqiao/node/internal/feature/handoff"
@@ -132,6 +134,8 @@ func newBox(o Options) *Box {
 	conversation.New(a, reg)
 	mediation.New(a, reg)
 	conversion.New(a, reg)
+	covenants.New(a, reg)
+	evacuation.New(a, reg)
 	figures.New(a, reg)
 	assessment.New(a, reg)
 	rewards.New(a, reg)
@@ -146,7 +150,7 @@ func newBox(o Options) *Box {
 	outbox.New(a, reg, integrations)
 	telephone.New(a, reg, integrations)
 	sharing.New(a, reg, integrations)
-	callout.New(a, reg, integrations)
+	citizens.SendTexts(b.citizensPart, reg, callout.New(a, reg, integrations))
 	open311.New(a, reg, integrations, b.citizensPart)
 	handoff.New(a, reg, integrations, b.papersPart)
 	if o.Offline { // the layers keep the box's own files; whatever reaches outside is an ability's

@@ -103,6 +103,8 @@ func (s *seeder) seed(progress func(string)) {
 	s.log()
 	s.registers()
 	s.fieldwork()
+	s.services()
+	s.floodWatch()
 	s.library()
 	s.supervision()
 	s.play()

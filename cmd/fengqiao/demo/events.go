@@ -139,7 +139,7 @@ func (s *seeder) wholeWay(t story) []move {
 			after: s.span(work[0], work[1]),
 			who:   who,
 			step:  "resolve",
-			in:    values(map[string]any{"result": "已到现场处理，当事人认可。", "solved": true, "method": "09"}),
+			in:    values(map[string]any{"result": "已到现场处理，当事人认可。", "informed": true, "solved": true, "method": "09"}),
 		},
 	)
 	if s.dice.IntN(12) == 0 {
@@ -150,20 +150,21 @@ func (s *seeder) wholeWay(t story) []move {
 				after: s.span(hour, 8*hour),
 				who:   who,
 				step:  "resolve",
-				in:    values(map[string]any{"result": "已再次处理完毕。", "solved": true, "method": "09"}),
+				in:    values(map[string]any{"result": "已再次处理完毕。", "informed": true, "solved": true, "method": "09"}),
 			},
 		)
 	}
+	verified, rated := s.span(30*minute, 20*hour), s.span(10*minute, 10*hour)
+	rating := pick(s, []string{"satisfied", "satisfied", "satisfied", "fair", "dissatisfied"})
+	closing := values(map[string]any{"retention": "y5"})
+	if rating == "dissatisfied" {
+		closing.Note = "已再次到现场核实，处理符合规定，并向群众作了解释。"
+	}
 	moves = append(
 		moves,
-		move{after: s.span(30*minute, 20*hour), who: "duty", step: "verify"},
-		move{
-			after: s.span(10*minute, 10*hour),
-			who:   "duty",
-			step:  "rate",
-			in:    values(map[string]any{"rating": pick(s, []string{"satisfied", "satisfied", "satisfied", "fair", "dissatisfied"})}),
-		},
-		move{after: s.span(minute, hour), who: "duty", step: "close", in: values(map[string]any{"retention": "y5"})},
+		move{after: verified, who: "duty", step: "verify"},
+		move{after: rated, who: "duty", step: "rate", in: values(map[string]any{"rating": rating})},
+		move{after: s.span(minute, hour), who: "duty", step: "close", in: closing},
 	)
 	if s.dice.IntN(3) == 0 {
 		moves = append(moves, move{after: 3 * day, who: "duty", step: "archive", in: values(map[string]any{"retention": "y5"})})
@@ -182,7 +183,7 @@ func (s *seeder) villageEvent(at int64, t story) {
 			after: s.span(hour, 30*hour),
 			who:   "grid",
 			step:  "resolve",
-			in:    values(map[string]any{"result": "已上门解决。", "solved": true, "method": "09"}),
+			in:    values(map[string]any{"result": "已上门解决。", "informed": true, "solved": true, "method": "09"}),
 		},
 		{after: s.span(hour, 10*hour), who: "duty", step: "verify"},
 		{after: hour, who: "duty", step: "close", in: values(map[string]any{"retention": "y5"})},

@@ -26,7 +26,7 @@ func (s *seeder) public() {
 	for i, v := range s.villages[:min(3, len(s.villages))] {
 		fields := map[string]any{"title": v.Name + "村规民约（演示）", "village": v.Code, "edition": int64(1),
 			"content": "一、邻里有事先商量，商量不成找调解员。\n二、红白事从简，晚十点后不放音响。\n三、垃圾分类投放，门前自己扫。\n本条为演示数据。"}
-		passed := values(map[string]any{"present": int64(86 + i), "agreed": int64(80)})
+		passed := values(map[string]any{"present": int64(86 + i), "agreed": int64(80), "adults": int64(150)})
 		s.life(s.morning(40+i), "duty", "covenant", "add", fields, []move{
 			{after: day, who: "village", step: "pass", in: passed, date: "passed_on"},
 			{after: 2 * day, who: "justice", step: "file", date: "filed_on"},

@@ -33,6 +33,7 @@ func Trickle(ctx context.Context, box *service.Box, every time.Duration, fail fu
 		}
 	}
 	s.roster()
+	key := s.gaugeKey()
 	tick := time.NewTicker(every)
 	defer tick.Stop()
 	for {
@@ -44,6 +45,13 @@ func Trickle(ctx context.Context, box *service.Box, every time.Duration, fail fu
 		if s.report(); s.err != nil && ctx.Err() == nil {
 			fail(s.err)
 			s.err = nil
+		}
+		if key == "" {
+			continue
+		}
+		if s.measure(key); s.err != nil && ctx.Err() == nil { // A visitor may have changed the sensors or their system.
+			fail(s.err)
+			s.err, key = nil, ""
 		}
 	}
 }

@@ -1,8 +1,8 @@
 # 村规民约: what a village agreed on among itself, version by version. The township
 # keeps a copy, and sends back what is against the law.
 id: covenant
-version: 1
-level: 2
+version: 2
+level: 3
 title: {zh: 村规民约, en: Village covenants}
 family: register
 readers: [grid_member, mediator, station_officer, duty_officer, leader, justice_officer, petition_officer]
@@ -14,9 +14,22 @@ fields:
   - {key: edition, title: {zh: 第几版, en: Version}, type: int, min: 1, max: 99, required: true}
   - {key: content, title: {zh: 全文, en: Text}, type: text, sensitivity: team, max: 8000, lines: 12, required: true}
   - {key: passed_on, title: {zh: 村民会议通过日期, en: Passed on}, type: date}
+  - {key: adults, title: {zh: 十八周岁以上村民数, en: Adult villagers}, type: int, min: 1, max: 100000}
+  - {key: households, title: {zh: 全村户数, en: Households}, type: int, min: 1, max: 100000}
+  - {key: households_present, title: {zh: 到会户数, en: Households present}, type: int, min: 1, max: 100000}
   - {key: present, title: {zh: 到会人数, en: Present}, type: int, min: 1, max: 100000}
   - {key: agreed, title: {zh: 同意人数, en: Agreed}, type: int, min: 1, max: 100000}
   - {key: filed_on, title: {zh: 备案日期, en: Filed on}, type: date}
+  - {key: opinions_until, title: {zh: 向村民征求意见到, en: Opinions are asked for until}, type: date, future: true}
+  - key: advice
+    title: {zh: 乡贤意见, en: Opinion of a notable}
+    type: group
+    max: 20
+    fields:
+      - {key: who, title: {zh: 请教哪位, en: Who is asked}, type: ref, from: [expert], sensitivity: team, max: 40, required: true,
+          fills: {phone: phone}}
+      - {key: phone, title: {zh: 电话, en: Telephone}, type: text, sensitivity: identity, mask: phone, max: 20}
+      - {key: opinion, title: {zh: 意见（答复后再填）, en: Their opinion (once given)}, type: text, sensitivity: team, max: 1000, lines: 2}
 
 states:
   - {id: draft, title: {zh: 征求意见, en: Consulted}, tone: active}
@@ -52,13 +65,34 @@ steps:
     from: [draft]
     roles: [village_cadre, justice_officer, duty_officer]
     note: optional
+  - id: ask_opinions # The draft stands at the portal from now on, until it is passed or withdrawn.
+    title: {zh: 在群众窗口征求意见, en: Ask for opinions at the portal}
+    effect: move
+    from: [draft]
+    roles: [village_cadre, justice_officer, duty_officer]
+    fields: [{key: opinions_until, required: true}]
+  - id: withhold
+    title: {zh: 从群众窗口撤下, en: Take it off the portal}
+    effect: move
+    from: [draft]
+    roles: [village_cadre, justice_officer, duty_officer, leader]
+    needs: [{present: opinions_until}]
+    note: optional
+  - {id: opinion, title: {zh: 村民意见, en: Opinion}, effect: note, from: ["*"], roles: [box], note: required}
+  - id: ask_notable
+    title: {zh: 征询乡贤意见, en: Ask a notable}
+    effect: move
+    from: [draft]
+    roles: [village_cadre, justice_officer, duty_officer]
+    fields: [{key: advice, required: true}]
   - id: pass
     title: {zh: 村民会议通过, en: Passed by the village}
     effect: move
     from: [draft]
     to: passed
     roles: [village_cadre, duty_officer]
-    fields: [{key: passed_on, required: true}, {key: present, required: true}, {key: agreed, required: true}]
+    fields: [{key: passed_on, required: true}, {key: present, required: true}, {key: agreed, required: true},
+      {key: adults}, {key: households}, {key: households_present}]
     note: optional
   - id: file
     title: {zh: 备案, en: File}
@@ -89,7 +123,7 @@ steps:
     effect: move
     from: [draft, passed, active]
     to: closed
-    roles: [village_cadre, justice_officer, duty_officer]
+    roles: [village_cadre, justice_officer, duty_officer, box]
     stop: [look]
     note: optional
 

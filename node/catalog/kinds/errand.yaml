@@ -7,9 +7,17 @@ title: {zh: 代办, en: Errand}
 family: event
 number: {step: receive, also: [take_in, take_from], pattern: "{abbr}代〔{year}〕{seq:4}号", per: [year]}
 
+tables:
+  - id: errand_channel
+    title: {zh: 办理通道, en: Channel}
+    codes:
+      - {code: normal, zh: 普通, en: Ordinary}
+      - {code: green, zh: 绿色通道, en: Green channel}
+
 fields:
   - {key: title, title: {zh: 代办事项, en: What is wanted}, type: text, sensitivity: team, max: 60, required: true}
   - {key: type, title: {zh: 类别, en: Kind}, type: code, table: proxy_service, required: true}
+  - {key: channel, title: {zh: 办理通道, en: Channel}, type: code, table: errand_channel, default: normal}
   - {key: reporter_name, title: {zh: 申请人, en: Applicant}, type: text, sensitivity: identity, mask: name, max: 40, required: true}
   - {key: reporter_phone, title: {zh: 申请人电话, en: Telephone}, type: text, sensitivity: identity, mask: phone, max: 20}
   - {key: village, title: {zh: 所在村（社区）, en: Village}, type: org}
@@ -48,6 +56,7 @@ profiles:
     source: 县级运行规则（默认值）
     rules:
       default: {limit: 2wd, warn: 60%, yellow: 100%, red: +1wd}
+      green: {limit: 1wd, warn: 50%, yellow: 100%, red: +1wd}
   - id: errand_finish
     title: {zh: 窗口办结, en: The window answers}
     source: 县级运行规则（默认值）
@@ -59,7 +68,7 @@ profiles:
     rules:
       default: {limit: 2wd, warn: 60%, yellow: 100%, red: +1wd}
 clocks:
-  - {id: carry, title: {zh: 送到窗口, en: Carry it}, profile: errand_carry, cards: true}
+  - {id: carry, title: {zh: 送到窗口, en: Carry it}, profile: errand_carry, urgency: channel, cards: true}
   - {id: finish, title: {zh: 窗口办结, en: The window answers}, profile: errand_finish, until: promised, cards: true, extensions: 2}
   - {id: hand, title: {zh: 交还群众, en: Hand it back}, profile: errand_hand, cards: true}
 

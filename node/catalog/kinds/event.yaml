@@ -55,8 +55,18 @@ fields:
   - {key: retention, title: {zh: 保管期限, en: Retention}, type: code, table: retention}
   - {key: followed, title: {zh: 群众可查进度, en: Followed by a citizen}, type: bool}
   - {key: receipt, title: {zh: 查询凭证, en: Receipt}, type: text, sensitivity: secret, max: 200}
+  - {key: informed, title: {zh: 已把结果告知反映人, en: The citizen was told the result}, type: bool}
   - {key: forwarded_to, title: {zh: 转送到, en: Forwarded to}, type: code, table: event_discipline}
   - {key: external_due, title: {zh: 来源系统要求的期限, en: Deadline of the source}, type: time, future: true}
+  - key: advice
+    title: {zh: 乡贤意见, en: Opinion of a notable}
+    type: group
+    max: 20
+    fields:
+      - {key: who, title: {zh: 请教哪位, en: Who is asked}, type: ref, from: [expert], sensitivity: team, max: 40, required: true,
+          fills: {phone: phone}}
+      - {key: phone, title: {zh: 电话, en: Telephone}, type: text, sensitivity: identity, mask: phone, max: 20}
+      - {key: opinion, title: {zh: 意见（答复后再填）, en: Their opinion (once given)}, type: text, sensitivity: team, max: 1000, lines: 2}
 
 states:
   - {id: reported, title: {zh: 待受理, en: Reported}, tone: active}
@@ -355,6 +365,14 @@ steps:
     where: [holder, assist]
     stop: [feedback]
     note: required
+  - id: ask_notable
+    title: {zh: 征询乡贤意见, en: Ask a notable}
+    effect: move
+    from: [accepted, in_progress]
+    where: [holder]
+    needs: [{present: village}, {absent: restricted}]
+    roles: [village_cadre, duty_officer, justice_officer]
+    fields: [{key: advice, required: true}]
 
   # Who has a receipt reads the answers, and may add to the matter.
   - id: reply
@@ -364,6 +382,7 @@ steps:
     roles: [station_officer, village_cadre, grid_member, duty_officer, leader, county_officer, mediator, justice_officer, petition_officer]
     where: [custodian, holder, assigned]
     needs: [{field: followed, in: ["true"]}]
+    fields: [{key: informed, value: "true"}]
     note: required
   - id: told_more
     title: {zh: 群众补充, en: Added by the citizen}
@@ -556,7 +575,7 @@ steps:
     to: resolved
     roles: [station_officer, village_cadre, grid_member, duty_officer, county_officer, mediator, justice_officer, petition_officer]
     where: [holder]
-    fields: [{key: result, required: true}, {key: method}, {key: solved}, {key: people_count}, {key: scale}]
+    fields: [{key: result, required: true}, {key: method}, {key: informed}, {key: solved}, {key: people_count}, {key: scale}]
     holder: custodian
     stop: [handle, feedback, outer]
     start: [verify]
@@ -568,7 +587,7 @@ steps:
     to: self_resolved
     roles: [grid_member, village_cadre]
     where: [holder, reporter]
-    fields: [{key: result, required: true}, {key: method}, {key: solved}]
+    fields: [{key: result, required: true}, {key: method}, {key: informed}, {key: solved}]
     holder: custodian
     stop: [accept, handle, feedback, outer]
     start: [verify]

@@ -29,6 +29,7 @@ fields:
   - {key: title, title: {zh: 姓名, en: Name}, type: text, sensitivity: team, max: 40, required: true}
   - {key: type, title: {zh: 类别, en: Kind}, type: code, table: expert_type, required: true}
   - {key: disputes, title: {zh: 擅长纠纷类别, en: Kinds of dispute}, type: codes, table: dispute_type, max: 20}
+  - {key: hazards, title: {zh: 擅长的灾害和事故, en: Kinds of emergency}, type: codes, table: incident_plan, max: 20}
   - {key: skills, title: {zh: 专长, en: Skills}, type: text, sensitivity: team, max: 200}
   - {key: unit, title: {zh: 单位, en: Works at}, type: text, sensitivity: team, max: 80}
   - {key: phone, title: {zh: 联系电话, en: Telephone}, type: text, sensitivity: identity, mask: phone, max: 20, required: true}

@@ -1,8 +1,8 @@
 # 安全隐患: inspection, hazard, rectification, recheck. YAML
 # alone.
 id: hazard
-version: 3
-level: 2
+version: 4
+level: 3
 title: {zh: 安全隐患, en: Hazard}
 family: event
 number: {step: found, also: [found_fixed], pattern: "{abbr}隐〔{year}〕{seq:4}号", per: [year]}
@@ -109,6 +109,21 @@ steps:
     stop: [rectify]
     start: [recheck]
     note: optional
+  - id: firm_done # at the portal, with the receipt of its register entry
+    title: {zh: 企业报告已整改, en: The firm reports it done}
+    effect: move
+    from: [rectifying]
+    to: rectified
+    roles: [box]
+    fields: [{key: result, required: true}]
+    stop: [rectify]
+    start: [recheck]
+  - {id: told_more, title: {zh: 企业补充, en: Added by the firm}, effect: note, from: ["*"], roles: [box], note: required}
+  - id: attach
+    title: {zh: 添加附件, en: Attach}
+    effect: attach
+    from: ["*"]
+    roles: [duty_officer, leader, grid_member, village_cadre, station_officer, box]
   - id: pass
     title: {zh: 复查合格销号, en: Passed}
     effect: move

@@ -1,8 +1,8 @@
 # 通知: one text to many, with receipts instead of paper. The
 # addressees are copies; who has read it stands in them.
 id: notice
-version: 2
-level: 1
+version: 3
+level: 3
 title: {zh: 通知, en: Notice}
 family: notice
 number: {step: issue, also: [publish], pattern: "{abbr}通〔{year}〕{seq:3}号", per: [year]}
@@ -18,6 +18,8 @@ fields:
   - {key: stage, title: {zh: 对外公开的阶段, en: Stage for the public}, type: code, table: notice_stage}
   - {key: public, title: {zh: 对群众, en: To the public}, type: code, table: notice_public}
   - {key: sites, title: {zh: 发给企业和重点场所, en: Enterprises and key sites}, type: codes, table: notice_sites, max: 6}
+  - {key: firm, title: {zh: 只发给这一家企业, en: To this firm alone}, type: ref, from: [site], sensitivity: team, max: 100}
+  - {key: green_until, title: {zh: 开通绿色通道到, en: The green channel is open until}, type: date, future: true}
   - {key: opinions_until, title: {zh: 向群众征求意见到, en: Opinions are asked for until}, type: date, future: true}
   - {key: outcome, title: {zh: 意见采纳情况, en: What came of the opinions}, type: text, sensitivity: team, max: 4000, lines: 6}
 
@@ -78,7 +80,7 @@ steps:
     to: draft
     roles: [duty_officer, leader, justice_officer, petition_officer, county_officer]
     fields: [{key: title}, {key: class}, {key: urgency}, {key: content}, {key: stage, required: true}, {key: sites},
-      {key: opinions_until}, {key: public, value: asked}]
+      {key: opinions_until}, {key: green_until}, {key: public, value: asked}]
   - id: amend
     title: {zh: 修改, en: Amend}
     effect: amend
@@ -101,6 +103,7 @@ steps:
       - any: [{absent: public}, {field: public, in: [shown, withheld]}]
     inputs: # beside those who have it as a copy already
       - {key: units, title: {zh: 发给, en: Send to}, type: orgs, max: 200}
+      - {key: people, title: {zh: 发给个人, en: Send to people}, type: codes, table: accounts, max: 200}
     start: [read, answer]
     note: optional
   # What citizens read at the window: one asks for it, another person approves.
@@ -110,7 +113,7 @@ steps:
     from: [draft, issued]
     roles: [duty_officer, leader, justice_officer, petition_officer, county_officer]
     where: [reporter, custodian]
-    fields: [{key: stage, required: true}, {key: opinions_until}, {key: public, value: asked}]
+    fields: [{key: stage, required: true}, {key: opinions_until}, {key: green_until}, {key: public, value: asked}]
     note: optional
   - id: publish
     title: {zh: 批准向群众公开, en: Publish to the public}

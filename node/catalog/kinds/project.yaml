@@ -1,8 +1,8 @@
 # 项目: what the township set out to do, who leads it, what it may cost, and the
 # milestones by which it gets there. The next one is somebody's task.
 id: project
-version: 1
-level: 2
+version: 2
+level: 3
 title: {zh: 项目, en: Project}
 family: event
 number: {step: plan, pattern: "{abbr}项〔{year}〕{seq:3}号", per: [year]}
@@ -39,6 +39,15 @@ fields:
   - {key: assigned, title: {zh: 下一节点负责人, en: In charge of it}, type: codes, table: accounts, max: 5}
   - {key: spent, title: {zh: 实际支出, en: Spent}, type: money, min: 0, max: 100000000000000}
   - {key: result, title: {zh: 完成情况, en: Result}, type: text, sensitivity: team, max: 2000, lines: 4}
+  - key: advice
+    title: {zh: 乡贤意见, en: Opinion of a notable}
+    type: group
+    max: 20
+    fields:
+      - {key: who, title: {zh: 请教哪位, en: Who is asked}, type: ref, from: [expert], sensitivity: team, max: 40, required: true,
+          fills: {phone: phone}}
+      - {key: phone, title: {zh: 电话, en: Telephone}, type: text, sensitivity: identity, mask: phone, max: 20}
+      - {key: opinion, title: {zh: 意见（答复后再填）, en: Their opinion (once given)}, type: text, sensitivity: team, max: 1000, lines: 2}
 
 states:
   - {id: planned, title: {zh: 待启动, en: Planned}, tone: active}
@@ -123,6 +132,12 @@ steps:
     gate: reached
     stop: [milestone]
     note: optional
+  - id: ask_notable
+    title: {zh: 征询乡贤意见, en: Ask a notable}
+    effect: move
+    where: [holder, custodian, reporter]
+    roles: [village_cadre, station_officer, justice_officer, duty_officer, leader]
+    fields: [{key: advice, required: true}]
   - id: drop
     title: {zh: 不再实施, en: Drop it}
     effect: move

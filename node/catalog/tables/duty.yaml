@@ -57,6 +57,8 @@ tables:
       - {code: relieved, zh: 紧急接替, en: Taken over in an emergency}
       - {code: unsigned, zh: 任务没有签收, en: Task not signed for}
       - {code: added, zh: 群众补充了情况, en: The citizen added something}
+      - {code: dissatisfied, zh: 群众不满意，建议重办, en: The citizen is dissatisfied}
+      - {code: weather, zh: 收到气象预警, en: A weather warning has come}
       - {code: to_publish, zh: 待批准向群众公开, en: To be approved for the public}
       - {code: silent, zh: 感知设备没有信号, en: A device is silent}
       - {code: sensor_test, zh: 感知设备测试告警, en: Test of a device}

@@ -137,6 +137,7 @@ tables:
       - {code: reporter_released, zh: 提供反映人信息, en: Reporter released}
       - {code: level_rose, zh: 来源报来更高的等级, en: The source reports a higher level}
       - {code: level_followed, zh: 随预警等级更新, en: Updated with the warning level}
+      - {code: evacuated, zh: 按逐户勾选更新已转移人数, en: Counted from the evacuation lists}
       - {code: facts_carried, zh: 带入事件的情况, en: Facts carried over from the event}
       - {code: called_again, zh: 再次来电, en: Called again}
       - {code: rated, zh: 群众送来评价, en: The citizen sent a rating}

@@ -104,9 +104,10 @@ figures:
     unless: [import, withdrawn, rejected, not_accepted, filed_only]
   - id: replied
     title: {zh: 已回复, en: Answered}
-    says: {zh: 群众诉求中已答复或已报结的, en: Requests that were answered or resolved}
+    says: {zh: 群众诉求中已答复的，或已报结并告知反映人的, en: "Requests that were answered, or resolved with the citizen told"}
     of: requests
     passed: [reply, resolved, self_resolved]
+    where: {any: [{not: {field: informed, in: ["false"]}}, {field: rating, in: [satisfied, fair, dissatisfied]}]}
   - id: promised
     title: {zh: 应落实, en: To carry out}
     says:

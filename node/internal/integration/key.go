@@ -181,7 +181,7 @@ func Route[In, Out any](b *Service, use string, r route.Route, take func(Call, I
 		}
 		if unread != nil {
 			b.Used(s, c.Address(), use, errUnread)
-			return nil, cmp.Or(b.ringRefused(c.Context, s), unread)
+			return nil, cmp.Or(b.RingRefused(c.Context, s), unread)
 		}
 		b.Used(s, c.Address(), use, err)
 		return out, err
@@ -192,8 +192,8 @@ func Route[In, Out any](b *Service, use string, r route.Route, take func(Call, I
 // errUnread stands in the log for a body that could not be read.
 var errUnread = &route.TurnedAway{Code: "invalid_input"}
 
-// ringRefused tells the desk, once an hour, that something a system sent was not taken.
-func (b *Service) ringRefused(ctx context.Context, s *System) error {
+// RingRefused tells the desk, once an hour, that something a system sent was not taken.
+func (b *Service) RingRefused(ctx context.Context, s *System) error {
 	alarm := matter.Alarm{Reason: "input_refused", Level: 3, Record: s.ID, Round: b.Now().Unix() / 3600, For: s.Tenant}
 	if standing, err := b.Find(alarm.ID()); standing != nil || err != nil {
 		return err

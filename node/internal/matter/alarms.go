@@ -338,7 +338,7 @@ func (b *Matters) lapse(ctx context.Context, def *domain.Definition, r *domain.R
 	}
 	_, err := b.StepWith(ctx, b.BoxCallerFor(r.Custodian), r.ID, c.Then, "", Input{}, nil)
 	var refusal *errs.Refusal
-	if errors.As(err, &refusal) && refusal.Verdict.Code == envelope.Invalid {
+	if errors.As(err, &refusal) && refusal.Verdict.Code == envelope.Invalid || errors.As(err, new(*errs.InputError)) {
 		return nil
 	}
 	return err

@@ -150,6 +150,14 @@ func (b *Matters) CreateWith(
 
 // CreateAll writes a new record and further steps on it as one atomic request.
 func CreateAll(ctx context.Context, b *Matters, d *Draft, more []*Draft) (*domain.Record, error) {
+	computed, err := b.measure(ctx, d, nil)
+	if err != nil {
+		return nil, err
+	}
+	if computed != nil {
+		maps.Copy(computed, d.Open)
+		d.Open = computed
+	}
 	others, err := b.alongside(d.Caller, d, nil)
 	if err != nil {
 		return nil, err

@@ -25,6 +25,7 @@ const (
 	MarkLevelRose     = "level_rose" // a note that asks the box which has the matter to raise its level
 	MarkLevelFollowed = "level_followed"
 	MarkFactsCarried  = "facts_carried"
+	MarkEvacuated     = "evacuated" // on a response: its number of evacuated people was counted from the lists
 	MarkCalledAgain   = "called_again"
 	MarkRated         = "rated"  // a note that asks the box which has the matter to enter a citizen's rating
 	MarkJoined        = "joined" // on an addition that came before its matter: that matter has it now

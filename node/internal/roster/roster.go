@@ -29,7 +29,7 @@ func Register(a *app.App, reg *app.Registry) {
 		}
 	}})
 	reg.OnWall(records.KindShift)
-	reg.Roster(Of(a).current, func(v *view.Viewer) (*api.User, error) { return For(a, v).second() })
+	reg.Roster(Of(a).Current, func(v *view.Viewer) (*api.User, error) { return For(a, v).second() })
 }
 
 func isShift(r *domain.Record) bool { return r.Definition.ID == records.KindShift }
@@ -63,8 +63,8 @@ func (b Model) Shifts(from, to int64) ([]*domain.Record, error) {
 	}
 }
 
-// current returns the shift that is on duty at a tenant, or nil. Who took over early is on duty from then on.
-func (b Model) current(tenant string) (current *domain.Record, err error) {
+// Current returns the shift that is on duty at a tenant, or nil. Who took over early is on duty from then on.
+func (b Model) Current(tenant string) (current *domain.Record, err error) {
 	now, _ := b.app.Node.Now()
 	span := (48 * time.Hour).Milliseconds()
 	shifts, err := b.Shifts(now-span, now+span)

@@ -10,6 +10,7 @@ import (
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/catalog"
@@ -79,7 +80,17 @@ type Plan struct {
 	Rhythm
 	Title, Type, Content string
 	Units                []string
+	Session              *TrainingSession // of a training
 	questions            string
+}
+
+// TrainingSession is the time, place and material of a training, and who came without an account.
+type TrainingSession struct {
+	StartsAt  int64    `json:"starts_at,omitempty"`
+	Place     string   `json:"place,omitempty"`
+	Material  string   `json:"material,omitempty"`
+	Files     int      `json:"files,omitempty"` // attached to its plan
+	Attendees []string `json:"attendees"`
 }
 
 // Stop is a place to go to. A plan without any has one without a key.
@@ -97,10 +108,22 @@ type Task struct {
 
 // Plan reads one.
 func (b Rounds) Plan(r *domain.Record) (*Plan, error) {
-	values, err := b.app.Records.Decrypt(r, "title", "content", "questions")
+	values, err := b.app.Records.Decrypt(r, "title", "content", "questions", "place", "material", "attendees")
 	p := &Plan{Record: r, Rhythm: Rhythm{r.Text("rhythm"), cmp.Or(r.Text("from"), Day(r.CreatedAt)), r.Text("until")},
 		Title: records.Text(values["title"]), Type: r.Text("type"), Content: records.Text(values["content"]),
 		Units: r.List("units"), questions: records.Text(values["questions"])}
+	if p.Type == Training {
+		p.Session = &TrainingSession{StartsAt: r.Int("starts_at"), Place: records.Text(values["place"]),
+			Material: records.Text(values["material"]), Files: len(r.Files), Attendees: []string{}}
+		for name := range strings.Lines(records.Text(values["attendees"])) {
+			if name = strings.TrimSpace(name); name != "" {
+				p.Session.Attendees = append(p.Session.Attendees, name)
+			}
+		}
+		if p.Session.StartsAt != 0 && !r.Has("until") {
+			p.Rhythm = Rhythm{r.Text("rhythm"), cmp.Or(r.Text("from"), Day(min(r.CreatedAt, p.Session.StartsAt))), Day(p.Session.StartsAt)}
+		}
+	}
 	if len(p.Units) == 0 {
 		p.Units = b.app.Node.Policy().UnitsAt(r.Custodian, domain.LevelVillage)
 	}

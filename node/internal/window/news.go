@@ -22,7 +22,7 @@ const (
 
 func (w *Window) news(p *page, r *http.Request) error {
 	for _, n := range slices.Concat(p.Town.News, p.Town.Rules) {
-		if n.ID == r.PathValue("id") {
+		if n.ID == r.PathValue("id") && !n.Lapsed() {
 			p.Name, p.Title, p.Data = "news", n.Title, n
 			return nil
 		}

@@ -24,6 +24,12 @@ var pages embed.FS
 var templates = template.Must(template.New("").Funcs(template.FuncMap{
 	"day":   func(at int64) string { return time.UnixMilli(at).In(beijing).Format("2006-01-02") },
 	"clock": func(at int64) string { return time.UnixMilli(at).In(beijing).Format("01-02 15:04") },
+	"deadline": func(at int64) string { // Midnight is the end of the day before.
+		if last := time.UnixMilli(at - 1).In(beijing); last.Format("15:04") == "23:59" {
+			return last.Format("01-02")
+		}
+		return time.UnixMilli(at).In(beijing).Format("01-02 15:04")
+	},
 	"apart": func(number string) string {
 		if len(number) != 12 {
 			return number
@@ -46,6 +52,8 @@ type page struct {
 	Ticket     string
 	Values     map[string]string
 	Data       any
+	Filing     filing
+	Now        int64 // Unix ms
 
 	Kept      string // token of the pictures of a form that came back
 	KeptNames []string
@@ -84,6 +92,9 @@ func (w *Window) people() http.Handler {
 	mux.HandleFunc("POST /{town}/news/{id}", w.show(w.answered))
 	mux.HandleFunc("GET /{town}/data", w.show(w.about))
 	mux.HandleFunc("GET /{town}/phones", w.show(w.phones))
+	mux.HandleFunc("GET /{town}/services", w.show(w.services))
+	mux.HandleFunc("GET /{town}/services/{id}", w.show(w.service))
+	mux.HandleFunc("GET /{town}/reading", w.show(w.reading))
 	mux.HandleFunc("GET /receipt", w.show(w.ask))
 	mux.HandleFunc("POST /receipt", w.show(w.receipt))
 	for _, name := range []string{"window.css", "window.js"} {
@@ -119,7 +130,7 @@ var errNoPage = errors.New("window: no such page")
 func (w *Window) show(do func(*page, *http.Request) error) http.HandlerFunc {
 	return func(out http.ResponseWriter, r *http.Request) {
 		p := &page{Lang: choice(out, r, "lang", "zh", "en"), Big: choice(out, r, "big", "0", "1") == "1", Here: r.URL.Path,
-			Ticket: w.newTicket(), Values: map[string]string{}}
+			Ticket: w.newTicket(), Values: map[string]string{}, Filing: w.filing, Now: w.now().UnixMilli()}
 		r.Body = &patient{http.MaxBytesReader(out, r.Body, maxBody), http.NewResponseController(out)}
 		status := http.StatusOK
 		err := w.enter(p, r)
@@ -268,7 +279,7 @@ func (w *Window) phones(p *page, _ *http.Request) error {
 
 func (w *Window) form(p *page, r *http.Request) error {
 	q := r.URL.Query()
-	p.Values["wish"], p.Values["village"] = q.Get("wish"), q.Get("village")
+	p.Values["wish"], p.Values["village"], p.Values["service"] = q.Get("wish"), q.Get("village"), q.Get("service")
 	p.asForm()
 	return nil
 }
@@ -279,6 +290,9 @@ func (p *page) asForm() {
 		wish = wire.Wishes[0]
 	}
 	p.Name, p.Title, p.Data = "form", p.In(wish.Name), wish
+	if service := p.Service(); service != nil {
+		p.Title = p.T("申请：", "Apply: ") + service.Title
+	}
 }
 
 // take is a form that somebody sent.
@@ -347,7 +361,7 @@ var (
 
 func (w *Window) report(p *page, s *sent) (m *wire.Message, err error) {
 	m = &wire.Message{Act: wire.ActReport, Wish: s.fields["wish"], Lang: p.Lang, Point: pointOf(s.fields["point"]),
-		Confidential: s.fields["confidential"] != ""}
+		Confidential: s.fields["confidential"] != "", Notify: p.Town.Texts && s.fields["notify"] != "", Priority: s.fields["priority"] != ""}
 	for _, f := range []struct {
 		into  *string
 		name  string
@@ -362,6 +376,12 @@ func (w *Window) report(p *page, s *sent) (m *wire.Message, err error) {
 		if *f.into, err = s.text(f.name, f.limit, f.title); err != nil {
 			return nil, err
 		}
+	}
+	if service := p.Service(); service != nil {
+		m.Text = strings.TrimSpace("申请办理：" + service.Title + "\n" + m.Text)
+	}
+	if m.Notify && !wire.IsMobile(m.Phone) {
+		return nil, &fault{"要短信提醒，请留一个手机号", "Leave a mobile number to get a text message."}
 	}
 	if m.Text == "" {
 		return nil, &fault{"请写一句话说明情况", "Say in a sentence what it is about."}
@@ -492,6 +512,11 @@ func (w *Window) act(p *page, r *http.Request, s *sent, act string, h *held) err
 		}
 		m.Notice = s.fields["notice"]
 		return w.send(h.of.Tenant, form, m, nil, &h.Answer, h.key)
+	case act == wire.ActFixed:
+		if is, err := h.fixes(s, m); !is {
+			return err
+		}
+		return w.send(h.of.Tenant, form.withPictures(s.pictures), m, s.pictures, &h.Answer, h.key)
 	case act == wire.ActCheck:
 		if is, err := h.checks(s, m); !is {
 			return err

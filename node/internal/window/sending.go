@@ -151,7 +151,8 @@ func (s *sent) close() {
 
 // knownField matches the fields that some page has.
 var knownField = regexp.MustCompile(
-	`^(form|website|kept|wish|text|village|place|point|name|phone|type|other|confidential|number|words|act|rating|notice|plan|q\d{1,3})$`)
+	`^(form|website|kept|wish|text|village|place|point|name|phone|type|other|service|priority|notify|confidential|` +
+		`number|words|act|rating|notice|plan|q\d{1,3})$`)
 
 const (
 	maxParts      = 300 // a self-check has one for each question

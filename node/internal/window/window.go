@@ -25,6 +25,9 @@ type Options struct {
 	People net.Listener // pages
 	Boxes  net.Listener // what boxes dial, over TLS under keys that both sides know
 	TLS    *tls.Config  // of the pages; nil for plain HTTP, as behind a proxy
+
+	// ICP and PoliceFiling are the numbers under which the site is filed. They stand at the foot of every page.
+	ICP, PoliceFiling string
 }
 
 // Window is a running one.
@@ -36,6 +39,7 @@ type Window struct {
 	kept   keptPictures
 	space  *diskspace.Watch
 	now    func() time.Time
+	filing filing
 }
 
 // tidyEvery is how often what has had its time is removed.
@@ -48,7 +52,7 @@ func Serve(ctx context.Context, o Options) error {
 		return err
 	}
 	defer s.close()
-	w := &Window{store: s, log: o.Log, came: newBell(), now: time.Now,
+	w := &Window{store: s, log: o.Log, came: newBell(), now: time.Now, filing: filing{o.ICP, o.PoliceFiling},
 		space: &diskspace.Watch{Dir: o.Dir, Marks: diskspace.UsualMarks}}
 	if err := w.clean(); err != nil {
 		return err

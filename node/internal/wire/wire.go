@@ -28,6 +28,7 @@ const (
 	ActOpinion  = "opinion" // on what the office published
 	ActRead     = "read"    // an enterprise has read a notice
 	ActCheck    = "check"   // and has checked itself: Notice names the plan, Text what is not in order
+	ActFixed    = "fixed"   // or has carried out an order: Notice names the hazard
 )
 
 // Message is what somebody sent.
@@ -52,6 +53,8 @@ type Message struct {
 	Files   []Picture `json:"files,omitempty"` // what follows, in this order
 
 	Confidential bool `json:"confidential,omitempty"` // the sender ticked that it is about an official
+	Notify       bool `json:"notify,omitempty"`       // they want a text message when there is an answer
+	Priority     bool `json:"priority,omitempty"`     // an applicant says that the green channel is meant for them
 }
 
 // Point is a place in 1e-6 degree (WGS 84).
@@ -173,7 +176,10 @@ type Answer struct {
 	Rates  bool   `json:"rates,omitempty"`
 	Rated  string `json:"rated,omitempty"`
 
+	Promises []Promise `json:"promises,omitempty"` // Due is the first open one, for portals of an earlier release
+
 	Checks []Check `json:"checks,omitempty"` // of an enterprise
+	Orders []Order `json:"orders,omitempty"`
 }
 
 // Check is a list of questions that an enterprise answers by itself.
@@ -232,6 +238,10 @@ type Site struct {
 	Rules    []News    `json:"rules"`           // that villages gave themselves
 	Holds    bool      `json:"holds,omitempty"` // its box keeps a confidential message for the desk; an earlier release does not
 
+	Texts      bool      `json:"texts,omitempty"`       // its box can send text messages
+	GreenUntil int64     `json:"green_until,omitempty"` // applications take the green channel until then, Unix ms
+	Services   []Service `json:"services,omitempty"`
+
 	// Applications has the types to choose from, for each wish that the box takes as a matter of its own kind.
 	Applications map[string][]Choice `json:"applications,omitempty"`
 }
@@ -264,6 +274,8 @@ type News struct {
 	At    int64  `json:"at"`
 	By    string `json:"by,omitempty"`
 
+	Section string `json:"section,omitempty"` // one of the sections below; none for a notice
+
 	Until   int64  `json:"until,omitempty"`   // opinions are taken until then, Unix ms
 	Outcome string `json:"outcome,omitempty"` // what came of them
 	About   string `json:"about,omitempty"`   // matter that others may join, while it runs
@@ -281,6 +293,9 @@ func (n News) Warns() bool {
 
 // Asks reports whether opinions are taken now.
 func (n News) Asks() bool { return n.Until > time.Now().UnixMilli() }
+
+// Lapsed reports whether the news is the draft of a covenant whose time for opinions is over.
+func (n News) Lapsed() bool { return n.Stage == "" && n.Until != 0 && !n.Asks() }
 
 // LastDay is a moment of the last day on which they are.
 func (n News) LastDay() int64 { return n.Until - 1 }

@@ -43,7 +43,7 @@ func (b *Callouts) advance(ctx context.Context) (failed error) {
 	b.deciding.Lock()
 	defer b.deciding.Unlock()
 	for _, tenant := range b.seats() {
-		failed = errors.Join(failed, b.followResponses(ctx, tenant))
+		failed = errors.Join(failed, b.followResponses(ctx, tenant), b.followAlarms(ctx, tenant))
 		running, err := incident.Of(b.app).CallOuts(tenant)
 		for _, r := range running {
 			failed = errors.Join(failed, b.advanceOne(ctx, r))
@@ -63,7 +63,7 @@ func (b *Callouts) advanceOne(ctx context.Context, r *domain.Record) error {
 		return err
 	}
 	box, now := b.app.Commands.SystemCaller(r.Custodian), b.integrations.Now().UnixMilli()
-	if about != nil && b.integrations.Done(about) || about == nil && now-r.CreatedAt > longest.Milliseconds() {
+	if about != nil && (b.integrations.Done(about) || heard(about)) || about == nil && now-r.CreatedAt > longest.Milliseconds() {
 		_, err := b.app.Commands.StepWith(ctx, box, r.ID, "end", "", matter.Input{}, matter.Vouched())
 		return err
 	}
@@ -74,7 +74,7 @@ func (b *Callouts) advanceOne(ctx context.Context, r *domain.Record) error {
 	}
 	var drafts []*matter.Draft
 	for _, p := range unheld(r, hold).Next(now) {
-		user, _ := envelope.ParseRecordID(p.ID) // the field holds accounts
+		user, _ := envelope.ParseRecordID(p.ID) // An entry of a register is never online.
 		d, err := b.app.Commands.DraftStep(box, r.ID, muster.StepCall, "", call(p.ID, muster.Page, !b.app.Sessions.Online(user)))
 		if err != nil {
 			return err

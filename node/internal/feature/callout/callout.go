@@ -40,11 +40,12 @@ type Callouts struct {
 const lookEvery = 5 * time.Second
 
 // New registers the feature.
-func New(a *app.App, reg *app.Registry, integrations *integration.Service) {
+func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Callouts {
 	b := &Callouts{app: a, integrations: integrations, changed: make(chan struct{}, 1), called: make(chan struct{}, 1)}
 	reg.Routes(b.routes()...)
 	reg.Routes(b.gatewayRoutes()...)
 	reg.OnWall(muster.Kind)
+	reg.Codes("accounts", b.namesEntry)
 	reg.WakesPhone(muster.Kind, func(c policy.Caller, r *domain.Record) bool {
 		p := muster.Of(r).Person(c.User.String())
 		return p != nil && p.Called > 0 && p.Answer == ""
@@ -68,6 +69,7 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) {
 		jobs.Job{Name: "callouts.advance", Every: lookEvery, Wake: b.changed, Run: b.advance},
 		jobs.Job{Name: "callouts.send", Every: lookEvery, Wake: b.called, Run: b.reach, Unchecked: true},
 	)
+	return b
 }
 
 func (b *Callouts) carried(rows []store.Row) {

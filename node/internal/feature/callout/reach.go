@@ -46,12 +46,16 @@ func (b *Callouts) reachAll(ctx context.Context, g Gateway, r *domain.Record, ho
 	failed, places := make([]error, len(people)), make(chan struct{}, atOnce)
 	var all sync.WaitGroup
 	for i, p := range people {
-		user, _ := envelope.ParseRecordID(p.ID) // the field holds accounts
-		m := Message{To: b.app.Directory.OfficePhone(user), Way: p.Way(now, g.ways())}
-		if m.To == "" || m.Way == "" || now-p.Tries[len(p.Tries)-1].At > stale.Milliseconds() {
+		m := Message{Way: p.Way(now, g.ways())}
+		if m.Way == "" || now-p.Tries[len(p.Tries)-1].At > stale.Milliseconds() {
 			continue
 		}
-		m.ID, m.Text = fmt.Sprintf("%s.%s.%s", r.ID, p.ID, m.Way), b.text(g, r)
+		var who Callable
+		if who, failed[i] = b.contact(g, p.ID); who.Phone == "" {
+			continue
+		}
+		m.To = who.Phone
+		m.ID, m.Text = fmt.Sprintf("%s.%s.%s", r.ID, p.ID, m.Way), b.text(g, r, p.ID)
 		places <- struct{}{}
 		all.Go(func() {
 			defer func() { <-places }()
@@ -77,14 +81,19 @@ func (b *Callouts) send(ctx context.Context, g Gateway, m Message) error {
 }
 
 // text has codes and names of offices alone, since it passes through other people's machines.
-func (b *Callouts) text(g Gateway, r *domain.Record) string {
+func (b *Callouts) text(g Gateway, r *domain.Record, to string) string {
 	v := b.app.Views.For(b.app.Commands.OwnCaller())
 	def, _ := v.Policy.Definition(r.Definition)
 	text := "【" + v.Policy.Name(r.Custodian) + "】"
 	if r.Open["drill"] == true {
 		text += "这是演练。"
 	}
-	text += "紧急召集：" + v.Policy.Name(r.Text(domain.FieldVillage)) + v.FieldLabel(def, "type", r.Text("type")) + "。请打开枫桥手机页应答"
+	text += "紧急召集：" + v.Policy.Name(r.Text(domain.FieldVillage)) + v.FieldLabel(def, "type", r.Text("type"))
+	if user, _ := envelope.ParseRecordID(to); v.Policy.Accounts[user] != nil {
+		text += "。请打开枫桥手机页应答"
+	} else {
+		text += "。请回电告知能否到场"
+	}
 	if g.Replies {
 		text += "，或回复 1 马上到、2 已到、3 去不了"
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"net/http"
-	"slices"
 	"strings"
 
 	"golang.org/x/text/unicode/norm"
@@ -51,6 +50,7 @@ func (b *Callouts) routes() []route.Route {
 			Query:   []route.Param{{Name: "record", Kind: route.Text, Max: 40}},
 			Summary: "The newest call-outs, or those of a matter, with everybody's answer"}, b.list),
 		route.New(route.Route{Right: route.Desk, Method: route.Get, Path: "/callouts/people", ID: "listCallable",
+			Query:   []route.Param{{Name: "record", Kind: route.Text, Max: 40}},
 			Summary: "Who can be called, and by which ways"}, b.callable),
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/callouts/mine", ID: "listOwnCallouts", Locked: true,
 			Summary: "To what one is called, and by which ways one is reached"}, b.mine),
@@ -83,9 +83,11 @@ func (b *Callouts) begin(c *route.Call, in CalloutInput) (Callout, error) {
 		}
 		open = follows(id)
 	}
-	staff := staffOf(p, p.TenantOfCaller(c.Caller))
-	if slices.ContainsFunc(in.People, func(id string) bool { return staff[id] == nil }) {
-		return Callout{}, errs.Wrong("people", "unknown", "只能召集本单位在用的账号", "Only colleagues here can be called.")
+	if may, err := b.mayCall(p.TenantOfCaller(c.Caller), in.People); err != nil {
+		return Callout{}, err
+	} else if !may {
+		return Callout{}, errs.Wrong("people", "unknown", "只能召集本单位在用的账号和台账里的队伍、志愿者、专家",
+			"Only colleagues here, and the teams, volunteers and experts of our registers, can be called.")
 	}
 	fields := map[string]any{"title": in.Title, "type": in.Reason, "village": in.Village, "drill": in.Drill, "minutes": cmp.Or(in.Minutes, 3),
 		"teams/0/people": in.People, "teams/0/needed": min(cmp.Or(in.Needed, len(in.People)), len(in.People))}
@@ -174,8 +176,8 @@ func (b *Callouts) reply(c integration.Call, in CalloutReply) (out CalloutReplie
 	running, err := incident.Of(b.app).CallOuts(c.System.Tenant)
 	for _, r := range running {
 		for _, p := range muster.Of(r).People {
-			user, _ := envelope.ParseRecordID(p.ID) // the field holds accounts
-			if p.Called == 0 || !samePhone(b.app.Directory.OfficePhone(user), in.Phone) {
+			who, unread := b.contact(Gateway{}, p.ID)
+			if err = cmp.Or(err, unread); p.Called == 0 || !samePhone(who.Phone, in.Phone) {
 				continue
 			}
 			if out.Answered++; p.Answer != answer {

@@ -71,6 +71,8 @@ type CalledTry struct {
 // CallableList is by office.
 type CallableList struct {
 	Items []Callable `json:"items"`
+	// Entries are teams, volunteers and experts without an account.
+	Entries []CallableEntry `json:"entries"`
 }
 
 // OwnCallouts are those to which somebody is called.
@@ -129,6 +131,18 @@ func (b *Callouts) callable(c *route.Call, _ route.None) (CallableList, error) {
 	slices.SortFunc(out.Items, func(x, y Callable) int {
 		return cmp.Or(strings.Compare(x.Unit, y.Unit), strings.Compare(x.Name, y.Name), strings.Compare(x.ID, y.ID))
 	})
+	if err != nil {
+		return out, err
+	}
+	plan := ""
+	if id, err := envelope.ParseRecordID(c.Query("record")); err == nil {
+		about, _, err := b.app.Records.Visible(p, c.Caller.Subject, id)
+		if err != nil {
+			return out, err
+		}
+		plan = about.Text("plan")
+	}
+	out.Entries, err = b.callableEntries(b.app.Views.For(c.Caller), g, tenant, plan)
 	return out, err
 }
 
@@ -156,7 +170,11 @@ func (b *Callouts) show(c policy.Caller, r *domain.Record) (out Callout, err err
 	m := muster.Of(r)
 	out = Callout{Running: r.State == "active", Turnout: api.Turnout(muster.Count(m.People)), Lacking: []string{}, People: []Called{}}
 	for _, p := range m.People {
-		one := Called{b.describe(g, p.ID), p.Called, []CalledTry{}, p.Answer, p.Answered, p.Arrived}
+		who, err := b.contact(g, p.ID)
+		if err != nil {
+			return out, err
+		}
+		one := Called{who, p.Called, []CalledTry{}, p.Answer, p.Answered, p.Arrived}
 		for _, t := range p.Tries {
 			one.Tries = append(one.Tries, CalledTry(t))
 		}

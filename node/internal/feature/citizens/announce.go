@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
+	"github.com/fengqiao/fengqiao/node/internal/wire"
 )
 
 // Relations between a matter and the notice by which the public hears of it.
@@ -33,7 +34,7 @@ func (b *Citizens) announce(c *route.Call, id envelope.RecordID, in Announcement
 	if err != nil {
 		return out, err
 	}
-	if why := unfit(p, def, r, b.app.Node.Organisation()); why != nil {
+	if why := unfit(p, def, r, b.app.Node.Organisation()); why != nil && !publishable(def, r) {
 		var wrong errs.InputError
 		wrong.Add("", "not_public", why.ZH, why.EN)
 		return out, &wrong
@@ -49,6 +50,9 @@ func (b *Citizens) announce(c *route.Call, id envelope.RecordID, in Announcement
 		return out, err
 	}
 	out.Record = notice.ID.String()
+	if _, links := def.Step("link"); !links {
+		return out, nil
+	}
 	back := matter.Input{Inputs: map[string]any{"record": out.Record, "relation": relationPublished}}
 	other := c.Caller
 	other.Key = "" // of the request, which made the notice
@@ -65,4 +69,13 @@ func unfit(p *policy.Policy, def *domain.Definition, r *domain.Record, own strin
 		return &domain.Text{ZH: "限制知悉的事项不能公开", EN: "A restricted matter cannot be published."}
 	}
 	return nil
+}
+
+// sections names the part of the portal for each kind of text that can be published there.
+var sections = map[string]string{"reference": wire.SectionAnswers, "typical_case": wire.SectionCases, "reply": wire.SectionReplies}
+
+// publishable reports whether a record is a text that the office has approved for use.
+func publishable(def *domain.Definition, r *domain.Record) bool {
+	approved := domain.IsShared(def, r) || def.ID == "reply" && (r.State == "approved" || r.State == "closed")
+	return sections[def.ID] != "" && approved && !r.Erased
 }

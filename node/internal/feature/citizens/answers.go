@@ -217,18 +217,15 @@ func (b *Citizens) answerOf(r *domain.Record) (a wire.Answer, err error) {
 		return b.siteAnswer(r)
 	}
 	a = wire.Answer{Matter: r.ID.String(), State: stateOf(def, r), Rated: r.Rating, Phone: phoneOf(p.ByCode[r.Custodian])}
+	if ratedEarlierResult(r) {
+		a.Rated = ""
+	}
 	if note, pending := b.applicableRating(r); pending {
 		a.Rated = records.Text(note.Inputs["reason"])
 	}
 	step, rates := def.Step(stepRate)
 	a.Rates = rates && a.Rated == "" && slices.Contains(step.From, r.State)
-	deadlines, err := b.app.Records.Deadlines(p, def, r)
-	for _, d := range deadlines {
-		if d.IsRunning() && a.State != wire.StateDone {
-			a.Due = max(a.Due, d.Due)
-		}
-	}
-	if err != nil {
+	if a.Promises, err = b.promises(def, r); err != nil {
 		return a, err
 	}
 	for _, e := range slices.Concat(r.Steps, r.Appended) {
@@ -247,6 +244,9 @@ func (b *Citizens) answerOf(r *domain.Record) (a wire.Answer, err error) {
 		err = b.addSuccessor(r, &a)
 	}
 	slices.SortStableFunc(a.Lines, func(x, y wire.Line) int { return cmp.Compare(x.At, y.At) })
+	if open := slices.IndexFunc(a.Promises, func(p wire.Promise) bool { return p.Met == 0 }); open >= 0 {
+		a.Due = a.Promises[open].By
+	}
 	return a, err
 }
 
@@ -285,7 +285,7 @@ func (b *Citizens) follow(r *domain.Record, a *wire.Answer) error {
 	if err != nil {
 		return err
 	}
-	a.State, a.Due, a.Rates = other.State, other.Due, false
+	a.State, a.Rates = other.State, false
 	for _, l := range other.Lines {
 		if l.At >= r.ChangedAt && l.Said == "" {
 			a.Lines = append(a.Lines, l)
@@ -316,9 +316,6 @@ func (b *Citizens) addSuccessor(r *domain.Record, a *wire.Answer) error {
 	if err != nil {
 		return err
 	}
-	if r.State == domain.StateConverted {
-		a.Due = cmp.Or(other.Due, a.Due)
-	}
 	// Its first line is its creation, which takes the place of the line that says "converted".
 	other.Lines[0].What = domain.Text{ZH: "已转为" + def.Title.ZH, EN: "Now handled as: " + def.Title.EN}
 	other.Lines[0].Said = ""
@@ -335,7 +332,7 @@ func stateOf(def *domain.Definition, r *domain.Record) string {
 	switch i := slices.IndexFunc(def.States, func(s domain.State) bool { return s.ID == r.State }); {
 	case i < 0 || slices.Contains(unread, r.State) || def.Family == domain.FamilyMediation && r.State == "registered":
 		return wire.StateOffice
-	case def.States[i].Closed || def.States[i].Tone == "good" || r.Has("outcome") && r.State != "mediating":
+	case intake.Over(def, r.State) && !r.Merged() || r.Has("outcome") && r.State != "mediating":
 		return wire.StateDone
 	}
 	return wire.StateWork
@@ -347,9 +344,10 @@ func (b *Citizens) lineOf(def *domain.Definition, r *domain.Record, e *domain.En
 	l = wire.Line{At: e.At, By: p.Name(cmp.Or(e.Target, e.Actor.Organisation))}
 	answer, answers := records.AnswerStep(def)
 	switch {
-	case e.From == domain.StateConverted && slices.Contains(e.Changed, fieldResult):
-		values, err := b.app.Records.Decrypt(r, fieldResult)
-		l.What, l.Said = domain.Text{ZH: "办理结果", EN: "Result"}, records.Text(values[fieldResult])
+	case resultField(def, r, e) != "":
+		field := resultField(def, r, e)
+		values, err := b.app.Records.Decrypt(r, field)
+		l.What, l.Said = domain.Text{ZH: "办理结果", EN: "Result"}, domain.MaskText(records.Text(values[field]))
 		return l, true, err
 	case answers && e.Step == answer.ID:
 		l.What = domain.Text{ZH: "答复", EN: "Answer"}
@@ -375,8 +373,10 @@ func (b *Citizens) lineOf(def *domain.Definition, r *domain.Record, e *domain.En
 	if i < 0 {
 		return l, false, nil
 	}
-	l.What = def.States[i].Title
-	return l, true, nil
+	if l.What = def.States[i].Title; turnsAway(def, e) {
+		l.Said, err = b.noteOf(r, e)
+	}
+	return l, true, err
 }
 
 // ownWords are those of the citizen, unless the office has put its own in their place.

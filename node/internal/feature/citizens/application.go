@@ -67,6 +67,9 @@ func (b *Citizens) asApplication(report *intake.Report, a *arrival) error {
 		fields["parties/1/name"], fields["parties/1/role"] = a.Other, "respondent"
 	} else {
 		fields[fieldContent], fields["reporter_name"], fields["reporter_phone"] = a.Text, a.Name, a.Phone
+		if _, has := def.FieldAt(fieldChannel); has && a.Priority {
+			fields[fieldChannel] = channelGreen
+		}
 		if a.Place != "" {
 			report.Notes = append(report.Notes, "地点："+a.Place)
 		}

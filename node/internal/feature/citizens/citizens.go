@@ -20,6 +20,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/rounds"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+	"github.com/fengqiao/fengqiao/node/internal/view"
 	"github.com/fengqiao/fengqiao/node/store"
 )
 
@@ -31,6 +33,7 @@ type Citizens struct {
 	detour  detour
 	noticed atomic.Bool // enterprises have another notice, or another plan
 	stick   sync.Mutex  // one is read at a time
+	texts   *notifier   // set before the box opens
 
 	mu     sync.Mutex
 	lines  map[string]*line               // by organisation
@@ -51,6 +54,11 @@ func New(a *app.App, reg *app.Registry) *Citizens {
 		stale: map[envelope.RecordID]struct{}{}, chains: map[string]*chain{}}
 	reg.Routes(b.routes()...)
 	reg.StepHook(app.StepHook{Validate: anotherApproves, Companions: b.asksApproval})
+	reg.StepHook(app.StepHook{Compute: informed, Validate: reasonToClose})
+	reg.StepHook(app.StepHook{Compute: b.greenChannel})
+	reg.RecordSection(b.addCitizen)
+	reg.Inbox(view.InboxSource{ID: "citizens", Title: domain.Text{ZH: "答复群众", EN: "Answers to citizens"}, Who: route.Desk.Who,
+		Read: b.inboxRows})
 	reg.Copies(matter.Copy{Name: "notices", Is: func(r *domain.Record) bool { return r.Definition.ID == kindNotice }, Outside: b.wasPublic})
 	reg.Copies(matter.Copy{Name: "portal receipts", Outside: b.receiptStands})
 	reg.Index(ledger.Lists{Part: "citizens", Version: 1, Of: followed, Feeds: isFollowed})
@@ -113,8 +121,12 @@ func (b *Citizens) changed(rows []store.Row) {
 			b.stale[r.ID] = struct{}{}
 		case r.Definition.ID == rounds.KindPlan:
 			b.noticed.Store(true)
+		case r.Definition.ID == kindHazard && r.Has(fieldInspected):
+			if site, err := envelope.ParseRecordID(r.Text(fieldInspected)); err == nil {
+				b.stale[site] = struct{}{}
+			}
 		case slices.Contains(shown, r.Definition.ID):
-			if len(r.List(fieldSites)) > 0 {
+			if len(r.List(fieldSites)) > 0 || r.Has(fieldFirm) {
 				b.noticed.Store(true)
 			}
 			for _, l := range b.lines {
@@ -134,7 +146,7 @@ func (b *Citizens) changed(rows []store.Row) {
 var onReceiptOfOrigin = []string{records.RelationAddition, records.RelationConvertedFrom}
 
 // shown are the kinds that make up what an organisation shows.
-var shown = []string{records.KindOrganisation, kindNotice, kindCovenant}
+var shown = []string{records.KindOrganisation, kindNotice, kindCovenant, kindService}
 
 // line is what the box knows of one organisation's window.
 type line struct {

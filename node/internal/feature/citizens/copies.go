@@ -93,5 +93,6 @@ func (b *Citizens) subjectOf(notice *domain.Record) (about *domain.Record, withh
 		return nil, false, err
 	}
 	def, known := b.app.Node.Policy().Definition(about.Definition)
-	return about, !known || about.Erased || domain.Restricted(def, about), nil
+	withdrawn := known && sections[def.ID] != "" && !publishable(def, about)
+	return about, !known || about.Erased || domain.Restricted(def, about) || withdrawn, nil
 }

@@ -71,6 +71,12 @@ func (b *Citizens) apply(ctx context.Context, caller policy.Caller, r *domain.Re
 		return b.opinion(ctx, caller, r, a)
 	case wire.ActCheck:
 		return b.selfChecked(ctx, caller, r, a)
+	case wire.ActFixed:
+		hazard, err := b.fixed(ctx, caller, r, a)
+		if err != nil || hazard == nil {
+			return err
+		}
+		return b.attach(ctx, hazard.ID, a)
 	case wire.ActRead:
 		return b.siteRead(ctx, caller, r, a)
 	case wire.ActRate:
@@ -97,6 +103,8 @@ func (b *Citizens) additionOf(a *arrival) intake.Addition {
 		text = cmp.Or(a.Text, "（没有文字）")
 	case wire.ActCheck:
 		text = "企业已自查。" + a.Text
+	case wire.ActFixed:
+		text = "企业报告已整改。" + a.Text
 	case wire.ActRead:
 		text = "企业已阅知通知。"
 	}
@@ -183,8 +191,13 @@ func (b *Citizens) subject(id envelope.RecordID, a *arrival) (*domain.Record, er
 	if err != nil || r.Erased {
 		return nil, err
 	}
-	fromSite := a.Act == wire.ActRead || a.Act == wire.ActCheck
+	fromSite := a.Act == wire.ActRead || a.Act == wire.ActCheck || a.Act == wire.ActFixed
 	switch {
+	case a.Act == wire.ActOpinion && r.Definition.ID == kindCovenant:
+		if !r.Has(fieldUntil) {
+			return nil, errNotYet
+		}
+		return r, nil
 	case fromSite && r.Definition.ID != kindSite, a.Act == wire.ActOpinion && r.Definition.ID != kindNotice:
 		return nil, nil
 	case a.Act == wire.ActOpinion && publishedAt(r) == 0:
@@ -253,6 +266,9 @@ func (b *Citizens) fields(a *arrival) map[string]any {
 		"content": content, "place": a.Place, "village": a.Village, "reporter_name": a.Name, "reporter_phone": a.Phone,
 		fieldFollowed: true,
 		fieldReceipt:  secretOf(a.window, a.Number, a.Answer),
+	}
+	if a.Notify {
+		f[fieldReceipt] = secretOf(withPhone(a.window, a.Phone), a.Number, a.Answer)
 	}
 	if a.Other != "" {
 		f["people/0/name"], f["people/0/remark"] = a.Other, "对方当事人"

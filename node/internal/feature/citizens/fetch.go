@@ -173,7 +173,7 @@ func (b *Citizens) bring(ctx context.Context, tenant string, head wire.Head, ahe
 }
 
 // keyedParts are the parts of a message that are written under an idempotency key.
-var keyedParts = []string{"more", "rate", "rated", "opinion", "site_read", "check", "file 0"}
+var keyedParts = []string{"more", "rate", "rated", "opinion", "site_read", "check", "fixed", "file 0"}
 
 // hasKey reports whether the box has written something under an idempotency key.
 func (b *Citizens) hasKey(key string) (bool, error) {

@@ -31,6 +31,7 @@ type pendingMessage struct {
 var pendingTitles = map[string]string{
 	wire.ActRate: "评价（原件不在本机）", wire.ActOpinion: "群众意见（暂时不能记入公告）",
 	wire.ActCheck: "企业自查（暂时不能记入计划）", wire.ActRead: "企业阅知（暂时不能记入通知）",
+	wire.ActFixed: "企业报告已整改（暂时不能记入隐患）",
 }
 
 // keepPending enters a message that cannot be applied to its subject.
@@ -104,6 +105,14 @@ func (b *Citizens) retry(ctx context.Context, apart *domain.Record) error {
 	switch a.Act {
 	case wire.ActRate:
 		complete, err = b.rate(ctx, caller, r, a)
+	case wire.ActFixed:
+		if held {
+			return nil
+		}
+		if r, err = b.fixed(ctx, caller, r, a); r == nil {
+			return err
+		}
+		complete = len(apart.Files) == 0
 	case wire.ActCheck, wire.ActRead:
 		if complete = true; !held {
 			err = b.apply(ctx, caller, r, a)

@@ -142,6 +142,9 @@ func (b *Citizens) handleAdditions(ctx context.Context, r *domain.Record) error 
 			return err
 		}
 	}
+	if err := b.ringDissatisfied(ctx, r); err != nil {
+		return err
+	}
 	e, said := lastSaid(r)
 	rangAtLead := (r.Merged() || r.State == domain.StateConverted) && e.Op.Origin == b.app.Node.Origin()
 	if !said || rangAtLead || b.now().Sub(time.UnixMilli(e.At)) > ringsFor && b.ended(r) {

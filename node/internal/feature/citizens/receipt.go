@@ -1,15 +1,18 @@
 package citizens
 
 import (
+	"cmp"
 	"crypto/rand"
 	"encoding/base64"
 	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/passwords"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/printing"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/internal/wire"
@@ -22,6 +25,22 @@ const stepGive = "give_receipt"
 // under which answers are sealed.
 func secretOf(window, number string, key []byte) string {
 	return strings.Join([]string{window, number, base64.RawStdEncoding.EncodeToString(key)}, " ")
+}
+
+// withPhone adds the number that asked for text messages to the first part of a receipt's secret, which no release reads.
+func withPhone(window, phone string) string {
+	if !wire.IsMobile(phone) {
+		return window
+	}
+	return window + ";" + domain.NormalPhone(phone)
+}
+
+func notifiedPhone(secret string) string {
+	first, _, _ := strings.Cut(secret, " ")
+	if _, phone, _ := strings.Cut(first, ";"); wire.IsMobile(phone) {
+		return phone
+	}
+	return ""
 }
 
 func readSecret(s string) (number string, key seal.Key, ok bool) {
@@ -62,12 +81,22 @@ func (b *Citizens) giveReceipt(c *route.Call, id envelope.RecordID, _ route.None
 		wrong.Add("", "no_window", "本单位还没有接入群众窗口", "This organisation has no public window.")
 		return out, &wrong
 	}
+	phone := ""
+	if c.Query("notify") == "true" {
+		if phone, err = b.texts.mobileOf(r); err != nil || phone == "" {
+			return out, cmp.Or(err, errs.Wrong("notify", "no_mobile", "没有短信网关或对方的手机号，发不了短信", "There is no gateway or no mobile number."))
+		}
+	}
 	random := make([]byte, 16)
 	rand.Read(random)
 	receipt := wire.ReceiptOf(random)
 	key := receipt.Key(passwords.Key)
-	given[fieldReceipt] = secretOf("-", receipt.Number, key[:])
+	given[fieldReceipt] = secretOf(withPhone("-", phone), receipt.Number, key[:])
 	in := matter.Input{Fields: given}
-	_, err = b.app.Commands.Step(c.Context, b.app.Commands.SystemCaller(r.Custodian), id, stepGive, "", in)
-	return Receipt{Number: receipt.Number, Words: receipt.Words, Public: at.public}, err
+	if _, err = b.app.Commands.Step(c.Context, b.app.Commands.SystemCaller(r.Custodian), id, stepGive, "", in); err != nil {
+		return out, err
+	}
+	out = Receipt{Number: receipt.Number, Words: receipt.Words, Public: at.public}
+	out.QR, err = printing.QR(strings.TrimSuffix(at.public, "/") + "/receipt")
+	return out, err
 }

@@ -40,6 +40,8 @@ type Receipt struct {
 	Number string `json:"number"`
 	Words  string `json:"words"`
 	Public string `json:"public"` // address where they are asked for
+	// QR leads to that address, and holds neither number nor words.
+	QR []string `json:"qr"`
 }
 
 // Code leads people to the page of a village.
@@ -67,6 +69,7 @@ func (b *Citizens) routes() []route.Route {
 		route.New(route.Route{Right: looks, Method: http.MethodGet, Path: "/window/stick", ID: "writeWindowStick", Answers: mediaStick,
 			Summary: "What the window shall know, to be taken there on a stick"}, b.writeStick),
 		route.New(route.Route{Right: route.Matters, Method: http.MethodPost, Path: "/records/:id/receipt", ID: "giveReceipt",
+			Query:  []route.Param{{Name: "notify", Kind: route.Text, Max: 5}},
 			Repeat: route.Answer, Summary: "Give a citizen who telephoned what follows the matter at the window"}, route.About(b.giveReceipt)),
 		route.New(route.Route{Right: route.Matters, Method: http.MethodPost, Path: "/records/:id/public", ID: "announceRecord",
 			Repeat: route.Answer, Summary: "Draft what the public shall read of a matter, for somebody else to approve"}, route.About(b.announce)),

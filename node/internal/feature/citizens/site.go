@@ -29,7 +29,7 @@ const (
 	stepConclude  = "conclude"
 	fieldUntil    = "opinions_until"
 	fieldOutcome  = "outcome"
-	mostNews      = 60
+	mostNews      = 100
 )
 
 // asking are the steps by which somebody asks that the public may read a notice, or
@@ -90,8 +90,16 @@ func (b *Citizens) siteOf(tenant string) (wire.Site, error) {
 	slices.SortFunc(site.Villages, func(x, y wire.Village) int { return strings.Compare(x.Code, y.Code) })
 	var err, failed error
 	site.News, err = b.published(p, tenant, kindNotice, publishedAt)
-	site.Rules, failed = b.published(p, tenant, kindCovenant, inForceSince)
+	site.Rules, failed = b.published(p, tenant, kindCovenant, b.covenantShownSince)
 	slices.SortStableFunc(site.News, newestFirst)
+	if err = errors.Join(err, failed); err != nil {
+		return site, err
+	}
+	if site.Services, err = b.services(tenant); err != nil {
+		return site, err
+	}
+	site.GreenUntil, err = b.greenUntil(tenant)
+	site.Texts, failed = b.texts.available(tenant)
 	return site, errors.Join(err, failed)
 }
 
@@ -103,12 +111,22 @@ func (b *Citizens) PublishedNews(tenant string) ([]wire.News, error) {
 	return b.published(b.app.Node.Policy(), tenant, kindNotice, publishedAt)
 }
 
-// inForceSince is since when a village goes by a covenant, 0 where it does not.
-func inForceSince(r *domain.Record) int64 {
-	if r.State != stateActive {
+// covenantShownSince returns since when a covenant is in force, or its draft is open for opinions. Otherwise it returns 0.
+func (b *Citizens) covenantShownSince(r *domain.Record) (at int64) {
+	if r.State == stateActive {
+		return r.ChangedAt
+	}
+	for _, e := range r.Steps {
+		if e.Step == "ask_opinions" {
+			at = e.At
+		} else if e.Step == stepWithhold || e.To != "" && e.To != e.From {
+			at = 0
+		}
+	}
+	if endOfDay(r.Text(fieldUntil)) <= b.now().UnixMilli() {
 		return 0
 	}
-	return r.ChangedAt
+	return at
 }
 
 // published are the records of a kind that the public may read, with the time from
@@ -142,6 +160,9 @@ func (b *Citizens) published(p *policy.Policy, tenant, kind string, since func(*
 			subjects[r.ID.String()] = about.ID
 		}
 		n := wire.News{ID: r.ID.String(), Stage: r.Text("stage"), At: at, By: p.Name(cmp.Or(r.Text(domain.FieldVillage), r.Custodian))}
+		if about != nil {
+			n.Section = sections[about.Definition.ID]
+		}
 		n.Title, _ = values[domain.FieldTitle].(string)
 		n.Text, _ = values[fieldContent].(string)
 		if err := errors.Join(b.answerable(p, r, &n), b.markWarning(&n, r, about)); err != nil {
@@ -158,8 +179,8 @@ func newestFirst(a, b wire.News) int { return cmp.Compare(b.At, a.At) }
 // answerable adds what people may do with a piece of news: say what they think of it,
 // or join the matter that it is about.
 func (b *Citizens) answerable(p *policy.Policy, r *domain.Record, n *wire.News) error {
-	if last, err := time.ParseInLocation(time.DateOnly, r.Text(fieldUntil), records.Local); err == nil {
-		n.Until = last.AddDate(0, 0, 1).UnixMilli()
+	if r.State != stateActive {
+		n.Until = endOfDay(r.Text(fieldUntil))
 	}
 	if concluded(r) {
 		values, err := b.app.Records.Decrypt(r, fieldOutcome)

@@ -20,6 +20,7 @@ import (
 const (
 	kindSite     = "site"
 	fieldSites   = "sites"
+	fieldFirm    = "firm" + domain.RefID
 	fieldRisk    = "risk"
 	allSites     = "all"
 	stepSiteRead = "site_read"
@@ -40,7 +41,7 @@ func (b *Citizens) addressed(site *domain.Record) (out []*domain.Record, err err
 		}
 		to := r.List(fieldSites)
 		if (r.State == "issued" || r.State == "closed") && !r.Erased &&
-			(slices.Contains(to, allSites) || slices.Contains(to, site.Text(fieldRisk))) {
+			(slices.Contains(to, allSites) || slices.Contains(to, site.Text(fieldRisk)) || r.Text(fieldFirm) == site.ID.String()) {
 			out = append(out, r)
 		}
 	}
@@ -56,6 +57,9 @@ func (b *Citizens) siteAnswer(site *domain.Record) (a wire.Answer, err error) {
 		return a, err
 	}
 	if a.Checks, err = b.selfChecks(site); err != nil {
+		return a, err
+	}
+	if a.Orders, err = b.orders(site); err != nil {
 		return a, err
 	}
 	said, err := b.saysRead(site)

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/rounds"
 	"github.com/fengqiao/fengqiao/node/internal/route"
+	"github.com/fengqiao/fengqiao/node/internal/wire"
 )
 
 // RoundBoard has every plan that runs on a day.
@@ -44,7 +45,8 @@ type CheckIn struct {
 	By    string    `json:"by,omitempty"` // none: the enterprise itself
 	Near  *bool     `json:"near,omitempty"`
 	Note  string    `json:"note,omitempty"`
-	Zero  bool      `json:"zero"` // nothing was found
+	Zero  bool      `json:"zero"`            // nothing was found
+	Unmet int       `json:"unmet,omitempty"` // questions that an enterprise answered with no in its self-check
 	Found []Finding `json:"found"`
 }
 
@@ -128,6 +130,8 @@ func (b Fieldwork) checkIn(c policy.Caller, t rounds.Task, r *domain.Record) (Ch
 		Zero: len(found) == 0, Found: []Finding{}}
 	if user := r.Author().User; !user.IsZero() {
 		out.By = b.app.Directory.StaffName(user)
+	} else {
+		out.Unmet = strings.Count(out.Note, wire.Unmet)
 	}
 	if near, known := r.Open["near"].(bool); known {
 		out.Near = &near

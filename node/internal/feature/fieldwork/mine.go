@@ -25,6 +25,8 @@ type RoundHead struct {
 	Rhythm  string `json:"rhythm" enum:"once,daily,weekly,monthly"`
 	Content string `json:"content,omitempty"`
 	By      string `json:"by,omitempty"` // the last day of the period
+
+	Training *rounds.TrainingSession `json:"training,omitempty"`
 }
 
 // OwnRound is a plan with the person's tasks.
@@ -56,7 +58,7 @@ type RoundTask struct {
 }
 
 func headOf(p *rounds.Plan, period rounds.Period) RoundHead {
-	return RoundHead{p.ID.String(), p.Title, p.Type, cmp.Or(p.Every, "once"), p.Content, period.Last}
+	return RoundHead{p.ID.String(), p.Title, p.Type, cmp.Or(p.Every, "once"), p.Content, period.Last, p.Session}
 }
 
 func actsFor(p *policy.Policy, c policy.Caller, unit string) bool {

@@ -85,7 +85,7 @@ func TestFiguresAreWhatTheRecordsSay(t *testing.T) {
 		{"duty", "accept", matter.Input{}},
 		{"duty", "dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Station}}},
 		{"station", "sign", matter.Input{}},
-		{"station", "resolve", matter.Input{Fields: map[string]any{"result": "已办"}}},
+		{"station", "resolve", matter.Input{Fields: map[string]any{"result": "已办", "informed": true}}},
 		{"duty", "verify", matter.Input{}},
 		{"duty", "rate", matter.Input{Fields: map[string]any{"rating": "fair"}}},
 		{"duty", "close", matter.Input{}},
@@ -244,7 +244,8 @@ func TestRatesLeaveOutWhatIsStillInTime(t *testing.T) {
 	b.Advance(30 * 24 * time.Hour)
 	rates("0/1 —")
 	r = b.Take("duty", r, "resolve", matter.Input{Fields: map[string]any{"result": "已修"}})
-	rates("1/1 —")
-	b.Take("leader", r, "verify", matter.Input{})
+	rates("0/1 —") // The caller has not been told.
+	r = b.Take("leader", r, "verify", matter.Input{})
+	b.Take("duty", r, "rate", matter.Input{Fields: map[string]any{"rating": "satisfied"}})
 	rates("1/1 1/1")
 }

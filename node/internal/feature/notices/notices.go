@@ -2,6 +2,10 @@
 package notices
 
 import (
+	"embed"
+	"slices"
+
+	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
@@ -9,6 +13,11 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
+
+//go:embed kinds
+var kinds embed.FS
+
+func init() { catalog.Bring(kinds) }
 
 // New registers the feature.
 func New(reg *app.Registry) {
@@ -23,8 +32,9 @@ const (
 // addressed refuses to publish to an empty list what nobody has as a copy. Programs
 // written for the first release name no list, and may send copies afterwards.
 func addressed(_ *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
-	units, named := d.Values.Open[unitsKey].([]string)
-	if d.Def.Family != domain.FamilyNotice || d.Step.ID != stepIssue || !named || len(units)+len(r.Copies) > 0 {
+	_, named := d.Values.Open[unitsKey]
+	if d.Def.Family != domain.FamilyNotice || d.Step.ID != stepIssue || !named || len(addressees(d))+len(r.Copies) > 0 ||
+		len(r.List("sites")) > 0 || r.Has("firm"+domain.RefID) {
 		return
 	}
 	wrong.Add(
@@ -38,7 +48,7 @@ func addressed(_ *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.In
 // sending drafts the copies that belong to publishing: who has read it stands in
 // them.
 func sending(c policy.Caller, d *matter.Draft, _ *domain.Record) ([]*matter.Draft, error) {
-	units, _ := d.Values.Open[unitsKey].([]string)
+	units := addressees(d)
 	id, copies := records.StepOf(d.Def, domain.CopyTo)
 	if d.Def.Family != domain.FamilyNotice || d.Step.ID != stepIssue || len(units) == 0 || !copies {
 		return nil, nil
@@ -47,4 +57,11 @@ func sending(c policy.Caller, d *matter.Draft, _ *domain.Record) ([]*matter.Draf
 	c.Key, c.Whole = "", "" // of the request, which publishes
 	to := matter.Values{Open: map[string]any{domain.InTargets: units}}
 	return []*matter.Draft{{Caller: c, Def: d.Def, Ref: d.Ref, Step: step, Record: d.Record, Values: to}}, nil
+}
+
+// addressees returns the offices and people that a step names.
+func addressees(d *matter.Draft) []string {
+	units, _ := d.Values.Open[unitsKey].([]string)
+	people, _ := d.Values.Open["_people"].([]string)
+	return slices.Concat(units, people)
 }

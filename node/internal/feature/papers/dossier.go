@@ -132,7 +132,7 @@ func (d *dossier) papers() error {
 			return err
 		}
 		for _, form := range forms {
-			if form.Cover {
+			if form.Draft = false; form.Cover { // A matter is handed off while it is open, and its file is no draft.
 				form.Set(&d.front)
 			} else {
 				d.add(form.Title, form.Set)

@@ -7,6 +7,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/rounds"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
@@ -77,8 +79,14 @@ func (e *RegisterChoice) explain(viewer *view.Viewer, def *domain.Definition, wa
 	}
 	for _, key := range def.Columns {
 		if words := viewer.FieldText(def, key, e.Values[key]); words != "" && key != domain.FieldTitle {
+			if f, ok := def.FieldAt(key); ok && f.Type == domain.TypeInt {
+				words = f.Title.In(viewer.Lang) + " " + words
+			}
 			hints = append(hints, words)
 		}
+	}
+	if until := records.Text(e.Values["until"]); def.ID == "expert" && until != "" && until < rounds.Day(viewer.Now) {
+		hints = slices.Insert(hints, 0, viewer.Say("▲ 聘期已满", "▲ Term ended"))
 	}
 	for _, f := range def.Fields {
 		if common := inCommon(&f, e.Values[f.Key], wanted); len(common) > 0 {

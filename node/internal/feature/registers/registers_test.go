@@ -60,7 +60,7 @@ func TestRegisters(t *testing.T) {
 			t.Errorf("%+v", r)
 		}
 	}
-	if unread := len(b.Policy.Load().Registers()) - len(list.Items); unread != 1 { // typical cases are the mediators'
+	if unread := len(b.Policy.Load().Registers()) - len(list.Items); unread != 2 { // typical cases and the groups of notices
 		t.Errorf("a cadre does not read %d registers", unread)
 	}
 	b.Verify()

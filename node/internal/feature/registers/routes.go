@@ -243,7 +243,7 @@ func (b *Registers) entries(c *route.Call, _ route.None) (RegisterPage, error) {
 // without names the villages that no entry in use stands for. A register that nobody has begun lacks none.
 func (b *Registers) without(ctx context.Context, def *domain.Definition, custodian string) ([]string, error) {
 	var names []string
-	if f, ok := def.FieldAt(domain.FieldVillage); !ok || !f.Required {
+	if f, ok := def.FieldAt(domain.FieldVillage); !ok || !f.Required || slices.Contains(notInEveryVillage, def.ID) {
 		return nil, nil
 	}
 	found, err := b.found(ctx, def, custodian, "", func(e *entry) bool { return e.open })
@@ -262,3 +262,6 @@ func (b *Registers) without(ctx context.Context, def *domain.Definition, custodi
 	}
 	return names, nil
 }
+
+// notInEveryVillage are registers whose entries lie in a village, although no village has to have one.
+var notInEveryVillage = []string{"sensor", "site", "danger_zone"}

@@ -47,8 +47,9 @@ func (t Tariff) check() error {
 type RewardLine struct {
 	Matter string `json:"matter"`
 	Number string `json:"number"`
-	Person string `json:"person"` // an account
-	Case   bool   `json:"case"`   // else a report
+	Title  string `json:"title,omitempty"` // added when the line is shown, and never stored
+	Person string `json:"person"`          // an account
+	Case   bool   `json:"case"`            // else a report
 	Grade  string `json:"grade" enum:"report,danger,important,simple,ordinary,difficult,major"`
 	Amount int64  `json:"amount"`
 	Alike  bool   `json:"alike"`            // they reported the same type at that place within a week

@@ -2,10 +2,12 @@ package rewards
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -39,6 +41,9 @@ func (m *month) show(route.None) (out RewardList, err error) {
 	out.People, out.Total = l.people()
 	for i := range out.People {
 		m.name(&out.People[i])
+		if err := m.addTitles(out.People[i].Lines); err != nil {
+			return out, err
+		}
 	}
 	slices.SortFunc(out.People, func(a, b RewardPerson) int { return cmp.Or(cmp.Compare(a.Unit, b.Unit), cmp.Compare(a.Name, b.Name)) })
 	if m.record.State != stateNone {
@@ -59,6 +64,21 @@ func (m *month) name(p *RewardPerson) {
 	if !m.keeps && p.Account != m.view.Caller.User.String() {
 		p.Lines = []RewardLine{}
 	}
+}
+
+// addTitles names the matters that the viewer may read, so that they can judge whether two are alike.
+func (m *month) addTitles(lines []RewardLine) error {
+	for i := range lines {
+		id, _ := envelope.ParseRecordID(lines[i].Matter) // What is none is not found.
+		r, def, err := m.app.Records.Visible(m.view.Policy, m.view.Caller.Subject, id)
+		if err == nil && !r.Erased && domain.SightOf(m.view.Policy, m.view.Caller.Subject, def, r) >= domain.SightText {
+			lines[i].Title, err = m.view.Plain(def, r, domain.FieldTitle)
+		}
+		if err != nil && !errors.Is(err, errs.ErrNotFound) {
+			return err
+		}
+	}
+	return nil
 }
 
 func (m *month) account(text string) *policy.Account {

@@ -31,6 +31,8 @@ type Sensors struct {
 	app          *app.App
 	integrations *integration.Service
 	levels       *facts.Set // heldLevel by sensor
+	warnings     *facts.Set // knownWarning by the sender and identifier of a CAP message
+	alerting     sync.Mutex // One CAP message is entered at a time.
 	stale        atomic.Bool
 	looked       atomic.Uint64 // how far the store was when a stranger was last looked for
 	mu           sync.Mutex
@@ -44,10 +46,15 @@ type Sensors struct {
 func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Sensors {
 	b := &Sensors{app: a, integrations: integrations, listed: map[string]map[string]*sensor{}, states: map[envelope.RecordID]*state{}}
 	b.levels = reg.Facts("sensor_levels", nil)
+	b.warnings = reg.Facts("weather_warnings", nil)
 	about := []route.Param{{Name: "record", Kind: route.Text, Max: 40, Required: true}}
 	reg.Routes(
 		integration.Route(b.integrations, integration.Alarms, route.Route{Method: route.Post, Path: "/door/alarms", ID: "signal",
 			Summary: "A reading, an alarm, a test, or only a sign of life of a device"}, b.signal),
+		integration.Route(b.integrations, integration.Alarms, route.Route{Method: route.Post, Path: "/door/warnings", ID: "takeWarning",
+			Accepts: "application/xml", Summary: "An official warning as CAP 1.2: an alert, its update or its cancellation"}, b.takeAlert),
+		route.New(route.Route{Right: route.Desk, Method: route.Get, Path: "/sensors", ID: "listSensors", Packed: true,
+			Summary: "Every sensor in use, with its thresholds and the readings of three days"}, b.list),
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/sensors/state", ID: "getSensorState", Query: about,
 			Summary: "What the device of an entry or event said last, and what it proposes"}, b.show),
 		route.New(route.Route{Right: route.Desk, Method: route.Post, Path: "/sensors/warnings", ID: "draftWarning", Query: about,
@@ -74,6 +81,7 @@ type state struct {
 	sync.Mutex
 	heard, noted time.Time
 	value        *float64
+	readings     []Reading                 // nil until they are loaded
 	event        envelope.RecordID         // that it gave rise to last
 	repeats      int                       // since the last note
 	held         int                       // the level at which it stands; 0 below all thresholds

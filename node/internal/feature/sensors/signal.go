@@ -321,6 +321,9 @@ const relationSource = "source"
 func (b *Sensors) hear(ctx context.Context, s *sensor, in Signal) error {
 	if s.heard = b.integrations.Now(); in.Value != nil && !in.Test {
 		s.value = in.Value
+		if err := b.keepReading(s, *in.Value); err != nil { // The alarm must not fail for its curve.
+			b.app.Log.Warn("a reading was not stored", "sensor", s.ID, "err", err)
+		}
 	}
 	if !s.silent {
 		return nil

@@ -26,9 +26,10 @@ type SensorState struct {
 	Plan      string `json:"plan,omitempty"`
 	PlanTitle string `json:"plan_title,omitempty"`
 	Notice    string `json:"notice,omitempty"` // the warning of this level, once it is drafted
+	Curve     *Curve `json:"curve,omitempty"`  // none for an official warning
 }
 
-// about finds the record that the query names, and its sensor.
+// about finds the record that the query names, and its sensor. The event of an official warning has none.
 func (b *Sensors) about(c *route.Call) (*domain.Record, *sensor, error) {
 	id, err := envelope.ParseRecordID(c.Query("record"))
 	if err != nil {
@@ -50,7 +51,11 @@ func (b *Sensors) about(c *route.Call) (*domain.Record, *sensor, error) {
 			return r, s, nil
 		}
 	}
-	return nil, nil, cmp.Or(err, errs.ErrNotFound)
+	plan, unread := b.warningPlan(r)
+	if plan != "" && domain.SightOf(p, c.Caller.Subject, def, r) >= domain.SightText {
+		return r, nil, nil
+	}
+	return nil, nil, cmp.Or(err, unread, errs.ErrNotFound)
 }
 
 func noticeID(r *domain.Record) envelope.RecordID {
@@ -62,16 +67,19 @@ func (b *Sensors) show(c *route.Call, _ route.None) (SensorState, error) {
 	if err != nil {
 		return SensorState{}, err
 	}
-	s.Lock()
-	defer s.Unlock()
-	out := SensorState{ID: s.ID.String(), Title: s.text("title"), HeardAt: max(s.heard.UnixMilli(), 0)}
-	if s.value != nil {
-		out.Reading = s.reading(*s.value)
+	out, plan := SensorState{ID: r.ID.String(), Title: b.app.Views.For(c.Caller).Say("气象预警", "Weather warning"), HeardAt: r.CreatedAt}, ""
+	if s == nil {
+		plan, err = b.warningPlan(r)
+	} else {
+		s.Lock()
+		out, err = b.stateOf(s)
+		s.Unlock()
+		plan = s.Text("proposes")
 	}
-	if r.ID == s.ID || b.integrations.Done(r) {
-		return out, nil
+	if err != nil || r.Definition.ID == kindSensor || b.integrations.Done(r) {
+		return out, err
 	}
-	if out.Warning, out.Plan = r.Text("warning"), s.Text("proposes"); out.Plan != "" {
+	if out.Warning, out.Plan = r.Text("warning"), plan; out.Plan != "" {
 		out.PlanTitle = b.app.Views.For(c.Caller).Label(incident.TablePlans, out.Plan)
 	}
 	notice, err := b.integrations.Find(noticeID(r))
@@ -95,14 +103,27 @@ func (b *Sensors) warn(c *route.Call, _ route.None) (out api.Drafted, err error)
 	if stands, err := b.integrations.Find(noticeID(r)); stands != nil || err != nil {
 		return out, err
 	}
-	v := b.app.Views.For(b.app.Commands.OwnCaller())
-	def, _ := v.Policy.Definition(s.Definition)
-	village, what := v.Policy.Name(s.Text(domain.FieldVillage)), v.FieldLabel(def, "type", s.Text("type"))+colourWords[level]+"预警"
-	text := fmt.Sprintf("%s 起，%s%s。可能影响%s及周边。\n%s\n%s发布", b.integrations.Now().Format("1月2日 15:04"), village, what, village,
-		cmp.Or(s.text("advice"), "请远离危险区域，听从村干部和工作人员的安排。"), v.Policy.Name(r.Custodian))
-	fields := map[string]any{"title": village + what, "content": text, "class": "warning", "stage": "warning", "urgency": urgencies[level]}
+	title, text, err := b.warningWords(r, s, level)
+	if err != nil {
+		return out, err
+	}
+	fields := map[string]any{"title": title, "content": text, "class": "warning", "stage": "warning", "urgency": urgencies[level]}
 	about := map[string]any{domain.InRecord: r.ID.String(), domain.InRelation: records.RelationWarning}
 	c.Caller.Key = ""
 	_, err = b.app.Commands.CreateWith(c.Context, c.Caller, noticeID(r), "notice", "announce", matter.Input{Fields: fields}, about)
 	return out, err
+}
+
+// warningWords repeats an official warning in its own words, and composes that of a sensor.
+func (b *Sensors) warningWords(r *domain.Record, s *sensor, level int) (title, text string, err error) {
+	if s == nil {
+		values, err := b.app.Records.Decrypt(r, domain.FieldTitle, "content")
+		return records.Text(values[domain.FieldTitle]), records.Text(values["content"]), err
+	}
+	v := b.app.Views.For(b.app.Commands.OwnCaller())
+	def, _ := v.Policy.Definition(s.Definition)
+	village, what := v.Policy.Name(s.Text(domain.FieldVillage)), v.FieldLabel(def, "type", s.Text("type"))+colourWords[level]+"预警"
+	text = fmt.Sprintf("%s 起，%s%s。可能影响%s及周边。\n%s\n%s发布", b.integrations.Now().Format("1月2日 15:04"), village, what, village,
+		cmp.Or(s.text("advice"), "请远离危险区域，听从村干部和工作人员的安排。"), v.Policy.Name(r.Custodian))
+	return village + what, text, nil
 }

@@ -102,5 +102,6 @@ func (b *Tickets) bringFrom(ctx context.Context, s *integration.System, folder *
 	if err != nil {
 		return TicketBatch{}, err
 	}
+	b.integrations.Used(s, "", integration.Tickets, nil)
 	return b.bringFile(ctx, s, info.Name(), file)
 }

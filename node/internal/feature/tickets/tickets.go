@@ -109,6 +109,9 @@ func (b *Tickets) upload(c integration.Call, file []byte) (TicketBatch, error) {
 	if !c.System.Can(integration.Tickets) || c.System.Revoked {
 		return TicketBatch{}, errs.ErrForbidden
 	}
+	if c.Credential() == "" { // A system's own requests are logged with its key.
+		b.integrations.Used(c.System, "", integration.Tickets, nil)
+	}
 	return unlessUnread(b.bringFile(c.Context, c.System, c.Query("name"), file))
 }
 

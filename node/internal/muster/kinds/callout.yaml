@@ -1,7 +1,8 @@
 # 召集: who is called to an emergency, in which order, by which way, and what they answered.
+# Where it names an account, it also takes the register entry of a team, a volunteer or an expert.
 id: callout
-version: 1
-level: 2
+version: 2
+level: 3
 title: {zh: 召集, en: Call-out}
 family: register
 readers: [grid_member, village_cadre, mediator, station_officer, duty_officer, leader, justice_officer, petition_officer]
@@ -14,6 +15,7 @@ tables:
       - {code: missing, zh: 人员走失, en: Missing person}
       - {code: flood, zh: 防汛预警, en: Flood warning}
       - {code: fire, zh: 火情, en: Fire}
+      - {code: alarm, zh: 特急告警无人确认, en: An urgent alarm is not acknowledged}
       - {code: other, zh: 紧急情况, en: Emergency}
   - id: callout_way
     title: {zh: 方式, en: Way}
@@ -56,7 +58,7 @@ steps:
     from: ["*"]
     roles: [box]
     inputs:
-      - {key: who, title: {zh: 人员, en: Who}, type: account, required: true}
+      - {key: who, title: {zh: 人员, en: Who}, type: code, table: accounts, required: true}
       - {key: way, title: {zh: 方式, en: Way}, type: code, table: callout_way, required: true}
       - {key: failed, title: {zh: 没有送达, en: It did not get through}, type: bool}
   - id: answer
@@ -65,7 +67,7 @@ steps:
     from: ["*"]
     roles: [grid_member, village_cadre, mediator, station_officer, duty_officer, leader, justice_officer, petition_officer, box]
     inputs:
-      - {key: who, title: {zh: 人员, en: Who}, type: account, required: true}
+      - {key: who, title: {zh: 人员, en: Who}, type: code, table: accounts, required: true}
       - {key: answer, title: {zh: 应答, en: Answer}, type: code, table: callout_answer, required: true}
   - {id: end, title: {zh: 结束召集, en: End it}, effect: move, from: [active], to: ended, roles: [duty_officer, leader, box]}
 

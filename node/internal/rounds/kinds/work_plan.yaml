@@ -1,8 +1,8 @@
 # 工作计划: where units go, how often, and what they ask there. It names places and
 # never persons, and sets nobody a number of reports.
 id: work_plan
-version: 1
-level: 2
+version: 2
+level: 3
 title: {zh: 巡查排查计划, en: Plans of field work}
 family: register
 readers: [grid_member, village_cadre, mediator, station_officer, duty_officer, leader, justice_officer, petition_officer]
@@ -46,6 +46,11 @@ fields:
   - {key: content, title: {zh: 要求, en: What is wanted}, type: text, sensitivity: team, max: 1000, lines: 2}
   - {key: questions, title: {zh: 检查项，一行一项（不填按场所风险）, en: "Questions, one a line (none: by the site's risk)"}, type: text,
       sensitivity: team, max: 2000, lines: 4}
+  - {key: starts_at, title: {zh: 培训时间, en: Time of the training}, type: time, future: true}
+  - {key: place, title: {zh: 培训地点, en: Place of the training}, type: text, sensitivity: team, max: 100}
+  - {key: material, title: {zh: 培训材料（文字或链接）, en: Material (text or a link)}, type: text, sensitivity: team, max: 4000, lines: 3}
+  - {key: attendees, title: {zh: 没有账号的到场人员，一行一人, en: "Those present without an account, one a line"}, type: text, sensitivity: team,
+      max: 4000, lines: 8}
   - key: stops
     title: {zh: 点位, en: Stop}
     type: group
@@ -78,6 +83,13 @@ steps:
     from: [active]
     roles: [duty_officer, leader, station_officer, justice_officer]
     note: optional
+  - id: attendance
+    title: {zh: 登记到场人员, en: Enter who came}
+    effect: move
+    from: [active]
+    roles: [duty_officer, leader, station_officer, justice_officer, village_cadre]
+    needs: [{field: type, in: [training]}]
+    fields: [{key: attendees, required: true}]
   - id: close
     title: {zh: 停用, en: Close}
     effect: move

@@ -46,13 +46,23 @@ func (b *Lists) Exports() []string {
 	out, others := []string{ListDivisions}, []string{}
 	for _, id := range slices.Concat(masterLists, p.TableKinds()) { // before the set-up most kinds are not in force
 		if _, err := b.ListOf(p, id, nil); err == nil {
-			out = append(out, id)
+			if !slices.Contains(addedLists, id) {
+				out = append(out, id)
+			}
 		} else if _, err := b.exportOf(p, id, nil); err == nil {
+			others = append(others, id)
+		}
+	}
+	for _, id := range addedLists {
+		if _, err := b.ListOf(p, id, nil); err == nil {
 			others = append(others, id)
 		}
 	}
 	return append(out, others...)
 }
+
+// addedLists came after release de1ca4a5. They stand last, since the files of an export are numbered and keep their names.
+var addedLists = []string{"service", "goods", "group", "danger_zone"}
 
 // exportOf is the list of a kind, with all its fields where no import says which
 // it takes.

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
@@ -368,7 +369,7 @@ func (s sought) mayBeTwin(def *domain.Definition, r *domain.Record) bool {
 // at all, and why.
 func (v *viewer) likeness(s sought, r *domain.Record, def *domain.Definition, text int64, l catalog.Likeness) (int64, string) {
 	const told, urgent = alikeAtLeast, 100
-	inWords := v.Say("都说到“"+strings.Join(l.Words, "”“")+"”", "Both speak of “"+strings.Join(l.Words, "”, “")+"”")
+	inWords := v.inCommonWords(l.Words, v.Policy.Name(r.Text(domain.FieldVillage)))
 	near := r.Text(domain.FieldVillage) == s.village || s.same[r.ID]
 	ended := records.ClosedAt(def, r)
 	switch {
@@ -411,4 +412,15 @@ func teamText(def *domain.Definition) (paths []string) {
 		}
 	}
 	return paths
+}
+
+// inCommonWords names the words that two reports share. Single characters and parts of the village's name say nothing.
+func (v *viewer) inCommonWords(words []string, village string) string {
+	words = slices.DeleteFunc(slices.Clone(words), func(w string) bool {
+		return utf8.RuneCountInString(w) < 2 || strings.Contains(village, w)
+	})
+	if len(words) == 0 {
+		return v.Say("内容相近", "The texts are alike")
+	}
+	return v.Say("都说到“"+strings.Join(words, "”“")+"”", "Both speak of “"+strings.Join(words, "”, “")+"”")
 }

@@ -1,0 +1,166 @@
+// Package evacuation ticks off the households of danger zones during a response. The ticks give the response its number
+// of evacuated people, and the lists are erased 30 days after it has ended.
+package evacuation
+
+import (
+	"context"
+	"embed"
+	"errors"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/catalog"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+)
+
+//go:embed kinds
+var kinds embed.FS
+
+func init() { catalog.Bring(kinds) }
+
+const (
+	kindZone        = "danger_zone"
+	kindList        = "evacuation"
+	fieldHouseholds = "households"
+	fieldMoved      = "moved"
+	stepTick        = "tick"
+
+	// keptFor follows articles 84 and 85 of the Emergency Response Law: such data serve the emergency alone.
+	keptFor = 30 * 24 * time.Hour
+	// countPause keeps a response's history from getting a line for every tick.
+	countPause = 30 * time.Second
+)
+
+type evacuations struct{ app *app.App }
+
+// New registers the feature.
+func New(a *app.App, reg *app.Registry) {
+	f := evacuations{a}
+	reg.Routes(
+		route.New(route.Route{Right: route.Desk, Method: route.Get, Path: "/evacuations", ID: "listEvacuations",
+			Query:   []route.Param{{Name: "record", Kind: route.Text, Max: 40, Required: true}},
+			Summary: "The evacuation lists of a response, and the danger zones that have none"}, f.ofResponse),
+		route.New(route.Route{Right: route.Desk, Method: route.Post, Path: "/evacuations", ID: "beginEvacuation", Repeat: route.Harmless,
+			Summary: "Begin to evacuate danger zones in a response"}, f.begin),
+		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/evacuations/mine", ID: "listOwnEvacuations",
+			Summary: "The lists that the caller ticks off in running responses"}, f.mine),
+		route.New(route.Route{Right: route.Matters, Method: route.Post, Path: "/evacuations/:id/ticks", ID: "tickHousehold",
+			Repeat: route.Operation, Summary: "Say how it stands with one household"}, route.About(f.tick)),
+	)
+	reg.StepHook(app.StepHook{Validate: checkHouseholds})
+	reg.StepHook(app.StepHook{Companions: f.guardNumber})
+	reg.Job(jobs.Job{Name: "evacuation.follow", Every: 5 * time.Second, Run: f.follow})
+}
+
+func (f evacuations) now() int64 {
+	now, _ := f.app.Node.Now()
+	return now
+}
+
+// listsOf returns the lists of a response that are not purged.
+func (f evacuations) listsOf(response envelope.RecordID) (lists []*domain.Record, err error) {
+	err = f.app.Records.EachCopy(response, func(r *domain.Record) error {
+		if r.Definition.ID == kindList && r.State == "active" && !r.Erased {
+			lists = append(lists, r)
+		}
+		return nil
+	})
+	return lists, err
+}
+
+// eachList visits the lists of a tenant that are not purged, each with its response.
+func (f evacuations) eachList(tenant string, visit func(list, response *domain.Record) error) (failed error) {
+	err := f.app.Records.Each(records.KeyOf("s", tenant, kindList, "active"), 0, math.MaxInt64, func(list *domain.Record) error {
+		id, _ := records.Origin(list)
+		response, err := f.app.Records.Get(id)
+		if err == nil {
+			err = visit(list, response)
+		}
+		failed = errors.Join(failed, err) // One list that fails keeps no other from its turn.
+		return nil
+	})
+	return errors.Join(failed, err)
+}
+
+// follow carries the ticks into their responses, and purges the lists whose time is over.
+func (f evacuations) follow(ctx context.Context) (failed error) {
+	for _, tenant := range f.app.Intake.Seats() {
+		counted := map[envelope.RecordID]bool{}
+		failed = errors.Join(failed, f.eachList(tenant, func(list, response *domain.Record) error {
+			ended := records.LastStep(response, domain.StepEnd).At
+			if response.Erased || response.State != "active" && f.now()-ended >= keptFor.Milliseconds() {
+				return f.purge(ctx, list)
+			}
+			if counted[response.ID] {
+				return nil
+			}
+			counted[response.ID] = true
+			return f.count(ctx, response)
+		}))
+	}
+	return failed
+}
+
+func (f evacuations) purge(ctx context.Context, list *domain.Record) error {
+	if _, quality := f.app.Node.Now(); quality != envelope.TimeSet && quality != envelope.TimeSynced {
+		return nil // A wrong clock must not erase anything.
+	}
+	box := f.app.Commands.SystemCaller(list.Custodian)
+	end, err := f.app.Commands.DraftStep(box, list.ID, "end", "", matter.Input{})
+	if err != nil {
+		return err
+	}
+	erase, err := f.app.Commands.DraftStep(box, list.ID, "erase", "", matter.Input{Inputs: map[string]any{"reason": "retention"}})
+	if err == nil {
+		_, err = f.app.Commands.SubmitAll(ctx, []*matter.Draft{end, erase})
+	}
+	return err
+}
+
+// count writes the sum of the ticks into a response. Ticks that come late from a phone count after its end, too.
+func (f evacuations) count(ctx context.Context, response *domain.Record) error {
+	lists, err := f.listsOf(response.ID)
+	if err != nil || !f.app.Node.HoldsSeat(response.Custodian) {
+		return err
+	}
+	var moved int64
+	ticked := false
+	for _, list := range lists {
+		for _, t := range ticksOf(list) {
+			if ticked = true; t.state == stateMoved {
+				moved += t.people
+			}
+		}
+	}
+	recently := slices.ContainsFunc(response.Steps, func(e domain.Entry) bool {
+		return records.MarkOf(e) == records.MarkEvacuated && f.now()-e.At < countPause.Milliseconds()
+	})
+	if !ticked || recently || response.Open[fieldMoved] == moved {
+		return nil
+	}
+	_, err = f.app.Commands.StepWith(ctx, f.app.Commands.SystemCaller(response.Custodian), response.ID, records.StepRestate, "",
+		matter.Input{Fields: map[string]any{fieldMoved: moved}}, map[string]any{domain.InRelation: records.MarkEvacuated})
+	return err
+}
+
+// guardNumber refuses a typed number of evacuated people while lists give it, since the next tick would replace it.
+func (f evacuations) guardNumber(c policy.Caller, d *matter.Draft, r *domain.Record) ([]*matter.Draft, error) {
+	typed, says := d.Values.Open[fieldMoved]
+	if r == nil || !says || !domain.IsResponse(d.Def) || c.User.IsZero() || typed == r.Open[fieldMoved] {
+		return nil, nil
+	}
+	if lists, err := f.listsOf(r.ID); err != nil || len(lists) == 0 {
+		return nil, err
+	}
+	return nil, errs.Wrong(fieldMoved, "counted", "已转移人数来自逐户勾选。名单之外的人，请记在转移名单的“名单外人员”里",
+		"This number comes from the evacuation lists. Enter further people there, as “Not on the list”.")
+}

@@ -1,0 +1,147 @@
+package sensors
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+)
+
+// Readings are kept in local.db, so a curve survives a restart and begins anew on a restored or replaced box.
+
+const (
+	bucketReadings = "sensor_readings"
+	curveSpan      = 72 * time.Hour
+	// curveStep is the time for which one reading is kept, the highest. It bounds the writes of a device that reports often.
+	curveStep = 10 * time.Minute
+)
+
+// Reading is one point of a curve.
+type Reading struct {
+	At    int64   `json:"at"` // Unix ms
+	Value float64 `json:"value"`
+}
+
+// Threshold is the value from which a warning level applies.
+type Threshold struct {
+	Colour string  `json:"colour" enum:"blue,yellow,orange,red"`
+	Value  float64 `json:"value"`
+}
+
+// Curve is what a sensor measured in the last three days.
+type Curve struct {
+	Readings   []Reading   `json:"readings"`
+	Thresholds []Threshold `json:"thresholds"`
+}
+
+// SensorList has the sensors that warn first, the gravest on top.
+type SensorList struct {
+	Items []SensorRow `json:"items"`
+}
+
+// SensorRow is one sensor as it stands now.
+type SensorRow struct {
+	SensorState
+	Village string `json:"village"` // by name
+	Status  string `json:"status" enum:"red,orange,yellow,blue,alarm,silent,normal"`
+}
+
+var statusOrder = []string{"red", "alarm", "orange", "yellow", "blue", "silent", "normal"}
+
+// loadReadings reads a sensor's curve once. The caller holds the sensor's lock.
+func (b *Sensors) loadReadings(s *sensor) error {
+	if s.readings != nil {
+		return nil
+	}
+	raw, found, err := b.app.KV.Get(bucketReadings, s.ID[:])
+	if err != nil {
+		return err
+	}
+	if s.readings = []Reading{}; found {
+		return json.Unmarshal(raw, &s.readings)
+	}
+	return nil
+}
+
+func (b *Sensors) keepReading(s *sensor, value float64) error {
+	if err := b.loadReadings(s); err != nil {
+		return err
+	}
+	now, step := s.heard.UnixMilli(), curveStep.Milliseconds()
+	s.readings = slices.DeleteFunc(s.readings, func(r Reading) bool { return r.At > now || now-r.At > curveSpan.Milliseconds() })
+	if n := len(s.readings); n > 0 && s.readings[n-1].At/step == now/step {
+		if value >= s.readings[n-1].Value {
+			s.readings[n-1] = Reading{now, value}
+		}
+		return nil // It is stored with the first reading of the next step.
+	}
+	s.readings = append(s.readings, Reading{now, value})
+	raw, err := json.Marshal(s.readings)
+	if err != nil {
+		return err
+	}
+	return b.app.KV.Put(bucketReadings, s.ID[:], raw, time.Now().Add(curveSpan))
+}
+
+// stateOf returns what a sensor said last, and its curve. The caller holds the sensor's lock.
+func (b *Sensors) stateOf(s *sensor) (SensorState, error) {
+	err := b.loadReadings(s)
+	since := b.integrations.Now().Add(-curveSpan).UnixMilli()
+	curve := &Curve{Thresholds: []Threshold{},
+		Readings: slices.DeleteFunc(append([]Reading{}, s.readings...), func(r Reading) bool { return r.At < since })}
+	for _, colour := range colours[1:] {
+		if value, is := numberOf(s.text(colour)); is {
+			curve.Thresholds = append(curve.Thresholds, Threshold{colour, value})
+		}
+	}
+	out := SensorState{ID: s.ID.String(), Title: s.text("title"), HeardAt: max(s.heard.UnixMilli(), 0), Curve: curve}
+	if n := len(curve.Readings); s.value == nil && n > 0 {
+		out.Reading, out.HeardAt = s.reading(curve.Readings[n-1].Value), max(out.HeardAt, curve.Readings[n-1].At)
+	} else if s.value != nil {
+		if out.Reading = s.reading(*s.value); n > 0 && curve.Readings[n-1].At < out.HeardAt && curve.Readings[n-1].Value != *s.value {
+			curve.Readings = append(curve.Readings, Reading{out.HeardAt, *s.value})
+		}
+	}
+	return out, err
+}
+
+func (b *Sensors) list(c *route.Call, _ route.None) (SensorList, error) {
+	out, p := SensorList{Items: []SensorRow{}}, b.app.Node.Policy()
+	all, err := b.of(p.TenantOfCaller(c.Caller))
+	for _, s := range all {
+		s.Lock()
+		state, unread := b.stateOf(s)
+		out.Items = append(out.Items, SensorRow{state, p.Name(s.Text(domain.FieldVillage)), b.statusOf(s, state)})
+		s.Unlock()
+		err = errors.Join(err, unread)
+	}
+	slices.SortFunc(out.Items, func(x, y SensorRow) int {
+		return cmp.Or(slices.Index(statusOrder, x.Status)-slices.Index(statusOrder, y.Status), cmp.Compare(x.Title, y.Title))
+	})
+	return out, err
+}
+
+// statusOf calls a sensor silent once its entry's time has passed. Without one, only a sensor that measures is expected to report.
+func (b *Sensors) statusOf(s *sensor, state SensorState) string {
+	quiet, allowed := b.integrations.Now().Sub(time.UnixMilli(state.HeardAt)), time.Duration(s.Int("silence"))*time.Minute
+	readings := state.Curve.Readings
+	if len(state.Curve.Thresholds) > 0 {
+		allowed = cmp.Or(allowed, current)
+	}
+	if state.HeardAt == 0 || allowed > 0 && quiet > allowed {
+		return "silent"
+	}
+	if len(readings) > 0 {
+		if level := s.levelOf(Signal{Value: &readings[len(readings)-1].Value}); level > 0 {
+			return colours[level]
+		}
+	}
+	if s.alarming && quiet < current {
+		return "alarm"
+	}
+	return "normal"
+}
