@@ -144,7 +144,7 @@ export async function poolTests({ county, fengqiao, diankou, password, context, 
     await officer.goto(`${county}/app/r/${id}`)
     const hands = await effort(officer)
     await hands.click(button(officer, '发布'))
-    await hands.click(button(officer, '发给全部乡镇（4 个）'))
+    await hands.click(button(officer, '全部乡镇（4）'))
     await look(officer, 'pool-issue')
     await hands.click(officer.locator('dialog .send'))
     await officer.locator('dialog').waitFor({ state: 'detached' })

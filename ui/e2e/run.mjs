@@ -20,7 +20,7 @@ const allWalks = [
   'wall', 'look', 'desk', 'disputes', 'county', 'field', 'night', 'browsers', 'duty', 'outbox',
   'registers', 'admin', 'window', 'outside', 'door', 'traces', 'setup', 'examples', 'erase', 'figures', 'report', 'film',
   'inbox', 'menu', 'list', 'conversation', 'dispatch', 'staff', 'tickets', 'manual',
-  'conversion', 'settle', 'knowledge', 'papers',
+  'citizens', 'weather', 'conversion', 'settle', 'knowledge', 'papers',
 ]
 // These work in real time and fail on a busy processor, so they run one by one after the others.
 const soloWalks = ['film']

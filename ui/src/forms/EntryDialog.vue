@@ -11,18 +11,27 @@ import { defaults, useReference } from '../shared/stores/reference'
 import { useSubmitKey } from './submitkey'
 import FieldInput from './FieldInput.vue'
 
-const props = defineProps<{ kind: string; title: string; begin?: Record<string, unknown> }>()
+/** With `only` the form has just these fields, in this order. */
+const props = defineProps<{ kind: string; title: string; begin?: Record<string, unknown>; only?: string[] }>()
 const emit = defineEmits<{ done: [values: Record<string, unknown>]; close: [] }>()
 const reference = useReference()
 const kind = computed(() => reference.kind(props.kind))
 // What a later step or the box fills in.
-const later = ['successor', 'equipment_ok', 'open_items', 'open_alarms', 'summary', 'check_result', 'shift', 'made_from']
+const later = ['successor', 'equipment_ok', 'open_items', 'open_alarms', 'summary', 'check_result', 'shift', 'made_from', 'advice']
+const laterOfKind: Record<string, string[]> = {
+  covenant: ['passed_on', 'adults', 'households', 'households_present', 'present', 'agreed', 'filed_on', 'opinions_until'],
+  site: ['receipt'],
+  work_plan: ['starts_at', 'place', 'material', 'attendees'],
+}
 /** named: a new type of plan has a name in place of a choice. */
 const named = props.kind === 'plan' && !props.begin?.plan
 const name = { type: 'label' as const, table: undefined, max: 30, title: { zh: t('plan.name'), en: t('plan.name') } }
-const fields = computed(() =>
-  (kind.value?.fields ?? []).filter((f) => !later.includes(f.key)).map((f) => (named && f.key === 'plan' ? { ...f, ...name } : f)),
-)
+const fields = computed(() => {
+  const all = kind.value?.fields ?? []
+  if (props.only) return props.only.flatMap((key) => all.filter((f) => f.key === key))
+  return all.filter((f) => ![...later, ...(laterOfKind[props.kind] ?? [])].includes(f.key))
+    .map((f) => (named && f.key === 'plan' ? { ...f, ...name } : f))
+})
 const values = ref<Record<string, unknown>>({ ...defaults(kind.value?.fields ?? []), ...props.begin })
 const sent = props.begin ? () => undefined : useKept(`entry-${props.kind}`, values)
 const errors = ref<Record<string, string>>({})

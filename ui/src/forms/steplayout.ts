@@ -46,7 +46,12 @@ export function useStepLayout(step: ReturnType<typeof useStep>, record: RecordVi
     if (path === 'note' && action.step === answerStep(record) && record.fields.followed?.v) return t('toCitizen')
     const ticket = record.timeline.some((e) => e.step === 'take_in') && !!record.fields.external_number && !record.restricted
     const rejects = step.kind.states.some((s) => s.id === definition?.to && s.closed && s.tone === 'bad')
-    return ticket && (path === 'note' ? rejects : ['result', 'reply'].includes(path)) ? t('toHotline') : undefined
+    const leaves = path === 'note' ? rejects : ['result', 'reply'].includes(path)
+    if (leaves && record.citizen?.reads) return t('toCitizen')
+    if (record.kind === 'hazard' && record.fields['unit/id'] && (path === 'measures' || (path === 'note' && action.step === 'fail'))) {
+      return t('toFirm')
+    }
+    return ticket && leaves ? t('toHotline') : undefined
   }
   /** The props of an item's field. */
   const propsOf = (item: Item) => ({

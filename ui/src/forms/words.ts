@@ -15,6 +15,7 @@ export const t = dictionary({
   firstTaken: { zh: '已{first}；“{what}”还没有办理。', en: '“{first}” is done; “{what}” is not.' },
   rest: { zh: '更多（选填）', en: 'More (optional)' },
   toHotline: { zh: '会回传给热线，请写群众看得懂的话', en: 'Goes back to the hotline: write for the caller' },
+  toFirm: { zh: '企业凭查询编号会看到这段话', en: 'The firm reads this with its receipt' },
   toCitizen: { zh: '群众会看到这段话', en: 'The citizen will read this' },
   units: { zh: '推荐单位', en: 'Proposed units' },
   noUnits: { zh: '写下事由后，这里推荐承办单位', en: 'Likely units appear here once the subject is written' },

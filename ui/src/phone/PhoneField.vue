@@ -12,7 +12,7 @@ const emit = defineEmits<{ change: [path: string, value: unknown] }>()
 
 const fewEnough = 12 // choices that a plain list still serves
 const { id, type, choices, hint, problem, set, value, text, typing, enter, leave } = useField(props, (p, v) => emit('change', p, v))
-const list = computed(() => (value.value as string[] | undefined) ?? [])
+const list = computed(() => (Array.isArray(value.value) ? value.value as string[] : []))
 /** before is what a list held when somebody began to type one more. */
 const before = ref<string[]>([])
 function begin() {

@@ -27,10 +27,18 @@ export async function findEntries(field: Field, typed: string, values: Record<st
   return (await api.get('/registers/choices', { query })).items
 }
 
+/** The kind of resource that an entry is to a response. Its table differs from those of the registers. */
+function resourceKind({ register, values }: Entry): string | undefined {
+  const ofForce: Record<string, string> = { team: 'team', vehicle: 'vehicle', store: 'material', medical: 'medical' }
+  const ofRegister: Record<string, string> = { association: 'team', shelter: 'shelter', expert: 'expert' }
+  return register === 'force' ? ofForce[values.type as string] : ofRegister[register]
+}
+
 /** filled gives the fields that an entry brings along where they are still empty. */
 export function filled(field: Field, path: string, entry: Entry, values: Record<string, unknown>): [string, unknown][] {
   const beside = path.slice(0, path.lastIndexOf('/') + 1)
-  return Object.entries(field.fills ?? {})
-    .map(([to, from]): [string, unknown] => [beside + to, entry.values[from]])
+  const brought = Object.entries(field.fills ?? {}).map(([to, from]): [string, unknown] => [beside + to, entry.values[from]])
+  if (beside.startsWith('resources/')) brought.push([`${beside}kind`, resourceKind(entry)])
+  return brought
     .filter(([at, value]) => value !== undefined && (values[at] === undefined || values[at] === ''))
 }

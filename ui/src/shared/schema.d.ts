@@ -1684,6 +1684,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/door/warnings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * An official warning as CAP 1.2: an alert, its update or its cancellation
+         * @description An official warning as CAP 1.2: an alert, its update or its cancellation. For a system whose key allows it.
+         */
+        post: operations["takeWarning"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/dossiers/{id}": {
         parameters: {
             query?: never;
@@ -2006,6 +2026,70 @@ export interface paths {
         get: operations["listErasings"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/evacuations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The evacuation lists of a response, and the danger zones that have none
+         * @description The evacuation lists of a response, and the danger zones that have none. For duty_officer, leader.
+         */
+        get: operations["listEvacuations"];
+        put?: never;
+        /**
+         * Begin to evacuate danger zones in a response
+         * @description Begin to evacuate danger zones in a response. For duty_officer, leader.
+         */
+        post: operations["beginEvacuation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/evacuations/mine": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The lists that the caller ticks off in running responses
+         * @description The lists that the caller ticks off in running responses. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        get: operations["listOwnEvacuations"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/evacuations/{id}/ticks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Say how it stands with one household
+         * @description Say how it stands with one household. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        post: operations["tickHousehold"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4076,6 +4160,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/sensors": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Every sensor in use, with its thresholds and the readings of three days
+         * @description Every sensor in use, with its thresholds and the readings of three days. For duty_officer, leader.
+         */
+        get: operations["listSensors"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/sensors/state": {
         parameters: {
             query?: never;
@@ -5134,7 +5238,20 @@ export interface components {
             unit: string;
             ways: string[];
         };
+        CallableEntry: {
+            id: string;
+            lapsed?: boolean;
+            name: string;
+            office: string;
+            phone?: string;
+            proposed?: string;
+            /** @enum {string} */
+            state: "free" | "called" | "coming" | "there";
+            unit: string;
+            ways: string[];
+        };
         CallableList: {
+            entries: components["schemas"]["CallableEntry"][];
             items: components["schemas"]["Callable"][];
         };
         Called: {
@@ -5233,6 +5350,7 @@ export interface components {
             near?: null | boolean;
             note?: string;
             stop?: string;
+            unmet?: number;
             zero: boolean;
         };
         Choice: {
@@ -5244,6 +5362,11 @@ export interface components {
             note: boolean;
             step: string;
             title: string;
+        };
+        Citizen: {
+            may_text?: boolean;
+            promises: components["schemas"]["Promise"][];
+            reads?: boolean;
         };
         Clock: {
             due_at: number;
@@ -5327,6 +5450,7 @@ export interface components {
             cards?: components["schemas"]["Card"][];
             changed_at: number;
             children?: components["schemas"]["Link"][];
+            citizen?: components["schemas"]["Citizen"];
             clock?: components["schemas"]["Clock"];
             clocks: components["schemas"]["Clock"][];
             closed?: boolean;
@@ -5541,6 +5665,17 @@ export interface components {
         Credentials: {
             password: string;
             username: string;
+        };
+        Curve: {
+            readings: components["schemas"]["Reading"][];
+            thresholds: components["schemas"]["Threshold"][];
+        };
+        DangerZone: {
+            households: number;
+            id: string;
+            near?: boolean;
+            title: string;
+            village: string;
         };
         DataSet: {
             cycle: string;
@@ -5763,6 +5898,21 @@ export interface components {
             signed_at?: number;
             task?: string;
             unit: string;
+        };
+        Evacuation: {
+            households: components["schemas"]["Household"][];
+            id: string;
+            shelter?: string;
+            title: string;
+            village: string;
+        };
+        EvacuationInput: {
+            record: string;
+            zones: string[];
+        };
+        Evacuations: {
+            items: components["schemas"]["Evacuation"][];
+            zones: components["schemas"]["DangerZone"][];
         };
         Example: {
             parts: components["schemas"]["ExamplePart"][];
@@ -6048,6 +6198,23 @@ export interface components {
             started_at: number;
             version: string;
             walls: components["schemas"]["Wall"][];
+        };
+        Household: {
+            at?: number;
+            by?: string;
+            listed: number;
+            name: string;
+            people: number;
+            remark?: string;
+            /** @enum {string} */
+            state: "open" | "moved" | "away" | "refused";
+        };
+        HouseholdTick: {
+            at?: number;
+            line?: number;
+            people?: number;
+            /** @enum {string} */
+            state: "open" | "moved" | "away" | "refused";
         };
         Import: {
             asides?: components["schemas"]["ImportAside"][];
@@ -6704,6 +6871,7 @@ export interface components {
             rhythm: "once" | "daily" | "weekly" | "monthly";
             tasks: components["schemas"]["RoundTask"][];
             title: string;
+            training?: components["schemas"]["TrainingSession"];
             /** @enum {string} */
             type: "patrol" | "visit" | "inspection" | "campaign" | "training";
         };
@@ -6854,6 +7022,12 @@ export interface components {
             type: string;
             version?: string;
         };
+        Promise: {
+            by: number;
+            met?: number;
+            /** @enum {string} */
+            what: "answer" | "done";
+        };
         Proposal: {
             entry: string;
             reason: string;
@@ -6884,9 +7058,14 @@ export interface components {
             overdue: number;
             title: string;
         };
+        Reading: {
+            at: number;
+            value: number;
+        };
         Receipt: {
             number: string;
             public: string;
+            qr: string[];
             words: string;
         };
         Record: {
@@ -6901,6 +7080,7 @@ export interface components {
             cards?: components["schemas"]["Card"][];
             changed_at: number;
             children?: components["schemas"]["Link"][];
+            citizen?: components["schemas"]["Citizen"];
             clock?: components["schemas"]["Clock"];
             clocks: components["schemas"]["Clock"][];
             closed?: boolean;
@@ -7268,6 +7448,7 @@ export interface components {
             number: string;
             person: string;
             struck?: string;
+            title?: string;
         };
         RewardList: {
             approved_by?: string;
@@ -7324,6 +7505,7 @@ export interface components {
             /** @enum {string} */
             rhythm: "once" | "daily" | "weekly" | "monthly";
             title: string;
+            training?: components["schemas"]["TrainingSession"];
             /** @enum {string} */
             type: "patrol" | "visit" | "inspection" | "campaign" | "training";
             units: components["schemas"]["RoundUnit"][];
@@ -7468,7 +7650,25 @@ export interface components {
             took_ms: number;
             total: number;
         };
+        SensorList: {
+            items: components["schemas"]["SensorRow"][];
+        };
+        SensorRow: {
+            curve?: components["schemas"]["Curve"];
+            heard_at: number;
+            id: string;
+            notice?: string;
+            plan?: string;
+            plan_title?: string;
+            reading?: string;
+            /** @enum {string} */
+            status: "red" | "orange" | "yellow" | "blue" | "alarm" | "silent" | "normal";
+            title: string;
+            village: string;
+            warning?: string;
+        };
         SensorState: {
+            curve?: components["schemas"]["Curve"];
             heard_at: number;
             id: string;
             notice?: string;
@@ -7724,6 +7924,11 @@ export interface components {
             en: string;
             zh: string;
         };
+        Threshold: {
+            /** @enum {string} */
+            colour: "blue" | "yellow" | "orange" | "red";
+            value: number;
+        };
         TicketBatch: {
             added: number;
             at: number;
@@ -7773,6 +7978,13 @@ export interface components {
             title: string;
             to?: string;
             undone?: boolean;
+        };
+        TrainingSession: {
+            attendees: string[];
+            files?: number;
+            material?: string;
+            place?: string;
+            starts_at?: number;
         };
         Turnout: {
             cannot: number;
@@ -8097,6 +8309,12 @@ export interface components {
             overdue: number;
             reported: number;
             unknown?: boolean;
+        };
+        WarningOutcome: {
+            id?: string;
+            number?: string;
+            /** @enum {string} */
+            outcome: "new" | "graver" | "noted" | "known" | "test" | "elsewhere" | "expired" | "unknown";
         };
         Window: {
             address?: string;
@@ -10112,7 +10330,9 @@ export interface operations {
     };
     listCallable: {
         parameters: {
-            query?: never;
+            query?: {
+                record?: string;
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -10130,6 +10350,7 @@ export interface operations {
             };
             401: components["responses"]["401"];
             403: components["responses"]["403"];
+            422: components["responses"]["422"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {
@@ -11998,6 +12219,47 @@ export interface operations {
             };
         };
     };
+    takeWarning: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/xml": string;
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WarningOutcome"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     getDossier: {
         parameters: {
             query?: never;
@@ -12631,6 +12893,162 @@ export interface operations {
             };
             401: components["responses"]["401"];
             403: components["responses"]["403"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listEvacuations: {
+        parameters: {
+            query: {
+                record: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Evacuations"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    beginEvacuation: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EvacuationInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Evacuations"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listOwnEvacuations: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Evacuations"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    tickHousehold: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HouseholdTick"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {
@@ -15772,7 +16190,9 @@ export interface operations {
     };
     giveReceipt: {
         parameters: {
-            query?: never;
+            query?: {
+                notify?: string;
+            };
             header: {
                 "Idempotency-Key": string;
                 "X-CSRF-Token": string;
@@ -17207,6 +17627,38 @@ export interface operations {
             413: components["responses"]["413"];
             422: components["responses"]["422"];
             429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listSensors: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SensorList"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {

@@ -2,20 +2,30 @@
 // Whom to call, in the order in which they are ticked, and by which ways each can be reached.
 import { computed, reactive, ref } from 'vue'
 import { api, newKey } from '../../shared/api'
+import type { Schemas } from '../../shared/behind'
 import ModalDialog from '../../kit/ModalDialog.vue'
 import LoadState from '../../kit/LoadState.vue'
 import { useResource, useTask } from '../../shared/resource'
 import { useSession } from '../../shared/stores/session'
 import { t, type Key } from './words'
 
-const props = defineProps<{ record?: string; village?: string; drill?: boolean }>()
+const props = defineProps<{ record?: string; village?: string; drill?: boolean; flood?: boolean }>()
 const emit = defineEmits<{ done: []; close: [] }>()
 const reasons = ['flood', 'missing', 'fire', 'other'] as const
-const form = reactive({ title: '', reason: 'other' as (typeof reasons)[number], people: [] as string[], needed: '', minutes: 3 })
-const { data, problem: unread, load } = useResource(() => api.get('/callouts/people'))
+const form = reactive({
+  title: '', reason: (props.flood ? 'flood' : 'other') as (typeof reasons)[number], people: [] as string[], needed: '', minutes: 3,
+})
+const { data, problem: unread, load } = useResource(() => api.get('/callouts/people', { query: { record: props.record } }))
 const me = useSession().session?.user.id
 const typed = ref('')
-const shown = computed(() => (data.value?.items ?? []).filter((p) => p.id !== me && `${p.name} ${p.office}`.includes(typed.value.trim())))
+const fits = (p: { name: string; office: string }) => `${p.name} ${p.office}`.includes(typed.value.trim())
+const shown = computed(() => (data.value?.items ?? []).filter((p) => p.id !== me && fits(p)))
+type Row = Omit<Schemas['CallableEntry'], 'state'> & { state?: Schemas['CallableEntry']['state'] }
+/** Experts for this kind of emergency stand first, then colleagues, then the other entries of the registers. */
+const rows = computed<Row[]>(() => {
+  const entries = (data.value?.entries ?? []).filter(fits)
+  return [...entries.filter((e) => e.proposed), ...shown.value, ...entries.filter((e) => !e.proposed)]
+})
 const near = computed(() => shown.value.filter((p) => props.village && p.unit.startsWith(props.village)))
 const add = (people: { id: string }[]) => { form.people = [...new Set([...form.people, ...people.map((p) => p.id)])] }
 const key = newKey()
@@ -45,10 +55,13 @@ const send = () => run(async () => {
           <button type="button" class="btn" @click="add(shown)">{{ t('all') }}</button>
         </div>
         <div class="people">
-          <label v-for="p in shown" :key="p.id" class="row">
+          <label v-for="p in rows" :key="p.id" class="row">
             <input v-model="form.people" type="checkbox" :value="p.id">
             <b class="num place">{{ form.people.indexOf(p.id) + 1 || '' }}</b>
             <span class="grow">{{ p.name }} <span class="soft small">{{ p.office }}</span></span>
+            <span v-if="p.proposed" class="tag blue">{{ t('proposed', { plan: p.proposed }) }}</span>
+            <span v-if="p.lapsed" class="tag red">▲ {{ t('lapsed') }}</span>
+            <span v-if="p.state" class="tag" :class="p.state === 'free' ? 'plain' : 'amber'">{{ t(`state.${p.state}`) }}</span>
             <span v-for="w in p.ways" :key="w" class="tag green">{{ t(`way.${w}` as Key) }}</span>
             <span v-if="!p.ways.length" class="tag amber">▲ {{ t('noWay') }}</span>
           </label>

@@ -10,7 +10,7 @@ import CalloutCard from './CalloutCard.vue'
 import { t } from './words'
 
 const CalloutForm = defineAsyncComponent(() => import('./CalloutForm.vue'))
-const props = defineProps<{ record?: string; village?: string; closed?: boolean }>()
+const props = defineProps<{ record?: string; village?: string; closed?: boolean; flood?: boolean }>()
 const workbench = useWorkbench()
 const halfMinutes = () => Math.floor(serverNow.value / 30_000) // somebody's time may be over with no change
 const { data, problem, load } = useResource(() => api.get('/callouts', { query: { record: props.record } }), [
@@ -31,7 +31,7 @@ const calling = ref<'real' | 'drill'>()
     <p v-else-if="!record && !data?.items.length" class="card soft">{{ t('none') }}</p>
     <CalloutCard v-for="c in data?.items" :key="c.id" :callout="c" @changed="load" />
     <CalloutForm
-      v-if="calling" :record="record" :village="village" :drill="calling === 'drill'"
+      v-if="calling" :record="record" :village="village" :flood="flood" :drill="calling === 'drill'"
       @done="calling = undefined; load()" @close="calling = undefined"
     />
   </div>

@@ -5,7 +5,8 @@ import { useSession } from '../../shared/stores/session'
 
 const view = later(() => import('./CalloutsView.vue'))
 const ours = ({ record }: RecordContext) => useSession().runsDesk && record.custodian === useSession().session?.box.organisation
-const props = ({ record }: RecordContext) => ({ record: record.id, village: record.village, closed: record.closed })
+const props = ({ record }: RecordContext) =>
+  ({ record: record.id, village: record.village, closed: record.closed, flood: record.fields.plan?.v === 'flood' })
 
 export const slots: RecordSlot[] = [
   { at: 'tab', order: 12, tab: responseTab, view, props, when: (c) => c.record.response && ours(c) },

@@ -51,8 +51,8 @@ export const t = dictionary({
     en: 'In a call-out this page rings only while it is open. No message or call reaches you.',
   },
   gatewayHint: {
-    zh: '召集时用它通知页面没开的人。发出的只有手机号、村名和事由。',
-    en: 'A call-out reaches closed pages by it. Only the telephone, the village and the reason leave the box.',
+    zh: '用于召集、无人确认的特急告警和提醒群众看答复。发出的只有手机号、村名和事由。',
+    en: 'It serves call-outs, unheard alarms and notes to citizens. Only the telephone, the village and the reason leave the box.',
   },
   address: { zh: '地址（不填为没有）', en: 'Address (empty: none)' },
   template: { zh: '收件地址或请求模板', en: 'Mailbox, or template of the request' },
@@ -68,4 +68,10 @@ export const t = dictionary({
   'try.voice': { zh: '保存并试打电话', en: 'Save and try a call' },
   saved: { zh: '已保存', en: 'Saved' },
   left: { zh: '网关已收下，请看手机', en: 'The gateway took it. Look at the telephone.' },
+  proposed: { zh: '建议：{plan}', en: 'Proposed: {plan}' },
+  lapsed: { zh: '聘期已满', en: 'Term ended' },
+  'state.free': { zh: '待命', en: 'Free' },
+  'state.called': { zh: '已呼叫', en: 'Called' },
+  'state.coming': { zh: '在路上', en: 'On the way' },
+  'state.there': { zh: '已到', en: 'There' },
 })

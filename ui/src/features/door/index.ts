@@ -23,6 +23,17 @@ export const pages: Page[] = [
     view: () => import('./SystemsView.vue'),
   },
   {
+    path: 'sensors',
+    title: { zh: '监测预警', en: 'Sensors' },
+    at: ['duty'],
+    order: 6,
+    initials: 'jcyj',
+    also: '水位 雨量 感知设备',
+    may: (session) => session.runsDesk,
+    manual: 'flood',
+    view: () => import('./SensorsView.vue'),
+  },
+  {
     path: 'admin/sign-in',
     title: { zh: '登录方式', en: 'Ways to sign in' },
     at: ['signIn'],

@@ -1,7 +1,7 @@
 // The headings under which the registers stand.
 export const groups = ['people', 'places', 'rules', 'own'] as const
-const people = ['association', 'committee', 'expert', 'grid_team', 'mediator', 'proxy_point', 'volunteer', 'volunteering']
-const places = ['camera', 'force', 'sensor', 'shelter', 'site']
+const people = ['association', 'committee', 'expert', 'grid_team', 'group', 'mediator', 'proxy_point', 'volunteer', 'volunteering']
+const places = ['camera', 'danger_zone', 'force', 'goods', 'sensor', 'service', 'shelter', 'site']
 
 /** The id of a register that a township made itself holds the township's code and a slash. */
 export function groupOf(register: string): typeof groups[number] {

@@ -98,10 +98,10 @@ const grave = (key: string, n?: number | null) => !!n && key !== 'moved'
                 link
                 size="small"
                 type="primary"
-                :aria-label="`${t('incident.told')}: ${u.name}, ${x.task}`"
+                :aria-label="`${t('incident.noteTold')}: ${u.name}, ${x.task}`"
                 @click="dialled(x.n, u.code)"
               >
-                {{ t('incident.told') }}
+                {{ t('incident.noteTold') }}
               </el-button>
             </template>
             <span v-if="u.departed_at" class="green">{{ t('incident.departed', { time: hourMinute(u.departed_at) }) }}</span>

@@ -11,6 +11,7 @@ export const t = dictionary({
   'incident.earlier': { zh: '补录时间', en: 'It was earlier' },
   'incident.happened': { zh: '当时是几点', en: 'What time was it' },
   'incident.unsigned': { zh: '还没有签收', en: 'not signed for yet' },
+  'incident.noteTold': { zh: '记下：已电话通知', en: 'Note down: told by telephone' },
   'incident.told': { zh: '已电话通知', en: 'Told by telephone' },
   'incident.toldWho': { zh: '{unit}谁接的电话', en: 'Who took the call at {unit}' },
   'incident.nobody': { zh: '该单位没有人能登录，请打电话', en: 'nobody there can sign in, telephone them' },

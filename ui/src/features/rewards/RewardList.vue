@@ -71,7 +71,7 @@ const take = (step: Step) => run(async () => {
       </summary>
       <p v-if="!p.lines.length" class="soft line">{{ t('private') }}</p>
       <p v-for="l in p.lines" :key="l.matter" class="row line num">
-        <a :href="href(`r/${l.matter}`)">{{ l.number }}</a>
+        <a :href="href(`r/${l.matter}`)">{{ l.number }} {{ l.title }}</a>
         <span class="soft">{{ t(l.grade) }}</span>
         <span v-if="l.struck" class="red wrap">{{ l.struck }}</span>
         <span v-else-if="l.alike && data.keeps" class="tag amber">{{ t('alike') }}</span>

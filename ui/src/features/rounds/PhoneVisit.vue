@@ -11,6 +11,7 @@ import PhotoPicker from '../../shared/offline/PhotoPicker.vue'
 import { usePosition } from '../../shared/offline/position'
 import { post } from '../../shared/offline/post'
 import { nameOf, useOwnRounds, visits } from './own'
+import TrainingFacts from './TrainingFacts.vue'
 import { t } from './words'
 
 const props = defineProps<{ id: string }>()
@@ -63,6 +64,7 @@ const send = () => run(async () => {
     <header class="card stack">
       <h1 class="wrap">{{ task.name || task.round.title }}</h1>
       <p v-if="task.name" class="soft wrap">{{ t('serves', { plans: together.map((x) => x.round.title).join(t('mark.and')) }) }}</p>
+      <TrainingFacts v-if="task.round.training" :training="task.round.training" :href="`#r/${task.round.id}`" />
       <p v-if="task.round.content" class="wrap">{{ task.round.content }}</p>
       <p v-for="x in together.filter((y) => y.self_at)" :key="x.id" class="note wrap">
         {{ t('selfChecked', { time: shortTime(x.self_at!), said: x.self_said || t('nothingFound') }) }}

@@ -3,12 +3,15 @@
 import { computed } from 'vue'
 import { shortTime } from '../../shared/i18n'
 import type { components } from '../../shared/schema'
+import TrainingFacts from './TrainingFacts.vue'
 import { t } from './words'
 
 const props = defineProps<{ round: components['schemas']['Round'] }>()
 const silent = computed(() => props.round.units.filter((u) => u.left.length))
 const done = computed(() => props.round.units.flatMap((u) => u.done.map((d) => ({ ...d, unit: u.name }))).sort((a, b) => b.at - a.at))
 const found = computed(() => [...new Map(done.value.flatMap((d) => d.found.map((f) => [f.id, { ...f, unit: d.stop || d.unit }]))).values()])
+/** What firms have owned up to in their self-checks. It opens no hazard; the inspector looks there first. */
+const admitted = computed(() => [...new Map(done.value.filter((d) => !d.by && d.unmet).map((d) => [d.id, d])).values()])
 const reported = computed(() => props.round.units.length - silent.value.length)
 const zero = computed(() => props.round.units.filter((u) => !u.left.length && u.done.every((d) => d.zero)).length)
 </script>
@@ -22,6 +25,12 @@ const zero = computed(() => props.round.units.filter((u) => !u.left.length && u.
       <b class="num">{{ t('reported', { n: reported, all: round.units.length }) }}</b>
       <span v-if="round.type === 'campaign'" class="soft num">{{ t('zeros', { n: zero }) }}</span>
     </div>
+    <TrainingFacts v-if="round.training" :training="round.training" :href="`/app/r/${round.id}`" />
+    <p v-if="round.training" class="wrap">
+      {{ t('attended', { n: done.length + round.training.attendees.length }) }}
+      {{ [...done.map((d) => d.by), ...round.training.attendees].join(t('mark.and')) }}
+      <RouterLink :to="`/r/${round.id}`">{{ t('attend') }}</RouterLink>
+    </p>
     <progress :value="reported" :max="round.units.length || 1" :aria-label="round.title" />
     <p v-if="!round.units.length" class="note">{{ t('noTasks') }}</p>
     <div v-if="silent.length" class="chips silent">
@@ -31,6 +40,11 @@ const zero = computed(() => props.round.units.filter((u) => !u.left.length && u.
         <a v-if="u.phone" class="num" :href="`tel:${u.phone}`">{{ u.phone }}</a>
       </span>
     </div>
+    <ul v-if="admitted.length" class="admitted">
+      <li v-for="d in admitted" :key="d.id" class="row">
+        <span class="tag red">▲ {{ t('unmet', { n: d.unmet ?? 0 }) }}</span> <b>{{ d.stop }}</b> <span class="grow wrap">{{ d.note }}</span>
+      </li>
+    </ul>
     <ul v-if="found.length" class="found">
       <li v-for="f in found" :key="f.id" class="row">
         <span class="tag" :class="f.open ? 'amber' : 'green'">{{ f.open ? '▲' : '✓' }} {{ f.state }}</span>

@@ -23,6 +23,9 @@ const mayPlan = useSession().has(...(kind?.steps[0].roles ?? []))
 const rhythms = { patrol: 'daily', visit: 'weekly', inspection: 'monthly', campaign: 'once', training: 'once' }
 type Type = keyof typeof rhythms
 const planning = ref<Type>()
+/** Before rules level 3 a plan has no time, place or material, and its text says them. */
+const timed = kind?.fields.some((f) => f.key === 'starts_at')
+const training = timed ? ['title', 'starts_at', 'place', 'units', 'material'] : ['title', 'until', 'units', 'content']
 const begin = (type: Type) => ({ type, rhythm: rhythms[type], ...(type === 'inspection' && { sites: 'all' }) })
 </script>
 
@@ -44,6 +47,7 @@ const begin = (type: Type) => ({ type, rhythm: rhythms[type], ...(type === 'insp
   </div>
   <EntryDialog
     v-if="planning" kind="work_plan" :title="t(`type.${planning}`)" :begin="begin(planning)"
+    :only="planning === 'training' ? training : undefined"
     @done="planning = undefined; load()" @close="planning = undefined"
   />
 </template>

@@ -53,4 +53,9 @@ export const t = dictionary({
   near: { zh: '在点位附近', en: 'near the stop' },
   notNear: { zh: '定位不在附近', en: 'placed elsewhere' },
   nothingFound: { zh: '没有发现问题', en: 'nothing found' },
+  unmet: { zh: '自查 {n} 项为否', en: 'Self-check: {n} answered no' },
+  material: { zh: '材料', en: 'Material' },
+  files: { zh: '附件 {n} 个', en: 'Files: {n}' },
+  attended: { zh: '到场 {n} 人', en: 'Present: {n}' },
+  attend: { zh: '登记到场人员或添加附件', en: 'Enter who came, or attach a file' },
 })

@@ -2,6 +2,6 @@ import { later } from '../../shared/later'
 import type { RecordSlot } from '../../shared/slots/record'
 
 export const slots: RecordSlot[] = [
-  { at: 'side', order: 80, view: later(() => import('./ReceiptCard.vue')), props: ({ record }) => ({ record }) },
+  { at: 'side', order: 4, view: later(() => import('./ReceiptCard.vue')), props: (c) => ({ record: c.record, onGiven: c.reload }) },
   { at: 'side', order: 81, view: later(() => import('./PublicCard.vue')), props: ({ record }) => ({ record }) },
 ]

@@ -103,7 +103,9 @@ const define = defineStore('reference', () => {
     if (f.type === 'org' || f.type === 'orgs') return orgChoices()
     if (f.type === 'account' || f.table === 'accounts') return colleagues()
     if (f.table === 'advisers') return [...colleagues(), ...orgChoices(['station', 'committee', 'township', 'county'])]
-    return codes(f).map((o) => ({ value: o.code, text: optionText(o), pinyin: o.pinyin, initials: o.initials, also: o.also }))
+    // 网络问政 is a promise to a citizen, and no urgency that a sensor could have.
+    return codes(f).filter((o) => f.key !== 'grave' || o.code !== 'online')
+      .map((o) => ({ value: o.code, text: optionText(o), pinyin: o.pinyin, initials: o.initials, also: o.also }))
   }
   return {
     catalogue, organisations, people, filed, load, follow, loadCatalogue, loadOrganisations,

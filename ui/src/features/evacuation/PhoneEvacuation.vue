@@ -1,0 +1,36 @@
+<script setup lang="ts">
+// A village's evacuation lists on the phone: as links on the first screen, and one of them as a screen of its own.
+import { computed } from 'vue'
+import { useTask } from '../../shared/resource'
+import HouseholdList from './HouseholdList.vue'
+import { progress, type Tick } from './lists'
+import { lists, tick } from './own'
+import { t } from './words'
+
+const props = defineProps<{ id?: string }>()
+const list = computed(() => lists.value.find((x) => x.id === props.id))
+const { problem, run } = useTask()
+const say = (said: Tick) => tick(list.value!, said).catch((e: Error) => run(() => Promise.reject(e))) // Quick taps never wait.
+</script>
+
+<template>
+  <template v-if="!id">
+    <a v-for="x in lists" :key="x.id" class="card link" :href="`#evacuation/${x.id}`">
+      <b>{{ t('title') }} · {{ x.title }}</b>
+      <span :class="progress(x).left ? 'red' : 'green'">{{ t('progress', progress(x)) }} ›</span>
+    </a>
+  </template>
+  <p v-else-if="!list" class="card soft">{{ t('gone') }}</p>
+  <section v-else class="card stack">
+    <h1 class="wrap">{{ t('title') }} · {{ list.title }}</h1>
+    <p v-if="list.shelter" class="wrap">{{ t('goTo', { shelter: list.shelter }) }}</p>
+    <p role="status"><b>{{ t('progress', progress(list)) }}</b></p>
+    <p v-if="problem" class="error" role="alert">{{ problem }}</p>
+    <div><HouseholdList :list="list" @tick="say" /></div>
+    <p class="soft small">{{ t('purpose') }}</p>
+  </section>
+</template>
+
+<style scoped>
+.link { display: grid; gap: 4px; margin-bottom: 12px; border: 2px solid var(--red); color: inherit; text-decoration: none; }
+</style>

@@ -1,0 +1,59 @@
+<script setup lang="ts">
+// A receipt, to be read out or printed. The print holds the slip alone, and nothing of the matter's page.
+import { onUnmounted } from 'vue'
+import type { Answer } from '../../shared/api'
+import QrCode from '../../shared/QrCode.vue'
+import type { RecordView } from '../../shared/types'
+import PromiseList from './PromiseList.vue'
+import { t } from './words'
+
+const props = defineProps<{ receipt: Answer<'/records/{id}/receipt', 'post'>; record: RecordView }>()
+const number = props.receipt.number.replace(/(.{4})(?=.)/g, '$1 ')
+const printed = () => document.body.classList.remove('prints-receipt')
+function print() {
+  document.body.classList.add('prints-receipt')
+  window.addEventListener('afterprint', printed, { once: true })
+  window.print()
+}
+onUnmounted(printed)
+</script>
+
+<template>
+  <section class="card" role="status">
+    <dl>
+      <dt>{{ t('number') }}</dt>
+      <dd class="num">{{ number }}</dd>
+      <dt>{{ t('words') }}</dt>
+      <dd>{{ receipt.words }}</dd>
+    </dl>
+    <PromiseList :promises="record.citizen?.promises ?? []" />
+    <p class="soft small">{{ t('once', { at: receipt.public }) }}</p>
+    <button type="button" class="btn" @click="print">{{ t('printSlip') }}</button>
+  </section>
+  <Teleport to="body">
+    <div class="receipt-slip">
+      <h1>{{ t('slip', { office: record.custodian_name }) }}</h1>
+      <p>{{ record.number }}</p>
+      <p>{{ t('number') }} <b class="large">{{ number }}</b></p>
+      <p>{{ t('words') }} <b class="large">{{ receipt.words }}</b></p>
+      <PromiseList :promises="record.citizen?.promises ?? []" />
+      <QrCode :rows="receipt.qr" :label="receipt.public" />
+      <p>{{ t('slipHow', { at: receipt.public }) }}</p>
+    </div>
+  </Teleport>
+</template>
+
+<style scoped>
+dl { display: grid; grid-template-columns: auto 1fr; gap: 4px 14px; align-items: baseline; margin: 0 0 6px; }
+dd { margin: 0; font-size: 22px; font-weight: 700; }
+</style>
+
+<style>
+.receipt-slip { display: none; }
+@media print {
+  body.prints-receipt > :not(.receipt-slip) { display: none !important; }
+  body.prints-receipt .receipt-slip { display: block; padding: 8mm; border: 1px dashed; color: #000; font-size: 14pt; line-height: 2; }
+  .receipt-slip .large { font-size: 24pt; }
+  .receipt-slip svg { width: 40mm; }
+}
+</style>

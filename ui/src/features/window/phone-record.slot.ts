@@ -1,0 +1,7 @@
+import { later } from '../../shared/later'
+import type { RecordSlot } from '../../shared/slots/record'
+
+export const slots: RecordSlot[] = [{
+  at: 'tab', order: 80, view: later(() => import('./ReceiptCard.vue')), when: ({ record }) => record.citizen || record.kind === 'site',
+  props: (c) => ({ record: c.record, onGiven: c.reload }),
+}]

@@ -1,0 +1,12 @@
+import type { Shortcut } from '../../forms/shortcuts'
+import type { Action, RecordView } from '../../shared/types'
+
+const citizenSources = ['public', 'web', 'hotline', 'phone', 'window']
+
+/** The tick that the citizen was told is asked for only where the box does not tell them itself. */
+export function shortcut(record: RecordView, action: Action): Shortcut | undefined {
+  if (!action.fields?.some((f) => f.key === 'informed' && !f.value)) return
+  const ticket = record.fields.external_number && record.timeline.some((e) => e.step === 'take_in')
+  const asked = citizenSources.includes(record.fields.source?.v as string) && !record.fields.followed?.v && !ticket
+  return asked ? undefined : { omits: ['informed'] }
+}
