@@ -1,6 +1,6 @@
 // A flood, from the official warning to the last household.
 import { accessible } from './accessible.mjs'
-import { assert, until } from './kit.mjs'
+import { assert, offered, until } from './kit.mjs'
 import { gateway, phone, staff, today } from './outsiders.mjs'
 import { look, picture } from './picture.mjs'
 
@@ -102,5 +102,12 @@ export default async function ({ url, context, signIn, test }) {
     await accessible(desk, 'the evacuation at the desk')
     await look(desk, 'flood-desk')
     await picture(desk, 'evacuation', desk.locator('.evacuation'))
+  })
+
+  await test('whoever ends the response is told that the county has had no report', async () => {
+    const leader = await signIn(await context(), 'leader', new URL(desk.url()).pathname)
+    await (await offered(leader, '终止响应')).click()
+    await leader.locator('dialog').getByText('还没有报告诸暨市').waitFor()
+    await look(leader, 'flood-end')
   })
 }

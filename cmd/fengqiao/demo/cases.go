@@ -191,6 +191,7 @@ func (s *seeder) written(d dispute, stage string) []move {
 				},
 				"confirmation_applied_on",
 			),
+			s.ask("judge", "双方已共同申请司法确认，请法庭查阅本案材料。"),
 			dated(move{after: day, who: "mediator", step: "court_accepted"}, "court_accepted_on"),
 		)
 		if stage == "confirmed" {

@@ -144,7 +144,7 @@ func (s *seeder) organisations() error {
 		}
 	}
 	for code, name := range map[string]string{enforcement: "综合执法队", emergency: "应急管理站", justice: "枫桥司法所", police: "枫桥派出所",
-		market: "市场监管所", farming: "农业农村办", court: "枫桥人民法庭"} {
+		market: "市场监管所", farming: "农业农村办", court: "枫桥人民法庭", Township + "-S08": "便民服务中心"} {
 		rows = append(rows, service.Division{Code: code, Name: name, Level: domain.LevelStation, Parent: Township})
 	}
 	rows = append(rows, service.Division{Code: committee, Name: "枫桥镇人民调解委员会", Level: domain.LevelCommittee, Parent: Township, Abbr: "枫"})

@@ -9,6 +9,7 @@ import { t } from './words'
 const props = defineProps<{ record: RecordView }>()
 const emit = defineEmits<{ done: [RecordView]; close: [] }>()
 const lines = computed(() => props.record.response!.unsettled)
+const report = computed(() => props.record.response!.report)
 const names = ref<Record<string, string>>({})
 const result = ref('')
 const errors = ref<Record<string, string>>({})
@@ -39,6 +40,9 @@ function toAll() {
 <template>
   <ModalDialog wide :title="t('incident.end')" @close="emit('close')">
     <form class="end field" @submit.prevent="end">
+      <p v-if="report.to && (report.state === 'none' || report.state === 'here')" role="status">
+        <b class="red">▲ {{ t('incident.report.none', { to: report.to }) }}</b>
+      </p>
       <template v-if="lines.length">
         <p><b class="amber">▲ {{ t('incident.stillOpen', { n: lines.length }) }}</b></p>
         <div v-for="(l, i) in lines" :key="l.path" class="line">
