@@ -25,3 +25,13 @@ func TestStoredSampleOfGaps(t *testing.T) {
 		}
 	}
 }
+
+func TestStoredSampleOfReceipts(t *testing.T) {
+	const key = "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
+	for window, phone := range map[string]string{"-": "", "-;13800001234": "13800001234"} {
+		stored := window + " 123456789012 " + key
+		if number, _, ok := readSecret(stored); !ok || number != "123456789012" || notifiedPhone(stored) != phone {
+			t.Errorf("%q is read as %q with the telephone %q", stored, number, notifiedPhone(stored))
+		}
+	}
+}
