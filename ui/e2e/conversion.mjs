@@ -84,7 +84,7 @@ export default async function ({ url, window, context, signIn, test }) {
   await test('a 12345 ticket and its twin in the petition system get one answer', async () => {
     const limit = new Date(Date.now() + 30 * 86_400_000).toISOString().slice(0, 10)
     await admin('POST', '/systems', { name: '12345 热线', may: ['tickets'], source: 'hotline', sends: 'answers', pace: 600, until: limit })
-    const [hotline] = (await leader('GET', '/systems')).body.items
+    const hotline = (await leader('GET', '/systems')).body.items.find((system) => system.settings.source === 'hotline')
     await leader('PUT', `/systems/${hotline.id}/approval`, { agreed: true, seen: hotline.version })
     const words = '征地补偿款少发了两万元，要求补发（虚构）'
     const { body: petition } = await officer('POST', '/records', { kind: 'petition', fields: {

@@ -49,7 +49,7 @@ export async function nightTests({ url, context, signIn, test, box }) {
   async function begin(desk, units) {
     await desk.getByRole('link', { name: '启动应急响应' }).click()
     await choose(desk, 'f-plan', '防汛')
-    await choose(desk, 'f-level', '二级')
+    await choose(desk, 'f-level', '一级')
     await desk.locator('.posts').getByRole('combobox').first().waitFor() // the plan is there, and asks who answers to its posts
     const began = Date.now()
     await desk.keyboard.press('Control+Enter')
@@ -150,7 +150,7 @@ export async function lineTests({ county, here, near, person: signedIn, press, t
     ])
     await desk.fill('#f-title', '水库下游进水')
     await choose(desk, 'f-plan', '防汛')
-    await choose(desk, 'f-level', '二级')
+    await choose(desk, 'f-level', '一级')
     await until('the tasks', () => desk.locator('[id="f-tasks-0-units"]').count())
     await choose(desk, 'f-tasks-0-units', '赵家镇')
     let began = Date.now()

@@ -37,8 +37,10 @@ export async function poolTests({ county, fengqiao, diankou, password, context, 
       const { facets } = await write(mediator, '/search', { kind: 'case_digest' })
       return facets.town?.length === 4 && facets.town.every((town) => town.count >= 5)
     }, slow)
-    const { facets } = await write(officer, '/search', { kind: 'petition' })
-    assert(facets.town.length === 4, `petitions in ${facets.town.map((town) => town.text)}`)
+    await until('the county finds petitions of all townships', async () => {
+      const { facets } = await write(officer, '/search', { kind: 'petition' })
+      return facets.town?.length === 4
+    }, slow)
   })
 
   /** Finds a case of 枫桥镇 by a word, and asks for its file. */

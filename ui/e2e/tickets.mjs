@@ -38,7 +38,7 @@ export default async function ({ url, context, signIn, test }) {
     await admin('POST', '/systems', { name: '12345 热线', may: ['tickets'], source: 'hotline', sends: 'answers', pace: 600, until })
     await desk.reload()
     await desk.getByText('领导同意后才能回传答复').waitFor()
-    const [hotline] = (await leader('GET', '/systems')).body.items
+    const hotline = (await leader('GET', '/systems')).body.items.find((system) => system.settings.source === 'hotline')
     await leader('PUT', `/systems/${hotline.id}/approval`, { agreed: true, seen: hotline.version })
     await desk.goto(`${url}/app`)
   })

@@ -66,7 +66,7 @@ async function context(options = {}) {
 const errors = []
 async function signIn(c, user, path) {
   const p = await c.newPage()
-  p.on('pageerror', (e) => errors.push(`${user}: ${e.message}`))
+  p.on('pageerror', (e) => errors.push(`${user}: ${e.stack ?? e.message}`))
   p.on('console', (m) => { if (/Content Security Policy|TypeError/.test(m.text())) errors.push(`${user}: ${m.text()}`) })
   await p.goto(url + path)
   await p.fill('input[autocomplete=username]', user)

@@ -1,6 +1,7 @@
 // A flood, from the official warning to the last household.
 import { accessible } from './accessible.mjs'
 import { assert, offered, until } from './kit.mjs'
+import { kept } from './line.mjs'
 import { gateway, phone, staff, today } from './outsiders.mjs'
 import { look, picture } from './picture.mjs'
 
@@ -80,6 +81,7 @@ export default async function ({ url, context, signIn, test }) {
     const link = grid.getByRole('link', { name: /人员转移/ })
     await link.waitFor()
     await look(grid, 'flood-phone-home')
+    await kept(grid)
     await grid.context().setOffline(true)
     await link.click()
     const house = (n) => grid.getByRole('group', { name: new RegExp(`^${n}号`) })
@@ -95,7 +97,8 @@ export default async function ({ url, context, signIn, test }) {
     await look(grid, 'flood-phone')
     await grid.context().setOffline(false)
     await desk.locator('.evacuation').getByText('已转移 5 人，还有 1 户').waitFor()
-    await until('the response counts five', async () => (await desk.locator('.incident .people b').first().innerText()) === '5')
+    // The number is written at most every 30 seconds, and the first ticks may have been counted alone.
+    await until('the response counts five', async () => (await desk.locator('.incident .people b').first().innerText()) === '5', 90_000)
     await house(1).getByText('演示网格员').waitFor()
     await desk.locator('.evacuation summary').click()
     await desk.locator('.evacuation').scrollIntoViewIfNeeded()

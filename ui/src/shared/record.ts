@@ -27,6 +27,10 @@ interface Pocket {
   ahead(record: RecordView): RecordView
 }
 
+/** Returns the fields after a step. Unchanged ones keep their earlier form, which may hold the full value. */
+export const keepUnchanged = (before: RecordView['fields'], after: RecordView['fields']): RecordView['fields'] =>
+  Object.fromEntries(Object.entries(after).map(([path, v]) => [path, path in before && before[path].v === v.v ? before[path] : v]))
+
 /** useRecord keeps a matter on screen; step is the one whose form is open. */
 export function useRecord(id: Ref<string>, tick: Ref<number>, step: () => string | undefined = () => undefined, pocket?: Pocket) {
   const reference = useReference()
@@ -101,10 +105,9 @@ export function useRecord(id: Ref<string>, tick: Ref<number>, step: () => string
     const before = record.value
     if (before?.id === after.id && after.timeline && after.version) {
       const { mentionable, phones, earlier } = before
-      const fields = Object.entries(after.fields).map(([path, v]) => [path, before.fields[path]?.v === v.v ? before.fields[path] : v])
       const timeline = after.timeline.map((e) => before.timeline.find((known) => known.op === e.op) ?? e)
       landed = ++asked
-      record.value = { ...after, mentionable, phones, earlier, timeline, fields: Object.fromEntries(fields) }
+      record.value = { ...after, mentionable, phones, earlier, timeline, fields: keepUnchanged(before.fields, after.fields) }
     }
     void load()
   }

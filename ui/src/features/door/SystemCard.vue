@@ -40,9 +40,9 @@ const renew = () => change(async () => emit('key', await api.post('/systems/{id}
 </script>
 
 <template>
-  <section class="card pile one" :aria-label="s.name">
+  <section class="card pile one" :aria-labelledby="`system-${system.id}`">
     <header class="row">
-      <h2>{{ s.name }}</h2>
+      <h2 :id="`system-${system.id}`" lang="zh-CN">{{ s.name }}</h2>
       <span class="tag" :class="tones[system.state]">{{ t(system.state) }}</span>
       <span class="soft grow">{{ does(s).join(' · ') }}</span>
       <small class="soft num">{{ system.used_at ? t('usedAt', { time: shortTime(system.used_at) }) : t('unused') }}</small>
