@@ -284,6 +284,7 @@ func (m *Member) begin() {
 	if m.config != nil && m.config.Window != nil {
 		m.o.Link.Handle(serviceWindow, m.config.Window)
 	}
+	m.handleServices()
 	m.work.Go(m.settle)
 	m.work.Go(func() { m.outbox.run(m.ctx) })
 	m.work.Go(func() { m.courier.run(m.ctx) })

@@ -60,6 +60,10 @@ type Config struct {
 	Disk func() (free, total uint64, err error)
 	// Upkeep tells the same people how the box is kept.
 	Upkeep func() (Upkeep, error)
+	// Health tells them which of its checks fail.
+	Health func() Health
+	// Services are what other members may Call here, by name.
+	Services map[string]Service
 	// Federate ends the box's life alone and gives what it closed, and the
 	// incarnation under which it goes on. It may be called again.
 	Federate func(ctx context.Context, cluster [16]byte, generation uint32) (*envelope.Continuation, uint32, error)

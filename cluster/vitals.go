@@ -23,6 +23,17 @@ type Vitals struct {
 	Applied     uint64 // index in the county's order
 	Oldest      int64  // when the first that waits to be sent was done, Unix ms; 0: nothing does
 	Upkeep      Upkeep
+	Health      Health `json:",omitzero"`
+}
+
+// Health is what a box says of its own checks. Earlier releases neither say it
+// nor pass it on.
+type Health struct {
+	Known   bool   // false says nothing, and does not mean that all is well
+	Failing string `json:",omitempty"` // names of the checks that fail, separated by spaces
+	// Details are their texts, in a form that the cluster does not read. Only the
+	// box that governs the county is told them, and it does not pass them on.
+	Details string `json:",omitempty"`
 }
 
 // Upkeep is what is known of a box where its own work is done.
@@ -141,7 +152,7 @@ func (m *Member) own() (b Brief, v Vitals, err error) {
 }
 
 // tellVitals answers a member that shows the county.
-func (m *Member) tellVitals(_ envelope.Hash, conn net.Conn) {
+func (m *Member) tellVitals(asker envelope.Hash, conn net.Conn) {
 	_, own, err := m.own()
 	if err = errors.Join(err, conn.SetDeadline(time.Now().Add(askLimit))); err != nil {
 		m.log.Warn("the box cannot say how it is", "err", err)
@@ -151,14 +162,32 @@ func (m *Member) tellVitals(_ envelope.Hash, conn net.Conn) {
 	if m.order.Governs(self) {
 		m.vitals.want() // whoever asks it looks at the others too
 	}
+	if m.config != nil && m.config.Health != nil {
+		own.Health = m.config.Health()
+	}
+	if !m.order.Governs(asker) {
+		own.Health.Details = ""
+	}
 	list := []hearsay{{Origin: self, Vitals: own}}
 	for _, member := range m.order.Members() {
 		o := member.Box.Origin()
 		if t := m.vitals.of(o); !t.At.IsZero() && o != self && len(list) < maxHearsay {
+			t.Health.Details = ""
 			list = append(list, hearsay{Origin: o, Age: uint32(time.Since(t.At).Seconds()), Vitals: t.Vitals})
 		}
 	}
-	_ = pki.Send(conn, list) // whoever asked may have gone
+	_ = pki.Send(conn, fitted(list)) // whoever asked may have gone
+}
+
+// fitted leaves the health out of a list that would be too long with it, since
+// every release refuses such a list whole.
+func fitted(list []hearsay) []hearsay {
+	if raw, err := envelope.Marshal(list); err != nil || len(raw) > maxVitals {
+		for i := range list {
+			list[i].Vitals.Health = Health{}
+		}
+	}
+	return list
 }
 
 // followVitals asks the boxes to which a line stands, while somebody looks,

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -52,5 +53,20 @@ func TestRoomOfAnotherBox(t *testing.T) {
 	small, now := Vitals{Free: orderRoom - 1, Total: 1 << 40}, time.Now()
 	if !(Told{small, now}).full() || (Told{small, now.Add(-time.Hour)}).full() || (Told{Vitals{}, now}).full() {
 		t.Error("a full disk is not known as one")
+	}
+}
+
+// TestHealthNeverMakesVitalsTooLong: a county of sick boxes still tells its disks
+// to a box of any release.
+func TestHealthNeverMakesVitalsTooLong(t *testing.T) {
+	for boxes, kept := range map[int]bool{200: true, maxHearsay: false} {
+		list := make([]hearsay, boxes)
+		for i := range list {
+			list[i].Vitals = Vitals{Free: 1 << 36, Total: 1 << 38, Health: Health{Known: true, Failing: strings.Repeat("certificate ", 20)}}
+		}
+		raw, err := envelope.Marshal(fitted(list))
+		if err != nil || len(raw) > maxVitals || list[0].Vitals.Health.Known != kept || list[0].Vitals.Free == 0 {
+			t.Errorf("%d boxes: %d bytes, %+v, %v", boxes, len(raw), list[0], err)
+		}
 	}
 }
