@@ -30,6 +30,9 @@ func (c *county) Found(ctx context.Context, listen string, addresses []string) e
 		return explain(cluster.ErrMember)
 	}
 	return c.enter(func(config cluster.Config) (*cluster.Member, error) {
+		if err := c.box.PublishVillages(ctx); err != nil {
+			return nil, err
+		}
 		// A county begins at the level of its founder, even if nothing has needed that level yet.
 		config.Needs = func() uint16 { return max(c.box.NeededLevel(), c.box.OwnLevel()) }
 		return cluster.Found(ctx, config, listen, addresses)

@@ -47,8 +47,7 @@ func countyCreate() *cobra.Command {
 				}
 				fmt.Fprintf(c.OutOrStdout(), "县级联网已建立，乡镇从这里接入 / the county is made; townships reach it at: %v\n", in.Addresses)
 				printCode(c.OutOrStdout(), code)
-				fmt.Fprintf(c.OutOrStdout(), "下一步 / next: fengqiao county token --data %s --for 330681109\n", dir)
-				return nil
+				return printInviting(c, door, dir)
 			})
 		},
 	}
@@ -129,18 +128,20 @@ func countyToken() *cobra.Command {
 				if err := door.Call(c.Context(), "county-token", in, nil, &t); err != nil {
 					return err
 				}
-				join := "fengqiao join --data " + packageDir
+				join, wizard := commandLine(packageDir, "join", t.Token), "新机器：在首次设置页选“凭入网码加入县里”并粘贴 / "+
+					"on a new box: paste it under \"Join with a token\" on the first-run page\n已在使用的机器 / on a box that is in use"
 				if in.Replace {
-					join += " --replace"
+					join, wizard = commandLine(packageDir, "join", "--replace", t.Token), "在没有做过首次设置的新机器上 / on a new box that is not set up"
 				}
 				fmt.Fprintf(
 					c.OutOrStdout(),
-					"入网码（限 %s 使用一次，%s 前有效）/ token for %s, once, until %s:\n\n%s\n\n在该单位的机器上 / on that organisation's box: %s TOKEN\n",
+					"入网码（限 %s 使用一次，%s 前有效）/ token for %s, once, until %s:\n\n%s\n\n%s:\n  %s\n",
 					t.Organisation,
 					time.UnixMilli(t.Expires).Format(time.DateTime),
 					t.Organisation,
 					time.UnixMilli(t.Expires).Format(time.DateTime),
 					t.Token,
+					wizard,
 					join,
 				)
 				return nil
@@ -175,17 +176,20 @@ func joinCommand() *cobra.Command {
 				in.Addresses = ownAddresses(in.Listen)
 			}
 			if err := callCounty(c, dir, "county-join", in,
-				"已加入县级联网；原有记录在后台陆续上报 / the box has joined; earlier records follow in the background"); err != nil ||
-				!replace {
+				"已加入县级联网；原有记录在后台陆续上报 / the box has joined; earlier records follow in the background"); err != nil {
 				return err
+			}
+			if !replace {
+				fmt.Fprintf(c.OutOrStdout(), "下一步 / next: %s\n", commandLine(dir, "county status"))
+				return nil
 			}
 			fmt.Fprintf(
 				c.OutOrStdout(),
 				`原机的人员、事项和钥匙正在补收，进度见 / people, matters and keys of the old box are coming, see: fengqiao county status --data %s
 收完后请立即制作本机的密钥封存单，否则不能备份 / then make this box's emergency sheet at once, without it there are no backups: fengqiao new-sheet --data %s
 `,
-				dir,
-				dir,
+				quoted(dir),
+				quoted(dir),
 			)
 			return nil
 		},
@@ -221,7 +225,9 @@ func countyStatus() *cobra.Command {
 					e.SetIndent("", "  ")
 					return e.Encode(s)
 				}
-				return printCounty(c.OutOrStdout(), s)
+				err := printCounty(c.OutOrStdout(), s)
+				printCountySteps(c.OutOrStdout(), dir, s)
+				return err
 			})
 		},
 	}
@@ -240,9 +246,9 @@ func printCounty(out io.Writer, s api.County) error {
 	case s.Removed:
 		fmt.Fprintln(
 			out,
-			"可能已有新机接替，本地照常工作。要把这里写下的带回去：在县里用 county token --for 本单位 开入网码，再在本机执行 fengqiao join --data DIR 入网码\n"+
+			"可能已有新机接替，本地照常工作。要把这里写下的带回去：在县里用 county token --for 本单位 开入网码，再在本机执行最后一行的命令\n"+
 				"Another box may have taken its place, and it works on alone. To bring back what was written here: "+
-				"make a token at the county (county token --for ORGANISATION), then run here: fengqiao join --data DIR TOKEN",
+				"make a token at the county (county token --for ORGANISATION), then run the command in the last line here",
 		)
 	case s.CutOffSince > 0:
 		fmt.Fprintf(out, "自 %s 起，本地照常工作 / since %s, the box works on\n", clockOf(s.CutOffSince), clockOf(s.CutOffSince))
@@ -407,13 +413,12 @@ func countySeat() *cobra.Command {
 			if len(args) > 1 {
 				in.Box = args[1]
 			}
-			return callCounty(
-				c,
-				dir,
-				"county-standby",
-				in,
-				"已登记；原机损坏后，在备用机上执行 county seat move 即可接管 / noted; when the box is dead, run \"county seat move\" at the standby",
-			)
+			done := "已取消备用机 / the seat has no standby now"
+			if in.Box != "" {
+				done = "已登记；原机损坏后，在备用机上执行 / noted; when the box is dead, run at the standby:\n  " +
+					commandLine(packageDir, "county seat move", quoted(in.Custodian), quoted(in.Box))
+			}
+			return callCounty(c, dir, "county-standby", in, done)
 		},
 	}
 	take := &cobra.Command{

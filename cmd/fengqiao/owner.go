@@ -75,7 +75,7 @@ func handOver(dir string, fill func() error) (next string, err error) {
 		return "", err
 	}
 	if os.Geteuid() != 0 || k.uid == 0 {
-		return "fengqiao serve --data " + dir, nil
+		return serveLine(dir), nil
 	}
 	whole, err := filepath.EvalSymlinks(dir)
 	if err != nil {
@@ -87,7 +87,7 @@ func handOver(dir string, fill func() error) (next string, err error) {
 	if whole == packageDir {
 		return "systemctl start fengqiao", err
 	}
-	return fmt.Sprintf("runuser -u %s -- fengqiao serve --data %s", k.name(), dir), err
+	return fmt.Sprintf("runuser -u %s -- %s", k.name(), serveLine(dir)), err
 }
 
 // ownDirectory refuses to open a stopped box of another user.

@@ -28,6 +28,8 @@ func initCommand() *cobra.Command {
 			return err
 		}
 		fmt.Fprintf(c.OutOrStdout(), "已在 %s 新建。下一步 / next: %s\n", dir, next)
+		fmt.Fprintf(c.OutOrStdout(), "然后在浏览器打开 / then open in a browser: https://%s/setup\n它要的设置码 / for the code that it asks for: %s\n",
+			reachable(":"+pagesPort), commandLine(dir, "setup-code"))
 		return nil
 	}}
 	dataFlag(c, &dir)
@@ -91,9 +93,9 @@ func serveCommand() *cobra.Command {
 
 // greet says where the box answers.
 func greet(out io.Writer, n *node.Node, secure *node.TLS, at net.Addr) {
-	url := "http://" + at.String()
+	url := "http://" + reachable(at.String())
 	if secure != nil {
-		url = "https://" + at.String()
+		url = "https://" + reachable(at.String())
 	}
 	fmt.Fprintf(out, "Fengqiao %s\n  %s\n", version, url)
 	if root := n.Box.RootCertificate(); root != nil {

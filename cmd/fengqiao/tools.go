@@ -90,6 +90,9 @@ func importDivisions() *cobra.Command {
 				}
 				fmt.Fprintf(c.OutOrStdout(), "区划 / divisions: 县 %d，乡镇 %d，村（社区）%d；新增 %d，变更 %d，未变 %d\n",
 					n.Levels[domain.LevelCounty], n.Levels[domain.LevelTownship], n.Levels[domain.LevelVillage], n.New, n.Changed, n.Same)
+				for _, note := range n.Notes {
+					fmt.Fprintf(c.OutOrStdout(), "  注意 / note: %s\n", note)
+				}
 				return nil
 			})
 		},
@@ -208,7 +211,7 @@ func report(out io.Writer, dir string, job api.Import, dry bool) error {
 		"已导入 %d 行，撤销用 / %d rows imported, take back with: fengqiao import undo --data %s -- %s\n",
 		job.Done,
 		job.Done,
-		dir,
+		quoted(dir),
 		job.ID,
 	)
 	return nil
@@ -542,6 +545,7 @@ func checkCommand() *cobra.Command {
 				fmt.Fprintln(out, "[-]", p)
 			}
 			if len(r.Problems) > 0 {
+				printRepair(out, dir)
 				return errDamage
 			}
 			fmt.Fprintln(out, "[+] 全部完好 / everything is whole")

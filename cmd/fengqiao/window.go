@@ -32,9 +32,16 @@ func windowCommand() *cobra.Command {
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return f.serve(c.Context(), logger("info"), func(people, boxes net.Addr) {
+				scheme := "http://"
+				if f.cert != "" {
+					scheme = "https://"
+				}
 				fmt.Fprintf(c.OutOrStdout(), "Fengqiao %s 群众窗口 / window\n  网页 pages  %s\n  主机接入 boxes  %s\n"+
-					"  为单位取接入码 / invite an organisation: fengqiao window invite CODE --data %s --public URL --boxes HOST:PORT\n",
-					version, people, boxes, f.dir)
+					"  为单位取接入码（CODE 换成单位代码；有域名或代理时 --public 写群众用的网址）\n"+
+					"  invite an organisation, with its code as CODE; behind a domain name or a proxy, give that address as --public:\n    %s\n",
+					version, people, boxes,
+					commandLine(f.dir, "window invite CODE", "--public", quoted(scheme+reachable(people.String())),
+						"--boxes", quoted(reachable(boxes.String()))))
 			})
 		},
 	}
@@ -102,7 +109,7 @@ func inviteCommand() *cobra.Command {
 				return err
 			}
 			fmt.Fprintf(c.OutOrStdout(), "%s\n", text)
-			fmt.Fprintln(c.ErrOrStderr(), "在该单位的工作台粘贴：系统管理 → 群众窗口 / paste it in the console: Administration → Public window")
+			fmt.Fprintln(c.ErrOrStderr(), "请该单位的系统管理员粘贴到：系统对接 → 群众窗口 / its system administrator pastes it under Integrations → Public window")
 			return nil
 		},
 	}

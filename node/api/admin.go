@@ -29,6 +29,36 @@ type SetupInput struct {
 	BrowserTime  int64        `json:"browser_time,omitempty"` // Unix ms, as the person saw it
 	Admins       []SetupAdmin `json:"admins" required:"true" minItems:"3" maxItems:"3"`
 	OlderCounty  bool         `json:"older_county,omitempty"` // it will join a county whose boxes have an earlier release
+	// Joining means that the box joins its county next, and takes the work calendar from there.
+	Joining bool `json:"joining,omitempty"`
+}
+
+// SetupToken shows the county's token before the box is founded.
+type SetupToken struct {
+	Code  string `json:"code" required:"true" minLength:"4" maxLength:"16"`
+	Token string `json:"token" required:"true" minLength:"1" maxLength:"2000"`
+}
+
+// SetupInvitation is how a box must be founded to join with a token that the county has accepted.
+type SetupInvitation struct {
+	Organisation string `json:"organisation"`
+	OlderCounty  bool   `json:"older_county"`
+}
+
+// ChecklistItem is one thing that a new box needs before its first day.
+type ChecklistItem struct {
+	ID    string `json:"id"`
+	Done  bool   `json:"done"`
+	Title string `json:"title"`
+	Text  string `json:"text"` // what is to be done
+	Role  string `json:"role"` // who does it
+	Who   string `json:"who"`  // that role in words
+	Page  string `json:"page"` // where, as an address below /app/
+}
+
+// Checklist is computed from what the box holds. A demo has none.
+type Checklist struct {
+	Items []ChecklistItem `json:"items"`
 }
 
 // ClockProbe asks a time server before the box is founded.
@@ -93,6 +123,11 @@ type DivisionCounts struct {
 	Same    int            `json:"same"`
 	Levels  map[string]int `json:"levels"`         // rows of each level
 	Read    *Import        `json:"read,omitempty"` // what was understood, of a dry run
+	// In a county, Skipped rows are maintained by other boxes, and Sent counts the new and changed
+	// villages that the county hands to their townships. Notes explain both.
+	Skipped int      `json:"skipped,omitempty"`
+	Sent    int      `json:"sent,omitempty"`
+	Notes   []string `json:"notes,omitempty"`
 }
 
 // GrantInput is a role to give.
@@ -165,6 +200,8 @@ type CalendarYear struct {
 // CalendarList is the years that were imported.
 type CalendarList struct {
 	Items []CalendarYear `json:"items"`
+	// Shipped are the years that come with the release and that the calendar lacks.
+	Shipped []int `json:"shipped,omitempty"`
 }
 
 // DefinitionInput is a kind as YAML.

@@ -149,7 +149,7 @@ func Handler(o Options) http.Handler {
 		"reset-password": t.resetPassword, "unlock": t.unlock, "setup-code": t.setupCode, "new-sheet": t.newSheet,
 		"confirm-clock": t.confirmClock, "clock": t.clock, "set-clock": t.setClock, "certificate": t.certificate,
 		"renew-certificate": t.renewCertificate, "switch-certificate": t.switchCertificate, "check": t.check, "backup-plan": t.backupPlan,
-		"archives": t.archives, "archives-gone": t.archivesGone,
+		"townships": t.townships, "archives": t.archives, "archives-gone": t.archivesGone,
 		"nightly": t.nightly, "set-nightly": t.setNightly, "end-nightly": t.endNightly,
 	} {
 		mux.HandleFunc("POST /"+name, func(w http.ResponseWriter, r *http.Request) { answer(w, r, f) })

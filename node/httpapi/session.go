@@ -64,6 +64,7 @@ func sessionRoutes(g *registry) {
 		func(c *call, in api.ClockProbe) (api.ClockMeasure, error) {
 			return c.server.box.ProbeClock(c.ctx(), in)
 		})
+	firstDayRoutes(g)
 }
 
 // Box is which box answers.

@@ -30,6 +30,8 @@ var permitted = map[string][]string{
 	"GET /setup":                    everyone,
 	"POST /setup":                   everyone,
 	"POST /setup/clock":             everyone,
+	"POST /setup/token":             everyone,
+	"GET /checklist":                {system, security, auditor, duty, leader},
 	"GET /records":                  business,
 	"POST /records":                 business,
 	"GET /events":                   everyone,
@@ -341,7 +343,7 @@ func (w *world) walk(route string, roles []string) {
 
 // open are the routes that ask for no session.
 var open = []string{"GET /box", "POST /session", "POST /session/break-glass", "GET /setup", "POST /setup", "POST /setup/clock",
-	"GET /session/provider", "GET /session/provider/return", "POST /wall/pairing"}
+	"GET /session/provider", "GET /session/provider/return", "POST /wall/pairing", "POST /setup/token"}
 
 // TestLockedSession: it answers what opens it, what rings and what walls
 // show, and nothing else.

@@ -35,7 +35,10 @@ func (b *Box) SetupCode() string {
 // the break-glass account. It returns the break-glass codes, shown once.
 // What a crash left half way is taken up by the next call; nobody can sign
 // in before the end.
-func (b *Box) Found(ctx context.Context, f Founding) ([]string, error) {
+func (b *Box) Found(ctx context.Context, f Founding) ([]string, error) { return b.found(ctx, f, false) }
+
+// found is Found, which with holidays also stores the years that ship with the release.
+func (b *Box) found(ctx context.Context, f Founding, holidays bool) ([]string, error) {
 	b.FoundMu.Lock()
 	defer b.FoundMu.Unlock()
 	if !b.SetupNeeded() {
@@ -65,6 +68,11 @@ func (b *Box) Found(ctx context.Context, f Founding) ([]string, error) {
 	}
 	if err := b.AdoptDefinitions(ctx); err != nil {
 		return nil, err
+	}
+	if holidays {
+		if err := b.AdoptHolidays(ctx, b.Technician()); err != nil {
+			return nil, err
+		}
 	}
 	codes, err := b.foundAccounts(ctx, f.Admins)
 	if err != nil {

@@ -17,6 +17,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/timesource"
 )
 
+const countyDigits = 6 // of a county's code
+
 // SetupState is what the first-run wizard shows.
 func (b *Box) SetupState(lang string) api.SetupState {
 	now, quality := b.Clock.Now()
@@ -71,7 +73,8 @@ func (b *Box) FoundFrom(ctx context.Context, in api.SetupInput) (api.Sheet, erro
 			},
 		)
 	}
-	codes, err := b.Found(ctx, f)
+	// The box that stores a year first maintains it for the whole county, so a township leaves that to a county that exists.
+	codes, err := b.found(ctx, f, len(in.Organisation) == countyDigits || !in.Joining && !in.OlderCounty)
 	if err != nil {
 		return api.Sheet{}, err
 	}

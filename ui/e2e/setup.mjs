@@ -1,8 +1,10 @@
 // A new box is founded in the browser, up to the printed sheet, over TLS as its
 // unit serves it.
-import { spawn } from 'node:child_process'
+import { execFileSync, spawn } from 'node:child_process'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { assert, until } from './kit.mjs'
+import { look } from './picture.mjs'
 
 /** hearing notes what the page's own stream says, and whether it broke. A
  *  browser ends every stream itself when the PC changes its network. */
@@ -87,6 +89,14 @@ export async function setupTests({ bin, root, port, context, test, start, ended 
       await admin.getByLabel('用户名').fill('sys01')
       await admin.getByLabel('密码', { exact: true }).fill('correct-horse-9')
       await admin.keyboard.press('Enter')
+      const line = (title) => admin.locator('.first-day li', { hasText: title })
+      await line('节假日').getByRole('img', { name: '已完成' }).waitFor()
+      await line('每夜备份').getByRole('img', { name: '未完成' }).waitFor()
+      await line('排班').getByRole('link', { name: '怎样办理' }).waitFor()
+      await look(admin, 'first-day')
+      await line('调解委员会').getByRole('link', { name: '去办理' }).click()
+      await admin.waitForURL('**/app/admin/organisations')
+      await admin.goBack()
       await admin.getByRole('link', { name: '时间源' }).click()
       assert(await admin.getByRole('radio', { name: '本机自带时钟' }).isChecked(), 'the wizard\'s choice does not hold')
       await admin.getByText('时间服务器（县中心').click()
@@ -101,6 +111,7 @@ export async function setupTests({ bin, root, port, context, test, start, ended 
       await admin.getByText('知道这个目录在本机硬盘上').click()
       await backUp.click()
       await admin.getByText(/最近一份：fengqiao-330681109-.*\.fqb/).waitFor()
+      await line('每夜备份').getByRole('img', { name: '已完成' }).waitFor()
       await admin.context().close()
       await p.evaluate(() => { window.print = () => undefined })
       await p.getByRole('button', { name: '打印' }).click()
@@ -117,6 +128,58 @@ export async function setupTests({ bin, root, port, context, test, start, ended 
     } finally {
       fresh.child.kill('SIGTERM')
       await ended(fresh)
+    }
+  })
+
+  await test('a township joins its county with a token and one page, and has its villages', async () => {
+    const [countyDir, townDir, list] = ['county', 'town', 'divisions.csv'].map((name) => join(root, name))
+    const tool = (dir, ...args) => execFileSync(bin, [...args, '--data', dir], { encoding: 'utf8' })
+    const codeOf = (dir) => /setup code: (\S+)/.exec(tool(dir, 'setup-code'))[1]
+    const password = 'correct-horse-9'
+    const roles = ['system_admin', 'security_admin', 'audit_admin']
+    const rows = ['330681,诸暨市,county,330600', '330681109,枫桥镇,township,330681', '330681109201,先进村,village,330681109']
+    writeFileSync(list, ['code,name,level,parent', ...rows].join('\n'))
+    const boxes = []
+    try {
+      for (const [i, dir] of [countyDir, townDir].entries()) {
+        tool(dir, 'init')
+        boxes.push(await start(['serve', '--data', dir, '--log', 'error'], port + 1 + i))
+        await until('the box runs', () => boxes[i].output().includes('setup code'))
+      }
+      tool(countyDir, 'import', 'divisions', list)
+      const p = await (await context()).newPage()
+      const admins = roles.map((role) => ({ role, username: role, name: '管理员', password }))
+      const founded = await p.request.post(`http://127.0.0.1:${port + 1}/api/v1/setup`, {
+        headers: { 'Idempotency-Key': 'found-the-county' },
+        data: { code: codeOf(countyDir), organisation: '330681', time_checked: true, time_source: 'own', admins },
+      })
+      assert(founded.ok(), await founded.text())
+      tool(countyDir, 'county', 'create', '--listen', `127.0.0.1:${port + 3}`)
+      const token = /^[0-9A-Z-]{60,}$/m.exec(tool(countyDir, 'county', 'token', '--for', '330681109'))[0]
+
+      await p.goto(`http://127.0.0.1:${port + 2}/setup`)
+      await p.getByRole('button', { name: '凭入网码加入县里' }).click()
+      await p.getByLabel('设置码').fill(codeOf(townDir))
+      await p.getByLabel('入网码').fill('ABCDE-FGHJK-MNPQR-STVWX')
+      await p.getByText('本机自带时钟').click()
+      await p.getByText('我已核对').click()
+      for (const [i, role] of roles.entries()) {
+        await p.getByLabel('用户名').nth(i).fill(role)
+        await p.getByLabel('姓名').nth(i).fill(`管理员${i}`)
+        await p.getByLabel('密码', { exact: true }).nth(i).fill(password)
+      }
+      await p.getByRole('button', { name: '完成设置并加入' }).click()
+      await p.getByText('打错了').waitFor()
+      await look(p, 'join-page')
+      await p.getByLabel('入网码').fill(token)
+      await p.getByRole('button', { name: '完成设置并加入' }).click()
+      await p.getByText('枫桥镇，现有 1 个村（社区）').waitFor()
+      assert((await p.locator('.sheet').innerText()).includes('枫桥镇'), 'the sheet lacks the name from the county')
+      await look(p, 'joined')
+      await p.context().close()
+    } finally {
+      for (const box of boxes) box.child.kill('SIGTERM')
+      await Promise.all(boxes.map(ended))
     }
   })
 }

@@ -23,9 +23,6 @@ const Township = "330681109"
 //go:embed divisions.csv
 var divisions []byte
 
-//go:embed 2026.json
-var calendar2026 []byte
-
 // Login is somebody that a visitor can sign in as.
 type Login struct {
 	Title    string `json:"title"`
@@ -89,7 +86,7 @@ func (s *seeder) seed(progress func(string)) {
 	s.keep(s.organisations())
 	s.keep(s.found())
 	if s.err == nil {
-		s.keep(s.box.ImportCalendar(s.ctx, s.box.Technician(), calendar2026))
+		s.keep(s.box.AdoptHolidays(s.ctx, s.box.Technician()))
 	}
 	progress("最近 60 天的事项 / matters of the last sixty days")
 	s.shifts(14)

@@ -3,12 +3,15 @@
 package custody
 
 import (
+	"slices"
 	"sync"
 	"sync/atomic"
 
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/store"
 )
 
 // Custody is the box's duty towards its tenants.
@@ -28,8 +31,15 @@ func New(below *lookup.Lookup) *Custody {
 
 func (b *Custody) prepare() {
 	ledger.Signal(b.Lifecycle.Renamed) // what a crash left
+	calendarCame := make(chan struct{}, 1)
+	b.Added.Carried = append(b.Added.Carried, func(l *ledger.Load) {
+		isCalendar := func(row store.Row) bool { return row.Record.Definition.ID == records.KindCalendar }
+		if l.Batch.County != nil && slices.ContainsFunc(l.Batch.Rows, isCalendar) {
+			ledger.Signal(calendarCame)
+		}
+	})
 	b.Added.Jobs.Add(
 		jobs.Job{Name: "organisations.reindex", Every: renameEvery, Wake: b.Lifecycle.Renamed, Run: b.listRenamed},
-		jobs.Job{Name: "records.migrate", Every: newerEvery, Run: b.KeepNewer},
+		jobs.Job{Name: "records.migrate", Every: newerEvery, Wake: calendarCame, Run: b.KeepNewer},
 	)
 }

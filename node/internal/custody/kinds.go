@@ -5,7 +5,10 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
+	"maps"
 	"math"
+	"slices"
 	"strconv"
 	"time"
 
@@ -81,11 +84,16 @@ func (b *Custody) KeepNewer(ctx context.Context) error {
 }
 
 // followDeadlines derives all due times again after a release that counts
-// otherwise.
+// otherwise, and after a work calendar has come from another box.
 func (b *Custody) followDeadlines() error {
 	rules, err := json.Marshal(b.Kinds.Profiles)
 	if err != nil {
 		return err
+	}
+	if years := b.Policy.Load().Years; b.InCounty() {
+		for _, year := range slices.Sorted(maps.Keys(years)) {
+			rules = fmt.Append(rules, years[year].Lines())
+		}
 	}
 	hash := envelope.Sum(rules)
 	if old, _, err := b.Local.Get(records.BucketBox, []byte(lookup.KeyDeadlines)); err != nil || bytes.Equal(old, hash[:]) {

@@ -3,23 +3,37 @@
 // administrators; then the emergency sheet, shown once, to print.
 import { computed, ref } from 'vue'
 import LoadState from '../kit/LoadState.vue'
+import TabBar from '../kit/TabBar.vue'
 import { api, fieldErrors, newKey, sentence } from '../shared/api'
-import { lang, otherLang, t } from '../shared/i18n'
+import { lang, otherLang } from '../shared/i18n'
 import { setServerTime } from '../shared/live'
 import { manual } from '../shared/manual'
 import { useResource } from '../shared/resource'
 import type { Sheet } from '../shared/types'
 import EmergencySheet from './EmergencySheet.vue'
+import JoinPage from './JoinPage.vue'
+import JoinProgress from './JoinProgress.vue'
 import StepAdmins from './StepAdmins.vue'
 import StepClock from './StepClock.vue'
 import StepCounty from './StepCounty.vue'
 import StepOrganisation from './StepOrganisation.vue'
+import { t } from './words'
 
 const { data: state, problem: away, load } = useResource(async () => {
   const s = await api.get('/setup')
   setServerTime(s.server_time)
   return s
 })
+const way = ref('new')
+const ways = computed(() => [
+  { id: 'new', text: t('first.new') },
+  { id: 'join', text: t('first.join') },
+])
+const token = ref('') // of a box that was founded in order to join
+function foundedToJoin(made: Sheet, given: string) {
+  token.value = given
+  sheet.value = made
+}
 const at = ref(0)
 const problem = ref('')
 const errors = ref<Record<string, string>>({})
@@ -89,10 +103,19 @@ async function found() {
       <a :href="`${manual()}/install`" target="_blank" rel="noopener">{{ t('help.manual') }}</a>
       <button type="button" class="btn link" @click="otherLang">{{ lang === 'en' ? '中文' : 'English' }}</button>
     </header>
+    <TabBar v-if="state?.needed && !sheet" v-model="way" class="ways" :tabs="ways" :label="t('first.way')" />
     <template v-if="sheet">
+      <JoinProgress
+        v-if="token"
+        v-model:name="sheet.name"
+        :token="token"
+        :organisation="sheet.organisation"
+        :username="form.admins[0].username"
+        :password="form.admins[0].password"
+      />
       <EmergencySheet v-model:printed="printed" :sheet="sheet" />
       <StepCounty
-        v-if="printed && form.organisation.length > countyDigits"
+        v-if="printed && !token && form.organisation.length > countyDigits"
         :username="form.admins[0].username"
         :password="form.admins[0].password"
       />
@@ -103,6 +126,7 @@ async function found() {
     </section>
     <LoadState v-else-if="!state" problem="" />
     <section v-else-if="!state.needed" class="card">{{ t('setup.already') }} <a href="/app">{{ t('sign.in') }}</a></section>
+    <JoinPage v-else-if="way === 'join'" v-model:admins="form.admins" :state="state" @founded="foundedToJoin" @again="load" />
     <el-form v-else label-position="top" class="card wizard" @submit.prevent="next">
       <el-steps :active="at" finish-status="success" align-center>
         <el-step :title="t('setup.code')" />
@@ -151,6 +175,7 @@ async function found() {
 <style scoped>
 .setup { max-width: 860px; margin: 0 auto; padding: 28px 16px; }
 header { margin-bottom: 20px; }
+.ways { margin-bottom: 14px; }
 .wizard { display: grid; gap: 20px; padding: 26px; }
 .body { min-height: 220px; }
 @media print {

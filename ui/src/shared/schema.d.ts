@@ -760,6 +760,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/calendar/shipped": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add the years that ship with the release and that the calendar lacks
+         * @description Add the years that ship with the release and that the calendar lacks. For system_admin.
+         */
+        post: operations["adoptShippedHolidays"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/callouts": {
         parameters: {
             query?: never;
@@ -916,6 +936,26 @@ export interface paths {
          * @description Kinds, code tables, roles. For whoever is signed in.
          */
         get: operations["getCatalogue"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/checklist": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * What the box needs before its first day, and what of that is done
+         * @description What the box needs before its first day, and what of that is done. For system_admin, security_admin, audit_admin, duty_officer, leader.
+         */
+        get: operations["getChecklist"];
         put?: never;
         post?: never;
         delete?: never;
@@ -4392,6 +4432,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/setup/token": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Show a token to the county, before the box is founded
+         * @description Show a token to the county, before the box is founded. For anybody.
+         */
+        post: operations["tryToken"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/sign-in": {
         parameters: {
             query?: never;
@@ -5210,6 +5270,7 @@ export interface components {
         };
         CalendarList: {
             items: components["schemas"]["CalendarYear"][];
+            shipped?: number[];
         };
         CalendarYear: {
             days: string[];
@@ -5352,6 +5413,18 @@ export interface components {
             stop?: string;
             unmet?: number;
             zero: boolean;
+        };
+        Checklist: {
+            items: components["schemas"]["ChecklistItem"][];
+        };
+        ChecklistItem: {
+            done: boolean;
+            id: string;
+            page: string;
+            role: string;
+            text: string;
+            title: string;
+            who: string;
         };
         Choice: {
             form: boolean;
@@ -5783,8 +5856,11 @@ export interface components {
                 [key: string]: number;
             };
             new: number;
+            notes?: string[];
             read?: components["schemas"]["Import"];
             same: number;
+            sent?: number;
+            skipped?: number;
         };
         Dossier: {
             complete: boolean;
@@ -7702,6 +7778,7 @@ export interface components {
             browser_time?: number;
             code: string;
             county_name?: string;
+            joining?: boolean;
             name?: string;
             older_county?: boolean;
             organisation: string;
@@ -7710,12 +7787,20 @@ export interface components {
             /** @enum {string} */
             time_source: "ntp" | "own";
         };
+        SetupInvitation: {
+            older_county: boolean;
+            organisation: string;
+        };
         SetupState: {
             clock_ok: boolean;
             clock_text: string;
             needed: boolean;
             organisations: components["schemas"]["Organisation"][];
             server_time: number;
+        };
+        SetupToken: {
+            code: string;
+            token: string;
         };
         Sheet: {
             box_id: string;
@@ -10217,6 +10302,46 @@ export interface operations {
             };
         };
     };
+    adoptShippedHolidays: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CalendarList"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     listCallouts: {
         parameters: {
             query?: {
@@ -10534,6 +10659,38 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Catalogue"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getChecklist: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Checklist"];
                 };
             };
             401: components["responses"]["401"];
@@ -18142,6 +18299,47 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ClockMeasure"];
+                };
+            };
+            400: components["responses"]["400"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    tryToken: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SetupToken"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SetupInvitation"];
                 };
             };
             400: components["responses"]["400"];

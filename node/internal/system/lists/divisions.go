@@ -29,52 +29,32 @@ type Division struct {
 }
 
 // ImportDivisions brings a list of organisations, parents before children.
-// A code that exists is amended where the list differs.
+// A code that exists is amended where the list differs. In a county, rows
+// that other boxes maintain are sent to them or skipped.
 func (b *Lists) ImportDivisions(ctx context.Context, rows []Division) (api.DivisionCounts, error) {
-	counts := api.DivisionCounts{Levels: map[string]int{}}
+	return b.importDivisions(ctx, rows, "")
+}
+
+func (b *Lists) importDivisions(ctx context.Context, rows []Division, lang string) (api.DivisionCounts, error) {
+	plan, err := b.planDivisions(rows)
+	if err != nil {
+		return api.DivisionCounts{}, err
+	}
 	const chunk = 200 // people write between the groups of a long import
-	for start := 0; start < len(rows); start += chunk {
-		part := rows[start:min(start+chunk, len(rows))]
-		var drafts []*matter.Draft
-		for _, d := range part {
-			draft, err := b.countDivision(&counts, d)
-			if err != nil {
-				return counts, err
-			}
-			if draft != nil {
-				drafts = append(drafts, draft)
-			}
-		}
-		if len(drafts) == 0 {
-			continue
-		}
+	for drafts := range slices.Chunk(plan.drafts, chunk) {
 		if _, err := b.SubmitAll(ctx, drafts); err != nil {
-			return counts, err
+			return plan.counts, err
 		}
 	}
-	return counts, nil
-}
-
-// countDivision drafts a row and says what it will do.
-func (b *Lists) countDivision(counts *api.DivisionCounts, d Division) (*matter.Draft, error) {
-	counts.Levels[d.Level]++
-	draft, changed, err := b.draftDivision(d)
-	switch {
-	case err != nil:
-		return nil, fmt.Errorf("%s %s: %w", d.Code, d.Name, err)
-	case draft == nil:
-		counts.Same++
-	case changed:
-		counts.Changed++
-	default:
-		counts.New++
+	if len(plan.sent) > 0 {
+		err = b.countyList.PutAll(ctx, b.countyCode(b.Policy.Load()), plan.sent)
 	}
-	return draft, nil
+	return b.explainPlan(plan, lang), err
 }
 
-// draftDivision gives the step that brings a row, nil when nothing differs.
-func (b *Lists) draftDivision(d Division) (_ *matter.Draft, changed bool, err error) {
-	caller := policy.Caller{Subject: domain.Subject{Grants: []domain.Grant{{Role: domain.RoleTechnician, Organisation: rootOf(d)}}}}
+// draftDivision gives the step that brings a row in the name of the tenant that maintains it, nil when nothing differs.
+func (b *Lists) draftDivision(d Division, keeper string) (_ *matter.Draft, changed bool, err error) {
+	caller := policy.Caller{Subject: domain.Subject{Grants: []domain.Grant{{Role: domain.RoleTechnician, Organisation: keeper}}}}
 	fields := map[string]any{"code": d.Code, "name": d.Name, "level": d.Level}
 	if d.Abbr != "" {
 		fields["abbr"] = d.Abbr
@@ -236,7 +216,7 @@ func (b *Lists) ReadDivisionList(
 	if err != nil {
 		return api.DivisionCounts{}, err
 	}
-	counts, err := b.ImportDivisions(ctx, l.rows)
+	counts, err := b.importDivisions(ctx, l.rows, c.Lang)
 	result := "ok"
 	if err != nil {
 		result = "failed"
@@ -273,12 +253,12 @@ func (b *Lists) previewDivisions(c policy.Caller, name string, l *divisionList, 
 		return counts, nil
 	}
 	view.State = "checked"
-	for _, d := range l.rows {
-		_, err := b.countDivision(&counts, d)
-		if err != nil {
-			return counts, err
-		}
+	plan, err := b.planDivisions(l.rows)
+	if err != nil {
+		return counts, err
 	}
+	counts = b.explainPlan(plan, c.Lang)
+	counts.Read = &view
 	return counts, nil
 }
 

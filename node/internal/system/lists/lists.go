@@ -3,6 +3,7 @@ package lists
 
 import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
@@ -12,6 +13,7 @@ type Lists struct {
 
 	ImportJobs ImportJobs
 	moving     MoveIn
+	countyList *facts.Set
 }
 
 // New stands on the layer below, and adds its work there.
@@ -25,4 +27,5 @@ func (b *Lists) prepare() {
 	b.ImportJobs.replayed = map[envelope.RecordID]bool{}
 	b.Added.Replayed = append(b.Added.Replayed, b.ImportJobs.noteReplayed)
 	b.Routes = append(b.Routes, b.routes()...)
+	b.followCounty()
 }

@@ -164,6 +164,13 @@ func (b *Upkeep) CalendarYears() api.CalendarList {
 		}
 		out.Items = append(out.Items, api.CalendarYear{Year: n, Off: off, Work: work, Days: y.Lines(), Papers: papers})
 	}
+	shipped, err := b.shippedYears()
+	if err != nil {
+		b.Log.Error("the holidays of the release cannot be read", "err", err)
+	}
+	for _, y := range shipped {
+		out.Shipped = append(out.Shipped, y.Number())
+	}
 	return out
 }
 
@@ -209,6 +216,11 @@ func (b *Upkeep) ImportCalendar(ctx context.Context, c policy.Caller, data []byt
 	if r, err := b.Did(c, func(r *domain.Record) bool { return r.ID == calendarID(y.Number()) }); r != nil || err != nil {
 		return err
 	}
+	return b.storeYear(ctx, c, y)
+}
+
+// storeYear writes a year's calendar record, and derives every due time again.
+func (b *Upkeep) storeYear(ctx context.Context, c policy.Caller, y clock.Year) (err error) {
 	b.Flow.Deriving.Lock()
 	fields := map[string]any{"days": y.Lines(), "papers": y.Papers()}
 	if _, known := b.Policy.Load().Years[y.Number()]; known {

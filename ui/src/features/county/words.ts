@@ -142,8 +142,8 @@ export const t = dictionary({
   'county.copy': { zh: '复制', en: 'Copy' },
   'county.copied': { zh: '已复制', en: 'Copied' },
   'county.use': {
-    zh: '在该乡镇的机器上打开“首次设置”的最后一步，或“县级联网”，粘贴或扫码。',
-    en: 'On the township’s box paste or scan it in the last step of the first run, or under County.',
+    zh: '新机器在首次设置页选“凭入网码加入县里”，已在使用的机器打开“县级联网”，粘贴或扫码。',
+    en: 'Paste or scan it on the township’s box: under Join with a token if the box is new, otherwise under County.',
   },
   'county.after': { zh: '办理后：', en: 'Afterwards:' },
   'county.even': { zh: '双数台不比少一台更可靠，建议保持 3、5 或 7 台。', en: 'An even number is no safer than one less; keep 3, 5 or 7.' },

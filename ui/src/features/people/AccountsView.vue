@@ -8,6 +8,7 @@ import ModalDialog from '../../kit/ModalDialog.vue'
 import PageHead from '../../kit/PageHead.vue'
 import type { Column, Sort } from '../../kit/table'
 import { api } from '../../shared/api'
+import FirstDay from '../../shared/FirstDay.vue'
 import { dateTime } from '../../shared/i18n'
 import { useResource, useTask } from '../../shared/resource'
 import { useSession } from '../../shared/stores/session'
@@ -68,6 +69,7 @@ const enable = (id: string) => run(async () => saved(await api.post('/accounts/{
   </PageHead>
   <SignInSlip v-if="slips.length" :key="slips[0].initial_password" class="given" :account="slips[0]" @close="slips.shift()" />
   <div class="stack" :class="{ noprint: slips.length }">
+    <FirstDay page="admin/accounts" />
     <p v-if="refused" class="error" role="alert">{{ refused }}</p>
     <p v-else-if="said" class="green" role="status">✓ {{ said }}</p>
     <section v-if="data?.apart?.length" class="card">

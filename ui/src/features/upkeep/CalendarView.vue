@@ -13,7 +13,9 @@ import { useBell } from '../../shared/stores/bell'
 import { monthsOf, weekdays, type Day } from './calendar'
 import { t } from './words'
 
-const { data, problem, trace, load } = useResource(async () => (await api.get('/calendar')).items)
+const { data: calendar, problem, trace, load } = useResource(() => api.get('/calendar'))
+const data = computed(() => calendar.value?.items)
+const shipped = computed(() => calendar.value?.shipped?.join(t('mark.and')))
 const { busy, problem: refused, run } = useTask()
 const year = ref(0)
 const done = ref('')
@@ -25,14 +27,16 @@ const months = computed(() => (chosen.value ? monthsOf(chosen.value.year, chosen
 const lookOf = (d: Day) => [d.off ? 'off' : 'work', { special: d.special }]
 const wordOf = (d: Day) => (d.special ? t(d.off ? 'calendar.off' : 'calendar.work') : '')
 
-const bring = ([f]: File[]) => run(async () => {
+const add = (send: () => Promise<NonNullable<typeof calendar.value>>) => run(async () => {
   const known = new Set(data.value?.map((y) => y.year))
-  const { items } = await api.post('/calendar', { file: { data: f, type: 'application/json' } })
+  calendar.value = await send()
+  const { items } = calendar.value
   year.value = items.find((y) => !known.has(y.year))?.year ?? year.value
-  data.value = items
   done.value = t('admin.calendarDone', { n: items.length })
   await useBell().loadAlarms() // one of them asked for it
 })
+const bring = ([f]: File[]) => add(() => api.post('/calendar', { file: { data: f, type: 'application/json' } }))
+const adopt = () => add(() => api.post('/calendar/shipped'))
 </script>
 
 <template>
@@ -41,6 +45,10 @@ const bring = ([f]: File[]) => run(async () => {
   </PageHead>
   <p v-if="refused" class="error" role="alert">{{ refused }}</p>
   <p v-if="done" class="note" role="status">✓ {{ done }}</p>
+  <p v-if="shipped" class="note row">
+    {{ t('admin.shippedYears', { years: shipped }) }}
+    <button type="button" class="btn main" :disabled="busy" @click="adopt">{{ t('admin.adoptYears') }}</button>
+  </p>
   <div v-if="!data" class="card"><LoadState :problem="problem" :trace="trace" :rows="10" @retry="load" /></div>
   <EmptyState v-else-if="!data.length" class="card" :text="t('admin.noYears')" />
   <section v-else class="card">

@@ -6,6 +6,7 @@ import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
 import type { Column } from '../../kit/table'
 import { api } from '../../shared/api'
+import FirstDay from '../../shared/FirstDay.vue'
 import { dateTime, size } from '../../shared/i18n'
 import { useResource, useTask } from '../../shared/resource'
 import { useSession } from '../../shared/stores/session'
@@ -77,6 +78,7 @@ const wallKey = (w: { name: string; seen_at: number }) => `${w.name} ${w.seen_at
   </PageHead>
   <div v-if="!data" class="card"><LoadState :problem="problem" :trace="trace" :rows="8" @retry="load" /></div>
   <div v-else class="stack">
+    <FirstDay page="admin/health" />
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <section class="card">
       <h2>{{ t('admin.checks') }}</h2>

@@ -88,7 +88,7 @@ function map(more: Record<string, string>) {
 const importList = () => run(async () => {
   const c = await send(false)
   list.value = null
-  done.value = t('admin.divisionsDone', { n: c.new, c: c.changed, s: c.same })
+  done.value = [t('admin.divisionsDone', { n: c.new, c: c.changed, s: c.same }), ...c.notes ?? []].join(' · ')
   await reference.loadOrganisations()
 })
 </script>
@@ -114,7 +114,7 @@ const importList = () => run(async () => {
     <p v-for="a in list.read.asides" :key="`${a.sheet} ${a.row}`" class="soft small">
       {{ t('import.aside', { r: a.row, why: a.why }) }} {{ a.text }}
     </p>
-    <p v-for="note in list.read.notes" :key="note" class="note">{{ note }}</p>
+    <p v-for="note in [...list.read.notes ?? [], ...list.notes ?? []]" :key="note" class="note">{{ note }}</p>
     <p class="row">
       <template v-if="!list.read.error_count">
         <b>{{ t('admin.divisionsWill', { n: list.new, c: list.changed, s: list.same }) }}</b>

@@ -12,6 +12,8 @@ export const t = dictionary({
     en: 'Import each year\'s file (JSON) when the State Council has published it.',
   },
   'admin.noYears': { zh: '还没有导入年份：时限只按周末推算', en: 'No year was imported: only weekends are known' },
+  'admin.shippedYears': { zh: '本版本自带 {years} 年的放假安排。', en: 'This release comes with the holidays of {years}.' },
+  'admin.adoptYears': { zh: '加入日历', en: 'Add to the calendar' },
   'admin.off': { zh: '放假', en: 'days off' },
   'admin.work': { zh: '调休上班', en: 'make-up days' },
   'admin.check': { zh: '检查', en: 'Check' },

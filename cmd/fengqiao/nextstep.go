@@ -1,0 +1,90 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"net"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/control"
+)
+
+// Commands end with the next step, written so that it works when it is pasted into the same shell.
+
+// pagesPort is where the package's unit serves the pages.
+const pagesPort = "8443"
+
+// quoted writes a word for a POSIX shell.
+func quoted(word string) string {
+	if word != "" && !strings.ContainsAny(word, " \t\n'\"\\$`&|;<>()[]{}*?!#~") {
+		return word
+	}
+	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+}
+
+// commandLine is a command of this program for the box in dir.
+func commandLine(dir, command string, more ...string) string {
+	return strings.Join(append([]string{"fengqiao", command, "--data", quoted(dir)}, more...), " ")
+}
+
+// serveLine starts the box so that other computers can reach it.
+func serveLine(dir string) string {
+	return commandLine(dir, "serve", "--listen", ":"+pagesPort, "--tls")
+}
+
+// reachable replaces "all addresses" in host:port by the machine's first own address, which other computers can dial.
+func reachable(listen string) string {
+	host, port, err := net.SplitHostPort(listen)
+	if err != nil || host != "" && !net.ParseIP(host).IsUnspecified() {
+		return listen
+	}
+	if own := ownAddresses(":" + port); len(own) > 0 {
+		return own[0]
+	}
+	return net.JoinHostPort("127.0.0.1", port)
+}
+
+// printInviting proposes a token for the first township, or the import that must come before.
+func printInviting(c *cobra.Command, door *control.Client, dir string) error {
+	var townships []api.Organisation
+	if err := door.Call(c.Context(), "townships", nil, nil, &townships); err != nil {
+		return err
+	}
+	if len(townships) == 0 {
+		fmt.Fprintf(c.OutOrStdout(), "下一步：导入全县的区划表（FILE 换成文件名）/ next, with the county's list of divisions as FILE: %s\n",
+			commandLine(dir, "import divisions", "FILE"))
+		return nil
+	}
+	first := townships[0]
+	fmt.Fprintf(c.OutOrStdout(), "给每个乡镇开入网码，例如%s / each township needs a token\n下一步 / next: %s\n",
+		first.Name, commandLine(dir, "county token", "--for", first.Code))
+	return nil
+}
+
+// printCountySteps says which rules are in force, and what can be done now about them or about being in no county.
+func printCountySteps(out io.Writer, dir string, s api.County) {
+	fmt.Fprintf(out, "现用第 %d 级规则 / rules level %d is in force\n", s.Level, s.Level)
+	if s.NextLevel > 0 {
+		fmt.Fprintf(out, "可以启用新一级规则，启用后不能退回旧版本 / newer rules can be brought into force, after which no upgrade can be taken back: %s\n",
+			commandLine(dir, "county level", fmt.Sprint(s.NextLevel)))
+	}
+	if !s.Joined {
+		fmt.Fprintf(out, "县中心的机器 / on the county's box: %s\n", commandLine(dir, "county create"))
+	}
+	if !s.Joined || s.Removed {
+		fmt.Fprintf(out, "乡镇的机器（TOKEN 换成县里给的入网码）/ on a township's box, with the county's token as TOKEN: %s\n", commandLine(dir, "join", "TOKEN"))
+	}
+}
+
+// printRepair says what to do about damage that check has found.
+func printRepair(out io.Writer, dir string) {
+	fmt.Fprintf(out, `不要删除或改动 %[1]s，也不要销毁旧备份：此后做的备份可能带着同样的损坏。
+Do not delete or change %[1]s, and keep the older archives: new ones may hold the same damage.
+下一步：检查硬盘，核验最近一份备份（FILE 换成它的文件名），再按手册的“机器损坏”一页恢复
+next: test the disk, verify the newest archive as FILE, then restore as in the manual's "When machines are lost":
+  fengqiao backup verify FILE
+`, dir)
+}

@@ -1,0 +1,152 @@
+package lists
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/facts"
+	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+)
+
+// divisionPlan is what a list of divisions does on this box. A box that works alone writes every row.
+// In a county it writes the rows of the tenants whose seats it has. The county's box sends other
+// villages to their townships, and every other row that differs is skipped.
+type divisionPlan struct {
+	counts  api.DivisionCounts
+	drafts  []*matter.Draft
+	sent    []facts.Entry
+	skipped []string // names
+}
+
+func (b *Lists) planDivisions(rows []Division) (*divisionPlan, error) {
+	plan := &divisionPlan{counts: api.DivisionCounts{Levels: map[string]int{}}}
+	tenants := map[string]string{} // of the rows so far, which may be the parents of later ones
+	for _, d := range rows {
+		plan.counts.Levels[d.Level]++
+		if err := b.planDivision(plan, tenants, d); err != nil {
+			return nil, fmt.Errorf("%s %s: %w", d.Code, d.Name, err)
+		}
+	}
+	return plan, nil
+}
+
+func (b *Lists) planDivision(plan *divisionPlan, tenants map[string]string, d Division) error {
+	p, keeper := b.Policy.Load(), rootOf(d)
+	tenants[d.Code] = d.Code
+	if d.Level != domain.LevelCounty && d.Level != domain.LevelTownship {
+		tenants[d.Code] = cmp.Or(tenants[d.Parent], p.TenantOf(d.Parent))
+		if b.InCounty() {
+			keeper = tenants[d.Code]
+		}
+	}
+	draft, changed, err := b.draftDivision(d, keeper)
+	switch {
+	case err != nil:
+		return err
+	case changed && b.InCounty() && p.TenantOf(d.Code) != tenants[d.Code]: // A record cannot move to another township.
+		plan.skip(d)
+	case b.writesFor(p, keeper):
+		plan.count(draft != nil, changed)
+		if draft != nil {
+			plan.drafts = append(plan.drafts, draft)
+		}
+	case d.Level == domain.LevelVillage && b.writesFor(p, b.countyCode(p)):
+		return b.planSending(plan, d, keeper, changed)
+	case draft == nil:
+		plan.counts.Same++
+	default:
+		plan.skip(d)
+	}
+	return nil
+}
+
+// planSending puts a village on the county's list. differs tells that the township has it otherwise.
+func (b *Lists) planSending(plan *divisionPlan, d Division, township string, differs bool) error {
+	p, key := b.Policy.Load(), listedKey(township, d.Code)
+	var before listedVillage
+	wasListed, err := b.countyList.Get(b.countyCode(p), key, &before)
+	if err != nil {
+		return err
+	}
+	_, exists := p.ByCode[d.Code]
+	changed := differs || wasListed && !before.same(d)
+	if !changed && (exists || wasListed) {
+		plan.counts.Same++
+		return nil
+	}
+	row := listed(d)
+	if changed && p.Seat(township).Term > 0 { // A township that has not joined keeps the villages that it brings.
+		now, _ := b.Clock.Now()
+		row.Changed = max(now, before.Changed+1)
+	}
+	plan.count(true, changed)
+	plan.counts.Sent++
+	plan.sent = append(plan.sent, facts.Entry{Key: key, Value: row})
+	return nil
+}
+
+func (plan *divisionPlan) count(differs, changed bool) {
+	switch {
+	case !differs:
+		plan.counts.Same++
+	case changed:
+		plan.counts.Changed++
+	default:
+		plan.counts.New++
+	}
+}
+
+func (plan *divisionPlan) skip(d Division) {
+	plan.counts.Skipped++
+	plan.skipped = append(plan.skipped, d.Name)
+}
+
+// writesFor reports whether this box writes a tenant's organisations. One that has just joined knows only its own seat.
+func (b *Lists) writesFor(p *policy.Policy, tenant string) bool {
+	if b.InCounty() && p.Members == nil {
+		return tenant == b.Organisation()
+	}
+	return b.Sits(tenant)
+}
+
+func (b *Lists) countyCode(p *policy.Policy) string {
+	if p.Members != nil {
+		return p.Members.County
+	}
+	return rootOf(Division{Code: b.Organisation()})
+}
+
+// explainPlan returns the counts with a sentence on the rows that were skipped or sent.
+func (b *Lists) explainPlan(plan *divisionPlan, lang string) api.DivisionCounts {
+	const named = 5
+	counts := plan.counts
+	note := func(zh, en string, figures ...any) {
+		counts.Notes = append(counts.Notes, health.Say(zh, en, figures...).In(lang))
+	}
+	if counts.Skipped > 0 {
+		names := strings.Join(plan.skipped[:min(counts.Skipped, named)], "、")
+		if counts.Skipped > named {
+			names += "…"
+		}
+		note("跳过 %d 行（%s）：它们不归本单位维护。县和乡镇两级在县中心导入，其他乡镇的村在县中心或该乡镇导入。",
+			"Rows skipped because others maintain them: %d (%s). The county imports itself and its townships. "+
+				"Another township's villages are imported there or at the county.", counts.Skipped, names)
+	}
+	switch {
+	case counts.Sent == 0:
+	case b.countyList.InJournal():
+		note("其中 %d 个村（社区）交给所属乡镇的机器录入：在线的随即录入，其余的在加入或恢复联网时录入，之后才在这里显示。",
+			"Villages that go to their townships' boxes: %d. Each box enters them as soon as it has joined and is on the line, "+
+				"and then they appear here.", counts.Sent)
+	default:
+		note("其中 %d 个村（社区）要等全县启用第 3 级规则后才交给所属乡镇。在此之前，各乡镇可以自己导入同一个文件。",
+			"Villages that go to their townships once the county has brought rules level 3 into force: %d. "+
+				"Until then, each township can import the same file itself.", counts.Sent)
+	}
+	return counts
+}

@@ -1,0 +1,90 @@
+package service
+
+import (
+	"slices"
+	"time"
+
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/roster"
+)
+
+// Checklist says what the box needs before its first day, in the order in which it is best done.
+// Nobody ticks a line: each follows from what the box holds.
+func (b *Box) Checklist(county api.County, lang string) (api.Checklist, error) {
+	p, own := b.Policy.Load(), b.Organisation()
+	rostered, err := roster.Of(b.features.app).Planned(own)
+	if err != nil {
+		return api.Checklist{}, err
+	}
+	now, _ := b.Clock.Now()
+	year := time.UnixMilli(now).In(records.Local).Year()
+	_, holidays := p.Years[year]
+	displays, _ := b.DisplaysHeard()
+	nightly := b.Nightly(lang)
+	units := unitsByLevel(p, own)
+	phoneless := len(slices.DeleteFunc(append([]*policy.Organisation{p.ByCode[own]}, units[domain.LevelStation]...),
+		func(o *policy.Organisation) bool { return o == nil || o.Phone != "" }))
+
+	var list api.Checklist
+	add := func(id string, done bool, role, page string, title, text domain.Text) {
+		list.Items = append(list.Items, api.ChecklistItem{
+			ID: id, Done: done, Title: title.In(lang), Text: text.In(lang), Role: role, Who: b.RoleName(role, lang), Page: page,
+		})
+	}
+	const system, organisations = domain.RoleSystemAdmin, "admin/organisations"
+	say := health.Say
+	if b.IsCounty(own) {
+		add("divisions", len(units[domain.LevelTownship]) > 0, system, organisations, say("乡镇和村", "Townships and villages"),
+			say("导入全县的区划表，各乡镇加入时就有自己的村。", "Import the county's divisions, so that each township gets its villages when it joins."))
+	} else {
+		add("divisions", len(units[domain.LevelVillage]) > 0, system, organisations, say("村（社区）", "Villages"),
+			say("导入区划表，或请县中心导入。", "Import the list of divisions, or ask the county to."))
+		add("stations", len(units[domain.LevelStation]) > 0, system, organisations, say("站所", "Stations"),
+			say("建立派出所、司法所等，事件才能派给它们。", "Add the police station, the justice office and others, so that events can be sent to them."))
+		add("committee", len(units[domain.LevelCommittee]) > 0, system, organisations, say("调解委员会", "Mediation committee"),
+			say("没有调委会就不能登记调解案件。", "Add one, since no mediation case can be entered without it."))
+	}
+	add("telephones", phoneless == 0, system, organisations, say("公开电话", "Public telephones"),
+		say("本单位和各站所都要填，断网时靠它联系。还缺 %d 个。", "This office and each station need one for when a line is cut. Still missing: %d.", phoneless))
+	add("people", staffed(p, own, domain.RoleDutyOfficer) && staffed(p, own, domain.RoleLeader), domain.RoleSecurityAdmin, "admin/accounts",
+		say("人员", "People"), say("至少为一名值班员和一名领导建立账号。", "Add accounts for at least a duty officer and a leader."))
+	add("roster", rostered, domain.RoleDutyOfficer, "duty/roster", say("排班", "Roster"),
+		say("排好最初几天的班，告警才知道找谁。", "Plan the first shifts, so that the box knows who is on duty."))
+	add("holidays", holidays, system, "admin/calendar", say("节假日", "Holidays"),
+		say("没有 %d 年的放假安排，时限只能估算。", "Without the holidays of %d, deadlines are estimates.", year))
+	add("backup", nightly.Dir != "" && nightly.MadeAt > 0, system, "admin/health", say("每夜备份", "Nightly backup"),
+		say("插上备份盘，设好每夜备份，并做成第一份。", "Plug in a drive, set up the nightly backup, and let it make the first archive."))
+	if county.Joined || b.IsCounty(own) { // A township that works alone has no recovery code.
+		add("recovery", county.CodeVersion > 0, system, "admin/county", say("恢复码", "Recovery code"),
+			say("在县中心的机器上建立县级联网并打印恢复码。", "On the county's box, make the county and print its recovery code."))
+	}
+	add("wall", displays > 0, system, "admin/displays", say("大屏", "Wall"), say("接入指挥中心的大屏。", "Connect the display of the command centre."))
+	return list, nil
+}
+
+// unitsByLevel returns the open organisations that a tenant has directly or further below it. A county's townships are
+// among them, but not what lies below those.
+func unitsByLevel(p *policy.Policy, tenant string) map[string][]*policy.Organisation {
+	units := map[string][]*policy.Organisation{}
+	for _, code := range p.Within(tenant)[1:] {
+		if o := p.ByCode[code]; !o.Closed && p.TenantOf(o.Parent) == tenant {
+			units[o.Level] = append(units[o.Level], o)
+		}
+	}
+	return units
+}
+
+// staffed reports whether somebody of a tenant holds a role. The emergency account is nobody.
+func staffed(p *policy.Policy, tenant, role string) bool {
+	for _, account := range p.Accounts {
+		if account.Active() && account.Username != records.BreakGlassUser && policy.HasRole(account.Grants, role) &&
+			p.TenantOf(account.Home) == tenant {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,88 @@
+<script setup lang="ts">
+// The whole first run of a township that has a token. The county is asked first, so a wrong token leaves the box as it was.
+import { computed, ref } from 'vue'
+import { api, fieldErrors, newKey } from '../shared/api'
+import { useTask } from '../shared/resource'
+import type { components } from '../shared/schema'
+import type { SetupState, Sheet } from '../shared/types'
+import StepAdmins from './StepAdmins.vue'
+import StepClock from './StepClock.vue'
+import { t } from './words'
+
+defineProps<{ state: SetupState }>()
+const admins = defineModel<components['schemas']['SetupAdmin'][]>('admins', { required: true })
+const emit = defineEmits<{ founded: [sheet: Sheet, token: string]; again: [] }>()
+const code = ref('')
+const token = ref('')
+const checked = ref(false)
+const source = ref<'' | 'ntp' | 'own'>('')
+const server = ref('')
+const errors = ref<Record<string, string>>({})
+const { busy, problem, run } = useTask()
+
+const filled = computed(() =>
+  code.value.trim().length >= 4 && !!token.value.trim() && checked.value &&
+  (source.value === 'own' || (source.value === 'ntp' && !!server.value.trim())) &&
+  admins.value.every((a) => a.username.length >= 3 && a.name.trim() && a.password.length >= 8),
+)
+const found = () => run(async () => {
+  if (!filled.value || !source.value) return
+  errors.value = {}
+  try {
+    const invited = await api.post('/setup/token', { body: { code: code.value, token: token.value }, key: newKey(), anonymous: true })
+    const sheet = await api.post('/setup', {
+      body: {
+        ...invited,
+        name: invited.organisation, // The county's record replaces it when the box has joined.
+        joining: true,
+        code: code.value,
+        admins: admins.value,
+        time_checked: checked.value,
+        time_source: source.value,
+        time_server: server.value.trim(),
+        browser_time: Date.now(),
+      },
+      key: newKey(),
+      anonymous: true,
+    })
+    emit('founded', sheet, token.value)
+  } catch (e) {
+    errors.value = fieldErrors(e)
+    throw e
+  }
+})
+</script>
+
+<template>
+  <el-form label-position="top" class="card page" @submit.prevent="found">
+    <p class="note">{{ t('first.joinHint') }}</p>
+    <div class="codes">
+      <el-form-item :label="t('setup.code')" label-for="j-code" required :error="errors.code">
+        <el-input id="j-code" v-model="code" autocomplete="off" maxlength="16" />
+        <p class="soft small">{{ t('setup.codeHint') }}</p>
+      </el-form-item>
+      <el-form-item :label="t('county.token')" label-for="j-token" required :error="errors.token ?? errors.organisation">
+        <el-input
+          id="j-token" v-model="token" type="textarea" :rows="3" maxlength="2000" spellcheck="false" :placeholder="t('county.tokenHint')"
+        />
+      </el-form-item>
+    </div>
+    <h2>{{ t('setup.clock') }}</h2>
+    <StepClock
+      v-model:checked="checked" v-model:source="source" v-model:server="server" :state="state" :code="code" :errors="errors"
+      @again="emit('again')"
+    />
+    <h2>{{ t('setup.admins') }}</h2>
+    <StepAdmins v-model="admins" :errors="errors" />
+    <p v-if="problem" class="error" role="alert">{{ problem }}</p>
+    <footer class="row">
+      <span class="grow" />
+      <button type="submit" class="btn main" :disabled="!filled || busy">{{ t('first.submit') }}</button>
+    </footer>
+  </el-form>
+</template>
+
+<style scoped>
+.page { display: grid; gap: 16px; padding: 26px; }
+.codes { display: grid; grid-template-columns: minmax(0, 1fr) minmax(0, 2fr); gap: 16px; align-items: start; }
+</style>
