@@ -302,12 +302,17 @@ func List(dir string) ([]Found, error) {
 
 // Expired picks the archives of a box that were made before a time. The
 // newest of the box is never among them: an old archive is better than none.
+// Older archives of its organisation from a box that it replaced count as its own.
 func Expired(archives []Found, box string, before time.Time) []Found {
 	own := slices.DeleteFunc(slices.Clone(archives), func(f Found) bool { return f.Header.Box != box })
 	if len(own) == 0 {
 		return nil
 	}
-	return slices.DeleteFunc(own[:len(own)-1], func(f Found) bool { return !f.Header.Created.Before(before) })
+	newest := own[len(own)-1]
+	return slices.DeleteFunc(slices.Clone(archives), func(f Found) bool {
+		replaced := f.Header.Organisation == newest.Header.Organisation && f.Header.Created.Before(newest.Header.Created)
+		return f.Path == newest.Path || f.Header.Box != box && !replaced || !f.Header.Created.Before(before)
+	})
 }
 
 // Surplus picks the archives of a box that stand behind the newest ones. The
@@ -474,12 +479,12 @@ func walk(
 			return nil, nil, damaged("%s stands twice", header.Name)
 		}
 		sum := sha256.New()
-		in := io.TeeReader(archive, sum)
+		in := io.TeeReader(proving{archive, header.Name}, sum)
 		if err := each(header.Name, in); err != nil {
 			return nil, nil, err
 		}
 		if _, err := io.Copy(io.Discard, in); err != nil {
-			return nil, nil, damaged("%s: %v", header.Name, err)
+			return nil, nil, err
 		}
 		sums[header.Name] = hex.EncodeToString(sum.Sum(nil))
 		report.Files++
@@ -488,6 +493,20 @@ func walk(
 			progress(report.Bytes, report.Header.Bytes)
 		}
 	}
+}
+
+// proving reads a member of an archive, and tells damage in it from a failure to write it down.
+type proving struct {
+	in   io.Reader
+	name string
+}
+
+func (p proving) Read(b []byte) (int, error) {
+	n, err := p.in.Read(b)
+	if err != nil && !errors.Is(err, io.EOF) {
+		err = damaged("%s: %v", p.name, err)
+	}
+	return n, err
 }
 
 func (m *manifest) compare(h Header, sums map[string]string) error {

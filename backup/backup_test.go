@@ -186,6 +186,10 @@ func TestExpired(t *testing.T) {
 	if all, err = List(dir); err != nil || len(all) != 2 || all[1].Path != newest {
 		t.Errorf("%+v %v", all, err)
 	}
+	dead := Found{Path: "dead", Header: Header{Box: "replaced", Organisation: "mine", Created: day}}
+	if got := Expired(append([]Found{dead}, all...), "mine", day.AddDate(0, 0, 100)); len(got) != 1 || got[0] != dead {
+		t.Errorf("the archive of a box that was replaced: %+v", got)
+	}
 	if err := os.WriteFile(filepath.Join(dir, "x"+Suffix), []byte("no archive"), 0o600); err != nil {
 		t.Fatal(err)
 	}

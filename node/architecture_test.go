@@ -104,6 +104,7 @@ var doors = map[string][]string{
 	"node": {
 		"cluster",
 		"cluster/envelope",
+		"cluster/envelope/disk",
 		"cluster/history",
 		"cluster/journal",
 		"backup",

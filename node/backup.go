@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/backup"
+	"github.com/fengqiao/fengqiao/cluster"
 	"github.com/fengqiao/fengqiao/node/control"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/identity"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -36,6 +36,19 @@ func door(box *service.Box, version string) control.Options {
 			return control.ArchivePlan{Name: backup.Name(h), Bytes: h.Bytes}, errors.Join(err, release())
 		},
 		Archive: func(ctx context.Context, w io.Writer) error { return Archive(ctx, box, version, w) }}
+}
+
+// connectBackups lets a running box make archives, restore one on its first-run page, and exchange them with its county.
+func connectBackups(box *service.Box, c *county, o Options) {
+	copies := &townshipCopies{county: c, dir: filepath.Join(o.Dir, copiesDir)}
+	if c.config.Services == nil {
+		c.config.Services = map[string]cluster.Service{}
+	}
+	c.config.Services[serviceCopies] = copies.serve
+	box.ConnectArchivist(struct {
+		restorer
+		*townshipCopies
+	}{restorer{archivist{box, o.Version}, o.Restart}, copies})
 }
 
 // Archive writes an archive of a box, which works on meanwhile.
@@ -85,26 +98,11 @@ func header(box *service.Box, parts []service.Part, version string) (backup.Head
 // recipientOf refuses where nobody could open an archive: a box without an
 // emergency sheet, or a demo's.
 func recipientOf(box *service.Box) error {
+	if err := box.RefuseTrial(); err != nil { // Its archives would pass for those of the real box.
+		return control.Explain(err)
+	}
 	if !strings.HasPrefix(box.Recipient(), "age1") {
 		return errNoRecipient
 	}
 	return nil
-}
-
-// Restore unpacks an archive into an empty directory and begins a new
-// incarnation there: the old box may have written on after the archive was
-// made, and must never be mistaken for this one.
-func Restore(ctx context.Context, path, secret, dir string, progress func(done, total int64)) (backup.Report, error) {
-	return backup.Restore(ctx, path, secret, dir, progress, func(dir string) error {
-		id, err := identity.Load(filepath.Join(dir, "identity"))
-		if err != nil {
-			return err
-		}
-		head, err := lastHead(dir, id)
-		if err != nil {
-			return err
-		}
-		// The second disk of the journal holds the other life, and what was sent since the backup is unknown.
-		return errors.Join(id.SetExtra(map[string]string{service.ExtraMirror: "", service.ExtraSendGate: "{}"}), id.Rebirth(head))
-	})
 }

@@ -134,6 +134,9 @@ func (c *county) anew(change func(*cluster.Member) error) error {
 func (c *county) enter(how func(cluster.Config) (*cluster.Member, error)) error {
 	c.entering.Lock()
 	defer c.entering.Unlock()
+	if err := c.box.RefuseTrial(); err != nil {
+		return err
+	}
 	if c.config.Organisation = c.box.Organisation(); c.config.Organisation == "" {
 		return service.ErrNotSetUp
 	}

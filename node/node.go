@@ -84,6 +84,9 @@ func Init(dir string) error { return service.Init(dir) }
 
 // New opens the box and starts following it.
 func New(o Options) (*Node, error) {
+	if err := FinishRestore(o.Dir); err != nil {
+		return nil, err
+	}
 	if err := forget(o.Dir); err != nil {
 		return nil, err
 	}
@@ -93,17 +96,23 @@ func New(o Options) (*Node, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := dropUpload(o.Dir); err != nil {
+		return nil, errors.Join(err, box.Close())
+	}
 	index, err := search.Open(box.IndexDir())
 	if err != nil {
 		return nil, errors.Join(err, box.Close())
 	}
 	box.Connect(finder{index})
-	box.ConnectArchivist(archivist{box, o.Version})
+	if err := box.RefuseTrial(); err != nil {
+		o.Dial = func(context.Context, string) (net.Conn, error) { return nil, err }
+	}
 	log := o.Log
 	if log == nil {
 		log = slog.New(slog.DiscardHandler)
 	}
 	part := newCounty(box, o, log)
+	connectBackups(box, part, o)
 	web := httpapi.Options{
 		Box:     box,
 		County:  part,

@@ -283,6 +283,9 @@ func TestRestoredBoxHearsTheCountyBeforeItSends(t *testing.T) {
 
 	b.clock.ahead.Add((2 * time.Minute).Milliseconds())
 	restore()
+	if err := b.Box.ID.SetExtra(map[string]string{"restored": ""}); err != nil { // Like an old disk image, it now skips no numbers.
+		t.Fatal(err)
+	}
 	b.register(t, "恢复之后")
 	platform.await(t, "恢复之后")
 	b.runJobs(t, "callouts.advance", "callouts.send")

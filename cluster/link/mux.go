@@ -26,7 +26,8 @@ const (
 )
 
 // bulkServices fill a line for hours.
-var bulkServices = map[string]bool{"chunks": true, blobService: true, "history": true, "relay": true, "window": true}
+var bulkServices = map[string]bool{"backups": true,
+	"chunks": true, blobService: true, "history": true, "relay": true, "window": true}
 
 // urgentServices never wait behind others.
 var urgentServices = map[string]bool{raftService: true, "control": true}

@@ -14,7 +14,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/fengqiao/fengqiao/backup"
-	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/control"
 	"github.com/fengqiao/fengqiao/node/service"
@@ -144,34 +143,6 @@ func backupVerify() *cobra.Command {
 			return nil
 		},
 	}
-}
-
-func backupRestore() *cobra.Command {
-	var dir string
-	c := &cobra.Command{
-		Use:   "restore FILE",
-		Short: "恢复到空目录 / restore into an empty directory",
-		Args:  cobra.ExactArgs(1),
-		RunE: func(c *cobra.Command, args []string) error {
-			secret, err := askSecret(c)
-			if err != nil {
-				return err
-			}
-			var r backup.Report
-			next, err := handOver(dir, func() (err error) {
-				r, err = node.Restore(c.Context(), args[0], secret, dir, percent("恢复 / restore"))
-				return err
-			})
-			statusLine("")
-			if err != nil {
-				return err
-			}
-			fmt.Fprintf(c.OutOrStdout(), "已恢复 / restored: %s, %d 文件 files。下一步 / next: %s\n", r.Header.Organisation, r.Files, next)
-			return nil
-		},
-	}
-	dataFlag(c, &dir)
-	return c
 }
 
 func backupList() *cobra.Command {

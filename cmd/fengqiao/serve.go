@@ -72,6 +72,7 @@ func serveCommand() *cobra.Command {
 			},
 		)
 	}}
+	c.RunE = acrossRestore(&dir, c.RunE)
 	dataFlag(c, &dir)
 	c.Flags().StringVar(&listen, "listen", "127.0.0.1:8080", "网页的监听地址和端口 / address to answer on")
 	c.Flags().StringVar(&level, "log", "info", "日志详细程度：debug、info、warn 或 error / debug, info, warn or error")
@@ -172,7 +173,7 @@ func keep(ctx context.Context, log *slog.Logger, o node.Options, listen string, 
 		if why == nil || ctx.Err() != nil {
 			return err
 		}
-		if managed() {
+		if managed() || errors.Is(why, node.ErrRestored) {
 			return errors.Join(why, err)
 		}
 		log.Info("the box begins anew", "why", why, "err", err)

@@ -94,6 +94,7 @@ type Box struct {
 	OrganisationName string `json:"organisation_name"`
 	Version          string `json:"version"`
 	Demo             bool   `json:"demo"`
+	Trial            bool   `json:"trial,omitempty"` // a restored copy that contacts nobody
 	SetupNeeded      bool   `json:"setup_needed"`
 	ServerTime       int64  `json:"server_time"`
 	ClockOK          bool   `json:"clock_ok"`

@@ -21,6 +21,7 @@ func start(b *Box) (*Box, error) {
 		return nil, errors.Join(err, b.CloseFiles())
 	}
 	b.JudgeClock()
+	b.confineTrial()
 	b.Lifecycle.Started = time.Now()
 	go b.Writer.Run()
 	go b.Carry()

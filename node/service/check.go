@@ -20,6 +20,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/files"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
 	"github.com/fengqiao/fengqiao/node/seal"
 	"github.com/fengqiao/fengqiao/node/store"
 )
@@ -115,6 +116,9 @@ func (b *Box) Check(ctx context.Context, o CheckOptions) (CheckReport, error) {
 		result = "damage"
 		ledger.Signal(b.Patrols) // what is missing is fetched
 	}
+	if err == nil || len(r.Problems) > 0 {
+		err = errors.Join(err, upkeep.NoteCheck(b.upkeepPart, len(r.Problems) > 0))
+	}
 	return r, errors.Join(err, b.NoteFor(envelope.RecordID{}, audit.Entry{Action: "check", Result: result}))
 }
 
@@ -139,8 +143,8 @@ func (r *CheckReport) checkFiles(
 	head, err := audit.Verify(filepath.Join(dir, "audit"), audit.Head{})
 	r.Audit = head.Seq
 	r.problem(err)
-	r.problem(r.checkBlobs(dir, progress))
-	return nil
+	r.problem(r.checkBlobs(ctx, dir, progress))
+	return ctx.Err()
 }
 
 func (b *Box) checkStore(ctx context.Context, r *CheckReport, o CheckOptions) (err error) {
@@ -327,7 +331,7 @@ func (r *CheckReport) checkMirror(
 }
 
 // checkBlobs reads every attachment against the hash in its name.
-func (r *CheckReport) checkBlobs(dir string, progress CheckProgress) error {
+func (r *CheckReport) checkBlobs(ctx context.Context, dir string, progress CheckProgress) error {
 	return files.EachBlob(dir, func(path string, file envelope.Hash) error {
 		whole, err := files.ProveBlob(path, file)
 		if errors.Is(err, fs.ErrNotExist) { // erased meanwhile
@@ -342,7 +346,7 @@ func (r *CheckReport) checkBlobs(dir string, progress CheckProgress) error {
 			r.problem(fmt.Errorf("attachment %x was changed", file[:]))
 		}
 		progress("blobs", r.Blobs, 0)
-		return nil
+		return ctx.Err()
 	})
 }
 

@@ -98,6 +98,7 @@ type features struct {
 	app       *app.App
 	archive   *archive.Archive
 	fieldwork fieldwork.Fieldwork
+	coreJobs  int // how many jobs the layers of the core added
 }
 
 // newBox builds the core and its system services, and registers every feature.
@@ -123,7 +124,7 @@ func newBox(o Options) *Box {
 		responsesPart: responses.New(a, reg),
 		citizensPart:  citizens.New(a, reg),
 		accountPart:   account.New(a, reg),
-		features:      &features{app: a},
+		features:      &features{app: a, coreJobs: ofLayers},
 	}
 	intake.Register(core)
 	b.features.archive = archive.New(a, reg)
@@ -160,6 +161,7 @@ func newBox(o Options) *Box {
 	b.Added.Jobs.Add(
 		jobs.Job{Name: "disk.reserve", Every: ledger.TendEvery, Run: b.tend},
 		jobs.Job{Name: "journal.archive", Every: time.Hour, Run: b.housekeep},
+		jobs.Job{Name: "storage.check", Every: scrubLook, Run: b.scrubWhenDue, Unchecked: true},
 	)
 	return b
 }

@@ -1,10 +1,10 @@
 // A new box is founded in the browser, up to the printed sheet, over TLS as its
 // unit serves it.
 import { execFileSync, spawn } from 'node:child_process'
-import { writeFileSync } from 'node:fs'
+import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { assert, until } from './kit.mjs'
-import { look } from './picture.mjs'
+import { look, lookAtPrint } from './picture.mjs'
 
 /** hearing notes what the page's own stream says, and whether it broke. A
  *  browser ends every stream itself when the PC changes its network. */
@@ -26,8 +26,38 @@ async function hearing(c) {
   return broke
 }
 
+/** restoreOnThePage brings a lost box back on a new one, from an uploaded backup. */
+async function restoreOnThePage(p, box, port, { archive, key }) {
+  const code = (await until('the setup code', () => /setup code: (\S+)/.exec(box.output())))[1]
+  await p.goto(`https://127.0.0.1:${port}/setup`)
+  await p.getByRole('button', { name: '从备份恢复' }).click()
+  await p.getByLabel('设置码').fill(code)
+  await p.getByRole('button', { name: '查找备份' }).click()
+  await p.getByLabel('或上传备份文件').setInputFiles(archive)
+  await p.getByRole('radio', { name: /first-run-upload/, checked: true }).waitFor()
+  await p.getByLabel('备份恢复密钥').fill(key.slice(1))
+  await p.getByRole('button', { name: '恢复', exact: true }).click()
+  await p.getByText('密钥不对').waitFor()
+  await look(p, 'restore-page')
+  await p.getByLabel('备份恢复密钥').fill(key)
+  await p.getByRole('button', { name: '恢复', exact: true }).click()
+  await p.getByText(/已恢复 .* 的备份/).waitFor()
+  await until('the box starts again', () => box.output().split('root certificate').length > 2)
+  await p.getByRole('link', { name: '登录' }).click()
+  await p.getByLabel('用户名').fill('sys01')
+  await p.getByLabel('密码', { exact: true }).fill('correct-horse-9')
+  await p.keyboard.press('Enter')
+  await p.locator('#restored').getByText('(sec01)').waitFor()
+  await p.locator('.away').getByText('需要重新录入').waitFor()
+  await look(p, 'restored')
+  await p.getByRole('button', { name: '都已核对' }).click()
+  await p.getByRole('button', { name: '确定' }).click()
+  await p.locator('#restored').waitFor({ state: 'detached' })
+}
+
 export async function setupTests({ bin, root, port, context, test, start, ended }) {
   const secure = () => context({ ignoreHTTPSErrors: true }) // nobody installed the box's root here
+  let sheetKey = ''
   await test('a new box is founded in the browser', async () => {
     const dir = join(root, 'fresh')
     const init = spawn(bin, ['init', '--data', dir], { stdio: 'ignore' })
@@ -67,8 +97,10 @@ export async function setupTests({ bin, root, port, context, test, start, ended 
       await p.getByRole('button', { name: '完成设置' }).click()
       await p.waitForSelector('.sheet')
       const secret = await p.locator('p.key').innerText()
+      sheetKey = secret
       assert(secret.startsWith('AGE-S'), 'no key on the sheet')
       assert((await p.locator('.sheet tbody tr').count()) >= 5, 'no codes on the sheet')
+      await lookAtPrint(p, 'emergency-sheet')
       const pdf = await p.pdf({ preferCSSPageSize: true })
       const pages = pdf.toString('latin1').match(/\/Type\s*\/Page\b/g).length
       assert(pages === 1, `the sheet takes ${pages} pages`)
@@ -128,6 +160,21 @@ export async function setupTests({ bin, root, port, context, test, start, ended 
     } finally {
       fresh.child.kill('SIGTERM')
       await ended(fresh)
+    }
+  })
+
+  await test('its backup is restored on the first-run page of another', async () => {
+    const dir = join(root, 'restored')
+    await new Promise((r) => spawn(bin, ['init', '--data', dir], { stdio: 'ignore' }).once('exit', r))
+    const box = await start(['serve', '--data', dir, '--log', 'error', '--tls'], port)
+    const browser = await secure()
+    try {
+      const archive = join(root, readdirSync(root).find((name) => name.endsWith('.fqb')))
+      await restoreOnThePage(await browser.newPage(), box, port, { archive, key: sheetKey })
+    } finally {
+      await browser.close()
+      box.child.kill('SIGTERM')
+      await ended(box)
     }
   })
 

@@ -34,6 +34,8 @@ tables:
       - {code: export, zh: 导出, en: Export}
       - {code: backup, zh: 备份, en: Backup}
       - {code: backup_gone, zh: 备份已清除, en: Backup destroyed}
+      - {code: backup_copy, zh: 下载乡镇的备份, en: Backup of a township downloaded}
+      - {code: restore_reviewed, zh: 确认恢复后的核对, en: Restore reviewed}
       - {code: backup_nightly, zh: 设置每夜备份, en: Nightly backup set}
       - {code: backup_nightly_off, zh: 停止每夜备份, en: Nightly backup ended}
       - {code: check, zh: 核查数据, en: Data checked}
@@ -119,6 +121,9 @@ tables:
       - {code: certificate, zh: 证书, en: Certificate}
       - {code: sheet, zh: 密钥封存单, en: Emergency sheet}
       - {code: backup, zh: 每夜备份, en: Nightly backup}
+      - {code: backup_copy, zh: 县里的备份副本, en: Copy of the backup at the county}
+      - {code: restored, zh: 从备份恢复, en: Restored from a backup}
+      - {code: integrity, zh: 数据核查, en: Check for damage}
       - {code: erasing, zh: 销毁, en: Erasing}
       - {code: named, zh: 需回避的事项, en: Matters that few may know}
       - {code: calendar, zh: 工作日历, en: Work calendar}

@@ -41,7 +41,7 @@ tables:
       - {code: difficult, zh: 多次退回或重办（疑难）, en: Returned or redone again and again}
       - {code: iot, zh: 物联网告警, en: Sensor}
       - {code: group_petition, zh: 5 人以上信访未处理, en: Petition of five or more not taken up}
-      - {code: backup, zh: 备份失败, en: Backup failed}
+      - {code: backup, zh: 备份失败或超过一天没有备份, en: The backup failed or is more than a day old}
       - {code: disk, zh: 磁盘空间不足, en: Disk nearly full}
       - {code: clock, zh: 时钟异常, en: Clock not sure}
       - {code: break_glass, zh: 启用应急登录, en: Break-glass sign-in}

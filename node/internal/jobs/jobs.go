@@ -109,6 +109,19 @@ func (s *Scheduler) Truncate(n int) {
 	s.entries = s.entries[:n]
 }
 
+// Keep drops the jobs for which wanted returns false, before the scheduler starts. n is a job's position.
+func (s *Scheduler) Keep(wanted func(n int, name string) bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	var kept []*entry
+	for n, e := range s.entries {
+		if wanted(n, e.Name) {
+			kept = append(kept, e)
+		}
+	}
+	s.entries = kept
+}
+
 // Now is the time by which jobs are due: the machine's, or the Manual clock of a test.
 func (s *Scheduler) Now() time.Time {
 	if s.Manual != nil {

@@ -122,6 +122,9 @@ func (b *Ledger) BoxCallerFor(custodian string) policy.Caller {
 
 func (t *Turn) NextNumber(def *domain.Definition, r *domain.Record, op *envelope.Operation, at int64) (string, error) {
 	s := t.seriesFor(def, r, op, at)
+	if err := t.skipLost(def, s); err != nil {
+		return "", err
+	}
 	n, err := t.next(s.name)
 	return s.Number(n), err
 }

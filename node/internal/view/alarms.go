@@ -45,7 +45,7 @@ func (v *Viewer) Alarm(r *domain.Record) (api.Alarm, error) {
 // which boxes of every release read, and here by what it did.
 func (v *Viewer) AlarmTitle(ring *domain.Record) (string, error) {
 	reason := ring.Text("reason")
-	title := v.Label("alarm_reason", reason)
+	title := cmp.Or(v.restoredTitle(ring), v.Label("alarm_reason", reason))
 	source, err := envelope.ParseRecordID(ring.Text("source"))
 	if err != nil || reason != reasonInstructed {
 		return title, nil // about no matter, or said by its code

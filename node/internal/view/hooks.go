@@ -20,6 +20,7 @@ type Hooks struct {
 	SecondOnCall func(*Viewer) (*api.User, error)
 	ReadsArchive func(*Viewer) (bool, error)
 	Inbox        []InboxSource
+	Revivable    []Revivable
 	LikelyUnit   func(context.Context, *Viewer, lookup.Found) (Proposed, error)
 }
 

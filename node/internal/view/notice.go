@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -16,7 +17,7 @@ import (
 // NoticeFor is what stands on every page of a person: the notice, or else for
 // whoever looks after the box what that lacks.
 func (b *Views) NoticeFor(c policy.Caller) domain.Text {
-	if said := b.Notice(); said.ZH != "" || !b.LacksSheet() ||
+	if said := cmp.Or(b.Notice(), b.restoredNotice(c)); said.ZH != "" || !b.LacksSheet() ||
 		!slices.ContainsFunc(c.Grants, func(g domain.Grant) bool { return g.Role == domain.RoleSystemAdmin }) {
 		return said
 	}

@@ -4,6 +4,7 @@
 import { onBeforeUnmount, onMounted } from 'vue'
 import { dateTime, t } from '../shared/i18n'
 import type { Sheet } from '../shared/types'
+import RestoreSteps from './RestoreSteps.vue'
 
 defineProps<{ sheet: Sheet }>()
 const printed = defineModel<boolean>('printed', { required: true })
@@ -53,6 +54,7 @@ function print() {
           <tr v-for="(c, i) in sheet.codes" :key="c"><td>{{ i + 1 }}</td><td class="mono">{{ c }}</td><td /><td /></tr>
         </tbody>
       </table>
+      <RestoreSteps />
       <p class="sealed">{{ t('setup.sealed') }} <span /> <span /></p>
     </section>
     <p class="row noprint after">

@@ -13,6 +13,7 @@ import type { Sheet } from '../shared/types'
 import EmergencySheet from './EmergencySheet.vue'
 import JoinPage from './JoinPage.vue'
 import JoinProgress from './JoinProgress.vue'
+import RestorePage from './RestorePage.vue'
 import StepAdmins from './StepAdmins.vue'
 import StepClock from './StepClock.vue'
 import StepCounty from './StepCounty.vue'
@@ -27,6 +28,7 @@ const { data: state, problem: away, load } = useResource(async () => {
 const way = ref('new')
 const ways = computed(() => [
   { id: 'new', text: t('first.new') },
+  { id: 'restore', text: t('first.restore') },
   { id: 'join', text: t('first.join') },
 ])
 const token = ref('') // of a box that was founded in order to join
@@ -126,6 +128,7 @@ async function found() {
     </section>
     <LoadState v-else-if="!state" problem="" />
     <section v-else-if="!state.needed" class="card">{{ t('setup.already') }} <a href="/app">{{ t('sign.in') }}</a></section>
+    <RestorePage v-else-if="way === 'restore'" />
     <JoinPage v-else-if="way === 'join'" v-model:admins="form.admins" :state="state" @founded="foundedToJoin" @again="load" />
     <el-form v-else label-position="top" class="card wizard" @submit.prevent="next">
       <el-steps :active="at" finish-status="success" align-center>

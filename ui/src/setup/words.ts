@@ -3,6 +3,7 @@ import { dictionary } from '../shared/i18n'
 export const t = dictionary({
   'first.way': { zh: '怎样开始', en: 'How to begin' },
   'first.new': { zh: '新建一台', en: 'Set up a new box' },
+  'first.restore': { zh: '从备份恢复', en: 'Restore a backup' },
   'first.join': { zh: '凭入网码加入县里', en: 'Join with a token' },
   'first.joinHint': {
     zh: '县中心已经给了入网码的乡镇只需填这一页。单位名称、各村和节假日都从县里取得。',

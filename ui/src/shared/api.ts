@@ -111,6 +111,8 @@ export interface Options<Body = unknown> {
   file?: { data: Blob | string; type: string }
   /** key repeats a request that may already have arrived. */
   key?: string
+  /** bearer is a secret that goes with a file, and so has no place in the body. */
+  bearer?: string
   /** anonymous requests are never held back for a sign-in. */
   anonymous?: boolean
   signal?: AbortSignal
@@ -131,6 +133,7 @@ async function call<P extends keyof paths, M extends Method>(method: M, path: P,
   const key = o.key ?? doubtful.get(said) ?? newKey()
   const headers: Record<string, string> = method === 'get' ? {} : { 'Idempotency-Key': key }
   if (o.anonymous) headers['X-Anonymous'] = '1'
+  if (o.bearer) headers.Authorization = `Bearer ${o.bearer}`
   if (o.file) headers['Content-Type'] = o.file.type
   try {
     const { data } = await client.request(method, path as never, {

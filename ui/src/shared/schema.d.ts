@@ -688,6 +688,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/backup/copies": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The sealed archives that this box keeps for townships
+         * @description The sealed archives that this box keeps for townships. For system_admin.
+         */
+        get: operations["listBackupCopies"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/backup/copies/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * One of them, which only the township's emergency sheet opens
+         * @description One of them, which only the township's emergency sheet opens. For system_admin.
+         */
+        get: operations["getBackupCopy"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/basemap": {
         parameters: {
             query?: never;
@@ -4012,6 +4052,30 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/restore-review": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * What is missing since a restore, and what may have come back
+         * @description What is missing since a restore, and what may have come back. For system_admin, security_admin.
+         */
+        get: operations["getRestoreReview"];
+        put?: never;
+        post?: never;
+        /**
+         * Say that all of it was looked at, which ends the notice
+         * @description Say that all of it was looked at, which ends the notice. For system_admin.
+         */
+        delete: operations["finishRestoreReview"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/rewards": {
         parameters: {
             query?: never;
@@ -4412,6 +4476,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/setup/backups": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * The archives that a box which is not set up could be restored from
+         * @description The archives that a box which is not set up could be restored from. For anybody.
+         */
+        post: operations["findBackups"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/setup/clock": {
         parameters: {
             query?: never;
@@ -4432,6 +4516,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/setup/restore": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Restore one of them; the box then starts again
+         * @description Restore one of them; the box then starts again. For anybody.
+         */
+        post: operations["restoreBackup"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/setup/token": {
         parameters: {
             query?: never;
@@ -4446,6 +4550,26 @@ export interface paths {
          * @description Show a token to the county, before the box is founded. For anybody.
          */
         post: operations["tryToken"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/setup/upload": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Bring an archive to such a box; the setup code is the bearer token
+         * @description Bring an archive to such a box; the setup code is the bearer token. For anybody.
+         */
+        post: operations["uploadBackup"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5257,6 +5381,7 @@ export interface components {
             provider?: string;
             server_time: number;
             setup_needed: boolean;
+            trial?: boolean;
             version: string;
         };
         BreakGlass: {
@@ -7506,6 +7631,19 @@ export interface components {
             units: components["schemas"]["TaskUnit"][];
             who?: string;
         };
+        RestoreInput: {
+            backup: string;
+            code: string;
+            key: string;
+        };
+        RestoreReview: {
+            backup_at: number;
+            gap: number;
+            old_sheet: boolean;
+            open: boolean;
+            revived: components["schemas"]["RevivedAccess"][];
+            text: string;
+        };
         RevealInput: {
             path: string;
             reason: string;
@@ -7513,6 +7651,10 @@ export interface components {
         Revealed: {
             until: number;
             value: string;
+        };
+        RevivedAccess: {
+            id: string;
+            names: string[];
         };
         RewardLine: {
             alike: boolean;
@@ -7773,6 +7915,9 @@ export interface components {
             role: "system_admin" | "security_admin" | "audit_admin";
             username: string;
         };
+        SetupCodeInput: {
+            code: string;
+        };
         SetupInput: {
             admins: components["schemas"]["SetupAdmin"][];
             browser_time?: number;
@@ -7920,6 +8065,16 @@ export interface components {
             };
             note?: string;
             seen?: string;
+        };
+        StoredBackup: {
+            created_at: number;
+            id: string;
+            organisation: string;
+            organisation_name?: string;
+            size: number;
+        };
+        StoredBackups: {
+            items: components["schemas"]["StoredBackup"][];
         };
         SwapRequest: {
             at: number;
@@ -10072,6 +10227,73 @@ export interface operations {
             413: components["responses"]["413"];
             422: components["responses"]["422"];
             429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listBackupCopies: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StoredBackups"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getBackupCopy: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/octet-stream": string;
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {
@@ -17369,6 +17591,76 @@ export interface operations {
             };
         };
     };
+    getRestoreReview: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RestoreReview"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    finishRestoreReview: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     listRewards: {
         parameters: {
             query?: never;
@@ -18277,6 +18569,47 @@ export interface operations {
             };
         };
     };
+    findBackups: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SetupCodeInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StoredBackups"];
+                };
+            };
+            400: components["responses"]["400"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     probeClock: {
         parameters: {
             query?: never;
@@ -18318,6 +18651,45 @@ export interface operations {
             };
         };
     };
+    restoreBackup: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RestoreInput"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["400"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     tryToken: {
         parameters: {
             query?: never;
@@ -18340,6 +18712,47 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["SetupInvitation"];
+                };
+            };
+            400: components["responses"]["400"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    uploadBackup: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StoredBackup"];
                 };
             };
             400: components["responses"]["400"];

@@ -29,7 +29,7 @@ export function useSignIn() {
   const why = new URLSearchParams(location.search).get('provider')
   if (why) problem.value = t(why === 'away' ? 'sign.providerAway' : 'sign.providerRefused')
   void api.get('/box', { anonymous: true }).then((box) => {
-    organisation.value = box.organisation_name
+    organisation.value = box.organisation_name + (box.trial ? t('mark.aside', { text: t('app.trial') }) : '')
     provider.value = box.provider
     const [, user, word] = /^#demo=([^:]+):(.+)$/.exec(location.hash) ?? []
     if (!box.demo || !user || username.value) return

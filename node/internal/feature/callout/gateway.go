@@ -210,6 +210,8 @@ func (b *Callouts) tryGateway(c *route.Call, in GatewayTrial) (route.None, error
 	switch {
 	case err != nil:
 		return route.None{}, err
+	case b.app.Node.IsTrial():
+		return route.None{}, errs.ErrTrial
 	case !domain.ValidPhone(phone):
 		fault := domain.PhoneFault(phone)
 		return route.None{}, errs.Wrong("phone", "bad_phone", fault.ZH, fault.EN)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
 )
 
 // A township whose box cannot reach the window gets there through the county's box. That
@@ -36,6 +37,9 @@ func (b *Citizens) ConnectRoad(r Road) { b.detour.road.Store(&r) }
 
 // reach dials the window.
 func (b *Citizens) reach(ctx context.Context, network, address string) (net.Conn, error) {
+	if b.app.Node.IsTrial() {
+		return nil, errs.ErrTrial
+	}
 	var failed error
 	now := time.Now().UnixMilli()
 	if now-b.detour.since.Load() > directAgain.Milliseconds() {

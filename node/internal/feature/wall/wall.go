@@ -38,6 +38,7 @@ func (b *Wall) register(reg *app.Registry) {
 	b.outlooks.asked = make(chan struct{}, 1)
 	reg.Job(jobs.Job{Name: "wall.figures", Every: outlookEvery, Wake: b.outlooks.asked, Run: b.renewOutlooks})
 	reg.Health(b.WallCheck)
+	reg.Revivable("displays", b.displaysBefore)
 	reg.OnWall(records.KindOutline, records.KindDisplay)
 	reg.RecordSection(b.annotateScene)
 	reg.Copies(matter.Copy{Name: "wall"})

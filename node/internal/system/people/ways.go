@@ -19,6 +19,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -70,6 +71,9 @@ func (b *People) waysID() envelope.RecordID {
 }
 
 func (b *People) ways() (w SignInWays, err error) {
+	if ledger.IsTrial(b.Ledger) {
+		return w, nil
+	}
 	r, err := b.Record(b.waysID())
 	if errors.Is(err, errs.ErrNotFound) {
 		return w, nil
@@ -94,6 +98,9 @@ func (b *People) putWays(c *route.Call, in SignInWays) (SignInWays, error) {
 	}
 	if _, _, known := p.Kind(kindSignIn); !known {
 		return in, errs.Wrong("", "newer_rules", "请先在“县级联网”页启用新规则", "Bring the newer rules into force first, on the page County.")
+	}
+	if ledger.IsTrial(b.Ledger) {
+		return in, errs.ErrTrial
 	}
 	was, err := b.ways()
 	if in.ClientSecret == "" && in.Issuer == was.Issuer {

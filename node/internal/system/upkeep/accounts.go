@@ -18,6 +18,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/domain/clock"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -43,7 +44,8 @@ func (b *Upkeep) Describe(lang string) api.Box {
 		line = domain.Text{ZH: "本机时钟待核对 · 请系统管理员处理", EN: "The clock of this box must be checked"}
 	}
 	return api.Box{ID: fmt.Sprintf("%x", origin[1:9]), Organisation: code, OrganisationName: b.Policy.Load().Name(code),
-		SetupNeeded: b.SetupNeeded(), ServerTime: now, ClockOK: ok, Line: line.In(lang), LineBad: !well, County: joined}
+		SetupNeeded: b.SetupNeeded(), ServerTime: now, ClockOK: ok, Line: line.In(lang), LineBad: !well, County: joined,
+		Trial: ledger.IsTrial(b.Ledger)}
 }
 
 // Catalogue gives kinds, tables and roles for drawing forms.

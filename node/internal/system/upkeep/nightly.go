@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -34,7 +35,10 @@ const (
 	nightlyLook  = time.Minute      // how often the box asks itself whether one is due
 	NightlyAgain = 10 * time.Minute // until a failed one is tried again
 	nightlyLate  = 26 * time.Hour   // a day and a slow night
+	nightlyGrace = 15 * time.Minute // after a start, in which a box without a schedule may still get its backup
 	mostKept     = 400
+
+	keptWhileDamaged = 150 // nights, which stays below the life of an archive
 )
 
 // Archivist makes the archives; node has it.
@@ -108,6 +112,8 @@ type nightlyPlan struct {
 	Tried   int64        `json:"tried,omitempty"`
 	Problem *domain.Text `json:"problem,omitempty"` // of the last try
 	Alarm   int64        `json:"alarm,omitempty"`   // round of the one that stands
+
+	Copy countyCopy `json:"county,omitzero"`
 }
 
 // night is when the backup was due last.
@@ -176,7 +182,7 @@ func (b *Upkeep) SetNightly(c policy.Caller, in api.NightlyInput) (api.Nightly, 
 	err := b.changeNightly(func(p *nightlyPlan) {
 		next := nightlyPlan{Dir: in.Dir, Hour: in.Hour, Keep: in.Keep, OwnDisk: in.OwnDisk, Chosen: now, Alarm: p.Alarm}
 		if p.Dir == in.Dir {
-			next.Made, next.Name, next.Bytes = p.Made, p.Name, p.Bytes
+			next.Made, next.Name, next.Bytes, next.Copy = p.Made, p.Name, p.Bytes, p.Copy
 		}
 		*p = next
 	})
@@ -198,7 +204,7 @@ func (b *Upkeep) checkNightly(in api.NightlyInput) error {
 		wrong.Add("keep", "out_of_range", "保留份数应为 1 至 400", "Between 1 and 400 archives stay.")
 	}
 	if !filepath.IsAbs(in.Dir) {
-		wrong.Add("dir", "not_absolute", "请填写完整的目录，例如 /media/backup", "Name the whole directory, such as /media/backup.")
+		wrong.Add("dir", "not_absolute", "请填写完整的目录，例如 /media/fengqiao", "Name the whole directory, such as /media/fengqiao.")
 	}
 	if wrong.OrNil() != nil {
 		return &wrong
@@ -307,6 +313,9 @@ func (b *Upkeep) backUp(ctx context.Context, p nightlyPlan, seen uint32) {
 			),
 		}
 	} else {
+		if b.damaged() { // New archives hold the damage, and must not push out the good ones.
+			p.Keep = max(p.Keep, keptWhileDamaged)
+		}
 		name, bytes, err = (*b.Night.archivist.Load()).Make(ctx, p.Dir, p.Keep)
 	}
 	if ctx.Err() != nil { // the box stops: it is made after the next start
@@ -329,6 +338,7 @@ func (b *Upkeep) backUp(ctx context.Context, p nightlyPlan, seen uint32) {
 	if err != nil {
 		b.Log.Warn("the backup of the night failed", "err", err)
 	}
+	ledger.Signal(b.copying.wake)
 	if err := b.WatchNightly(ctx); err != nil {
 		b.Log.Warn("nobody could be told how the backup of the night went", "err", err)
 	}
@@ -340,6 +350,23 @@ func (b *Upkeep) nightlyLate(p nightlyPlan, now int64) bool {
 	return p.Dir != "" && now-max(p.Made, p.Chosen) > nightlyLate.Milliseconds() && time.Since(b.Lifecycle.Started) > nightlyLate
 }
 
+// dayWithoutBackup reports whether a box without a schedule has made no archive for a day, counted at the earliest from
+// its set-up or restore. A demo has a sheet to which nothing can be sealed, and is left alone.
+func (b *Upkeep) dayWithoutBackup(p nightlyPlan, now int64) (bool, error) {
+	demo := b.Recipient() != "" && !strings.HasPrefix(b.Recipient(), "age1")
+	emergency := b.Policy.Load().Usernames[records.BreakGlassUser] // the last thing that a set-up makes
+	if p.Dir != "" || demo || emergency.IsZero() || time.Since(b.Lifecycle.Started) < nightlyGrace {
+		return false, nil
+	}
+	setUp, err := b.Record(emergency)
+	if err != nil {
+		return false, err
+	}
+	last, err := b.LastBackup()
+	restored, _ := ledger.RestorationOf(b.Ledger)
+	return now-max(last, setUp.CreatedAt, restored.At) > nightlyLate.Milliseconds(), err
+}
+
 // WatchNightly has an alarm stand with people for as long as the backup of the
 // night is not as it should be, a new one each night.
 func (b *Upkeep) WatchNightly(ctx context.Context) error {
@@ -348,7 +375,11 @@ func (b *Upkeep) WatchNightly(ctx context.Context) error {
 	now, _ := b.Clock.Now()
 	p := b.nightlyPlan()
 	round := int64(0)
-	if p.Problem != nil || b.nightlyLate(p, now) {
+	missed, err := b.dayWithoutBackup(p, now)
+	if err != nil {
+		return err
+	}
+	if p.Problem != nil || b.nightlyLate(p, now) || missed {
 		round = p.night(now)
 	}
 	if b.Organisation() == "" || round == p.Alarm {
@@ -422,7 +453,7 @@ func (b *Upkeep) NightlyWell() bool { return b.NightlyCheck().OK }
 
 // nightlyLine: who has no organisation yet is still being set up.
 func (b *Upkeep) nightlyLine() []health.Check {
-	if b.Organisation() == "" {
+	if b.Organisation() == "" || ledger.IsTrial(b.Ledger) {
 		return nil
 	}
 	return []health.Check{b.NightlyCheck()}

@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/timesource"
@@ -89,6 +90,8 @@ func (b *Upkeep) chooseSource(ctx context.Context, in api.ClockInput) error {
 	k := b.Clock
 	if in.Source == timesource.SourceOwn {
 		in.Server = ""
+	} else if ledger.IsTrial(b.Ledger) {
+		return errs.ErrTrial
 	}
 	if err := b.ID.SetExtra(map[string]string{timesource.ExtraSource: in.Source, timesource.ExtraServer: in.Server}); err != nil {
 		return err

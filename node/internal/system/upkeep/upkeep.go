@@ -19,6 +19,7 @@ type Upkeep struct {
 
 	certificate Certificates
 	Night       Nightly
+	copying     copying
 	sure        sure // read at the start, and by rounds of Supervise
 	lost        atomic.Pointer[func(lang string) ([]api.LostDecision, error)]
 	recovery    atomic.Pointer[func() ([]domain.Text, error)]
@@ -41,6 +42,10 @@ func (b *Upkeep) prepare() {
 		jobs.Job{Name: "backup.watch", Every: nightlyLook, Run: b.WatchNightly},
 	)
 	b.joinInbox()
+	b.joinRestored()
+	b.joinCountyCopy()
+	b.Added.Health = append(b.Added.Health, b.integrityLine)
+	b.Routes = append(b.Routes, b.firstRestoreRoutes()...)
 	b.Routes = append(b.Routes, b.routes()...)
 	b.Routes = append(b.Routes, b.auditRoutes()...)
 }

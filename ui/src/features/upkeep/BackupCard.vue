@@ -6,6 +6,7 @@ import LoadState from '../../kit/LoadState.vue'
 import { api, fieldErrors } from '../../shared/api'
 import { size } from '../../shared/i18n'
 import { useResource, useTask } from '../../shared/resource'
+import TownshipBackups from './TownshipBackups.vue'
 import { t } from './words'
 
 const calm = 15_000
@@ -68,7 +69,7 @@ const end = () => run(async () => {
       <p v-if="data.name" class="soft small">{{ t('backup.last', { name: data.name, size: size(data.bytes ?? 0) }) }}</p>
       <div class="row fields">
         <label for="backup-dir">{{ t('backup.dir') }}</label>
-        <el-input id="backup-dir" v-model="form.dir" class="dir" placeholder="/media/backup" />
+        <el-input id="backup-dir" v-model="form.dir" class="dir" placeholder="/media/fengqiao" />
         <label for="backup-hour">{{ t('backup.hour') }}</label>
         <el-input-number id="backup-hour" v-model="form.hour" :min="0" :max="23" controls-position="right" @change="touched = true" />
         <label for="backup-keep">{{ t('backup.keep') }}</label>
@@ -91,6 +92,7 @@ const end = () => run(async () => {
       </p>
       <p class="soft small">{{ t('backup.hint') }}</p>
     </form>
+    <TownshipBackups />
   </section>
 </template>
 

@@ -12,11 +12,13 @@ import { useResource, useTask } from '../../shared/resource'
 import { useSession } from '../../shared/stores/session'
 import type { Check } from '../../shared/types'
 import BackupCard from './BackupCard.vue'
+import RestoredCard from './RestoredCard.vue'
 import { t, type Key } from './words'
 
 const calm = 15_000
 const busyPause = 2_000 // while the index is rebuilt, its progress is worth watching
 const session = useSession()
+const reviews = session.has('system_admin') || session.has('security_admin')
 const { data, problem, trace, load } = useResource(() => api.get('/health'))
 const { busy, problem: refused, run } = useTask()
 let timer = 0
@@ -78,6 +80,7 @@ const wallKey = (w: { name: string; seen_at: number }) => `${w.name} ${w.seen_at
   </PageHead>
   <div v-if="!data" class="card"><LoadState :problem="problem" :trace="trace" :rows="8" @retry="load" /></div>
   <div v-else class="stack">
+    <RestoredCard v-if="reviews && data.checks.some((c) => c.name === 'restored')" @done="load" />
     <FirstDay page="admin/health" />
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <section class="card">

@@ -115,9 +115,10 @@ export const t = dictionary({
   'backup.end': { zh: '停止每夜备份', en: 'End it' },
   'backup.endSure': { zh: '以后不再自动备份？已有的备份保留。', en: 'Make no backup by night any more? The archives stay.' },
   'backup.hint': {
-    zh: '把 U 盘或移动硬盘接在本机上，在这里指定一次即可。每份写完后读回核对，之后才清理多出的旧备份。备份是加密的，只有密钥封存单上的密钥能打开。',
+    zh: '把 U 盘或移动硬盘（exFAT）命名为 FENGQIAO，接在本机上，在这里指定一次即可。每份写完后读回核对，之后才清理多出的旧备份。备份是加密的，只有密钥封存单上的密钥能打开。',
     en:
-      'Plug a stick or disk into the box and name it here once. Each archive is read back after writing, and only then do ' +
+      'Plug in an exFAT stick or disk with the label FENGQIAO, and choose it here once. ' +
+      'Each archive is read back after writing, and only then do ' +
       'old ones go. Archives are sealed: only the key on the emergency sheet opens them.',
   },
   'clockset.compared': { zh: '上次人工核对', en: 'Last compared by a person' },

@@ -2,6 +2,7 @@ import type zh from './zh'
 
 const en: Record<keyof typeof zh, string> = {
   'app.name': 'Command centre',
+  'app.trial': 'trial copy',
   'app.demo': 'Demonstration: all people and matters are invented',
   'mark.and': ', ',
   'mark.also': '; ',

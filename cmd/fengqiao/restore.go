@@ -1,0 +1,116 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+
+	"github.com/spf13/cobra"
+
+	"github.com/fengqiao/fengqiao/backup"
+	"github.com/fengqiao/fengqiao/node"
+)
+
+func backupRestore() *cobra.Command {
+	var dir string
+	var trial bool
+	c := &cobra.Command{
+		Use:   "restore FILE",
+		Short: "恢复到空目录或还没有设置的新机 / restore into an empty directory, or a box that was never set up",
+		Args:  cobra.ExactArgs(1),
+		RunE: func(c *cobra.Command, args []string) error {
+			if _, err := backup.ReadHeader(args[0]); err != nil { // before somebody types the key
+				return err
+			}
+			secret, err := askSecret(c)
+			if err != nil {
+				return err
+			}
+			restore := node.Restore
+			if trial {
+				restore = node.RestoreTrial
+			}
+			var r backup.Report
+			_, err = handOver(dir, func() (err error) {
+				r, err = restore(c.Context(), args[0], secret, dir, percent("恢复 / restore"))
+				return err
+			})
+			statusLine("")
+			if err != nil {
+				return err
+			}
+			return printRestored(c.OutOrStdout(), r, dir, trial)
+		},
+	}
+	dataFlag(c, &dir)
+	c.Flags().BoolVar(&trial, "trial", false, "演练副本：不与外界联系，也不制作备份 / a copy for trials and training that contacts nobody and makes no backups")
+	return c
+}
+
+func printRestored(out io.Writer, r backup.Report, dir string, trial bool) error {
+	start, port, err := startRestored(dir, trial)
+	if err != nil {
+		return err
+	}
+	made := r.Header.Created.Local().Format("2006-01-02 15:04")
+	fmt.Fprintf(out, "已恢复 / restored: %s, %s, %d 文件 files\n", r.Header.Organisation, made, r.Files)
+	if trial {
+		fmt.Fprintln(out, "这是演练副本，不与外界联系。其中是真实的个人信息，用完请删除这个目录。\n"+
+			"This is a trial copy and contacts nobody. It holds real personal data, so delete the directory after use.")
+	} else {
+		fmt.Fprintf(out, "%s 以后办理的内容不在这份备份里。/ Work done after %[1]s is not in this backup.\n", made)
+	}
+	fmt.Fprintf(out, "下一步 / next:\n  1. %s\n", start)
+	fmt.Fprintf(out, "  2. 用浏览器打开，用原来的账号登录 / open it and sign in as before: https://%s/app\n", reachable(":"+port))
+	if !trial {
+		fmt.Fprintln(out, "  3. 系统管理员在“运行状态”页逐项核对，并重新设置每夜备份 / "+
+			"as system administrator, go through the list on the page Health, and set the nightly backup again")
+	}
+	return nil
+}
+
+// startRestored returns the command that serves a restored directory to the LAN, and the port on which it then answers.
+func startRestored(dir string, trial bool) (command, port string, err error) {
+	if isPackageDir(dir) {
+		return "systemctl start fengqiao", pagesPort, nil
+	}
+	if port = pagesPort; trial {
+		port = "8444" // The real box may run on this machine.
+	}
+	command = commandLine(dir, "serve", "--listen", ":"+port, "--tls")
+	k, err := keeperOf(dir)
+	if err == nil && os.Geteuid() == 0 && k.uid != 0 {
+		command = "runuser -u " + k.name() + " -- " + command
+	}
+	return command, port, err
+}
+
+func isPackageDir(dir string) bool {
+	given, err := os.Stat(dir)
+	packaged, missing := os.Stat(packageDir)
+	return err == nil && missing == nil && os.SameFile(given, packaged)
+}
+
+// acrossRestore runs serve again after a restore on the first-run page, because the restored box has other certificates.
+// Under systemd the process ends instead, and the unit starts it again.
+func acrossRestore(dir *string, serve func(*cobra.Command, []string) error) func(*cobra.Command, []string) error {
+	return func(c *cobra.Command, args []string) error {
+		for whole := c.Context(); ; {
+			if err := ownDirectory(*dir); err != nil {
+				return err
+			}
+			if err := node.FinishRestore(*dir); err != nil {
+				return oursToOpen(*dir, err)
+			}
+			life, end := context.WithCancel(whole)
+			c.SetContext(life)
+			err := serve(c, args)
+			end()
+			if !errors.Is(err, node.ErrRestored) || managed() {
+				return err
+			}
+		}
+	}
+}

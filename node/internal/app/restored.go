@@ -1,0 +1,16 @@
+package app
+
+import (
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+)
+
+// Revivable adds a kind of access to the list that administrators review after a restore.
+// names returns those that were made before a time and work now.
+func (r *Registry) Revivable(id string, names func(before int64) ([]string, error)) {
+	hooks := &r.open().ViewHooks
+	hooks.Revivable = append(hooks.Revivable, view.Revivable{ID: id, Names: names})
+}
+
+// IsTrial reports whether the box is a trial copy. Whatever dials outside a background job must then refuse with errs.ErrTrial.
+func (n Node) IsTrial() bool { return ledger.IsTrial(n.core.Ledger) }

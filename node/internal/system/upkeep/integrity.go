@@ -1,0 +1,63 @@
+package upkeep
+
+import (
+	"encoding/json"
+	"time"
+
+	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+)
+
+// keyLastCheck is where local.db keeps the result of the newest check for damage.
+const keyLastCheck = "last_check"
+
+// CheckResult is how a check for damage ended.
+type CheckResult struct {
+	At      int64 `json:"at"` // Unix ms; 0 before the first check
+	Damaged bool  `json:"damaged"`
+}
+
+// LastCheck returns the result of the newest check, made in the background or at the terminal.
+func LastCheck(b *Upkeep) (last CheckResult, err error) {
+	raw, found, err := b.Local.Get(records.BucketBox, []byte(keyLastCheck))
+	if !found || err != nil {
+		return last, err
+	}
+	return last, json.Unmarshal(raw, &last)
+}
+
+// NoteCheck keeps the result of a check that has just ended.
+func NoteCheck(b *Upkeep, damaged bool) error {
+	now, _ := b.Clock.Now()
+	raw, err := json.Marshal(CheckResult{At: now, Damaged: damaged})
+	if err != nil {
+		return err
+	}
+	return b.Local.Put(records.BucketBox, []byte(keyLastCheck), raw, time.Time{})
+}
+
+// damaged also counts a result that cannot be read.
+func (b *Upkeep) damaged() bool {
+	last, err := LastCheck(b)
+	return err != nil || last.Damaged
+}
+
+// integrityLine names no file or record, because /readyz shows it to anybody.
+func (b *Upkeep) integrityLine() []health.Check {
+	last, err := LastCheck(b)
+	at := time.UnixMilli(last.At).In(records.Local).Format("2006-01-02 15:04")
+	line := health.Check{Name: "integrity"}
+	switch {
+	case err != nil:
+		line.Text = health.Say("上次核查的结果读不出来：请在本机终端执行 fengqiao check",
+			"The result of the last check cannot be read. Run fengqiao check at the terminal.")
+	case last.At == 0:
+		return nil
+	case last.Damaged:
+		line.Text = health.Say("%s 发现数据损坏：请保留现有备份，在本机终端执行 fengqiao check，按它的提示处理",
+			"Damage was found on %s. Keep the backups that you have, run fengqiao check at the terminal, and do what it says.", at)
+	default:
+		line.OK, line.Text = true, health.Say("%s 核查，没有发现损坏", "no damage was found on %s", at)
+	}
+	return []health.Check{line}
+}
