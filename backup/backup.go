@@ -20,6 +20,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 
 	"filippo.io/age"
 	"github.com/klauspost/compress/zstd"
@@ -531,8 +532,11 @@ func (m *manifest) compare(h Header, sums map[string]string) error {
 // and case do not matter. The prefix has dashes of its own.
 func Normalise(secret string) string {
 	s := strings.ToUpper(strings.Map(func(r rune) rune {
-		if r == ' ' || r == '-' || r == '\n' || r == '\t' || r == '\r' {
+		if unicode.IsSpace(r) || unicode.Is(unicode.Dash, r) || r == '\uFEFF' {
 			return -1
+		}
+		if '！' <= r && r <= '～' { // the full-width letters and digits of a Chinese input method
+			return r - '！' + '!'
 		}
 		return r
 	}, secret))

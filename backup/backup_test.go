@@ -197,3 +197,9 @@ func TestExpired(t *testing.T) {
 		t.Error("a file that is no archive is listed")
 	}
 }
+
+func TestKeyTypedWithAChineseInputMethod(t *testing.T) {
+	if got := Normalise("ａｇｅ－Ｓ\u3000ECRET —KEY— １7dmy\r\n"); got != "AGE-SECRET-KEY-17DMY" {
+		t.Error(got)
+	}
+}

@@ -114,3 +114,8 @@ func acrossRestore(dir *string, serve func(*cobra.Command, []string) error) func
 		}
 	}
 }
+
+// restoreSteps stand on an emergency sheet that the terminal prints.
+const restoreSteps = `机器坏了：在新机器上装好安装包，插上备份盘，以 root 执行 / to restore: install the package, plug in the backup drive, and run as root
+  fengqiao init; systemctl start fengqiao; fengqiao setup-code
+再打开 https://新机器的地址:8443/setup，选“从备份恢复” / then open https://ADDRESS:8443/setup and choose "Restore a backup"`

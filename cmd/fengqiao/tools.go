@@ -410,6 +410,7 @@ func sheetCommand() *cobra.Command {
 				for _, code := range s.Codes {
 					fmt.Fprintf(out, "  %s\n", code)
 				}
+				fmt.Fprintln(out, restoreSteps)
 				fmt.Fprintln(
 					out,
 					"只显示这一次。请抄录或打印后封存；此前的备份仍须用旧密钥封存单打开，请立即重新备份。\n"+
