@@ -214,7 +214,7 @@ var owners = map[string][]string{
 	"go.etcd.io/bbolt":              {"node/store", "node/internal/window", "cluster"},
 	"github.com/fxamacker/cbor":     {"cluster/envelope"},
 	"github.com/shirou/gopsutil":    {"node/httpapi"},
-	"github.com/prometheus":         {"node/httpapi"},
+	"github.com/prometheus":         {"node/httpapi", "node/internal/window"},
 	"github.com/swaggest":           {"node/httpapi"},
 	"github.com/santhosh-tekuri":    {"node/httpapi"},
 	"github.com/goccy/go-yaml":      {"node/catalog"},

@@ -97,6 +97,7 @@ func (w *Window) people() http.Handler {
 	mux.HandleFunc("GET /{town}/reading", w.show(w.reading))
 	mux.HandleFunc("GET /receipt", w.show(w.ask))
 	mux.HandleFunc("POST /receipt", w.show(w.receipt))
+	w.addMonitors(mux)
 	for _, name := range []string{"window.css", "window.js"} {
 		mux.HandleFunc("GET /"+name, asset(name))
 	}
