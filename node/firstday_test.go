@@ -129,9 +129,10 @@ func TestTownshipJoinsWithATokenAlone(t *testing.T) {
 			until(t, "the level is not raised", func() bool { return county.County().RaiseLevel(ctx, envelope.Level, false) == nil })
 		}
 		awaitName(t, town, townA+"201", "先进村")
-		if years := town.Box.CalendarYears(); len(years.Shipped) > 0 {
-			t.Errorf("level %d: the township lacks the holidays of %v", level, years.Shipped)
-		}
+		until(t, "the township lacks the county's holidays", func() bool { return len(town.Box.CalendarYears().Items) >= 2 })
+		own := `{"year":2026,"papers":[],"days":[{"name":"三月三","date":"2026-04-20","isOffDay":true}]}`
+		refused(t, "calendar_elsewhere", town.Box.ImportCalendar(ctx, town.Box.Technician(), []byte(own)))
+		refused(t, "calendar_elsewhere", town.Box.AdoptHolidays(ctx, town.Box.Technician()))
 	}
 }
 

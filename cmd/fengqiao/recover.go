@@ -243,6 +243,7 @@ func followRecovery(c *cobra.Command, door *control.Client, p api.CountyRecovery
 		sum,
 		boxes,
 	)
-	fmt.Fprintln(out, "现在只有一台有表决权，请尽快再给两台 / one box votes now, let two more do so soon: fengqiao county promote --data DIR BOX")
+	fmt.Fprintf(out, "现在只有一台有表决权，请尽快再给两台（BOX 换成单位代码）/ one box votes now, let two more do so soon, with their codes as BOX: %s\n",
+		commandLine(c.Flag("data").Value.String(), "county promote", "BOX"))
 	return nil
 }

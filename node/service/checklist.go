@@ -26,8 +26,6 @@ func (b *Box) Checklist(county api.County, lang string) (api.Checklist, error) {
 	displays, _ := b.DisplaysHeard()
 	nightly := b.Nightly(lang)
 	units := unitsByLevel(p, own)
-	phoneless := len(slices.DeleteFunc(append([]*policy.Organisation{p.ByCode[own]}, units[domain.LevelStation]...),
-		func(o *policy.Organisation) bool { return o == nil || o.Phone != "" }))
 
 	var list api.Checklist
 	add := func(id string, done bool, role, page string, title, text domain.Text) {
@@ -48,14 +46,14 @@ func (b *Box) Checklist(county api.County, lang string) (api.Checklist, error) {
 		add("committee", len(units[domain.LevelCommittee]) > 0, system, organisations, say("调解委员会", "Mediation committee"),
 			say("没有调委会就不能登记调解案件。", "Add one, since no mediation case can be entered without it."))
 	}
-	add("telephones", phoneless == 0, system, organisations, say("公开电话", "Public telephones"),
-		say("本单位和各站所都要填，断网时靠它联系。还缺 %d 个。", "This office and each station need one for when a line is cut. Still missing: %d.", phoneless))
+	phones, whose := phonesMissing(p, own, units[domain.LevelStation])
+	add("telephones", phones == 0, system, organisations, say("公开电话", "Public telephones"), whose)
 	add("people", staffed(p, own, domain.RoleDutyOfficer) && staffed(p, own, domain.RoleLeader), domain.RoleSecurityAdmin, "admin/accounts",
 		say("人员", "People"), say("至少为一名值班员和一名领导建立账号。", "Add accounts for at least a duty officer and a leader."))
 	add("roster", rostered, domain.RoleDutyOfficer, "duty/roster", say("排班", "Roster"),
 		say("排好最初几天的班，告警才知道找谁。", "Plan the first shifts, so that the box knows who is on duty."))
-	add("holidays", holidays, system, "admin/calendar", say("节假日", "Holidays"),
-		say("没有 %d 年的放假安排，时限只能估算。", "Without the holidays of %d, deadlines are estimates.", year))
+	add("holidays", holidays, system, "admin/calendar", say("%d 年节假日", "Holidays of %d", year),
+		say("没有放假安排，时限只能估算。联网的乡镇用县里的日历。", "Without them, deadlines are estimates. In a county, the county's calendar counts."))
 	add("backup", nightly.Dir != "" && nightly.MadeAt > 0, system, "admin/health", say("每夜备份", "Nightly backup"),
 		say("插上备份盘，设好每夜备份，并做成第一份。", "Plug in a drive, set up the nightly backup, and let it make the first archive."))
 	if county.Joined || b.IsCounty(own) { // A township that works alone has no recovery code.
@@ -64,6 +62,27 @@ func (b *Box) Checklist(county api.County, lang string) (api.Checklist, error) {
 	}
 	add("wall", displays > 0, system, "admin/displays", say("大屏", "Wall"), say("接入指挥中心的大屏。", "Connect the display of the command centre."))
 	return list, nil
+}
+
+// phonesMissing counts the offices that lack a public telephone, and says who enters them.
+// In a county, a township's own number is on a record that the county maintains.
+func phonesMissing(p *policy.Policy, own string, stations []*policy.Organisation) (int, domain.Text) {
+	offices := append([]*policy.Organisation{p.ByCode[own]}, stations...)
+	text := domain.Text{ZH: "本单位和各站所都要填，断网时靠它联系。", EN: "This office and each station need one for when a line is cut. "}
+	switch {
+	case p.Members == nil:
+	case p.Members.County == own:
+		for _, township := range p.MemberTenants() {
+			if township != own {
+				offices = append(offices, p.ByCode[township])
+			}
+		}
+		text = domain.Text{ZH: "本单位、各站所和已加入的乡镇都要填。", EN: "This office, each station and each township that has joined need one. "}
+	default:
+		text = domain.Text{ZH: "各站所的在本机填写，本乡镇的请县中心填写。", EN: "Enter each station's here, and ask the county to enter this township's. "}
+	}
+	missing := len(slices.DeleteFunc(offices, func(o *policy.Organisation) bool { return o == nil || o.Phone != "" }))
+	return missing, health.Say(text.ZH+"还缺 %d 个。", text.EN+"Still missing: %d.", missing)
 }
 
 // unitsByLevel returns the open organisations that a tenant has directly or further below it. A county's townships are

@@ -35,6 +35,7 @@ const token = ref('') // of a box that was founded in order to join
 function foundedToJoin(made: Sheet, given: string) {
   token.value = given
   sheet.value = made
+  window.scrollTo(0, 0) // The button was at the foot of a long page.
 }
 const at = ref(0)
 const problem = ref('')

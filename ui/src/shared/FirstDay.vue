@@ -42,7 +42,8 @@ const manualOf = (path: string) => `${manual()}/${pages.find((p) => p.path === p
         <b>{{ item.title }}</b>
         <span class="soft">{{ item.done ? t('first.done') : item.text }}</span>
         <span>{{ item.who }}</span>
-        <a v-if="!session.has(item.role)" :href="manualOf(item.page)" target="_blank" rel="noopener">{{ t('first.how') }}</a>
+        <span v-if="item.done" />
+        <a v-else-if="!session.has(item.role)" :href="manualOf(item.page)" target="_blank" rel="noopener">{{ t('first.how') }}</a>
         <span v-else-if="item.page === props.page" class="soft">{{ t('first.below') }}</span>
         <RouterLink v-else :to="`/${item.page}`">{{ t('first.go') }}</RouterLink>
       </li>

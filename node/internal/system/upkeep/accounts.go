@@ -223,6 +223,9 @@ func (b *Upkeep) ImportCalendar(ctx context.Context, c policy.Caller, data []byt
 
 // storeYear writes a year's calendar record, and derives every due time again.
 func (b *Upkeep) storeYear(ctx context.Context, c policy.Caller, y clock.Year) (err error) {
+	if err := b.checkYearIsOurs(y.Number()); err != nil {
+		return err
+	}
 	b.Flow.Deriving.Lock()
 	fields := map[string]any{"days": y.Lines(), "papers": y.Papers()}
 	if _, known := b.Policy.Load().Years[y.Number()]; known {

@@ -2,10 +2,13 @@ package upkeep
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain/clock"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/health"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 )
@@ -21,8 +24,12 @@ func (b *Upkeep) holidayRoute() route.Route {
 		})
 }
 
-// shippedYears returns the years of the release that the calendar lacks.
+// shippedYears returns the years of the release that the calendar lacks. In a county they are
+// offered at the county's box alone, because whoever stores a year maintains it for all.
 func (b *Upkeep) shippedYears() ([]clock.Year, error) {
+	if !b.AdoptsKinds() {
+		return nil, nil
+	}
 	years, err := clock.Published()
 	return slices.DeleteFunc(years, func(y clock.Year) bool {
 		_, has := b.Policy.Load().Years[y.Number()]
@@ -32,6 +39,9 @@ func (b *Upkeep) shippedYears() ([]clock.Year, error) {
 
 // AdoptHolidays adds the years that ship with the release. A year that the office has imported stays as it is.
 func (b *Upkeep) AdoptHolidays(ctx context.Context, c policy.Caller) error {
+	if p := b.Policy.Load(); p.Members != nil && !b.AdoptsKinds() {
+		return calendarElsewhere(p.Name(p.Members.County))
+	}
 	years, err := b.shippedYears()
 	if err != nil {
 		return err
@@ -42,4 +52,22 @@ func (b *Upkeep) AdoptHolidays(ctx context.Context, c policy.Caller) error {
 		}
 	}
 	return nil
+}
+
+// checkYearIsOurs refuses to change a year that another box of the county maintains.
+func (b *Upkeep) checkYearIsOurs(year int) error {
+	r, err := b.Record(calendarID(year))
+	switch {
+	case errors.Is(err, errs.ErrNotFound):
+		return nil
+	case err == nil && !b.Sits(r.Custodian):
+		return calendarElsewhere(b.NameOf(r.Custodian))
+	}
+	return err
+}
+
+func calendarElsewhere(keeper string) error {
+	return &policy.CountyError{Code: "calendar_elsewhere", Text: health.Say(
+		"全县用同一份工作日历，由%s维护。请那里的系统管理员导入，本机随后自动更新",
+		"The whole county uses one work calendar, which %s maintains. Ask the system administrator there; this box then follows", keeper)}
 }
