@@ -2,6 +2,7 @@
 // organisations.
 import { readFileSync } from 'node:fs'
 import { assert, until } from './kit.mjs'
+import { lookAtPrint } from './picture.mjs'
 
 const year = JSON.stringify({
   year: 2027,
@@ -70,6 +71,20 @@ export async function adminTests({ url, context, signIn, test }) {
     await grid.waitForSelector('article')
     assert(/椅〔\d{4}〕\d{3}号/.test(await grid.locator('header.card').innerText()), 'no record of the new kind')
     await grid.context().close()
+  })
+
+  await test('box health prints as a sheet to sign, which counts the checks that fail', async () => {
+    const page = await signIn(await context(), 'sysadmin', '/app/admin/health')
+    await page.getByRole('button', { name: '打印验收单' }).waitFor()
+    await page.emulateMedia({ media: 'print' })
+    const sheet = page.locator('.acceptance')
+    await sheet.getByRole('heading', { name: '枫桥镇综合指挥中心主机验收单' }).waitFor()
+    await lookAtPrint(page, 'acceptance-sheet')
+    const text = await sheet.innerText()
+    const [passed, failed] = [/✓ 通过/g, /▲ 未通过/g].map((mark) => text.match(mark)?.length ?? 0)
+    assert(passed > 3 && text.includes(`自检 ${passed + failed} 项，${failed ? `${failed} 项未通过` : '全部通过'}`), text)
+    assert(!(await page.locator('button:visible, input:visible').count()), 'controls are printed')
+    await page.context().close()
   })
 
   await test('organisations stand as a tree; divisions are imported', async () => {

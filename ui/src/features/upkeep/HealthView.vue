@@ -4,6 +4,7 @@ import { computed, onBeforeUnmount, onMounted } from 'vue'
 import DataTable from '../../kit/DataTable.vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
+import PrintButton from '../../kit/PrintButton.vue'
 import type { Column } from '../../kit/table'
 import { api } from '../../shared/api'
 import FirstDay from '../../shared/FirstDay.vue'
@@ -11,6 +12,7 @@ import { dateTime, size } from '../../shared/i18n'
 import { useResource, useTask } from '../../shared/resource'
 import { useSession } from '../../shared/stores/session'
 import type { Check } from '../../shared/types'
+import AcceptanceSheet from './AcceptanceSheet.vue'
 import BackupCard from './BackupCard.vue'
 import RestoredCard from './RestoredCard.vue'
 import { t, type Key } from './words'
@@ -64,6 +66,12 @@ const figures = computed(() => {
     { title: t('admin.running'), value: h.version, hint: t('admin.started', { time: dateTime(h.started_at) }) },
   ]
 })
+const facts = computed(() => [
+  { title: t('acceptance.address'), value: location.host },
+  { title: t('admin.running'), value: data.value?.version ?? '' },
+  { title: t('acceptance.machine'), value: bars.value.map((b) => b.text).join(' · ') },
+  { title: t('admin.walls'), value: data.value?.walls.map((w) => w.name).join(' · ') || t('admin.noWalls') },
+])
 const columns = computed<Column<NonNullable<typeof data.value>['walls'][number]>[]>(() => [
   { id: 'name', title: t('admin.displayName'), text: (w) => w.name },
   { id: 'seen', title: t('admin.seen'), text: (w) => dateTime(w.seen_at) },
@@ -75,11 +83,12 @@ const wallKey = (w: { name: string; seen_at: number }) => `${w.name} ${w.seen_at
 </script>
 
 <template>
-  <PageHead>
+  <PageHead class="noprint">
     <span v-if="data" class="soft small">{{ t('common.asof') }} <time>{{ dateTime(data.server_time) }}</time></span>
+    <PrintButton v-if="data && !problem" :text="t('acceptance.print')" />
   </PageHead>
   <div v-if="!data" class="card"><LoadState :problem="problem" :trace="trace" :rows="8" @retry="load" /></div>
-  <div v-else class="stack">
+  <div v-else class="stack noprint">
     <RestoredCard v-if="reviews && data.checks.some((c) => c.name === 'restored')" @done="load" />
     <FirstDay page="admin/health" />
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
@@ -116,6 +125,7 @@ const wallKey = (w: { name: string; seen_at: number }) => `${w.name} ${w.seen_at
     </section>
     <p class="small"><a href="/licences.txt" target="_blank">{{ t('admin.licences') }}</a></p>
   </div>
+  <AcceptanceSheet v-if="data" :checks="data.checks" :facts="facts" :at="data.server_time" />
 </template>
 
 <style scoped>
