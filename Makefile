@@ -16,7 +16,7 @@ DEMO    ?= tmp/demo
 export CGO_ENABLED := 0
 export GOFLAGS     += -trimpath
 
-.PHONY: help run dev build ui pages pictures api deb clean vuln measures setup-e2e setup-font
+.PHONY: help run dev build ui pages pictures api deb release clean vuln measures setup-e2e setup-font
 .PHONY: test test-full test-lint test-go test-race test-ui test-e2e test-deb
 .PHONY: faults faults-possible faults-box faults-county-1 faults-county-2 judges
 .PHONY: bench bench-ui bench-county bench-search bench-large
@@ -246,7 +246,12 @@ api: ui/node_modules/.installed ## write the OpenAPI document and the TypeScript
 	cd ui && npm run api
 
 deb: build ## a Debian package in dist/
-	packaging/deb/build.sh $(VERSION)
+	packaging/release/package.sh $(BIN) $(VERSION) $$($(GO) env GOARCH) deb
+
+ARCHS ?= amd64 arm64 loong64
+
+release: ui ## tarballs, deb and rpm for every architecture in dist/, with an SBOM and checksums
+	packaging/release/release.sh $(VERSION) $(ARCHS)
 
 clean: ## remove what was built and the demo's data
 	rm -rf bin dist tmp ui/dist/assets ui/dist/.built

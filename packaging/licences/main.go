@@ -6,12 +6,14 @@ import (
 	_ "embed"
 	"encoding/json"
 	"errors"
+	"flag"
 	"fmt"
 	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"slices"
 	"strings"
 )
@@ -28,13 +30,15 @@ type part struct {
 func (p part) String() string { return strings.TrimSpace(p.Path + " " + p.Version) }
 
 func main() {
-	if err := write(os.Stdout); err != nil {
+	sbom := flag.String("sbom", "", "write a CycloneDX SBOM of this version instead of the notices")
+	flag.Parse()
+	if err := write(os.Stdout, *sbom); err != nil {
 		fmt.Fprintln(os.Stderr, "licences:", err)
 		os.Exit(1)
 	}
 }
 
-func write(out io.Writer) error {
+func write(out io.Writer, sbomOf string) error {
 	modules, err := modules("./cmd/fengqiao")
 	if err != nil {
 		return err
@@ -42,6 +46,9 @@ func write(out io.Writer) error {
 	packages, err := packages("ui")
 	if err != nil {
 		return err
+	}
+	if sbomOf != "" {
+		return writeSBOM(out, sbomOf, runtime.Version(), modules, packages)
 	}
 	texts, err := group(slices.Concat(modules, packages))
 	if err != nil {

@@ -27,9 +27,11 @@ clean() {
 }
 trap clean EXIT
 
-export DEB_COMPRESS=none
+export DEB_COMPRESS=none # for the script of the release
 version="$(packaging/version.sh)"
-new="$(packaging/deb/build.sh "$version")"
+new="$(packaging/release/package.sh bin/fengqiao "$version" "$(go env GOARCH)" deb)"
+packed="$(sha256sum "$new")"
+[ "$packed" = "$(sha256sum "$(packaging/release/package.sh bin/fengqiao "$version" "$(go env GOARCH)" deb)")" ] || fail "two builds differ"
 # The upgrade comes from the package of the given release, under the version that it had, around today's program.
 released="${1:?usage: deb.sh COMMIT}"
 was="$(mktemp -d)"

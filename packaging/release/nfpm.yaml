@@ -1,0 +1,29 @@
+# The deb and rpm packages. package.sh lays out their files in a directory and sets the variables.
+name: fengqiao
+arch: ${ARCH}
+version: ${VERSION}
+version_schema: none
+maintainer: Fengqiao <maintainers@fengqiao.invalid>
+section: admin
+priority: optional
+license: Apache-2.0
+description: |-
+  township command centre appliance (综合指挥中心)
+  One self-contained program for the comprehensive command centre of a
+  Chinese township: intake, flow, mediation, search, duty and wall.
+contents:
+  - {src: "${FILES}/usr/bin/*", dst: /usr/bin/, expand: true}
+  - {src: "${FILES}/usr/sbin/*", dst: /usr/sbin/, expand: true}
+  - {src: "${FILES}/usr/lib/systemd/system/*", dst: /usr/lib/systemd/system/, expand: true}
+  - {src: "${FILES}/usr/share/doc/fengqiao", dst: /usr/share/doc/fengqiao, type: tree, expand: true}
+# The dpkg and rpm of older Kylin and UOS systems read gzip, but not zstd.
+deb: {compression: gzip}
+rpm: {compression: gzip, buildhost: fengqiao.invalid}
+scripts:
+  preinstall: packaging/deb/preinst
+  postinstall: packaging/deb/postinst
+  preremove: packaging/deb/prerm
+  postremove: packaging/deb/postrm
+overrides:
+  deb: {depends: [adduser], recommends: [fonts-noto-cjk]}
+  rpm: {depends: [shadow-utils], recommends: [google-noto-serif-cjk-ttc-fonts]}
