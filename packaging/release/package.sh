@@ -21,6 +21,7 @@ docs=$FILES/usr/share/doc/fengqiao
 install -D -m 0755 "$program" "$FILES/usr/bin/fengqiao"
 install -D -m 0755 -t "$FILES/usr/sbin" packaging/kiosk/fengqiao-kiosk
 install -D -m 0644 -t "$FILES/usr/lib/systemd/system" packaging/systemd/*
+install -D -m 0644 -t "$FILES/usr/lib/udev/rules.d" packaging/udev/*
 install -D -m 0644 LICENSE "$docs/copyright"
 gzip -9nc ui/public/licences.txt >"$docs/licences.txt.gz"
 find "$FILES" -exec touch -d "@$SOURCE_DATE_EPOCH" {} +
