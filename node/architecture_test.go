@@ -77,6 +77,7 @@ var doors = map[string][]string{
 	"packaging/released":   {},                       // finds the release in the field; tests hold today's code against it
 	"node/audit":           {"cluster/envelope", "cluster/envelope/disk", "cluster/envelope/frame"},
 	"node/certs":           {},
+	"node/upgrade":         {"cluster/envelope/disk", "node/domain"},
 	"node/service": {
 		"cluster/envelope",
 		"cluster/envelope/disk",
@@ -99,8 +100,9 @@ var doors = map[string][]string{
 		"node/store",
 	},
 	"node/httpapi": {"cluster/envelope", "node/api", "node/domain", "node/domain/screen", "node/internal/route", "node/service",
-		"ui/manual"},
-	"node/control": {"cluster/envelope", "node/api", "node/audit", "node/domain", "node/service", "node/sheet", "node/store"},
+		"node/internal/rollout", "node/upgrade", "ui/manual"},
+	"node/control": {"cluster/envelope", "node/api", "node/audit", "node/domain", "node/service", "node/sheet", "node/store",
+		"node/internal/rollout"},
 	"node": {
 		"cluster",
 		"cluster/envelope",
@@ -116,6 +118,7 @@ var doors = map[string][]string{
 		"node/httpapi",
 		"node/identity",
 		"node/internal/printing",
+		"node/internal/rollout",
 		"node/internal/window",
 		"node/service",
 		"node/store",
@@ -144,7 +147,7 @@ var doors = map[string][]string{
 var layers = []string{
 	"errs jobs", "health", "records", "pdf",
 	"countylink deidentify diskspace figure media passwords printing statute thumbnail timesource wire",
-	"muster window",
+	"muster rollout window",
 	"policy sessions", "route", "ledger", "facts lookup", "custody", "files", "matter", "tally", "view", "intake",
 	"app", "roster", "incident integration rounds", "feature system", "fixture", "apptest",
 }
@@ -171,6 +174,7 @@ var ground = []string{
 	"node/seal",
 	"node/sheet",
 	"node/store",
+	"node/upgrade",
 	"search/fold",
 }
 

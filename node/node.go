@@ -45,6 +45,8 @@ type Options struct {
 	// It returns at once, so that whoever caused it has an answer. nil: the
 	// process ends as by Fatal.
 	Restart func(why error)
+	// Programs is the directory of root's installer, see package upgrade. Without one the box takes no upgrade file.
+	Programs string
 }
 
 // TLS is how a node serves its LAN.
@@ -137,6 +139,7 @@ func New(o Options) (*Node, error) {
 	}
 	ctx, stop := context.WithCancel(context.Background())
 	n := &Node{Box: box, handler: server.Handler(), index: index, county: part, tls: o.TLS, stop: stop}
+	part.connectUpgrades(o, n.handler, log)
 	if err := n.county.open(); err != nil {
 		stop()
 		return nil, errors.Join(err, l.Close(), index.Close(), box.Close())
@@ -144,6 +147,7 @@ func New(o Options) (*Node, error) {
 	inside := door(box, o.Version)
 	inside.County = n.county
 	n.work.Go(func() { serveDoor(ctx, l, inside, log) })
+	n.work.Go(func() { part.upgrades.Run(ctx) })
 	n.work.Go(func() { index.Follow(ctx, source{box}, log) })
 	n.work.Go(func() { box.KeepNightly(ctx) })
 	n.work.Go(func() { part.compareClock(ctx) })

@@ -46,6 +46,10 @@ func main() {
 	if version == "dev" {
 		version = installed()
 	}
+	if err := runSuccessor(); err != nil {
+		fmt.Fprintln(os.Stderr, "fengqiao:", err)
+		os.Exit(exitFailed)
+	}
 	if err := root().ExecuteContext(ctx); err != nil {
 		fmt.Fprintln(os.Stderr, "fengqiao:", sentence(err))
 		os.Exit(code(err))
@@ -60,7 +64,7 @@ func root() *cobra.Command {
 		commands  []*cobra.Command
 	}{
 		{"box", "本机 / The box", []*cobra.Command{initCommand(), serveCommand(), setupCodeCommand(), sheetCommand(), checkCommand(),
-			clockCommand(), certificateCommand(), userCommand(), windowCommand()}},
+			clockCommand(), certificateCommand(), userCommand(), upgradeCommand(), windowCommand()}},
 		{"data", "数据 / Data", []*cobra.Command{importCommand(), exportCommand(), backupCommand(), searchCommand(), indexCommand()}},
 		{"county", "县级联网 / The county", []*cobra.Command{countyCommand(), joinCommand(), relayCommand(), drillCommand()}},
 		{"demo", "演示 / Demo", []*cobra.Command{demoCommand(), demoCountyCommand()}},

@@ -62,7 +62,7 @@ func serveCommand() *cobra.Command {
 		return keep(
 			c.Context(),
 			log,
-			node.Options{Dir: dir, Log: log, TLS: secure, Mirror: mirror},
+			node.Options{Dir: dir, Log: log, TLS: secure, Mirror: mirror, Programs: programsDir},
 			listen,
 			func(n *node.Node, at net.Addr) {
 				greet(c.OutOrStdout(), n, secure, at)

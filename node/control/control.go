@@ -150,6 +150,9 @@ func Handler(o Options) http.Handler {
 		"confirm-clock": t.confirmClock, "clock": t.clock, "set-clock": t.setClock, "certificate": t.certificate,
 		"renew-certificate": t.renewCertificate, "switch-certificate": t.switchCertificate, "check": t.check, "backup-plan": t.backupPlan,
 		"townships": t.townships, "archives": t.archives, "archives-gone": t.archivesGone,
+		"upgrade": t.upgrading("", nil), "upgrade-file": t.upgrading("upgrade_file", stageUpgrade),
+		"upgrade-install": t.upgrading("upgrade_install", installUpgrade),
+
 		"nightly": t.nightly, "set-nightly": t.setNightly, "end-nightly": t.endNightly,
 	} {
 		mux.HandleFunc("POST /"+name, func(w http.ResponseWriter, r *http.Request) { answer(w, r, f) })
@@ -176,7 +179,7 @@ type call struct {
 func newCall(w http.ResponseWriter, r *http.Request) (*call, error) {
 	rc := http.NewResponseController(w)
 	limit := int64(maxInput)
-	if r.URL.Path == "/relay-import" {
+	if r.URL.Path == "/relay-import" || r.URL.Path == "/upgrade-file" {
 		limit = maxStick
 	}
 	args, err := arguments(r)

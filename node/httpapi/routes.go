@@ -24,6 +24,7 @@ func routes(box *service.Box) *registry {
 	boxRoutes(g)
 	countyRoutes(g)
 	stickRoutes(g)
+	upgradeRoutes(g)
 	for _, r := range box.Routes() {
 		offer(g, r)
 	}

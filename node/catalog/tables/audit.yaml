@@ -38,6 +38,11 @@ tables:
       - {code: restore_reviewed, zh: 确认恢复后的核对, en: Restore reviewed}
       - {code: backup_nightly, zh: 设置每夜备份, en: Nightly backup set}
       - {code: backup_nightly_off, zh: 停止每夜备份, en: Nightly backup ended}
+      - {code: upgrade_file, zh: 放入升级文件, en: Upgrade file staged}
+      - {code: upgrade_install, zh: 开始升级本机, en: Upgrade of this box begun}
+      - {code: upgrade_ordered, zh: 按县里的安排开始升级, en: Upgrade begun on the county's plan}
+      - {code: upgrade_plan, zh: 安排全县升级, en: Upgrade of the county planned}
+      - {code: upgrade_plan_end, zh: 停止全县升级, en: Upgrade of the county stopped}
       - {code: check, zh: 核查数据, en: Data checked}
       - {code: county_create, zh: 建立县级联网, en: County made}
       - {code: county_token, zh: 开出入网码, en: Token for a box given}

@@ -24,6 +24,7 @@ import RecoveryCard from './RecoveryCard.vue'
 import RecoverySheets from './RecoverySheets.vue'
 import StickCard from './StickCard.vue'
 import TokenCard from './TokenCard.vue'
+import UpgradeCard from './upgrade/UpgradeCard.vue'
 import { t } from './words'
 
 const every = 5_000
@@ -118,6 +119,7 @@ const silent = computed(() => data.value?.boxes.filter(away) ?? [])
       <BoxTable :county="data" :may-act="data.governs && mayRun" @act="(deed, box) => (acting = { deed, box })" />
       <TokenCard v-if="data.governs && mayRun" :inside="data.boxes.filter((b) => b.standing === 'active').map((b) => b.organisation)" />
     </template>
+    <UpgradeCard v-if="mayRun" />
   </div>
   <BoxDialog v-if="acting && data" v-bind="acting" :county="data" @done="acted" @close="acting = null" />
 </template>
