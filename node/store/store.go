@@ -248,6 +248,11 @@ func openFile(path string, o Options) (s *Store, err error) {
 	if errors.Is(err, bolterrors.ErrTimeout) {
 		return nil, ErrInUse
 	}
+	// An emulator, or a limit on the address space, refuses so large a reservation.
+	if errors.Is(err, syscall.ENOMEM) && o.MmapSize > 1<<30 {
+		o.MmapSize /= 4
+		return openFile(path, o)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("store: open: %w", err)
 	}
