@@ -112,6 +112,7 @@ var doors = map[string][]string{
 		"backup",
 		"search",
 		"node/api",
+		"node/audit",
 		"node/certs",
 		"node/control",
 		"node/domain",

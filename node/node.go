@@ -92,6 +92,8 @@ func New(o Options) (*Node, error) {
 	if err := forget(o.Dir); err != nil {
 		return nil, err
 	}
+	log, recent := keepRecent(o.Log)
+	o.Log = log
 	box, err := OpenBox(
 		service.Options{Dir: o.Dir, Log: o.Log, Clock: o.Clock, Version: o.Version, Fatal: o.Fatal, Mirror: o.Mirror, Progress: o.Progress},
 	)
@@ -109,11 +111,8 @@ func New(o Options) (*Node, error) {
 	if err := box.RefuseTrial(); err != nil {
 		o.Dial = func(context.Context, string) (net.Conn, error) { return nil, err }
 	}
-	log := o.Log
-	if log == nil {
-		log = slog.New(slog.DiscardHandler)
-	}
 	part := newCounty(box, o, log)
+	part.recent = recent
 	connectBackups(box, part, o)
 	web := httpapi.Options{
 		Box:     box,

@@ -43,7 +43,6 @@ func (c *county) Status(lang string) (api.County, error) {
 		Tolerance:    s.Tolerance,
 		LogBytes:     s.Log.LogBytes,
 		SlowestSync:  s.Log.SlowestWrite.Milliseconds(),
-		Boxes:        []api.CountyBox{}, // a newcomer has not read who is in
 	}
 	place, base, err := c.box.Digest()
 	if err != nil {
@@ -79,10 +78,8 @@ func (c *county) Status(lang string) (api.County, error) {
 		if b.Leads {
 			out.Leads = b.Box.Organisation
 		}
-		box := countyBox(b)
-		box.OrganisationName = c.box.NameOf(box.Organisation)
-		out.Boxes = append(out.Boxes, box)
 	}
+	out.Boxes = c.judged(s, out.Governs, lang)
 	return out, nil
 }
 

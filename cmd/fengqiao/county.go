@@ -8,7 +8,6 @@ import (
 	"os"
 	"strconv"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -216,8 +215,8 @@ func countyStatus() *cobra.Command {
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return throughDoor(c, dir, func(door *control.Client) error {
-				var s api.County
-				if err := door.Call(c.Context(), "county-status", struct{}{}, nil, &s); err != nil {
+				s, err := freshStatus(c.Context(), door, !asJSON)
+				if err != nil {
 					return err
 				}
 				if asJSON {
@@ -225,7 +224,7 @@ func countyStatus() *cobra.Command {
 					e.SetIndent("", "  ")
 					return e.Encode(s)
 				}
-				err := printCounty(c.OutOrStdout(), s)
+				err = printCounty(c.OutOrStdout(), s, dir)
 				printCountySteps(c.OutOrStdout(), dir, s)
 				return err
 			})
@@ -236,9 +235,10 @@ func countyStatus() *cobra.Command {
 	return c
 }
 
-func printCounty(out io.Writer, s api.County) error {
+func printCounty(out io.Writer, s api.County, dir string) error {
 	if !s.Joined {
 		_, err := fmt.Fprintln(out, "本机未加入县级联网 / this box is in no county")
+		printLevel(out, s, dir)
 		return err
 	}
 	fmt.Fprintln(out, s.State)
@@ -270,13 +270,8 @@ func printCounty(out io.Writer, s api.County) error {
 		fmt.Fprintf(out, "正在补收，按现在的速度还需约 %s；本地照常工作 / catching up, about %s at this pace; the box works on\n", left, left)
 	}
 	printEarlier(out, s.EarlierCodes)
-	w := tabwriter.NewWriter(out, 0, 4, 2, ' ', 0)
-	fmt.Fprintln(w, "单位 organisation\t箱号 box\t身份 part\t线路 line\t最近听到 heard\t往返 trip\t时差 clock\t证书至 certificate\t版本 release")
-	for _, b := range s.Boxes {
-		fmt.Fprintf(w, "%s\t%.8s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\n", b.Organisation, b.Origin, roleOf(b), lineOf(b), clockOf(b.Heard),
-			time.Duration(b.RTT)*time.Microsecond, time.Duration(b.ClockOffset)*time.Millisecond, dayOf(b.Certificate), b.Build)
-	}
-	return w.Flush()
+	printLevel(out, s, dir)
+	return printBoxes(out, s)
 }
 
 // alarming is a line in red on a terminal, and plain in files and pipes.

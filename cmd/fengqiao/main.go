@@ -64,7 +64,7 @@ func root() *cobra.Command {
 		commands  []*cobra.Command
 	}{
 		{"box", "本机 / The box", []*cobra.Command{initCommand(), serveCommand(), setupCodeCommand(), sheetCommand(), checkCommand(),
-			clockCommand(), certificateCommand(), userCommand(), upgradeCommand(), windowCommand()}},
+			clockCommand(), certificateCommand(), userCommand(), upgradeCommand(), windowCommand(), supportCommand()}},
 		{"data", "数据 / Data", []*cobra.Command{importCommand(), exportCommand(), backupCommand(), searchCommand(), indexCommand()}},
 		{"county", "县级联网 / The county", []*cobra.Command{countyCommand(), joinCommand(), relayCommand(), drillCommand()}},
 		{"demo", "演示 / Demo", []*cobra.Command{demoCommand(), demoCountyCommand()}},

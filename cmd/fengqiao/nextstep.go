@@ -66,11 +66,6 @@ func printInviting(c *cobra.Command, door *control.Client, dir string) error {
 
 // printCountySteps says which rules are in force, and what can be done now about them or about being in no county.
 func printCountySteps(out io.Writer, dir string, s api.County) {
-	fmt.Fprintf(out, "现用第 %d 级规则 / rules level %d is in force\n", s.Level, s.Level)
-	if s.NextLevel > 0 {
-		fmt.Fprintf(out, "可以启用新一级规则，启用后不能退回旧版本 / newer rules can be brought into force, after which no upgrade can be taken back: %s\n",
-			commandLine(dir, "county level", fmt.Sprint(s.NextLevel)))
-	}
 	if !s.Joined {
 		fmt.Fprintf(out, "县中心的机器 / on the county's box: %s\n", commandLine(dir, "county create"))
 	}

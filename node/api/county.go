@@ -45,7 +45,7 @@ type County struct {
 	EarlierLeft uint64 `json:"earlier_left"`
 	AsOf        int64  `json:"as_of"` // Unix ms
 
-	Boxes []CountyBox `json:"boxes"`
+	Boxes []CountyBox `json:"boxes"` // those with the gravest troubles first
 	// EarlierCodes keep the keys of these organisations until their boxes are
 	// heard again: their sheets must not be thrown away. The county's box knows.
 	EarlierCodes []CountyKept `json:"earlier_codes,omitempty"`
@@ -81,6 +81,17 @@ type CountyBox struct {
 	SecondInstance int64 `json:"second_instance,omitempty"`
 	// Vitals are what the box said of itself last; absent before it did.
 	Vitals *CountyVitals `json:"vitals,omitempty"`
+	// Troubles are what is wrong with the box or not known of it, the gravest first.
+	Troubles []CountyTrouble `json:"troubles,omitempty"`
+}
+
+// CountyTrouble is one thing that is wrong with a box, and what to do about it.
+type CountyTrouble struct {
+	Name   string `json:"name"`  // of the box's own check, or of what its line and figures show
+	Grave  bool   `json:"grave"` // work stops, or data may be lost
+	Title  string `json:"title"`
+	Text   string `json:"text,omitempty"` // of another box's check, only the county's box knows it
+	Advice string `json:"advice"`
 }
 
 // CountyVitals are what a box says of itself, at a time.

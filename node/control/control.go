@@ -160,7 +160,8 @@ func Handler(o Options) http.Handler {
 	for name, f := range t.county() {
 		mux.HandleFunc("POST /"+name, func(w http.ResponseWriter, r *http.Request) { answer(w, r, f) })
 	}
-	for name, f := range map[string]func(*call, io.Writer) error{"export": t.export, "backup": t.backup, "relay-export": t.relayExport} {
+	for name, f := range map[string]func(*call, io.Writer) error{"export": t.export, "backup": t.backup, "relay-export": t.relayExport,
+		"support-bundle": t.supportBundle} {
 		mux.HandleFunc("POST /"+name, func(w http.ResponseWriter, r *http.Request) { output(w, r, f) })
 	}
 	mux.HandleFunc("GET "+inputPath, func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNoContent) })

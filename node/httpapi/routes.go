@@ -25,6 +25,7 @@ func routes(box *service.Box) *registry {
 	countyRoutes(g)
 	stickRoutes(g)
 	upgradeRoutes(g)
+	supportRoutes(g)
 	for _, r := range box.Routes() {
 		offer(g, r)
 	}

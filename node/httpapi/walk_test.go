@@ -60,6 +60,9 @@ var permitted = map[string][]string{
 	"POST /county/boxes/:id/lead":   {system},
 	"POST /county/boxes/:id/seat":   {system},
 	"POST /county/boxes/:id/remove": {system},
+
+	"GET /support-bundle":                  {system},
+	"GET /county/boxes/:id/support-bundle": {system},
 }
 
 // object is one record and, by hand, what each

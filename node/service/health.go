@@ -18,6 +18,16 @@ import (
 // Readiness lists what local work needs, and what else people should know, in
 // the order of the table that has the titles.
 func (b *Box) Readiness(lang string) []api.Check {
+	lines := b.healthLines()
+	out := make([]api.Check, len(lines))
+	for i, l := range lines {
+		out[i] = api.Check{Name: l.Name, Title: l.Title.In(lang), OK: l.OK, Text: l.Text.In(lang)}
+	}
+	return out
+}
+
+// healthLines are those of Readiness in both languages, each with its title.
+func (b *Box) healthLines() []health.Check {
 	f := b.Figures()
 	lines := append([]health.Check{
 		{Name: "journal", OK: !b.Stopping(), Text: health.Say("%d 项操作", "%d operations", f.Operations)},
@@ -37,12 +47,10 @@ func (b *Box) Readiness(lang string) []api.Check {
 		return slices.IndexFunc(titles.Codes, func(c domain.Code) bool { return c.Code == l.Name })
 	}
 	slices.SortStableFunc(lines, func(a, b health.Check) int { return cmp.Compare(place(a), place(b)) })
-	out := make([]api.Check, len(lines))
 	for i, l := range lines {
-		title := cmp.Or(l.Title, b.Kinds.Embedded.Label("health_check", l.Name))
-		out[i] = api.Check{Name: l.Name, Title: title.In(lang), OK: l.OK, Text: l.Text.In(lang)}
+		lines[i].Title = cmp.Or(l.Title, b.Kinds.Embedded.Label("health_check", l.Name))
 	}
-	return out
+	return lines
 }
 
 // Health says how the box is.

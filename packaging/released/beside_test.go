@@ -26,6 +26,9 @@ func upgradeBoxByBox(t *testing.T, release released.Release) {
 			t.Parallel()
 			county, town := mixedCounty(t, release, programs[0], programs[1])
 			handOver(t, county, town, "两个版本")
+			if programs[0] == now {
+				olderBoxAtTheCounty(t, county)
+			}
 			if _, err := county.Try("", "county", "level", fmt.Sprint(release.Level+1)); err == nil {
 				t.Error("rules came into force that a box does not know")
 			}
@@ -46,10 +49,25 @@ func upgradeBoxByBox(t *testing.T, release released.Release) {
 				return // Today's code has no newer rules than this release.
 			}
 			wait(t, "the level is not proposed", func() bool { return standsAt(t, county).NextLevel == envelope.Level })
+			if out := county.Tool("county", "status"); !strings.Contains(out, "fengqiao county level ") {
+				t.Errorf("county status does not offer the level: %s", out)
+			}
 			county.Tool("county", "level", fmt.Sprint(envelope.Level))
 			wait(t, "the township does not hear of it", func() bool { return standsAt(t, town).Level == envelope.Level })
 			handOver(t, county, town, "新规则")
 		})
+	}
+}
+
+// olderBoxAtTheCounty: a box that reports no checks does not look well, and the county says what waits for it.
+func olderBoxAtTheCounty(t *testing.T, county *released.Box) {
+	t.Helper()
+	wait(t, "the older box looks well", func() bool {
+		out := county.Tool("county", "status")
+		return strings.Contains(out, "its checks are not known") && strings.Contains(out, "wait until these are upgraded: "+townCode)
+	})
+	if out, err := county.Try("", "support-bundle", townCode, "--to", t.TempDir()); err == nil || !strings.Contains(out, "earlier release") {
+		t.Errorf("the bundle of an older box: %s, %v", out, err)
 	}
 }
 

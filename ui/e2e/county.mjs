@@ -129,12 +129,12 @@ export async function countyTests({ bin, data, port, password, context, test, en
       const away = await person(township, 'sysadmin', '/app/admin/county')
       await until(
         'a township shows what it heard of all',
-        async () => (await away.locator('.card tbody tr').allInnerTexts()).filter((r) => /\d+ %/.test(r)).length === 5,
+        async () => (await away.locator('tr.box').allInnerTexts()).filter((r) => /\d+ %/.test(r)).length === 5,
         slow,
       )
       await until(
         'since when the county is away',
-        async () => /(刚断开|迟滞)[^]* 起/.test(await away.locator('.card tbody tr', { hasText: '诸暨市' }).innerText()),
+        async () => /(刚断开|迟滞)[^]* 起/.test(await away.locator('tr.box', { hasText: '诸暨市' }).innerText()),
         slow,
       )
       assert(!(await away.getByRole('button', { name: /^操作/ }).count()), 'a township acts on the county')
@@ -152,10 +152,13 @@ export async function countyTests({ bin, data, port, password, context, test, en
       const admin = await person(county, 'sysadmin', '/app/admin/county')
       await until(
         'all boxes with their disks',
-        async () => (await admin.locator('.card tbody tr').allInnerTexts()).filter((r) => /\d+ %/.test(r)).length === 5,
+        async () => (await admin.locator('tr.box').allInnerTexts()).filter((r) => /\d+ %/.test(r)).length === 5,
         slow,
       )
+      await admin.getByRole('list', { name: '牌头镇' }).getByText('插好备份盘').waitFor() // the demo makes no backups
       await admin.getByRole('button', { name: '操作 牌头镇' }).click()
+      const [bundle] = await Promise.all([admin.waitForEvent('download'), admin.getByRole('button', { name: '取回诊断包' }).click()])
+      assert(/^fengqiao-support-330681\d{3}-.*zip$/.test(bundle.suggestedFilename()), bundle.suggestedFilename())
       await admin.getByRole('group', { name: '牌头镇' }).getByRole('button', { name: '给表决权' }).click()
       await admin.locator('dialog').getByRole('button', { name: '给表决权' }).click()
       await until('the refusal', async () => (await admin.locator('dialog .error').innerText().catch(() => '')).includes('没有自己的地址'))
@@ -185,9 +188,9 @@ export async function countyTests({ bin, data, port, password, context, test, en
         await route.fulfill({ response, json })
       })
       await admin.locator('nav a[href="/app/admin/county"]').click()
-      await until('all of them stand', async () => (await admin.locator('.card tbody tr').count()) === 200)
+      await until('all of them stand', async () => (await admin.locator('tr.box').count()) === 200)
       await admin.getByPlaceholder('筛选').fill('v1.77 乡镇')
-      await until('one is left', async () => (await admin.locator('.card tbody tr').count()) === 1)
+      await until('one is left', async () => (await admin.locator('tr.box').count()) === 1)
       await admin.context().close()
     })
     await demo.context().close()

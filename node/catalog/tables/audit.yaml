@@ -52,6 +52,8 @@ tables:
       - {code: county_level, zh: 启用新规则级别, en: Newer rules in force}
       - {code: county_drill, zh: 断网演练, en: Planned outage}
       - {code: county_drill_end, zh: 提前结束断网演练, en: Planned outage ended early}
+      - {code: support_bundle, zh: 取出诊断包, en: Support bundle taken}
+      - {code: support_bundle_sent, zh: 县里取走本机诊断包, en: Support bundle fetched by the county}
       - {code: county_vote, zh: 调整表决权, en: Vote given or taken}
       - {code: county_transfer, zh: 移交牵头, en: Lead handed over}
       - {code: county_seat, zh: 移交席位, en: Seat moved}
@@ -140,3 +142,4 @@ tables:
       - {code: gateway, zh: 短信语音网关, en: Gateway for messages and calls}
       - {code: systems, zh: 外部系统, en: Other systems}
       - {code: directory, zh: 统一登录, en: Directory}
+      - {code: recovery, zh: 县级联网恢复, en: Recovery of the county}

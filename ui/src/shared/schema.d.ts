@@ -1112,6 +1112,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/county/boxes/{id}/support-bundle": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The support bundle of another box, fetched by the county's box over the line
+         * @description The support bundle of another box, fetched by the county's box over the line. For system_admin.
+         */
+        get: operations["getCountySupportBundle"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/county/boxes/{id}/vote": {
         parameters: {
             query?: never;
@@ -4620,6 +4640,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/support-bundle": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Figures and the newest log lines of this box for a technician, without personal data or secrets
+         * @description Figures and the newest log lines of this box for a technician, without personal data or secrets. For system_admin.
+         */
+        get: operations["getSupportBundle"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/systems": {
         parameters: {
             query?: never;
@@ -5859,6 +5899,7 @@ export interface components {
             /** @enum {string} */
             standing: "active" | "removed" | "revoked";
             told: number;
+            troubles?: components["schemas"]["CountyTrouble"][];
             vitals?: components["schemas"]["CountyVitals"];
             voter: boolean;
         };
@@ -5899,6 +5940,13 @@ export interface components {
             organisation: string;
             qr: string[];
             token: string;
+        };
+        CountyTrouble: {
+            advice: string;
+            grave: boolean;
+            name: string;
+            text?: string;
+            title: string;
         };
         CountyVitals: {
             at: number;
@@ -11294,6 +11342,41 @@ export interface operations {
             413: components["responses"]["413"];
             422: components["responses"]["422"];
             429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getCountySupportBundle: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {
@@ -18976,6 +19059,38 @@ export interface operations {
             413: components["responses"]["413"];
             422: components["responses"]["422"];
             429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getSupportBundle: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {

@@ -2,9 +2,11 @@
 // The boxes of the county, those that want somebody first. Rows change places while
 // the page is open, so a box's actions open below its row and move with it.
 import { computed, ref } from 'vue'
+import { download } from '../../shared/api'
 import { serverNow } from '../../shared/live'
+import { useTask } from '../../shared/resource'
 import type { County, CountyBox } from '../../shared/types'
-import { columns, fits, rowOf, worstFirst, type Deed } from './boxes'
+import { columns, fits, rowOf, type Deed } from './boxes'
 import { t } from './words'
 
 const props = defineProps<{ county: County; mayAct: boolean }>()
@@ -13,10 +15,16 @@ const words = ref('')
 const gone = ref(false)
 const opened = ref('') // the origin of the box whose actions are shown
 const removed = computed(() => props.county.boxes.filter((b) => b.standing !== 'active').length)
-const rows = computed(() =>
-  worstFirst(props.county.boxes.filter((b) => gone.value || b.standing === 'active').map((b) => rowOf(b, serverNow.value))),
-)
+const rows = computed(() => props.county.boxes.filter((b) => gone.value || b.standing === 'active').map((b) => rowOf(b, serverNow.value)))
+const troubled = computed(() => props.county.boxes.filter((b) => b.troubles?.length).length)
 const shown = computed(() => rows.value.filter((r) => fits(r, words.value.trim())))
+
+const { busy: fetching, problem: notFetched, run } = useTask()
+const asked = ref('') // the origin of the box whose support bundle was asked for last
+function fetchBundle(b: CountyBox) {
+  asked.value = b.origin
+  void run(() => download(`/county/boxes/${b.origin}/support-bundle`))
+}
 
 function deeds(b: CountyBox): Deed[] {
   if (b.standing !== 'active') return []
@@ -33,7 +41,8 @@ function deeds(b: CountyBox): Deed[] {
 <template>
   <section class="card">
     <div class="row head">
-      <h2 class="grow">{{ t('county.boxes') }} <span class="soft num">{{ county.boxes.length - removed }}</span></h2>
+      <h2>{{ t('county.boxes') }} <span class="soft num">{{ county.boxes.length - removed }}</span></h2>
+      <span class="grow amber">{{ troubled ? t('county.troubled', { n: troubled }) : '' }}</span>
       <el-checkbox v-if="removed" v-model="gone">{{ t('county.showRemoved', { n: removed }) }}</el-checkbox>
       <el-input v-model="words" clearable class="filter" :placeholder="t('county.filter')" :aria-label="t('county.filter')" />
     </div>
@@ -48,7 +57,7 @@ function deeds(b: CountyBox): Deed[] {
         </thead>
         <tbody>
           <template v-for="{ box, looks } in shown" :key="box.origin">
-            <tr>
+            <tr class="box" :class="{ troubled: box.troubles?.length }">
               <th scope="row">
                 {{ box.organisation_name }}
                 <small class="soft num">{{ box.origin.slice(0, 8) }}</small>
@@ -77,7 +86,20 @@ function deeds(b: CountyBox): Deed[] {
                   <button v-for="d in deeds(box)" :key="d" type="button" class="btn small" @click="emit('act', d, box)">
                     {{ t(`deed.${d}`) }}
                   </button>
+                  <button type="button" class="btn small" :disabled="fetching" @click="fetchBundle(box)">{{ t('county.bundle') }}</button>
                 </div>
+                <p v-if="notFetched && asked === box.origin" class="error wraps" role="alert">{{ notFetched }}</p>
+              </td>
+            </tr>
+            <tr v-if="box.troubles?.length">
+              <td :colspan="columns.length + (mayAct ? 2 : 1)">
+                <ul class="troubles wraps" :aria-label="box.organisation_name">
+                  <li v-for="(trouble, i) in box.troubles" :key="i">
+                    <b :class="trouble.grave ? 'red' : 'amber'">{{ trouble.grave ? '■' : '▲' }} {{ trouble.title }}</b>
+                    {{ trouble.text }}
+                    <span class="soft">→ {{ trouble.advice }}</span>
+                  </li>
+                </ul>
               </td>
             </tr>
           </template>
@@ -93,5 +115,8 @@ function deeds(b: CountyBox): Deed[] {
 .filter { width: 240px; }
 th, td { font-weight: 400; white-space: nowrap; }
 .deeds { display: flex; align-items: center; gap: 8px; width: fit-content; margin-left: auto; position: sticky; right: 10px; }
+.troubled > * { border-bottom: 0; }
+.wraps { white-space: normal; max-width: min(100%, 75vw); position: sticky; left: 10px; }
+.troubles { list-style: none; margin: 0; padding: 0 0 0 16px; display: grid; gap: 4px; }
 .as { display: block; line-height: 1.3; }
 </style>

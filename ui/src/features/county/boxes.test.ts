@@ -1,20 +1,17 @@
 import { describe, expect, it } from 'vitest'
 import type { CountyBox } from '../../shared/types'
-import { backupOf, certificateOf, clockOf, diskOf, fits, lineOf, rowOf, tolerance, waitsOf, wallsOf, worstFirst } from './boxes'
+import { backupOf, certificateOf, clockOf, diskOf, fits, healthOf, lineOf, rowOf, tolerance, waitsOf, wallsOf } from './boxes'
 import { t } from './words'
 
 describe('the boxes of a county', () => {
   const now = 1_800_000_000_000
   const box = (organisation: string, more = {}) =>
     ({ organisation, standing: 'active', route: 'direct', heard: now, voter: false, leads: false, ...more }) as unknown as CountyBox
-  it('stand with those first that want somebody', () => {
-    const boxes = [
-      box('1', { leads: true }),
-      box('2'),
-      box('3', { route: 'lost', heard: now - 3_600_000 }),
-      box('4', { clock_offset_ms: 90_000 }),
-    ]
-    expect(worstFirst(boxes.map((b) => rowOf(b, now))).map((r) => r.box.organisation)).toEqual(['4', '3', '1', '2'])
+  it('are well only without troubles, and are found by them', () => {
+    const trouble = (grave: boolean) => ({ name: 'backup', grave, title: '每夜备份', text: '盘没有接上', advice: '' })
+    const boxes = [[], [trouble(false)], [trouble(false), trouble(true)]].map((troubles) => box('1', { troubles }))
+    expect(boxes.map((b) => healthOf(b, now).tone)).toEqual(['green', 'amber', 'red'])
+    expect(boxes.map((b) => fits(rowOf(b, now), '没有接上'))).toEqual([false, true, true])
   })
   it('have gaps where nothing is known, never zeros', () => {
     expect([waitsOf(box('1'), now), diskOf(box('1'), now)].map((l) => l.text)).toEqual(['—', '—'])

@@ -1,5 +1,5 @@
-// How a box of the county looks: what is wrong with it comes first, and
-// what nobody knows is a gap, never a zero.
+// How a box of the county looks: what nobody knows is a gap, never a zero.
+// The server orders the boxes and names their troubles.
 import { dateTime } from '../../shared/i18n'
 import { span } from '../../shared/span'
 import type { Tone } from '../../shared/state'
@@ -92,6 +92,13 @@ export function wallsOf(b: CountyBox, now: number): Look {
   const { walls, walls_on: on } = b.vitals
   return { text: `${on < walls ? '▲ ' : ''}${on} / ${walls}`, tone: on < walls ? 'amber' : 'plain', as: aged(b, now) }
 }
+export function healthOf(b: CountyBox, now: number): Look {
+  if (b.standing !== 'active') return gap
+  const troubles = b.troubles ?? []
+  if (!troubles.length) return { text: `✓ ${t('county.well')}`, tone: 'green', as: aged(b, now) }
+  const tone = troubles.some((trouble) => trouble.grave) ? 'red' : 'amber'
+  return { text: `▲ ${t('county.troubles', { n: troubles.length })}`, tone, as: aged(b, now) }
+}
 const partOf = (b: CountyBox): Look => ({
   text: t(b.standing !== 'active' ? 'county.removed' : b.leads ? 'county.leads' : b.voter ? 'county.votes' : 'county.follows'),
   tone: 'plain',
@@ -99,6 +106,7 @@ const partOf = (b: CountyBox): Look => ({
 
 /** columns of the table of boxes, behind the organisation. */
 export const columns: { title: Key; look: (b: CountyBox, now: number) => Look }[] = [
+  { title: 'county.health', look: healthOf },
   { title: 'county.line', look: lineOf },
   { title: 'county.waiting', look: waitsOf },
   { title: 'county.disk', look: diskOf },
@@ -113,9 +121,11 @@ export const columns: { title: Key; look: (b: CountyBox, now: number) => Look }[
 export interface Row { box: CountyBox; looks: Look[] }
 export const rowOf = (box: CountyBox, now: number): Row => ({ box, looks: columns.map((c) => c.look(box, now)) })
 
-/** fits finds every one of the words in any column. */
+/** fits finds every one of the words in any column or trouble. */
 export function fits({ box, looks }: Row, words: string): boolean {
-  const text = [box.organisation_name, box.organisation, box.origin, ...looks.flatMap((l) => [l.text, l.as ?? ''])].join(' ').toLowerCase()
+  const troubles = (box.troubles ?? []).flatMap((trouble) => [trouble.title, trouble.text ?? ''])
+  const cells = looks.flatMap((l) => [l.text, l.as ?? ''])
+  const text = [box.organisation_name, box.organisation, box.origin, ...cells, ...troubles].join(' ').toLowerCase()
   return words.toLowerCase().split(/\s+/).every((w) => text.includes(w))
 }
 
@@ -124,13 +134,4 @@ export const tolerance = (voters: number) => Math.max(0, Math.floor((voters - 1)
 export function toleranceText(voters: number): string {
   if (tolerance(voters)) return t('county.tolerance', { voters, n: tolerance(voters) })
   return voters === 1 ? t('county.oneVoter') : t('county.noTolerance', { voters })
-}
-
-/** worstFirst puts boxes that want somebody before the others. */
-export function worstFirst(rows: Row[]): Row[] {
-  const weight: Record<Tone, number> = { red: 2, amber: 1, plain: 0, blue: 0, green: 0 }
-  const worst = (r: Row) => Math.max(...r.looks.map((l) => weight[l.tone]))
-  return [...rows].sort(
-    (a, b) => worst(b) - worst(a) || Number(b.box.leads) - Number(a.box.leads) || a.box.organisation.localeCompare(b.box.organisation),
-  )
 }

@@ -50,11 +50,18 @@ export const t = dictionary({
   },
   'county.log': { zh: '县序第 {n} 条，日志 {size}', en: 'entry {n} of the county\'s order, log {size}' },
   'newrules.title': { zh: '可以启用新一级规则', en: 'Newer rules can come into force' },
-  'newrules.county': {
-    zh: '全县每台机器都已升级。启用后，移交前后写下的备注和附件随事项走，各类迟到的办理都能采纳。',
+  'newrules.county': { zh: '全县每台机器都已升级，可以启用第 {n} 级规则。', en: 'Every box of the county is updated, so rules level {n} can come into force.' },
+  'newrules.2': {
+    zh: '第 2 级：可以使用台账、外部系统、短信语音网关、统一登录和考核；移交前后写下的备注和附件随事项走，迟到的办理都能采纳。',
     en:
-      'Every box of the county is updated. With the newer rules, notes and files written around a handover go with the ' +
-      'matter, and late work of every kind can be adopted.',
+      'Level 2 switches on registers, other systems, the gateway, other ways to sign in and assessment. Notes and files written ' +
+      'around a handover go with the matter, and late work of every kind can be adopted.',
+  },
+  'newrules.3': {
+    zh: '第 3 级：大屏设置和发送记录在换机后不丢，更多事项可以给群众查询编号，各种事项用上新的表单。',
+    en:
+      'With level 3, wall displays and the record of what was sent survive a replaced box, more kinds of matter give citizens a ' +
+      'receipt, and matters get their newer forms.',
   },
   'newrules.alone': {
     zh: '本机已升级。启用后可以使用新版本的全部事项种类。',
@@ -103,6 +110,11 @@ export const t = dictionary({
   },
   'recovery.keeper': { zh: '保管人', en: 'Kept by' },
   'county.boxes': { zh: '各台机器', en: 'Boxes' },
+  'county.health': { zh: '状况', en: 'Health' },
+  'county.well': { zh: '正常', en: 'well' },
+  'county.troubles': { zh: '{n} 项问题', en: '{n} to see to' },
+  'county.troubled': { zh: '{n} 台需要处理，严重的排在前面', en: '{n} need attention, the gravest first' },
+  'county.bundle': { zh: '取回诊断包', en: 'Fetch the support bundle' },
   'county.filter': { zh: '筛选，可按任意一列', en: 'Filter by any column' },
   'county.showRemoved': { zh: '显示已移出的 {n} 台', en: 'Show {n} removed' },
   'county.organisation': { zh: '单位', en: 'Organisation' },

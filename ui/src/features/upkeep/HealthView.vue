@@ -15,6 +15,7 @@ import type { Check } from '../../shared/types'
 import AcceptanceSheet from './AcceptanceSheet.vue'
 import BackupCard from './BackupCard.vue'
 import RestoredCard from './RestoredCard.vue'
+import SupportCard from './SupportCard.vue'
 import { t, type Key } from './words'
 
 const calm = 15_000
@@ -112,6 +113,7 @@ const wallKey = (w: { name: string; seen_at: number }) => `${w.name} ${w.seen_at
       <button type="button" class="btn" :disabled="data.rebuilding || busy" @click="rebuild">{{ t('admin.rebuild') }}</button>
       <span v-if="refused" class="error" role="alert">{{ refused }}</span>
     </section>
+    <SupportCard v-if="session.has('system_admin')" />
     <section class="card bars">
       <template v-for="b in bars" :key="b.text">
         <p class="num">{{ b.text }}</p>

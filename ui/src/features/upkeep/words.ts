@@ -135,6 +135,11 @@ export const t = dictionary({
       'old ones go. Archives are sealed: only the key on the emergency sheet opens them.',
   },
   'clockset.compared': { zh: '上次人工核对', en: 'Last compared by a person' },
+  'support.hint': {
+    zh: '诊断包里是本机的运行数字和最近的日志，不含姓名、电话、事项内容和密钥，可以交给技术员。',
+    en: 'The support bundle has this box’s figures and newest log lines for a technician, and no names, numbers, matters or secrets.',
+  },
+  'support.download': { zh: '下载诊断包', en: 'Download the support bundle' },
   'clockset.hint': {
     zh: '时限、编号和红黄牌都以本机时间为准。选定的时间源和每次更改都记入审计。',
     en: 'Deadlines, numbers and cards follow the clock of the box. The source and every change of it are audited.',

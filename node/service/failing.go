@@ -1,0 +1,21 @@
+package service
+
+import (
+	"github.com/fengqiao/fengqiao/node/domain"
+)
+
+// FailingCheck is a line of the box's health that is not well, in both languages.
+type FailingCheck struct {
+	Name        string
+	Title, Text domain.Text
+}
+
+// FailingChecks lists them in the order of Readiness.
+func (b *Box) FailingChecks() (failing []FailingCheck) {
+	for _, l := range b.healthLines() {
+		if !l.OK {
+			failing = append(failing, FailingCheck{l.Name, l.Title, l.Text})
+		}
+	}
+	return failing
+}

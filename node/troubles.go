@@ -1,0 +1,182 @@
+package node
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster"
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/service"
+)
+
+// The county's page and "county status" both show what this file finds wrong with each box.
+
+// Limits of what is still well. The page colours its columns by the same ones.
+const (
+	blinkFor      = 2 * time.Minute  // a line that is away for less needs nobody
+	lostFor       = time.Hour        // a line that is away for more is grave
+	reportKeeps   = 65 * time.Minute // reports pass through the county's box, each way every half hour
+	backupKeeps   = 26 * time.Hour   // a day and a slow night
+	stuckAfter    = 30 * time.Minute // work that waits though the line stands
+	clockNear     = 5 * time.Second
+	clockFar      = time.Minute
+	renewWithin   = 30 * 24 * time.Hour
+	expiresWithin = 7 * 24 * time.Hour
+	diskLow       = 10 // per cent free
+	diskAlmostOut = 3
+
+	mostChecks  = 40  // that one box reports
+	longestText = 300 // characters of a reported text
+)
+
+// health is what this box tells the others of its checks.
+func (c *county) health() cluster.Health {
+	failing := c.box.FailingChecks()
+	failing = failing[:min(len(failing), mostChecks)]
+	var names []string
+	for i, check := range failing {
+		names = append(names, check.Name)
+		failing[i].Text = domain.Text{ZH: shortened(check.Text.ZH), EN: shortened(check.Text.EN)}
+	}
+	details, err := json.Marshal(failing)
+	return cluster.Health{Known: err == nil, Failing: strings.Join(slices.Compact(names), " "), Details: string(details)}
+}
+
+func shortened(s string) string {
+	if runes := []rune(s); len(runes) > longestText {
+		return string(runes[:longestText]) + "…"
+	}
+	return s
+}
+
+// reported reads the failing checks of a report. Only the county's box is told their texts.
+func (c *county) reported(h cluster.Health) (failing []service.FailingCheck) {
+	if json.Unmarshal([]byte(h.Details), &failing) != nil {
+		failing = nil
+		for _, name := range strings.Fields(h.Failing) {
+			failing = append(failing, service.FailingCheck{Name: name, Title: c.box.Kinds.Embedded.Label("health_check", name)})
+		}
+	}
+	return failing[:min(len(failing), mostChecks)]
+}
+
+// trouble is api.CountyTrouble before a language is chosen.
+type trouble struct {
+	name        string
+	grave       bool
+	title, text domain.Text
+}
+
+// troublesOf judges a box by its line, its figures and the checks that it reports. What is not known
+// is a trouble too, so that no box looks well by saying nothing. governs tells that the judge is the county's
+// box, to which every line leads.
+func troublesOf(b api.CountyBox, failing []service.FailingCheck, checked, governs bool, now time.Time) (all []trouble) {
+	if b.Standing != "active" {
+		return nil
+	}
+	add := func(name string, grave bool, title, text domain.Text) {
+		if !slices.ContainsFunc(failing, func(f service.FailingCheck) bool { return f.Name == name }) { // the box says it better
+			all = append(all, trouble{name, grave, title, text})
+		}
+	}
+	since := func(ms int64) time.Duration { return now.Sub(time.UnixMilli(ms)) }
+	line, report := about("线路", "Line"), about("自检", "Checks")
+	lost := b.Route == "lost" && (b.Heard != 0 || governs)
+	switch v := b.Vitals; {
+	case lost && b.Heard == 0:
+		add("line", since(b.Since) > lostFor, line, about("本机启动以来没有接通过", "not heard since this box started"))
+	case lost && since(b.Heard) > blinkFor:
+		add("line", since(b.Heard) > lostFor, line, about("%s 起失联", "out of reach since %s", minuteOf(b.Heard)))
+	case v == nil:
+		add("silent", false, report, about("还没有收到它的情况", "nothing is known of it yet"))
+	case since(v.At) > reportKeeps:
+		add("silent", false, report, about("%s 以后没有它的情况", "it has not reported since %s", minuteOf(v.At)))
+	}
+	if b.SecondInstance != 0 {
+		add("twice", true, line, about("同一台有两份在运行", "two copies of this box are running"))
+	}
+	if off := (time.Duration(b.ClockOffset) * time.Millisecond).Abs(); b.Heard != 0 && off > clockNear {
+		add("clock", off > clockFar, about("时钟", "Clock"), about("与本机相差 %.0f 秒", "%.0f s from this box's", off.Seconds()))
+	}
+	if left := -since(b.Certificate); b.Certificate != 0 && left < renewWithin {
+		add("line_certificate", left < expiresWithin, about("联网证书", "Certificate of the line"),
+			about("%s 到期", "it ends on %s", minuteOf(b.Certificate)))
+	}
+	if v := b.Vitals; v != nil {
+		if !checked {
+			add("unreported", false, report, about("不知道它的自检结果，备份盘拔掉了这里也看不出",
+				"its checks are not known, so that even an unplugged backup drive would not show here"))
+		}
+		if free := v.DiskFree * 100 / max(v.DiskTotal, 1); v.DiskTotal > 0 && free < diskLow {
+			add("disk", free < diskAlmostOut, about("磁盘", "Disk"), about("只剩 %d%%", "%d%% is free", free))
+		}
+		if backup := about("备份", "Backup"); v.LastBackup == 0 {
+			add("backup", true, backup, about("从未备份", "none was ever made"))
+		} else if v.At-v.LastBackup > backupKeeps.Milliseconds() {
+			add("backup", true, backup, about("上次是 %s", "the last one is of %s", minuteOf(v.LastBackup)))
+		}
+		if v.OldestOut != 0 && !lost && v.At-v.OldestOut > stuckAfter.Milliseconds() {
+			add("waiting", false, about("待送", "Waiting work"),
+				about("%d 项没有送出，最早的是 %s 的", "%d operations are not sent, the oldest of %s", v.WaitsOut, minuteOf(v.OldestOut)))
+		}
+		if v.WallsOn < v.Walls {
+			add("walls_off", false, about("大屏", "Walls"), about("%d 块不在线", "%d are off", v.Walls-v.WallsOn))
+		}
+	}
+	for _, f := range failing {
+		all = append(all, trouble{f.Name, slices.Contains(graveChecks, f.Name), f.Title, f.Text})
+	}
+	slices.SortStableFunc(all, func(a, b trouble) int { return cmp.Compare(a.rank(), b.rank()) })
+	return all
+}
+
+// rank is lower for what is graver.
+func (t trouble) rank() int {
+	place := slices.Index(gravest, t.name)
+	if place < 0 {
+		place = len(gravest)
+	}
+	if !t.grave {
+		place += len(gravest) + 1
+	}
+	return place
+}
+
+var chinaTime = time.FixedZone("CST", 8*60*60)
+
+func minuteOf(ms int64) string { return time.UnixMilli(ms).In(chinaTime).Format("2006-01-02 15:04") }
+
+// judged gives the boxes with their troubles, the gravest first.
+func (c *county) judged(s cluster.Status, governs bool, lang string) []api.CountyBox {
+	boxes, ranks := []api.CountyBox{}, map[string][]int{}
+	for _, b := range s.Boxes {
+		box, health := countyBox(b), b.Vitals.Health
+		box.OrganisationName = c.box.NameOf(box.Organisation)
+		if b.Self {
+			health = c.health()
+		}
+		for _, t := range troublesOf(box, c.reported(health), health.Known, governs, time.Now()) {
+			found := api.CountyTrouble{Name: t.name, Grave: t.grave, Title: t.name, Advice: in(cmp.Or(advice[t.name], anyAdvice), lang)}
+			if t.title.ZH != "" {
+				found.Title = in(t.title, lang)
+			}
+			if t.text.ZH != "" {
+				found.Text = in(t.text, lang)
+			}
+			box.Troubles, ranks[box.Origin] = append(box.Troubles, found), append(ranks[box.Origin], t.rank())
+		}
+		ranks[box.Origin] = append(ranks[box.Origin], wellRank)
+		boxes = append(boxes, box)
+	}
+	slices.SortStableFunc(boxes, func(a, b api.CountyBox) int {
+		return cmp.Or(slices.Compare(ranks[a.Origin], ranks[b.Origin]), cmp.Compare(a.Organisation, b.Organisation))
+	})
+	return boxes
+}
+
+// wellRank ends the ranks of a box, so that one with a further trouble comes before it.
+const wellRank = 1 << 16
