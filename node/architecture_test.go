@@ -149,7 +149,7 @@ var layers = []string{
 	"errs jobs", "health", "records", "pdf",
 	"countylink deidentify diskspace figure media passwords printing statute thumbnail timesource wire",
 	"muster rollout window",
-	"policy sessions", "route", "ledger", "facts lookup", "custody", "files", "matter", "tally", "view", "intake",
+	"policy sessions", "route", "ledger", "facts lookup", "countywide", "custody", "files", "matter", "tally", "view", "intake",
 	"app", "roster", "incident integration rounds", "feature system", "fixture", "apptest",
 }
 

@@ -3,10 +3,11 @@ package node
 import "github.com/fengqiao/fengqiao/node/domain"
 
 // graveChecks are those whose failure stops work or may lose data.
-var graveChecks = []string{"journal", "store", "disk", "backup", "sheet", "recovery"}
+var graveChecks = []string{"journal", "store", "integrity", "disk", "backup", "sheet", "recovery"}
 
 // gravest orders troubles that are equally grave; the others follow.
-var gravest = []string{"journal", "store", "twice", "disk", "line", "backup", "sheet", "recovery", "clock", "silent", "waiting"}
+var gravest = []string{"journal", "store", "integrity", "twice", "disk", "line", "backup", "sheet", "recovery",
+	"clock", "silent", "waiting"}
 
 // anyAdvice is for a check that has none of its own, such as one of a later release.
 var anyAdvice = domain.Text{
@@ -21,8 +22,17 @@ var damageAdvice = domain.Text{
 
 // advice says what to do about a trouble, by its name.
 var advice = map[string]domain.Text{
-	"journal": damageAdvice,
-	"store":   damageAdvice,
+	"journal":   damageAdvice,
+	"store":     damageAdvice,
+	"integrity": damageAdvice,
+	"restored": {
+		ZH: "请该单位打开“运行状态”，补录缺的工作，并逐项核对恢复后可能重新生效的账号和密钥。",
+		EN: "Have them open Health, enter the missing work, and go through the accounts and keys that the restore may have brought back.",
+	},
+	"backup_copy": {
+		ZH: "请检查该机的线路，以及县中心机器的磁盘空间。",
+		EN: "Check that box's line, and the free space on the county's box.",
+	},
 	"line": {
 		ZH: "打电话问该单位：机器是否开着，网线是否通。那里照常工作；线路一时修不好，就用 U 盘送达。",
 		EN: "Telephone and ask whether the box is on and its network works. People there work on; if the repair takes long, use a stick.",
@@ -110,6 +120,10 @@ var advice = map[string]domain.Text{
 	"window": {
 		ZH: "请该单位打开“群众窗口”查看；连不上的，检查窗口服务器和到它的网络。",
 		EN: "Have them open Public window. If it is not reached, check the window's server and the network to it.",
+	},
+	"county_wide": {
+		ZH: "请该单位打开这项设置的页面，按那里的提示处理，或改用本单位的设置。",
+		EN: "Have them open the page of that setting and do what it says, or use their own setting.",
 	},
 	"held_sends": {
 		ZH: "请该单位的值班员核对暂停发送的内容，再恢复发送。",

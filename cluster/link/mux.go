@@ -27,7 +27,7 @@ const (
 
 // bulkServices fill a line for hours.
 var bulkServices = map[string]bool{"backups": true,
-	"chunks": true, blobService: true, "history": true, "relay": true, "window": true, "upgrade": true}
+	"chunks": true, blobService: true, "history": true, "relay": true, "window": true, "upgrade": true, "county-wide": true}
 
 // urgentServices never wait behind others.
 var urgentServices = map[string]bool{raftService: true, "control": true}

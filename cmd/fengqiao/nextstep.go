@@ -64,7 +64,7 @@ func printInviting(c *cobra.Command, door *control.Client, dir string) error {
 	return nil
 }
 
-// printCountySteps says which rules are in force, and what can be done now about them or about being in no county.
+// printCountySteps says what can be done about being in no county.
 func printCountySteps(out io.Writer, dir string, s api.County) {
 	if !s.Joined {
 		fmt.Fprintf(out, "县中心的机器 / on the county's box: %s\n", commandLine(dir, "county create"))

@@ -173,6 +173,18 @@ export async function countyTests({ bin, data, port, password, context, test, en
       await admin.context().close()
     })
 
+    await test('the county sets a gateway once, and a township says which applies', async () => {
+      const [admin, local] = [await person(county, 'sysadmin', '/app/admin/gateway'), await person(near, 'sysadmin', '/app/admin/gateway')]
+      await admin.getByPlaceholder('https://').first().fill(`http://${page}/no-gateway`)
+      await admin.getByRole('button', { name: '保存' }).click()
+      await admin.getByText('全县通用').click()
+      await admin.getByText(/已在使用：.*赵家镇/).waitFor({ timeout: slow })
+      await local.getByText('现在用的是县里的设置').waitFor({ timeout: slow })
+      await local.getByRole('button', { name: '改用本单位的' }).click()
+      await local.getByText('现在用的是本单位自己的设置').waitFor()
+      await Promise.all([admin.context().close(), local.context().close()])
+    })
+
     await test('200 boxes stand, and any column finds them', async () => {
       const admin = await person(county, 'sysadmin', '/app/admin/health')
       await admin.route('**/api/v1/county', async (route) => {

@@ -54,6 +54,11 @@ tables:
       - {code: county_drill_end, zh: 提前结束断网演练, en: Planned outage ended early}
       - {code: support_bundle, zh: 取出诊断包, en: Support bundle taken}
       - {code: support_bundle_sent, zh: 县里取走本机诊断包, en: Support bundle fetched by the county}
+      - {code: county_setting_offer, zh: 设为全县通用, en: Setting offered to the townships}
+      - {code: county_setting_withdraw, zh: 取消全县通用, en: Setting no longer offered to the townships}
+      - {code: county_setting_follow, zh: 改用县里的设置, en: Setting of the county chosen}
+      - {code: county_setting_own, zh: 改用本单位的设置, en: Own setting chosen}
+      - {code: county_setting_taken, zh: 取到县里的设置, en: Setting of the county received}
       - {code: county_vote, zh: 调整表决权, en: Vote given or taken}
       - {code: county_transfer, zh: 移交牵头, en: Lead handed over}
       - {code: county_seat, zh: 移交席位, en: Seat moved}
@@ -142,4 +147,5 @@ tables:
       - {code: gateway, zh: 短信语音网关, en: Gateway for messages and calls}
       - {code: systems, zh: 外部系统, en: Other systems}
       - {code: directory, zh: 统一登录, en: Directory}
+      - {code: county_wide, zh: 县里的设置, en: Settings of the county}
       - {code: recovery, zh: 县级联网恢复, en: Recovery of the county}

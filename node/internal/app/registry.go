@@ -6,6 +6,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/countywide"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/health"
@@ -75,6 +76,13 @@ func (r *Registry) Consumer(list ...jobs.Consumer) {
 // Facts declares a set of facts, which survive a restore. The name is stored and must never change; legacy may be nil.
 func (r *Registry) Facts(name string, legacy *facts.Legacy) *facts.Set {
 	return facts.New(r.open().Ledger, name, legacy)
+}
+
+// CountyWide declares a setting that a county may set once for its townships, and adds its routes.
+func (r *Registry) CountyWide(def countywide.Definition) *countywide.Setting {
+	setting := r.open().Shared.Add(def)
+	r.Routes(setting.Routes()...)
+	return setting
 }
 
 // Health adds lines to the health of the box.

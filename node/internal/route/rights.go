@@ -66,6 +66,7 @@ var (
 		"proposeUsername", "amendAccount", "getSlipAddress",
 		"createOrganisation", "getRegisterForm", "putRegisterForm",
 		"createSystem", "changeSystem", "renewSystemKey", "getGateway", "putGateway", "tryGateway",
+		"getCountyGateway", "switchCountyGateway",
 		"listImports", "beginImport", "getImportTemplate", "getImport", "commitImport", "putImportFiles", "mapImport",
 		"getImportMistakes", "undoImport",
 	}

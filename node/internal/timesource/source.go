@@ -82,6 +82,15 @@ func NewTimekeeper(c Clock, extra func(string) string) *Timekeeper {
 	return k
 }
 
+// Use changes the source. What another one said is forgotten, and the new one is due at once.
+func (k *Timekeeper) Use(source, server string) {
+	k.Mu.Lock()
+	defer k.Mu.Unlock()
+	if k.Source != source || k.Server != server {
+		k.Source, k.Server, k.Newest, k.Problem, k.Pause = source, server, nil, domain.Text{}, 0
+	}
+}
+
 // Now implements Clock. What a measurement says counts for a day; one that
 // is far off makes the clock unsure, whatever the machine thinks of it.
 func (k *Timekeeper) Now() (int64, envelope.TimeQuality) {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/countywide"
 	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/health"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
@@ -32,17 +33,23 @@ type Views struct {
 	Listeners sessions.Listeners
 	Sessions  sessions.Store
 	ViewHooks Hooks
-	Tally     *tally.Tally
 	Routes    []route.Route                                    // that abilities bring
 	Annotate  []func(*Viewer, lookup.Found, *api.Record) error // what abilities add to the page of a matter
 
+	services
 	readings
 	asides *facts.Set
 }
 
+// services work beside the layers.
+type services struct {
+	Tally  *tally.Tally
+	Shared *countywide.Settings // what a county may set for its townships
+}
+
 // New stands on the layer below, and adds its work there.
 func New(below *matter.Matters) *Views {
-	b := &Views{Matters: below, Tally: tally.New(below)}
+	b := &Views{Matters: below, services: services{tally.New(below), countywide.New(below.Ledger)}}
 	b.ViewHooks.SharedWork = map[string]func(*Viewer, *domain.Record) bool{}
 	b.ViewHooks.WakesPhone = map[string]func(policy.Caller, *domain.Record) bool{}
 	b.prepare()

@@ -19,6 +19,7 @@ import (
 func (w *Window) boxes() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("POST "+wire.PathPair, w.pair)
+	mux.HandleFunc("POST "+wire.PathIntroduce, w.known(w.introduce))
 	mux.HandleFunc("GET "+wire.PathMessages, w.known(w.heads))
 	mux.HandleFunc("GET "+wire.PathMessages+"/{seq}", w.known(w.body))
 	mux.HandleFunc("POST "+wire.PathFetched, w.known(w.fetched))

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
+	"github.com/fengqiao/fengqiao/node/internal/countywide"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
@@ -31,7 +32,8 @@ func init() { catalog.Bring(kinds) }
 type Callouts struct {
 	app          *app.App
 	integrations *integration.Service
-	deciding     sync.Mutex // nobody is called twice
+	county       *countywide.Setting // the county's gateway
+	deciding     sync.Mutex          // nobody is called twice
 	changed      chan struct{}
 	called       chan struct{}
 	trouble      atomic.Pointer[string] // what the gateway said when it failed last; nil once it works
@@ -44,6 +46,7 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Call
 	b := &Callouts{app: a, integrations: integrations, changed: make(chan struct{}, 1), called: make(chan struct{}, 1)}
 	reg.Routes(b.routes()...)
 	reg.Routes(b.gatewayRoutes()...)
+	b.county = reg.CountyWide(b.countyGateway())
 	reg.OnWall(muster.Kind)
 	reg.Codes("accounts", b.namesEntry)
 	reg.WakesPhone(muster.Kind, func(c policy.Caller, r *domain.Record) bool {

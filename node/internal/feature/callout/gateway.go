@@ -149,7 +149,7 @@ func (b *Callouts) gatewayRoutes() []route.Route {
 	}
 }
 
-func (b *Callouts) gateway(tenant string) (g Gateway, err error) {
+func (b *Callouts) ownGateway(tenant string) (g Gateway, err error) {
 	r, err := b.integrations.Find(integration.ID(kindGateway, tenant))
 	if r == nil {
 		return g, err
@@ -159,7 +159,7 @@ func (b *Callouts) gateway(tenant string) (g Gateway, err error) {
 }
 
 func (b *Callouts) showGateway(c *route.Call, _ route.None) (Gateway, error) {
-	g, err := b.gateway(b.app.Node.Policy().TenantOfCaller(c.Caller))
+	g, err := b.ownGateway(b.app.Node.Policy().TenantOfCaller(c.Caller))
 	g.Secret = ""
 	return g, err
 }
@@ -170,9 +170,12 @@ func (b *Callouts) putGateway(c *route.Call, in Gateway) (Gateway, error) {
 		return Gateway{}, errNewerRules
 	}
 	tenant := p.TenantOfCaller(c.Caller)
-	was, err := b.gateway(tenant)
+	was, err := b.ownGateway(tenant)
 	if err = cmp.Or(err, in.check(), in.keepSecret(was)); err == nil {
 		err = b.keepGateway(c.Context, tenant, in)
+	}
+	if err == nil {
+		err = b.county.Saved(c.Context, tenant)
 	}
 	if err != nil {
 		return Gateway{}, err

@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
+	"github.com/fengqiao/fengqiao/node/internal/countywide"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -31,9 +32,10 @@ type Citizens struct {
 	paired  chan struct{} // another window, or none
 	touched chan struct{} // something that is shown there changed
 	detour  detour
-	noticed atomic.Bool // enterprises have another notice, or another plan
-	stick   sync.Mutex  // one is read at a time
-	texts   *notifier   // set before the box opens
+	county  *countywide.Setting // the county's window
+	noticed atomic.Bool         // enterprises have another notice, or another plan
+	stick   sync.Mutex          // one is read at a time
+	texts   *notifier           // set before the box opens
 
 	mu     sync.Mutex
 	lines  map[string]*line               // by organisation
@@ -53,6 +55,7 @@ func New(a *app.App, reg *app.Registry) *Citizens {
 	b := &Citizens{app: a, paired: make(chan struct{}, 1), touched: make(chan struct{}, 1), lines: map[string]*line{},
 		stale: map[envelope.RecordID]struct{}{}, chains: map[string]*chain{}}
 	reg.Routes(b.routes()...)
+	b.county = reg.CountyWide(b.countyWindow())
 	reg.StepHook(app.StepHook{Validate: anotherApproves, Companions: b.asksApproval})
 	reg.StepHook(app.StepHook{Compute: informed, Validate: reasonToClose})
 	reg.StepHook(app.StepHook{Compute: b.greenChannel})

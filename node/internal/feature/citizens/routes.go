@@ -151,12 +151,18 @@ func (b *Citizens) put(c *route.Call, in Invitation) (Window, error) {
 	if err := connect(c.Context, c.Caller, in.Invitation); err != nil {
 		return Window{}, err
 	}
+	if err := b.county.Saved(c.Context, b.app.Node.Organisation()); err != nil {
+		return Window{}, err
+	}
 	return b.get(c, route.None{})
 }
 
 func (b *Citizens) end(c *route.Call, _ route.None) (Window, error) {
 	_, err := b.app.Commands.Step(c.Context, c.Caller, windowID(b.app.Node.Organisation()), "end", "", matter.Input{})
 	if err != nil && !errors.Is(err, errs.ErrNotFound) {
+		return Window{}, err
+	}
+	if err := b.county.Saved(c.Context, b.app.Node.Organisation()); err != nil {
 		return Window{}, err
 	}
 	select {

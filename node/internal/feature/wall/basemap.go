@@ -1,6 +1,7 @@
 package wall
 
 import (
+	"context"
 	"errors"
 	"io"
 	"io/fs"
@@ -54,6 +55,9 @@ func (b *Wall) SetBaseMap(c policy.Caller, body io.Reader) (api.BaseMap, error) 
 	if err != nil {
 		return api.BaseMap{}, errors.Join(diskspace.AsFull(err), os.Remove(f.Name()))
 	}
+	if err := b.countyMap.Saved(context.Background(), b.app.Node.Organisation()); err != nil {
+		return api.BaseMap{}, err
+	}
 	return b.BaseMap()
 }
 
@@ -90,7 +94,7 @@ func (b *Wall) RemoveBaseMap(c policy.Caller) error {
 
 // BaseMap says which base map the walls show.
 func (b *Wall) BaseMap() (out api.BaseMap, err error) {
-	info, err := os.Stat(b.baseMapPath())
+	info, err := os.Stat(b.shownMapPath())
 	if errors.Is(err, fs.ErrNotExist) {
 		return out, nil
 	}
@@ -103,7 +107,7 @@ func (b *Wall) BaseMap() (out api.BaseMap, err error) {
 
 // OpenBaseMap gives the file to read in parts.
 func (b *Wall) OpenBaseMap() (*os.File, error) {
-	f, err := os.Open(b.baseMapPath())
+	f, err := os.Open(b.shownMapPath())
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, errs.ErrNotFound
 	}

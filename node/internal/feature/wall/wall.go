@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 
 	"github.com/fengqiao/fengqiao/node/internal/app"
+	"github.com/fengqiao/fengqiao/node/internal/countywide"
 	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -20,6 +21,7 @@ type Wall struct {
 	furnishing sync.Mutex // one change of the walls after the other
 	screens    atomic.Pointer[Screens]
 	replicated *facts.Set // see replicate.go
+	countyMap  *countywide.Setting
 	outlooks   outlooks
 	pairings   pairings
 }
@@ -37,6 +39,7 @@ func (b *Wall) register(reg *app.Registry) {
 	reg.Job(jobs.Job{Name: "wall.displays", Every: reconcileEvery, Run: b.reconcile})
 	b.outlooks.asked = make(chan struct{}, 1)
 	reg.Job(jobs.Job{Name: "wall.figures", Every: outlookEvery, Wake: b.outlooks.asked, Run: b.renewOutlooks})
+	b.countyMap = reg.CountyWide(b.countyBaseMap())
 	reg.Health(b.WallCheck)
 	reg.Revivable("displays", b.displaysBefore)
 	reg.OnWall(records.KindOutline, records.KindDisplay)

@@ -5,12 +5,15 @@ import (
 	"sync/atomic"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/internal/countywide"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 // People are those who may sign in.
 type People struct {
 	*view.Views
+
+	countySignIn *countywide.Setting
 
 	Guard         *Guard
 	directoryAway atomic.Int64 // Unix ms of when it last did not answer; 0 since it did
@@ -29,5 +32,7 @@ func (b *People) prepare() {
 	b.Routes = append(b.Routes, b.routes()...)
 	b.Routes = append(b.Routes, b.colleagueRoutes()...)
 	b.Routes = append(b.Routes, b.wayRoutes()...)
+	b.countySignIn = b.Shared.Add(b.countyWays())
+	b.Routes = append(b.Routes, b.countySignIn.Routes()...)
 	b.Added.Health = append(b.Added.Health, b.checkDirectory)
 }

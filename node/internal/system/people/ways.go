@@ -70,7 +70,7 @@ func (b *People) waysID() envelope.RecordID {
 	return envelope.RecordID(sum[:16])
 }
 
-func (b *People) ways() (w SignInWays, err error) {
+func (b *People) ownWays() (w SignInWays, err error) {
 	if ledger.IsTrial(b.Ledger) {
 		return w, nil
 	}
@@ -86,7 +86,7 @@ func (b *People) ways() (w SignInWays, err error) {
 }
 
 func (b *People) showWays(*route.Call, route.None) (SignInWays, error) {
-	w, err := b.ways()
+	w, err := b.ownWays()
 	w.ClientSecret = ""
 	return w, err
 }
@@ -102,7 +102,7 @@ func (b *People) putWays(c *route.Call, in SignInWays) (SignInWays, error) {
 	if ledger.IsTrial(b.Ledger) {
 		return in, errs.ErrTrial
 	}
-	was, err := b.ways()
+	was, err := b.ownWays()
 	if in.ClientSecret == "" && in.Issuer == was.Issuer {
 		in.ClientSecret = was.ClientSecret
 	}
@@ -111,6 +111,9 @@ func (b *People) putWays(c *route.Call, in SignInWays) (SignInWays, error) {
 	}
 	if err == nil {
 		err = b.keepWays(c.Context, in)
+	}
+	if err == nil {
+		err = b.countySignIn.Saved(c.Context, b.Organisation())
 	}
 	if err != nil {
 		return SignInWays{}, err

@@ -2,11 +2,11 @@ package upkeep
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/audit"
-	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -93,15 +93,14 @@ func (b *Upkeep) chooseSource(ctx context.Context, in api.ClockInput) error {
 	} else if ledger.IsTrial(b.Ledger) {
 		return errs.ErrTrial
 	}
-	if err := b.ID.SetExtra(map[string]string{timesource.ExtraSource: in.Source, timesource.ExtraServer: in.Server}); err != nil {
-		return err
+	if in.Server == "" || in.Server != string(b.countyClock.Value()) { // Who only compares the clock goes on following the county.
+		if err := b.ID.SetExtra(map[string]string{timesource.ExtraSource: in.Source, timesource.ExtraServer: in.Server}); err != nil {
+			return err
+		}
+		if err := errors.Join(b.countyClock.Saved(ctx, b.Organisation()), b.useTimeSource()); err != nil {
+			return err
+		}
 	}
-	k.Mu.Lock()
-	if k.Source != in.Source || k.Server != in.Server {
-		k.Newest, k.Problem = nil, domain.Text{}
-	}
-	k.Source, k.Server = in.Source, in.Server
-	k.Mu.Unlock()
 	if in.Compared {
 		if err := k.Compare(b.ID.SetExtra); err != nil {
 			return err

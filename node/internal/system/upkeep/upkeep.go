@@ -7,6 +7,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/countywide"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -18,6 +19,7 @@ type Upkeep struct {
 	*view.Views
 
 	certificate Certificates
+	countyClock *countywide.Setting
 	Night       Nightly
 	copying     copying
 	sure        sure // read at the start, and by rounds of Supervise
@@ -42,6 +44,9 @@ func (b *Upkeep) prepare() {
 		jobs.Job{Name: "backup.watch", Every: nightlyLook, Run: b.WatchNightly},
 	)
 	b.joinInbox()
+	b.countyClock = b.Shared.Add(b.countyTimeServer())
+	b.Added.Loads = append(b.Added.Loads, b.useTimeSource)
+	b.Routes = append(b.Routes, b.countyClock.Routes()...)
 	b.joinRestored()
 	b.joinCountyCopy()
 	b.Added.Health = append(b.Added.Health, b.integrityLine)

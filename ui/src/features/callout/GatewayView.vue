@@ -4,6 +4,7 @@ import { ref } from 'vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
 import { api, fieldErrors, type Answer } from '../../shared/api'
+import CountySetting from '../../shared/CountySetting.vue'
 import { useResource, useTask } from '../../shared/resource'
 import TextField from '../../forms/TextField.vue'
 import { t } from './words'
@@ -16,12 +17,13 @@ const { busy, problem, run } = useTask()
 const errors = ref<Record<string, string>>({})
 const phone = ref('')
 const done = ref('')
+const countys = ref(false) // the county's gateway applies, so a trial goes through that and saves nothing
 
 const save = (way?: (typeof ways)[number]) => run(async () => {
   done.value = ''
   errors.value = {}
   try {
-    gateway.value = await api.put('/gateway', { body: gateway.value })
+    if (!way || !countys.value) gateway.value = await api.put('/gateway', { body: gateway.value })
     if (way) await api.post('/gateway/trial', { body: { way, phone: phone.value } })
   } catch (e) {
     errors.value = fieldErrors(e)
@@ -35,6 +37,7 @@ const save = (way?: (typeof ways)[number]) => run(async () => {
   <PageHead :hint="t('gatewayHint')" />
   <div v-if="!read" class="card"><LoadState :problem="unread" :trace="trace" @retry="load" /></div>
   <form v-else class="card pile" @submit.prevent="save()" @input="done = ''">
+    <CountySetting of="/gateway" :after="gateway" @applies="countys = $event" />
     <template v-for="w in ways" :key="w">
       <h2>{{ t(`way.${w}`) }}</h2>
       <div class="across">
@@ -55,7 +58,7 @@ const save = (way?: (typeof ways)[number]) => run(async () => {
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <p class="row">
       <button type="submit" class="btn main" :disabled="busy">{{ t('form.save') }}</button>
-      <button v-for="w in ways" :key="w" type="button" class="btn" :disabled="busy || !gateway[w].address" @click="save(w)">
+      <button v-for="w in ways" :key="w" type="button" class="btn" :disabled="busy || !(countys || gateway[w].address)" @click="save(w)">
         {{ t(`try.${w}`) }}
       </button>
       <b v-if="done" class="green" role="status">✓ {{ done }}</b>

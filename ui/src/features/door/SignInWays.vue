@@ -4,6 +4,7 @@ import { ref } from 'vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
 import { api, fieldErrors, type Answer } from '../../shared/api'
+import CountySetting from '../../shared/CountySetting.vue'
 import { useResource, useTask } from '../../shared/resource'
 import TextField from '../../forms/TextField.vue'
 import { t } from './words'
@@ -29,6 +30,7 @@ const save = () => run(async () => {
   <PageHead :hint="t('waysHint')" />
   <div v-if="!read" class="card"><LoadState :problem="unread" :trace="trace" @retry="load" /></div>
   <form v-else class="card pile" @submit.prevent="save" @input="saved = false">
+    <CountySetting of="/sign-in" :after="ways" />
     <h2>OpenID Connect</h2>
     <div class="across">
       <TextField v-model="ways.provider" :label="t('providerName')" :problem="errors.provider" />

@@ -7,6 +7,7 @@ import { api } from '../../shared/api'
 import { offset } from '../../shared/clock'
 import ClockCompare from '../../shared/ClockCompare.vue'
 import ClockSource from '../../shared/ClockSource.vue'
+import CountySetting from '../../shared/CountySetting.vue'
 import { dateTime } from '../../shared/i18n'
 import { setServerTime } from '../../shared/live'
 import { useResource, useTask } from '../../shared/resource'
@@ -38,6 +39,7 @@ const save = () =>
   <PageHead :hint="t('clockset.hint')" />
   <div v-if="!data" class="card"><LoadState :problem="problem" :trace="trace" @retry="load" /></div>
   <form v-else class="card stack" @submit.prevent="save">
+    <CountySetting of="/clock" :after="data" @applies="load" />
     <ClockCompare :ok="data.ok" :text="data.text" />
     <p v-if="data.measured" class="soft">
       {{ dateTime(data.measured.at) }} {{ offset(data.measured.offset_ms, data.measured.uncertain_ms) }}

@@ -12,6 +12,7 @@ import type { Column } from '../../kit/table'
 import { api } from '../../shared/api'
 import { countdown, dateTime, size } from '../../shared/i18n'
 import { serverNow } from '../../shared/live'
+import CountySetting from '../../shared/CountySetting.vue'
 import { useResource, useTask } from '../../shared/resource'
 import { useSession } from '../../shared/stores/session'
 import type { Display } from '../../shared/types'
@@ -79,6 +80,7 @@ const bringOutlines = ([f]: File[]) => run(async () => {
   remarks.value = [...(straightened ? [t('admin.outlinesShifted')] : []), ...left.map((why) => t('admin.outlinesLeft', { why }))]
   await load()
 })
+const countysBase = ref(false)
 const bringBase = ([f]: File[]) => run(async () => {
   await api.put('/basemap', { file: { data: f, type: 'application/octet-stream' } })
   await load()
@@ -188,6 +190,7 @@ const columns = computed<Column<Display>[]>(() => [
     </section>
     <section v-if="data?.base" class="card map">
       <h2>{{ t('admin.baseMap') }}</h2>
+      <CountySetting of="/basemap" :after="data.base.version" @applies="(countysBase = $event), load()" />
       <p class="soft">{{ t('admin.baseMapHint') }}</p>
       <p :class="{ soft: !data.base.version }">
         {{
@@ -198,7 +201,7 @@ const columns = computed<Column<Display>[]>(() => [
       </p>
       <p class="row">
         <FilePick accept=".pmtiles" :disabled="busy" :text="t('admin.baseMapImport')" @pick="bringBase" />
-        <button v-if="data.base.version" type="button" class="btn" :disabled="busy" @click="removeBase">
+        <button v-if="data.base.version && !countysBase" type="button" class="btn" :disabled="busy" @click="removeBase">
           {{ t('admin.baseMapRemove') }}
         </button>
       </p>

@@ -4,6 +4,7 @@ import { computed, onBeforeUnmount, ref } from 'vue'
 import PageHead from '../../kit/PageHead.vue'
 import PrintButton from '../../kit/PrintButton.vue'
 import { api } from '../../shared/api'
+import CountySetting from '../../shared/CountySetting.vue'
 import { dateTime } from '../../shared/i18n'
 import QrCode from '../../shared/QrCode.vue'
 import { useResource, useTask } from '../../shared/resource'
@@ -50,6 +51,7 @@ onBeforeUnmount(() => clearInterval(looking))
   </p>
   <div v-else class="window">
     <section class="card noprint">
+      <CountySetting v-if="manages" of="/window" :after="`${data.paired} ${data.address}`" @applies="load(), codes.load()" />
       <template v-if="data.paired">
         <p class="row">
           <a :href="data.public" target="_blank" rel="noopener noreferrer" class="grow">{{ data.public }}</a>
