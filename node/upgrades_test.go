@@ -6,8 +6,10 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"reflect"
 	"runtime"
 	"slices"
+	"strconv"
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node"
@@ -49,6 +51,10 @@ func TestUpgradeTravelsToATownship(t *testing.T) {
 	status, err := agent.Status("en")
 	check(err)
 	first := slices.IndexFunc(status.Boxes, func(b api.UpgradeBox) bool { return !b.Self })
+	field, _ := reflect.TypeFor[api.UpgradePlan]().FieldByName("First")
+	if most, err := strconv.Atoi(field.Tag.Get("maxLength")); err != nil || len(status.Boxes[first].Origin) > most {
+		t.Errorf("the API would refuse the origin %s: %v", status.Boxes[first].Origin, err)
+	}
 	_, err = agent.Plan(api.UpgradePlan{First: status.Boxes[first].Origin})
 	check(err)
 

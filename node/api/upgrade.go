@@ -20,7 +20,7 @@ type Upgrade struct {
 
 // UpgradePlan says in which order a county's boxes install the staged file.
 type UpgradePlan struct {
-	First string `json:"first" maxLength:"64"` // a box's origin
+	First string `json:"first" maxLength:"128"` // a box's origin
 	// Hour is when the others follow, in Beijing time. Without it they follow as soon as the first is healthy.
 	Hour *int `json:"hour,omitempty" minimum:"0" maximum:"23"`
 }
