@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io/fs"
 	"math/rand/v2"
+	"runtime"
 	"testing"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -174,5 +175,40 @@ func TestWithdrawnIsGone(t *testing.T) {
 	}
 	c.heal() // it was only late
 	c.same(r.ID, r.State, township)
+	c.converged()
+}
+
+// A neighbour's operations may arrive a moment after they got their place, before the store has their verdicts.
+func TestOperationsRelayedWhileTheyAreOrderedDoNotStayPending(t *testing.T) {
+	t.Parallel()
+	c, _, a, b := federation(t)
+	for range 20 {
+		from := a.Flow.Overlay.Answered()
+		a.reportHere("同时到达的事")
+		c.live(a)
+		var heard []*envelope.Range
+		for _, batch := range c.log[b.County.Place.Load().Index.N:] {
+			for _, e := range batch.Entries {
+				if e.Op != nil && e.Op.Seq > from {
+					heard = append(heard, &envelope.Range{Ops: [][]byte{e.Bytes}})
+				}
+			}
+		}
+		relayed := make(chan error, 1)
+		go func() {
+			for b.County.Place.Load().Index.N < uint64(len(c.log)) {
+				runtime.Gosched()
+			}
+			var err error
+			for _, r := range heard {
+				err = errors.Join(err, b.Relay(context.Background(), r))
+			}
+			relayed <- err
+		}()
+		c.apply(b, len(c.log))
+		if err := <-relayed; err != nil {
+			t.Fatal(err)
+		}
+	}
 	c.converged()
 }

@@ -571,12 +571,13 @@ func (t *orderTurn) endOfOld(e *envelope.Entry) error {
 // shadowed lists the records with a shadow at this turn, in order.
 func (t *orderTurn) shadowed() ([]envelope.RecordID, error) {
 	ids := map[envelope.RecordID]bool{}
-	err := t.Box.Store.Shadows(func(id envelope.RecordID, _ *store.Shadow) error { ids[id] = true; return nil })
 	t.Box.Flow.Overlay.mu.RLock()
 	for id := range t.Box.Flow.Overlay.shadows {
 		ids[id] = true
 	}
 	t.Box.Flow.Overlay.mu.RUnlock()
+	// The store is read last, because a commit moves shadows from the overlay into it.
+	err := t.Box.Store.Shadows(func(id envelope.RecordID, _ *store.Shadow) error { ids[id] = true; return nil })
 	for id := range t.Own.shadows {
 		ids[id] = true
 	}

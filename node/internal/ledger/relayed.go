@@ -78,7 +78,7 @@ func (t *orderTurn) relayed(ops [][]byte) error {
 		if err != nil {
 			return err
 		}
-		row, _, err := t.Box.Store.Verdict(op.ID())
+		row, err := t.VerdictOf(op.ID()) // The store alone does not know the batches that were ordered a moment ago.
 		if err != nil {
 			return err
 		}
