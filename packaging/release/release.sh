@@ -7,7 +7,8 @@ shift
 rm -rf dist
 for arch; do
 	program=bin/$arch/fengqiao
-	CGO_ENABLED=0 GOOS=linux GOARCH=$arch go build -trimpath -buildvcs=false -ldflags "-s -w -X main.version=$version" -o "$program" ./cmd/fengqiao
+	CGO_ENABLED=0 GOOS=linux GOARCH=$arch go build -trimpath -buildvcs=false \
+		-ldflags "-s -w -X main.version=$version" -o "$program" ./cmd/fengqiao
 	packaging/release/package.sh "$program" "$version" "$arch" tar.gz deb rpm
 done
 go run ./packaging/licences -sbom "$version" >"dist/fengqiao_$version.cdx.json"

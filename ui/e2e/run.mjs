@@ -80,7 +80,7 @@ console.log('The slowest browser tests:')
 const slowest = results.toSorted((a, b) => b.ms - a.ms).slice(0, 20)
 for (const { name, ms } of slowest) console.log(`${(ms / 1000).toFixed(1).padStart(7)} s  ${name}`)
 const failures = results.filter((result) => !result.passed)
-for (const { name } of failures) console.log(`FAILED: ${name}`)
+for (const { name, cause = [] } of failures) console.log([`FAILED: ${name}`, ...cause].join('\n     '))
 if (failures.length && !process.env.TRACE) console.log('TRACE=1 records what the browser saw.')
 console.log(`e2e: ${results.length - failures.length} passed, ${failures.length} failed`)
 process.exitCode = failures.length || !results.length ? 1 : 0

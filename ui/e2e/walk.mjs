@@ -104,7 +104,8 @@ async function test(name, f) {
     console.log(`ok   ${name} (${Date.now() - began} ms)`)
     await trace()
   } catch (e) {
-    results.push({ name, passed: false, ms: Date.now() - began })
+    const cause = [e.message, ...(e.stack?.match(/[\w-]+\.mjs:\d+/g) ?? [])]
+    results.push({ name, passed: false, ms: Date.now() - began, cause })
     console.log(`FAIL ${name}: ${e.message}`)
     for (const p of browser.contexts().flatMap((c) => c.pages())) {
       const says = await Promise.race([
@@ -117,7 +118,9 @@ async function test(name, f) {
           ])
           .catch((e) => [e.message]),
       ])
-      console.log(`     ${p.url()}: ${says.filter(Boolean).join(' | ')}`)
+      const state = `${p.url()}: ${says.filter(Boolean).join(' | ')}`
+      cause.push(state)
+      console.log(`     ${state}`)
     }
     await trace(name)
   }
