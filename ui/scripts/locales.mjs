@@ -2,7 +2,7 @@
 // one that nobody says or the other language lacks, and when Chinese stands
 // outside of them.
 import { readdirSync, readFileSync, statSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 
 const walk = (dir) => readdirSync(dir).flatMap((n) => (statSync(join(dir, n)).isDirectory() ? walk(join(dir, n)) : [join(dir, n)]))
 const isSource = (f) => /\.(vue|ts)$/.test(f) && !f.includes('/locale/') && !f.endsWith('.test.ts') && !f.endsWith('schema.d.ts')
@@ -40,7 +40,8 @@ const below = (dir) => sources.filter((f) => f.startsWith(join('src', dir, '/'))
 const abilities = sources.filter((f) => f.endsWith('/words.ts')).map((dictionary) => {
   const dir = dictionary.slice('src/'.length, -'/words.ts'.length)
   const borrows = (f) => readFileSync(f, 'utf8').includes(`/${dir}/words'`) // as the frame of the phone does
-  const files = sources.filter((f) => !f.endsWith('words.ts') && (below(dir).includes(f) || borrows(f)))
+  const hasOwn = (f) => dirname(f) !== join('src', dir) && sources.includes(join(dirname(f), 'words.ts')) // A subfolder's dictionary.
+  const files = sources.filter((f) => !f.endsWith('words.ts') && ((below(dir).includes(f) && !hasOwn(f)) || borrows(f)))
   return { dir, files, words: read(join('src', dir, 'words.ts'), /^ {2}'?([\w.]+)'?: \{\s+zh: (.*),\s+en:\s+(.*?),?\s+\},$/gm) }
 })
 const shared = locale('src/shared')

@@ -5,7 +5,7 @@ import { api } from '../shared/api'
 import { dateTime, size, t as common } from '../shared/i18n'
 import { useTask } from '../shared/resource'
 import type { StoredBackup } from '../shared/types'
-import { t } from './restoreWords'
+import { t } from './words'
 
 const code = ref('')
 const key = ref('')

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The part of the emergency sheet that says how to restore. On that day the manual may be lost with the box.
-import { t } from './restoreWords'
+import { t } from './words'
 </script>
 
 <template>

@@ -16,4 +16,45 @@ export const t = dictionary({
     en: 'The box is set up but has not joined. Print the emergency sheet below, then try again, here or later on the page County.',
   },
   'first.villages': { zh: '{name}，现有 {n} 个村（社区）', en: '{name}, villages so far: {n}' },
+  'restore.hint': {
+    zh: '原来的机器坏了或丢了时用。需要一份备份和它的密钥封存单。原来的机器必须保持关机。',
+    en: 'For a box that is broken or lost. You need a backup and its emergency sheet. The old box must stay switched off.',
+  },
+  'restore.codeHint': { zh: '在本机终端执行 fengqiao setup-code 取得。', en: 'Run fengqiao setup-code at the terminal to get one.' },
+  'restore.find': { zh: '查找备份', en: 'Find backups' },
+  'restore.which': { zh: '恢复哪一份（最新的在前）', en: 'Which backup (newest first)' },
+  'restore.none': {
+    zh: '本机接上的盘里没有找到备份。请插上备份盘后重新查找，或从这台电脑上传。',
+    en: 'No backup was found on the drives of the box. Plug in the backup drive and search again, or upload one from this computer.',
+  },
+  'restore.again': { zh: '重新查找', en: 'Search again' },
+  'restore.upload': { zh: '或上传备份文件', en: 'Or upload a backup' },
+  'restore.uploading': { zh: '正在上传，请不要关闭本页……', en: 'Uploading. Keep this page open…' },
+  'restore.keyHint': {
+    zh: '照密钥封存单第 1 项输入，以 AGE-S 开头。空格和大小写不限。',
+    en: 'Type part 1 of the emergency sheet, which begins with AGE-S. Blanks and case do not matter.',
+  },
+  'restore.do': { zh: '恢复', en: 'Restore' },
+  'restore.running': { zh: '正在核对并恢复，请不要关闭本页……', en: 'Checking and restoring. Keep this page open…' },
+  'restore.done': { zh: '已恢复 {time} 的备份', en: 'The backup of {time} is restored' },
+  'restore.next': {
+    zh: '本机正在重新启动，数据多时需要几分钟。之后请系统管理员用原来的账号登录，在“运行状态”页逐项核对，并重新设置每夜备份。',
+    en:
+      'The box is starting again, which takes some minutes with much data. The system administrator then signs in as before, ' +
+      'goes through the list on the page Health, and sets the nightly backup again.',
+  },
+  'restore.certificate': {
+    zh: '本机改用原来那台机器的根证书，装过它的电脑和手机不用重装。',
+    en: 'The box now uses the root certificate of the old one. Computers and phones that have it need no new one.',
+  },
+  'sheet.restore': { zh: '机器坏了怎样恢复', en: 'How to restore on a new machine' },
+  'sheet.install': { zh: '在新机器上装好安装包，插上备份盘，以 root 执行：', en: 'Install the package, plug in the backup drive, and run as root:' },
+  'sheet.open': {
+    zh: '用浏览器打开 https://新机器的地址:8443/setup，选“从备份恢复”，输入设置码和上面的密钥。',
+    en: 'Open https://ADDRESS:8443/setup, choose “Restore a backup”, and enter the setup code and the key above.',
+  },
+  'sheet.review': {
+    zh: '系统管理员用原来的账号登录，在“运行状态”页逐项核对。',
+    en: 'The system administrator signs in as before and goes through the list on the page Health.',
+  },
 })

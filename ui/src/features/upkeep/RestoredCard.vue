@@ -4,7 +4,7 @@ import { api } from '../../shared/api'
 import { dateTime } from '../../shared/i18n'
 import { useResource, useTask } from '../../shared/resource'
 import { useSession } from '../../shared/stores/session'
-import { t, type Key } from './backupWords'
+import { t, type Key } from './words'
 
 const emit = defineEmits<{ done: [] }>()
 const session = useSession()

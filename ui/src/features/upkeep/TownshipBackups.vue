@@ -7,7 +7,7 @@ import { api } from '../../shared/api'
 import { dateTime, size } from '../../shared/i18n'
 import { useResource } from '../../shared/resource'
 import type { StoredBackup } from '../../shared/types'
-import { t } from './backupWords'
+import { t } from './words'
 
 const { data, problem } = useResource(() => api.get('/backup/copies'))
 const columns = computed<Column<StoredBackup>[]>(() => [

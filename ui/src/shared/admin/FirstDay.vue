@@ -1,22 +1,13 @@
 <script setup lang="ts">
 // What a new box still needs, on the pages where administrators land. It is gone when everything is done.
 import { computed, onBeforeUnmount, onMounted } from 'vue'
-import { api } from './api'
-import { pages } from './features'
-import { dictionary } from './i18n'
-import { manual } from './manual'
-import { useResource } from './resource'
-import { useSession } from './stores/session'
+import { api } from '../api'
+import { pages } from '../features'
+import { manual } from '../manual'
+import { useResource } from '../resource'
+import { useSession } from '../stores/session'
+import { t } from './words'
 
-const t = dictionary({
-  'first.title': { zh: '启用前的准备', en: 'Before the first day' },
-  'first.count': { zh: '已完成 {done} 项，共 {all} 项', en: '{done} of {all} done' },
-  'first.done': { zh: '已完成', en: 'Done' },
-  'first.open': { zh: '未完成', en: 'To do' },
-  'first.go': { zh: '去办理', en: 'Open the page' },
-  'first.below': { zh: '在本页下方', en: 'Below on this page' },
-  'first.how': { zh: '怎样办理', en: 'How it is done' },
-})
 const props = defineProps<{ page: string }>()
 const session = useSession()
 const { data, problem, load } = useResource(async () => (session.isAdmin ? (await api.get('/checklist')).items : []))
