@@ -40,13 +40,11 @@ export async function dutyTests({ url, context, signIn, test }) {
     await duty.goto(`${url}/app/duty`)
     await duty.waitForSelector('.handover')
 
-    for (;;) { // an alarm that nobody took note of forbids the handover
+    await until('no alarm stands', async () => { // an alarm that nobody took note of forbids the handover
       const raised = duty.locator('.bell').getByRole('button', { name: '确认', exact: true })
-      if (!(await raised.count())) break
-      await raised.first().click()
-      await duty.waitForTimeout(700)
-    }
-    await until('no alarm stands', async () => (await duty.locator('.handover').innerText()).includes('可以交接'))
+      await raised.evaluateAll((buttons) => buttons[0]?.click())
+      return !(await raised.count()) && (await duty.locator('.handover').innerText()).includes('可以交接')
+    })
     const on = duty.getByRole('button', { name: '上岗' })
     if (await on.count()) await on.click()
     await duty.locator('#handover-summary').fill('汛情平稳，三件紧急事项在办。')

@@ -89,6 +89,8 @@ export async function nightTests({ url, context, signIn, test, box }) {
       const response = await begin(desk, units)
       await signs(units.safety, response, '签收', '出发了')
       await units.safety.locator('.mine').getByRole('button', { name: '到了' }).first().waitFor()
+      // The phone shows the next step while its outbox still holds this one, so the desk tells when the box has it.
+      await desk.locator('.unit-says', { hasText: /应急管理站.*出发/ }).first().waitFor()
 
       const answered = []
       const callers = await Promise.all(['duty', 'duty2', 'village', 'grid', 'safety'].map((who) => person(url, who)))

@@ -22,7 +22,10 @@ export async function poolTests({ county, fengqiao, diankou, password, context, 
   async function write(page, path, body) {
     const { csrf } = await read(page, '/session')
     const headers = { 'X-CSRF-Token': csrf, 'Idempotency-Key': `e2e-${Math.random().toString(36).slice(2)}` }
-    const answer = await page.request.post(new URL(`/api/v1${path}`, page.url()).href, { headers, data: body })
+    const answer = await until(`the box answers ${path}`, async () => {
+      const got = await page.request.post(new URL(`/api/v1${path}`, page.url()).href, { headers, data: body })
+      return got.status() !== 503 && got // The box asks to come again while it catches up.
+    })
     assert(answer.ok(), await answer.text())
     return answer.json()
   }

@@ -1,6 +1,12 @@
 // The month that is over: counted by the box, written, signed and frozen.
 import { assert, until } from './kit.mjs'
 
+async function draftsInBrowser() {
+  const result = (request) => new Promise((resolve) => { request.onsuccess = () => resolve(request.result) })
+  const db = await result(indexedDB.open('drafts'))
+  return result(db.transaction('drafts').objectStore('drafts').count())
+}
+
 export async function reportTests({ url, context, signIn, test }) {
   await test('the monthly report is explained, signed and opens its cases', async () => {
     const p = await signIn(await context(), 'leader', '/app/reports')
@@ -11,7 +17,7 @@ export async function reportTests({ url, context, signIn, test }) {
     await until('the cases behind a figure', async () => (await p.locator('dialog .matters tbody tr').count()) === counted)
     await p.keyboard.press('Escape')
     await p.getByLabel('七、下一步措施').fill('逐村走访，集中化解。')
-    await p.waitForTimeout(1000) // what is typed later than this may be lost
+    await until('the browser holds a draft', () => p.evaluate(draftsInBrowser))
     await p.reload()
     await until(
       'the words typed before the page was left',

@@ -10,7 +10,7 @@
 import { fork, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { cpSync, existsSync, mkdtempSync, rmSync, statSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { availableParallelism, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { patience, until } from './kit.mjs'
@@ -29,7 +29,7 @@ const queue = chosen.filter((walk) => !soloWalks.includes(walk))
 const unknown = chosen.filter((walk) => !allWalks.includes(walk))
 if (unknown.length) throw new Error(`there is no walk ${unknown.join(', ')}; there are ${allWalks.join(', ')}`)
 
-const workers = Number(process.env.WORKERS ?? 3)
+const workers = Number(process.env.WORKERS ?? Math.min(availableParallelism(), 4)) // A walk keeps one core busy.
 // The system hands out ports from 32,768 on, so the boxes stay below that.
 const firstPort = Number(process.env.PORT ?? 20_000 + (process.pid % 12_000))
 const root = mkdtempSync(join(tmpdir(), 'fengqiao-e2e-'))
