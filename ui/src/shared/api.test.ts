@@ -28,6 +28,19 @@ describe('requests', () => {
     expect(keys[0]).toBe(keys[1])
     expect(tokens).toEqual(['old', 'new'])
   })
+  it('are repeated with the same key while the box catches up, and then say that it is busy', async () => {
+    const keys: (string | null)[] = []
+    let refusals = 2
+    vi.stubGlobal('fetch', async (r: Request) => {
+      keys.push(r.headers.get('Idempotency-Key'))
+      return refusals-- > 0 ? answer(503, { code: 'catching_up', detail: 'busy', status: 503, retry_after: 0 }) : answer(201, { id: 'r' })
+    })
+    expect(await api.post('/records', { body: { kind: 'event', fields: {} } })).toEqual({ id: 'r' })
+    expect(keys).toEqual([keys[0], keys[0], keys[0]])
+    refusals = 10
+    await expect(api.get('/imports')).rejects.toThrow('busy')
+    expect(keys).toHaveLength(7)
+  })
   it.each([
     ['signed in', 'session_expired', 'new'],
     ['unlocked', 'session_locked', 'old'],

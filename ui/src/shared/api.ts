@@ -64,8 +64,10 @@ async function readProblem(response: Response): Promise<ApiError> {
 }
 const ended = (p: Problem) => ['session_expired', 'session_locked', 'csrf'].includes(p.code)
 
+const busyRetries = 3 // How often a request is repeated when the box says that it is catching up.
+
 /** send delivers one request; with a session that ended, after a new sign-in. */
-async function send(request: Request): Promise<Response> {
+async function send(request: Request, retries = busyRetries): Promise<Response> {
   const store = useSession()
   const signIn = request.headers.has('X-Anonymous')
   request.headers.delete('X-Anonymous')
@@ -76,6 +78,11 @@ async function send(request: Request): Promise<Response> {
   const response = await reach(request)
   if (response.ok) return response
   const error = await readProblem(response)
+  if (error.problem.code === 'catching_up' && retries > 0) {
+    await new Promise((resume) => setTimeout(resume, (error.problem.retry_after ?? 1) * 1000))
+    if (signIn) again.headers.set('X-Anonymous', '1')
+    return send(again, retries - 1)
+  }
   if (!ended(error.problem) || signIn || !store.session) throw error
   // Where somebody signed in or unlocked meanwhile, this refusal is out of date.
   if (store.session.csrf === sentIn && store.signIns === signIns) {
@@ -85,7 +92,7 @@ async function send(request: Request): Promise<Response> {
   return send(again)
 }
 
-const client = createClient<paths>({ baseUrl: base, fetch: send, credentials: 'same-origin' })
+const client = createClient<paths>({ baseUrl: base, fetch: (request) => send(request), credentials: 'same-origin' })
 client.use({
   onRequest({ request }) {
     request.headers.set('Accept-Language', language())

@@ -14,7 +14,7 @@ const person = (id: string) =>
 
 describe('drafts', () => {
   beforeEach(() => { localStorage.clear(); store.session = person('u') })
-  afterEach(() => vi.unstubAllGlobals())
+  afterEach(() => { vi.unstubAllGlobals(); vi.useRealTimers() })
   it('are on this PC before the box answers, for their person alone', async () => {
     vi.stubGlobal('fetch', vi.fn(() => Promise.reject(new TypeError('network'))))
     const keeper = new DraftKeeper('d1', 'intake')
@@ -24,6 +24,17 @@ describe('drafts', () => {
     expect([await titles('intake'), await titles('other')]).toEqual([['断电'], []])
     store.session = { ...person('u'), seal: person('other').seal }
     expect(await titles('intake')).toEqual([])
+  })
+  it('are written within a second while somebody types without a pause', async () => {
+    vi.stubGlobal('fetch', vi.fn(() => Promise.reject(new TypeError('network'))))
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    const keeper = new DraftKeeper('d4', 'typing')
+    for (let keys = 1; keys <= 60; keys++) {
+      keeper.save({ keys })
+      await vi.advanceTimersByTimeAsync(50)
+      const [stored] = await drafts('typing')
+      expect(Number(stored?.data.keys ?? 0)).toBeGreaterThan(keys - 20)
+    }
   })
   it('that an earlier release kept in clear are taken over, and stand nowhere in clear', async () => {
     vi.stubGlobal('fetch', vi.fn(() => Promise.reject(new TypeError('network'))))
