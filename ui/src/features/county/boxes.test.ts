@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { CountyBox } from '../../shared/types'
-import { backupOf, certificateOf, clockOf, diskOf, fits, healthOf, lineOf, rowOf, tolerance, waitsOf, wallsOf } from './boxes'
+import { away, backupOf, certificateOf, clockOf, diskOf, fits, healthOf, lineOf, rowOf, tolerance, waitsOf, wallsOf } from './boxes'
 import { t } from './words'
 
 describe('the boxes of a county', () => {
@@ -21,6 +21,10 @@ describe('the boxes of a county', () => {
   })
   it('are no fault where no line was meant to be', () => {
     expect(lineOf(box('1', { route: 'lost', heard: undefined }), now).tone).toBe('plain')
+  })
+  it('count as away where the county has not heard them since its own start', () => {
+    const unheard = { route: 'lost', heard: undefined }
+    expect([away(box('1', unheard)), away(box('1', { ...unheard, troubles: [{ name: 'line' }] }))]).toEqual([false, true])
   })
   it('want somebody by how long they are silent, and how clock, certificate, backup and walls are', () => {
     const [minute, hour, day] = [60_000, 3_600_000, 86_400_000]

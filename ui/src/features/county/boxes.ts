@@ -24,7 +24,8 @@ export const gap: Look = { text: '—', tone: 'plain' }
 
 /** away tells boxes that were in reach and are not: where all lines lead
  *  through the county's box, others were never dialled and are no fault. */
-export const away = (b: CountyBox) => b.standing === 'active' && b.route === 'lost' && !!b.heard
+export const away = (b: CountyBox) =>
+  b.standing === 'active' && b.route === 'lost' && (!!b.heard || !!b.troubles?.some((trouble) => trouble.name === 'line'))
 
 export function lineOf(b: CountyBox, now: number): Look {
   if (b.standing !== 'active') return { text: t('county.removed'), tone: 'plain' }
@@ -33,7 +34,7 @@ export function lineOf(b: CountyBox, now: number): Look {
   switch (b.route) {
     case 'direct': return { text: `✓ ${t('county.direct')}`, tone: 'plain' }
     case 'hub': return { text: `✓ ${t('county.hub')}`, tone: 'plain' }
-    case 'lost': return away(b) ? silence(now, b.heard!) : { text: t('county.never'), tone: 'plain' }
+    case 'lost': return b.heard ? silence(now, b.heard) : { text: t('county.never'), tone: away(b) ? 'amber' : 'plain' }
     case 'none': return { text: t('county.none'), tone: 'plain' }
   }
   return gap
