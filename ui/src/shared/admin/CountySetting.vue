@@ -40,7 +40,8 @@ onBeforeUnmount(() => clearInterval(looking))
   <div v-else-if="data && data.place !== 'alone'" class="county-setting noprint">
     <template v-if="data.place === 'county'">
       <label class="row">
-        <input type="checkbox" :checked="data.offered" :disabled="busy" @click.prevent="turn(!data.offered)"> <b>{{ t('setting.offer') }}</b>
+        <input type="checkbox" :checked="data.offered" :disabled="busy" @click.prevent="turn(!data.offered)">
+        <b>{{ t('setting.offer') }}</b>
       </label>
       <p class="soft small">{{ t(notes[of]) }}</p>
       <p v-if="data.empty" class="amber">▲ {{ t('setting.empty') }}</p>
