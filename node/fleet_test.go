@@ -148,6 +148,10 @@ func TestSupportBundleHasNoNamesOrSecrets(t *testing.T) {
 	}
 
 	var refused *service.CountyError
+	until(t, "the other township does not learn of the box", func() bool {
+		_, err := b.bundleOf(t, townA)
+		return !errors.As(err, &refused) || refused.Code != "which_box"
+	})
 	if _, err := b.bundleOf(t, townA); !errors.As(err, &refused) || refused.Code != "not_the_county" {
 		t.Errorf("another township: %v", err)
 	}

@@ -131,6 +131,7 @@ export async function registerTests({ context, signIn, test }) {
       await fill(sheet)
       await sheet.getByRole('button', { name: step, exact: true }).tap()
       await sheet.waitFor({ state: 'detached' })
+      await phone.getByRole('button', { name: step, exact: true }).waitFor({ state: 'detached' }) // The page has the new state.
     }
     await take('送到窗口', (sheet) => sheet.locator('[id$=-window]').fill('社保窗口'))
     await take('已办成', (sheet) => sheet.locator('[id$=-result]').fill('认证通过'))
