@@ -66,7 +66,8 @@ func olderBoxAtTheCounty(t *testing.T, county *released.Box) {
 		out := county.Tool("county", "status")
 		return strings.Contains(out, "its checks are not known") && strings.Contains(out, "wait until these are upgraded: "+townCode)
 	})
-	if out, err := county.Try("", "support-bundle", townCode, "--to", t.TempDir()); err == nil || !strings.Contains(out, "earlier release") {
+	out, err := county.Try("", "support-bundle", townCode, "--to", t.TempDir())
+	if err == nil || !strings.Contains(err.Error(), "earlier release") {
 		t.Errorf("the bundle of an older box: %s, %v", out, err)
 	}
 }
