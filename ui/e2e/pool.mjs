@@ -48,12 +48,19 @@ export async function poolTests({ county, fengqiao, diankou, password, context, 
 
   /** Finds a case of 枫桥镇 by a word, and asks for its file. */
   async function askFor(word) {
+    const hit = mediator.locator('tbody tr', { hasText: '枫桥镇' }).filter({ hasText: new RegExp(`纠纷事实.*${word}`) }).first()
+    // Digests arrive one by one, and a search shows only those that were there when it ran.
+    await until(`the digest about ${word} has arrived`, async () => {
+      await mediator.goto(`${diankou}/app/archive`)
+      await mediator.getByRole('textbox', { name: /案由/ }).fill(word)
+      await mediator.keyboard.press('Enter')
+      return hit.waitFor({ timeout: 10_000 }).then(() => true, () => false)
+    }, slow)
     await mediator.goto(`${diankou}/app/archive`)
     const hands = await effort(mediator)
     await hands.click(mediator.getByRole('textbox', { name: /案由/ }))
     await hands.type(word)
     await hands.press('Enter')
-    const hit = mediator.locator('tbody tr', { hasText: '枫桥镇' }).filter({ hasText: new RegExp(`纠纷事实.*${word}`) }).first()
     await hit.waitFor()
     assert(!/某某|138/.test(await mediator.locator('tbody').innerText()), 'a hit names somebody')
     await accessible(mediator, 'the search of the archive')
