@@ -34,6 +34,7 @@ type Service struct {
 	paces    paces
 	uses     uses
 	troubles sync.Map        // what keeps a part of a system from working, by part
+	samples  sync.Map        // the last body, by system and use
 	watching []chan struct{} // set before the box opens
 
 	mu      sync.Mutex

@@ -88,6 +88,7 @@ func resultOf(err error) string {
 }
 
 func (b *Service) keepUses(context.Context) error {
+	b.forgetOldSamples()
 	b.uses.keeping.Lock()
 	defer b.uses.keeping.Unlock()
 	b.uses.mu.Lock()

@@ -1,6 +1,7 @@
 import { dictionary } from '../shared/i18n'
 
 export const t = dictionary({
+  sample: { zh: '样例', en: 'Sample' },
   taken: { zh: '已办理：{what}', en: 'Done: {what}' },
   sentTo: { zh: '已交{unit}', en: 'Dispatched to {unit}' },
   waiting: { zh: '{what}已存在手机里，有信号后发出', en: '{what} is saved on this phone and goes out when there is a signal' },
