@@ -169,7 +169,10 @@ func (f *Field) bareTime(s string) (time.Duration, bool) {
 	if f.Day == "" {
 		return 0, false
 	}
-	return parseClock(trim(fold(s)))
+	if packedClock.MatchString(trim(s)) { // 240305 may be a day
+		return 0, false
+	}
+	return ReadClock(s)
 }
 
 // complete joins days and times that stand in columns of their own. A shift
@@ -338,21 +341,8 @@ func (f *Field) text(s string) (any, *CellError) {
 	return s, nil
 }
 
-// serialForm is a date that lost its format: five digits, perhaps a part of
-// a day. typedYear is what a person typed instead: 20241 for January 2024.
-var (
-	serialForm = regexp.MustCompile(`^\d{5}(\.\d+)?$`)
-	typedYear  = regexp.MustCompile(`^(19|20)\d{3}$`)
-)
-
 func (c *Converter) date(f *Field, s string, kind Kind) (any, *CellError) {
-	if kind == Number && serialForm.MatchString(s) || kind == Text && serialForm.MatchString(s) && !typedYear.MatchString(s) {
-		x, err := strconv.ParseFloat(s, 64)
-		if t, ok := fromSerial(x, c.table.date1904); ok && err == nil {
-			s = t.Format(momentForm)
-		}
-	}
-	m, why := parseMoment(s, c.rowYear)
+	m, why := c.table.moment(s, kind, c.rowYear)
 	if why != "" && cutTime.MatchString(s) {
 		return nil, hourLost(f.Title, s)
 	}

@@ -56,13 +56,13 @@ var (
 	excelMonth = regexp.MustCompile(`(?i)^(\d{1,2})-(` + months + `)$`)
 	weekday    = regexp.MustCompile(`\(?(星期|周|礼拜)[一二三四五六日天]\)?`)
 	halfDay    = regexp.MustCompile(`(?i)^(凌晨|清晨|早上|早晨|上午|中午|下午|傍晚|晚上|夜里|am|pm)?(.*?)(am|pm)?$`)
-	timeForm   = regexp.MustCompile(`^(\d{1,2})(?::|时|点)(?:(\d{1,2})(?::(\d{1,2})(?:\.(\d{3}))?|分(?:(\d{1,2})秒)?)?|(半|整))?(?:Z|\+08:?00)?$`)
+	timeForm   = regexp.MustCompile(`^(\d{1,2})(?::|时|点)(?:(\d{1,2})(?::(\d{1,2})(?:[.,](\d{1,9}))?|分(?:(\d{1,2})秒)?)?|(半|整))?$`)
 )
 
 // moment is a parsed date with what it said of the time.
 type moment struct {
 	t     time.Time
-	clock bool // a time of day other than midnight was given
+	clock bool // a time of day was given
 }
 
 // Why a text is no date. Each has its own sentence, since the way out differs.
@@ -111,7 +111,7 @@ func parseMoment(s string, year int) (moment, string) {
 	if !ok {
 		return moment{}, dateUnknown
 	}
-	return moment{t: t.Add(past), clock: past != 0}, ""
+	return moment{t: t.Add(past), clock: true}, ""
 }
 
 // century: 24 is 2024, 65 is 1965.
@@ -138,10 +138,7 @@ func parseClock(s string) (time.Duration, bool) {
 	}
 	hour = in24(hour, half[1]+half[3])
 	past := time.Duration(hour)*time.Hour + time.Duration(minute)*time.Minute +
-		time.Duration(second)*time.Second + time.Duration(number(m[4]))*time.Millisecond
-	if strings.HasSuffix(half[2], "Z") {
-		past += 8 * time.Hour
-	}
+		time.Duration(second)*time.Second + milliseconds(m[4])
 	return past, true
 }
 
