@@ -60,7 +60,7 @@ var doors = map[string][]string{
 	"node/catalog":         {"cluster/envelope", "node/domain", "node/domain/clock"},
 	"node/charset":         {},
 	"node/chart":           {},
-	"node/sheet":           {"node/charset", "node/chart", "node/domain"},
+	"node/sheet":           {"node/charset", "node/chart", "node/domain", "node/geo"},
 	"node/docx":            {"node/chart"},
 	"node/extract":         {"node/charset", "node/sheet"},
 	"node/photo":           {},

@@ -12,6 +12,8 @@ import (
 
 	"github.com/RoaringBitmap/roaring/v2"
 	"github.com/blevesearch/bleve/v2/index/scorch"
+
+	"github.com/fengqiao/fengqiao/search/fold"
 )
 
 // Scope is a filter over the scope terms of documents: it takes one that
@@ -540,10 +542,15 @@ func (m *matched) word(w parts) (*roaring.Bitmap, error) {
 		}
 		hits = within
 	}
-	number, err := m.all(fieldNumber, []string{FoldNumber(w.Text)}, m.scopes[Summary])
+	spellings := fold.NumberSpellings(w.Text)
+	for i := range spellings {
+		spellings[i] = FoldNumber(spellings[i])
+	}
+	number, err := m.any(fieldNumber, spellings)
 	if err != nil {
 		return nil, err
 	}
+	number.And(m.scopes[Summary])
 	m.first.Or(number)
 	if w.Hash != "" {
 		person, err := m.all(fieldHash, []string{w.Hash}, m.scopes[Identity])

@@ -255,18 +255,6 @@ func trailing(d *json.Decoder) error {
 	return err
 }
 
-// degrees reports a coordinate system of longitude and latitude that a map
-// may treat as WGS-84 (CGCS2000 differs by less than a metre).
-func degrees(name string) bool {
-	name = strings.ToUpper(name)
-	for _, end := range []string{"CRS84", ":4326", ":4490", "CGCS2000", "CGCS 2000", "WGS84", "WGS 84", "WGS-84", "CGCS_2000", "WGS_1984"} {
-		if strings.HasSuffix(name, end) {
-			return true
-		}
-	}
-	return false
-}
-
 // labels are the properties that mapping programs put codes and names into,
 // codes first.
 var labels = []string{

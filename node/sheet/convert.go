@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 	"unicode"
 	"unicode/utf8"
@@ -42,6 +43,8 @@ type Converter struct {
 	Answers map[string]map[string]string
 	// Year completes dates without one; that of the title unless set.
 	Year int
+	// StoredUnit returns the unit of the entry that a row changes, by the key of its field. It may be nil.
+	StoredUnit func(values map[string]any, key string) string
 
 	table   *Table
 	columns []*Field          // by column, nil when left out
@@ -51,6 +54,16 @@ type Converter struct {
 	orgs    FindOrg
 	latest  string // day; one past today, since clocks differ
 	rowYear int    // for dates without one, of the row at hand
+
+	mapping    Mapping
+	points     []*Field
+	truths     map[string]map[bool]bool // by field, see truthsOf
+	tableDatum func() datum
+	notes      []domain.Text
+
+	sheet     string // of the row at hand
+	sheetYear int    // that it names, if it is not the first
+	lineUnit  string // that it names above its header
 }
 
 // NewConverter checks the mapping. orgs may be nil when no field needs it.
@@ -67,8 +80,9 @@ func NewConverter(t *Table, fields []Field, m Mapping, orgs FindOrg, now time.Ti
 		orgs:    orgs,
 		latest:  now.In(local).AddDate(0, 0, 1).Format(dayForm),
 		Year:    t.year(),
+
+		mapping: slices.Clone(m), truths: map[string]map[bool]bool{}, tableDatum: sync.OnceValue(t.datum),
 	}
-	above := amountScale(t.Above)
 	for i := range fields {
 		f := &fields[i]
 		if h := slices.IndexFunc(fields, func(h Field) bool { return h.Helper && h.Key == f.Day }); h >= 0 && slices.Contains(m, f.Day) {
@@ -78,12 +92,11 @@ func NewConverter(t *Table, fields []Field, m Mapping, orgs FindOrg, now time.Ti
 			if key == f.Key {
 				own := *f
 				own.header = t.Header[column]
-				own.scale = scaleOf(own.header)
-				if own.Type == TypeMoney && own.scale == 0 && !namesUnit(own.header) {
-					own.scale = above
-				}
 				c.columns[column] = &own
 			}
+		}
+		if f.Type == TypePoint {
+			c.points = append(c.points, f)
 		}
 		if f.Type == TypeCode || f.Type == TypeCodes {
 			c.names[f.Key], c.words[f.Key] = codeNames(f.Codes), map[string]Word{}
@@ -92,7 +105,35 @@ func NewConverter(t *Table, fields []Field, m Mapping, orgs FindOrg, now time.Ti
 			}
 		}
 	}
+	c.enter(t)
 	return c, nil
+}
+
+// enter takes the year and the units from the sheet whose rows follow. What it does not name is as on the first sheet.
+func (c *Converter) enter(part *Table) {
+	lines := slices.Concat(part.Above, c.table.Above)
+	c.sheet, c.sheetYear, c.lineUnit = part.sheetName(), 0, unitAbove(lines)
+	if part != c.table {
+		c.sheetYear = yearOf(append(slices.Clone(part.Above), part.Sheet)...)
+	}
+	for _, f := range c.columns {
+		if f == nil {
+			continue
+		}
+		named := false
+		if f.scale, named = headingScale(f.header); !named && f.Type == TypeMoney {
+			f.scale = amountScale(lines)
+		}
+	}
+}
+
+// Notes say which values of the rows so far were converted, each kind of conversion once.
+func (c *Converter) Notes() []domain.Text { return c.notes }
+
+func (c *Converter) note(text domain.Text) {
+	if !slices.Contains(c.notes, text) {
+		c.notes = append(c.notes, text)
+	}
 }
 
 // Records converts all rows. The error, if any, comes last.
@@ -113,7 +154,11 @@ func (c *Converter) Records() iter.Seq2[Record, error] {
 // Convert turns one row into a record.
 func (c *Converter) Convert(r Row) Record {
 	out := Record{Sheet: r.Sheet, Row: r.Number, Values: map[string]any{}, Continues: c.continues(r)}
-	c.rowYear = cmp.Or(c.Year, numberYear(r))
+	if r.Sheet != c.sheet {
+		parts := c.table.parts()
+		c.enter(parts[max(0, slices.IndexFunc(parts, func(part *Table) bool { return part.Sheet == r.Sheet }))])
+	}
+	c.rowYear = cmp.Or(c.sheetYear, c.Year, numberYear(r))
 	times := map[int]time.Duration{}
 	for i, f := range c.columns {
 		if f == nil || out.Continues && (f.Owner == nil || r.Cells[i].Merged) {
@@ -133,6 +178,10 @@ func (c *Converter) Convert(r Row) Record {
 		}
 	}
 	c.complete(&out, r, times)
+	c.measure(&out, r)
+	if !out.Continues {
+		c.locate(&out, r)
+	}
 	return out
 }
 
@@ -245,9 +294,15 @@ func (c *Converter) cell(f *Field, cell Cell) (any, *CellError) {
 		err := *cell.Err
 		return nil, &err
 	}
-	s := trim(cell.Text)
-	if cell.Shown != "" && f.isText() {
+	s := unwrapped(trim(cell.Text))
+	switch {
+	case cell.withUnit != "" && f.isFigure():
+		s = cell.withUnit
+	case cell.Kind == Number && (f.UnitIn != "" || f.Helper || f.Fold): // The display would round a measured value.
+	case cell.Shown != "" && f.isText():
 		s = cell.Shown
+	case cell.withUnit != "" && f.isText():
+		s = cell.withUnit
 	}
 	if f.Linked && cell.Link != "" {
 		s = cell.Link
@@ -265,8 +320,17 @@ func (c *Converter) cell(f *Field, cell Cell) (any, *CellError) {
 	if err := c.table.spoilt(f, cell, s); err != nil {
 		return nil, err
 	}
-	return c.value(f, s, cell.Kind)
+	v, err := c.value(f, s, cell.Kind)
+	if err != nil && !f.isText() {
+		if bare := f.unlabelled(s); bare != s {
+			return c.value(f, bare, cell.Kind)
+		}
+	}
+	return v, err
 }
+
+// isFigure: such a field holds a number that a unit may change.
+func (f *Field) isFigure() bool { return f.Type == TypeMoney || f.Type == TypeInt || f.UnitIn != "" }
 
 // isText: such a field holds what the cell shows, whatever Excel made of it.
 func (f *Field) isText() bool { return f.Type == TypeText || f.Type == TypeWords }
@@ -293,13 +357,13 @@ func (c *Converter) value(f *Field, s string, kind Kind) (any, *CellError) {
 	case TypeDate, TypeDateTime:
 		return c.date(f, s, kind)
 	case TypeInt:
-		return f.integer(s)
+		return f.integer(c.inOwnTime(f, s))
 	case TypeMoney:
 		return f.money(s)
 	case TypeCode:
-		return c.code(f, s)
+		return c.code(f, ticked(s))
 	case TypeCodes:
-		return each(s, func(one string) (any, *CellError) { return c.code(f, one) })
+		return each(ticked(s), func(one string) (any, *CellError) { return c.code(f, one) })
 	case TypeOrg:
 		return c.org(f, s)
 	case TypeOrgs:
@@ -321,7 +385,7 @@ func (c *Converter) value(f *Field, s string, kind Kind) (any, *CellError) {
 	case TypeIDCard:
 		return f.idCard(s)
 	case TypeBool:
-		return f.boolean(s)
+		return c.boolean(f, s)
 	}
 	return nil, wrong("unknown_type", f.Title.ZH+"的类型未知", f.Title.EN+" is of an unknown type.")
 }
@@ -417,15 +481,19 @@ func ungroup(s string) string {
 }
 
 func (f *Field) integer(s string) (any, *CellError) {
-	if m := countTail.FindStringSubmatch(s); m != nil {
-		s = m[1]
+	scale := f.scale // unless the cell names its own unit
+	if m := countedUnit.FindStringSubmatch(s); m[0] != "" && m[2] != "元" {
+		s, scale = trim(strings.TrimSuffix(s, m[2])), 0
+		if digits := trim(strings.TrimSuffix(s, m[1])); figure.MatchString(digits) {
+			s, scale = digits, powerOf(m[1])
+		}
 	}
-	if n, ok := countOf(s); ok && f.scale == 0 {
+	if n, ok := countOf(s); ok && scale == 0 {
 		s = strconv.FormatInt(n, 10)
 	}
 	s = ungroup(s)
-	if f.scale > 0 {
-		n, ok := decimal(s, f.scale)
+	if scale > 0 {
+		n, ok := decimal(s, scale)
 		if !ok {
 			return nil, wrong("not_int", f.Title.ZH+"应为数字，单位见表头", f.Title.EN+" must be a number, in the unit of its heading.")
 		}
@@ -451,10 +519,6 @@ func (f *Field) ranged(n int64, low, high string) (any, *CellError) {
 	return nil, wrong("out_of_range", f.Title.ZH+"应在 "+low+" 到 "+high+" 之间", f.Title.EN+" must be from "+low+" to "+high+".")
 }
 
-// unitsOfMoney are what people write behind a number, by the decimals that each
-// moves it in fen.
-var unitsOfMoney = map[string]int{"百": 4, "千": 5, "仟": 5, "万": 6, "萬": 6, "w": 6, "W": 6}
-
 var spokenYuan = strings.NewReplacer("块钱", "元", "块", "元", "圆", "元")
 
 func (f *Field) money(s string) (any, *CellError) {
@@ -470,10 +534,8 @@ func (f *Field) money(s string) (any, *CellError) {
 	if n, ok := countOf(s); ok && scale == 2 && !strings.ContainsAny(s, "0123456789") {
 		return f.ranged(n*100, yuan(f.Min), yuan(f.Max))
 	}
-	for unit, places := range unitsOfMoney {
-		if rest, ok := strings.CutSuffix(s, unit); ok {
-			s, scale = rest, places
-		}
+	if m := countedUnit.FindStringSubmatch(s); m[1] != "" && m[2] == "" {
+		s, scale = strings.TrimSuffix(s, m[1]), 2+powerOf(m[1])
 	}
 	fen, ok := decimal(ungroup(s), scale)
 	if !ok {
@@ -677,42 +739,6 @@ func (f *Field) idCard(s string) (any, *CellError) {
 	}
 	fault := domain.IDCardFault(s)
 	return nil, wrong("bad_idcard", fault.ZH, fault.EN)
-}
-
-var truths = map[string]bool{
-	"是": true, "有": true, "对": true, "真": true, "√": true, "✓": true, "✔": true, "○": true, "已": true, "y": true, "yes": true,
-	"true": true, "t": true, "1": true,
-	"否": false, "无": false, "没有": false, "不是": false, "错": false, "假": false, "×": false, "✗": false, "x": false, "未": false, "n": false,
-	"no": false, "false": false, "f": false, "0": false,
-}
-
-// point takes longitude before latitude, as on Chinese maps.
-func (f *Field) point(s string) (any, *CellError) {
-	east, north, ok := strings.Cut(
-		strings.Join(strings.FieldsFunc(s, func(r rune) bool { return r == ',' || unicode.IsSpace(r) }), ","),
-		",",
-	)
-	lng, okLng := microDegrees(trim(east), 180)
-	lat, okLat := microDegrees(trim(north), 90)
-	if !ok || !okLng || !okLat {
-		return nil, wrong(
-			"bad_point",
-			f.Title.ZH+"应写成“经度,纬度”，如 120.4397,29.7923",
-			f.Title.EN+" must be longitude,latitude, such as 120.4397,29.7923.",
-		)
-	}
-	return Point{lng, lat}, nil
-}
-
-func (f *Field) boolean(s string) (any, *CellError) {
-	v, ok := truths[strings.ToLower(s)]
-	if first, rest := cutFirst(s); !ok && rest != "" && strings.Contains(f.header+f.Title.ZH, rest) {
-		v, ok = truths[first] // 已化解 under 是否化解
-	}
-	if !ok {
-		return nil, wrong("not_bool", f.Title.ZH+"应写“是”或“否”", f.Title.EN+" must be yes or no.")
-	}
-	return v, nil
 }
 
 func cutFirst(s string) (first, rest string) {

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -360,7 +361,7 @@ func TestNumberFormats(t *testing.T) {
 		`"unclosed`:          {kind: Number}, `0\d`: {kind: Number, behind: "d"}, "mmm-yy": {kind: Date, short: true},
 		`m"月"d"日"`: {kind: Date, short: true},
 	} {
-		if got := parseFormat(code); got != want {
+		if got := parseFormat(code); !reflect.DeepEqual(got, want) {
 			t.Errorf("%s: got %+v, want %+v", code, got, want)
 		}
 	}

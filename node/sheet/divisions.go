@@ -102,6 +102,7 @@ func ReadDivisionsAs(t *Table, m Mapping, words map[string]string) (*Divisions, 
 	if err != nil {
 		return nil, nil, err
 	}
+	b.converter = c
 	b.d.Named = slices.Contains(b.mapping, "aliases")
 	for r, err := range c.Records() {
 		if err != nil {
@@ -119,6 +120,8 @@ type divisionBuilder struct {
 	words   map[string]string
 	d       *Divisions
 	errs    []*CellError
+
+	converter *Converter
 }
 
 // fail reports a cell of the named column.
@@ -139,7 +142,8 @@ func (b *divisionBuilder) add(r Record) {
 		s, _ := r.Values[key].(string)
 		return cmp.Or(b.words[s], s)
 	}
-	v := Division{Code: shortCode(text("code")), Name: placeName(text("name")), Parent: text("parent"), Abbr: text("abbr"), Row: r.Row}
+	v := Division{Code: shortCode(text("code")), Name: placeName(text("name")), Abbr: text("abbr"), Row: r.Row}
+	v.Parent = shortCode(text("parent"))
 	v.Aliases, _ = r.Values["aliases"].([]string)
 	level, known := levelNames[strings.ToLower(text("level"))]
 	if !known {
@@ -192,6 +196,9 @@ func shortCode(code string) string {
 		if rest, ok := strings.CutSuffix(code, zeros); ok && len(code) == 12 {
 			return rest
 		}
+	}
+	if rest, ok := strings.CutSuffix(code, "000"); ok && len(code) == 9 { // a county among townships
+		return rest
 	}
 	return code
 }
@@ -247,30 +254,20 @@ func (b *divisionBuilder) point(v *Division, lng, lat string) {
 	if lng == "" && lat == "" {
 		return
 	}
-	var ok bool
-	if v.Lng, ok = microDegrees(lng, 180); !ok {
-		b.fail(
-			v.Row,
-			"lng",
-			lng,
-			"bad_point",
-			"经度应为 -180 到 180 之间的小数，如 120.4397",
-			"The longitude must be a decimal number from -180 to 180.",
-		)
-		return
+	east, okLng := coordinate(lng, false)
+	north, okLat := coordinate(lat, true)
+	p, err := b.converter.straighten(Point{east, north}, "", slices.Index(b.mapping, "lng"), slices.Index(b.mapping, "lat"))
+	if !okLng || !okLat {
+		err = badCoordinate(okLng)
 	}
-	if v.Lat, ok = microDegrees(lat, 90); !ok {
-		b.fail(
-			v.Row,
-			"lat",
-			lat,
-			"bad_point",
-			"纬度应为 -90 到 90 之间的小数，如 29.7923（经纬度是否写反？）",
-			"The latitude must be a decimal number from -90 to 90. Are the two swapped?",
-		)
-		return
+	switch {
+	case err == nil:
+		v.Lng, v.Lat, v.HasPoint = p.Lng, p.Lat, true
+	case okLng && !okLat:
+		b.fail(v.Row, "lat", lat, err.Code, err.Message.ZH, err.Message.EN)
+	default:
+		b.fail(v.Row, "lng", lng, err.Code, err.Message.ZH, err.Message.EN)
 	}
-	v.HasPoint = true
 }
 
 // microDegrees reads decimal degrees as integers of 1e-6, half away from
@@ -438,7 +435,11 @@ func (d *Divisions) Find(text string) []string {
 	if d.byCode[name] != nil {
 		return []string{name}
 	}
-	for _, s := range placeSpellings(name) {
+	if code := shortCode(name); d.byCode[code] != nil && len(d.named(name)) == 0 {
+		return []string{code}
+	}
+	spellings := placeSpellings(name)
+	for _, s := range spellings {
 		if found := d.named(s); len(found) > 0 {
 			return found
 		}
@@ -446,13 +447,23 @@ func (d *Divisions) Find(text string) []string {
 			return found
 		}
 	}
-	return d.shortened(name)
+	for _, s := range spellings {
+		if found := d.shortened(s); len(found) > 0 {
+			return found
+		}
+	}
+	return nil
 }
 
 var (
 	// provinces stand before names on forms, and in no list of a county.
 	provinces = regexp.MustCompile(`^[^省市区县]{2,6}(省|自治区|市)`)
 	groupTail = regexp.MustCompile(`第?[一二三四五六七八九十\d]{1,3}(村民)?小?组$`)
+	// hamletTail is a hamlet behind its village; officeTail is the office that stands for a place.
+	hamletTail = regexp.MustCompile(`(村|社区)[^村]{1,6}自然村$`)
+	officeTail = regexp.MustCompile(`(村|社区|镇|乡|街道)(两委|委|党支部|党总支|党委|(股份)?经济合作社|(人民)?政府|办事处|办|\((社区|居)\))$`)
+	// villageKind says what kind of village it is.
+	villageKind = regexp.MustCompile(`村?(行政|自然|中心|建制)村$|村?村民委员会$|(社区)?居民委员会$`)
 )
 
 // placeSpellings are a name as it stands, without its committee and its group
@@ -460,7 +471,9 @@ var (
 func placeSpellings(name string) []string {
 	out := slices.Compact([]string{name, mediators.ReplaceAllString(name, "调委会")})
 	for s := name; s != ""; s = provinces.ReplaceAllString(s, "") {
-		for _, one := range []string{s, committee.ReplaceAllString(groupTail.ReplaceAllString(s, ""), "$1")} {
+		bare := committee.ReplaceAllString(groupTail.ReplaceAllString(s, ""), "$1")
+		place := officeTail.ReplaceAllString(bare, "$1")
+		for _, one := range []string{s, bare, place, hamletTail.ReplaceAllString(place, "$1"), villageKind.ReplaceAllString(place, "村")} {
 			if one != "" && !slices.Contains(out, one) {
 				out = append(out, one)
 			}

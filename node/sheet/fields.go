@@ -52,7 +52,8 @@ type Field struct {
 	Day      string        // field whose day completes a time without one
 	After    string        // field that such a time cannot come before
 	Linked   bool          // names files: a cell that leads to one means that
-	Helper   bool          // only completes the field whose Day it is
+	Helper   bool          // only completes another field: the one whose Day it is, or a point
+	UnitIn   string        // of a text that holds a measured number: the field that names its unit
 	scale    int           // power of ten that the heading of its column names
 	header   string        // of its column
 }
@@ -95,33 +96,14 @@ func FieldOf(f *domain.Field, codes []domain.Code) (Field, bool) {
 	return out, ok
 }
 
-// scaled is a heading that ends in a unit larger than one, in brackets or not.
-var scaled = regexp.MustCompile(`([亿万千百])(元|人|户|件|次|)\)?$`)
-
-// scaleOf is the power of ten in which a column is written: 4 for 金额（万元）.
-// A bare number word is a unit in brackets alone.
-func scaleOf(header string) int {
-	header = strings.Join(strings.Fields(fold(header)), "")
-	m := scaled.FindStringSubmatch(header)
-	if m == nil || m[2] == "" && !strings.HasSuffix(header, "("+m[1]+")") {
-		return 0
-	}
-	return map[string]int{"百": 2, "千": 3, "万": 4, "亿": 8}[m[1]]
-}
-
-// namesUnit: 金额（元） and 金额（万元） are not read by a line above the table.
-func namesUnit(header string) bool {
-	return strings.HasSuffix(strings.TrimSuffix(fold(header), ")"), "元")
-}
-
 // unitLine is where tables say once for all amounts how they are written.
-var unitLine = regexp.MustCompile(`单位:?([亿万千百]*)元`)
+var unitLine = regexp.MustCompile(`单位:?(?:人民币)?([亿万千百十]*)元`)
 
 // amountScale is the power of ten that the lines above a table name.
 func amountScale(above []string) int {
 	for _, line := range above {
 		if m := unitLine.FindStringSubmatch(strings.Join(strings.Fields(fold(line)), "")); m != nil {
-			return scaleOf("(" + m[1] + "元)")
+			return powerOf(m[1])
 		}
 	}
 	return 0
@@ -176,7 +158,10 @@ func (m Mapping) Check(header []string, fields []Field) error {
 		used[key] = i + 1
 	}
 	for _, f := range fields {
-		if f.Required && used[f.Key] == 0 {
+		if err := checkPoint(f, used); err != nil {
+			return err
+		}
+		if f.Required && used[f.Key] == 0 && used[f.Key+lngKey] == 0 {
 			return mappingError(
 				"field_missing",
 				0,

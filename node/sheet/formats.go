@@ -9,11 +9,12 @@ import (
 
 // format is what matters of a number format.
 type format struct {
-	kind           Kind   // Number unless it shows a date or time
-	zeros          int    // digits that it pads to, as 000000
-	short          bool   // a date without year or without day
-	before, behind string // words that it adds to a number: 枫调字〔2024〕0号
-	places         int    // decimals that it always shows
+	kind           Kind        // Number unless it shows a date or time
+	zeros          int         // digits that it pads to, as 000000
+	short          bool        // a date without year or without day
+	before, behind string      // words that it adds to a number: 枫调字〔2024〕0号
+	places         int         // decimals that it always shows
+	units          []shownUnit // that it writes behind the number
 }
 
 // builtinFormat knows the numbers that stand without a code in the file
@@ -54,6 +55,9 @@ func parseFormat(code string) format {
 		f.words(code)
 	default:
 		f.words(code)
+	}
+	if f.kind == Number {
+		f.units = unitsOfFormat(code)
 	}
 	return f
 }

@@ -104,6 +104,9 @@ func (g *guesser) doubt() {
 			somebody.MatchString(plainName(g.header[i-1])) {
 			g.m[i] = ""
 		}
+		if f != nil && f.Type == TypePoint && g.used[f.Key+lngKey] && g.used[f.Key+latKey] { // Beside these, 位置 is an address.
+			g.m[i] = ""
+		}
 	}
 }
 
@@ -226,7 +229,7 @@ func Propose(header []string, fields []Field, m Mapping) Mapping {
 		best := 0
 		for j := range fields {
 			f := &fields[j]
-			if used[f.Key] || f.Helper ||
+			if used[f.Key] || f.Helper || f.Type == TypePoint && used[f.Key+lngKey] ||
 				f.Owner != nil && !slices.ContainsFunc(f.Owner.Names, func(n string) bool { return strings.Contains(h, n) }) {
 				continue
 			}
@@ -262,7 +265,7 @@ func containsName(header, name string) int {
 
 var (
 	// unitTail is a unit that stands behind a heading without brackets.
-	unitTail = regexp.MustCompile(`(/(单位)?:?[亿万千百]*(元|人|户|件|次|亩|岁)|[亿万千百](元|人|户|件|次))$`)
+	unitTail = regexp.MustCompile(`(/(单位)?:?[亿万千百]*(元|人|户|件|次|亩|岁|[毫厘分]?米|[mcd]?m|小时|分钟)|[十百千]?[亿万千百](元|人|户|件|次))$`)
 	// matterWord says only that the heading speaks of the matter itself.
 	matterWord = regexp.MustCompile(`^(案件|纠纷|事件|事项|信访|所属|所在)`)
 )
@@ -279,6 +282,9 @@ func spellings(heading string) []string {
 	if rest := matterWord.ReplaceAllString(name, ""); rest != name && len([]rune(rest)) > 1 {
 		out = append(out, rest)
 	}
+	if mayHoldPoints(name) && withoutDatum(name) != name {
+		out = append(out, withoutDatum(name))
+	}
 	if name == "" {
 		return nil
 	}
@@ -289,7 +295,7 @@ func spellings(heading string) []string {
 // of required columns and remarks in brackets.
 func plainName(s string) string {
 	s = strings.ToLower(fold(s))
-	if i := strings.IndexByte(s, '('); i > 0 {
+	if i := strings.IndexAny(s, "([【"); i > 0 {
 		s = s[:i]
 	}
 	return strings.Map(func(r rune) rune {

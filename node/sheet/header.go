@@ -82,7 +82,7 @@ func pickHeader(head []Row, fixed int, known headings) int {
 }
 
 var (
-	unitAlone   = regexp.MustCompile(`^\(?(单位:?)?[亿万千百]*(元|人|户|件|次|亩|岁|个|名|家|公顷|平方米)\)?$`)
+	unitAlone   = regexp.MustCompile(`^\(?(单位:?)?[亿万千百]*(元|人|户|件|次|亩|岁|个|名|家|公顷|平方米|[毫厘分]?米|[mcd]?m|小时|分钟)\)?$`)
 	columnNames = []string{"栏次", "甲", "乙", "丙", "丁", "戊"}
 )
 

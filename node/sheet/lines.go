@@ -25,6 +25,7 @@ type AsideRow struct {
 	Number int
 	Why    Aside
 	Text   string // of its first cell
+	whole  string // of all its cells
 }
 
 var (
@@ -159,7 +160,7 @@ func (t *Table) Asides() ([]AsideRow, error) {
 		err := part.walk(func(r Row, why Aside) bool {
 			if why != "" {
 				first := slices.IndexFunc(r.Cells, func(c Cell) bool { return !isBlank(c.Text) })
-				a := AsideRow{Sheet: r.Sheet, Number: r.Number, Why: why}
+				a := AsideRow{Sheet: r.Sheet, Number: r.Number, Why: why, whole: joined(r)}
 				if first >= 0 {
 					a.Text = shorten(trim(r.Cells[first].Text))
 				}

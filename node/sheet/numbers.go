@@ -32,9 +32,8 @@ var (
 		'捌': 8,
 		'玖': 9,
 	}
-	powers    = map[rune]int64{'十': 10, '拾': 10, '百': 100, '佰': 100, '千': 1000, '仟': 1000}
-	myriads   = map[rune]int64{'万': 10_000, '萬': 10_000, '亿': 100_000_000, '億': 100_000_000}
-	countTail = regexp.MustCompile(`^(.*[^\s])\s*(人|名|位|户|件|次|个|岁|家|份)$`)
+	powers  = map[rune]int64{'十': 10, '拾': 10, '百': 100, '佰': 100, '千': 1000, '仟': 1000}
+	myriads = map[rune]int64{'万': 10_000, '萬': 10_000, '亿': 100_000_000, '億': 100_000_000}
 )
 
 // countOf reads a whole number in digits or words: 15, 十五, 贰佰. 一万二 and 五百一

@@ -91,6 +91,8 @@ type Cell struct {
 	Merged bool       // repeated from the top of a merged range
 	Short  bool       // a date without year or day, which Excel makes of numbers such as 3-2
 	Err    *CellError // the value cannot be trusted
+
+	withUnit string // the exact number with the unit that its format shows: 2.85万
 }
 
 // Style is how a workbook shows a number. The text of the cell is its exact
@@ -231,12 +233,16 @@ func (t *Table) fit(cells []Cell) []Cell {
 func (t *Table) year() int { return yearOf(append(slices.Clone(t.Above), t.Sheet, t.file)...) }
 
 // Lines are what stands over the header, with the year that only the names of
-// sheet and file tell: what another file needs to mean the same.
+// sheet and file tell, and the coordinate system: what another file needs to mean the same.
 func (t *Table) Lines() []string {
+	lines := t.Above
 	if year := t.year(); year != 0 && yearOf(t.Above...) == 0 {
-		return append([]string{itoa(year) + "年"}, t.Above...)
+		lines = append([]string{itoa(year) + "年"}, lines...)
 	}
-	return t.Above
+	if system := t.datum(); system == datumGCJ || system == datumBaidu {
+		lines = append(slices.Clone(lines), "坐标系："+string(system))
+	}
+	return lines
 }
 
 // blank says that no cell of a row shows anything.

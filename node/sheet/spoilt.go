@@ -35,6 +35,9 @@ func (t *Table) Marked(f *Field, c Cell) Cell {
 	if c.Shown != "" && c.Kind != Number {
 		out.Text = c.Shown
 	}
+	if c.withUnit != "" && (f == nil || f.isFigure()) {
+		out.Text, out.Kind = c.withUnit, Text
+	}
 	if f != nil && f.Linked && c.Link != "" {
 		out.Text, out.Kind = c.Link, Text
 	}

@@ -251,7 +251,7 @@ func (p *sheetPass) number(v string, f format, row, column int) (Cell, error) {
 	if pad := f.zeros - len(digits); pad > 0 && !strings.ContainsAny(text, "-.") {
 		text = strings.Repeat("0", pad) + text
 	}
-	return Cell{Text: text, Kind: Number, Shown: f.show(x)}, nil
+	return Cell{Text: text, Kind: Number, Shown: f.show(x), withUnit: f.withUnit(x, text)}, nil
 }
 
 func serialCell(x float64, f format, date1904 bool, row, column int) Cell {

@@ -40,6 +40,23 @@ export default async function ({ url, context, signIn, test }) {
   const open = async (who, path) => signIn(await context({ viewport: { width: 1366, height: 768 } }), who, path)
   const eaves = await endedCase(url)
 
+  await test('a register is imported again, and its trial says what is updated', async () => {
+    const duty = await open('duty', '/app/import?kind=shelter')
+    const upload = (rows) => duty.locator('[data-form] input[type=file]').first().setInputFiles({
+      name: '避灾点.csv', mimeType: 'text/csv', buffer: Buffer.from(['名称,类别,可容纳人数,联系电话,所在村（社区）,高德经度,高德纬度', ...rows].join('\n')),
+    })
+    await upload(['试一礼堂,文化礼堂,200,13800001701,枫源村,,'])
+    await duty.getByRole('button', { name: '导入 1 行' }).click()
+    await duty.getByRole('heading', { name: /已导入/ }).waitFor()
+    await until('the page is ready again', () => duty.getByRole('button', { name: /模板/ }).first().isEnabled())
+    await upload(['试一礼堂,文化礼堂,350,13800001701,枫源行政村,120.4255,29.7557', '试二礼堂,文化礼堂,80,13800001702,枫源村,,'])
+    await duty.getByText('新增 1 条，更新已有的 1 条').waitFor()
+    await duty.getByText('已换算成 WGS-84').scrollIntoViewIfNeeded()
+    await look(duty, 'register-again')
+    await duty.getByRole('button', { name: '导入 2 行' }).click()
+    await duty.getByRole('heading', { name: /已导入/ }).waitFor()
+  })
+
   await test('a law is imported once in one form, and the guide beside a case leads to its article', async () => {
     const justice = await open('justice', '/app/registers?register=reference')
     await justice.getByText('相邻纠纷调解指引').waitFor()

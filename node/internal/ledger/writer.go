@@ -319,6 +319,13 @@ func (w *Writer) keep(g *Group) error {
 // IdleTurn reads what stands now, and stages nothing.
 func (b *Ledger) IdleTurn() *Turn { return &Turn{Box: b, group: newGroup(), Own: newGroup()} }
 
+// IdleTurnUnder is an idle turn under a policy that may not be in force yet.
+func IdleTurnUnder(b *Ledger, p *policy.Policy) *Turn {
+	t := b.IdleTurn()
+	t.Own.policy = p
+	return t
+}
+
 // Record gives the record as it stands at this turn.
 func (t *Turn) Record(id envelope.RecordID) (*domain.Record, error) {
 	for _, g := range []*Group{t.Own, t.group} {

@@ -156,3 +156,8 @@ func LastCorrection(r *domain.Record) int64 {
 	}
 	return 0
 }
+
+// RevertsImport reports whether a line of the timeline takes back what an import changed.
+func RevertsImport(e *domain.Entry) bool {
+	return e.Effect == domain.Restate && records.ImportOf(e) != ""
+}

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/search/fold"
 )
 
 // A merge has two halves, one on each record, in one journal group: the
@@ -76,7 +77,7 @@ func (b *Matters) named(c policy.Caller, d *Draft) (envelope.RecordID, error) {
 		if rerr != nil {
 			return id, rerr
 		}
-		for _, number := range []string{text, Beside(r.Number, text)} {
+		for _, number := range append(fold.NumberSpellings(text), Beside(r.Number, text)) {
 			hits, serr := b.Store.Scan(records.KeyOf("n", records.FoldNumber(number)), nil, false, 1)
 			if serr != nil {
 				return id, serr

@@ -129,7 +129,7 @@ func (t *Turn) guardOrganisation(d *Draft, r *domain.Record) error {
 	if fixed, ok := d.Open["parent"].(string); ok {
 		parent = fixed
 	}
-	if _, known := p.ByCode[parent]; parent != "" && !known {
+	if _, known := p.ByCode[parent]; parent != "" && !known && (d.Open[domain.InImport] == nil || !p.CodeTaken(parent)) {
 		wrong.Add("parent", "unknown_organisation", "没有这个上级单位，请先新建上级", "There is no such parent. Make the parent first.")
 	}
 	for depth := 0; parent != ""; depth++ {

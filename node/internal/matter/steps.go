@@ -118,6 +118,7 @@ type Draft struct {
 	n, m   uint16
 	first  *Draft // of the same record: what has to stand before this
 	isCopy bool   // it erases a copy together with its matter, whose consent counts
+	Trial  bool   // it is only tried, so a guard keeps nothing of it
 }
 
 // Create reports a new matter of a kind. step is "" for the kind's first

@@ -532,6 +532,8 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 		t.Title, e.Inputs = v.Say("办结后更正", "Corrected after closing"), map[string]any{"reason": e.Inputs["reason"]}
 		id, _ := records.StepOf(f.Def, domain.Amend)
 		step, _ = f.Def.Step(id)
+	} else if matter.RevertsImport(&e) {
+		t.Title = v.Say("撤销导入，恢复原来的内容", "Import undone, former values restored")
 	} else if matter.Restricts(e) {
 		t.Title = v.Say("随相关事项限制知悉", "Restricted as a matter that belongs to it")
 	}

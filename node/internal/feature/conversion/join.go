@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/search/fold"
 )
 
 // The same complaint may come through two channels and become matters of two kinds. Merging one into the other
@@ -37,14 +38,16 @@ func (s *service) named(text string) (*domain.Record, error) {
 	if id, err := envelope.ParseRecordID(text); err == nil {
 		return s.app.Records.Get(id)
 	}
-	hits, err := s.app.Records.Scan(records.KeyOf("n", records.FoldNumber(text)), nil, false, 1)
-	if err != nil {
-		return nil, err
+	for _, number := range fold.NumberSpellings(text) {
+		hits, err := s.app.Records.Scan(records.KeyOf("n", records.FoldNumber(number)), nil, false, 1)
+		if err != nil {
+			return nil, err
+		}
+		if len(hits) > 0 {
+			return s.app.Records.Get(hits[0].ID)
+		}
 	}
-	if len(hits) == 0 {
-		return nil, errs.ErrNotFound
-	}
-	return s.app.Records.Get(hits[0].ID)
+	return nil, errs.ErrNotFound
 }
 
 func (s *service) join(c policy.Caller, d *matter.Draft, r *domain.Record) ([]*matter.Draft, error) {

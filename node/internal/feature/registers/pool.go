@@ -3,7 +3,6 @@ package registers
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"maps"
 	"math"
 	"slices"
@@ -197,7 +196,7 @@ func (b *Registers) entryOf(def *domain.Definition, r *domain.Record) (*entry, e
 			e.due, e.clock = d.Due, d.Clock
 		}
 	}
-	e.values, e.title, e.key = values, records.Text(values[domain.FieldTitle]), uniqueKey(def, values)
+	e.values, e.title, e.key = values, records.Text(values[domain.FieldTitle]), records.UniqueKey(def, values)
 	e.words = b.wordsOf(def, r.Custodian, e)
 	return e, nil
 }
@@ -223,19 +222,6 @@ func (b *Registers) wordsOf(def *domain.Definition, custodian string, e *entry) 
 func (b *Registers) inWords(def *domain.Definition, key string, value any) string {
 	v := b.app.Views.For(callerOf("zh"))
 	return v.FieldText(def, key, value)
-}
-
-// uniqueKey is what no two entries share; "" where a part of it is missing.
-func uniqueKey(def *domain.Definition, values map[string]any) string {
-	var parts []string
-	for _, key := range def.Unique {
-		s := strings.Join(strings.Fields(fmt.Sprint(values[key])), "")
-		if values[key] == nil || s == "" {
-			return ""
-		}
-		parts = append(parts, strings.ToLower(s))
-	}
-	return strings.Join(parts, "\n")
 }
 
 // find gives the entries that hold every word, those first whose name begins

@@ -39,13 +39,18 @@ func (b *Registers) guardTwice(t *matter.Turn, d *matter.Draft, r *domain.Record
 	for _, text := range d.Values.Text {
 		values[text.Path] = text.Value
 	}
-	key := uniqueKey(d.Def, values)
+	key := records.UniqueKey(d.Def, values)
 	same, there := pool.own(key)
+	if there && same != d.Record { // An entry whose import was undone leaves the pool only when all of it is read.
+		if err := b.refresh(pool, d.Def, custodian, false); err == nil {
+			same, there = pool.own(key)
+		}
+	}
 	if !there {
 		same, there = b.claimed(pool, key)
 	}
 	if !there || same == d.Record {
-		if key != "" {
+		if key != "" && !d.Trial {
 			pool.claims[key] = d.Record
 		}
 		return

@@ -110,7 +110,9 @@ func (b *Lists) readTable(p *policy.Policy, j *ImportJob) error {
 		return fileError(err)
 	}
 	if j.list.id == ListRosters {
-		table = shiftRows(table, j.list)
+		if table, j.layout, err = rosterRows(table, j.list); err != nil {
+			return fileError(err)
+		}
 	}
 	if j.list, err = b.ListOf(p, j.list.id, table.Header); err != nil {
 		return err
@@ -233,7 +235,12 @@ func (b *Lists) dryRun(c policy.Caller, j *ImportJob) error {
 		j.view.Questions = b.missing(c, p, j)
 		return fileError(err)
 	}
-	conv.Answers = j.answers
+	if j.law == nil { // The articles that the library has are left out already.
+		if in.register, err = b.readRegister(p, c, j.list); err != nil {
+			return err
+		}
+	}
+	conv.Answers, conv.StoredUnit = j.answers, b.storedUnit(in.register)
 	if err := j.readPictures(); err != nil {
 		return err
 	}
@@ -276,8 +283,9 @@ func (b *Lists) dryRun(c policy.Caller, j *ImportJob) error {
 		)
 	}
 	j.countFiles()
-	j.remarks.crowds = in.crowds
-	for _, s := range slices.Concat(j.law, j.unread(), j.drawnNotes(), j.standingNotes(in.former), j.remarks.say(j.list)) {
+	j.remarks.crowds, j.remarks.renamed = in.crowds, in.renamed
+	for _, s := range slices.Concat(j.law, j.layout, in.register.notes(j.list), conv.Notes(), j.unread(), j.drawnNotes(),
+		j.standingNotes(in.former), j.remarks.say(j.list)) {
 		j.view.Notes = append(j.view.Notes, s.In(c.Lang))
 	}
 	j.view.Questions = b.questions(c, p, j)
@@ -314,7 +322,7 @@ func (b *Lists) checkRow(c policy.Caller, j *ImportJob, in *intake, row *sheet.R
 func (b *Lists) tryRow(c policy.Caller, j *ImportJob, in *intake, row sheet.Record) {
 	var wrong errs.InputError
 	in.number, in.files, in.unknown = row.Row, nil, nil
-	r := importRow{number: records.Text(row.Values[numberColumn])}
+	r := importRow{number: records.Text(row.Values[numberColumn]), sheet: row.Sheet, line: row.Row}
 	in.live = standing{}
 	r.In = j.list.row(in, row.Values, &wrong)
 	delete(r.In.Fields, numberColumn)
@@ -323,10 +331,13 @@ func (b *Lists) tryRow(c policy.Caller, j *ImportJob, in *intake, row sheet.Reco
 	err := wrong.OrNil()
 	var made *domain.Record
 	if err == nil {
-		made, err = b.rehearse(in.p, c, j.list, r)
+		made, err = b.rehearse(in, c, j.list, &r)
 	}
 	if err == nil && len(r.files) > 0 && !j.list.mayAttach(in.p, c, made) {
 		r.files, err = j.drawn.leave(), forbidFiles(in.files)
+	}
+	if err == nil && j.list.Def.ID == records.KindOrganisation { // It may be the parent of a later row.
+		err = in.rules.Apply(made)
 	}
 	var input *errs.InputError
 	var refusal *errs.Refusal
@@ -339,17 +350,17 @@ func (b *Lists) tryRow(c policy.Caller, j *ImportJob, in *intake, row sheet.Reco
 		j.totals.add(j.list.Def, made, b.lateOnArrival(in.p, j.list.Def, made))
 	case errors.As(err, &input):
 		for _, f := range input.Fields {
-			j.wrongField(row, f.Path, f.Message.In(c.Lang), j.ask(f.Path, f.Code, in.unknown[f.Path]))
+			j.wrongField(c, row, f.Path, f.Message.In(c.Lang), j.ask(f.Path, f.Code, in.unknown[f.Path]))
 		}
 	case errors.As(err, &refusal) && len(refusal.Failed) > 0:
 		for _, f := range refusal.Failed {
-			j.wrongField(row, f.Path, f.Condition.Message.In(c.Lang), false)
+			j.wrongField(c, row, f.Path, f.Condition.Message.In(c.Lang), false)
 		}
 	case errors.As(err, &refusal) && refusal.Verdict.Reason == domain.ReasonAuthority:
 		nobody := domain.Text{ZH: "还没有人有权导入这种清单，请先导入人员", EN: "Nobody may bring this list yet. Bring the people first."}
-		j.wrongField(row, "", nobody.In(c.Lang), false)
+		j.wrongField(c, row, "", nobody.In(c.Lang), false)
 	default:
-		j.wrongField(row, "", domain.Text{ZH: "这一行不能导入：", EN: "The row cannot be imported: "}.In(c.Lang)+err.Error(), false)
+		j.wrongField(c, row, "", domain.Text{ZH: "这一行不能导入：", EN: "The row cannot be imported: "}.In(c.Lang)+err.Error(), false)
 	}
 }
 
@@ -361,10 +372,13 @@ func (j *ImportJob) wrong(e api.ImportError) {
 	}
 }
 
-func (j *ImportJob) wrongField(row sheet.Record, field, message string, asked bool) {
-	e := api.ImportError{Sheet: row.Sheet, Row: row.Row, Header: field, Message: message, Asked: asked}
+func (j *ImportJob) wrongField(c policy.Caller, row sheet.Record, field, message string, asked bool) {
+	e := api.ImportError{Sheet: row.Sheet, Row: row.Row, Message: message, Asked: asked}
+	if f := j.list.field(field); f != nil {
+		e.Header = f.Title.In(c.Lang)
+	}
 	if field != "" {
-		e.Column = slices.Index(j.mapping, field) + 1
+		e.Column = slices.IndexFunc(j.mapping, func(key string) bool { return key == field || key == field+"/lng" }) + 1
 	}
 	if e.Column > 0 {
 		e.Header = j.table.Header[e.Column-1]

@@ -69,6 +69,7 @@ type findings struct {
 	drawn   drawn
 	totals  totals
 	law     []domain.Text // how the file was read, if it is a law; data then holds the table of its articles
+	layout  []domain.Text // how the file was read, if its rows were rearranged
 	tried   int           // records, right or wrong
 }
 
@@ -85,6 +86,9 @@ type importRow struct {
 	number string
 	files  []*Bundled
 	live   standing
+	update *update // nil for a new record
+	sheet  string
+	line   int
 }
 
 type ImportJobs struct {
@@ -198,48 +202,37 @@ func (j *ImportJob) countFiles() {
 	j.view.Files = out
 }
 
-// rehearse reads and folds a row without sealing or writing it, and gives what
-// it would be.
-func (b *Lists) rehearse(p *policy.Policy, c policy.Caller, l *list, row importRow) (*domain.Record, error) {
-	now, _ := b.Clock.Now()
+// rehearse reads and folds a row and holds it to the writer's guards, without
+// sealing or writing it, and gives what it would be.
+func (b *Lists) rehearse(in *intake, c policy.Caller, l *list, row *importRow) (*domain.Record, error) {
+	p := in.p
 	d := &matter.Draft{Caller: c, Def: l.Def, Step: l.step, Record: matter.NewRecordID()}
 	_, d.Ref, _ = p.Kind(l.Def.ID)
 	if err := b.Read(p, d, row.In); err != nil {
 		return nil, err
 	}
-	op := &envelope.Operation{
-		Origin:      b.ID.Origin(),
-		Incarnation: b.ID.Incarnation(),
-		Record:      d.Record,
-		Class:       envelope.ClassA,
-		Step:        d.Step.ID,
-		Definition:  d.Ref,
-		Open:        maps.Clone(d.Values.Open),
-		Epoch:       1,
-		At:          now,
+	var actor envelope.Actor
+	for _, g := range c.Grants {
+		if slices.Contains(d.Step.Roles, g.Role) {
+			actor = envelope.Actor{User: c.User, Organisation: g.Organisation, Role: g.Role}
+		}
 	}
+	op := matter.TrialOperation(b.Matters, p, d, actor)
 	op.Open[domain.InImport] = leftOut // no job yet
 	if row.live.since > 0 {
 		op.Open[domain.InStart] = row.live.since
 	}
-	for _, g := range c.Grants {
-		if slices.Contains(d.Step.Roles, g.Role) {
-			op.Actor = envelope.Actor{User: c.User, Organisation: g.Organisation, Role: g.Role}
-		}
-	}
-	for _, t := range d.Values.Text {
-		op.Sealed = append(op.Sealed, envelope.SealedField{Path: t.Path})
-	}
-	envelope.SortSealed(op.Sealed)
-	op.SeatTerm = p.Seat(p.TenantOf(op.Actor.Organisation)).Term
 	r, v := domain.Fold(nil, op, p)
 	if v.Code != envelope.Applied {
 		return nil, matter.Explain(&errs.Refusal{Verdict: v}, d, op)
 	}
-	if row.live.stage == nil {
-		return r, nil
+	if in.register != nil {
+		return r, b.tryEntry(in, d, row)
 	}
-	if r, v = b.rehearseGoingOn(p, r, row.live, now); v.Code != envelope.Applied {
+	if err := matter.TryGuards(b.Matters, in.rules, d, nil); err != nil || row.live.stage == nil {
+		return r, err
+	}
+	if r, v = b.rehearseGoingOn(p, r, row.live, op.At); v.Code != envelope.Applied {
 		return nil, &errs.Refusal{Verdict: v}
 	}
 	return r, nil
@@ -298,7 +291,11 @@ func (b *Lists) start(c policy.Caller, j *ImportJob) error {
 		j.Bundle = nil
 		if j.view.State = "done"; err != nil {
 			j.view.State, j.view.Done, j.view.FirstPasswords = "failed", 0, nil
-			j.wrong(api.ImportError{Message: failedSentence(err).In(c.Lang)})
+			wrong := api.ImportError{Message: failedSentence(err).In(c.Lang)}
+			if row := (*rowError)(nil); errors.As(err, &row) {
+				wrong.Sheet, wrong.Row = row.sheet, row.line
+			}
+			j.wrong(wrong)
 			b.Log.Error("import failed", "id", j.view.ID, "err", err)
 		}
 	})
@@ -309,6 +306,10 @@ func (b *Lists) start(c policy.Caller, j *ImportJob) error {
 func failedSentence(err error) domain.Text {
 	if errors.Is(err, errs.ErrFull) {
 		return domain.Text{ZH: "磁盘已满，导入已撤销。请清理后重新导入", EN: "The disk is full; the import was undone. Free space and import again."}
+	}
+	var row *rowError
+	if errors.As(err, &row) {
+		return row.sentence()
 	}
 	return domain.Text{
 		ZH: "导入期间数据有变化或本机正在停止，已全部撤销。请重新上传并检查",
@@ -372,30 +373,50 @@ func (b *Lists) WriteRows(ctx context.Context, c policy.Caller, j *ImportJob) er
 		if j.list.id == ListPeople {
 			j.givePasswords(part)
 		}
+		var written []importRow
 		for _, row := range part {
+			if row.update != nil && len(row.In.Fields) == 0 {
+				continue // The entry is as the row says.
+			}
 			d, err := b.draftRow(c, j, row)
 			if err != nil {
-				return err
+				return refusedRow(row, err)
 			}
-			heads = append(heads, len(drafts))
+			heads, written = append(heads, len(drafts)), append(written, row)
 			drafts = append(drafts, d)
 			if row.live.stage != nil {
 				drafts = append(drafts, b.draftGoingOn(d, row.live))
 			}
 		}
-		records, err := b.SubmitAll(ctx, drafts)
-		if err != nil {
+		if err := b.submitRows(ctx, c, j, written, heads, drafts); err != nil {
 			return err
-		}
-		for i, at := range heads {
-			if err := b.attachRow(ctx, c, j, records[at], part[i].files); err != nil {
-				return err
-			}
 		}
 		clear(part) // a long list takes much memory
 		j.mu.Lock()
 		j.view.Done += len(part)
 		j.mu.Unlock()
+	}
+	return nil
+}
+
+// submitRows writes the drafts of some rows as one request, and then their attachments. heads holds each row's first draft.
+func (b *Lists) submitRows(ctx context.Context, c policy.Caller, j *ImportJob, rows []importRow, heads []int, all []*matter.Draft) error {
+	if len(all) == 0 {
+		return nil
+	}
+	made, err := b.SubmitAll(ctx, all)
+	if err != nil {
+		for i, at := range slices.Backward(heads) {
+			if all[at].WasReached() {
+				return refusedRow(rows[i], err)
+			}
+		}
+		return err
+	}
+	for i, at := range heads {
+		if err := b.attachRow(ctx, c, j, made[at], rows[i].files); err != nil {
+			return err
+		}
 	}
 	return nil
 }
@@ -433,6 +454,9 @@ func (j *ImportJob) givePasswords(part []importRow) {
 
 // draftRow prepares a row.
 func (b *Lists) draftRow(c policy.Caller, j *ImportJob, row importRow) (*matter.Draft, error) {
+	if row.update != nil {
+		return b.draftUpdate(c, j, row)
+	}
 	id := matter.NewRecordID()
 	if j.list.Def.ID == records.KindOrganisation {
 		var err error
@@ -567,10 +591,15 @@ func (b *Lists) UndoImport(ctx context.Context, c policy.Caller, id string) (api
 	if !c.User.IsZero() {
 		in.Inputs = map[string]any{"by": c.User.String()}
 	}
-	if _, err := b.Step(ctx, b.BoxCaller(), rid, "undo", "", in); err != nil {
+	job, err := b.Step(ctx, b.BoxCaller(), rid, "undo", "", in)
+	if err != nil {
 		return out, err
 	}
 	out.State = records.ImportUndone
+	overtaken, err := b.revertUpdates(ctx, job)
+	if err != nil {
+		return out, err
+	}
 	if err := b.settleImport(ctx, rid); err != nil {
 		return out, err
 	}
@@ -583,6 +612,7 @@ func (b *Lists) UndoImport(ctx context.Context, c policy.Caller, id string) (api
 	if err != nil {
 		return out, err
 	}
+	touched = append(touched, overtaken...)
 	v := b.viewer(c)
 	for i := range touched {
 		touched[i].Sight = domain.SightOf(v.Policy, c.Subject, touched[i].Def, touched[i].Record)
@@ -605,12 +635,19 @@ func (b *Lists) UndoImport(ctx context.Context, c policy.Caller, id string) (api
 }
 
 // settleImport derives the rows of a job again, now that they count or no
-// longer do, and says so in the job.
+// longer do, takes back the updates of an undone one, and says so in the job.
 func (b *Lists) settleImport(ctx context.Context, id envelope.RecordID) error {
 	if err := b.RefreshRows(id); err != nil {
 		return err
 	}
-	_, err := b.Step(ctx, b.BoxCaller(), id, "settle", "", matter.Input{Fields: map[string]any{"settled": true}})
+	job, err := b.Record(id)
+	if err != nil {
+		return err
+	}
+	if _, err := b.revertUpdates(ctx, job); err != nil {
+		return err
+	}
+	_, err = b.Step(ctx, b.BoxCaller(), id, "settle", "", matter.Input{Fields: map[string]any{"settled": true}})
 	return err
 }
 

@@ -2,6 +2,7 @@ package lists
 
 import (
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 
@@ -34,12 +35,14 @@ func (j *ImportJob) newSamples(p *policy.Policy) *samples {
 	}
 	for i, key := range j.mapping {
 		f := j.list.field(key)
-		if f != nil && f.Helper { // the day of a time is stored with it
-			s.key[i] = strings.TrimSuffix(key, dayKey)
+		if f != nil && f.Helper { // the day of a time is stored with it, and so is the part of a point
+			s.key[i] = key[:strings.LastIndexByte(key, '/')]
 			f = j.list.field(s.key[i])
 		}
 		switch {
 		case f == nil:
+		case f.Type == sheet.TypePoint && s.key[i] != key:
+			s.plain[i], s.format[i] = true, func(v any) string { return partOfPoint(key, v.(sheet.Point)) }
 		case f.Type == sheet.TypeOrg || f.Type == sheet.TypeOrgs:
 			s.plain[i], s.format[i] = true, func(v any) string { return orgNames(p, v) }
 		case f.Type == sheet.TypeCode: // by its name, also where several codes share it
@@ -73,6 +76,17 @@ func (s *samples) add(row sheet.Record) {
 			*column = append(*column, value)
 		}
 	}
+}
+
+// partOfPoint is what a column holds of a point as it will be stored.
+func partOfPoint(key string, p sheet.Point) string {
+	switch path.Base(key) {
+	case "lng":
+		return sheet.FormatDegrees(p.Lng)
+	case "lat":
+		return sheet.FormatDegrees(p.Lat)
+	}
+	return "WGS-84"
 }
 
 // orgNames are those of one organisation or several.

@@ -70,6 +70,7 @@ type remarks struct {
 	undated   int                   // cases that no monthly report can count
 	undecided int
 	crowds    int // parties of whom the register names one alone
+	renamed   int // people whose user name was replaced
 }
 
 // note remembers a row that was read, and the record that it will be.
@@ -109,6 +110,11 @@ func (m *remarks) say(l *list) []domain.Text {
 				"%d cells name one person and others; each is entered as one party. Write every name where they count.",
 				m.crowds,
 			)})
+	}
+	if m.renamed > 0 {
+		out = append(out, domain.Text{ZH: fmt.Sprintf("有 %d 个登录名不能照原样使用，已改用手机号或姓名拼音，导入后与初始密码一起列出", m.renamed),
+			EN: fmt.Sprintf("%d user names cannot be used as written. They become the mobile number or the name in pinyin, "+
+				"and are listed with the first passwords.", m.renamed)})
 	}
 	var zh, en []string
 	for w, n := range m.words {

@@ -65,10 +65,14 @@ type intake struct {
 	crowds  int      // names such as 李某等5人
 	former  int      // names of those who handled what is over, and have no account
 	live    standing // of the row at hand
+
+	rules    *policy.Policy // p with the organisations of the rows so far
+	register *register      // nil where every row is a new record
+	renamed  int            // user names that were replaced
 }
 
 func (b *Lists) newIntake(p *policy.Policy, mapped sheet.Mapping) *intake {
-	return &intake{box: b, p: p, seen: map[string]int{}, places: p.Places(), mapped: mapped}
+	return &intake{box: b, p: p, seen: map[string]int{}, places: p.Places(), mapped: mapped, rules: p.Clone()}
 }
 
 // once refuses a value that an earlier row has.
@@ -114,7 +118,21 @@ func (b *Lists) ListOf(p *policy.Policy, id string, header []string) (*list, err
 	default:
 		b.matterList(l, header)
 	}
+	l.addMeasures()
 	return l, nil
+}
+
+// addMeasures lets the list's point come in two columns, and its measured numbers in any unit.
+func (l *list) addMeasures() {
+	for i := range l.Fields {
+		if isMeasured(l.Def, l.Fields[i].Key) {
+			l.Fields[i].UnitIn, l.Fields[i].Max = fieldUnit, 0 // Its length counts without the unit.
+		}
+	}
+	if at := slices.IndexFunc(l.Fields, func(f sheet.Field) bool { return f.Type == sheet.TypePoint }); at >= 0 {
+		l.Fields[at].Synonyms = append(slices.Clone(l.Fields[at].Synonyms), "坐标", "经纬度", "经纬度坐标", "位置坐标", "地理坐标")
+		l.Fields = append(l.Fields, sheet.PointColumns(l.Fields[at])...)
+	}
 }
 
 // may reports whether a caller may bring the list.
@@ -232,10 +250,7 @@ func (b *Lists) peopleList(l *list) {
 }
 
 func personRow(in *intake, v map[string]any, wrong *errs.InputError) matter.Input {
-	username := strings.ToLower(records.Text(v["username"]))
-	if username == "" {
-		username = in.proposeUsername(records.Text(v["name"]), records.Text(v["phone"]))
-	}
+	username := in.loginOf(v, wrong)
 	policy.CheckUsername(wrong, "username", username)
 	if _, taken := in.p.Usernames[username]; taken {
 		wrong.Add("username", "taken", "登录名已有人使用，请换一个", "The user name is taken. Choose another.")
@@ -323,7 +338,7 @@ func (b *Lists) organisationList(l *list) {
 		keys = append(keys, "specialities")
 	}
 	l.pick(b, "phone", "电话", "联系电话")
-	l.pick(b, "point", "坐标", "经纬度")
+	l.pick(b, "point")
 	l.pick(b, "aliases", "旧名称", "原名称")
 	keys = append(keys, "parent", "abbr", "phone", "aliases")
 	l.row = func(in *intake, v map[string]any, wrong *errs.InputError) matter.Input {
@@ -830,7 +845,7 @@ func (b *Lists) matterValues(l *list, r *domain.Record, people []string) (map[st
 	keys := make([]string, 0, len(l.Fields))
 	for i := range l.Fields {
 		if k := l.Fields[i].Key; k != numberColumn && k != filesColumn && !slices.Contains(standingKeys, k) &&
-			l.Fields[i].Type != sheet.TypePoint {
+			l.Fields[i].Type != sheet.TypePoint && !l.Fields[i].Helper {
 			keys = append(keys, k)
 		}
 	}

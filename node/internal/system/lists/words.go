@@ -82,7 +82,7 @@ func (b *Lists) missing(c policy.Caller, p *policy.Policy, j *ImportJob) []api.I
 	var out []api.ImportQuestion
 	for _, f := range j.list.Fields {
 		if !f.Required || slices.Contains(j.mapping, f.Key) || j.answers[f.Key][wholeTable] != "" ||
-			f.Type != sheet.TypeCode && f.Type != sheet.TypeOrg {
+			f.Type != sheet.TypeCode && f.Type != sheet.TypeOrg && (j.list.id != ListRosters || f.Key != "leader") {
 			continue
 		}
 		out = append(

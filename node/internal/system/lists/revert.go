@@ -1,0 +1,86 @@
+package lists
+
+import (
+	"context"
+	"slices"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+)
+
+// An entry's history holds the values that an import replaced. When the import is undone, fails or is cut by a crash, the
+// box writes them back in a restatement, which needs no person and which boxes of every level fold.
+
+// revertUpdates gives the entries that an undone import changed their former values. It returns those that keep the new
+// values because somebody has changed the same fields since. A second call writes nothing.
+func (b *Lists) revertUpdates(ctx context.Context, job *domain.Record) (kept []lookup.Found, err error) {
+	p, id := b.Policy.Load(), job.ID.String()
+	if def, _, known := p.Kind(job.Text("kind")); job.State != records.ImportUndone || !known || def.Family != domain.FamilyRegister {
+		return nil, nil
+	}
+	if err := b.Listed(); err != nil {
+		return nil, err
+	}
+	var drafts []*matter.Draft
+	for _, tenant := range p.SeatsOf(b.ID.Origin(), b.Organisation()) {
+		err := b.eachEntry(tenant, job.Text("kind"), func(r *domain.Record) error {
+			def, known := p.Definition(r.Definition)
+			switch change, overtaken := changeBy(r, id); {
+			case change == nil || !known:
+			case overtaken || r.Merged():
+				kept = append(kept, lookup.Found{Record: r, Def: def})
+			default:
+				drafts = append(drafts, b.draftRevert(def, r, change))
+			}
+			return nil
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	for part := range slices.Chunk(drafts, records.ImportGroup/2) {
+		if _, err := b.SubmitAll(ctx, part); err != nil {
+			return nil, err
+		}
+	}
+	return kept, nil
+}
+
+// changeBy returns the step by which an import changed an entry, or nil if there is none or it was reverted.
+// overtaken: a later step that still stands changed one of the same fields.
+func changeBy(r *domain.Record, job string) (change *domain.Entry, overtaken bool) {
+	reverted := map[string]bool{}
+	for i := range r.Steps {
+		if e := &r.Steps[i]; matter.RevertsImport(e) {
+			reverted[records.ImportOf(e)] = true
+		}
+	}
+	for i := range r.Steps {
+		switch e := &r.Steps[i]; {
+		case reverted[records.ImportOf(e)]:
+		case e.Effect == domain.Amend && records.ImportOf(e) == job:
+			change = e
+		case change != nil && slices.ContainsFunc(e.Changed, func(path string) bool { return slices.Contains(change.Changed, path) }):
+			overtaken = true
+		}
+	}
+	return change, overtaken
+}
+
+// draftRevert prepares the step that takes a change back. Sealed values go back as they were sealed.
+func (b *Lists) draftRevert(def *domain.Definition, r *domain.Record, change *domain.Entry) *matter.Draft {
+	d := &matter.Draft{Caller: b.BoxCallerFor(r.Custodian), Def: def, Ref: r.Definition, Record: r.ID,
+		Fields: slices.Clone(change.WasSealed), Open: map[string]any{domain.InImport: records.ImportOf(change)}}
+	step, _ := records.StepOf(def, domain.Restate)
+	d.Step, _ = def.Step(step)
+	envelope.SortSealed(d.Fields)
+	for _, path := range change.Changed {
+		if !slices.ContainsFunc(d.Fields, func(f envelope.SealedField) bool { return f.Path == path }) {
+			d.Open[path] = change.Was[path]
+		}
+	}
+	return d
+}
