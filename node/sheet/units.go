@@ -25,6 +25,8 @@ var (
 	bracketed = regexp.MustCompile(`[(\[【](?:单位:?)?(?:人民币)?([^)\]】,;]*)`)
 	// figure is a number with whatever stands behind it.
 	figure = regexp.MustCompile(`^([+-]?(?:\d{1,3}(?:,\d{3})+|\d+)(?:\.\d+)?) ?(\D.*)?$`)
+	// moreDigits is what stands behind the first number of 3-5 or 350,5. It is no unit.
+	moreDigits = regexp.MustCompile(`^\PL*\d`)
 	// atLeast is how tables say that a threshold counts from its value on.
 	atLeast = regexp.MustCompile(`^(?:≥|⩾|≧|>=?|大于(?:等于)?|超过|达到) ?|(?: ?[及或]?以上)$`)
 )
@@ -178,7 +180,7 @@ func (c *Converter) measure(out *Record, r Row) {
 			continue
 		}
 		m := figure.FindStringSubmatch(atLeast.ReplaceAllString(text, ""))
-		if m == nil {
+		if m == nil || moreDigits.MatchString(m[2]) {
 			continue // Whoever takes the value says what is wrong with it.
 		}
 		own, _ := out.Values[f.UnitIn].(string)
