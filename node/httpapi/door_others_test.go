@@ -46,7 +46,7 @@ func (d doorway) telephone() {
 	}
 }
 
-// sip: the box rings along for the exchange that was named, and for nobody else.
+// sip: the box notes calls from the exchange that was named, and from nobody else, and holds none.
 func (d doorway) sip() {
 	listen, err := ports.Free()
 	if err != nil {
@@ -74,7 +74,7 @@ func (d doorway) sip() {
 		return strings.TrimSpace(answer)
 	}
 	got := invite("127.0.0.1", "13900005678") + invite("127.0.0.2", "13700000000")
-	if got != "SIP/2.0 180 RingingSIP/2.0 403 Forbidden" || d.calls()[0] != "13900005678" {
+	if got != "SIP/2.0 486 Busy HereSIP/2.0 403 Forbidden" || d.calls()[0] != "13900005678" {
 		d.Errorf("%s %v", got, d.calls())
 	}
 	d.clients[system].want(200, "DELETE", "/systems/"+m.ID+"/key", nil, nil)

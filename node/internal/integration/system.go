@@ -56,6 +56,7 @@ type SystemSettings struct {
 	SIPListen   string `json:"sip_listen,omitempty" maxLength:"60"`
 	SIPAccount  string `json:"sip_account,omitempty" maxLength:"120"` // extension@exchange, where the box registers
 	SIPPassword string `json:"sip_password,omitempty" maxLength:"120"`
+	SIPAuthName string `json:"sip_auth_name,omitempty" maxLength:"120"` // where the exchange wants another name than the extension
 }
 
 // Reads reports whether anything of the township's work goes to the system.

@@ -10,7 +10,8 @@ import (
 func TestStoredSample(t *testing.T) {
 	const stored = `{"name":"12345","may":["tickets"],"until":"2027-12-26","pace":600,"from":["10.1.0.0/16"],"source":"hotline",` +
 		`"columns_in":["GDBH=number"],"folder":"/srv/12345","sends":"answers","kinds":["event"],"columns_out":["DFNR=result"],` +
-		`"address":"https://example.org/in","sets":["events"],"sip_listen":"10.1.0.9:5060","sip_account":"8009@10.1.0.2","sip_password":"s"}`
+		`"address":"https://example.org/in","sets":["events"],"sip_listen":"10.1.0.9:5060","sip_account":"8009@10.1.0.2","sip_password":"s",` +
+		`"sip_auth_name":"box"}`
 	s := System{Tenant: "330681109"}
 	if err := json.Unmarshal([]byte(stored), &s.SystemSettings); err != nil {
 		t.Fatal(err)

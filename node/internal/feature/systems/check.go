@@ -33,7 +33,7 @@ func (c *checking) unless(well bool, path, zh, en string) {
 
 // check tidies settings, and says what is wrong with them.
 func (b *Systems) check(id envelope.RecordID, tenant string, s *integration.SystemSettings) error {
-	for _, text := range []*string{&s.Name, &s.Folder, &s.Address, &s.SIPListen, &s.SIPAccount} {
+	for _, text := range []*string{&s.Name, &s.Folder, &s.Address, &s.SIPListen, &s.SIPAccount, &s.SIPAuthName} {
 		*text = strings.TrimSpace(*text)
 	}
 	for _, lines := range []*[]string{&s.From, &s.ColumnsIn, &s.ColumnsOut, &s.Kinds, &s.Sets} {

@@ -200,7 +200,7 @@ func (b *Systems) change(c integration.Call, in integration.SystemSettings) (Oth
 // outward is what a leader agrees to: what goes out, and where.
 func outward(s integration.SystemSettings) integration.SystemSettings {
 	s.Name, s.Until, s.Pace, s.ColumnsIn = "", "", 0, nil
-	s.SIPListen, s.SIPAccount, s.SIPPassword = "", "", ""
+	s.SIPListen, s.SIPAccount, s.SIPPassword, s.SIPAuthName = "", "", "", ""
 	return s
 }
 

@@ -6,11 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net"
-	"net/netip"
-	"strconv"
-	"strings"
 	"sync"
-	"time"
 
 	"github.com/emiago/sipgo"
 	"github.com/emiago/sipgo/sip"
@@ -18,11 +14,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/health"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
-)
-
-const (
-	longestRing   = time.Minute
-	registeredFor = 300 * time.Second
 )
 
 // The library would log whole messages, with the numbers of callers.
@@ -36,7 +27,7 @@ type extension struct {
 }
 
 func settingsOf(s *integration.System) string {
-	return fmt.Sprint(s.SIPListen, s.SIPAccount, s.SIPPassword)
+	return fmt.Sprintf("%q", []string{s.SIPListen, s.SIPAccount, s.SIPAuthName, s.SIPPassword})
 }
 
 // connect has an extension for each system that wants one, and begins again what failed.
@@ -99,7 +90,7 @@ func (b *Telephone) listen(ctx context.Context, s *integration.System) (err erro
 	if err != nil {
 		return err
 	}
-	server.OnInvite(func(r *sip.Request, tx sip.ServerTransaction) { b.invited(ctx, s, r, tx) })
+	server.OnInvite(func(r *sip.Request, tx sip.ServerTransaction) { b.invited(s, r, tx) })
 	server.OnAck(func(*sip.Request, sip.ServerTransaction) {})
 	server.OnOptions(func(r *sip.Request, tx sip.ServerTransaction) { b.respond(r, tx, sip.StatusOK, "OK") }) // exchanges ask whether it lives
 	ctx, fail := context.WithCancelCause(ctx)
@@ -107,14 +98,21 @@ func (b *Telephone) listen(ctx context.Context, s *integration.System) (err erro
 	go func() { fail(server.ServeUDP(socket)) }()
 	b.integrations.Trouble(s, "sip", domain.Text{})
 	if s.SIPAccount != "" {
-		return stayRegistered(ctx, agent, s)
+		account, err := newRegistration(agent, &s.SystemSettings)
+		if err != nil {
+			return err
+		}
+		if err := account.keep(ctx, func(why domain.Text) { b.integrations.Trouble(s, "sip", why) }); err != nil {
+			b.app.Log.Warn("the exchange keeps the extension until its registration expires", "err", err)
+		}
 	}
 	<-ctx.Done()
 	return context.Cause(ctx)
 }
 
-// invited rings along with the telephones until somebody lifts one.
-func (b *Telephone) invited(ctx context.Context, was *integration.System, r *sip.Request, tx sip.ServerTransaction) {
+// invited notes the caller and answers "busy here" at once. An extension that rang would keep the caller waiting
+// while the desk is busy. The answer is no 6xx, which would also stop the other telephones of the ring group.
+func (b *Telephone) invited(was *integration.System, r *sip.Request, tx sip.ServerTransaction) {
 	address, _, _ := net.SplitHostPort(r.Source())
 	s, err := b.integrations.System(was.ID)
 	if err == nil {
@@ -124,87 +122,12 @@ func (b *Telephone) invited(ctx context.Context, was *integration.System, r *sip
 		b.respond(r, tx, sip.StatusForbidden, "Forbidden")
 		return
 	}
-	b.ring(s, r.From().Address.User)
-	b.respond(r, tx, sip.StatusRinging, "Ringing")
-	ctx, lifted := context.WithCancel(ctx)
-	defer lifted()
-	if !tx.OnCancel(func(*sip.Request) { lifted() }) {
-		return
-	}
-	select {
-	case <-tx.Done():
-	case <-ctx.Done():
-	case <-time.After(longestRing):
-		b.respond(r, tx, sip.StatusTemporarilyUnavailable, "Temporarily Unavailable")
-	}
+	b.ring(s, callerOf(r))
+	b.respond(r, tx, sip.StatusBusyHere, "Busy Here")
 }
 
 func (b *Telephone) respond(r *sip.Request, tx sip.ServerTransaction, status int, reason string) {
 	if err := tx.Respond(sip.NewResponseFromRequest(r, status, reason, nil)); err != nil {
 		b.app.Log.Debug("the exchange was not answered", "status", status)
 	}
-}
-
-func stayRegistered(ctx context.Context, agent *sipgo.UserAgent, s *integration.System) error {
-	at, err := netip.ParseAddrPort(s.SIPListen)
-	if err != nil {
-		return err
-	}
-	client, err := sipgo.NewClient(agent, sipgo.WithClientHostname(at.Addr().String()), sipgo.WithClientNAT())
-	if err != nil {
-		return err
-	}
-	for {
-		granted, err := register(ctx, client, s)
-		if err != nil {
-			return err
-		}
-		select {
-		case <-ctx.Done():
-			return context.Cause(ctx)
-		case <-time.After(max(granted/2, 5*time.Second)):
-		}
-	}
-}
-
-// register gives for how long the exchange knows the extension.
-func register(ctx context.Context, client *sipgo.Client, s *integration.System) (time.Duration, error) {
-	user, exchange, _ := strings.Cut(s.SIPAccount, "@")
-	var account, registrar, contact sip.Uri
-	if err := errors.Join(sip.ParseUri("sip:"+s.SIPAccount, &account), sip.ParseUri("sip:"+exchange, &registrar),
-		sip.ParseUri("sip:"+user+"@"+s.SIPListen, &contact)); err != nil {
-		return 0, err
-	}
-	r := sip.NewRequest(sip.REGISTER, registrar)
-	from := &sip.FromHeader{Address: account, Params: sip.NewParams()}
-	from.Params.Add("tag", sip.GenerateTagN(16))
-	for _, h := range []sip.Header{from, &sip.ToHeader{Address: account}, &sip.ContactHeader{Address: contact},
-		new(sip.ExpiresHeader(registeredFor.Seconds()))} {
-		r.AppendHeader(h)
-	}
-	answer, err := client.Do(ctx, r)
-	if err == nil && (answer.StatusCode == sip.StatusUnauthorized || answer.StatusCode == sip.StatusProxyAuthRequired) {
-		answer, err = client.DoDigestAuth(ctx, r, answer, sipgo.DigestAuth{Username: user, Password: s.SIPPassword})
-	}
-	if err != nil {
-		return 0, err
-	}
-	if !answer.IsSuccess() {
-		return 0, fmt.Errorf("SIP %d", answer.StatusCode)
-	}
-	return grantedBy(answer), nil
-}
-
-func grantedBy(answer *sip.Response) time.Duration {
-	var said string
-	if h := answer.GetHeader("Expires"); h != nil {
-		said = h.Value()
-	}
-	if c := answer.Contact(); c != nil {
-		said = c.Params.GetOr("expires", said)
-	}
-	if seconds, err := strconv.Atoi(said); err == nil {
-		return min(time.Duration(seconds)*time.Second, registeredFor)
-	}
-	return registeredFor
 }

@@ -1,10 +1,9 @@
 // Package telephone tells the desk who rings: a gateway says so by a request, or the box
-// rings along as a SIP extension that never answers. Calls stay in memory.
+// is a SIP extension of the ring group that is always busy. Calls stay in memory.
 package telephone
 
 import (
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -67,28 +66,12 @@ type IncomingCalls struct {
 }
 
 func (b *Telephone) told(c integration.Call, in Ringing) (route.None, error) {
-	b.ring(c.System, in.From)
+	b.ring(c.System, phoneOf(in.From))
 	return route.None{}, nil
 }
 
-// phoneOf reads a number as exchanges give it: with the country, or a mobile from
-// elsewhere with a zero before it.
-func phoneOf(from string) string {
-	digits := strings.Map(func(r rune) rune { return map[bool]rune{true: r, false: -1}[r >= '0' && r <= '9' || r == '+'] }, from)
-	for _, country := range []string{"+86", "0086", "86", "0"} {
-		rest, cut := strings.CutPrefix(digits, country)
-		switch {
-		case cut && len(rest) == 11 && rest[0] == '1' && rest[1] != '0':
-			return rest
-		case cut && len(country) > 2:
-			return "0" + strings.TrimPrefix(rest, "0")
-		}
-	}
-	return digits
-}
-
-func (b *Telephone) ring(s *integration.System, from string) {
-	call := IncomingCall{At: b.integrations.Now().UnixMilli(), Phone: phoneOf(from), tenant: s.Tenant}
+func (b *Telephone) ring(s *integration.System, phone string) {
+	call := IncomingCall{At: b.integrations.Now().UnixMilli(), Phone: phone, tenant: s.Tenant}
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if slices.ContainsFunc(b.calls, func(c IncomingCall) bool {

@@ -80,6 +80,7 @@ const submit = () => run(() => props.save(s.value).catch((e: unknown) => {
     <div v-if="may('calls')" class="across">
       <TextField v-model="s.sip_listen" :label="t('sipListen')" example="192.168.1.10:5060" :problem="errors.sip_listen" />
       <TextField v-model="s.sip_account" :label="t('sipAccount')" example="8009@192.168.1.2" :problem="errors.sip_account" />
+      <TextField v-model="s.sip_auth_name" :label="t('sipAuthName')" />
       <TextField v-model="s.sip_password" type="password" :label="t('sipPassword')" />
     </div>
     <div class="across">
