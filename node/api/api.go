@@ -59,7 +59,10 @@ type Session struct {
 	// Seal is the person's own key, in hexadecimal, for what pages leave in a
 	// browser that others use too; a locked session does not tell it.
 	Seal string `json:"seal,omitempty"`
-	Box  Box    `json:"box"`
+	// SealTagged says that pages may seal with an authentication tag. Earlier releases cannot open that, so it waits
+	// for rules level 3, from which an upgrade cannot be taken back.
+	SealTagged bool `json:"seal_tagged,omitempty"`
+	Box        Box  `json:"box"`
 }
 
 // LockInput locks the session of a PC that nobody sits at, or opens it again:

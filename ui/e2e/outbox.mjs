@@ -35,7 +35,7 @@ export async function outboxTests({ url, test }) {
       let die, dead
       const death = new Promise((r) => { die = () => { dead ||= ++harm.killed; r(); return new Promise(() => {}) } })
       const outbox = new Outbox({
-        database: `phone-${n}`, person: user.id, seal, changed: () => random() < 0.01 && void die(),
+        database: `phone-${n}`, person: user.id, seal, tagged: () => n % 2 === 0, changed: () => random() < 0.01 && void die(),
         async fetch(path, request) {
           if (dead || random() < 0.03) return die()
           if (random() < 0.1) throw new Error(`cut ${++harm.cut}`)

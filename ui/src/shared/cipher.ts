@@ -1,23 +1,47 @@
-// Bytes under a key that is written in hex, each with a nonce of their own before them.
-import { chacha20 } from './chacha'
+// Seals bytes under a key that is written in hex. The cipher is bundled, because browsers lend their own
+// to no page that comes without TLS, as most of a township's do. Both formats are stored, and must stay readable:
+//
+//   tagged:   8 bytes of mark, 24 of nonce, XChaCha20-Poly1305 with the mark as associated data
+//   untagged: 12 bytes of nonce, ChaCha20 from block 1. It is all that release de1ca4a5 opens, so it is
+//             written for as long as an upgrade can be taken back.
+import { chacha20, xchacha20poly1305 } from '@noble/ciphers/chacha.js'
+import { concatBytes, hexToBytes, randomBytes } from '@noble/ciphers/utils.js'
 
-const nonceLength = 12
-const keyOf = (hex: string) => Uint8Array.from(hex.match(/../g) ?? [], (pair) => parseInt(pair, 16))
+const mark = Uint8Array.from('fqseal/2', (letter) => letter.charCodeAt(0))
+const taggedNonce = 24
+const untaggedNonce = 12
 
-export function sealBytes(key: string, plain: Uint8Array): Uint8Array {
-  const out = new Uint8Array(nonceLength + plain.length)
-  const nonce = crypto.getRandomValues(out.subarray(0, nonceLength))
-  out.set(chacha20(keyOf(key), nonce, plain), nonceLength)
-  return out
+const stream = (key: string, nonce: Uint8Array, data: Uint8Array) => chacha20(hexToBytes(key), nonce, data, undefined, 1)
+
+/** Tells the formats apart. An untagged nonce is random, and begins with the mark once in 2^64 times. */
+export const isTagged = (closed: Uint8Array) => mark.every((byte, i) => closed[i] === byte)
+
+export function sealBytes(key: string, plain: Uint8Array, tagged: boolean): Uint8Array {
+  const nonce = randomBytes(tagged ? taggedNonce : untaggedNonce)
+  if (!tagged) return concatBytes(nonce, stream(key, nonce, plain))
+  return concatBytes(mark, nonce, xchacha20poly1305(hexToBytes(key), nonce, mark).encrypt(plain))
 }
-export const openBytes = (key: string, closed: Uint8Array) =>
-  chacha20(keyOf(key), closed.subarray(0, nonceLength), closed.subarray(nonceLength))
 
-export const sealValue = (key: string, value: unknown) => sealBytes(key, new TextEncoder().encode(JSON.stringify(value)))
-/** openValue gives nothing of what another key sealed. */
-export function openValue<T>(key: string, closed: Uint8Array): T | undefined {
+/** Returns nothing if tagged bytes were changed or sealed under another key. Untagged bytes cannot show that. */
+export function openBytes(key: string, closed: Uint8Array, tagged: boolean): Uint8Array | undefined {
+  const body = mark.length + taggedNonce
   try {
-    return JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(openBytes(key, closed))) as T
+    if (!tagged) return stream(key, closed.subarray(0, untaggedNonce), closed.subarray(untaggedNonce))
+    const cipher = xchacha20poly1305(hexToBytes(key), closed.subarray(mark.length, body), closed.subarray(0, mark.length))
+    return cipher.decrypt(closed.subarray(body))
+  } catch {
+    return undefined
+  }
+}
+
+export const sealValue = (key: string, value: unknown, tagged: boolean) =>
+  sealBytes(key, new TextEncoder().encode(JSON.stringify(value)), tagged)
+
+/** Opens either format, and returns nothing of what another key sealed. */
+export function openValue<T>(key: string, closed: Uint8Array): T | undefined {
+  const plain = openBytes(key, closed, isTagged(closed))
+  try {
+    return plain && JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(plain)) as T
   } catch {
     return undefined
   }

@@ -1,6 +1,7 @@
 import 'fake-indexeddb/auto'
 import { openDB } from 'idb'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { isTagged } from './cipher'
 import { DraftKeeper, drafts, handIn } from './drafts'
 import { useSession } from './stores/session'
 import type { Session } from './types'
@@ -50,6 +51,18 @@ describe('drafts', () => {
     session.session = person('u')
     expect((await fresh.drafts('old')).map((d) => d.data.title)).toEqual(['旧稿'])
     expect(await old.getAll('drafts')).toEqual([])
+  })
+  it('that release de1ca4a5 sealed open beside tagged ones', async () => {
+    vi.stubGlobal('fetch', vi.fn(() => Promise.reject(new TypeError('network'))))
+    store.session = { ...person('w'), seal_tagged: true }
+    const keeper = new DraftKeeper('new', 'kept')
+    keeper.save({ title: '新稿' })
+    await vi.waitUntil(() => keeper.kept.value)
+    const db = await openDB('drafts', 1)
+    const sample = 'rY/qioQ/Sy2jqm3527ibFTnxiH0fb+MjBn6OSTc+D0FUlbUU8zMmcvz5xkMZjAO65HgOn1QnWNgWGFI800W9K6iOl5/sq4ual21Iah+5'
+    await db.put('drafts', { user: 'w', id: 'kept', draft: Uint8Array.from(atob(sample), (c) => c.charCodeAt(0)) })
+    expect((await drafts('kept')).map((d) => d.data.title)).toEqual(['新稿', '旧稿'])
+    expect(isTagged((await db.get('drafts', ['w', 'new'])).draft)).toBe(true)
   })
   it('go to the box when their person signs out, and stay here where it does not take them', async () => {
     const box: string[] = []

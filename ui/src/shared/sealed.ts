@@ -6,9 +6,9 @@ import { useSession } from './stores/session'
 
 /** sealed closes a value. While the session is locked nothing can be. */
 export function sealed(value: unknown): Uint8Array {
-  const own = useSession().session?.seal
-  if (!own) throw new Error('no key to seal with')
-  return sealValue(own, value)
+  const { session } = useSession()
+  if (!session?.seal) throw new Error('no key to seal with')
+  return sealValue(session.seal, value, !!session.seal_tagged)
 }
 /** opened gives what this person sealed, and nothing of anybody else's. */
 export function opened<T>(closed: unknown): T | undefined {

@@ -59,11 +59,12 @@ async function drop(x: Item) {
       </ol>
       <p v-if="x.answer?.number || x.files.length" class="soft small">
         <span v-if="!x.record" class="num">{{ x.answer?.number }}</span>
-        {{ x.files.length ? t('photosSent', { n: x.attached, all: x.files.length }) : '' }}
+        {{ x.files.length ? t('photosSent', { n: x.attached - (x.damaged ?? 0), all: x.files.length }) : '' }}
       </p>
       <p v-if="x.loose && x.state !== 'accepted'" class="error" role="alert">{{ t('full') }}</p>
       <template v-if="x.problem">
-        <p class="error" role="alert">{{ t('state.refused') }}{{ t('mark.colon') }}{{ sentence(new ApiError(x.problem)) }}</p>
+        <p v-if="x.problem.code === 'file_damaged'" class="error" role="alert">{{ t('damaged') }}</p>
+        <p v-else class="error" role="alert">{{ t('state.refused') }}{{ t('mark.colon') }}{{ sentence(new ApiError(x.problem)) }}</p>
         <p v-for="c in x.problem.changes" :key="c.op" class="small">{{ shortTime(c.at) }} {{ c.actor.name }} {{ c.title }}</p>
         <p v-for="words in wordsOf(x.body)" :key="words" class="wrap">{{ words }}</p>
         <p class="row">

@@ -1,16 +1,17 @@
 import 'fake-indexeddb/auto'
 import { openDB } from 'idb'
 import { expect, test } from 'vitest'
+import { isTagged } from '../cipher'
 import { Outbox } from './outbox'
 
 const now = 1_800_000_000_000
 const seal = '11'.repeat(32)
 type Answer = [status: number, body: object]
 
-function phone(database: string, answer: (path: string) => Answer = () => [200, { id: 'r1' }], signedIn = 'p') {
+function phone(database: string, answer: (path: string) => Answer = () => [200, { id: 'r1' }], signedIn = 'p', tagged = true) {
   const sent: { path: string; body: unknown }[] = []
   const outbox = new Outbox({
-    database, person: 'p', seal, changed: () => undefined,
+    database, person: 'p', seal, tagged: () => tagged, changed: () => undefined,
     async fetch(path, { body }) {
       if (body) sent.push({ path, body: typeof body === 'string' ? JSON.parse(body) : [...(body as Uint8Array)] })
       const [status, said] = body ? answer(path) : [200, { user: { id: signedIn }, box: { server_time: now } }]
@@ -64,4 +65,47 @@ test('a stored sample is sent', async () => {
   await (await openDB('stored', 1)).add('items', { id: 'i', person: 'p', item })
   await outbox.drain()
   expect(sent).toEqual([{ path: '/records', body: { kind: 'event' } }])
+})
+
+const stored = (text: string) => Uint8Array.from(atob(text), (c) => c.charCodeAt(0))
+const picture = (...bytes: number[]) => ({ name: `${bytes[0]}.jpg`, type: 'image/jpeg', bytes: Uint8Array.from(bytes) })
+
+test('a picture that release de1ca4a5 stored is sent', async () => {
+  const { outbox, sent, states } = phone('stored picture')
+  await outbox.list()
+  const db = await openDB('stored picture', 1)
+  const item = stored(
+    '7uG/OBlbAeXqhx1Us4MLVmJPVL93K1Yw9WGVlhCrSki8uilcCQMgBbsJWOEVgljZn8wYtBLzuEfCbA1f+ttivrLOe7PFsr+JAgo3Q6O8aameDO' +
+    'taaHU5xrn/cNEAc4SefOZi7FM2m4Mw6akSi04pGxXXXlZtpRkQ9PrUVkoc/D0+TobXRtE1Z2487c8=',
+  )
+  await db.add('items', { id: 'f', person: 'p', item })
+  await db.add('files', stored('N7HdCJOl7Ta6Aw/y0+7h'), ['f', 0])
+  await outbox.reseal('22'.repeat(32))
+  await outbox.drain()
+  expect([sent, await states()]).toEqual([[{ path: '/records/a/files?name=a.jpg', body: [1, 2, 3] }], ['accepted']])
+})
+
+test.each([true, false])('a row is tagged only where the box allows it: %s', async (tagged) => {
+  const { outbox, sent } = phone(`tagged ${tagged}`, undefined, 'p', tagged)
+  const { id } = await outbox.add({ title: '', record: 'a' }, [picture(1, 2)], now)
+  const db = await openDB(`tagged ${tagged}`, 1)
+  expect(isTagged(await db.get('files', [id, 0]))).toBe(tagged)
+  await outbox.drain()
+  expect([isTagged((await db.getAll('items'))[0].item), sent[0].body]).toEqual([tagged, [1, 2]])
+})
+
+test.each([0, 33])('a picture that is damaged at byte %i is named and not sent, and holds up nothing else', async (at) => {
+  const { outbox, sent, states } = phone(`damaged ${at}`)
+  const { id } = await outbox.add({ title: '', record: 'a' }, [picture(1, 2), picture(3, 4)], now)
+  await outbox.add(note('b'), [], now)
+  const db = await openDB(`damaged ${at}`, 1)
+  const bytes: Uint8Array = await db.get('files', [id, 0])
+  bytes[at] ^= 1
+  await db.put('files', bytes, [id, 0])
+  await outbox.reseal('22'.repeat(32))
+  await outbox.drain()
+  expect(await outbox.list()).toMatchObject([{ state: 'refused', damaged: 1, problem: { code: 'file_damaged' } }, { state: 'accepted' }])
+  await outbox.again(id)
+  await outbox.drain()
+  expect([sent.map((x) => x.body), await states()]).toEqual([[{}, [3, 4]], ['accepted', 'accepted']])
 })

@@ -17,8 +17,9 @@ export interface Item extends Parcel {
   made: number
   state: 'here' | 'sent' | 'accepted' | 'refused'
   files: Omit<Attachment, 'bytes'>[]
-  /** attached counts the files that the box has. */
+  /** attached counts the files that the box has, and those that were left out as damaged. */
   attached: number
+  damaged?: number
   answer?: { id?: string; number?: string }
   problem?: Problem
   /** loose: the phone had no room for it. It is lost with the page. */
@@ -29,6 +30,8 @@ export interface Surroundings {
   person: string
   /** seal is the person's key: nobody else on this phone reads or sends what is theirs. */
   seal: string
+  /** tagged tells whether new items may be sealed with an authentication tag. */
+  tagged?: () => boolean
   fetch: (path: string, request: RequestInit) => Promise<Response>
   changed: (items: Item[]) => void
   answered?: (item: Item, answer: unknown) => void
@@ -45,6 +48,9 @@ const slowest = 8 // bytes a millisecond, below which a line counts as dead
 
 export const waits = (item: Item) => item.state === 'here' || item.state === 'sent'
 const random = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), (x) => x.toString(16).padStart(2, '0')).join('')
+
+/** The phone's own refusal; the page has the words for its code. */
+const damagedFile: Problem = { code: 'file_damaged', status: 0, type: '', title: '', detail: '', request_id: '' }
 
 class Stopped extends Error {
   constructor(readonly why: 'away' | 'out' | 'busy' | Problem) {
@@ -77,7 +83,7 @@ export class Outbox {
       files: files.map(({ name, type }) => ({ name, type })),
       attached: 0,
     }
-    await this.shelf.add(item, files.map((f) => f.bytes))
+    await this.shelf.add(item, files.map((f) => f.bytes), !!this.around.tagged?.())
     await this.list()
     return item
   }
@@ -140,6 +146,11 @@ export class Outbox {
       while (item && item.attached < item.files.length) {
         const [n, bytes] = [item.attached, await this.shelf.file(id, item.attached)]
         const path = `/records/${item.record ?? item.answer?.id}/files?name=${encodeURIComponent(item.files[n].name)}`
+        if (bytes === 'damaged') { // The person is told, and sending again goes on with the next one.
+          const leftOut = { attached: n + 1, damaged: (item.damaged ?? 0) + 1, state: 'refused', problem: damagedFile } as const
+          await this.change(id, (x) => x.attached === n && { ...x, ...leftOut })
+          return true
+        }
         if (bytes) await this.request('PUT', path, write(`${id}-${n}`, item.files[n].type), bytes)
         item = await this.change(id, (x) => ({ ...x, attached: Math.max(x.attached, n + 1) }))
       }

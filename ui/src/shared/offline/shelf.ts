@@ -1,7 +1,8 @@
 // Where the outbox lies: in IndexedDB, sealed under its person's key. What finds no room there
-// lies in memory. Later releases must read these rows.
+// lies in memory. Later releases must read these rows. An item and its files keep the format of
+// cipher.ts that they were added in.
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb'
-import { openBytes, openValue, sealBytes, sealValue } from '../cipher'
+import { isTagged, openBytes, openValue, sealBytes, sealValue } from '../cipher'
 
 interface Schema extends DBSchema {
   items: { key: number; value: { n?: number; id: string; person: string; item: Uint8Array }; indexes: { id: string; person: string } }
@@ -40,11 +41,11 @@ export class Shelf<T extends { id: string; loose?: boolean }> {
   }
 
   /** add keeps an item and its files together or not at all. */
-  async add(item: T, files: Uint8Array[]) {
+  async add(item: T, files: Uint8Array[], tagged: boolean) {
     try {
-      const sealed = files.map((f) => sealBytes(this.seal, f))
+      const sealed = files.map((f) => sealBytes(this.seal, f, tagged))
       const tx = await this.write()
-      const row = { id: item.id, person: this.person, item: sealValue(this.seal, item) }
+      const row = { id: item.id, person: this.person, item: sealValue(this.seal, item, tagged) }
       await Promise.all([tx.items.add(row), ...sealed.map((f, n) => tx.files.add(f, [item.id, n])), tx.done])
     } catch {
       this.loose.set(item.id, { item: { ...item, loose: true }, files })
@@ -60,7 +61,7 @@ export class Shelf<T extends { id: string; loose?: boolean }> {
     const before = row && openValue<T>(this.seal, row.item)
     const item = before && f(before)
     if (!item) return before
-    await Promise.all([tx.items.put({ ...row, item: sealValue(this.seal, item) }), tx.done])
+    await Promise.all([tx.items.put({ ...row, item: sealValue(this.seal, item, isTagged(row.item)) }), tx.done])
       .catch(() => this.loose.set(id, { item })) // a full phone has to send in order to get room
     return item
   }
@@ -74,11 +75,12 @@ export class Shelf<T extends { id: string; loose?: boolean }> {
     if (row && item && may(item)) await Promise.all([tx.items.delete(row.n!), tx.files.delete(filesOf(id)), tx.done])
   }
 
-  async file(id: string, n: number): Promise<Uint8Array | undefined> {
+  async file(id: string, n: number): Promise<Uint8Array | 'damaged' | undefined> {
     const loose = this.loose.get(id)?.files
     if (loose) return loose[n]
-    const sealed = await (await this.database()).get('files', [id, n])
-    return sealed && openBytes(this.seal, sealed)
+    const db = await this.database()
+    const [row, sealed] = await Promise.all([db.getFromIndex('items', 'id', id), db.get('files', [id, n])])
+    return row && sealed && (openBytes(this.seal, sealed, isTagged(row.item)) ?? 'damaged')
   }
 
   async removeFiles(id: string) {
@@ -92,9 +94,12 @@ export class Shelf<T extends { id: string; loose?: boolean }> {
     for (const row of await tx.items.index('person').getAll(this.person)) {
       const item = openValue<T>(this.seal, row.item)
       if (!item) continue
-      await tx.items.put({ ...row, item: sealValue(seal, item) })
-      for (let f = await tx.files.openCursor(filesOf(row.id)); f; f = await f.continue())
-        await f.update(sealBytes(seal, openBytes(this.seal, f.value)))
+      const tagged = isTagged(row.item)
+      await tx.items.put({ ...row, item: sealValue(seal, item, tagged) })
+      for (let f = await tx.files.openCursor(filesOf(row.id)); f; f = await f.continue()) {
+        const plain = openBytes(this.seal, f.value, tagged)
+        if (plain) await f.update(sealBytes(seal, plain, tagged)) // a damaged one stays damaged
+      }
     }
     await tx.done
     this.seal = seal

@@ -52,6 +52,10 @@ export const t = dictionary({
   noSignal: { zh: '连不上中心。有信号时打开这一页，会自动发送。', en: 'The centre is out of reach. It goes by itself while this page is open.' },
   tryNow: { zh: '再试', en: 'Try now' },
   full: { zh: '手机存储已满，这一条没能存下。发出之前请不要关闭这一页。', en: 'The phone is full and could not keep this. Leave the page open until it has gone.' },
+  damaged: {
+    zh: '有一张照片在手机里损坏了，发不出去，请重拍。按“再发一次”发送其余内容。',
+    en: 'A picture was damaged on this phone and cannot go. Take it again. “Send it again” sends the rest.',
+  },
   mend: { zh: '改好再发', en: 'Put it right' },
   asNote: { zh: '作为备注补上', en: 'Add it as a note' },
   anyway: { zh: '再发一次', en: 'Send it again' },
