@@ -64,6 +64,18 @@ export async function windowTests({ url, window, context, signIn, test }) {
     await duty.getByText('西头也松了').first().waitFor()
   })
 
+  await test('a position is added with its accuracy, and a rough one is not', async () => {
+    for (const [accuracy, words, point] of [[12, '已带上，误差约 12 米', '120.400000,29.780000'], [900, '误差约 900 米，没有带上', '']]) {
+      const geolocation = { longitude: 120.4, latitude: 29.78, accuracy }
+      const citizen = await (await context({ viewport: phone.viewport, permissions: ['geolocation'], geolocation })).newPage()
+      await citizen.goto(window)
+      await citizen.getByRole('link', { name: '安全隐患' }).click()
+      await citizen.getByRole('button', { name: '带上我现在的位置' }).click()
+      await citizen.getByText(words).waitFor()
+      assert((await citizen.locator('[name=point]').inputValue()) === point, `the point of a position that is good to ${accuracy} m`)
+    }
+  })
+
   await test('whoever telephones gets a number and four words, and follows the matter with them', async () => {
     const officer = await person(url, 'duty')
     const title = '巷口的水管漏水（虚构）'

@@ -98,9 +98,15 @@
     locate.querySelector('button').addEventListener('click', function () {
       var said = locate.querySelector('span')
       navigator.geolocation.getCurrentPosition(function (at) {
-        kept.elements.point.value = at.coords.longitude.toFixed(6) + ',' + at.coords.latitude.toFixed(6)
-        said.textContent = said.dataset.done
-      }, function () { said.textContent = said.dataset.failed }, { timeout: 15000 })
+        // A position from the mobile network alone can lie in the next village, and would look as exact as any other.
+        var metres = Math.ceil(at.coords.accuracy)
+        var exact = metres <= 100
+        kept.elements.point.value = exact ? at.coords.longitude.toFixed(6) + ',' + at.coords.latitude.toFixed(6) : ''
+        said.textContent = (exact ? said.dataset.done : said.dataset.rough).replace('#', metres)
+      }, function () {
+        kept.elements.point.value = ''
+        said.textContent = said.dataset.failed
+      }, { enableHighAccuracy: true, timeout: 20000 })
     })
   }
 })()

@@ -54,8 +54,8 @@ export const t = dictionary({
     en: 'Let the outbox empty, then use the encrypted address (usually {address}): each address has an outbox of its own.',
   },
   home: {
-    zh: '建议把这一页“添加到主屏幕”：苹果手机会清掉七天没打开的网页里存的内容。清除浏览器数据也会清掉没发出的上报。',
-    en: 'Add this page to the home screen: an iPhone clears what a page kept after seven days without a visit. Clearing the browser\'s ' +
-      'data also clears reports that have not gone.',
+    zh: '建议发完发件箱后，把这一页“添加到主屏幕”：苹果手机会清掉七天没打开的网页里存的内容。清除浏览器数据也会清掉没发出的上报。',
+    en: 'Send what waits, then add this page to the home screen: an iPhone clears what a page kept after seven days without a visit. ' +
+      'Clearing the browser\'s data also clears reports that have not gone.',
   },
 })
