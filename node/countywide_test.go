@@ -149,11 +149,12 @@ func TestCountySignInAndTimeServer(t *testing.T) {
 	directory, err := net.Listen("tcp", "127.0.0.1:0")
 	succeed(t, err)
 	defer directory.Close()
-	go func() { // It accepts every LDAP bind.
+	go func() { // It accepts every LDAP bind with one password.
 		for line, err := directory.Accept(); err == nil; line, err = directory.Accept() {
 			request := make([]byte, 512)
 			if n, _ := line.Read(request); n > 5 {
-				_, _ = line.Write([]byte{0x30, 12, 2, 1, request[4], 0x61, 7, 0x0a, 1, 0, 4, 0, 4, 0})
+				result := map[bool]byte{true: 0, false: 49}[strings.Contains(string(request), "of-the-directory")]
+				_, _ = line.Write([]byte{0x30, 12, 2, 1, request[4], 0x61, 7, 0x0a, 1, result, 4, 0, 4, 0})
 			}
 			line.Close()
 		}

@@ -138,7 +138,7 @@ var advice = map[string]domain.Text{
 		EN: "Have them open Other systems, and renew the key or contact the other side as it says.",
 	},
 	"directory": {
-		ZH: "请检查 LDAP 服务器和到它的网络；其间用本机密码登录。",
-		EN: "Check the LDAP server and the network to it. Until then people sign in with their own passwords.",
+		ZH: "请检查 LDAP 服务器和到它的网络，并在“登录方式”里试登录；其间用本机密码登录。",
+		EN: "Check the LDAP server and the network to it, and try a name under Ways to sign in. Until then own passwords work.",
 	},
 }

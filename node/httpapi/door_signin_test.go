@@ -1,14 +1,12 @@
 package httpapi_test
 
 import (
-	"bytes"
 	"crypto/rand"
 	"crypto/rsa"
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
-	"net"
 	"net/http"
 	"net/http/cookiejar"
 	"net/http/httptest"
@@ -18,48 +16,6 @@ import (
 	"github.com/coreos/go-oidc/v3/oidc"
 	"github.com/coreos/go-oidc/v3/oidc/oidctest"
 )
-
-// serveDirectory lets everybody in whose password is "of-the-directory".
-func serveDirectory(l net.Listener) {
-	for {
-		line, err := l.Accept()
-		if err != nil {
-			return
-		}
-		request := make([]byte, 512)
-		if n, _ := line.Read(request); n > 5 {
-			result := map[bool]byte{true: 0, false: 49}[bytes.Contains(request, []byte("dc=zhuji\x80\x10of-the-directory"))]
-			line.Write([]byte{0x30, 12, 2, 1, request[4], 0x61, 7, 0x0a, 1, result, 4, 0, 4, 0})
-		}
-		line.Close()
-	}
-}
-
-// directory: its passwords open the accounts of staff, and own ones work while it is away.
-func (d doorway) directory() {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		d.Fatal(err)
-	}
-	defer l.Close()
-	go serveDirectory(l)
-	ways := values{"directory": "ldap://" + l.Addr().String(), "entry": "uid={name},dc=zhuji"}
-	d.clients[security].want(200, "PUT", "/sign-in", ways, nil)
-	tries := func(status int, name, secret string) {
-		d.Helper()
-		c := &client{T: d.T, server: d.server, http: d.server.Client()}
-		c.want(status, "POST", "/session", values{"username": name, "password": secret}, nil)
-	}
-	tries(200, cadre, "of-the-directory")
-	tries(401, cadre, "another")
-	tries(401, "nobody", "of-the-directory")
-	tries(401, system, "of-the-directory")
-	l.Close()
-	tries(401, cadre, "of-the-directory")
-	tries(200, cadre, password)
-	d.clients[security].want(422, "PUT", "/sign-in", ways, nil)
-	d.clients[security].want(200, "PUT", "/sign-in", values{}, nil)
-}
 
 // provider: who it vouches for, in answer to this very browser, is signed in.
 func (d doorway) provider() {
@@ -93,7 +49,8 @@ func (d doorway) provider() {
 		w.Header().Set("Content-Type", "application/json")
 		json.NewEncoder(w).Encode(values{"access_token": "a", "id_token": oidctest.SignIDToken(key, "1", oidc.RS256, claims)})
 	})
-	d.clients[security].want(200, "PUT", "/sign-in", values{"provider": "浙政钉", "issuer": server.URL, "client": "box"}, nil)
+	ways := values{"provider": "政务账号", "issuer": server.URL, "client": "box"}
+	d.clients[security].want(200, "PUT", "/sign-in", ways, nil)
 	comesTo := func(want string, status int) {
 		d.Helper()
 		cookies, _ := cookiejar.New(nil)
@@ -118,6 +75,16 @@ func (d doorway) provider() {
 	comesTo("/m?provider=refused", 401)
 	forged, name = "", security
 	comesTo("/m?provider=no_account", 401)
+	ways["claim"] = "email"
+	d.clients[security].want(422, "PUT", "/sign-in", ways, nil) // No address would fit without the domain.
+	ways["domain"] = "@Zhuji.example"
+	d.clients[security].want(200, "PUT", "/sign-in", ways, nil)
+	signedIn = authTime(0) + `,"email":"village_cadre@zhuji.example"`
+	if comesTo("/m", 200); asked.Get("scope") != "openid profile email" {
+		d.Errorf("the scope is %q", asked.Get("scope"))
+	}
+	signedIn = authTime(0) + `,"email":"village_cadre@other.example"`
+	comesTo("/m?provider=refused", 401)
 	server.Close()
 	comesTo("/m?provider=away", 401)
 	d.signIn(cadre)

@@ -39,7 +39,7 @@ func TestDoor(t *testing.T) {
 		{"tickets", doorway.tickets}, {"files", doorway.ticketFiles}, {"petitions", doorway.petitions}, {"folder", doorway.folder},
 		{"answers", doorway.answers}, {"platform", doorway.platform}, {"telephone", doorway.telephone}, {"sip", doorway.sip},
 		{"sharing", doorway.sharing}, {"open311", doorway.open311}, {"handoff", doorway.handoff},
-		{"directory", doorway.directory}, {"provider", doorway.provider},
+		{"directory", doorway.directory}, {"directory search", doorway.directorySearch}, {"provider", doorway.provider},
 	})
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/service"
 )
@@ -208,6 +209,14 @@ var plain = []struct {
 		"countersign",
 		"须由另一位安全管理员用自己的用户名和密码同意",
 		"A security administrator other than you agrees, with their own name and password.",
+		0,
+	},
+	{
+		errs.ErrDirectory,
+		http.StatusUnauthorized,
+		"bad_credentials",
+		"统一账号（LDAP）现在无法核对密码。请改用本机密码，并告诉安全管理员",
+		"The directory (LDAP) cannot check passwords now. Use your password of this box, and tell the security administrator.",
 		0,
 	},
 	{service.ErrCredentials, http.StatusUnauthorized, "bad_credentials", "用户名或密码不正确", "User name or password is wrong.", 0},

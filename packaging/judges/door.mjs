@@ -1,6 +1,6 @@
 // Programs of others use the door for machines of a demo township.
 import { execFile, spawn } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -10,6 +10,7 @@ import { Webhook } from 'standardwebhooks'
 import { startDemo } from '../../ui/e2e/box.mjs'
 import { launch } from '../../ui/e2e/browsers.mjs'
 import { assert, person, until } from '../../ui/e2e/kit.mjs'
+import { signInAt } from '../../ui/e2e/line.mjs'
 
 const here = import.meta.dirname
 const root = mkdtempSync(join(tmpdir(), 'fengqiao-judges-'))
@@ -34,6 +35,35 @@ async function connect(name, settings) {
 const open311 = `${url}/api/v1/open311`
 const reporter = await connect('Open311', { may: ['open311'] })
 const given = (name) => process.env[name] ?? assert(false, `${name} names no checkout`)
+
+/** The security administrator finds that the pattern misses somebody of a second unit, and changes to a search. */
+async function searchIsSetUpInABrowser(search) {
+  const browser = await launch()
+  try {
+    const page = await browser.newPage({ locale: 'zh-CN', viewport: { width: 1366, height: 1300 } })
+    await page.goto(`${url}/app/admin/sign-in`)
+    await signInAt(page, 'secadmin')
+    const tries = async (password, words) => {
+      await page.getByLabel('同事的用户名').fill('justice')
+      await page.getByLabel('此人在 LDAP 的密码').fill(password)
+      await page.getByRole('button', { name: '试登录' }).click()
+      await page.getByText(words).first().waitFor()
+      if (process.env.LOOK) await page.screenshot({ path: join(process.env.LOOK, `${words}.png`) })
+    }
+    await tries('of-the-directory', '没有下面这个条目')
+    await page.getByLabel('在目录里查找').check()
+    await page.getByLabel('查找起点').fill(search.base)
+    await tries('', '无权读取')
+    await page.getByLabel('允许匿名查找').fill(search.reader)
+    await page.getByLabel('查询账号的密码').fill(search.reader_password)
+    await tries('another', '但密码不对')
+    await tries('of-the-directory', '接受这个用户名和密码')
+    await page.getByRole('button', { name: '试连并保存' }).click()
+    await page.getByText('已保存').waitFor()
+  } finally {
+    await browser.close()
+  }
+}
 
 const judges = {
   async 'spectral finds nothing in the OpenAPI document'() {
@@ -78,56 +108,80 @@ const judges = {
     assert(new Webhook(signing).verify(...heard[0]).state, 'no state')
   },
 
-  async 'SIPp has the box register, rings it, and lifts elsewhere'() {
+  async 'SIPp has the box register, refresh and unregister, and hears busy when it calls'() {
     const sipp = (scenario, ...args) => run('sipp', ['-sf', join(here, scenario), '-i', '127.0.0.1', '-m', '1', '-nostdin', ...args])
-    const registered = sipp('registrar.xml', '-p', String(port(1)))
-    const sip = { sip_listen: `127.0.0.1:${port(2)}`, sip_account: `8009@127.0.0.1:${port(1)}`, sip_password: 'secret' }
-    await connect('电话', { may: ['calls'], from: ['127.0.0.1'], ...sip })
-    await registered
+    const log = written('registrar.log', '')
+    const registrar = sipp('registrar.xml', '-p', String(port(1)), '-trace_logs', '-log_file', log)
+    const sip = { sip_listen: `127.0.0.1:${port(2)}`, sip_account: `8009@127.0.0.1:${port(1)}`, sip_auth_name: 'box' }
+    const { id } = await connect('电话', { may: ['calls'], from: ['127.0.0.1'], sip_password: 'secret', ...sip })
+    await Promise.race([registrar, until('a refresh', () => readFileSync(log, 'utf8').includes('refreshed'))])
     await sipp('call.xml', '-p', String(port(3)), sip.sip_listen)
     assert(well(await duty('GET', '/calls')).items[0].phone === '13905850123', 'somebody else rang')
+    well(await admin('DELETE', `/systems/${id}/key`))
+    await registrar
   },
 
-  async 'OpenLDAP lets a person in over TLS, and own passwords work when it is gone'() {
+  async 'OpenLDAP lets people in over TLS by pattern and by search, wrong settings are named, and own passwords work when it is gone'() {
     const [key, certificate, directory] = [join(root, 'key.pem'), join(root, 'root.pem'), `ldaps://127.0.0.1:${port(4)}`]
     const pem = await run('openssl', ['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-keyout', key, '-subj', '/CN=directory',
       '-addext', 'subjectAltName=IP:127.0.0.1'])
     written('root.pem', pem)
     const config = written('slapd.conf', `include /etc/ldap/schema/core.schema\nmodulepath /usr/lib/ldap\nmoduleload back_mdb
-TLSCertificateFile ${certificate}\nTLSCertificateKeyFile ${key}\ndatabase mdb\nsuffix "o=zhuji"\ndirectory ${root}\n`)
-    await run('/usr/sbin/slapadd', ['-f', config, '-l', written('people.ldif',
-      'dn: o=zhuji\nobjectClass: organization\n\ndn: cn=duty,o=zhuji\nobjectClass: person\nsn: duty\nuserPassword: of-the-directory\n')])
+TLSCertificateFile ${certificate}\nTLSCertificateKeyFile ${key}\ndatabase mdb\nsuffix "o=zhuji"\ndirectory ${root}
+access to attrs=userPassword by anonymous auth\naccess to * by users read by anonymous auth\n`)
+    const entry = (name, unit) => `dn: cn=${name},${unit}\nobjectClass: person\nsn: ${name}\nuserPassword: of-the-directory\n`
+    await run('/usr/sbin/slapadd', ['-f', config, '-l', written('people.ldif', ['dn: o=zhuji\nobjectClass: organization\n',
+      'dn: ou=justice,o=zhuji\nobjectClass: organizationalUnit\n', entry('duty', 'o=zhuji'), entry('box', 'o=zhuji'),
+      `${entry('justice', 'ou=justice,o=zhuji')}objectClass: uidObject\nuid: justice\n`].join('\n'))])
     const slapd = spawn('/usr/sbin/slapd', ['-d', '0', '-f', config, '-h', directory])
     try {
       const ways = { directory, entry: 'cn={name},o=zhuji' }
       await until('slapd', async () => (await security('PUT', '/sign-in', { ...ways, root: pem })).status === 200)
       assert((await security('PUT', '/sign-in', ways)).status === 422, 'a certificate that nobody vouches for is believed')
       well(await (await person(url, 'duty', 'of-the-directory'))('GET', '/workbench'))
+      const search = { base: 'o=zhuji', reader: 'cn=box,o=zhuji', reader_password: 'of-the-directory' }
+      for (const [field, wrong] of [
+        ['entry', { entry: '{name}@zhuji' }], ['entry', { entry: 'cm={name},o=zhuji' }], ['base', { ...search, base: 'o=other' }],
+        ['reader_password', { ...search, reader_password: 'another' }], ['filter', { ...search, filter: '(|(cn={name})(sn=*))' }],
+      ]) {
+        const { body } = await security('PUT', '/sign-in', { ...ways, root: pem, ...wrong })
+        assert(body.errors?.[0].field === field, `${JSON.stringify(wrong)}: ${JSON.stringify(body)}`)
+      }
+      await searchIsSetUpInABrowser(search)
+      well(await (await person(url, 'justice', 'of-the-directory'))('GET', '/workbench'))
     } finally {
       await new Promise((ended) => slapd.once('exit', ended).kill())
     }
     well(await (await person(url, 'duty'))('GET', '/workbench'))
   },
 
-  async 'a certified OpenID provider signs a person in, in a browser'() {
+  async 'a certified OpenID provider signs a person in by each kind of claim, in a browser'() {
     const issuer = `http://127.0.0.2:${port(5)}` // another site
     const server = new Provider(issuer, {
       clients: [{ client_id: 'box', client_secret: 'secret', redirect_uris: [`${url}/api/v1/session/provider/return`] }],
-      claims: { profile: ['preferred_username'] },
-      findAccount: (_, name) => ({ accountId: name, claims: () => ({ sub: name, preferred_username: name }) }),
+      claims: { profile: ['preferred_username', 'staff'], email: ['email'], phone: ['phone_number'] },
+      findAccount: (_, name) => ({ accountId: name, claims: () => ({ sub: name, preferred_username: name, email: `${name}@zhuji.example`,
+        phone_number: '+86 139 0585 0123', staff: 13905850123 }) }),
     }).listen(port(5), '127.0.0.2')
     const browser = await launch()
     try {
-      well(await security('PUT', '/sign-in', { provider: '政务账号', issuer, client: 'box', client_secret: 'secret' }))
-      const page = await browser.newPage({ locale: 'zh-CN' })
-      await page.route((to) => !to.hostname.startsWith('127.'), (font) => font.abort())
-      await page.goto(`${url}/app`)
-      await page.getByText('用政务账号登录').click()
-      await page.fill('[name=login]', 'leader')
-      await page.fill('[name=password]', 'any')
-      await page.click('[type=submit]')
-      await page.getByRole('button', { name: 'Continue' }).click()
-      await page.locator('.who', { hasText: '领导' }).waitFor()
+      const { grants } = well(await leader('GET', '/session'))
+      well(await security('POST', '/accounts', { username: '13905850123', name: '号码账号',
+        grants: grants.map(({ role, organisation }) => ({ role, organisation })) }))
+      const ways = { provider: '政务账号', issuer, client: 'box', client_secret: 'secret', domain: 'zhuji.example' }
+      for (const [claim, who] of [['', '领导'], ['email', '领导'], ['phone_number', '号码账号'], ['staff', '号码账号']]) {
+        well(await security('PUT', '/sign-in', { ...ways, claim }))
+        const page = await browser.newPage({ locale: 'zh-CN' })
+        await page.route((to) => !to.hostname.startsWith('127.'), (font) => font.abort())
+        await page.goto(`${url}/app`)
+        await page.getByText('用政务账号登录').click()
+        await page.fill('[name=login]', 'leader')
+        await page.fill('[name=password]', 'any')
+        await page.click('[type=submit]')
+        await page.getByRole('button', { name: 'Continue' }).click()
+        await page.locator('.who', { hasText: who }).waitFor()
+        await page.close()
+      }
     } finally {
       server.close()
       await browser.close()

@@ -106,6 +106,7 @@ tables:
       - {code: take_along, zh: 存到手机, en: Kept on a phone}
       - {code: set_gateway, zh: 修改短信语音网关, en: Changed the gateway}
       - {code: sign_in_ways, zh: 修改统一登录, en: Changed the ways to sign in}
+      - {code: sign_in_trial, zh: 试用 LDAP 登录, en: Tried a sign-in at the directory}
   - id: audit_result
     title: {zh: 结果, en: Result}
     codes:

@@ -31,6 +31,7 @@ var (
 	ErrPIN            = errors.New("service: the PIN is wrong")
 	ErrPINSpent       = errors.New("service: only the password opens the session")
 	ErrCredentials    = errors.New("service: name or password is wrong")
+	ErrDirectory      = errors.Join(ErrCredentials, errors.New("service: the directory could not judge the password"))
 	ErrLocked         = errors.New("service: too many failures, try again later")
 	ErrTooFast        = errors.New("service: too many attempts from this address")
 	ErrStopping       = errors.New("service: the box is stopping")

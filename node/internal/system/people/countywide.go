@@ -35,7 +35,7 @@ func (b *People) countyWays() countywide.Definition {
 			return strings.Join(strings.Fields(w.Issuer+" "+w.Directory), ", ")
 		},
 		Changed: func() error {
-			b.directoryAway.Store(0)
+			b.directoryTrouble.Store(nil)
 			return nil
 		},
 	}

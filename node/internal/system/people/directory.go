@@ -3,13 +3,11 @@ package people
 import (
 	"context"
 	"errors"
-	"net"
-	"net/url"
-	"strings"
 	"time"
 
 	"github.com/go-ldap/ldap/v3"
 
+	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/health"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 )
@@ -17,78 +15,97 @@ import (
 const (
 	serverAnswers = 3 * time.Second
 	// directoryRests is how long one that did not answer is left alone: people wait in line behind it.
+	// So is one that refused the search account, which it might otherwise lock.
 	directoryRests = 30 * time.Second
 )
 
-// wayIn is "" where a password opens nothing. The box's own is asked first.
-func (b *People) wayIn(ctx context.Context, acc *policy.Account, username, password string) string {
+// directoryTrouble is why the directory could not judge the last password.
+type directoryTrouble struct {
+	*directoryFault
+	at time.Time
+}
+
+func (t *directoryTrouble) rests() bool {
+	return t != nil && (t.away() || t.field == fieldReaderPassword) && time.Since(t.at) < directoryRests
+}
+
+// wayIn says what a password opened, and asks the box's own first. If it opens nothing, the failure is counted
+// and the error is ErrCredentials or ErrDirectory.
+func (b *People) wayIn(ctx context.Context, visit Visit, acc *policy.Account, username, password string) (string, error) {
 	if b.passwordFits(acc, password) {
-		return wayOwn
+		return wayOwn, nil
 	}
-	// A name that nobody has is asked about too, so that the time tells nothing.
-	if (acc == nil || b.vouchable(acc)) && b.directoryKnows(ctx, username, password) && acc != nil {
-		return wayDirectory
+	// A name that nobody has is treated like a colleague's, so that neither time nor answer tells who has an account.
+	if acc != nil && !b.vouchable(acc) || password == "" || !isUsername(username) {
+		b.Guard.Fail(visit, time.Now())
+		return "", errs.ErrCredentials
 	}
-	return ""
+	known, fault := b.directoryKnows(ctx, username, password)
+	if known && acc != nil {
+		return wayDirectory, nil
+	}
+	if fault != nil && ctx.Err() == nil { // Hanging up must not earn more tries.
+		b.Guard.fail(visit, unjudgedPerPlace, time.Now())
+		return "", errs.ErrDirectory
+	}
+	b.Guard.Fail(visit, time.Now())
+	return "", errs.ErrCredentials
 }
 
-func (b *People) directoryKnows(ctx context.Context, username, password string) bool {
+// isUsername keeps what no account can be called from the directory, whose complaint would look like a wrong setting.
+func isUsername(name string) bool {
+	var wrong errs.InputError
+	policy.CheckUsername(&wrong, "", name)
+	return wrong.OrNil() == nil
+}
+
+func (b *People) directoryKnows(ctx context.Context, username, password string) (known bool, fault *directoryFault) {
 	w, err := b.ways()
-	// Directories take an empty password for a visitor's.
-	if err == nil && (w.Directory == "" || password == "" || time.Since(time.UnixMilli(b.directoryAway.Load())) < directoryRests) {
-		return false
+	switch last := b.directoryTrouble.Load(); {
+	case err != nil:
+		fault = directoryAway(err)
+	case w.Directory == "":
+		return false, nil
+	case last.rests():
+		return false, last.directoryFault
+	default:
+		fault = w.withDirectory(ctx, func(d directory) *directoryFault {
+			entry, fault := d.entryOf(username)
+			if fault == nil {
+				known, fault = d.accepts(entry, password)
+			}
+			return fault
+		})
 	}
-	if err == nil {
-		err = w.bind(ctx, username, password)
+	if fault == nil {
+		b.directoryTrouble.Store(nil)
+	} else if ctx.Err() == nil {
+		b.directoryTrouble.Store(&directoryTrouble{fault, time.Now()})
+		b.logDirectory(fault)
 	}
-	var refused *ldap.Error
-	if err == nil || errors.As(err, &refused) && refused.ResultCode < ldap.ErrorNetwork {
-		b.directoryAway.Store(0)
-		return err == nil
-	}
-	if ctx.Err() == nil {
-		b.Log.Warn("the directory does not answer", "err", err)
-		b.directoryAway.Store(time.Now().UnixMilli())
-	}
-	return false
+	return known, fault
 }
 
-func (w *SignInWays) bind(ctx context.Context, username, password string) error {
-	line, err := w.dial()
-	if err != nil {
-		return err
+// logDirectory keeps only the result code of a server's answer, whose text may repeat a person's name.
+func (b *People) logDirectory(fault *directoryFault) {
+	if fault.away() {
+		b.Log.Warn("the directory does not answer", "err", fault.cause)
+		return
 	}
-	defer line.Close()
-	defer context.AfterFunc(ctx, func() { line.Close() })()
-	return line.Bind(strings.ReplaceAll(w.Entry, "{name}", ldap.EscapeDN(username)), password)
-}
-
-// dial gives a line on which no password leaves the machine in the open.
-func (w *SignInWays) dial() (*ldap.Conn, error) {
-	at, err := url.Parse(w.Directory)
-	if err != nil {
-		return nil, err
-	}
-	trust := w.trust(at.Hostname())
-	line, err := ldap.DialURL(w.Directory, ldap.DialWithDialer(&net.Dialer{Timeout: serverAnswers}), ldap.DialWithTLSConfig(trust))
-	if err != nil {
-		return nil, err
-	}
-	line.SetTimeout(serverAnswers)
-	if at.Scheme == "ldap" && !onThisMachine(at) {
-		defer time.AfterFunc(2*serverAnswers, func() { line.Close() }).Stop() // the handshake has no limit of its own
-		if err := line.StartTLS(trust); err != nil {
-			line.Close()
-			return nil, ldap.NewError(ldap.ErrorNetwork, errors.New("StartTLS: "+err.Error()))
-		}
-	}
-	return line, nil
+	said := new(ldap.Error)
+	errors.As(fault.cause, &said)
+	b.Log.Warn("a setting of the directory is wrong", "err", fault, "status", said.ResultCode)
 }
 
 func (b *People) checkDirectory() []health.Check {
-	if b.directoryAway.Load() == 0 {
+	last := b.directoryTrouble.Load()
+	if last == nil {
 		return nil
 	}
-	return []health.Check{{Name: "directory",
-		Text: health.Say("上次登录时连不上 LDAP 服务器；本机密码照常可用", "The directory did not answer at the last sign-in. Own passwords work.")}}
+	text := health.Say("上次登录时连不上 LDAP 服务器；本机密码照常可用", "The directory did not answer at the last sign-in. Own passwords work.")
+	if !last.away() {
+		text.ZH = last.why.ZH + "。请安全管理员在“登录方式”里核对；本机密码照常可用"
+		text.EN = last.why.EN + " The security administrator should check Ways to sign in. Own passwords work."
+	}
+	return []health.Check{{Name: "directory", Text: text}}
 }

@@ -61,9 +61,8 @@ func (b *People) openByPassword(ctx context.Context, s *Session, in api.LockInpu
 		return err
 	}
 	defer leave()
-	if b.wayIn(ctx, acc, acc.Username, in.Password) == "" {
-		b.Guard.Fail(visit, time.Now())
-		return errors.Join(errs.ErrCredentials, b.NoteFor(s.User, audit.Entry{Action: "sign_in", Result: "failed", Address: s.Address}))
+	if _, err := b.wayIn(ctx, visit, acc, acc.Username, in.Password); err != nil {
+		return errors.Join(err, b.NoteFor(s.User, audit.Entry{Action: "sign_in", Result: "failed", Address: s.Address}))
 	}
 	b.Guard.clear(visit)
 	if in.NewPIN != "" {

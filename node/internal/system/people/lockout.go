@@ -13,6 +13,9 @@ import (
 const (
 	FailuresPerPlace = 5
 	FailuresPerName  = 50
+	// unjudgedPerPlace applies while the directory cannot judge: people then type a right password in vain. Such tries
+	// still count, because each is also a guess at the box's own password.
+	unjudgedPerPlace = 20
 	lockFor          = 15 * time.Minute
 	attemptsAtOnce   = 60 // that fail, from one address, by browsers that the box does not know
 	AttemptEvery     = time.Second
@@ -121,10 +124,12 @@ func (g *Guard) spend(address string, now time.Time) bool {
 	return true
 }
 
-func (g *Guard) Fail(v Visit, now time.Time) {
+func (g *Guard) Fail(v Visit, now time.Time) { g.fail(v, FailuresPerPlace, now) }
+
+func (g *Guard) fail(v Visit, perPlace int, now time.Time) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	bump(g.Places, v.place(), FailuresPerPlace, now)
+	bump(g.Places, v.place(), perPlace, now)
 	bump(g.Names, v.Name, FailuresPerName, now)
 }
 

@@ -15,8 +15,8 @@ type People struct {
 
 	countySignIn *countywide.Setting
 
-	Guard         *Guard
-	directoryAway atomic.Int64 // Unix ms of when it last did not answer; 0 since it did
+	Guard            *Guard
+	directoryTrouble atomic.Pointer[directoryTrouble] // nil since it last judged a password
 }
 
 // New stands on the layer below, and adds its work there.

@@ -47,7 +47,7 @@ type flow struct {
 	oauth2.Config
 	ctx                    context.Context
 	provider               *oidc.Provider
-	claim                  string
+	ways                   SignInWays
 	state, nonce, verifier string
 }
 
@@ -66,8 +66,8 @@ func (b *People) flowOf(ctx context.Context, back, secret string) (*flow, error)
 		return base64.RawURLEncoding.EncodeToString(seal.MAC(seal.Derive(b.ID.BoxKey(), "oidc"), []byte(purpose), []byte(secret)))
 	}
 	config := oauth2.Config{ClientID: w.Client, ClientSecret: w.ClientSecret, Endpoint: p.Endpoint(), RedirectURL: back,
-		Scopes: []string{oidc.ScopeOpenID, "profile"}}
-	return &flow{config, ctx, p, cmp.Or(w.Claim, "preferred_username"), derive("state"), derive("nonce"), derive("verifier")}, nil
+		Scopes: w.scopes()}
+	return &flow{config, ctx, p, w, derive("state"), derive("nonce"), derive("verifier")}, nil
 }
 
 // askedWithin is how long before its token a provider may have asked who somebody is: time for a page
@@ -131,15 +131,23 @@ func (f *flow) name(code string) (string, error) {
 	if err := askedAnew(id); err != nil {
 		return "", err
 	}
-	var claims map[string]any
-	if err = id.Claims(&claims); err == nil && claims[f.claim] == nil { // providers may keep a profile out of the token
-		var info *oidc.UserInfo
-		if info, err = f.provider.UserInfo(f.ctx, oauth2.StaticTokenSource(token)); err == nil && info.Subject == id.Subject {
-			err = info.Claims(&claims)
+	var given claims
+	if err := id.Claims(&given); err != nil {
+		return "", err
+	}
+	if given.text(f.ways.claim()) == "" { // providers may keep a profile out of the token
+		info, err := f.provider.UserInfo(f.ctx, oauth2.StaticTokenSource(token))
+		if err != nil {
+			return "", fmt.Errorf("the token lacks the claim %q, and the provider's user info failed: %w", f.ways.claim(), err)
+		}
+		if info.Subject != id.Subject {
+			return "", errors.New("the user info is of another person than the token")
+		}
+		if err := info.Claims(&given); err != nil {
+			return "", err
 		}
 	}
-	name, _ := claims[f.claim].(string)
-	return plainName(name), err
+	return f.ways.usernameIn(given)
 }
 
 // askedAnew refuses a token that rests on an earlier sign-in at the provider. Who is sent max_age must

@@ -83,15 +83,14 @@ func (b *People) identifyBy(ctx context.Context, username, password string, from
 		return nil, "", err
 	}
 	defer leave()
-	way := b.wayIn(ctx, acc, username, password)
-	if way == "" {
-		b.Guard.Fail(visit, time.Now())
+	way, err := b.wayIn(ctx, visit, acc, username, password)
+	if err != nil {
 		failed := audit.Entry{Action: "sign_in", Result: "failed", Address: from.Address}
 		if acc != nil { // what else was typed may be somebody's password
 			failed.Details = map[string]string{"username": acc.Username}
 		}
 		_, tenant, _ := strings.Cut(username, "@")
-		return nil, "", errors.Join(cmp.Or(p.Elsewhere(tenant), errs.ErrCredentials), b.Note(failed))
+		return nil, "", errors.Join(cmp.Or(p.Elsewhere(tenant), err), b.Note(failed))
 	}
 	if err := b.mayEnter(p, acc); err != nil {
 		return nil, "", err

@@ -53,6 +53,14 @@ type SignInWays struct {
 	Directory    string `json:"directory,omitempty" maxLength:"200"`
 	Entry        string `json:"entry,omitempty" maxLength:"400"` // a person's, with {name}
 	Root         string `json:"root,omitempty" maxLength:"7000"` // PEM that vouches for both
+
+	Domain string `json:"domain,omitempty" maxLength:"100"` // that is dropped from a claim such as name@domain
+
+	// With a base, the directory is searched for the person, and Entry is empty.
+	Base           string `json:"base,omitempty" maxLength:"200"`
+	Filter         string `json:"filter,omitempty" maxLength:"300"`          // with {name}
+	Reader         string `json:"reader,omitempty" maxLength:"200"`          // the account that searches; none: anonymous
+	ReaderPassword string `json:"reader_password,omitempty" maxLength:"120"` // never shown; empty keeps it
 }
 
 func (b *People) wayRoutes() []route.Route {
@@ -62,6 +70,8 @@ func (b *People) wayRoutes() []route.Route {
 			Summary: "The OpenID provider and the directory by which people may sign in"}, b.showWays),
 		route.New(route.Route{Right: security, Method: route.Put, Path: "/sign-in", ID: "putSignInWays", Repeat: route.Harmless,
 			Summary: "Set them; both are tried first"}, b.putWays),
+		route.New(route.Route{Right: security, Method: route.Post, Path: "/sign-in/trial", ID: "trySignIn", Repeat: route.Harmless,
+			Summary: "Try a person against a directory, without saving or signing in"}, b.tryDirectory),
 	}
 }
 
@@ -87,26 +97,56 @@ func (b *People) ownWays() (w SignInWays, err error) {
 
 func (b *People) showWays(*route.Call, route.None) (SignInWays, error) {
 	w, err := b.ownWays()
-	w.ClientSecret = ""
+	w.ClientSecret, w.ReaderPassword = "", ""
 	return w, err
 }
 
-func (b *People) putWays(c *route.Call, in SignInWays) (SignInWays, error) {
+// prepareWays tidies and checks what an administrator sent. A secret that was left empty is kept, but only for the
+// server that it was given for.
+func (b *People) prepareWays(c *route.Call, in *SignInWays) error {
 	p := b.Policy.Load()
 	if p.HomeOf(c.Caller, b.Organisation()) != b.Organisation() {
-		return in, errs.ErrForbidden // a guest's
+		return errs.ErrForbidden // a guest's
 	}
-	if _, _, known := p.Kind(kindSignIn); !known {
-		return in, errs.Wrong("", "newer_rules", "请先在“县级联网”页启用新规则", "Bring the newer rules into force first, on the page County.")
+	in.tidy()
+	// Release de1ca4a5 would bind with the empty Entry, which some servers accept with any password.
+	if _, _, known := p.Kind(kindSignIn); !known || in.Base != "" && b.Level() < domain.LevelFacts {
+		return errs.Wrong("", "newer_rules", "请先在“县级联网”页启用新规则", "Bring the newer rules into force first, on the page County.")
 	}
 	if ledger.IsTrial(b.Ledger) {
-		return in, errs.ErrTrial
+		return errs.ErrTrial
 	}
 	was, err := b.ownWays()
 	if in.ClientSecret == "" && in.Issuer == was.Issuer {
 		in.ClientSecret = was.ClientSecret
 	}
-	if err = cmp.Or(err, in.check()); err == nil {
+	if in.ReaderPassword == "" && in.Directory == was.Directory && in.Reader == was.Reader {
+		in.ReaderPassword = was.ReaderPassword
+	}
+	return cmp.Or(err, in.check())
+}
+
+func (w *SignInWays) tidy() {
+	for _, text := range []*string{&w.Issuer, &w.Client, &w.Claim, &w.Directory, &w.Entry, &w.Base, &w.Filter, &w.Reader} {
+		*text = strings.TrimSpace(*text)
+	}
+	w.Domain = strings.TrimPrefix(plainName(w.Domain), "@")
+	if w.Directory == "" || w.Base == "" {
+		w.Base, w.Filter, w.Reader = "", "", ""
+	} else {
+		w.Entry = ""
+	}
+	if w.Reader == "" {
+		w.ReaderPassword = ""
+	}
+	if w.Filter != "" && !strings.HasPrefix(w.Filter, "(") {
+		w.Filter = "(" + w.Filter + ")"
+	}
+}
+
+func (b *People) putWays(c *route.Call, in SignInWays) (SignInWays, error) {
+	err := b.prepareWays(c, &in)
+	if err == nil {
 		err = in.try(c.Context)
 	}
 	if err == nil {
@@ -118,7 +158,7 @@ func (b *People) putWays(c *route.Call, in SignInWays) (SignInWays, error) {
 	if err != nil {
 		return SignInWays{}, err
 	}
-	in.ClientSecret = ""
+	in.ClientSecret, in.ReaderPassword = "", ""
 	return in, b.NoteFor(c.Caller.User, audit.Entry{Action: "sign_in_ways", Result: "ok", Address: c.Address(),
 		Details: map[string]string{"issuer": in.Issuer, "directory": in.Directory}})
 }
@@ -128,7 +168,7 @@ func (b *People) keepWays(ctx context.Context, w SignInWays) error {
 	if err != nil {
 		return err
 	}
-	b.directoryAway.Store(0)
+	b.directoryTrouble.Store(nil)
 	in, step := matter.Input{Fields: map[string]any{"settings": string(text)}}, "change"
 	if w.Issuer == "" && w.Directory == "" {
 		step = "end"
@@ -155,12 +195,11 @@ func (w *SignInWays) check() error {
 			"地址应以 https:// 开头", "The address begins with https://.")
 		unless(w.Client != "", "client", "请填写", "This is required.")
 		unless(w.Provider != "", "provider", "请填写", "This is required.")
+		unless(w.Claim != "email" || w.Domain != "", "domain", "用邮箱登录时，请填写本单位邮箱 @ 后面的域名",
+			"To sign in by e-mail address, give the domain that follows the @.")
 	}
 	if w.Directory != "" {
-		at, err := url.Parse(w.Directory)
-		unless(err == nil && (at.Scheme == "ldaps" || at.Scheme == "ldap"), "directory",
-			"地址应以 ldaps:// 或 ldap:// 开头", "The address begins with ldaps:// or ldap://.")
-		unless(strings.Contains(w.Entry, "{name}"), "entry", "请用 {name} 标出用户名的位置", "Mark the place of the user name with {name}.")
+		w.checkDirectory(unless)
 	}
 	return wrong.OrNil()
 }
@@ -172,22 +211,17 @@ func onThisMachine(at *url.URL) bool {
 
 // try finds a slip while whoever made it is still there.
 func (w *SignInWays) try(ctx context.Context) error {
-	var wrong errs.InputError
 	if w.Issuer != "" {
 		if _, _, err := w.provider(ctx); err != nil {
-			wrong.Add("issuer", "unreachable", "连不上："+err.Error(), "It does not answer: "+err.Error())
+			return errs.Wrong("issuer", "unreachable", "连不上："+err.Error(), "It does not answer: "+err.Error())
 		}
 	}
 	if w.Directory != "" {
-		line, err := w.dial()
-		if err == nil {
-			err = line.Close()
-		}
-		if err != nil {
-			wrong.Add("directory", "unreachable", "连不上："+err.Error(), "It does not answer: "+err.Error())
+		if fault := w.withDirectory(ctx, directory.probe); fault != nil {
+			return fault.asInput()
 		}
 	}
-	return wrong.OrNil()
+	return nil
 }
 
 func (w *SignInWays) trust(server string) *tls.Config {

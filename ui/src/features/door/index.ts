@@ -33,14 +33,4 @@ export const pages: Page[] = [
     manual: 'flood',
     view: () => import('./SensorsView.vue'),
   },
-  {
-    path: 'admin/sign-in',
-    title: { zh: '登录方式', en: 'Ways to sign in' },
-    at: ['signIn'],
-    initials: 'dlfs',
-    also: '统一登录',
-    may: (session) => session.has('security_admin'),
-    manual: 'systems#signing-in-by-another-server',
-    view: () => import('./SignInWays.vue'),
-  },
 ]

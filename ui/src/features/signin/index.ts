@@ -1,0 +1,14 @@
+import type { Page } from '../../shared/features'
+
+export const pages: Page[] = [
+  {
+    path: 'admin/sign-in',
+    title: { zh: '登录方式', en: 'Ways to sign in' },
+    at: ['signIn'],
+    initials: 'dlfs',
+    also: '统一登录',
+    may: (session) => session.has('security_admin'),
+    manual: 'systems#signing-in-by-another-server',
+    view: () => import('./SignInWays.vue'),
+  },
+]

@@ -1,0 +1,56 @@
+import { dictionary } from '../../shared/i18n'
+
+export const t = dictionary({
+  waysHint: {
+    zh: '别的服务器证明是谁，本机的同名账号决定能做什么。本机密码照常可用；三位管理员只能用本机密码。',
+    en: 'Another server says who somebody is; the account of that name here says what they may do. Administrators use own passwords.',
+  },
+  providerName: { zh: '登录按钮上的名称', en: 'Name on the button' },
+  claim: { zh: '用户名所在的 claim', en: 'Claim that has the user name' },
+  domain: { zh: '本单位域名（对方给出“用户名@域名”时填）', en: 'Your domain (if names come as name@domain)' },
+  clientSecret: { zh: 'Client secret（不填则不变）', en: 'Client secret (empty keeps it)' },
+  back: { zh: '请在对方登记回调地址：', en: 'Register this address to return to:' },
+  server: { zh: '服务器', en: 'Server' },
+  finding: { zh: '怎样找到人员', en: 'How people are found' },
+  byPattern: { zh: '按固定写法', en: 'By a fixed pattern' },
+  bySearch: { zh: '在目录里查找（人员分在几个部门时）', en: 'By searching (for people in several units)' },
+  entry: { zh: '人员条目', en: 'Entry of a person' },
+  base: { zh: '查找起点（Base DN）', en: 'Search base' },
+  baseNeeded: { zh: '请填写查找起点', en: 'Give the search base.' },
+  filter: { zh: '查找条件（不填则按 uid 或 sAMAccountName）', en: 'Filter (empty: uid or sAMAccountName)' },
+  reader: { zh: '查询账号（允许匿名查找的不填）', en: 'Search account (empty: anonymous)' },
+  readerPassword: { zh: '查询账号的密码（不填则不变）', en: 'Its password (empty keeps it)' },
+  root: { zh: '对方的根证书（PEM，可不填）', en: 'Their root certificate (PEM, optional)' },
+  tryAndSave: { zh: '试连并保存', en: 'Try and save' },
+  saved: { zh: '已保存', en: 'Saved' },
+  trial: { zh: '试登录', en: 'Try a sign-in' },
+  trialHint: {
+    zh: '按上面填写的内容试一位同事，不保存，也不会真的登录。不填密码就只查找此人。',
+    en: 'Tries a colleague with what stands above. It saves nothing and signs nobody in. Without a password it only looks them up.',
+  },
+  trialName: { zh: '同事的用户名', en: 'Their user name' },
+  trialPassword: { zh: '此人在 LDAP 的密码', en: 'Their password in the directory' },
+  trialEntry: { zh: '条目：', en: 'Entry:' },
+  'directory.accepted': { zh: 'LDAP 服务器接受这个用户名和密码。', en: 'The directory accepts this name and password.' },
+  'directory.found': { zh: 'LDAP 服务器上有此人；没有核对密码。', en: 'The directory has this person. No password was checked.' },
+  'directory.wrong_password': {
+    zh: 'LDAP 服务器上有此人，但密码不对，或此人在那边已被锁定。',
+    en: 'The directory has this person, but the password is wrong or they are locked there.',
+  },
+  'directory.not_found': {
+    zh: '没有找到此人。请核对用户名、查找起点和查找条件，以及查询账号的权限。',
+    en: 'Nobody was found. Check the name, the search base, the filter and what the search account may read.',
+  },
+  'directory.refused': {
+    zh: 'LDAP 服务器拒绝了：密码不对，或没有下面这个条目。服务器不说明是哪一种。',
+    en: 'The directory refuses. Either the password is wrong or the entry below does not exist; it does not say which.',
+  },
+  'directory.unknown': {
+    zh: '不填密码查不到下面这个条目，请填上密码再试。',
+    en: 'The entry below cannot be seen without a password. Try again with one.',
+  },
+  'account.ready': { zh: '本机有同名账号。', en: 'This box has an account of that name.' },
+  'account.missing': { zh: '本机还没有同名账号，建好后才能登录。', en: 'This box has no account of that name. Make one first.' },
+  'account.disabled': { zh: '本机的同名账号现在不能登录。', en: 'The account of that name on this box cannot sign in now.' },
+  'account.own_password_only': { zh: '本机的同名账号只能用本机密码登录。', en: 'The account of that name signs in with its own password only.' },
+})
