@@ -3,7 +3,8 @@ import { expect, test } from 'vitest'
 import { openBytes, openValue, sealBytes } from './cipher'
 
 const key = '11'.repeat(32)
-const sample = Uint8Array.from(atob('ZnFzZWFsLzJCoxOyQk81ZaAT+vL7tAxQZNQFXm0KjU6VRzWD00+UM7vL02rVXQks6vlC0V1CHzZXVLNBR7+Xz/iA'), (c) => c.charCodeAt(0))
+const stored = 'ZnFzZWFsLzJCoxOyQk81ZaAT+vL7tAxQZNQFXm0KjU6VRzWD00+UM7vL02rVXQks6vlC0V1CHzZXVLNBR7+Xz/iA'
+const sample = Uint8Array.from(atob(stored), (c) => c.charCodeAt(0))
 
 test('a stored sample with a tag opens, under its own key alone', () => {
   expect([openValue(key, sample), openValue('22'.repeat(32), sample)]).toEqual([{ title: '断电' }, undefined])

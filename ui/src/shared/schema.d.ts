@@ -4716,6 +4716,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/sign-in/trial": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Try a person against a directory, without saving or signing in
+         * @description Try a person against a directory, without saving or signing in. For security_admin.
+         */
+        post: operations["trySignIn"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/similar": {
         parameters: {
             query?: never;
@@ -6182,6 +6202,18 @@ export interface components {
             said?: components["schemas"]["Value"];
             stands?: components["schemas"]["Value"];
             title: string;
+        };
+        DirectoryTrial: {
+            password?: string;
+            username: string;
+            ways: components["schemas"]["SignInWays"];
+        };
+        DirectoryVerdict: {
+            /** @enum {string} */
+            account: "ready" | "missing" | "disabled" | "own_password_only";
+            /** @enum {string} */
+            directory: "accepted" | "found" | "wrong_password" | "not_found" | "refused" | "unknown";
+            entry?: string;
         };
         DisableInput: {
             cause?: boolean;
@@ -8157,6 +8189,7 @@ export interface components {
             must_change_password: boolean;
             pin: boolean;
             seal?: string;
+            seal_tagged?: boolean;
             user: components["schemas"]["User"];
         };
         SetupAdmin: {
@@ -8235,13 +8268,18 @@ export interface components {
             received: number;
         };
         SignInWays: {
+            base?: string;
             claim?: string;
             client?: string;
             client_secret?: string;
             directory?: string;
+            domain?: string;
             entry?: string;
+            filter?: string;
             issuer?: string;
             provider?: string;
+            reader?: string;
+            reader_password?: string;
             root?: string;
         };
         Signal: {
@@ -8362,6 +8400,7 @@ export interface components {
             sends?: "" | "answers" | "reported" | "closed" | "changes";
             sets?: string[];
             sip_account?: string;
+            sip_auth_name?: string;
             sip_listen?: string;
             sip_password?: string;
             /** @enum {string} */
@@ -19445,6 +19484,50 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["CountySetting"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    trySignIn: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DirectoryTrial"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DirectoryVerdict"];
                 };
             };
             400: components["responses"]["400"];
