@@ -11,7 +11,6 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/service"
 )
@@ -212,7 +211,7 @@ var plain = []struct {
 		0,
 	},
 	{
-		errs.ErrDirectory,
+		service.ErrDirectory,
 		http.StatusUnauthorized,
 		"bad_credentials",
 		"统一账号（LDAP）现在无法核对密码。请改用本机密码，并告诉安全管理员",

@@ -126,6 +126,7 @@ var (
 	ErrCountersign    = errs.ErrCountersign
 	ErrCramped        = errs.ErrCramped
 	ErrCredentials    = errs.ErrCredentials
+	ErrDirectory      = errs.ErrDirectory
 	ErrDisabled       = errs.ErrDisabled
 	ErrErased         = errs.ErrErased
 	ErrForbidden      = errs.ErrForbidden

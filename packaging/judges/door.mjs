@@ -53,7 +53,7 @@ async function searchIsSetUpInABrowser(search) {
     await tries('of-the-directory', '没有下面这个条目')
     await page.getByLabel('在目录里查找').check()
     await page.getByLabel('查找起点').fill(search.base)
-    await tries('', '无权读取')
+    await tries('', '不允许查找')
     await page.getByLabel('允许匿名查找').fill(search.reader)
     await page.getByLabel('查询账号的密码').fill(search.reader_password)
     await tries('another', '但密码不对')
