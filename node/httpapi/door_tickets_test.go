@@ -113,7 +113,7 @@ func (d doorway) ticketFiles() {
 		d.Errorf("again, as Windows saves it: %v, %v", got, err)
 	}
 	renamed := strings.Replace(ticketFile, "诉求内容", "具体描述", 1)
-	if answer := m.call(422, "POST", "/door/tickets/file", renamed); !bytes.Contains(answer, []byte("=content")) || !d.troubled(m, "改了列名") {
+	if answer := m.call(422, "POST", "/door/tickets/file", renamed); !bytes.Contains(answer, []byte("对应字段")) || !d.troubled(m, "改了列名") {
 		d.Errorf("other columns: %s", answer)
 	}
 	d.change(m, values{"columns_in": []string{"具体描述=content"}})

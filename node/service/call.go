@@ -1,8 +1,10 @@
 package service
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
+	"io"
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/api"
@@ -25,11 +27,28 @@ func (b *Box) Call(ctx context.Context, c Caller, operation string, params map[s
 	if !byKey && (r.Permission == route.Session || !slices.ContainsFunc(r.Who, holds)) { // a program has no session
 		return errs.ErrForbidden
 	}
-	answer, err := r.Take(&route.Call{Context: ctx, Caller: c, Request: inProcess(params)}, func(body any) error { return recode(in, body) })
+	call := &route.Call{Context: ctx, Caller: c, Request: inProcess(params)}
+	answer, err := r.Take(call, func(body any) error { return fillBody(in, body) })
 	if err != nil || out == nil {
 		return err
 	}
 	return recode(answer, out)
+}
+
+// fillBody gives a route its input. One that reads the body itself gets bytes as they are, and anything else as JSON.
+func fillBody(in, body any) (err error) {
+	raw, isRaw := in.([]byte)
+	switch body := body.(type) {
+	case *io.Reader:
+		*body = bytes.NewReader(raw)
+	case *[]byte:
+		if *body = raw; !isRaw {
+			*body, err = json.Marshal(in)
+		}
+	default:
+		return recode(in, body)
+	}
+	return err
 }
 
 func recode(from, to any) error {

@@ -55,7 +55,7 @@ var (
 	yearLast   = regexp.MustCompile(`^\d{1,2}[-/.]\d{1,2}[-/.](19|20)\d{2}\b`)
 	excelMonth = regexp.MustCompile(`(?i)^(\d{1,2})-(` + months + `)$`)
 	weekday    = regexp.MustCompile(`\(?(星期|周|礼拜)[一二三四五六日天]\)?`)
-	halfDay    = regexp.MustCompile(`(?i)^(凌晨|清晨|早上|早晨|上午|中午|下午|傍晚|晚上|夜里|am|pm)?(.*?)(am|pm)?$`)
+	halfDay    = regexp.MustCompile(`(?is)^(凌晨|清晨|早上|早晨|上午|中午|下午|傍晚|晚上|夜里|am|pm)?(.*?)(am|pm)?$`)
 	timeForm   = regexp.MustCompile(`^(\d{1,2})(?::|时|点)(?:(\d{1,2})(?::(\d{1,2})(?:[.,](\d{1,9}))?|分(?:(\d{1,2})秒)?)?|(半|整))?$`)
 )
 

@@ -59,3 +59,9 @@ func TestReadClock(t *testing.T) {
 		}
 	}
 }
+
+func TestATextOfSeveralLinesIsNoClock(t *testing.T) {
+	if _, is := ReadClock("9:30\n到 10:30"); is {
+		t.Error("it is read as a time of day")
+	}
+}

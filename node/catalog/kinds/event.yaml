@@ -418,6 +418,29 @@ steps:
     roles: [box]
     fields: [{key: external_due}, {key: urgency}, {key: warning}]
     note: optional
+  - {id: outer_due, title: {zh: 来源系统给出期限, en: Deadline set by the source}, effect: move, roles: [box],
+      fields: [{key: external_due, required: true}], start: [outer]}
+  - id: outer_ended
+    title: {zh: 来源系统已办结, en: Finished at the source}
+    effect: move
+    from: [reported]
+    to: filed_only
+    roles: [box]
+    where: [box]
+    stop: [accept, outer]
+    note: optional
+  - id: outer_returned
+    title: {zh: 来源系统退回重办, en: Sent back by the source}
+    effect: move
+    from: [resolved, self_resolved, verified, closed, rejected, filed_only]
+    to: accepted
+    roles: [box]
+    where: [box]
+    fields: [{key: external_due}, {key: urgency}]
+    holder: custodian
+    stop: [verify, closing]
+    start: [handle, outer]
+    note: optional
   - id: pass_on
     title: {zh: 转属地办理, en: Offered to where it happened}
     effect: offer

@@ -631,6 +631,29 @@ steps:
     roles: [box]
     fields: [{key: external_due}, {key: urgency}]
     note: optional
+  - {id: outer_due, title: {zh: 来源系统给出期限, en: Deadline set by the source}, effect: move, roles: [box],
+      fields: [{key: external_due, required: true}], start: [outer]}
+  - id: outer_ended
+    title: {zh: 来源系统已办结, en: Finished at the source}
+    effect: move
+    from: [received]
+    to: closed
+    roles: [box]
+    where: [box]
+    stop: [register, outer]
+    note: optional
+  - id: outer_returned
+    title: {zh: 来源系统退回重办, en: Sent back by the source}
+    effect: move
+    from: [replied]
+    to: handling
+    roles: [box]
+    where: [box]
+    fields: [{key: external_due}, {key: urgency}]
+    holder: sender
+    stop: [serve, ask_review]
+    start: [handle, settle, outer]
+    note: optional
   - id: pass_on
     title: {zh: 转属地办理, en: Offered to where it happened}
     effect: offer

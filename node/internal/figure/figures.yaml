@@ -75,7 +75,7 @@ figures:
     title: {zh: 发回重办, en: Sent back}
     says: {zh: 报结后被发回重办的事件, en: Resolved events that were sent back}
     of: resolved
-    passed: [reopen, call_back]
+    passed: [reopen, call_back, outer_returned]
   - id: redo_rate
     title: {zh: 发回重办率, en: Share sent back}
     says: {zh: 发回重办 ÷ 报结, en: Sent back ÷ resolved}

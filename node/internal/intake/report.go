@@ -28,6 +28,7 @@ type Report struct {
 	Notes        []string       // what the source sent beside the fields
 	Private      []string       // the same, where it identifies the reporter
 	Confidential bool           // the source asks for it
+	Then         string         // a step without input that the box takes in the same request
 
 	about string // text of the matter that this one is an addition to
 }
@@ -93,7 +94,16 @@ func (in Intake) draft(box policy.Caller, def *domain.Definition, report Report)
 	d.Open = report.Open
 	notes, err := in.draftNotes(d, report.Notes, nil)
 	private, failed := in.draftNotes(d, report.Private, map[string]any{domain.InRelation: records.MarkReporter})
-	return slices.Concat([]*matter.Draft{d}, notes, private), errors.Join(err, failed)
+	drafts := slices.Concat([]*matter.Draft{d}, notes, private)
+	if err := errors.Join(err, failed); err != nil || report.Then == "" {
+		return drafts, err
+	}
+	step, known := d.Def.Step(report.Then)
+	if !known {
+		return nil, errs.ErrUnknownKind
+	}
+	then := &matter.Draft{Caller: d.Caller, Def: d.Def, Ref: d.Ref, Step: step, Record: d.Record}
+	return append(drafts, then), m.Fill(m.Policy.Load(), then, nil, matter.Input{})
 }
 
 func (in Intake) draftNotes(create *matter.Draft, texts []string, open map[string]any) (drafts []*matter.Draft, err error) {

@@ -147,30 +147,41 @@ func (b *Body) Items(list string) (items []Item) {
 
 // EachItem visits the items one at a time, while visit returns true.
 func (b *Body) EachItem(list string, visit func(Item) bool) {
+	b.each(flattener{list: list}, visit)
+}
+
+// EachWholeItem is EachItem, but the values of all elements of any other list are joined, so that none is lost.
+func (b *Body) EachWholeItem(list string, visit func(Item) bool) {
+	b.each(flattener{list: list, whole: true}, visit)
+}
+
+func (b *Body) each(f flattener, visit func(Item) bool) {
+	f.item = Item{}
 	documents, isList := b.value.([]any)
 	if !isList {
 		documents = []any{b.value}
 	}
 	for _, document := range documents {
-		if !eachItem(document, "", list, Item{}, visit) {
+		if !eachItem(document, "", f, visit) {
 			return
 		}
 	}
 }
 
-func eachItem(value any, path, list string, outer Item, visit func(Item) bool) bool {
-	f := flattener{item: maps.Clone(outer), list: list}
+func eachItem(value any, path string, outer flattener, visit func(Item) bool) bool {
+	f := flattener{item: maps.Clone(outer.item), list: outer.list, whole: outer.whole}
 	f.add(value, path)
 	if f.elements == nil {
 		return visit(f.item)
 	}
-	return !slices.ContainsFunc(f.elements, func(element any) bool { return !eachItem(element, f.at, list, f.item, visit) })
+	return !slices.ContainsFunc(f.elements, func(element any) bool { return !eachItem(element, f.at, f, visit) })
 }
 
 // flattener writes values into an item, and stops at the list whose elements are items of their own.
 type flattener struct {
 	item     Item
 	list     string
+	whole    bool
 	at       string
 	elements []any
 }
@@ -187,9 +198,9 @@ func (f *flattener) add(value any, path string) {
 		if inner, is := objectIn(value); is {
 			f.add(inner, path)
 		}
-		f.item[path] = value
+		f.set(path, value)
 	default:
-		f.item[path] = scalarText(value)
+		f.set(path, scalarText(value))
 	}
 }
 
@@ -202,12 +213,28 @@ func (f *flattener) addList(elements []any, path string) {
 	for _, element := range elements {
 		switch element.(type) {
 		case map[string]any, []any:
-			f.add(element, path+listMark)
-			return
+			if f.add(element, path+listMark); !f.whole {
+				return
+			}
+		default:
+			texts = append(texts, scalarText(element))
 		}
-		texts = append(texts, scalarText(element))
 	}
-	f.item[path] = strings.Join(texts, "、")
+	if len(texts) > 0 || len(elements) == 0 {
+		f.set(path, strings.Join(texts, "、"))
+	}
+}
+
+// longestJoined bounds the work for a list of very many elements. It is more than any field takes.
+const longestJoined = 128 << 10
+
+func (f *flattener) set(path, text string) {
+	switch before := f.item[path]; {
+	case before == "" || !f.whole:
+		f.item[path] = text
+	case text != "" && len(before) < longestJoined:
+		f.item[path] = before + "、" + text
+	}
 }
 
 func scalarText(value any) string {

@@ -30,9 +30,9 @@ func Columns(lines []string) (out []Column) {
 
 // Shown names a column by what it holds, whatever another system calls it.
 func (c Column) Shown(lang string) string {
-	for _, words := range strings.Fields(meanings) {
-		if key, meaning, _ := strings.Cut(words, "="); key == c.Key && lang != "en" {
-			return meaning
+	for _, meaning := range Columns(strings.Fields(map[bool]string{true: meaningsEN, false: meanings}[lang == "en"])) {
+		if meaning.Heading == c.Key {
+			return strings.ReplaceAll(meaning.Key, "_", " ")
 		}
 	}
 	return c.Key
@@ -61,9 +61,23 @@ func (s *System) Out() []Column {
 	return Columns(strings.Fields(usual[s.Sends]))
 }
 
+// KeyNote is the key of a column that goes into a note, and about which nobody is asked.
+const KeyNote = "note"
+
+// In are the columns of tickets that the administrator has named.
+func (s *System) In() (columns []Column) {
+	for _, heading := range s.NotedIn {
+		columns = append(columns, Column{heading, KeyNote})
+	}
+	return append(columns, ColumnsIn(s.ColumnsIn)...)
+}
+
 // KeysIn are what a column of tickets may hold.
-var KeysIn = []string{"number", "title", "content", "name", "phone", "idcard", "place", "village", "township", "type", "urgency", "at",
-	"due", "confidential", "ignore", "respondent", "people"}
+var KeysIn = append([]string{"number", "title", "content", "name", "phone", "idcard", "place", "village", "township", "type", "urgency",
+	"at", "due", "ignore"}, newerKeysIn...)
+
+// newerKeysIn are those that release de1ca4a5 does not know.
+var newerKeysIn = []string{"confidential", "respondent", "people", "state", "return_reason"}
 
 // KeysOut are what may be said of a matter. None names a person.
 var KeysOut = func() (keys []string) {
@@ -76,6 +90,20 @@ var KeysOut = func() (keys []string) {
 const meanings = "id=标识 number=编号 outer_number=工单编号 kind=种类 title=标题 content=内容 type=类别 type_code=类别代码 source=来源 " +
 	"urgency=紧急程度 township=乡镇 village=村社 village_code=村社代码 lng=经度 lat=纬度 state=状态 state_code=状态代码 unit=承办单位 " +
 	"reported_at=登记时间 changed_at=变动时间 done_at=办结时间 result=办理结果 rating=满意度"
+
+const meaningsEN = "id=Id number=Number outer_number=Ticket_number kind=Kind title=Subject content=Content type=Type " +
+	"type_code=Code_of_the_type source=Source urgency=Urgency township=Township village=Village village_code=Code_of_the_village " +
+	"lng=Longitude lat=Latitude state=State state_code=Code_of_the_state unit=Handling_unit reported_at=Entered_at " +
+	"changed_at=Changed_at done_at=Ended_at result=Result rating=Satisfaction"
+
+// UsualOut returns the lines of the usual columns, by what is sent.
+func UsualOut() map[string][]string {
+	out := map[string][]string{}
+	for sends, lines := range usual {
+		out[sends] = strings.Fields(lines)
+	}
+	return out
+}
 
 // Withheld reports whether a matter is for few eyes, and so for no other system.
 func Withheld(def *domain.Definition, r *domain.Record) bool {

@@ -17,10 +17,13 @@ import (
 
 // Steps and fields of the matters that other systems bring.
 const (
-	StepTakeIn  = records.StepTakeIn
-	StepSignal  = "signal"
-	StepChanged = "outer_changed"
-	FieldNumber = "external_number"
+	StepTakeIn   = records.StepTakeIn
+	StepSignal   = "signal"
+	StepChanged  = "outer_changed"
+	StepDue      = "outer_due" // this and the next two are in the kinds of rules level 3
+	StepEnded    = "outer_ended"
+	StepReturned = "outer_returned"
+	FieldNumber  = "external_number"
 )
 
 // ID is the record that some names stand for, so that a repetition meets it for ever.

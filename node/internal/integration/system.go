@@ -45,6 +45,8 @@ type SystemSettings struct {
 
 	Source    string   `json:"source,omitempty" enum:",hotline,police,petition,superior,department"` // of its tickets
 	ColumnsIn []string `json:"columns_in,omitempty" maxItems:"60"`                                   // its heading=our key
+	NotedIn   []string `json:"noted_in,omitempty" maxItems:"200"`                                    // headings without a field
+	WordsIn   []string `json:"words_in,omitempty" maxItems:"200"`                                    // our key:its word=meaning
 	Folder    string   `json:"folder,omitempty" maxLength:"200"`
 
 	Sends      string   `json:"sends,omitempty" enum:",answers,reported,closed,changes"`
@@ -83,6 +85,22 @@ type System struct {
 type StoredSettings struct {
 	SystemSettings
 	TextsWait bool `json:"texts_wait,omitempty"`
+	// NewerColumnsIn are the lines of ColumnsIn with which release de1ca4a5 would refuse every ticket.
+	NewerColumnsIn []string `json:"newer_columns_in,omitempty"`
+}
+
+// Stored returns settings as they are written to the record.
+func Stored(s SystemSettings, textsWait bool) StoredSettings {
+	out := StoredSettings{SystemSettings: s, TextsWait: textsWait}
+	out.ColumnsIn = nil
+	for _, line := range s.ColumnsIn {
+		if slices.ContainsFunc(ColumnsIn([]string{line}), func(c Column) bool { return slices.Contains(newerKeysIn, c.Key) }) {
+			out.NewerColumnsIn = append(out.NewerColumnsIn, line)
+		} else {
+			out.ColumnsIn = append(out.ColumnsIn, line)
+		}
+	}
+	return out
 }
 
 // Can reports whether the administrator allowed a use.
@@ -116,5 +134,6 @@ func (b *Service) SystemOf(r *domain.Record) (*System, error) {
 	var stored StoredSettings
 	err = json.Unmarshal([]byte(records.Text(values["settings"])), &stored)
 	s.SystemSettings, s.TextsWait = stored.SystemSettings, stored.TextsWait
+	s.ColumnsIn = append(s.ColumnsIn, stored.NewerColumnsIn...)
 	return s, err
 }

@@ -31,3 +31,14 @@ func TestStoredSampleWithWaitingTexts(t *testing.T) {
 		t.Errorf("%+v, %v", settings, err)
 	}
 }
+
+// TestStoredSampleOfAMapping: columns_in holds only the keys that release de1ca4a5 knows.
+func TestStoredSampleOfAMapping(t *testing.T) {
+	const stored = `{"name":"12345","may":["tickets"],"until":"2027-12-26","pace":600,"columns_in":["GDBH=number"],"noted_in":["ZXGH"],` +
+		`"words_in":["urgency:2=urgent"],"newer_columns_in":["ZT=state"]}`
+	settings := SystemSettings{Name: "12345", May: []string{Tickets}, Until: "2027-12-26", Pace: 600,
+		ColumnsIn: []string{"ZT=state", "GDBH=number"}, NotedIn: []string{"ZXGH"}, WordsIn: []string{"urgency:2=urgent"}}
+	if got, err := json.Marshal(Stored(settings, false)); err != nil || string(got) != stored {
+		t.Errorf("%s, %v", got, err)
+	}
+}

@@ -154,6 +154,11 @@ func (b *Service) Trouble(s *System, part string, why domain.Text) {
 	b.troubles.Store(partName{s.ID, part}, why)
 }
 
+// AskForTroubles adds a source of troubles that follow from what is stored. No text is no trouble.
+func (b *Service) AskForTroubles(ask func(*System) (domain.Text, error)) {
+	b.asked = append(b.asked, ask)
+}
+
 // Troubles are what somebody should know of a system.
 func (b *Service) Troubles(s *System) (out []domain.Text, err error) {
 	if s.Revoked {
@@ -169,6 +174,13 @@ func (b *Service) Troubles(s *System) (out []domain.Text, err error) {
 		}
 		return true
 	})
+	for _, ask := range b.asked {
+		if why, err := ask(s); err != nil {
+			return nil, err
+		} else if why.ZH != "" {
+			out = append(out, why)
+		}
+	}
 	slices.SortFunc(out, func(x, y domain.Text) int { return strings.Compare(x.ZH, y.ZH) })
 	if s.Over(now.AddDate(0, 0, warnDays)) {
 		out = append(out, health.Say("密钥 %s 到期", "The key runs out on %s.", s.Until))

@@ -24,4 +24,4 @@ func Dissatisfied(r *domain.Record) bool {
 }
 
 // ReworkSteps send a matter back to be done again.
-var ReworkSteps = []string{"reopen", "call_back", "handle_again"}
+var ReworkSteps = []string{"reopen", "call_back", "handle_again", "outer_returned"}

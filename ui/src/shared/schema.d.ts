@@ -1802,8 +1802,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Bring tickets in the system's own columns; the same again adds what is new, or nothing
-         * @description Bring tickets in the system's own columns; the same again adds what is new, or nothing. For a system whose key allows it.
+         * Bring tickets in this or the system's own JSON; the same again adds what is new, or nothing
+         * @description Bring tickets in this or the system's own JSON; the same again adds what is new, or nothing. For a system whose key allows it.
          */
         post: operations["bringTickets"];
         delete?: never;
@@ -4932,6 +4932,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/systems/{id}/tickets/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Try a mapping on the uploaded sample, or on what the system sent last
+         * @description Try a mapping on the uploaded sample, or on what the system sent last. For system_admin.
+         */
+        post: operations["previewTickets"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/systems/{id}/tickets/sample": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Show how a sample would be read
+         * @description Show how a sample would be read. For system_admin.
+         */
+        post: operations["uploadTicketSample"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/systems/{id}/uses": {
         parameters: {
             query?: never;
@@ -7027,6 +7067,18 @@ export interface components {
             title: string;
             why: string;
         };
+        MappingColumn: {
+            field: string;
+            header: string;
+            proposed?: string;
+            sample: string;
+            stored?: string;
+        };
+        MappingField: {
+            key: string;
+            required: boolean;
+            title: string;
+        };
         MappingInput: {
             answers?: {
                 [key: string]: {
@@ -8381,10 +8433,14 @@ export interface components {
             signing: string;
         };
         SystemList: {
+            fields_out: components["schemas"]["MappingField"][];
             items: components["schemas"]["OtherSystem"][];
             keys_in: string[];
             keys_out: string[];
             ready: boolean;
+            usual_out: {
+                [key: string]: string[];
+            };
         };
         SystemSettings: {
             address?: string;
@@ -8395,6 +8451,7 @@ export interface components {
             kinds?: string[];
             may: string[];
             name: string;
+            noted_in?: string[];
             pace: number;
             /** @enum {string} */
             sends?: "" | "answers" | "reported" | "closed" | "changes";
@@ -8406,6 +8463,7 @@ export interface components {
             /** @enum {string} */
             source?: "" | "hotline" | "police" | "petition" | "superior" | "department";
             until: string;
+            words_in?: string[];
         };
         SystemUse: {
             address: string;
@@ -8468,9 +8526,31 @@ export interface components {
             refused: number;
             rows: components["schemas"]["TicketOutcome"][];
             same: number;
+            skipped?: number[];
+            unclear?: components["schemas"]["TicketDoubt"][];
         };
         TicketBatches: {
             items: components["schemas"]["TicketBatch"][];
+            unclear: components["schemas"]["TicketDoubt"][];
+        };
+        TicketDoubt: {
+            example?: string;
+            field?: string;
+            /** @enum {string} */
+            kind: "column" | "sheet" | "word" | "time" | "value" | "rules";
+            name?: string;
+            rows: number;
+            says: components["schemas"]["Text"];
+            word?: string;
+        };
+        TicketMapping: {
+            at: number;
+            columns: components["schemas"]["MappingColumn"][];
+            fields: components["schemas"]["MappingField"][];
+            missing: string[];
+            refused: string[];
+            taken: number;
+            words: components["schemas"]["TicketWord"][];
         };
         TicketOutcome: {
             id?: string;
@@ -8479,7 +8559,21 @@ export interface components {
             outcome: "new" | "added" | "same" | "refused";
             outer_number?: string;
             row: number;
+            sheet?: string;
             why?: components["schemas"]["Text"];
+        };
+        TicketTrial: {
+            columns_in?: string[];
+            /** @enum {string} */
+            from: "upload" | "latest";
+            noted_in?: string[];
+            words_in?: string[];
+        };
+        TicketWord: {
+            choices: components["schemas"]["MappingField"][];
+            key: string;
+            meaning: string;
+            title: string;
         };
         Timeline: {
             from: number;
@@ -20060,6 +20154,102 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["TicketBatch"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    previewTickets: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TicketTrial"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TicketMapping"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    uploadTicketSample: {
+        parameters: {
+            query?: {
+                name?: string;
+            };
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TicketMapping"];
                 };
             };
             400: components["responses"]["400"];

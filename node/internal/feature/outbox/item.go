@@ -202,6 +202,9 @@ func (b *Outbox) answerFor(s *integration.System, def *domain.Definition, r *dom
 		return nil, err
 	}
 	leadDef, _ := b.app.Node.Policy().Definition(lead.Definition)
+	if ended, _ := b.integrations.Ending(leadDef, lead); ended.Step == integration.StepEnded {
+		return nil, nil // the source ended it, and waits for no answer
+	}
 	withheld := integration.Withheld(def, r) || integration.Withheld(leadDef, lead)
 	values, err := b.integrations.Values(leadDef, lead, !withheld)
 	if withheld {

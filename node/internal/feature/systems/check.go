@@ -36,7 +36,7 @@ func (b *Systems) check(id envelope.RecordID, tenant string, s *integration.Syst
 	for _, text := range []*string{&s.Name, &s.Folder, &s.Address, &s.SIPListen, &s.SIPAccount, &s.SIPAuthName} {
 		*text = strings.TrimSpace(*text)
 	}
-	for _, lines := range []*[]string{&s.From, &s.ColumnsIn, &s.ColumnsOut, &s.Kinds, &s.Sets} {
+	for _, lines := range []*[]string{&s.From, &s.ColumnsIn, &s.NotedIn, &s.WordsIn, &s.ColumnsOut, &s.Kinds, &s.Sets} {
 		*lines = filled(*lines)
 	}
 	c := &checking{SystemSettings: s}
@@ -85,15 +85,19 @@ func (c *checking) key(now time.Time) {
 }
 
 func (c *checking) columns() {
-	for _, column := range integration.Columns(c.ColumnsIn) {
+	for _, column := range integration.ColumnsIn(c.ColumnsIn) {
 		c.unless(slices.Contains(integration.KeysIn, column.Key), "columns_in",
-			"“"+column.Heading+"”应写成 列名=项目，项目从下面的列表里选", "Write “"+column.Heading+"” as heading=key, with a key of the list.")
+			"“"+column.Heading+"”没有对应到已知的字段", "“"+column.Heading+"” is not mapped to a known field.")
+	}
+	for _, word := range integration.ColumnsIn(c.WordsIn) {
+		c.unless(strings.Contains(word.Heading, ":") && word.Key != "", "words_in",
+			"没有说明“"+word.Heading+"”是哪个字段的词、是什么意思", "“"+word.Heading+"” lacks its field or its meaning.")
 	}
 	headings := map[string]bool{}
 	for _, column := range integration.Columns(c.ColumnsOut) {
 		_, fixed := column.Fixed()
 		c.unless((fixed || slices.Contains(integration.KeysOut, column.Key)) && !headings[column.Heading], "columns_out",
-			"“"+column.Heading+"”只能出现一次，写成 列名=项目 或 列名=\"固定值\"", "Write “"+column.Heading+"” once, as heading=key or heading=\"value\".")
+			"“"+column.Heading+"”只能出现一次，并要选好送出的内容", "“"+column.Heading+"” may stand only once, and needs a field or a fixed value.")
 		headings[column.Heading] = true
 	}
 }

@@ -56,10 +56,12 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Syst
 
 // SystemList is all that a page needs.
 type SystemList struct {
-	Items   []OtherSystem `json:"items"`
-	Ready   bool          `json:"ready"` // the rules that know systems are in force
-	KeysIn  []string      `json:"keys_in"`
-	KeysOut []string      `json:"keys_out"`
+	Items     []OtherSystem              `json:"items"`
+	Ready     bool                       `json:"ready"` // the rules that know systems are in force
+	KeysIn    []string                   `json:"keys_in"`
+	KeysOut   []string                   `json:"keys_out"`
+	FieldsOut []integration.MappingField `json:"fields_out"` // KeysOut with their titles
+	UsualOut  map[string][]string        `json:"usual_out"`  // columns, by what is sent
 }
 
 // OtherSystem is one, without its secrets.
@@ -97,7 +99,10 @@ func (b *Systems) home(c *route.Call) string {
 }
 
 func (b *Systems) list(c *route.Call, _ route.None) (SystemList, error) {
-	out := SystemList{Items: []OtherSystem{}, KeysIn: integration.KeysIn, KeysOut: integration.KeysOut}
+	out := SystemList{Items: []OtherSystem{}, KeysIn: integration.KeysIn, KeysOut: integration.KeysOut, UsualOut: integration.UsualOut()}
+	for _, key := range integration.KeysOut {
+		out.FieldsOut = append(out.FieldsOut, integration.MappingField{Key: key, Title: integration.Column{Key: key}.Shown(c.Caller.Lang)})
+	}
 	_, _, out.Ready = b.app.Node.Policy().Kind(integration.KindSystem)
 	all, err := b.integrations.Systems()
 	for _, s := range all {
@@ -171,7 +176,7 @@ func (b *Systems) fieldsOf(id envelope.RecordID, tenant string, in *integration.
 	if err := b.check(id, tenant, in); err != nil {
 		return nil, err
 	}
-	text, err := json.Marshal(integration.StoredSettings{SystemSettings: *in, TextsWait: textsWait})
+	text, err := json.Marshal(integration.Stored(*in, textsWait))
 	return map[string]any{"name": in.Name, "settings": string(text)}, err
 }
 
@@ -201,6 +206,7 @@ func (b *Systems) change(c integration.Call, in integration.SystemSettings) (Oth
 func outward(s integration.SystemSettings) integration.SystemSettings {
 	s.Name, s.Until, s.Pace, s.ColumnsIn = "", "", 0, nil
 	s.SIPListen, s.SIPAccount, s.SIPPassword, s.SIPAuthName = "", "", "", ""
+	s.NotedIn, s.WordsIn = nil, nil
 	return s
 }
 

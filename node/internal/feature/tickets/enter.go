@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/health"
@@ -26,24 +26,24 @@ import (
 const piece = 1500
 
 func (b *Tickets) enter(ctx context.Context, s *integration.System, t *ticket) (TicketOutcome, error) {
-	out := TicketOutcome{Row: t.row, Outer: t.text["number"], Outcome: "refused", Why: t.wrong}
+	out := TicketOutcome{Row: t.row, Sheet: t.sheet, Outer: t.text["number"], Outcome: "refused", Why: t.wrong}
 	if t.wrong != nil {
 		return out, nil
 	}
-	b.entering.Lock()
-	defer b.entering.Unlock()
+	entering := &b.entering[laneOf(s, t)]
+	entering.Lock()
+	defer entering.Unlock()
 	r, outcome, err := b.enterOnce(ctx, s, t)
 	var wrong *errs.InputError
-	var refusal *errs.Refusal
 	switch {
 	case errors.As(err, &wrong):
 		out.Why = &wrong.Fields[0].Message
-	case errors.As(err, &refusal), errors.Is(err, errs.ErrForbidden), errors.Is(err, errs.ErrNotFound):
+	case errors.As(err, new(*errs.Refusal)), errors.Is(err, errs.ErrForbidden), errors.Is(err, errs.ErrNotFound):
 		out.Why = new(health.Say("这件工单现在不能补充，请电话联系承办单位", "Nothing can be added to this ticket now. Telephone the office."))
 	case err != nil:
 		return out, err
 	default:
-		out.Outcome, out.ID, out.Number = outcome, r.ID.String(), r.Number
+		out.Outcome, out.ID, out.Number, out.stateKept = outcome, r.ID.String(), r.Number, t.stateKept
 	}
 	return out, nil
 }
@@ -57,20 +57,14 @@ func (b *Tickets) enterOnce(ctx context.Context, s *integration.System, t *ticke
 	if outcome = "same"; err != nil || r != nil && r.Erased {
 		return r, outcome, err
 	}
-	village, tenant := b.whereOf(s, t)
 	if r == nil {
-		kind, fields := t.fields(s, village)
-		open[domain.InStart] = min(cmp.Or(t.at, b.integrations.Now().UnixMilli()), b.integrations.Now().UnixMilli())
 		outcome = "new"
-		r, err = b.app.Intake.TakeIn(ctx, b.app.Commands.SystemCaller(s.Tenant), intake.Report{ID: id, Kind: kind, Step: integration.StepTakeIn,
-			Fields: fields, Open: open, Notes: append(pieces(t.text["content"])[1:], pieces(t.rest(s, village))...),
-			Private:      pieces(strings.Join(t.private, "\n")),
-			Confidential: t.confidential()})
+		r, err = b.create(ctx, s, t, id, open)
 	} else if added, failed := b.add(ctx, s, r, t); failed != nil || added {
 		outcome, err = "added", failed
 	}
-	if err == nil && tenant != s.Tenant && len(r.Steps) == 1 {
-		to := matter.Input{Inputs: map[string]any{"to": tenant, "reason": "down"}}
+	if err == nil && t.tenant != s.Tenant && len(r.Steps) == 1 && t.state != meansFinished {
+		to := matter.Input{Inputs: map[string]any{"to": t.tenant, "reason": "down"}}
 		if _, err = b.app.Commands.Step(ctx, b.app.Commands.SystemCaller(s.Tenant), id, "pass_on", "", to); errors.As(err,
 			new(*errs.InputError)) {
 			err = nil // nobody there could read it: it stays with the desk
@@ -79,18 +73,52 @@ func (b *Tickets) enterOnce(ctx context.Context, s *integration.System, t *ticke
 	return r, outcome, err
 }
 
-// whereOf finds the village, and the tenant whose matter it is.
-func (b *Tickets) whereOf(s *integration.System, t *ticket) (village, tenant string) {
+// create makes a ticket's matter. One that its source has finished is filed in the same write, so that it rings nowhere.
+// Where the rules have no step for that, it waits for the desk without the source's clocks.
+func (b *Tickets) create(ctx context.Context, s *integration.System, t *ticket, id envelope.RecordID, open map[string]any,
+) (*domain.Record, error) {
+	p, now := b.app.Node.Policy(), b.integrations.Now().UnixMilli()
+	t.begin(now, p.Calendar)
+	open[domain.InStart] = min(cmp.Or(t.at, now), now)
+	report := intake.Report{ID: id, Step: integration.StepTakeIn, Open: open, Confidential: t.confidential(),
+		Notes: append(pieces(t.text["content"])[1:], pieces(t.rest(s))...), Private: pieces(t.remarks(true))}
+	report.Kind, report.Fields = t.fields(s)
+	if def, _, known := p.Kind(report.Kind); known && t.state == meansFinished {
+		if report.Fields[records.FieldUrgency] == records.UrgencyEmergency {
+			report.Fields[records.FieldUrgency] = meansUrgent // its text keeps the source's word
+		}
+		if _, has := def.Step(integration.StepEnded); has {
+			report.Then = integration.StepEnded
+		} else {
+			t.stateKept, open[domain.InStart] = true, now
+			delete(report.Fields, fieldDue)
+			if t.at != 0 {
+				report.Notes = append(report.Notes, titleOf(keyAt).ZH+"："+minute(t.at))
+			}
+		}
+	}
+	return b.app.Intake.TakeIn(ctx, b.app.Commands.SystemCaller(s.Tenant), report)
+}
+
+const fieldDue = "external_due"
+
+// whereOf finds the village, and the tenant whose matter it is. named is the village that the administrator gave its word.
+func (b *Tickets) whereOf(s *integration.System, t *ticket, named string) (village, tenant string) {
+	b.placing.Lock()
+	defer b.placing.Unlock()
 	p := b.app.Node.Policy()
 	if b.placed != p {
 		b.places, b.placed = p.Places(), p
 	}
-	for _, name := range []string{t.text["township"] + t.text["village"], t.text["village"], t.text["township"]} {
+	for _, name := range []string{named, t.text["township"] + t.text["village"], t.text["village"], t.text["township"]} {
+		if name == "" || name == meansNothing {
+			continue
+		}
 		found := b.places.Find(name)
 		if len(found) > 1 {
 			found = slices.DeleteFunc(slices.Clone(found), func(code string) bool { return p.TenantOf(code) != s.Tenant })
 		}
-		if name == "" || len(found) != 1 {
+		if len(found) != 1 {
 			continue
 		}
 		if o := p.ByCode[found[0]]; o != nil && o.Level == domain.LevelVillage {
@@ -108,13 +136,15 @@ func (b *Tickets) whereOf(s *integration.System, t *ticket) (village, tenant str
 func (t *ticket) terms() string {
 	var said []string
 	if t.due != 0 {
-		said = append(said, "办理期限："+time.UnixMilli(t.due).In(records.Local).Format("2006-01-02 15:04"))
+		said = append(said, t.dueLine())
 	}
-	if t.urgency() != "" || t.unknownUrgency() {
+	if t.text[keyUrgency] != "" && t.level != meansNormal {
 		said = append(said, "紧急程度："+integration.Plain(t.text["urgency"], 20))
 	}
 	return strings.Join(said, "；")
 }
+
+func (t *ticket) dueLine() string { return "办理期限：" + minute(t.due) }
 
 // pieces are its words as they fit into fields.
 func pieces(text string) (out []string) {
@@ -126,12 +156,12 @@ func pieces(text string) (out []string) {
 	return out
 }
 
-func (t *ticket) fields(s *integration.System, village string) (kind string, f map[string]any) {
-	f = map[string]any{"title": integration.Plain(cmp.Or(t.text["title"], wire.TitleOf(t.text["content"])), 60), "village": village,
+func (t *ticket) fields(s *integration.System) (kind string, f map[string]any) {
+	f = map[string]any{"title": integration.Plain(cmp.Or(t.text["title"], wire.TitleOf(t.text["content"])), 60), "village": t.village,
 		"urgency": cmp.Or(t.urgency(), "normal"), integration.FieldNumber: t.text["number"],
 		"content": strings.TrimSpace(pieces(t.text["content"])[0] + "\n" + t.terms())}
 	if t.due != 0 {
-		f["external_due"] = t.due
+		f[fieldDue] = t.due
 	}
 	name := cmp.Or(t.text["name"], "匿名")
 	if s.Source == integration.SourcePetition {
@@ -150,9 +180,6 @@ func (t *ticket) fields(s *integration.System, village string) (kind string, f m
 	}
 	return records.KindEvent, f
 }
-
-// petitionKeys are the columns for which only a petition has a field.
-var petitionKeys = []string{"respondent", "people"}
 
 // people returns the number of petitioners, written as 30 or 30人. It is 0 if the cell holds anything else.
 func (t *ticket) people() int64 {
@@ -189,13 +216,24 @@ func typeOf(source, word string) string {
 }
 
 // rest is what the first note has beside the words: all that no field took.
-func (t *ticket) rest(s *integration.System, village string) string {
-	lines := slices.Clone(t.more)
-	unplaced := map[string]bool{"type": true, "township": village == "", "village": village == "",
-		"place": s.Source == integration.SourcePetition, "people": t.people() == 0}
-	for _, key := range integration.KeysIn {
-		if unplaced[key] && t.text[key] != "" {
-			lines = append(lines, strings.Fields(headings[key])[0]+"："+t.text[key])
+func (t *ticket) rest(s *integration.System) string {
+	lines := append([]string{t.remarks(false)}, t.stateLines()...)
+	unplaced := map[string]bool{"type": true, "township": t.village == "", "village": t.village == "",
+		"place": s.Source == integration.SourcePetition, "people": t.people() == 0,
+		keyState: t.state == meansReturned && t.text[keyReason] != ""}
+	for _, f := range fields {
+		if unplaced[f.key] && t.text[f.key] != "" {
+			lines = append(lines, f.title.ZH+"："+t.text[f.key])
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+func (t *ticket) remarks(private bool) string {
+	var lines []string
+	for _, r := range t.more {
+		if r.private == private {
+			lines = append(lines, r.line())
 		}
 	}
 	return strings.Join(lines, "\n")

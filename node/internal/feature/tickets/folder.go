@@ -35,6 +35,7 @@ type stamp struct {
 func (b *Tickets) lookIntoFolders(ctx context.Context) error {
 	systems, err := b.integrations.Working(func(s *integration.System) bool { return s.Folder != "" && s.Can(integration.Tickets) })
 	there := map[string]stamp{}
+	b.forgetOldSamples()
 	for _, s := range systems {
 		var why domain.Text
 		if err := b.lookInto(ctx, s, there); err != nil && ctx.Err() == nil {
@@ -85,7 +86,8 @@ func (b *Tickets) take(ctx context.Context, s *integration.System, folder *os.Ro
 	if now, err := folder.Stat(name); err != nil || now.Size() != was.Size() || !now.ModTime().Equal(was.ModTime()) {
 		return err // more came meanwhile
 	}
-	if out.Problem == nil && out.Refused == 0 {
+	sheetLeft := slices.ContainsFunc(out.Unclear, func(d TicketDoubt) bool { return d.Kind == doubtSheet })
+	if out.Problem == nil && out.Refused == 0 && !sheetLeft {
 		return folder.Remove(name)
 	}
 	if err := folder.MkdirAll(folderRefused, 0o770); err != nil {
@@ -96,12 +98,13 @@ func (b *Tickets) take(ctx context.Context, s *integration.System, folder *os.Ro
 
 func (b *Tickets) bringFrom(ctx context.Context, s *integration.System, folder *os.Root, info fs.FileInfo) (TicketBatch, error) {
 	if info.Size() > mostBytes {
-		return b.bring(ctx, s, integration.Plain(info.Name(), 80), nil, new(health.Say("文件超过 32 MB，请拆分", "The file exceeds 32 MB. Split it.")))
+		return b.bring(ctx, s, integration.Plain(info.Name(), 80), unreadable(errTooLarge.ZH, errTooLarge.EN))
 	}
-	file, err := folder.ReadFile(info.Name())
+	file, err := folder.Open(info.Name())
 	if err != nil {
 		return TicketBatch{}, err
 	}
+	defer file.Close()
 	b.integrations.Used(s, "", integration.Tickets, nil)
 	return b.bringFile(ctx, s, info.Name(), file)
 }

@@ -20,7 +20,16 @@ import (
 // This file handles a ticket whose number the box knows already.
 
 // known is everything that a source said of a matter, also what people have corrected since.
-type known struct{ words, phones, names string }
+type known struct {
+	words, phones, names string
+	squeezed             string // the words
+	merged               bool   // into another matter
+}
+
+// has reports whether a text was said, wherever notes have split it and whatever markup it had.
+func (k known) has(text string) bool { return strings.Contains(k.squeezed, squeeze(text)) }
+
+func squeeze(text string) string { return strings.Join(strings.Fields(withoutHTML(text)), "") }
 
 func (b *Tickets) knownOf(r *domain.Record) (k known, err error) {
 	viewer := b.app.Views.For(b.app.Commands.OwnCaller())
@@ -29,11 +38,12 @@ func (b *Tickets) knownOf(r *domain.Record) (k known, err error) {
 		*into, err = *into+text+"\n", errors.Join(err, failed)
 	}
 	values := slices.Clone(r.Sealed)
+	k.merged = r.Merged()
 	for _, e := range records.AllEntries(r) {
 		values = append(values, e.WasSealed...)
 		for _, f := range e.Sealed {
 			switch {
-			case f.Path != domain.InNote || e.Step != integration.StepSignal:
+			case f.Path != domain.InNote || e.Step != integration.StepSignal && e.Step != integration.StepEnded:
 			case records.MarkOf(e) == records.MarkReporter:
 				read(&k.phones, f)
 			default:
@@ -52,6 +62,7 @@ func (b *Tickets) knownOf(r *domain.Record) (k known, err error) {
 			read(&k.names, f)
 		}
 	}
+	k.squeezed = squeeze(k.words)
 	return k, err
 }
 
@@ -75,7 +86,7 @@ func (k known) hasPhoneOf(t *ticket) bool {
 func (k known) anotherCaller(t *ticket) string {
 	phones, name := phonesIn(t.text["phone"]), t.text["name"]
 	switch {
-	case strings.Contains(k.words, pieces(t.text["content"])[0]), k.hasPhoneOf(t):
+	case k.has(pieces(t.text["content"])[0]), k.hasPhoneOf(t):
 		return ""
 	case len(phones) > 0 && len(phonesIn(k.phones)) > 0:
 		return phones[0]
@@ -105,13 +116,8 @@ func (b *Tickets) matterOf(s *integration.System, t *ticket) (envelope.RecordID,
 }
 
 // additionOf returns what a matter has never had, so that yesterday's file neither says a thing
-// twice nor brings an old deadline back. Other columns count the first time alone: exports number
-// and date their rows anew.
-func (b *Tickets) additionOf(r *domain.Record, t *ticket) (a intake.Addition, newTerms bool, err error) {
-	k, err := b.knownOf(r)
-	if err != nil {
-		return a, false, err
-	}
+// twice nor brings an old deadline back.
+func (b *Tickets) additionOf(r *domain.Record, t *ticket, k known, done bool) (a intake.Addition, err error) {
 	def, _ := b.app.Node.Policy().Definition(r.Definition)
 	a = intake.Addition{Step: intake.StepSignal, Urgency: t.urgency(),
 		Confidential: t.confidential() && !intake.WasLifted(r) && !domain.Accuses(def, r)}
@@ -123,28 +129,67 @@ func (b *Tickets) additionOf(r *domain.Record, t *ticket) (a intake.Addition, ne
 	if held {
 		said = append(said, t.text["title"])
 	}
-	a.Texts = slices.DeleteFunc(said, func(text string) bool { return strings.Contains(k.words, text) })
 	if len(phonesIn(t.text["phone"])) > 0 && !k.hasPhoneOf(t) {
 		a.Private = []string{strings.TrimSpace("联系电话：" + t.text["phone"] + " " + t.text["name"])}
 	}
+	if over := done && t.state == meansFinished; !over { // otherwise its columns only repeat the answer that went out
+		if t.state != meansOpen && (t.state != meansReturned || !k.hasReturn(t)) {
+			said = append(said, t.stateLines()...)
+		}
+		for _, more := range t.more {
+			switch {
+			case !isSentence(more.value):
+			case !more.private:
+				said = append(said, more.line())
+			case !strings.Contains(squeeze(k.phones), squeeze(more.line())):
+				a.Private = append(a.Private, pieces(more.line())...)
+			}
+		}
+	}
+	a.Texts = slices.DeleteFunc(said, k.has)
 	a.Key = integration.ID(slices.Concat([]string{"ticket addition", r.ID.String()}, a.Texts, a.Private)...).String()
-	return a, !strings.Contains(k.words, t.terms()), err
+	return a, err
 }
 
+var words = regexp.MustCompile(`\p{Han}{4}|[A-Za-z]{2,} [A-Za-z]{2,} [A-Za-z]{2,}`)
+
+// isSentence tells what people wrote from the counters, times and names that change with every export.
+func isSentence(value string) bool { return words.MatchString(value) }
+
+// add follows the source's state, and adds what is new. Each write is skipped when it is repeated after a crash.
 func (b *Tickets) add(ctx context.Context, s *integration.System, r *domain.Record, t *ticket) (added bool, err error) {
-	a, newTerms, err := b.additionOf(r, t)
-	if err != nil || len(a.Texts)+len(a.Private) == 0 {
+	t.begin(cmp.Or(records.StartOf(r), r.CreatedAt), b.app.Node.Policy().Calendar)
+	k, err := b.knownOf(r)
+	lead, failed := b.integrations.Leading(r)
+	if err := errors.Join(err, failed); err != nil {
+		return false, err
+	}
+	a, err := b.additionOf(r, t, k, b.integrations.Done(lead))
+	if err != nil {
 		return false, err
 	}
 	if apart, err := b.integrations.Find(intake.AdditionID(a.Key)); apart != nil || err != nil {
 		return false, err
 	}
-	in := b.app.Intake
+	moved, err := b.follow(ctx, s, lead, t, k)
+	if err == nil && moved && t.state == meansFinished {
+		a, err = b.additionOf(r, t, k, true)
+	}
+	if err != nil {
+		return false, err
+	}
+	in, news := b.app.Intake, len(a.Texts)+len(a.Private) > 0
+	// A word of urgency that was explained after the ticket came counts while nobody has taken the matter up.
+	explained := !moved && !b.integrations.Done(lead) && t.state != meansFinished && intake.Untouched(lead) &&
+		lead.Custodian == s.Tenant && records.Graver(t.urgency(), lead.Text(records.FieldUrgency))
+	if !news && !explained {
+		return moved, nil
+	}
 	held, err := in.Holds(r, a)
-	if err == nil && newTerms {
+	if err == nil && !moved && (explained || !k.has(t.terms())) {
 		err = b.changeTerms(ctx, s, r, t, held)
 	}
-	if err == nil {
+	if err == nil && news {
 		_, err = in.Add(ctx, b.app.Commands.SystemCaller(s.Tenant), r, a)
 	}
 	return err == nil, err
@@ -157,10 +202,13 @@ func (b *Tickets) changeTerms(ctx context.Context, s *integration.System, r *dom
 	if err != nil {
 		return err
 	}
-	box, due := b.app.Commands.SystemCaller(s.Tenant), cmp.Or(lead.Int("external_due"), t.due)
+	box, due := b.app.Commands.SystemCaller(s.Tenant), cmp.Or(lead.Int(fieldDue), t.due)
 	if t.due != 0 && lead.Custodian == s.Tenant && !b.integrations.Done(lead) && (lead.ID == r.ID || t.due <= due) {
-		if lead, err = b.app.Commands.Step(ctx, box, lead.ID, integration.StepChanged, "",
-			matter.Input{Fields: map[string]any{"external_due": t.due}}); err != nil {
+		step := integration.StepChanged
+		if may, _ := b.mayStep(s, lead, integration.StepDue); may && !lead.Has(fieldDue) {
+			step = integration.StepDue // a first deadline also starts its clock
+		}
+		if lead, err = b.app.Commands.Step(ctx, box, lead.ID, step, "", matter.Input{Fields: map[string]any{fieldDue: t.due}}); err != nil {
 			return err
 		}
 	}

@@ -3,11 +3,9 @@
 package tickets
 
 import (
-	"context"
-	"encoding/binary"
 	"encoding/json"
 	"errors"
-	"math"
+	"io"
 	"sync"
 	"time"
 
@@ -25,9 +23,12 @@ import (
 type Tickets struct {
 	app          *app.App
 	integrations *integration.Service
-	entering     sync.Mutex       // so that one number that comes twice at once is seen to stand
-	places       *sheet.Divisions // under entering, as of placed
+	entering     [lanes]sync.Mutex // by number, so that one that comes twice at once is seen to stand
+	placing      sync.Mutex
+	places       *sheet.Divisions // under placing, as of placed
 	placed       *policy.Policy
+	doubting     sync.Mutex       // guards the open doubts of all systems
+	samples      sync.Map         // by sampleName
 	looked       map[string]stamp // files of the folders, at the last look
 }
 
@@ -49,10 +50,18 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Tick
 	byKey.Path, byKey.ID, byKey.Summary = "/door/tickets/file", "bringTicketFile", "Bring a CSV file or workbook of tickets"
 	byDesk.Path, byDesk.ID, byDesk.Summary = "/systems/:id/tickets", "uploadTickets", "Bring the file that a system exported"
 	byDesk.Right, byDesk.Repeat = route.Desk, route.Harmless
+	sample := byDesk
+	sample.Path, sample.ID, sample.Summary = "/systems/:id/tickets/sample", "uploadTicketSample", "Show how a sample would be read"
+	sample.Right = route.System
+	integrations.AskForTroubles(b.doubtTrouble)
 	reg.Routes(
-		integration.Route(b.integrations, integration.Tickets,
+		integration.RouteAny[OuterTickets](b.integrations, integration.Tickets,
 			route.Route{Method: route.Post, Path: "/door/tickets", ID: "bringTickets", Limit: mostJSON,
-				Summary: "Bring tickets in the system's own columns; the same again adds what is new, or nothing"}, b.post),
+				Summary: "Bring tickets in this or the system's own JSON; the same again adds what is new, or nothing"}, b.post),
+		route.New(sample, integration.About(b.integrations, b.uploadSample)),
+		route.New(route.Route{Right: route.System, Method: route.Post, Path: "/systems/:id/tickets/preview", ID: "previewTickets",
+			Repeat: route.Harmless, Summary: "Try a mapping on the uploaded sample, or on what the system sent last"},
+			integration.About(b.integrations, b.preview)),
 		integration.Route(b.integrations, integration.Tickets, byKey, b.upload),
 		route.New(byDesk, integration.About(b.integrations, b.upload)),
 		route.New(route.Route{Right: integration.Sees, Method: route.Get, Path: "/systems/:id/tickets", ID: "listTicketBatches",
@@ -80,32 +89,38 @@ type TicketBatch struct {
 	Refused int             `json:"refused"`
 	Problem *domain.Text    `json:"problem,omitempty"` // nothing of it could be read
 	Rows    []TicketOutcome `json:"rows"`
+	Unclear []TicketDoubt   `json:"unclear,omitempty"`
+	Skipped []int           `json:"skipped,omitempty"` // rows that are totals, remarks or titles
 }
 
 // TicketOutcome is what came of one row.
 type TicketOutcome struct {
 	Row     int          `json:"row"`
+	Sheet   string       `json:"sheet,omitempty"` // where a workbook has several
 	Outer   string       `json:"outer_number,omitempty"`
 	Outcome string       `json:"outcome" enum:"new,added,same,refused"`
 	ID      string       `json:"id,omitempty"`
 	Number  string       `json:"number,omitempty"`
 	Why     *domain.Text `json:"why,omitempty"`
+
+	stateKept bool
 }
 
 // TicketBatches are the newest first.
 type TicketBatches struct {
-	Items []TicketBatch `json:"items"`
+	Items   []TicketBatch `json:"items"`
+	Unclear []TicketDoubt `json:"unclear"` // that nobody has answered
 }
 
-func (b *Tickets) post(c integration.Call, in OuterTickets) (TicketBatch, error) {
-	rows, problem, err := b.readObjects(c.System, in.Tickets)
-	if err != nil {
-		return TicketBatch{}, err
+func (b *Tickets) post(c integration.Call, body *integration.Body) (TicketBatch, error) {
+	out, err := b.bring(c.Context, c.System, "", bodySource(c.System, body))
+	if err == nil && out.Problem != nil {
+		err = b.integrations.RingRefused(c.Context, c.System)
 	}
-	return unlessUnread(b.bring(c.Context, c.System, "", rows, problem))
+	return unlessUnread(out, err)
 }
 
-func (b *Tickets) upload(c integration.Call, file []byte) (TicketBatch, error) {
+func (b *Tickets) upload(c integration.Call, file io.Reader) (TicketBatch, error) {
 	if !c.System.Can(integration.Tickets) || c.System.Revoked {
 		return TicketBatch{}, errs.ErrForbidden
 	}
@@ -117,58 +132,17 @@ func (b *Tickets) upload(c integration.Call, file []byte) (TicketBatch, error) {
 
 func unlessUnread(out TicketBatch, err error) (TicketBatch, error) {
 	if err == nil && out.Problem != nil {
-		err = errs.Wrong("", "unreadable", out.Problem.ZH, out.Problem.EN)
+		err = refusal(*out.Problem)
 	}
 	return out, err
 }
 
-func (b *Tickets) bringFile(ctx context.Context, s *integration.System, name string, file []byte) (TicketBatch, error) {
-	rows, problem, err := b.readFile(s, name, file, 0)
-	if err != nil {
-		return TicketBatch{}, err
-	}
-	return b.bring(ctx, s, integration.Plain(name, 80), rows, problem)
-}
-
-// bring enters rows one by one: one that is wrong holds up no other, and after a crash the
-// same file does the rest.
-func (b *Tickets) bring(ctx context.Context, s *integration.System, file string, rows []ticket, problem *domain.Text) (TicketBatch, error) {
-	out := TicketBatch{At: b.integrations.Now().UnixMilli(), File: file, Problem: problem, Rows: []TicketOutcome{}}
-	counts := map[string]*int{"new": &out.New, "added": &out.Added, "same": &out.Same, "refused": &out.Refused}
-	kept := []TicketOutcome{}
-	for i := range rows {
-		one, err := b.enter(ctx, s, &rows[i])
-		if err != nil {
-			return out, err
-		}
-		*counts[one.Outcome]++
-		if out.Rows = append(out.Rows, one); one.Why != nil && len(kept) < mostRefusals {
-			kept = append(kept, TicketOutcome{Row: one.Row, Outcome: one.Outcome, Why: one.Why})
-		}
-	}
-	b.integrations.Trouble(s, "tickets", troubleOf(out))
-	if file == "" && problem == nil && out.Refused == 0 {
-		return out, nil // the log of the key has it
-	}
-	summary := out
-	summary.Rows = kept
-	key := binary.BigEndian.AppendUint64(s.ID[:], uint64(math.MaxInt64-time.Now().UnixNano()))
-	return out, b.integrations.Keep(bucketBatches, key, summary, time.Now().Add(batchesKept))
-}
-
-func troubleOf(last TicketBatch) domain.Text {
-	switch {
-	case last.Problem != nil:
-		return domain.Text{ZH: "最近一批工单读不了：" + last.Problem.ZH, EN: "The last tickets cannot be read: " + last.Problem.EN}
-	case last.Refused > 0:
-		return domain.Text{ZH: "最近一批工单有几行没有收下", EN: "Some rows of the last tickets were not taken."}
-	}
-	return domain.Text{}
-}
+func refusal(why domain.Text) error { return errs.Wrong("", "unreadable", why.ZH, why.EN) }
 
 func (b *Tickets) batches(c integration.Call, _ route.None) (TicketBatches, error) {
 	rows, err := b.app.KV.Scan(bucketBatches, c.System.ID[:], batchesShown)
-	out := TicketBatches{make([]TicketBatch, len(rows))}
+	open, failed := b.openDoubts(c.System)
+	out, err := TicketBatches{make([]TicketBatch, len(rows)), open}, errors.Join(err, failed)
 	for i, row := range rows {
 		err = errors.Join(err, json.Unmarshal(row.Value, &out.Items[i]))
 	}

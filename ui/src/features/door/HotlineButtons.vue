@@ -24,8 +24,9 @@ const { busy: importing, problem: unimported, run } = useTask()
 
 const upload = ([file]: File[]) => run(async () => {
   const batch = await importTickets(id, file).finally(() => emit('imported'))
-  if (batch.refused || batch.problem) details.value = 'import'
-  else announce(summary(batch))
+  const unknownColumns = batch.unclear?.filter((d) => d.kind === 'column').length ?? 0
+  if (batch.refused || batch.problem || batch.skipped || (batch.unclear?.length ?? 0) > unknownColumns) details.value = 'import'
+  else announce(unknownColumns ? t('withUnknownColumns', { summary: summary(batch), n: unknownColumns }) : summary(batch))
 })
 async function download() {
   if (await workbook()) announce(t('downloaded', { name: settings.name }))

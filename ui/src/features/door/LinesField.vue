@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // A list that is typed line by line.
-defineProps<{ label: string; hint?: string; example: string; problem?: string }>()
+defineProps<{ label: string; example: string; problem?: string }>()
 const lines = defineModel<string[]>()
 </script>
 
@@ -12,6 +12,5 @@ const lines = defineModel<string[]>()
       @input="lines = ($event.target as HTMLTextAreaElement).value.split('\n')"
     />
     <small v-if="problem" class="error">{{ problem }}</small>
-    <small v-if="hint" class="soft wrap">{{ hint }}</small>
   </label>
 </template>

@@ -11,6 +11,7 @@ import { useSession } from '../../shared/stores/session'
 import OutboxPanel from './OutboxPanel.vue'
 import { does, type System } from './presets'
 import TicketFiles from './TicketFiles.vue'
+import TicketMapper from './TicketMapper.vue'
 import UseLog from './UseLog.vue'
 import { t } from './words'
 
@@ -23,6 +24,7 @@ const reference = useReference()
 const s = computed(() => props.system.settings)
 const path = { id: props.system.id }
 const logged = ref(false)
+const mapsTickets = ref(false)
 const { busy, problem, run } = useTask()
 const tones = { active: 'green', unapproved: 'amber', over: 'red', revoked: 'plain' }
 const lives = computed(() => ['active', 'unapproved'].includes(props.system.state))
@@ -71,6 +73,9 @@ const renew = () => change(async () => emit('key', await api.post('/systems/{id}
       <button type="button" class="btn small" :aria-expanded="logged" @click="logged = !logged">{{ t('log') }}</button>
       <template v-if="session.has('system_admin')">
         <button type="button" class="btn small" @click="emit('edit')">{{ t('edit') }}</button>
+        <button v-if="lives && s.may.includes('tickets')" type="button" class="btn small" @click="mapsTickets = true">
+          {{ t('mapTickets') }}
+        </button>
         <el-popconfirm :title="t('renewAsk')" width="260" @confirm="renew">
           <template #reference><button type="button" class="btn small" :disabled="busy">{{ t('renew') }}</button></template>
         </el-popconfirm>
@@ -80,6 +85,7 @@ const renew = () => change(async () => emit('key', await api.post('/systems/{id}
       </el-popconfirm>
       <small class="soft num">{{ t('until') }} {{ s.until }}</small>
     </p>
+    <TicketMapper v-if="mapsTickets" :system="system" :tick="tick" @close="mapsTickets = false" @saved="emit('changed')" />
     <UseLog v-if="logged" :id="system.id" :tick="tick" />
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
   </section>

@@ -7,6 +7,7 @@ import { useTask } from '../../shared/resource'
 import type { components } from '../../shared/schema'
 import { useReference } from '../../shared/stores/reference'
 import LinesField from './LinesField.vue'
+import OutColumns from './OutColumns.vue'
 import { outgoing, sources, uses, type Settings } from './presets'
 import TextField from '../../forms/TextField.vue'
 import { t } from './words'
@@ -85,15 +86,10 @@ const submit = () => run(() => props.save(s.value).catch((e: unknown) => {
     </div>
     <div class="across">
       <LinesField v-model="s.from" :label="t('from')" example="10.1.2.3" :problem="errors.from" />
-      <LinesField
-        v-if="may('tickets')" v-model="s.columns_in" :label="t('columnsIn')" example="GDBH=number" :problem="errors.columns_in"
-        :hint="list.keys_in.join(' ')"
-      />
-      <LinesField
-        v-if="s.sends" v-model="s.columns_out" :label="t('columnsOut')" example="DFNR=result" :problem="errors.columns_out"
-        :hint="list.keys_out.join(' ')"
-      />
     </div>
+    <OutColumns
+      v-if="s.sends" v-model="s.columns_out" :fields="list.fields_out" :usual="list.usual_out[s.sends]" :problem="errors.columns_out"
+    />
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <p class="row">
       <button type="submit" class="btn main" :disabled="busy">{{ t('save') }}</button>

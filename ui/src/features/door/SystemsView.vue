@@ -66,7 +66,7 @@ function show(key: components['schemas']['SystemKey']) {
         </thead>
         <tbody>
           <tr v-for="set in sets" :key="set.id">
-            <td><b>{{ set.title }}</b> <code class="soft small">{{ set.id }}</code></td>
+            <td><b>{{ set.title }}</b></td>
             <td>{{ set.owner }}</td>
             <td>{{ set.cycle }}</td>
             <td class="small">{{ set.fields.join(t('mark.and')) }}</td>

@@ -17,14 +17,23 @@ const bring = ([picked]: File[]) => run(() => importTickets(props.id, picked).fi
 </script>
 
 <template>
-  <div v-if="brings || data?.items.length" class="pile">
+  <div v-if="brings || data?.items.length || data?.unclear.length" class="pile">
     <p v-if="brings"><FilePick :text="t(busy ? 'bringing' : 'bringFile')" :accept="ticketFiles" :disabled="busy" @pick="bring" /></p>
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
+    <section v-if="data?.unclear.length" class="note" :aria-label="t('unclear')">
+      <b>{{ t('unclear') }}</b>
+      <p v-for="d in data.unclear" :key="d.says.zh">▲ {{ say(d.says) }}</p>
+      <p class="small">{{ t('unclearHint') }}</p>
+    </section>
     <div v-for="(b, i) in data?.items.slice(0, 3)" :key="i" :role="i ? undefined : 'status'">
       <span class="soft num">{{ shortTime(b.at) }}</span> {{ b.file }}
       <b v-if="b.problem" class="red">✕ {{ say(b.problem) }}</b>
       <b v-else>{{ summary(b) }}</b>
-      <p v-for="r in b.rows" :key="r.row" class="small">▲ {{ t('row', { n: r.row }) }} {{ say(r.why ?? undefined) }}</p>
+      <p v-for="r in b.rows" :key="`${r.sheet} ${r.row}`" class="small">
+        ▲ {{ r.sheet }} {{ t('row', { n: r.row }) }} {{ say(r.why ?? undefined) }}
+      </p>
+      <p v-for="d in b.unclear" :key="d.says.zh" class="small">▲ {{ say(d.says) }}</p>
+      <p v-if="b.skipped" class="small soft">{{ t('skippedRows', { rows: b.skipped.join(t('mark.and')) }) }}</p>
     </div>
   </div>
 </template>

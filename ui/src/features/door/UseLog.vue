@@ -11,7 +11,7 @@ const props = defineProps<{ id: string; tick: number }>()
 const { data, problem } = useResource(() => api.get('/systems/{id}/uses', { path: { id: props.id } }), [() => props.tick])
 const named: Record<string, Word> = {
   ok: 'ok', bad_key: 'badKey', key_revoked: 'revoked', key_over: 'over', key_elsewhere: 'elsewhere', key_not_for: 'notFor',
-  not_approved: 'unapproved', too_fast: 'tooFast', invalid_input: 'invalid', unknown_device: 'unknownDevice',
+  not_approved: 'unapproved', too_fast: 'tooFast', invalid_input: 'invalid', bad_json: 'invalid', unknown_device: 'unknownDevice',
 }
 </script>
 
