@@ -22,6 +22,7 @@ type Cue struct {
 	But    []string `yaml:"but"`
 
 	words, near, but *regexp.Regexp // nil where the cue has none
+	inWords, inNear  literals
 }
 
 var cues = sync.OnceValues(func() ([]Cue, error) {
@@ -51,6 +52,12 @@ func (c *Cue) compile() (err error) {
 	if c.near, err = one(c.Near); err != nil {
 		return err
 	}
+	if c.inWords, err = literalsOf(c.words); err != nil {
+		return err
+	}
+	if c.inNear, err = literalsOf(c.near); err != nil {
+		return err
+	}
 	c.but, err = one(c.But)
 	return err
 }
@@ -62,6 +69,9 @@ func Cues() ([]Cue, error) { return cues() }
 // Told gives the words by which a text tells of the cue's reason, "" where it
 // does not.
 func (c *Cue) Told(text string) string {
+	if !c.inNear.mayMatch(text) || !c.inWords.mayMatch(text) {
+		return ""
+	}
 	for _, sentence := range strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune("。！？；!?;\n", r) }) {
 		if c.but != nil {
 			sentence = c.but.ReplaceAllString(sentence, "\n")

@@ -1,0 +1,23 @@
+package catalog
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+)
+
+func TestLiteralsOfAnExpression(t *testing.T) {
+	for expression, want := range map[string]string{
+		"家暴|家庭暴力":           "家庭暴力 家暴",
+		"挨了?打|[把被].{0,3}老娘": "挨 老娘",
+		"打(人|架)":            "打人 打架",
+		"打|[^，]":            "",
+		"(打)?":              "",
+		"(?i)abc":           "",
+	} {
+		got, err := literalsOf(regexp.MustCompile(expression))
+		if err != nil || strings.Join(got, " ") != want || got.mayMatch("路灯不亮") != (want == "") {
+			t.Errorf("%s needs %q, %v", expression, got, err)
+		}
+	}
+}
