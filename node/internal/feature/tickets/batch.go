@@ -3,6 +3,7 @@ package tickets
 import (
 	"context"
 	"encoding/binary"
+	"encoding/json"
 	"io"
 	"math"
 	"slices"
@@ -74,10 +75,22 @@ func (b *Tickets) bring(ctx context.Context, s *integration.System, file string,
 		return d.Kind != doubtValue && d.Kind != doubtRules
 	})
 	if file == "" && problem == nil && out.Refused == 0 && len(summary.Unclear) == 0 {
-		return out, nil // the log of the key has it
+		if ends, err := b.lastWasUnread(s); !ends { // otherwise the page would go on showing that as the latest
+			return out, err // the log of the key has it
+		}
 	}
 	key := binary.BigEndian.AppendUint64(s.ID[:], uint64(math.MaxInt64-time.Now().UnixNano()))
 	return out, b.integrations.Keep(bucketBatches, key, summary, time.Now().Add(batchesKept))
+}
+
+func (b *Tickets) lastWasUnread(s *integration.System) (bool, error) {
+	rows, err := b.app.KV.Scan(bucketBatches, s.ID[:], 1)
+	if len(rows) == 0 {
+		return false, err
+	}
+	var last TicketBatch
+	err = json.Unmarshal(rows[0].Value, &last)
+	return last.Problem != nil, err
 }
 
 // enterAll reads rows only as fast as they are entered. Rows of one number share a lane, which keeps their order.

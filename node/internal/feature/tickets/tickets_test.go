@@ -377,6 +377,10 @@ func TestMappingByExample(t *testing.T) {
 		!strings.Contains(h.shown(h.matter(batch, 0)), "a.jpg、b.jpg") {
 		t.Errorf("%+v", batch)
 	}
+	var shown tickets.TicketBatches
+	if h.asAdmin("listTicketBatches", nil, &shown); shown.Items[0].New != 2 {
+		t.Errorf("the page still shows the refusal: %+v", shown.Items[0])
+	}
 	for _, other := range []string{one, "[" + one + "]", `{"tickets":[` + one + `]}`} {
 		if batch, err := h.post(other); err != nil || batch.Same != 1 {
 			t.Errorf("%.20s: %+v, %v", other, batch, err)
