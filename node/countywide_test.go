@@ -109,6 +109,9 @@ func TestCountyGateway(t *testing.T) {
 	s.offer("Gateway")
 	s.awaitApplies("Gateway", true)
 	expect("once it is offered", "/county county-secret-1")
+	group := object{"preset": "wecom", "address": server.URL + "/robot?key=k"}
+	s.do(s.town, "putGateway", object{"sms": object{}, "voice": object{}, "group": group})
+	expect("with a group of its own", "/county county-secret-1")
 	set(s.county, "/county", "county-secret-2")
 	s.await("a new secret does not arrive", func() bool { return sends() == "/county county-secret-2" })
 	s.await("the county does not see who uses it", func() bool { return len(s.state(s.county, "Gateway").Using) == 1 })

@@ -5,6 +5,7 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"net/url"
 	"slices"
 	"strings"
 	"sync"
@@ -120,8 +121,18 @@ func (d doorway) callout() {
 	}
 	m := d.connect(values{"may": []string{"calls"}})
 	m.call(422, "POST", "/door/replies", values{"phone": "13900000002", "text": "啥"})
+	byAddress := "/door/replies?phone=+8613900000002&text=" + url.QueryEscape("收到") + "&key="
+	for key, want := range map[string]int{"": 401, m.Key + "x": 401, m.Key: 200} {
+		if status, said := m.do("GET", byAddress+key, nil); status != want {
+			d.Errorf("a reply by address: %d %s", status, said)
+		}
+	}
+	if turnout := d.calledOut("").Turnout; turnout.Coming != 1 {
+		d.Errorf("收到 does not count: %+v", turnout)
+	}
 	m.call(200, "POST", "/door/replies", values{"phone": "+86 139 0000 0002", "text": "１。"})
 	d.clients[duty].want(200, "POST", answer, values{"answer": "there", "who": people[2]}, nil)
+	m.call(200, "POST", "/door/replies", values{"phone": "13900000002", "text": "好的，收到"}) // It takes nothing back.
 	if d.clients[duty].want(200, "POST", "/callouts/"+c.ID+"/end", nil, &c); c.Turnout != (api.Turnout{There: 1, Cannot: 1, Silent: 1}) {
 		d.Errorf("%+v", c)
 	}

@@ -1,6 +1,7 @@
 // What the administrators do: a year of the calendar, a kind by YAML,
 // organisations.
 import { readFileSync } from 'node:fs'
+import { gatewayTest } from './gateway.mjs'
 import { assert, until } from './kit.mjs'
 import { lookAtPrint } from './picture.mjs'
 
@@ -86,6 +87,8 @@ export async function adminTests({ url, context, signIn, test }) {
     assert(!(await page.locator('button:visible, input:visible').count()), 'controls are printed')
     await page.context().close()
   })
+
+  await gatewayTest({ context, signIn, test })
 
   await test('organisations stand as a tree; divisions are imported', async () => {
     const desk = await signIn(await context(), 'duty', '/app/new/event')

@@ -175,7 +175,8 @@ export async function countyTests({ bin, data, port, password, context, test, en
 
     await test('the county sets a gateway once, and a township says which applies', async () => {
       const [admin, local] = [await person(county, 'sysadmin', '/app/admin/gateway'), await person(near, 'sysadmin', '/app/admin/gateway')]
-      await admin.getByPlaceholder('https://').first().fill(`http://${page}/no-gateway`)
+      await admin.getByLabel('通过什么发送').first().selectOption('post')
+      await admin.getByLabel('接口地址').fill(`http://${page}/no-gateway`)
       await admin.getByRole('button', { name: '保存', exact: true }).click()
       await admin.getByText('全县通用').click()
       await admin.getByText(/已在使用：.*赵家镇/).waitFor({ timeout: slow })

@@ -185,12 +185,16 @@ func (p *Person) Way(now int64, ways []string) string {
 			return way
 		}
 		last := tries[len(tries)-1]
-		pause := min(max((last.At-tries[0].At)/4, shortestRetry.Milliseconds()), longestRetry.Milliseconds())
-		if last.Failed && now-last.At >= pause {
+		if last.Failed && RetryDue(tries[0].At, last.At, now) {
 			return way
 		}
 	}
 	return ""
+}
+
+// RetryDue reports whether what has failed from first to last is to be tried again now.
+func RetryDue(first, last, now int64) bool {
+	return now-last >= min(max((last-first)/4, shortestRetry.Milliseconds()), longestRetry.Milliseconds())
 }
 
 func (p *Person) patient(now int64) bool {

@@ -1779,7 +1779,11 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        /**
+         * The same for a SIM gateway, which can only call an address
+         * @description The same for a SIM gateway, which can only call an address. For a system whose key allows it.
+         */
+        get: operations["replyToCalloutByAddress"];
         put?: never;
         /**
          * What somebody replied to the message or the call of a call-out
@@ -5746,7 +5750,7 @@ export interface components {
             at: number;
             failed?: boolean;
             /** @enum {string} */
-            way: "page" | "sms" | "voice";
+            way: "page" | "sms" | "voice" | "group";
         };
         Callout: {
             at: number;
@@ -6633,6 +6637,8 @@ export interface components {
         };
         Gateway: {
             from?: string;
+            group?: components["schemas"]["GatewayProvider"];
+            has_secret?: boolean;
             replies?: boolean;
             root?: string;
             secret?: string;
@@ -6641,13 +6647,44 @@ export interface components {
             user?: string;
             voice: components["schemas"]["GatewayWay"];
         };
+        GatewayProvider: {
+            account?: string;
+            address?: string;
+            caller?: string;
+            callout?: components["schemas"]["GatewayTemplate"];
+            citizen?: components["schemas"]["GatewayTemplate"];
+            company?: string;
+            from?: string;
+            has_secret?: boolean;
+            preset: string;
+            secret?: string;
+            sign?: string;
+            slots?: string;
+            success?: string;
+            template?: string;
+            token?: string;
+        };
+        GatewayTemplate: {
+            code: string;
+            text?: string;
+            variables?: components["schemas"]["GatewayVariable"][];
+        };
         GatewayTrial: {
-            phone: string;
+            citizen?: boolean;
+            phone?: string;
             /** @enum {string} */
-            way: "sms" | "voice";
+            way: "sms" | "voice" | "group";
+        };
+        GatewayTried: {
+            answer: string;
+        };
+        GatewayVariable: {
+            means: string;
+            name?: string;
         };
         GatewayWay: {
             address?: string;
+            provider?: components["schemas"]["GatewayProvider"];
             template?: string;
         };
         Geometry: {
@@ -13072,6 +13109,44 @@ export interface operations {
             };
         };
     };
+    replyToCalloutByAddress: {
+        parameters: {
+            query?: {
+                phone?: string;
+                text?: string;
+                key?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CalloutReplied"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     replyToCallout: {
         parameters: {
             query?: never;
@@ -14442,7 +14517,9 @@ export interface operations {
                 headers: {
                     [name: string]: unknown;
                 };
-                content?: never;
+                content: {
+                    "application/json": components["schemas"]["GatewayTried"];
+                };
             };
             400: components["responses"]["400"];
             401: components["responses"]["401"];

@@ -34,7 +34,7 @@ func heard(r *domain.Record) bool { return r.Definition.ID == records.KindAlarm 
 // calls nobody, since open pages ring for the alarm already.
 func (b *Callouts) followAlarms(ctx context.Context, tenant string) error {
 	g, err := b.gateway(tenant)
-	if err != nil || len(g.ways()) == 0 {
+	if err != nil || len(g.allWays()) == 0 {
 		return err
 	}
 	alarm, err := b.unheardAlarm(tenant)

@@ -5,14 +5,15 @@ package callout
 import (
 	"embed"
 	"sync"
-	"sync/atomic"
 	"time"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/countywide"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
@@ -36,7 +37,11 @@ type Callouts struct {
 	deciding     sync.Mutex          // nobody is called twice
 	changed      chan struct{}
 	called       chan struct{}
-	trouble      atomic.Pointer[string] // what the gateway said when it failed last; nil once it works
+	toPost       chan struct{}
+	troubles     sync.Map // for each way whose last message failed, a domain.Text that says why
+	pacer        pacer
+	posts        *facts.Set // what the group was told
+	unposted     failedPosts
 }
 
 const lookEvery = 5 * time.Second
@@ -44,7 +49,9 @@ const lookEvery = 5 * time.Second
 // New registers the feature.
 func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Callouts {
 	b := &Callouts{app: a, integrations: integrations, changed: make(chan struct{}, 1), called: make(chan struct{}, 1)}
+	b.toPost, b.posts, b.unposted.of = make(chan struct{}, 1), reg.Facts("callout_posts", nil), map[envelope.RecordID][2]int64{}
 	reg.Routes(b.routes()...)
+	reg.Routes(b.replyRoutes()...)
 	reg.Routes(b.gatewayRoutes()...)
 	b.county = reg.CountyWide(b.countyGateway())
 	reg.OnWall(muster.Kind)
@@ -63,23 +70,26 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Call
 		},
 	})
 	reg.OnCommit(b.carried)
-	b.integrations.AddSender(integration.Sender{Held: b.held, Wake: func() {
-		ledger.Signal(b.changed)
-		ledger.Signal(b.called)
-	}})
+	b.integrations.AddSender(integration.Sender{Held: b.held, Wake: b.wake})
 	reg.Health(b.check)
-	reg.Job( // two, so that a gateway that hangs keeps no page from ringing
+	reg.Job( // three, so that a provider that hangs holds up neither the pages nor the other providers
 		jobs.Job{Name: "callouts.advance", Every: lookEvery, Wake: b.changed, Run: b.advance},
 		jobs.Job{Name: "callouts.send", Every: lookEvery, Wake: b.called, Run: b.reach, Unchecked: true},
+		jobs.Job{Name: "callouts.post", Every: lookEvery, Wake: b.toPost, Run: b.tellGroups, Unchecked: true},
 	)
 	return b
+}
+
+func (b *Callouts) wake() {
+	ledger.Signal(b.changed)
+	ledger.Signal(b.called)
+	ledger.Signal(b.toPost)
 }
 
 func (b *Callouts) carried(rows []store.Row) {
 	for _, row := range rows {
 		if kind := row.Record.Definition.ID; kind == muster.Kind || kind == records.KindIncident {
-			ledger.Signal(b.changed)
-			ledger.Signal(b.called)
+			b.wake()
 			return
 		}
 	}

@@ -1,142 +1,176 @@
 package callout
 
 import (
-	"bytes"
-	"cmp"
 	"context"
 	"crypto/tls"
-	"encoding/base64"
-	"encoding/json"
+	"crypto/x509"
 	"errors"
 	"fmt"
-	"html"
 	"io"
-	"mime"
 	"net"
 	"net/http"
-	"net/smtp"
-	"net/textproto"
 	"net/url"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
+	"golang.org/x/text/encoding/simplifiedchinese"
+
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
 )
 
 const patience = 10 * time.Second // with a gateway, for one message
 
-// Message is one to one telephone.
+// Message goes to one telephone, or to the group.
 type Message struct {
 	ID   string // the same when it is sent again
 	Way  string
 	To   string
 	Text string
+
+	Mentions   []string // the telephones that a post to the group calls on
+	ForCitizen bool     // it takes the citizens' template
+	At         time.Time
+	// These fill the variables of a template.
+	Organisation, Village, Reason, DutyPhone string
 }
 
-// Carrier takes messages out of the house. Its errors name no telephone.
-type Carrier interface {
-	Send(context.Context, Message) error
+// carrier sends one message through one provider.
+type carrier struct {
+	GatewayProvider
+	root string // PEM that vouches for the provider
+	slot string // of the SIM card, in a gateway that has several
 }
 
-// poster posts to an address: a message as JSON, or filled into what that gateway wants.
-type poster struct {
-	address, body string
-	Gateway
+// notSent says why a message did not leave.
+type notSent struct {
+	advice domain.Text // what it means; empty if the box does not know
+	detail string      // the provider's words, or the network's
 }
 
-func (p poster) Send(ctx context.Context, m Message) error {
-	media, body := filled(p.body, m)
-	request, err := http.NewRequestWithContext(ctx, http.MethodPost, p.address, strings.NewReader(body))
-	if err != nil {
-		return err
+func (e *notSent) Error() string { return e.text().EN }
+
+func (e *notSent) text() domain.Text {
+	if e.advice.ZH == "" {
+		return domain.Text{ZH: e.detail, EN: e.detail}
 	}
-	request.Header.Set("Content-Type", media)
-	request.Header.Set("Idempotency-Key", m.ID)
-	if p.User != "" {
-		request.SetBasicAuth(p.User, p.Secret)
-	} else if p.Secret != "" {
-		request.Header.Set("Authorization", "Bearer "+p.Secret)
+	return domain.Text{ZH: e.advice.ZH + "（" + e.detail + "）", EN: e.advice.EN + " (" + e.detail + ")"}
+}
+
+// send returns the provider's answer. Neither that nor the error holds a telephone number or a secret.
+func (c carrier) send(ctx context.Context, m Message) (string, *notSent) {
+	kind, known := presets[c.Preset]
+	if !known { // The county's box may run a later release.
+		return "", &notSent{domain.Text{ZH: "本机还不支持这种发送方式，请升级", EN: "this box needs an upgrade to send that way"}, c.Preset}
 	}
-	// The transport itself: no proxy, and no redirect that would carry the secret elsewhere.
-	answer, err := (&http.Transport{TLSClientConfig: p.trust(""), DisableKeepAlives: true}).RoundTrip(request)
-	if err != nil {
-		return err
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	answer, err := kind.send(c, ctx, m)
+	if err == nil {
+		return c.masked(answer), nil
 	}
-	defer answer.Body.Close()
-	said, err := io.ReadAll(io.LimitReader(answer.Body, 1<<16))
+	var failed *notSent
+	if !errors.As(err, &failed) {
+		failed = &notSent{adviceOn(err), err.Error()}
+	}
+	return "", &notSent{failed.advice, c.masked(failed.detail)}
+}
+
+func adviceOn(err error) domain.Text {
+	var certificate *tls.CertificateVerificationError
+	var network net.Error
 	switch {
-	case answer.StatusCode/100 != 2:
-		return fmt.Errorf("HTTP %d", answer.StatusCode)
-	case err != nil:
-		return err
+	case errors.As(err, &certificate):
+		return domain.Text{ZH: "对方的证书不可信，请填写它的根证书", EN: "its certificate is not trusted; enter its root certificate"}
+	case errors.As(err, &network):
+		return domain.Text{ZH: "连不上或没有答复，请检查地址和线路", EN: "it does not answer; check the address and the line"}
 	}
-	refusal := integration.RefusalIn(said)
-	switch {
-	case p.Success != "" && bytes.Contains(said, []byte(p.Success)), p.Success == "" && refusal == nil:
-		return nil
-	case refusal != nil:
-		return fmt.Errorf("HTTP %d, %s", answer.StatusCode, p.reason(refusal.Code+" "+refusal.Message))
-	}
-	return fmt.Errorf("HTTP %d without %q", answer.StatusCode, p.Success)
+	return domain.Text{}
 }
 
 var longNumber = regexp.MustCompile(`\d{7,}`)
 
-// reason returns a gateway's own words without telephone numbers and the secret.
-func (p poster) reason(said string) string {
-	if p.Secret != "" {
-		said = strings.ReplaceAll(said, p.Secret, "***")
-	}
-	return integration.Plain(longNumber.ReplaceAllString(said, "***"), 200)
-}
+const longestAnswer = 300 // characters that are shown
 
-// filled escapes the values as the template's first character asks: JSON, XML or a form.
-func filled(template string, m Message) (media, body string) {
-	template = cmp.Or(strings.TrimSpace(template), `{"id":"{id}","way":"{way}","to":"{to}","text":"{text}"}`)
-	media, escape := "application/x-www-form-urlencoded", url.QueryEscape
-	switch template[0] {
-	case '<':
-		media, escape = "text/xml", html.EscapeString
-	case '{', '[':
-		media, escape = "application/json", func(s string) string {
-			quoted, _ := json.Marshal(s) // a string always is
-			return string(quoted[1 : len(quoted)-1])
+// masked returns a provider's words on one line, without telephone numbers and secrets.
+func (c carrier) masked(said string) string {
+	for _, secret := range []string{c.Secret, c.Token} {
+		if secret == "" {
+			continue
+		}
+		for _, form := range []string{secret, url.QueryEscape(secret), inAddress(secret), inJSON(secret), inXML(secret)} {
+			said = strings.ReplaceAll(said, form, "***")
 		}
 	}
-	return media, strings.NewReplacer("{id}", escape(m.ID), "{way}", escape(m.Way), "{to}", escape(m.To),
-		"{text}", escape(m.Text)).Replace(template)
+	return integration.Plain(longNumber.ReplaceAllString(strings.Join(strings.Fields(said), " "), "***"), longestAnswer)
 }
 
-// mailer writes to a gateway that makes a message or a call of a mail.
-type mailer struct {
-	server  *url.URL
-	mailbox string // with {to}
-	Gateway
+func (c carrier) trust(server string) *tls.Config {
+	config := &tls.Config{ServerName: server, MinVersion: tls.VersionTLS12}
+	if c.root == "" {
+		return config
+	}
+	config.RootCAs = x509.NewCertPool()
+	if c.Preset == presetAliyun || c.Token != "" { // The root of a gateway in the house must not shut out a cloud.
+		if public, err := x509.SystemCertPool(); err == nil {
+			config.RootCAs = public
+		}
+	}
+	config.RootCAs.AppendCertsFromPEM([]byte(c.root))
+	return config
 }
 
-func (s mailer) Send(ctx context.Context, m Message) error {
-	client, err := s.dial(ctx)
+// httpAnswer is what a provider said to a request.
+type httpAnswer struct {
+	status int
+	body   string
+}
+
+func (a httpAnswer) String() string {
+	return strings.TrimSpace(fmt.Sprintf("HTTP %d %s", a.status, a.body))
+}
+
+// verdict ends a send. The status must be 2xx, and taken says whether the body reports success.
+func (a httpAnswer) verdict(taken bool, advice domain.Text) (string, error) {
+	if taken && a.status/100 == 2 {
+		return a.String(), nil
+	}
+	if advice.ZH == "" && (a.status == http.StatusUnauthorized || a.status == http.StatusForbidden) {
+		advice = wrongAccount
+	}
+	return "", &notSent{advice, a.String()}
+}
+
+// Advice that several providers share.
+var (
+	wrongAccount = domain.Text{ZH: "账号或密码不对，或没有权限", EN: "the account or its password is wrong, or it lacks the right"}
+	wrongSign    = domain.Text{ZH: "短信签名不对，或还没有通过审核", EN: "the sender's signature is wrong or not approved"}
+	tooOften     = domain.Text{ZH: "发得太频繁，对方暂时不收", EN: "it takes no more for now, because too much was sent"}
+)
+
+// exchange makes one request. It uses no proxy and follows no redirect, which would carry the secret elsewhere.
+func (c carrier) exchange(ctx context.Context, method, address string, header http.Header, body string) (httpAnswer, error) {
+	request, err := http.NewRequestWithContext(ctx, method, address, strings.NewReader(body))
 	if err != nil {
-		return err
+		return httpAnswer{}, err
 	}
-	defer client.Close()
-	to := strings.ReplaceAll(s.mailbox, "{to}", m.To)
-	if err = client.Mail(s.From); err == nil {
-		err = client.Rcpt(to)
+	request.Header = header
+	answer, err := (&http.Transport{TLSClientConfig: c.trust(""), DisableKeepAlives: true}).RoundTrip(request)
+	if err != nil {
+		return httpAnswer{}, err
 	}
-	if err == nil {
-		err = s.write(client, to, m)
+	defer answer.Body.Close()
+	said, err := io.ReadAll(io.LimitReader(answer.Body, 1<<16))
+	if err == nil && !utf8.Valid(said) { // Older gateways answer in GBK.
+		said, err = simplifiedchinese.GB18030.NewDecoder().Bytes(said)
 	}
-	var refused *textproto.Error
-	if errors.As(err, &refused) {
-		return fmt.Errorf("SMTP %d", refused.Code) // its words repeat the mailbox
-	}
-	if err == nil {
-		_ = client.Quit() // the message is taken
-	}
-	return err
+	return httpAnswer{answer.StatusCode, string(said)}, err
+}
+
+func jsonHeader() http.Header {
+	return http.Header{"Content-Type": {"application/json; charset=utf-8"}}
 }
 
 func digit(r rune) rune {
@@ -144,44 +178,4 @@ func digit(r rune) rune {
 		return -1
 	}
 	return r
-}
-
-func (s mailer) dial(ctx context.Context) (*smtp.Client, error) {
-	host, sealed := s.server.Hostname(), s.server.Scheme == "smtps"
-	port := cmp.Or(s.server.Port(), map[bool]string{false: "25", true: "465"}[sealed])
-	line, err := new(net.Dialer).DialContext(ctx, "tcp", net.JoinHostPort(host, port))
-	if err != nil {
-		return nil, err
-	}
-	plain := line
-	context.AfterFunc(ctx, func() { _ = plain.Close() }) // ends whatever waits on it
-	if sealed {
-		line = tls.Client(line, s.trust(host))
-	}
-	client, err := smtp.NewClient(line, host)
-	if err != nil {
-		return nil, err
-	}
-	if offered, _ := client.Extension("STARTTLS"); offered && !sealed {
-		err = client.StartTLS(s.trust(host))
-	}
-	if err == nil && s.User != "" {
-		err = client.Auth(smtp.PlainAuth("", s.User, s.Secret, host)) // which refuses an open line
-	}
-	return client, err
-}
-
-func (s mailer) write(client *smtp.Client, to string, m Message) error {
-	w, err := client.Data()
-	if err != nil {
-		return err
-	}
-	mail := fmt.Sprintf("From: %s\r\nTo: %s\r\nSubject: %s\r\nDate: %s\r\nMessage-ID: <%s@fengqiao.invalid>\r\nMIME-Version: 1.0\r\n"+
-		"Content-Type: text/plain; charset=utf-8\r\nContent-Transfer-Encoding: base64\r\n\r\n",
-		s.From, to, mime.BEncoding.Encode("utf-8", "紧急召集"), time.Now().Format(time.RFC1123Z), m.ID)
-	for part := range slices.Chunk([]byte(m.Text), 57) { // 76 letters a line
-		mail += base64.StdEncoding.EncodeToString(part) + "\r\n"
-	}
-	_, err = io.WriteString(w, mail)
-	return errors.Join(err, w.Close())
 }

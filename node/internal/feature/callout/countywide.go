@@ -20,6 +20,7 @@ func (b *Callouts) countyGateway() countywide.Definition {
 				return nil, err
 			}
 			g.Replies = false // The gateway brings them to the county's box, which does not know a township's call-outs.
+			g.Group = nil     // Each township has its own.
 			return json.Marshal(g)
 		},
 		HasOwn: func(tenant string) (bool, error) {
@@ -34,21 +35,31 @@ func (b *Callouts) countyGateway() countywide.Definition {
 			return strings.Join(slices.Compact(g.servers()), ", ")
 		},
 		Changed: func() error {
-			b.trouble.Store(nil)
+			b.troubles.Clear()
 			return nil
 		},
 	}
 }
 
-// gateway is the one in force for a tenant: the county's or its own.
+// gatewayFor returns the settings by which a way is sent. The group is always the tenant's own, with its own root certificate.
+func (b *Callouts) gatewayFor(tenant, way string) (Gateway, error) {
+	if way == wayGroup {
+		return b.ownGateway(tenant)
+	}
+	return b.gateway(tenant)
+}
+
+// gateway is the one in force for a tenant: the county's or its own, with its own group.
 func (b *Callouts) gateway(tenant string) (g Gateway, err error) {
 	value, err := b.county.ValueFor(tenant)
 	if err != nil {
 		return g, err
 	}
-	if value == nil {
-		return b.ownGateway(tenant)
+	own, err := b.ownGateway(tenant)
+	if value == nil || err != nil {
+		return own, err
 	}
 	err = json.Unmarshal(value, &g)
+	g.Group = own.Group
 	return g, err
 }

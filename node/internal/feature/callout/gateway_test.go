@@ -2,10 +2,11 @@ package callout
 
 import (
 	"encoding/json"
-	"net"
-	"net/textproto"
+	"errors"
 	"strings"
 	"testing"
+
+	"github.com/fengqiao/fengqiao/node/internal/errs"
 )
 
 // TestStoredSample: a gateway as it stands in journals keeps every name.
@@ -25,35 +26,144 @@ func TestWordsStayWords(t *testing.T) {
 	for template, want := range map[string]string{
 		`{"t":"{text}"}`: `{"t":"\"\u003c\u0026{to}"}`, `<t>{text}</t>`: `<t>&#34;&lt;&amp;{to}</t>`, `t={text}`: `t=%22%3C%26%7Bto%7D`,
 	} {
-		if _, got := filled(template, Message{To: "1", Text: `"<&{to}`}); got != want {
+		if _, got := (carrier{GatewayProvider: GatewayProvider{Template: template}}).body(Message{To: "1", Text: `"<&{to}`}); got != want {
 			t.Errorf("%s: %s", template, got)
 		}
 	}
 }
 
-// TestRefusedMailNamesNoTelephone: what a gateway answered stands in the box's state.
-func TestRefusedMailNamesNoTelephone(t *testing.T) {
-	server, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
+const storedProviders = `{"sms":{"provider":{"preset":"mas","address":"https://example.org/sms/submit","account":"a","secret":"s",` +
+	`"company":"c","sign":"S","callout":{"code":"T1","text":"${why}","variables":[{"name":"why","means":"reason"}]},` +
+	`"citizen":{"code":"T2"}}},` +
+	`"voice":{"provider":{"preset":"post","address":"https://example.org/{to}","template":"{reason}","from":"f","success":"OK",` +
+	`"slots":"1,2","caller":"0575"}},"group":{"preset":"dingtalk","address":"https://example.org/robot/send","secret":"SEC","token":"t"}}`
+
+func TestStoredSampleOfProviders(t *testing.T) {
+	for stored, into := range map[string]any{storedProviders: new(Gateway), `{"at":1798400000000,"people":[0,2]}`: new(groupPost)} {
+		if err := json.Unmarshal([]byte(stored), into); err != nil {
+			t.Fatal(err)
+		}
+		if again, err := json.Marshal(into); err != nil || string(again) != stored {
+			t.Errorf("%s, %v", again, err)
+		}
+	}
+	for _, name := range strings.Fields("yeastar openvox kannel mas aliyun get post mail dingtalk wecom") {
+		if presets[name].send == nil {
+			t.Errorf("the preset %s is gone", name)
+		}
+	}
+}
+
+func settings(t *testing.T, text string) (g Gateway) {
+	t.Helper()
+	if err := json.Unmarshal([]byte(text), &g); err != nil {
 		t.Fatal(err)
 	}
-	defer server.Close()
-	go func() {
-		line, err := server.Accept()
-		if err != nil {
-			return
+	return g
+}
+
+// saved does to a request what the route does.
+func saved(t *testing.T, was Gateway, request string) (Gateway, error) {
+	t.Helper()
+	g := settings(t, request)
+	if err := g.keepSecrets(was); err != nil {
+		return g, err
+	}
+	return g.stored(), g.check()
+}
+
+// TestEarlierReleaseSendsRightlyOrNothing reads what is stored as release de1ca4a5 does after an upgrade is taken back.
+func TestEarlierReleaseSendsRightlyOrNothing(t *testing.T) {
+	type way struct{ Address, Template string }
+	type earlier struct {
+		SMS, Voice   way
+		User, Secret string
+	}
+	for request, want := range map[string]earlier{
+		storedProviders: {},
+		`{"sms":{"provider":{"preset":"kannel","address":"http://k","account":"u","secret":"s"}}}`: {},
+		`{"sms":{"provider":{"preset":"get","address":"http://g/?n={to}&t={text}"}}}`:              {},
+		`{"sms":{"address":"http://a/{to}"},"secret":"s"}`:                                         {},
+		`{"sms":{"address":"http://a","template":"n={to}&t={text}&p={secret}"},"secret":"s"}`:      {},
+		`{"sms":{"provider":{"preset":"post","address":"http://a","template":"n={to}&t={text}","account":"u","secret":"s"}}}`: {
+			SMS: way{"http://a", "n={to}&t={text}"}, User: "u", Secret: "s"},
+		`{"sms":{"provider":{"preset":"post","address":"http://a","secret":"s"}},` +
+			`"voice":{"provider":{"preset":"post","address":"http://b","secret":"other"}}}`: {SMS: way{Address: "http://a"}, Secret: "s"},
+	} {
+		g, err := saved(t, Gateway{}, request)
+		text, _ := json.Marshal(g)
+		var got earlier
+		if err = errors.Join(err, json.Unmarshal(text, &got)); err != nil || got != want {
+			t.Errorf("%s: %+v, %v", request, got, err)
 		}
-		defer line.Close()
-		talk := textproto.NewConn(line)
-		for answer := "220"; talk.PrintfLine("%s go on", answer) == nil; {
-			asked, _ := talk.ReadLine()
-			if answer = "250"; strings.HasPrefix(asked, "RCPT") {
-				answer = "550 " + asked
+		if asked := settings(t, request); len(g.allWays()) != len(asked.allWays()) || g.provider("sms").Secret != asked.provider("sms").Secret {
+			t.Errorf("%s is stored as %s", request, text)
+		}
+	}
+}
+
+func TestSecretsStayWithTheirServer(t *testing.T) {
+	was, err := saved(t, Gateway{}, `{"sms":{"address":"http://a/sms"},"user":"u","secret":"word-1",`+
+		`"group":{"preset":"dingtalk","address":" https://d/robot/send?access_token=word-2 ","secret":"word-3"}}`)
+	shown, _ := json.Marshal(was.shown())
+	if err != nil || strings.Contains(string(shown), "word-") || strings.Count(string(shown), `"has_secret":true`) != 2 {
+		t.Fatalf("%s, %v", shown, err)
+	}
+	if g, err := saved(t, was, string(shown)); err != nil || g.Secret != "word-1" || g.Group.Token != "word-2" || g.Group.Secret != "word-3" {
+		t.Errorf("saving what was shown: %+v, %v", g, err)
+	}
+	g, err := saved(t, was, `{"sms":{"provider":{"preset":"post","address":"http://a/other","account":"u"}},`+
+		`"voice":{"provider":{"preset":"post","address":"http://b"}},"group":{"preset":"dingtalk","address":"https://d/s?access_token=new"}}`)
+	if err != nil || g.provider("sms").Secret != "word-1" || g.provider("voice").Secret != "" || g.Group.Secret != "" {
+		t.Errorf("%+v, %v", g, err)
+	}
+	for _, moved := range []string{
+		`{"sms":{"provider":{"preset":"post","address":"http://b","account":"u"}}}`,
+		`{"sms":{"provider":{"preset":"kannel","address":"http://a","account":"u"}}}`,
+		`{"group":{"preset":"dingtalk","address":"https://elsewhere/robot/send"}}`,
+	} {
+		if _, err := saved(t, was, moved); err == nil {
+			t.Errorf("%s was taken without its secret", moved)
+		}
+	}
+}
+
+func TestWrongSettingsNameTheirField(t *testing.T) {
+	const account = `"address":"https://a/sms/submit","account":"u","secret":"s"`
+	const aliyun = `"preset":"aliyun","sign":"S",` + account
+	for provider, field := range map[string]string{
+		`"preset":"dingtalk",` + account:                                                                 "preset",
+		`"preset":"kannel","address":"192.168.1.9","account":"u","secret":"s"`:                           "address",
+		`"preset":"yeastar","slots":"一",` + account:                                                      "slots",
+		`"preset":"get","address":"http://a/?n={to}"`:                                                    "address",
+		`"preset":"get","address":"http://{to}/?t={text}"`:                                               "address",
+		`"preset":"get","address":"http://a/?n={to}&t={text}&p={pasword}"`:                               "address",
+		`"preset":"get","address":"http://a/?n={to}&t={text}&p={secret}"`:                                "secret",
+		`"preset":"mas","sign":"S",` + account:                                                           "company",
+		aliyun:                                                                                           "callout/code",
+		aliyun + `,"callout":{"code":"T","text":"请到场"}`:                                                  "callout/variables",
+		aliyun + `,"callout":{"code":"T","text":"${a}${b}","variables":[{"name":"a","means":"reason"}]}`: "callout/variables",
+	} {
+		var wrong *errs.InputError
+		_, err := saved(t, Gateway{}, `{"sms":{"provider":{`+provider+`}}}`)
+		if !errors.As(err, &wrong) || len(wrong.Fields) != 1 || wrong.Fields[0].Path != "sms/provider/"+field {
+			t.Errorf("%s: %v", provider, err)
+		}
+	}
+}
+
+func TestReplies(t *testing.T) {
+	for want, texts := range map[string][]string{
+		acknowledged: {"收到", " 收到！", "好的，收到。", "已收到，谢谢", "ＯＫ", "收到👌"},
+		"coming":     {"1", "１。", "1#", "收到，马上到", "1 马上到", "我马上就到"},
+		"there":      {"2", "已到", "收到 已到现场", "到了"},
+		"cannot":     {"3", "收到，去不了", "收到但是我来不了", "到不了"},
+		"":           {"", "啥", "没收到", "收到？", "还没到", "12", "马上到不了", "收到，在外地", "谢谢", "不好", "到了吗"},
+	} {
+		for _, text := range texts {
+			if got := readReply(text); got != want {
+				t.Errorf("%q is read as %q, not %q", text, got, want)
 			}
 		}
-	}()
-	g := Gateway{SMS: GatewayWay{"smtp://" + server.Addr().String(), "{to}@example.org"}, From: "box@example.org"}
-	if err := g.carrier("sms").Send(t.Context(), Message{To: "13900000001"}); err == nil || err.Error() != "SMTP 550" {
-		t.Error(err)
 	}
 }

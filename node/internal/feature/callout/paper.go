@@ -16,7 +16,8 @@ import (
 )
 
 var words = map[string]string{
-	muster.Page: "页面响铃", muster.SMS: "短信", muster.Voice: "语音电话", muster.Coming: "马上到", muster.There: "已到", muster.Cannot: "去不了",
+	muster.Page: "页面响铃", muster.SMS: "短信", muster.Voice: "语音电话", wayGroup: "群消息",
+	muster.Coming: "马上到", muster.There: "已到", muster.Cannot: "去不了",
 }
 
 // paper is the report of a call-out or a drill. It is written from what happened; nobody types it.

@@ -4,15 +4,10 @@ import (
 	"cmp"
 	"context"
 	"net/http"
-	"strings"
-
-	"golang.org/x/text/unicode/norm"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
-	"github.com/fengqiao/fengqiao/node/internal/incident"
-	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/muster"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -38,12 +33,6 @@ type CalloutAnswer struct {
 	At     int64  `json:"at,omitempty" minimum:"0"` // Unix ms; none is now
 }
 
-// CalloutReply is what somebody wrote or pressed on their telephone: 1 coming, 2 there, 3 cannot.
-type CalloutReply struct {
-	Phone string `json:"phone" required:"true" maxLength:"30"`
-	Text  string `json:"text" required:"true" maxLength:"500"`
-}
-
 func (b *Callouts) routes() []route.Route {
 	return []route.Route{
 		route.New(route.Route{Right: route.Desk, Method: route.Get, Path: "/callouts", ID: "listCallouts",
@@ -62,8 +51,6 @@ func (b *Callouts) routes() []route.Route {
 			Summary: "Call nobody further"}, route.About(b.end)),
 		route.New(route.Route{Right: route.Desk, Method: route.Get, Path: "/callouts/:id/paper", ID: "printCallout", Answers: "text/html",
 			Summary: "Its report"}, route.About(b.paper)),
-		integration.Route(b.integrations, integration.Calls, route.Route{Method: route.Post, Path: "/door/replies", ID: "replyToCallout",
-			Summary: "What somebody replied to the message or the call of a call-out"}, b.reply),
 	}
 }
 
@@ -156,41 +143,4 @@ func (b *Callouts) end(c *route.Call, id envelope.RecordID, _ route.None) (Callo
 		return Callout{}, err
 	}
 	return b.show(c.Caller, r)
-}
-
-// CalloutReplied says how many call-outs a reply answered.
-type CalloutReplied struct {
-	Answered int `json:"answered"`
-}
-
-var replies = map[string]string{
-	"1": muster.Coming, "马上到": muster.Coming, "2": muster.There, "已到": muster.There, "3": muster.Cannot, "去不了": muster.Cannot,
-}
-
-// reply answers every call-out to which the owner of the telephone was called.
-func (b *Callouts) reply(c integration.Call, in CalloutReply) (out CalloutReplied, err error) {
-	answer := replies[strings.Trim(norm.NFKC.String(in.Text), " \r\n.。#")]
-	if answer == "" {
-		return out, errs.Wrong("text", "unknown_code", "应答是 1、2 或 3", "An answer is 1, 2 or 3.")
-	}
-	running, err := incident.Of(b.app).CallOuts(c.System.Tenant)
-	for _, r := range running {
-		for _, p := range muster.Of(r).People {
-			who, unread := b.contact(Gateway{}, p.ID)
-			if err = cmp.Or(err, unread); p.Called == 0 || !samePhone(who.Phone, in.Phone) {
-				continue
-			}
-			if out.Answered++; p.Answer != answer {
-				err = cmp.Or(err, b.noteAnswer(c.Context, b.app.Commands.SystemCaller(r.Custodian), r.ID, p.ID, CalloutAnswer{Answer: answer}))
-			}
-		}
-	}
-	return out, err
-}
-
-// samePhone: gateways write a number with the country before it.
-func samePhone(known, told string) bool {
-	known, told = strings.Map(digit, known), strings.TrimLeft(strings.Map(digit, norm.NFKC.String(told)), "0")
-	known = strings.TrimLeft(known, "0")
-	return known != "" && (told == known || told == "86"+known)
 }

@@ -48,7 +48,7 @@ type Callable struct {
 	Unit   string   `json:"unit"`
 	Office string   `json:"office"`
 	Phone  string   `json:"phone,omitempty"`
-	Ways   []string `json:"ways"` // page while one is open, sms, voice; with none somebody has to telephone
+	Ways   []string `json:"ways"` // page while one is open, sms, voice, group; with none somebody has to telephone
 }
 
 // Called is one with what came of calling them.
@@ -63,7 +63,7 @@ type Called struct {
 
 // CalledTry is one by one way.
 type CalledTry struct {
-	Way    string `json:"way" enum:"page,sms,voice"`
+	Way    string `json:"way" enum:"page,sms,voice,group"`
 	At     int64  `json:"at"`
 	Failed bool   `json:"failed,omitempty"`
 }
@@ -116,7 +116,7 @@ func (b *Callouts) describe(g Gateway, id string) Callable {
 		out.Ways = append(out.Ways, muster.Page)
 	}
 	if out.Phone != "" {
-		out.Ways = append(out.Ways, g.ways()...)
+		out.Ways = append(out.Ways, g.allWays()...)
 	}
 	return out
 }
@@ -179,6 +179,9 @@ func (b *Callouts) show(c policy.Caller, r *domain.Record) (out Callout, err err
 			one.Tries = append(one.Tries, CalledTry(t))
 		}
 		out.People = append(out.People, one)
+	}
+	if err := b.addGroupTries(r, out.People); err != nil {
+		return out, err
 	}
 	for _, team := range m.Spent(b.integrations.Now().UnixMilli()) {
 		out.Lacking = append(out.Lacking, b.app.Node.Policy().Name(team.Unit))

@@ -8,13 +8,15 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/muster"
 )
 
-// HasSMS reports whether a tenant has a gateway for text messages.
+// HasSMS reports whether a tenant has a gateway that takes text messages to citizens.
 func (b *Callouts) HasSMS(tenant string) (bool, error) {
 	g, err := b.gateway(tenant)
-	return g.SMS.Address != "", err
+	p := g.provider(muster.SMS)
+	return p != nil && p.reachesCitizens(), err
 }
 
-// SendSMS sends one text message for another feature. It returns jobs.ErrNotYet while the send gate holds its cause.
+// SendSMS tells a citizen that there is an answer: by the text, or by the template that the provider has approved for that.
+// It returns jobs.ErrNotYet while the send gate holds its cause, or the provider takes no more.
 func (b *Callouts) SendSMS(ctx context.Context, tenant, id, phone, text string, cause envelope.OpID) error {
 	hold, err := b.integrations.SendHold(tenant)
 	if err != nil {
@@ -27,5 +29,17 @@ func (b *Callouts) SendSMS(ctx context.Context, tenant, id, phone, text string, 
 	if err != nil {
 		return err
 	}
-	return b.send(ctx, g, Message{ID: id, Way: muster.SMS, To: phone, Text: text})
+	if p := g.provider(muster.SMS); p == nil || !p.reachesCitizens() {
+		return jobs.ErrNotYet // The settings have just changed, and the caller will ask HasSMS again.
+	}
+	through, ready := b.pacer.take(g, muster.SMS, b.integrations.Now())
+	if !ready {
+		return jobs.ErrNotYet
+	}
+	m := b.messageFrom(tenant)
+	m.ID, m.Way, m.To, m.Text, m.Reason, m.ForCitizen = id, muster.SMS, phone, text, "有了新答复", true
+	if _, lost := b.send(ctx, through, m); lost != nil {
+		return lost
+	}
+	return nil
 }

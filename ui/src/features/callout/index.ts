@@ -19,9 +19,9 @@ export const pages: Page[] = [
     at: ['systems'],
     order: 2,
     initials: 'dxyywg',
-    also: 'sms',
+    also: 'sms 钉钉 企业微信 阿里云 云MAS',
     may: (session) => session.has('system_admin'),
     manual: 'callout#the-gateway',
-    view: () => import('./GatewayView.vue'),
+    view: () => import('./gateway/GatewayView.vue'),
   },
 ]
