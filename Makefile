@@ -169,12 +169,13 @@ bin/bench: $(BIN) $(shell git ls-files packaging/bench 2>/dev/null)
 BENCH ?= tmp/bench
 
 JUDGES := khal slapd sip-tester poppler-utils poppler-data ruby ruby-httparty ruby-rspec libmoo-perl libmoox-types-mooselike-perl \
-	libxml-simple-perl libwww-perl libdatetime-format-w3cdtf-perl libpath-tiny-perl libtry-tiny-perl kannel kannel-extras python3-aiosmtpd
+	libxml-simple-perl libwww-perl libdatetime-format-w3cdtf-perl libpath-tiny-perl libtry-tiny-perl kannel kannel-extras python3-aiosmtpd \
+	mosquitto mosquitto-clients
 
 # OPEN311_VALIDATOR and FIXMYSTREET name checkouts of SeeClickFix/open311-validator and mysociety/fixmystreet
 judges: build setup-e2e ## what others judge, fetched for it: the public window, the door for machines, gateways, PDF/A
 	@dpkg -s $(JUDGES) >/dev/null 2>&1 || DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $(JUDGES) >/dev/null
-	cd packaging/judges && npm ci --silent --ignore-scripts && node door.mjs && node gateway.mjs && node window.mjs
+	cd packaging/judges && npm ci --silent --ignore-scripts && node door.mjs && node gateway.mjs && node mqtt.mjs && node window.mjs
 	packaging/judges/pdfa.sh
 
 bench: bin/bench setup-e2e ## durable creates beside PocketBase, accepted to drawn, packages; figures go to packaging/bench/README.md

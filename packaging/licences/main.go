@@ -133,7 +133,7 @@ func group(parts []part) (texts []text, err error) {
 	return texts, nil
 }
 
-var noticeName = regexp.MustCompile(`(?i)^(licen[cs]e|notice|copying|patents)([-.][^/]*)?$`)
+var noticeName = regexp.MustCompile(`(?i)^(licen[cs]e|notice|copying|patents|edl)([-.][^/]*)?$`)
 
 var errNoNotice = errors.New("no licence was found")
 

@@ -1,4 +1,5 @@
 // Other systems: the administrator connects them, a leader agrees, the desk works on what they bring.
+import { signalTests } from './signals.mjs'
 import { assert, person, until } from './kit.mjs'
 
 export async function doorTests({ url, context, signIn, test }) {
@@ -129,6 +130,7 @@ export async function doorTests({ url, context, signIn, test }) {
     await duty.getByRole('button', { name: '起草给群众的预警' }).click()
     await duty.getByRole('heading', { name: /枫源村水位黄色预警/ }).waitFor()
   })
+  await signalTests({ url, context, test, admin, duty, desk, connect })
   await admin.context().close()
   await duty.context().close()
 }

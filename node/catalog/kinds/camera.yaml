@@ -1,8 +1,8 @@
 # 公共视频点位: where a camera stands and whose it is. Its picture is opened for a
 # matter, and the opening is written down; nothing is kept or recognised here.
 id: camera
-version: 1
-level: 2
+version: 2
+level: 3
 title: {zh: 公共视频点位, en: Public cameras}
 family: register
 readers: [grid_member, village_cadre, mediator, station_officer, duty_officer, leader, justice_officer, petition_officer]
@@ -27,6 +27,7 @@ fields:
   - {key: unit, title: {zh: 管理单位, en: Run by}, type: text, sensitivity: team, max: 80, required: true}
   - {key: phone, title: {zh: 管理单位电话, en: Telephone}, type: text, sensitivity: identity, mask: phone, max: 20, required: true}
   - {key: link, title: {zh: 画面地址（http 开头）, en: Address of the picture}, type: text, sensitivity: secret, max: 500}
+  - {key: snapshot, title: {zh: 抓图地址（供大屏显示）, en: Snapshot address for the wall}, type: text, sensitivity: secret, max: 500}
   - {key: remark, title: {zh: 备注, en: Remark}, type: text, sensitivity: team, max: 500, lines: 3}
 
 states:

@@ -62,6 +62,8 @@ tables:
       - {code: to_publish, zh: 待批准向群众公开, en: To be approved for the public}
       - {code: silent, zh: 感知设备没有信号, en: A device is silent}
       - {code: sensor_test, zh: 感知设备测试告警, en: Test of a device}
+      - {code: sensor_fault, zh: 感知设备读数不合理，请核实, en: "A device's reading is implausible, check it"}
+      - {code: sensor_late, zh: 感知设备补报了超过预警值的读数，请核实, en: "A reading beyond a threshold arrived late, check it"}
       - {code: outer_added, zh: 来源系统补充了情况, en: The source added something}
       - {code: graver, zh: 预警或紧急程度升级, en: The warning level or urgency rose}
       - {code: input_refused, zh: 外部系统发来的内容被拒收，请查看“外部系统”, en: "A request of another system was refused, see Other systems"}

@@ -217,7 +217,7 @@ func (in Intake) followLevel(event *domain.Record, e Escalation, drafts []*matte
 }
 
 // readingLine finds the sentence in which a device reported its level.
-var readingLine = regexp.MustCompile(`[^。\n]*达到[红橙黄蓝]色预警值[^。\n]*。?`)
+var readingLine = regexp.MustCompile(`[^。\n]*[达降]到[红橙黄蓝]色预警值[^。\n]*。?`)
 
 const longestContent = 2000 // characters
 

@@ -55,6 +55,9 @@ type SystemSettings struct {
 	Address    string   `json:"address,omitempty" maxLength:"400"` // to which it is posted
 	Sets       []string `json:"sets,omitempty" maxItems:"40"`
 
+	SignalMapping
+	Broker
+
 	SIPListen   string `json:"sip_listen,omitempty" maxLength:"60"`
 	SIPAccount  string `json:"sip_account,omitempty" maxLength:"120"` // extension@exchange, where the box registers
 	SIPPassword string `json:"sip_password,omitempty" maxLength:"120"`

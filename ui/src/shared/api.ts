@@ -53,7 +53,7 @@ async function reach(request: Request): Promise<Response> {
     request.signal.removeEventListener('abort', stop)
   }
 }
-async function readProblem(response: Response): Promise<ApiError> {
+export async function readProblem(response: Response): Promise<ApiError> {
   try {
     const p = (await response.json()) as Problem
     if (p?.detail) return new ApiError(p)

@@ -988,6 +988,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/cameras/{id}/still": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * One still picture, to try a camera's snapshot address; logged
+         * @description One still picture, to try a camera's snapshot address; logged. For duty_officer, leader.
+         */
+        get: operations["tryCamera"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/catalogue": {
         parameters: {
             query?: never;
@@ -1602,8 +1622,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * A reading, an alarm, a test, or only a sign of life of a device
-         * @description A reading, an alarm, a test, or only a sign of life of a device. For a system whose key allows it.
+         * A reading, an alarm, a test, or only a sign of life of a device; a list of them; or any JSON that is mapped
+         * @description A reading, an alarm, a test, or only a sign of life of a device; a list of them; or any JSON that is mapped. For a system whose key allows it.
          */
         post: operations["signal"];
         delete?: never;
@@ -4912,6 +4932,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/systems/{id}/signals/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * How a mapping would read the last message of a system; nothing is stored
+         * @description How a mapping would read the last message of a system; nothing is stored. For system_admin.
+         */
+        post: operations["previewSignals"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/systems/{id}/tickets": {
         parameters: {
             query?: never;
@@ -5118,6 +5158,46 @@ export interface paths {
          * @description What a wall says of itself. For duty_officer, leader, system_admin.
          */
         post: operations["wallBeat"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/wall/cameras": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The cameras near an emergency that runs, for the command room
+         * @description The cameras near an emergency that runs, for the command room. For duty_officer, leader, system_admin.
+         */
+        get: operations["listWallCameras"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/wall/cameras/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * A still picture from one of them; logged
+         * @description A still picture from one of them; logged. For duty_officer, leader, system_admin.
+         */
+        get: operations["getWallStill"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -8245,26 +8325,32 @@ export interface components {
         };
         SensorRow: {
             curve?: components["schemas"]["Curve"];
+            fault?: string;
             heard_at: number;
             id: string;
+            measured_at?: number;
             notice?: string;
             plan?: string;
             plan_title?: string;
             reading?: string;
             /** @enum {string} */
-            status: "red" | "orange" | "yellow" | "blue" | "alarm" | "silent" | "normal";
+            status: "red" | "orange" | "yellow" | "blue" | "alarm" | "fault" | "silent" | "normal";
+            sums?: string[];
             title: string;
             village: string;
             warning?: string;
         };
         SensorState: {
             curve?: components["schemas"]["Curve"];
+            fault?: string;
             heard_at: number;
             id: string;
+            measured_at?: number;
             notice?: string;
             plan?: string;
             plan_title?: string;
             reading?: string;
+            sums?: string[];
             title: string;
             warning?: string;
         };
@@ -8373,16 +8459,32 @@ export interface components {
         };
         Signal: {
             alarm?: boolean;
+            at?: string;
             device: string;
             test?: boolean;
             text?: string;
             value?: null | number;
         };
+        SignalMapping: {
+            alarm_words?: string[];
+            normal_words?: string[];
+            signal_paths?: string[];
+        };
         SignalOutcome: {
             id?: string;
             number?: string;
             /** @enum {string} */
-            outcome: "heard" | "test" | "new" | "graver" | "grouped";
+            outcome: "heard" | "test" | "new" | "graver" | "grouped" | "late" | "implausible";
+            problems?: string[];
+            refused: number;
+            taken: number;
+        };
+        SignalPreview: {
+            at: number;
+            columns: components["schemas"]["MappingColumn"][];
+            fields: components["schemas"]["MappingField"][];
+            problems: string[];
+            signals: string[];
         };
         Similar: {
             addable?: string[];
@@ -8481,18 +8583,27 @@ export interface components {
         };
         SystemSettings: {
             address?: string;
+            alarm_words?: string[];
             columns_in?: string[];
             columns_out?: string[];
             folder?: string;
             from?: string[];
             kinds?: string[];
             may: string[];
+            mqtt_address?: string;
+            mqtt_client?: string;
+            mqtt_password?: string;
+            mqtt_root?: string;
+            mqtt_topics?: string[];
+            mqtt_user?: string;
             name: string;
+            normal_words?: string[];
             noted_in?: string[];
             pace: number;
             /** @enum {string} */
             sends?: "" | "answers" | "reported" | "closed" | "changes";
             sets?: string[];
+            signal_paths?: string[];
             sip_account?: string;
             sip_auth_name?: string;
             sip_listen?: string;
@@ -8770,6 +8881,14 @@ export interface components {
             layout?: string;
             tried?: number;
             version?: string;
+        };
+        WallCamera: {
+            distance: number;
+            id: string;
+            name: string;
+        };
+        WallCameras: {
+            items: components["schemas"]["WallCamera"][];
         };
         WallCards: {
             name: string;
@@ -11378,6 +11497,41 @@ export interface operations {
             };
             401: components["responses"]["401"];
             403: components["responses"]["403"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    tryCamera: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/jpeg": string;
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {
@@ -20169,6 +20323,53 @@ export interface operations {
             };
         };
     };
+    previewSignals: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SignalMapping"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignalPreview"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     listTicketBatches: {
         parameters: {
             query?: never;
@@ -20682,6 +20883,79 @@ export interface operations {
             413: components["responses"]["413"];
             422: components["responses"]["422"];
             429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listWallCameras: {
+        parameters: {
+            query: {
+                record: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WallCameras"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getWallStill: {
+        parameters: {
+            query: {
+                record: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/jpeg": string;
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            422: components["responses"]["422"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {

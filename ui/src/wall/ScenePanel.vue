@@ -2,6 +2,8 @@
 // An emergency in people: who is hurt, who is coming, and what it looks like there.
 import { computed, inject } from 'vue'
 import { serverNow } from '../shared/live'
+import { cameras } from './cameras'
+import CameraStill from './CameraStill.vue'
 import { t } from './i18n'
 import { feedKey } from './keys'
 import { when } from './text'
@@ -20,6 +22,7 @@ const near = computed(() => data.outlook?.marks.filter((m) => m.village && m.vil
         v-if="data.incident.picture" :key="data.incident.picture" :src="`/api/v1/wall/picture?record=${data.incident.picture}`"
         :alt="t('wall.scene.picture')"
       >
+      <CameraStill v-for="c in cameras" :id="c.id" :key="c.id" :name="c.name" :record="data.incident.id" />
       <div v-if="people.length" class="counts">
         <h2>{{ t('wall.running.people') }} {{ data.incident.counted_at ? when(data.incident.counted_at, serverNow) : '' }}</h2>
         <p v-for="p in people" :key="p.key" :class="{ red: p.key !== 'moved' }"><b>{{ p.n }}</b>{{ p.title }}</p>

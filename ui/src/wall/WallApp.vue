@@ -4,6 +4,7 @@ import { countdown, hourMinute, lang } from '../shared/i18n'
 import { connected, line, notice, ring, serverNow } from '../shared/live'
 import AlarmBanner from './AlarmBanner.vue'
 import { muted, useBell } from './bell'
+import { cameras, followCameras } from './cameras'
 import { isNight, lightAt, sweeps, useCare } from './care'
 import { useBeat, useFeed, useOutlines, type WallRunning } from './feed'
 import { geometry, none, size, squeezed, useFrame } from './frame'
@@ -31,8 +32,9 @@ const sound = computed(() => (ringing.value ? (audible.value ? 'ringing' : 'sile
 const visitors = () => data.screen?.layout === 'visitor'
 const county = computed(() => !!data.places?.some((p) => p.level === 'township'))
 const incidentPage = { id: 'incident', panels: ['map', 'scene', 'incident'] }
-/** sceneless: nobody counted, called out or photographed anything yet, and the map takes that room. */
-const sceneless = computed(() => !data.incident?.response && !data.incident?.picture && !data.incident?.turnout)
+followCameras(() => (data.incident?.title ? data.incident.id : undefined))
+/** sceneless: nobody counted, called out or photographed anything yet, no camera is near, and the map takes that room. */
+const sceneless = computed(() => !data.incident?.response && !data.incident?.picture && !data.incident?.turnout && !cameras.value.length)
 /** pages have that of an emergency second while one runs, and the county's lines at the county alone. */
 const pages = computed(() => {
   if (previewed.value) return [previewed.value]

@@ -14,9 +14,9 @@ func (b *Sensors) gauges(tenant string) (out []api.WallMark, err error) {
 	all, err := b.of(tenant)
 	for _, s := range all {
 		s.Lock()
-		if kind := s.Text("type"); (kind == "water" || kind == "rain") && s.value != nil && b.integrations.Now().Sub(s.heard) < current {
+		if kind := s.Text("type"); (kind == "water" || kind == "rain") && s.value != nil && b.integrations.Now().Sub(s.valueAt) < current {
 			out = append(out, api.WallMark{Sort: "gauge", Name: s.text("title"), Village: s.Text(domain.FieldVillage), Lng: s.Int("point/lng"),
-				Lat: s.Int("point/lat"), Reading: s.reading(*s.value), Warns: s.levelOf(Signal{Value: s.value}) > 0})
+				Lat: s.Int("point/lat"), Reading: s.reading(*s.value), Warns: s.levelBy(s.ownRule(), *s.value) > 0 || s.otherLevel > 0})
 		}
 		s.Unlock()
 	}

@@ -16,7 +16,7 @@ import (
 const (
 	bucketReadings = "sensor_readings"
 	curveSpan      = 72 * time.Hour
-	// curveStep is the time for which one reading is kept, the highest. It bounds the writes of a device that reports often.
+	// curveStep is the time for which one reading is kept, the gravest. It bounds the writes of a device that reports often.
 	curveStep = 10 * time.Minute
 )
 
@@ -47,10 +47,10 @@ type SensorList struct {
 type SensorRow struct {
 	SensorState
 	Village string `json:"village"` // by name
-	Status  string `json:"status" enum:"red,orange,yellow,blue,alarm,silent,normal"`
+	Status  string `json:"status" enum:"red,orange,yellow,blue,alarm,fault,silent,normal"`
 }
 
-var statusOrder = []string{"red", "alarm", "orange", "yellow", "blue", "silent", "normal"}
+var statusOrder = []string{"red", "alarm", "orange", "yellow", "blue", "fault", "silent", "normal"}
 
 // loadReadings reads a sensor's curve once. The caller holds the sensor's lock.
 func (b *Sensors) loadReadings(s *sensor) error {
@@ -67,19 +67,25 @@ func (b *Sensors) loadReadings(s *sensor) error {
 	return nil
 }
 
-func (b *Sensors) keepReading(s *sensor, value float64) error {
+// keepReading puts a reading into the curve at the time when it was measured.
+func (b *Sensors) keepReading(s *sensor, at time.Time, value float64) error {
 	if err := b.loadReadings(s); err != nil {
 		return err
 	}
 	now, step := s.heard.UnixMilli(), curveStep.Milliseconds()
+	point := Reading{min(at.UnixMilli(), now), value}
+	if now-point.At > curveSpan.Milliseconds() {
+		return nil
+	}
 	s.readings = slices.DeleteFunc(s.readings, func(r Reading) bool { return r.At > now || now-r.At > curveSpan.Milliseconds() })
-	if n := len(s.readings); n > 0 && s.readings[n-1].At/step == now/step {
-		if value >= s.readings[n-1].Value {
-			s.readings[n-1] = Reading{now, value}
+	i, found := slices.BinarySearchFunc(s.readings, point, func(x, y Reading) int { return cmp.Compare(x.At/step, y.At/step) })
+	if found {
+		if s.beyond(value, s.readings[i].Value) {
+			s.readings[i] = point
 		}
 		return nil // It is stored with the first reading of the next step.
 	}
-	s.readings = append(s.readings, Reading{now, value})
+	s.readings = slices.Insert(s.readings, i, point)
 	raw, err := json.Marshal(s.readings)
 	if err != nil {
 		return err
@@ -98,12 +104,16 @@ func (b *Sensors) stateOf(s *sensor) (SensorState, error) {
 			curve.Thresholds = append(curve.Thresholds, Threshold{colour, value})
 		}
 	}
-	out := SensorState{ID: s.ID.String(), Title: s.text("title"), HeardAt: max(s.heard.UnixMilli(), 0), Curve: curve}
+	slices.SortFunc(curve.Thresholds, func(x, y Threshold) int { return cmp.Compare(y.Value, x.Value) })
+	out := SensorState{ID: s.ID.String(), Title: s.text("title"), HeardAt: max(s.heard.UnixMilli(), 0), Curve: curve,
+		Sums: s.otherSums, Fault: s.fault}
 	if n := len(curve.Readings); s.value == nil && n > 0 {
 		out.Reading, out.HeardAt = s.reading(curve.Readings[n-1].Value), max(out.HeardAt, curve.Readings[n-1].At)
+		out.MeasuredAt = curve.Readings[n-1].At
 	} else if s.value != nil {
-		if out.Reading = s.reading(*s.value); n > 0 && curve.Readings[n-1].At < out.HeardAt && curve.Readings[n-1].Value != *s.value {
-			curve.Readings = append(curve.Readings, Reading{out.HeardAt, *s.value})
+		out.Reading, out.MeasuredAt = s.reading(*s.value), min(s.valueAt.UnixMilli(), out.HeardAt)
+		if n > 0 && curve.Readings[n-1].At < out.MeasuredAt && curve.Readings[n-1].Value != *s.value {
+			curve.Readings = append(curve.Readings, Reading{out.MeasuredAt, *s.value})
 		}
 	}
 	return out, err
@@ -136,12 +146,15 @@ func (b *Sensors) statusOf(s *sensor, state SensorState) string {
 		return "silent"
 	}
 	if len(readings) > 0 {
-		if level := s.levelOf(Signal{Value: &readings[len(readings)-1].Value}); level > 0 {
+		if level := graverLevel(s.levelBy(s.ownRule(), readings[len(readings)-1].Value), s.otherLevel); level > 0 {
 			return colours[level]
 		}
 	}
 	if s.alarming && quiet < current {
 		return "alarm"
+	}
+	if s.fault != "" {
+		return "fault"
 	}
 	return "normal"
 }

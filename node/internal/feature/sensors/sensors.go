@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/store"
@@ -38,8 +39,10 @@ type Sensors struct {
 	mu           sync.Mutex
 	listed       map[string]map[string]*sensor // by tenant and device
 	states       map[envelope.RecordID]*state
-	unknown      sync.Map  // stranger by system
-	began        time.Time // a device was not silent while the box was off
+	unknown      sync.Map                          // stranger by system
+	misread      sync.Map                          // by system, the device whose message was not understood last
+	subscribers  map[envelope.RecordID]*subscriber // by system; only the job touches it
+	began        time.Time                         // a device was not silent while the box was off
 }
 
 // New registers the feature.
@@ -49,8 +52,11 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Sens
 	b.warnings = reg.Facts("weather_warnings", nil)
 	about := []route.Param{{Name: "record", Kind: route.Text, Max: 40, Required: true}}
 	reg.Routes(
-		integration.Route(b.integrations, integration.Alarms, route.Route{Method: route.Post, Path: "/door/alarms", ID: "signal",
-			Summary: "A reading, an alarm, a test, or only a sign of life of a device"}, b.signal),
+		integration.RouteAny[Signal](b.integrations, integration.Alarms, route.Route{Method: route.Post, Path: "/door/alarms", ID: "signal",
+			Summary: "A reading, an alarm, a test, or only a sign of life of a device; a list of them; or any JSON that is mapped"}, b.post),
+		route.New(route.Route{Right: route.System, Method: route.Post, Path: "/systems/:id/signals/preview", ID: "previewSignals",
+			Repeat: route.Harmless, Summary: "How a mapping would read the last message of a system; nothing is stored"},
+			integration.About(b.integrations, b.preview)),
 		integration.Route(b.integrations, integration.Alarms, route.Route{Method: route.Post, Path: "/door/warnings", ID: "takeWarning",
 			Accepts: "application/xml", Summary: "An official warning as CAP 1.2: an alert, its update or its cancellation"}, b.takeAlert),
 		route.New(route.Route{Right: route.Desk, Method: route.Get, Path: "/sensors", ID: "listSensors", Packed: true,
@@ -62,6 +68,7 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Sens
 	)
 	reg.StepHook(app.StepHook{Validate: b.guardThresholds})
 	reg.OnDeadlineCheck(b.watch)
+	reg.Job(jobs.Job{Name: "sensors.mqtt", Every: time.Minute, Wake: integrations.Watch(), Run: b.subscribe, Unchecked: true})
 	reg.Gauges(b.gauges)
 	reg.OnCommit(b.carried)
 	return b
@@ -81,6 +88,12 @@ type state struct {
 	sync.Mutex
 	heard, noted time.Time
 	value        *float64
+	valueAt      time.Time                 // when the newest reading was measured
+	otherSums    []string                  // the rain of the further periods at that time, in words
+	otherLevel   int                       // the level that those sums reach
+	fault        string                    // the implausible reading that came last, until a plausible one follows
+	lag          lag                       // of the device's clock
+	valueless    int                       // signals without a reading, before the first that had one
 	readings     []Reading                 // nil until they are loaded
 	event        envelope.RecordID         // that it gave rise to last
 	repeats      int                       // since the last note
@@ -116,7 +129,7 @@ func (b *Sensors) of(tenant string) (map[string]*sensor, error) {
 	all := map[string]*sensor{}
 	err := b.integrations.Each(tenant, kindSensor, func(r *domain.Record) (bool, error) {
 		values, err := b.app.Records.Decrypt(r,
-			append([]string{"title", "device", "place", "unit", "advice", "contact", "phone"}, colours[1:]...)...)
+			append([]string{"title", "device", "place", "unit", "advice", "contact", "phone"}, numberPaths(r)...)...)
 		if b.states[r.ID] == nil {
 			b.states[r.ID] = &state{silent: true}
 		}

@@ -28,13 +28,28 @@ type Signal struct {
 	Alarm  bool     `json:"alarm,omitempty"`
 	Test   bool     `json:"test,omitempty"` // rings at the desk, and makes no event
 	Text   string   `json:"text,omitempty" maxLength:"500"`
+	At     string   `json:"at,omitempty"` // when it was measured, in any usual form; without it, now
+}
+
+// observation is a signal on its way through the rule of its sensor.
+type observation struct {
+	Signal
+	at    time.Time // zero until checkClock, if the device gave none
+	timed bool      // at is the device's own time
+	rule  rule      // by which Value is judged; for rain, Value is the sum over the rule's period
 }
 
 // SignalOutcome is what came of it.
 type SignalOutcome struct {
-	Outcome string `json:"outcome" enum:"heard,test,new,graver,grouped"`
+	Outcome string `json:"outcome" enum:"heard,test,new,graver,grouped,late,implausible"`
 	ID      string `json:"id,omitempty"` // of the event
 	Number  string `json:"number,omitempty"`
+	// Of several signals in one request, the fields above are those of the one that mattered most.
+	Taken    int      `json:"taken"`
+	Refused  int      `json:"refused"`
+	Problems []string `json:"problems,omitempty"` // what was not understood, each once
+
+	doubt domain.Text
 }
 
 const (
@@ -43,8 +58,9 @@ const (
 	afterEnd = 2 * time.Minute
 )
 
-func (b *Sensors) signal(c integration.Call, in Signal) (out SignalOutcome, err error) {
-	s, err := b.find(c, in.Device)
+// signal acts on what one device said. It is the same for a request and for a message from a broker.
+func (b *Sensors) signal(ctx context.Context, system *integration.System, in observation) (out SignalOutcome, err error) {
+	s, err := b.find(ctx, system, in.Device)
 	if err != nil {
 		return out, err
 	}
@@ -54,24 +70,27 @@ func (b *Sensors) signal(c integration.Call, in Signal) (out SignalOutcome, err 
 	if err != nil {
 		return out, err
 	}
-	if err := b.hear(c.Context, s, in); err != nil {
+	if err := b.hear(ctx, s); err != nil {
 		return out, err
 	}
-	switch level := s.levelOf(in); {
-	case in.Test:
-		return SignalOutcome{Outcome: "test"}, b.app.Commands.RaiseAlarm(c.Context, s.alarm("sensor_test", 4, s.heard.Unix()/60))
-	case level == 0:
-		out.Outcome = "heard"
+	if in.Test {
+		return SignalOutcome{Outcome: "test"}, b.app.Commands.RaiseAlarm(ctx, s.alarm("sensor_test", 4, s.heard.Unix()/60))
+	}
+	doubt := cmp.Or(s.checkClock(&in), s.checkMapping(system, in))
+	setAside, err := b.measure(ctx, s, &in)
+	if err != nil {
+		return out, err
+	}
+	if level := s.levelOf(in); level == 0 {
+		out.Outcome = cmp.Or(setAside, "heard")
 		s.keep(in, level)
-	default:
-		out, err = b.alarmed(c.Context, s, in, level)
+	} else {
+		out, err = b.alarmed(ctx, s, in, level)
 	}
 	if err == nil && (in.Value != nil || in.Alarm) {
-		err = b.storeLevel(c.Context, s, stored)
+		err = b.storeLevel(ctx, s, stored)
 	}
-	if out.Outcome == "heard" || out.Outcome == "grouped" {
-		b.integrations.Excuse(c.System)
-	}
+	out.doubt = doubt
 	return out, err
 }
 
@@ -82,13 +101,13 @@ type stranger struct {
 }
 
 // find also waits for an entry that was made a moment ago.
-func (b *Sensors) find(c integration.Call, device string) (*sensor, error) {
+func (b *Sensors) find(ctx context.Context, system *integration.System, device string) (*sensor, error) {
 	for range 2 {
-		all, err := b.of(c.System.Tenant)
+		all, err := b.of(system.Tenant)
 		if s := all[deviceKey(device)]; err != nil || s != nil {
 			return s, err
 		}
-		if err := b.app.Records.Sync(c.Context); err != nil {
+		if err := b.app.Records.Sync(ctx); err != nil {
 			return nil, err
 		}
 		head, err := b.app.Records.Head()
@@ -101,8 +120,8 @@ func (b *Sensors) find(c integration.Call, device string) (*sensor, error) {
 	}
 	why := health.Say("设备 %s 不在“感知设备”台账里，它的信号没有人收到", "The device %s is not in the register of sensors: nobody hears it.",
 		integration.Plain(device, 60))
-	b.integrations.Trouble(c.System, "device", why)
-	b.unknown.Store(c.System.ID, stranger{c.System, deviceKey(device)})
+	b.integrations.Trouble(system, "device", why)
+	b.unknown.Store(system.ID, stranger{system, deviceKey(device)})
 	return nil, &route.TurnedAway{Status: http.StatusNotFound, Code: "unknown_device", ZH: why.ZH, EN: why.EN}
 }
 
@@ -168,7 +187,7 @@ func (b *Sensors) eventsOf(s *sensor) (ids []envelope.RecordID, err error) {
 	}
 }
 
-func (b *Sensors) alarmed(ctx context.Context, s *sensor, in Signal, level int) (SignalOutcome, error) {
+func (b *Sensors) alarmed(ctx context.Context, s *sensor, in observation, level int) (SignalOutcome, error) {
 	r, err := b.latest(s)
 	if err != nil {
 		return SignalOutcome{}, err
@@ -190,11 +209,11 @@ func (b *Sensors) alarmed(ctx context.Context, s *sensor, in Signal, level int) 
 	if s.keep(in, level); outcome != "grouped" {
 		s.noted = s.heard
 	}
-	return SignalOutcome{outcome, r.ID.String(), r.Number}, nil
+	return SignalOutcome{Outcome: outcome, ID: r.ID.String(), Number: r.Number}, nil
 }
 
 // keep notes the level at which a device stands, so that reaching a higher one counts again.
-func (s *sensor) keep(in Signal, level int) {
+func (s *sensor) keep(in observation, level int) {
 	if in.Value != nil || level != 0 && s.held == 0 {
 		s.held, s.measured = level, s.measured || in.Value != nil
 	}
@@ -205,7 +224,8 @@ func (s *sensor) rises(level int) bool { return s.held == 0 || level < s.held }
 
 // escalate raises the level of a device's running events and returns the one at its own desk. If all
 // were handed over, that desk gets a new one: it has to warn and move its people, also with its line cut.
-func (b *Sensors) escalate(ctx context.Context, s *sensor, latest *domain.Record, in Signal, level int) (own *domain.Record, err error) {
+func (b *Sensors) escalate(ctx context.Context, s *sensor, latest *domain.Record, in observation,
+	level int) (own *domain.Record, err error) {
 	e := intake.Escalation{Urgency: s.urgencyOf(in, level), Note: s.says(in, level)}
 	if level != plainAlarm {
 		e.Warning = strconv.Itoa(level)
@@ -253,7 +273,7 @@ func (b *Sensors) lingers(s *sensor, r *domain.Record, level int) bool {
 
 // graver: than the event, and than the device was before, so that people may lower what
 // they have looked at.
-func (s *sensor) graver(r *domain.Record, in Signal, level int) bool {
+func (s *sensor) graver(r *domain.Record, in observation, level int) bool {
 	reported, pending := &domain.Record{Open: map[string]any{"warning": r.Text("warning"), "urgency": r.Text("urgency")}}, intake.Pending(r)
 	if pending.Warning != "" {
 		reported.Open["warning"] = min(pending.Warning, cmp.Or(r.Text("warning"), pending.Warning))
@@ -271,7 +291,7 @@ func (s *sensor) peaksAgain(level int) bool {
 }
 
 // gravity are the values of an event that a signal raises.
-func (s *sensor) gravity(r *domain.Record, in Signal, level int) map[string]any {
+func (s *sensor) gravity(r *domain.Record, in observation, level int) map[string]any {
 	fields := map[string]any{}
 	if warning := strconv.Itoa(level); level != plainAlarm && warning < cmp.Or(r.Text("warning"), "9") {
 		fields["warning"] = warning
@@ -282,18 +302,21 @@ func (s *sensor) gravity(r *domain.Record, in Signal, level int) map[string]any 
 	return fields
 }
 
-func (s *sensor) says(in Signal, level int) string {
+func (s *sensor) says(in observation, level int) string {
 	text := s.text("title") + "报警"
 	if level != plainAlarm {
-		text = fmt.Sprintf("%s达到%s预警值 %s", s.text("title"), colourWords[level], s.text(colours[level]))
+		text = fmt.Sprintf("%s%s%s预警值 %s", s.text("title"), s.reaches(), colourWords[level], s.text(in.rule.prefix+colours[level]))
 	}
 	if in.Value != nil {
-		text += "，读数 " + s.reading(*in.Value)
+		text += "，读数 " + s.readingBy(in.rule, *in.Value)
+	}
+	if s.heard.Sub(in.at) > clockSkew {
+		text += "，设备时间 " + in.at.In(records.Local).Format("1月2日 15:04")
 	}
 	return integration.Plain(text+"。"+in.Text, 1000)
 }
 
-func (b *Sensors) report(ctx context.Context, s *sensor, in Signal, level int) (*domain.Record, error) {
+func (b *Sensors) report(ctx context.Context, s *sensor, in observation, level int) (*domain.Record, error) {
 	fields := s.gravity(&domain.Record{}, in, level)
 	title := s.text("title") + "报警"
 	if level != plainAlarm {
@@ -318,14 +341,8 @@ func (b *Sensors) report(ctx context.Context, s *sensor, in Signal, level int) (
 const relationSource = "source"
 
 // hear notes a sign of life, and ends the alarm over its silence.
-func (b *Sensors) hear(ctx context.Context, s *sensor, in Signal) error {
-	if s.heard = b.integrations.Now(); in.Value != nil && !in.Test {
-		s.value = in.Value
-		if err := b.keepReading(s, *in.Value); err != nil { // The alarm must not fail for its curve.
-			b.app.Log.Warn("a reading was not stored", "sensor", s.ID, "err", err)
-		}
-	}
-	if !s.silent {
+func (b *Sensors) hear(ctx context.Context, s *sensor) error {
+	if s.heard = b.integrations.Now(); !s.silent {
 		return nil
 	}
 	ring, _, err := b.silenceOf(s)

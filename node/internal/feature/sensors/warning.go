@@ -18,15 +18,18 @@ import (
 
 // SensorState stands beside an entry, and beside an event of its device.
 type SensorState struct {
-	ID        string `json:"id"`
-	Title     string `json:"title"`
-	HeardAt   int64  `json:"heard_at"` // 0: not since the box began
-	Reading   string `json:"reading,omitempty"`
-	Warning   string `json:"warning,omitempty"` // level of the event
-	Plan      string `json:"plan,omitempty"`
-	PlanTitle string `json:"plan_title,omitempty"`
-	Notice    string `json:"notice,omitempty"` // the warning of this level, once it is drafted
-	Curve     *Curve `json:"curve,omitempty"`  // none for an official warning
+	ID         string   `json:"id"`
+	Title      string   `json:"title"`
+	HeardAt    int64    `json:"heard_at"` // 0: not since the box began
+	Reading    string   `json:"reading,omitempty"`
+	MeasuredAt int64    `json:"measured_at,omitempty"` // of the reading
+	Sums       []string `json:"sums,omitempty"`        // the rain of its other periods
+	Fault      string   `json:"fault,omitempty"`       // its last reading, if that was implausible
+	Warning    string   `json:"warning,omitempty"`     // level of the event
+	Plan       string   `json:"plan,omitempty"`
+	PlanTitle  string   `json:"plan_title,omitempty"`
+	Notice     string   `json:"notice,omitempty"` // the warning of this level, once it is drafted
+	Curve      *Curve   `json:"curve,omitempty"`  // none for an official warning
 }
 
 // about finds the record that the query names, and its sensor. The event of an official warning has none.

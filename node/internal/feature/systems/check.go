@@ -44,6 +44,8 @@ func (b *Systems) check(id envelope.RecordID, tenant string, s *integration.Syst
 	c.columns()
 	c.ways(b.app.Node.Dir())
 	c.telephone()
+	c.signals()
+	c.broker()
 	for _, kind := range s.Kinds {
 		c.unless(b.app.Node.Policy().IsCasework(kind), "kinds", "没有这种事项："+kind, "There is no such kind: "+kind)
 	}

@@ -133,6 +133,7 @@ func (b *Systems) show(c *route.Call, id envelope.RecordID) (out OtherSystem, er
 		out.Columns = append(out.Columns, column.Shown(c.Caller.Lang))
 	}
 	out.Settings.SIPPassword = ""
+	out.Settings.MQTTPassword = ""
 	switch {
 	case s.Revoked:
 		out.State = "revoked"
@@ -194,6 +195,9 @@ func (b *Systems) change(c integration.Call, in integration.SystemSettings) (Oth
 	if in.SIPPassword == "" && in.SIPAccount == c.System.SIPAccount {
 		in.SIPPassword = c.System.SIPPassword
 	}
+	if err := keepBrokerPassword(&in.Broker, c.System.Broker); err != nil {
+		return OtherSystem{}, err
+	}
 	fields, err := b.fieldsOf(c.System.ID, c.System.Tenant, &in, c.System.TextsWait)
 	if err != nil {
 		return OtherSystem{}, err
@@ -207,6 +211,7 @@ func outward(s integration.SystemSettings) integration.SystemSettings {
 	s.Name, s.Until, s.Pace, s.ColumnsIn = "", "", 0, nil
 	s.SIPListen, s.SIPAccount, s.SIPPassword, s.SIPAuthName = "", "", "", ""
 	s.NotedIn, s.WordsIn = nil, nil
+	s.SignalMapping, s.Broker = integration.SignalMapping{}, integration.Broker{}
 	return s
 }
 

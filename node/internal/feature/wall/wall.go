@@ -24,6 +24,8 @@ type Wall struct {
 	countyMap  *countywide.Setting
 	outlooks   outlooks
 	pairings   pairings
+	stills     stills
+	looks      looks
 }
 
 // New registers the feature.
@@ -48,4 +50,5 @@ func (b *Wall) register(reg *app.Registry) {
 	reg.Action(records.MarkOnWall, b.marking(records.MarkOnWall, "标题、地点和照片上墙"))
 	reg.Action(records.MarkOffWall, b.marking(records.MarkOffWall, "标题、地点和照片撤下大屏"))
 	reg.Routes(b.routes()...)
+	b.registerCameras(reg)
 }

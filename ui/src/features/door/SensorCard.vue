@@ -8,6 +8,7 @@ import { useSession } from '../../shared/stores/session'
 import { useWorkbench } from '../../shared/stores/workbench'
 import type { RecordView } from '../../shared/types'
 import SensorCurve from './SensorCurve.vue'
+import SensorNotes from './SensorNotes.vue'
 import { t } from './words'
 
 const props = defineProps<{ record: RecordView }>()
@@ -27,6 +28,7 @@ const warn = () => run(async () => { await router.push(`/r/${(await api.post('/s
       <b v-if="data.reading" class="num reading">{{ data.reading }}</b>
       <span class="soft">{{ data.heard_at ? t('heardAt', { time: shortTime(data.heard_at) }) : t('notHeard') }}</span>
     </p>
+    <SensorNotes :sensor="data" />
     <SensorCurve v-if="data.curve" :curve="data.curve" :title="data.title" />
     <p v-if="session.runsDesk && (data.plan || data.warning)" class="row">
       <RouterLink

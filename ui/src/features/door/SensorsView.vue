@@ -9,12 +9,13 @@ import { serverNow } from '../../shared/live'
 import { useResource } from '../../shared/resource'
 import { useWorkbench } from '../../shared/stores/workbench'
 import SensorCurve from './SensorCurve.vue'
+import SensorNotes from './SensorNotes.vue'
 import { t } from './words'
 
 const workbench = useWorkbench()
 const halfMinutes = () => Math.floor(serverNow.value / 30_000) // A reading below the thresholds changes no record.
 const { data, problem, load } = useResource(() => api.get('/sensors'), [() => workbench.tick, halfMinutes])
-const tones = { red: 'red', alarm: 'red', orange: 'amber', yellow: 'amber', blue: 'blue', silent: 'plain', normal: 'green' }
+const tones = { red: 'red', alarm: 'red', orange: 'amber', yellow: 'amber', blue: 'blue', fault: 'amber', silent: 'plain', normal: 'green' }
 </script>
 
 <template>
@@ -31,6 +32,7 @@ const tones = { red: 'red', alarm: 'red', orange: 'amber', yellow: 'amber', blue
         <b v-if="s.reading" class="num reading">{{ s.reading }}</b>
         <span class="soft">{{ s.village }} · {{ s.heard_at ? t('heardAt', { time: shortTime(s.heard_at) }) : t('notHeard') }}</span>
       </p>
+      <SensorNotes :sensor="s" />
       <SensorCurve v-if="s.curve" :curve="s.curve" :title="s.title" />
     </section>
   </div>

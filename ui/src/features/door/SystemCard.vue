@@ -10,6 +10,7 @@ import { useReference } from '../../shared/stores/reference'
 import { useSession } from '../../shared/stores/session'
 import OutboxPanel from './OutboxPanel.vue'
 import { does, type System } from './presets'
+import SignalMapping from './SignalMapping.vue'
 import TicketFiles from './TicketFiles.vue'
 import TicketMapper from './TicketMapper.vue'
 import UseLog from './UseLog.vue'
@@ -25,6 +26,7 @@ const s = computed(() => props.system.settings)
 const path = { id: props.system.id }
 const logged = ref(false)
 const mapsTickets = ref(false)
+const mapsSignals = ref(false)
 const { busy, problem, run } = useTask()
 const tones = { active: 'green', unapproved: 'amber', over: 'red', revoked: 'plain' }
 const lives = computed(() => ['active', 'unapproved'].includes(props.system.state))
@@ -76,6 +78,12 @@ const renew = () => change(async () => emit('key', await api.post('/systems/{id}
         <button v-if="lives && s.may.includes('tickets')" type="button" class="btn small" @click="mapsTickets = true">
           {{ t('mapTickets') }}
         </button>
+        <button
+          v-if="lives && s.may.includes('alarms')" type="button" class="btn small" :aria-expanded="mapsSignals"
+          @click="mapsSignals = !mapsSignals"
+        >
+          {{ t('mapSignals') }}
+        </button>
         <el-popconfirm :title="t('renewAsk')" width="260" @confirm="renew">
           <template #reference><button type="button" class="btn small" :disabled="busy">{{ t('renew') }}</button></template>
         </el-popconfirm>
@@ -86,6 +94,7 @@ const renew = () => change(async () => emit('key', await api.post('/systems/{id}
       <small class="soft num">{{ t('until') }} {{ s.until }}</small>
     </p>
     <TicketMapper v-if="mapsTickets" :system="system" :tick="tick" @close="mapsTickets = false" @saved="emit('changed')" />
+    <SignalMapping v-if="mapsSignals" :system="system" :tick="tick" @saved="emit('changed')" @close="mapsSignals = false" />
     <UseLog v-if="logged" :id="system.id" :tick="tick" />
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
   </section>

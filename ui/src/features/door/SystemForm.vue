@@ -9,6 +9,7 @@ import { useReference } from '../../shared/stores/reference'
 import LinesField from './LinesField.vue'
 import OutColumns from './OutColumns.vue'
 import { outgoing, sources, uses, type Settings } from './presets'
+import BrokerFields from './BrokerFields.vue'
 import TextField from '../../forms/TextField.vue'
 import { t } from './words'
 
@@ -78,6 +79,7 @@ const submit = () => run(() => props.save(s.value).catch((e: unknown) => {
       <TextField v-if="s.sends" v-model="s.address" :label="t('address')" example="https://" :problem="errors.address" />
       <TextField v-model="s.folder" :label="t('folder')" example="/srv/12345" :problem="errors.folder" />
     </div>
+    <BrokerFields v-if="may('alarms')" v-model="s" :errors="errors" />
     <div v-if="may('calls')" class="across">
       <TextField v-model="s.sip_listen" :label="t('sipListen')" example="192.168.1.10:5060" :problem="errors.sip_listen" />
       <TextField v-model="s.sip_account" :label="t('sipAccount')" example="8009@192.168.1.2" :problem="errors.sip_account" />

@@ -13,6 +13,11 @@ export const presets = {
   policeCalls: answered('police'),
   petition: answered('petition'),
   sensors: { may: ['alarms'] },
+  chirpstack: {
+    may: ['alarms'],
+    mqtt_topics: ['application/+/device/+/event/up'],
+    signal_paths: ['deviceInfo.devEui=device', 'time=at', 'object.level=value', 'object.alarm=alarm'],
+  },
   telephone: { may: ['calls'] },
   platform: { sends: 'closed', kinds: ['event'] },
   reader: { may: ['datasets', 'calendars'] },

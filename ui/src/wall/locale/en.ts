@@ -144,6 +144,8 @@ export default {
   'wall.lines.up': 'townships on line',
   'wall.lines.since': 'cut off since {time}',
   'wall.scene.picture': 'Picture of the scene',
+  'wall.camera.picture': 'Picture from {name}',
+  'wall.camera.none': 'No picture',
   'wall.scene.called': 'Called out',
   'wall.answer.there': 'there',
   'wall.answer.coming': 'coming',

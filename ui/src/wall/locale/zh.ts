@@ -144,6 +144,8 @@ export default {
   'wall.lines.up': '乡镇在线',
   'wall.lines.since': '{time} 起断网',
   'wall.scene.picture': '现场照片',
+  'wall.camera.picture': '{name}的画面',
+  'wall.camera.none': '没有画面',
   'wall.scene.called': '召集',
   'wall.answer.there': '已到',
   'wall.answer.coming': '马上到',

@@ -1,7 +1,7 @@
 # 感知设备: where a device stands, and what its signals mean. The entry is the rule.
 id: sensor
-version: 1
-level: 2
+version: 2
+level: 3
 title: {zh: 感知设备, en: Sensors}
 family: register
 readers: [grid_member, village_cadre, station_officer, duty_officer, leader]
@@ -17,6 +17,21 @@ tables:
       - {code: smoke, zh: 烟感, en: Smoke}
       - {code: button, zh: 一键求助, en: Call button}
       - {code: other, zh: 其他, en: Other}
+  - id: rain_period
+    title: {zh: 雨量时段, en: Period of rain}
+    codes:
+      - {code: 30m, zh: 30分钟, en: 30 minutes}
+      - {code: 1h, zh: 1小时, en: 1 hour}
+      - {code: 3h, zh: 3小时, en: 3 hours}
+      - {code: 6h, zh: 6小时, en: 6 hours}
+      - {code: 12h, zh: 12小时, en: 12 hours}
+      - {code: 24h, zh: 24小时, en: 24 hours}
+  - id: rain_count
+    title: {zh: 雨量计报的是, en: The rain gauge reports}
+    codes:
+      - {code: total, zh: 该时段的雨量, en: The rain of that period}
+      - {code: step, zh: 上次上报以来的雨量, en: The rain since its last report}
+      - {code: counter, zh: 累计雨量, en: A running total}
 
 fields:
   - {key: title, title: {zh: 名称, en: Name}, type: text, sensitivity: team, max: 40, required: true}
@@ -30,6 +45,21 @@ fields:
   - {key: yellow, title: {zh: 黄色预警值, en: Yellow warning from}, type: text, sensitivity: team, max: 12}
   - {key: orange, title: {zh: 橙色预警值, en: Orange warning from}, type: text, sensitivity: team, max: 12}
   - {key: red, title: {zh: 红色预警值, en: Red warning from}, type: text, sensitivity: team, max: 12}
+  - {key: falls, title: {zh: 读数降到预警值时预警, en: Warn when readings fall to the thresholds}, type: bool}
+  - {key: lowest, title: {zh: 合理读数下限, en: Lowest plausible reading}, type: text, sensitivity: team, max: 12}
+  - {key: highest, title: {zh: 合理读数上限, en: Highest plausible reading}, type: text, sensitivity: team, max: 12}
+  - {key: period, title: {zh: 雨量时段, en: Period of rain}, type: code, table: rain_period}
+  - {key: counts, title: {zh: 雨量计报的是, en: The rain gauge reports}, type: code, table: rain_count}
+  - key: periods
+    title: {zh: 其他时段的雨量预警, en: Thresholds for other periods of rain}
+    type: group
+    max: 4
+    fields:
+      - {key: period, title: {zh: 时段, en: Period}, type: code, table: rain_period, required: true}
+      - {key: blue, title: {zh: 蓝色, en: Blue}, type: text, sensitivity: team, max: 12}
+      - {key: yellow, title: {zh: 黄色, en: Yellow}, type: text, sensitivity: team, max: 12}
+      - {key: orange, title: {zh: 橙色, en: Orange}, type: text, sensitivity: team, max: 12}
+      - {key: red, title: {zh: 红色, en: Red}, type: text, sensitivity: team, max: 12}
   - {key: grave, title: {zh: 直接报警时的紧急程度, en: Urgency of a plain alarm}, type: code, table: urgency, default: emergency}
   - {key: proposes, title: {zh: 建议启动的预案, en: Plan to propose}, type: code, table: incident_plan}
   - {key: advice, title: {zh: 预警时提醒群众, en: What a warning tells people}, type: text, sensitivity: team, max: 500, lines: 3}

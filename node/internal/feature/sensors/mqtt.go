@@ -1,0 +1,270 @@
+package sensors
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/tls"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	mqtt "github.com/eclipse/paho.mqtt.golang"
+	"github.com/eclipse/paho.mqtt.golang/packets"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+)
+
+// The box dials out to a system's MQTT broker, with protocol version 3.1.1, which every broker speaks. It keeps a
+// session there, subscribes with QoS 1 and acknowledges a message only after it has acted on it. So the broker
+// holds what was published while the box was away, and sends again what a crash interrupted.
+
+const (
+	dialPatience = 10 * time.Second
+	longestPause = 30 * time.Second // between two attempts to connect
+	// A message above mostBytes is refused. One above mostPacket ends the connection, since it is not even read.
+	mostBytes  = 1 << 20
+	mostPacket = 16 << 20
+)
+
+var (
+	errTopicRefused = errors.New("the broker refused a topic")
+	errNotStored    = errors.New("a signal was not stored")
+)
+
+// subscriber listens to the broker of one system.
+type subscriber struct {
+	broker integration.Broker
+	stop   context.CancelFunc
+	ended  chan struct{}
+}
+
+// subscribe keeps one subscriber for each system that names a broker.
+func (b *Sensors) subscribe(ctx context.Context) error {
+	systems, err := b.integrations.Working(func(s *integration.System) bool { return s.BrokerURL() != nil && s.Can(integration.Alarms) })
+	if err != nil {
+		return err
+	}
+	running := map[envelope.RecordID]*subscriber{}
+	for id, sub := range b.subscribers {
+		if slices.ContainsFunc(systems, func(s *integration.System) bool { return s.ID == id && reflect.DeepEqual(s.Broker, sub.broker) }) {
+			running[id] = sub
+			continue
+		}
+		sub.stop()
+		<-sub.ended
+	}
+	for _, s := range systems {
+		if running[s.ID] != nil {
+			continue
+		}
+		ctx, stop := context.WithCancel(ctx)
+		sub := &subscriber{s.Broker, stop, make(chan struct{})}
+		running[s.ID] = sub
+		b.app.Node.Go(func() {
+			defer close(sub.ended)
+			b.stayConnected(ctx, s)
+		})
+	}
+	b.subscribers = running
+	return nil
+}
+
+func (b *Sensors) stayConnected(ctx context.Context, s *integration.System) {
+	defer b.integrations.Trouble(s, "mqtt", domain.Text{})
+	for pause := time.Second; ; pause = min(2*pause, longestPause) {
+		began := time.Now()
+		err := b.listen(ctx, s)
+		if ctx.Err() != nil {
+			return
+		}
+		b.integrations.Trouble(s, "mqtt", whyDown(err))
+		if time.Since(began) > 2*longestPause {
+			pause = time.Second
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(pause):
+		}
+	}
+}
+
+func whyDown(err error) domain.Text {
+	var untrusted *tls.CertificateVerificationError
+	switch {
+	case errors.Is(err, packets.ErrorRefusedBadUsernameOrPassword), errors.Is(err, packets.ErrorRefusedNotAuthorised):
+		return health.Say("MQTT 服务器不接受用户名或密码", "The MQTT broker does not accept the user name or password.")
+	case errors.Is(err, packets.ErrorRefusedIDRejected):
+		return health.Say("MQTT 服务器不接受客户端编号", "The MQTT broker does not accept the client id.")
+	case errors.Is(err, errTopicRefused):
+		return health.Say("MQTT 服务器不允许订阅这些主题", "The MQTT broker does not allow these topics.")
+	case errors.Is(err, errNotStored):
+		return health.Say("有信号没能保存，正在请 MQTT 服务器重发；原因见日志", "A signal was not stored, and the MQTT broker is asked again. The log says why.")
+	case errors.As(err, &untrusted):
+		return health.Say("MQTT 服务器的证书不可信，请核对地址和根证书", "The MQTT broker's certificate is not trusted. Check the address and the root.")
+	}
+	return health.Say("连不上 MQTT 服务器，正在重试（%v）", "The MQTT broker cannot be reached, and is tried again (%v).", err)
+}
+
+// clientID is the same on every box, so the session follows the seat. MQTT guarantees only 23 letters and digits.
+func clientID(s *integration.System) string {
+	return cmp.Or(s.MQTTClient, "fengqiao"+hex.EncodeToString(s.ID[len(s.ID)-7:]))
+}
+
+// listen holds one connection, and returns why it ended.
+func (b *Sensors) listen(ctx context.Context, s *integration.System) error {
+	ctx, end := context.WithCancelCause(ctx)
+	messages := make(chan mqtt.Message, 16)
+	options := mqtt.NewClientOptions().SetClientID(clientID(s)).SetUsername(s.MQTTUser).SetPassword(s.MQTTPassword).
+		SetTLSConfig(s.BrokerTLS()).SetProtocolVersion(4).SetCleanSession(false).SetAutoReconnect(false).SetAutoAckDisabled(true).
+		SetKeepAlive(time.Minute).SetPingTimeout(2 * dialPatience).SetMaxIncomingPacketSize(mostPacket).
+		SetDialer(&net.Dialer{}).SetConnectTimeout(dialPatience).SetWriteTimeout(dialPatience).
+		SetConnectionLostHandler(func(_ mqtt.Client, err error) { end(err) }).
+		SetDefaultPublishHandler(func(_ mqtt.Client, m mqtt.Message) {
+			select {
+			case messages <- m:
+			case <-ctx.Done():
+			}
+		})
+	options.Servers = append(options.Servers, s.BrokerURL())
+	client := mqtt.NewClient(options)
+	defer client.Disconnect(250)
+	defer end(nil) // This comes first, and frees a handler that waits.
+	connected := client.Connect()
+	select {
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	case <-connected.Done():
+	}
+	if err := connected.Error(); err != nil {
+		return err
+	}
+	topics := map[string]byte{}
+	for _, topic := range s.MQTTTopics {
+		topics[topic] = 1
+	}
+	return b.consume(ctx, s, client.SubscribeMultiple(topics, nil).(*mqtt.SubscribeToken), messages)
+}
+
+// consume acts on messages, which a kept session sends even before the subscription is answered.
+func (b *Sensors) consume(ctx context.Context, s *integration.System, subscription *mqtt.SubscribeToken, in <-chan mqtt.Message) error {
+	answered := subscription.Done()
+	var again <-chan time.Time // A broker sends what was not acknowledged only on a new connection.
+	for {
+		select {
+		case <-ctx.Done():
+			return context.Cause(ctx)
+		case <-again:
+			return errNotStored
+		case <-answered:
+			if answered = nil; subscription.Error() != nil {
+				return subscription.Error()
+			}
+			refused := slices.DeleteFunc(slices.Clone(s.MQTTTopics), func(topic string) bool { return subscription.Result()[topic] <= 2 })
+			if len(refused) == len(s.MQTTTopics) {
+				return errTopicRefused
+			}
+			var why domain.Text
+			if len(refused) > 0 {
+				why = health.Say("MQTT 服务器不允许订阅 %s", "The MQTT broker does not allow the topic %s.", strings.Join(refused, ", "))
+			}
+			b.integrations.Trouble(s, "mqtt", why)
+		case m := <-in:
+			var refusal *route.TurnedAway
+			if err := b.takeMessage(ctx, s.ID, m); err == nil || errors.As(err, &refusal) {
+				m.Ack()
+			} else if ctx.Err() == nil && again == nil {
+				b.app.Log.Warn("a signal from an MQTT broker was not stored", "system", s.ID, "err", err)
+				b.integrations.Trouble(s, "mqtt", whyDown(errNotStored))
+				again = time.After(dialPatience)
+			}
+		}
+	}
+}
+
+// takeMessage reads a message by the present settings of its system.
+func (b *Sensors) takeMessage(ctx context.Context, id envelope.RecordID, m mqtt.Message) (err error) {
+	s, err := b.integrations.System(id)
+	if err != nil {
+		return err
+	}
+	if !slices.ContainsFunc(s.MQTTTopics, func(filter string) bool { return matches(filter, m.Topic()) }) {
+		return nil // The session still has a topic that was taken out of the settings.
+	}
+	defer func() { b.integrations.Used(s, "", integration.Alarms, err) }()
+	body, err := bodyOf(m.Topic(), m.Payload())
+	if err == nil {
+		b.integrations.KeepSample(s, integration.Alarms, body)
+	}
+	switch {
+	case m.Retained(): // The broker repeats it at every subscription, however old it is.
+		return nil
+	case err != nil:
+		return b.refuseMessage(ctx, s, health.Say("主题 %s 的消息读不懂：应是 1 MB 以内的 JSON 或文字",
+			"A message on the topic %s cannot be read: it must be JSON or text of at most 1 MB.", integration.Plain(m.Topic(), 80)))
+	}
+	_, err = b.receive(ctx, s, body, "")
+	return err
+}
+
+// matches applies a topic filter, which may be that of a shared subscription.
+func matches(filter, topic string) bool {
+	wanted, levels := strings.Split(filter, "/"), strings.Split(topic, "/")
+	if wanted[0] == "$share" && len(wanted) > 2 {
+		wanted = wanted[2:]
+	} else if wanted[0] == "$queue" {
+		wanted = wanted[1:]
+	}
+	for i, level := range wanted {
+		if level == "#" {
+			return true
+		}
+		if i == len(levels) || level != "+" && level != levels[i] {
+			return false
+		}
+	}
+	return len(wanted) == len(levels)
+}
+
+// bodyOf adds the levels of the topic to a message as topic#1, topic#2 and so on, since they often name the device.
+// A payload that is no JSON object stands under "payload".
+func bodyOf(topic string, payload []byte) (*integration.Body, error) {
+	payload = bytes.TrimPrefix(payload, []byte("\ufeff"))
+	if len(payload) > mostBytes || !utf8.Valid(payload) {
+		return nil, errors.New("too large, or no text")
+	}
+	members := map[string]any{}
+	var object map[string]json.RawMessage
+	switch {
+	case json.Unmarshal(payload, &object) == nil:
+		for name, member := range object {
+			members[name] = member
+		}
+	case json.Valid(payload):
+		members["payload"] = json.RawMessage(payload)
+	case bytes.HasPrefix(bytes.TrimSpace(payload), []byte("{")):
+		return nil, errors.New("broken JSON")
+	default:
+		members["payload"] = string(payload)
+	}
+	for i, level := range strings.Split(topic, "/") {
+		members[fmt.Sprintf("topic#%d", i+1)] = level
+	}
+	raw, err := json.Marshal(members)
+	if err != nil {
+		return nil, err
+	}
+	return integration.ParseBody(raw)
+}
