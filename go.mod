@@ -18,8 +18,8 @@ require (
 	github.com/emiago/sipgo v1.7.4
 	github.com/fxamacker/cbor/v2 v2.10.0
 	github.com/gin-gonic/gin v1.12.0
-	github.com/go-ego/gse v0.80.3
 	github.com/go-asn1-ber/asn1-ber v1.5.8
+	github.com/go-ego/gse v0.80.3
 	github.com/go-ldap/ldap/v3 v3.4.15
 	github.com/goccy/go-yaml v1.19.2
 	github.com/hashicorp/go-hclog v1.6.3
