@@ -3,7 +3,8 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { assert, person, until } from './kit.mjs'
 
-const look = (page, name) => process.env.PICTURES && page.screenshot({ path: `${process.env.PICTURES}/signals-${name}.png`, fullPage: true })
+const look = (page, name) =>
+  process.env.PICTURES && page.screenshot({ path: `${process.env.PICTURES}/signals-${name}.png`, fullPage: true })
 
 export async function signalTests({ url, context, test, admin, duty, desk, connect }) {
   const village = (await desk('GET', '/organisations')).body.items.find((o) => o.name === '天竺社区').code

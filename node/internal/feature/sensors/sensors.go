@@ -87,22 +87,27 @@ func (s *sensor) text(key string) string { return records.Text(s.values[key]) }
 type state struct {
 	sync.Mutex
 	heard, noted time.Time
-	value        *float64
-	valueAt      time.Time                 // when the newest reading was measured
-	otherSums    []string                  // the rain of the further periods at that time, in words
-	otherLevel   int                       // the level that those sums reach
-	fault        string                    // the implausible reading that came last, until a plausible one follows
-	lag          lag                       // of the device's clock
-	valueless    int                       // signals without a reading, before the first that had one
-	readings     []Reading                 // nil until they are loaded
-	event        envelope.RecordID         // that it gave rise to last
-	repeats      int                       // since the last note
-	held         int                       // the level at which it stands; 0 below all thresholds
-	measured     bool                      // held comes from a reading
-	alarming     bool                      // it said alarm
-	peaked       [plainAlarm + 1]time.Time // when it last rang for reaching a level again
-	rung         int64                     // since when it was silent when that rang
-	silent       bool                      // an alarm may stand
+	newest
+	lag       lag                       // of the device's clock
+	valueless int                       // signals without a reading, before the first that had one
+	readings  []Reading                 // nil until they are loaded
+	event     envelope.RecordID         // that it gave rise to last
+	repeats   int                       // since the last note
+	held      int                       // the level at which it stands; 0 below all thresholds
+	measured  bool                      // held comes from a reading
+	alarming  bool                      // it said alarm
+	peaked    [plainAlarm + 1]time.Time // when it last rang for reaching a level again
+	rung      int64                     // since when it was silent when that rang
+	silent    bool                      // an alarm may stand
+}
+
+// newest is the last reading of a device.
+type newest struct {
+	value      *float64
+	valueAt    time.Time // when it was measured
+	otherSums  []string  // the rain of the further periods at that time, in words
+	otherLevel int       // the level that those sums reach
+	fault      string    // the implausible reading that came last, until a plausible one follows
 }
 
 func (b *Sensors) carried(rows []store.Row) {

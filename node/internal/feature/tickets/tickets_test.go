@@ -254,6 +254,27 @@ func TestFinishedAndSentBack(t *testing.T) {
 	h.Verify()
 }
 
+func TestARepliedPetitionIsSentBack(t *testing.T) {
+	t.Parallel()
+	h := connect(apptest.New(t), "petition")
+	h.Hire("petitions", domain.RolePetitionOfficer, h.Organisation())
+	first := h.file("1 0 0 0", "工单编号,诉求内容,诉求人姓名\nX-1,征地补偿少发,周试\n")
+	r := h.Take("petitions", h.matter(first, 0), "register", matter.Input{Fields: map[string]any{"class": "suggestion"}})
+	r = h.Take("petitions", r, "accept", matter.Input{Fields: map[string]any{"accepted_on": "2026-03-02"}})
+	h.Take("petitions", r, "reply", matter.Input{
+		Fields: map[string]any{"decision": "explain", "reply": "已说明", "basis": "条例", "replied_on": "2026-03-02"}})
+
+	back := "工单编号,诉求内容,诉求人姓名,办理期限,退回原因\nX-1,征地补偿少发,周试,2026-03-20,答复没有写明补偿标准\n"
+	h.file("0 1 0 0", back)
+	h.file("0 0 1 0", back)
+	r = h.matter(first, 0)
+	if r.State != "handling" || !r.ClockRunning("outer") || r.ClockRunning("serve") || !strings.Contains(h.shown(r), "补偿标准") ||
+		h.RaisedAlarms("outer_added") != 1 {
+		t.Errorf("a petition that was sent back is %s, with %v", r.State, r.Clocks)
+	}
+	h.Verify()
+}
+
 func TestEarlierRulesKeepTheStateAndSaySo(t *testing.T) {
 	t.Parallel()
 	spec := fixture.Township()

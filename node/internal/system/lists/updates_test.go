@@ -4,12 +4,14 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/feature/registers"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -226,6 +228,22 @@ func TestThresholdsInAnyUnit(t *testing.T) {
 	c.holds("sensor", columns, "水 米 3 12.005 | 雨 mm 50 80")
 	c.refused("sensor", head+"计量单位,红色预警值\n水,SW-1,水位,枫源村,厘米,400\n", "2 5", "计量单位与台账中的不同")
 	c.bring("sensor", head+"计量单位,红色预警值\n水,SW-1,水位,枫源村,m,4\n")
+}
+
+func TestASensorFromEarlierRulesTakesTheNewColumns(t *testing.T) {
+	t.Parallel()
+	spec := fixture.Township()
+	spec.Level = 2
+	b := apptest.NewFrom(t, time.Date(2026, 3, 2, 9, 0, 0, 0, records.Local), spec)
+	c := clerk{t, b, b.People["duty"]}
+	const head = "名称,设备编号,类别,所在村（社区）,计量单位,黄色预警值,红色预警值"
+	c.bring("sensor", head+"\n水塔,ST-1,水位,枫源村,米,3,4\n")
+	if err := b.RaiseLevel(t.Context(), 3); err != nil {
+		t.Fatal(err)
+	}
+	c.bring("sensor", head+",读数降到预警值时预警,合理读数上限\n水塔,ST-1,水位,枫源村,米,1,0.5,是,6\n")
+	c.holds("sensor", "名称 黄色预警值 红色预警值 读数降到预警值时预警 合理读数上限", "水塔 1 0.5 是 6")
+	b.Verify()
 }
 
 func TestUnusableLoginsAreReplaced(t *testing.T) {
