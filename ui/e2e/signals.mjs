@@ -1,7 +1,7 @@
 // A sensor platform is mapped by example, and the flood that it reports brings the cameras nearby onto the wall.
 import { once } from 'node:events'
 import { createServer } from 'node:http'
-import { assert, person, until } from './kit.mjs'
+import { act, assert, person, tick, until, write } from './kit.mjs'
 
 const look = (page, name) =>
   process.env.PICTURES && page.screenshot({ path: `${process.env.PICTURES}/signals-${name}.png`, fullPage: true })
@@ -9,10 +9,11 @@ const look = (page, name) =>
 export async function signalTests({ url, context, test, admin, duty, desk, connect }) {
   const village = (await desk('GET', '/organisations')).body.items.find((o) => o.name === '天竺社区').code
   const enter = async (kind, fields) => (await desk('POST', '/records', { kind, fields: { village, ...fields } })).body.id
+  let post
 
   await test('a ChirpStack uplink is mapped by example, and its flood shows the cameras on the wall', async () => {
     const sensor = await enter('sensor', { title: '天竺桥水位站', device: '24E124000000AA01', type: 'water', unit: '米', red: '13' })
-    const post = await connect('ChirpStack（LoRa 设备）')
+    post = await connect('ChirpStack（LoRa 设备）')
     const uplink = async (object) => (await post('alarms?event=up', {
       time: new Date().toISOString(), deviceInfo: { deviceName: '天竺桥', devEui: '24e124000000aa01' }, fPort: 85, object,
       rxInfo: [{ rssi: -71 }],
@@ -52,6 +53,8 @@ export async function signalTests({ url, context, test, admin, duty, desk, conne
       const still = wall.getByRole('img', { name: '天竺桥头的画面' })
       const first = await still.getAttribute('src')
       await until('the picture is renewed', () => still.evaluate((img, was) => img.src !== was && img.naturalWidth > 0, first))
+      const reading = wall.locator('.near p', { hasText: '13.5 米' }).first()
+      assert(await reading.evaluate((line) => line.scrollWidth <= line.clientWidth), 'the reading is cut off')
       await look(wall, 'wall')
       broken = true
       await wall.getByText('摄像头没有给出图片').waitFor()
@@ -61,5 +64,20 @@ export async function signalTests({ url, context, test, admin, duty, desk, conne
       await wall.context().close()
       cameras.close()
     }
+  })
+
+  await test('the desk makes a water tower warn when it runs dry', async () => {
+    const tower = await enter('sensor', { title: '天竺水塔', device: '24E124000000AA02', type: 'water', unit: '米' })
+    await duty.goto(`${url}/app/r/${tower}`)
+    await act(duty, '修改', async () => {
+      await write(duty, 'f-yellow', '1')
+      await write(duty, 'f-red', '0.3')
+      await tick(duty, '读数降到预警值时预警')
+      await look(duty, 'form')
+    })
+    const uplink = (level) => post('alarms?event=up', { deviceInfo: { devEui: '24e124000000aa02' }, object: { level } })
+    const outcome = async (level) => (await (await uplink(level)).json()).outcome
+    assert(await outcome(4) === 'alive', 'a full tower makes an event')
+    assert(await outcome(0.8) === 'new', 'a tower that runs dry makes no event')
   })
 }

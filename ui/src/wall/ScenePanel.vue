@@ -38,7 +38,9 @@ const near = computed(() => data.outlook?.marks.filter((m) => m.village && m.vil
       </div>
       <div v-if="near.length" class="near">
         <p v-for="m in near" :key="m.sort + m.name">
-          <span class="soft">{{ t(`wall.mark.${m.sort}`) }}</span> {{ m.name }} {{ m.reading }}
+          <span v-if="!m.reading" class="soft">{{ t(`wall.mark.${m.sort}`) }}</span>
+          <span class="name">{{ m.name }}</span>
+          <b v-if="m.reading">{{ m.reading }}</b>
         </p>
       </div>
     </template>

@@ -27,7 +27,8 @@ const bring = ([picked]: File[]) => run(() => importTickets(props.id, picked).fi
     </section>
     <div v-for="(b, i) in data?.items.slice(0, 3)" :key="i" :role="i ? undefined : 'status'">
       <span class="soft num">{{ shortTime(b.at) }}</span> {{ b.file }}
-      <b v-if="b.problem" class="red">✕ {{ say(b.problem) }}</b>
+      <span v-if="b.problem && i" class="soft">{{ t('refusedThen') }}{{ say(b.problem) }}</span>
+      <b v-else-if="b.problem" class="red">✕ {{ say(b.problem) }}</b>
       <b v-else>{{ summary(b) }}</b>
       <p v-for="r in b.rows" :key="`${r.sheet} ${r.row}`" class="small">
         ▲ {{ r.sheet }} {{ t('row', { n: r.row }) }} {{ say(r.why ?? undefined) }}

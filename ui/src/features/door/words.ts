@@ -12,6 +12,7 @@ export const t = dictionary({
   petition: { zh: '信访系统', en: 'Petition system' },
   sensors: { zh: '感知设备平台', en: 'Sensor platform' },
   chirpstack: { zh: 'ChirpStack（LoRa 设备）', en: 'ChirpStack (LoRa devices)' },
+  refusedThen: { zh: '这一批当时没有收下：', en: 'This batch was not taken at the time: ' },
   mapSignals: { zh: '对应消息内容', en: 'Map its messages' },
   telephone: { zh: '值班电话', en: 'Duty telephone' },
   platform: { zh: '上级平台', en: 'Platform above' },
