@@ -112,7 +112,8 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
   const gated = computed(() => wanted(kind, definition, (path) => values.value[path] ?? record.fields[path]?.v))
   const asked = computed<Asked[]>(() => {
     if (amends) {
-      const chosen = amendable.filter((f) => [amended.value, mark.marked.value].includes(f.key))
+      const paths = Object.keys(values.value)
+      const chosen = amendable.filter((f) => [amended.value, mark.marked.value].includes(f.key) || paths.some(within(f.key)))
       return chosen.map((f) => ({ path: f.key, field: f, required: false }))
     }
     return (action.fields ?? []).filter((f) => !f.value).filter(fits(kind, whole())).flatMap((f) => {
@@ -154,10 +155,19 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
     const ofMatter = Object.entries(values.value).filter(([path]) => !within('documents')(path))
     values.value = { ...Object.fromEntries([...ofMatter, ...known]), ...shownValues(record, within(documentPath.value)) }
   }
+  /** changed are the values that differ from what was shown. */
+  const changed = () =>
+    Object.fromEntries(
+      Object.entries(values.value).filter(([p, v]) => v !== before[p] && (v !== '' || before[p] !== undefined)),
+    )
+  /** chooseAmended shows another field. Those already changed stay, since some values are only valid together. */
   function chooseAmended(key: string) {
+    const edited = Object.keys(changed())
+    const staying = (path: string) => amendable.some((f) => within(f.key)(path) && edited.some(within(f.key)))
+    const typed = Object.entries(values.value).filter(([path]) => staying(path))
     amended.value = key
-    before = shownValues(record, within(key))
-    values.value = { ...before }
+    before = shownValues(record, (path) => within(key)(path) || staying(path))
+    values.value = { ...shownValues(record, (path) => within(key)(path) && !staying(path)), ...Object.fromEntries(typed) }
   }
 
   function begin() {
@@ -249,11 +259,6 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
       if (asked.value.some((a) => a.path === path)) set(path, v)
       else if (extra.some((f) => f.key === path)) setInput(path, v)
   }
-  /** changed are the values that differ from what was shown. */
-  const changed = () =>
-    Object.fromEntries(
-      Object.entries(values.value).filter(([p, v]) => v !== before[p] && (v !== '' || before[p] !== undefined)),
-    )
   const filled = (m: Values) => Object.fromEntries(Object.entries(m).filter(([, v]) => v !== undefined && v !== ''))
 
   /** lacking says what is asked for and empty. What stands masked is there;
