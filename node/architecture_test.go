@@ -146,7 +146,7 @@ var doors = map[string][]string{
 // those of lower rows; abilities, all in one row, know nothing of one another.
 // node/service puts them together, and nobody else enters them.
 var layers = []string{
-	"errs jobs", "health", "records", "pdf",
+	"errs jobs", "health", "records", "pdf", "sample",
 	"countylink deidentify diskspace figure media passwords printing statute thumbnail timesource wire",
 	"muster rollout window",
 	"policy sessions", "route", "ledger", "facts lookup", "countywide", "custody", "files", "matter", "tally", "view", "intake",
@@ -193,6 +193,8 @@ func layerOf(pkg string) int {
 var forTests = map[string][]string{
 	"node/internal/fixture": {"cluster/history", "cluster/journal"},
 	"node/internal/apptest": {"node/service"},
+
+	"node/internal/sample/write": {"node/internal/sample"},
 }
 
 // mayEnter reports whether a package may import another of the module.

@@ -166,6 +166,14 @@ func (f *Fonts) Advance(r rune) float64 {
 	return UsualAdvance(r)
 }
 
+// Outline returns the shape of a character at a type size of 1,000, or nothing if no font can print it.
+func (f *Fonts) Outline(r rune) sfnt.Segments {
+	if g := f.glyph(r); g != nil {
+		return g.outline
+	}
+	return nil
+}
+
 // UsualAdvance estimates the width of a character in a Chinese font that is not known.
 func UsualAdvance(r rune) float64 {
 	switch {
