@@ -10,13 +10,14 @@ LDFLAGS := -s -w -X main.version=$(VERSION)
 GOFILES := $(shell git ls-files '*.go' 2>/dev/null)
 UISRC   := $(shell git ls-files ui ':!ui/manual' 2>/dev/null)
 MANUAL  := $(shell git ls-files ui/manual 2>/dev/null)
+WEIGHTS := node/internal/ocr/weights/$(word 2,$(file <node/internal/ocr/weights/SHA256SUMS))
 DEMO    ?= tmp/demo
 
 # The binary, the tests and the linters use one build setting, so that they share Go's build cache.
 export CGO_ENABLED := 0
 export GOFLAGS     += -trimpath
 
-.PHONY: help run dev build ui pages pictures api deb release clean vuln measures setup-e2e setup-font
+.PHONY: help run dev build ui weights pages pictures api deb release clean vuln measures setup-e2e setup-font
 .PHONY: test test-full test-lint test-go test-race test-ui test-e2e test-deb
 .PHONY: faults faults-possible faults-box faults-county-1 faults-county-2 judges
 .PHONY: bench bench-ui bench-county bench-search bench-large
@@ -51,7 +52,15 @@ ui/dist/.built: ui/node_modules/.installed ui/public/licences.txt $(UISRC)
 	cd ui && npm run build
 	@touch $@
 
-$(BIN): ui/dist/.built $(GOFILES) $(MANUAL) node/httpapi/openapi.json go.mod go.sum
+weights: $(WEIGHTS) ## fetch the pinned weights for reading scans, which the binary embeds
+
+$(WEIGHTS): node/internal/ocr/weights/SHA256SUMS
+	packaging/release/weights.sh
+
+# These compile the sources without building the binary first.
+test-go test-race release: $(WEIGHTS)
+
+$(BIN): ui/dist/.built $(WEIGHTS) $(GOFILES) $(MANUAL) node/httpapi/openapi.json go.mod go.sum
 	$(GO) build -ldflags '$(LDFLAGS)' -o $@ ./cmd/fengqiao
 
 PARTS := test-lint test-go test-race test-ui test-e2e test-deb

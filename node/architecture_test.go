@@ -146,6 +146,7 @@ var doors = map[string][]string{
 // those of lower rows; abilities, all in one row, know nothing of one another.
 // node/service puts them together, and nobody else enters them.
 var layers = []string{
+	"onnx", "ocr", "readpages",
 	"errs jobs", "health", "records", "pdf", "sample",
 	"countylink deidentify diskspace figure media passwords printing statute thumbnail timesource wire",
 	"muster rollout window",
