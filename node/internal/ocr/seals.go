@@ -79,19 +79,30 @@ func isRing(region []image.Point, bounds image.Rectangle) bool {
 
 // holdsPrint reports whether at least a hundredth of an area is ink that is dark even in the red channel.
 func (k inks) holdsPrint(area image.Rectangle) bool {
-	var reds histogram
-	k.each(area, func(pixel int) { reds.add(k.red[pixel]) })
-	paper, black := reds.quantile(0.9), 0
+	paper, black := k.paper(area), 0
 	k.each(area, func(pixel int) {
 		if int(k.red[pixel]) < paper*6/10 && k.redness(pixel) < leastRedness {
 			black++
 		}
 	})
-	return black*100 >= reds.total
+	return black*100 >= area.Dx()*area.Dy()
 }
 
+// paper is the brightness of the paper in the red channel.
+func (k inks) paper(area image.Rectangle) int {
+	var reds histogram
+	k.each(area, func(pixel int) { reds.add(k.red[pixel]) })
+	return reds.quantile(0.85)
+}
+
+// keepBlack takes an area from the red channel. Red ink still leaves a trace there, so pixels are brightened by their redness.
 func (k inks) keepBlack(area image.Rectangle) {
-	k.each(area, func(pixel int) { k.grey[pixel] = max(k.grey[pixel], uint8(max(0, int(k.red[pixel])-k.tint))) })
+	paper := k.paper(area)
+	k.each(area, func(pixel int) {
+		red := int(k.red[pixel])
+		brightened := min(red+red*k.redness(pixel)/400, paper)
+		k.grey[pixel] = uint8(max(int(k.grey[pixel]), brightened-k.tint))
+	})
 }
 
 func (k inks) each(area image.Rectangle, visit func(pixel int)) {

@@ -58,7 +58,8 @@ func reduce(grey, red []uint8, colours *image.RGBA, width int) {
 	}
 }
 
-// sample fills a frame with the sheet's greys. Where the frame is coarser than the sheet, each of its pixels is the mean of several samples.
+// sample fills a frame with the sheet's greys.
+// Where the frame is coarser than the sheet, each of its pixels is the mean of several samples.
 func (s *sheet) sample(to []float32, f frame) {
 	samples := func(step vector) int { return min(max(1, int(math.Round(step.length()))), 8) }
 	across, down := samples(f.right), samples(f.down)
