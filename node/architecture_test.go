@@ -149,7 +149,7 @@ var layers = []string{
 	"onnx", "ocr", "readpages",
 	"errs jobs", "health", "records", "pdf", "sample",
 	"countylink deidentify diskspace figure media passwords printing statute thumbnail timesource wire",
-	"muster rollout window",
+	"muster rollout scan window",
 	"policy sessions", "route", "ledger", "facts lookup", "countywide", "custody", "files", "matter", "tally", "view", "intake",
 	"app", "roster", "incident integration rounds", "feature system", "fixture", "apptest",
 }

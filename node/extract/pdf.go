@@ -53,7 +53,11 @@ func (m *machine) close() error {
 type work func(pdfium.Pdfium, references.FPDF_DOCUMENT) error
 
 // with opens a PDF in the machine.
-func (r *Reader) with(ctx context.Context, file []byte, do work) (err error) {
+func (r *Reader) with(ctx context.Context, file []byte, do work) error {
+	return r.open(ctx, &requests.OpenDocument{File: &file}, do)
+}
+
+func (r *Reader) open(ctx context.Context, file *requests.OpenDocument, do work) (err error) {
 	if r.machine == nil {
 		if r.machine, err = newMachine(); err != nil {
 			return err
@@ -70,13 +74,13 @@ func (r *Reader) with(ctx context.Context, file []byte, do work) (err error) {
 	return err
 }
 
-func (m *machine) run(ctx context.Context, file []byte, do work) (err error) {
+func (m *machine) run(ctx context.Context, file *requests.OpenDocument, do work) (err error) {
 	p, err := m.pool.GetInstanceWithContext(ctx)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, p.Close()) }()
-	doc, err := p.OpenDocument(&requests.OpenDocument{File: &file})
+	doc, err := p.OpenDocument(file)
 	if err != nil {
 		return err
 	}

@@ -1,0 +1,95 @@
+package scan
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+)
+
+// A reading is stored as two JSON values. The first is its Summary, which is all that a search needs.
+// The second holds the pages with the place of every character, and is ten times as long.
+
+// Summary is the text of a reading and what went wrong.
+type Summary struct {
+	File     string          `json:"file"` // the hash of the attachment, in hex
+	Total    int             `json:"total"`
+	Texts    []string        `json:"texts"` // the Prose of each page so far
+	Problem  Problem         `json:"problem,omitempty"`
+	Problems map[int]Problem `json:"problems,omitempty"` // by the index of the page
+}
+
+// Summary returns the summary of a reading of the named file.
+func (r Reading) Summary(file string) Summary {
+	s := Summary{File: file, Total: r.Total, Problem: r.Problem, Problems: map[int]Problem{}}
+	for i, page := range r.Pages {
+		s.Texts = append(s.Texts, page.Prose())
+		if page.Problem != "" {
+			s.Problems[i] = page.Problem
+		}
+	}
+	return s
+}
+
+// Printed returns the numbers of the pages on which something was read. The first page is 1.
+func (s Summary) Printed() (pages []int) {
+	for i, text := range s.Texts {
+		if text != "" {
+			pages = append(pages, i+1)
+		}
+	}
+	return pages
+}
+
+// Trouble says what could not be read and why. It is empty if all is well.
+func (s Summary) Trouble() (out domain.Text) {
+	if len(s.Problems) > 0 {
+		first := s.Total
+		for i := range s.Problems {
+			first = min(first, i)
+		}
+		out = s.Problems[first].Text()
+		switch n := len(s.Problems); {
+		case n > 1:
+			out = domain.Text{ZH: fmt.Sprintf("第 %d 页等 %d 页：%s", first+1, n, out.ZH),
+				EN: fmt.Sprintf("%d pages, the first being page %d: %s", n, first+1, out.EN)}
+		case s.Total > 1:
+			out = domain.Text{ZH: fmt.Sprintf("第 %d 页：%s", first+1, out.ZH), EN: fmt.Sprintf("Page %d: %s", first+1, out.EN)}
+		}
+	}
+	switch whole := s.Problem.Text(); {
+	case s.Problem == "":
+		return out
+	case out.ZH == "":
+		return whole
+	default:
+		return domain.Text{ZH: out.ZH + "；" + whole.ZH, EN: out.EN + " " + whole.EN}
+	}
+}
+
+// Write stores a reading of the named file.
+func (r Reading) Write(to io.Writer, file string) error {
+	values := json.NewEncoder(to)
+	if err := values.Encode(r.Summary(file)); err != nil {
+		return err
+	}
+	return values.Encode(r.Pages)
+}
+
+// LoadSummary reads only the beginning of a stored reading.
+func LoadSummary(from io.Reader) (s Summary, err error) {
+	err = json.NewDecoder(from).Decode(&s)
+	return s, err
+}
+
+// Load reads a stored reading, and returns the file that it names.
+func Load(from io.Reader) (r Reading, file string, err error) {
+	var s Summary
+	values := json.NewDecoder(from)
+	if err = values.Decode(&s); err == nil {
+		err = values.Decode(&r.Pages)
+	}
+	r.Total, r.Problem = s.Total, s.Problem
+	return r, s.File, err
+}
