@@ -94,6 +94,11 @@ type Steward interface {
 	Keep(a envelope.Attachment) (bool, error)
 }
 
+// readingLender is Attachments that also give the sealed text that was read of a scan.
+type readingLender interface {
+	LendReading(to envelope.Hash, a envelope.Attachment) (*os.File, error)
+}
+
 // Self is what the box is in the county.
 type Self struct {
 	Member envelope.Member

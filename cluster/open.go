@@ -156,6 +156,9 @@ func (m *Member) connect(c *Config, credential *pki.Credential) (err error) {
 	if k, ok := c.Attachments.(Steward); ok {
 		exchange.Keep = k.Keep
 	}
+	if l, ok := c.Attachments.(readingLender); ok {
+		exchange.LendReading = l.LendReading
+	}
 	m.blobs = blobs.New(exchange)
 	m.link.Handle(blobs.Service, m.blobs.Serve)
 	return nil

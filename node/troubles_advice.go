@@ -93,6 +93,10 @@ var advice = map[string]domain.Text{
 		ZH: "正在重建的等它完成；出错的请该单位在“运行状态”重建索引。",
 		EN: "Wait if the index is being rebuilt. After an error, have them rebuild it under Health.",
 	},
+	"scans": {
+		ZH: "该机的程序没有带文字识别模型。请技术员换用安装包，或按该机“运行状态”的提示添加模型。",
+		EN: "Its program has no weights for reading scans. Have a technician install the package, or add them as its Health page says.",
+	},
 	"jobs": {
 		ZH: "该机会自动重试；一直不好，就取回诊断包交给技术员。",
 		EN: "The box keeps trying. If this lasts, give a technician the support bundle.",

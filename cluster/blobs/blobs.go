@@ -25,6 +25,7 @@ const (
 	kindHas  = 1 // which of the files are here
 	kindSend = 2 // the one file, from a byte on
 	kindKeep = 3 // keep the one file too; earlier releases break the stream
+	kindText = 4 // what was read of the one file, sealed; earlier releases break the stream
 )
 
 // name is an attachment as it is asked for. Its size is said by the answer
@@ -54,6 +55,7 @@ const (
 	maxNames   = 256
 	maxRequest = 32 << 10
 	maxAnswer  = 4 << 10
+	maxReading = 64 << 20
 	maxServed  = 16 // streams of one box at once
 
 	piece = 64 << 10
@@ -76,6 +78,8 @@ type Options struct {
 	// Keep is asked by a member that has a file alone, and tells whether this
 	// box will have it too; nil: never.
 	Keep func(a envelope.Attachment) (bool, error)
+	// LendReading is like Lend for the sealed text that was read of a scan; nil: there is none.
+	LendReading func(to envelope.Hash, a envelope.Attachment) (*os.File, error)
 }
 
 // Exchange gives attachments to other boxes and fetches them there.
@@ -132,7 +136,9 @@ func (e *Exchange) answer(peer envelope.Hash, conn net.Conn, r request) error {
 	case kindHas:
 		return e.tell(conn, r.Files)
 	case kindSend:
-		return e.send(peer, conn, r.Files[0], r.From)
+		return send(e.o.Lend, peer, conn, r.Files[0], r.From)
+	case kindText:
+		return send(e.o.LendReading, peer, conn, r.Files[0], 0)
 	case kindKeep:
 		return e.keep(conn, r.Files[0])
 	}
@@ -165,10 +171,15 @@ func (e *Exchange) keep(conn net.Conn, n name) error {
 	return write(conn, func() error { return pki.Send(conn, a) })
 }
 
+type lender = func(to envelope.Hash, a envelope.Attachment) (*os.File, error)
+
 // lend opens a file and tells its size; nil and zero when there is none for
 // the asker.
-func (e *Exchange) lend(peer envelope.Hash, n name) (*os.File, uint64, error) {
-	f, err := e.o.Lend(peer, envelope.Attachment{Record: n.Record, Hash: n.Hash})
+func lend(open lender, peer envelope.Hash, n name) (*os.File, uint64, error) {
+	if open == nil {
+		return nil, 0, nil
+	}
+	f, err := open(peer, envelope.Attachment{Record: n.Record, Hash: n.Hash})
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, 0, nil
 	}
@@ -182,8 +193,8 @@ func (e *Exchange) lend(peer envelope.Hash, n name) (*os.File, uint64, error) {
 	return f, uint64(info.Size()), nil
 }
 
-func (e *Exchange) send(peer envelope.Hash, conn net.Conn, n name, from uint64) error {
-	f, size, err := e.lend(peer, n)
+func send(open lender, peer envelope.Hash, conn net.Conn, n name, from uint64) error {
+	f, size, err := lend(open, peer, n)
 	if err != nil {
 		return err
 	}

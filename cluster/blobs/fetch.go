@@ -50,6 +50,28 @@ func (e *Exchange) Keep(ctx context.Context, box envelope.Hash, a envelope.Attac
 	return err == nil && sizes[0] > 0, err
 }
 
+// FetchReading brings the sealed text that a box has read of a scan, or envelope.ErrNoAttachment.
+// No hash names it, so the caller must prove it by its seal.
+func (e *Exchange) FetchReading(ctx context.Context, box envelope.Hash, a envelope.Attachment) ([]byte, error) {
+	conn, err := e.open(ctx, box)
+	if err != nil {
+		return nil, err
+	}
+	defer conn.Close()
+	sizes, err := ask(conn, request{Kind: kindText, Files: names([]envelope.Attachment{a})})
+	switch {
+	case err != nil:
+		return nil, err
+	case sizes[0] == 0:
+		return nil, envelope.ErrNoAttachment
+	case sizes[0] > maxReading:
+		return nil, envelope.ErrOtherBytes
+	}
+	sealed := make([]byte, sizes[0])
+	_, err = io.ReadFull(conn, sealed)
+	return sealed, err
+}
+
 func names(files []envelope.Attachment) []name {
 	out := make([]name, len(files))
 	for i, f := range files {

@@ -101,6 +101,9 @@ func searchCommand() *cobra.Command {
 				for _, h := range found.Items {
 					fmt.Fprintf(out, "%s  %s  %s\n", h.Row.Number, h.Row.StateTitle, h.Row.Heading)
 					for _, s := range h.Snippets {
+						if s.Scan != nil {
+							s.Field += fmt.Sprintf("（第 %d 页，机器识别 / page %[1]d, machine-read）", s.Scan.Page)
+						}
 						fmt.Fprintf(out, "    %s：%s\n", s.Field, strings.Join(strings.Fields(s.Text), " "))
 					}
 				}

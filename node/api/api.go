@@ -402,6 +402,9 @@ type File struct {
 	// Copies counts the boxes that are known to have it; none on a lone box.
 	Copies         int  `json:"copies,omitempty"`
 	MayDeclareLost bool `json:"may_declare_lost,omitempty"`
+	// ReadPage is the first page of a scan that has machine-read text. Unread says what could not be read, and why.
+	ReadPage int    `json:"read_page,omitempty"`
+	Unread   string `json:"unread,omitempty"`
 }
 
 // FiledDocument is a dossier document that was filed.
@@ -814,6 +817,14 @@ type Snippet struct {
 	Field string   `json:"field"`
 	Text  string   `json:"text"`
 	Marks [][2]int `json:"marks"`
+	// Scan is set if a machine read the text on a scanned page.
+	Scan *ScanPage `json:"scan,omitempty"`
+}
+
+// ScanPage names a page of an attachment. The first is 1.
+type ScanPage struct {
+	File string `json:"file"`
+	Page int    `json:"page"`
 }
 
 // FacetCount is one value of a facet.

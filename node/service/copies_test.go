@@ -78,6 +78,7 @@ var copiesTestedElsewhere = map[string]string{
 	"portal receipts": "node.TestErasingReachesPortal",
 	"archive":         "node.TestDigestsAndLoansFollowTheirCase",
 	"hand-offs":       "TestErasingNamesHandoffs",
+	"texts of scans":  "node.TestScansAreSearched",
 	"outbox":          "httpapi.TestDoorLosesNothing/texts",
 	"wall":            "httpapi.TestDoorLosesNothing/scene",
 }

@@ -27,7 +27,7 @@ func (b *Box) RefuseTrial() error {
 var trialJobs = []string{
 	"archive.digests", "archive.give", "callouts.advance", "conversation.mentions", "conversion.follow", "disk.reserve",
 	"evacuation.follow", "integrations.log", "journal.archive", "petitions.reviews", "registers.cache", "responses.migrate",
-	"search.extract", "tickets.alarms", "wall.figures",
+	"scans.notice", "scans.read", "search.extract", "tickets.alarms", "wall.figures",
 }
 
 // confineTrial takes the other jobs from a trial copy before they start.

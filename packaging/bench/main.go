@@ -24,6 +24,7 @@ type options struct {
 	runs    int           // interleaved runs per figure
 	length  time.Duration // of one run
 	records int           // of the large box
+	scans   string        // a folder of scans to attach
 	queries int           // per list, for percentiles
 }
 
@@ -32,6 +33,7 @@ var measurements = map[string]func(context.Context, options) error{
 	"create":     measureCreate,
 	"follow":     measureFollow,
 	"lists":      measureLists,
+	"scans":      measureScans,
 	"seed":       seedLarge,
 	"ready":      measureReady,
 	"memory":     measureMemory,
@@ -49,7 +51,7 @@ func main() {
 
 func run(ctx context.Context, args []string) error {
 	if len(args) == 0 || measurements[args[0]] == nil {
-		return errors.New("usage: bench create|follow|lists|seed|ready|memory [flags]")
+		return errors.New("usage: bench create|follow|lists|scans|seed|ready|memory [flags]")
 	}
 	var o options
 	f := flag.NewFlagSet(args[0], flag.ContinueOnError)
@@ -61,6 +63,7 @@ func run(ctx context.Context, args []string) error {
 	f.DurationVar(&o.length, "length", 4*time.Second, "length of one run")
 	f.IntVar(&o.records, "records", 1_000_000, "records of the large box")
 	f.IntVar(&o.queries, "queries", 1000, "queries per list")
+	f.StringVar(&o.scans, "scans", "", "folder of scans that the box reads meanwhile")
 	if err := f.Parse(args[1:]); err != nil {
 		return err
 	}

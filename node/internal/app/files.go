@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/files"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/scan"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
@@ -40,6 +41,16 @@ func (f Files) Download(c policy.Caller, id envelope.RecordID, hash envelope.Has
 // Open decrypts a file without a check of rights.
 func (f Files) Open(p *policy.Policy, r *domain.Record, file domain.File) (io.ReadCloser, error) {
 	return f.core.OpenBlob(p, r, file)
+}
+
+// Reading returns what a machine has read of a scan so far, without a check of rights.
+func (f Files) Reading(r *domain.Record, file domain.File) (scan.Reading, error) {
+	return files.ReadingOf(f.core.Files, r, file)
+}
+
+// KeepReading stores pages of a scan that a feature has read itself, so that they are not read twice.
+func (f Files) KeepReading(r *domain.Record, file domain.File, reading scan.Reading) error {
+	return files.KeepReading(f.core.Files, r, file, reading)
 }
 
 // Has reports whether a file is stored at this box.

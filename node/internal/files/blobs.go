@@ -102,6 +102,8 @@ func (b *Files) Discard(file envelope.Hash) error {
 		Removed(path+DamagedExt),
 		Removed(b.ArrivingPath(file)),
 		Removed(b.TextPath(file)),
+		Removed(b.TextPath(file)+readingExt),
+		Removed(b.TextPath(file)+partialExt),
 		b.Local.Delete(bucketCopies, file[:]),
 	)
 }

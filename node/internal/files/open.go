@@ -173,6 +173,14 @@ func (b *Files) Attached(c policy.Caller, id envelope.RecordID, hash envelope.Ha
 	return a, nil
 }
 
+// MayOpen finds an attachment for somebody who may open it, without opening it.
+func MayOpen(
+	b *Files, c policy.Caller, id envelope.RecordID, hash envelope.Hash,
+) (*domain.Definition, *domain.Record, domain.File, error) {
+	a, err := b.Attached(c, id, hash)
+	return a.def, a.record, a.file, err
+}
+
 // opened opens an attachment in one of two ways, and notes it.
 func (b *Files) opened(
 	c policy.Caller,

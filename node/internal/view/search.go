@@ -1,6 +1,7 @@
 package view
 
 import (
+	"encoding/hex"
 	"errors"
 	"io"
 	"io/fs"
@@ -39,8 +40,27 @@ func (v *Viewer) Attached(def *domain.Definition, r *domain.Record, sight domain
 		}
 		left -= len(text)
 		out = append(out, Passage{Class: domain.FullSight(def), Title: name, Text: text, File: true})
+		read, err := files.SummaryOf(v.Box.Files, r, f)
+		if err != nil {
+			return nil, err
+		}
+		for _, n := range read.Printed() {
+			left -= len(read.Texts[n-1])
+			out = append(out, Passage{Class: domain.FullSight(def), Title: name, Text: read.Texts[n-1], File: true,
+				Scan: &api.ScanPage{File: hex.EncodeToString(f.Hash[:]), Page: n}})
+		}
 	}
 	return out, nil
+}
+
+// describeScan says of an attachment where its machine-read text begins, and what could not be read.
+func (v *Viewer) describeScan(r *domain.Record, f domain.File, item *api.File) error {
+	read, err := files.SummaryOf(v.Box.Files, r, f)
+	if pages := read.Printed(); len(pages) > 0 {
+		item.ReadPage = pages[0]
+	}
+	item.Unread = read.Trouble().In(v.Lang)
+	return err
 }
 
 // fileText gives the text of an attachment, "" as long as nobody read it.
@@ -88,7 +108,7 @@ func (p Passage) Snippet(marks [][2]int) api.Snippet {
 	runes := []rune(p.Text)
 	from := bestWindow(runes, marks)
 	to := min(from+snippetRunes, len(runes))
-	s := api.Snippet{Field: p.Title, Text: string(runes[from:to]), Marks: [][2]int{}}
+	s := api.Snippet{Field: p.Title, Text: string(runes[from:to]), Marks: [][2]int{}, Scan: p.Scan}
 	for _, m := range marks {
 		if m[0] >= from && m[0] < to {
 			s.Marks = append(s.Marks, [2]int{m[0] - from, min(m[1], to) - from})
@@ -135,4 +155,8 @@ type Passage struct {
 	Masked string // how it is shown instead, "" as it is
 	Name   bool   // of a person
 	File   bool   // what an attachment says
+	// Scan names the page on which a machine read the text.
+	Scan *api.ScanPage
+	// Numbers are the ID cards and telephones that were taken out of a file's text.
+	Numbers []string
 }

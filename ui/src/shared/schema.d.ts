@@ -3540,6 +3540,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/records/{id}/files/{hash}/page": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * A page of a scan with its machine-read text and the places of words; logged like opening the file
+         * @description A page of a scan with its machine-read text and the places of words; logged like opening the file. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        post: operations["showScanPage"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/records/{id}/files/{hash}/small": {
         parameters: {
             query?: never;
@@ -4310,6 +4330,26 @@ export interface paths {
          * @description One visit: a check-in for each task that it serves, and a matter for each thing found. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
          */
         post: operations["reportVisit"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/scans": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * How far the box is with reading scans, and what it could not read
+         * @description How far the box is with reading scans, and what it could not read. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        get: operations["getScanProgress"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -6619,10 +6659,12 @@ export interface components {
             name: string;
             note?: string;
             op?: string;
+            read_page?: number;
             readable: boolean;
             size: number;
             state: string;
             tells?: boolean;
+            unread?: string;
         };
         FileDecision: {
             lend?: boolean;
@@ -7207,6 +7249,16 @@ export interface components {
             };
             skip_hidden?: null | boolean;
         };
+        MarkedPage: {
+            found: number[];
+            image: string;
+            marks: number[][];
+            name: string;
+            outlines: components["schemas"]["Outline"][];
+            page: number;
+            pages: number;
+            text: string;
+        };
         MatterList: {
             as_of: number;
             facets: {
@@ -7458,6 +7510,7 @@ export interface components {
                 [key: string]: unknown;
             }[];
         };
+        Outline: number[][];
         Outlines: {
             areas: number;
             imported_at: number;
@@ -8221,6 +8274,23 @@ export interface components {
         SavedViews: {
             items: components["schemas"]["SavedView"][];
         };
+        ScanPage: {
+            file: string;
+            page: number;
+        };
+        ScanPageInput: {
+            page?: number;
+            q?: string;
+        };
+        ScanProgress: {
+            done: number;
+            foreign: number;
+            more_unread?: boolean;
+            pages: number;
+            stopped?: string;
+            unread: components["schemas"]["UnreadScan"][];
+            waiting: number;
+        };
         Scene: {
             name?: string;
             others?: components["schemas"]["Contact"][];
@@ -8534,6 +8604,7 @@ export interface components {
         Snippet: {
             field: string;
             marks: number[][];
+            scan?: components["schemas"]["ScanPage"];
             text: string;
         };
         StepInput: {
@@ -8782,6 +8853,12 @@ export interface components {
             name: string;
             phone?: string;
             text: string;
+        };
+        UnreadScan: {
+            name: string;
+            number?: string;
+            record: string;
+            why: string;
         };
         Unsettled: {
             path: string;
@@ -17189,6 +17266,54 @@ export interface operations {
             };
         };
     };
+    showScanPage: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+                hash: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ScanPageInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MarkedPage"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     getSmallPicture: {
         parameters: {
             query?: never;
@@ -18813,6 +18938,38 @@ export interface operations {
             413: components["responses"]["413"];
             422: components["responses"]["422"];
             429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getScanProgress: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ScanProgress"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {

@@ -7,7 +7,6 @@ import (
 	"io"
 	"io/fs"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -19,7 +18,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/view"
-	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 const (
@@ -86,6 +84,9 @@ func (b *Search) readAttachments(ctx context.Context, reader *extract.Reader, id
 	if err != nil || r.Erased || !b.MayUnseal(r) {
 		return err
 	}
+	if err := b.noticeScans(r); err != nil {
+		return err
+	}
 	news := false
 	for _, f := range r.Files {
 		if !b.isUnread(f) {
@@ -96,7 +97,8 @@ func (b *Search) readAttachments(ctx context.Context, reader *extract.Reader, id
 		if err != nil {
 			return err
 		}
-		if err := b.keepText(r, f, text); err != nil {
+		write := func(to io.Writer) error { _, err := io.WriteString(to, text); return err }
+		if err := files.KeepText(b.Files, r, f, "", write); err != nil {
 			return err
 		}
 		news = news || text != ""
@@ -104,6 +106,11 @@ func (b *Search) readAttachments(ctx context.Context, reader *extract.Reader, id
 	if !news {
 		return nil
 	}
+	return b.indexAgain(id)
+}
+
+// indexAgain has the index look at a record that has not changed itself.
+func (b *Search) indexAgain(id envelope.RecordID) error {
 	b.Flow.Deriving.Lock()
 	defer b.Flow.Deriving.Unlock()
 	return b.RefreshAs([]envelope.RecordID{id}, true)
@@ -126,37 +133,4 @@ func (b *Search) readAttachment(ctx context.Context, reader *extract.Reader, r *
 		err = nil
 	}
 	return text, err
-}
-
-// keepText seals a text into texts/, unless the record was erased meanwhile.
-func (b *Search) keepText(r *domain.Record, f domain.File, text string) error {
-	key, err := b.ContentKey(r.ID, f.Key)
-	if err != nil {
-		return err
-	}
-	path := b.TextPath(f.Hash)
-	if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.MkdirAll(b.Spool(), 0o700)); err != nil {
-		return err
-	}
-	tmp, err := os.CreateTemp(b.Spool(), "text-*")
-	if err != nil {
-		return err
-	}
-	defer os.Remove(tmp.Name()) // gone already when it was renamed
-	w, err := seal.NewBlobWriter(tmp, key.Key)
-	if err == nil {
-		_, err = io.WriteString(w, text)
-	}
-	if err == nil {
-		_, _, err = w.Close()
-	}
-	if err = errors.Join(err, tmp.Close()); err != nil {
-		return err
-	}
-	b.Storing.Lock()
-	defer b.Storing.Unlock()
-	if now, err := b.Record(r.ID); err != nil || now.Erased {
-		return err
-	}
-	return os.Rename(tmp.Name(), path)
 }

@@ -654,9 +654,15 @@ func (s *searching) hits(found []match) ([]api.SearchHit, error) {
 		s.describeCase(m, &out[i])
 		out[i].Snippets = s.endSnippets(m)
 		for _, p := range m.passages {
-			if marks := s.mark(p); len(marks) > 0 && len(out[i].Snippets) < maxSnippets {
+			if p.Scan != nil || len(out[i].Snippets) == maxSnippets {
+				continue
+			}
+			if marks := s.mark(p); len(marks) > 0 {
 				out[i].Snippets = append(out[i].Snippets, p.Snippet(marks))
 			}
+		}
+		if page, found := s.scanSnippet(m); found {
+			out[i].Snippets = append(out[i].Snippets[:min(len(out[i].Snippets), maxSnippets-1)], page)
 		}
 	}
 	return out, nil

@@ -197,7 +197,7 @@ func (v *viewer) read(def *domain.Definition, r *domain.Record, sight domain.Sig
 			rest, found := domain.SplitNumbers(p.Text)
 			numbers = append(numbers, found...)
 			if p.File { // its numbers are seen by opening it, which is logged
-				out[i].Text = rest
+				out[i].Text, out[i].Numbers = rest, found
 			}
 		}
 	}

@@ -14,6 +14,7 @@ type Search struct {
 
 	Finder Finder
 	most   effort // for a whole list
+	scans  *scanJobs
 }
 
 // New stands on the layer below, and adds its work there.
@@ -29,4 +30,5 @@ func (b *Search) prepare() {
 	b.Abilities = append(b.Abilities, matter.Ability{Beside: b.tellFirst})
 	b.Routes = append(b.Routes, b.routes()...)
 	b.Routes = append(b.Routes, b.listRoutes()...)
+	b.prepareScans()
 }

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import FoldCard from '../../kit/FoldCard.vue'
-import { computed, ref } from 'vue'
-import { dateTime, say, size, t } from '../../shared/i18n'
+import { computed, defineAsyncComponent, ref } from 'vue'
+import { t } from '../../list/words'
+import { dateTime, say, size } from '../../shared/i18n'
 import FileLink from '../../shared/FileLink.vue'
 import FilePick from '../../forms/FilePick.vue'
 import type { DocumentType, RecordView } from '../../shared/types'
@@ -16,6 +17,8 @@ const props = defineProps<{
   problem: string
 }>()
 const emit = defineEmits<{ attach: [files: File[], documentType: string]; lost: [hash: string] }>()
+const ScanPage = defineAsyncComponent(() => import('../../list/ScanPage.vue'))
+const reading = ref<RecordView['files'][number]>()
 const documentType = ref('')
 const scans = computed(() => props.documents.filter((d) => d.scan))
 const adds = computed(() => props.mayAttach && (scans.value.length > 0 || !props.hasBox))
@@ -38,6 +41,8 @@ const titleOf = (id: string | undefined) => say(props.documents.find((d) => d.id
             · {{ t('record.onboxes', { n: f.copies }) }}
           </template>
         </span>
+        <button v-if="f.read_page" type="button" class="btn small link" @click="reading = f">{{ t('scan.read') }}</button>
+        <span v-if="f.unread" class="soft small note">{{ t('scan.unread') }}{{ t('mark.colon') }}{{ f.unread }}</span>
         <span v-if="f.note" class="soft small note">{{ f.note }}</span>
         <button v-if="f.may_declare_lost" type="button" class="btn small danger" @click="lose(f.name, f.hash)">
           {{ t('record.lost') }}
@@ -53,6 +58,10 @@ const titleOf = (id: string | undefined) => say(props.documents.find((d) => d.id
     </div>
     <progress v-if="progress" :value="progress.percent" max="100" :aria-label="progress.name" />
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
+    <ScanPage
+      v-if="reading?.read_page" :record="record.id" :at="{ file: reading.hash, page: reading.read_page }" :name="reading.name"
+      @close="reading = undefined"
+    />
   </FoldCard>
 </template>
 

@@ -28,6 +28,7 @@ import { useReference } from '../../shared/stores/reference'
 import { useSession } from '../../shared/stores/session'
 
 const ListMap = defineAsyncComponent(() => import('../../list/ListMap.vue'))
+const ScanPage = defineAsyncComponent(() => import('../../list/ScanPage.vue'))
 const route = useRoute()
 const router = useRouter()
 const reference = useReference()
@@ -75,6 +76,9 @@ const removeView = () => task.run(async () => {
   await router.replace('/records')
   await loadSavedViews()
 })
+/** A hit on a scan comes first, since the line is cut at its end. */
+const snippetsOf = (id: string) => [...hits.value.get(id)?.snippets ?? []].sort((a, b) => Number(!a.scan) - Number(!b.scan))
+const scanned = ref<{ record: string; at: Schemas['ScanPage']; name: string }>()
 function narrow(by: string, code: string) {
   void change({ view: view.value?.id, [by]: code, show: by === 'town' ? 'map' : undefined })
 }
@@ -144,8 +148,12 @@ function narrow(by: string, code: string) {
           </template>
           <template v-if="words" #under="{ row }">
             <span class="snippets small">
-              <span v-for="(s, i) in hits.get(row.id)?.snippets" :key="i" class="snippet">
-                <span class="soft">{{ s.field }}{{ t('mark.colon') }}</span>
+              <span v-for="(s, i) in snippetsOf(row.id)" :key="i" class="snippet">
+                <button
+                  v-if="s.scan" type="button" class="bare scan" :title="s.field"
+                  @click="scanned = { record: row.id, at: s.scan, name: s.field }"
+                >{{ t('scan.open', { n: s.scan.page }) }}</button>
+                <span v-else class="soft">{{ s.field }}{{ t('mark.colon') }}</span>
                 <component :is="p.hit ? 'mark' : 'span'" v-for="(p, j) in pieces(s)" :key="j">{{ p.text }}</component>
               </span>
             </span>
@@ -163,6 +171,7 @@ function narrow(by: string, code: string) {
     ref="sheet" :title="t('sheet.counted', { title, n: length })" :columns="paperColumns(columns)" :rows="onPaper"
     :whole="!list?.more && onPaper.length === rows.length" :prepare="() => ensure(list?.ids ?? [])"
   />
+  <ScanPage v-if="scanned" v-bind="scanned" :words="words" @close="scanned = undefined" />
   <SaveView
     v-if="saving && query" :query="query" :columns="columns" :proposed="view?.saved ? view.title() : title"
     @saved="saved" @close="saving = false"
@@ -174,6 +183,7 @@ function narrow(by: string, code: string) {
 .place { min-height: 24px; }
 .place:hover { color: var(--brand); text-decoration: underline; }
 .snippets { display: block; height: 20px; overflow: hidden; text-overflow: ellipsis; }
+.scan { margin-right: 8px; color: var(--brand); text-decoration: underline; outline-offset: -2px; }
 .snippet { margin-right: 12px; }
 .searched :deep(table.data.fixed tr:not(.gap) td) { height: 52px; }
 .fill-main .at-foot { top: auto; bottom: 0; margin: 6px 0 0; }

@@ -1,12 +1,13 @@
 <script setup lang="ts">
 // The catalogue of the archive: what was filed, found by words and by codes. What
 // is looked for goes in the body of a request, so that no address tells it.
-import { computed, ref } from 'vue'
+import { computed, defineAsyncComponent, ref } from 'vue'
 import DataTable from '../../kit/DataTable.vue'
 import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'
 import type { Column } from '../../kit/table'
 import { api } from '../../shared/api'
+import type { Schemas } from '../../shared/behind'
 import { useFurther, useResource } from '../../shared/resource'
 import type { SearchInput } from '../../shared/types'
 import { t } from './words'
@@ -26,6 +27,8 @@ const hits = computed(() => further.pages.value.flatMap((p) => p.items))
 /** said is what of a case has the words; its codes stand in the columns. */
 const said = (h: (typeof hits.value)[number]) =>
   (h.snippets ?? []).filter((s) => !s.text.includes(h.row.heading) && s.text !== h.row.title)
+const ScanPage = defineAsyncComponent(() => import('../../list/ScanPage.vue'))
+const scanned = ref<{ record: string; at: Schemas['ScanPage']; name: string }>()
 const narrow = (facet: typeof facets[number], value: string) => { q.value = { ...q.value, [facet]: value || undefined } }
 const columns = computed<Column<(typeof hits.value)[number]>[]>(() => [
   { id: 'case', title: t('case') },
@@ -58,7 +61,12 @@ const columns = computed<Column<(typeof hits.value)[number]>[]>(() => [
         <template #case="{ row: h }">
           <RouterLink :to="`/r/${h.row.id}`">{{ h.row.title || h.row.heading }}</RouterLink>
           <span class="soft small number">{{ h.row.number }}</span>
-          <span v-for="(s, i) in said(h)" :key="i" class="soft small snippet">{{ s.field }}{{ t('mark.colon') }}{{ s.text }}</span>
+          <span v-for="(s, i) in said(h)" :key="i" class="soft small snippet">
+            <button v-if="s.scan" type="button" class="btn small link" @click="scanned = { record: h.row.id, at: s.scan, name: s.field }">
+              {{ t('scanPage', { n: s.scan.page }) }}
+            </button>
+            {{ s.field }}{{ t('mark.colon') }}{{ s.text }}
+          </span>
         </template>
         <template #committee="{ row: h }">
           {{ h.committee || h.row.custodian_name }} <span v-if="h.committee" class="soft small">{{ h.row.custodian_name }}</span>
@@ -68,6 +76,7 @@ const columns = computed<Column<(typeof hits.value)[number]>[]>(() => [
         <button type="button" class="btn" :disabled="further.busy.value" @click="further.more">{{ t('more') }}</button>
       </p>
     </template>
+    <ScanPage v-if="scanned" v-bind="scanned" :words="q.q" @close="scanned = undefined" />
   </section>
 </template>
 

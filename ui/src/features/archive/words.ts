@@ -27,6 +27,7 @@ export const t = dictionary({
     zh: '未调阅的案件已隐去姓名，个别可能遗漏。打开案件后按“调阅卷宗”，写明用途，就能看全部材料；乡镇能看到谁调阅了。',
     en: 'Names are hidden until you borrow a case, though a few may remain. Open it and press “Read the file”; the township sees who did.',
   },
+  scanPage: { zh: '看第 {n} 页 · 机器识别', en: 'See page {n} · machine-read' },
   whyDigests: {
     zh: '姓名、地点和号码已自动隐去，个别可能遗漏。要看全卷，打开案件后申请调阅。',
     en: 'Names, places and numbers are hidden automatically, and a few may remain. Open a case to ask for its full file.',

@@ -15,17 +15,20 @@ import MatterTable from '../../list/MatterTable.vue'
 import { api, download } from '../../shared/api'
 import { dateTime } from '../../shared/i18n'
 import { useResource, useTask } from '../../shared/resource'
+import { useSession } from '../../shared/stores/session'
 import type { Import, MappingInput } from '../../shared/types'
 import FirstPasswords from './FirstPasswords.vue'
 import ImportQuestions from './ImportQuestions.vue'
 import ImportScans from './ImportScans.vue'
 import ImportTotals from './ImportTotals.vue'
 import MoveIn from './MoveIn.vue'
+import ScanProgress from './ScanProgress.vue'
 import { t, type Key } from './words'
 
 const { data, problem: failed, trace, load } = useResource(() => api.get('/imports'))
 const kind = ref(String(useRoute().query.kind ?? '')) // a page may send people here for its list
 const chosen = computed({ get: () => kind.value || data.value?.kinds[0]?.id || '', set: (k) => { kind.value = k } })
+const seesMatters = useSession().has('duty_officer', 'leader', 'justice_officer', 'petition_officer', 'county_officer')
 const job = ref<Import | null>(null)
 const { busy, problem, run } = useTask()
 // How many of the four stages are behind a job.
@@ -145,6 +148,7 @@ const columns = computed<Column<Import>[]>(() => [
       </template>
     </section>
     <MoveIn @brought="load" />
+    <ScanProgress v-if="seesMatters" />
     <section class="card list">
       <h2>{{ t('import.list') }}</h2>
       <EmptyState v-if="!data.items.length" :text="t('import.none')" />

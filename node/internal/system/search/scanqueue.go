@@ -1,0 +1,153 @@
+package search
+
+import (
+	"cmp"
+	"encoding/json"
+	"math"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/internal/diskspace"
+	"github.com/fengqiao/fengqiao/node/store"
+)
+
+// bucketScans has a row for each scan, under its hash. The rows are derived from the records and from texts/.
+const bucketScans = "scans"
+
+// scanRow is how far one scan is. It holds no text.
+type scanRow struct {
+	Record   string `json:"record"`
+	Attached int64  `json:"attached"`
+	Backlog  bool   `json:"backlog,omitempty"` // It came with an import, or long before it was noticed.
+	Foreign  bool   `json:"foreign,omitempty"` // Another box owns the matter and reads it.
+	Pages    int    `json:"pages,omitempty"`   // that have been looked at
+	Done     bool   `json:"done,omitempty"`
+	Trouble  bool   `json:"trouble,omitempty"` // Something of it could not be read.
+
+	file  envelope.Hash
+	tries int       // that brought nothing, since the box started
+	due   time.Time // of the next try
+}
+
+// before orders waiting scans. What a person has just attached goes first, and a long file
+// takes turns with the short ones. The backlog is read file by file, the newest first.
+func (a scanRow) before(b scanRow) int {
+	rank := func(r scanRow) int {
+		if r.Backlog {
+			return math.MaxInt - r.Pages
+		}
+		return r.Pages
+	}
+	return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(a.tries, b.tries), cmp.Compare(b.Attached, a.Attached),
+		slices.Compare(a.file[:], b.file[:]))
+}
+
+// scanQueue keeps the rows in local.db and in memory.
+type scanQueue struct {
+	local  func() *store.Local
+	isRead func(envelope.Hash) bool
+
+	writing sync.Mutex // held while a row is changed, so that counting need not wait for the disk
+	mu      sync.Mutex
+	rows    map[envelope.Hash]scanRow // nil until they are loaded
+}
+
+// load reads the rows once. One whose text is gone waits again.
+func (q *scanQueue) load() error {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if q.rows != nil {
+		return nil
+	}
+	stored, err := q.local().Scan(bucketScans, nil, math.MaxInt)
+	if err != nil {
+		return err
+	}
+	rows := make(map[envelope.Hash]scanRow, len(stored))
+	for _, s := range stored {
+		row := scanRow{file: envelope.Hash(s.Key)}
+		if err := json.Unmarshal(s.Value, &row); err != nil {
+			return err
+		}
+		if row.Done && !q.isRead(row.file) {
+			row.Done, row.Trouble, row.Pages = false, false, 0
+		}
+		rows[row.file] = row
+	}
+	q.rows = rows
+	return nil
+}
+
+// change lets edit alter the row of a scan, which is empty if there is none. A row without a record is removed.
+func (q *scanQueue) change(file envelope.Hash, edit func(*scanRow)) (changed bool, err error) {
+	if err := q.load(); err != nil {
+		return false, err
+	}
+	q.writing.Lock()
+	defer q.writing.Unlock()
+	q.mu.Lock()
+	old := q.rows[file]
+	q.mu.Unlock()
+	row := old
+	edit(&row)
+	row.file = file
+	was, is := old, row
+	was.file, was.tries, was.due = is.file, is.tries, is.due
+	if changed = was != is && (old.Record != "" || row.Record != ""); changed {
+		if err := q.store(row); err != nil {
+			return false, diskspace.AsFull(err)
+		}
+	}
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if q.rows[file] = row; row.Record == "" {
+		delete(q.rows, file)
+	}
+	return changed, nil
+}
+
+func (q *scanQueue) store(row scanRow) error {
+	if row.Record == "" {
+		return q.local().Delete(bucketScans, row.file[:])
+	}
+	raw, err := json.Marshal(row)
+	if err != nil {
+		return err
+	}
+	return q.local().Put(bucketScans, row.file[:], raw, time.Time{})
+}
+
+// each visits all rows. visit must be quick and must not use the queue.
+func (q *scanQueue) each(visit func(scanRow)) error {
+	if err := q.load(); err != nil {
+		return err
+	}
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	for _, row := range q.rows {
+		visit(row)
+	}
+	return nil
+}
+
+// next returns the first n of the own or the foreign scans that are due.
+func (q *scanQueue) next(foreign bool, now time.Time, n int) (first []scanRow, err error) {
+	err = q.each(func(row scanRow) {
+		if row.Done || row.Foreign != foreign || row.due.After(now) {
+			return
+		}
+		if at, _ := slices.BinarySearchFunc(first, row, scanRow.before); at < n {
+			first = slices.Insert(first[:min(len(first), n-1)], at, row)
+		}
+	})
+	return first, err
+}
+
+// putOff has a scan tried again later, each time after twice as long.
+func (q *scanQueue) putOff(file envelope.Hash, now time.Time) error {
+	const first, doublings = 5 * time.Second, 7 // at most about ten minutes
+	_, err := q.change(file, func(row *scanRow) { row.tries, row.due = row.tries+1, now.Add(first<<min(row.tries, doublings)) })
+	return err
+}
