@@ -20,7 +20,7 @@ export GOFLAGS     += -trimpath
 .PHONY: help run dev build ui weights pages pictures api deb release clean vuln measures setup-e2e setup-font
 .PHONY: test test-full test-lint test-go test-race test-ui test-e2e test-deb
 .PHONY: faults faults-possible faults-box faults-county-1 faults-county-2 judges
-.PHONY: bench bench-ui bench-county bench-search bench-large
+.PHONY: bench bench-ui bench-county bench-search bench-scans bench-large
 
 help: ## show this list
 	@awk -F':.*## ' '/^[a-z0-9-]+:.*## /{printf "  %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -179,13 +179,14 @@ BENCH ?= tmp/bench
 
 JUDGES := khal slapd sip-tester poppler-utils poppler-data ruby ruby-httparty ruby-rspec libmoo-perl libmoox-types-mooselike-perl \
 	libxml-simple-perl libwww-perl libdatetime-format-w3cdtf-perl libpath-tiny-perl libtry-tiny-perl kannel kannel-extras python3-aiosmtpd \
-	mosquitto mosquitto-clients
+	mosquitto mosquitto-clients qemu-user-static
 
 # OPEN311_VALIDATOR and FIXMYSTREET name checkouts of SeeClickFix/open311-validator and mysociety/fixmystreet
-judges: build setup-e2e ## what others judge, fetched for it: the public window, the door for machines, gateways, PDF/A
+judges: build setup-e2e ## what others judge, fetched for it: the public window, the door for machines, gateways, PDF/A, NEON
 	@dpkg -s $(JUDGES) >/dev/null 2>&1 || DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $(JUDGES) >/dev/null
 	cd packaging/judges && npm ci --silent --ignore-scripts && node door.mjs && node gateway.mjs && node mqtt.mjs && node window.mjs
 	packaging/judges/pdfa.sh
+	packaging/judges/kernels.sh
 
 bench: bin/bench setup-e2e ## durable creates beside PocketBase, accepted to drawn, packages; figures go to packaging/bench/README.md
 	bin/bench create -binary $(BIN) -dir $(BENCH) $(if $(BEFORE),-before $(BEFORE))
@@ -224,6 +225,16 @@ bench-search: bin/benchsearch ## search beside Lucene (SIZES="10000 100000"); fi
 		bin/benchsearch -dir $(BENCH)/search -records $$n -peers "$$others" || exit 1; \
 	done
 	bin/benchsearch -dir $(BENCH)/search -report search
+
+# a folder with a Python that has onnxruntime; micromamba makes it from conda-forge
+ONNXRUNTIME ?= tmp/onnxruntime
+
+bench-scans: $(WEIGHTS) setup-font ## reading generated scans, beside onnxruntime; figures go to packaging/bench/README.md
+	@test -x $(ONNXRUNTIME)/bin/python || \
+		micromamba create -y -q -p $(abspath $(ONNXRUNTIME)) -c conda-forge python=3.11 onnxruntime=1.26 numpy
+	$(GO) build -o bin/readpages ./node/internal/readpages
+	cd packaging/bench && $(GO) build -o ../../bin/benchscans ./scans
+	bin/benchscans -dir $(BENCH)/scans -python $(ONNXRUNTIME)/bin/python -weights $(WEIGHTS)
 
 bench-large: bin/bench ## a box of a million records, made once (minutes, 16 GB in tmp/bench): lists, start after kill -9, memory
 	bin/bench seed -binary $(BIN) -dir $(BENCH)

@@ -1,5 +1,5 @@
 // Command licences writes the notices of everything that a release holds:
-// Go modules, Go itself, the packages of the pages, and PDFium.
+// Go modules, Go itself, the packages of the pages, PDFium, and the weights for reading scans.
 package main
 
 import (
@@ -20,6 +20,9 @@ import (
 
 //go:embed pdfium.txt
 var pdfium string
+
+//go:embed weights.txt
+var weights string
 
 // part is one piece of other people's work.
 type part struct {
@@ -54,7 +57,7 @@ func write(out io.Writer, sbomOf string) error {
 	if err != nil {
 		return err
 	}
-	for _, t := range append(texts, text{said: pdfium}) {
+	for _, t := range append(texts, text{said: pdfium}, text{said: weights}) {
 		if len(t.by) > 0 {
 			t.said = strings.Join(t.by, "\n") + "\n\n" + t.said
 		}

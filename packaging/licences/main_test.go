@@ -1,6 +1,7 @@
 package main
 
 import (
+	"os"
 	"strings"
 	"testing"
 )
@@ -36,6 +37,21 @@ func TestNotices(t *testing.T) {
 	for _, name := range []string{"FreeType", "libjpeg-turbo", "OpenJPEG", "Little CMS"} {
 		if !strings.Contains(pdfium, "== "+name+"\n") {
 			t.Errorf("no notice of %s", name)
+		}
+	}
+}
+
+func TestNoticeAndSBOMNameThePinnedWeights(t *testing.T) {
+	source, err := os.ReadFile("../../node/internal/ocr/weights.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !strings.Contains(string(source), `"`+weightsName+"@"+weightsVersion+`"`) {
+		t.Errorf("node/internal/ocr pins other weights than %s %s", weightsName, weightsVersion)
+	}
+	for _, words := range []string{weightsName + " " + weightsVersion, "PaddlePaddle Authors"} {
+		if !strings.Contains(weights, words) {
+			t.Errorf("the notice of the weights lacks %q", words)
 		}
 	}
 }

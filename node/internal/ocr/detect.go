@@ -21,8 +21,8 @@ const (
 	leastBandPixels  = 12
 	// A band of area A and perimeter P is grown by growth·A/P on each side to hold the whole line.
 	growth = 1.6
-	// Lines that are lower than this in the detector's view run into one another, so it looks again more closely.
-	leastLineHeight, goodLineHeight = 11, 18
+	// Lines of smaller print than this, in the detector's pixels, run into one another, so it looks again more closely.
+	leastPrintHeight, goodPrintHeight = 8.5, 13
 )
 
 // findLines returns the lines of a sheet, each pointing the way in which it is read, and the turn that makes the sheet upright.
@@ -35,15 +35,15 @@ func (e *Engine) findLines(s *sheet) (boxes []box, turn int, err error) {
 	if sideways {
 		turn = 90
 	}
-	if height := usualHeight(boxes) * scale; height < leastLineHeight {
-		closer = min(scale*goodLineHeight/height, largestScale(s))
+	if height := printHeight(s, longestLines(boxes, rightwards(turn))) * scale; height < leastPrintHeight {
+		closer = min(scale*goodPrintHeight/height, largestScale(s))
 	}
 	if sideways || closer > 1.1*scale {
 		if boxes, err = e.detect(s, turn, closer); err != nil {
 			return nil, 0, err
 		}
 	}
-	inverted, err := e.upsideDown(s, boxes, rightwards(turn))
+	inverted, err := e.upsideDown(s, longestLines(boxes, rightwards(turn)))
 	if inverted {
 		turn += 180
 		for i := range boxes {
@@ -78,9 +78,39 @@ func lieSideways(boxes []box) bool {
 	return balance > 0
 }
 
-// usualHeight is the median height of the lines.
-func usualHeight(boxes []box) float64 {
-	return slices.SortedFunc(slices.Values(boxes), func(a, b box) int { return cmp.Compare(a.height, b.height) })[len(boxes)/2].height
+// longestLines returns up to eight of the boxes that run along a direction, the longest first.
+func longestLines(boxes []box, right vector) []box {
+	longest := slices.DeleteFunc(slices.Clone(boxes), func(b box) bool { return !b.runsAlong(right) })
+	slices.SortStableFunc(longest, func(a, b box) int { return cmp.Compare(b.length, a.length) })
+	return longest[:min(8, len(longest))]
+}
+
+// printHeight is the median height of the characters in some boxes. It measures the longest run of dark rows in each,
+// because the box itself is too high where the detector has joined two lines of small print.
+func printHeight(s *sheet, boxes []box) float64 {
+	const columns, rows = 128, 64
+	grey, heights := make([]float32, columns*rows), []float64(nil)
+	for _, b := range boxes {
+		b.length = min(b.length, 8*b.height)
+		s.sample(grey, b.frame(columns, rows))
+		var sums [rows]float32
+		for i, v := range grey {
+			sums[i/columns] += v
+		}
+		dark, run, longest := 0.7*slices.Max(sums[:])+0.3*slices.Min(sums[:]), 0, 1
+		for _, sum := range sums {
+			if run++; sum > dark {
+				run = 0
+			}
+			longest = max(longest, run)
+		}
+		heights = append(heights, b.height*float64(longest)/rows)
+	}
+	if len(heights) == 0 {
+		return math.Inf(1)
+	}
+	slices.Sort(heights)
+	return heights[len(heights)/2]
 }
 
 // detect finds the lines of a sheet that is turned by 0 or 90 degrees.

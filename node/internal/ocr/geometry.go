@@ -25,9 +25,10 @@ type box struct {
 	length, height float64
 }
 
-// corner is the top left corner of the text.
-func (b box) corner() vector {
-	return b.centre.minus(b.along.times(b.length / 2)).minus(b.along.down().times(b.height / 2))
+// frame divides the box into pixels, so that its text stands upright.
+func (b box) frame(width, height int) frame {
+	right, down := b.along.times(b.length), b.along.down().times(b.height)
+	return frame{b.centre.minus(right.plus(down).times(0.5)), right.times(1 / float64(width)), down.times(1 / float64(height)), width, height}
 }
 
 // runsAlong reports whether the box is within 45 degrees of a direction or its opposite.

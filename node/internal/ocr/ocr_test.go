@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -141,6 +142,30 @@ func TestLineLongerThanOneRunIsReadWhole(t *testing.T) {
 	c := newCanvas(t, 1560, 64)
 	c.write(text, 20, 20, 24, color.Black)
 	expectText(t, c, text)
+}
+
+func TestSmallPrintOnALargeSheetIsLookedAtMoreClosely(t *testing.T) {
+	lines := []string{"双方当事人自愿达成如下协议", "余款分三期支付逾期未付的可", "以就全部欠款向人民法院申请", "强制执行本协议一式三份各执"}
+	c := newCanvas(t, 2400, 1700)
+	for i, line := range lines {
+		c.write(line, 500, 800+i*22, 18, color.Black)
+	}
+	expectText(t, c, strings.Join(lines, "\n"))
+}
+
+// TestGraphsRunInsideTheWorkspace: a tensor that does not fit would be allocated anew for each page, and raise the reader's peak memory.
+func TestGraphsRunInsideTheWorkspace(t *testing.T) {
+	e := engine(t)
+	s := newSheet(image.NewGray(image.Rect(0, 0, 1, 1)))
+	e.input = slices.Grow(e.input, 3*tileLong*tileShort)
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	_, errDetector := e.run("detector", e.detector, s, frame{width: tileLong, height: tileShort})
+	_, errRecogniser := e.run("recogniser", e.recogniser, s, frame{width: longestLine, height: lineHeight})
+	runtime.ReadMemStats(&after)
+	if allocated := after.TotalAlloc - before.TotalAlloc; allocated > 2<<20 || errDetector != nil || errRecogniser != nil {
+		t.Errorf("%d bytes were allocated: %v, %v", allocated, errDetector, errRecogniser)
+	}
 }
 
 func TestBlankPagesGiveNoText(t *testing.T) {

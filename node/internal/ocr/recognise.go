@@ -1,7 +1,6 @@
 package ocr
 
 import (
-	"cmp"
 	"fmt"
 	"image"
 	"math"
@@ -53,7 +52,7 @@ func (r reading) line(row, reduction int, size image.Point) Line {
 		text, l.Spans = append(text, c.value), append(l.Spans, c.at)
 	}
 	l.Text = string(text)
-	whole := frame{corner: r.corner(), right: r.along.times(r.length), down: r.along.down().times(r.height)}
+	whole := r.frame(1, 1)
 	for i, v := range [4]vector{whole.at(0, 0), whole.at(1, 0), whole.at(1, 1), whole.at(0, 1)} {
 		v = v.times(float64(reduction))
 		l.Quad[i] = image.Pt(min(max(0, int(math.Round(v.x))), size.X), min(max(0, int(math.Round(v.y))), size.Y))
@@ -64,8 +63,7 @@ func (r reading) line(row, reduction int, size image.Point) Line {
 // recognise reads one box. A character is a run of steps at which it is the likeliest class.
 func (e *Engine) recognise(s *sheet, b box) (reading, error) {
 	steps := max(2, int(math.Round(b.length/b.height*lineHeight/lineStep)))
-	line := frame{b.corner(), b.along.times(b.length / float64(steps*lineStep)), b.along.down().times(b.height / lineHeight),
-		steps * lineStep, lineHeight}
+	line := b.frame(steps*lineStep, lineHeight)
 	r := reading{box: b}
 	previous, first := 0, 0
 	for _, p := range pieces(line.width, longestLine, lineMargin, lineStep) {
@@ -105,13 +103,11 @@ func likeliest(scores []float32) (class int, score float32) {
 	return class, score
 }
 
-// upsideDown reads the middle of the longest lines both ways, until one way is clearly ahead in characters that it is sure of.
-func (e *Engine) upsideDown(s *sheet, boxes []box, right vector) (bool, error) {
-	const mostLines, sampleLength, clearLead = 8, 8, 8
-	longest := slices.DeleteFunc(slices.Clone(boxes), func(b box) bool { return !b.runsAlong(right) })
-	slices.SortStableFunc(longest, func(a, b box) int { return cmp.Compare(b.length, a.length) })
+// upsideDown reads the middle of some lines both ways, until one way is clearly ahead in characters that it is sure of.
+func (e *Engine) upsideDown(s *sheet, boxes []box) (bool, error) {
+	const sampleLength, clearLead = 8, 8
 	lead := 0.0
-	for _, b := range longest[:min(mostLines, len(longest))] {
+	for _, b := range boxes {
 		b.length = min(b.length, sampleLength*b.height)
 		for _, sign := range [2]float64{1, -1} {
 			r, err := e.recognise(s, box{b.centre, b.along.times(sign), b.length, b.height})

@@ -15,7 +15,8 @@ type inks struct {
 // redness is about 110 for the ink of a seal and 0 for paper and for black ink.
 func (k inks) redness(pixel int) int { return int(k.red[pixel]) - int(k.grey[pixel]) - k.tint }
 
-const leastRedness = 20
+// leastRedness is low enough for a faded seal.
+const leastRedness = 12
 
 // removeSeals replaces seals and fingerprints by the red channel, in which red ink nearly vanishes and the print under it stays.
 // Other red ink, such as the heading of an official paper, is left as it is.

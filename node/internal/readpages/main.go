@@ -12,6 +12,7 @@ import (
 	_ "image/jpeg"
 	_ "image/png"
 	"os"
+	"strings"
 	"syscall"
 	"time"
 
@@ -24,6 +25,7 @@ type result struct {
 	Text, Kernels string
 	Turn          int
 	Seconds       float64 // of CPU time, without decoding the file
+	PeakBytes     int     // of the process so far
 	Runs          []run
 }
 
@@ -58,6 +60,9 @@ func readAll(files []string, kernels onnx.Kernels, tensors bool) error {
 			return fmt.Errorf("%s: %w", file, err)
 		}
 		r.Kernels = kernels.Name
+		if r.PeakBytes, err = peakMemory(); err != nil {
+			return err
+		}
 		if err := json.NewEncoder(os.Stdout).Encode(r); err != nil {
 			return err
 		}
@@ -101,4 +106,16 @@ func cpuTime() (time.Duration, error) {
 	var usage syscall.Rusage
 	err := syscall.Getrusage(syscall.RUSAGE_SELF, &usage)
 	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano()), err
+}
+
+// peakMemory asks /proc, because the figure of getrusage includes the memory of the parent at the time of the fork.
+func peakMemory() (int, error) {
+	status, err := os.ReadFile("/proc/self/status")
+	if err != nil {
+		return 0, err
+	}
+	_, peak, _ := strings.Cut(string(status), "VmHWM:")
+	var kibibytes int
+	_, err = fmt.Sscan(peak, &kibibytes)
+	return kibibytes << 10, err
 }
