@@ -146,12 +146,12 @@ var doors = map[string][]string{
 // those of lower rows; abilities, all in one row, know nothing of one another.
 // node/service puts them together, and nobody else enters them.
 var layers = []string{
-	"onnx", "ocr", "readpages",
+	"onnx", "ocr",
 	"errs jobs", "health", "records", "pdf", "sample",
 	"countylink deidentify diskspace figure media passwords printing statute thumbnail timesource wire",
 	"muster rollout scan window",
 	"policy sessions", "route", "ledger", "facts lookup", "countywide", "custody", "files", "matter", "tally", "view", "intake",
-	"app", "roster", "incident integration rounds", "feature system", "fixture", "apptest",
+	"app", "roster", "incident integration rounds", "feature system", "fixture", "apptest readpages",
 }
 
 // ground are the packages of node that every layer may use.

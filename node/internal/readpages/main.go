@@ -18,11 +18,13 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/internal/ocr"
 	"github.com/fengqiao/fengqiao/node/internal/onnx"
+	"github.com/fengqiao/fengqiao/node/internal/scan"
 )
 
 // result is what is printed for a file.
 type result struct {
 	Text, Kernels string
+	Prose         string // the text as the box gives it to the search index
 	Turn          int
 	Seconds       float64 // of CPU time, without decoding the file
 	PeakBytes     int     // of the process so far
@@ -91,6 +93,7 @@ func read(engine *ocr.Engine, file string, tensors bool) (r result, err error) {
 	page, err := engine.Read(img)
 	after, errAfter := cpuTime()
 	r.Text, r.Turn, r.Seconds = page.Text(), page.Turn, (after - before).Seconds()
+	r.Prose = scan.Page{Page: page}.Prose()
 	return r, errors.Join(err, saving, errBefore, errAfter)
 }
 

@@ -29,11 +29,11 @@ type page struct {
 
 // result is what the reader prints for a page.
 type result struct {
-	Text, Kernels string
-	Turn          int
-	Seconds       float64
-	PeakBytes     int
-	Runs          json.RawMessage
+	Text, Prose, Kernels string
+	Turn                 int
+	Seconds              float64
+	PeakBytes            int
+	Runs                 json.RawMessage
 }
 
 func main() {

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"unicode/utf8"
 
 	"golang.org/x/image/font"
 	"golang.org/x/image/font/opentype"
@@ -129,12 +130,16 @@ func (p *paper) centred(f font.Face, ink color.Color, text string) {
 	p.y += p.lead * 3 / 2
 }
 
+// paragraph breaks lines as a word processor does: anywhere, except inside a number or before a comma or full stop.
 func (p *paper) paragraph(text string) {
 	x := left + width(p.body, "　　")
 	for rest := []rune(text); len(rest) > 0; x = left {
 		n := 1
 		for n < len(rest) && (x+width(p.body, string(rest[:n+1])) <= right || strings.ContainsRune("，。、", rest[n])) {
 			n++
+		}
+		for n < len(rest) && rest[n-1] < utf8.RuneSelf && rest[n] < utf8.RuneSelf {
+			n--
 		}
 		p.put(p.body, black, x, string(rest[:n]))
 		rest, p.y = rest[n:], p.y+p.lead

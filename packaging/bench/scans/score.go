@@ -23,13 +23,14 @@ type score struct {
 }
 
 // add counts the edit distance of the whole page, so a wrong order and the stray characters of a seal are errors too.
-// Each occurrence of a name or a number counts, and only if it was read whole.
+// Each occurrence of a name or a number counts, and only if it stands unbroken in the text that the search index gets.
 func (s *score) add(p page, r result) {
 	truth, read := searchable(strings.Join(p.Lines, "")), searchable(r.Text)
 	s.errors.add(distance([]rune(truth), []rune(read)), len([]rune(truth)))
+	indexed := strings.ToUpper(norm.NFKC.String(r.Prose))
 	find := func(found *share, values []string) {
 		for _, value := range slices.Compact(slices.Sorted(slices.Values(values))) {
-			found.add(min(strings.Count(read, value), strings.Count(truth, value)), strings.Count(truth, value))
+			found.add(min(strings.Count(indexed, value), strings.Count(truth, value)), strings.Count(truth, value))
 		}
 	}
 	find(&s.names, p.Names)
