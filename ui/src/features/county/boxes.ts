@@ -22,8 +22,8 @@ export interface Look {
 }
 export const gap: Look = { text: '—', tone: 'plain' }
 
-/** away tells boxes that were in reach and are not: where all lines lead
- *  through the county's box, others were never dialled and are no fault. */
+/** away tells boxes that were in reach and are not, or whose line the county misses: where all
+ *  lines lead through the county's box, others were never dialled and are no fault. */
 export const away = (b: CountyBox) =>
   b.standing === 'active' && b.route === 'lost' && (!!b.heard || !!b.troubles?.some((trouble) => trouble.name === 'line'))
 
