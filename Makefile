@@ -210,6 +210,9 @@ bench-county: bin/countylog bin/faults ## the county's log beside etcd; figures 
 	bin/countylog -dir $(BENCH)
 	bin/faults -profile hour -only creates,lone-operation,idle-line,catch-up,three-days
 
+bin/benchpropose: $(GOFILES)
+	$(GO) build -o $@ ./node/internal/benchpropose
+
 bin/benchsearch: $(shell git ls-files packaging/bench/search search 2>/dev/null)
 	cd packaging/bench && $(GO) build -o ../../$@ ./search
 

@@ -149,9 +149,9 @@ var layers = []string{
 	"onnx", "ocr",
 	"errs jobs", "health", "records", "pdf", "sample",
 	"countylink deidentify diskspace figure media passwords printing statute thumbnail timesource wire",
-	"muster rollout scan window",
+	"classify muster rollout scan window", "benchpropose",
 	"policy sessions", "route", "ledger", "facts lookup", "countywide", "custody", "files", "matter", "tally", "view", "intake",
-	"app", "roster", "incident integration rounds", "feature system", "fixture", "apptest readpages",
+	"app", "roster", "incident integration precedent rounds", "feature system", "fixture", "apptest readpages",
 }
 
 // ground are the packages of node that every layer may use.

@@ -77,6 +77,7 @@ var copiesTestedElsewhere = map[string]string{
 	"conversions":     "conversion.TestTheOtherHalfIsNamedWhenOneIsErased",
 	"portal receipts": "node.TestErasingReachesPortal",
 	"archive":         "node.TestDigestsAndLoansFollowTheirCase",
+	"proposals":       "precedent.TestRestrictedAndErasedMattersAreForgotten",
 	"hand-offs":       "TestErasingNamesHandoffs",
 	"texts of scans":  "node.TestScansAreSearched",
 	"outbox":          "httpapi.TestDoorLosesNothing/texts",

@@ -48,6 +48,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/precedent"
 	"github.com/fengqiao/fengqiao/node/internal/roster"
 	"github.com/fengqiao/fengqiao/node/internal/rounds"
 	"github.com/fengqiao/fengqiao/node/internal/route"
@@ -130,7 +131,7 @@ func newBox(o Options) *Box {
 	b.features.archive = archive.New(a, reg)
 	notices.New(reg)
 	petitions.New(a, reg)
-	registers.New(a, reg)
+	registers.New(a, reg, precedent.New(a, reg))
 	cases.New(a, reg)
 	conversation.New(a, reg)
 	mediation.New(a, reg)

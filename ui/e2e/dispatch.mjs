@@ -2,7 +2,7 @@
 import { accessible } from './accessible.mjs'
 import { effort } from './effort.mjs'
 import { assert, choose, person, until } from './kit.mjs'
-import { picture } from './picture.mjs'
+import { look, picture } from './picture.mjs'
 
 const phone = '13905850777'
 const focusIn = (p, id) => until(`focus in ${id}`, () => p.evaluate((x) => !!document.activeElement?.closest(`#${x}`), id))
@@ -108,6 +108,39 @@ export default async function ({ url, context, signIn, test }) {
       const chosen = await duty.locator('#f-urgency .is-active, .el-select:has(#f-scale)').allInnerTexts()
       assert(chosen.map((x) => x.trim()).join() === '紧急,个体性事件', `the keys chose ${chosen}`)
     }
+  })
+
+  await test('a sentence brings its village, telephone, type and unit, with past matters as the reason', async () => {
+    const asked = { kind: 'event', fields: { title: '路灯' } }
+    await until('the box has learned', async () => (await api('POST', '/registers/proposals/draft', asked)).body.learned)
+    const learned = duty.getByRole('region', { name: '参考以往事项' })
+    // No word of the responsibility list stands in this subject.
+    await begin('乐山村老人要代办社保卡，13905850666')
+    await duty.locator('.el-form-item', { hasText: '摘自事由' }).getByText('乐山村').waitFor()
+    assert(await duty.inputValue('#f-reporter_phone') === '13905850666', 'the telephone was not picked out')
+    await learned.getByRole('group', { name: '可能的类别' }).getByRole('link', { name: '老人代办社保卡（演示）' }).first().waitFor()
+    await learned.getByText(/用最近 \d+ 件试过/).first().waitFor()
+    await duty.locator('.units .btn', { hasText: '以往相似事项' }).first().waitFor()
+    await look(duty, 'call-learned')
+    await accessible(duty, 'proposals from past matters')
+    await duty.keyboard.press('Alt+4')
+    await learned.getByRole('button', { name: '民生服务', pressed: true }).waitFor()
+    await duty.keyboard.press('Alt+1')
+    await notice(duty, '已登记，已交综合执法队')
+    await duty.waitForURL(/\/app\/r\//)
+    const { village, type, urgency } = (await get(duty.url().split('/').pop())).fields
+    assert([village.text, type.text, urgency.v].join() === '乐山村,民生服务,normal', `${village.text}, ${type.text}, ${urgency.v}`)
+
+    // A report that arrives with the wrong type is corrected from its page.
+    const id = await arrives('建议增设公交站点')
+    await duty.goto(`${url}/app/r/${id}`)
+    await learned.getByRole('button', { name: '社情民意收集' }).click()
+    await choose(duty, 'f-reason', '录入有误')
+    await duty.keyboard.press('Control+Enter')
+    await learned.getByRole('button', { name: '社情民意收集', pressed: true }).waitFor()
+    await look(duty, 'arrived-learned')
+    await accessible(duty, 'proposals for a matter that arrived')
+    assert((await get(id)).fields.type.v === '05', 'the type was not corrected')
   })
 
   await test('the everyday kinds come first, and 网络问政 is a source that keeps its deadlines', async () => {

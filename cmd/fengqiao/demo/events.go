@@ -71,6 +71,8 @@ func officer(station string) (string, string) {
 		return "police", police
 	case emergency:
 		return "safety", emergency
+	case justice:
+		return "justice", justice
 	}
 	return "station", enforcement
 }

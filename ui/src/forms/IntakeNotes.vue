@@ -9,7 +9,7 @@ import DraftNote from './DraftNote.vue'
 
 const props = defineProps<{ intake: Intake; href: (id: string) => string }>()
 const {
-  addable, pressing, problem, standing, busy, earlier, duplicates, conflicts, accusing, named, proposed, protection, found,
+  addable, pressing, problem, standing, busy, earlier, duplicates, conflicts, accusing, named, protection, found,
 } = props.intake
 const reasons = (row: Row) => duplicates.value.find((d) => d.row.id === row.id)?.reasons.join(t('mark.also'))
 const alike = computed(() => duplicates.value.filter((d) => d !== pressing.value).map((d) => d.row))
@@ -39,10 +39,6 @@ const lists = computed(() => [
     ◆ {{ named.length ? t('accuse.goes', { names: named.join(t('mark.and')) }) : t('accuse.why') }}
   </p>
   <p v-if="conflicts.length" class="note amber" role="status">▲ {{ t('cases.conflict', { names: conflicts.join(t('mark.and')) }) }}</p>
-  <p v-if="proposed" class="row note proposed" role="status">
-    {{ t('form.usual') }}
-    <button type="button" class="btn" @click="intake.set(proposed.path, proposed.value)">{{ proposed.text }}</button>
-  </p>
   <slot />
   <section v-for="list in lists" :key="list.title">
     <h2>{{ list.title }}</h2>

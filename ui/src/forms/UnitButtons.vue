@@ -22,7 +22,7 @@ useNumberKeys((index) => pick(shown.value[index]))
 <template>
   <div class="units" role="group" :aria-label="t('units')" @focusin="focused = true" @focusout="focused = false">
     <button
-      v-for="(p, i) in shown" :key="p.unit" type="button" class="btn" :class="{ main: !i }" :title="p.reason"
+      v-for="(p, i) in shown" :key="p.unit" type="button" class="btn" :class="{ main: !i && !p.unsure }" :title="p.reason"
       :aria-keyshortcuts="`Alt+${i + 1}`" @click="pick(p)"
     >
       <b>{{ t(registers ? 'registerTo' : 'sendTo', { unit: p.unit! }) }}</b>

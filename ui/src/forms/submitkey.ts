@@ -12,9 +12,12 @@ export function useAcceptKey(accept: () => unknown) {
   onKeys((e) => (e.altKey && !e.ctrlKey && e.code === 'KeyR' ? accept : undefined))
 }
 
-/** Alt+1, Alt+2 and so on choose one of the proposed units. */
-export function useNumberKeys(choose: (index: number) => unknown) {
-  onKeys((e) => (e.altKey && !e.ctrlKey && /^Digit[1-3]$/.test(e.code) ? () => choose(Number(e.code.slice(-1)) - 1) : undefined))
+/** Alt with one of three digits chooses one of three proposals: units from Alt+1 on, and types from Alt+4. */
+export function useNumberKeys(choose: (index: number) => unknown, first = 1) {
+  onKeys((e) => {
+    const index = [0, 1, 2].findIndex((i) => e.code === `Digit${first + i}`)
+    return e.altKey && !e.ctrlKey && index >= 0 ? () => choose(index) : undefined
+  })
 }
 
 function onKeys(actOf: (e: KeyboardEvent) => (() => unknown) | undefined) {

@@ -37,7 +37,6 @@ export const t = dictionary({
   sendAgain: { zh: '再交一次（不会重复）', en: 'Dispatch again (never twice)' },
   openMatter: { zh: '打开事项', en: 'Open the matter' },
   nextMatter: { zh: '登记下一件', en: 'Register the next' },
-  suggested: { zh: '按事由推荐', en: 'proposed' },
   hints: { zh: '提示和相关事项', en: 'Hints and related matters' },
   hintsCome: {
     zh: '边填边查：可能重复的事项、此人以前的事项会列在这里。',

@@ -31,11 +31,11 @@ const intake = useIntake(
   { deliver: async (parcel) => (props.refused ? void again(props.refused, parcel) : deliver(parcel)), waits: () => emit('done') },
 )
 const {
-  kind, kinds, step, values, errors, busy, all, draftKept, accusing, found, placed, shown, suggested, dispatches, undispatched,
+  kind, kinds, step, values, errors, busy, all, draftKept, accusing, found, placed, shown, dispatches, undispatched,
 } = intake
 const href = (id: string) => `#r/${id}`
 const others = computed(() => kinds.value.filter((k) => !everyday().includes(k.id)))
-const context = computed(() => ({ intake, noUnits: t(accusing.value ? 'accusedUnits' : 'noUnits') }))
+const context = computed(() => ({ intake, href, noUnits: t(accusing.value ? 'accusedUnits' : 'noUnits') }))
 
 onMounted(async () => {
   if (!props.refused) return
@@ -72,13 +72,14 @@ onMounted(async () => {
     </div>
     <PhoneField
       v-for="f in placed" :key="f.key" :class="{ kept: !shown.includes(f) }" :field="f" :path="f.key" :values="values" :errors="errors"
-      :required="intake.required(f)" :aside="f.key === 'type' && suggested ? t('suggested') : undefined" @change="intake.set"
+      :required="intake.required(f)" :aside="intake.aside(f.key)" @change="intake.set"
     />
     <InformNote :kind="kind" />
     <label class="row all"><input v-model="all" type="checkbox"> {{ t('form.all') }}</label>
     <FeatureSlot v-if="dispatches && !refused" at="units" :slots="slots" :context="context" />
     <button type="submit" class="btn main save" :disabled="busy">{{ dispatches ? say(step?.title) : t('form.send') }}</button>
     <IntakeNotes :intake="intake" :href="href" />
+    <FeatureSlot at="related" :slots="slots" :context="context" />
     <button type="button" class="btn" @click="emit('cancel')">{{ t('common.cancel') }}</button>
     <p class="soft" aria-live="polite">{{ draftKept ? t('form.saved') : '' }}</p>
   </form>

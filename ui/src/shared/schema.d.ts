@@ -6454,6 +6454,7 @@ export interface components {
             items: components["schemas"]["Draft"][];
         };
         DraftProposals: {
+            learned?: components["schemas"]["Learned"];
             type?: components["schemas"]["Usual"];
             units: components["schemas"]["Proposal"][];
         };
@@ -6882,6 +6883,13 @@ export interface components {
             version: string;
             walls: components["schemas"]["Wall"][];
         };
+        HitRate: {
+            among_three: number;
+            first: number;
+            sure: number;
+            sure_right: number;
+            tried: number;
+        };
         Household: {
             at?: number;
             by?: string;
@@ -7110,6 +7118,21 @@ export interface components {
         LeaderWeek: {
             days: number[];
             value: components["schemas"]["FigureValue"];
+        };
+        Learned: {
+            matters: number;
+            types: components["schemas"]["LearnedChoices"];
+            units: components["schemas"]["LearnedChoices"];
+        };
+        LearnedChoice: {
+            cases: components["schemas"]["PastCase"][];
+            sure?: boolean;
+            text: string;
+            value: string;
+        };
+        LearnedChoices: {
+            choices: components["schemas"]["LearnedChoice"][];
+            rate?: components["schemas"]["HitRate"];
         };
         Letter: {
             awaits?: string;
@@ -7603,6 +7626,11 @@ export interface components {
             new: string;
             old: string;
         };
+        PastCase: {
+            id: string;
+            number?: string;
+            title: string;
+        };
         PeopleCount: {
             /** @enum {string} */
             key: "moved" | "trapped" | "injured" | "missing" | "dead";
@@ -7740,12 +7768,14 @@ export interface components {
             text?: string;
             title: string;
             unit?: string;
+            unsure?: boolean;
             values: {
                 [key: string]: unknown;
             };
         };
         ProposalList: {
             items: components["schemas"]["Proposal"][];
+            learned?: components["schemas"]["Learned"];
         };
         ProposedUsername: {
             username: string;

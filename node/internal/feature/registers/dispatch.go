@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/precedent"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/internal/view"
@@ -17,8 +18,9 @@ import (
 
 // DraftProposals is what is proposed while a matter is being written.
 type DraftProposals struct {
-	Type  *api.Usual `json:"type,omitempty"` // from the words alone, whichever type the draft has
-	Units []Proposal `json:"units"`
+	Type    *api.Usual         `json:"type,omitempty"` // to preselect; from the words alone, whichever type the draft has
+	Units   []Proposal         `json:"units"`
+	Learned *precedent.Learned `json:"learned,omitempty"` // what closed matters say; missing while there are too few
 }
 
 // askedUnit is the input of a step that names the receiving unit.
@@ -28,6 +30,7 @@ const askedUnit = "to"
 const (
 	typeDispute     = "02"
 	typePublicOrder = "03"
+	typeEmergency   = "07"
 )
 
 // Quarrels and violence have proposals in every township, also before it has entered its list of responsibilities.
@@ -63,14 +66,54 @@ func withConflictUnits(viewer *view.Viewer, m matched, items []Proposal) []Propo
 		items = append(named("派出所", viewer.Say("情况紧急，", "urgent, and ")+mentions(viewer, quarrel)), items...)
 	}
 	if quarrel != "" {
-		// It stands before what fits by its type alone.
-		at := slices.IndexFunc(items, func(item Proposal) bool { return item.fits == 1 })
+		// It stands before what fits by its type alone, and before what is unsure.
+		at := slices.IndexFunc(items, func(item Proposal) bool { return item.fits == 1 || item.Unsure })
 		if at < 0 {
 			at = len(items)
 		}
 		items = slices.Insert(items, at, named("司法所", mentions(viewer, quarrel))...)
 	}
 	return items
+}
+
+// withLearnedUnits adds the units that similar matters went to. One that is sure comes first. The others follow
+// what the list of responsibilities finds by words, and precede what it finds by the type alone.
+func withLearnedUnits(viewer *view.Viewer, m matched, items []Proposal) []Proposal {
+	if m.learned == nil {
+		return items
+	}
+	const byWords = 2 // what one word of an entry counts
+	for _, unit := range m.learned.Units.Choices {
+		item := Proposal{Title: unit.Text, Reason: viewer.Say("以往相似事项交此办理", "similar matters went there"),
+			Values: map[string]any{askedUnit: unit.Value}, Unsure: !unit.Sure, fits: byWords}
+		at := slices.IndexFunc(items, func(x Proposal) bool { return x.fits < byWords })
+		if at < 0 {
+			at = len(items)
+		}
+		if listed := slices.IndexFunc(items, func(x Proposal) bool { return x.Values[askedUnit] == unit.Value }); listed >= 0 {
+			reasons := []string{items[listed].Reason, item.Reason}
+			if items[listed].fits < byWords {
+				slices.Reverse(reasons) // A button has room for the first reason only.
+			}
+			item, at = items[listed], min(at, listed)
+			item.Reason, item.fits = strings.Join(reasons, viewer.Say("；", "; ")), max(item.fits, byWords)
+			items = slices.Delete(items, listed, listed+1)
+		}
+		if unit.Sure && !leadsEmergency(m, items) {
+			at = 0
+		}
+		items = slices.Insert(items, at, item)
+	}
+	return items
+}
+
+// leadsEmergency reports whether the list of responsibilities names a unit for an emergency, which habit must not displace.
+func leadsEmergency(m matched, items []Proposal) bool {
+	return len(items) > 0 && (records.IsEmergency(m.record) || m.isEmergency(m.record.Text(m.def.Search.Type)))
+}
+
+func (m matched) isEmergency(typ string) bool {
+	return m.def.ID == records.KindEvent && typ == typeEmergency
 }
 
 // distinctUnits keeps the first proposal of each unit that is open, and gives it the unit's short name.
@@ -120,12 +163,18 @@ func (b *Registers) draftProposals(c *route.Call, in api.SimilarInput) (DraftPro
 		text, _ := in.Fields[key].(string)
 		m.text += text + "\n"
 	}
+	viewer := b.app.Views.For(c.Caller)
+	var err error
+	if m.learned, err = b.past.ForDraft(viewer, def, draft, in.Fields); err != nil {
+		return out, err
+	}
+	out.Learned = m.learned
 	code, err := b.likelyType(c, m)
 	if err != nil {
 		return out, err
 	}
 	if path := def.Search.Type; code != "" {
-		out.Type = &api.Usual{Path: path, Value: code, Text: b.app.Views.For(c.Caller).FieldLabel(def, path, code)}
+		out.Type = &api.Usual{Path: path, Value: code, Text: viewer.FieldLabel(def, path, code)}
 		if draft.Text(path) == "" {
 			draft.Open[path] = code
 		}
@@ -138,7 +187,8 @@ func (b *Registers) draftProposals(c *route.Call, in api.SimilarInput) (DraftPro
 	return out, err
 }
 
-// likelyType returns the type of the entries whose words fit the text best, or "" if they disagree.
+// likelyType returns the type to preselect, or "". What past matters say for sure comes before the list of responsibilities,
+// but never makes violence, a quarrel or an emergency into something else.
 func (b *Registers) likelyType(c *route.Call, m matched) (string, error) {
 	switch violence, quarrel := conflictIn(m); {
 	case quarrel != "":
@@ -146,6 +196,17 @@ func (b *Registers) likelyType(c *route.Call, m matched) (string, error) {
 	case violence != "":
 		return typePublicOrder, nil
 	}
+	listed, err := b.listedType(c, m)
+	if !m.isEmergency(listed) && m.learned != nil {
+		if types := m.learned.Types.Choices; len(types) > 0 && types[0].Sure {
+			return types[0].Value, err
+		}
+	}
+	return listed, err
+}
+
+// listedType returns the type of the entries whose words fit the text best, or "" if they disagree. An emergency wins a tie.
+func (b *Registers) listedType(c *route.Call, m matched) (string, error) {
 	field, typed := m.def.FieldAt(m.def.Search.Type)
 	if !typed || field.Table == "" {
 		return "", nil
@@ -160,7 +221,9 @@ func (b *Registers) likelyType(c *route.Call, m matched) (string, error) {
 			case f.Table != field.Table || len(codes) != 1 || len(words) == 0:
 			case len(words) > best:
 				best, likely = len(words), codes[0]
-			case len(words) == best && likely != codes[0]:
+			case len(words) == best && m.isEmergency(codes[0]):
+				likely = codes[0]
+			case len(words) == best && likely != codes[0] && !m.isEmergency(likely):
 				likely = ""
 			}
 		}

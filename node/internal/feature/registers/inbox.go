@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
@@ -46,18 +47,18 @@ func (b *Registers) inboxRows(ctx context.Context, v *view.Viewer) (rows []view.
 	return rows, err
 }
 
-// likelyUnit returns the first proposal for dispatching a matter. Nobody is proposed where somebody is accused.
+// likelyUnit returns the first proposal for dispatching a matter that may be preselected.
+// Nobody is proposed where somebody is accused.
 func (b *Registers) likelyUnit(ctx context.Context, v *view.Viewer, f lookup.Found) (none view.Proposed, err error) {
 	if f.Sight < domain.SightText || domain.Accuses(f.Def, f.Record) {
 		return none, nil
 	}
-	text, err := b.textOf(f.Def, f.Record)
+	m, err := b.match(v, f.Def, f.Record, []string{askedUnit})
 	if err != nil {
 		return none, err
 	}
-	m := matched{def: f.Def, record: f.Record, wanted: b.fitsOf(f.Def, f.Record), text: text}
 	items, err := b.proposalsFor(&route.Call{Context: ctx, Caller: v.Caller}, m, []string{askedUnit})
-	if err != nil || len(items) == 0 {
+	if items = slices.DeleteFunc(items, func(item Proposal) bool { return item.Unsure }); err != nil || len(items) == 0 {
 		return none, err
 	}
 	return view.Proposed{Code: records.Text(items[0].Values[askedUnit]), ShortName: items[0].Unit, Reason: items[0].Reason}, nil

@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/precedent"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/internal/view"
@@ -17,7 +18,8 @@ import (
 
 // ProposalList is what registers propose for a step on a matter.
 type ProposalList struct {
-	Items []Proposal `json:"items"`
+	Items   []Proposal         `json:"items"`
+	Learned *precedent.Learned `json:"learned,omitempty"` // what closed matters say, where the step asks for a unit
 }
 
 // Proposal is an entry that knows who should have the matter.
@@ -26,8 +28,9 @@ type Proposal struct {
 	Title  string         `json:"title"`
 	Text   string         `json:"text,omitempty"` // what it proposes, in words
 	Reason string         `json:"reason"`
-	Unit   string         `json:"unit,omitempty"` // the short name of the unit that it proposes for a dispatch
-	Values map[string]any `json:"values"`         // by what the step asks
+	Unit   string         `json:"unit,omitempty"`   // the short name of the unit that it proposes for a dispatch
+	Values map[string]any `json:"values"`           // by what the step asks
+	Unsure bool           `json:"unsure,omitempty"` // only past matters speak for it, and not clearly enough to preselect it
 
 	fits, load int
 	distance   int // among equals: 0 can be assigned, 1 has no login, 2 works in another township
@@ -56,13 +59,23 @@ func (b *Registers) proposals(c *route.Call, _ route.None) (ProposalList, error)
 	if err != nil || domain.SightOf(p, c.Caller.Subject, def, r) < domain.SightText || domain.Accuses(def, r) {
 		return out, err
 	}
-	text, err := b.textOf(def, r)
+	asked := strings.Split(c.Query("asks"), ",")
+	m, err := b.match(b.app.Views.For(c.Caller), def, r, asked)
 	if err != nil {
 		return out, err
 	}
-	m := matched{def: def, record: r, wanted: b.fitsOf(def, r), text: text}
-	out.Items, err = b.proposalsFor(c, m, strings.Split(c.Query("asks"), ","))
+	out.Learned = m.learned
+	out.Items, err = b.proposalsFor(c, m, asked)
 	return out, err
+}
+
+// match reads what proposals for a saved matter rest on.
+func (b *Registers) match(viewer *view.Viewer, def *domain.Definition, r *domain.Record, asked []string) (m matched, err error) {
+	m = matched{def: def, record: r, wanted: b.fitsOf(def, r)}
+	if m.text, err = b.textOf(def, r); err == nil && slices.Contains(asked, askedUnit) {
+		m.learned, err = b.past.ForMatter(viewer, def, r)
+	}
+	return m, err
 }
 
 // proposalsFor lists the best proposals for a matter or a draft, with each unit once.
@@ -84,7 +97,7 @@ func (b *Registers) proposalsFor(c *route.Call, m matched, asked []string) ([]Pr
 		items = items[:weak] // beside what fits well
 	}
 	if slices.Contains(asked, askedUnit) {
-		items = distinctUnits(p, m.record.Custodian, withConflictUnits(viewer, m, items))
+		items = distinctUnits(p, m.record.Custodian, withConflictUnits(viewer, m, withLearnedUnits(viewer, m, items)))
 	}
 	return items[:min(mostProposals, len(items))], nil
 }
@@ -125,10 +138,11 @@ func proposes(register *domain.Definition, asked []string) bool {
 
 // matched is what a matter has that entries may fit.
 type matched struct {
-	def    *domain.Definition
-	record *domain.Record // of a draft, only the custodian and the codes
-	wanted []string       // as table:code
-	text   string
+	def     *domain.Definition
+	record  *domain.Record // of a draft, only the custodian and the codes
+	wanted  []string       // as table:code
+	text    string
+	learned *precedent.Learned // nil with too little history
 }
 
 // textOf is what people wrote in a matter, for words that tell what it is about.

@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/precedent"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
@@ -25,13 +26,14 @@ func init() { catalog.Bring(kinds) }
 // Registers of a box.
 type Registers struct {
 	app   *app.App
+	past  *precedent.Precedents
 	mu    sync.Mutex
 	pools map[string]*pool // by tenant and kind
 }
 
 // New registers the feature.
-func New(a *app.App, reg *app.Registry) *Registers {
-	b := &Registers{app: a, pools: map[string]*pool{}}
+func New(a *app.App, reg *app.Registry, past *precedent.Precedents) *Registers {
+	b := &Registers{app: a, past: past, pools: map[string]*pool{}}
 	reg.Routes(b.routes()...)
 	b.joinInbox(reg)
 	reg.Index(ledger.Lists{Part: "registers", Version: 2, Of: uses, Feeds: wantedErased})

@@ -15,6 +15,8 @@ const keys: [string, Key][] = [
   ['Ctrl+Enter', 'help.save'],
   ['Ctrl+S', 'help.draft'],
   ['Ctrl+Z', 'help.undo'],
+  ['Alt+1…3', 'help.units'],
+  ['Alt+4…6', 'help.types'],
   ['Alt+R', 'help.accept'],
   ['Enter', 'help.pick'],
   ['Esc', 'help.close'],

@@ -50,10 +50,11 @@ const intake = useIntake(kindID, begin, async (r, how) => {
   announceIntake(r, how)
   void router.push(`/r/${r.id}`)
 })
-const { kinds, kind, step, values, errors, busy, all, draftKept, accusing, placed, shown, suggested, dispatches, undispatched } = intake
+const { kinds, kind, step, values, errors, busy, all, draftKept, accusing, placed, shown, dispatches, undispatched } = intake
 const href = (id: string) => `/app/r/${id}`
 const context = computed(() => ({
   intake,
+  href,
   noUnits: t(accusing.value ? 'accusedUnits' : values.value.title ? 'noneProposed' : 'noUnits'),
 }))
 
@@ -113,7 +114,7 @@ onMounted(async () => {
             <FieldInput
               v-for="f in placed.slice(0, drawn)" :key="f.key" :class="{ double: double(f), kept: !shown.includes(f) }"
               :field="f" :path="f.key" :values="values" :errors="errors" :required="intake.required(f)"
-              :aside="f.key === 'type' && suggested ? t('suggested') : undefined" @change="intake.set"
+              :aside="intake.aside(f.key)" @change="intake.set"
             />
           </el-form>
         </div>

@@ -28,7 +28,7 @@ const take = (p: Proposal) =>
 <template>
   <UnitButtons v-if="sendTo" :units="data?.items" @pick="sendTo" />
   <section v-else-if="data?.items.length" class="proposed note" :aria-label="t('proposed')">
-    <p v-for="p in data.items" :key="p.entry" class="row">
+    <p v-for="p in data.items" :key="p.entry || p.title" class="row">
       <span class="grow wrap">
         <b>{{ p.title }}</b> <template v-if="p.text">{{ p.text }}</template>
         <small class="soft">{{ p.reason }}</small>

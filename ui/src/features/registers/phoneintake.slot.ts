@@ -1,6 +1,12 @@
+import UnitButtons from '../../forms/UnitButtons.vue'
 import type { IntakeSlot } from '../../shared/slots/intake'
-import DraftUnits from './DraftUnits.vue'
+import DraftAdvice from './DraftAdvice.vue'
 
 export const slots: IntakeSlot[] = [
-  { at: 'units', order: 10, view: DraftUnits, props: ({ intake, noUnits }) => ({ intake, empty: noUnits }) },
+  {
+    at: 'units', order: 10, view: UnitButtons,
+    props: ({ intake, noUnits }) =>
+      ({ registers: true, units: (!intake.accusing.value && intake.advice.value?.units) || [], empty: noUnits, onPick: intake.save }),
+  },
+  { at: 'related', order: 5, view: DraftAdvice, props: ({ intake, href }) => ({ intake, href }) },
 ]

@@ -145,7 +145,8 @@ const en: Record<keyof typeof zh, string> = {
     'The save before the line broke has arrived, with what was typed by then; what you changed since is still on this page ' +
     'and was not saved. Open it to correct:',
   'form.earlier': 'Earlier matters of this person',
-  'form.usual': 'Matters like this mostly were',
+  'form.suggested': 'proposed',
+  'form.picked': 'from the text',
   'form.join': 'Enter it there',
   'form.pressing': 'This may be the same matter: {what}',
   'form.duplicates': 'Possible duplicates',
@@ -309,6 +310,8 @@ const en: Record<keyof typeof zh, string> = {
   'help.help': 'Show this help',
   'help.draft': 'Keep the draft',
   'help.undo': 'Take back the step just taken (within 2 minutes)',
+  'help.units': 'While registering or dispatching: take one of the proposed units',
+  'help.types': 'While registering: take one of the proposed types',
   'help.accept': 'While registering: take the proposal to restrict',
   'help.select': 'Select the item in a list',
   'help.letters': 'Single-key shortcuts; press one to change it',

@@ -4,6 +4,8 @@ import type { Intake } from '../intake'
 
 export interface IntakeContext {
   intake: Intake
+  /** The address of a matter. */
+  href: (id: string) => string
   /** What the place of the units says while none is proposed. */
   noUnits: string
 }

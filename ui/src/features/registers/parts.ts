@@ -1,0 +1,3 @@
+import { later } from '../../shared/later'
+
+export const LearnedCard = later(() => import('./LearnedCard.vue'))
