@@ -239,6 +239,13 @@ bench-scans: $(WEIGHTS) setup-font ## reading generated scans, beside onnxruntim
 	cd packaging/bench && $(GO) build -o ../../bin/benchscans ./scans
 	bin/benchscans -dir $(BENCH)/scans -python $(ONNXRUNTIME)/bin/python -weights $(WEIGHTS)
 
+.PHONY: bench-reading
+DOSSIERS ?= 348
+bench-reading: bin/bench setup-font ## an officer's create and search while 1,000 scanned pages are read
+	rm -rf $(BENCH)/dossiers
+	$(GO) run ./node/internal/sample/write -n $(DOSSIERS) $(BENCH)/dossiers >/dev/null
+	bin/bench scans -binary $(BIN) -dir $(BENCH) -scans $(BENCH)/dossiers -runs 15
+
 bench-large: bin/bench ## a box of a million records, made once (minutes, 16 GB in tmp/bench): lists, start after kill -9, memory
 	bin/bench seed -binary $(BIN) -dir $(BENCH)
 	bin/bench lists -binary $(BIN) -dir $(BENCH)

@@ -40,6 +40,7 @@ func TestCountyReadsWhatTownshipsFiled(t *testing.T) {
 		return r.ID
 	}
 	open, hidden := filed("雨水倒灌进地窖", nil), filed("雨水倒灌进阁楼", map[string]any{"restricted": "minor"})
+	attachAsRead(t, a, justice, open, "由南宫小雨见证")
 	finds := func(words string) (found []api.SearchHit) {
 		t.Helper()
 		out, err := county.Box.Search(ctx, officer, service.SearchQuery{Text: words})
@@ -78,6 +79,10 @@ func TestCountyReadsWhatTownshipsFiled(t *testing.T) {
 	})
 	if hit := finds("倒灌")[0]; hit.Row.ID != open.String() || len(hit.Snippets) == 0 {
 		t.Errorf("found %+v", hit)
+	}
+	until(t, "the text of its scan does not come", func() bool { return scanProgress(t, county.Box, officer).Done == 1 })
+	if len(finds("南宫小雨")) > 0 {
+		t.Error("a name on a scan is found without a reason")
 	}
 	if facts(officer) != nil {
 		t.Error("it is read without a reason")

@@ -73,7 +73,7 @@ func scannedPDF(t *testing.T, line string) []byte {
 // the marked page. Nobody else does. Restricting and erasing take the text along.
 func TestScansAreSearched(t *testing.T) {
 	t.Parallel()
-	file := scannedPDF(t, "由南宫小雨见证，电话"+phone+"。")
+	file := scannedPDF(t, "双方同意由南宫小雨见证，电话"+phone+"。")
 	w := newTown(t)
 	box, duty := w.node.Box, w.people["duty"]
 	r := w.report("cadre", "event", map[string]any{"title": "路灯", "type": "01", "village": villageA})
@@ -100,6 +100,9 @@ func TestScansAreSearched(t *testing.T) {
 			t.Fatalf("%s finds %+v", word, out)
 		}
 		s := out.Items[0].Snippets[0]
+		if marked := []rune(s.Text)[s.Marks[0][0]:s.Marks[0][1]]; string(marked) != word {
+			t.Errorf("%s marks %s", word, string(marked))
+		}
 		if s.Scan == nil || *s.Scan != (api.ScanPage{File: hash, Page: 2}) || s.Field != "协议.pdf" || !strings.Contains(s.Text, shown) ||
 			strings.Contains(s.Text, phone) != (word == phone) {
 			t.Errorf("%s gives %+v", word, s)
@@ -169,6 +172,25 @@ func madeUp(total int, text string) scan.Reading {
 	return scan.Reading{Total: total, Pages: []scan.Page{{Page: ocr.Page{Lines: []ocr.Line{{Text: text}}}}}}
 }
 
+// attachAsRead attaches a picture, and gives it a text once the box has looked at it.
+func attachAsRead(t *testing.T, b *countyBox, c service.Caller, id envelope.RecordID, text string) (*domain.Record, domain.File) {
+	t.Helper()
+	var icon bytes.Buffer
+	if err := png.Encode(&icon, image.NewGray(image.Rect(0, 0, 8, 8))); err != nil {
+		t.Fatal(err)
+	}
+	f := attachScan(t, b.Box, c, id, "协议.png", icon.Bytes())
+	until(t, "the owner does not look at it", func() bool { return scanProgress(t, b.Box, c).Done == 1 })
+	r, err := b.Box.Record(id)
+	if err == nil {
+		err = files.KeepReading(b.Box.Files, r, f, madeUp(1, text))
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r, f
+}
+
 // TestReadingGoesOn: a start continues after the pages that were kept. A text that is lost or damaged is read again.
 func TestReadingGoesOn(t *testing.T) {
 	t.Parallel()
@@ -208,16 +230,7 @@ func TestTheTextOfAScanTravels(t *testing.T) {
 	federate(t, county, a, b)
 	converge(t, time.Minute, county, a, b)
 	r := take(t, a, a.report(t, "带扫描件移交"), "accept", service.Input{})
-	var icon bytes.Buffer
-	if err := png.Encode(&icon, image.NewGray(image.Rect(0, 0, 8, 8))); err != nil {
-		t.Fatal(err)
-	}
-	f := attachScan(t, a.Box, a.duty, r.ID, "协议.png", icon.Bytes())
-	until(t, "the owner does not look at it", func() bool { return scanProgress(t, a.Box, a.duty).Done == 1 })
-	r, err := a.Box.Record(r.ID)
-	if err := errors.Join(err, files.KeepReading(a.Box.Files, r, f, madeUp(1, "由南宫小雨见证"))); err != nil {
-		t.Fatal(err)
-	}
+	r, f := attachAsRead(t, a, a.duty, r.ID, "由南宫小雨见证")
 	if _, err := a.Box.LendReading(b.Box.ID.Origin(), files.Attachment(r, f)); !errors.Is(err, os.ErrNotExist) {
 		t.Errorf("a box that has nothing to do with the matter is answered %v", err)
 	}

@@ -28,7 +28,7 @@ func measureScans(ctx context.Context, o options) (err error) {
 	if o.scans == "" {
 		return errors.New("name a folder with -scans; go run ./node/internal/sample/write makes one")
 	}
-	dir := filepath.Join(o.dir, "scans")
+	dir := filepath.Join(o.dir, "reading")
 	if err := townshipOf(ctx, o, dir); err != nil {
 		return err
 	}

@@ -81,7 +81,7 @@ watch(large, showFirstMark)
 .paper { position: relative; }
 .large { width: 200%; }
 img { display: block; width: 100%; }
-svg { position: absolute; top: 0; left: 0; width: 100%; height: 100%; }
+svg { position: absolute; top: 0; left: 0; width: 100%; height: 100%; mix-blend-mode: multiply; }
 /* The paper is light in every theme. */
 polygon { fill: rgba(255, 214, 0, .35); stroke: #c2410c; stroke-width: 2px; vector-effect: non-scaling-stroke; }
 .text { flex: 1 1 0; overflow: auto; }

@@ -167,5 +167,19 @@ func (s *searching) scanSnippet(m match) (best api.Snippet, found bool) {
 		}
 		best = p.Snippet(marks)
 	}
-	return best, most > 0
+	return withShortLead(best), most > 0
+}
+
+// withShortLead begins a snippet shortly before its first mark, since it shares its line with the link to the page.
+func withShortLead(s api.Snippet) api.Snippet {
+	const lead = 4
+	cut := utf8.RuneCountInString(s.Text)
+	for _, mark := range s.Marks {
+		cut = min(cut, max(mark[0]-lead, 0))
+	}
+	s.Text = string([]rune(s.Text)[cut:])
+	for i, mark := range s.Marks {
+		s.Marks[i] = [2]int{mark[0] - cut, mark[1] - cut}
+	}
+	return s
 }

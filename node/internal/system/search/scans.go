@@ -138,23 +138,23 @@ func (b *Search) scanOf(row scanRow) (*domain.Record, domain.File, error) {
 }
 
 // readScans gives one scan after the other a turn. A full disk says so itself.
-func (b *Search) readScans(ctx context.Context) (failed error) {
+func (b *Search) readScans(ctx context.Context) error {
 	for ctx.Err() == nil {
 		now := b.Added.Jobs.Now()
 		rows, err := b.scans.queue.next(false, now, 1)
 		if err != nil || len(rows) == 0 || b.Storage.Space.Take(view.MaxAttached) != nil {
-			return errors.Join(failed, err)
+			return err
 		}
 		b.Quiet(ctx) // people first
-		switch err = b.readTurn(ctx, rows[0]); {
-		case err == nil || ctx.Err() != nil:
+		failed := b.readTurn(ctx, rows[0])
+		if failed == nil || ctx.Err() != nil {
 			continue
-		case errors.Is(err, ocr.ErrNoWeights): // Health says so.
-			return failed
-		case !ledger.Unreadable(err): // Otherwise its key is on the way.
-			failed = err
 		}
-		if err := b.scans.queue.putOff(rows[0].file, b.Added.Jobs.Now()); err != nil || failed != nil {
+		err = b.scans.queue.putOff(rows[0].file, b.Added.Jobs.Now())
+		switch {
+		case errors.Is(failed, ocr.ErrNoWeights): // Health says so.
+			return err
+		case err != nil || !ledger.Unreadable(failed): // Otherwise only this matter's key is still on the way.
 			return errors.Join(failed, err)
 		}
 	}
@@ -174,8 +174,6 @@ func (b *Search) readTurn(ctx context.Context, row scanRow) error {
 		return err
 	case reading.Done() || len(reading.Pages) == 0 && b.fetchReading(ctx, r, f, askWithin):
 		return b.noteReading(r, f)
-	case !ocr.Available():
-		return ocr.ErrNoWeights
 	}
 	plain, err := b.OpenBlob(b.Policy.Load(), r, f)
 	if err != nil {
