@@ -38,7 +38,8 @@ let box
 const results = []
 
 async function start(args, port) {
-  const child = spawn(bin, [...args, '--listen', `127.0.0.1:${port}`], { stdio: ['ignore', 'pipe', 'inherit'] })
+  const env = { ...process.env, FENGQIAO_SCAN_PRIORITY: 'normal' } // Other walks would starve the reader of scans.
+  const child = spawn(bin, [...args, '--listen', `127.0.0.1:${port}`], { stdio: ['ignore', 'pipe', 'inherit'], env })
   process.once('exit', () => child.kill('SIGKILL')) // A walk that crashes must free its port for the next.
   let out = ''
   child.stdout.on('data', (d) => (out += d))

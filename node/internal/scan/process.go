@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"testing"
 	"time"
 )
 
@@ -21,7 +22,11 @@ type limits struct {
 }
 
 // usual leaves room under 400 MB for what is allocated between two looks. The time suits processors without a tuned path.
-var usual = limits{Pages: MaxPages, Memory: 360 << 20, PageCPU: 5 * time.Minute, Behind: true}
+var usual = limits{Pages: MaxPages, Memory: 360 << 20, PageCPU: 5 * time.Minute, Behind: !underTest()}
+
+// underTest is true in Go tests and in the boxes of browser tests. Other tests keep every
+// processor busy, so a reader at the lowest priority would need minutes for a page.
+func underTest() bool { return testing.Testing() || os.Getenv("FENGQIAO_SCAN_PRIORITY") == "normal" }
 
 // silence is how long a child may say nothing before it is ended and its work is tried again.
 const silence = 30 * time.Minute
