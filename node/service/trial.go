@@ -26,7 +26,7 @@ func (b *Box) RefuseTrial() error {
 // A job that is not listed stays off.
 var trialJobs = []string{
 	"archive.digests", "archive.give", "callouts.advance", "conversation.mentions", "conversion.follow", "disk.reserve",
-	"evacuation.follow", "integrations.log", "journal.archive", "petitions.reviews", "proposals.learn", "registers.cache",
+	"dossiers.read", "evacuation.follow", "integrations.log", "journal.archive", "petitions.reviews", "proposals.learn", "registers.cache",
 	"responses.migrate", "scans.notice", "scans.read", "search.extract", "tickets.alarms", "wall.figures",
 }
 

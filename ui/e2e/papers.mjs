@@ -1,5 +1,6 @@
-// Prints the papers of the demo in the browser and counts their sheets.
+// Prints the papers of the demo in the browser and counts their sheets. Then old papers come in as scans.
 import { accessible } from './accessible.mjs'
+import dossierTests from './dossiers.mjs'
 import { assert, person, until } from './kit.mjs'
 import { lookAtPrint } from './picture.mjs'
 
@@ -19,7 +20,7 @@ async function importCases(duty, table) {
   await settled()
 }
 
-export default async function ({ url, context, test }) {
+export default async function ({ url, context, signIn, test }) {
   const browser = await context()
   const page = await browser.newPage()
   /** Opens a paper as somebody, prints it and returns the number of sheets. */
@@ -98,4 +99,5 @@ export default async function ({ url, context, test }) {
     assert(!lacking.length, `the report leaves out ${lacking}`)
   })
   await browser.close()
+  await dossierTests({ url, context, signIn, test })
 }

@@ -33,6 +33,9 @@ func Trickle(ctx context.Context, box *service.Box, every time.Duration, fail fu
 		}
 	}
 	s.roster()
+	if err := bringScans(ctx, box); err != nil && ctx.Err() == nil {
+		fail(err)
+	}
 	key := s.gaugeKey()
 	tick := time.NewTicker(every)
 	defer tick.Stop()

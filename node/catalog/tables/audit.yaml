@@ -26,6 +26,8 @@ tables:
       - {code: print, zh: 打印文书, en: Paper printed}
       - {code: import, zh: 导入, en: Import}
       - {code: import_upload, zh: 上传导入文件, en: File uploaded for import}
+      - {code: import_view, zh: 查看待导入的扫描件, en: Waiting scan viewed}
+      - {code: import_discard, zh: 丢弃待导入的扫描件, en: Waiting scans discarded}
       - {code: import_undo, zh: 撤销导入, en: Import undone}
       - {code: import_divisions, zh: 导入区划, en: Divisions imported}
       - {code: journal_mirror, zh: 日志第二块盘, en: Second disk of the journal}

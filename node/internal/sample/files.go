@@ -9,6 +9,7 @@ import (
 	"image"
 	"image/jpeg"
 	"image/png"
+	"mime"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -144,4 +145,15 @@ func asTIFF(pages []*image.Gray) ([]byte, error) {
 		link, file = len(file), order.AppendUint32(file, 0)
 	}
 	return file, nil
+}
+
+// Form returns files as the body of an upload of waiting dossiers.
+func Form(files []File) []byte {
+	const boundary = "--invented-dossiers-5f0c2a7e"
+	var form []byte
+	for _, f := range files {
+		disposition := mime.FormatMediaType("form-data", map[string]string{"name": "file", "filename": f.Path})
+		form = fmt.Appendf(form, "%s\r\nContent-Disposition: %s\r\n\r\n%s\r\n", boundary, disposition, f.Data)
+	}
+	return append(form, boundary+"--\r\n"...)
 }

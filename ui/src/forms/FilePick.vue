@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // A button that opens files; the same file can be picked again.
-defineProps<{ text: string; accept?: string; disabled?: boolean; primary?: boolean; multiple?: boolean }>()
+defineProps<{ text: string; accept?: string; disabled?: boolean; primary?: boolean; multiple?: boolean; folder?: boolean }>()
 const emit = defineEmits<{ pick: [files: File[]] }>()
 
 function pick(e: Event) {
@@ -13,7 +13,7 @@ function pick(e: Event) {
 
 <template>
   <label class="pick" :class="{ primary, disabled }">
-    <input type="file" :accept="accept" :disabled="disabled" :multiple="multiple" @change="pick">
+    <input type="file" :accept="accept" :disabled="disabled" :multiple="multiple" :webkitdirectory="folder || undefined" @change="pick">
     <span>{{ text }}</span>
   </label>
 </template>

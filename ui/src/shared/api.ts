@@ -170,20 +170,19 @@ const unnamed: Record<string, string> = { heic: 'image/heic', heif: 'image/heif'
 
 /** upload sends a file with progress in percent, which only XMLHttpRequest gives. */
 export async function upload(id: string, file: File, documentType: string, progress: (percent: number) => void): Promise<void> {
+  await uploadTo(`/records/${id}/files?${new URLSearchParams({ name: file.name, document: documentType })}`, file, progress)
+}
+/** uploadTo puts a file to any path in the same way, and returns the text of the answer. */
+export async function uploadTo(path: string, file: File, progress: (percent: number) => void): Promise<string> {
   const key = newKey()
   for (;;) {
-    const problem = await transfer(
-      `${base}/records/${id}/files?${new URLSearchParams({ name: file.name, document: documentType })}`,
-      file,
-      key,
-      progress,
-    )
-    if (!problem) return
-    if (!ended(problem.problem)) throw problem
+    const answer = await transfer(base + path, file, key, progress)
+    if (!(answer instanceof ApiError)) return answer
+    if (!ended(answer.problem)) throw answer
     await useSession().askAgain()
   }
 }
-function transfer(url: string, file: File, key: string, progress: (percent: number) => void): Promise<ApiError | null> {
+function transfer(url: string, file: File, key: string, progress: (percent: number) => void): Promise<ApiError | string> {
   return new Promise((resolve) => {
     const x = new XMLHttpRequest()
     x.open('PUT', url)
@@ -195,7 +194,7 @@ function transfer(url: string, file: File, key: string, progress: (percent: numb
       if (e.lengthComputable) progress(Math.round((e.loaded / e.total) * 100))
     }
     x.onerror = () => resolve(away('offline'))
-    x.onload = () => resolve(x.status < 300 ? null : transferProblem(x))
+    x.onload = () => resolve(x.status < 300 ? x.responseText : transferProblem(x))
     x.send(file)
   })
 }

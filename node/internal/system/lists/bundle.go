@@ -53,9 +53,18 @@ type Bundled struct {
 	Path  string // in the archive, slash-separated
 	media string
 	zip   *zip.File
+	// source stands for zip where the file is that of a waiting dossier.
+	source func() (io.ReadCloser, error)
+	// attached, if set, is called when the file has become an attachment.
+	attached func(r *domain.Record, file envelope.Hash)
 }
 
-func (f *Bundled) open() (io.ReadCloser, error) { return f.zip.Open() }
+func (f *Bundled) open() (io.ReadCloser, error) {
+	if f.source != nil {
+		return f.source()
+	}
+	return f.zip.Open()
+}
 
 func (b *Bundle) Close() error {
 	if b == nil {
@@ -98,13 +107,25 @@ func badBundle(code, zh, en string) *errs.InputError {
 
 // readBundle seals the archive into the spool, and then proves every file
 // of it.
-func (b *Lists) readBundle(body io.Reader) (_ *Bundle, err error) {
-	if err := os.MkdirAll(b.Spool(), 0o700); err != nil {
+func (b *Lists) readBundle(body io.Reader) (*Bundle, error) {
+	out, archive, err := b.spoolArchive(body)
+	if err != nil {
 		return nil, err
+	}
+	if err := out.Take(archive); err != nil {
+		return nil, errors.Join(err, out.Close())
+	}
+	return out, nil
+}
+
+// spoolArchive seals an archive into the spool, and opens it from there.
+func (b *Lists) spoolArchive(body io.Reader) (_ *Bundle, _ *zip.Reader, err error) {
+	if err := os.MkdirAll(b.Spool(), 0o700); err != nil {
+		return nil, nil, err
 	}
 	out := &Bundle{ByPath: map[string]*Bundled{}, ByName: map[string][]*Bundled{}, Below: map[string][]*Bundled{}}
 	if out.file, err = os.CreateTemp(b.Spool(), "bundle-*"); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	defer func() {
 		if err != nil {
@@ -112,41 +133,41 @@ func (b *Lists) readBundle(body io.Reader) (_ *Bundle, err error) {
 		}
 	}()
 	if err := os.Remove(out.file.Name()); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	key, sum := seal.NewKey(), sha256.New()
 	w, err := seal.NewBlobWriter(files.CeilingWriter{Out: out.file, Box: b.Files}, key)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	n, err := io.Copy(io.MultiWriter(w, sum), io.LimitReader(body, MaxBundle+1))
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	if n > MaxBundle {
-		return nil, badBundle(
+		return nil, nil, badBundle(
 			"too_large",
 			fmt.Sprintf("附件压缩包超过 %d MB，请分几次导入", MaxBundle>>20),
 			fmt.Sprintf("The archive exceeds %d MB. Import in parts.", MaxBundle>>20),
 		)
 	}
 	if _, _, err := w.Close(); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	info, err := out.file.Stat()
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	plain, err := seal.OpenBlobAt(out.file, info.Size(), key)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	out.hash = hex.EncodeToString(sum.Sum(nil))
 	archive, err := zip.NewReader(plain, plain.Size())
 	if err != nil && !errors.Is(err, zip.ErrInsecurePath) {
-		return nil, badBundle("bad_zip", "不是完好的 ZIP 压缩包，请重新压缩", "Not a whole ZIP archive. Pack it again.")
+		return nil, nil, badBundle("bad_zip", "不是完好的 ZIP 压缩包，请重新压缩", "Not a whole ZIP archive. Pack it again.")
 	}
-	return out, out.Take(archive)
+	return out, archive, nil
 }
 
 // Take proves the files of an archive and finds names for them.
@@ -379,6 +400,14 @@ func (b *Lists) attachRow(ctx context.Context, c policy.Caller, j *ImportJob, r 
 		d.Open[domain.InImport] = j.view.ID
 		drafts = append(drafts, d)
 	}
-	_, err = b.SubmitAll(ctx, drafts)
-	return err
+	made, err := b.SubmitAll(ctx, drafts)
+	if err != nil {
+		return err
+	}
+	for i, f := range scans {
+		if f.attached != nil {
+			f.attached(made[i], stored[i])
+		}
+	}
+	return nil
 }

@@ -28,4 +28,5 @@ func (b *Lists) prepare() {
 	b.Added.Replayed = append(b.Added.Replayed, b.ImportJobs.noteReplayed)
 	b.Routes = append(b.Routes, b.routes()...)
 	b.followCounty()
+	b.takeDossiers()
 }

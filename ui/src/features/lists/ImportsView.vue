@@ -23,6 +23,7 @@ import ImportScans from './ImportScans.vue'
 import ImportTotals from './ImportTotals.vue'
 import MoveIn from './MoveIn.vue'
 import ScanProgress from './ScanProgress.vue'
+import WaitingDossiers from './WaitingDossiers.vue'
 import { t, type Key } from './words'
 
 const { data, problem: failed, trace, load } = useResource(() => api.get('/imports'))
@@ -147,6 +148,7 @@ const columns = computed<Column<Import>[]>(() => [
         </template>
       </template>
     </section>
+    <WaitingDossiers v-if="data.kinds.some((k) => k.id === 'mediation')" @brought="load" />
     <MoveIn @brought="load" />
     <ScanProgress v-if="seesMatters" />
     <section class="card list">
