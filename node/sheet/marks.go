@@ -64,7 +64,7 @@ func ticked(s string) string {
 	}
 	var chosen []string
 	for _, m := range tickBox.FindAllStringSubmatch(s, -1) {
-		if word := strings.Trim(m[2], " \n\t/\ufe0f"+listMarks); word != "" && !strings.Contains("☐□○", m[1]) {
+		if word := strings.Trim(m[2], " \t/\ufe0f"+listMarks); word != "" && !strings.Contains("☐□○", m[1]) {
 			chosen = append(chosen, word)
 		}
 	}
