@@ -74,6 +74,7 @@ func FoldNumber(s string) string {
 // pairs.
 func scan(folded string, emit func(term string, start, end int)) {
 	last := -1 // where the Chinese character just before begins
+	sumEnd := 0
 	for at := 0; at < len(folded); {
 		r, n := utf8.DecodeRuneInString(folded[at:])
 		switch {
@@ -84,6 +85,10 @@ func scan(folded string, emit func(term string, start, end int)) {
 			}
 			last = at
 		case isWord(r):
+			if at >= sumEnd && groupedLength(folded[at:]) > 0 {
+				sumEnd = at + groupedLength(folded[at:])
+				emit(strings.ReplaceAll(folded[at:sumEnd], ",", ""), at, sumEnd)
+			}
 			n = wordLength(folded[at:])
 			emit(folded[at:at+n], at, at+n)
 			last = -1
@@ -140,7 +145,7 @@ func wordLength(folded string) int {
 // Words splits a query at everything that is neither a character nor a
 // letter nor a digit, so that brackets and commas never matter.
 func Words(text string) []string {
-	return strings.FieldsFunc(FoldString(text), func(r rune) bool { return !isHan(r) && !isWord(r) })
+	return strings.FieldsFunc(withoutSeparators(FoldString(text)), func(r rune) bool { return !isHan(r) && !isWord(r) })
 }
 
 // termsOf are the terms that a text with the word in it must have: pairs,
@@ -170,7 +175,7 @@ func Mark(text, query string, alike bool) [][2]int {
 	folded := []rune(FoldString(text))
 	spans := [][2]int{}
 	for _, w := range Words(query) {
-		whole := occurrences(folded, []rune(w))
+		whole := append(occurrences(folded, []rune(w)), occurrences(folded, []rune(withSeparators(w)))...)
 		if len(whole) == 0 && alike {
 			whole = partial(folded, []rune(w))
 		}
