@@ -850,7 +850,7 @@ func (v *Viewer) structural(def *domain.Definition, step *domain.Step, r *domain
 func (v *Viewer) files(f lookup.Found) ([]api.File, error) {
 	out := []api.File{}
 	opens := len(f.Record.Files) > 0 && domain.OpensFiles(v.Policy, v.Caller.Subject, f.Def, f.Record)
-	for _, file := range f.Record.Files {
+	for _, file := range records.FilesAsAttached(f.Record) {
 		state, copies, err := v.Box.WhereIs(v.Policy, f.Record, file)
 		if err != nil {
 			return nil, err

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -21,6 +20,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/pdf"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/printing"
+	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/photo"
 )
@@ -190,17 +190,7 @@ func (d *dossier) add(title string, set func(*pdf.Document)) {
 // attached adds the files that stand for a document, in the order in which they came. What
 // cannot be shown on paper is named, so that nobody takes the dossier for all there is.
 func (d *dossier) attached(doc domain.DocumentType) error {
-	came := func(f domain.File) (at int64) {
-		for _, e := range d.Record.Appended {
-			if e.Op == f.Op {
-				at = e.At
-			}
-		}
-		return at
-	}
-	files := slices.Clone(d.Record.Files)
-	slices.SortStableFunc(files, func(x, y domain.File) int { return cmp.Compare(came(x), came(y)) })
-	for _, f := range files {
+	for _, f := range records.FilesAsAttached(d.Record) {
 		if f.Document != doc.ID {
 			continue
 		}

@@ -98,6 +98,8 @@ func (d *dossiers) list(c *route.Call, _ route.None) (Dossiers, error) {
 	for _, code := range d.types() {
 		out.Types = append(out.Types, DossierChoice{code.Code, domain.Text{ZH: code.ZH, EN: code.EN}.In(c.Caller.Lang)})
 	}
+	d.mu.Lock() // A dossier leaves the list only when its files are gone too.
+	defer d.mu.Unlock()
 	rows, err := d.rows(tenant + "/")
 	for _, w := range rows {
 		out.Items = append(out.Items, w.view(c.Caller.Lang, out.Committees))

@@ -87,6 +87,19 @@ func (c clerk) numbered(number string) *domain.Record {
 	return r
 }
 
+// pagesOf names a case's files as its page lists them.
+func (c clerk) pagesOf(r *domain.Record) (names []string) {
+	c.Helper()
+	shown, err := c.box.View(c.who, r.ID)
+	if err != nil {
+		c.Fatal(err)
+	}
+	for _, f := range shown.Files {
+		names = append(names, f.Name)
+	}
+	return names
+}
+
 func (c clerk) storedScans() []string {
 	c.Helper()
 	found, err := filepath.Glob(filepath.Join(c.box.Opts.Dir, "waiting-dossiers", "*"))
@@ -132,9 +145,8 @@ func TestAFolderOfScansIsImportedOnceAtBothRulesLevels(t *testing.T) {
 		if err != nil || fmt.Sprint(v) != want || r.State != "archived" {
 			t.Errorf("the case is %s with %v: %v", r.State, v, err)
 		}
-		def, _ := b.Policy.Load().Definition(r.Definition)
-		if len(r.Files) != 2 || b.FileName(def, r, r.Files[0]) != "2.png" || b.FileName(def, r, r.Files[1]) != "10.png" {
-			t.Errorf("the pages are %+v", r.Files)
+		if pages := c.pagesOf(r); !slices.Equal(pages, []string{"2.png", "10.png"}) {
+			t.Errorf("the pages are %q", pages)
 		}
 		c.bringConfirmed()
 		renamed := []sample.File{tiny("又/a/x.png", 2), tiny("又/a/y.png", 10), tiny("又/b.png", 3)}
@@ -316,8 +328,13 @@ func TestADossierOfManyPagesIsAttachedWhole(t *testing.T) {
 	}
 	c.expectLeftOut(c.upload(scans...), 1, "1 一卷最多 200 个文件")
 	c.confirm(c.waiting()[0], caseOf("1号"))
-	if rest := c.bringConfirmed(); len(rest)+len(c.storedScans()) > 0 || len(c.numbered("1号").Files) != 200 {
-		t.Errorf("the list is %+v", rest)
+	rest := c.bringConfirmed()
+	var want []string
+	for i := range 200 {
+		want = append(want, fmt.Sprint(i, ".png"))
+	}
+	if pages := c.pagesOf(c.numbered("1号")); len(rest)+len(c.storedScans()) > 0 || !slices.Equal(pages, want) {
+		t.Errorf("%+v wait with %d files, and the case has %q", rest, len(c.storedScans()), pages)
 	}
 }
 

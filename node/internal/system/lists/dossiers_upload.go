@@ -113,7 +113,7 @@ func (u *upload) receive(body io.Reader) error {
 	var loose []string
 	for {
 		part, err := form.NextRawPart()
-		if err == io.EOF { //nolint:errorlint // A form that was cut off gives a wrapped EOF.
+		if errors.Is(err, io.EOF) && errors.Unwrap(err) == nil { // A form that was cut off gives a wrapped EOF.
 			u.folders = append(u.folders, loose)
 			return nil
 		}
