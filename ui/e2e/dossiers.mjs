@@ -4,6 +4,7 @@ import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { accessible } from './accessible.mjs'
 import { assert, patience, person, until } from './kit.mjs'
@@ -27,20 +28,22 @@ export default async function ({ url, context, signIn, test }) {
     const dossiers = invent(folder)
     writeFileSync(join(folder, 'Thumbs.db'), 'left by Windows')
     const justice = await person(url, 'justice')
-    const browser = await context({ viewport: { width: 1366, height: 768 } })
-    const page = await signIn(browser, 'justice', '/app/import')
-    const list = page.getByRole('region', { name: /导入扫描卷宗/ })
+    async function open() {
+      const page = await signIn(await context({ viewport: { width: 1366, height: 768 } }), 'justice', '/app/import')
+      return { page, list: page.getByRole('region', { name: /导入扫描卷宗/ }) }
+    }
+    let { page, list } = await open()
     await list.getByLabel('选择文件夹').setInputFiles(folder)
     await list.getByText(`收到 ${count} 卷`).waitFor()
     await list.getByText(/Thumbs\.db：系统自动生成的文件/).waitFor()
     await look(page, 'dossiers-received')
 
-    await page.goto('about:blank')
+    await page.context().close()
     await until('the first pages are read while the page is closed', async () => {
-      await page.waitForTimeout(500)
+      await sleep(250 * Math.min(count, 40))
       return (await justice('GET', '/waiting-dossiers')).body.items.every((d) => d.state === 'read')
     }, whileReading)
-    await page.goto(`${url}/app/import`)
+    ;({ page, list } = await open()) // A long reading outlasts the lock of an idle console.
     const form = list.locator('form')
     await form.getByLabel('编号').focus()
     await list.getByRole('img', { name: /第 \d 页的图像/ }).waitFor()
@@ -108,6 +111,6 @@ export default async function ({ url, context, signIn, test }) {
     await list.getByLabel('选择文件夹').setInputFiles(folder)
     await list.getByText('收到 0 卷').waitFor()
     await list.getByText(`没有收下的 ${count + 1} 项`).waitFor()
-    await browser.close()
+    await page.context().close()
   })
 }
