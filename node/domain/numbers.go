@@ -355,7 +355,12 @@ func numberEnd(runes []rune, at int, dashes bool) int {
 }
 
 // personalNumber: an ID card by its length, since a mistyped one is one
-// too; a mobile number; a landline with its area code.
+// too; one of the first generation; a mobile number; a landline with its area code.
 func personalNumber(n string) bool {
-	return len(n) == 18 || len(n) == 11 && n[0] == '1' || len(n) >= 10 && len(n) <= 12 && n[0] == '0'
+	return len(n) == 18 || oldIDCard(n) || len(n) == 11 && n[0] == '1' || len(n) >= 10 && len(n) <= 12 && n[0] == '0'
+}
+
+// oldIDCard has 15 digits and no check digit, so it is known by its province and its month and day of birth.
+func oldIDCard(n string) bool {
+	return len(n) == 15 && n[:2] >= "11" && n[:2] <= "65" && n[8:10] >= "01" && n[8:10] <= "12" && n[10:12] >= "01" && n[10:12] <= "31"
 }

@@ -398,7 +398,8 @@ func (b *Search) pending(ctx context.Context, head uint64) (ids []string, few bo
 func (s *searching) split() {
 	for _, text := range strings.Fields(domain.JoinNumbers(s.q.Text)) {
 		w := FinderWord{Text: text}
-		if n := domain.NormalNumber(text); domain.ValidIDCard(n) || domain.ValidCreditCode(n) ||
+		_, hashed := domain.SplitNumbers(text) // What the index holds as a hash must be looked up as one.
+		if n := domain.NormalNumber(text); domain.ValidIDCard(n) || domain.ValidCreditCode(n) || slices.Contains(hashed, n) ||
 			len(n) >= minPhone && domain.ValidPhone(domain.NormalPhone(text)) {
 			w.Hash = s.Box.numberHash(domain.SoughtNumber(text))
 		} else if end, ok := askedEnd(text); ok {
