@@ -102,7 +102,7 @@ var doors = map[string][]string{
 	"node/httpapi": {"cluster/envelope", "node/api", "node/domain", "node/domain/screen", "node/internal/route", "node/service",
 		"node/internal/rollout", "node/upgrade", "ui/manual"},
 	"node/control": {"cluster/envelope", "node/api", "node/audit", "node/domain", "node/service", "node/sheet", "node/store",
-		"node/internal/rollout"},
+		"node/identity", "node/internal/rollout"},
 	"node": {
 		"cluster",
 		"cluster/envelope",

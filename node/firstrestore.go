@@ -96,7 +96,7 @@ func (r restorer) Receive(in io.Reader) (api.StoredBackup, error) {
 
 // Restore unpacks beside the running box, which the next start replaces.
 func (r restorer) Restore(ctx context.Context, path, key string) error {
-	_, err := unpack(ctx, path, key, filepath.Join(r.box.Opts.Dir, stagedDir), nil, false)
+	_, err := unpack(ctx, path, key, filepath.Join(r.box.Opts.Dir, stagedDir), nil, false, r.box.ID)
 	var small *backup.RoomError
 	switch {
 	case errors.Is(err, backup.ErrKey):

@@ -33,13 +33,14 @@ var errBlankRuns = &control.Problem{Text: domain.Text{
 }}
 
 func restore(ctx context.Context, path, secret, dir string, progress func(done, total int64), trial bool) (backup.Report, error) {
-	if id, err := identity.Load(filepath.Join(dir, "identity")); err != nil || id.Organisation() != "" {
-		return unpack(ctx, path, secret, dir, progress, trial)
+	blank, err := identity.Load(filepath.Join(dir, "identity"))
+	if err != nil || blank.Organisation() != "" {
+		return unpack(ctx, path, secret, dir, progress, trial, nil)
 	}
 	if running(dir) {
 		return backup.Report{}, errBlankRuns
 	}
-	report, err := unpack(ctx, path, secret, filepath.Join(dir, stagedDir), progress, trial)
+	report, err := unpack(ctx, path, secret, filepath.Join(dir, stagedDir), progress, trial, blank)
 	if err != nil {
 		return report, err
 	}
@@ -51,13 +52,19 @@ func running(dir string) bool {
 	return !errors.Is(err, control.ErrClosed)
 }
 
-func unpack(ctx context.Context, path, secret, dir string, progress func(done, total int64), trial bool) (backup.Report, error) {
+// unpack restores into an empty directory. The box takes over the storage key of the blank one that it will replace, if any.
+func unpack(
+	ctx context.Context, path, secret, dir string, progress func(done, total int64), trial bool, blank *identity.Identity,
+) (backup.Report, error) {
 	h, err := backup.ReadHeader(path) // backup.Restore proves it before it settles the box.
 	if err != nil {
 		return backup.Report{}, err
 	}
 	return backup.Restore(ctx, path, secret, dir, progress, func(dir string) error {
 		id, err := identity.Load(filepath.Join(dir, "identity"))
+		if err == nil && blank != nil {
+			err = id.KeepKeyLike(blank)
+		}
 		if err != nil {
 			return err
 		}

@@ -3,7 +3,7 @@ package node
 import "github.com/fengqiao/fengqiao/node/domain"
 
 // graveChecks are those whose failure stops work or may lose data.
-var graveChecks = []string{"journal", "store", "integrity", "disk", "backup", "sheet", "recovery"}
+var graveChecks = []string{"journal", "store", "integrity", "disk", "backup", "sheet", "recovery", "storage_key"}
 
 // gravest orders troubles that are equally grave; the others follow.
 var gravest = []string{"journal", "store", "integrity", "twice", "disk", "line", "backup", "sheet", "recovery",
@@ -72,6 +72,10 @@ var advice = map[string]domain.Text{
 	"sheet": {
 		ZH: "在该机执行 fengqiao new-sheet，打印并封存；没有它就不能备份。",
 		EN: "Run \"fengqiao new-sheet\" on that box, then print and seal the sheet. Without it there are no backups.",
+	},
+	"storage_key": {
+		ZH: "请该单位不要关机，插回存放密钥的 U 盘；找不到的，请技术员在该机执行 fengqiao key move。",
+		EN: "Have them leave the box on and plug the key's drive back in. If it is lost, a technician runs \"fengqiao key move\" there.",
 	},
 	"recovery": {
 		ZH: "在县中心的“县级联网”页，按“县级联网恢复”一栏的提示处理。",

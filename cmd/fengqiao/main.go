@@ -64,7 +64,7 @@ func root() *cobra.Command {
 		commands  []*cobra.Command
 	}{
 		{"box", "本机 / The box", []*cobra.Command{initCommand(), serveCommand(), setupCodeCommand(), sheetCommand(), checkCommand(),
-			clockCommand(), certificateCommand(), userCommand(), upgradeCommand(), windowCommand(), supportCommand()}},
+			clockCommand(), certificateCommand(), keyCommand(), userCommand(), upgradeCommand(), windowCommand(), supportCommand()}},
 		{"data", "数据 / Data", []*cobra.Command{importCommand(), exportCommand(), backupCommand(), searchCommand(), indexCommand()}},
 		{"county", "县级联网 / The county", []*cobra.Command{countyCommand(), joinCommand(), relayCommand(), drillCommand()}},
 		{"demo", "演示 / Demo", []*cobra.Command{demoCommand(), demoCountyCommand()}},
@@ -109,7 +109,10 @@ func logger(level string) *slog.Logger {
 func sentence(err error) string {
 	var small *backup.RoomError
 	var damaged *backup.DamageError
+	var lost *identity.KeyError
 	switch {
+	case errors.As(err, &lost):
+		return keySentence(lost)
 	case errors.Is(err, backup.ErrKey):
 		return "密钥不对，打不开这个备份：请核对密钥封存单上的密钥和备份文件 / the key does not open this archive: compare it with the emergency sheet"
 	case errors.Is(err, backup.ErrNotEmpty):

@@ -145,3 +145,15 @@ func oursToOpen(dir string, err error) error {
 	}
 	return errNotOurs(dir, k.name())
 }
+
+// becomeKeeper gives up root for the rest of the process, which may then open the stopped box in dir.
+func becomeKeeper(dir string) error {
+	k, err := keeperOf(dir)
+	if err != nil || os.Geteuid() != 0 || k.uid == 0 {
+		return err
+	}
+	if err := errors.Join(syscall.Setgroups(nil), syscall.Setgid(k.gid)); err != nil {
+		return err
+	}
+	return syscall.Setuid(k.uid)
+}

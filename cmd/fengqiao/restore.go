@@ -11,6 +11,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/backup"
 	"github.com/fengqiao/fengqiao/node"
+	"github.com/fengqiao/fengqiao/node/identity"
 )
 
 func backupRestore() *cobra.Command {
@@ -33,20 +34,45 @@ func backupRestore() *cobra.Command {
 				restore = node.RestoreTrial
 			}
 			var r backup.Report
+			var unmoved error
+			_, blank := identity.PlaceOf(identityDir(dir)) // A blank box hands its own key on.
 			_, err = handOver(dir, func() (err error) {
 				r, err = restore(c.Context(), args[0], secret, dir, percent("恢复 / restore"))
+				statusLine("")
+				if err == nil && errors.Is(blank, identity.ErrNone) {
+					unmoved = placeRestoredKey(c, dir)
+				}
 				return err
 			})
-			statusLine("")
 			if err != nil {
 				return err
 			}
-			return printRestored(c.OutOrStdout(), r, dir, trial)
+			return errors.Join(printRestored(c.OutOrStdout(), r, dir, trial), unmoved)
 		},
 	}
 	dataFlag(c, &dir)
 	c.Flags().BoolVar(&trial, "trial", false, "演练副本：不与外界联系，也不制作备份 / a copy for trials and training that contacts nobody and makes no backups")
 	return c
+}
+
+// placeRestoredKey gives a box that was restored into an empty directory the protection of a new one.
+func placeRestoredKey(c *cobra.Command, dir string) error {
+	if usualPlace(dir) == placeInside {
+		return nil
+	}
+	id, err := identity.Load(identityDir(dir))
+	if err != nil {
+		return err
+	}
+	to, err := newKey(c.Context(), dir, usualPlace(dir), c.ErrOrStderr())
+	if err == nil {
+		err = id.MoveKey(to)
+	}
+	if err != nil {
+		return fmt.Errorf("已恢复，但密钥没能移出数据目录，请执行 / restored, but the keys were not moved out; run fengqiao key move: %w", err)
+	}
+	printPlace(c.OutOrStdout(), to)
+	return nil
 }
 
 func printRestored(out io.Writer, r backup.Report, dir string, trial bool) error {
@@ -100,6 +126,9 @@ func acrossRestore(dir *string, serve func(*cobra.Command, []string) error) func
 		for whole := c.Context(); ; {
 			if err := ownDirectory(*dir); err != nil {
 				return err
+			}
+			if managed() {
+				awaitKey(whole, *dir, keyPatience)
 			}
 			if err := node.FinishRestore(*dir); err != nil {
 				return oursToOpen(*dir, err)

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -21,11 +22,27 @@ import (
 )
 
 func initCommand() *cobra.Command {
-	var dir string
+	var dir, place string
 	c := &cobra.Command{Use: "init", Short: "新建一台 / make a new box", Args: cobra.NoArgs, RunE: func(c *cobra.Command, _ []string) error {
-		next, err := handOver(dir, func() error { return node.Init(dir) })
+		var key identity.Place
+		next, err := handOver(dir, func() (err error) {
+			if _, err := identity.PlaceOf(identityDir(dir)); !errors.Is(err, identity.ErrNone) {
+				return node.Init(dir) // It refuses, and no key is drawn in vain.
+			}
+			if key, err = newKey(c.Context(), dir, cmp.Or(place, usualPlace(dir)), c.ErrOrStderr()); err != nil {
+				return err
+			}
+			_, err = identity.CreateWithKey(identityDir(dir), key)
+			return err
+		})
+		if err == nil && key.Outside() {
+			err = proveKey(dir)
+		}
 		if err != nil {
 			return err
+		}
+		if key.Outside() || meansPackageDir(dir) {
+			printPlace(c.OutOrStdout(), key)
 		}
 		fmt.Fprintf(c.OutOrStdout(), "已在 %s 新建。下一步 / next: %s\n", dir, next)
 		fmt.Fprintf(c.OutOrStdout(), "然后在浏览器打开 / then open in a browser: https://%s/setup\n它要的设置码 / for the code that it asks for: %s\n",
@@ -33,7 +50,18 @@ func initCommand() *cobra.Command {
 		return nil
 	}}
 	dataFlag(c, &dir)
+	c.Flags().StringVar(&place, "key-place", "", "存储密钥放在哪里：machine、inside 或一个目录；以 root 新建安装包的数据目录时缺省为 machine，其余为 inside / "+
+		"place of the storage key: machine, inside or a directory; the default is machine when root makes the package's box, else inside")
 	return c
+}
+
+// proveKey reads the storage key as the user who will run the box.
+func proveKey(dir string) error {
+	if err := becomeKeeper(dir); err != nil {
+		return err
+	}
+	_, err := identity.Load(identityDir(dir))
+	return err
 }
 
 func serveCommand() *cobra.Command {
@@ -44,10 +72,11 @@ func serveCommand() *cobra.Command {
 		if err := ownDirectory(dir); err != nil {
 			return err
 		}
-		if _, err := identity.Load(filepath.Join(dir, "identity")); err != nil { // before anything is made in it
+		id, err := identity.Load(identityDir(dir)) // before anything is made in it
+		if err != nil {
 			return oursToOpen(dir, err)
 		}
-		secure, err := transport(dir, own, hosts, cert, key)
+		secure, err := transport(id, dir, own, hosts, cert, key)
 		if err != nil {
 			return oursToOpen(dir, err)
 		}
@@ -109,7 +138,7 @@ func greet(out io.Writer, n *node.Node, secure *node.TLS, at net.Addr) {
 
 // transport is how the box serves: plain, under its own root, or under a
 // certificate that somebody else renews.
-func transport(dir string, own bool, hosts []string, cert, key string) (*node.TLS, error) {
+func transport(id *identity.Identity, dir string, own bool, hosts []string, cert, key string) (*node.TLS, error) {
 	switch {
 	case cert != "":
 		given, err := certs.OpenGiven(cert, key)
@@ -118,13 +147,13 @@ func transport(dir string, own bool, hosts []string, cert, key string) (*node.TL
 		}
 		return &node.TLS{Given: given}, nil
 	case own:
-		return ownCertificate(dir, hosts)
+		return ownCertificate(id, dir, hosts)
 	}
 	return nil, nil
 }
 
-func ownCertificate(dir string, hosts []string) (*node.TLS, error) {
-	a, err := certs.Open(filepath.Join(dir, "identity", "tls"), hosts)
+func ownCertificate(id *identity.Identity, dir string, hosts []string) (*node.TLS, error) {
+	a, err := certs.OpenIn(id, filepath.Join(identityDir(dir), "tls"), hosts)
 	if err != nil {
 		return nil, err
 	}

@@ -56,6 +56,7 @@ const (
 // Authority signs for one box.
 type Authority struct {
 	dir   string
+	files Files
 	names []string // of the host, besides localhost and what the network gives
 	hosts []net.IP // addresses that it has besides those of its interfaces
 
@@ -80,19 +81,41 @@ func system() (earliest, latest time.Time) {
 // addresses: then they are fixed.
 func Open(dir string, hosts []string) (*Authority, error) { return open(dir, hosts, system) }
 
+// Files is how an authority reaches its PEM files. A box's identity encrypts the private keys in them.
+type Files interface {
+	ReadFile(path string) ([]byte, error)
+	WriteFile(path string, text []byte) error
+	Rename(from, to string) error
+}
+
+type plainFiles struct{}
+
+func (plainFiles) ReadFile(path string) ([]byte, error)     { return os.ReadFile(path) }
+func (plainFiles) WriteFile(path string, text []byte) error { return write(path, text) }
+func (plainFiles) Rename(from, to string) error             { return os.Rename(from, to) }
+
+// OpenIn is Open for a box whose storage key may lie outside its data directory.
+func OpenIn(files Files, dir string, hosts []string) (*Authority, error) {
+	return openIn(files, dir, hosts, system)
+}
+
 func open(dir string, hosts []string, now Clock) (*Authority, error) {
-	a := &Authority{dir: dir, now: now}
+	return openIn(plainFiles{}, dir, hosts, now)
+}
+
+func openIn(files Files, dir string, hosts []string, now Clock) (*Authority, error) {
+	a := &Authority{dir: dir, files: files, now: now}
 	if err := a.take(hosts); err != nil {
 		return nil, err
 	}
 	var err error
-	if a.signer, err = load(a.path(inForce)); errors.Is(err, fs.ErrNotExist) {
+	if a.signer, err = a.load(a.path(inForce)); errors.Is(err, fs.ErrNotExist) {
 		a.signer, err = a.found(inForce)
 	}
 	if err != nil {
 		return nil, err
 	}
-	if a.next, err = load(a.path(prepared)); errors.Is(err, fs.ErrNotExist) {
+	if a.next, err = a.load(a.path(prepared)); errors.Is(err, fs.ErrNotExist) {
 		err = nil
 	}
 	return a, err
@@ -194,7 +217,7 @@ func (a *Authority) Switch() error {
 }
 
 func (a *Authority) change() error {
-	if err := os.Rename(a.path(prepared), a.path(inForce)); err != nil {
+	if err := a.files.Rename(a.path(prepared), a.path(inForce)); err != nil {
 		return err
 	}
 	a.signer, a.next, a.leaf = a.next, nil, nil
@@ -238,7 +261,7 @@ func (a *Authority) lacks(ip net.IP) bool {
 
 // stored is the leaf of an earlier run, nil when there is none to use.
 func (a *Authority) stored() *tls.Certificate {
-	leaf, err := load(a.path(served))
+	leaf, err := a.load(a.path(served))
 	if err != nil || leaf.chain[0].CheckSignatureFrom(a.signer.chain[0]) != nil {
 		return nil
 	}
@@ -280,6 +303,6 @@ func (a *Authority) makeLeaf(names []string, ips []net.IP) (*tls.Certificate, er
 	if err != nil {
 		return nil, err
 	}
-	a.unkept = keep(a.path(served), &signer{chain: []*x509.Certificate{leaf}, key: key})
+	a.unkept = a.keep(a.path(served), &signer{chain: []*x509.Certificate{leaf}, key: key})
 	return a.complete(leaf, key), nil
 }

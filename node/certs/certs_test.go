@@ -272,7 +272,7 @@ func TestAnotherRoot(t *testing.T) {
 // until people renew it.
 func TestRootOfTheFirstRelease(t *testing.T) {
 	dir, now := t.TempDir(), time.Now()
-	a := &Authority{dir: dir, now: at(now)}
+	a := &Authority{dir: dir, files: plainFiles{}, now: at(now)}
 	root, err := a.authority("Fengqiao box")
 	if err != nil {
 		t.Fatal(err)
@@ -280,7 +280,7 @@ func TestRootOfTheFirstRelease(t *testing.T) {
 	root.MaxPathLenZero = true
 	cert, key, err := sign(root, nil, nil)
 	if err == nil {
-		err = keep(a.path(inForce), &signer{chain: []*x509.Certificate{cert}, key: key})
+		err = a.keep(a.path(inForce), &signer{chain: []*x509.Certificate{cert}, key: key})
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -82,7 +82,7 @@ func (a *Authority) found(file string) (*signer, error) {
 		return nil, err
 	}
 	s := &signer{chain: []*x509.Certificate{below, root}, key: key}
-	return s, keep(a.path(file), s)
+	return s, a.keep(a.path(file), s)
 }
 
 // sign draws a key and vouches for it; a root signs itself.
@@ -103,7 +103,7 @@ func sign(t, parent *x509.Certificate, parentKey *ecdsa.PrivateKey) (*x509.Certi
 }
 
 // keep writes a key and its certificates into one file.
-func keep(path string, s *signer) error {
+func (a *Authority) keep(path string, s *signer) error {
 	private, err := x509.MarshalPKCS8PrivateKey(s.key)
 	if err != nil {
 		return err
@@ -112,7 +112,7 @@ func keep(path string, s *signer) error {
 	for _, c := range s.chain {
 		data = append(data, encode("CERTIFICATE", c.Raw)...)
 	}
-	return write(path, data)
+	return a.files.WriteFile(path, data)
 }
 
 // write replaces a file so that a crash leaves the old or the new one.
@@ -132,8 +132,8 @@ func encode(kind string, der []byte) []byte {
 	return pem.EncodeToMemory(&pem.Block{Type: kind, Bytes: der})
 }
 
-func load(path string) (*signer, error) {
-	data, err := os.ReadFile(path)
+func (a *Authority) load(path string) (*signer, error) {
+	data, err := a.files.ReadFile(path)
 	if err != nil {
 		return nil, err
 	}

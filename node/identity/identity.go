@@ -117,11 +117,12 @@ func (o *organisation) keys() OrganisationKeys {
 
 // Identity is a loaded box.
 type Identity struct {
-	dir    string
-	mu     sync.RWMutex // settling happens while the box already runs
-	f      file
-	sign   ed25519.PrivateKey
-	origin envelope.Hash
+	dir     string
+	mu      sync.RWMutex // settling happens while the box already runs
+	f       file
+	sign    ed25519.PrivateKey
+	origin  envelope.Hash
+	storage storage
 }
 
 // OrganisationKeys are what a seat holds for its organisation.
@@ -134,11 +135,18 @@ type OrganisationKeys struct {
 }
 
 // Create makes a new box in dir, which must not hold one.
-func Create(dir string) (*Identity, error) {
+func Create(dir string) (*Identity, error) { return CreateWithKey(dir, Place{}) }
+
+// CreateWithKey is Create with the storage key at a place, so that no key of the box is ever on its disk in plain.
+func CreateWithKey(dir string, key Place) (*Identity, error) {
 	if _, err := Load(dir); !errors.Is(err, ErrNone) {
 		if err == nil {
 			return nil, fmt.Errorf("identity: %s already holds a box", dir)
 		}
+		return nil, err
+	}
+	kept, err := storageAt(key)
+	if err != nil {
 		return nil, err
 	}
 	if err := disk.MkdirAll(dir); err != nil {
@@ -148,22 +156,30 @@ func Create(dir string) (*Identity, error) {
 	if err != nil {
 		return nil, err
 	}
-	id := &Identity{dir: dir, f: file{Format: format, Seed: private.Seed(), BoxKey: seal.NewKey(),
+	id := &Identity{dir: dir, storage: kept, f: file{Format: format, Seed: private.Seed(), BoxKey: seal.NewKey(),
 		Incarnation: 1, Instance: rand.Text(), Generation: 1}}
 	rand.Read(id.f.Cluster[:])
 	return id, errors.Join(id.derive(), id.save())
 }
 
-// Load reads the box in dir; ErrNone when there is none.
+// Load reads the box in dir; ErrNone when there is none, and a *KeyError when its storage key is missing.
 func Load(dir string) (*Identity, error) {
+	b, err := read(dir)
+	if err != nil {
+		return nil, err
+	}
+	if e, ok := asEncrypted(b); ok {
+		return e.open(dir)
+	}
+	return parse(dir, b)
+}
+
+func read(dir string) ([]byte, error) {
 	b, err := os.ReadFile(filepath.Join(dir, fileName))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, ErrNone
 	}
-	if err != nil {
-		return nil, err
-	}
-	return parse(dir, b)
+	return b, err
 }
 
 func parse(dir string, b []byte) (*Identity, error) {
@@ -203,11 +219,19 @@ func (id *Identity) derive() error {
 func (id *Identity) save() error {
 	id.f.Format = format
 	id.f.Sum = id.f.sum()
-	b, err := json.MarshalIndent(id.f, "", " ")
+	b, err := id.f.plain()
+	if err == nil && id.storage.Outside() {
+		b, err = id.storage.encrypt(b, id.f.Recipient)
+	}
 	if err != nil {
 		return err
 	}
 	return disk.WriteFile(filepath.Join(id.dir, fileName), b)
+}
+
+func (f file) plain() ([]byte, error) {
+	f.Sum = f.sum()
+	return json.MarshalIndent(f, "", " ")
 }
 
 // PublicKey is the algorithm number and the Ed25519 public key; its hash is

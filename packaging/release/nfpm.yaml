@@ -15,6 +15,7 @@ contents:
   - {src: "${FILES}/usr/bin/*", dst: /usr/bin/, expand: true}
   - {src: "${FILES}/usr/sbin/*", dst: /usr/sbin/, expand: true}
   - {src: "${FILES}/usr/lib/systemd/system/*", dst: /usr/lib/systemd/system/, expand: true}
+  - {src: ../fengqiao-key.service, dst: /usr/lib/systemd/system/multi-user.target.wants/fengqiao-key.service, type: symlink}
   - {src: "${FILES}/usr/lib/udev/rules.d/*", dst: /usr/lib/udev/rules.d/, expand: true}
   - {src: "${FILES}/usr/share/doc/fengqiao", dst: /usr/share/doc/fengqiao, type: tree, expand: true}
 # The dpkg and rpm of older Kylin and UOS systems read gzip, but not zstd.

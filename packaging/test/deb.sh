@@ -4,10 +4,14 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 data=/var/lib/fengqiao
-if [ -e "$data" ] && [ -n "$(ls -A "$data" 2>/dev/null)" ]; then
-	echo "deb: $data is not empty; this machine runs a box" >&2
-	exit 1
-fi
+keys=/etc/fengqiao
+memory=/run/fengqiao-key
+for dir in "$data" "$keys" "$memory"; do
+	if [ -e "$dir" ] && [ -n "$(ls -A "$dir" 2>/dev/null)" ]; then
+		echo "deb: $dir is not empty; this machine runs a box" >&2
+		exit 1
+	fi
+done
 if ! command -v dpkg-deb >/dev/null || [ "$(id -u)" != 0 ]; then
 	echo "deb: needs dpkg and root" >&2
 	exit 1
@@ -22,7 +26,7 @@ served= was=
 clean() {
 	[ -z "$served" ] || kill "$served" 2>/dev/null || true
 	dpkg --purge fengqiao >/dev/null 2>&1 || true
-	rm -rf "$data" "$was"
+	rm -rf "$data" "$keys" "$memory" "$was"
 	deluser --quiet fengqiao >/dev/null 2>&1 || true
 }
 trap clean EXIT
@@ -41,7 +45,7 @@ install -D ui/public/licences.txt "$was/ui/public/licences.txt"
 old="$was/$("$was/packaging/deb/build.sh" "$released")"
 dpkg -i "$old" >/dev/null
 fengqiao --version | grep -q fengqiao || fail "the installed program does not run"
-fengqiao init --data "$data" >/dev/null # as root, as the package says
+fengqiao init --data "$data" --key-place inside >/dev/null # as root, and with the keys where that release left them
 [ -z "$(find "$data" ! -user fengqiao)" ] || fail "init left files of root in $data"
 # Root at the terminal: through the door of the running box, and never into
 # the directory of a stopped one.
@@ -66,6 +70,27 @@ dpkg --refuse-downgrade -i "$new" >/dev/null
 [ "$before" = "$(sha256sum "$data/identity/box.json")" ] || fail "the upgrade touched the data"
 [ -f /usr/lib/systemd/system/fengqiao.service ] || fail "the unit is gone"
 enabled && fail "the upgrade enabled what people had disabled"
+# The storage key: root moves it out of the stopped box, and the service's user needs nothing but the unit's command after a boot.
+export SYSTEMD_CREDENTIAL_SECRET="$was/host.secret" SYSTEMD_TPM2_DEVICE="swtpm:path=$was/no-tpm" # not this machine's own
+opens() { su -s /bin/sh fengqiao -c "fengqiao check --data $data" 2>&1; }
+outside() {
+	[ -z "$(find "$data" ! -user fengqiao)" ] || fail "$1 left files of root in $data"
+	if grep -rqs -e '"box_key"' -e 'PRIVATE KEY' --exclude=ballast "$data"; then fail "$1 left a key in $data"; fi
+	if su -s /bin/sh nobody -c "cat $keys/* $memory/*" 2>/dev/null | grep -q .; then fail "after $1 anybody reads the key"; fi
+	said="$(opens)" || fail "after $1: $said"
+	command -v systemd-creds >/dev/null || return 0
+	rm -r "$memory" # as a reboot does
+	said="$(opens)" && fail "after $1 the box opens without its key"
+	grep -q 'fengqiao key load' <<<"$said" || fail "after $1 the way back is not named: $said"
+	$(sed -n 's/^ExecStart=//p' /usr/lib/systemd/system/multi-user.target.wants/fengqiao-key.service)
+	said="$(opens)" || fail "after $1 and a boot: $said"
+}
+fengqiao key move >/dev/null 2>&1 || fail "the key does not move"
+outside "the move"
+dpkg -i "$old" 2>&1 | grep 'key move inside' >/dev/null || fail "a downgrade does not warn of the key"
+dpkg -i "$new" >/dev/null
+fengqiao key move inside >/dev/null
+[ "$before" = "$(sha256sum "$data/identity/box.json")" ] || fail "the move back did not give the same box.json"
 systemctl enable fengqiao.service 2>/dev/null
 dpkg -i "$new" >/dev/null
 enabled || fail "the upgrade disabled the service"
@@ -75,11 +100,15 @@ enabled && fail "removal left the service enabled"
 [ "$before" = "$(sha256sum "$data/identity/box.json")" ] || fail "removal touched the data"
 dpkg -i "$new" >/dev/null
 enabled || fail "installed again, the service does not start with the machine"
+rm -r "$data" "$keys"
+fengqiao init --data "$data" >/dev/null 2>&1 || fail "a new box is not made"
+outside "init"
 dpkg --purge fengqiao >/dev/null
 [ -e "$data/identity/box.json" ] || fail "purge removed a township's data"
+[ -n "$(ls -A "$keys")" ] || fail "purge removed a township's key"
 if command -v systemd-analyze >/dev/null; then
 	said="$(systemd-analyze verify packaging/systemd/*.service 2>&1 | grep -v 'is not executable' || true)" # the program is gone again
 	[ -z "$said" ] || fail "the units: $said"
 	systemd-analyze security --offline=yes packaging/systemd/fengqiao.service 2>/dev/null | tail -1
 fi
-echo "deb: installed, upgraded from $released, removed; data kept"
+echo "deb: installed, upgraded from $released, key moved, removed; data kept"

@@ -1,7 +1,7 @@
 // A new box is founded in the browser, up to the printed sheet, over TLS as its
 // unit serves it.
 import { execFileSync, spawn } from 'node:child_process'
-import { readdirSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { assert, until } from './kit.mjs'
 import { look, lookAtPrint } from './picture.mjs'
@@ -55,12 +55,27 @@ async function restoreOnThePage(p, box, port, { archive, key }) {
   await p.locator('#restored').waitFor({ state: 'detached' })
 }
 
+/** keyInHealth follows the page Health while the key's drive is lost and the keys go back into the data directory. */
+async function keyInHealth(p, drive, moveInside) {
+  const shows = async (text, picture) => {
+    await p.reload()
+    await p.getByText(text).filter({ visible: true }).first().scrollIntoViewIfNeeded()
+    await look(p, picture)
+  }
+  await shows('在数据目录之外', 'key-outside')
+  rmSync(drive, { recursive: true })
+  await shows('本机重启后将无法启动', 'key-missing')
+  moveInside()
+  await shows('复制了目录就能读出全部内容', 'key-inside')
+}
+
 export async function setupTests({ bin, root, port, context, test, start, ended }) {
   const secure = () => context({ ignoreHTTPSErrors: true }) // nobody installed the box's root here
+  const [firstDrive, secondDrive] = [0, 1].map(() => mkdtempSync(join(root, 'drive-'))) // for the storage keys, as packaged boxes have them
   let sheetKey = ''
   await test('a new box is founded in the browser', async () => {
     const dir = join(root, 'fresh')
-    const init = spawn(bin, ['init', '--data', dir], { stdio: 'ignore' })
+    const init = spawn(bin, ['init', '--data', dir, '--key-place', firstDrive], { stdio: 'ignore' })
     await new Promise((r) => init.once('exit', r))
     const fresh = await start(['serve', '--data', dir, '--log', 'error', '--tls'], port)
     try {
@@ -165,12 +180,15 @@ export async function setupTests({ bin, root, port, context, test, start, ended 
 
   await test('its backup is restored on the first-run page of another', async () => {
     const dir = join(root, 'restored')
-    await new Promise((r) => spawn(bin, ['init', '--data', dir], { stdio: 'ignore' }).once('exit', r))
+    rmSync(firstDrive, { recursive: true })
+    execFileSync(bin, ['init', '--data', dir, '--key-place', secondDrive])
     const box = await start(['serve', '--data', dir, '--log', 'error', '--tls'], port)
     const browser = await secure()
     try {
       const archive = join(root, readdirSync(root).find((name) => name.endsWith('.fqb')))
-      await restoreOnThePage(await browser.newPage(), box, port, { archive, key: sheetKey })
+      const p = await browser.newPage()
+      await restoreOnThePage(p, box, port, { archive, key: sheetKey })
+      await keyInHealth(p, secondDrive, () => execFileSync(bin, ['key', 'move', 'inside', '--data', dir]))
     } finally {
       await browser.close()
       box.child.kill('SIGTERM')

@@ -87,6 +87,8 @@ tables:
       - {code: set_time_source, zh: 选择时间源, en: Time source chosen}
       - {code: found, zh: 首次设置, en: Box founded}
       - {code: new_sheet, zh: 更换密钥封存单, en: New emergency sheet}
+      - {code: move_key, zh: 更换存储密钥的位置, en: Storage key moved}
+      - {code: recover_key, zh: 用密钥封存单找回存储密钥, en: Storage key replaced with the emergency sheet}
       - {code: correct, zh: 更正已办结事项, en: Closed matter corrected}
       - {code: erase_asked, zh: 提请清除个人信息, en: Erasing asked for}
       - {code: erase_agreed, zh: 同意清除个人信息, en: Erasing agreed to}
@@ -134,6 +136,8 @@ tables:
       - {code: jobs, zh: 后台任务, en: Background jobs}
       - {code: mirror, zh: 日志第二块盘, en: Second disk of the journal}
       - {code: certificate, zh: 证书, en: Certificate}
+      - {code: disk_encryption, zh: 磁盘加密, en: Disk encryption}
+      - {code: storage_key, zh: 存储密钥, en: Storage key}
       - {code: sheet, zh: 密钥封存单, en: Emergency sheet}
       - {code: backup, zh: 每夜备份, en: Nightly backup}
       - {code: backup_copy, zh: 县里的备份副本, en: Copy of the backup at the county}

@@ -129,6 +129,11 @@ func (b *Ledger) Load() (err error) {
 	if err := b.Storage.Space.Spend(); err != nil { // behind the store's lock
 		return err
 	}
+	if !b.Opts.Still {
+		if err := b.ID.Tidy(); err != nil { // The box works all the same, and the next start tries again.
+			b.Log.Error("a move of the storage key is not finished", "err", err)
+		}
+	}
 	if b.Local, err = store.OpenLocal(filepath.Join(b.Opts.Dir, "local.db")); err != nil {
 		return err
 	}

@@ -90,7 +90,7 @@ func (b *Upkeep) part(dir, path string) (Part, *os.File, error) {
 	}
 	p := Part{Name: filepath.ToSlash(name)}
 	if dir == "identity" || dir == "county" { // they are replaced as a whole
-		body, err := os.ReadFile(path)
+		body, err := b.ID.ReadFile(path)
 		p.Size = int64(len(body))
 		p.Open = func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(body)), nil }
 		return p, nil, err

@@ -38,7 +38,7 @@ func (b *Upkeep) prepare() {
 	b.Added.Loads = append(b.Added.Loads, b.loadNightly, b.loadSure)
 	b.Added.Lists = append(b.Added.Lists, ledger.Lists{Part: "upkeep", Version: 1, Of: listsOfUnsure, Feeds: hasUnsure})
 	b.Abilities = append(b.Abilities, matter.Ability{Due: b.dateUnsure})
-	b.Added.Health = append(b.Added.Health, b.CertificateCheck, b.SheetCheck, b.nightlyLine, b.recoveryLine)
+	b.Added.Health = append(b.Added.Health, b.CertificateCheck, b.SheetCheck, b.nightlyLine, b.recoveryLine, b.atRestLines)
 	b.Added.Jobs.Add(
 		jobs.Job{Name: "clock.check", Every: ledger.TendEvery, Run: b.holdClock},
 		jobs.Job{Name: "backup.watch", Every: nightlyLook, Run: b.WatchNightly},
