@@ -7,6 +7,7 @@ import { date, say } from '../shared/i18n'
 import type { Filter } from '../shared/slots/views'
 import { useReference, type Choice } from '../shared/stores/reference'
 import type { Field } from '../shared/types'
+import SteadyInput from '../shared/SteadyInput.vue'
 import { clocks, overTowns } from './filters'
 import { t, type Key } from './words'
 
@@ -85,8 +86,8 @@ const opens = [['true', 'open'], ['false', 'closed'], ['', 'all']] as const
     />
     <span v-if="unfolded || filter.from || filter.to" class="dates field">
       <span class="soft">{{ t('column.created') }}</span>
-      <input type="date" :value="dayOf('from')" :aria-label="t('from')" @change="setDay('from', $event)">–
-      <input type="date" :value="dayOf('to')" :aria-label="t('to')" @change="setDay('to', $event)">
+      <SteadyInput type="date" :value="dayOf('from')" :aria-label="t('from')" @change="setDay('from', $event)" />–
+      <SteadyInput type="date" :value="dayOf('to')" :aria-label="t('to')" @change="setDay('to', $event)" />
     </span>
     <button v-if="filter.closed" type="button" class="btn small" @click="emit('set', { closed: '' })">
       {{ t('list.closedSince', { date: date(Number(filter.closed)) }) }} ✕

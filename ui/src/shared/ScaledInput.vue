@@ -1,5 +1,7 @@
 <script setup lang="ts">
 // A number that the box keeps whole, in tenths or hundredths.
+import SteadyInput from './SteadyInput.vue'
+
 const props = defineProps<{ label: string; scale: number; signed?: boolean }>()
 const kept = defineModel<number>({ required: true })
 function read(e: Event) {
@@ -10,7 +12,7 @@ function read(e: Event) {
 <template>
   <label class="field scaled">
     <span class="small">{{ label }}</span>
-    <input v-memo="[kept]" type="number" :value="kept / scale" :step="1 / scale" :min="signed ? undefined : 0" required @change="read">
+    <SteadyInput type="number" :value="kept / scale" :step="1 / scale" :min="signed ? undefined : 0" required @change="read" />
   </label>
 </template>
 

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // One line for each household. A second press takes a tick back.
 import { hourMinute } from '../../shared/format'
+import SteadyInput from '../../shared/SteadyInput.vue'
 import type { Household, List, Tick } from './lists'
 import { t } from './words'
 
@@ -31,10 +32,10 @@ function count(line: number, event: Event) {
       >
         {{ t(`state.${state}`) }}
       </button>
-      <input
+      <SteadyInput
         v-if="!h.name || h.state === 'moved'" type="number" inputmode="numeric" min="0" max="9999" :aria-label="t('count')"
         :value="h.state === 'moved' ? h.people : 0" :disabled="readonly" @change="count(line, $event)"
-      >
+      />
     </p>
   </div>
 </template>
