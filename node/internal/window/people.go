@@ -332,6 +332,8 @@ func (w *Window) open(p *page, r *http.Request) (*sent, error) {
 	var large *http.MaxBytesError
 	if errors.As(err, &large) {
 		err = &fault{"照片和视频合计超过 200 MB，请少选几张，其余可以稍后补充", "The pictures are larger than 200 MB together. Choose fewer."}
+	} else if errors.Is(err, errBrokenForm) {
+		err = &fault{"内容没有传完整，还没有提交成功，请再按一次“提交”", "The form did not arrive whole, so nothing was sent. Press “Send” once more."}
 	}
 	return s, err
 }

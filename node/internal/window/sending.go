@@ -161,6 +161,20 @@ const (
 
 var errLargeForm = &fault{"提交的内容太多，请缩短后再试", "The form is too large. Shorten it and try again."}
 
+// errBrokenForm marks a form that ended early or is malformed, which is no fault of the portal.
+var errBrokenForm = errors.New("window: the form is incomplete")
+
+// formPart marks the errors of reading a part, to tell them from those of the disk.
+type formPart struct{ io.Reader }
+
+func (p formPart) Read(b []byte) (int, error) {
+	n, err := p.Reader.Read(b)
+	if err != nil && !errors.Is(err, io.EOF) {
+		err = errors.Join(errBrokenForm, err)
+	}
+	return n, err
+}
+
 // receive reads a form from the line. A picture that is refused does not keep the fields behind it
 // from being read, so that the form can come back whole.
 func (w *Window) receive(parts *multipart.Reader) (s *sent, err error) {
@@ -172,7 +186,7 @@ func (w *Window) receive(parts *multipart.Reader) (s *sent, err error) {
 			return s, cmp.Or(w.addKept(s), refused)
 		}
 		if err != nil {
-			return s, err
+			return s, errors.Join(errBrokenForm, err)
 		}
 		if part.FileName() != "" {
 			if err = w.receivePicture(s, part); errors.As(err, new(*fault)) {
@@ -182,7 +196,7 @@ func (w *Window) receive(parts *multipart.Reader) (s *sent, err error) {
 			}
 			continue
 		}
-		value, err := io.ReadAll(io.LimitReader(part, 4*maxText+1))
+		value, err := io.ReadAll(io.LimitReader(formPart{part}, 4*maxText+1))
 		if size += len(value); err != nil {
 			return s, err
 		}
@@ -198,8 +212,8 @@ var errManyPictures = &fault{fmt.Sprintf("最多可以附 %d 张照片，其余�
 
 func (w *Window) receivePicture(s *sent, part *multipart.Part) error {
 	head := make([]byte, 512)
-	n, err := io.ReadFull(part, head)
-	if err != nil && !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF) {
+	n, err := io.ReadFull(formPart{part}, head)
+	if errors.Is(err, errBrokenForm) {
 		return err
 	}
 	if n == 0 {
@@ -213,7 +227,7 @@ func (w *Window) receivePicture(s *sent, part *multipart.Part) error {
 		return &fault{"“" + short(part.FileName()) + "”不是照片或短视频，请重新选择", "“" + short(part.FileName()) + "” is no picture or film. Choose again."}
 	}
 	sum := sha256.New()
-	p, err := w.store.hold(io.TeeReader(io.MultiReader(bytes.NewReader(head[:n]), io.LimitReader(part, maxPicture)), sum))
+	p, err := w.store.hold(io.TeeReader(io.MultiReader(bytes.NewReader(head[:n]), io.LimitReader(formPart{part}, maxPicture)), sum))
 	if err != nil {
 		return err
 	}
