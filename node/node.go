@@ -11,6 +11,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"net/netip"
 	"path/filepath"
 	"sync"
 	"time"
@@ -47,6 +48,8 @@ type Options struct {
 	Restart func(why error)
 	// Programs is the directory of root's installer, see package upgrade. Without one the box takes no upgrade file.
 	Programs string
+	// Gateways are the TLS gateways in front of the box. It believes their X-Forwarded-For.
+	Gateways []netip.Addr
 }
 
 // TLS is how a node serves its LAN.
@@ -115,14 +118,15 @@ func New(o Options) (*Node, error) {
 	part.recent = recent
 	connectBackups(box, part, o)
 	web := httpapi.Options{
-		Box:     box,
-		County:  part,
-		Log:     o.Log,
-		UI:      o.UI,
-		Earlier: filepath.Join(o.Dir, "ui"),
-		Version: o.Version,
-		Demo:    o.Demo,
-		Secure:  o.TLS != nil,
+		Box:      box,
+		County:   part,
+		Log:      o.Log,
+		UI:       o.UI,
+		Earlier:  filepath.Join(o.Dir, "ui"),
+		Version:  o.Version,
+		Demo:     o.Demo,
+		Secure:   o.TLS != nil,
+		Gateways: o.Gateways,
 	}
 	if o.TLS != nil {
 		web.Root = o.TLS.Root

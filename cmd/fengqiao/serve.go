@@ -8,6 +8,7 @@ import (
 	"io"
 	"log/slog"
 	"net"
+	"net/netip"
 	"os"
 	"path/filepath"
 	"runtime/debug"
@@ -68,6 +69,7 @@ func serveCommand() *cobra.Command {
 	var dir, listen, level, cert, key, mirror, window string
 	var own bool
 	var hosts []string
+	var gateways []net.IP
 	c := &cobra.Command{Use: "serve", Short: "运行 / run the box", Args: cobra.NoArgs, RunE: func(c *cobra.Command, _ []string) error {
 		if err := ownDirectory(dir); err != nil {
 			return err
@@ -91,7 +93,7 @@ func serveCommand() *cobra.Command {
 		return keep(
 			c.Context(),
 			log,
-			node.Options{Dir: dir, Log: log, TLS: secure, Mirror: mirror, Programs: programsDir},
+			node.Options{Dir: dir, Log: log, TLS: secure, Mirror: mirror, Programs: programsDir, Gateways: addresses(gateways)},
 			listen,
 			func(n *node.Node, at net.Addr) {
 				greet(c.OutOrStdout(), n, secure, at)
@@ -116,9 +118,20 @@ func serveCommand() *cobra.Command {
 	c.Flags().
 		StringVar(&mirror, "journal-mirror", "", "第二块盘上的空目录，日志同时写入，设置一次即记住；off 表示只用一块盘 / "+
 			"empty directory on a second disk that takes the journal too; remembered; \"off\" goes on with one disk")
+	c.Flags().IPSliceVar(&gateways, "tls-gateway", nil, "本机前面 TLS 网关的 IP 地址，只采信它的 X-Forwarded-For / "+
+		"IP address of a TLS gateway in front of the box; only its X-Forwarded-For is believed")
 	c.MarkFlagsRequiredTogether("cert", "key")
 	c.MarkFlagsMutuallyExclusive("tls", "cert")
 	return c
+}
+
+func addresses(ips []net.IP) (out []netip.Addr) {
+	for _, ip := range ips {
+		if a, ok := netip.AddrFromSlice(ip); ok {
+			out = append(out, a.Unmap())
+		}
+	}
+	return out
 }
 
 // greet says where the box answers.
@@ -128,6 +141,9 @@ func greet(out io.Writer, n *node.Node, secure *node.TLS, at net.Addr) {
 		url = "https://" + reachable(at.String())
 	}
 	fmt.Fprintf(out, "Fengqiao %s\n  %s\n", version, url)
+	if tcp, ok := at.(*net.TCPAddr); ok && secure == nil && !tcp.IP.IsLoopback() {
+		fmt.Fprintln(out, "  注意：口令和个人信息在局域网里明文传输，请加上 --tls / passwords and personal data cross the LAN unencrypted: add --tls")
+	}
 	if root := n.Box.RootCertificate(); root != nil {
 		fmt.Fprintf(out, "  根证书 / root certificate: %s/ca.crt   SHA-256 %s\n", url, service.Fingerprint(root))
 	}

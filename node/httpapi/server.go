@@ -65,6 +65,8 @@ type Options struct {
 	// Root is a root certificate in PEM that people install, where the box has
 	// no authority of its own; nil when there is none.
 	Root []byte
+	// Gateways are the TLS gateways whose X-Forwarded-For is believed.
+	Gateways []netip.Addr
 }
 
 // Server answers HTTP for one box.
@@ -120,7 +122,7 @@ func New(o Options) (*Server, error) {
 }
 
 // Handler is the whole interface.
-func (s *Server) Handler() http.Handler { return s.engine }
+func (s *Server) Handler() http.Handler { return behindGateways(s.o.Gateways, s.engine) }
 
 // sameOrigin refuses writes that a page of another site sends: by
 // Sec-Fetch-Site where the browser says it, else by Origin.
@@ -168,8 +170,8 @@ func (c *call) ctx() context.Context { return c.Request.Context() }
 // Address is the client's, for lockout, audit and displays.
 func (c *call) Address() string { return addressOf(c.Request) }
 
-// addressOf is the client's, for lockout, audit and displays. The box stands at the
-// edge of its LAN: no header of a proxy is believed. Of IPv6 it is the
+// addressOf is the client's, for lockout, audit and displays. No header is believed
+// but that of a gateway in the options, see behindGateways. Of IPv6 it is the
 // network, since one client has as many addresses as it likes.
 func addressOf(r *http.Request) string {
 	at, err := netip.ParseAddrPort(r.RemoteAddr)
