@@ -19,7 +19,7 @@ export GOFLAGS     += -trimpath
 
 .PHONY: help run dev build ui weights pages pictures api deb release clean vuln measures setup-e2e setup-font
 .PHONY: test test-full test-lint test-go test-race test-ui test-e2e test-deb
-.PHONY: faults faults-possible faults-box faults-county-1 faults-county-2 judges
+.PHONY: faults faults-possible faults-box faults-county-1 faults-county-2 judges fuzz
 .PHONY: bench bench-ui bench-county bench-search bench-scans bench-large
 
 help: ## show this list
@@ -171,6 +171,11 @@ faults-county-1 faults-county-2: faults-county-%: faults-possible bin/faults bin
 	$(BEGIN)
 	bin/faults -profile $(PROFILE) -half $* -newer bin/newer -ledger tmp/faults.jsonl
 	$(TOOK)
+
+FUZZTIME ?= 10m
+
+fuzz: $(WEIGHTS) ## fuzz the parsers that outsiders can reach, each for FUZZTIME
+	packaging/test/fuzz.sh $(FUZZTIME)
 
 bin/bench: $(BIN) $(shell git ls-files packaging/bench 2>/dev/null)
 	cd packaging/bench && $(GO) build -o ../../$@ .
