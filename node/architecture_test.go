@@ -233,6 +233,7 @@ var owners = map[string][]string{
 	"github.com/emiago/sipgo":       {"node/internal/feature/telephone"},
 	"github.com/arran4/golang-ical": {"node/internal/feature/sharing"},
 	"github.com/coreos/go-oidc":     {"node/internal/system/people"},
+	"github.com/pquerna/otp":        {"node/internal/system/people"},
 	"github.com/go-ldap":            {"node/internal/system/people"},
 	"github.com/yuin/goldmark":      {"ui/manual"},
 	"github.com/klippa-app":         {"node/extract"},

@@ -354,7 +354,22 @@ func userCommand() *cobra.Command {
 		},
 	}
 	dataFlag(unlock, &dir)
-	c.AddCommand(reset, unlock)
+	factor := &cobra.Command{
+		Use:   "reset-second-factor NAME",
+		Short: "重置两步验证，手机和备用码都丢失时用 / remove the second factor of somebody who lost phone and recovery codes",
+		Args:  cobra.ExactArgs(1),
+		RunE: func(c *cobra.Command, args []string) error {
+			return throughDoor(c, dir, func(door *control.Client) error {
+				if err := door.Call(c.Context(), "reset-second-factor", control.Name{Name: args[0]}, nil, &struct{}{}); err != nil {
+					return err
+				}
+				fmt.Fprintf(c.OutOrStdout(), "%s 的两步验证已重置，请用密码登录后重新设置 / second factor removed; sign in and set it up again\n", args[0])
+				return nil
+			})
+		},
+	}
+	dataFlag(factor, &dir)
+	c.AddCommand(reset, unlock, factor)
 	return c
 }
 

@@ -31,6 +31,8 @@ type SetupInput struct {
 	OlderCounty  bool         `json:"older_county,omitempty"` // it will join a county whose boxes have an earlier release
 	// Joining means that the box joins its county next, and takes the work calendar from there.
 	Joining bool `json:"joining,omitempty"`
+	// SecondFactor requires a second factor of the three administrators, who set it up when they first sign in.
+	SecondFactor bool `json:"second_factor,omitempty"`
 }
 
 // SetupToken shows the county's token before the box is founded.
@@ -164,6 +166,8 @@ type Account struct {
 	Initial  string  `json:"initial_password,omitempty"` // shown once
 	Phone    string  `json:"phone,omitempty"`
 	SignIn   string  `json:"sign_in,omitempty"` // the name to sign in with, while another organisation's box stands in
+
+	SecondFactor bool `json:"second_factor,omitempty"` // the person has set one up
 }
 
 // AccountList is every account of the box.

@@ -32,6 +32,13 @@ type FieldProblem struct {
 type Credentials struct {
 	Username string `json:"username" required:"true" minLength:"1" maxLength:"64"`
 	Password string `json:"password" required:"true" minLength:"1" maxLength:"128"`
+	// Code comes from the authenticator app, or is a recovery code. Only a person with a second factor needs one.
+	Code string `json:"code,omitempty" maxLength:"32"`
+}
+
+// SecondCode is a code of the authenticator app. For signing in it may also be a recovery code.
+type SecondCode struct {
+	Code string `json:"code" required:"true" minLength:"1" maxLength:"32"`
 }
 
 // PasswordChange replaces one's own password.
@@ -63,6 +70,9 @@ type Session struct {
 	// for rules level 3, from which an upgrade cannot be taken back.
 	SealTagged bool `json:"seal_tagged,omitempty"`
 	Box        Box  `json:"box"`
+	// SecondFactorDue is what the person must do before anything else: "enrol" to set up a second factor, or "codes"
+	// to take new recovery codes.
+	SecondFactorDue string `json:"second_factor_due,omitempty"`
 }
 
 // LockInput locks the session of a PC that nobody sits at, or opens it again:

@@ -272,6 +272,18 @@ func (t tools) resetPassword(c *call) (any, error) {
 	return t.o.Box.ResetPassword(c.ctx, t.o.Box.Technician(), id)
 }
 
+func (t tools) resetSecondFactor(c *call) (any, error) {
+	var in Name
+	if _, err := c.read(&in); err != nil {
+		return nil, err
+	}
+	id, ok := t.o.Box.AccountByName(in.Name)
+	if !ok {
+		return nil, service.ErrNotFound
+	}
+	return struct{}{}, t.o.Box.ResetSecondFactor(c.ctx, t.o.Box.Technician(), id)
+}
+
 func (t tools) unlock(c *call) (any, error) {
 	var in Name
 	if _, err := c.read(&in); err != nil {

@@ -51,7 +51,7 @@ func (d doorway) provider() {
 	})
 	ways := values{"provider": "政务账号", "issuer": server.URL, "client": "box"}
 	d.clients[security].want(200, "PUT", "/sign-in", ways, nil)
-	comesTo := func(want string, status int) {
+	comesTo := func(want string, status int) *client {
 		d.Helper()
 		cookies, _ := cookiejar.New(nil)
 		c := &client{T: d.T, server: d.server, http: &http.Client{Jar: cookies}}
@@ -60,6 +60,7 @@ func (d doorway) provider() {
 			d.Errorf("%s comes to %s", name, end.Request.URL)
 		}
 		c.want(status, "GET", "/session", nil, nil)
+		return c
 	}
 	name = "Village_Cadre"
 	comesTo("/m", 200)
@@ -75,6 +76,17 @@ func (d doorway) provider() {
 	comesTo("/m?provider=refused", 401)
 	forged, name = "", security
 	comesTo("/m?provider=no_account", 401)
+	name = mediator // The provider does not replace a second factor.
+	now, _ := d.node.Box.Clock.Now()
+	_, recovery := d.signIn(mediator).enrol(time.UnixMilli(now))
+	awaited := comesTo("/m?provider=code_required", 401)
+	d.browser().refused("sign_in_again", "POST", "/session/provider/code", values{"code": recovery[0]})
+	awaited.refused("bad_code", "POST", "/session/provider/code", values{"code": "a wrong one"})
+	awaited.want(200, "POST", "/session/provider/code", values{"code": recovery[0]}, nil)
+	awaited.want(200, "GET", "/records", nil, nil)
+	awaited.refused("sign_in_again", "POST", "/session/provider/code", values{"code": recovery[1]})
+	d.clients[security].want(200, "POST", "/accounts/"+d.clients[mediator].user+"/reset-second-factor", nil, nil)
+	d.signIn(mediator)
 	ways["claim"] = "email"
 	d.clients[security].want(422, "PUT", "/sign-in", ways, nil) // No address would fit without the domain.
 	ways["domain"] = "@Zhuji.example"

@@ -169,7 +169,7 @@ func TestHeaders(t *testing.T) {
 		res.Body.Close()
 		h := res.Header
 		policy := h.Get("Content-Security-Policy")
-		for _, must := range []string{"default-src 'self'", "script-src 'self'", "object-src 'none'", "base-uri 'self'",
+		for _, must := range []string{"default-src 'self'", "script-src 'self'", "object-src 'none'", "base-uri 'none'",
 			"frame-ancestors 'none'", "form-action 'self'"} {
 			if !strings.Contains(policy, must) {
 				t.Errorf("%s: policy %q lacks %s", path, policy, must)
@@ -489,7 +489,7 @@ func TestFirstPassword(t *testing.T) {
 	if status, body := c.do("GET", "/records", nil); status != 403 || code(body) != "password_change_required" {
 		t.Errorf("%d %s", status, body)
 	}
-	for wrong, what := range map[string]string{"short1": "weak_password", "allletters": "weak_password", "firsttime-9": "weak_password",
+	for wrong, what := range map[string]string{"short1": "weak_password", "password1": "weak_password", "firsttime-9": "weak_password",
 		made.Initial: "weak_password"} {
 		if status, body := c.do("POST", "/session/password", map[string]any{"old": made.Initial, "new": wrong}); status != 422 ||
 			code(body) != what {

@@ -305,8 +305,9 @@ var plain = []struct {
 		service.ErrPasswordPolicy,
 		http.StatusUnprocessableEntity,
 		"weak_password",
-		"新密码至少 8 位，含字母、数字、符号中的两种，不含用户名，且不同于旧密码",
-		"The new password needs 8 characters of two kinds, without the user name, and differs from the old one.",
+		"新密码至少 8 位，不能是常见密码、日期、手机号或地名加数字，不含用户名，且不同于旧密码。几个不相干的词连起来就很好",
+		"The new password needs 8 characters, must differ from the old one and must not contain the user name. Common passwords, " +
+			"dates, mobile numbers and places with a few digits are refused. Several unrelated words make a good one.",
 		0,
 	},
 	{

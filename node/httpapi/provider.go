@@ -3,12 +3,18 @@ package httpapi
 import (
 	"cmp"
 	"crypto/rand"
+	"errors"
 	"net/http"
 	"strings"
+	"time"
+
+	"github.com/fengqiao/fengqiao/node/api"
 )
 
 const (
 	providerReturn = "/session/provider/return"
+	providerCode   = "/session/provider/code"
+	cookieVouched  = "fq_vouched"
 	cookieAttempt  = "fq_attempt"
 	attemptLife    = 600 // seconds
 )
@@ -43,9 +49,18 @@ func (c *call) fromProvider() error {
 	c.attempt("", -1)
 	s, err := c.server.box.SignInByProvider(c.ctx(), c.returnAddress(), secret, c.Query("state"), c.Query("code"), c.origin())
 	if err == nil {
-		c.setSession(s)
+		err = c.setSession(s)
+	}
+	var awaited interface{ Ticket() string }
+	if errors.As(err, &awaited) {
+		c.cookie(cookieVouched, awaited.Ticket(), attemptLife*time.Second, apiBase+providerCode)
 	}
 	return c.backToPage(page, err)
+}
+
+func (c *call) codeAfterProvider(in api.SecondCode) (api.Session, error) {
+	ticket, _ := c.Cookie(cookieVouched) // without one nothing fits
+	return c.begin(c.server.box.FinishByProvider(c.ctx(), ticket, in.Code, c.origin()))
 }
 
 // backToPage: people are in a browser, and the page says what went wrong beside its own form.

@@ -212,13 +212,16 @@ func (s *Server) guard(c *gin.Context) {
 	h.Set("X-Request-ID", id)
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("X-Frame-Options", "DENY")
+	if s.o.Secure || c.Request.TLS != nil {
+		h.Set("Strict-Transport-Security", "max-age=31536000")
+	}
 	h.Set("Referrer-Policy", "no-referrer")
 	h.Set("Cross-Origin-Opener-Policy", "same-origin")
 	h.Set("Permissions-Policy", "geolocation=(self), camera=(self), microphone=()")
 	h.Set(
 		"Content-Security-Policy",
 		"default-src 'self'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:; "+
-			"media-src 'self' blob:; worker-src 'self' blob:; object-src 'none'; base-uri 'self'; frame-ancestors 'none'; form-action 'self'",
+			"media-src 'self' blob:; worker-src 'self' blob:; object-src 'none'; base-uri 'none'; frame-ancestors 'none'; form-action 'self'",
 	)
 	start := time.Now()
 	defer func() {
@@ -376,10 +379,11 @@ func (c *call) admit() error {
 		c.caller.Lang = c.lang()
 		return c.form()
 	}
-	token, err := c.Cookie(cookieSession)
-	if err != nil {
+	token := c.sessionToken()
+	if token == "" {
 		return service.ErrSession
 	}
+	var err error
 	if c.session, c.caller, err = c.server.box.Session(token); err != nil {
 		return err
 	}
@@ -391,7 +395,10 @@ func (c *call) admit() error {
 		return err
 	}
 	if c.session.MustChange && c.route.Permission != PermSession {
-		return problem{status: http.StatusForbidden, code: "password_change_required", zh: "首次登录请先修改密码", en: "Change your password first."}
+		return problem{status: http.StatusForbidden, code: "password_change_required", zh: "请先修改密码", en: "Change your password first."}
+	}
+	if c.awaitsSecondFactor() {
+		return errFactorDue
 	}
 	if c.route.writes() && subtle.ConstantTimeCompare([]byte(c.GetHeader("X-CSRF-Token")), []byte(c.session.CSRF)) != 1 {
 		return errCSRF
@@ -450,13 +457,6 @@ func (c *call) Browser() string {
 }
 
 const cookieBrowser = "fq_browser"
-
-func (c *call) setSession(s *service.Session) {
-	c.cookie(cookieSession, s.Token, time.Until(time.UnixMilli(s.Expires)), "/")
-	if s.Device != "" {
-		c.cookie(cookieDevice, s.Device, deviceLife, apiBase+"/session")
-	}
-}
 
 // cookie sets one that scripts and other sites never see; over TLS, only
 // there.

@@ -1,7 +1,7 @@
 package httpapi
 
 import (
-	"time"
+	"net/http"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/service"
@@ -19,9 +19,9 @@ func sessionRoutes(g *registry) {
 		Summary: "Who is signed in"},
 		func(c *call, _ none) (api.Session, error) { return c.describe(), nil })
 	add(g, Route{Method: post, Path: "/session", ID: "signIn", Permission: PermNone, Status: 200, Repeat: RepeatHarmless,
-		Summary: "Sign in"},
+		Summary: "Sign in; a person with a second factor who gives no code is refused with code_required"},
 		func(c *call, in api.Credentials) (api.Session, error) {
-			return c.begin(c.server.box.SignIn(c.ctx(), in.Username, in.Password, c.origin()))
+			return c.begin(c.server.box.SignInWithCode(c.ctx(), in, c.origin()))
 		})
 	add(g, Route{Method: post, Path: "/session/break-glass", ID: "breakGlass", Permission: PermNone, Status: 200,
 		Repeat: RepeatHarmless, Summary: "Sign in with a code of the emergency sheet"},
@@ -34,10 +34,12 @@ func sessionRoutes(g *registry) {
 	raw(g, Route{Method: get, Path: providerReturn, ID: "returnFromProvider", Permission: PermNone, Status: 302,
 		Query:   []Param{{Name: "code", Kind: text, Max: 4000}, {Name: "state", Kind: text, Max: 100}},
 		Summary: "Where the provider sends people back to"}, (*call).fromProvider)
+	add(g, Route{Method: post, Path: providerCode, ID: "giveCodeAfterProvider", Permission: PermNone, Status: 200, Repeat: RepeatHarmless,
+		Summary: "Give the second factor after the provider has vouched"}, (*call).codeAfterProvider)
 	add(g, Route{Method: del, Path: "/session", ID: "signOut", Permission: PermSession, Status: 204, Repeat: RepeatHarmless,
 		Locked: true, Summary: "Sign out"},
 		func(c *call, _ none) (none, error) {
-			c.cookie(cookieSession, "", -time.Second, "/")
+			c.clearSession()
 			return none{}, c.server.box.SignOut(c.session)
 		})
 	add(g, Route{Method: post, Path: "/session/password", ID: "changePassword", Permission: PermSession, Status: 204,
@@ -78,7 +80,9 @@ func (c *call) begin(s *service.Session, err error) (api.Session, error) {
 	if err != nil {
 		return api.Session{}, err
 	}
-	c.setSession(s)
+	if err := c.setSession(s); err != nil {
+		return api.Session{}, err
+	}
 	if c.session, c.caller, err = c.server.box.Session(s.Token); err != nil {
 		return api.Session{}, err
 	}
@@ -90,4 +94,14 @@ func (c *call) describe() api.Session {
 	s := c.server.box.DescribeSession(c.session, c.caller)
 	s.Box = c.Box()
 	return s
+}
+
+var errFactorDue = problem{status: http.StatusForbidden, code: "second_factor_required",
+	zh: "请先设置好两步验证，或领取新的备用码", en: "Set up two-step verification, or take new recovery codes, first."}
+
+// awaitsSecondFactor reports whether the route is closed until the person has set up a second factor or taken new codes.
+// The wizard joins the county in the name of an administrator who has not yet had the chance.
+func (c *call) awaitsSecondFactor() bool {
+	wizard := c.session.FactorDue == "enrol" && (c.route.ID == "getCounty" || c.route.ID == "joinCounty")
+	return c.session.FactorDue != "" && c.route.Permission != PermSession && !wizard
 }

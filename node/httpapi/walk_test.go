@@ -20,6 +20,7 @@ import (
 var permitted = map[string][]string{
 	"GET /session/provider":         everyone,
 	"GET /session/provider/return":  everyone,
+	"POST /session/provider/code":   everyone,
 	"GET /box":                      everyone,
 	"GET /session":                  everyone,
 	"POST /session":                 everyone,
@@ -352,7 +353,7 @@ func (w *world) walk(route string, roles []string) {
 // open are the routes that ask for no session.
 var open = []string{"GET /box", "POST /session", "POST /session/break-glass", "GET /setup", "POST /setup", "POST /setup/clock",
 	"GET /session/provider", "GET /session/provider/return", "POST /wall/pairing", "POST /setup/token",
-	"POST /setup/backups", "POST /setup/upload", "POST /setup/restore"}
+	"POST /setup/backups", "POST /setup/upload", "POST /setup/restore", "POST /session/provider/code"}
 
 // TestLockedSession: it answers what opens it, what rings and what walls
 // show, and nothing else.

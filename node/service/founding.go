@@ -16,6 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/system/lists"
+	"github.com/fengqiao/fengqiao/node/internal/system/people"
 	"github.com/fengqiao/fengqiao/node/internal/timesource"
 )
 
@@ -73,6 +74,9 @@ func (b *Box) found(ctx context.Context, f Founding, holidays bool) ([]string, e
 		if err := b.AdoptHolidays(ctx, b.Technician()); err != nil {
 			return nil, err
 		}
+	}
+	if err := people.FoundRules(b.peoplePart, f.SecondFactor); err != nil {
+		return nil, err
 	}
 	codes, err := b.foundAccounts(ctx, f.Admins)
 	if err != nil {
@@ -142,6 +146,7 @@ func (b *Box) checkFounding(f Founding) error {
 			"The clock was never set or its battery is dead. Set the system time first.",
 		)
 	}
+	places := people.PlaceWords(f.Name, f.CountyName, b.Policy.Load().Name(f.Organisation))
 	have, names := map[string]int{}, map[string]bool{records.BreakGlassUser: true}
 	for i, a := range f.Admins {
 		path := fmt.Sprintf("admins/%d", i)
@@ -155,13 +160,8 @@ func (b *Box) checkFounding(f Founding) error {
 		for _, g := range a.Grants {
 			have[g.Role]++
 		}
-		if !passwords.GoodPassword(a.Password, a.Username) {
-			wrong.Add(
-				path+"/password",
-				"weak_password",
-				"密码至少 8 位，含字母、数字、符号中的两种，且不含用户名",
-				"The password needs 8 characters of two kinds and must not contain the user name.",
-			)
+		if !passwords.GoodPassword(a.Password, a.Username, places...) {
+			wrong.Add(path+"/password", "weak_password", passwords.RuleZH, passwords.RuleEN)
 		}
 		policy.CheckUsername(&wrong, path+"/username", a.Username)
 	}

@@ -128,3 +128,29 @@ func TestNewSheet(t *testing.T) {
 		t.Fatal(err)
 	}
 }
+
+func TestFoundingRequiresASecondFactorOnlyWhenAsked(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		asked, older bool
+		due          string
+	}{{false, false, ""}, {true, false, "enrol"}, {true, true, "enrol"}} {
+		b := unfounded(t)
+		in := wizard(b, township)
+		in.SecondFactor, in.OlderCounty = c.asked, c.older
+		if _, err := b.FoundFrom(t.Context(), in); err != nil {
+			t.Fatal(err)
+		}
+		for range 2 { // before and after the job that moves the choice into the journal
+			for _, admin := range in.Admins {
+				if s, err := b.SignIn(t.Context(), admin.Username, admin.Password, Origin{}); err != nil || s.FactorDue != c.due {
+					t.Errorf("%+v: %+v, %v", c, s, err)
+				}
+			}
+			b.runNow("sign_in.rules")
+		}
+		if waits := b.ID.Extra("sign_in_rules") != ""; waits != c.older {
+			t.Errorf("%+v: the choice waits in box.json: %v", c, waits)
+		}
+	}
+}

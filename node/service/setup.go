@@ -53,6 +53,7 @@ func (b *Box) FoundFrom(ctx context.Context, in api.SetupInput) (api.Sheet, erro
 		CountyName:   in.CountyName,
 		Recipient:    key.Recipient().String(),
 		OlderCounty:  in.OlderCounty,
+		SecondFactor: in.SecondFactor,
 	}
 	if !in.TimeChecked {
 		return api.Sheet{}, &errs.InputError{

@@ -1,5 +1,5 @@
 // Command licences writes the notices of everything that a release holds:
-// Go modules, Go itself, the packages of the pages, PDFium, and the weights for reading scans.
+// Go modules, Go itself, the packages of the pages, PDFium, the weights for reading scans, and the common passwords.
 package main
 
 import (
@@ -23,6 +23,9 @@ var pdfium string
 
 //go:embed weights.txt
 var weights string
+
+//go:embed passwords.txt
+var passwords string
 
 // part is one piece of other people's work.
 type part struct {
@@ -57,7 +60,7 @@ func write(out io.Writer, sbomOf string) error {
 	if err != nil {
 		return err
 	}
-	for _, t := range append(texts, text{said: pdfium}, text{said: weights}) {
+	for _, t := range append(texts, text{said: pdfium}, text{said: weights}, text{said: passwords}) {
 		if len(t.by) > 0 {
 			t.said = strings.Join(t.by, "\n") + "\n\n" + t.said
 		}

@@ -5,6 +5,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { assert, until } from './kit.mjs'
 import { look, lookAtPrint } from './picture.mjs'
+import { enrol, giveCode, saveCodes } from './signin.mjs'
 
 /** hearing notes what the page's own stream says, and whether it broke. A
  *  browser ends every stream itself when the PC changes its network. */
@@ -27,7 +28,7 @@ async function hearing(c) {
 }
 
 /** restoreOnThePage brings a lost box back on a new one, from an uploaded backup. */
-async function restoreOnThePage(p, box, port, { archive, key }) {
+async function restoreOnThePage(p, box, port, { archive, key, recoveryCode }) {
   const code = (await until('the setup code', () => /setup code: (\S+)/.exec(box.output())))[1]
   await p.goto(`https://127.0.0.1:${port}/setup`)
   await p.getByRole('button', { name: '从备份恢复' }).click()
@@ -47,6 +48,8 @@ async function restoreOnThePage(p, box, port, { archive, key }) {
   await p.getByLabel('用户名').fill('sys01')
   await p.getByLabel('密码', { exact: true }).fill('correct-horse-9')
   await p.keyboard.press('Enter')
+  await giveCode(p, recoveryCode)
+  await saveCodes(p, 'restored-codes')
   await p.locator('#restored').getByText('(sec01)').waitFor()
   await p.locator('.away').getByText('需要重新录入').waitFor()
   await look(p, 'restored')
@@ -73,6 +76,7 @@ export async function setupTests({ bin, root, port, context, test, start, ended 
   const secure = () => context({ ignoreHTTPSErrors: true }) // nobody installed the box's root here
   const [firstDrive, secondDrive] = [0, 1].map(() => mkdtempSync(join(root, 'drive-'))) // for the storage keys, as packaged boxes have them
   let sheetKey = ''
+  let recoveryCodes = []
   await test('a new box is founded in the browser', async () => {
     const dir = join(root, 'fresh')
     const init = spawn(bin, ['init', '--data', dir, '--key-place', firstDrive], { stdio: 'ignore' })
@@ -109,6 +113,7 @@ export async function setupTests({ bin, root, port, context, test, start, ended 
         await p.getByLabel('姓名').nth(i).fill(`管理员${i}`)
         await p.getByLabel('密码', { exact: true }).nth(i).fill('correct-horse-9')
       }
+      await look(p, 'wizard-admins')
       await p.getByRole('button', { name: '完成设置' }).click()
       await p.waitForSelector('.sheet')
       const secret = await p.locator('p.key').innerText()
@@ -136,6 +141,8 @@ export async function setupTests({ bin, root, port, context, test, start, ended 
       await admin.getByLabel('用户名').fill('sys01')
       await admin.getByLabel('密码', { exact: true }).fill('correct-horse-9')
       await admin.keyboard.press('Enter')
+      recoveryCodes = (await enrol(admin, 'first-admin')).codes // The wizard proposed a second factor.
+      assert((await admin.context().cookies()).some((c) => c.name === '__Host-fq_session'), 'the session\'s cookie has no prefix')
       const line = (title) => admin.locator('.first-day li', { hasText: title })
       await line('节假日').getByRole('img', { name: '已完成' }).waitFor()
       await line('每夜备份').getByRole('img', { name: '未完成' }).waitFor()
@@ -163,6 +170,7 @@ export async function setupTests({ bin, root, port, context, test, start, ended 
       await p.evaluate(() => { window.print = () => undefined })
       await p.getByRole('button', { name: '打印' }).click()
       await p.getByRole('button', { name: '现在加入' }).click()
+      await giveCode(p, recoveryCodes[1])
       await p.getByLabel('入网码').fill('ABCDE-FGHJK-MNPQR-STVWX')
       await p.getByRole('button', { name: '加入县级联网' }).click()
       await p.locator('.join .error').waitFor()
@@ -187,7 +195,7 @@ export async function setupTests({ bin, root, port, context, test, start, ended 
     try {
       const archive = join(root, readdirSync(root).find((name) => name.endsWith('.fqb')))
       const p = await browser.newPage()
-      await restoreOnThePage(p, box, port, { archive, key: sheetKey })
+      await restoreOnThePage(p, box, port, { archive, key: sheetKey, recoveryCode: recoveryCodes[0] })
       await keyInHealth(p, secondDrive, () => execFileSync(bin, ['key', 'move', 'inside', '--data', dir]))
     } finally {
       await browser.close()

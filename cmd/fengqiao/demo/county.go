@@ -109,7 +109,7 @@ func (s *seeder) place(p Place) error {
 		f.Admins = append(f.Admins, s.account(a))
 		s.logins = append(s.logins, Login{Title: a.title, Username: a.username, Password: Password, Page: a.page})
 	}
-	if _, err := s.box.Found(s.ctx, f); err != nil {
+	if err := s.foundWithDemoPassword(f); err != nil {
 		return err
 	}
 	staff := []person{

@@ -224,7 +224,7 @@ func (s *seeder) found() error {
 	for _, p := range admins {
 		f.Admins = append(f.Admins, s.account(p))
 	}
-	if _, err := s.box.Found(s.ctx, f); err != nil {
+	if err := s.foundWithDemoPassword(f); err != nil {
 		return err
 	}
 	if err := s.staff(staff); err != nil {
@@ -232,6 +232,23 @@ func (s *seeder) found() error {
 	}
 	for _, p := range admins {
 		s.logins = append(s.logins, Login{Title: p.title, Username: p.username, Password: Password, Page: p.page})
+	}
+	return nil
+}
+
+// foundWithDemoPassword gives the administrators the demo's password afterwards, because founding refuses one so easy to guess.
+func (s *seeder) foundWithDemoPassword(f service.Founding) error {
+	for i := range f.Admins {
+		f.Admins[i].Password = "a passphrase for founding only"
+	}
+	if _, err := s.box.Found(s.ctx, f); err != nil {
+		return err
+	}
+	for _, admin := range f.Admins {
+		id, _ := s.box.AccountByName(admin.Username)
+		if err := s.box.SetPassword(s.ctx, id, Password, false); err != nil {
+			return err
+		}
 	}
 	return nil
 }

@@ -9,6 +9,13 @@ tables:
       - {code: break_glass, zh: 应急登录, en: Break-glass sign-in}
       - {code: change_password, zh: 修改密码, en: Password changed}
       - {code: reset_password, zh: 重置密码, en: Password reset}
+      - {code: open_session, zh: 打开锁定的工作台, en: Locked console opened}
+      - {code: end_sessions, zh: 强制退出, en: Signed out by the administrator}
+      - {code: set_second_factor, zh: 设置两步验证, en: Two-step verification set up}
+      - {code: end_second_factor, zh: 关闭两步验证, en: Two-step verification turned off}
+      - {code: reset_second_factor, zh: 重置两步验证, en: Two-step verification reset}
+      - {code: renew_recovery_codes, zh: 更换备用码, en: Recovery codes replaced}
+      - {code: sign_in_rules, zh: 修改登录规则, en: Changed the rules for signing in}
       - {code: create_account, zh: 新建账号, en: Account made}
       - {code: amend_account, zh: 修改姓名或手机, en: Name or phone changed}
       - {code: disable_account, zh: 停用账号, en: Account disabled}

@@ -7,7 +7,6 @@ import (
 	"encoding/base64"
 	"fmt"
 	"strings"
-	"unicode/utf8"
 
 	"golang.org/x/crypto/argon2"
 )
@@ -100,27 +99,6 @@ var Absent = func() string {
 	return NewHashes.phc(drawn[:argonSaltLen], drawn[argonSaltLen:])
 }()
 
-// GoodPassword applies the rule of the default profile: length, at least
-// two kinds of characters, not the user's own name.
-func GoodPassword(password, username string) bool {
-	n := utf8.RuneCountInString(password)
-	if n < minPassword || n > MaxPassword || strings.Contains(strings.ToLower(password), strings.ToLower(username)) {
-		return false
-	}
-	var digit, letter, other bool
-	for _, r := range password {
-		switch {
-		case r >= '0' && r <= '9':
-			digit = true
-		case r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z':
-			letter = true
-		default:
-			other = true
-		}
-	}
-	return digit && letter || digit && other || letter && other
-}
-
 // First passwords are copied from paper, so they lack the characters that look like others: 0 o, 1 i l, b, g, q, s, v and z.
 const (
 	plainLetters = "acdefhjkmnprtuwxy"
@@ -133,6 +111,17 @@ func InitialPassword() string { return DrawnPassword(8) }
 // DrawnPassword draws that many letters and four digits.
 func DrawnPassword(letters int) string {
 	return draw(plainLetters, letters) + "-" + draw(plainDigits, 4)
+}
+
+// RecoveryCode draws 16 characters in groups of four, which have 74 random bits.
+func RecoveryCode() string {
+	code := draw(plainLetters+plainDigits, 16)
+	return code[:4] + "-" + code[4:8] + "-" + code[8:12] + "-" + code[12:]
+}
+
+// CodeDigest is what is kept of a recovery code. It is short, so it cannot name its cost, which must never change.
+func CodeDigest(code, salt string) string {
+	return base64.RawStdEncoding.EncodeToString(derive(code, []byte(salt), 1, 2<<10, argonThreads)[:12])
 }
 
 func draw(alphabet string, n int) string {

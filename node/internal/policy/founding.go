@@ -12,4 +12,5 @@ type Founding struct {
 	Admins       []NewAccount
 	Clock        api.ClockInput // zero: not chosen
 	OlderCounty  bool           // it will join a county whose boxes have an earlier release
+	SecondFactor bool           // the administrators must have one
 }

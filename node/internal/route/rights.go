@@ -63,7 +63,7 @@ var (
 	// guestRoutes are about the caller's own organisation, though others of their permission are not.
 	guestRoutes = []string{
 		"listAccounts", "createAccount", "disableAccount", "enableAccount", "setGrants", "passwordAccount", "unlockAccount",
-		"proposeUsername", "amendAccount", "getSlipAddress",
+		"proposeUsername", "amendAccount", "getSlipAddress", "signOutAccount", "resetSecondFactor", "getSignInRules", "putSignInRules",
 		"createOrganisation", "getRegisterForm", "putRegisterForm",
 		"createSystem", "changeSystem", "renewSystemKey", "getGateway", "putGateway", "tryGateway",
 		"getCountyGateway", "switchCountyGateway",

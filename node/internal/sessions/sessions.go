@@ -36,6 +36,8 @@ type Session struct {
 	Locked     bool              `json:"locked,omitempty"`
 	Tries      int               `json:"tries,omitempty"` // wrong PINs since it was opened
 	Place      string            `json:"place,omitempty"` // id of the browser among the person's devices
+	// FactorDue is what its person must first do about the second factor, as in api.Session.
+	FactorDue string `json:"factor_due,omitempty"`
 }
 
 // Ended reports whether nobody may use the session any more.

@@ -1,17 +1,26 @@
 <script setup lang="ts">
+import { defineAsyncComponent } from 'vue'
 import { t } from '../shared/offline/words'
 import { lang, otherLang } from '../shared/i18n'
+import { signOut } from '../shared/person'
 import { useSignIn } from '../shared/signin'
 
 defineProps<{ over?: boolean }>()
 const {
-  organisation, provider, username, password, fresh, again, pin, mode, locked, notice, busy, problem, submit, verb,
+  organisation, provider, username, password, fresh, again, code, pin, mode, locked, notice, busy, problem, submit, verb, due, restart,
 } = useSignIn()
+const FactorSetup = defineAsyncComponent(() => import('../shared/factor/FactorSetup.vue'))
 </script>
 
 <template>
   <component :is="over ? 'div' : 'main'" class="sign" :class="{ over }" :role="over ? 'dialog' : undefined" :aria-label="t('sign.in')">
-    <form class="card stack" @submit.prevent="submit">
+    <div v-if="mode === 'factor'" class="card stack">
+      <h1>{{ t('sign.factor') }}</h1>
+      <p class="note">{{ t(due === 'codes' ? 'sign.codesDue' : 'sign.factorDue') }}</p>
+      <FactorSetup :task="due" @done="submit" @stale="restart" />
+      <button type="button" class="btn link" @click="signOut">{{ t('sign.other') }}</button>
+    </div>
+    <form v-else class="card stack" @submit.prevent="submit">
       <h1>{{ organisation }} {{ t('app.name') }}</h1>
       <p v-if="over || locked" class="note">{{ notice }}</p>
       <template v-if="mode === 'change'">
@@ -25,6 +34,11 @@ const {
           <input id="s-again" v-model="again" type="password" autocomplete="new-password" required>
         </div>
       </template>
+      <div v-else-if="mode === 'code'" class="field">
+        <label for="s-code">{{ t('sign.second') }}</label>
+        <input id="s-code" v-model="code" autocomplete="one-time-code" autocapitalize="off" required maxlength="32">
+        <span class="soft">{{ t('sign.secondHint') }}</span>
+      </div>
       <div v-else-if="mode === 'pin'" class="field">
         <label for="s-pin">{{ t('sign.pin') }}</label>
         <input id="s-pin" v-model="pin" type="password" inputmode="numeric" autocomplete="off" required>
@@ -41,7 +55,8 @@ const {
       </template>
       <p v-if="problem" class="error" role="alert">{{ problem }}</p>
       <button type="submit" class="btn main" :disabled="busy">{{ verb }}</button>
-      <a v-if="provider" class="btn" href="/api/v1/session/provider?page=m">{{ t('sign.provider', { name: provider }) }}</a>
+      <button v-if="mode === 'code'" type="button" class="btn" @click="restart()">{{ t('common.back') }}</button>
+      <a v-else-if="provider" class="btn" href="/api/v1/session/provider?page=m">{{ t('sign.provider', { name: provider }) }}</a>
       <slot />
       <a v-if="!over" class="btn link" href="#check">{{ t('check') }}</a>
       <button type="button" class="btn link" @click="otherLang">{{ lang === 'en' ? '中文' : 'English' }}</button>
@@ -54,5 +69,6 @@ const {
   min-height: 100vh; display: grid; place-items: center; padding: 16px;
   background: linear-gradient(170deg, var(--brand-deep), var(--brand));
 }
-form { width: min(380px, 92vw); }
+.card { width: min(380px, 92vw); }
+.over .card { max-height: 96vh; overflow-y: auto; }
 </style>

@@ -11,6 +11,7 @@ import { t } from './words'
 
 defineProps<{ state: SetupState }>()
 const admins = defineModel<components['schemas']['SetupAdmin'][]>('admins', { required: true })
+const secondFactor = defineModel<boolean>('secondFactor', { required: true })
 const emit = defineEmits<{ founded: [sheet: Sheet, token: string]; again: [] }>()
 const code = ref('')
 const token = ref('')
@@ -37,6 +38,7 @@ const found = () => run(async () => {
         joining: true,
         code: code.value,
         admins: admins.value,
+        second_factor: secondFactor.value,
         time_checked: checked.value,
         time_source: source.value,
         time_server: server.value.trim(),
@@ -73,7 +75,7 @@ const found = () => run(async () => {
       @again="emit('again')"
     />
     <h2>{{ t('setup.admins') }}</h2>
-    <StepAdmins v-model="admins" :errors="errors" />
+    <StepAdmins v-model="admins" v-model:second-factor="secondFactor" :errors="errors" />
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <footer class="row">
       <span class="grow" />

@@ -51,6 +51,7 @@ const form = ref({
   name: '',
   county_name: '',
   older_county: false,
+  second_factor: true,
   time_checked: false,
   time_source: '' as '' | 'ntp' | 'own',
   time_server: '',
@@ -130,7 +131,10 @@ async function found() {
     <LoadState v-else-if="!state" problem="" />
     <section v-else-if="!state.needed" class="card">{{ t('setup.already') }} <a href="/app">{{ t('sign.in') }}</a></section>
     <RestorePage v-else-if="way === 'restore'" />
-    <JoinPage v-else-if="way === 'join'" v-model:admins="form.admins" :state="state" @founded="foundedToJoin" @again="load" />
+    <JoinPage
+      v-else-if="way === 'join'" v-model:admins="form.admins" v-model:second-factor="form.second_factor" :state="state"
+      @founded="foundedToJoin" @again="load"
+    />
     <el-form v-else label-position="top" class="card wizard" @submit.prevent="next">
       <el-steps :active="at" finish-status="success" align-center>
         <el-step :title="t('setup.code')" />
@@ -162,7 +166,7 @@ async function found() {
           :errors="errors"
           @again="load"
         />
-        <StepAdmins v-else v-model="form.admins" :errors="errors" />
+        <StepAdmins v-else v-model="form.admins" v-model:second-factor="form.second_factor" :errors="errors" />
       </div>
       <p v-if="problem" class="error" role="alert">{{ problem }}</p>
       <footer class="row">

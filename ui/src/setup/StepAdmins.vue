@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // Three administrators, three persons: none of them works on matters.
-import { t, type Key } from '../shared/i18n'
+import type { Key } from '../shared/i18n'
+import { t } from './words'
 
 interface Admin {
   role: 'system_admin' | 'security_admin' | 'audit_admin'
@@ -10,6 +11,7 @@ interface Admin {
 }
 defineProps<{ errors: Record<string, string> }>()
 const admins = defineModel<Admin[]>({ required: true })
+const secondFactor = defineModel<boolean>('secondFactor', { required: true })
 </script>
 
 <template>
@@ -37,6 +39,10 @@ const admins = defineModel<Admin[]>({ required: true })
       </div>
     </fieldset>
     <p class="soft small">{{ t('setup.passwordHint') }}</p>
+    <div>
+      <label><input v-model="secondFactor" type="checkbox"> {{ t('first.factor') }}</label>
+      <p class="soft small">{{ t('first.factorHint') }}</p>
+    </div>
   </div>
 </template>
 

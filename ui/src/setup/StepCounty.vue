@@ -2,7 +2,7 @@
 // The last step, which may wait: the new box comes into its county. Only
 // the system administrator may do that, whom the wizard has just named.
 import { onBeforeUnmount, ref } from 'vue'
-import { api } from '../shared/api'
+import { api, ApiError } from '../shared/api'
 import EarlierBar from '../shared/EarlierBar.vue'
 import { t } from '../shared/i18n'
 import JoinForm from '../shared/JoinForm.vue'
@@ -21,8 +21,14 @@ function follow(c: County) {
   county.value = c
   if (c.earlier_left) timer = window.setTimeout(() => run(async () => follow(await api.get('/county'))), every)
 }
+/** code is asked for if the administrator has meanwhile set up a second factor. */
+const code = ref<string>()
 const begin = () => run(async () => {
-  session.signedIn(await api.post('/session', { body: { username: props.username, password: props.password }, anonymous: true }))
+  const body = { username: props.username, password: props.password, code: code.value }
+  session.signedIn(await api.post('/session', { body, anonymous: true }).catch((e: unknown) => {
+    if (e instanceof ApiError && e.problem.code === 'code_required') code.value = ''
+    throw e
+  }))
 })
 </script>
 
@@ -37,6 +43,9 @@ const begin = () => run(async () => {
     <JoinForm v-else-if="session.session" @joined="follow" />
     <template v-else>
       <p class="soft">{{ t('setup.joinLater') }}</p>
+      <label v-if="code !== undefined" class="field">
+        {{ t('sign.second') }} <input v-model="code" autocomplete="one-time-code" maxlength="32" @keydown.enter="begin">
+      </label>
       <p v-if="problem" class="error" role="alert">{{ problem }}</p>
       <p><button type="button" class="btn" :disabled="busy" @click="begin">{{ t('setup.joinNow') }}</button></p>
     </template>

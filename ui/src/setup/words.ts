@@ -1,6 +1,12 @@
 import { dictionary } from '../shared/i18n'
 
 export const t = dictionary({
+  'first.factor': { zh: '三名管理员须使用两步验证（建议）', en: 'Require two-step verification of the three administrators (recommended)' },
+  'first.factorHint': {
+    zh: '各人首次登录时用手机上的验证器应用设置，请事先装好。安全管理员以后可在“登录方式”页更改。',
+    en: 'Each sets it up at the first sign-in with an authenticator app, so install one beforehand. ' +
+      'The security administrator can change this under Ways to sign in.',
+  },
   'first.way': { zh: '怎样开始', en: 'How to begin' },
   'first.new': { zh: '新建一台', en: 'Set up a new box' },
   'first.restore': { zh: '从备份恢复', en: 'Restore a backup' },

@@ -67,7 +67,7 @@ export function useApp(refresh: () => unknown, opening: () => Promise<unknown> =
       return false
     }
     session.session = now.must_change_password && !before ? null : now
-    if (now.must_change_password || now.locked) {
+    if (now.must_change_password || now.second_factor_due || now.locked) {
       session.signInNeeded = true
       return false
     }

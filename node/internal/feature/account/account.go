@@ -65,12 +65,7 @@ func (b *Account) show(c *route.Call, _ route.None) (out OwnAccount, err error) 
 	if err != nil {
 		return out, err
 	}
-	out.PasswordSince = r.CreatedAt
-	for _, step := range r.Steps {
-		if slices.Contains(step.Changed, records.FieldPassword) {
-			out.PasswordSince = step.At
-		}
-	}
+	out.PasswordSince = records.PasswordSince(r)
 	devices, err := b.app.Sessions.Devices(c.Session.User)
 	out.Devices = make([]OwnDevice, len(devices))
 	for i, d := range devices {

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/passwords"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -23,7 +24,8 @@ func (b *People) DescribeSession(s *Session, c policy.Caller) api.Session {
 	v := b.viewer(c)
 	acc := v.Policy.Accounts[s.User]
 	out := api.Session{User: api.User{ID: s.User.String(), Username: acc.Username, Name: b.StaffName(s.User)}, CSRF: s.CSRF,
-		ExpiresAt: s.Expires, BreakGlass: s.BreakGlass != "", MustChange: s.MustChange, Locked: s.Locked, PIN: b.hasPIN(s)}
+		ExpiresAt: s.Expires, BreakGlass: s.BreakGlass != "", MustChange: s.MustChange, Locked: s.Locked, PIN: b.hasPIN(s),
+		SecondFactorDue: s.FactorDue}
 	if s.BreakGlass != "" {
 		out.User.Name = s.BreakGlass
 	}
@@ -78,6 +80,10 @@ func (b *People) Account(c policy.Caller, id envelope.RecordID) (api.Account, er
 	if own := b.Policy.Load().Box.Tenant; own != "" && acc.Tenant != own {
 		signIn = acc.Username + "@" + acc.Tenant
 	}
+	f, err := b.factorOf(id)
+	if err != nil && !ledger.Unreadable(err) { // Another tenant's account shows none.
+		return api.Account{}, err
+	}
 	return api.Account{
 		ID:       id.String(),
 		Username: acc.Username,
@@ -86,6 +92,8 @@ func (b *People) Account(c policy.Caller, id envelope.RecordID) (api.Account, er
 		Name:     b.StaffName(id),
 		Status:   status,
 		Grants:   b.viewer(c).Grants(acc.Grants),
+
+		SecondFactor: f.Secret != "",
 	}, nil
 }
 
@@ -245,7 +253,19 @@ func (b *People) Unlock(c policy.Caller, id envelope.RecordID) error {
 			b.Guard.Forgive(name)
 		}
 	}
-	return b.NoteFor(c.User, audit.Entry{Action: "unlock", ObjectKind: records.KindAccount, Object: id.String(), Result: "ok"})
+	return errors.Join(b.forgiveCodes(id),
+		b.NoteFor(c.User, audit.Entry{Action: "unlock", ObjectKind: records.KindAccount, Object: id.String(), Result: "ok"}))
+}
+
+// endSessions signs a person out on every device.
+func (b *People) endSessions(c policy.Caller, id envelope.RecordID) error {
+	if _, _, err := b.visibleAccount(c, id); err != nil {
+		return err
+	}
+	if err := b.Sessions.EndOf(id, ""); err != nil {
+		return err
+	}
+	return b.NoteFor(c.User, audit.Entry{Action: "end_sessions", ObjectKind: records.KindAccount, Object: id.String(), Result: "ok"})
 }
 
 // visibleAccount finds an account that the caller manages.

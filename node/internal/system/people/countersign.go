@@ -12,7 +12,7 @@ import (
 )
 
 // Countersign has a second person stand for what nobody does alone: a security
-// administrator beside the caller, by name and password. What they agree to
+// administrator beside the caller, by name, password and second factor. What they agree to
 // stands in the audit under their name.
 func (b *People) Countersign(ctx context.Context, c policy.Caller, in api.Credentials, from Origin, action, object string) error {
 	acc, err := b.identify(ctx, in.Username, in.Password, from)
@@ -25,5 +25,22 @@ func (b *People) Countersign(ctx context.Context, c policy.Caller, in api.Creden
 	if acc.ID == c.User || !policy.HasRole(acc.Grants, domain.RoleSecurityAdmin) {
 		return errs.ErrCountersign
 	}
+	if err := b.secondPersonsCode(ctx, acc, in.Code, from); err != nil {
+		return err
+	}
 	return b.NoteFor(acc.ID, audit.Entry{Action: action, Object: object, Result: "agreed", Address: from.Address})
+}
+
+// secondPersonsCode asks of a second person what signing in would ask.
+func (b *People) secondPersonsCode(ctx context.Context, acc *policy.Account, code string, from Origin) error {
+	by, err := b.secondStep(ctx, acc, code, from)
+	if err != nil || by != "" {
+		return err
+	}
+	rules, err := b.rulesOf(acc.Tenant)
+	if err == nil && rules.asksFactorOf(acc) {
+		return refusedCode(errFactorRequired.Code, "第二人须先登录一次，设置好两步验证",
+			"The second person must first sign in and set up two-step verification.")
+	}
+	return err
 }

@@ -31,7 +31,14 @@ func (b *People) SetLock(ctx context.Context, s *Session, in api.LockInput) erro
 	case in.Password != "":
 		return b.openByPassword(ctx, s, in)
 	}
-	return b.openByPIN(s, in.PIN)
+	if err := b.openByPIN(s, in.PIN); err != nil {
+		return errors.Join(err, b.noteOpening(s, "pin", "failed"))
+	}
+	return b.noteOpening(s, "pin", "ok")
+}
+
+func (b *People) noteOpening(s *Session, by, result string) error {
+	return b.NoteFor(s.User, audit.Entry{Action: "open_session", Result: result, Address: s.Address, Details: map[string]string{"by": by}})
 }
 
 // openByPIN counts a try before it looks, so that many at once are no more
@@ -75,7 +82,10 @@ func (b *People) openByPassword(ctx context.Context, s *Session, in api.LockInpu
 			return err
 		}
 	}
-	return b.Sessions.Change(s, (*Session).Unlock)
+	if err := b.Sessions.Change(s, (*Session).Unlock); err != nil {
+		return err
+	}
+	return b.noteOpening(s, "password", "ok")
 }
 
 // hasPIN reports whether a PIN may still open a session.

@@ -2,10 +2,13 @@
 package people
 
 import (
+	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/internal/countywide"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
@@ -17,6 +20,8 @@ type People struct {
 
 	Guard            *Guard
 	directoryTrouble atomic.Pointer[directoryTrouble] // nil since it last judged a password
+
+	factors sync.Mutex // orders the uses and changes of second factors, so that no code counts twice
 }
 
 // New stands on the layer below, and adds its work there.
@@ -32,6 +37,10 @@ func (b *People) prepare() {
 	b.Routes = append(b.Routes, b.routes()...)
 	b.Routes = append(b.Routes, b.colleagueRoutes()...)
 	b.Routes = append(b.Routes, b.wayRoutes()...)
+	b.Routes = append(b.Routes, b.ruleRoutes()...)
+	b.Routes = append(b.Routes, b.factorRoutes()...)
+	b.ViewHooks.Revivable = append(b.ViewHooks.Revivable, view.Revivable{ID: "second_factors", Names: b.revivedFactors})
+	b.Added.Jobs.Add(jobs.Job{Name: "sign_in.rules", Every: time.Minute, Run: b.storeFoundingRules})
 	b.countySignIn = b.Shared.Add(b.countyWays())
 	b.Routes = append(b.Routes, b.countySignIn.Routes()...)
 	b.Added.Health = append(b.Added.Health, b.checkDirectory)

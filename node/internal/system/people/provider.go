@@ -111,7 +111,7 @@ func (b *People) SignInByProvider(ctx context.Context, back, secret, state, code
 	if err := b.mayEnter(p, acc); err != nil {
 		return nil, err
 	}
-	return b.begin(acc, name, wayProvider, from)
+	return b.vouchedFor(ctx, acc, name, from)
 }
 
 // name is the user name that the provider gives for a code.

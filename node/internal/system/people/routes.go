@@ -61,6 +61,14 @@ func (b *People) routes() []route.Route {
 				}
 				return b.Account(c.Caller, id)
 			})),
+		route.New(route.Route{Right: managers, Method: route.Post, Path: "/accounts/:id/sign-out", ID: "signOutAccount",
+			Repeat: route.Answer, Summary: "Account: end its sessions on every device"},
+			route.About(func(c *route.Call, id envelope.RecordID, _ route.None) (api.Account, error) {
+				if err := b.endSessions(c.Caller, id); err != nil {
+					return api.Account{}, err
+				}
+				return b.Account(c.Caller, id)
+			})),
 		route.New(route.Route{Right: managers, Method: route.Post, Path: "/accounts/:id/password", ID: "passwordAccount",
 			Repeat: route.Answer, Summary: "Account: password"},
 			route.About(func(c *route.Call, id envelope.RecordID, _ route.None) (api.Account, error) {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
@@ -23,6 +24,7 @@ import (
 const (
 	sessionLife    = 24 * time.Hour
 	BreakGlassLife = 2 * time.Hour
+	countyDigits   = 6 // with which a township's code begins
 )
 
 type (
@@ -30,33 +32,52 @@ type (
 	Origin  = sessions.Origin
 )
 
-// SignIn checks a password and opens a session.
+// SignIn checks a password and opens a session. It refuses a person who has a second factor.
 func (b *People) SignIn(ctx context.Context, username, password string, from Origin) (*Session, error) {
-	acc, way, err := b.identifyBy(ctx, username, password, from)
+	return b.SignInWithCode(ctx, api.Credentials{Username: username, Password: password}, from)
+}
+
+// SignInWithCode checks a password, then the code of a person who has a second factor, and opens a session.
+func (b *People) SignInWithCode(ctx context.Context, in api.Credentials, from Origin) (*Session, error) {
+	acc, way, err := b.identifyBy(ctx, in.Username, in.Password, from)
 	if err != nil {
 		return nil, err
 	}
-	return b.begin(acc, plainName(username), way, from)
+	factor, err := b.secondStep(ctx, acc, in.Code, from)
+	if err != nil {
+		return nil, err
+	}
+	return b.begin(acc, plainName(in.Username), way, factor, from)
 }
 
-// begin opens the session of somebody who is known. The box's own first password need not be
+// begin opens the session of somebody who is known. The box's own password, whether a first or an aged one, need not be
 // changed by whoever came in without it.
-func (b *People) begin(acc *policy.Account, name, way string, from Origin) (*Session, error) {
+func (b *People) begin(acc *policy.Account, name, way, factor string, from Origin) (*Session, error) {
 	s := &Session{User: acc.ID, Address: from.Address}
 	r, err := b.Record(acc.ID)
 	if err != nil {
 		return nil, err
 	}
-	s.MustChange = r.Open["must_change"] == true && way == wayOwn
+	rules, err := b.rulesOf(acc.Tenant)
+	if err != nil {
+		return nil, err
+	}
+	s.MustChange = way == wayOwn && (r.Open["must_change"] == true || b.aged(r, rules))
+	if s.FactorDue, err = b.factorDue(acc, rules); err != nil {
+		return nil, err
+	}
 	if err := b.Sessions.Trust(s, name, from); err != nil {
 		return nil, err
 	}
 	if err := b.Sessions.Open(s, sessionLife); err != nil {
 		return nil, err
 	}
-	entry := audit.Entry{Action: "sign_in", Result: "ok", Address: from.Address}
+	entry := audit.Entry{Action: "sign_in", Result: "ok", Address: from.Address, Details: map[string]string{}}
 	if way != wayOwn {
-		entry.Details = map[string]string{"by": way}
+		entry.Details["by"] = way
+	}
+	if factor != "" {
+		entry.Details["factor"] = factor
 	}
 	return s, b.NoteFor(s.User, entry)
 }
@@ -201,7 +222,8 @@ func (b *People) ChangePassword(ctx context.Context, s *Session, c policy.Caller
 		b.Guard.Fail(visit, time.Now())
 		return errs.ErrOldPassword
 	}
-	if !passwords.GoodPassword(new, acc.Username) || new == old {
+	places := PlaceWords(p.Name(acc.Tenant), p.Name(acc.Tenant[:min(len(acc.Tenant), countyDigits)]))
+	if !passwords.GoodPassword(new, acc.Username, places...) || new == old {
 		return errs.ErrPasswordPolicy
 	}
 	if err := b.SetPassword(ctx, acc.ID, new, false); err != nil {

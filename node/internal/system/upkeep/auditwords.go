@@ -34,6 +34,9 @@ var sentences = map[string]domain.Text{
 	"grant":           {ZH: "调整了{object}的角色", EN: "Changed the roles of {object}"},
 	"reset_password":  {ZH: "重置了{object}的密码", EN: "Reset the password of {object}"},
 	"act_as":          {ZH: "以{object}的身份执行了命令", EN: "Ran a command as {object}"},
+
+	"end_sessions":        {ZH: "让{object}在所有设备上退出", EN: "Signed {object} out on every device"},
+	"reset_second_factor": {ZH: "重置了{object}的两步验证", EN: "Reset the two-step verification of {object}"},
 }
 
 // detailWords tell the details of an entry. The key is a detail's name, or name=value where the value is a code.
@@ -70,6 +73,15 @@ var detailWords = map[string]domain.Text{
 	"sha256":           {},
 	"digest":           {},
 	"newest":           {},
+
+	"by=pin":            {ZH: "用值班 PIN", EN: "by PIN"},
+	"by=password":       {ZH: "用密码", EN: "by password"},
+	"factor=app":        {ZH: "用动态码", EN: "with a code of the app"},
+	"factor=recovery":   {ZH: "用备用码", EN: "with a recovery code"},
+	"factor_roles":      {ZH: "须两步验证：{}", EN: "two-step verification for {}"},
+	"factor_roles=none": {ZH: "不要求两步验证", EN: "two-step verification for no role"},
+	"password_days":     {ZH: "密码有效 {} 天", EN: "passwords last {} days"},
+	"password_days=0":   {ZH: "密码不限期", EN: "passwords do not age"},
 }
 
 // ownPapers are printed by code, so the catalogue has no form for them.

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { nextTick, onMounted, ref, watch } from 'vue'
+import FactorSetup from '../../shared/factor/FactorSetup.vue'
 import { lang, otherLang, t } from '../../shared/i18n'
 import { manual } from '../../shared/manual'
 import { signOut } from '../../shared/person'
@@ -9,6 +10,7 @@ import { useBell } from '../../shared/stores/bell'
 defineProps<{ over?: boolean }>()
 const {
   organisation, provider, username, password, fresh, again, code, name, pin, mode, locked, notice, busy, problem, submit, verb,
+  due, restart,
 } = useSignIn()
 const bell = useBell()
 const form = ref<HTMLFormElement>()
@@ -26,7 +28,13 @@ watch(mode, focusFirst)
     :aria-modal="over || undefined"
     :aria-label="t('sign.in')"
   >
-    <form ref="form" class="panel" @submit.prevent="submit">
+    <div v-if="mode === 'factor'" class="panel">
+      <h1>{{ t('sign.factor') }}</h1>
+      <p class="note">{{ t(due === 'codes' ? 'sign.codesDue' : 'sign.factorDue') }}</p>
+      <FactorSetup :task="due" @done="submit" @stale="restart" />
+      <p><el-button link @click="signOut">{{ t('sign.other') }}</el-button></p>
+    </div>
+    <form v-else ref="form" class="panel" @submit.prevent="submit">
       <header>
         <img src="/assets/icon.svg" alt="" width="40" height="40">
         <h1><small v-if="organisation">{{ organisation }}</small>{{ t('app.name') }}</h1>
@@ -60,6 +68,10 @@ watch(mode, focusFirst)
           />
         </label>
       </template>
+      <template v-else-if="mode === 'code'">
+        <label>{{ t('sign.second') }}<el-input v-model="code" size="large" required autocomplete="one-time-code" maxlength="32" /></label>
+        <p class="soft">{{ t('sign.secondHint') }}</p>
+      </template>
       <template v-else-if="mode === 'glass'">
         <p class="note">{{ t('sign.glassHint') }}</p>
         <label>{{ t('sign.code') }}<el-input v-model="code" size="large" required autocomplete="off" maxlength="32" /></label>
@@ -87,7 +99,7 @@ watch(mode, focusFirst)
       </el-button>
       <p class="row">
         <el-button v-if="mode === 'password'" link @click="mode = 'glass'">{{ t('sign.glass') }}</el-button>
-        <el-button v-if="mode === 'glass'" link @click="mode = 'password'">{{ t('common.back') }}</el-button>
+        <el-button v-if="mode === 'glass' || mode === 'code'" link @click="restart()">{{ t('common.back') }}</el-button>
         <el-button v-if="mode === 'pin'" link @click="mode = 'open'">{{ t('sign.byPassword') }}</el-button>
         <el-button v-if="locked" link @click="signOut">{{ t('sign.other') }}</el-button>
         <span class="grow" />
@@ -105,7 +117,7 @@ watch(mode, focusFirst)
 }
 .panel {
   display: grid; gap: 14px; width: min(380px, 92vw); padding: 28px; background: var(--card);
-  border-radius: 10px; box-shadow: 0 12px 40px rgba(0, 0, 0, .25);
+  max-height: 96vh; overflow-y: auto; border-radius: 10px; box-shadow: 0 12px 40px rgba(0, 0, 0, .25);
 }
 header { display: flex; gap: 12px; align-items: center; }
 h1 small { display: block; color: var(--soft); font-size: 15px; font-weight: 500; }

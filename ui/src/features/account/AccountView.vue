@@ -1,9 +1,10 @@
 <script setup lang="ts">
-// One's own password, and the browsers in which one is signed in.
+// One's own password and second factor, and the browsers in which one is signed in.
 import { computed, ref } from 'vue'
 import { api } from '../../shared/api'
 import { dateTime } from '../../shared/i18n'
 import { useResource, useTask } from '../../shared/resource'
+import FactorCard from './FactorCard.vue'
 import { t } from './words'
 
 const { data, problem, load } = useResource(() => api.get('/account'))
@@ -95,6 +96,7 @@ const verb = (signedIn: boolean) => t(signedIn ? 'end' : 'forget')
       <p v-if="change.problem.value" class="error" role="alert">{{ change.problem.value }}</p>
       <p><button type="submit" class="btn main" :disabled="change.busy.value">{{ t('change') }}</button></p>
     </form>
+    <FactorCard @changed="load" />
   </div>
 </template>
 

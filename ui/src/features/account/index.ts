@@ -6,7 +6,7 @@ export const pages: Page[] = [
     title: { zh: '我的账号', en: 'My account' },
     at: ['person'],
     initials: 'wdzh',
-    also: '修改密码 password pin',
+    also: '修改密码 两步验证 备用码 password pin',
     may: (session) => !session.session?.break_glass,
     phone: true,
     manual: 'administration#accounts',

@@ -17,7 +17,7 @@ const { busy, problem, run } = useTask()
 const organisation = ref(props.box.organisation)
 const revoked = ref(false)
 const typed = ref('')
-const second = reactive({ username: '', password: '' })
+const second = reactive({ username: '', password: '', code: '' })
 
 const name = computed(() => props.box.organisation_name)
 const votes = computed(() => ({ promote: 1, demote: -1 } as Partial<Record<Deed, number>>)[props.deed])
@@ -61,6 +61,10 @@ const act = () =>
           <label class="named">
             {{ t('sign.password') }}
             <el-input v-model="second.password" type="password" autocomplete="new-password" maxlength="128" />
+          </label>
+          <label class="named">
+            {{ t('sign.secondIfAny') }}
+            <el-input v-model="second.code" autocomplete="off" maxlength="32" />
           </label>
         </fieldset>
       </template>

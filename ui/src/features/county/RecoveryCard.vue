@@ -6,9 +6,9 @@ import type { County } from '../../shared/types'
 import { t } from './words'
 
 defineProps<{ county: County; mayMake: boolean; busy: boolean; problem?: string }>()
-const emit = defineEmits<{ make: [countersign?: { username: string; password: string }] }>()
+const emit = defineEmits<{ make: [countersign?: { username: string; password: string; code: string }] }>()
 const renewing = ref(false)
-const second = reactive({ username: '', password: '' })
+const second = reactive({ username: '', password: '', code: '' })
 </script>
 
 <template>
@@ -28,6 +28,8 @@ const second = reactive({ username: '', password: '' })
           <input id="second-name" v-model="second.username" autocomplete="off" maxlength="64" required>
           <label for="second-password">{{ t('recovery.password') }}</label>
           <input id="second-password" v-model="second.password" type="password" autocomplete="new-password" maxlength="128" required>
+          <label for="second-code">{{ t('sign.secondIfAny') }}</label>
+          <input id="second-code" v-model="second.code" autocomplete="off" maxlength="32">
           <p><button type="submit" class="btn main" :disabled="busy">{{ t('recovery.renew') }}</button></p>
         </form>
       </template>

@@ -17,12 +17,18 @@ import AccountDialog from './AccountDialog.vue'
 import SignInSlip from './SignInSlip.vue'
 import { t } from './words'
 
-type Deed = 'password' | 'unlock'
+const outcomes = {
+  password: 'colleague.saved',
+  unlock: 'colleague.unlocked',
+  'sign-out': 'colleague.signedOut',
+  'reset-second-factor': 'colleague.factorReset',
+} as const
 const session = useSession()
 const { data, problem, trace, load } = useResource(() => api.get('/accounts'))
 const { busy, problem: refused, run } = useTask()
 const editing = ref<Account | 'new' | null>(null)
 const asking = ref<{ account: Account; deed: 'password' | 'disable' } | null>(null)
+const signIns = ref<Account | null>(null)
 /** Slips stay until they are closed, because their password cannot be shown again. Only the newest is in view. */
 const slips = ref<Account[]>([])
 const said = ref('')
@@ -50,10 +56,10 @@ async function saved(a: Account, text = t('colleague.saved', { name: a.name })) 
   if (a.initial_password) slips.value = [a, ...slips.value.filter((slip) => slip.id !== a.id)]
   await load()
 }
-const manage = (a: Account, deed: Deed) => run(async () => {
-  asking.value = null
+const manage = (a: Account, deed: keyof typeof outcomes) => run(async () => {
+  asking.value = signIns.value = null
   const after = await api.post(`/accounts/{id}/${deed}`, { path: { id: a.id } })
-  await saved(after, deed === 'unlock' ? t('colleague.unlocked', { name: a.name }) : undefined)
+  await saved(after, t(outcomes[deed], { name: a.name }))
 })
 const disable = (id: string, cause: boolean) => run(async () => {
   asking.value = null
@@ -99,6 +105,7 @@ const enable = (id: string) => run(async () => saved(await api.post('/accounts/{
         <template #state="{ row }">
           <span v-if="row.status === 'active'" class="green">✓ {{ t('admin.active') }}</span>
           <span v-else class="red">× {{ t('admin.disabled') }}</span>
+          <p v-if="row.second_factor" class="soft small">{{ t('colleague.factor') }}</p>
         </template>
         <template #do="{ row }">
           <span class="row deeds">
@@ -107,6 +114,7 @@ const enable = (id: string) => run(async () => saved(await api.post('/accounts/{
             <template v-if="row.status === 'active' && row.id !== session.session?.user.id">
               <button type="button" class="btn small" @click="asking = { account: row, deed: 'password' }">{{ t('admin.reset') }}</button>
               <button type="button" class="btn small" :disabled="busy" @click="manage(row, 'unlock')">{{ t('admin.unlock') }}</button>
+              <button type="button" class="btn small" @click="signIns = row">{{ t('colleague.more') }}</button>
               <button type="button" class="btn small danger" @click="asking = { account: row, deed: 'disable' }">
                 {{ t('admin.disable') }}
               </button>
@@ -128,6 +136,18 @@ const enable = (id: string) => run(async () => saved(await api.post('/accounts/{
     </section>
   </div>
   <AccountDialog v-if="editing" :account="editing === 'new' ? null : editing" @done="saved" @close="editing = null" />
+  <ModalDialog v-if="signIns" :title="t('colleague.moreOf', { name: signIns.name })" @close="signIns = null">
+    <div class="stack">
+      <p>{{ t('colleague.signOutHint') }}</p>
+      <p><button type="button" class="btn" @click="manage(signIns, 'sign-out')">{{ t('colleague.signOut') }}</button></p>
+      <template v-if="signIns.second_factor">
+        <p>{{ t('colleague.resetFactorHint') }}</p>
+        <p>
+          <button type="button" class="btn danger" @click="manage(signIns, 'reset-second-factor')">{{ t('colleague.resetFactor') }}</button>
+        </p>
+      </template>
+    </div>
+  </ModalDialog>
   <ModalDialog v-if="asking" :title="t(asking.deed === 'password' ? 'admin.reset' : 'admin.disable')" @close="asking = null">
     <p>{{ t(asking.deed === 'password' ? 'admin.resetAsk' : 'admin.disableAsk', { name: asking.account.name }) }}</p>
     <template #footer>

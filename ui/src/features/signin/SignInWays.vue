@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// The provider and the directory that may say who somebody is.
+// The rules for signing in, and the provider and the directory that may say who somebody is.
 import { ref, watch } from 'vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
@@ -8,6 +8,7 @@ import CountySetting from '../../shared/admin/CountySetting.vue'
 import { useResource, useTask } from '../../shared/resource'
 import TextField from '../../forms/TextField.vue'
 import DirectoryTrial from './DirectoryTrial.vue'
+import SignInRules from './SignInRules.vue'
 import { t } from './words'
 
 const ways = ref<Answer<'/sign-in', 'get'>>({})
@@ -41,9 +42,11 @@ const save = () => run(async () => {
 </script>
 
 <template>
-  <PageHead :hint="t('waysHint')" />
+  <PageHead :hint="t('pageHint')" />
+  <SignInRules />
   <div v-if="!read" class="card"><LoadState :problem="unread" :trace="trace" @retry="load" /></div>
   <form v-else class="card pile" @submit.prevent="save" @input="edited">
+    <p class="soft">{{ t('waysHint') }}</p>
     <CountySetting of="/sign-in" :after="ways" />
     <h2>OpenID Connect</h2>
     <div class="across">

@@ -6,9 +6,9 @@ export const pages: Page[] = [
     title: { zh: '登录方式', en: 'Ways to sign in' },
     at: ['signIn'],
     initials: 'dlfs',
-    also: '统一登录',
+    also: '统一登录 两步验证 密码有效期',
     may: (session) => session.has('security_admin'),
-    manual: 'systems#signing-in-by-another-server',
+    manual: 'sign-in#rules-for-signing-in',
     view: () => import('./SignInWays.vue'),
   },
 ]

@@ -1,6 +1,15 @@
 import { dictionary } from '../../shared/i18n'
 
 export const t = dictionary({
+  pageHint: { zh: '两步验证、密码有效期和统一登录。', en: 'Two-step verification, password ageing, and signing in by another server.' },
+  factorRoles: { zh: '须使用两步验证的角色', en: 'Roles that need two-step verification' },
+  factorHint: {
+    zh: '这些人下次登录时用手机验证器设置，此后凭密码和动态码登录。断网时照常可用。',
+    en: 'These people set up an authenticator app at their next sign-in, and then need its code too. It works with the line cut.',
+  },
+  passwordDays: { zh: '密码有效期（30 到 730 天，不填则不限期）', en: 'Days that a password lasts (30 to 730; empty for no limit)' },
+  saveRules: { zh: '保存登录规则', en: 'Save the rules' },
+  rulesSaved: { zh: '从每个人下次登录起生效', en: 'They apply from each person\'s next sign-in' },
   waysHint: {
     zh: '别的服务器证明是谁，本机的同名账号决定能做什么。本机密码照常可用；三位管理员只能用本机密码。',
     en: 'Another server says who somebody is; the account of that name here says what they may do. Administrators use own passwords.',

@@ -192,6 +192,11 @@ export const t = dictionary({
   },
   'restored.keys': { zh: '外部系统的密钥', en: 'Keys of other systems' },
   'restored.keys.todo': { zh: '此后吊销或换发过的，请在“外部系统”再办一次。', en: 'Revoke or renew again those that were revoked or renewed since then.' },
+  'restored.second_factors': { zh: '两步验证', en: 'Two-step verification' },
+  'restored.second_factors.todo': {
+    zh: '这些人下次登录时会领到新的备用码。此后换过或丢过手机的，请安全管理员重置两步验证。',
+    en: 'These people get new recovery codes at their next sign-in. Reset those who have changed or lost their phone since then.',
+  },
   'restored.displays': { zh: '大屏', en: 'Displays' },
   'restored.displays.todo': { zh: '此后移除过的，请再移除一次。', en: 'Remove again those that were removed since then.' },
   'restored.erased': { zh: '已清除的事项', en: 'Erased matters' },

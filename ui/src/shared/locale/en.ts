@@ -74,7 +74,17 @@ const en: Record<keyof typeof zh, string> = {
     'Sign in with a one-time code of the emergency sheet: duty officer for two hours. The three administrators are alarmed.',
   'sign.code': 'Emergency code',
   'sign.name': 'Name',
-  'sign.mustChange': 'Choose a new password: at least 8 characters, of two kinds among letters, digits and symbols, without the user name.',
+  'sign.mustChange':
+    'Your password is a first one, or has expired. Choose one of at least 8 characters that is not common and does not contain ' +
+    'your user name. Several unrelated words make a good one.',
+  'sign.second': 'App code or recovery code',
+  'sign.secondHint':
+    'Enter the six digits from your authenticator app. Without your phone, use a recovery code. If you have lost both, ask the ' +
+    'security administrator for a reset.',
+  'sign.secondIfAny': 'App code or recovery code (with two-step verification)',
+  'sign.factor': 'Two-step verification',
+  'sign.factorDue': 'Your role requires two-step verification. Set it up to go on.',
+  'sign.codesDue': 'Your recovery codes are used up, or the box was restored from a backup. Save these new ones.',
   'sign.new': 'New password',
   'sign.again': 'Once more',
   'sign.change': 'Change and enter',
@@ -393,7 +403,7 @@ const en: Record<keyof typeof zh, string> = {
   'setup.known': 'The imported list has {n} townships and counties. Type a name, its initials or code.',
   'setup.near': 'Agrees with the clock of this PC',
   'setup.next': 'Next',
-  'setup.passwordHint': 'At least 8 characters, of two kinds among letters, digits and symbols, without the user name.',
+  'setup.passwordHint': 'At least 8 characters, not a common password, and without the user name. Several unrelated words make a good one.',
   'setup.pcTime': 'Time of this PC',
   'setup.sealed': 'Sealed by (two signatures):',
   'setup.source': 'Source of time',

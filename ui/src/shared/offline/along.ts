@@ -37,7 +37,7 @@ export async function takeOut() {
     setServerTime(boxTime())
   } else forget(() => true)
   watch(() => session.session, (s) => {
-    if (!s?.seal || s.must_change_password) return
+    if (!s?.seal || s.must_change_password || s.second_factor_due) return
     heardTime(s.box.server_time)
     void remember('session', s)
   }, { flush: 'post' })
