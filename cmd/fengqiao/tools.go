@@ -244,7 +244,7 @@ func importUndo() *cobra.Command {
 
 func exportCommand() *cobra.Command {
 	var dir, kind, to, reason string
-	var book bool
+	var book, withoutAccusations bool
 	c := &cobra.Command{
 		Use:   "export",
 		Short: "导出全部清单，可再导入 / export every list, full values, to be imported again",
@@ -254,10 +254,11 @@ func exportCommand() *cobra.Command {
 				fmt.Fprintln(c.ErrOrStderr(), "没有写明原因，审计中将留空；请用 --reason 写明 / no reason given, the audit will lack it: use --reason")
 			}
 			return throughDoor(c, dir, func(door *control.Client) error {
+				what := control.Export{List: kind, Reason: reason, WithoutAccusations: withoutAccusations}
 				if kind != "" {
-					return exportOne(c, door, control.Export{List: kind, Reason: reason}, to)
+					return exportOne(c, door, what, to)
 				}
-				return exportAll(c, door, to, reason, book)
+				return exportAll(c, door, what, to, book)
 			})
 		},
 	}
@@ -266,6 +267,8 @@ func exportCommand() *cobra.Command {
 		StringVar(&kind, "kind", "", "只导一种清单：divisions、stations、committees、people、rosters、event、mediation 等 / "+
 			"one list: divisions, stations, committees, people, rosters, event, mediation, …")
 	c.Flags().StringVar(&reason, "reason", "", "导出原因，记入审计 / why it is exported, for the audit")
+	c.Flags().BoolVar(&withoutAccusations, "without-accusations", false, "不导出检举控告，其中有检举人的姓名和电话 / "+
+		"leave out accusations, which hold their informers' names and telephones")
 	c.Flags().
 		StringVar(&to, "to", "", "全部导出时写新目录；与 --kind 合用时写文件：.csv 供程序用，.xlsx 供人用 / "+
 			"new directory for everything; with --kind a file, .csv for programs or .xlsx for people")
@@ -280,7 +283,7 @@ func exportCommand() *cobra.Command {
 
 // exportAll writes every list into a new directory, numbered in the order
 // in which an empty box takes them.
-func exportAll(c *cobra.Command, door *control.Client, to, reason string, book bool) error {
+func exportAll(c *cobra.Command, door *control.Client, what control.Export, to string, book bool) error {
 	var lists []string
 	if err := door.Call(c.Context(), "exports", nil, nil, &lists); err != nil {
 		return err
@@ -293,8 +296,8 @@ func exportAll(c *cobra.Command, door *control.Client, to, reason string, book b
 		format = "xlsx"
 	}
 	for i, list := range lists {
-		if err := exportOne(c, door, control.Export{List: list, Reason: reason}, filepath.Join(to, exportName(i, list,
-			format))); err != nil {
+		what.List = list
+		if err := exportOne(c, door, what, filepath.Join(to, exportName(i, list, format))); err != nil {
 			return err
 		}
 	}
@@ -312,11 +315,26 @@ func exportOne(c *cobra.Command, door *control.Client, what control.Export, to s
 		return fmt.Errorf("%s 已经存在，不覆盖 / exists and is not overwritten", to)
 	}
 	what.Format = strings.TrimPrefix(filepath.Ext(to), ".")
+	// A running box of an earlier release does not know this call, and cannot leave accusations out.
+	var accusations int
+	uncounted := door.Call(c.Context(), "count-accusations", control.Name{Name: what.List}, nil, &accusations)
+	if uncounted != nil && what.WithoutAccusations {
+		return uncounted
+	}
 	err := backup.Save(to, func(w io.Writer) error { return door.Fetch(c.Context(), "export", what, w) })
 	if err != nil {
 		return err
 	}
 	fmt.Fprintf(c.OutOrStdout(), "已导出 / exported: %s\n", to)
+	switch {
+	case uncounted != nil:
+		fmt.Fprintf(c.ErrOrStderr(), "%s：其中可能有检举控告 / it may hold accusations: %v\n", what.List, uncounted)
+	case accusations > 0 && what.WithoutAccusations:
+		fmt.Fprintf(c.ErrOrStderr(), "%s：另有 %d 件检举控告没有导出 / accusations left out: %[2]d\n", what.List, accusations)
+	case accusations > 0:
+		fmt.Fprintf(c.ErrOrStderr(), "%s：其中有 %d 件检举控告，交给他人的文件请加 --without-accusations 导出 / "+
+			"accusations included: %[2]d; use --without-accusations for a file that others get\n", what.List, accusations)
+	}
 	return nil
 }
 

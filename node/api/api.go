@@ -594,6 +594,8 @@ type Erasing struct {
 	MayAgree bool   `json:"may_agree"` // the reader, by taking the step erase
 	MayStop  bool   `json:"may_stop"`
 	Why      string `json:"why,omitempty"` // what keeps the reader from agreeing
+	// Expired says that it is a matter whose retention is over, and so stands in the yearly review.
+	Expired bool `json:"expired,omitempty"`
 }
 
 // ErasingRow is a record that somebody wants erased, as lists show it.

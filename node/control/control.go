@@ -144,7 +144,7 @@ func Handler(o Options) http.Handler {
 	mux := http.NewServeMux()
 	for name, f := range map[string]func(*call) (any, error){
 		"divisions": t.divisions, "map": t.baseMap, "import": t.importList, "undo-import": t.undoImport, "move-add": t.addToMove,
-		"move-files": t.addMoveFiles, "move-in": t.moveIn, "exports": t.exports,
+		"move-files": t.addMoveFiles, "move-in": t.moveIn, "exports": t.exports, "count-accusations": t.countAccusations,
 		"search": t.search, "index-status": t.indexStatus, "index-check": t.indexCheck, "index-rebuild": t.indexRebuild,
 		"reset-password": t.resetPassword, "unlock": t.unlock, "setup-code": t.setupCode, "new-sheet": t.newSheet,
 		"reset-second-factor": t.resetSecondFactor,

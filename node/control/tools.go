@@ -54,6 +54,8 @@ type Search struct{ User, Text string }
 type Export struct {
 	List, Format string
 	Reason       string `json:",omitempty"`
+	// WithoutAccusations leaves them out. A program that does not know this field gets the whole list, as it always did.
+	WithoutAccusations bool `json:",omitempty"`
 }
 
 func (t tools) caller(user string) (service.Caller, error) {
@@ -242,12 +244,24 @@ func (t tools) undoImport(c *call) (any, error) {
 
 func (t tools) exports(*call) (any, error) { return t.o.Box.Exports(), nil }
 
+func (t tools) countAccusations(c *call) (any, error) {
+	var in Name
+	if _, err := c.read(&in); err != nil {
+		return nil, err
+	}
+	return t.o.Box.CountAccusations(in.Name)
+}
+
 func (t tools) export(c *call, w io.Writer) error {
 	var in Export
 	if err := json.Unmarshal(c.args, &in); err != nil {
 		return err
 	}
-	table, err := t.o.Box.ExportFor(c.ctx, in.List, in.Reason)
+	export := t.o.Box.ExportFor
+	if in.WithoutAccusations {
+		export = t.o.Box.ExportWithoutAccusations
+	}
+	table, err := export(c.ctx, in.List, in.Reason)
 	if err != nil {
 		return err
 	}

@@ -96,6 +96,22 @@ func SightOf(rules Rules, s Subject, def *Definition, r *Record) Sight {
 	return best
 }
 
+// WidestSight is the most that a role can see of any record of a kind. It describes rights and decides nothing.
+func WidestSight(def *Definition, role string) Sight {
+	if def.Family == FamilyRegister {
+		return sightOfEntry(role, def, &Record{}, tie{home: true})
+	}
+	rules := sightRules[def.Family][role]
+	if def.ID == kindIncident {
+		rules = slices.Concat(rules, sightRules[familyResponse][role])
+	}
+	best := SightNone
+	for _, rule := range rules {
+		best = max(best, rule.sight)
+	}
+	return best
+}
+
 func sightOf(rules Rules, user envelope.RecordID, g Grant, def *Definition, r *Record) Sight {
 	if g.Role == RoleBox || g.Role == RoleTechnician {
 		return SightNone

@@ -185,6 +185,13 @@ func (d doorway) handoff() {
 	var made struct{ ID, State string }
 	d.clients[justice].want(201, "POST", "/handoffs?record="+id, to, &made)
 	d.clients["mediator2"].want(404, "GET", "/handoffs/"+made.ID+"/package", nil, nil)
+	password := values{"password": "Feng-qiao#2026"}
+	d.clients["mediator2"].want(404, "POST", "/handoffs/"+made.ID+"/package", password, nil)
+	d.clients[justice].want(422, "POST", "/handoffs/"+made.ID+"/package", values{"password": "short"}, nil)
+	if status, file := d.clients[justice].do("POST", "/handoffs/"+made.ID+"/package", password); status != 200 ||
+		!bytes.HasPrefix(file, []byte("PK")) || bytes.Contains(file, []byte("SHA256SUMS")) {
+		d.Errorf("with a password: %d %.100q", status, file)
+	}
 	_, file := d.clients[justice].do("GET", "/handoffs/"+made.ID+"/package", nil)
 	archive, err := zip.NewReader(bytes.NewReader(file), int64(len(file)))
 	if err != nil {

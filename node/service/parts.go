@@ -30,9 +30,11 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/feature/papers"
 	"github.com/fengqiao/fengqiao/node/internal/feature/petitions"
 	"github.com/fengqiao/fengqiao/node/internal/feature/pictures"
+	"github.com/fengqiao/fengqiao/node/internal/feature/processing"
 	"github.com/fengqiao/fengqiao/node/internal/feature/registers"
 	"github.com/fengqiao/fengqiao/node/internal/feature/reports"
 	"github.com/fengqiao/fengqiao/node/internal/feature/responses"
+	"github.com/fengqiao/fengqiao/node/internal/feature/retention"
 	"github.com/fengqiao/fengqiao/node/internal/feature/rewards"
 	"github.com/fengqiao/fengqiao/node/internal/feature/sensors"
 	"github.com/fengqiao/fengqiao/node/internal/feature/sharing"
@@ -142,6 +144,8 @@ func newBox(o Options) *Box {
 	assessment.New(a, reg)
 	rewards.New(a, reg)
 	pictures.New(a, reg)
+	retention.New(a, reg)
+	processing.New(a, reg)
 	rounds.Register(reg)
 	b.features.fieldwork = fieldwork.New(a, reg)
 

@@ -27,7 +27,7 @@ func (b *Box) RefuseTrial() error {
 var trialJobs = []string{
 	"archive.digests", "archive.give", "callouts.advance", "conversation.mentions", "conversion.follow", "disk.reserve",
 	"dossiers.read", "evacuation.follow", "integrations.log", "journal.archive", "petitions.reviews", "proposals.learn", "registers.cache",
-	"responses.migrate", "scans.notice", "scans.read", "search.extract", "tickets.alarms", "wall.figures",
+	"responses.migrate", "retention.look", "scans.notice", "scans.read", "search.extract", "tickets.alarms", "wall.figures",
 }
 
 // confineTrial takes the other jobs from a trial copy before they start.

@@ -18,7 +18,7 @@ import { patience, until } from './kit.mjs'
 // The longest come first, so that the workers finish at about the same time.
 const allWalks = [
   'wall', 'look', 'desk', 'disputes', 'county', 'field', 'night', 'browsers', 'duty', 'outbox',
-  'registers', 'admin', 'window', 'outside', 'door', 'traces', 'setup', 'examples', 'erase', 'figures', 'report', 'film',
+  'registers', 'admin', 'window', 'outside', 'door', 'traces', 'setup', 'examples', 'erase', 'exports', 'figures', 'report', 'film',
   'signin', 'inbox', 'menu', 'list', 'conversation', 'dispatch', 'staff', 'tickets', 'manual',
   'citizens', 'weather', 'conversion', 'settle', 'knowledge', 'papers',
 ]

@@ -41,6 +41,9 @@ tables:
       - {code: import_calendar, zh: 导入工作日历, en: Calendar imported}
       - {code: adopt_definition, zh: 启用事项种类, en: Kind adopted}
       - {code: export, zh: 导出, en: Export}
+      - {code: export_asked, zh: 申请导出完整信息, en: Asked to export full values}
+      - {code: export_agreed, zh: 同意导出完整信息, en: Agreed to an export of full values}
+      - {code: export_refused, zh: 不同意导出完整信息, en: Refused an export of full values}
       - {code: backup, zh: 备份, en: Backup}
       - {code: backup_gone, zh: 备份已清除, en: Backup destroyed}
       - {code: backup_copy, zh: 下载乡镇的备份, en: Backup of a township downloaded}

@@ -144,3 +144,4 @@ tables:
       - {code: joined, zh: 已转入原件, en: Added to its matter}
       - {code: on_wall, zh: 上墙, en: Shown on the wall}
       - {code: off_wall, zh: 撤下大屏, en: Taken off the wall}
+      - {code: retention_kept, zh: 鉴定后继续保存, en: Kept after the review}

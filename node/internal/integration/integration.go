@@ -52,6 +52,7 @@ func New(a *app.App, reg *app.Registry) *Service {
 	reg.OnCommit(b.carried)
 	reg.Health(b.check)
 	reg.Revivable("keys", b.keysBefore)
+	reg.Receivers(b.receivers)
 	reg.Job(jobs.Job{Name: "integrations.log", Every: 5 * time.Second, Run: b.keepUses})
 	b.registerGate(reg)
 	return b

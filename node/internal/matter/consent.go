@@ -196,20 +196,15 @@ func (b *Matters) GuardConsent(c policy.Caller, def *domain.Definition, r *domai
 		wrong.Add("step", "agreed_already", "已有两人同意，正在等待七日", "Two people agreed already; the week is running.")
 	case asked.Asked != nil && asked.Asked.Actor.User == c.User:
 		wrong.Add("step", "second_person", "您已提请，须由另一人同意", "You asked for it. Another person has to agree.")
-	case asked.Asked == nil && reason == "retention":
+	case asked.Asked == nil && reason == records.ReasonRetention:
 		b.guardRetention(def, r, &wrong)
 	}
 	return wrong.OrNil()
 }
 
-// guardRetention: a retention counts from the year after the matter was closed.
-func (b *Matters) guardRetention(def *domain.Definition, r *domain.Record, wrong *errs.InputError) {
-	period := r.Text("retention")
-	if period == "permanent" {
-		wrong.Add("reason", "permanent", "保管期限为永久，不会期满", "It is kept for good; its retention never ends.")
-		return
-	}
-	years, err := strconv.Atoi(strings.TrimPrefix(period, "y"))
+// RetentionOf returns the year in which a matter was closed, and for how many years after that one it is kept.
+func RetentionOf(def *domain.Definition, r *domain.Record) (closedIn, years int) {
+	years, err := strconv.Atoi(strings.TrimPrefix(r.Text("retention"), "y"))
 	if err != nil {
 		years = keptAtLeast
 	}
@@ -217,9 +212,22 @@ func (b *Matters) guardRetention(def *domain.Definition, r *domain.Record, wrong
 	if closed == 0 {
 		closed = r.CreatedAt
 	}
-	now, _ := b.Clock.Now()
-	ends := time.UnixMilli(closed).In(records.Local).Year() + 1 + years
-	if time.UnixMilli(now).In(records.Local).Year() < ends {
+	return time.UnixMilli(closed).In(records.Local).Year(), years
+}
+
+// RetentionEnds returns the year on whose first day the retention of a closed matter is over. Limited is false if it is kept for good.
+func RetentionEnds(def *domain.Definition, r *domain.Record) (year int, limited bool) {
+	closedIn, years := RetentionOf(def, r)
+	return closedIn + 1 + years, r.Text("retention") != "permanent"
+}
+
+func (b *Matters) guardRetention(def *domain.Definition, r *domain.Record, wrong *errs.InputError) {
+	ends, limited := RetentionEnds(def, r)
+	if !limited {
+		wrong.Add("reason", "permanent", "保管期限为永久，不会期满", "It is kept for good; its retention never ends.")
+		return
+	}
+	if now, _ := b.Clock.Now(); time.UnixMilli(now).In(records.Local).Year() < ends {
 		day := strconv.Itoa(ends) + "-01-01"
 		wrong.Add("reason", "kept", "保管期限到 "+day+" 才满", "Its retention ends on "+day+".")
 	}

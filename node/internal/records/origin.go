@@ -31,7 +31,11 @@ const (
 	MarkJoined        = "joined" // on an addition that came before its matter: that matter has it now
 	MarkOnWall        = "on_wall"
 	MarkOffWall       = "off_wall"
+	MarkKept          = "retention_kept" // the matter was struck from this year's proposal to erase
 )
+
+// ReasonRetention is the reason to erase a matter whose retention period is over.
+const ReasonRetention = "retention"
 
 // MarkOf returns the mark of an entry, or "" if it has none.
 func MarkOf(e domain.Entry) string {

@@ -9,12 +9,14 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/seal"
 )
 
-// mostErasing bounds what one reader is told at once.
+// mostErasing bounds what one reader is told at once. Matters past their retention come in numbers, so they are
+// counted apart and crowd out no other request.
 const mostErasing = 100
 
 func (v *Viewer) erasingTitle(what string) string {
@@ -49,6 +51,7 @@ func (v *Viewer) erasing(f lookup.Found, c records.Consent) (*api.Erasing, error
 			out.Note = domain.MaskText(text)
 		}
 	}
+	out.Expired = expired(f.Def, c)
 	if c.Agreed != nil {
 		out.AgreedBy, out.AgreedAt, out.Until = v.ActorName(c.Agreed.Actor), c.Agreed.At, v.Box.ErasingUntil(c)
 	}
@@ -66,6 +69,19 @@ func (v *Viewer) erasing(f lookup.Found, c records.Consent) (*api.Erasing, error
 	}
 	return out, nil
 }
+
+// expired reports whether a request to erase belongs to the yearly review of retention.
+func expired(def *domain.Definition, c records.Consent) bool {
+	return policy.IsMatter(def) && c.Asked.Inputs["reason"] == records.ReasonRetention
+}
+
+// ErasingOf says what the erasing of a record waits for, and is nil where nobody wants it.
+func ErasingOf(v *Viewer, f lookup.Found) (*api.Erasing, error) {
+	return v.erasing(f, matter.ConsentOn(v.Policy, f.Def, f.Record))
+}
+
+// KeepsFromErasing says why a viewer who has the right may not ask for a record to be erased, or "" if they may.
+func KeepsFromErasing(v *Viewer, f lookup.Found) string { return v.keepsFromErasing(f.Def, f.Record) }
 
 // keepsFromErasing says why the viewer may not ask for a record to be erased,
 // or agree to it, "" when they may.
@@ -89,8 +105,9 @@ func (b *Views) Erasings(c policy.Caller) (api.ErasingList, error) {
 	if err := b.Listed(); err != nil {
 		return out, err
 	}
+	listed := map[bool]int{}
 	err := b.EachErasing(v.Policy, records.KeyOf("e"), func(def *domain.Definition, r *domain.Record, said records.Consent) error {
-		if len(out.Items) == mostErasing {
+		if listed[expired(def, said)] == mostErasing {
 			return nil
 		}
 		if hears, err := v.hearsOfErasing(def, r, said); err != nil || !hears {
@@ -109,6 +126,7 @@ func (b *Views) Erasings(c policy.Caller) (api.ErasingList, error) {
 		}
 		erasing, err := v.erasing(f, said)
 		if err == nil {
+			listed[erasing.Expired]++
 			out.Items = append(out.Items, api.ErasingRow{Record: row, Erasing: *erasing})
 		}
 		return err

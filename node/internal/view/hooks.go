@@ -21,6 +21,7 @@ type Hooks struct {
 	ReadsArchive func(*Viewer) (bool, error)
 	Inbox        []InboxSource
 	Revivable    []Revivable
+	Receivers    []func(tenant string) ([]Receiver, error)
 	LikelyUnit   func(context.Context, *Viewer, lookup.Found) (Proposed, error)
 }
 

@@ -14,6 +14,11 @@ import (
 
 // Workbook makes the file of an exported list. The lines above the table name the list, who exported it and when.
 func (v *Viewer) Workbook(title string, columns []domain.Text, rows [][]sheet.Cell) (route.File, error) {
+	return v.WorkbookSaying(title, v.Say("个人信息已脱敏", "Personal data is masked."), columns, rows)
+}
+
+// WorkbookSaying is Workbook with another note about the personal data in it.
+func (v *Viewer) WorkbookSaying(title, note string, columns []domain.Text, rows [][]sheet.Cell) (route.File, error) {
 	title = strings.Map(func(r rune) rune {
 		if !unicode.IsPrint(r) || strings.ContainsRune(`/\:*?"<>|`, r) { // The title also names the file.
 			return '-'
@@ -22,8 +27,8 @@ func (v *Viewer) Workbook(title string, columns []domain.Text, rows [][]sheet.Ce
 	}, title)
 	who, when := v.AccountName(v.Caller.User.String()), records.ClockTime(v.Now)
 	book := sheet.Book{Sheet: v.Say("清单", "List"), Above: []string{title, v.Say(
-		fmt.Sprintf("共 %d 条　%s 于 %s 导出　个人信息已脱敏", len(rows), who, when),
-		fmt.Sprintf("%d rows, exported by %s on %s. Personal data is masked.", len(rows), who, when),
+		fmt.Sprintf("共 %d 条　%s 于 %s 导出　%s", len(rows), who, when, note),
+		fmt.Sprintf("%d rows, exported by %s on %s. %s", len(rows), who, when, note),
 	)}}
 	for _, column := range columns {
 		book.Header = append(book.Header, column.In(v.Lang))

@@ -1,8 +1,9 @@
 <script setup lang="ts">
-// What a row shows in place of a page: whom to call, a request for erasure, or a feature's own content.
+// What a row shows in place of a page: whom to call, a request for erasure or for an export, or a feature's own content.
 import FeatureSlot from '../kit/FeatureSlot.vue'
 import ModalDialog from '../kit/ModalDialog.vue'
 import ErasureRequest from './ErasureRequest.vue'
+import ExportRequest from './ExportRequest.vue'
 import { nameOf, type InboxRow } from './rows'
 import { slots } from './slots'
 
@@ -16,6 +17,7 @@ const emit = defineEmits<{ close: [] }>()
       <span class="grow">{{ c.name }}</span> <a class="num" :href="`tel:${c.phone}`">{{ c.phone }}</a>
     </p>
     <ErasureRequest v-if="row.source === 'erasures' && row.record" :id="row.record.id" />
+    <ExportRequest v-if="row.source === 'exports'" :id="row.key.split('/')[1]" :stamp="row.stamp" />
     <FeatureSlot at="dialog" :slots="slots" :context="{ row, close: () => emit('close') }" />
   </ModalDialog>
 </template>

@@ -2517,7 +2517,11 @@ export interface paths {
          */
         get: operations["getHandoffPackage"];
         put?: never;
-        post?: never;
+        /**
+         * The same inside an AES-256 ZIP with a password, which is not kept
+         * @description The same inside an AES-256 ZIP with a password, which is not kept. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        post: operations["getEncryptedHandoffPackage"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2822,6 +2826,90 @@ export interface paths {
          * @description A list of at most 10,000 matters as a workbook, masked and audited. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
          */
         post: operations["exportList"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/lists/full-exports": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Ask for a list with full values, which a second person has to agree to
+         * @description Ask for a list with full values, which a second person has to agree to. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        post: operations["askForFullExport"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/lists/full-exports/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * A request of one's own, or one to decide on
+         * @description A request of one's own, or one to decide on. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        get: operations["getFullExport"];
+        put?: never;
+        post?: never;
+        /**
+         * Withdraw one's own request, or say that it is no longer needed
+         * @description Withdraw one's own request, or say that it is no longer needed. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        delete: operations["endFullExport"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/lists/full-exports/{id}/decision": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Agree to somebody else's request, or refuse it
+         * @description Agree to somebody else's request, or refuse it. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        post: operations["decideFullExport"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/lists/full-exports/{id}/file": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The workbook, for the person who asked, within a day of the agreement; audited
+         * @description The workbook, for the person who asked, within a day of the agreement; audited. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        get: operations["getFullExportFile"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -3328,6 +3416,26 @@ export interface paths {
          * @description How townships settled disputes of one type: figures alone. For county_officer, leader, justice_officer.
          */
         get: operations["comparePractice"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/processing/paper": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The register of processing: personal data by kind, with purpose, readers, retention and receivers
+         * @description The register of processing: personal data by kind, with purpose, readers, retention and receivers. For leader, system_admin, security_admin, audit_admin.
+         */
+        get: operations["printProcessingRegister"];
         put?: never;
         post?: never;
         delete?: never;
@@ -4247,6 +4355,50 @@ export interface paths {
          * @description Say that all of it was looked at, which ends the notice. For system_admin.
          */
         delete: operations["finishRestoreReview"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/retention": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * This year's matters whose retention is over, as far as the caller decides on them
+         * @description This year's matters whose retention is over, as far as the caller decides on them. For audit_admin, grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        get: operations["getRetentionProposal"];
+        put?: never;
+        /**
+         * Keep matters of the proposal for this year, ask for them to be erased, or agree to that
+         * @description Keep matters of the proposal for this year, ask for them to be erased, or agree to that. For audit_admin, grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        post: operations["decideRetention"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/retention/paper": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The appraisal list on paper, without titles and accusations
+         * @description The appraisal list on paper, without titles and accusations. For audit_admin, grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        get: operations["printRetentionProposal"];
+        put?: never;
+        post?: never;
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -6812,6 +6964,7 @@ export interface components {
             agreed_by?: string;
             asked_at: number;
             asked_by: string;
+            expired?: boolean;
             may_agree: boolean;
             may_stop: boolean;
             note?: string;
@@ -7055,6 +7208,30 @@ export interface components {
             version: number;
             yaml: string;
         };
+        FullExport: {
+            accusations?: string[];
+            asked_at: number;
+            asked_by: string;
+            content: string;
+            decided_by?: string;
+            id: string;
+            left_out?: number;
+            mine: boolean;
+            reason: string;
+            rows: number;
+            /** @enum {string} */
+            state: "waiting" | "agreed" | "refused";
+            title: string;
+            until: number;
+        };
+        FullExportDecision: {
+            agree: boolean;
+        };
+        FullExportInput: {
+            accusations?: boolean;
+            list: components["schemas"]["ListExportInput"];
+            reason: string;
+        };
         Gateway: {
             from?: string;
             group?: components["schemas"]["GatewayProvider"];
@@ -7140,6 +7317,9 @@ export interface components {
         HandoffList: {
             items: components["schemas"]["Handoff"][];
             may: boolean;
+        };
+        HandoffPassword: {
+            password: string;
         };
         HandoffReceipt: {
             digest?: string;
@@ -8478,6 +8658,40 @@ export interface components {
             open: boolean;
             revived: components["schemas"]["RevivedAccess"][];
             text: string;
+        };
+        RetentionDecision: {
+            /** @enum {string} */
+            do: "keep" | "ask" | "agree";
+            ids: string[];
+            note?: string;
+        };
+        RetentionItem: {
+            agreed_by?: string;
+            by?: string;
+            closed: number;
+            erased_at?: number;
+            id: string;
+            kind: string;
+            may: string[];
+            number: string;
+            period: number;
+            /** @enum {string} */
+            state: "undecided" | "asked" | "agreed" | "kept" | "erased";
+            title?: string;
+            why?: string;
+        };
+        RetentionOutcome: {
+            done: number;
+            refused: components["schemas"]["RetentionRefusal"][];
+        };
+        RetentionProposal: {
+            items: components["schemas"]["RetentionItem"][];
+            total: number;
+            year: number;
+        };
+        RetentionRefusal: {
+            id: string;
+            why: string;
         };
         RevealInput: {
             path: string;
@@ -15328,6 +15542,53 @@ export interface operations {
             };
         };
     };
+    getEncryptedHandoffPackage: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HandoffPassword"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     enterHandoffReceipt: {
         parameters: {
             query?: never;
@@ -15957,6 +16218,206 @@ export interface operations {
             413: components["responses"]["413"];
             422: components["responses"]["422"];
             429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    askForFullExport: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["FullExportInput"];
+            };
+        };
+        responses: {
+            /** @description Created */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FullExport"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getFullExport: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FullExport"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    endFullExport: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    decideFullExport: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["FullExportDecision"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getFullExportFile: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {
@@ -17170,6 +17631,38 @@ export interface operations {
             401: components["responses"]["401"];
             403: components["responses"]["403"];
             422: components["responses"]["422"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    printProcessingRegister: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {
@@ -19121,6 +19614,114 @@ export interface operations {
             413: components["responses"]["413"];
             422: components["responses"]["422"];
             429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getRetentionProposal: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RetentionProposal"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    decideRetention: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RetentionDecision"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RetentionOutcome"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    printRetentionProposal: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {

@@ -55,6 +55,7 @@ func New(a *app.App, reg *app.Registry) *Archive {
 	reg.Inbox(view.InboxSource{ID: "archive", Title: domain.Text{ZH: "调阅申请", EN: "Requests for files"}, Who: searchers, Read: b.inboxRows})
 	reg.Routes(b.routes()...)
 	reg.ArchiveReaders(b.mayRead)
+	reg.Receivers(b.receivers)
 	return b
 }
 

@@ -69,6 +69,7 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Call
 			return person != nil && person.Called > 0
 		},
 	})
+	reg.Receivers(b.receivers)
 	reg.OnCommit(b.carried)
 	b.integrations.AddSender(integration.Sender{Held: b.held, Wake: b.wake})
 	reg.Health(b.check)

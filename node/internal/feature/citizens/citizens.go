@@ -66,6 +66,7 @@ func New(a *app.App, reg *app.Registry) *Citizens {
 	reg.Copies(matter.Copy{Name: "portal receipts", Outside: b.receiptStands})
 	reg.Index(ledger.Lists{Part: "citizens", Version: 1, Of: followed, Feeds: isFollowed})
 	reg.Index(ledger.Lists{Part: "citizens.pending", Version: 2, Of: indexPending, Feeds: mayBePending})
+	reg.Receivers(b.receivers)
 	reg.OnCommit(b.changed)
 	reg.Health(b.check)
 	reg.Job(

@@ -26,6 +26,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
+	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 //go:embed kinds
@@ -64,6 +65,9 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service, paper
 			Status: http.StatusCreated, Repeat: route.Answer, Summary: "Hand the papers of a matter to another authority"}, b.create),
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/handoffs/:id/package", ID: "getHandoffPackage",
 			Answers: "application/zip", Summary: "Cover sheet, dossier, attachments and their hashes"}, route.About(b.pack)),
+		route.New(route.Route{Right: route.Matters, Method: route.Post, Path: "/handoffs/:id/package", ID: "getEncryptedHandoffPackage",
+			Answers: "application/zip", Repeat: route.Harmless, Summary: "The same inside an AES-256 ZIP with a password, which is not kept"},
+			route.About(b.packEncrypted)),
 		route.New(route.Route{Right: route.Matters, Method: route.Post, Path: "/handoffs/:id/receipt", ID: "enterHandoffReceipt",
 			Repeat: route.Harmless, Summary: "Enter the receipt that came back, or void the hand-off"}, route.About(b.entered)),
 		integration.Route(b.integrations, integration.Receipts,
@@ -72,6 +76,10 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service, paper
 	)
 	reg.OnDeadlineCheck(b.remind)
 	reg.Copies(matter.Copy{Name: "hand-offs", Outside: b.handedTo})
+	reg.Receivers(func(string) ([]view.Receiver, error) {
+		return []view.Receiver{{Name: "法院、公安、检察院、法律援助机构", What: "一件事项的卷宗和附件，不含检举控告",
+			How: "承办人员逐件写明事由后移送，可加密码，记入审计"}}, nil
+	})
 	return b
 }
 
@@ -96,6 +104,11 @@ type NewHandoff struct {
 	To     string `json:"to" required:"true" enum:"court,police,procuratorate,legal_aid"`
 	Office string `json:"office" required:"true" minLength:"1" maxLength:"60"`
 	Why    string `json:"why" required:"true" minLength:"1" maxLength:"500"`
+}
+
+// HandoffPassword protects one download of a package. The box neither stores nor logs it.
+type HandoffPassword struct {
+	Password string `json:"password" required:"true"` // 12 to 64 printable ASCII characters, without spaces
 }
 
 // HandoffReceipt is what came back.

@@ -63,9 +63,20 @@ func (m *member) copyTo(w io.Writer) (int64, error) {
 	return n, errors.Join(err, body.Close())
 }
 
-// pack reads every attachment twice, so that nothing of it lies open on the disk or whole in
-// memory: for its hash, and as it is sent.
-func (b *Handoffs) pack(c *route.Call, id envelope.RecordID, _ route.None) (out route.Stream, err error) {
+func (b *Handoffs) pack(c *route.Call, id envelope.RecordID, _ route.None) (route.Stream, error) {
+	return b.packWith(c, id, "")
+}
+
+func (b *Handoffs) packEncrypted(c *route.Call, id envelope.RecordID, in HandoffPassword) (route.Stream, error) {
+	if err := checkPassword(in.Password); err != nil {
+		return route.Stream{}, err
+	}
+	return b.packWith(c, id, in.Password)
+}
+
+// packWith reads every attachment twice, so that nothing of it lies open on the disk or whole in
+// memory: for its hash, and as it is sent. Without a password the package is not encrypted.
+func (b *Handoffs) packWith(c *route.Call, id envelope.RecordID, password string) (out route.Stream, err error) {
 	h, r, err := b.open(c.Caller, id)
 	if err != nil || h.State != stateSent {
 		return out, cmp.Or(err, errs.ErrState)
@@ -82,9 +93,14 @@ func (b *Handoffs) pack(c *route.Call, id envelope.RecordID, _ route.None) (out 
 	}
 	members, digest, err := all.whole(b.app.Directory.StaffName(c.Caller.User), now)
 	if err == nil {
-		err = b.packed(c, id, digest)
+		err = b.packed(c, id, digest, password != "")
 	}
-	return route.Stream{Name: r.Number + "移送材料.zip", Write: func(w io.Writer) error { return write(w, members, now) }}, err
+	plain := func(w io.Writer) error { return write(w, members, now) }
+	if password == "" {
+		return route.Stream{Name: r.Number + "移送材料.zip", Write: plain}, err
+	}
+	encrypted := func(w io.Writer) error { return writeEncrypted(w, password, now, plain) }
+	return route.Stream{Name: r.Number + "移送材料（加密）.zip", Write: encrypted}, err
 }
 
 // members are the dossier, and the attachments as they were taken: they may be evidence.
@@ -140,7 +156,7 @@ func (c contents) cover(by string, now time.Time, digest string) printing.Form {
 }
 
 // packed keeps the digest before the package leaves, so that its receipt is known.
-func (b *Handoffs) packed(c *route.Call, id envelope.RecordID, digest string) error {
+func (b *Handoffs) packed(c *route.Call, id envelope.RecordID, digest string, encrypted bool) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	h, made, err := b.digests(id)
@@ -153,7 +169,7 @@ func (b *Handoffs) packed(c *route.Call, id envelope.RecordID, digest string) er
 		return err
 	}
 	return b.app.Audit.Log(c.Caller.User, audit.Entry{Action: "handoff_package", ObjectKind: kind, Object: matterOf(h).String(), Result: "ok",
-		Address: c.Address(), Details: map[string]string{"digest": digest}})
+		Address: c.Address(), Details: map[string]string{"digest": digest, "encrypted": strconv.FormatBool(encrypted)}})
 }
 
 func write(w io.Writer, members []member, at time.Time) error {

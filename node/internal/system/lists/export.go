@@ -88,7 +88,35 @@ func (b *Lists) Export(ctx context.Context, id string) (Table, error) {
 // content, so that the same records give the same bytes whatever box holds
 // them.
 func (b *Lists) ExportFor(ctx context.Context, id, reason string) (Table, error) {
-	out := Table{List: id}
+	return b.export(id, reason, true)
+}
+
+// ExportWithoutAccusations is ExportFor, but leaves accusations out.
+func (b *Lists) ExportWithoutAccusations(_ context.Context, id, reason string) (Table, error) {
+	return b.export(id, reason, false)
+}
+
+// CountAccusations returns how many accusations a list holds.
+func (b *Lists) CountAccusations(id string) (n int, err error) {
+	p := b.Policy.Load()
+	def, _, known := p.Kind(id)
+	if !known || !policy.IsMatter(def) {
+		return 0, nil
+	}
+	if err := b.Listed(); err != nil {
+		return 0, err
+	}
+	err = b.eachOf(id, func(r *domain.Record) error {
+		if domain.Accuses(def, r) {
+			n++
+		}
+		return nil
+	})
+	return n, err
+}
+
+func (b *Lists) export(id, reason string, withAccusations bool) (Table, error) {
+	out, accusations := Table{List: id}, 0
 	err := b.Listed()
 	if err != nil {
 		return out, err
@@ -96,7 +124,7 @@ func (b *Lists) ExportFor(ctx context.Context, id, reason string) (Table, error)
 	if id == ListDivisions {
 		b.exportDivisions(&out)
 	} else {
-		err = b.exportList(&out)
+		accusations, err = b.exportList(&out, withAccusations)
 	}
 	if err != nil {
 		return out, err
@@ -106,6 +134,9 @@ func (b *Lists) ExportFor(ctx context.Context, id, reason string) (Table, error)
 	if reason != "" {
 		details["reason"] = reason
 	}
+	if accusations > 0 {
+		details["accusations"] = strconv.Itoa(accusations)
+	}
 	return out, b.NoteFor(envelope.RecordID{}, audit.Entry{Action: "export", ObjectKind: id, Result: "ok", Details: details})
 }
 
@@ -113,16 +144,23 @@ func compareRows(a, b []sheet.Cell) int {
 	return slices.CompareFunc(a, b, func(x, y sheet.Cell) int { return strings.Compare(x.Text, y.Text) })
 }
 
-func (b *Lists) exportList(out *Table) error {
+// exportList fills a table, and returns how many accusations it holds.
+func (b *Lists) exportList(out *Table, withAccusations bool) (accusations int, err error) {
 	p := b.Policy.Load()
 	l, err := b.exportOf(p, out.List, nil)
 	if err != nil {
-		return err
+		return 0, err
 	}
 	// A first walk finds how many entries the largest group has.
 	var records []*domain.Record
 	header := []string{}
 	err = b.eachOf(l.Def.ID, func(r *domain.Record) error {
+		if domain.Accuses(l.Def, r) {
+			if !withAccusations {
+				return nil
+			}
+			accusations++
+		}
 		records = append(records, r)
 		header = append(header, groupColumns(l.Def, r)...)
 		return nil
@@ -131,7 +169,7 @@ func (b *Lists) exportList(out *Table) error {
 		l, err = b.exportOf(p, out.List, header)
 	}
 	if err != nil {
-		return err
+		return 0, err
 	}
 	l.Fields = slices.DeleteFunc(l.Fields, func(f sheet.Field) bool { return f.Key == filesColumn || f.Helper }) // files travel in backups
 	for i := range l.Fields {
@@ -144,7 +182,7 @@ func (b *Lists) exportList(out *Table) error {
 	for _, r := range records {
 		v, err := l.values(r)
 		if err != nil {
-			return err
+			return 0, err
 		}
 		if v == nil {
 			continue
@@ -155,7 +193,7 @@ func (b *Lists) exportList(out *Table) error {
 		}
 		out.Rows = append(out.Rows, row)
 	}
-	return nil
+	return accusations, nil
 }
 
 // groupColumns names a column of each entry beyond those that every table

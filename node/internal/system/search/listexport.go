@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
@@ -111,26 +112,34 @@ func (v *viewer) exportRow(f lookup.Found) ([]sheet.Cell, error) {
 	if err != nil {
 		return nil, err
 	}
+	if row.Restricted {
+		texts := v.exportTexts(f, row, cmp.Or(row.TypeText, row.KindTitle)+v.Say("（限制知悉）", " (restricted)"), "", "")
+		return cellsOf(texts[:columnsOfRestricted], len(exportColumns)), nil
+	}
+	title, names, phones, err := v.masked(f, cmp.Or(row.Title, row.Heading))
+	return cellsOf(v.exportTexts(f, row, title, strings.Join(names, "、"), strings.Join(phones, "、")), len(exportColumns)), err
+}
+
+// columnsOfRestricted is how many of the first columns a restricted matter fills.
+const columnsOfRestricted = 8
+
+// exportTexts fills exportColumns.
+func (v *viewer) exportTexts(f lookup.Found, row api.RecordRow, title, names, phones string) []string {
 	var left, due string
 	if row.Clock != nil {
 		left, due = row.Clock.Text, timeText(row.Clock.DueAt)
 	}
-	texts := []string{row.Number, cmp.Or(row.TypeText, row.KindTitle) + v.Say("（限制知悉）", " (restricted)"), row.KindTitle, row.TypeText,
-		row.StateTitle, left, due, row.CustodianName}
-	if !row.Restricted {
-		title, names, phones, err := v.masked(f, cmp.Or(row.Title, row.Heading))
-		if err != nil {
-			return nil, err
-		}
-		texts[1] = title
-		texts = append(texts, v.Policy.Name(row.Village), row.HolderName, row.SourceText, v.Label("urgency", row.Urgency),
-			strings.Join(names, "、"), strings.Join(phones, "、"), timeText(row.CreatedAt), timeText(records.ClosedAt(f.Def, f.Record)))
-	}
-	cells := make([]sheet.Cell, len(exportColumns))
+	return []string{row.Number, title, row.KindTitle, row.TypeText, row.StateTitle, left, due, row.CustodianName,
+		v.Policy.Name(row.Village), row.HolderName, row.SourceText, v.Label("urgency", row.Urgency),
+		names, phones, timeText(row.CreatedAt), timeText(records.ClosedAt(f.Def, f.Record))}
+}
+
+func cellsOf(texts []string, columns int) []sheet.Cell {
+	cells := make([]sheet.Cell, columns)
 	for i, text := range texts {
 		cells[i].Text = text
 	}
-	return cells, nil
+	return cells
 }
 
 // masked hides the matter's people and all personal numbers in its title. Those who work on it also get masked names and telephones.

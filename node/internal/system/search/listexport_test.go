@@ -19,6 +19,11 @@ import (
 func export(b *apptest.Box, who string, in search.ListExportInput) (name, cells string) {
 	b.T.Helper()
 	file := apptest.Call[route.File](b, who, "exportList", "", in)
+	return file.Name, sheetOf(b, file)
+}
+
+func sheetOf(b *apptest.Box, file route.File) string {
+	b.T.Helper()
 	book, err := zip.NewReader(bytes.NewReader(file.Body), int64(len(file.Body)))
 	if err != nil {
 		b.T.Fatal(err)
@@ -31,7 +36,7 @@ func export(b *apptest.Box, who string, in search.ListExportInput) (name, cells 
 	if err != nil {
 		b.T.Fatal(err)
 	}
-	return file.Name, string(text)
+	return string(text)
 }
 
 func exports(b *apptest.Box) []audit.Entry {

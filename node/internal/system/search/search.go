@@ -3,6 +3,8 @@
 package search
 
 import (
+	"sync"
+
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/view"
@@ -15,11 +17,13 @@ type Search struct {
 	Finder Finder
 	most   effort // for a whole list
 	scans  *scanJobs
+	// exporting is held while a request for full values is read and changed.
+	exporting *sync.Mutex
 }
 
 // New stands on the layer below, and adds its work there.
 func New(below *view.Views) *Search {
-	b := &Search{Views: below, most: fullEffort}
+	b := &Search{Views: below, most: fullEffort, exporting: &sync.Mutex{}}
 	b.prepare()
 	return b
 }
@@ -31,4 +35,5 @@ func (b *Search) prepare() {
 	b.Routes = append(b.Routes, b.routes()...)
 	b.Routes = append(b.Routes, b.listRoutes()...)
 	b.prepareScans()
+	b.prepareFullExports()
 }

@@ -67,6 +67,9 @@ var detailWords = map[string]domain.Text{
 	"by=oidc":          {ZH: "经统一登录", EN: "through the provider"},
 	"source=ntp":       {ZH: "用时间服务器", EN: "a time server"},
 	"source=own":       {ZH: "用本机时钟", EN: "the box's own clock"},
+	"accusations":      {ZH: "含检举控告 {} 件", EN: "with {} accusations"},
+	"encrypted=true":   {ZH: "已加密码", EN: "with a password"},
+	"encrypted=false":  {ZH: "未加密码", EN: "without a password"},
 	"outcome=received": {ZH: "对方已接收", EN: "received"},
 	"outcome=returned": {ZH: "对方退回", EN: "returned"},
 	"outcome=void":     {ZH: "已作废", EN: "void"},
@@ -89,6 +92,9 @@ var ownPapers = map[string]domain.Text{
 	"dossier":  {ZH: "卷宗", EN: "Dossier"},
 	"outage":   {ZH: "应急通讯单", EN: "Outage sheet"},
 	"timeline": {ZH: "值班纪事", EN: "Timeline"},
+
+	"appraisal":  {ZH: "到期档案鉴定清册", EN: "Appraisal list"},
+	"processing": {ZH: "个人信息处理活动记录", EN: "Register of processing"},
 }
 
 var (

@@ -27,6 +27,7 @@ import { useTask } from '../../shared/resource'
 import { useReference } from '../../shared/stores/reference'
 import { useSession } from '../../shared/stores/session'
 
+const AskFullExport = defineAsyncComponent(() => import('../../list/AskFullExport.vue'))
 const ListMap = defineAsyncComponent(() => import('../../list/ListMap.vue'))
 const ScanPage = defineAsyncComponent(() => import('../../list/ScanPage.vue'))
 const route = useRoute()
@@ -59,11 +60,13 @@ const length = computed(() => rows.value.length.toLocaleString('en') + (list.val
 const title = computed(() => sheetTitle(filter.value, view.value, !!words.value))
 const sheet = ref<{ print: () => void; busy: boolean }>()
 const onPaper = computed(() => rows.value.filter(isLoaded))
-const exportList = () => task.run(() => {
+function toExport(): Schemas['ListExportInput'] {
   const ticked = new Set(selected.value)
   const ids = list.value?.ids.filter((id) => ticked.has(id))
-  return download('/lists/export', { query: { ...query.value, places: false }, title: title.value, ids })
-})
+  return { query: { ...query.value, places: false }, title: title.value, ids }
+}
+const exportList = () => task.run(() => download('/lists/export', toExport()))
+const inFull = ref<Schemas['ListExportInput']>()
 
 const mayImport = useSession().has('duty_officer', 'leader', 'justice_officer', 'petition_officer')
 const saving = ref(false)
@@ -109,6 +112,7 @@ function narrow(by: string, code: string) {
         <button type="button" class="btn" :disabled="!rows.length || task.busy.value" @click="exportList">
           {{ selected.length ? t('exportSome', { n: selected.length }) : t('export') }}
         </button>
+        <button type="button" class="btn" :disabled="!rows.length" @click="inFull = toExport()">{{ t('full') }}</button>
       </PageHead>
       <ListFilters :filter="filter" :words="words" :facets="list?.facets" :narrowed="narrowed" @set="set" @search="search" @clear="clear">
         <button v-if="changed" type="button" class="btn small main" @click="load">{{ t('list.changed') }}</button>
@@ -172,6 +176,7 @@ function narrow(by: string, code: string) {
     :whole="!list?.more && onPaper.length === rows.length" :prepare="() => ensure(list?.ids ?? [])"
   />
   <ScanPage v-if="scanned" v-bind="scanned" :words="words" @close="scanned = undefined" />
+  <AskFullExport v-if="inFull" :list="inFull" @close="inFull = undefined" />
   <SaveView
     v-if="saving && query" :query="query" :columns="columns" :proposed="view?.saved ? view.title() : title"
     @saved="saved" @close="saving = false"

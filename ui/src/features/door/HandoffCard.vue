@@ -7,6 +7,7 @@ import { api, download } from '../../shared/api'
 import { date } from '../../shared/format'
 import { useResource, useTask } from '../../shared/resource'
 import type { components } from '../../shared/schema'
+import PackagePassword from './PackagePassword.vue'
 import { t } from './words'
 
 type Schemas = components['schemas']
@@ -19,7 +20,14 @@ const form = ref<Schemas['NewHandoff']>()
 const receipt = reactive({ of: '', number: '', digest: '' })
 const tones = { sent: 'amber', received: 'green', returned: 'red', void: 'plain' }
 
-const pack = (id: string) => download(`/handoffs/${id}/package`)
+/** The box keeps no password, so each download is given its own. */
+const password = ref('')
+const packing = ref('')
+async function pack(id: string) {
+  packing.value = id // If this download fails, its form stays open with the password.
+  await download(`/handoffs/${id}/package`, password.value ? { password: password.value } : undefined)
+  packing.value = password.value = ''
+}
 const handOff = () => run(async () => {
   const made = await api.post('/handoffs', { query: { record: props.id }, body: form.value })
   form.value = undefined
@@ -40,10 +48,14 @@ const close = (outcome: Schemas['HandoffReceipt']['outcome']) => run(async () =>
         <span class="grow"><b>{{ h.office }}</b> <small class="soft num">{{ date(h.at) }} {{ h.receipt }}</small></span>
         <span class="tag" :class="tones[h.state]">{{ h.state_title }}</span>
         <template v-if="h.state === 'sent' && data.may">
-          <button type="button" class="btn small" :disabled="busy" @click="run(() => pack(h.id))">{{ t('package') }}</button>
+          <button type="button" class="btn small" :disabled="busy" @click="packing = h.id">{{ t('package') }}</button>
           <button type="button" class="btn small" @click="receipt.of = h.id">{{ t('enterReceipt') }}</button>
         </template>
       </p>
+      <form v-if="packing === h.id && h.state === 'sent'" class="pile" @submit.prevent="run(() => pack(h.id))">
+        <PackagePassword v-model="password" />
+        <p><button type="submit" class="btn main" :disabled="busy">{{ t('downloadPackage') }}</button></p>
+      </form>
       <form v-if="receipt.of === h.id" class="pile" @submit.prevent="close('received')">
         <label class="field">{{ t('receiptNumber') }} <input v-model="receipt.number" maxlength="60"></label>
         <label class="field">{{ t('digest') }} <input v-model="receipt.digest" maxlength="64"></label>
@@ -62,6 +74,7 @@ const close = (outcome: Schemas['HandoffReceipt']['outcome']) => run(async () =>
       </p>
       <label class="field">{{ t('office') }} <input v-model="form.office" required maxlength="60"></label>
       <label class="field">{{ t('why') }} <input v-model="form.why" required maxlength="500"></label>
+      <PackagePassword v-model="password" />
       <p class="row">
         <button type="submit" class="btn main" :disabled="busy">{{ t('makePackage') }}</button>
         <button type="button" class="btn" @click="form = undefined">{{ t('common.cancel') }}</button>

@@ -160,6 +160,13 @@ export const t = dictionary({
   office: { zh: '接收单位', en: 'Office' },
   why: { zh: '移送事由', en: 'What for' },
   makePackage: { zh: '生成材料包', en: 'Make the package' },
+  downloadPackage: { zh: '下载材料包', en: 'Download the package' },
+  packagePassword: { zh: '解压密码（选填）', en: 'Password (optional)' },
+  packagePasswordRule: { zh: '12 至 64 位英文字母、数字或符号，不含空格。', en: '12 to 64 Latin letters, digits or signs, without spaces.' },
+  packagePasswordHint: {
+    zh: '本机不保存密码，请记下后另行电话告知对方。对方用 7-Zip 等解压软件打开。',
+    en: 'The box does not keep it. Note it, and tell the receiver by telephone. A program such as 7-Zip opens the package.',
+  },
   package: { zh: '材料包', en: 'Package' },
   binding: { zh: '正在整理…', en: 'Putting it together…' },
   enterReceipt: { zh: '登记回执', en: 'Enter the receipt' },

@@ -87,6 +87,7 @@ const wallKey = (w: { name: string; seen_at: number }) => `${w.name} ${w.seen_at
   <PageHead class="noprint">
     <span v-if="data" class="soft small">{{ t('common.asof') }} <time>{{ dateTime(data.server_time) }}</time></span>
     <PrintButton v-if="data && !problem" :text="t('acceptance.print')" />
+    <PrintButton v-if="session.isAdmin || session.has('leader')" href="/api/v1/processing/paper" :text="t('processing.print')" />
   </PageHead>
   <div v-if="!data" class="card"><LoadState :problem="problem" :trace="trace" :rows="8" @retry="load" /></div>
   <div v-else class="stack noprint">

@@ -59,7 +59,7 @@ export const pages: Page[] = [
     at: ['health', 'settings'],
     order: 0,
     initials: 'yxzt',
-    also: '本机状态 备份 backup',
+    also: '本机状态 备份 backup 个人信息处理活动记录',
     may: (session) => session.isAdmin || session.runsDesk,
     manual: 'install#is-it-well',
     view: () => import('./HealthView.vue'),

@@ -55,6 +55,7 @@ export const t = dictionary({
     zh: '每一次办理、查阅、打印、导出和登录都在这里，环环相扣，不能删改',
     en: 'Every step, reading, print, export and sign-in, chained; nothing can be changed or removed',
   },
+  'processing.print': { zh: '个人信息处理活动记录', en: 'Register of processing' },
   'acceptance.print': { zh: '打印验收单', en: 'Print acceptance sheet' },
   'acceptance.title': { zh: '{place}综合指挥中心主机验收单', en: 'Acceptance sheet for the box of {place}' },
   'acceptance.printed': { zh: '自检时间：{when}，打印人：{who}', en: 'Checked on {when}, printed by {who}' },
