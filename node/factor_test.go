@@ -114,6 +114,18 @@ func TestSecondFactorAfterARestore(t *testing.T) {
 		t.Fatalf("%+v, %v", s, err)
 	}
 
+	second := api.Credentials{Username: domain.RoleSecurityAdmin, Password: fixture.Password}
+	countersign := func() error {
+		return b.Box.Countersign(t.Context(), b.duty, second, service.Origin{}, "county_code", "")
+	}
+	if countersign() == nil {
+		t.Error("a second person confirms with the password alone")
+	}
+	second.Code = renewed[1]
+	if err := countersign(); err != nil {
+		t.Error(err)
+	}
+
 	// The only security administrator has lost phone and codes.
 	if err := b.Box.ResetSecondFactor(t.Context(), b.Box.Technician(), s.User); err != nil {
 		t.Fatal(err)
