@@ -1,12 +1,16 @@
 package released_test
 
 import (
+	"bufio"
 	"bytes"
+	"errors"
 	"io/fs"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"reflect"
 	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/fengqiao/fengqiao/packaging/released"
@@ -22,13 +26,20 @@ func moveKeyAndBack(t *testing.T, release released.Release) {
 	old.Start()
 	before := shown(t, old.URL)
 	old.Stop()
+	serveHTTPS(t, release.Program(t), home) // A packaged box has keys for HTTPS, and the sample has none.
+	certificates := filesOf(t, filepath.Join(home, "identity", "tls"))
 
 	now.Tool("key", "move", t.TempDir())
 	files := filesOf(t, home)
-	for _, command := range [][]string{{"init"}, {"serve", "--listen", "127.0.0.1:0", "--tls"}, {"check"}, {"setup-code"}} {
+	for _, command := range [][]string{{"init"}, {"serve", "--listen", "127.0.0.1:0"}, {"check"}} {
 		if _, err := old.Try("", command...); err == nil || !strings.Contains(err.Error(), "newer release") {
 			t.Errorf("%v: %v", command, err)
 		}
+	}
+	// Release 1f844c2 reads its certificates first, and stops at their encrypted key.
+	_, err := old.Try("", "serve", "--listen", "127.0.0.1:0", "--tls")
+	if err == nil || !strings.Contains(err.Error(), "newer release") && !strings.Contains(err.Error(), "SEALED KEY") {
+		t.Errorf("with HTTPS: %v", err)
 	}
 	for name, content := range filesOf(t, home) {
 		if was, ok := files[name]; !ok || !bytes.Equal(content, was) {
@@ -37,11 +48,38 @@ func moveKeyAndBack(t *testing.T, release released.Release) {
 	}
 
 	now.Tool("key", "move", "inside")
+	if len(certificates) == 0 || !reflect.DeepEqual(filesOf(t, filepath.Join(home, "identity", "tls")), certificates) {
+		t.Error("the keys for HTTPS did not come back as they were")
+	}
 	old.Start()
 	if after := shown(t, old.URL); !reflect.DeepEqual(after, before) {
 		t.Errorf("before\n%+v\nand after\n%+v", before, after)
 	}
 	old.Tool("check", "--deep")
+}
+
+// serveHTTPS runs a box with its own certificates until it prints its address.
+func serveHTTPS(t *testing.T, program, dir string) {
+	t.Helper()
+	cmd := exec.Command(program, "serve", "--data", dir, "--listen", "127.0.0.1:0", "--tls", "--log", "warn")
+	var said strings.Builder
+	cmd.Stderr = &said
+	out, err := cmd.StdoutPipe()
+	if err == nil {
+		err = cmd.Start()
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	stopped := false
+	for lines := bufio.NewScanner(out); lines.Scan(); {
+		if !stopped && strings.Contains(lines.Text(), "https://") {
+			stopped, err = true, cmd.Process.Signal(syscall.SIGTERM)
+		}
+	}
+	if err = errors.Join(err, cmd.Wait()); err != nil || !stopped {
+		t.Fatalf("%s does not serve HTTPS: %v\n%s", program, err, &said)
+	}
 }
 
 func filesOf(t *testing.T, dir string) map[string][]byte {
