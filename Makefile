@@ -184,12 +184,13 @@ BENCH ?= tmp/bench
 
 JUDGES := khal slapd sip-tester poppler-utils poppler-data ruby ruby-httparty ruby-rspec libmoo-perl libmoox-types-mooselike-perl \
 	libxml-simple-perl libwww-perl libdatetime-format-w3cdtf-perl libpath-tiny-perl libtry-tiny-perl kannel kannel-extras python3-aiosmtpd \
-	mosquitto mosquitto-clients qemu-user-static 7zip libarchive-tools
+	mosquitto mosquitto-clients rsyslog rsyslog-gnutls rsyslog-openssl qemu-user-static 7zip libarchive-tools
 
 # OPEN311_VALIDATOR and FIXMYSTREET name checkouts of SeeClickFix/open311-validator and mysociety/fixmystreet
-judges: build setup-e2e ## what others judge, fetched for it: the public window, the door for machines, gateways, PDF/A, NEON
+judges: build setup-e2e ## what others judge, fetched for it: the public window, the door for machines, gateways, syslog, PDF/A, NEON
 	@dpkg -s $(JUDGES) >/dev/null 2>&1 || DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $(JUDGES) >/dev/null
 	cd packaging/judges && npm ci --silent --ignore-scripts && node door.mjs && node gateway.mjs && node mqtt.mjs && node window.mjs
+	cd packaging/judges && node syslog.mjs
 	$(GO) test ./node/internal/feature/handoff -run TestRealPrograms
 	packaging/judges/pdfa.sh
 	packaging/judges/kernels.sh

@@ -148,7 +148,7 @@ var doors = map[string][]string{
 var layers = []string{
 	"onnx", "ocr",
 	"errs jobs", "health", "records", "pdf", "sample",
-	"countylink deidentify diskspace dossier figure media passwords printing statute thumbnail timesource wire",
+	"countylink deidentify diskspace dossier figure media passwords printing statute syslog thumbnail timesource wire",
 	"classify muster rollout scan window", "benchpropose",
 	"policy sessions", "route", "ledger", "facts lookup", "countywide", "custody", "files", "matter", "tally", "view", "intake",
 	"app", "roster", "incident integration precedent rounds", "feature system", "fixture", "apptest readpages",

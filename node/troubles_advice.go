@@ -33,6 +33,14 @@ var advice = map[string]domain.Text{
 		ZH: "请检查该机的线路，以及县中心机器的磁盘空间。",
 		EN: "Check that box's line, and the free space on the county's box.",
 	},
+	"audit_copy": {
+		ZH: "请检查该机的线路，以及县中心机器的磁盘空间。",
+		EN: "Check that box's line, and the free space on the county's box.",
+	},
+	"audit_syslog": {
+		ZH: "请该单位的审计管理员打开“审计日志”，在“日志服务器”查看原因。",
+		EN: "Have its audit administrator open Audit log, where Syslog server gives the reason.",
+	},
 	"line": {
 		ZH: "打电话问该单位：机器是否开着，网线是否通。那里照常工作；线路一时修不好，就用 U 盘送达。",
 		EN: "Telephone and ask whether the box is on and its network works. People there work on; if the repair takes long, use a stick.",

@@ -37,6 +37,8 @@ type Entry struct {
 	Address      string            `cbor:"11,keyasint,omitempty"`
 	Result       string            `cbor:"12,keyasint"`
 	Details      map[string]string `cbor:"13,keyasint,omitempty"`
+	// Source is set in a Copy only. It names the entry in the log that it came from.
+	Source *Head `cbor:"14,keyasint,omitempty"`
 }
 
 // Head names the newest entry; whoever remembers it finds a cut log.
@@ -48,6 +50,7 @@ type Head struct {
 const (
 	headerSize = 8 // length, checksum
 	maxEntry   = 16 << 10
+	maxCopied  = maxEntry + 128 // with its Source
 	fileSize   = 32 << 20
 )
 
@@ -71,19 +74,24 @@ type Log struct {
 	mu     sync.Mutex
 	dir    string
 	file   *os.File
+	name   string // of the last file
 	size   int64
 	limit  int64 // of one file
 	head   Head
 	failed error
+	blocks *[]block // A pointer keeps Log comparable, as it was released.
+	kept   *uint64  // of a Copy: the last entry of the last batch that was finished
 }
 
 // Open reads the last file and goes on behind its newest entry. A last
 // entry that was never finished is cut; anything else wrong is damage.
-func Open(dir string) (*Log, error) {
+func Open(dir string) (*Log, error) { return open(dir, nil) }
+
+func open(dir string, kept *uint64) (*Log, error) {
 	if err := disk.MkdirAll(dir); err != nil {
 		return nil, err
 	}
-	l := &Log{dir: dir, limit: fileSize}
+	l := &Log{dir: dir, limit: fileSize, kept: kept}
 	names, err := files(dir)
 	if err != nil {
 		return nil, err
@@ -101,7 +109,7 @@ func Open(dir string) (*Log, error) {
 	if l.file, err = os.OpenFile(last, os.O_RDWR, 0o600); err != nil {
 		return nil, err
 	}
-	l.size = end
+	l.name, l.size = names[len(names)-1], end
 	return l, errors.Join(l.file.Truncate(end), l.file.Sync())
 }
 
@@ -127,7 +135,7 @@ func (l *Log) scan(name string, last bool, visit func(Entry)) (int64, error) {
 		return 0, err
 	}
 	at := 0
-	for at < len(b) {
+	for at < len(b) && (!last || l.kept == nil || l.head.Seq < *l.kept) {
 		body, n, whole := entryIn(b[at:])
 		if !whole {
 			if last && unfinished(b, at) {
@@ -142,7 +150,7 @@ func (l *Log) scan(name string, last bool, visit func(Entry)) (int64, error) {
 		if e.Seq != l.head.Seq+1 || e.Prev != l.head.Hash {
 			return 0, &DamageError{File: name, Offset: int64(at), Reason: fmt.Sprintf("entry %d does not follow %d", e.Seq, l.head.Seq)}
 		}
-		l.head = Head{Seq: e.Seq, Hash: envelope.Sum(body)}
+		l.advance(name, int64(at), e.At, body)
 		if visit != nil {
 			visit(e)
 		}
@@ -157,7 +165,7 @@ func entryIn(b []byte) (body []byte, n int, whole bool) {
 		return nil, 0, false
 	}
 	length := uint64(binary.BigEndian.Uint32(b))
-	if length == 0 || length > maxEntry {
+	if length == 0 || length > maxCopied {
 		return nil, 0, false
 	}
 	n = headerSize + int(length) + len(frame.EndMark)
@@ -202,7 +210,7 @@ func (l *Log) next() error {
 	if l.file != nil {
 		err = l.file.Close()
 	}
-	l.file, l.size = f, 0
+	l.file, l.name, l.size = f, filepath.Base(name), 0
 	return errors.Join(err, disk.SyncDir(l.dir))
 }
 
@@ -227,9 +235,7 @@ func (l *Log) Append(e Entry) (Head, error) {
 			return Head{}, err
 		}
 	}
-	b := binary.BigEndian.AppendUint32(nil, uint32(len(body)))
-	b = binary.BigEndian.AppendUint32(b, frame.Sum(body))
-	b = append(append(b, body...), frame.EndMark[:]...)
+	b := appendFrame(nil, body)
 	if _, err := l.file.WriteAt(b, l.size); err != nil {
 		if errors.Is(err, syscall.ENOSPC) && l.file.Truncate(l.size) == nil {
 			return Head{}, fmt.Errorf("%w: %w", ErrFull, err)
@@ -241,10 +247,18 @@ func (l *Log) Append(e Entry) (Head, error) {
 		l.failed = fmt.Errorf("audit: an earlier sync failed: %w", err)
 		return Head{}, l.failed
 	}
+	l.advance(l.name, l.size, e.At, body)
 	l.size += int64(len(b))
-	l.head = Head{Seq: e.Seq, Hash: envelope.Sum(body)}
 	return l.head, nil
 }
+
+func appendFrame(b, body []byte) []byte {
+	b = binary.BigEndian.AppendUint32(b, uint32(len(body)))
+	b = binary.BigEndian.AppendUint32(b, frame.Sum(body))
+	return append(append(b, body...), frame.EndMark[:]...)
+}
+
+func frameSize(body []byte) int64 { return int64(headerSize + len(body) + len(frame.EndMark)) }
 
 // Head is the newest entry.
 func (l *Log) Head() Head {
@@ -253,12 +267,16 @@ func (l *Log) Head() Head {
 	return l.head
 }
 
+// DetailTerms is the detail of a search that has a keyed hash of each word, separated by spaces.
+const DetailTerms = "terms"
+
 // Filter selects entries; empty fields match everything.
 type Filter struct {
 	From, To int64
 	Actor    string
 	Action   string
 	Object   string
+	Term     string // one of the keyed hashes in the detail DetailTerms
 	Before   uint64 // sequence: entries older than it; 0 from the newest
 	After    uint64 // sequence: reading stops at it, which bounds the work; 0 reads to the oldest
 	Limit    int
@@ -271,7 +289,7 @@ type Filter struct {
 func (f Filter) matches(e Entry) bool {
 	return (f.From == 0 || e.At >= f.From) && (f.To == 0 || e.At < f.To) && (f.Actor == "" || e.Actor == f.Actor) &&
 		(f.Action == "" || e.Action == f.Action) && (f.Object == "" || e.Object == f.Object) && (f.Before == 0 || e.Seq < f.Before) &&
-		e.Seq > f.After
+		e.Seq > f.After && (f.Term == "" || slices.Contains(strings.Fields(e.Details[DetailTerms]), f.Term))
 }
 
 // Read lists matching entries, newest first, and verifies what it reads. It

@@ -460,6 +460,7 @@ func (c *call) changed(e *service.Changed) problem {
 // fail writes a problem.
 func (c *call) fail(err error) {
 	p := c.answer(err)
+	c.auditRefusal(p)
 	body := api.Problem{
 		Type:       "/problems/" + p.code,
 		Code:       p.code,

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -28,6 +29,8 @@ func upgradeBoxByBox(t *testing.T, release released.Release) {
 			handOver(t, county, town, "两个版本")
 			if programs[0] == now {
 				olderBoxAtTheCounty(t, county)
+			} else {
+				auditWaitsForTheCounty(t, town)
 			}
 			if _, err := county.Try("", "county", "level", fmt.Sprint(release.Level+1)); err == nil {
 				t.Error("rules came into force that a box does not know")
@@ -41,6 +44,12 @@ func upgradeBoxByBox(t *testing.T, release released.Release) {
 				}
 				agree(t, county, town)
 				handOver(t, county, town, "换了版本")
+				if program == now { // The earlier release then starts with the copy on its disk.
+					wait(t, "the county has no copy of the audit", func() bool {
+						kept, _ := filepath.Glob(filepath.Join(county.Dir, "audit", "townships", townCode+"-*", "kept"))
+						return len(kept) == 1
+					})
+				}
 			}
 			if level := standsAt(t, county).Level; level != release.Level {
 				t.Fatalf("the upgrade alone took the county from level %d to %d", release.Level, level)
@@ -70,6 +79,13 @@ func olderBoxAtTheCounty(t *testing.T, county *released.Box) {
 	if err == nil || !strings.Contains(err.Error(), "earlier release") {
 		t.Errorf("the bundle of an older box: %s, %v", out, err)
 	}
+}
+
+func auditWaitsForTheCounty(t *testing.T, town *released.Box) {
+	t.Helper()
+	wait(t, "the township does not say why its audit waits", func() bool {
+		return strings.Contains(fetch(t, "GET", town.URL+"/readyz", "", nil), "takes them once it is upgraded")
+	})
 }
 
 func standsAt(t *testing.T, b *released.Box) api.County {

@@ -23,6 +23,18 @@ tables:
       - {code: unlock, zh: 解锁, en: Unlocked}
       - {code: grant, zh: 调整授权, en: Roles changed}
       - {code: reveal, zh: 显示个人信息, en: Full value read}
+      - {code: reveal_slowed, zh: 连续显示个人信息过多，已限速, en: "Read many full values in a row, and was slowed"}
+      - {code: search_words, zh: 按姓名或其他文字检索, en: Searched by a name or other words}
+      - {code: search_phone, zh: 按电话号码检索, en: Searched by a telephone number}
+      - {code: search_idcard, zh: 按证件号码检索, en: Searched by an ID number}
+      - {code: search_form, zh: 填表时按电话或证件号码查找以往事项, en: Looked up earlier matters by a number in a form}
+      - {code: refused, zh: 请求被拒绝, en: Request refused}
+      - {code: refused_often, zh: 被拒绝的请求过多，一小时内不再逐条记录, en: "Refused too often, so further refusals within the hour are not listed"}
+      - {code: audit_search, zh: 查询谁检索过某个姓名或号码, en: Asked who searched for a name or number}
+      - {code: audit_reviewed, zh: 已阅每周异常, en: Weekly list reviewed}
+      - {code: audit_syslog, zh: 设置日志服务器, en: Syslog server set}
+      - {code: audit_syslog_off, zh: 停止发送到日志服务器, en: Sending to the syslog server ended}
+      - {code: audit_went_back, zh: 审计日志回到了较早的位置（如从备份恢复）, en: "An audit log went back, as it does in a restore"}
       - {code: archive_ask, zh: 申请调阅卷宗, en: File asked for}
       - {code: archive_lend, zh: 同意调阅卷宗, en: File lent}
       - {code: archive_refuse, zh: 不同意调阅卷宗, en: File refused}
@@ -151,6 +163,8 @@ tables:
       - {code: sheet, zh: 密钥封存单, en: Emergency sheet}
       - {code: backup, zh: 每夜备份, en: Nightly backup}
       - {code: backup_copy, zh: 县里的备份副本, en: Copy of the backup at the county}
+      - {code: audit_copy, zh: 县里的审计副本, en: Copy of the audit at the county}
+      - {code: audit_syslog, zh: 日志服务器, en: Syslog server}
       - {code: restored, zh: 从备份恢复, en: Restored from a backup}
       - {code: integrity, zh: 数据核查, en: Check for damage}
       - {code: erasing, zh: 销毁, en: Erasing}

@@ -5,6 +5,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/audit"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/internal/sessions"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 	"github.com/fengqiao/fengqiao/node/store"
@@ -20,6 +22,14 @@ func (a Audit) Log(user envelope.RecordID, entry audit.Entry) error {
 
 // LogSystem writes an entry that names its actor itself.
 func (a Audit) LogSystem(entry audit.Entry) error { return a.core.Note(entry) }
+
+// Search writes the entry about what somebody typed to find the records of a type.
+func (a Audit) Search(c policy.Caller, kind, typed string) error {
+	return view.NoteSearch(a.core.Viewer(c), kind, typed)
+}
+
+// Export makes a route write an entry for each file that it gives out. The paper needs a title in upkeep's ownPapers.
+func (a Audit) Export(paper string, r route.Route) route.Route { return view.Audited(a.core, paper, r) }
 
 // Openings returns, by record ID, who opened a running emergency between two times.
 func (a Audit) Openings(from, to int64) (map[string][]view.Opening, error) {

@@ -31,6 +31,9 @@ func (s *Settings) Connect(call Call) { s.call.Store(&call) }
 // Line is a stream between a township and the county's box. It fails once the other side is silent for a minute.
 type Line struct{ conn net.Conn }
 
+// LineOn is for other streams between the same boxes.
+func LineOn(conn net.Conn) Line { return Line{conn} }
+
 func (l Line) Read(p []byte) (int, error) {
 	if err := l.conn.SetReadDeadline(time.Now().Add(silenceLimit)); err != nil {
 		return 0, err

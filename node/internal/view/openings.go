@@ -53,6 +53,11 @@ type readings struct {
 	openedMu    sync.Mutex
 	openedDay   string
 	openedToday map[openedBy]opened // read from the audit log once a day and after a restart
+
+	searches recentSearches
+	revealed revealPace
+	refusals refusalQuota
+	untraced bool // Only the benchmark that measures the audit's cost sets it.
 }
 
 type openedBy struct{ user, record string }
@@ -93,7 +98,7 @@ func (b *Views) turnDay(now int64) {
 
 // noteOpened reports whether the audit log has today's opening. On a full disk it does not, and the matter is read all the same.
 func (v *Viewer) noteOpened(f lookup.Found) (noted bool, err error) {
-	if v.Caller.Away || v.Caller.User.IsZero() || !policy.IsMatter(f.Def) && !records.Runs(f.Def, f.Record) {
+	if v.Box.untraced || v.Caller.Away || v.Caller.User.IsZero() || !policy.IsMatter(f.Def) && !records.Runs(f.Def, f.Record) {
 		return false, nil
 	}
 	newest := int64(0)

@@ -45,6 +45,9 @@ func (b *Views) Reveal(c policy.Caller, id envelope.RecordID, path, reason, addr
 	if !ok {
 		return api.Revealed{}, errs.ErrNotFound
 	}
+	if err := b.Viewer(c).paceReveal(found, address); err != nil {
+		return api.Revealed{}, err
+	}
 	err = b.NoteFor(
 		c.User,
 		audit.Entry{Action: "reveal", ObjectKind: def.ID, Object: id.String(), Reason: reason, Address: address, Result: "ok",

@@ -17,9 +17,9 @@ type Figures struct{ app *app.App }
 func New(a *app.App, reg *app.Registry) {
 	b := &Figures{app: a}
 	reg.Routes(slices.Concat(b.routes(),
-		b.printed(route.Route{Right: analyses, Path: "/analysis", ID: "getAnalysis", Query: texts("of", "kind", "month"),
+		b.printed("analysis", route.Route{Right: analyses, Path: "/analysis", ID: "getAnalysis", Query: texts("of", "kind", "month"),
 			Summary: "The routine and preventive analysis of a kind in a month"}, b.analysis),
-		b.printed(route.Route{Right: digests, Path: "/digest", ID: "getDigest", Query: texts("place", "day"),
+		b.printed("digest", route.Route{Right: digests, Path: "/digest", ID: "getDigest", Query: texts("place", "day"),
 			Summary: "The week of a grid or village"}, b.digest))...)
 }
 

@@ -12,12 +12,12 @@ import (
 )
 
 // printed offers an analysis as data, to print, and as the files of an office.
-func (b *Figures) printed(data route.Route, analyse func(*route.Call) (Analysis, error)) []route.Route {
+func (b *Figures) printed(paper string, data route.Route, analyse func(*route.Call) (Analysis, error)) []route.Route {
 	data.Method = route.Get
 	as := func(name, media, ending string, write func(*Analysis, printing.Printout) ([]byte, error)) route.Route {
 		r := data
 		r.Path, r.ID, r.Answers, r.Summary = r.Path+"/"+strings.ToLower(name), r.ID+name, media, r.Summary+", as "+strings.ToLower(name)
-		return route.New(r, func(c *route.Call, _ route.None) (f route.File, err error) {
+		return b.app.Audit.Export(paper, route.New(r, func(c *route.Call, _ route.None) (f route.File, err error) {
 			c.Caller.Lang = "zh" // papers are Chinese whatever the screen speaks
 			a, err := analyse(c)
 			if err != nil {
@@ -31,7 +31,7 @@ func (b *Figures) printed(data route.Route, analyse func(*route.Call) (Analysis,
 			}
 			f.Body, err = write(&a, p)
 			return f, err
-		})
+		}))
 	}
 	return []route.Route{
 		route.New(data, func(c *route.Call, _ route.None) (Analysis, error) { return analyse(c) }),

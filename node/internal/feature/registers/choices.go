@@ -45,6 +45,9 @@ func (b *Registers) choices(c *route.Call, _ route.None) (RegisterChoices, error
 	p := b.app.Node.Policy()
 	custodian := p.HomeOf(c.Caller, b.app.Node.Organisation())
 	viewer := b.app.Views.For(c.Caller)
+	if err := b.app.Audit.Search(c.Caller, "", c.Query("q")); err != nil {
+		return out, err
+	}
 	wanted := b.withParents(strings.Split(c.Query("fits"), ","))
 	for _, id := range p.Offered(strings.Split(c.Query("from"), ",")) {
 		def, _, known := p.Kind(id)

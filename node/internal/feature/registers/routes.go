@@ -193,6 +193,9 @@ func (b *Registers) entries(c *route.Call, _ route.None) (RegisterPage, error) {
 	if !known || !policy.IsRegister(def) || !b.reads(c.Caller, def, custodian) {
 		return out, errs.ErrNotFound
 	}
+	if err := b.app.Audit.Search(c.Caller, def.ID, c.Query("q")); err != nil {
+		return out, err
+	}
 	now, _ := b.app.Node.Now()
 	found, err := b.found(c.Context, def, custodian, c.Query("q"), func(e *entry) bool {
 		switch c.Query("show") {

@@ -43,12 +43,15 @@ func (b *Reports) routes() []route.Route {
 			Summary: "Freeze the figures and sign"}), b.sign),
 		route.New(forReaders(route.Route{Method: post, Path: "/reports/:month/public", ID: "announceReport", Repeat: route.Answer,
 			Summary: "Draft what the public shall read of a signed month, for somebody else to approve"}), b.announce),
-		route.New(forReaders(route.Route{Method: get, Path: "/reports/:month/paper", ID: "getReportPaper", Answers: "text/html",
-			Summary: "The report to print on A4"}), b.paper),
-		route.New(forReaders(route.Route{Method: get, Path: "/reports/:month/docx", ID: "getReportFile", Answers: route.MediaWord,
-			Summary: "The same as a word-processing document"}), b.word),
-		route.New(forReaders(route.Route{Method: get, Path: "/reports/:month/sheet", ID: "getReportSheet", Answers: route.MediaExcel,
-			Summary: "Its tables as a workbook"}), b.workbook),
+		b.app.Audit.Export("monthly_report",
+			route.New(forReaders(route.Route{Method: get, Path: "/reports/:month/paper", ID: "getReportPaper", Answers: "text/html",
+				Summary: "The report to print on A4"}), b.paper)),
+		b.app.Audit.Export("monthly_report",
+			route.New(forReaders(route.Route{Method: get, Path: "/reports/:month/docx", ID: "getReportFile", Answers: route.MediaWord,
+				Summary: "The same as a word-processing document"}), b.word)),
+		b.app.Audit.Export("monthly_report",
+			route.New(forReaders(route.Route{Method: get, Path: "/reports/:month/sheet", ID: "getReportSheet", Answers: route.MediaExcel,
+				Summary: "Its tables as a workbook"}), b.workbook)),
 	}
 }
 

@@ -56,8 +56,9 @@ func New(a *app.App, reg *app.Registry) {
 			Summary: "The months of two years that are over; outside the centre those that were published"}, b.months),
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/rewards/:month", ID: "getRewards",
 			Summary: "Who gets what for a month"}, about(b, (*month).show)),
-		route.New(route.Route{Right: route.Reports, Method: route.Get, Path: "/rewards/:month/sheet", ID: "getRewardSheet",
-			Answers: route.MediaExcel, Summary: "The table for the treasury"}, about(b, (*month).workbook)),
+		b.app.Audit.Export("rewards",
+			route.New(route.Route{Right: route.Reports, Method: route.Get, Path: "/rewards/:month/sheet", ID: "getRewardSheet",
+				Answers: route.MediaExcel, Summary: "The table for the treasury"}, about(b, (*month).workbook))),
 		route.New(route.Route{Right: route.Reports, Method: route.Post, Path: "/rewards/:month", ID: "stepRewards", Repeat: route.Answer,
 			Status:  http.StatusNoContent,
 			Summary: "Draw the list up, strike a line, approve and publish it, or note that it was paid"}, b.step))

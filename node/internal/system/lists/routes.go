@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/route"
+	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 const mediaExcel = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
@@ -53,9 +54,10 @@ func (b *Lists) routes() []route.Route {
 		route.New(route.Route{Right: bringers, Method: route.Get, Path: "/imports/:id", ID: "getImport",
 			Summary: "One import; first passwords of people are given once"},
 			func(c *route.Call, _ route.None) (api.Import, error) { return b.ImportJob(c.Caller, c.Param("id")) }),
-		route.New(route.Route{Right: bringers, Method: route.Get, Path: "/imports/:id/mistakes", ID: "getImportMistakes",
-			Answers: mediaExcel, Summary: "The table with its wrong cells marked, to be mended and brought again"},
-			b.mistakes),
+		view.Audited(b.Views, "import_mistakes",
+			route.New(route.Route{Right: bringers, Method: route.Get, Path: "/imports/:id/mistakes", ID: "getImportMistakes",
+				Answers: mediaExcel, Summary: "The table with its wrong cells marked, to be mended and brought again"},
+				b.mistakes)),
 		route.New(route.Route{Right: bringers, Method: route.Put, Path: "/imports/:id/mapping", ID: "mapImport",
 			Repeat: route.Harmless, Summary: "Set the columns and try every row"},
 			func(c *route.Call, in api.MappingInput) (api.Import, error) {

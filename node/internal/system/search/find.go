@@ -215,6 +215,9 @@ func (b *Search) newSearch(c policy.Caller, q SearchQuery) (s *searching, err er
 	}
 	s = &searching{viewer: b.viewer(c), q: q}
 	s.split()
+	if err := view.NoteSearch(s.viewer.Viewer, "", q.Text); err != nil {
+		return nil, err
+	}
 	s.archive, err = s.ReadsArchive()
 	return s, err
 }

@@ -61,6 +61,9 @@ func (b *Search) Similar(ctx context.Context, c policy.Caller, kind string, fiel
 	if err != nil {
 		return out, err
 	}
+	if err := view.NoteLookup(v.Viewer, numbersIn(def, fields), len(earlier) > 0); err != nil {
+		return out, err
+	}
 	same := map[envelope.RecordID]bool{}
 	for i, f := range earlier {
 		same[f.Record.ID] = true
@@ -154,16 +157,23 @@ func (b *Search) Duplicates(ctx context.Context, c policy.Caller, id envelope.Re
 	return out, err
 }
 
+// numbersIn returns the ID cards and telephones of a draft by which other matters are looked up.
+func numbersIn(def *domain.Definition, fields map[string]any) (numbers []string) {
+	for path, value := range fields {
+		number, _ := value.(string)
+		if slices.Contains(def.Search.Hashes, records.PatternOf(path)) && len(domain.NormalNumber(number)) >= minPhone {
+			numbers = append(numbers, number)
+		}
+	}
+	return numbers
+}
+
 // samePersons lists matters with the same ID card or phone, newest first.
 // Who may not see a number must not learn that it is there.
 func (v *viewer) samePersons(def *domain.Definition, fields map[string]any, self string) ([]lookup.Found, error) {
 	var out []lookup.Found
 	seen := map[envelope.RecordID]bool{}
-	for path, value := range fields {
-		number, _ := value.(string)
-		if !slices.Contains(def.Search.Hashes, records.PatternOf(path)) || len(domain.NormalNumber(number)) < minPhone {
-			continue
-		}
+	for _, number := range numbersIn(def, fields) {
 		for after, more := []byte(nil), true; more && len(out) < ledger.MaxPage; { // those that are hidden take nobody's place
 			hits, err := v.Box.Store.Scan(records.KeyOf("p", v.Box.numberHash(number)), after, true, ledger.MaxPage)
 			if err != nil {

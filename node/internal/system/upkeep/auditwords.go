@@ -85,6 +85,17 @@ var detailWords = map[string]domain.Text{
 	"factor_roles=none": {ZH: "不要求两步验证", EN: "two-step verification for no role"},
 	"password_days":     {ZH: "密码有效 {} 天", EN: "passwords last {} days"},
 	"password_days=0":   {ZH: "密码不限期", EN: "passwords do not age"},
+
+	audit.DetailTerms: {},
+	"week":            {ZH: "{} 起的一周", EN: "the week of {}"},
+	"entry":           {ZH: "第 {} 条之后的记录已另起，原有记录仍在县里", EN: "it goes on after entry {}, and the county keeps what it had"},
+	"request":         {ZH: "请求 {}", EN: "request {}"},
+	"guard":           {ZH: "原因代码 {}", EN: "code {}"},
+	"guard=rights":    {ZH: "没有权限", EN: "not permitted"},
+	"guard=hidden":    {ZH: "无权查看或不存在", EN: "hidden from the person, or not there"},
+	"guard=forged":    {ZH: "来自其他网站或过期的页面", EN: "from another site or an expired page"},
+	"guard=pace":      {ZH: "过于频繁", EN: "too fast"},
+	"guard=secret":    {ZH: "PIN、口令或密钥不正确", EN: "wrong PIN, code or key"},
 }
 
 // ownPapers are printed by code, so the catalogue has no form for them.
@@ -95,6 +106,15 @@ var ownPapers = map[string]domain.Text{
 
 	"appraisal":  {ZH: "到期档案鉴定清册", EN: "Appraisal list"},
 	"processing": {ZH: "个人信息处理活动记录", EN: "Register of processing"},
+
+	"analysis":        {ZH: "分析研判", EN: "Analysis"},
+	"assessment":      {ZH: "考核表", EN: "Assessment"},
+	"audit":           {ZH: "审计日志", EN: "Audit log"},
+	"digest":          {ZH: "周报", EN: "Weekly digest"},
+	"import_mistakes": {ZH: "待改正的导入表", EN: "Import with its mistakes marked"},
+	"monthly_report":  {ZH: "月报", EN: "Monthly report"},
+	"rewards":         {ZH: "奖励发放表", EN: "List of rewards"},
+	"window_stick":    {ZH: "带到群众窗口的文件", EN: "File for the public window"},
 }
 
 var (

@@ -22,6 +22,8 @@ type Upkeep struct {
 	countyClock *countywide.Setting
 	Night       Nightly
 	copying     copying
+	auditCopies auditCopies
+	syslog      syslogSender
 	sure        sure // read at the start, and by rounds of Supervise
 	lost        atomic.Pointer[func(lang string) ([]api.LostDecision, error)]
 	recovery    atomic.Pointer[func() ([]domain.Text, error)]
@@ -49,6 +51,8 @@ func (b *Upkeep) prepare() {
 	b.Routes = append(b.Routes, b.countyClock.Routes()...)
 	b.joinRestored()
 	b.joinCountyCopy()
+	b.joinAuditCopy()
+	b.joinSyslog()
 	b.Added.Health = append(b.Added.Health, b.integrityLine)
 	b.Routes = append(b.Routes, b.firstRestoreRoutes()...)
 	b.Routes = append(b.Routes, b.routes()...)

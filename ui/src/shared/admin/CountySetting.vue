@@ -7,7 +7,7 @@ import { useResource, useTask } from '../resource'
 import { t } from './words'
 
 const props = defineProps<{
-  of: '/gateway' | '/sign-in' | '/clock' | '/basemap' | '/window'
+  of: '/gateway' | '/sign-in' | '/clock' | '/basemap' | '/window' | '/audit/syslog'
   /** after changes whenever the page has saved its own setting. */
   after?: unknown
 }>()
@@ -17,6 +17,7 @@ const notes = {
   '/clock': 'setting.note.clock',
   '/basemap': 'setting.note.basemap',
   '/window': 'setting.note.window',
+  '/audit/syslog': 'setting.note.syslog',
 } as const
 const emit = defineEmits<{ applies: [boolean] }>()
 const path = `${props.of}/county` as const

@@ -33,6 +33,7 @@ export const t = dictionary({
       'names are unique in the county. An OpenID provider also needs each township’s return address.',
   },
   'setting.note.clock': { zh: '请填写各乡镇都能连到的时间服务器。', en: 'Name a time server that every township reaches.' },
+  'setting.note.syslog': { zh: '各乡镇的机器直接连接这台服务器。', en: 'Each township’s box connects to this server itself.' },
   'setting.note.basemap': {
     zh: '底图经现有线路传给乡镇，应当覆盖全县。',
     en: 'The map travels over the existing lines, and should cover the whole county.',
