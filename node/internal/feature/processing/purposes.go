@@ -26,6 +26,8 @@ var purposes = map[string]about{
 	"self_check": {purpose: "检查本中心的工作", ground: byDuty},
 	"notice":     {purpose: "发布通知并确认收到", ground: byDuty},
 
+	"data_request": {purpose: "办理本人查阅、更正、删除个人信息的申请", ground: byDuty},
+
 	"account":  {purpose: "识别工作人员，分配权限，联系本人", ground: byEmployment},
 	"shift":    {purpose: "安排值班和交接班", ground: byEmployment},
 	"duty_log": {purpose: "记录值班期间的来电和处理情况", ground: byDuty},
