@@ -1,13 +1,16 @@
 package processing_test
 
 import (
+	"net"
 	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node/audit"
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/route"
+	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
 )
 
 // register returns the words of the printed register, without markup and spaces.
@@ -35,5 +38,23 @@ func TestRegisterDescribesEveryKindWithPersonalData(t *testing.T) {
 	}
 	if log, err := b.Storage.Audit.Read(audit.Filter{Action: "print"}); err != nil || len(log) != 1 {
 		t.Errorf("the audit has %+v, %v", log, err)
+	}
+}
+
+func TestRegisterNamesTheSyslogServerOnceItIsSet(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	if strings.Contains(register(b), "日志服务器") {
+		t.Error("there is no server yet")
+	}
+	b.People["auditor"] = b.Admin(domain.RoleAuditAdmin)
+	server, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer server.Close()
+	apptest.Call[upkeep.SyslogState](b, "auditor", "putSyslog", "", upkeep.SyslogSetting{Address: server.Addr().String()})
+	if !strings.Contains(register(b), "发送到"+server.Addr().String()) {
+		t.Error("the register lacks the server")
 	}
 }

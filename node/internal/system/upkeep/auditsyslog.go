@@ -56,6 +56,7 @@ type syslogSender struct {
 
 func (b *Upkeep) joinSyslog() {
 	b.syslog.wake = make(chan struct{}, 1)
+	b.ViewHooks.Receivers = append(b.ViewHooks.Receivers, b.syslogReceivers)
 	b.syslog.county = b.Shared.Add(countywide.Definition{
 		Name: keySyslog, Title: domain.Text{ZH: "日志服务器", EN: "Syslog server"}, Path: "/audit/syslog", ID: "Syslog", Right: auditors,
 		Value: func() ([]byte, error) {
@@ -79,6 +80,15 @@ func (b *Upkeep) joinSyslog() {
 		route.New(route.Route{Right: auditors, Method: route.Put, Path: "/audit/syslog", ID: "putSyslog", Repeat: route.Harmless,
 			Summary: "Set the syslog server (RFC 5424 over TLS), or end the sending"}, b.putSyslog))
 	b.Routes = append(b.Routes, b.syslog.county.Routes()...)
+}
+
+// syslogReceivers lists the server in force for the register of processing.
+func (b *Upkeep) syslogReceivers(string) ([]view.Receiver, error) {
+	s, err := b.syslogInForce()
+	if err != nil || s.Address == "" {
+		return nil, err
+	}
+	return []view.Receiver{{Name: "日志服务器", What: "审计日志：工作人员的账号、网络地址和操作", How: "经 TLS 发送到 " + s.Address}}, nil
 }
 
 func (b *Upkeep) wakeSyslog() {
