@@ -111,7 +111,7 @@ func BenchmarkAuditCost(b *testing.B) {
 			took, before := map[bool][]float64{}, d.box.Storage.Audit.Head().Seq
 			for i := range rounds {
 				for _, traced := range []bool{i%2 == 0, i%2 != 0} {
-					view.Trace(d.box.Views, traced)
+					view.Trace(d.box.Viewer(service.Caller{}).Box, traced)
 					began := time.Now()
 					page.load(i)
 					took[traced] = append(took[traced], time.Since(began).Seconds()*1000)
