@@ -377,6 +377,13 @@ var walks = map[string]func(testing.TB, *world) *walker{
 	"association": walkEntry("association", open{"type": "rescue"}, "phone"),
 	"volunteer":   walkEntry("volunteer", open{"agreed_on": "2026-01-05"}, "phone"),
 	"grid_team":   walkEntry("grid_team", open{"grid": town, "ground": "office"}, "phone"),
+	"data_request": func(t testing.TB, w *world) *walker {
+		k := walk(t, w, "data_request").do("receive", duty, open{"type": "see"}, "reporter_name", "idcard").in("received", town)
+		k.do("verify", duty, open{"_proof": "in_person"}).in("verified", town)
+		k.refused(envelope.Unauthorised, domain.ReasonPermission, "review", duty, nil, "_decided")
+		k.do("review", leader, nil, "_decided").in("reviewed", town)
+		return k.do("deliver", duty, open{"_way": "by_hand"}).in("answered", town)
+	},
 	"phrase": func(t testing.TB, w *world) *walker {
 		k := walk(t, w, "phrase").do("add", duty, nil, "title").in("active", town)
 		k.refused(envelope.Unauthorised, domain.ReasonPermission, "close", mediator, nil)

@@ -28,6 +28,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/feature/open311"
 	"github.com/fengqiao/fengqiao/node/internal/feature/outbox"
 	"github.com/fengqiao/fengqiao/node/internal/feature/papers"
+	"github.com/fengqiao/fengqiao/node/internal/feature/personal"
 	"github.com/fengqiao/fengqiao/node/internal/feature/petitions"
 	"github.com/fengqiao/fengqiao/node/internal/feature/pictures"
 	"github.com/fengqiao/fengqiao/node/internal/feature/processing"
@@ -139,6 +140,7 @@ func newBox(o Options) *Box {
 	mediation.New(a, reg)
 	conversion.New(a, reg)
 	covenants.New(a, reg)
+	personal.New(a, reg)
 	evacuation.New(a, reg)
 	figures.New(a, reg)
 	assessment.New(a, reg)

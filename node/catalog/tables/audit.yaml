@@ -35,6 +35,8 @@ tables:
       - {code: audit_syslog, zh: 设置日志服务器, en: Syslog server set}
       - {code: audit_syslog_off, zh: 停止发送到日志服务器, en: Sending to the syslog server ended}
       - {code: audit_went_back, zh: 审计日志回到了较早的位置（如从备份恢复）, en: "An audit log went back, as it does in a restore"}
+      - {code: data_review, zh: 为个人信息申请查找和审核, en: Reviewed for a personal data request}
+      - {code: data_answer, zh: 打印个人信息申请的答复, en: Answer to a personal data request printed}
       - {code: archive_ask, zh: 申请调阅卷宗, en: File asked for}
       - {code: archive_lend, zh: 同意调阅卷宗, en: File lent}
       - {code: archive_refuse, zh: 不同意调阅卷宗, en: File refused}

@@ -72,6 +72,11 @@ func (c Commands) Tx(ctx context.Context, run func(*matter.Turn) error) error {
 	return c.core.Do(ctx, run)
 }
 
+// CheckErasure says why a caller may not ask for a record to be erased on a person's request.
+func (c Commands) CheckErasure(caller policy.Caller, def *domain.Definition, r *domain.Record) error {
+	return c.core.GuardConsent(caller, def, r, "request")
+}
+
 // Merge merges one record into another.
 func (c Commands) Merge(ctx context.Context, child, parent envelope.RecordID) error {
 	return c.core.Join(ctx, child, parent)

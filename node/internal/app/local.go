@@ -31,6 +31,20 @@ func (a Audit) Search(c policy.Caller, kind, typed string) error {
 // Export makes a route write an entry for each file that it gives out. The paper needs a title in upkeep's ownPapers.
 func (a Audit) Export(paper string, r route.Route) route.Route { return view.Audited(a.core, paper, r) }
 
+// Each visits the whole log of this box, the newest entry first.
+func (a Audit) Each(visit func(audit.Entry)) error {
+	for page := (audit.Filter{Limit: 100_000}); ; {
+		entries, err := a.core.Storage.Audit.Read(page)
+		for _, e := range entries {
+			visit(e)
+		}
+		if err != nil || len(entries) < page.Limit {
+			return err
+		}
+		page.Before = entries[len(entries)-1].Seq
+	}
+}
+
 // Openings returns, by record ID, who opened a running emergency between two times.
 func (a Audit) Openings(from, to int64) (map[string][]view.Opening, error) {
 	return a.core.Openings(from, to)

@@ -4,10 +4,13 @@ import (
 	"context"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 	"github.com/fengqiao/fengqiao/node/store"
 )
@@ -65,6 +68,22 @@ func (r Records) Query(ctx context.Context, c policy.Caller, q view.Query) (view
 // QueryAll returns the records of all pages that pass keep.
 func (r Records) QueryAll(ctx context.Context, c policy.Caller, q view.Query, keep func(lookup.Found) bool) ([]lookup.Found, error) {
 	return r.core.Every(ctx, c, q, keep)
+}
+
+// Erasure says how far an erased record has been destroyed and what is left of it elsewhere. It is nil for any other record.
+func (r Records) Erasure(record *domain.Record, lang string) (*api.Erasure, error) {
+	return r.core.Erasure(record, lang)
+}
+
+// RetentionRuns says until when a record has to be kept. It is empty once that time is over.
+func (r Records) RetentionRuns(def *domain.Definition, record *domain.Record) domain.Text {
+	return matter.RetentionRuns(r.core.Matters, def, record)
+}
+
+// NumberIndex returns the index prefix of the records in which this box can read an ID card or telephone number.
+func (r Records) NumberIndex(number string) []byte {
+	keys, _ := r.core.ID.Keys(r.core.Organisation())
+	return records.KeyOf("p", ledger.MatchOf(keys.Match, number))
 }
 
 // Scan returns up to limit entries of an index, beginning behind the key after.

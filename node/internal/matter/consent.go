@@ -279,7 +279,7 @@ func (t *Turn) guardErasing(d *Draft, r *domain.Record) error {
 		return &wrong
 	case d.Step.Effect != domain.Erase || r == nil || d.isCopy:
 		return nil
-	case d.Def.Level > domain.LevelWords && slices.Equal(d.Step.Roles, []string{domain.RoleBox}) && policy.IsMachine(d.Caller.Subject):
+	case slices.Equal(d.Step.Roles, []string{domain.RoleBox}) && policy.IsMachine(d.Caller.Subject):
 		return nil // The kind has the box purge its records after a time.
 	}
 	now, _ := t.Box.Clock.Now()

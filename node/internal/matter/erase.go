@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/custody"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/health"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/seal"
@@ -261,6 +262,15 @@ func (b *Matters) Erasure(r *domain.Record, lang string) (*api.Erasure, error) {
 		out.Confirm = append(out.Confirm, api.Unconfirmed{What: "copies", Text: text.In(lang)})
 	}
 	return out, err
+}
+
+// RetentionRuns says until when a record has to be kept. It is empty once that time is over.
+func RetentionRuns(b *Matters, def *domain.Definition, r *domain.Record) (why domain.Text) {
+	var wrong errs.InputError
+	if b.guardRetention(def, r, &wrong); len(wrong.Fields) > 0 {
+		why = wrong.Fields[0].Message
+	}
+	return why
 }
 
 // ErasingCheck is said only while there is something to say.

@@ -1512,6 +1512,50 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/data-requests/{id}/answer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The answer to the person, to print on A4
+         * @description The answer to the person, to print on A4. For duty_officer, leader, county_officer.
+         */
+        get: operations["getDataAnswer"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/data-requests/{id}/review": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Search all records of the tenant for the person of a request, for a leader to review
+         * @description Search all records of the tenant for the person of a request, for a leader to review. For duty_officer, leader, county_officer.
+         */
+        get: operations["getDataReview"];
+        put?: never;
+        /**
+         * Decide on each record that was found, and ask for the erasures
+         * @description Decide on each record that was found, and ask for the erasures. For duty_officer, leader, county_officer.
+         */
+        post: operations["reviewDataRequest"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/datasets": {
         parameters: {
             query?: never;
@@ -6898,6 +6942,38 @@ export interface components {
             near?: boolean;
             title: string;
             village: string;
+        };
+        DataDecision: {
+            /** @enum {string} */
+            choice?: "grant" | "keep" | "omit";
+            id?: string;
+            reason?: string;
+            restored?: number[];
+            seen?: string;
+            struck?: number[];
+        };
+        DataDecisions: {
+            items?: components["schemas"]["DataDecision"][];
+            words?: string[];
+        };
+        DataFinding: {
+            corrected: string;
+            kept: string;
+            /** @enum {string} */
+            match: "number" | "name" | "mention";
+            passages: components["schemas"]["DataPassage"][];
+            record: components["schemas"]["RecordRow"];
+            seen: string;
+        };
+        DataPassage: {
+            certain?: string;
+            label: string;
+            text: string;
+        };
+        DataReview: {
+            items: components["schemas"]["DataFinding"][];
+            last: components["schemas"]["DataDecisions"];
+            more: boolean;
         };
         DataSet: {
             cycle: string;
@@ -13565,6 +13641,121 @@ export interface operations {
             400: components["responses"]["400"];
             401: components["responses"]["401"];
             403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getDataAnswer: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getDataReview: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DataReview"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    reviewDataRequest: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DataDecisions"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
             409: components["responses"]["409"];
             413: components["responses"]["413"];
             422: components["responses"]["422"];

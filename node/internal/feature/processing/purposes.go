@@ -26,7 +26,7 @@ var purposes = map[string]about{
 	"self_check": {purpose: "检查本中心的工作", ground: byDuty},
 	"notice":     {purpose: "发布通知并确认收到", ground: byDuty},
 
-	"data_request": {purpose: "办理本人查阅、更正、删除个人信息的申请", ground: byDuty},
+	"data_request": {purpose: "办理本人查阅、更正、删除个人信息的申请", ground: byDuty, kept: "办结 180 天后由本机清除"},
 
 	"account":  {purpose: "识别工作人员，分配权限，联系本人", ground: byEmployment},
 	"shift":    {purpose: "安排值班和交接班", ground: byEmployment},

@@ -49,12 +49,12 @@ func (b *Lists) Exports() []string {
 			if !slices.Contains(addedLists, id) {
 				out = append(out, id)
 			}
-		} else if _, err := b.exportOf(p, id, nil); err == nil {
+		} else if _, err := b.exportOf(p, id, nil); err == nil && !slices.Contains(addedLists, id) {
 			others = append(others, id)
 		}
 	}
 	for _, id := range addedLists {
-		if _, err := b.ListOf(p, id, nil); err == nil {
+		if _, err := b.exportOf(p, id, nil); err == nil {
 			others = append(others, id)
 		}
 	}
@@ -62,7 +62,7 @@ func (b *Lists) Exports() []string {
 }
 
 // addedLists came after release de1ca4a5. They stand last, since the files of an export are numbered and keep their names.
-var addedLists = []string{"service", "goods", "group", "danger_zone"}
+var addedLists = []string{"service", "goods", "group", "danger_zone", "data_request"}
 
 // exportOf is the list of a kind, with all its fields where no import says which
 // it takes.

@@ -26,6 +26,8 @@ var sentences = map[string]domain.Text{
 	"print":           {ZH: "打印了{object}的{paper}", EN: "Printed {paper} of {object}"},
 	"take_along":      {ZH: "把{object}存到了手机", EN: "Kept {object} on a phone"},
 	"correct":         {ZH: "更正了已办结的{object}", EN: "Corrected the closed {object}"},
+	"data_review":     {ZH: "为个人信息申请审核了{object}", EN: "Reviewed {object} for a personal data request"},
+	"data_answer":     {ZH: "打印了{object}的答复书", EN: "Printed the answer to {object}"},
 	"create_account":  {ZH: "新建了{object}的账号", EN: "Made the account of {object}"},
 	"amend_account":   {ZH: "修改了{object}的{field}", EN: "Changed {field} of {object}"},
 	"disable_account": {ZH: "停用了{object}的账号", EN: "Disabled the account of {object}"},

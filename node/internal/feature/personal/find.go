@@ -1,0 +1,131 @@
+package personal
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+)
+
+const (
+	// mostFound bounds one review, whose decisions have to fit into one operation.
+	mostFound = 300
+	indexPage = 50_000
+)
+
+// find decrypts every record of the tenant, since the search index leaves out some kinds and fields. It returns those
+// that have the person, the surest first, and whether there are more than mostFound.
+func (q *request) find(ctx context.Context) (found []*holding, more bool, err error) {
+	ids, err := q.candidates()
+	if err != nil {
+		return nil, false, err
+	}
+	for id := range ids {
+		h, err := q.examine(id)
+		if err = cmp.Or(err, ctx.Err()); err != nil {
+			return nil, false, err
+		}
+		if h != nil && h.match != "" {
+			found = append(found, h)
+		}
+	}
+	slices.SortFunc(found, func(a, b *holding) int {
+		return cmp.Or(cmp.Compare(slices.Index(matches, a.match), slices.Index(matches, b.match)),
+			cmp.Compare(dateOf(a.Record), dateOf(b.Record)), strings.Compare(a.Record.ID.String(), b.Record.ID.String()))
+	})
+	return found[:min(len(found), mostFound)], len(found) > mostFound, nil
+}
+
+// candidates are the tenant's own records, and those of others that it shares, was sent or knows the person's numbers in.
+func (q *request) candidates() (map[envelope.RecordID]bool, error) {
+	tenant := q.record.Custodian
+	lists := [][]byte{records.KeyOf("t", tenant)}
+	for _, def := range q.view.Policy.Kinds() {
+		switch {
+		case def.Family == domain.FamilyRegister && len(def.Shared) > 0:
+			lists = append(lists, records.KeyOf("k", def.ID))
+		case holdsPeople(def):
+			lists = append(lists, records.KeyOf("c", tenant, def.ID))
+		}
+	}
+	for _, number := range append([]string{q.person.idcard}, q.person.phones...) {
+		lists = append(lists, q.app.Records.NumberIndex(number))
+	}
+	ids := map[envelope.RecordID]bool{}
+	for _, list := range lists {
+		for after := []byte(nil); ; {
+			hits, err := q.app.Records.Scan(list, after, false, indexPage)
+			if err != nil {
+				return nil, err
+			}
+			for _, hit := range hits {
+				ids[hit.ID] = true
+			}
+			if len(hits) < indexPage {
+				break
+			}
+			after = hits[len(hits)-1].Key
+		}
+	}
+	delete(ids, q.record.ID)
+	return ids, nil
+}
+
+// holdsPeople is false for accounts, organisations and settings.
+func holdsPeople(def *domain.Definition) bool {
+	return !slices.Contains([]domain.Family{domain.FamilyAccount, domain.FamilyMaster, domain.FamilySettings}, def.Family)
+}
+
+func dateOf(r *domain.Record) int64 { return cmp.Or(ledger.CameUp(r), r.CreatedAt) }
+
+// isSecret reports whether a record is an accusation, or was made from one, merged into one or converted into one.
+// It does not ask who reads: the answer passes through other hands than those of an accusation's named readers.
+func (s *service) isSecret(p *policy.Policy, r *domain.Record) (bool, error) {
+	seen := map[envelope.RecordID]bool{{}: true, r.ID: true}
+	for queue := []*domain.Record{r}; len(queue) > 0; queue = queue[1:] {
+		if def, known := p.Definition(queue[0].Definition); !known || domain.Accuses(def, queue[0]) {
+			return true, nil
+		}
+		origin, _ := records.Origin(queue[0])
+		successor, _ := records.Successor(queue[0])
+		for _, id := range []envelope.RecordID{origin, successor, queue[0].Parent} {
+			if seen[id] {
+				continue
+			}
+			seen[id] = true
+			if other, err := s.app.Records.Get(id); err == nil {
+				queue = append(queue, other)
+			} else if !errors.Is(err, errs.ErrNotFound) {
+				return false, err
+			}
+		}
+	}
+	return false, nil
+}
+
+func (q *request) namesAccusation(text string) bool {
+	return slices.ContainsFunc(q.accusations, func(number string) bool { return strings.Contains(text, number) })
+}
+
+// isAboutAccusation reports whether a step ties its record to an accusation.
+func (q *request) isAboutAccusation(e domain.Entry) (bool, error) {
+	id, notID := envelope.ParseRecordID(records.Text(e.Inputs["record"]))
+	if notID == nil {
+		other, err := q.app.Records.Get(id)
+		if err == nil {
+			return q.isSecret(q.view.Policy, other)
+		}
+		if !errors.Is(err, errs.ErrNotFound) {
+			return false, err
+		}
+	}
+	return false, nil
+}
