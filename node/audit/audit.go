@@ -1,5 +1,5 @@
 // Package audit keeps who read and revealed what: an append-only log whose
-// entries are chained by hash and synced before what they witness happens.
+// entries are chained by hash and written before what they witness happens.
 // Writes are witnessed by the journal itself. Entries hold no personal data of citizens.
 package audit
 
@@ -218,38 +218,69 @@ func (l *Log) next() error {
 func (l *Log) Append(e Entry) (Head, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.failed != nil {
-		return Head{}, l.failed
+	body, err := l.write(e)
+	if err == nil {
+		err = l.sync(e.At, body)
 	}
-	e.Seq, e.Prev = l.head.Seq+1, l.head.Hash
-	e.Object = strings.ToValidUTF8(e.Object, "\ufffd") // it may be what somebody sent, and must be read again
-	body, err := envelope.Marshal(e)
 	if err != nil {
 		return Head{}, err
 	}
+	return l.head, nil
+}
+
+// AppendUnsynced returns once an entry would survive the end of the process, and syncs it in the background. The log stays
+// locked until then, so a power cut can lose this entry only, and nobody has read it. A sync that fails fails the next append.
+func (l *Log) AppendUnsynced(e Entry) error {
+	l.mu.Lock()
+	body, err := l.write(e)
+	if err != nil {
+		l.mu.Unlock()
+		return err
+	}
+	go func() {
+		defer l.mu.Unlock()
+		_ = l.sync(e.At, body) // The error is kept in l.failed.
+	}()
+	return nil
+}
+
+// write puts an entry behind the newest. It is part of the log once it is synced.
+func (l *Log) write(e Entry) (body []byte, err error) {
+	if l.failed != nil {
+		return nil, l.failed
+	}
+	e.Seq, e.Prev = l.head.Seq+1, l.head.Hash
+	e.Object = strings.ToValidUTF8(e.Object, "\ufffd") // it may be what somebody sent, and must be read again
+	body, err = envelope.Marshal(e)
+	if err != nil {
+		return nil, err
+	}
 	if len(body) > maxEntry-headerSize-len(frame.EndMark) {
-		return Head{}, fmt.Errorf("audit: entry of %d bytes", len(body))
+		return nil, fmt.Errorf("audit: entry of %d bytes", len(body))
 	}
 	if l.size > l.limit {
 		if err := l.next(); err != nil {
-			return Head{}, err
+			return nil, err
 		}
 	}
-	b := appendFrame(nil, body)
-	if _, err := l.file.WriteAt(b, l.size); err != nil {
+	if _, err := l.file.WriteAt(appendFrame(nil, body), l.size); err != nil {
 		if errors.Is(err, syscall.ENOSPC) && l.file.Truncate(l.size) == nil {
-			return Head{}, fmt.Errorf("%w: %w", ErrFull, err)
+			return nil, fmt.Errorf("%w: %w", ErrFull, err)
 		}
 		l.failed = fmt.Errorf("audit: an earlier write failed: %w", err)
-		return Head{}, l.failed
+		return nil, l.failed
 	}
+	return body, nil
+}
+
+func (l *Log) sync(at int64, body []byte) error {
 	if err := l.file.Sync(); err != nil {
 		l.failed = fmt.Errorf("audit: an earlier sync failed: %w", err)
-		return Head{}, l.failed
+		return l.failed
 	}
-	l.advance(l.name, l.size, e.At, body)
-	l.size += int64(len(b))
-	return l.head, nil
+	l.advance(l.name, l.size, at, body)
+	l.size += frameSize(body)
+	return nil
 }
 
 func appendFrame(b, body []byte) []byte {

@@ -128,3 +128,19 @@ func TestStoredSampleOfACopy(t *testing.T) {
 		t.Errorf("the sample has %v", got)
 	}
 }
+
+func TestUnsyncedEntriesKeepTheirOrder(t *testing.T) {
+	t.Parallel()
+	l := logOf(t, 1, 150)
+	for _, object := range []string{"a", "b", "c"} {
+		if err := l.AppendUnsynced(Entry{Object: object}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if got := objects(t, l, Filter{}); !slices.Equal(got, []string{"0", "a", "b", "c"}) || must(Verify(l.dir, Head{}))(t) != l.Head() {
+		t.Errorf("the log has %v", got)
+	}
+	if err := l.Close(); err != nil || l.AppendUnsynced(Entry{}) == nil {
+		t.Errorf("a closed log takes an entry: %v", err)
+	}
+}

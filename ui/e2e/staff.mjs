@@ -133,6 +133,7 @@ export default async function ({ url, context, signIn, test }) {
     const all = await auditor.locator('table.data').innerText()
     assert(!/[0-9a-z]{20}|_|true|false|1390000/i.test(all), `the audit shows codes or a number: ${all}`)
     await accessible(auditor)
+    await auditor.locator('.week').evaluate((card) => card.scrollIntoView())
     await picture(auditor, 'audit')
     await choose(auditor, 'audit-actor', 'secadmin')
     await choose(auditor, 'audit-action', '新建账号')

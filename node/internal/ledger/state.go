@@ -215,15 +215,26 @@ func (b *Ledger) Note(e audit.Entry) error {
 // NoteFor names who did it; without a user it was the technician at the
 // box's own terminal.
 func (b *Ledger) NoteFor(user envelope.RecordID, e audit.Entry) error {
+	return b.Note(b.withActor(user, e))
+}
+
+// NoteReading is NoteFor for openings and searches, whose pages do not wait for the disk.
+func NoteReading(b *Ledger, user envelope.RecordID, e audit.Entry) error {
+	e.At, _ = b.Clock.Now()
+	defer b.Stalled("audit").Stop()
+	return diskspace.AsFull(b.Storage.Audit.AppendUnsynced(b.withActor(user, e)))
+}
+
+func (b *Ledger) withActor(user envelope.RecordID, e audit.Entry) audit.Entry {
 	if user.IsZero() {
 		e.Role, e.Organisation, e.Address = domain.RoleTechnician, b.Organisation(), records.Terminal
-		return b.Note(e)
+		return e
 	}
 	e.Actor = user.String()
 	if acc := b.Policy.Load().Accounts[user]; acc != nil && len(acc.Grants) > 0 {
 		e.Role, e.Organisation = acc.Grants[0].Role, acc.Grants[0].Organisation
 	}
-	return b.Note(e)
+	return e
 }
 
 // Origin names the box.

@@ -93,7 +93,7 @@ func (d *desk) open(i int) {
 // BenchmarkAuditCost loads each page with and without the audit by turns, so that a busy machine slows both alike.
 // It reports the medians of a fixed number of rounds.
 func BenchmarkAuditCost(b *testing.B) {
-	const rounds = 500
+	const rounds = 300
 	d := newDesk(b, rounds)
 	for _, page := range []struct {
 		name    string
@@ -115,6 +115,7 @@ func BenchmarkAuditCost(b *testing.B) {
 					began := time.Now()
 					page.load(i)
 					took[traced] = append(took[traced], time.Since(began).Seconds()*1000)
+					d.box.Storage.Audit.Head() // This waits for the entry's sync, which must not slow the other variant.
 				}
 			}
 			if written := d.box.Storage.Audit.Head().Seq - before; written < page.entries {

@@ -17,6 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/facts"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -128,7 +129,7 @@ func (v *Viewer) enterOpening(f lookup.Found, newest int64) (newer bool, err err
 		if newest > 0 {
 			entry.Details = map[string]string{detailNewest: records.Itoa(newest)}
 		}
-		if err := b.NoteFor(v.Caller.User, entry); err != nil {
+		if err := ledger.NoteReading(b.Ledger, v.Caller.User, entry); err != nil {
 			return false, err
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/seal"
 )
 
@@ -99,12 +100,12 @@ func (v *Viewer) noteSought(action, kind string, words []string) error {
 	search := recentSearch{v.Caller.User, action, kind, strings.Join(SearchTerms(v.Box, words), " ")}
 	stale := func(at int64) bool { return max(v.Now-at, at-v.Now) >= sameSearch.Milliseconds() }
 	recent := &v.Box.searches
-	recent.mu.Lock() // A second request for the same search waits until the first one's entry is on disk.
+	recent.mu.Lock() // A second request for the same search waits until the first one's entry is written.
 	defer recent.mu.Unlock()
 	if at, noted := recent.noted[search]; noted && !stale(at) {
 		return nil
 	}
-	err := v.Box.NoteFor(v.Caller.User,
+	err := ledger.NoteReading(v.Box.Ledger, v.Caller.User,
 		audit.Entry{Action: action, ObjectKind: kind, Result: "ok", Details: map[string]string{audit.DetailTerms: search.terms}})
 	if errors.Is(err, errs.ErrFull) {
 		return nil

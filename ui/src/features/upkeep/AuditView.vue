@@ -42,6 +42,10 @@ watch(box, () => {
   filter.actor = undefined
 }, { flush: 'sync' })
 const card = ref<HTMLElement>()
+function seek() {
+  filter.sought = typed.value.trim()
+  card.value?.scrollIntoView()
+}
 function show(entries: { actor?: string; action?: string; from: string; to: string }) {
   of.value = 'reads'
   typed.value = ''
@@ -123,7 +127,7 @@ const columns = computed<Column<AuditEntry>[]>(() => [
       </div>
       <label class="field inline">{{ t('audit.from') }}<input v-model="filter.from" type="date" :max="filter.to"></label>
       <label class="field inline">{{ t('audit.to') }}<input v-model="filter.to" type="date" :min="filter.from"></label>
-      <form v-if="of === 'reads' && !box" class="row" @submit.prevent="filter.sought = typed.trim()">
+      <form v-if="of === 'reads' && !box" class="row" @submit.prevent="seek">
         <label class="field inline">
           <input
             v-model="typed" type="search" maxlength="100" autocomplete="off"
