@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { accessible } from './accessible.mjs'
-import { assert, patience, person, until } from './kit.mjs'
+import { assert, patience, person, pick, until } from './kit.mjs'
 import { look } from './picture.mjs'
 
 const count = Number(process.env.DOSSIERS ?? 2)
@@ -33,7 +33,7 @@ export default async function ({ url, context, signIn, test }) {
       return { page, list: page.getByRole('region', { name: /导入扫描卷宗/ }) }
     }
     let { page, list } = await open()
-    await list.getByLabel('选择文件夹').setInputFiles(folder)
+    await pick(list.getByLabel('选择文件夹'), folder)
     await list.getByText(`收到 ${count} 卷`).waitFor()
     await list.getByText(/Thumbs\.db：系统自动生成的文件/).waitFor()
     await look(page, 'dossiers-received')
@@ -108,7 +108,7 @@ export default async function ({ url, context, signIn, test }) {
       await list.waitFor()
     }
 
-    await list.getByLabel('选择文件夹').setInputFiles(folder)
+    await pick(list.getByLabel('选择文件夹'), folder)
     await list.getByText('收到 0 卷').waitFor()
     await list.getByText(`没有收下的 ${count + 1} 项`).waitFor()
     await page.context().close()

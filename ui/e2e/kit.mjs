@@ -59,6 +59,12 @@ export async function write(p, id, text) {
   await p.keyboard.press('Enter')
   await calendar.waitFor({ state: 'detached', timeout: patience })
 }
+/** Picks files once the input is enabled. Playwright would set them on a disabled one, and a busy page ignores that. */
+export async function pick(input, files) {
+  await until('files can be picked', () => input.isEnabled())
+  await input.setInputFiles(files)
+}
+
 /** tick sets a box of the open dialog by its words. */
 export const tick = (p, words) => p.locator('.step .el-checkbox', { hasText: words }).first().click({ timeout: patience })
 

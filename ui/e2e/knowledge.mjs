@@ -2,7 +2,7 @@
 // responsibility list, and a typical case can be read although it names nobody.
 import { accessible } from './accessible.mjs'
 import { effort } from './effort.mjs'
-import { act, assert, person, until } from './kit.mjs'
+import { act, assert, person, pick, until } from './kit.mjs'
 import { look } from './picture.mjs'
 
 // Two articles of the Civil Code, which is outside copyright.
@@ -42,7 +42,7 @@ export default async function ({ url, context, signIn, test }) {
 
   await test('a register is imported again, and its trial says what is updated', async () => {
     const duty = await open('duty', '/app/import?kind=shelter')
-    const upload = (rows) => duty.locator('[data-form] input[type=file]').first().setInputFiles({
+    const upload = (rows) => pick(duty.locator('[data-form] input[type=file]').first(), {
       name: '避灾点.csv', mimeType: 'text/csv', buffer: Buffer.from(['名称,类别,可容纳人数,联系电话,所在村（社区）,高德经度,高德纬度', ...rows].join('\n')),
     })
     await upload(['试一礼堂,文化礼堂,200,13800001701,枫源村,,'])
@@ -62,8 +62,8 @@ export default async function ({ url, context, signIn, test }) {
     await justice.getByText('相邻纠纷调解指引').waitFor()
     const hands = await effort(justice)
     await hands.click(justice.getByRole('link', { name: '导入法律或表格' }))
-    const upload = () => justice.locator('[data-form] input[type=file]').first()
-      .setInputFiles({ name: '下载.txt', mimeType: 'text/plain', buffer: Buffer.from(law) })
+    const upload = () => pick(justice.locator('[data-form] input[type=file]').first(),
+      { name: '下载.txt', mimeType: 'text/plain', buffer: Buffer.from(law) })
     await upload()
     await justice.getByText('《中华人民共和国民法典》，共 2 条').waitFor()
     await justice.getByText('中间缺 1 条').scrollIntoViewIfNeeded()

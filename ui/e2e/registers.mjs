@@ -1,5 +1,5 @@
 // What a township knows is entered once, and chosen in matters.
-import { assert, choose, until, write } from './kit.mjs'
+import { assert, choose, pick, until, write } from './kit.mjs'
 
 export async function registerTests({ context, signIn, test }) {
   await test('an enterprise is entered once, and a hazard takes it by its initials with all that is known', async () => {
@@ -73,7 +73,7 @@ export async function registerTests({ context, signIn, test }) {
     await duty.getByRole('link', { name: '从表格导入' }).click()
     const table = '名称,场所类别,联系电话,所在村（社区）,愿意提供\n桥头药店,公共场所,13905850125,枫源村,热饭\n'
     const file = { name: '爱心商户.csv', mimeType: 'text/csv', buffer: Buffer.from(table) }
-    await duty.locator('input[type=file]').first().setInputFiles(file)
+    await pick(duty.locator('input[type=file]').first(), file)
     await duty.getByRole('button', { name: /导入 1/ }).click()
     await duty.getByText('已导入').first().waitFor()
 

@@ -57,12 +57,20 @@ const look = (l: List) => run(async () => {
   job.value = editable(l) ? await api.get('/imports/{id}', { path: { id: l.id } }) : null
   seen.value = l.id
 })
-const remap = (columns: Record<string, string>, answers?: MappingInput['answers']) => run(async () => {
+async function map(columns: Record<string, string>, answers?: MappingInput['answers']) {
   const path = { id: job.value!.id }
   try {
     job.value = await api.put('/imports/{id}/mapping', { path, body: { columns, answers } })
   } finally {
     await check() // the lists behind it may build on it
+  }
+}
+const remap = (...args: Parameters<typeof map>) => run(() => map(...args))
+const addScans = ([zip]: File[]) => run(async () => {
+  try {
+    await api.put('/imports/{id}/files', { path: { id: job.value!.id }, file: { data: zip, type: 'application/zip' } })
+  } finally {
+    await map({})
   }
 })
 
@@ -169,7 +177,7 @@ const columns = computed<Column<List>[]>(() => [
         <ImportQuestions v-if="job.questions?.length" :questions="job.questions" :busy="busy" @answer="(answers) => remap({}, answers)" />
         <ImportErrors v-if="job.error_count" :job="job" />
         <ImportMapping :job="job" @map="(columns) => remap(columns)" />
-        <ImportScans :job="job" @tried="remap({})" />
+        <ImportScans :job="job" :busy="busy" @pick="addScans" />
       </template>
     </section>
   </section>
