@@ -223,7 +223,7 @@ func TestGuestsDoNotGovernTheHost(t *testing.T) {
 				continue
 			}
 			if route.ForGuests(op.Permission, op.OperationID) {
-				if hosts.MatchString(path) {
+				if hosts.MatchString(path) && path != "/sign-in/rules" { // Each organisation has its own, see below.
 					t.Errorf("%s %s is open to guests", method, path)
 				}
 				continue
@@ -249,6 +249,17 @@ func TestGuestsDoNotGovernTheHost(t *testing.T) {
 		if w := c.do("GET", path, nil, nil); w.Code != http.StatusOK {
 			t.Errorf("%s: %d %s", path, w.Code, w.Body)
 		}
+	}
+
+	var theirs, ours struct {
+		Days int `json:"password_days"`
+	}
+	guest := guests[domain.RoleSecurityAdmin]
+	put := guest.do("PUT", "/sign-in/rules", map[string]any{"second_factor": []string{}, "password_days": 90}, nil)
+	guest.do("GET", "/sign-in/rules", nil, &theirs)
+	read := county.browser(t, domain.RoleSecurityAdmin).do("GET", "/sign-in/rules", nil, &ours)
+	if theirs.Days != 90 || ours.Days != 0 || read.Code != http.StatusOK {
+		t.Errorf("a guest set 90 days (%s): theirs are %d, the host's are %s", put.Body, theirs.Days, read.Body)
 	}
 }
 

@@ -139,7 +139,7 @@ func TestStartServesWhatTheStoreLacks(t *testing.T) {
 	}
 	want := b.shown()
 	b.check()
-	records := b.contents()
+	records, audited := b.journalAndStore(), b.Storage.Audit.Head()
 	b.close()
 	if err := os.Rename(behind, filepath.Join(b.dir, "store.db")); err != nil {
 		t.Fatal(err)
@@ -175,8 +175,12 @@ func TestStartServesWhatTheStoreLacks(t *testing.T) {
 	}
 	release()
 	b.check()
-	if b.contents() != records {
+	if b.journalAndStore() != records {
 		t.Error("what was carried in differs")
+	}
+	// The one new entry is the first look-up of the telephone after the start.
+	if kept, err := b.Storage.Audit.Has(audited); !kept || b.Storage.Audit.Head().Seq != audited.Seq+1 {
+		t.Errorf("the audit went from %v to %v (%v)", audited, b.Storage.Audit.Head(), err)
 	}
 }
 

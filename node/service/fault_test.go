@@ -688,6 +688,11 @@ func (b *testBox) copied() string {
 // stands, the operations of the journal, the audit's head.
 func (b *testBox) contents() string {
 	b.t.Helper()
+	return fmt.Sprint(b.journalAndStore(), " ", b.Storage.Audit.Head())
+}
+
+func (b *testBox) journalAndStore() string {
+	b.t.Helper()
 	ops := sha256.New()
 	err := journal.Range(
 		nil,
@@ -709,7 +714,7 @@ func (b *testBox) contents() string {
 	if err := errors.Join(err, perr); err != nil {
 		b.t.Fatal(err)
 	}
-	return fmt.Sprintf("%x %x %d %x %v", ops.Sum(nil), digest, position.Seq, position.Head, b.Storage.Audit.Head())
+	return fmt.Sprintf("%x %x %d %x", ops.Sum(nil), digest, position.Seq, position.Head)
 }
 
 // TestFaultClock: a dead clock gives no number and no card; a clock set
