@@ -35,7 +35,11 @@ func (f *service) paper(c *route.Call, _ route.None) (file route.File, err error
 		if count[e.state]++; e.state == stateErased {
 			day = records.DayOf(e.erasedAt)
 		}
-		grid.Rows = append(grid.Rows, []string{strconv.Itoa(len(grid.Rows) + 1), item.Number, item.Kind, strconv.Itoa(item.Closed + 1),
+		number := item.Number
+		if number == item.ID {
+			number = "无编号（内部标识 " + item.ID + "）"
+		}
+		grid.Rows = append(grid.Rows, []string{strconv.Itoa(len(grid.Rows) + 1), number, item.Kind, strconv.Itoa(item.Closed + 1),
 			fmt.Sprint(item.Period, " 年"), verdicts[e.state], item.By, item.AgreedBy, day})
 	}
 	summary := fmt.Sprintf("保管期满的事项共 %d 件", len(grid.Rows))

@@ -36,6 +36,8 @@ const columns = computed((): Column<Item>[] => [
 
 const deciding = ref<Decision>()
 const note = ref('')
+/** A matter that was imported without a number is told from others by the end of its ID, which the printed list has too. */
+const numberOf = ({ id, number }: { id: string; number: string }) => (number === id ? t('unnumbered', { end: id.slice(-6) }) : number)
 const outcome = ref<{ done: number; refused: string[] }>()
 const task = useTask()
 const decide = (decision: Decision) => task.run(async () => {
@@ -46,7 +48,9 @@ const decide = (decision: Decision) => task.run(async () => {
       const part = chosen.slice(from, from + perRequest)
       const got = await api.post('/retention', { body: { do: decision, ids: part.map((item) => item.id), note: note.value } })
       total.done += got.done
-      total.refused.push(...got.refused.map(({ id, why }) => t('refused', { number: part.find((item) => item.id === id)!.number, why })))
+      for (const { id, why } of got.refused) {
+        total.refused.push(t('refused', { number: numberOf(part.find((item) => item.id === id)!), why }))
+      }
     }
   } finally {
     await load() // After a failure too, since earlier parts were taken.
@@ -74,11 +78,11 @@ const decide = (decision: Decision) => task.run(async () => {
     <p v-for="refusal in outcome?.refused" :key="refusal" class="error" role="alert">{{ refusal }}</p>
     <DataTable
       v-model:selected="selected" class="card" fixed :label="t('matter')" :columns="columns" :rows="items" :row-key="(item) => item.id"
-      :row-name="(item) => (item.may.length ? item.number : undefined)"
+      :row-name="(item) => (item.may.length ? numberOf(item) : undefined)"
     >
       <template #number="{ row }">
-        <a v-if="row.title" class="num" :href="`/app/r/${row.id}`" target="_blank" rel="noopener">{{ row.number }}</a>
-        <span v-else class="num">{{ row.number }}</span>
+        <a v-if="row.title" class="num" :href="`/app/r/${row.id}`" target="_blank" rel="noopener">{{ numberOf(row) }}</a>
+        <span v-else class="num">{{ numberOf(row) }}</span>
       </template>
       <template #state="{ row }">
         {{ t(`state.${row.state}`, { day: date(row.erased_at ?? 0) }) }}

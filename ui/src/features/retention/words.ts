@@ -10,6 +10,7 @@ export const t = dictionary({
   none: { zh: '今年没有需要您鉴定的到期事项', en: 'No matter needs your review this year.' },
   paper: { zh: '打印鉴定清册', en: 'Print the appraisal list' },
   number: { zh: '编号', en: 'Number' },
+  unnumbered: { zh: '无编号（…{end}）', en: 'No number (…{end})' },
   matter: { zh: '事项', en: 'Matter' },
   closed: { zh: '办结年度', en: 'Closed in' },
   period: { zh: '保管期限', en: 'Retention' },
