@@ -59,6 +59,8 @@ $(WEIGHTS): node/internal/ocr/weights/SHA256SUMS
 
 # These compile the sources without building the binary first.
 test-go test-race release: $(WEIGHTS)
+# A test compares built pages with pages.zip, so those of an earlier build are built again first.
+test-go: $(wildcard ui/dist/.built)
 
 $(BIN): ui/dist/.built $(WEIGHTS) $(GOFILES) $(MANUAL) node/httpapi/openapi.json go.mod go.sum
 	$(GO) build -ldflags '$(LDFLAGS)' -o $@ ./cmd/fengqiao
