@@ -34,6 +34,11 @@ func TestLevelComesIntoForceInACounty(t *testing.T) {
 	if err := county.County().RaiseLevel(ctx, here.NextLevel, false); err != nil {
 		t.Fatal(err)
 	}
+	for _, kind := range []string{"phrase", "data_request"} {
+		if _, _, known := county.Box.Policy.Load().Kind(kind); !known {
+			t.Errorf("the level is said to be in force, but %s cannot be used yet", kind)
+		}
+	}
 	before := a.report(t, "启用前后")
 	until(t, "the township does not go by the new rules", func() bool { return atNewestLevel(a) })
 	after := a.report(t, "启用之后")

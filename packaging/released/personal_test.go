@@ -1,8 +1,6 @@
 package released_test
 
 import (
-	"bytes"
-	"encoding/json"
 	"net/http"
 	"testing"
 
@@ -19,11 +17,6 @@ func TestDataRequestBesideAnEarlierRelease(t *testing.T) {
 		}
 		county, town := mixedCounty(t, release, today(t), release.Program(t))
 		officer := released.SignIn(t, county.URL, "duty01", password)
-		wait(t, "the kinds of the level do not come into force", func() bool {
-			var kinds json.RawMessage
-			officer.Do(http.MethodGet, "/catalogue", nil, &kinds)
-			return bytes.Contains(kinds, []byte(`"id":"data_request"`))
-		})
 		r := create(officer, "data_request", "receive", map[string]any{"reporter_name": "闻人秋棠", "idcard": "330681198001011232", "type": "see"})
 		step(officer, r, "verify", nil, map[string]any{"proof": "in_person"}, "")
 		agree(t, county, town)
