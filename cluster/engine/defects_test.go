@@ -477,8 +477,10 @@ func TestHangingDiskEndsTheLeader(t *testing.T) {
 		g.net.sever("a") // the process is gone
 		a := g.members["a"].e
 		g.members["a"].e = nil
-		if g.leader(); time.Since(began) > 45*time.Second {
-			t.Errorf("a new leader after %v", time.Since(began))
+		// A follower looks for silence at random intervals of up to two timeouts, so it notices within three.
+		ended := time.Now()
+		if g.leader(); time.Since(ended) > 3*heartbeatTimeout+time.Second {
+			t.Errorf("a new leader after %v", time.Since(ended))
 		}
 		close(release)
 		time.Sleep(time.Minute) // a process would not live to answer what waits
