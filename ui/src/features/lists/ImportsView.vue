@@ -56,17 +56,10 @@ async function map(columns: Record<string, string>, more: Pick<MappingInput, 'an
 const remap = (columns: Record<string, string>) => run(() => map(columns))
 const answer = (answers: MappingInput['answers']) => run(() => map({}, { answers }))
 const skipHidden = (skip_hidden: boolean) => run(() => map({}, { skip_hidden }))
-const addScans = ([zip]: File[]) => run(async () => {
-  const path = { id: job.value!.id }
-  try {
-    await api.put('/imports/{id}/files', { path, file: { data: zip, type: 'application/zip' } })
-  } finally {
-    job.value = await api.get('/imports/{id}', { path })
-  }
-})
 const template = () => run(() => download(`/imports/template?kind=${encodeURIComponent(chosen.value)}`))
 const open = computed(() => job.value?.state === 'mapping' || job.value?.state === 'checked')
-const goOn = (id: string) => run(async () => { job.value = await api.get('/imports/{id}', { path: { id } }) })
+const read = async (id: string) => { job.value = await api.get('/imports/{id}', { path: { id } }) }
+const goOn = (id: string) => run(() => read(id))
 const commit = () => run(async () => {
   job.value = await api.post('/imports/{id}/commit', { path: { id: job.value!.id } })
   await follow()
@@ -123,7 +116,7 @@ const columns = computed<Column<Import>[]>(() => [
         <h2>{{ job.file }} · {{ job.title }} · {{ t('import.rows', { n: job.rows }) }} · {{ t(`import.${job.state}` as Key) }}</h2>
         <ImportQuestions v-if="open && job.questions?.length" :questions="job.questions" :busy="busy" @answer="answer" />
         <ImportMapping v-if="open" :job="job" @map="remap" />
-        <ImportScans v-if="open" :job="job" :busy="busy" @pick="addScans" />
+        <ImportScans v-if="open" :job="job" :busy="busy" :run="run" :refresh="() => read(job!.id)" />
         <el-checkbox
           v-if="open && job.hidden"
           :model-value="job.skip_hidden ?? false"

@@ -66,13 +66,6 @@ async function map(columns: Record<string, string>, answers?: MappingInput['answ
   }
 }
 const remap = (...args: Parameters<typeof map>) => run(() => map(...args))
-const addScans = ([zip]: File[]) => run(async () => {
-  try {
-    await api.put('/imports/{id}/files', { path: { id: job.value!.id }, file: { data: zip, type: 'application/zip' } })
-  } finally {
-    await map({})
-  }
-})
 
 const pause = 500
 let leaving = false
@@ -177,7 +170,7 @@ const columns = computed<Column<List>[]>(() => [
         <ImportQuestions v-if="job.questions?.length" :questions="job.questions" :busy="busy" @answer="(answers) => remap({}, answers)" />
         <ImportErrors v-if="job.error_count" :job="job" />
         <ImportMapping :job="job" @map="(columns) => remap(columns)" />
-        <ImportScans :job="job" :busy="busy" @pick="addScans" />
+        <ImportScans :job="job" :busy="busy" :run="run" :refresh="() => map({})" />
       </template>
     </section>
   </section>
