@@ -125,6 +125,9 @@ var doors = map[string][]string{
 		"node/store",
 	},
 
+	"packaging/internal/testclock": {},                               // shifts the clock of programs under test
+	"packaging/internal/at":        {"packaging/internal/testclock"}, // runs a command at another date
+
 	"packaging/released/program": {"packaging/released"}, // builds a release
 	"packaging/released/surface": {"packaging/released"}, // writes down what a release exports
 
