@@ -163,6 +163,26 @@ func TestCountysCalendarIsFollowed(t *testing.T) {
 	})
 }
 
+func TestUpgradedCountyBringsNewHolidaysToItsTownships(t *testing.T) {
+	t.Parallel()
+	county, town := newCountyBox(t, countyCode), newCountyBox(t, townA)
+	federate(t, county, town)
+	converge(t, time.Minute, county, town)
+	for _, b := range []*countyBox{town, county} {
+		if years := b.Box.CalendarYears().Items; len(years) > 0 {
+			t.Fatalf("before the county's upgrade there are holidays: %+v", years)
+		}
+		asEarlierRelease := b.Box.ID.SetExtra(map[string]string{"holidays_until": ""})
+		if err := errors.Join(asEarlierRelease, b.Box.Added.Jobs.RunNow(t.Context(), "calendar.extend")); err != nil {
+			t.Fatal(err)
+		}
+		converge(t, time.Minute, county, town)
+	}
+	if years := town.Box.CalendarYears().Items; len(years) == 0 || years[0].Year != 2027 {
+		t.Errorf("the township has %+v", years)
+	}
+}
+
 // daysOffFromToday returns a month of holidays as days of calendar files, by year.
 func daysOffFromToday() map[int][]string {
 	years := map[int][]string{}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/fixture"
@@ -22,6 +23,44 @@ func TestShippedHolidaysLeaveAnOwnYear(t *testing.T) {
 	mustSucceed(t, b.AdoptHolidays(ctx, admin))
 	if list := b.CalendarYears(); len(list.Shipped) > 0 || list.Items[0].Off != 28 || list.Items[1].Off != 1 {
 		t.Errorf("%+v", list)
+	}
+}
+
+func TestUpgradeBringsNewHolidays(t *testing.T) {
+	t.Parallel()
+	const own = `{"year":2027,"papers":[],"days":[{"name":"三月三","date":"2027-04-09","isOffDay":true}]}`
+	for name, c := range map[string]struct {
+		upgraded, imported, withdrawn bool
+		daysOff                       int
+	}{
+		"founded without holidays": {},
+		"upgraded":                 {upgraded: true, daysOff: 29},
+		"imported by the office":   {upgraded: true, imported: true, daysOff: 1},
+		"withdrawn by the office":  {upgraded: true, imported: true, withdrawn: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b, ctx := newTestBox(t), t.Context()
+			if c.imported {
+				mustSucceed(t, b.ImportCalendar(ctx, b.Technician(), []byte(own)))
+			}
+			if c.withdrawn {
+				var id envelope.RecordID
+				copy(id[:], "calendar-2027")
+				_, err := b.Step(ctx, b.Technician(), id, "withdraw", "", Input{Note: "另行通知"})
+				mustSucceed(t, err)
+			}
+			if c.upgraded {
+				mustSucceed(t, b.ID.SetExtra(map[string]string{"holidays_until": ""}))
+			}
+			mustSucceed(t, b.Added.Jobs.RunNow(ctx, "calendar.extend"))
+			daysOff := map[int]int{}
+			for _, year := range b.CalendarYears().Items {
+				daysOff[year.Year] = year.Off
+			}
+			if daysOff[2027] != c.daysOff || daysOff[2026] != 0 {
+				t.Errorf("the days off by year are %v; want %d in 2027, and earlier years unchanged", daysOff, c.daysOff)
+			}
+		})
 	}
 }
 

@@ -17,6 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/system/lists"
 	"github.com/fengqiao/fengqiao/node/internal/system/people"
+	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
 	"github.com/fengqiao/fengqiao/node/internal/timesource"
 )
 
@@ -55,6 +56,9 @@ func (b *Box) found(ctx context.Context, f Founding, holidays bool) ([]string, e
 		if err := b.FoundClock(ctx, f.Clock); err != nil {
 			return nil, err
 		}
+	}
+	if err := upkeep.NoteShippedHolidays(b.upkeepPart); err != nil {
+		return nil, err
 	}
 	if err := b.foundOrganisations(ctx, f); err != nil {
 		return nil, err

@@ -1,9 +1,11 @@
 package upkeep
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
+	"strconv"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain/clock"
@@ -48,6 +50,49 @@ func (b *Upkeep) AdoptHolidays(ctx context.Context, c policy.Caller) error {
 	}
 	for _, year := range years {
 		if err := b.storeYear(ctx, c, year); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+const (
+	// extraHolidaysUntil is the last year that shipped with the release that founded the box.
+	extraHolidaysUntil = "holidays_until"
+	// earlierHolidaysUntil applies to boxes of 35a668dc and before, which did not note that year.
+	earlierHolidaysUntil = "2026"
+)
+
+// NoteShippedHolidays is part of founding. The years that ship at that time are the founder's choice,
+// because a township that is about to join a county must not store a calendar of its own.
+func NoteShippedHolidays(b *Upkeep) error {
+	years, err := clock.Published()
+	if err != nil {
+		return err
+	}
+	return b.ID.SetExtra(map[string]string{extraHolidaysUntil: strconv.Itoa(years[len(years)-1].Number())})
+}
+
+// addNewHolidays stores the years that an upgrade has brought. A year that the office imported or withdrew stays as it is.
+// The county's box needs a quorum for that, and tries again until it has one.
+func (b *Upkeep) addNewHolidays(ctx context.Context) error {
+	years, err := b.shippedYears()
+	if err != nil {
+		return err
+	}
+	until, err := strconv.Atoi(cmp.Or(b.ID.Extra(extraHolidaysUntil), earlierHolidaysUntil))
+	if err != nil {
+		return err
+	}
+	for _, year := range years {
+		if year.Number() <= until {
+			continue
+		}
+		_, err := b.Record(calendarID(year.Number()))
+		if errors.Is(err, errs.ErrNotFound) {
+			err = b.storeYear(ctx, b.BoxCaller(), year)
+		}
+		if err != nil && !errors.Is(err, errs.ErrNoQuorum) {
 			return err
 		}
 	}

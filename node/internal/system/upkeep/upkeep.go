@@ -44,6 +44,7 @@ func (b *Upkeep) prepare() {
 	b.Added.Jobs.Add(
 		jobs.Job{Name: "clock.check", Every: ledger.TendEvery, Run: b.holdClock},
 		jobs.Job{Name: "backup.watch", Every: nightlyLook, Run: b.WatchNightly},
+		jobs.Job{Name: "calendar.extend", Every: ledger.TendEvery, Run: b.addNewHolidays},
 	)
 	b.joinInbox()
 	b.countyClock = b.Shared.Add(b.countyTimeServer())

@@ -60,7 +60,10 @@ const adopt = () => add(() => api.post('/calendar/shipped'))
       <template v-if="chosen">
         <span>{{ t('admin.off') }} <b class="num">{{ chosen.off }}</b></span>
         <span>{{ t('admin.work') }} <b class="num">{{ chosen.work }}</b></span>
-        <a v-for="p in chosen.papers" :key="p" :href="p" rel="noopener noreferrer" target="_blank" class="small wrap">{{ p }}</a>
+        <template v-for="p in chosen.papers" :key="p">
+          <a v-if="/^https?:/i.test(p)" :href="p" rel="noopener noreferrer" target="_blank" class="small wrap">{{ p }}</a>
+          <span v-else class="small wrap">{{ p }}</span>
+        </template>
       </template>
     </div>
     <div class="months">
