@@ -12,6 +12,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"runtime"
 	"runtime/debug"
 	"slices"
 	"strconv"
@@ -100,11 +101,16 @@ func demoCountyCommand() *cobra.Command {
 		Short: "演示县：县中心和四个乡镇 / a demo county of five boxes, synthetic data",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
+			start, err := listenForPage(page, c.Flags().Changed("page"))
+			if err != nil {
+				return err
+			}
+			defer start.Close()
 			d := &demoCounty{dir: dir, out: c.OutOrStdout(), every: every}
 			if err := d.start(c.Context(), listen); err != nil {
 				return errors.Join(err, d.close())
 			}
-			return errors.Join(d.serve(c.Context(), page), d.close())
+			return errors.Join(d.serve(c.Context(), start), d.close())
 		},
 	}
 	dataFlag(c, &dir)
@@ -115,6 +121,14 @@ func demoCountyCommand() *cobra.Command {
 	c.Flags().StringVar(&page, "page", "127.0.0.1:8079", "切断、恢复线路的页面地址 / address of the page where lines are cut and healed")
 	everyFlag(c, &every)
 	return c
+}
+
+// listenForPage opens the port of the start page. Unless the user chose it, it gives way to another demo.
+func listenForPage(address string, chosen bool) (net.Listener, error) {
+	if chosen {
+		return net.Listen("tcp", address)
+	}
+	return listenPreferably(address)
 }
 
 // demoCounty runs the county's box and four townships in one process, each
@@ -154,14 +168,14 @@ func (d *demoCounty) start(ctx context.Context, listen string) error {
 }
 
 // boxAddress gives each box a host of its own where it can, since browsers
-// keep one sign-in per host.
+// keep one sign-in per host. Only Linux answers on every loopback address.
 func boxAddress(listen string, i int) string {
 	host, port, err := net.SplitHostPort(listen)
 	n, perr := strconv.Atoi(port)
 	if err != nil || perr != nil {
 		return listen
 	}
-	if ip := net.ParseIP(host).To4(); ip.IsLoopback() {
+	if ip := net.ParseIP(host).To4(); ip.IsLoopback() && runtime.GOOS == "linux" {
 		return net.JoinHostPort(net.IPv4(ip[0], ip[1], ip[2], ip[3]+byte(i)).String(), port)
 	}
 	return net.JoinHostPort(host, strconv.Itoa(n+i))
@@ -365,7 +379,7 @@ func (d *demoCounty) matters(ctx context.Context, b *demoBox) ([]matter, error) 
 }
 
 // serve answers on the page until ctx ends.
-func (d *demoCounty) serve(ctx context.Context, address string) error {
+func (d *demoCounty) serve(ctx context.Context, l net.Listener) error {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "text/html; charset=utf-8")
@@ -384,10 +398,10 @@ func (d *demoCounty) serve(ctx context.Context, address string) error {
 		"POST /clash",
 		d.at(func(ctx context.Context, b *demoBox) error { return demo.Clash(ctx, d.boxes[0].node.Box, b.node.Box) }),
 	)
-	s := &http.Server{Addr: address, Handler: mux, ReadHeaderTimeout: 5 * time.Second}
-	d.welcome(address)
+	s := &http.Server{Handler: mux, ReadHeaderTimeout: 5 * time.Second}
+	d.welcome(reachable(l.Addr().String()))
 	done := make(chan error, 1)
-	go func() { done <- s.ListenAndServe() }()
+	go func() { done <- s.Serve(l) }()
 	select {
 	case err := <-done:
 		return err

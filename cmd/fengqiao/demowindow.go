@@ -2,11 +2,15 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net"
 	"os"
+	"path/filepath"
 	"strconv"
+	"syscall"
 
+	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -14,38 +18,62 @@ import (
 // demonstration listens.
 const windowPorts = 5
 
-// demoWindow opens one window for all boxes of a demonstration, and gives its address.
-// Where the port is taken the demonstration goes on without.
+// demoWindow opens one portal for all boxes of a demo, on the host of listen, and returns its URL.
+// If that fails, it says why and the demo goes on without. A demo on port 0 has no portal.
 func demoWindow(ctx context.Context, dir, listen string, boxes ...*service.Box) string {
-	host, port, err := net.SplitHostPort(listen)
-	n, perr := strconv.Atoi(port)
-	if err != nil || perr != nil || n == 0 {
-		return ""
-	}
-	at := net.JoinHostPort(host, strconv.Itoa(n+windowPorts))
-	f, err := besideBox(dir, at)
-	if err != nil {
-		return ""
-	}
-	log := logger("error")
-	opened, ended := make(chan struct{}), make(chan error, 1)
-	go func() { ended <- f.serve(ctx, log, func(net.Addr, net.Addr) { close(opened) }) }()
 	closed := func(err error) {
 		fmt.Fprintln(os.Stderr, "fengqiao: demo: 群众窗口没有打开 / the window for the public is not open:", sentence(err))
 	}
-	select {
-	case err := <-ended:
+	first, err := net.ResolveTCPAddr("tcp", listen)
+	if err == nil && first.Port == 0 {
+		return ""
+	}
+	o := node.WindowOptions{Dir: filepath.Join(dir, "window"), Log: logger("error")}
+	if err == nil {
+		o.People, o.Boxes, err = listenForPortal(*first)
+	}
+	if err != nil {
 		closed(err)
 		return ""
-	case <-opened:
 	}
 	go func() {
-		if err := <-ended; err != nil && ctx.Err() == nil {
+		if err := node.ServeWindow(ctx, o); err != nil && ctx.Err() == nil {
 			closed(err)
 		}
 	}()
+	f := windowFlags{dir: o.Dir, people: reachable(o.People.Addr().String()), boxes: o.Boxes.Addr().String()}
 	for _, box := range boxes {
-		go f.connect(ctx, log, box)
+		go f.connect(ctx, o.Log, box)
 	}
-	return "http://" + at
+	return "http://" + f.people
+}
+
+// listenForPortal opens the port of the portal's pages and the one that boxes dial, which is always on loopback.
+// A box learns the pages' address only when the address that it dials has changed, so the second follows the first or is new.
+func listenForPortal(at net.TCPAddr) (people, boxes net.Listener, err error) {
+	at.Port += windowPorts
+	if people, err = listenPreferably(at.String()); err != nil {
+		return nil, nil, err
+	}
+	dialled := "127.0.0.1:0"
+	if at.IP.To4().IsLoopback() && people.Addr().String() == at.String() {
+		dialled = net.JoinHostPort(at.IP.String(), strconv.Itoa(at.Port+1))
+	}
+	if boxes, err = listenPreferably(dialled); err != nil {
+		return nil, nil, errors.Join(err, people.Close())
+	}
+	return people, boxes, nil
+}
+
+// listenPreferably listens on the address, or on a free port of its host if something else has that port, such as another demo.
+func listenPreferably(address string) (net.Listener, error) {
+	l, err := net.Listen("tcp", address)
+	if !errors.Is(err, syscall.EADDRINUSE) {
+		return l, err
+	}
+	host, _, err := net.SplitHostPort(address)
+	if err != nil {
+		return nil, err
+	}
+	return net.Listen("tcp", net.JoinHostPort(host, "0"))
 }
