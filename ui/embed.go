@@ -1,30 +1,15 @@
 // Package ui holds the built front end.
 package ui
 
-import (
-	"archive/zip"
-	"bytes"
-	"embed"
-	"io/fs"
-)
+import "io/fs"
 
-// dist is what `make build` makes: text files as compressed twins only. Without
-// it, as after `go install`, the pages that lie beside the sources are served.
-//
-//go:embed all:dist
-var dist embed.FS
-
-// FS is the built front end.
+// FS is the built front end: pages.zip, or with the build tag builtpages what `make ui` has put into dist.
 func FS() fs.FS {
-	built, err := fs.Sub(dist, "dist")
-	if err == nil && has(built, "app.html.gz") {
-		return inflated{built}
-	}
-	kept, err := zip.NewReader(bytes.NewReader(pages), int64(len(pages)))
+	files, err := embedded()
 	if err != nil {
 		panic(err) // it is embedded, and a test reads it
 	}
-	return kept
+	return inflated{files}
 }
 
 // Built reports whether there is a front end.

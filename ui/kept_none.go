@@ -2,12 +2,14 @@
 
 package ui
 
-import _ "embed"
+import (
+	"embed"
+	"io/fs"
+)
 
-// A binary that was built after its pages needs no pages.zip.
-var pages []byte
-
-// Without built pages, this fails the build.
+// dist holds text files as compressed twins only. Naming one of them fails the build if the pages were not built.
 //
-//go:embed dist/app.html.gz
-var _ string
+//go:embed all:dist dist/app.html.gz
+var dist embed.FS
+
+func embedded() (fs.FS, error) { return fs.Sub(dist, "dist") }

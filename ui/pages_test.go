@@ -14,40 +14,35 @@ import (
 
 var update = flag.Bool("update", false, "keep the built pages beside the sources")
 
-// twin is made beside a page for browsers, or by hand.
-var twin = regexp.MustCompile(`\.(gz|br)$|^(\.built|index\.html)$`)
+// twin matches what is made beside a page for browsers, and the stamp of the build.
+var twin = regexp.MustCompile(`\.(gz|br)$|^\.built$`)
 
-// TestPages holds pages.zip to what was built last, where something was, and
-// every page in it to the assets that it names.
-func TestPages(t *testing.T) {
-	packed, err := fs.Sub(dist, "dist")
+// TestPages checks that every page in pages.zip has the assets that it names.
+func TestPages(t *testing.T) { whole(t, FS()) }
+
+// TestKeptPagesAreCurrent compares pages.zip with what `make ui` has built.
+func TestKeptPagesAreCurrent(t *testing.T) {
+	built := inflated{os.DirFS("dist")}
+	if !has(built, "app.html") {
+		t.Skip("the pages are not built")
+	}
+	want, err := archive(built)
 	if err != nil {
 		t.Fatal(err)
 	}
-	built := inflated{packed}
-	isBuilt := has(built, "app.html")
 	if *update {
-		if !isBuilt {
-			t.Fatal("nothing was built")
-		}
-		if pages, err = archive(built); err != nil {
+		if err := os.WriteFile("pages.zip", want, 0o644); err != nil {
 			t.Fatal(err)
 		}
-		if err := os.WriteFile("pages.zip", pages, 0o644); err != nil {
-			t.Fatal(err)
-		}
+		return
 	}
-	kept, err := zip.NewReader(bytes.NewReader(pages), int64(len(pages)))
-	if err != nil {
-		t.Fatal(err)
-	}
-	whole(t, kept)
-	if isBuilt {
-		same(t, built, kept)
+	same(t, built, FS())
+	if len(pages) != len(want) {
+		t.Errorf("pages.zip has %d bytes, and %d when nothing in it is compressed: run make pages", len(pages), len(want))
 	}
 }
 
-// archive is the same for the same files.
+// archive is the same for the same files. It compresses nothing, so that git can store a new version as a small difference.
 func archive(files fs.FS) ([]byte, error) {
 	var out bytes.Buffer
 	z := zip.NewWriter(&out)
@@ -56,7 +51,7 @@ func archive(files fs.FS) ([]byte, error) {
 		if err != nil {
 			return nil, err
 		}
-		w, err := z.Create(name)
+		w, err := z.CreateHeader(&zip.FileHeader{Name: name, Method: zip.Store})
 		if err != nil {
 			return nil, err
 		}

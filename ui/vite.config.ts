@@ -25,7 +25,6 @@ export default defineConfig({
   define: { __VUE_PROD_DEVTOOLS__: false },
   build: {
     outDir: 'dist',
-    emptyOutDir: false, // index.html stays for builds without Node
     target: ['es2020', 'chrome86', 'firefox78', 'safari14'],
     cssTarget: ['chrome86', 'firefox78', 'safari14'],
     modulePreload: { polyfill: false },

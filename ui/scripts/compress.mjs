@@ -1,6 +1,6 @@
 // Compresses assets beforehand, so that the box never does it for a request. Only the twins stay, to keep the binary small.
 import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { brotliCompressSync, gzipSync } from 'node:zlib'
 
@@ -10,5 +10,5 @@ for (const file of walk(fileURLToPath(new URL('../dist', import.meta.url)))) {
   const data = readFileSync(file)
   writeFileSync(`${file}.gz`, gzipSync(data, { level: 9 }))
   writeFileSync(`${file}.br`, brotliCompressSync(data))
-  if (basename(file) !== 'index.html') rmSync(file) // That one is committed.
+  rmSync(file)
 }

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url'
 import { gunzipSync } from 'node:zlib'
 import { build } from 'vite'
 
-const made = /\.br$|^(\.built|index\.html(\.gz)?)$/ // after the build, or by hand
+const made = /\.br$|^\.built$/ // after the build
 const filesOf = (dir) =>
   readdirSync(dir, { recursive: true })
     .filter((f) => !made.test(f) && statSync(join(dir, f)).isFile())
