@@ -1,3 +1,5 @@
+//go:build linux
+
 // Command faults runs counties of real boxes and harms them. Every box is
 // the released program in a process and a network namespace of its own; the
 // lines between them are made by this program, which delays, loses or cuts
