@@ -1,5 +1,5 @@
-# Fengqiao: two commands matter. `make run` starts a demo township,
-# `make test` installs what the tests need and runs them all.
+# Fengqiao: two commands matter. `make run` starts a demo county, and `make test` runs the tests that anybody can run.
+# Neither needs root or git. `make check` runs the rest.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
 
@@ -7,34 +7,41 @@ VERSION ?= $(shell packaging/version.sh)
 GO      ?= go
 BIN     := bin/fengqiao
 LDFLAGS := -s -w -X main.version=$(VERSION)
-GOFILES := $(shell git ls-files '*.go' 2>/dev/null)
-UISRC   := $(shell git ls-files ui ':!ui/manual' 2>/dev/null)
-MANUAL  := $(shell git ls-files ui/manual 2>/dev/null)
-WEIGHTS := node/internal/ocr/weights/$(word 2,$(file <node/internal/ocr/weights/SHA256SUMS))
+FOLDERS := cmd node cluster ui search backup packaging
+SOURCES := $(shell find $(FOLDERS) \( -name node_modules -o -name dist \) -prune -o -type f ! -name '.*' -print)
+UISRC   := $(filter-out ui/manual/% ui/e2e/% ui/pages.zip %.go %.md,$(filter ui/%,$(SOURCES)))
 DEMO    ?= tmp/demo
 
 # The binary, the tests and the linters use one build setting, so that they share Go's build cache.
 export CGO_ENABLED := 0
 export GOFLAGS     += -trimpath -tags=nomsgpack
 
+# packaging/fetch.sh puts the font of PDF files there if the machine has none.
+export XDG_DATA_DIRS := $(or $(XDG_DATA_DIRS),/usr/local/share:/usr/share):$(CURDIR)/tmp/share
+
 # nomsgpack leaves out gin's MessagePack, and builtpages ui/pages.zip. release.sh has the same tags, packaging/licences the first.
 TAGS := nomsgpack,builtpages
 
-.PHONY: help run dev build ui weights pages pictures api deb release clean vuln measures setup-e2e setup-font
-.PHONY: test test-full test-lint test-go test-race test-ui test-e2e test-deb
+.PHONY: help run dev build ui weights pages pictures api deb release clean vuln measures setup font lint has-node
+.PHONY: test test-vet test-go test-ui test-full test-dates
+.PHONY: check check-possible check-lint check-ui check-system check-releases check-race check-e2e check-deb
+# Go knows best whether these are out of date.
+.PHONY: $(BIN) $(BIN)-testclock bin/faults bin/newer bin/bench bin/countylog bin/benchpropose bin/benchsearch
 .PHONY: faults faults-possible faults-box faults-county-1 faults-county-2 judges fuzz
 .PHONY: bench bench-ui bench-county bench-search bench-scans bench-large bench-upgrade
 
 help: ## show this list
 	@awk -F':.*## ' '/^[a-z0-9-]+:.*## /{printf "  %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
-run: build ## build everything and start a demo county of five boxes
-	@packaging/test/install-font.sh || echo "The demo starts all the same, and makes no PDF files."
-	@$(BIN) demo-county --data $(DEMO)
-
-# where its box and its pages listen
+# where a demo's first box and the pages of `make dev` listen
 export BOX ?= 127.0.0.1:8080
 PAGES      ?= 5173
+
+run: ## start a demo county of five boxes; a second one: make run BOX=127.0.1.1:8080 DEMO=tmp/second
+	@packaging/fetch.sh --optional weights font
+	@echo "Building. The first time, this takes several minutes."
+	@$(GO) build -ldflags '$(LDFLAGS)' -o $(BIN) ./cmd/fengqiao
+	@$(BIN) demo-county --data $(DEMO) --listen $(BOX)
 
 dev: build ## a demo township, and its pages with hot reload at the address that Vite prints
 	@trap 'kill 0' EXIT; $(BIN) demo --data tmp/dev --listen $(BOX) & cd ui && npx vite --port $(PAGES)
@@ -43,40 +50,62 @@ build: ui $(BIN) ## build the UI and the binary
 
 ui: ui/dist/.built ## build the UI
 
-ui/node_modules/.installed: ui/package-lock.json
-	cd ui && npm ci --no-audit --no-fund
+has-node:
+	@node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a * 100 + b < 2019 ? 1 : 0)' 2>/dev/null && \
+		command -v npm >/dev/null || { echo "This needs Node 20.19 or later, with npm. make run does not." >&2; exit 1; }
+
+ui/node_modules/.installed: ui/package-lock.json | has-node
+	cd ui && npm ci --no-audit --no-fund --prefer-offline --loglevel=error
 	@touch $@
 
 # notices of what a release holds; the pages have them
-ui/public/licences.txt: ui/node_modules/.installed go.sum $(shell git ls-files packaging/licences 2>/dev/null)
+ui/public/licences.txt: ui/node_modules/.installed go.sum $(filter packaging/licences/%,$(SOURCES))
 	$(GO) run ./packaging/licences > $@.new && mv $@.new $@
 
 ui/dist/.built: ui/node_modules/.installed ui/public/licences.txt $(UISRC)
 	cd ui && npm run build
 	@touch $@
 
-weights: $(WEIGHTS) ## fetch the pinned weights for reading scans, which the binary embeds
+weights: ## fetch the pinned weights for reading scans, which the binary embeds
+	@packaging/fetch.sh weights
 
-$(WEIGHTS): node/internal/ocr/weights/SHA256SUMS
-	packaging/release/weights.sh
+font:
+	@packaging/fetch.sh font
 
-# These compile the sources without building the binary first.
-test-go test-race release: $(WEIGHTS)
-# A test compares built pages with pages.zip, so those of an earlier build are built again first.
-test-go: $(wildcard ui/dist/.built)
-
-$(BIN): ui/dist/.built $(WEIGHTS) $(GOFILES) $(MANUAL) node/httpapi/openapi.json go.mod go.sum
+$(BIN): ui weights
 	$(GO) build -tags $(TAGS) -ldflags '$(LDFLAGS)' -o $@ ./cmd/fengqiao
 
-PARTS := test-lint test-go test-race test-ui test-e2e test-deb
+# $(AS_IF) DATE COMMAND runs a command whose Go programs believe in that date.
+AS_IF := $(GO) run ./packaging/internal/at
 
-test: $(PARTS) ## the gate: every test once, small sizes, fixed seeds, the race detector on concurrent code
-	@echo; cat $(PARTS:%=tmp/took-%)
-	@echo "all tests passed"
-	@$(CAN_CUT) || echo "NOT TESTED: loss of unsynced writes, full and hanging disks; that needs /dev/fuse and root"
+# the binary of the browser tests, whose clock they set
+$(BIN)-testclock: ui weights
+	$(AS_IF) +0d $(GO) build -tags $(TAGS) -ldflags '$(LDFLAGS)' -o $@ ./cmd/fengqiao
 
-test-full: ## the same at full sizes, with new seeds, and with the race detector on every package
-	FENGQIAO_SIZE=full RAPID_SEED=0 $(MAKE) test
+# $(call parts,TARGETS) makes them in order, and then prints how long each took with what it had to build.
+parts = @mkdir -p tmp; for part in $(1); do \
+		SECONDS=0; $(MAKE) --no-print-directory $$part || exit 1; \
+		printf '%s took %d:%02d\n' $$part $$((SECONDS / 60)) $$((SECONDS % 60)) > tmp/took-$$part; \
+	done; echo; cat $(addprefix tmp/took-,$(1))
+
+test: has-node ## format, vet, the Go tests, and the UI's types and unit tests; needs Go and Node, but neither root nor git
+	$(call parts,test-vet test-ui test-go)
+	@echo "make test passed. Left to make check, which needs root on Debian and the git history:"
+	@echo "the other linters, the race detector, browsers, earlier releases, lossy disks and the package."
+
+check: check-possible setup ## what `test` leaves out; installs system packages, and installs and removes the product
+	$(call parts,check-lint check-ui check-system check-releases check-race check-e2e check-deb)
+	@echo "make check passed."
+
+test-full: ## `test` and `check` at full sizes, with new seeds and the race detector on every package, then `test-dates`
+	FENGQIAO_SIZE=full RAPID_SEED=0 $(MAKE) test check
+	$(MAKE) test-dates
+
+# New Year's Eve, 03:00, a shift change, and a year whose holidays are unknown
+DATES ?= TODO
+
+test-dates: $(BIN)-testclock setup ## the Go and browser tests at each of DATES
+	for date in $(DATES); do $(AS_IF) $$date packaging/test/go.sh plain && (cd ui && AT=$$date npm run e2e) || exit 1; done
 
 # whether this machine lets the tests mount a file system of their own
 CAN_CUT := [ "$$(id -u)" = 0 ] && (exec 3<>/dev/fuse) 2>/dev/null
@@ -85,63 +114,54 @@ CAN_CUT := [ "$$(id -u)" = 0 ] && (exec 3<>/dev/fuse) 2>/dev/null
 # change that made it; RAPID_SEED=0 looks for new ones.
 export RAPID_SEED ?= 1
 
-# around each part of the tests, which then prints its time
-BEGIN = @mkdir -p tmp && date +%s > tmp/began-$@
-TOOK  = @s=$$(( $$(date +%s) - $$(cat tmp/began-$@) )); printf '%s took %d:%02d\n' $@ $$((s / 60)) $$((s % 60)) | tee tmp/took-$@
+MODULES  := . $(dir $(filter %/go.mod,$(SOURCES)))
+RELEASES  = $(shell sed -n 's/.*{Commit: "\([0-9a-f]*\)", Level.*/\1/p' packaging/released/released.go)
+tool      = $$($(GO) tool -C packaging/lint -n $(1))
 
-MODULES := $(dir $(shell git ls-files '*go.mod' 2>/dev/null))
-tool     = $$($(GO) tool -C packaging/lint -n $(1))
-
-test-lint: ## format and linters of Go; every Go module is tidy and compiles
-	$(BEGIN)
-	@test -z "$$(gofmt -l $(GOFILES))" || { gofmt -l $(GOFILES); exit 1; }
-	for module in $(MODULES); do $(GO) -C $$module mod tidy -diff && $(GO) -C $$module list -export all >/dev/null || exit 1; done
+test-vet: weights ## format and vet of Go
+	@unformatted=$$(find $(FOLDERS) -name node_modules -prune -o -name '*.go' -exec "$$($(GO) env GOROOT)/bin/gofmt" -l {} +) && \
+		test -z "$$unformatted" || { echo "not formatted: $$unformatted" >&2; exit 1; }
 	$(GO) vet ./...
+
+test-ui: ui/node_modules/.installed ## the UI's types and unit tests
+	cd ui && npm run types && npm test
+
+test-go: weights font ## the Go tests that need neither root nor the git history
+	packaging/test/go.sh plain
+
+check-possible: has-node
+	@$(CAN_CUT) || { echo "make check needs root and /dev/fuse. make test does not." >&2; exit 1; }
+	@for release in $(or $(RELEASES),$(error released.go names no release)); do git cat-file -e $$release 2>/dev/null || \
+		{ echo "make check needs release $$release from the git history: clone it in full." >&2; exit 1; }; done
+
+setup: ## install the Debian packages that `check` needs
+	@packaging/test/install.sh
+
+check-lint: weights ui/node_modules/.installed ## the other linters, and vet for macOS; every Go module is tidy and compiles
+	for module in $(MODULES); do $(GO) -C $$module mod tidy -diff && $(GO) -C $$module list -export all >/dev/null || exit 1; done
 	$(GO) -C packaging/bench vet ./...
+	GOOS=darwin $(GO) vet ./...
 	$(call tool,staticcheck) ./...
 	$(GO) vet -vettool=$(call tool,go-errorlint) ./...
-	$(TOOK)
+	cd ui && npm run lint
 
-# Many tests wait for elections and timers, so more of them run at once than there are cores.
-GOTEST = $(call tool,gotestsum) --format pkgname --format-hide-empty-pkg --hide-summary skipped --jsonfile tmp/$@.json -- -count=1
+check-ui: ui ## two builds of the UI are equal
+	cd ui && node scripts/twice.mjs
 
-setup-font:
-	@packaging/test/install-font.sh
+check-system: ui setup ## the Go tests that need root, system packages or the built pages
+check-releases: ## today's code against the earlier releases
+check-race: font ## the race detector, on what packaging/test/go.sh selects
+check-system check-releases check-race: check-%: weights
+	packaging/test/go.sh $*
 
-test-go: setup-font ## every Go test once, without the race detector
-	$(BEGIN)
-	$(GOTEST) -p 3 -parallel 4 -timeout 30m ./...
-	@echo "The slowest Go tests:"; $(call tool,gotestsum) tool slowest --num 20 --jsonfile tmp/$@.json
-	$(TOOK)
-
-test-race: setup-font ## the race detector, on what packaging/test/race.sh selects
-	$(BEGIN)
-	CGO_ENABLED=1 packaging/test/race.sh $(GOTEST)
-	$(TOOK)
-
-test-ui: ui/dist/.built ## UI types, lint, keys and units; two builds are equal, and pages.zip is the same
-	$(BEGIN)
-	cd ui && npm run types && npm run lint && npm test && node scripts/twice.mjs
-	$(GO) test -count=1 ./ui
-	$(TOOK)
-
-setup-e2e:
-	@packaging/test/install-browser.sh
-
-test-e2e: build setup-e2e ## browser end to end against a real box
-	$(BEGIN)
+check-e2e: $(BIN)-testclock setup ## browsers, end to end against real boxes
 	cd ui && npm run e2e
-	$(TOOK)
 
-RELEASES = $(shell sed -n 's/.*{Commit: "\([0-9a-f]*\)", Level.*/\1/p' packaging/released/released.go)
-
-test-deb: build ## the package: install, upgrade from each release, remove, data kept
-	$(BEGIN)
+check-deb: build setup ## the package: install, upgrade from each release, remove, data kept
 	packaging/test/version.sh
-	for release in $(or $(RELEASES),$(error released.go names no release)); do packaging/test/deb.sh $$release || exit 1; done
-	$(TOOK)
+	packaging/test/deb.sh $(RELEASES)
 
-bin/faults: $(BIN) $(shell git ls-files packaging/faults 2>/dev/null)
+bin/faults: $(BIN)
 	$(GO) build -o $@ ./packaging/faults
 
 # the same sources as a later release, whose rules are one level newer and
@@ -154,13 +174,13 @@ PROFILE ?= full
 
 # 200 kills, 60 power cuts, full and hanging disks, thousands of flipped bits,
 # counties of real boxes on bad lines; what came of it stands in tmp/faults.jsonl.
-faults: faults-box faults-county-1 faults-county-2 ## kills, power cuts, bad disks and lines; needs /dev/fuse, /dev/net/tun and root
+faults: ## kills, power cuts, bad disks and lines; needs /dev/fuse, /dev/net/tun and root
+	$(call parts,faults-box faults-county-1 faults-county-2)
 
 faults-possible:
 	@$(CAN_CUT) || { echo "make faults: loss of unsynced writes needs /dev/fuse and root; without them nothing is proved" >&2; exit 1; }
 
-faults-box: faults-possible build setup-e2e ## the part of `faults` that runs as Go and browser tests
-	$(BEGIN)
+faults-box: faults-possible $(BIN)-testclock setup ## the part of `faults` that runs as Go and browser tests
 	$(GO) test -count=1 -timeout 10m ./cluster/... ./node/audit ./node/identity ./packaging/lossyfs
 	FENGQIAO_FAULTS=full $(GO) test -count=1 -timeout 30m ./cluster/order ./cluster/history ./cluster/raftstore ./node/domain
 	FENGQIAO_FAULTS=full $(GO) test -count=1 -timeout 60m -v -run 'Fault|OnlyVoter' ./node/store ./node/service ./node
@@ -168,39 +188,35 @@ faults-box: faults-possible build setup-e2e ## the part of `faults` that runs as
 	FENGQIAO_SEARCH_CASES=600 $(GO) test -count=1 -timeout 30m -run 'Damage' ./search
 	FENGQIAO_SEARCH_CASES=200 $(GO) test -count=1 -timeout 30m -run 'Kill' ./search
 	cd ui && FENGQIAO_FAULTS=full WALKS=night,outbox,county npm run e2e
-	$(TOOK)
 
 faults-county-1: ## the first half of the county scenarios of `faults`
 faults-county-2: ## the second half
 faults-county-1 faults-county-2: faults-county-%: faults-possible bin/faults bin/newer
-	$(BEGIN)
 	bin/faults -profile $(PROFILE) -half $* -newer bin/newer -ledger tmp/faults.jsonl
-	$(TOOK)
 
 FUZZTIME ?= 10m
 
-fuzz: $(WEIGHTS) ## fuzz the parsers that outsiders can reach, each for FUZZTIME
+fuzz: weights ## fuzz the parsers that outsiders can reach, each for FUZZTIME
 	packaging/test/fuzz.sh $(FUZZTIME)
 
-bin/bench: $(BIN) $(shell git ls-files packaging/bench 2>/dev/null)
+bin/bench: $(BIN)
 	cd packaging/bench && $(GO) build -o ../../$@ .
 
 BENCH ?= tmp/bench
 
 JUDGES := khal slapd sip-tester poppler-utils poppler-data ruby ruby-httparty ruby-rspec libmoo-perl libmoox-types-mooselike-perl \
 	libxml-simple-perl libwww-perl libdatetime-format-w3cdtf-perl libpath-tiny-perl libtry-tiny-perl kannel kannel-extras python3-aiosmtpd \
-	mosquitto mosquitto-clients rsyslog rsyslog-gnutls rsyslog-openssl qemu-user-static 7zip libarchive-tools
+	mosquitto mosquitto-clients rsyslog rsyslog-gnutls rsyslog-openssl qemu-user-static
 
 # OPEN311_VALIDATOR and FIXMYSTREET name checkouts of SeeClickFix/open311-validator and mysociety/fixmystreet
-judges: build setup-e2e ## what others judge, fetched for it: the public window, the door for machines, gateways, syslog, PDF/A, NEON
+judges: build setup ## what others judge, fetched for it: the public window, the door for machines, gateways, syslog, PDF/A, NEON
 	@dpkg -s $(JUDGES) >/dev/null 2>&1 || DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $(JUDGES) >/dev/null
 	cd packaging/judges && npm ci --silent --ignore-scripts && node door.mjs && node gateway.mjs && node mqtt.mjs && node window.mjs
 	cd packaging/judges && node syslog.mjs
-	$(GO) test ./node/internal/feature/handoff -run TestRealPrograms
 	packaging/judges/pdfa.sh
 	packaging/judges/kernels.sh
 
-bench: bin/bench setup-e2e ## durable creates beside PocketBase, accepted to drawn, packages; figures go to packaging/bench/README.md
+bench: bin/bench setup ## durable creates beside PocketBase, accepted to drawn, packages; figures go to packaging/bench/README.md
 	bin/bench create -binary $(BIN) -dir $(BENCH) $(if $(BEFORE),-before $(BEFORE))
 	bin/bench follow -binary $(BIN) -dir $(BENCH)
 	bin/bench imports -binary $(BIN) -dir $(BENCH)
@@ -211,10 +227,10 @@ MINUTES ?= 3
 
 # memory of a wall that hangs for months (MINUTES=15), frames without WebGL,
 # weak PCs, a long list, alarm to picture
-bench-ui: build setup-e2e ## screens against their budget; figures go to packaging/bench/README.md
+bench-ui: build setup ## screens against their budget; figures go to packaging/bench/README.md
 	cd ui && node e2e/latency.mjs && MINUTES=$(MINUTES) node e2e/bench.mjs
 
-bin/countylog: $(shell git ls-files packaging/bench cluster 2>/dev/null)
+bin/countylog:
 	cd packaging/bench && $(GO) build -o ../../$@ ./countylog
 
 # also creates with a line and without, one operation on its way to all, an idle
@@ -223,10 +239,10 @@ bench-county: bin/countylog bin/faults ## the county's log beside etcd; figures 
 	bin/countylog -dir $(BENCH)
 	bin/faults -profile hour -only creates,lone-operation,idle-line,catch-up,three-days
 
-bin/benchpropose: $(GOFILES)
+bin/benchpropose:
 	$(GO) build -o $@ ./node/internal/benchpropose
 
-bin/benchsearch: $(shell git ls-files packaging/bench/search search 2>/dev/null)
+bin/benchsearch:
 	cd packaging/bench && $(GO) build -o ../../$@ ./search
 
 # records of each run; a million take an hour and 10 GB
@@ -245,21 +261,21 @@ bench-search: bin/benchsearch ## search beside Lucene (SIZES="10000 100000"); fi
 # a folder with a Python that has onnxruntime; micromamba makes it from conda-forge
 ONNXRUNTIME ?= tmp/onnxruntime
 
-bench-scans: $(WEIGHTS) setup-font ## reading generated scans, beside onnxruntime; figures go to packaging/bench/README.md
+bench-scans: weights font ## reading generated scans, beside onnxruntime; figures go to packaging/bench/README.md
 	@test -x $(ONNXRUNTIME)/bin/python || \
 		micromamba create -y -q -p $(abspath $(ONNXRUNTIME)) -c conda-forge python=3.11 onnxruntime=1.26 numpy
 	$(GO) build -o bin/readpages ./node/internal/readpages
 	cd packaging/bench && $(GO) build -o ../../bin/benchscans ./scans
-	bin/benchscans -dir $(BENCH)/scans -python $(ONNXRUNTIME)/bin/python -weights $(WEIGHTS)
+	bin/benchscans -dir $(BENCH)/scans -python $(ONNXRUNTIME)/bin/python -weights node/internal/ocr/weights/*.tgz
 
 .PHONY: bench-reading
 DOSSIERS ?= 348
-bench-reading: bin/bench setup-font ## an officer's create and search while 1,000 scanned pages are read
+bench-reading: bin/bench font ## an officer's create and search while 1,000 scanned pages are read
 	rm -rf $(BENCH)/dossiers
 	$(GO) run ./node/internal/sample/write -n $(DOSSIERS) $(BENCH)/dossiers >/dev/null
 	bin/bench scans -binary $(BIN) -dir $(BENCH) -scans $(BENCH)/dossiers -runs 15
 
-bench-large: bin/bench setup-e2e ## a box of a million records, made once in tmp/bench (30 GB): pages, start, memory, backup
+bench-large: bin/bench setup ## a box of a million records, made once in tmp/bench (30 GB): pages, start, memory, backup
 	bin/bench seed -binary $(BIN) -dir $(BENCH)
 	bin/bench lists -binary $(BIN) -dir $(BENCH)
 	bin/bench ready -binary $(BIN) -dir $(BENCH) -runs 3
@@ -286,13 +302,12 @@ VULNDB ?= https://vuln.go.dev
 vuln: ## known weaknesses of what is built in; needs their public database
 	$$($(GO) tool -C packaging/lint -n govulncheck) -db $(VULNDB) ./...
 
-lint: test-lint ui/node_modules/.installed ## Go and pages
-	cd ui && npm run lint
+lint: test-vet check-lint ## Go and pages
 
-pages: ui ## keep the built pages beside the sources, for "go install"; at the end of a piece of work on them
-	$(GO) test ./ui -run TestPages -update
+pages: ui ## keep the built pages beside the sources, for `make run` and `go install`; at the end of a piece of work on them
+	$(GO) test ./ui -run TestKeptPagesAreCurrent -update
 
-pictures: build setup-e2e ## have the browser tests take the pictures of the manual and the README again
+pictures: $(BIN)-testclock setup ## have the browser tests take the pictures of the manual and the README again
 	cd ui && MANUAL_PICTURES=1 npm run e2e
 
 api: ui/node_modules/.installed ## write the OpenAPI document and the TypeScript types from the routes
@@ -304,8 +319,8 @@ deb: build ## a Debian package in dist/
 
 ARCHS ?= amd64 arm64 loong64
 
-release: ui ## tarballs, deb and rpm for every architecture in dist/, with an SBOM and checksums
+release: ui weights ## tarballs, deb and rpm for every architecture in dist/, with an SBOM and checksums
 	packaging/release/release.sh $(VERSION) $(ARCHS)
 
 clean: ## remove what was built and the demo's data
-	rm -rf bin dist tmp ui/dist/assets ui/dist/.built
+	rm -rf bin dist tmp ui/dist

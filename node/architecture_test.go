@@ -127,6 +127,7 @@ var doors = map[string][]string{
 
 	"packaging/internal/testclock": {},                               // shifts the clock of programs under test
 	"packaging/internal/at":        {"packaging/internal/testclock"}, // runs a command at another date
+	"packaging/internal/skips":     {},                               // lists skipped tests
 
 	"packaging/released/program": {"packaging/released"}, // builds a release
 	"packaging/released/surface": {"packaging/released"}, // writes down what a release exports
