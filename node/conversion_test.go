@@ -43,7 +43,7 @@ func TestAnOutcomeReturnsFromAnotherBoxOverACutLine(t *testing.T) {
 	converge(t, time.Minute, county, town)
 
 	town.line.set(true)
-	today := time.Now().Format(time.DateOnly)
+	today := time.Now().In(beijing).Format(time.DateOnly)
 	step(county, officer, petition, "accept", service.Input{Fields: map[string]any{"accepted_on": today}})
 	step(county, officer, petition, "reply",
 		service.Input{Fields: map[string]any{"decision": "support", "reply": "已补发。", "basis": "土地管理法", "replied_on": today}})

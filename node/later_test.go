@@ -34,3 +34,6 @@ func eraseNow(t *testing.T, box *service.Box, two [2]service.Caller, id envelope
 		t.Fatal(err)
 	}
 }
+
+// beijing is the zone of a box's dates, whatever the zone of the machine.
+var beijing = time.FixedZone("CST", 8*3600)

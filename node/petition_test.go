@@ -33,7 +33,7 @@ func newAppeal(t *testing.T, level uint16) *appeal {
 		t.Fatal(err)
 	}
 	a.id = r.ID
-	today := time.Now().Format(time.DateOnly)
+	today := time.Now().In(beijing).Format(time.DateOnly)
 	a.step("register", nil)
 	a.step("accept", map[string]any{"accepted_on": today})
 	a.step("reply", map[string]any{"decision": "refuse", "reply": "没有少发", "basis": "土地管理法", "replied_on": today})

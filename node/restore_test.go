@@ -89,7 +89,7 @@ func TestRestoredBoxSaysWhatIsMissing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	hour := h.Created.In(time.FixedZone("", 8*3600)).Format("2006-01-02 15:04")
+	hour := h.Created.In(beijing).Format("2006-01-02 15:04")
 
 	b := comeBack(t, node.Restore, old, archive, key)
 	first := b.report(t, "恢复之后").Number

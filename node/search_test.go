@@ -213,7 +213,7 @@ func TestSearchShowsWhatIsSeen(t *testing.T) {
 		"1237":         "none", // the end of the ID card
 		"受阻":           "text",
 	}
-	year := time.Now().Format("2006")
+	year := time.Now().In(beijing).Format("2006")
 	classes[year] = classes["2026"]
 	rank := map[string]int{"": 0, "summary": 1, "text": 2, "team": 3, "none": 9}
 	holds := func(r *domain.Record, word string) bool {
