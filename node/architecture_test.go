@@ -74,7 +74,6 @@ var doors = map[string][]string{
 	"packaging/licences":   {},                       // lists whose work a release holds
 	"packaging/test/ports": {},                       // where tests may listen
 	"packaging/test/scale": {},                       // sizes and seeds of tests
-	"packaging/released":   {},                       // finds the release in the field; tests hold today's code against it
 	"node/audit":           {"cluster/envelope", "cluster/envelope/disk", "cluster/envelope/frame"},
 	"node/certs":           {},
 	"node/upgrade":         {"cluster/envelope/disk", "node/domain"},
@@ -128,6 +127,8 @@ var doors = map[string][]string{
 	"packaging/internal/testclock": {},                               // shifts the clock of programs under test
 	"packaging/internal/at":        {"packaging/internal/testclock"}, // runs a command at another date
 	"packaging/internal/skips":     {},                               // lists skipped tests
+
+	"packaging/released": {"packaging/internal/testclock"}, // finds the releases; tests hold today's code against them
 
 	"packaging/released/program": {"packaging/released"}, // builds a release
 	"packaging/released/surface": {"packaging/released"}, // writes down what a release exports

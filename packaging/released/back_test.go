@@ -1,7 +1,6 @@
 package released_test
 
 import (
-	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -24,12 +23,10 @@ func takeBack(t *testing.T, release released.Release) {
 			if box == "county" {
 				listen(t, home, "127.0.0.1:0")
 			}
-			n := open(t, home, nil, nil)
-			if err := n.Box.ConfirmClock(); err != nil { // The sample has been switched off since its release.
-				t.Fatal(err)
-			}
-			server := httptest.NewServer(n.Handler())
-			duty := released.SignIn(t, server.URL, "duty01", password)
+			b := sampleBox(t, today(t), dir, box)
+			b.Start()
+			b.Tool("clock", "confirm")
+			duty := released.SignIn(t, b.URL, "duty01", password)
 			r := create(duty, "event", "register", map[string]any{"title": "升级后的示例", "type": "01"})
 			step(duty, r, "note", nil, nil, "升级后的备注")
 			if box != "county" { // which has no such desk
@@ -38,19 +35,18 @@ func takeBack(t *testing.T, release released.Release) {
 					t.Errorf("call-outs need level 2; at level %d the desk is told that they wait: %t", release.Level, callouts.Waits)
 				}
 			}
-			written := shown(t, server.URL)
-			server.Close()
-			closed(t, n)
+			written := shown(t, b.URL)
+			b.Stop()
 
-			old := released.New(t, program, home)
+			b.Change(program)
 			for _, store := range []string{"as it was", "made again"} {
-				old.Start()
-				if left := shown(t, old.URL); !reflect.DeepEqual(left, written) {
+				b.Start()
+				if left := shown(t, b.URL); !reflect.DeepEqual(left, written) {
 					t.Errorf("under the new release\n%+v\nand under the old one, its store %s,\n%+v", written, store, left)
 				}
-				old.Tool("check", "--deep")
-				old.Stop()
-				if box == "replaced" {
+				b.Tool("check", "--deep")
+				b.Stop()
+				if box == "replaced" && release.Level < 3 {
 					// Without its store, 1f844c2 does not start such a box, and de1ca4a5
 					// shows unsent work only after the county has it.
 					return

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"reflect"
 	"strings"
@@ -21,12 +20,13 @@ import (
 func TestKeyMovesBackBeforeADowngrade(t *testing.T) { eachRelease(t, moveKeyAndBack) }
 
 func moveKeyAndBack(t *testing.T, release released.Release) {
-	home := filepath.Join(unpack(t, samplesOf(release.Commit)), "lone")
-	old, now := released.New(t, release.Program(t), home), released.New(t, today(t), home)
+	dir := unpack(t, samplesOf(release.Commit))
+	old, now := sampleBox(t, release.Program(t), dir, "lone"), sampleBox(t, today(t), dir, "lone")
+	home := old.Dir
 	old.Start()
 	before := shown(t, old.URL)
 	old.Stop()
-	serveHTTPS(t, release.Program(t), home) // A packaged box has keys for HTTPS, and the sample has none.
+	serveHTTPS(t, old) // A packaged box has keys for HTTPS, and the sample has none.
 	certificates := filesOf(t, filepath.Join(home, "identity", "tls"))
 
 	now.Tool("key", "move", t.TempDir())
@@ -59,9 +59,9 @@ func moveKeyAndBack(t *testing.T, release released.Release) {
 }
 
 // serveHTTPS runs a box with its own certificates until it prints its address.
-func serveHTTPS(t *testing.T, program, dir string) {
+func serveHTTPS(t *testing.T, b *released.Box) {
 	t.Helper()
-	cmd := exec.Command(program, "serve", "--data", dir, "--listen", "127.0.0.1:0", "--tls", "--log", "warn")
+	cmd := b.Command("serve", "--data", b.Dir, "--listen", "127.0.0.1:0", "--tls", "--log", "warn")
 	var said strings.Builder
 	cmd.Stderr = &said
 	out, err := cmd.StdoutPipe()
@@ -78,7 +78,7 @@ func serveHTTPS(t *testing.T, program, dir string) {
 		}
 	}
 	if err = errors.Join(err, cmd.Wait()); err != nil || !stopped {
-		t.Fatalf("%s does not serve HTTPS: %v\n%s", program, err, &said)
+		t.Fatalf("%s does not serve HTTPS: %v\n%s", b.Dir, err, &said)
 	}
 }
 

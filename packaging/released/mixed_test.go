@@ -1,48 +1,12 @@
 package released_test
 
 import (
-	"errors"
 	"fmt"
-	"os"
-	"os/exec"
 	"path/filepath"
-	"sync"
 	"testing"
 
 	"github.com/fengqiao/fengqiao/packaging/released"
 )
-
-// buildDir holds today's binary while the tests run.
-var buildDir string
-
-func TestMain(m *testing.M) {
-	var err error
-	if buildDir, err = os.MkdirTemp("", "fengqiao-today-"); err != nil {
-		panic(err)
-	}
-	defer os.RemoveAll(buildDir)
-	m.Run()
-}
-
-var buildToday = sync.OnceValues(func() (string, error) {
-	built := filepath.Join(buildDir, "fengqiao")
-	cmd := exec.Command("go", "build", "-trimpath", "-ldflags", "-s -w", "-o", built, "./cmd/fengqiao")
-	cmd.Dir, cmd.Env = filepath.Join("..", ".."), append(os.Environ(), "CGO_ENABLED=0")
-	if out, err := cmd.CombinedOutput(); err != nil {
-		return "", errors.Join(err, errors.New(string(out)))
-	}
-	return built, nil
-})
-
-// today returns the binary that the working tree builds.
-func today(t *testing.T) string {
-	t.Helper()
-	built, err := buildToday()
-	if err != nil {
-		t.Fatal(err)
-	}
-	return built
-}
 
 // mixedCounty starts a county's box and one township, each with the given binary, and
 // joins them at the rules level of the release. Each binary is today(t) or release.Program(t).

@@ -15,6 +15,9 @@ import (
 	"sync"
 	"syscall"
 	"testing"
+	"time"
+
+	"github.com/fengqiao/fengqiao/packaging/internal/testclock"
 )
 
 // Program gives the newest release as a program, see Build.
@@ -37,7 +40,7 @@ func (r Release) Program(t testing.TB) string {
 var building sync.Mutex
 
 // Build compiles a commit from the git history and returns the path of the
-// binary, which is kept in the user's cache.
+// binary, which is kept in the user's cache. It has the clock of the package testclock.
 func Build(commit string) (string, error) {
 	building.Lock()
 	defer building.Unlock()
@@ -45,7 +48,7 @@ func Build(commit string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	built := filepath.Join(cache, "fengqiao", "released", commit)
+	built := filepath.Join(cache, "fengqiao", "released", commit+"-testclock")
 	if _, err := os.Stat(built); !errors.Is(err, fs.ErrNotExist) {
 		return built, err
 	}
@@ -61,8 +64,12 @@ func Build(commit string) (string, error) {
 	if err := Sources(commit, dir); err != nil {
 		return "", err
 	}
+	overlay, err := testclock.Overlay(dir)
+	if err != nil {
+		return "", err
+	}
 	cmd := exec.Command("go", "build", "-buildvcs=false", "-trimpath", "-ldflags", "-s -w -X main.version="+commit,
-		"-o", "fengqiao", "./cmd/fengqiao")
+		"-overlay", overlay, "-o", "fengqiao", "./cmd/fengqiao")
 	cmd.Dir, cmd.Env = dir, append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("release %s cannot be built: %w\n%s", commit, err, out)
@@ -76,6 +83,7 @@ type Box struct {
 
 	t       testing.TB
 	program string
+	shift   string // the environment's entry for the clock; empty for that of this process
 	cmd     *exec.Cmd
 	said    *bytes.Buffer // complaints; to be read when it has ended
 }
@@ -83,13 +91,30 @@ type Box struct {
 // New is a box that does not run.
 func New(t testing.TB, program, dir string) *Box { return &Box{t: t, program: program, Dir: dir} }
 
+// SetClock sets the clock of every process that the box starts from now on. It runs on from that instant.
+func (b *Box) SetClock(now time.Time) {
+	b.t.Helper()
+	var err error
+	if b.shift, err = testclock.ShiftTo(now); err != nil {
+		b.t.Fatal(err)
+	}
+}
+
+func (b *Box) command(args ...string) *exec.Cmd {
+	cmd := exec.Command(b.program, args...)
+	if b.shift != "" {
+		cmd.Env = append(os.Environ(), b.shift)
+	}
+	return cmd
+}
+
 var address = regexp.MustCompile(`^\s+(http://\S+)$`)
 
 // Start serves the box until Stop or the end of the test.
 func (b *Box) Start() {
 	b.t.Helper()
 	b.said = new(bytes.Buffer)
-	b.cmd = exec.Command(b.program, "serve", "--data", b.Dir, "--listen", "127.0.0.1:0", "--log", "warn")
+	b.cmd = b.command("serve", "--data", b.Dir, "--listen", "127.0.0.1:0", "--log", "warn")
 	b.cmd.Stderr = b.said
 	out, err := b.cmd.StdoutPipe()
 	if err == nil {
@@ -135,7 +160,7 @@ func (b *Box) Tool(args ...string) string {
 
 // Try uses the command line, types what it asks for, and gives what it prints.
 func (b *Box) Try(typed string, args ...string) (string, error) {
-	cmd := exec.Command(b.program, append(args, "--data", b.Dir)...)
+	cmd := b.command(append(args, "--data", b.Dir)...)
 	cmd.Stdin = strings.NewReader(typed)
 	out, err := cmd.CombinedOutput()
 	if err != nil {

@@ -98,6 +98,14 @@ func timeOf(t *testing.T, dir string) then {
 	return then{made, time.Now()}
 }
 
+// sampleBox returns a stopped box of an unpacked sample. Its clock goes on from when the sample was made, so nothing falls due.
+func sampleBox(t *testing.T, program, dir, name string) *released.Box {
+	t.Helper()
+	b := released.New(t, program, filepath.Join(dir, name))
+	b.SetClock(timeOf(t, dir).made.Add(time.Minute))
+	return b
+}
+
 // open has today's code run a box, without a line to anybody unless dial
 // says otherwise.
 func open(t *testing.T, dir string, clock service.Clock, dial func(context.Context, string) (net.Conn, error)) *node.Node {

@@ -1,0 +1,87 @@
+package released_test
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"log"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/fengqiao/fengqiao/packaging/internal/testclock"
+)
+
+// testsBegin is the time at which every run of these tests begins: a working day's morning after the newest sample was made.
+var testsBegin = time.Date(2026, time.December, 30, 10, 0, 0, 0, time.FixedZone("Beijing", 8*60*60))
+
+// overlayVariable tells the process that runs the tests where the clock's overlay is. Today's binary is built beside it.
+const overlayVariable = "FENGQIAO_RELEASED_OVERLAY"
+
+// TestMain runs the tests in a second process, whose clock starts at testsBegin. Every program that they start inherits
+// that clock, so no deadline, certificate, key or password of a sample ever expires.
+func TestMain(m *testing.M) {
+	if os.Getenv(overlayVariable) != "" {
+		m.Run()
+		return
+	}
+	begin := testsBegin
+	if flag.Parse(); *makeThem {
+		begin = begin.AddDate(0, 0, -1)
+	}
+	if err := runAt(begin); err != nil {
+		log.Fatal(err)
+	}
+}
+
+func runAt(begin time.Time) (err error) {
+	dir, err := os.MkdirTemp("", "fengqiao-today-")
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+	overlay, err := testclock.Overlay(dir)
+	if err != nil {
+		return err
+	}
+	tests, err := compile(overlay, "released.test", ".", "test", "-c", "-vet=off")
+	if err != nil {
+		return err
+	}
+	shift, err := testclock.ShiftTo(begin)
+	if err != nil {
+		return err
+	}
+	cmd := exec.Command(tests, os.Args[1:]...)
+	cmd.Env = append(os.Environ(), shift, overlayVariable+"="+overlay)
+	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
+	return cmd.Run()
+}
+
+// compile runs a go command on a package with the overlay, and returns the path of the binary.
+func compile(overlay, name, pkg string, command ...string) (string, error) {
+	built := filepath.Join(filepath.Dir(overlay), name)
+	cmd := exec.Command("go", append(command, "-trimpath", "-ldflags", "-s -w", "-overlay", overlay, "-o", built, pkg)...)
+	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
+	if out, err := cmd.CombinedOutput(); err != nil {
+		return "", fmt.Errorf("%s cannot be built: %w\n%s", name, err, out)
+	}
+	return built, nil
+}
+
+var buildToday = sync.OnceValues(func() (string, error) {
+	return compile(os.Getenv(overlayVariable), "fengqiao", "../../cmd/fengqiao", "build")
+})
+
+// today returns the binary that the working tree builds.
+func today(t *testing.T) string {
+	t.Helper()
+	built, err := buildToday()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return built
+}
