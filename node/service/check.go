@@ -20,6 +20,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/files"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
 	"github.com/fengqiao/fengqiao/node/seal"
 	"github.com/fengqiao/fengqiao/node/store"
@@ -83,7 +84,7 @@ func Check(ctx context.Context, dir string, o CheckOptions) (CheckReport, error)
 		r.problem(err)
 		return r, nil
 	}
-	r.problem(b.RenewLists(ctx)) // those of an earlier release would not fit
+	r.problem(lookup.FollowDeadlines(ctx, b.Lookup)) // What an earlier release or calendar gave would not fit.
 	p, err := b.Store.Position()
 	r.problem(errors.Join(err, r.reaches(p.Incarnation, p.Seq)))
 	return r, errors.Join(b.checkStore(ctx, &r, o), b.Close())
@@ -93,7 +94,7 @@ func Check(ctx context.Context, dir string, o CheckOptions) (CheckReport, error)
 // it began. Imports and calendars wait for it.
 func (b *Box) Check(ctx context.Context, o CheckOptions) (CheckReport, error) {
 	var r CheckReport
-	if err := b.RenewLists(ctx); err != nil { // those of an earlier release would not fit
+	if err := lookup.FollowDeadlines(ctx, b.Lookup); err != nil { // What an earlier release or calendar gave would not fit.
 		return r, err
 	}
 	b.Flow.Deriving.Lock()

@@ -82,6 +82,41 @@ func TestListsOfAnEarlierReleaseAreDerivedAgain(t *testing.T) {
 	b.check()
 }
 
+// A box may stop while it derives due times for a new calendar. A check finishes that work, and reports the same rows otherwise.
+func TestCheckFinishesDerivingDueTimes(t *testing.T) {
+	t.Parallel()
+	for _, running := range []bool{true, false} {
+		b := newTestBox(t)
+		r := b.report("grid", "两家争水")
+		b.runNow("records.migrate")
+		b.idle()
+		before := store.Derived{Index: [][]byte{records.At(records.KeyOf("h", r.Holder), 1, r.ID)}}
+		batch := store.Batch{Rederive: true, Rows: []store.Row{{Record: r, Derived: before}}}
+		if err := errors.Join(b.CarriedIn(t.Context()), b.Store.Stage(batch), b.Store.Commit(1)); err != nil {
+			t.Fatal(err)
+		}
+		o := CheckOptions{Journals: b.Opts.Journals, Progress: func(string, int64, int64) {}}
+		report, err := b.Check(t.Context(), o)
+		if err != nil || len(report.Problems) != 1 {
+			t.Fatalf("a wrong due time gives %q, %v", report.Problems, err)
+		}
+		if err := b.Local.Delete(records.BucketBox, []byte(lookup.KeyDeadlines)); err != nil {
+			t.Fatal(err)
+		}
+		if running {
+			report, err = b.Check(t.Context(), o)
+		} else {
+			dir := b.Opts.Dir
+			b.close()
+			report, err = Check(t.Context(), dir, o)
+			b.open()
+		}
+		if err != nil || len(report.Problems) > 0 {
+			t.Errorf("running %t: a due time that waits to be derived gives %q, %v", running, report.Problems, err)
+		}
+	}
+}
+
 // After an upgrade the desk waits for the lists of open matters, and the archive is large.
 func TestAnUpgradeDerivesOpenMattersFirstAndTheArchiveOnce(t *testing.T) {
 	t.Parallel()

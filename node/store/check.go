@@ -145,9 +145,9 @@ func (c *checker) records(ctx context.Context, total int64, progress func(done, 
 		if progress != nil && c.report.Records%1000 == 0 {
 			progress(c.report.Records, total)
 		}
-		stored, have, err := c.derived(k)
-		if err != nil {
-			c.report.problem("%v", err)
+		have, unreadable := c.derived(k)
+		if unreadable != nil {
+			c.report.problem("%v", unreadable)
 		}
 		for _, key := range have.Index {
 			c.index.add(key, c.index.weigh(k))
@@ -161,48 +161,50 @@ func (c *checker) records(ctx context.Context, total int64, progress func(done, 
 			continue
 		}
 		c.digest.add(raw)
-		c.record(k, raw, stored)
+		// Releases encode an empty list differently, so values are compared, as they are when a record is derived again.
+		if want, err := c.record(k, raw); err != nil {
+			c.report.problem("%v", err)
+		} else if unreadable == nil && !have.equal(want.Derived) {
+			c.report.problem("record %s: lists and figures do not fit the record", want.Record.ID)
+		}
 	}
 	return nil
 }
 
-// derived reads what the store says that a record feeds, as bytes and decoded.
-func (c *checker) derived(k []byte) ([]byte, Derived, error) {
+// derived reads what the store says that a record feeds.
+func (c *checker) derived(k []byte) (Derived, error) {
 	var have Derived
 	stored, err := unwrap(bucketDerived, k, c.tx.Bucket(bucketDerived).Get(k))
 	if err == nil {
 		err = envelope.Unmarshal(stored, &have)
 	}
 	if err != nil {
-		return nil, Derived{}, err
+		return Derived{}, err
 	}
-	return stored, have, nil
+	return have, nil
 }
 
-func (c *checker) record(k, raw, derived []byte) {
+// record checks a record, and returns it with what it should feed.
+func (c *checker) record(k, raw []byte) (Row, error) {
 	r, err := decodeRecord(k, raw)
 	if err != nil {
-		c.report.problem("%v", err)
-		return
+		return Row{}, err
 	}
 	if r.Erased && c.tx.Bucket(bucketErasing).Get(k) == nil && c.tx.Bucket(bucketErased).Get(k) == nil {
 		c.report.problem("record %s is erased, but neither destroyed nor about to be", r.ID)
 	}
 	want, err := c.derive(r)
 	if err != nil {
-		c.report.problem("record %s: %v", r.ID, err)
-		return
+		return Row{}, fmt.Errorf("record %s: %w", r.ID, err)
 	}
-	if wantRaw, err := envelope.Marshal(want); derived != nil && (err != nil || !bytes.Equal(wantRaw, derived)) {
-		c.report.problem("record %s: lists and figures do not fit the record", r.ID)
-	}
+	return Row{Record: r, Derived: want}, nil
 }
 
 // eachDerived goes through the records again. Those that cannot be read were reported the first time.
 func (c *checker) eachDerived(ctx context.Context, visit func(id []byte, d Derived)) error {
 	cur := c.tx.Bucket(bucketView).Cursor()
 	for k, _ := cur.First(); k != nil && ctx.Err() == nil; k, _ = cur.Next() {
-		if _, d, err := c.derived(k); err == nil {
+		if d, err := c.derived(k); err == nil {
 			visit(k, d)
 		}
 	}

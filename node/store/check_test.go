@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -60,6 +61,39 @@ func TestCheckNamesWrongKeysAndCounters(t *testing.T) {
 		slices.Sort(want)
 		if slices.Sort(report.Problems); !slices.Equal(report.Problems, want) {
 			t.Fatalf("found %q instead of %q", report.Problems, want)
+		}
+	}
+}
+
+// Releases encode an empty list as null or as an empty array. Neither is damage, but any other difference from the record is.
+func TestCheckComparesDerivedDataByValue(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		count   int64
+		change  func(*Derived)
+		damaged bool
+	}{
+		"null":              {0, func(d *Derived) { d.Counters = nil }, false},
+		"an empty array":    {0, func(d *Derived) { d.Counters = []Count{} }, false},
+		"a missing counter": {1, func(d *Derived) { d.Counters = []Count{} }, true},
+		"another count":     {1, func(d *Derived) { d.Counters[0].N++ }, true},
+		"another counter":   {1, func(d *Derived) { d.Counters[0].Key[0]++ }, true},
+		"a missing key":     {0, func(d *Derived) { d.Index = nil }, true},
+		"another key":       {0, func(d *Derived) { d.Index[0][0]++ }, true},
+	} {
+		s, r := open(t, filepath.Join(t.TempDir(), "store.db")), row(1, "v", c.count)
+		c.change(&r.Derived)
+		err := commit(s, Batch{Rows: []Row{r}})
+		report, unchecked := s.Check(t.Context(), derive, nil)
+		if err := errors.Join(err, unchecked, s.Close()); err != nil {
+			t.Fatal(err)
+		}
+		var want []string
+		if c.damaged {
+			want = []string{fmt.Sprintf("record %s: lists and figures do not fit the record", r.Record.ID)}
+		}
+		if !slices.Equal(report.Problems, want) {
+			t.Errorf("%s: found %q instead of %q", name, report.Problems, want)
 		}
 	}
 }

@@ -128,8 +128,7 @@ func (b *Ledger) Derive(r *domain.Record) (store.Derived, error) {
 		return store.Derived{}, err
 	}
 	if !counts { // nobody meets it, and no card is due
-		sortDerived(&d.out)
-		return d.out, nil
+		return d.result(b.Flow.NilLists), nil
 	}
 	deadlines, err := b.Deadlines(p, def, r)
 	if err != nil {
@@ -150,8 +149,19 @@ func (b *Ledger) Derive(r *domain.Record) (store.Derived, error) {
 	if err := b.persons(d); err != nil {
 		return store.Derived{}, err
 	}
+	return d.result(b.Flow.NilLists), nil
+}
+
+// result returns what was collected, in the form in which it is stored.
+func (d *Deriver) result(nilLists bool) store.Derived {
 	sortDerived(&d.out)
-	return d.out, nil
+	if nilLists && len(d.out.Index) == 0 {
+		d.out.Index = nil
+	}
+	if nilLists && len(d.out.Counters) == 0 {
+		d.out.Counters = nil
+	}
+	return d.out
 }
 
 // FactIndex is the prefix of the index entries for those facts of a set whose keys begin with prefix.

@@ -42,5 +42,8 @@ func FollowDeadlines(ctx context.Context, b *Lookup) error {
 	if err := b.DeriveClocks(); err != nil {
 		return err
 	}
+	if err := b.CarriedIn(context.WithoutCancel(ctx)); err != nil { // A crash must not keep the hash and lose the due times.
+		return err
+	}
 	return b.Local.Put(records.BucketBox, []byte(KeyDeadlines), hash[:], time.Time{})
 }

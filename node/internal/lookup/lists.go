@@ -15,6 +15,13 @@ import (
 // renewEvery is how soon lists are renewed that could not be at the start.
 const renewEvery = time.Hour
 
+// Releases up to 35a668dc check derived data byte by byte. That release encodes an empty list as an empty array, and those before
+// it as null. A store keeps the encoding of the release that it came from, so that it is whole there if the upgrade is taken back.
+const (
+	emptyArraysSince = 3           // the version of ledger.OwnLists in 35a668dc
+	markNilLists     = "nil lists" // stands among the versions of a store that came from an older release
+)
+
 // parts are all that have lists, in a slice of the caller's own.
 func (b *Lookup) parts() []ledger.Lists {
 	return append([]ledger.Lists{ledger.OwnLists}, b.Added.Lists...)
@@ -26,16 +33,24 @@ func (b *Lookup) versions() map[string]int {
 	for _, l := range b.parts() {
 		out[l.Part] = l.Version
 	}
+	if b.Flow.NilLists {
+		out[markNilLists] = 1
+	}
 	return out
 }
 
-// beginLists: what a new store is made of is derived by today's versions.
+// beginLists: what a new store is made of is derived by today's versions. An existing store keeps its encoding.
 func (b *Lookup) beginLists() error {
 	digest, err := b.Store.Digest()
-	if err != nil || digest != nil {
+	if err != nil {
 		return err
 	}
-	return b.Store.HoldLists(b.versions())
+	if digest == nil {
+		return b.Store.HoldLists(b.versions())
+	}
+	held, err := b.Store.Lists()
+	b.Flow.NilLists = held[ledger.OwnLists.Part] < emptyArraysSince || held[markNilLists] > 0
+	return err
 }
 
 // RenewLists derives those lists again whose version was raised since the store
