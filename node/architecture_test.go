@@ -130,8 +130,8 @@ var doors = map[string][]string{
 
 	"packaging/released": {"packaging/internal/testclock"}, // finds the releases; tests hold today's code against them
 
-	"packaging/released/program": {"packaging/released"}, // builds a release
-	"packaging/released/surface": {"packaging/released"}, // writes down what a release exports
+	"packaging/released/program": {"packaging/released"},                                 // builds a release
+	"packaging/released/surface": {"packaging/released", "packaging/internal/testclock"}, // writes down what a release exports
 
 	"cmd/fengqiao": {"*"},
 	"packaging/faults": {

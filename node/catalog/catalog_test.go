@@ -62,6 +62,12 @@ func TestShippedKindsStay(t *testing.T) {
 		t.Fatal(err)
 	}
 	unlisted, wrong := compareShipped(string(list), load(t))
+	for _, k := range load(t).Versions() {
+		line := fmt.Sprintf("%s %d %x\n", k.Ref.ID, k.Ref.Version, k.Ref.Hash[:])
+		if frozen := releasedLevel(); k.Definition.Level <= frozen && slices.Contains(unlisted, line) {
+			wrong = append(wrong, fmt.Sprintf("%s %d is new at a released level: write level: %d", k.Ref.ID, k.Ref.Version, frozen+1))
+		}
+	}
 	for _, w := range wrong {
 		t.Error(w)
 	}

@@ -8,16 +8,17 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 )
 
 // A definition is read by every box of a county, and one that meets a word
 // that it does not know can go on with nothing that follows. So each level has
 // its vocabulary: the keys, effects, roles, tables and codes that the releases
-// of that level know. vocabulary/N.txt is FROZEN; the newest level has no file,
-// it may use whatever this release reads.
+// of that level know. vocabulary/N.txt is FROZEN; a level gets its file when
+// it is released. The newest level may use whatever this release reads.
 
-// vocabulary gives the words of a level; ok is false for the newest.
+// vocabulary gives the words of each released level.
 var vocabulary = sync.OnceValues(func() (map[uint16]map[string]bool, error) {
 	out := map[uint16]map[string]bool{}
 	for level := uint16(1); ; level++ {
@@ -35,8 +36,8 @@ var vocabulary = sync.OnceValues(func() (map[uint16]map[string]bool, error) {
 // level holds a definition to the words of its level.
 func (v *validator) level(g *generic) {
 	all, err := vocabulary()
-	known, older := all[v.def.Level]
-	if err != nil || !older {
+	known, frozen := all[v.def.Level]
+	if err != nil || !frozen || v.def.Level == envelope.Level {
 		return
 	}
 	used := v.words()

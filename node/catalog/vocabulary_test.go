@@ -14,24 +14,38 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/packaging/released"
 )
 
-// TestVocabulary: words are added to the newest level alone. With -update the
-// words of this release are written for the level before the newest, which is
-// done once, when a level is begun.
+// releasedLevel is the newest rules level that a release knows. It and all before it are frozen.
+func releasedLevel() uint16 {
+	all := released.Releases()
+	return all[len(all)-1].Level
+}
+
+// TestVocabulary checks that words are added only to the one level that is not released.
+// With -update it writes today's words for the newest released level, if that has no file yet.
 func TestVocabulary(t *testing.T) {
 	all, err := vocabulary()
 	if err != nil {
 		t.Fatal(err)
 	}
-	words := everyWord(t)
-	if last := "vocabulary/" + strconv.Itoa(envelope.Level-1) + ".txt"; *update && all[envelope.Level-1] == nil {
+	words, frozen := everyWord(t), releasedLevel()
+	if last := "vocabulary/" + strconv.Itoa(int(frozen)) + ".txt"; *update && all[frozen] == nil {
 		if err := os.WriteFile(last, []byte(strings.Join(words, "\n")+"\n"), 0o644); err != nil {
 			t.Fatal(err)
 		}
 		return
 	}
-	for level := uint16(1); level < envelope.Level; level++ {
+	if envelope.Level != frozen && envelope.Level != frozen+1 {
+		t.Errorf("the newest level is %d, but everything since the last release belongs to level %d", envelope.Level, frozen+1)
+	}
+	for _, word := range words {
+		if envelope.Level == frozen && !all[frozen][word] {
+			t.Errorf("level %d was released without %s: raise envelope.Level", frozen, word)
+		}
+	}
+	for level := uint16(1); level <= frozen; level++ {
 		for word := range all[level] {
 			if !slices.Contains(words, word) {
 				t.Errorf("level %d knows %s, and this release does not: it cannot read what was adopted", level, word)

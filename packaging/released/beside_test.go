@@ -27,9 +27,12 @@ func upgradeBoxByBox(t *testing.T, release released.Release) {
 			t.Parallel()
 			county, town := mixedCounty(t, release, programs[0], programs[1])
 			handOver(t, county, town, "两个版本")
-			if programs[0] == now {
+			switch {
+			case release.Level >= 3:
+				countyLooksAfterTheTownship(t, county)
+			case programs[0] == now:
 				olderBoxAtTheCounty(t, county)
-			} else {
+			default:
 				auditWaitsForTheCounty(t, town)
 			}
 			if _, err := county.Try("", "county", "level", fmt.Sprint(release.Level+1)); err == nil {
@@ -45,10 +48,7 @@ func upgradeBoxByBox(t *testing.T, release released.Release) {
 				agree(t, county, town)
 				handOver(t, county, town, "换了版本")
 				if program == now { // The earlier release then starts with the copy on its disk.
-					wait(t, "the county has no copy of the audit", func() bool {
-						kept, _ := filepath.Glob(filepath.Join(county.Dir, "audit", "townships", townCode+"-*", "kept"))
-						return len(kept) == 1
-					})
+					countyCopiesTheAudit(t, county)
 				}
 			}
 			if level := standsAt(t, county).Level; level != release.Level {
@@ -79,6 +79,24 @@ func olderBoxAtTheCounty(t *testing.T, county *released.Box) {
 	if err == nil || !strings.Contains(err.Error(), "earlier release") {
 		t.Errorf("the bundle of an older box: %s, %v", out, err)
 	}
+}
+
+// countyLooksAfterTheTownship checks what releases exchange since 35a668dc: checks, support bundles and the audit.
+func countyLooksAfterTheTownship(t *testing.T, county *released.Box) {
+	t.Helper()
+	wait(t, "the county does not know the township's checks", func() bool {
+		return !strings.Contains(county.Tool("county", "status"), "its checks are not known")
+	})
+	county.Tool("support-bundle", townCode, "--to", t.TempDir())
+	countyCopiesTheAudit(t, county)
+}
+
+func countyCopiesTheAudit(t *testing.T, county *released.Box) {
+	t.Helper()
+	wait(t, "the county has no copy of the audit", func() bool {
+		kept, err := filepath.Glob(filepath.Join(county.Dir, "audit", "townships", townCode+"-*", "kept"))
+		return err == nil && len(kept) == 1
+	})
 }
 
 func auditWaitsForTheCounty(t *testing.T, town *released.Box) {

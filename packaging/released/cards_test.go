@@ -34,9 +34,9 @@ func TestSameCardsAfterAnUpgrade(t *testing.T) {
 		matters := stored(t, filepath.Join(dir, "lone"))
 		now := cardsOf(released.SignIn(t, server.URL, "duty01", password), matters)
 		t.Logf("today's cards: %+v", now)
-		for _, title := range []string{"event 示例占道", "event 示例积水"} {
-			if len(now[title]) == 0 {
-				t.Fatalf("%s is overdue and has no card", title)
+		for id, matter := range matters {
+			if (matter.Title == "示例占道" || matter.Title == "示例积水") && len(now[id]) == 0 {
+				t.Fatalf("%s is overdue and has no card", matter.Title)
 			}
 		}
 		duty := released.SignIn(t, old.URL, "duty01", password)
@@ -44,13 +44,13 @@ func TestSameCardsAfterAnUpgrade(t *testing.T) {
 	})
 }
 
-// cardsOf returns the cards of matters by kind and title.
+// cardsOf returns the cards of matters by ID.
 func cardsOf(duty *released.Person, matters map[string]seen) map[string][]api.Card {
 	cards := map[string][]api.Card{}
-	for id, matter := range matters {
+	for id := range matters {
 		var r api.Record
 		duty.Do(http.MethodGet, "/records/"+id, nil, &r)
-		cards[matter.Kind+" "+matter.Title] = r.Cards
+		cards[id] = r.Cards
 	}
 	return cards
 }

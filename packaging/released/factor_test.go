@@ -19,15 +19,7 @@ func TestSecondFactorBesideAnEarlierRelease(t *testing.T) {
 		}
 		before := release.Program(t)
 		county, town := mixedCounty(t, release, before, today(t))
-		admin := released.SignIn(t, town.URL, "security_admin", password)
-		admin.Do(http.MethodPut, "/sign-in/rules", map[string]any{"second_factor": []string{"security_admin"}, "password_days": 0}, nil)
-		var shown struct{ Secret string }
-		admin.Do(http.MethodPost, "/session/second-factor/secret", struct{}{}, &shown)
-		code, err := totp.GenerateCode(shown.Secret, time.Now())
-		if err != nil {
-			t.Fatal(err)
-		}
-		admin.Do(http.MethodPost, "/session/second-factor", api.SecondCode{Code: code}, nil)
+		secret := requireSecondFactor(t, town.URL)
 		agree(t, county, town)
 
 		change := func(program string) {
@@ -37,9 +29,13 @@ func TestSecondFactorBesideAnEarlierRelease(t *testing.T) {
 			town.Start()
 		}
 		change(before)
-		released.SignIn(t, town.URL, "security_admin", password).Do(http.MethodGet, "/sign-in", nil, nil)
-		change(today(t))
 		in := api.Credentials{Username: "security_admin", Password: password}
+		if release.Level < 3 { // It knows no second factor.
+			released.SignIn(t, town.URL, in.Username, password).Do(http.MethodGet, "/sign-in", nil, nil)
+		} else {
+			needsSecondFactor(t, town.URL, in.Username, secret, time.Now())
+		}
+		change(today(t))
 		if released.Visit(t, town.URL).Try(http.MethodPost, "/session", in, nil) == nil {
 			t.Error("the second factor is gone after the second upgrade")
 		}
@@ -49,4 +45,34 @@ func TestSecondFactorBesideAnEarlierRelease(t *testing.T) {
 			t.Errorf("after the technician's reset, due is %q", s.SecondFactorDue)
 		}
 	})
+}
+
+// requireSecondFactor has the security administrator require a second factor of that role and enrol one. It returns the secret.
+func requireSecondFactor(t *testing.T, url string) string {
+	admin := released.SignIn(t, url, "security_admin", password)
+	admin.Do(http.MethodPut, "/sign-in/rules", map[string]any{"second_factor": []string{"security_admin"}, "password_days": 0}, nil)
+	var shown struct{ Secret string }
+	admin.Do(http.MethodPost, "/session/second-factor/secret", struct{}{}, &shown)
+	admin.Do(http.MethodPost, "/session/second-factor", api.SecondCode{Code: codeAt(t, shown.Secret, time.Now())}, nil)
+	return shown.Secret
+}
+
+// needsSecondFactor checks that a person signs in with a code and not without.
+func needsSecondFactor(t *testing.T, url, name, secret string, now time.Time) {
+	t.Helper()
+	in := api.Credentials{Username: name, Password: password}
+	if released.Visit(t, url).Try(http.MethodPost, "/session", in, nil) == nil {
+		t.Errorf("%s signs in without the second factor", name)
+	}
+	in.Code = codeAt(t, secret, now.Add(30*time.Second)) // The enrolment may have spent the present code.
+	released.Visit(t, url).Do(http.MethodPost, "/session", in, nil)
+}
+
+func codeAt(t *testing.T, secret string, at time.Time) string {
+	t.Helper()
+	code, err := totp.GenerateCode(secret, at)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return code
 }

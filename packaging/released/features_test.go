@@ -20,6 +20,7 @@ import (
 type credentials struct {
 	APIKey, DisplayToken, Assessment string
 	Receipt                          map[string]string
+	Level3                           level3
 }
 
 const (
@@ -28,7 +29,7 @@ const (
 )
 
 // addFeatures gives the lone box an API key with a ticket, a register entry, an
-// assessment, a wall display and a public portal.
+// assessment, a wall display, a public portal and what addLevel3 adds.
 func addFeatures(t *testing.T, to string, b *released.Box) {
 	var kept credentials
 	admin, leader := released.SignIn(t, b.URL, "system_admin", password), released.SignIn(t, b.URL, "lead01", password)
@@ -58,6 +59,7 @@ func addFeatures(t *testing.T, to string, b *released.Box) {
 	_, kept.DisplayToken, _ = strings.Cut(display.URL, "token=")
 
 	kept.Receipt = addPortal(t, filepath.Join(to, "portal"), admin)
+	kept.Level3 = addLevel3(t, b)
 
 	text, err := json.Marshal(kept)
 	if err = errors.Join(err, os.WriteFile(filepath.Join(to, "credentials.json"), text, 0o600)); err != nil {
@@ -108,22 +110,30 @@ func TestReleasedFeaturesWork(t *testing.T) {
 			t.Run(box, func(t *testing.T) {
 				dir := unpack(t, samplesOf(release.Commit))
 				restoreLone(t, dir)
-				n := open(t, filepath.Join(dir, box), timeOf(t, dir), nil)
+				clock := timeOf(t, dir)
+				n := open(t, filepath.Join(dir, box), clock, nil)
 				defer closed(t, n)
 				server := httptest.NewServer(n.Handler())
 				defer server.Close()
-				useFeatures(t, dir, server.URL)
+				kept := credentialsOf(t, dir)
+				useFeatures(t, dir, server.URL, kept)
+				if release.Level >= 3 {
+					useLevel3(t, server.URL, kept.Level3, clock, box == "restored")
+				}
 			})
 		}
 	})
 }
 
-func useFeatures(t *testing.T, dir, url string) {
-	var kept credentials
+func credentialsOf(t *testing.T, dir string) (kept credentials) {
 	text, err := os.ReadFile(filepath.Join(dir, "credentials.json"))
 	if err = errors.Join(err, json.Unmarshal(text, &kept)); err != nil {
 		t.Fatal(err)
 	}
+	return kept
+}
+
+func useFeatures(t *testing.T, dir, url string, kept credentials) {
 	leader := released.SignIn(t, url, "lead01", password)
 
 	if outcome := sendTicket(t, url, kept.APIKey); outcome != "same" {

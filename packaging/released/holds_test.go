@@ -10,11 +10,17 @@ import (
 	"github.com/fengqiao/fengqiao/packaging/released"
 )
 
-// TestHoldsNeedNoNewRules holds, lifts and releases in a county whose own box runs the last release,
+// TestHoldsNeedNoNewRules holds, lifts and releases in a county whose own box runs an earlier release,
 // and then takes the township's upgrade back.
 func TestHoldsNeedNoNewRules(t *testing.T) {
-	t.Parallel()
-	release := released.Releases()[len(released.Releases())-1]
+	eachRelease(t, func(t *testing.T, release released.Release) {
+		if release.Level >= 2 { // Tickets came with level 2.
+			holdAndTakeBack(t, release)
+		}
+	})
+}
+
+func holdAndTakeBack(t *testing.T, release released.Release) {
 	county, town := mixedCounty(t, release, release.Program(t), today(t))
 	var system struct{ Key string }
 	released.SignIn(t, town.URL, "system_admin", password).Do(http.MethodPost, "/systems", map[string]any{"name": "示例热线",
@@ -37,7 +43,7 @@ func TestHoldsNeedNoNewRules(t *testing.T) {
 	step(duty, lifted, "dispatch", nil, map[string]any{"to": townCode + "290"}, "")
 	step(duty, lifted, "release_reporter", nil, nil, "")
 	bring(`{"number": "2", "content": "我还要举报：村干部收了回扣"}`)
-	bring(`{"number": "2", "content": "电线松了", "urgency": "紧急"}`) // rings for a reason that the release does not know
+	bring(`{"number": "2", "content": "电线松了", "urgency": "紧急"}`) // rings for a reason that de1ca4a5 does not know
 	bring(`{"number": "2", "content": "电线掉下来了", "urgency": "特急"}`)
 	agree(t, county, town)
 

@@ -302,13 +302,18 @@ func finish(t *testing.T, to, name string, b *released.Box) {
 	}
 	b.Tool("export", "--to", filepath.Join(to, name+"-lists"))
 	b.Stop()
-	for _, made := range []string{"control.sock", "ballast", "ui"} { // anew at every start
-		if err := os.RemoveAll(filepath.Join(b.Dir, made)); err != nil {
-			t.Fatal(err)
-		}
-	}
+	removeTransient(t, b.Dir)
 	if err := os.CopyFS(filepath.Join(to, name), os.DirFS(b.Dir)); err != nil {
 		t.Fatal(err)
+	}
+}
+
+func removeTransient(t *testing.T, dir string) {
+	t.Helper()
+	for _, made := range []string{"control.sock", "ballast", "ui"} { // anew at every start
+		if err := os.RemoveAll(filepath.Join(dir, made)); err != nil {
+			t.Fatal(err)
+		}
 	}
 }
 

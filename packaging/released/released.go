@@ -11,7 +11,7 @@ import (
 )
 
 // Commit is the newest release.
-const Commit = "de1ca4a5"
+const Commit = "35a668dc"
 
 // Release is a version whose promises hold.
 type Release struct {
@@ -24,6 +24,7 @@ func Releases() []Release {
 	return []Release{
 		{Commit: "1f844c2", Level: 1},
 		{Commit: "de1ca4a5", Level: 2},
+		{Commit: "35a668dc", Level: 3},
 	}
 }
 

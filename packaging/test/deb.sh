@@ -1,8 +1,11 @@
 #!/usr/bin/env bash
 # Installs, upgrades and removes the Debian package on this machine and
 # checks that the data stays. It refuses to touch a machine with a box.
+# The arguments are the releases to upgrade from.
 set -euo pipefail
+shopt -s inherit_errexit
 cd "$(dirname "$0")/../.."
+: "${1:?usage: deb.sh COMMIT...}"
 data=/var/lib/fengqiao
 keys=/etc/fengqiao
 memory=/run/fengqiao-key
@@ -23,11 +26,15 @@ fail() {
 }
 installed() { dpkg-query -W -f '${Version}' fengqiao; }
 served= was=
+uninstall() {
+	dpkg --purge fengqiao >/dev/null 2>&1 || true
+	rm -rf "$data" "$keys" "$memory"
+	deluser --quiet fengqiao >/dev/null 2>&1 || true
+}
 clean() {
 	[ -z "$served" ] || kill "$served" 2>/dev/null || true
-	dpkg --purge fengqiao >/dev/null 2>&1 || true
-	rm -rf "$data" "$keys" "$memory" "$was"
-	deluser --quiet fengqiao >/dev/null 2>&1 || true
+	uninstall
+	rm -rf "$was"
 }
 trap clean EXIT
 
@@ -36,40 +43,8 @@ version="$(packaging/version.sh)"
 new="$(packaging/release/package.sh bin/fengqiao "$version" "$(go env GOARCH)" deb)"
 packed="$(sha256sum "$new")"
 [ "$packed" = "$(sha256sum "$(packaging/release/package.sh bin/fengqiao "$version" "$(go env GOARCH)" deb)")" ] || fail "two builds differ"
-# The upgrade comes from the package of the given release, under the version that it had, around today's program.
-released="${1:?usage: deb.sh COMMIT}"
 was="$(mktemp -d)"
-git archive "$released" packaging LICENSE | tar -x -C "$was"
-install -D bin/fengqiao "$was/bin/fengqiao"
-install -D ui/public/licences.txt "$was/ui/public/licences.txt"
-old="$was/$("$was/packaging/deb/build.sh" "$released")"
-dpkg -i "$old" >/dev/null
-fengqiao --version | grep -q fengqiao || fail "the installed program does not run"
-fengqiao init --data "$data" --key-place inside >/dev/null # as root, and with the keys where that release left them
-[ -z "$(find "$data" ! -user fengqiao)" ] || fail "init left files of root in $data"
-# Root at the terminal: through the door of the running box, and never into
-# the directory of a stopped one.
-su -s /bin/sh fengqiao -c "exec fengqiao serve --data $data --listen 127.0.0.1:0 --tls" >"$data.out" 2>&1 &
-served=$!
-for _ in $(seq 100); do grep -q 'setup code' "$data.out" && break; sleep 0.2; done
-grep -q 'https://' "$data.out" || fail "the box does not serve HTTPS: $(cat "$data.out")"
-fengqiao setup-code --data "$data" >/dev/null || fail "root does not come through the door"
-su -s /bin/sh nobody -c "fengqiao setup-code --data $data" >/dev/null 2>&1 && fail "anybody comes through the door"
-pkill -TERM -P "$served" -x fengqiao 2>/dev/null || kill "$served"
-wait "$served" || true
-served=
-rm -f "$data.out"
-if fengqiao check --data "$data" >/dev/null 2>&1; then fail "root opened the directory of a stopped box"; fi
-[ -z "$(find "$data" ! -user fengqiao)" ] || fail "files of root are in $data"
 enabled() { [ -L /etc/systemd/system/multi-user.target.wants/fengqiao.service ]; }
-systemctl disable fengqiao.service 2>/dev/null # as people do for a box whose seat has moved
-before="$(sha256sum "$data/identity/box.json")"
-[ "$(stat -c %a "$data")" = 700 ] || fail "others may read $data"
-dpkg --refuse-downgrade -i "$new" >/dev/null
-[ "$(installed)" = "$version" ] || fail "the upgrade did not take"
-[ "$before" = "$(sha256sum "$data/identity/box.json")" ] || fail "the upgrade touched the data"
-[ -f /usr/lib/systemd/system/fengqiao.service ] || fail "the unit is gone"
-enabled && fail "the upgrade enabled what people had disabled"
 # The storage key: root moves it out of the stopped box, and the service's user needs nothing but the unit's command after a boot.
 export SYSTEMD_CREDENTIAL_SECRET="$was/host.secret" SYSTEMD_TPM2_DEVICE="swtpm:path=$was/no-tpm" # not this machine's own
 opens() { su -s /bin/sh fengqiao -c "fengqiao check --data $data" 2>&1; }
@@ -85,10 +60,70 @@ outside() {
 	$(sed -n 's/^ExecStart=//p' /usr/lib/systemd/system/multi-user.target.wants/fengqiao-key.service)
 	said="$(opens)" || fail "after $1 and a boot: $said"
 }
-fengqiao key move >/dev/null 2>&1 || fail "the key does not move"
+
+# Prints the path of a release's package, made by its own scripts under the version that it had, around today's program.
+package_of() {
+	local tree=$was/$1 file
+	mkdir "$tree"
+	git archive "$1" packaging LICENSE | tar -x -C "$tree"
+	install -D bin/fengqiao "$tree/bin/fengqiao"
+	install -D ui/public/licences.txt "$tree/ui/public/licences.txt"
+	if [ -e "$tree/packaging/deb/build.sh" ]; then
+		file="$("$tree/packaging/deb/build.sh" "$1")"
+	else
+		file="$("$tree/packaging/release/package.sh" bin/fengqiao "$(packaging/version.sh "$1")" "$(go env GOARCH)" deb)"
+	fi
+	echo "$tree/$file"
+}
+
+for released; do
+	echo "deb: upgrading from $released"
+	uninstall
+	old="$(package_of "$released")"
+	dpkg -i "$old" >/dev/null
+	fengqiao --version | grep -q fengqiao || fail "the installed program does not run"
+	fengqiao init --data "$data" --key-place inside >/dev/null # as root, and with the keys where every release can have them
+	[ -z "$(find "$data" ! -user fengqiao)" ] || fail "init left files of root in $data"
+	systemctl disable fengqiao.service 2>/dev/null # as people do for a box whose seat has moved
+	before="$(sha256sum "$data/identity/box.json")"
+	[ "$(stat -c %a "$data")" = 700 ] || fail "others may read $data"
+	dpkg --refuse-downgrade -i "$new" >/dev/null
+	[ "$(installed)" = "$version" ] || fail "the upgrade did not take"
+	[ "$before" = "$(sha256sum "$data/identity/box.json")" ] || fail "the upgrade touched the data"
+	[ -f /usr/lib/systemd/system/fengqiao.service ] || fail "the unit is gone"
+	enabled && fail "the upgrade enabled what people had disabled"
+	fengqiao key move >/dev/null 2>&1 || fail "the key does not move"
+	said="$(dpkg -i "$old" 2>&1)" || fail "the downgrade: $said"
+	if [ -e "$was/$released/packaging/systemd/fengqiao-key.service" ]; then
+		grep -q 'key move inside' <<<"$said" && fail "a downgrade warns of a key that the release can load"
+		outside "the downgrade"
+	else
+		grep -q 'key move inside' <<<"$said" || fail "a downgrade does not warn of the key"
+	fi
+	dpkg -i "$new" >/dev/null
+	outside "the second upgrade"
+	fengqiao key move inside >/dev/null
+	[ "$before" = "$(sha256sum "$data/identity/box.json")" ] || fail "the move back did not give the same box.json"
+done
+
+# The rest does not depend on the release.
+# Root at the terminal: through the door of the running box, and never into
+# the directory of a stopped one.
+su -s /bin/sh fengqiao -c "exec fengqiao serve --data $data --listen 127.0.0.1:0 --tls" >"$data.out" 2>&1 &
+served=$!
+for _ in $(seq 100); do grep -q 'setup code' "$data.out" && break; sleep 0.2; done
+grep -q 'https://' "$data.out" || fail "the box does not serve HTTPS: $(cat "$data.out")"
+fengqiao setup-code --data "$data" >/dev/null || fail "root does not come through the door"
+su -s /bin/sh nobody -c "fengqiao setup-code --data $data" >/dev/null 2>&1 && fail "anybody comes through the door"
+pkill -TERM -P "$served" -x fengqiao 2>/dev/null || kill "$served"
+wait "$served" || true
+served=
+rm -f "$data.out"
+if fengqiao check --data "$data" >/dev/null 2>&1; then fail "root opened the directory of a stopped box"; fi
+[ -z "$(find "$data" ! -user fengqiao)" ] || fail "files of root are in $data"
+before="$(sha256sum "$data/identity/box.json")"
+fengqiao key move >/dev/null 2>&1 || fail "the key of a box that has served HTTPS does not move"
 outside "the move"
-dpkg -i "$old" 2>&1 | grep 'key move inside' >/dev/null || fail "a downgrade does not warn of the key"
-dpkg -i "$new" >/dev/null
 fengqiao key move inside >/dev/null
 [ "$before" = "$(sha256sum "$data/identity/box.json")" ] || fail "the move back did not give the same box.json"
 systemctl enable fengqiao.service 2>/dev/null
@@ -111,4 +146,4 @@ if command -v systemd-analyze >/dev/null; then
 	[ -z "$said" ] || fail "the units: $said"
 	systemd-analyze security --offline=yes packaging/systemd/fengqiao.service 2>/dev/null | tail -1
 fi
-echo "deb: installed, upgraded from $released, key moved, removed; data kept"
+echo "deb: installed, upgraded from $*, key moved, removed; data kept"

@@ -18,6 +18,7 @@ ascending() {
 # The first two releases were packaged under their bare hashes.
 ascending 1f844c2 "$("$version")"
 ascending '0~de1ca4a5' "$("$version")"
+ascending 2026.12.29.1333+g35a668dc "$("$version")"
 
 # Twelve commits include several on one day, one from a clock that was behind, and a new year.
 scratch=$(mktemp -d)

@@ -21,6 +21,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/fengqiao/fengqiao/packaging/internal/testclock"
 	"github.com/fengqiao/fengqiao/packaging/released"
 )
 
@@ -55,7 +56,12 @@ func loadRelease(commit string) ([]*types.Package, error) {
 	if err := released.Sources(commit, dir); err != nil {
 		return nil, err
 	}
-	return load(dir)
+	// The release's binary is built with this overlay, so Go's build cache has its packages already.
+	overlay, err := testclock.Overlay(dir)
+	if err != nil {
+		return nil, err
+	}
+	return load(dir, "-overlay", overlay)
 }
 
 // listed is what `go list` says of a package.
@@ -65,8 +71,9 @@ type listed struct {
 }
 
 // load compiles a module and gives what others can import of it.
-func load(dir string) ([]*types.Package, error) {
-	cmd := exec.Command("go", "list", "-trimpath", "-export", "-deps", "-json=ImportPath,Name,Export,DepOnly", "./...")
+func load(dir string, flags ...string) ([]*types.Package, error) {
+	list := []string{"list", "-trimpath", "-export", "-deps", "-json=ImportPath,Name,Export,DepOnly"}
+	cmd := exec.Command("go", slices.Concat(list, flags, []string{"./..."})...)
 	cmd.Dir, cmd.Stderr, cmd.Env = dir, os.Stderr, append(os.Environ(), "CGO_ENABLED=0")
 	out, err := cmd.Output()
 	if err != nil {
