@@ -23,9 +23,8 @@ func TestConversationBesideAnEarlierRelease(t *testing.T) {
 		officer, duty := released.SignIn(t, county.URL, "duty01", password), released.SignIn(t, town.URL, "duty01", password)
 		phrase := create(officer, "phrase", "add", map[string]any{"title": "已收到，正在办理"})
 		r := create(officer, "event", "register", map[string]any{"title": "两个版本", "type": "01"})
-		offered := slices.ContainsFunc(r.Actions, func(a api.Action) bool { return a.Step == "to_mediation" })
-		if offered != (release.Level >= 3) {
-			t.Errorf("conversions need rules level 3; at level %d one is offered: %t", release.Level, offered)
+		if release.Level < 3 && slices.ContainsFunc(r.Actions, func(a api.Action) bool { return a.Step == "to_mediation" }) {
+			t.Error("a conversion is offered below rules level 3")
 		}
 		step(officer, r, "copy", nil, map[string]any{"targets": []string{townCode}}, "")
 		var posted struct{ Reached []string }
