@@ -46,9 +46,9 @@ func takeBack(t *testing.T, release released.Release) {
 				}
 				b.Tool("check", "--deep")
 				b.Stop()
-				if box == "replaced" && release.Level < 3 {
+				if box == "replaced" {
 					// Without its store, 1f844c2 does not start such a box, and de1ca4a5
-					// shows unsent work only after the county has it.
+					// shows unsent work only after the county has it. 35a668dc serves before its accounts are back.
 					return
 				}
 				if err := os.Remove(filepath.Join(home, "store.db")); err != nil {

@@ -59,7 +59,7 @@ func serveAndTakeBack(t *testing.T, release released.Release, demo string) {
 
 	b.Change(release.Program(t))
 	if release.Level < 2 {
-		backWithoutVersions(t, release, demo, b)
+		backWithoutVersions(t, release, b)
 		return // It keeps no sums of figures.
 	}
 	b.Tool("check")
@@ -81,18 +81,26 @@ func serveAndTakeBack(t *testing.T, release released.Release, demo string) {
 
 // backWithoutVersions covers 1f844c2, which never derives again. Its check names the records that later releases list
 // differently until its store is rebuilt. Today's code must add none to those of 35a668dc.
-func backWithoutVersions(t *testing.T, release released.Release, demo string, b *released.Box) {
-	other := copyOf(t, demo, released.Release{Commit: "35a668dc"}.Program(t))
-	problemsOf(t, other) // A check derives again.
-	other.Change(release.Program(t))
-	if now, before := problemsOf(t, b), problemsOf(t, other); !slices.Equal(now, before) {
-		t.Errorf("after today's code the release finds %q, and after 35a668dc %q", now, before)
+func backWithoutVersions(t *testing.T, release released.Release, b *released.Box) {
+	rebuild := func(program string) {
+		if err := os.Remove(filepath.Join(b.Dir, "store.db")); err != nil {
+			t.Fatal(err)
+		}
+		b.Change(program)
+		b.Start()
+		b.Tool("check")
+		b.Stop()
+		b.Change(release.Program(t))
 	}
-	if err := os.Remove(filepath.Join(b.Dir, "store.db")); err != nil {
-		t.Fatal(err)
+	now := problemsOf(t, b)
+	rebuild(released.Release{Commit: "35a668dc"}.Program(t))
+	known := problemsOf(t, b)
+	for _, problem := range now {
+		if !slices.Contains(known, problem) {
+			t.Errorf("only after today's code does the release find %s", problem)
+		}
 	}
-	b.Start()
-	b.Tool("check")
+	rebuild(release.Program(t))
 }
 
 func problemsOf(t *testing.T, b *released.Box) []string {
