@@ -13,7 +13,7 @@ import { useWorkbench } from '../shared/stores/workbench'
 import { homeOf } from './frame/nav'
 import { workbenchPage } from './frame/pages'
 import { refreshFeatures } from './frame/slots'
-import { loadAll, SignIn } from './later'
+import { preload, SignIn } from './later'
 import { useLock } from './lock'
 import AppShell from './frame/AppShell.vue'
 import { routes } from './routes'
@@ -33,14 +33,13 @@ function refresh() {
 }
 // An administrator has no workbench, also where an unknown address leads there.
 router.beforeEach((to) => (session.isAdmin && to.meta.page === workbenchPage ? homeOf(session) : true))
-const calm = 3000 // ms after which the rest of the console is loaded
 useLock()
 useTitle()
 const { ready, problem, start } = useApp(refresh, async () => {
   if (!session.isAdmin && router.options.history.location === '/') askEarly()
   await router.isReady()
   if (router.currentRoute.value.path === '/') await router.replace(homeOf(session))
-  window.setTimeout(() => loadAll(routes), calm)
+  preload(routes)
 })
 </script>
 

@@ -1,18 +1,19 @@
 <script setup lang="ts">
 // What can be done with the selected matters together, and afterwards what
 // was done, what was refused and why, and the way back.
-import { computed, defineAsyncComponent, ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import MenuButton from '../kit/MenuButton.vue'
 import { t } from '../shared/i18n'
 import { serverNow } from '../shared/live'
+import { lazy } from '../shared/pending'
 import { useTask } from '../shared/resource'
 import type { StepBody } from '../shared/step'
 import type { Action, RecordView } from '../shared/types'
 import { alike, loadAll, mostTogether, sharedSteps, takeAll, undoAll, type Outcome } from './bulk'
 
 // The dialog brings every kind of field with it; pages with lists open without.
-const StepDialog = defineAsyncComponent(() => import('../forms/StepDialog.vue'))
-const MergeMany = defineAsyncComponent(() => import('./MergeMany.vue'))
+const StepDialog = lazy(() => import('../forms/StepDialog.vue'))
+const MergeMany = lazy(() => import('./MergeMany.vue'))
 /** With `up` the bar stands at the foot of its page, and its menu opens upwards. */
 defineProps<{ up?: boolean }>()
 const selected = defineModel<string[]>({ required: true })

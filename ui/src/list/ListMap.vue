@@ -1,10 +1,11 @@
 <script setup lang="ts">
 // The whole list as a map: counted by village, or at real positions together with the registers that have places.
-import { computed, defineAsyncComponent, ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { api } from '../shared/api'
 import type { Schemas } from '../shared/behind'
 import { cells, frame } from '../shared/cells'
 import { heat, shades } from '../shared/heat'
+import { lazy } from '../shared/pending'
 import { useResource, useTask } from '../shared/resource'
 import RowList from '../shared/RowList.vue'
 import { useReference } from '../shared/stores/reference'
@@ -14,7 +15,7 @@ import { isLoaded } from './columns'
 import type { Spot } from './layers'
 import { t } from './words'
 
-const PlacesMap = defineAsyncComponent(() => import('./PlacesMap.vue'))
+const PlacesMap = lazy(() => import('./PlacesMap.vue'))
 const props = defineProps<{
   places: Schemas['ListPlace'][]; rows: Row[]; ensure: (ids: string[]) => Promise<void>; town?: string; layer?: string
 }>()

@@ -1,15 +1,16 @@
 <script setup lang="ts">
 // For grid members and village cadres: my day, a report, one matter.
 // The place is in the address after #, so that "back" works as expected.
-import { computed, defineAsyncComponent, onBeforeUnmount, onMounted, ref, watch } from 'vue'
+import { computed, onBeforeUnmount, onMounted, ref, watch } from 'vue'
 import FeatureSlot from '../kit/FeatureSlot.vue'
 import { renewed, useApp } from '../shared/app'
 import { pages } from '../shared/features'
 import { lang, otherLang, say, shortTime } from '../shared/i18n'
 import { later, loadAll } from '../shared/later'
 import { connected, lost, notice } from '../shared/live'
+import { Delay, lazy } from '../shared/pending'
 import { signOut } from '../shared/person'
-import { useTask } from '../shared/resource'
+import { unheard, useTask } from '../shared/resource'
 import { useBell } from '../shared/stores/bell'
 import { useReference } from '../shared/stores/reference'
 import { useSession } from '../shared/stores/session'
@@ -39,13 +40,12 @@ const { ready, problem, start } = useApp(() => {
   refreshFeatures()
   return !session.signInNeeded && workbench.load()
 }, undefined, true)
-let resting = 0
+const resting = new Delay('offline copy')
 // Also when a signal comes: a page that opened without one has not heard of a new release.
 watch([() => ready.value && known.value, connected], ([stands, heard], [stood]) => {
   if (!stands || (stood && !heard)) return
   void drain()
-  clearTimeout(resting)
-  resting = window.setTimeout(() => Promise.all([loadAll(true), takeRest()]).then(keepPage), calm)
+  resting.start(calm, () => Promise.all([loadAll(true), takeRest()]).then(keepPage))
 }, { immediate: true })
 watch(renewed, keepPage)
 
@@ -53,7 +53,7 @@ const address = ref(location.hash.slice(1).split('/'))
 const place = computed(() => address.value[0])
 const id = computed(() => address.value[1])
 const opened = computed(() => pages.find((p) => p.phone && p.may?.(session) && p.path === place.value))
-const View = computed(() => opened.value && defineAsyncComponent(opened.value.view))
+const View = computed(() => opened.value && lazy(opened.value.view))
 const context = computed(() => contextOf(place.value, id.value))
 const screen = computed(() => slots.find((slot) => slot.at === 'screen' && slot.when?.(context.value)))
 const tabs = { '': 'day', map: 'map', book: 'book', outbox: 'outbox' } as const
@@ -62,6 +62,7 @@ const closed = computed(() => session.signInNeeded && (place.value !== 'report' 
 const unsent = computed(() => items.value.filter((x) => x.state !== 'accepted').length)
 
 function moved() {
+  unheard.value = ''
   address.value = location.hash.slice(1).split('/')
   window.scrollTo(0, 0)
 }
@@ -111,6 +112,7 @@ onBeforeUnmount(() => window.removeEventListener('hashchange', moved))
         <View />
       </template>
       <PhoneTasks v-else-if="!session.signInNeeded" />
+      <p v-if="unheard" class="error" role="alert">{{ unheard }}</p>
     </main>
     <nav v-if="!id && place in tabs && !session.signInNeeded">
       <a v-for="(name, to) in tabs" :key="to" :href="`#${to}`" :aria-current="to === place ? 'page' : undefined">

@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import { defineAsyncComponent } from 'vue'
 import { t } from '../shared/offline/words'
 import { lang, otherLang } from '../shared/i18n'
+import { lazy } from '../shared/pending'
 import { signOut } from '../shared/person'
 import { useSignIn } from '../shared/signin'
 
@@ -9,7 +9,7 @@ defineProps<{ over?: boolean }>()
 const {
   organisation, provider, username, password, fresh, again, code, pin, mode, locked, notice, busy, problem, submit, verb, due, restart,
 } = useSignIn()
-const FactorSetup = defineAsyncComponent(() => import('../shared/factor/FactorSetup.vue'))
+const FactorSetup = lazy(() => import('../shared/factor/FactorSetup.vue'))
 </script>
 
 <template>

@@ -1,9 +1,11 @@
 <script setup lang="ts">
 // My day: the camera, what has not left the phone, the inbox, and where I am to go. A leader gets approvals and the overview instead.
-import { computed, defineAsyncComponent, onMounted, ref, useTemplateRef, watch } from 'vue'
+import { computed, onMounted, ref, useTemplateRef, watch } from 'vue'
 import FeatureSlot from '../kit/FeatureSlot.vue'
 import { lost } from '../shared/live'
 import { lang } from '../shared/i18n'
+import { afterPaint } from '../shared/paint'
+import { lazy } from '../shared/pending'
 import { useBell } from '../shared/stores/bell'
 import { useReference } from '../shared/stores/reference'
 import { useSession } from '../shared/stores/session'
@@ -17,7 +19,7 @@ import { keepGlimpse } from './glimpse'
 import PhoneInbox from './PhoneInbox.vue'
 import TaskCard from './TaskCard.vue'
 
-const PhoneMore = defineAsyncComponent(() => import('./PhoneMore.vue'))
+const PhoneMore = lazy(() => import('./PhoneMore.vue'))
 const workbench = useWorkbench()
 const bell = useBell()
 const session = useSession()
@@ -33,7 +35,7 @@ const reported = computed(() => {
 })
 /** whole: the first picture has what fits the screen, and the next one the rest. */
 const whole = ref(false)
-onMounted(() => requestAnimationFrame(() => setTimeout(() => { whole.value = true })))
+onMounted(() => afterPaint(() => { whole.value = true }))
 const day = useTemplateRef<HTMLElement>('day')
 watch([whole, () => workbench.inbox, lang, looks], () => !session.signInNeeded && keepGlimpse(day.value!), { flush: 'post' })
 </script>

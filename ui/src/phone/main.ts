@@ -3,11 +3,15 @@ import '../shared/base.css'
 import './phone.css'
 import { takeOut } from '../shared/offline/along'
 import { languageReady } from '../shared/i18n'
+import { tracked } from '../shared/pending'
 import { pinia } from '../shared/pinia'
+import { reportUnhandled } from '../shared/unhandled'
 import { endGlimpse } from './glimpse'
 import PhoneApp from './PhoneApp.vue'
 
-void Promise.all([languageReady, takeOut()]).then(() => {
+void tracked('start', Promise.all([languageReady, takeOut()])).then(() => {
   endGlimpse()
-  createApp(PhoneApp).use(pinia).mount('#app')
+  const app = createApp(PhoneApp).use(pinia)
+  app.config.errorHandler = reportUnhandled
+  app.mount('#app')
 })

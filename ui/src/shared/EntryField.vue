@@ -6,6 +6,7 @@ import { computed, ref } from 'vue'
 import { entryID, filled, findEntries, type Entry } from './entries'
 import { inSight, type FieldProps } from './field'
 import { t } from './i18n'
+import { Delay } from './pending'
 
 const props = defineProps<FieldProps & { id: string; hint?: string }>()
 const emit = defineEmits<{ change: [path: string, value: unknown] }>()
@@ -23,7 +24,7 @@ const chosen = computed(() => {
 let asked = 0
 let answered = 0
 let hurried = false // Enter came before the answer, and takes its first
-let waits: ReturnType<typeof setTimeout> | undefined
+const waits = new Delay('entries')
 async function look(typed: string) {
   const mine = asked
   const items = await findEntries(props.field, typed, props.values, props.standing).catch(() => [])
@@ -41,8 +42,7 @@ function write(e: Event) {
   open.value = true
   asked++
   hurried = false
-  clearTimeout(waits)
-  waits = setTimeout(() => void look(typed), pause)
+  waits.start(pause, () => look(typed))
 }
 function take(entry: Entry) {
   emit('change', props.path, entry.title)

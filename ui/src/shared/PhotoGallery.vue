@@ -1,11 +1,12 @@
 <script setup lang="ts">
 // The pictures and films of a matter, before and after. A press shows one over the whole screen.
-import { computed, defineAsyncComponent, reactive, ref } from 'vue'
+import { computed, reactive, ref } from 'vue'
 import { t } from './i18n'
+import { lazy } from './pending'
 import { isAfter, isFilm, shows } from './photos'
 import type { FileInfo } from './types'
 
-const PhotoViewer = defineAsyncComponent(() => import('./PhotoViewer.vue'))
+const PhotoViewer = lazy(() => import('./PhotoViewer.vue'))
 const props = defineProps<{ record: string; files: FileInfo[] }>()
 const all = computed(() => props.files.filter(shows).sort((a, b) => Number(isAfter(a)) - Number(isAfter(b)) || a.at - b.at))
 const groups = computed(() => [

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 // The matters behind a figure; several are urged or supervised at once.
-import { computed, defineAsyncComponent, onBeforeUnmount, ref, watch } from 'vue'
+import { computed, onBeforeUnmount, ref, watch } from 'vue'
 import { api, sentence } from './api'
 import { dateTime } from './format'
+import { lazy } from './pending'
 import { href, onPhone } from './place'
 import ModalDialog from '../kit/ModalDialog.vue'
 import LoadState from '../kit/LoadState.vue'
@@ -14,7 +15,7 @@ import type { Behind } from './behind'
 import { t } from './i18n'
 
 // A phone has no room for a table, and shows the same rows as cards.
-const GivenList = defineAsyncComponent(() => import('../list/GivenList.vue'))
+const GivenList = lazy(() => import('../list/GivenList.vue'))
 const props = defineProps<{ behind: Behind }>()
 const emit = defineEmits<{ close: [] }>()
 const session = useSession()

@@ -3,6 +3,7 @@
 // waits until somebody has signed in again and goes out with the same key.
 import createClient from 'openapi-fetch'
 import { lang, t } from './i18n'
+import { beginWork, tracked } from './pending'
 import type { paths } from './schema'
 import { useSession } from './stores/session'
 import type { Problem } from './types'
@@ -75,7 +76,7 @@ async function send(request: Request, retries = busyRetries): Promise<Response> 
   const again = request.clone()
   const sentIn = store.session?.csrf
   const signIns = store.signIns
-  const response = await reach(request)
+  const response = await tracked('request', reach(request))
   if (response.ok) return response
   const error = await readProblem(response)
   if (error.problem.code === 'catching_up' && retries > 0) {
@@ -142,6 +143,7 @@ async function call<P extends keyof paths, M extends Method>(method: M, path: P,
   if (o.anonymous) headers['X-Anonymous'] = '1'
   if (o.bearer) headers.Authorization = `Bearer ${o.bearer}`
   if (o.file) headers['Content-Type'] = o.file.type
+  const end = beginWork(`${method} ${path}`)
   try {
     const { data } = await client.request(method, path as never, {
       params: { path: o.path, query: o.query },
@@ -156,6 +158,8 @@ async function call<P extends keyof paths, M extends Method>(method: M, path: P,
     if (answered(e)) doubtful.delete(said)
     else if (said && !o.signal?.aborted) doubtful.set(said, key)
     throw e
+  } finally {
+    end()
   }
 }
 export const api = {
@@ -176,7 +180,7 @@ export async function upload(id: string, file: File, documentType: string, progr
 export async function uploadTo(path: string, file: File, progress: (percent: number) => void): Promise<string> {
   const key = newKey()
   for (;;) {
-    const answer = await transfer(base + path, file, key, progress)
+    const answer = await tracked('upload', transfer(base + path, file, key, progress))
     if (!(answer instanceof ApiError)) return answer
     if (!ended(answer.problem)) throw answer
     await useSession().askAgain()

@@ -5,6 +5,7 @@ import { onBeforeUnmount, onMounted, ref, watch } from 'vue'
 import { api, ApiError, sentence } from './api'
 import { lang } from './i18n'
 import { backoff, calls, connected, edition, follow, lost, setServerTime, startClock, stopClock } from './live'
+import { Delay } from './pending'
 import { beginAnew, belongsTo, followPerson, isOwner } from './person'
 import { listenQuietly } from './rest'
 import { useReference } from './stores/reference'
@@ -32,7 +33,7 @@ export function useApp(refresh: () => unknown, opening: () => Promise<unknown> =
   const problem = ref('')
   let stop: (() => void) | null = null
   const part = followPerson()
-  let soon = 0
+  const soon = new Delay('live changes')
   let last = -Infinity // when a round began
   let retry = 0
   let tries = 0
@@ -93,15 +94,15 @@ export function useApp(refresh: () => unknown, opening: () => Promise<unknown> =
   /** later: what comes after a while of quiet is loaded at once, so that it rings;
    *  of many changes each round takes all that came. */
   function later() {
-    soon ||= window.setTimeout(() => {
-      soon = 0
+    if (soon.waiting) return
+    soon.start(Math.max(0, last + together - performance.now()), () => {
       last = performance.now()
       if (!session.signInNeeded) { // what cannot be answered now is asked for after it
         workbench.tick++
         void reference.follow(edition.value, !session.isAdmin)
       }
       refresh()
-    }, Math.max(0, last + together - performance.now()))
+    })
   }
   /** stirred: the phone was put away or taken out, or has a signal again. */
   function stirred() {

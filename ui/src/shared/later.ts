@@ -1,13 +1,14 @@
 // Parts that the first picture of a page does without. They come while nobody
 // waits, so that they open at once, and also while the box is away.
-import { defineAsyncComponent, type Component } from 'vue'
+import { type Component } from 'vue'
 import { pages } from './features'
+import { lazy } from './pending'
 
 type Load = () => Promise<Component>
 const parts: Load[] = []
 export function later(load: Load) {
   parts.push(load)
-  return defineAsyncComponent(load)
+  return lazy(load)
 }
 
 /** loadAll loads these parts, pages of abilities and what else is named, one

@@ -2,6 +2,7 @@
 // box reads the matter, by an ID card or by its words, and proposes the mark 限制知悉.
 import { computed, onBeforeUnmount, ref, type Ref } from 'vue'
 import { api } from './api'
+import { Delay } from './pending'
 import type { Protection, RecordView } from './types'
 
 type Values = Record<string, unknown>
@@ -17,18 +18,18 @@ export function useProtection(record: RecordView, values: Ref<Values>, whole: ()
     const p = proposed.value
     return p && takes(p.path) && !whole()[p.path] ? p : undefined
   })
-  let looking = 0
+  const looking = new Delay('protection')
   function look() {
-    clearTimeout(looking)
+    looking.cancel()
     if (record.restricted || !marks.some(takes)) return
-    looking = window.setTimeout(async () => {
+    looking.start(pause, async () => {
       const fields = Object.fromEntries(Object.entries(whole()).filter(([, v]) => v !== '' && v !== undefined && v !== null))
       // A hint: the form goes on without it.
       const said = await api.post('/similar', { body: { kind: record.kind, id: record.id, fields } }).catch(() => undefined)
       proposed.value = said?.protect
-    }, pause)
+    })
   }
-  onBeforeUnmount(() => clearTimeout(looking))
+  onBeforeUnmount(() => looking.cancel())
   function accept() {
     const p = protection.value
     if (!p) return

@@ -11,6 +11,7 @@ import { notYet, ofEach, wanted } from './gates'
 import { say, t, type Key } from './i18n'
 import { now } from './live'
 import { showMistake } from './mistakes'
+import { Delay } from './pending'
 import { useProtection } from './protect'
 import { useReference } from './stores/reference'
 import { useSession } from './stores/session'
@@ -327,7 +328,7 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
     if (busy.value || now.version === seen) return
     const known = new Set(record.timeline.map((e) => e.op))
     changes.value = now.timeline.filter((e) => !known.has(e.op))
-    window.setTimeout(() => { seen = now.version }, toRead)
+    new Delay('time to read').start(toRead, () => { seen = now.version })
   }
 
   return {

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 // The map: places as cells that meet, or by their imported outlines, lit by what is open there.
 // It is drawn as vectors, so a wall of any size costs the same. A press tells of a place.
-import { computed, defineAsyncComponent, inject, ref, useTemplateRef } from 'vue'
+import { computed, inject, ref, useTemplateRef } from 'vue'
 import { serverNow } from '../shared/live'
+import { lazy } from '../shared/pending'
 import { useBox } from './box'
 import type { Section } from './feed'
 import { geometry, size, squeezed, unit } from './frame'
@@ -16,7 +17,7 @@ import { classOf, shades } from './palette'
 import { when } from './text'
 import WallPanel from './WallPanel.vue'
 
-const BaseMap = defineAsyncComponent(() => import('./BaseMap.vue'))
+const BaseMap = lazy(() => import('./BaseMap.vue'))
 /** help: the page is about an emergency, so shelters and cameras stand on it. */
 const props = defineProps<{ section: Section; help?: boolean }>()
 const emit = defineEmits<{ open: [string] }>()

@@ -1,4 +1,5 @@
 import { createApp } from 'vue'
+import { tracked } from '../shared/pending'
 import { fitScreen } from './frame'
 import { speak } from './i18n'
 import WallApp from './WallApp.vue'
@@ -7,4 +8,4 @@ import './panels.css'
 import './map.css'
 
 fitScreen()
-void speak().then(() => createApp(WallApp).mount('#app'))
+void tracked('start', speak()).then(() => createApp(WallApp).mount('#app'))

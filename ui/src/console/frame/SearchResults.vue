@@ -9,6 +9,7 @@ import { openWithWords } from '../../shared/handed'
 import { here } from '../../shared/here'
 import { otherLang } from '../../shared/i18n'
 import { creatable } from '../../shared/intake'
+import { Delay } from '../../shared/pending'
 import { useReference } from '../../shared/stores/reference'
 import { useSession } from '../../shared/stores/session'
 import type { Row } from '../../shared/types'
@@ -78,14 +79,14 @@ async function look(q: string) {
     if (q === words.value) problem.value = sentence(e)
   }
 }
-let looking = 0
+const looking = new Delay('search')
 watch(words, (q) => {
-  clearTimeout(looking)
+  looking.cancel()
   found.value = []
   problem.value = ''
-  if (!session.isAdmin && q.length > 1) looking = window.setTimeout(look, lookPause, q)
+  if (!session.isAdmin && q.length > 1) looking.start(lookPause, () => look(q))
 }, { immediate: true })
-onBeforeUnmount(() => clearTimeout(looking))
+onBeforeUnmount(() => looking.cancel())
 if (!session.isAdmin) void contacts.load()
 
 function take(command: Command | undefined) {

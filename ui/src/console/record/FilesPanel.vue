@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import FoldCard from '../../kit/FoldCard.vue'
-import { computed, defineAsyncComponent, ref } from 'vue'
+import { computed, ref } from 'vue'
 import { t } from '../../list/words'
 import { dateTime, say, size } from '../../shared/i18n'
 import FileLink from '../../shared/FileLink.vue'
 import FilePick from '../../forms/FilePick.vue'
+import { lazy } from '../../shared/pending'
 import type { DocumentType, RecordView } from '../../shared/types'
 
 const props = defineProps<{
@@ -17,7 +18,7 @@ const props = defineProps<{
   problem: string
 }>()
 const emit = defineEmits<{ attach: [files: File[], documentType: string]; lost: [hash: string] }>()
-const ScanPage = defineAsyncComponent(() => import('../../list/ScanPage.vue'))
+const ScanPage = lazy(() => import('../../list/ScanPage.vue'))
 const reading = ref<RecordView['files'][number]>()
 const documentType = ref('')
 const scans = computed(() => props.documents.filter((d) => d.scan))

@@ -20,6 +20,7 @@ import { ownFirst } from '../../shared/field'
 import { say } from '../../shared/i18n'
 import InformNote from '../../shared/InformNote.vue'
 import { useIntake, usualKind } from '../../shared/intake'
+import { afterPaint } from '../../shared/paint'
 import type { IntakeSlot } from '../../shared/slots/intake'
 import { useBell } from '../../shared/stores/bell'
 import { useReference } from '../../shared/stores/reference'
@@ -73,10 +74,10 @@ useAcceptKey(intake.accept)
 const atOnce = 2
 const drawn = ref(atOnce)
 function drawOn() {
-  requestAnimationFrame(() => window.setTimeout(() => {
+  afterPaint(() => {
     drawn.value = drawn.value < placed.value.length ? drawn.value + atOnce : Infinity
     if (drawn.value < Infinity) drawOn()
-  }))
+  })
 }
 onMounted(drawOn)
 watch(errors, (now) => { if (Object.keys(now).length) drawn.value = Infinity }) // The form leads to the field that is wrong.

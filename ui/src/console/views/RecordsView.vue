@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The one list of matters: views, search results and the rows behind a link, as a table or a map.
-import { computed, defineAsyncComponent, ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'
@@ -23,13 +23,14 @@ import { addressOf, allViews, loadSavedViews, savedViewsKnown } from '../../list
 import { t } from '../../list/words'
 import { api, download } from '../../shared/api'
 import type { Schemas } from '../../shared/behind'
+import { lazy } from '../../shared/pending'
 import { useTask } from '../../shared/resource'
 import { useReference } from '../../shared/stores/reference'
 import { useSession } from '../../shared/stores/session'
 
-const AskFullExport = defineAsyncComponent(() => import('../../list/AskFullExport.vue'))
-const ListMap = defineAsyncComponent(() => import('../../list/ListMap.vue'))
-const ScanPage = defineAsyncComponent(() => import('../../list/ScanPage.vue'))
+const AskFullExport = lazy(() => import('../../list/AskFullExport.vue'))
+const ListMap = lazy(() => import('../../list/ListMap.vue'))
+const ScanPage = lazy(() => import('../../list/ScanPage.vue'))
 const route = useRoute()
 const router = useRouter()
 const reference = useReference()

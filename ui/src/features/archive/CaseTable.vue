@@ -1,13 +1,14 @@
 <script setup lang="ts">
 // The catalogue of the archive: what was filed, found by words and by codes. What
 // is looked for goes in the body of a request, so that no address tells it.
-import { computed, defineAsyncComponent, ref } from 'vue'
+import { computed, ref } from 'vue'
 import DataTable from '../../kit/DataTable.vue'
 import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'
 import type { Column } from '../../kit/table'
 import { api } from '../../shared/api'
 import type { Schemas } from '../../shared/behind'
+import { lazy } from '../../shared/pending'
 import { useFurther, useResource } from '../../shared/resource'
 import type { SearchInput } from '../../shared/types'
 import { t } from './words'
@@ -27,7 +28,7 @@ const hits = computed(() => further.pages.value.flatMap((p) => p.items))
 /** said is what of a case has the words; its codes stand in the columns. */
 const said = (h: (typeof hits.value)[number]) =>
   (h.snippets ?? []).filter((s) => !s.text.includes(h.row.heading) && s.text !== h.row.title)
-const ScanPage = defineAsyncComponent(() => import('../../list/ScanPage.vue'))
+const ScanPage = lazy(() => import('../../list/ScanPage.vue'))
 const scanned = ref<{ record: string; at: Schemas['ScanPage']; name: string }>()
 const narrow = (facet: typeof facets[number], value: string) => { q.value = { ...q.value, [facet]: value || undefined } }
 const columns = computed<Column<(typeof hits.value)[number]>[]>(() => [

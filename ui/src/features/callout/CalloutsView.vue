@@ -1,15 +1,16 @@
 <script setup lang="ts">
 // The call-outs of the township, or those of one matter on its page.
-import { defineAsyncComponent, ref } from 'vue'
+import { ref } from 'vue'
 import { api } from '../../shared/api'
 import LoadState from '../../kit/LoadState.vue'
 import { serverNow } from '../../shared/live'
+import { lazy } from '../../shared/pending'
 import { useResource } from '../../shared/resource'
 import { useWorkbench } from '../../shared/stores/workbench'
 import CalloutCard from './CalloutCard.vue'
 import { t } from './words'
 
-const CalloutForm = defineAsyncComponent(() => import('./CalloutForm.vue'))
+const CalloutForm = lazy(() => import('./CalloutForm.vue'))
 const props = defineProps<{ record?: string; village?: string; closed?: boolean; flood?: boolean }>()
 const workbench = useWorkbench()
 const halfMinutes = () => Math.floor(serverNow.value / 30_000) // somebody's time may be over with no change

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 // A report in three taps: the camera, what it is, send. Place and village come by themselves.
-import { computed, defineAsyncComponent, onMounted, ref, shallowRef, watch } from 'vue'
+import { computed, onMounted, ref, shallowRef, watch } from 'vue'
 import { createStep } from '../../shared/intake'
+import { lazy } from '../../shared/pending'
 import { useTask } from '../../shared/resource'
 import { useReference } from '../../shared/stores/reference'
 import { taken } from '../../shared/offline/camera'
@@ -13,7 +14,7 @@ import { usePosition, useVillages } from '../../shared/offline/position'
 import { post } from '../../shared/offline/post'
 import { t, type Key } from '../../shared/offline/words'
 
-const FieldMap = defineAsyncComponent(() => import('./FieldMap.vue'))
+const FieldMap = lazy(() => import('./FieldMap.vue'))
 const emit = defineEmits<{ done: [] }>()
 
 /** topics are what is reported most, each with its type and line of business. */

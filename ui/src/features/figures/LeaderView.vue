@@ -1,8 +1,9 @@
 <script setup lang="ts">
 // The week, where it burns and who is late. Every figure opens its matters.
-import { defineAsyncComponent, ref, watch } from 'vue'
+import { ref, watch } from 'vue'
 import { api } from '../../shared/api'
 import LoadState from '../../kit/LoadState.vue'
+import { lazy } from '../../shared/pending'
 import { onPhone } from '../../shared/place'
 import { useResource } from '../../shared/resource'
 import { useSession } from '../../shared/stores/session'
@@ -18,7 +19,7 @@ import RowsDialog from '../../shared/RowsDialog.vue'
 import { t } from './words'
 
 // The phone shows approvals as cards of its own, above this view.
-const ApprovalsCard = defineAsyncComponent(() => import('../../inbox/ApprovalsCard.vue'))
+const ApprovalsCard = lazy(() => import('../../inbox/ApprovalsCard.vue'))
 const session = useSession()
 const workbench = useWorkbench()
 const behind = provideBehind('leader')

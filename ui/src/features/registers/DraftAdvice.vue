@@ -4,6 +4,7 @@ import { computed, onBeforeUnmount, watch } from 'vue'
 import { useNumberKeys } from '../../forms/submitkey'
 import { api } from '../../shared/api'
 import type { Intake } from '../../shared/intake'
+import { Delay } from '../../shared/pending'
 import { LearnedCard } from './parts'
 
 const props = defineProps<{ intake: Intake; href: (id: string) => string }>()
@@ -15,10 +16,10 @@ const request = computed(() => {
 })
 
 const pause = 200
-let timer = 0
+const timer = new Delay('proposals')
 let asking = new AbortController()
 function stop() {
-  clearTimeout(timer)
+  timer.cancel()
   asking.abort()
   asking = new AbortController()
 }
@@ -30,7 +31,7 @@ async function ask() {
 }
 watch(request, () => {
   stop()
-  timer = window.setTimeout(ask, pause)
+  timer.start(pause, ask)
 }, { immediate: !!values.value.title })
 onBeforeUnmount(stop)
 

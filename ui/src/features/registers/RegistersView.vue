@@ -18,6 +18,7 @@ import PrintSheet from '../../list/PrintSheet.vue'
 import { api, download } from '../../shared/api'
 import type { Schemas } from '../../shared/behind'
 import { date } from '../../shared/format'
+import { Delay } from '../../shared/pending'
 import { useResource, useTask } from '../../shared/resource'
 import type { RegisterSlot } from '../../shared/slots/register'
 import { useSession } from '../../shared/stores/session'
@@ -51,11 +52,8 @@ const go = (query: Record<string, string>) => void router.replace({ query: { reg
 const typed = ref('')
 const asked = ref('')
 const pause = 120 // ms: who types fast asks once
-let waiting = 0
-watch(typed, (q) => {
-  window.clearTimeout(waiting)
-  waiting = window.setTimeout(() => { asked.value = q }, pause)
-})
+const waiting = new Delay('search')
+watch(typed, (q) => waiting.start(pause, () => { asked.value = q }))
 const { data, problem, trace, load } = useResource(
   async () => {
     if (!chosen.value) return null

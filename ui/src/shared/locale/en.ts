@@ -30,6 +30,7 @@ const en: Record<keyof typeof zh, string> = {
   'common.more': 'More',
   'common.asof': 'As of',
   'common.reload': 'Reload',
+  'error.part': 'A part of this page could not be loaded. Reload it when the network is back.',
   'error.offline': 'The box cannot be reached; what you typed is still here. Check the network and try again.',
   'error.silent': 'The box does not answer; nothing typed is lost. Try again: what was done is not done twice.',
   'error.unreadable': 'The answer cannot be read. Try again later.',

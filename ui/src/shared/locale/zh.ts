@@ -28,6 +28,7 @@ export default {
   'common.more': '更多',
   'common.asof': '数据时间',
   'common.reload': '刷新',
+  'error.part': '页面有一部分没有加载出来，请在网络恢复后刷新',
   'error.offline': '连不上本机，已填写的内容都还在。请检查网络后重试',
   'error.silent': '本机没有答复，已填写的内容都还在。请再试一次，已经办成的不会办两次',
   'error.unreadable': '收到无法识别的答复，请稍后再试',

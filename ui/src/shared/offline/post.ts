@@ -4,6 +4,7 @@ import { ApiError } from '../api'
 import type { Parcel } from '../deliver'
 import { lang } from '../i18n'
 import { connected } from '../live'
+import { tracked } from '../pending'
 import { rest } from '../rest'
 import { useSession } from '../stores/session'
 import { useWorkbench } from '../stores/workbench'
@@ -48,11 +49,11 @@ async function open(): Promise<Outbox> {
   window.addEventListener('beforeunload', (e) => waiting.value.some((x) => x.loose) && e.preventDefault())
   return made
 }
-export const own = () => (outbox ??= open())
+export const own = () => (outbox ??= tracked('outbox', open()))
 
 /** drain sends what waits, and again after growing pauses while something does. */
 export async function drain() {
-  const outcome = await (await own()).drain().catch(() => 'away') // storage that fails now may work later
+  const outcome = await tracked('outbox', (await own()).drain()).catch(() => 'away') // storage that fails now may work later
   clearTimeout(timer)
   stuck.value = outcome === 'away'
   if (outcome === 'out') useSession().signInNeeded = true
@@ -62,7 +63,7 @@ export async function drain() {
 
 /** post is done when the phone has it. */
 export async function post(parcel: Parcel, files: Attachment[] = []): Promise<Item> {
-  const item = await (await own()).add(parcel, files, boxTime())
+  const item = await tracked('outbox', (await own()).add(parcel, files, boxTime()))
   void navigator.storage?.persist?.() // most browsers say no, and keep it all the same while there is room
   void drain().then(() => (!stuck.value && waiting.value.length ? drain() : undefined)) // it came as a try was ending
   return item
