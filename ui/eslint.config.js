@@ -42,5 +42,18 @@ export default ts.config(
   forbid(['src/{console,phone,kit,forms,list,inbox,shared}/**'], [
     { regex: '^(\\.\\./)+features/', message: 'The shell imports no feature; give the page a slot (kit/slots.ts).' },
   ]),
+  {
+    files: ['e2e/**'],
+    ignores: ['e2e/{launch,contexts}.mjs', 'e2e/{bench,clicks,frames,heap,latency,phone,screen,still}.mjs'], // The latter are benchmarks.
+    rules: {
+      'no-restricted-imports': ['error', ...['playwright-core', './launch.mjs', './screen.mjs'].map((name) => (
+        { name, message: 'A walk opens its pages through contexts.mjs, which watches them.' }))],
+      'no-restricted-properties': ['error', { property: 'waitForTimeout', message: 'Wait with `settled` or `until` (kit.mjs).' }],
+    },
+  },
+  {
+    files: ['src/phone/worker.js', 'src/**/*.worker.ts'],
+    rules: { 'no-restricted-globals': ['error', { name: 'Date', message: 'A worker has the clock of the PC, not that of the box.' }] },
+  },
   { ignores: ['dist', 'src/shared/schema.d.ts'] },
 )

@@ -8,7 +8,7 @@ import { promisify } from 'node:util'
 import Provider from 'oidc-provider'
 import { Webhook } from 'standardwebhooks'
 import { startDemo } from '../../ui/e2e/box.mjs'
-import { launch } from '../../ui/e2e/browsers.mjs'
+import { launch } from '../../ui/e2e/launch.mjs'
 import { assert, person, until } from '../../ui/e2e/kit.mjs'
 import { signInAt } from '../../ui/e2e/line.mjs'
 

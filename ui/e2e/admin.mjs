@@ -1,23 +1,25 @@
 // What the administrators do: a year of the calendar, a kind by YAML,
 // organisations.
 import { readFileSync } from 'node:fs'
+import { thisYear } from './clock.mjs'
 import { gatewayTest } from './gateway.mjs'
-import { assert, until } from './kit.mjs'
+import { assert, choose, pick, until } from './kit.mjs'
 import { lookAtPrint } from './picture.mjs'
 
-const year = JSON.stringify({
-  year: 2027,
-  papers: ['https://www.gov.cn/zhengce/2027'],
+/** Invents the holidays of a year: three days off, and a Saturday in February on which people work. */
+const holidays = (year) => JSON.stringify({
+  year,
+  papers: [`https://www.gov.cn/zhengce/${year}`],
   days: [
-    { name: '元旦', date: '2027-01-01', isOffDay: true },
-    { name: '元旦', date: '2027-01-02', isOffDay: true },
-    { name: '春节', date: '2027-02-06', isOffDay: true },
-    { name: '春节', date: '2027-02-20', isOffDay: false },
+    { name: '元旦', date: `${year}-01-01`, isOffDay: true },
+    { name: '元旦', date: `${year}-01-02`, isOffDay: true },
+    { name: '春节', date: `${year}-02-06`, isOffDay: true },
+    { name: '春节', date: `${year}-02-${26 - new Date(`${year}-02-20`).getUTCDay()}`, isOffDay: false },
   ],
 })
 const kind = readFileSync(new URL('../../node/catalog/testdata/bench.yaml', import.meta.url), 'utf8')
 
-export async function adminTests({ url, context, signIn, test }) {
+export default async function ({ url, context, signIn, test }) {
   let admin
 
   await test('a year of the calendar is imported and shown day by day', async () => {
@@ -40,8 +42,11 @@ export async function adminTests({ url, context, signIn, test }) {
             .catch(() => '')
         ).length > 5,
     )
-    await admin.locator('input[type=file]').setInputFiles({ name: '2027.json', mimeType: 'application/json', buffer: Buffer.from(year) })
-    await until('the year', async () => (await admin.locator('.head').last().innerText()).includes('2027'))
+    const { items: known } = await (await admin.request.get(`${url}/api/v1/calendar`)).json()
+    const year = Math.max(thisYear(), known.at(-1).year + 1)
+    const file = { name: `${year}.json`, mimeType: 'application/json', buffer: Buffer.from(holidays(year)) }
+    await pick(admin.locator('input[type=file]'), file)
+    await until('the year', async () => (await admin.locator('.head').last().innerText()).includes(year))
     await until(
       'its days',
       async () =>
@@ -101,12 +106,7 @@ export async function adminTests({ url, context, signIn, test }) {
     await admin.locator('.read .btn.main').click() // the page shows first what the list would do
     await until('the counts', async () => (await admin.locator('.note').innerText().catch(() => '')).includes('新增 1'))
     await until('in the tree', async () => (await admin.locator('.el-tree').innerText()).includes('测试村'))
-    await until('a desk that was open offers it', async () => {
-      await desk.fill('#f-village', '')
-      await desk.fill('#f-village', '测试村')
-      const offered = desk.locator('.el-select-dropdown__item:visible', { hasText: '测试村' })
-      return offered.waitFor({ timeout: 1_000 }).then(() => true, () => false)
-    })
+    await choose(desk, 'f-village', '测试村') // A desk that was open offers it.
     await desk.context().close()
   })
 

@@ -1,8 +1,8 @@
 // Citizens, firms and villages get their answer. The outsider's browser has its back/forward cache on.
 import { accessible } from './accessible.mjs'
-import { launch } from './browsers.mjs'
+import { today } from './clock.mjs'
 import { act, assert, choose, openMore, until, write } from './kit.mjs'
-import { gateway, phone, staff, today, visitor } from './outsiders.mjs'
+import { gateway, phone, staff, visitor } from './outsiders.mjs'
 import { look, lookAtPrint } from './picture.mjs'
 
 const button = (p, name) => p.getByRole('button', { name, exact: true })
@@ -283,8 +283,7 @@ async function groups({ test, open, duty, url }) {
 
 export default async function ({ url, window, context, signIn, test }) {
   const [duty, leader, messages] = await Promise.all([staff(url, 'duty'), staff(url, 'leader'), gateway(url)])
-  const browser = await launch('cached')
-  const citizen = visitor(await browser.newPage(phone), window)
+  const citizen = visitor(await (await context({ ...phone, browser: 'cached' })).newPage(), window)
   const open = async (who, path, options = { viewport: { width: 1366, height: 768 } }) => signIn(await context(options), who, path)
   async function find(kind, words) {
     let row
@@ -294,11 +293,7 @@ export default async function ({ url, window, context, signIn, test }) {
     })
     return row
   }
-  try {
-    for (const journey of [complaint, services, firm, covenant, groups]) {
-      await journey({ url, test, open, duty, leader, find, citizen, messages })
-    }
-  } finally {
-    await browser.close()
+  for (const journey of [complaint, services, firm, covenant, groups]) {
+    await journey({ url, test, open, duty, leader, find, citizen, messages })
   }
 }

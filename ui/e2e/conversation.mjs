@@ -1,6 +1,6 @@
 // The desk, a unit and a grid member talk on one matter: mentions, photos, templates, telephones, and a phone without a signal.
 import { accessible } from './accessible.mjs'
-import { assert, person, until } from './kit.mjs'
+import { assert, person, settled, until } from './kit.mjs'
 import { pocket, signInAt } from './line.mjs'
 import { picture } from './picture.mjs'
 
@@ -86,6 +86,7 @@ export default async function ({ url, context, signIn, test }) {
     await signInAt(phone, 'village')
     await phone.locator('#message').waitFor()
     await accessible(phone, 'a matter on the phone')
+    await settled(phone)
     await phone.context().setOffline(true)
     await say(phone, '@枫桥镇 已经劝开，人都没有受伤。')
     await phone.locator('.outcome', { hasText: '有信号后发出' }).waitFor()

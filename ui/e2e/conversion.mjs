@@ -1,9 +1,9 @@
 // A call, a 12345 ticket or an application becomes the right kind of matter, and the outcome goes back the way that it came.
+import { today } from './clock.mjs'
 import { effort } from './effort.mjs'
 import { assert, person, until } from './kit.mjs'
+import { formIsOldEnough, readReceipt } from './outsiders.mjs'
 import { picture } from './picture.mjs'
-
-const today = () => new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 10)
 
 export default async function ({ url, window, context, signIn, test }) {
   const [duty, mediator, officer, admin, leader] = await Promise.all(
@@ -23,16 +23,9 @@ export default async function ({ url, window, context, signIn, test }) {
     await until(`${kind} ${title} is there`, async () => (await rows()).length === 1)
     return (await rows())[0]
   }
-  const reads = ({ number, words }, text) => until(`the citizen reads ${text}`, async () => {
-    await citizen.waitForTimeout(700) // Too many tries before the receipt has reached the portal would lock it.
-    await citizen.goto(`${window}/receipt`)
-    await citizen.getByLabel('12 位编号').fill(number)
-    await citizen.getByLabel('四个词').fill(words)
-    await citizen.getByRole('button', { name: '查看' }).click()
-    return citizen.getByText(text).first().isVisible()
-  })
+  const reads = (given, text) => readReceipt(citizen, window, given, text)
   async function send(button = '提交') {
-    await citizen.waitForTimeout(2100) // The portal refuses a form that was filled in faster.
+    await formIsOldEnough(citizen)
     await citizen.getByRole('button', { name: button }).click()
   }
   async function receipt() {
@@ -82,7 +75,7 @@ export default async function ({ url, window, context, signIn, test }) {
   })
 
   await test('a 12345 ticket and its twin in the petition system get one answer', async () => {
-    const limit = new Date(Date.now() + 30 * 86_400_000).toISOString().slice(0, 10)
+    const limit = today(30)
     await admin('POST', '/systems', { name: '12345 热线', may: ['tickets'], source: 'hotline', sends: 'answers', pace: 600, until: limit })
     const hotline = (await leader('GET', '/systems')).body.items.find((system) => system.settings.source === 'hotline')
     await leader('PUT', `/systems/${hotline.id}/approval`, { agreed: true, seen: hotline.version })

@@ -2,7 +2,7 @@
 import { signalTests } from './signals.mjs'
 import { assert, person, until } from './kit.mjs'
 
-export async function doorTests({ url, context, signIn, test }) {
+export default async function ({ url, context, signIn, test }) {
   const admin = await signIn(await context(), 'sysadmin', '/app/admin/systems')
   const duty = await signIn(await context(), 'duty', '/app')
   const look = (page, name) => process.env.PICTURES && page.screenshot({ path: `${process.env.PICTURES}/door-${name}.png`, fullPage: true })

@@ -4,7 +4,6 @@ import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { accessible } from './accessible.mjs'
 import { assert, patience, person, pick, until } from './kit.mjs'
@@ -40,9 +39,8 @@ export default async function ({ url, context, signIn, test }) {
 
     await page.context().close()
     await until('the first pages are read while the page is closed', async () => {
-      await sleep(250 * Math.min(count, 40))
       return (await justice('GET', '/waiting-dossiers')).body.items.every((d) => d.state === 'read')
-    }, whileReading)
+    }, whileReading, 1000)
     ;({ page, list } = await open()) // A long reading outlasts the lock of an idle console.
     const form = list.locator('form')
     await form.getByLabel('编号').focus()
@@ -90,10 +88,9 @@ export default async function ({ url, context, signIn, test }) {
     for (const [what, words] of Object.entries({ name: last.Witness, sum: String(last.Sum), phrase: last.Phrase })) {
       let hit
       await until(`the ${what} is found`, async () => {
-        await page.waitForTimeout(500)
         const { items, alike } = (await justice('POST', '/search', { q: words })).body
         return !alike && (hit = items.find((item) => serial.test(item.row.number)))
-      }, whileReading)
+      }, whileReading, 1000)
       await page.keyboard.press('Control+k')
       await page.locator('.palette input').fill(words)
       await page.keyboard.press('Enter')

@@ -1,5 +1,5 @@
 // The log and the handover, signed by two persons.
-import { assert, choose, person, until, write } from './kit.mjs'
+import { assert, choose, person, settled, until, write } from './kit.mjs'
 
 /** take signs for what is handed on: what runs one by one, the rest together. */
 async function take(p) {
@@ -18,17 +18,7 @@ async function onDuty(url) {
   return shift.staff.some((u) => u.name === '演示值班员') ? ['duty', 'duty2'] : ['duty2', 'duty']
 }
 
-/** Waits until the next shift has begun if this one is about to end, so that no test sees two shifts. */
-async function outlastShiftChange(url) {
-  const duty = await person(url, 'duty')
-  const shift = async () => (await duty('GET', '/duty')).body.shift
-  const { id, end } = await shift()
-  const margin = 120_000
-  if (end - Date.now() < margin) await until('the next shift', async () => (await shift()).id !== id, 2 * margin)
-}
-
-export async function dutyTests({ url, context, signIn, test }) {
-  await outlastShiftChange(url)
+export default async function ({ url, context, signIn, test }) {
   await test('a line of the log is written; the shift is handed over with two signatures', async () => {
     const [leaves, comes] = await onDuty(url)
     const duty = await signIn(await context(), leaves, '/app/duty/timeline')
@@ -45,8 +35,6 @@ export async function dutyTests({ url, context, signIn, test }) {
       await raised.evaluateAll((buttons) => buttons[0]?.click())
       return !(await raised.count()) && (await duty.locator('.handover').innerText()).includes('可以交接')
     })
-    const on = duty.getByRole('button', { name: '上岗' })
-    if (await on.count()) await on.click()
     await duty.locator('#handover-summary').fill('汛情平稳，三件紧急事项在办。')
     await duty.getByText('有故障，已写进交班情况').click()
     await duty.getByRole('button', { name: '签字交班' }).click()
@@ -125,7 +113,7 @@ export async function dutyTests({ url, context, signIn, test }) {
     })
     const leader = await signIn(pocket, 'leader', '/m')
     await leader.waitForSelector('.phone .queue')
-    await leader.waitForTimeout(500)
+    await settled(leader)
     assert(!(await leader.locator('.call').count()), 'it calls at once')
     passed = 120_000
     await leader.reload()

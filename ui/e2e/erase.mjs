@@ -2,7 +2,7 @@
 // is gone, and what is said of the rest.
 import { assert, choose, more, person, until } from './kit.mjs'
 
-export async function eraseTests({ url, context, signIn, test }) {
+export default async function ({ url, context, signIn, test }) {
   await test('erasing takes two people, and either stops it', async () => {
     const desk = await signIn(await context(), 'duty', '/app/new')
     await desk.waitForSelector('#f-title')

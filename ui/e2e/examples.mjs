@@ -1,14 +1,14 @@
 // What was settled once helps others: a typical case names nobody, two people see
 // to that, and whoever has a case like it finds it beside that.
-import { act, assert, choose, person, until, write } from './kit.mjs'
+import { act, assert, choose, person, settled, until, write } from './kit.mjs'
 
-export async function exampleTests({ url, context, signIn, test }) {
+export default async function ({ url, context, signIn, test }) {
   await test('a settled case becomes a typical one without names, and a mediator finds it beside a case like it', async () => {
     const justice = await person(url, 'justice')
     const { body: all } = await justice('GET', '/records?queue=all&kind=mediation&limit=100')
-    const settled = all.items.find((r) => r.state === 'archived')
-    const alike = all.items.find((r) => r.type === settled.type && !['archived', 'merged'].includes(r.state) && r.id !== settled.id)
-    const writer = await signIn(await context(), 'justice', `/app/r/${settled.id}`)
+    const archived = all.items.find((r) => r.state === 'archived')
+    const alike = all.items.find((r) => r.type === archived.type && !['archived', 'merged'].includes(r.state) && r.id !== archived.id)
+    const writer = await signIn(await context(), 'justice', `/app/r/${archived.id}`)
     await writer.getByRole('link', { name: /整理成典型案例/ }).click()
     await writer.getByText('保存，待审核').waitFor()
     await write(writer, 'f-points', '先看现场，再谈费用，分两次付清')
@@ -23,14 +23,15 @@ export async function exampleTests({ url, context, signIn, test }) {
     await act(leader, '审核发布')
     await leader.getByText('已发布').first().waitFor()
 
-    const mediator = await signIn(await context(), 'mediator', `/app/r/${(alike ?? settled).id}`)
+    const mediator = await signIn(await context(), 'mediator', `/app/r/${(alike ?? archived).id}`)
     await mediator.locator('.cases:not([open]) summary, .cases[open] h2').first().click()
     await mediator.locator('.cases').getByRole('heading', { name: '典型案例和资料' }).waitFor()
     await mediator.locator(`.cases a[href$="${made}"]`).click()
     await mediator.getByText('先看现场，再谈费用，分两次付清').waitFor()
     await until('it says who has read it', async () => {
       await leader.reload()
-      return leader.getByText(/人读过/).waitFor({ timeout: 3000 }).then(() => true, () => false)
+      await settled(leader)
+      return leader.getByText(/人读过/).count()
     })
   })
 

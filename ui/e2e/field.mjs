@@ -2,11 +2,12 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { launchIn } from './browsers.mjs'
-import { assert, patience, person, until } from './kit.mjs'
+import { shiftDate } from './clock.mjs'
+import { contextIn } from './contexts.mjs'
+import { assert, person, settled, timePasses, until } from './kit.mjs'
 import { everyEvent, kept, lineTo, photo, pocket, signInAt } from './line.mjs'
 
-export async function fieldTests({ url, context, signIn, test: walk }) {
+export default async function ({ url, context, signIn, test }) {
   const [desk, member] = await Promise.all(['duty', 'grid'].map((who) => person(url, who)))
   const places = (await desk('GET', '/organisations')).body.items
   const grid = (await member('GET', '/session')).body.grants[0].organisation
@@ -21,13 +22,16 @@ export async function fieldTests({ url, context, signIn, test: walk }) {
   let browser, phone
   async function switchOn(prepare) {
     await browser?.close()
-    browser = await launchIn(profile, { ...pocket, permissions: ['geolocation'], geolocation: at(other) })
-    browser.setDefaultTimeout(patience)
+    browser = await contextIn(profile, { ...pocket, permissions: ['geolocation'], geolocation: at(other) })
     await open(prepare)
   }
   async function open(prepare = () => undefined) {
     phone = await browser.newPage()
     phone.on('dialog', (d) => d.accept())
+    // Only the service worker may serve the page without a signal. The HTTP cache would expire by the machine's real date.
+    const chrome = await browser.newCDPSession(phone)
+    await chrome.send('Network.enable')
+    await chrome.send('Network.setCacheDisabled', { cacheDisabled: true })
     await prepare()
     await phone.goto(`${line.url}/m`)
   }
@@ -58,13 +62,6 @@ export async function fieldTests({ url, context, signIn, test: walk }) {
     return body.id
   }
   let picture
-  /** test says what the phone showed, and leaves it on its first page for the next. */
-  const test = (name, f) => walk(name, () => f().catch(async (e) => {
-    e.message += (await phone.locator('body').innerText()).replace(/\s+/g, ' ').slice(0, 600)
-    line.set('up')
-    await phone.goto(`${line.url}/m`)
-    throw e
-  }))
 
   await test('a report takes three taps, and has its picture, its place and its village', async () => {
     await switchOn()
@@ -124,11 +121,7 @@ export async function fieldTests({ url, context, signIn, test: walk }) {
     const id = await dispatched('老街窨井盖破损')
     assert(!(await desk('GET', `/records/${id}`)).body.dispatch.read_at, 'to keep it counts as reading it')
     await kept(phone)
-    const wrong = () => phone.addInitScript(() => { // the date alone: timers keep their pace
-      const now = Date.now.bind(Date)
-      Date.now = () => now() - 365 * 86_400_000
-      window.Date = new Proxy(Date, { construct: (Real, given) => new Real(...(given.length ? given : [Date.now()])) })
-    })
+    const wrong = () => phone.addInitScript(shiftDate, -365 * 86_400_000)
     await switchOn(wrong)
     await phone.locator('.camera').waitFor({ state: 'attached' })
     if (!(await phone.evaluate(async () => (await fetch('/api/v1/session')).ok))) await enter()
@@ -297,7 +290,7 @@ export async function fieldTests({ url, context, signIn, test: walk }) {
     await hide(true)
     await until('it has come to rest', async () => {
       const before = await phone.evaluate(() => window.woke)
-      await new Promise((r) => setTimeout(r, 3000))
+      await timePasses(3000)
       return before === (await phone.evaluate(() => window.woke))
     })
     await press('按这个顺序叫 2 人', duty)
@@ -321,7 +314,7 @@ export async function fieldTests({ url, context, signIn, test: walk }) {
     line.set('cut')
     await phone.reload()
     await phone.locator('.lost').waitFor()
-    await phone.waitForTimeout(2000) // its first try is over
+    await settled(phone) // its first try is over
     await phone.evaluate(() => {
       const { update } = ServiceWorkerRegistration.prototype
       ServiceWorkerRegistration.prototype.update = function () { return update.call(this).then(() => { window.asked = true }) }
@@ -333,11 +326,12 @@ export async function fieldTests({ url, context, signIn, test: walk }) {
   await test('over plain HTTP the page says what it cannot do, and WeChat is told apart', async () => {
     await browser.close()
     const args = ['--host-resolver-rules=MAP box.test 127.0.0.1', '--no-proxy-server']
-    browser = await launchIn(profile, { ...pocket, args, userAgent: 'Mozilla/5.0 (Linux; Android 13) Chrome/116 MicroMessenger/8.0' })
+    browser = await contextIn(profile, { ...pocket, args, userAgent: 'Mozilla/5.0 (Linux; Android 13) Chrome/116 MicroMessenger/8.0' })
     phone = await browser.newPage()
     await phone.goto(`${line.url.replace('127.0.0.1', 'box.test')}/m`)
     await enter()
     await phone.getByRole('link', { name: /没有信号时打不开/ }).waitFor()
+    await settled(phone)
     line.set('cut')
     await report('没有加密也能存')
     await signal()

@@ -1,7 +1,7 @@
 // A leader's morning: from a figure to its matters, an objection, last month's rewards.
 import { assert, until } from './kit.mjs'
 
-export async function figureTests({ context, signIn, test }) {
+export default async function ({ context, signIn, test }) {
   const press = (within, name) => within.getByRole('button', { name, exact: true }).click()
 
   await test('a leader goes from a figure to its matters on the phone, and supervises several', async () => {
@@ -22,7 +22,6 @@ export async function figureTests({ context, signIn, test }) {
 
   await test('an objection is decided, an unfair rule refused, the result frozen, rewards published', async () => {
     const p = await signIn(await context(), 'leader', '/app/approvals')
-    await p.addLocatorHandler(p.locator('.card.offer'), (offer) => offer.getByRole('button').click()) // of another walk's response
     await p.locator('tr', { hasText: '1 条申诉待处理' }).getByText('处理申诉').click()
     const points = async () => Math.round(100 * Number(await p.locator('.score .total').innerText()))
     const before = await points()

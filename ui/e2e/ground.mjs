@@ -1,8 +1,8 @@
 // A base map below the wall's cells, and water levels on it. The land is invented.
 import { zxyToTileId } from 'pmtiles'
+import { today } from './clock.mjs'
 import { assert, person, until } from './kit.mjs'
 
-const nextYear = new Date(Date.now() + 300 * 86_400_000).toISOString().slice(0, 10)
 const zoom = 12
 /** pixelOf gives a position in px of the whole world at that zoom. */
 const pixelOf = ({ lng, lat }) => [lng / 360e6 + 0.5, 0.5 - Math.asinh(Math.tan((lat * Math.PI) / 180e6)) / (2 * Math.PI)]
@@ -65,7 +65,7 @@ export async function groundTests({ url, context, test }) {
     await wall.goto(url + (await admin('POST', '/displays', { name: '防汛室' })).body.url)
     const fields = { title: '枫溪江水位站', device: 'SW-1', type: 'water', village: village.code, point, unit: '米', yellow: '12.5' }
     await duty('POST', '/records', { kind: 'sensor', fields })
-    const { key } = (await admin('POST', '/systems', { name: '水位平台', may: ['alarms'], pace: 600, until: nextYear })).body
+    const { key } = (await admin('POST', '/systems', { name: '水位平台', may: ['alarms'], pace: 600, until: today(300) })).body
     const headers = { Authorization: `Bearer ${key}` }
     await fetch(`${url}/api/v1/door/alarms`, { method: 'POST', headers, body: JSON.stringify({ device: 'SW-1', value: 11.2 }) })
     await wall.locator('.gauge', { hasText: '11.2' }).waitFor()

@@ -6,15 +6,27 @@ export function assert(ok, what) {
 /** patience is how long a condition may take on a machine that does much
  *  else; nobody waits longer than until it holds. */
 export const patience = Number(process.env.PATIENCE ?? 60_000)
-export async function until(what, f, ms = patience) {
-  const end = Date.now() + ms
-  for (;;) {
+/** Asks until the answer is truthy, and returns it. The pauses grow up to `longestPause`. */
+export async function until(what, f, ms = patience, longestPause = 200) {
+  const end = performance.now() + ms
+  for (let pause = 25; ; pause = Math.min(2 * pause, longestPause)) {
     const v = await f()
     if (v) return v
-    if (Date.now() > end) throw new Error(`timeout: ${what}`)
-    await new Promise((r) => setTimeout(r, 100))
+    if (performance.now() > end) throw new Error(`timeout: ${what}`)
+    await timePasses(pause)
   }
 }
+
+/** Lets time pass, for a test of what passing time does. Anything else waits for a condition. */
+export const timePasses = (ms) => new Promise((resume) => setTimeout(resume, ms))
+
+/** Waits until a frame has been drawn with nothing pending before or after it (src/shared/pending.ts). */
+export const settled = (p) => until('nothing is pending', () => p.evaluate(async () => {
+  const idle = () => !document.getElementById('app') || window.pendingWork?.().length === 0 // The manual has no scripts.
+  if (!idle()) return false
+  await new Promise((drawn) => requestAnimationFrame(() => setTimeout(drawn)))
+  return idle()
+}))
 
 /** unfold opens the optional part of a step's form if the control is in it. */
 const unfold = (control) => control.evaluate((e) => e.closest('details.rest')?.setAttribute('open', ''), null, { timeout: patience })
@@ -25,27 +37,15 @@ export async function choose(p, id, words, within = p) {
   await unfold(control)
   await control.waitFor({ timeout: patience })
   if ((await control.getAttribute('role')) === 'radiogroup') return control.getByText(words, { exact: true }).click()
+  const list = p.locator(`[id="${await control.getAttribute('aria-controls')}"]`)
   // Vue leaves a list on the screen that is opened and closed within two frames while it still fades out, so that must end first.
-  if ((await control.getAttribute('aria-expanded')) === 'false')
-    await p.locator(`[id="${await control.getAttribute('aria-controls')}"]`).waitFor({ state: 'hidden', timeout: patience })
-  const first = p.locator('.el-select-dropdown__item:visible').first()
-  // A list that lost the focus to a redrawn page is opened again.
-  await until(
-    `the choices of ${id}`,
-    async () => {
-      await control.focus()
-      await control.fill('')
-      await control.fill(words)
-      return first.waitFor({ timeout: 2_000 }).then(
-        () => true,
-        () => false,
-      )
-    },
-    patience,
-  )
-  if (/[\u4e00-\u9fff]/.test(words))
-    await until(`${words} among the choices`, async () => (await first.innerText()).includes(words), patience)
-  else await p.waitForTimeout(500) // until the list follows what was typed
+  if ((await control.getAttribute('aria-expanded')) === 'false') await list.waitFor({ state: 'hidden', timeout: patience })
+  await control.fill(words)
+  const wanted = /[\u4e00-\u9fff]/.test(words) ? words : '' // Initials do not appear in the choice that they find.
+  await until(`${words} is the first choice of ${id}`, async () => {
+    assert(await control.evaluate((e) => e === document.activeElement), `${id} lost the focus while ${words} was typed`)
+    return (await list.locator('.el-select-dropdown__item:visible').allInnerTexts())[0]?.includes(wanted)
+  })
   await p.keyboard.press('Enter')
   if (await control.evaluate((e) => !!e.closest('.el-select')?.querySelector('.el-tag'))) await p.keyboard.press('Tab')
 }
@@ -162,7 +162,9 @@ export async function person(url, username, password = 'fengqiao-2026') {
     return { status: r.status, headers: r.headers, body: text ? JSON.parse(text) : undefined }
   }
   const s = await call('POST', '/session', { username, password })
+  assert(s.status < 300, `${username} cannot sign in: ${JSON.stringify(s.body)}`)
   headers = { Cookie: s.headers.getSetCookie().map((c) => c.split(';')[0]).join('; '), 'X-CSRF-Token': s.body.csrf }
   const as = (path, request) => fetch(`${url}/api/v1${path}`, { ...request, headers: { ...request.headers, Cookie: headers.Cookie } })
-  return Object.assign(call, { fetch: send, as, cookie: headers.Cookie })
+  const cookies = [...headers.Cookie.matchAll(/([^ =]+)=([^;]+)/g)].map(([, name, value]) => ({ name, value, url })) // for a browser
+  return Object.assign(call, { fetch: send, as, cookie: headers.Cookie, cookies })
 }

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { inflateRawSync } from 'node:zlib'
 import { accessible } from './accessible.mjs'
 import { effort } from './effort.mjs'
-import { assert, choose, person, until } from './kit.mjs'
+import { assert, choose, person, settled, until } from './kit.mjs'
 import { picture } from './picture.mjs'
 
 /** The rows of a workbook's sheet, each as the texts of its cells. */
@@ -80,12 +80,12 @@ export default async function ({ url, context, signIn, test }) {
     const hands = await effort(p)
     await hands.click(p.locator('nav a.view', { hasText: '已超期' }))
     await p.getByRole('heading', { name: '已超期' }).waitFor() // The workbench has a total too.
+    await settled(p)
     const late = await total(p)
     await hands.click(p.getByRole('checkbox', { name: '全选' }))
     await hands.click(p.locator('.bulk').getByRole('button', { name: /^催办/ }))
     await p.getByText(`催办：已办 ${late} 件`).waitFor()
-    // The number depends on the hour and on the working days behind it.
-    assert(late >= 10, `the demo has only ${late} overdue matters`)
+    assert(late >= 16, `the demo has only ${late} overdue matters`)
     await hands.atMost(`urge ${late} overdue matters`, { clicks: 3, keys: 0, forms: 0 })
     await until('every row is urged', async () => (await rows(p).filter({ hasText: '已催办' }).count()) === late)
     await p.context().close()

@@ -2,7 +2,7 @@
 // themes without a fault of accessibility.
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { assert, openMore, until } from './kit.mjs'
+import { assert, openMore, settled, until } from './kit.mjs'
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 const pages = [
@@ -43,11 +43,11 @@ const dark = [
   '.palette [role=option]',
 ]
 
-export async function lookTests({ url, context, signIn, test }) {
+export default async function ({ url, context, signIn, test }) {
   await test('axe finds nothing on any page and dialog, in both themes', async () => {
     const found = []
     for (const [user, paths] of pages) {
-      const p = await signIn(await context({ bypassCSP: true, reducedMotion: 'reduce' }), user, '/app')
+      const p = await signIn(await context({ bypassCSP: true }), user, '/app')
       await p.waitForSelector('.page')
       for (const path of paths) {
         await visit(p, path)
@@ -148,7 +148,7 @@ export async function lookTests({ url, context, signIn, test }) {
     )
     await p.waitForSelector('.page')
     await until('the page is loaded', async () => !(await p.locator('[aria-busy=true]').count()))
-    await p.waitForTimeout(250)
+    await settled(p)
   }
   async function faults(p, where, themes = dark.includes(where) ? ['dark', 'light'] : ['light']) {
     if (!(await p.evaluate(() => 'axe' in window))) await p.evaluate(axe)
@@ -173,7 +173,7 @@ export async function lookTests({ url, context, signIn, test }) {
 async function lost(p, where) {
   const size = p.viewportSize()
   await p.setViewportSize(size.width > 683 ? { width: 683, height: 384 } : { width: 320, height: 568 })
-  await p.waitForTimeout(150)
+  await settled(p)
   const found = await p.evaluate(cut)
   await p.setViewportSize(size)
   return found.map((what) => `${where} at 200 %: ${what}`)

@@ -1,5 +1,5 @@
 // Finding one's way: the menu of every demo login, the search box, the directory, old addresses, and the frame at 200 %.
-import { assert, until } from './kit.mjs'
+import { assert, settled, until } from './kit.mjs'
 import { picture } from './picture.mjs'
 
 const desk = '工作台 事项 值班应急 巡查排查 通讯录和台账 统计考核'
@@ -37,6 +37,7 @@ async function openEveryTab(p, user) {
     await p.locator(`${links}[href="${href}"]`).first().click()
     await arrives(p, href.replace('/app', '') || '/')
     await p.waitForSelector('#page h1')
+    await settled(p)
     await until(`${user} has ${href} loaded`, async () => !(await p.locator('#page [aria-busy=true]').count()))
     assert(await p.locator('#page a.about[href^="/manual/zh-CN/"]').count(), `${href} has no link to the manual`)
   }
@@ -140,6 +141,19 @@ export default async function ({ context, signIn, test, logins }) {
     await duty.locator('.who > button').click()
     await duty.getByRole('link', { name: '我的账号' }).click()
     await arrives(duty, '/account')
+  })
+
+  await test('the console preloads its pages, so every place opens without the box', async () => {
+    const p = await signIn(await context({ preload: true }), 'duty', '/app')
+    await p.waitForSelector('#page h1')
+    await settled(p)
+    await p.context().setOffline(true)
+    for (const place of await hrefs(p, '.side a.place')) {
+      await p.locator(`.side a.place[href="${place}"]`).click()
+      await arrives(p, place.replace('/app', '') || '/')
+      await p.waitForSelector('#page h1')
+    }
+    await p.context().close()
   })
 
   await test('at 200 % the first row of work is on the screen, and the menu opens over the page', async () => {

@@ -1,8 +1,8 @@
 // The worst night, with several people at once: a plan reaches its units while they
 // look elsewhere, the power goes in the middle of twenty calls, the line is cut, a
 // colleague falls ill, and in the end each open thing has a name and the hours can
-// be read. `make test` plays it once, `make faults` again and again.
-import { act, assert, choose, offered, patience, person, until } from './kit.mjs'
+// be read. `make check` plays it once, `make faults` again and again.
+import { act, assert, choose, offered, patience, person, settled, until } from './kit.mjs'
 
 const rounds = process.env.FENGQIAO_FAULTS === 'full' ? 12 : 1
 const pocket = { viewport: { width: 390, height: 844 } }
@@ -39,7 +39,7 @@ const crowd = (people, answered) =>
     }),
   )
 
-export async function nightTests({ url, context, signIn, test, box }) {
+export default async function ({ url, context, signIn, test, box }) {
   const open = async (who, path, options) => {
     const c = await context(options)
     await c.addInitScript(listens)
@@ -75,7 +75,8 @@ export async function nightTests({ url, context, signIn, test, box }) {
         fields: { title, type: '01', urgency: 'emergency', village, place: '水边 12 号', ...caller },
       })).body
       const phones = ['safety', 'village', 'grid'].map(async (who) => [who, await open(who, '/m', pocket)])
-      const [desk, leader, ...known] = await Promise.all([open('duty', '/app/new/event'), open('leader', '/m', pocket), ...phones])
+      const pc = open('duty', '/app/new/event', { preload: true })
+      const [desk, leader, ...known] = await Promise.all([pc, open('leader', '/m', pocket), ...phones])
       const units = Object.fromEntries(known)
       await Promise.all([...Object.values(units), leader].map((p) => p.waitForSelector('.phone .task')))
 
@@ -92,6 +93,7 @@ export async function nightTests({ url, context, signIn, test, box }) {
       // The phone shows the next step while its outbox still holds this one, so the desk tells when the box has it.
       await desk.locator('.unit-says', { hasText: /应急管理站.*出发/ }).first().waitFor()
 
+      await Promise.all([desk, leader, ...Object.values(units)].map(settled))
       const answered = []
       const callers = await Promise.all(['duty', 'duty2', 'village', 'grid', 'safety'].map((who) => person(url, who)))
       const calls = crowd(callers, answered)

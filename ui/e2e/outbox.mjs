@@ -6,11 +6,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { runnerImport } from 'vite'
-import { launchIn } from './browsers.mjs'
-import { assert, patience, person, until } from './kit.mjs'
+import { contextIn } from './contexts.mjs'
+import { assert, person, settled, timePasses, until } from './kit.mjs'
 import { everyEvent, kept, lineTo, photo, pocket, signInAt } from './line.mjs'
 
-const pause = (ms) => new Promise((r) => setTimeout(r, ms))
 /** dice gives the same numbers for the same seed. */
 const dice = (seed) => () => (seed = (seed * 48271) % 2147483647) / 2147483647
 
@@ -20,7 +19,7 @@ async function eachOnce(member, words, n) {
   assert(found.size === n && !wrong.length, `${found.size} of ${n}; not once with one picture: ${wrong.map(([title]) => title)}`)
 }
 
-export async function outboxTests({ url, test }) {
+export default async function ({ url, test, skip }) {
   const member = await person(url, 'grid')
 
   await test('500 reports with photos from 50 phones that are cut off and killed arrive once', async () => {
@@ -69,21 +68,21 @@ export async function outboxTests({ url, test }) {
     await eachOnce(member, '多机 ', 500)
   })
 
-  if (process.env.FENGQIAO_FAULTS !== 'full') return
-  await test('the same with three real browsers, ended by kill -9', async () => {
+  const withBrowsers = 'the same with three real browsers, ended by kill -9'
+  if (process.env.FENGQIAO_FAULTS !== 'full') return skip(withBrowsers, 'It belongs to "make faults".')
+  await test(withBrowsers, async () => {
     const each = 15
     async function work(n) {
       const [random, line, profile] = [dice(n + 1), await lineTo(url), mkdtempSync(join(tmpdir(), 'fengqiao-phone-'))]
       let phone
       async function switchOn() {
-        const browser = await launchIn(profile, pocket)
-        browser.setDefaultTimeout(patience)
+        const browser = await contextIn(profile, pocket)
         phone = await browser.newPage()
         await phone.goto(`${line.url}/m`)
       }
       /** awake signs in where the page asks for it. */
       const awake = () => until('the first page', async () => {
-        if (await phone.locator('.sign').isVisible()) await signInAt(phone, 'grid').then(() => pause(1000), () => undefined)
+        if (await phone.locator('.sign').isVisible()) await signInAt(phone, 'grid').then(() => settled(phone), () => undefined)
         return phone.locator('.phone:not(.closed) .camera').isVisible()
       })
       await switchOn()
@@ -103,17 +102,18 @@ export async function outboxTests({ url, test }) {
         await until('the page stands', () => phone.evaluate(async () => (await fetch('/api/v1/session')).ok)
           .then((ok) => ok || awake().then(() => false)))
         line.set(['up', 'deaf', 'cut'][Math.floor(random() * 3)])
-        await pause(random() * 300)
+        await timePasses(random() * 300)
         line.set('cut')
+        const closed = phone.context().waitForEvent('close')
         execFileSync('pkill', ['-9', '-f', profile])
-        await pause(300)
+        await closed
         await switchOn()
       }
       line.set('up')
       await until('all has gone', async () => {
         await phone.reload()
         await awake()
-        await pause(2000)
+        await settled(phone)
         return (await phone.locator('nav').isVisible()) && !(await phone.locator('nav b').count())
       })
       await phone.context().close()

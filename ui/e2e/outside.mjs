@@ -1,17 +1,19 @@
 // What comes from outside reaches the desk whole, and goes no further than the desk lets it.
+import { today } from './clock.mjs'
 import { assert, person, until } from './kit.mjs'
+import { formIsOldEnough } from './outsiders.mjs'
 
 const look = (page, name) => process.env.PICTURES && page.screenshot({ path: `${process.env.PICTURES}/${name}.png`, fullPage: true })
 const phone = { viewport: { width: 390, height: 844 } }
 
-export async function outsideTests({ url, window, context, signIn, test }) {
+export default async function ({ url, window, context, signIn, test }) {
   const [sysadmin, leader, ...officers] = await Promise.all(['sysadmin', 'leader', 'duty', 'duty2'].map((who) => person(url, who)))
   const find = async (who, words) => (await who('GET', '/records?queue=all&kind=event&limit=30')).body.items
     .find((r) => r.title?.includes(words))
   const village = (await leader('GET', '/organisations')).body.items.find((o) => o.name === '天竺社区').code
   const citizen = await (await context(phone)).newPage()
   const send = async () => {
-    await citizen.waitForTimeout(2100) // The portal refuses a form that is sent sooner.
+    await formIsOldEnough(citizen)
     await citizen.getByRole('button', { name: '提交' }).click()
   }
   await until('the window is connected', async () => (await sysadmin('GET', '/window')).body.heard > 0)
@@ -69,7 +71,7 @@ export async function outsideTests({ url, window, context, signIn, test }) {
   })
 
   await test('a river that rises to red is red at the desk, on the wall and on top of the portal', async () => {
-    const until90 = new Date(Date.now() + 90 * 86_400_000).toISOString().slice(0, 10)
+    const until90 = today(90)
     const { key } = (await sysadmin('POST', '/systems', { name: '水位站', may: ['alarms'], pace: 600, until: until90 })).body
     const fields = { title: '枫溪江水位站', device: 'SW-7', type: 'water', village, unit: '米', blue: '10', red: '13', proposes: 'flood' }
     await officers[0]('POST', '/records', { kind: 'sensor', fields })

@@ -2,11 +2,10 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { accessible } from './accessible.mjs'
-import { assert, person, until } from './kit.mjs'
+import { assert, patience, person, until } from './kit.mjs'
 import { look } from './picture.mjs'
 
 export const phone = { viewport: { width: 390, height: 844 }, locale: 'zh-CN' }
-export const today = (days = 0) => new Date(Date.now() + (8 + 24 * days) * 3600_000).toISOString().slice(0, 10)
 
 /** Signs somebody in to the API. Each call returns the body of its answer, and fails on a refusal. */
 export async function staff(url, username) {
@@ -30,12 +29,25 @@ export async function gateway(url) {
   return messages
 }
 
+/** Waits until the open form is two seconds old. The portal takes a form that is sent sooner for a robot's. */
+export const formIsOldEnough = (page) => until('the form is two seconds old', () =>
+  page.evaluate(() => performance.now() - performance.getEntriesByType('navigation')[0].responseStart > 2050))
+
+/** Opens a receipt until it shows some words. A number that has not reached the portal counts as a guess, so the pauses grow long. */
+export const readReceipt = (page, portal, { number, words }, wanted) => until(`the receipt shows ${wanted}`, async () => {
+  await page.goto(`${portal}/receipt`)
+  await page.getByLabel('12 位编号').fill(number)
+  await page.getByLabel('四个词').fill(words)
+  await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: '查看' }).click()])
+  return (await page.locator('main').innerText()).includes(wanted)
+}, patience, 3000)
+
 /** Wraps a page at the portal. */
 export function visitor(page, portal) {
   const sizes = []
   page.on('response', (r) => r.request().isNavigationRequest() && sizes.push(r.body().then((b) => b.length, () => 0)))
   async function submit(name, within = page) {
-    await page.waitForTimeout(2100) // The portal refuses a form that is sent sooner.
+    await formIsOldEnough(page)
     await Promise.all([page.waitForEvent('load'), within.getByRole('button', { name, exact: true }).click()])
     assert(!(await page.locator('.fault').count()), (await page.locator('.fault').allInnerTexts()).join())
   }
@@ -46,15 +58,7 @@ export function visitor(page, portal) {
     receipt: async () => ({ number: await page.locator('.number').innerText(), words: await page.locator('.words').innerText() }),
     /** Opens an address until it shows some words. */
     finds: (path, words) => until(`the portal shows ${words}`, async () => (await page.goto(portal + path)) && shows(words)),
-    /** Opens a receipt until it shows some words. Unknown numbers count as guesses, so it does not hurry. */
-    reads: ({ number, words }, wanted) => until(`the receipt shows ${wanted}`, async () => {
-      await page.waitForTimeout(700)
-      await page.goto(`${portal}/receipt`)
-      await page.getByLabel('12 位编号').fill(number)
-      await page.getByLabel('四个词').fill(words)
-      await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: '查看' }).click()])
-      return shows(wanted)
-    }),
+    reads: (receipt, wanted) => readReceipt(page, portal, receipt, wanted),
     async check(name) {
       await look(page, name)
       assert(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} is wider than the phone`)

@@ -1,6 +1,5 @@
-// Prints the papers of the demo in the browser and counts their sheets. Then old papers come in as scans.
+// Prints the papers of the demo in the browser and counts their sheets.
 import { accessible } from './accessible.mjs'
-import dossierTests from './dossiers.mjs'
 import { assert, person, until } from './kit.mjs'
 import { lookAtPrint } from './picture.mjs'
 
@@ -20,13 +19,13 @@ async function importCases(duty, table) {
   await settled()
 }
 
-export default async function ({ url, context, signIn, test }) {
+export default async function ({ url, context, test }) {
   const browser = await context()
   const page = await browser.newPage()
   /** Opens a paper as somebody, prints it and returns the number of sheets. */
   async function print(who, path, name) {
     await browser.clearCookies()
-    await browser.addCookies(who.cookie.split('; ').map((c) => ({ name: c.split('=')[0], value: c.slice(c.indexOf('=') + 1), url })))
+    await browser.addCookies(who.cookies)
     const answer = await page.goto(`${url}/api/v1${path}`)
     assert(answer.ok(), `${name} answers ${answer.status()}`)
     await lookAtPrint(page, name)
@@ -99,5 +98,4 @@ export default async function ({ url, context, signIn, test }) {
     assert(!lacking.length, `the report leaves out ${lacking}`)
   })
   await browser.close()
-  await dossierTests({ url, context, signIn, test })
 }

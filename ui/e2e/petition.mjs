@@ -1,11 +1,11 @@
 // A petition from the proxy's mandate to the archive, with the county's review across a cut line, on the demo county.
 import { accessible } from './accessible.mjs'
+import { today } from './clock.mjs'
 import { effort } from './effort.mjs'
 import { act, assert, choose, offered, person, write } from './kit.mjs'
 import { look, picture } from './picture.mjs'
 
 const slow = 120_000 // ms for the boxes to come together on a busy machine
-const today = () => new Date(Date.now() + 8 * 3600_000).toISOString().slice(0, 10)
 const subject = '鑫源纺织厂拖欠工资（虚构）'
 
 export async function petitionTests({ county, township, lines, password, context, test }) {
@@ -47,7 +47,7 @@ export async function petitionTests({ county, township, lines, password, context
     await proxy.fill('#f-respondent', '鑫源纺织厂')
     await choose(proxy, 'f-channel', '信访代理')
     await choose(proxy, 'f-class', '申诉求决')
-    if (!(await proxy.locator('#f-petitioners-0-name').count())) await proxy.getByRole('button', { name: '添加信访人' }).click()
+    await proxy.getByRole('button', { name: '添加信访人' }).click()
     await proxy.fill('#f-petitioners-0-name', '楼金花')
     await proxy.fill('#f-petitioners-0-phone', '13905850999')
     await proxy.fill('#f-people_count', '30')

@@ -1,7 +1,7 @@
 // What a township knows is entered once, and chosen in matters.
 import { assert, choose, pick, until, write } from './kit.mjs'
 
-export async function registerTests({ context, signIn, test }) {
+export default async function ({ context, signIn, test }) {
   await test('an enterprise is entered once, and a hazard takes it by its initials with all that is known', async () => {
     const duty = await signIn(await context(), 'duty', '/app/registers?register=site')
     await duty.getByRole('button', { name: '新增' }).click()

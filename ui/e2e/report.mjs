@@ -7,7 +7,7 @@ async function draftsInBrowser() {
   return result(db.transaction('drafts').objectStore('drafts').count())
 }
 
-export async function reportTests({ url, context, signIn, test }) {
+export default async function ({ url, context, signIn, test }) {
   await test('the monthly report is explained, signed and opens its cases', async () => {
     const p = await signIn(await context(), 'leader', '/app/reports')
     await p.getByText('已自动生成').waitFor()

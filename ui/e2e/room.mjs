@@ -1,9 +1,9 @@
 // The wall as its administrator sets it up: paired by six digits, arranged by dragging.
-import { person } from './kit.mjs'
+import { assert, person, until } from './kit.mjs'
 
 const look = (page, name) => process.env.PICTURES && page.screenshot({ path: `${process.env.PICTURES}/${name}.png`, fullPage: true })
 
-export async function roomTests({ url, password, context, test, assert, until }) {
+export async function roomTests({ url, password, context, test }) {
   const admin = await person(url, 'sysadmin')
   const wall = await (await context({ viewport: { width: 1920, height: 1080 } })).newPage()
   const desk = await (await context()).newPage()

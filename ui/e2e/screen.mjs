@@ -1,7 +1,7 @@
 // A wall opened for a measurement.
 import { chromium } from 'playwright-core'
-import { launchWebEngine } from './browsers.mjs'
 import { person } from './kit.mjs'
+import { launchWebEngine } from './launch.mjs'
 
 const weak = [
   '--no-sandbox',

@@ -1,10 +1,11 @@
 // A quarrel from its registration to the archive, with its forms counted; and a case that does not go the short way.
 import { accessible } from './accessible.mjs'
+import { today } from './clock.mjs'
 import { effort } from './effort.mjs'
 import { act, assert, choose, openMore, person, tick, until, write } from './kit.mjs'
 import { look, lookAtPrint, picture } from './picture.mjs'
 
-const day = new Date(Date.now() + 8 * 3600_000).toISOString().slice(0, 10) // today in UTC+8
+const day = today()
 const doc = (type, key, n = 0) => `f-documents-${type}-${n}-${key}`
 const terms = `#${doc('agreement', 'terms')}`
 const viewport = { width: 1366, height: 768 }

@@ -3,8 +3,11 @@
 import { execFileSync, spawn } from 'node:child_process'
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { assert, until } from './kit.mjs'
+import { bin, startBox } from './boxes.mjs'
+import { thisYear } from './clock.mjs'
+import { assert, timePasses, until } from './kit.mjs'
 import { look, lookAtPrint } from './picture.mjs'
+import { proveWatched } from './planted.mjs'
 import { enrol, giveCode, saveCodes } from './signin.mjs'
 
 /** hearing notes what the page's own stream says, and whether it broke. A
@@ -72,7 +75,9 @@ async function keyInHealth(p, drive, moveInside) {
   await shows('复制了目录就能读出全部内容', 'key-inside')
 }
 
-export async function setupTests({ bin, root, port, context, test, start, ended }) {
+export const startsItsBoxes = true
+
+export default async function ({ root, port, context, test }) {
   const secure = () => context({ ignoreHTTPSErrors: true }) // nobody installed the box's root here
   const [firstDrive, secondDrive] = [0, 1].map(() => mkdtempSync(join(root, 'drive-'))) // for the storage keys, as packaged boxes have them
   let sheetKey = ''
@@ -81,18 +86,20 @@ export async function setupTests({ bin, root, port, context, test, start, ended 
     const dir = join(root, 'fresh')
     const init = spawn(bin, ['init', '--data', dir, '--key-place', firstDrive], { stdio: 'ignore' })
     await new Promise((r) => init.once('exit', r))
-    const fresh = await start(['serve', '--data', dir, '--log', 'error', '--tls'], port)
+    const fresh = startBox(['serve', '--data', dir, '--log', 'error', '--tls'], port)
     try {
       const code = (await until('the setup code', () => /setup code: (\S+)/.exec(fresh.output())))[1]
       const p = await (await secure()).newPage()
       await p.goto(`http://127.0.0.1:${port}/`) // as people type it
       assert(p.url() === `https://127.0.0.1:${port}/setup`, 'a new box shows ' + p.url())
+      await p.getByLabel('设置码').waitFor()
+      await proveWatched(p)
       const next = () => p.getByRole('button', { name: '下一步' }).click()
       await p.getByLabel('设置码').fill(code)
       await next()
       await p.getByLabel('单位代码').fill('330681109')
       await p.getByLabel('单位名称').fill('枫桥镇')
-      await p.waitForTimeout(1500) // the box's clock goes on while people type
+      await timePasses(1500) // the box's clock goes on while people type
       await p.keyboard.press('Enter')
       await p.getByText('本机时间', { exact: true }).waitFor()
       await until('on one machine the two clocks say the same', async () => { // each is drawn once a second
@@ -144,7 +151,9 @@ export async function setupTests({ bin, root, port, context, test, start, ended 
       recoveryCodes = (await enrol(admin, 'first-admin')).codes // The wizard proposed a second factor.
       assert((await admin.context().cookies()).some((c) => c.name === '__Host-fq_session'), 'the session\'s cookie has no prefix')
       const line = (title) => admin.locator('.first-day li', { hasText: title })
-      await line('节假日').getByRole('img', { name: '已完成' }).waitFor()
+      const { items: years } = await admin.evaluate(() => fetch('/api/v1/calendar').then((r) => r.json()))
+      assert([2025, 2026, 2027].every((shipped) => years.some(({ year }) => year === shipped)), 'a new box lacks holidays that ship')
+      await line('节假日').getByRole('img', { name: years.some(({ year }) => year === thisYear()) ? '已完成' : '未完成' }).waitFor()
       await line('每夜备份').getByRole('img', { name: '未完成' }).waitFor()
       await line('排班').getByRole('link', { name: '怎样办理' }).waitFor()
       await look(admin, 'first-day')
@@ -181,8 +190,7 @@ export async function setupTests({ bin, root, port, context, test, start, ended 
       assert(broke.length === 0, 'the line of an open console broke: ' + broke)
       await open.close()
     } finally {
-      fresh.child.kill('SIGTERM')
-      await ended(fresh)
+      await fresh.stop()
     }
   })
 
@@ -190,7 +198,7 @@ export async function setupTests({ bin, root, port, context, test, start, ended 
     const dir = join(root, 'restored')
     rmSync(firstDrive, { recursive: true })
     execFileSync(bin, ['init', '--data', dir, '--key-place', secondDrive])
-    const box = await start(['serve', '--data', dir, '--log', 'error', '--tls'], port)
+    const box = startBox(['serve', '--data', dir, '--log', 'error', '--tls'], port)
     const browser = await secure()
     try {
       const archive = join(root, readdirSync(root).find((name) => name.endsWith('.fqb')))
@@ -199,8 +207,7 @@ export async function setupTests({ bin, root, port, context, test, start, ended 
       await keyInHealth(p, secondDrive, () => execFileSync(bin, ['key', 'move', 'inside', '--data', dir]))
     } finally {
       await browser.close()
-      box.child.kill('SIGTERM')
-      await ended(box)
+      await box.stop()
     }
   })
 
@@ -216,7 +223,7 @@ export async function setupTests({ bin, root, port, context, test, start, ended 
     try {
       for (const [i, dir] of [countyDir, townDir].entries()) {
         tool(dir, 'init')
-        boxes.push(await start(['serve', '--data', dir, '--log', 'error'], port + 1 + i))
+        boxes.push(startBox(['serve', '--data', dir, '--log', 'error'], port + 1 + i))
         await until('the box runs', () => boxes[i].output().includes('setup code'))
       }
       tool(countyDir, 'import', 'divisions', list)
@@ -251,8 +258,7 @@ export async function setupTests({ bin, root, port, context, test, start, ended 
       await look(p, 'joined')
       await p.context().close()
     } finally {
-      for (const box of boxes) box.child.kill('SIGTERM')
-      await Promise.all(boxes.map(ended))
+      await Promise.all(boxes.map((box) => box.stop()))
     }
   })
 }

@@ -1,4 +1,5 @@
 // A 12345 ticket from the hotline's table to the answer that goes back, without leaving the list.
+import { today } from './clock.mjs'
 import { effort } from './effort.mjs'
 import { assert, person, until } from './kit.mjs'
 import { picture } from './picture.mjs'
@@ -34,7 +35,7 @@ export default async function ({ url, context, signIn, test }) {
     await view.click()
     await desk.getByText('请系统管理员先接入 12345 热线').waitFor()
     const [admin, leader] = [await person(url, 'sysadmin'), await person(url, 'leader')]
-    const until = new Date(Date.now() + 30 * 86_400_000).toISOString().slice(0, 10)
+    const until = today(30)
     await admin('POST', '/systems', { name: '12345 热线', may: ['tickets'], source: 'hotline', sends: 'answers', pace: 600, until })
     await desk.reload()
     await desk.getByText('领导同意后才能回传答复').waitFor()

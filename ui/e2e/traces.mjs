@@ -4,7 +4,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { launchIn } from './browsers.mjs'
+import { contextIn } from './contexts.mjs'
 import { assert, choose, until } from './kit.mjs'
 
 const name = '司徒静姝'
@@ -14,9 +14,9 @@ const subject = `${name}被丈夫殴打`
 const draft = '独孤静云扬言今晚动手'
 const personal = [name, idCard, phone, '独孤静云']
 
-export async function traceTests({ url, signIn, test }) {
+export default async function ({ url, signIn, test }) {
   const profile = mkdtempSync(join(tmpdir(), 'fengqiao-traces-'))
-  const pc = await launchIn(profile)
+  const pc = await contextIn(profile)
   const told = () =>
     Promise.all(
       pc

@@ -1,15 +1,13 @@
 // The wall as it hangs: a display of its own right, nobody signed in.
 import axe from 'axe-core'
-import { person } from './kit.mjs'
+import { assert, person, timePasses, until } from './kit.mjs'
 import { groundTests } from './ground.mjs'
 import { roomTests } from './room.mjs'
 
 const township = '330681109'
 const village = '330681109290' // 枫源村
 
-/** wallTests walks the wall of a running demo. box has stop, kill, freeze
- *  and start; context and test are the runner's own. */
-export async function wallTests({ url, password, context, test, assert, until, box }) {
+export default async function ({ url, password, context, test, box }) {
   const duty = await person(url, 'duty')
   const admin = await person(url, 'sysadmin')
   const wall = await (await context({ viewport: { width: 1920, height: 1080 } })).newPage()
@@ -53,7 +51,7 @@ export async function wallTests({ url, password, context, test, assert, until, b
     await scaled.context().close()
   })
 
-  await roomTests({ url, password, context, test, assert, until })
+  await roomTests({ url, password, context, test })
   await groundTests({ url, context, test })
 
   await test('layouts are a document: a wrong one is refused with a sentence, a right one shows at once', async () => {
@@ -187,14 +185,15 @@ export async function wallTests({ url, password, context, test, assert, until, b
   await test('a wall on which nothing happens stands still but for its clock', async () => {
     await acknowledge()
     await until('the wall is calm', async () => !(await wall.locator('.alarm').count()))
-    if (await wall.locator('.sweep').count()) await wall.emulateMedia({ reducedMotion: 'reduce' }) // at three in the morning
+    await wall.emulateMedia({ reducedMotion: 'no-preference' }) // Reduced motion would hide what moves.
     const look = () => wall.screenshot({ mask: [wall.locator('.clock')] })
     await until('the same picture three seconds later', async () => {
       const before = await look()
-      await wall.waitForTimeout(3000)
+      await timePasses(3000)
       return before.equals(await look())
     })
     assert(!(await wall.evaluate(() => document.getAnimations().length)), 'something moves')
+    await wall.emulateMedia({ reducedMotion: 'reduce' })
   })
 
   await test('an emergency rings until the console acknowledges it', async () => {
@@ -286,9 +285,10 @@ export async function wallTests({ url, password, context, test, assert, until, b
     await page.addInitScript(() => { delete window.SharedWorker }) // a line of its own, under this clock too
     await page.goto(`${url}/wall`)
     await page.waitForSelector('.figures')
-    const clock = (await page.locator('.hands').getAttribute('datetime')).split(':').reduce((sum, n) => sum * 60 + Number(n), 0)
-    const now = Math.floor(Date.now() / 1000 + 8 * 3600) % 86_400
-    assert((now - clock + 86_400) % 86_400 < 5, `the wall says ${clock}, it is ${now}`)
+    await until('the wall shows the time of the box', async () => {
+      const clock = (await page.locator('.hands').getAttribute('datetime')).split(':').reduce((sum, n) => sum * 60 + Number(n), 0)
+      return (Math.floor(Date.now() / 1000 + 8 * 3600) - clock + 86_400) % 86_400 < 5
+    })
     box.freeze(true)
     try {
       await page.clock.runFor(35_000)

@@ -1,14 +1,15 @@
 // A flood, from the official warning to the last household.
 import { accessible } from './accessible.mjs'
+import { today } from './clock.mjs'
 import { assert, offered, until } from './kit.mjs'
 import { kept } from './line.mjs'
-import { gateway, phone, staff, today } from './outsiders.mjs'
+import { gateway, phone, staff } from './outsiders.mjs'
 import { look, picture } from './picture.mjs'
 
 const button = (p, name) => p.getByRole('button', { name, exact: true })
 const warning = `<?xml version="1.0" encoding="UTF-8"?>
 <alert xmlns="urn:oasis:names:tc:emergency:cap:1.2">
-  <identifier>demo-1</identifier><sender>weather.example</sender><sent>${today()}T08:00:00+08:00</sent>
+  <identifier>demo-1</identifier><sender>weather.example</sender><sent>${new Date().toISOString().slice(0, 19)}-00:00</sent>
   <status>Actual</status><msgType>Alert</msgType><scope>Public</scope>
   <info>
     <language>zh-CN</language><category>Met</category><event>暴雨</event><urgency>Immediate</urgency><severity>Severe</severity>

@@ -1,6 +1,7 @@
 // Somebody outside says what is wrong, on an old phone and without scripts; the desk
 // has it at once, and the answer goes back without being typed twice.
 import { act, assert, person, until } from './kit.mjs'
+import { formIsOldEnough, readReceipt } from './outsiders.mjs'
 
 const phone = { viewport: { width: 390, height: 844 }, javaScriptEnabled: false }
 const picture = {
@@ -13,15 +14,7 @@ const picture = {
   ),
 }
 
-/** asks opens a receipt at the window. */
-async function asks(page, window, number, words) {
-  await page.goto(`${window}/receipt`)
-  await page.getByLabel('12 位编号').fill(number)
-  await page.getByLabel('四个词').fill(words)
-  await page.getByRole('button', { name: '查看' }).click()
-}
-
-export async function windowTests({ url, window, context, signIn, test }) {
+export default async function ({ url, window, context, signIn, test }) {
   await test('a citizen reports without an account, the desk has it, and the answer goes back', async () => {
     const sysadmin = await person(url, 'sysadmin')
     await until('the window is connected', async () => (await sysadmin('GET', '/window')).body.heard > 0)
@@ -32,7 +25,7 @@ export async function windowTests({ url, window, context, signIn, test }) {
     await citizen.getByLabel('什么事').fill('老桥的栏杆断了，小孩从那里上学。')
     await citizen.getByLabel('照片').setInputFiles(picture)
     await citizen.getByLabel('在哪个村').selectOption({ index: 1 })
-    await citizen.waitForTimeout(2100) // nobody types faster
+    await formIsOldEnough(citizen)
     await citizen.getByRole('button', { name: '提交' }).click()
     await citizen.getByText('四个词', { exact: true }).waitFor()
     const [number, words] = await Promise.all(['.number', '.words'].map((c) => citizen.locator(c).innerText()))
@@ -50,16 +43,10 @@ export async function windowTests({ url, window, context, signIn, test }) {
     const answered = await officer('POST', `/records/${row.id}/steps/reply`, { note: '今天下午去修，先拉了警戒线。' })
     assert(answered.status === 200, `answering: ${answered.status} ${JSON.stringify(answered.body)}`)
 
-    await until('the citizen reads the answer', async () => {
-      await citizen.goto(`${window}/receipt`)
-      await citizen.getByLabel('12 位编号').fill(number)
-      await citizen.getByLabel('四个词').fill(words.replaceAll(' ', ''))
-      await citizen.getByRole('button', { name: '查看' }).click()
-      return citizen.getByText('今天下午去修').isVisible()
-    })
+    await readReceipt(citizen, window, { number, words: words.replaceAll(' ', '') }, '今天下午去修')
     await citizen.getByText('补充情况或照片').click()
     await citizen.getByLabel('补充', { exact: true }).fill('西头也松了')
-    await citizen.waitForTimeout(2100)
+    await formIsOldEnough(citizen)
     await citizen.getByRole('button', { name: '提交补充' }).click()
     await duty.getByText('西头也松了').first().waitFor()
   })
@@ -85,13 +72,8 @@ export async function windowTests({ url, window, context, signIn, test }) {
     const card = duty.locator('section', { hasText: '四个词' })
     const [number, words] = await Promise.all([0, 1].map((i) => card.locator('dd').nth(i).innerText()))
     const citizen = await (await context(phone)).newPage()
-    await until('the citizen finds the matter', async () => {
-      await citizen.goto(`${window}/receipt`)
-      await citizen.getByLabel('12 位编号').fill(number)
-      await citizen.getByLabel('四个词').fill(words)
-      await citizen.getByRole('button', { name: '查看' }).click()
-      return citizen.getByRole('heading', { name: title }).isVisible()
-    })
+    await readReceipt(citizen, window, { number, words }, title)
+    await citizen.getByRole('heading', { name: title }).waitFor()
   })
 
   await test('the codes of the villages lead to the form with the village chosen', async () => {
@@ -111,7 +93,7 @@ export async function windowTests({ url, window, context, signIn, test }) {
     await citizen.goto(window)
     await citizen.getByRole('link', { name: /文化礼堂晚上开放到几点/ }).click()
     await citizen.getByLabel('您的意见').fill('九点就关，老人要睡觉')
-    await citizen.waitForTimeout(2100)
+    await formIsOldEnough(citizen)
     await citizen.getByRole('button', { name: '提交意见' }).click()
     await citizen.getByRole('heading', { name: '意见已收到' }).waitFor()
     const notices = (await officer('GET', '/records?kind=notice&queue=all&limit=50')).body.items
@@ -135,7 +117,8 @@ export async function windowTests({ url, window, context, signIn, test }) {
       return citizen.getByRole('link', { name: /正在换路灯/ }).isVisible()
     })
     await citizen.getByRole('link', { name: /正在换路灯/ }).click()
-    await citizen.waitForTimeout(2100)
+    await citizen.getByRole('button', { name: '我也一样，一起跟进' }).waitFor()
+    await formIsOldEnough(citizen)
     await citizen.getByRole('button', { name: '我也一样，一起跟进' }).click()
     await citizen.getByText('四个词', { exact: true }).waitFor()
     const joined = async () => (await officer('GET', `/records/${row.id}`)).body.children?.length === 1
@@ -154,21 +137,18 @@ export async function windowTests({ url, window, context, signIn, test }) {
     assert(made.status === 201, `drafting: ${made.status} ${JSON.stringify(made.body)}`)
     await leader('POST', `/records/${made.body.id}/steps/issue`, {})
     const boss = await (await context(phone)).newPage()
-    await until('the enterprise reads it', async () => {
-      await asks(boss, window, number, words)
-      return boss.getByText('年底停工前检查电路').isVisible()
-    })
-    await boss.waitForTimeout(2100)
+    await readReceipt(boss, window, { number, words }, fields.title)
+    await formIsOldEnough(boss)
     await boss.getByRole('button', { name: '已阅知' }).first().click()
     await boss.getByText('✓ 已阅知').first().waitFor()
     await duty.goto(`${url}/app/r/${made.body.id}`)
     await duty.locator('article .tabbar').getByRole('button', { name: '办理经过' }).click()
     await duty.getByText(/已阅知/).first().waitFor()
 
-    await asks(boss, window, number, words)
+    await readReceipt(boss, window, { number, words }, '企业安全月查')
     const check = boss.locator('form', { hasText: '企业安全月查' })
     for (const [i, question] of (await check.locator('fieldset').all()).entries()) await question.getByLabel(i ? '是' : '否').check()
-    await boss.waitForTimeout(2100)
+    await formIsOldEnough(boss)
     if (process.env.PICTURES) await boss.screenshot({ path: `${process.env.PICTURES}/self-check.png`, fullPage: true })
     await check.getByRole('button', { name: '提交自查' }).click()
     await boss.getByText('已自查').waitFor()
