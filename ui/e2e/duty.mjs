@@ -12,9 +12,9 @@ async function take(p) {
   await p.locator('.handover .others').click()
   await sign.click()
 }
-/** onDuty gives who stands in the shift of now, and a colleague. */
+/** onDuty gives who is on duty, and a colleague. At a shift change that is the old shift, until it has handed over. */
 async function onDuty(url) {
-  const { shift } = (await (await person(url, 'duty'))('GET', '/duty')).body
+  const shift = (await (await person(url, 'duty'))('GET', '/duty/roster')).body.items.find((s) => s.state === 'on')
   return shift.staff.some((u) => u.name === '演示值班员') ? ['duty', 'duty2'] : ['duty2', 'duty']
 }
 
