@@ -155,8 +155,6 @@ func (s *search) late() bool {
 // read asks a snapshot of the index. After a panic Follow begins a new
 // index, after an error it checks the segments.
 func (x *Index) read(ctx context.Context, ask func(*search) error) (err error) {
-	limited, cancel := context.WithTimeout(ctx, maxTime)
-	defer cancel()
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	defer func() {
@@ -178,6 +176,9 @@ func (x *Index) read(ctx context.Context, ask func(*search) error) (err error) {
 		if err != nil {
 			return err
 		}
+		// The first query of a segment has just loaded its columns, which must not use up the time for searching.
+		limited, cancel := context.WithTimeout(ctx, maxTime)
+		defer cancel()
 		if err = ask(&search{ctx: limited, parts: parts}); err == nil {
 			scratches.Put(b) // A query that failed may have left scores in it.
 		}

@@ -74,7 +74,9 @@ const at = computed(() => ((moved.value % flat.value.length) + flat.value.length
 async function look(q: string) {
   try {
     const hits = await api.post('/search', { body: { q, limit: mostOfEach } })
-    if (q === words.value) found.value = hits.items.map((hit) => hit.row)
+    if (q !== words.value) return
+    found.value = hits.items.map((hit) => hit.row)
+    if (hits.partial) problem.value = t('find.partial')
   } catch (e) {
     if (q === words.value) problem.value = sentence(e)
   }

@@ -41,6 +41,7 @@ export const t = dictionary({
   'find.hint': { zh: '搜姓名、电话、编号，或要办的事', en: 'Name, telephone, number, or a task' },
   'find.pagesHint': { zh: '搜页面，或要办的事', en: 'A page or a task' },
   'find.all': { zh: '在全部事项中搜索“{words}”', en: 'Search all matters for “{words}”' },
+  'find.partial': { zh: '搜索超过时限，事项可能没有列全', en: 'Time ran out, so some matters may be missing.' },
   'find.pages': { zh: '页面和操作', en: 'Pages and tasks' },
   'find.export': { zh: '导出 Excel', en: 'Export to Excel' },
   'find.exportAlso': { zh: '打印清单 催办', en: 'print a list, urge' },
