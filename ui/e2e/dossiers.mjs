@@ -11,7 +11,7 @@ import { look } from './picture.mjs'
 
 const count = Number(process.env.DOSSIERS ?? 2)
 const firstSeed = 7 // It gives a folder of pages, and the next seed a PDF.
-const whileReading = 2 * patience * count // The reader runs at the lowest priority.
+const whileReading = 5 * patience * count // Reading is pure computation, so it slows down with every other busy process.
 
 /** Writes invented dossiers into a folder, and returns what each says. */
 function invent(folder) {

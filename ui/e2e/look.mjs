@@ -44,6 +44,8 @@ const dark = [
 ]
 
 export default async function ({ url, context, signIn, test }) {
+  const speaking = (lang) => ({ storageState: { cookies: [], origins: [{ origin: url, localStorage: [{ name: 'lang', value: lang }] }] } })
+
   await test('axe finds nothing on any page and dialog, in both themes', async () => {
     const found = []
     for (const [user, paths] of pages) {
@@ -111,8 +113,7 @@ export default async function ({ url, context, signIn, test }) {
   await test('the interface is whole in English', async () => {
     const left = []
     for (const [user, paths] of pages) {
-      const c = await context()
-      await c.addInitScript(() => localStorage.setItem('lang', 'en'))
+      const c = await context(speaking('en'))
       const p = await signIn(c, user, '/app')
       await p.waitForSelector('.page')
       for (const path of paths) {
@@ -127,8 +128,7 @@ export default async function ({ url, context, signIn, test }) {
 
   /** inTheField goes through the pages of a grid member's phone. */
   async function inTheField(lang, look) {
-    const c = await context({ bypassCSP: true, viewport: { width: 390, height: 844 } })
-    await c.addInitScript((lang) => localStorage.setItem('lang', lang), lang)
+    const c = await context({ bypassCSP: true, viewport: { width: 390, height: 844 }, ...speaking(lang) })
     const p = await signIn(c, 'grid', '/m')
     await p.waitForSelector('.camera')
     for (const [hash, part] of [...inField, ['#visit', '.question']]) {
