@@ -1,6 +1,7 @@
 // A phone shrinks a film by recording it in real time, so this walk runs alone.
 import { assert, person, until } from './kit.mjs'
 import { everyEvent, pocket, signInAt } from './line.mjs'
+import { webm } from './webm.mjs'
 
 export default async function ({ url, context, test }) {
   const member = await person(url, 'grid')
@@ -11,24 +12,13 @@ export default async function ({ url, context, test }) {
 
   await test('a film is made small on the phone, and plays', async () => {
     const words = '河水上涨'
-    const film = await phone.evaluate(async () => {
-      const canvas = Object.assign(document.createElement('canvas'), { width: 1280, height: 720 })
-      const pen = canvas.getContext('2d')
-      const drawing = setInterval(() => Object.assign(pen, { fillStyle: `hsl(${Date.now() % 360}, 60%, 50%)` })
-        .fillRect(0, 0, 1280, 720), 50)
-      const recorder = new MediaRecorder(canvas.captureStream())
-      recorder.start()
-      // The film's length counts from its first encoded frame, which a busy machine delivers late.
-      recorder.onstart = () => setTimeout(() => recorder.stop(), 5000)
-      const { data } = await new Promise((done) => { recorder.ondataavailable = done })
-      clearInterval(drawing)
-      return [...new Uint8Array(await data.arrayBuffer())]
-    })
+    // A film that ends before the phone's encoder has started goes as it is. On a busy machine that start takes over a second.
+    const film = await webm(phone, { width: 1280, height: 720, seconds: 10 })
     const filler = Buffer.concat([Buffer.from([0xec, 0x10, 0x4c, 0x4b, 0x40]), Buffer.alloc(5_000_000)]) // an element that players skip
     await phone.goto(`${url}/m`)
     await phone.getByRole('link', { name: '不拍照，直接上报' }).click()
     await phone.getByLabel('说一句').fill(words)
-    const buffer = Buffer.concat([Buffer.from(film), filler])
+    const buffer = Buffer.concat([film, filler])
     await phone.locator('input[multiple]').setInputFiles({ name: 'VID.webm', mimeType: 'video/webm', buffer })
     await phone.getByRole('button', { name: '发送', exact: true }).click()
     const made = await until('the film', async () => (await everyEvent(member, words)).get(words)?.find((r) => r.files.length))
