@@ -129,11 +129,11 @@ func (w *town) search(who string, q service.SearchQuery) api.SearchResult {
 		if err != nil {
 			w.t.Fatalf("%q by %s: %v", q.Text, who, err)
 		}
-		if out.IndexedTo >= out.Head {
+		if out.IndexedTo >= out.Head && !out.Partial {
 			return out
 		}
 		if time.Now().After(end) {
-			w.t.Fatalf("%q: the index stands at %d of %d", q.Text, out.IndexedTo, out.Head)
+			w.t.Fatalf("%q: the index stands at %d of %d; out of time: %t", q.Text, out.IndexedTo, out.Head, out.Partial)
 		}
 	}
 }

@@ -323,11 +323,11 @@ func TestProgramInATechniciansHand(t *testing.T) {
 	mustTool(t, "user", "reset-password", "--data", dir, "duty01")
 	mustTool(t, "user", "unlock", "--data", dir, "duty01")
 	stick := t.TempDir()
-	// The running box may give the overdue import its card just before or after the backup.
+	// The running box may give the overdue import its card just before or after the backup that is kept.
 	running := mustTool(t, "check", "--data", dir, "--deep")
 	mustTool(t, "backup", "create", "--data", dir, "--to", stick)
-	running += mustTool(t, "check", "--data", dir, "--deep")
 	expires(t, dir, stick)
+	running += mustTool(t, "check", "--data", dir, "--deep")
 	schedules(t, dir)
 	s.stop(syscall.SIGTERM)
 	first := exported(t, dir)
@@ -531,7 +531,10 @@ func TestProgramAsAService(t *testing.T) {
 			if err != nil {
 				return
 			}
-			said <- string(buf[:n])
+			// Pings that nobody reads must not fill the socket, because the box would then block on it.
+			if state := string(buf[:n]); state != "WATCHDOG=1" || len(said) < cap(said)/2 {
+				said <- state
+			}
 		}
 	}()
 	dir := filepath.Join(t.TempDir(), "box")

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/fixture"
@@ -30,24 +29,17 @@ func TestUpgradeBringsNewHolidays(t *testing.T) {
 	t.Parallel()
 	const own = `{"year":2027,"papers":[],"days":[{"name":"三月三","date":"2027-04-09","isOffDay":true}]}`
 	for name, c := range map[string]struct {
-		upgraded, imported, withdrawn bool
-		daysOff                       int
+		upgraded, imported bool
+		daysOff            int
 	}{
 		"founded without holidays": {},
 		"upgraded":                 {upgraded: true, daysOff: 29},
 		"imported by the office":   {upgraded: true, imported: true, daysOff: 1},
-		"withdrawn by the office":  {upgraded: true, imported: true, withdrawn: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b, ctx := newTestBox(t), t.Context()
 			if c.imported {
 				mustSucceed(t, b.ImportCalendar(ctx, b.Technician(), []byte(own)))
-			}
-			if c.withdrawn {
-				var id envelope.RecordID
-				copy(id[:], "calendar-2027")
-				_, err := b.Step(ctx, b.Technician(), id, "withdraw", "", Input{Note: "另行通知"})
-				mustSucceed(t, err)
 			}
 			if c.upgraded {
 				mustSucceed(t, b.ID.SetExtra(map[string]string{"holidays_until": ""}))

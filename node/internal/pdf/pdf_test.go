@@ -38,7 +38,7 @@ func TestWhatCannotBePrintedIsMarked(t *testing.T) {
 	t.Parallel()
 	fonts := systemFonts(t)
 	for text, want := range map[string]string{
-		"张𬱖、𠮷田，Müller·王": "张𬱖、𠮷田，Müller·王",
+		"张𬱖、𠙶田，Müller·王": "张𬱖、𠙶田，Müller·王",
 		"😀已经":            "[U+1F600]已经",
 		"甲ئەلى乙":         "甲[U+0626 U+06D5 U+0644 U+0649]乙",
 		"\ue863\x00":     "[U+E863 U+0000]", // What a private code means depends on the font of whoever typed it.
@@ -75,7 +75,7 @@ func ink(outline sfnt.Segments) *image.Alpha {
 // The subset is read by a parser that is not ours, and its glyphs are drawn beside those of the system's font.
 func TestSubsetKeepsEveryShape(t *testing.T) {
 	t.Parallel()
-	fonts, random, text := systemFonts(t), scale.Rand(t), "𠮷𬱖Og8％，〇"
+	fonts, random, text := systemFonts(t), scale.Rand(t), "𠙶𬱖Og8％，〇"
 	for range 200 {
 		text += string(rune(0x4E00 + random.Uint32()%0x51A5))
 	}

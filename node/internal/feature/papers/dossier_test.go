@@ -108,7 +108,7 @@ func stripedScan(pages int) []byte {
 func TestDossierKeepsRareCharactersAndScans(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
-	r := b.NewCase(map[string]any{"title": "张𬱖与𠮷田😀已经ئەلى纠纷"})
+	r := b.NewCase(map[string]any{"title": "张𬱖与𠙶田😀已经ئەلى纠纷"})
 	var photo bytes.Buffer
 	if err := jpeg.Encode(&photo, image.NewRGBA(image.Rect(0, 0, 300, 200)), nil); err != nil {
 		t.Fatal(err)
@@ -118,8 +118,8 @@ func TestDossierKeepsRareCharactersAndScans(t *testing.T) {
 	}
 	file := bound(b, r, "archival-scans")
 	expectText(t, file, "田[U+1F600]已经[U+0626U+06D5U+0644U+0649]纠纷", "Unicode编码", "损坏.tif另附", "-4-")
-	// Our reader skips characters outside the basic plane, so 𬱖 and 𠮷 are looked up in the ToUnicode map.
-	if !bytes.Contains(file, []byte("<E000> <D873DC56>")) || !bytes.Contains(file, []byte("<E001> <D842DFB7>")) {
+	// Our reader skips characters outside the basic plane, so 𬱖 and 𠙶 are looked up in the ToUnicode map.
+	if !bytes.Contains(file, []byte("<E000> <D873DC56>")) || !bytes.Contains(file, []byte("<E001> <D841DE76>")) {
 		t.Error("a rare character is not in the font")
 	}
 	if sheetsOf(file) != 2+3+1 || !bytes.Contains(file, []byte("<pdfaid:part>2")) {

@@ -73,7 +73,7 @@ func NoteShippedHolidays(b *Upkeep) error {
 	return b.ID.SetExtra(map[string]string{extraHolidaysUntil: strconv.Itoa(years[len(years)-1].Number())})
 }
 
-// addNewHolidays stores the years that an upgrade has brought. A year that the office imported or withdrew stays as it is.
+// addNewHolidays stores the years that an upgrade has brought. A year that the office imported stays as it is.
 // The county's box needs a quorum for that, and tries again until it has one.
 func (b *Upkeep) addNewHolidays(ctx context.Context) error {
 	years, err := b.shippedYears()
@@ -88,11 +88,7 @@ func (b *Upkeep) addNewHolidays(ctx context.Context) error {
 		if year.Number() <= until {
 			continue
 		}
-		_, err := b.Record(calendarID(year.Number()))
-		if errors.Is(err, errs.ErrNotFound) {
-			err = b.storeYear(ctx, b.BoxCaller(), year)
-		}
-		if err != nil && !errors.Is(err, errs.ErrNoQuorum) {
+		if err := b.storeYear(ctx, b.BoxCaller(), year); err != nil && !errors.Is(err, errs.ErrNoQuorum) {
 			return err
 		}
 	}
