@@ -3,7 +3,8 @@ import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { closure } from './budget.mjs'
 
-const inField = /\/Phone\w+\.vue$|\/(FieldMap|PhotoViewer|SummonsCards)\.vue$|\/shared\/locale\//
+const inField =
+  /\/Phone\w+\.vue$|\/(FieldMap|PhotoViewer|SummonsCards|ReceiptCard|NamesNote|ReachLine|UndoNotice)\.vue$|\/shared\/locale\//
 const source = (path) => readFileSync(new URL(path, import.meta.url), 'utf8')
 
 const hash = (text) => createHash('sha256').update(text).digest('hex').slice(0, 16)
