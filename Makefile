@@ -102,7 +102,7 @@ test-full: ## `test` and `check` at full sizes, with new seeds and the race dete
 	$(MAKE) test-dates
 
 # New Year's Eve, 03:00, a shift change, and a year whose holidays are unknown
-DATES ?= TODO
+DATES ?= 2026-12-31T23:40:00+08:00 2026-09-17T03:00:00+08:00 2026-09-16T17:00:00+08:00 2043-09-16T10:00:00+08:00
 
 test-dates: $(BIN)-testclock setup ## the Go and browser tests at each of DATES
 	for date in $(DATES); do $(AS_IF) $$date packaging/test/go.sh plain && (cd ui && AT=$$date npm run e2e) || exit 1; done

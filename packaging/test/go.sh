@@ -58,11 +58,13 @@ events=tmp/go-$part.json
 # An ordinary user's machine may lack something, such as room on its disk. Everywhere else an unlisted skip is a failure.
 strict=true
 [ "$part" != plain ] || [ -n "${CI:-}" ] || strict=false
+timeout=30m
+[ "${FENGQIAO_SIZE:-}" != full ] || timeout=60m
 
 # Many tests wait for elections and timers, so more of them run at once than there are cores. `make test` has run vet already.
 run() {
 	"$gotestsum" --format pkgname --format-hide-empty-pkg --hide-summary skipped --jsonfile "$events" -- \
-		-count=1 -vet=off -p 3 -parallel 4 -timeout 60m "$@"
+		-count=1 -vet=off -p 3 -parallel 4 -timeout "$timeout" "$@"
 	go run ./packaging/internal/skips -part "$part" -strict=$strict <"$events"
 }
 
