@@ -135,7 +135,7 @@ func Room(dir string, bytes int64) error {
 	if err := unix.Statfs(dir, &s); err != nil {
 		return fmt.Errorf("backup: %s: %w", dir, err)
 	}
-	if free := int64(s.Bavail) * s.Bsize; free < bytes {
+	if free := int64(s.Bavail) * int64(s.Bsize); free < bytes {
 		return &RoomError{Dir: dir, Need: bytes, Free: free}
 	}
 	return nil
