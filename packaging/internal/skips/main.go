@@ -17,6 +17,7 @@ import (
 // otherCommands are the tests that only another command or a parent process runs.
 var otherCommands = []string{
 	"node TestFaultLargeArchive",
+	"node TestI16OnlyVoterFromAnOlderImage",
 	"node TestMeasures",
 	"node/internal/deidentify TestMeasure",
 	"node/internal/onnx TestKernelsAreTheExpectedOnes",
@@ -28,7 +29,6 @@ var otherCommands = []string{
 var tooSlowForRace = []string{
 	"takes minutes with the race detector",
 	"an election takes up to half a minute",
-	"a township takes up to twenty seconds to see that nobody leads",
 	"too few histories",
 	"runs the graphs",
 	"starts processes",
