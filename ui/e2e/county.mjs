@@ -1,7 +1,7 @@
 // The demo county: a line is cut and healed by its buttons, both sides work
 // meanwhile, and what they did apart is decided by a person.
 import { startCounty } from './boxes.mjs'
-import { assert, until } from './kit.mjs'
+import { assert, intercept, until } from './kit.mjs'
 import { lineTests } from './night.mjs'
 import { proveWatched } from './planted.mjs'
 
@@ -177,7 +177,7 @@ export default async function ({ data, port, password, context, test }) {
 
   await test('200 boxes stand, and any column finds them', async () => {
     const admin = await person(county, 'sysadmin', '/app/admin/health')
-    await admin.route('**/api/v1/county', async (route) => {
+    await intercept(admin, '**/api/v1/county', async (route) => {
       const response = await route.fetch()
       const json = await response.json()
       const [pattern] = json.boxes.filter((b) => !b.self && b.vitals && b.standing === 'active')

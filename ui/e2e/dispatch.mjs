@@ -1,7 +1,7 @@
 // From the ringing telephone to the dispatch in one form, and steps with one click.
 import { accessible } from './accessible.mjs'
 import { effort } from './effort.mjs'
-import { assert, choose, person, until } from './kit.mjs'
+import { assert, choose, intercept, person, until } from './kit.mjs'
 import { look, picture } from './picture.mjs'
 
 const phone = '13905850777'
@@ -158,7 +158,7 @@ export default async function ({ url, context, signIn, test }) {
 
   await test('a dispatch whose answer is lost says so, and is repeated without doubling anything', async () => {
     await begin('断线时有人打架')
-    await duty.route('**/steps/dispatch', async (r) => { await r.fetch(); await r.abort() }, { times: 1 })
+    await intercept(duty, '**/steps/dispatch', async (r) => { await r.fetch(); await r.abort() }, { times: 1 })
     await police.waitFor()
     await duty.keyboard.press('Alt+1')
     await duty.getByText(/已登记 枫事.*但不确定是否已交给枫桥派出所/).waitFor()

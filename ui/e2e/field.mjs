@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { shiftDate } from './clock.mjs'
 import { contextIn } from './contexts.mjs'
-import { assert, person, settled, timePasses, until } from './kit.mjs'
+import { assert, intercept, person, settled, timePasses, until } from './kit.mjs'
 import { everyEvent, kept, lineTo, photo, pocket, signInAt } from './line.mjs'
 
 export default async function ({ url, context, signIn, test }) {
@@ -202,7 +202,7 @@ export default async function ({ url, context, signIn, test }) {
   await test('a report that the box does not take is put right in the whole form, and keeps its picture', async () => {
     const strange = (route) => route.request().method() === 'POST'
       ? route.continue({ postData: route.request().postData().replace('"scale"', '"size"') }) : route.continue()
-    await phone.route('**/api/v1/records', strange, { times: 1 }) // as if its kind had changed meanwhile
+    await intercept(phone, '**/api/v1/records', strange, { times: 1 }) // as if its kind had changed meanwhile
     await phone.locator('.camera input').setInputFiles(picture)
     await phone.getByLabel('说一句').fill('表单变了')
     await press('发送')
@@ -213,7 +213,7 @@ export default async function ({ url, context, signIn, test }) {
   })
 
   await test('of two people on one phone neither reads or sends what the other wrote', async () => {
-    await phone.route('**/api/v1/records', (route) => route.abort())
+    await intercept(phone, '**/api/v1/records', (route) => route.abort())
     await report('甲的上报')
     await press('退出')
     await phone.unrouteAll()

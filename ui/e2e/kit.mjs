@@ -28,6 +28,17 @@ export const settled = (p) => until('nothing is pending', () => p.evaluate(async
   return idle()
 }))
 
+/**
+ * Intercepts requests of a page that is already open, with the arguments of `page.route`. That call returns before a busy page
+ * has switched over, so a key or a click can overtake it. This one waits until a request of the page has been intercepted.
+ */
+export async function intercept(p, ...route) {
+  await p.route(...route)
+  await p.route('**/intercepted', (request) => request.fulfill({ body: 'yes' }))
+  await until('requests are intercepted', () => p.evaluate(async () => (await (await fetch('/intercepted')).text()) === 'yes'))
+  await p.unroute('**/intercepted')
+}
+
 /** unfold opens the optional part of a step's form if the control is in it. */
 const unfold = (control) => control.evaluate((e) => e.closest('details.rest')?.setAttribute('open', ''), null, { timeout: patience })
 

@@ -1,7 +1,7 @@
 // Every kind of page fails its test on an exception. The walks setup, county and browsers prove the same for their own pages.
 import { join } from 'node:path'
 import { contextIn } from './contexts.mjs'
-import { assert, settled } from './kit.mjs'
+import { assert, intercept, settled, until } from './kit.mjs'
 import { proveWatched } from './planted.mjs'
 
 export default async function ({ url, window, root, context, signIn, test }) {
@@ -9,9 +9,10 @@ export default async function ({ url, window, root, context, signIn, test }) {
 
   await test('a page names a request as pending until it is answered', async () => {
     await settled(page)
-    const held = new Promise((hold) => void page.route('**/api/v1/lists/matters', hold, { times: 1 }))
+    let request
+    await intercept(page, '**/api/v1/lists/matters', (held) => { request = held }, { times: 1 })
     await page.locator('nav a.place', { hasText: '事项' }).click()
-    const request = await held
+    await until('the list is asked for', () => request)
     assert((await page.evaluate('pendingWork()')).includes('post /lists/matters'), 'the request is not pending')
     await request.continue()
     await settled(page)
