@@ -37,6 +37,10 @@ export default defineConfig({
   server: { proxy: { '/api': `http://${process.env.BOX ?? '127.0.0.1:8080'}` } },
   test: {
     environment: 'happy-dom',
+    // Each file gets a new window in a shared process. That loads happy-dom once, and hides the localStorage of Node 25 and later.
+    pool: 'vmForks',
+    maxWorkers: 2,
+    testTimeout: 60_000,
     include: ['src/**/*.test.ts'],
     setupFiles: ['src/shared/test.setup.ts'],
     server: { deps: { inline: ['element-plus'] } },

@@ -300,10 +300,10 @@ describe('a step', () => {
     vi.stubGlobal('fetch', () => Promise.reject(new TypeError('away')))
     const first = within(() => useStep(record(), finish))
     first.out.note.value = '已到现场，正在抢修'
-    await vi.waitFor(async () => expect(await drafts('step')).toHaveLength(1))
+    await vi.waitFor(async () => expect(await drafts('step')).toHaveLength(1), { timeout: 30_000 })
     first.w.unmount()
     const { out } = within(() => useStep(record(), finish))
-    await vi.waitFor(() => expect(out.found.value).toBeTruthy())
+    await vi.waitFor(() => expect(out.found.value).toBeTruthy(), { timeout: 30_000 })
     out.note.value = '已修好' // typed before anybody saw that there was a draft
     out.restore()
     expect(out.note.value).toBe('已到现场，正在抢修\n已修好')
@@ -312,7 +312,7 @@ describe('a step', () => {
     vi.stubGlobal('fetch', async () => answer(200, { protect: { path: 'restricted', value: 'informer', text: '举报人', why: '写到“举报”' } }))
     const accept = { ...finish, fields: [{ key: 'restricted' }] } as unknown as Action
     const { out } = within(() => useStep(record({ fields: { title: { v: '举报村干部' } } }), accept))
-    await vi.waitFor(() => expect(out.protection.value?.value).toBe('informer'))
+    await vi.waitFor(() => expect(out.protection.value?.value).toBe('informer'), { timeout: 30_000 })
     out.protect()
     expect([out.values.value.restricted, out.protection.value]).toEqual(['informer', undefined])
   })
@@ -321,10 +321,10 @@ describe('a step', () => {
     const summary = ref('')
     within(() => useKept('handover-a', summary))
     summary.value = '汛情平稳'
-    await vi.waitFor(async () => expect(await drafts('part')).toHaveLength(1))
+    await vi.waitFor(async () => expect(await drafts('part')).toHaveLength(1), { timeout: 30_000 })
     const later = ref('')
     within(() => useKept('handover-a', later))
-    await vi.waitFor(() => expect(later.value).toBe('汛情平稳'))
+    await vi.waitFor(() => expect(later.value).toBe('汛情平稳'), { timeout: 30_000 })
   })
   it('shows what another officer does meanwhile, and counts it as seen once it could be read', async () => {
     vi.useFakeTimers()

@@ -1,3 +1,6 @@
 // Unit tests reach no network. What a test does not answer itself, also a
 // retry that outlives it, is a box that is away.
 globalThis.fetch = () => Promise.reject(new TypeError('unit tests have no network'))
+
+// The fake IndexedDB returns byte arrays of Node's own realm, which must pass `instanceof` in the window of a test.
+globalThis.Uint8Array = structuredClone(new Uint8Array()).constructor as Uint8ArrayConstructor
