@@ -464,11 +464,13 @@ func (p *Policy) absorbDefinition(r *domain.Record) error {
 		misread.Cause = err
 		return misread
 	}
-	hash := catalog.Hash(def)
-	if DefinitionID(hash) != r.ID {
+	shipped, ref, _ := p.Box.Embedded.Current(def.ID)
+	if shipped != def { // The release's own definitions were hashed when they were loaded.
+		ref = def.Ref(catalog.Hash(def))
+	}
+	if DefinitionID(ref.Hash) != r.ID {
 		return misread
 	}
-	ref := def.Ref(hash)
 	p.Definitions[ref] = def
 	if cur, ok := p.Current[def.ID]; !ok || cur.Version <= ref.Version {
 		p.Current[def.ID] = ref
