@@ -16,6 +16,9 @@ DEMO    ?= tmp/demo
 export CGO_ENABLED := 0
 export GOFLAGS     += -trimpath -tags=nomsgpack
 
+# Compilers, linters and Go tests finish sooner when they collect garbage less often. The demo and the benchmarks run without this.
+LESS_GC := GOGC=400 GOMEMLIMIT=1500MiB
+
 # packaging/fetch.sh puts the font of PDF files there if the machine has none.
 export XDG_DATA_DIRS := $(or $(XDG_DATA_DIRS),/usr/local/share:/usr/share):$(CURDIR)/tmp/share
 
@@ -40,7 +43,7 @@ PAGES      ?= 5173
 run: ## start a demo county of five boxes; a second one: make run BOX=127.0.1.1:8080 DEMO=tmp/second
 	@packaging/fetch.sh --optional weights font
 	@echo "Building. The first time, this takes several minutes."
-	@$(GO) build -ldflags '$(LDFLAGS)' -o $(BIN) ./cmd/fengqiao
+	@$(LESS_GC) $(GO) build -ldflags '$(LDFLAGS)' -o $(BIN) ./cmd/fengqiao
 	@$(BIN) demo-county --data $(DEMO) --listen $(BOX)
 
 dev: build ## a demo township, and its pages with hot reload at the address that Vite prints
@@ -73,14 +76,14 @@ font:
 	@packaging/fetch.sh font
 
 $(BIN): ui weights
-	$(GO) build -tags $(TAGS) -ldflags '$(LDFLAGS)' -o $@ ./cmd/fengqiao
+	$(LESS_GC) $(GO) build -tags $(TAGS) -ldflags '$(LDFLAGS)' -o $@ ./cmd/fengqiao
 
 # $(AS_IF) DATE COMMAND runs a command whose Go programs believe in that date.
 AS_IF := $(GO) run ./packaging/internal/at
 
 # the binary of the browser tests, whose clock they set
 $(BIN)-testclock: ui weights
-	$(AS_IF) +0d $(GO) build -tags $(TAGS) -ldflags '$(LDFLAGS)' -o $@ ./cmd/fengqiao
+	$(LESS_GC) $(AS_IF) +0d $(GO) build -tags $(TAGS) -ldflags '$(LDFLAGS)' -o $@ ./cmd/fengqiao
 
 # $(call parts,TARGETS) makes them in order, and then prints how long each took with what it had to build.
 parts = @mkdir -p tmp; for part in $(1); do \
@@ -105,7 +108,7 @@ test-full: ## `test` and `check` at full sizes, with new seeds and the race dete
 DATES ?= 2026-12-31T23:40:00+08:00 2026-09-17T03:00:00+08:00 2026-09-16T17:00:00+08:00 2043-09-16T10:00:00+08:00
 
 test-dates: $(BIN)-testclock setup ## the Go and browser tests at each of DATES
-	for date in $(DATES); do $(AS_IF) $$date packaging/test/go.sh plain && (cd ui && AT=$$date npm run e2e) || exit 1; done
+	for date in $(DATES); do $(LESS_GC) $(AS_IF) $$date packaging/test/go.sh plain && (cd ui && AT=$$date npm run e2e) || exit 1; done
 
 # whether this machine lets the tests mount a file system of their own
 CAN_CUT := [ "$$(id -u)" = 0 ] && (exec 3<>/dev/fuse) 2>/dev/null
@@ -121,13 +124,13 @@ tool      = $$($(GO) tool -C packaging/lint -n $(1))
 test-vet: weights ## format and vet of Go
 	@unformatted=$$(find $(FOLDERS) -name node_modules -prune -o -name '*.go' -exec "$$($(GO) env GOROOT)/bin/gofmt" -l {} +) && \
 		test -z "$$unformatted" || { echo "not formatted: $$unformatted" >&2; exit 1; }
-	$(GO) vet ./...
+	$(LESS_GC) $(GO) vet ./...
 
 test-ui: ui/node_modules/.installed ## the UI's types and unit tests
 	cd ui && npm run types && npm test
 
 test-go: weights font ## the Go tests that need neither root nor the git history
-	packaging/test/go.sh plain
+	$(LESS_GC) packaging/test/go.sh plain
 
 check-possible: has-node
 	@$(CAN_CUT) || { echo "make check needs root and /dev/fuse. make test does not." >&2; exit 1; }
@@ -140,9 +143,9 @@ setup: ## install the Debian packages that `check` needs
 check-lint: weights ui/node_modules/.installed ## the other linters, and vet for macOS; every Go module is tidy and compiles
 	for module in $(MODULES); do $(GO) -C $$module mod tidy -diff && $(GO) -C $$module list -export all >/dev/null || exit 1; done
 	$(GO) -C packaging/bench vet ./...
-	GOOS=darwin $(GO) vet ./...
+	$(LESS_GC) GOOS=darwin $(GO) vet ./...
 	$(call tool,staticcheck) ./...
-	$(GO) vet -vettool=$(call tool,go-errorlint) ./...
+	$(LESS_GC) $(GO) vet -vettool=$(call tool,go-errorlint) ./...
 	cd ui && npm run lint
 
 check-ui: ui ## two builds of the UI are equal
@@ -152,7 +155,7 @@ check-system: ui setup ## the Go tests that need root, system packages or the bu
 check-releases: ## today's code against the earlier releases
 check-race: font ## the race detector, on what packaging/test/go.sh selects
 check-system check-releases check-race: check-%: weights
-	packaging/test/go.sh $*
+	$(LESS_GC) packaging/test/go.sh $*
 
 check-e2e: $(BIN)-testclock setup ## browsers, end to end against real boxes
 	cd ui && npm run e2e

@@ -7,6 +7,6 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	passwords.NewHashes = passwords.ArgonCost{Time: 1, Memory: 8} // The tests of node/httpapi sign in at full cost.
+	passwords.NewHashes = passwords.ArgonCost{Time: 1, Memory: 8} // The tests of cmd/fengqiao sign in at full cost.
 	m.Run()
 }

@@ -23,6 +23,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/fixture"
+	"github.com/fengqiao/fengqiao/node/internal/passwords"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -101,6 +102,7 @@ var shared struct {
 }
 
 func TestMain(m *testing.M) {
+	passwords.NewHashes = passwords.ArgonCost{Time: 1, Memory: 8} // The tests of cmd/fengqiao sign in at full cost.
 	code := m.Run()
 	if shared.w != nil {
 		shared.w.server.CloseClientConnections()

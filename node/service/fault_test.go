@@ -88,7 +88,7 @@ func (all *acks) add(a ack) {
 var servers []func()
 
 func TestMain(m *testing.M) {
-	passwords.NewHashes = passwords.ArgonCost{Time: 1, Memory: 8} // node/httpapi signs in at full cost
+	passwords.NewHashes = passwords.ArgonCost{Time: 1, Memory: 8} // cmd/fengqiao signs in at full cost
 	for _, serve := range servers {
 		serve()
 	}

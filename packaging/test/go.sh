@@ -73,7 +73,7 @@ without_history=$(go list ./... | grep -v /packaging/released)
 
 case $part in
 plain)
-	run -skip "$system" $without_history
+	run -skip "$system" ./node ./node/service $without_history # The longest start first, so that neither runs alone at the end.
 	echo "The slowest Go tests:"
 	"$gotestsum" tool slowest --num 10 --jsonfile "$events"
 	;;
