@@ -12,7 +12,8 @@ package() {
 	if command -v npm; then
 		npm pack --loglevel=error --ignore-scripts --prefer-offline --fetch-retries=0 "$1" && mv ./*.tgz package.tgz || return
 	else
-		curl -fsSL --connect-timeout 15 -o package.tgz "${NPM_CONFIG_REGISTRY:?there is no npm}/$name/-/${name#*/}-${1##*@}.tgz" || return
+		local registry=${NPM_CONFIG_REGISTRY:?there is no npm}
+		curl -fsSL --connect-timeout 15 -o package.tgz "${registry%/}/$name/-/${name#*/}-${1##*@}.tgz" || return
 	fi
 	echo "$2  package.tgz" >sum
 	if command -v sha256sum; then sha256sum -c sum; else shasum -a 256 -c sum; fi
