@@ -46,8 +46,8 @@ var (
 	// a day. typedYear is what a person typed instead: 20241 for January 2024.
 	serialForm = regexp.MustCompile(`^\d{5}(\.\d+)?$`)
 	typedYear  = regexp.MustCompile(`^(19|20)\d{3}$`)
-	// unixForm covers September 2001 to May 2033, in seconds down to nanoseconds.
-	unixForm = regexp.MustCompile(`^(?:/Date\()?(1\d{9})(?:((?:\d{3}){1,3})|\.(\d{1,9}))?(?:(?:[+-]\d{4})?\)/)?$`)
+	// unixForm is a time from September 2001 on, in seconds down to nanoseconds.
+	unixForm = regexp.MustCompile(`^(?:/Date\()?([1-9]\d{9})(?:((?:\d{3}){1,3})|\.(\d{1,9}))?(?:(?:[+-]\d{4})?\)/)?$`)
 	// packedForm is a day with its time and no separators. It begins with the century, which Unix times of today do not.
 	packedForm = regexp.MustCompile(`^((?:19|20)\d{6})[ T_-]?(\d{2})(\d{2})(?:(\d{2})(?:\.?(\d{3}))?)?(Z|[+-]\d{2}:?\d{2})?$`)
 	// zoneForm is the zone behind a time. 9:00-11:00 is a period, so an offset to the west needs ISO's T or four bare digits.
@@ -68,7 +68,7 @@ func (t *Table) moment(s string, kind Kind, year int) (moment, string) {
 	}
 	if m := packedForm.FindStringSubmatch(s); m != nil {
 		s = m[1] + "T" + m[2] + ":" + m[3] + ":" + cmp.Or(m[4], "00") + "." + cmp.Or(m[5], "0") + m[6]
-	} else if m := unixForm.FindStringSubmatch(s); m != nil {
+	} else if m := unixForm.FindStringSubmatch(s); m != nil && isUnixTime(s, int64(number(m[1]))) {
 		return moment{t: time.Unix(int64(number(m[1])), 0).Add(milliseconds(m[2] + m[3])).In(local), clock: true}, ""
 	}
 	if at, ok := englishTime(s); ok {
@@ -83,6 +83,17 @@ func (t *Table) moment(s string, kind Kind, year int) (moment, string) {
 		m.t = m.t.Add(ahead)
 	}
 	return m, why
+}
+
+// isUnixTime tells a Unix time from a number of the same length. From May 2033 on it no longer begins with 1, and looks like
+// a ticket's number (2612250001) or a day with its hour (2034061512). It then counts only up to a year ahead, and if it is no such day.
+func isUnixTime(text string, seconds int64) bool {
+	if seconds < 2e9 {
+		return true
+	}
+	_, err := time.Parse("2006010215", text)
+	dayWithHour := err == nil && strings.HasPrefix(text, "20")
+	return !dayWithHour && seconds < time.Now().AddDate(1, 0, 0).Unix()
 }
 
 // cutZone removes the zone from a time, and says how far China is ahead of that zone.

@@ -2,6 +2,7 @@ package sheet
 
 import (
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
@@ -64,4 +65,24 @@ func TestATextOfSeveralLinesIsNoClock(t *testing.T) {
 	if _, is := ReadClock("9:30\n到 10:30"); is {
 		t.Error("it is read as a time of day")
 	}
+}
+
+func TestUnixTimesAreReadAfter2033(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		later := time.Date(2043, time.September, 16, 2, 0, 0, 0, time.UTC)
+		for _, now := range []time.Time{later.AddDate(-17, 0, 0), later} {
+			time.Sleep(time.Until(now))
+			for _, text := range []string{"2325981600", "2325981600000"} {
+				if got, ok := ReadTime(text); ok != now.Equal(later) || ok && !got.At.Equal(later) {
+					t.Errorf("in %d, %s is read as %v, %v", now.Year(), text, got.At, ok)
+				}
+			}
+			for _, text := range []string{"2612250001", "2034061512"} {
+				if got, ok := ReadTime(text); ok {
+					t.Errorf("in %d, %s is read as %v", now.Year(), text, got.At)
+				}
+			}
+		}
+	})
 }
