@@ -219,7 +219,7 @@ func TestCountyAgreedOperationsAreLinearizable(t *testing.T) {
 	}
 	var mu sync.Mutex
 	var history []porcupine.Operation
-	var term atomic.Uint64
+	var term, agreed atomic.Uint64
 	begun := time.Now()
 	ctx, stop := context.WithCancel(t.Context())
 	var work sync.WaitGroup
@@ -233,6 +233,7 @@ func TestCountyAgreedOperationsAreLinearizable(t *testing.T) {
 					op.Return = math.MaxInt64 // it may yet come
 				}
 				if out == moved && kept {
+					agreed.Add(1)
 					term.Store(max(to.term, term.Load()))
 				}
 				if kept {
@@ -246,17 +247,17 @@ func TestCountyAgreedOperationsAreLinearizable(t *testing.T) {
 			}
 		})
 	}
+	// A slow machine needs more rounds for a history that is worth checking.
+	const enough = 10
 	disturb(t, members, rounds, outage)
+	for agreed.Load() < enough && time.Since(begun) < 2*time.Minute {
+		disturb(t, members, rounds, outage)
+	}
 	stop()
 	work.Wait()
 	slices.SortFunc(history, func(a, b porcupine.Operation) int { return cmp.Compare(a.Call, b.Call) })
-	done := 0
-	for _, op := range history {
-		if op.Output == moved {
-			done++
-		}
-	}
-	if done < 10 {
+	done := agreed.Load()
+	if done < enough {
 		t.Fatalf("only %d of %d moves were agreed on", done, len(history))
 	}
 	if result := porcupine.CheckOperationsTimeout(seatModel, history, time.Minute); result != porcupine.Ok {
