@@ -16,7 +16,7 @@ DEMO    ?= tmp/demo
 export CGO_ENABLED := 0
 export GOFLAGS     += -trimpath -tags=nomsgpack
 
-# Compilers, linters and Go tests finish sooner when they collect garbage less often. The demo and the benchmarks run without this.
+# Compilers, linters and Go tests may use more memory, to collect garbage less often. The demo and the benchmarks run without this.
 LESS_GC := GOGC=400 GOMEMLIMIT=1500MiB
 
 # packaging/fetch.sh puts the font of PDF files there if the machine has none.
