@@ -53,6 +53,8 @@ var doors = map[string][]string{
 	"ui":                     {},
 	"ui/manual":              {"search/passages"},
 
+	"node/internal/indexing": {"node/service", "search"}, // It lies above the service, and so in no layer.
+
 	"node/api":             {},
 	"node/domain":          {"cluster/envelope"},
 	"node/domain/clock":    {},
@@ -119,6 +121,7 @@ var doors = map[string][]string{
 		"node/identity",
 		"node/internal/printing",
 		"node/internal/rollout",
+		"node/internal/indexing",
 		"node/internal/window",
 		"node/service",
 		"node/store",

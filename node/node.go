@@ -19,6 +19,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/certs"
 	"github.com/fengqiao/fengqiao/node/control"
 	"github.com/fengqiao/fengqiao/node/httpapi"
+	"github.com/fengqiao/fengqiao/node/internal/indexing"
 	"github.com/fengqiao/fengqiao/node/service"
 	"github.com/fengqiao/fengqiao/search"
 )
@@ -110,7 +111,7 @@ func New(o Options) (*Node, error) {
 	if err != nil {
 		return nil, errors.Join(err, box.Close())
 	}
-	box.Connect(finder{index})
+	indexing.Connect(box, index)
 	if err := box.RefuseTrial(); err != nil {
 		o.Dial = func(context.Context, string) (net.Conn, error) { return nil, err }
 	}
@@ -151,7 +152,7 @@ func New(o Options) (*Node, error) {
 	inside.County = n.county
 	n.work.Go(func() { serveDoor(ctx, l, inside, log) })
 	n.work.Go(func() { part.upgrades.Run(ctx) })
-	n.work.Go(func() { index.Follow(ctx, source{box}, log) })
+	n.work.Go(func() { index.Follow(ctx, indexing.Source(box), log) })
 	n.work.Go(func() { box.KeepNightly(ctx) })
 	n.work.Go(func() { part.compareClock(ctx) })
 	return n, nil

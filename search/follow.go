@@ -43,7 +43,7 @@ func (x *Index) Follow(ctx context.Context, src Source, log *slog.Logger) {
 	defer tick.Stop()
 	var scrubbed time.Time
 	for ctx.Err() == nil {
-		err := x.catchUp(ctx, src)
+		err := x.CatchUp(ctx, src)
 		if err == nil && (x.suspect.Swap(false) || time.Since(scrubbed) > scrubEvery) {
 			scrubbed = time.Now()
 			err = x.scrub(ctx)
@@ -90,8 +90,8 @@ func (x *Index) note(err error) {
 	}
 }
 
-// catchUp indexes everything up to the head of the source.
-func (x *Index) catchUp(ctx context.Context, src Source) error {
+// CatchUp indexes everything up to the head of the source. Nothing else may follow the source meanwhile.
+func (x *Index) CatchUp(ctx context.Context, src Source) error {
 	if x.damaged.Load() {
 		if err := x.reset(); err != nil {
 			return err

@@ -60,7 +60,7 @@ func TestIndexOnAFullDisk(t *testing.T) {
 	if s := x.Status(); s.LastError == "" || !s.Rebuilding {
 		t.Fatalf("it says nothing: %+v", s)
 	}
-	if err := x.catchUp(t.Context(), src); err == nil {
+	if err := x.CatchUp(t.Context(), src); err == nil {
 		t.Fatal("an index on a full disk")
 	}
 	free()
@@ -76,7 +76,7 @@ func TestIndexOnAFullDisk(t *testing.T) {
 			Document{ID: fmt.Sprintf("x%d", i), Texts: texts("", long+fmt.Sprint(i), ""), Scope: []string{everybody}},
 		)
 	}
-	if err := x.catchUp(t.Context(), src); err == nil {
+	if err := x.CatchUp(t.Context(), src); err == nil {
 		t.Fatal("it took documents on a full disk")
 	}
 	free()

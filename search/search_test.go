@@ -85,7 +85,7 @@ func filled(t testing.TB, docs []Document) (*Index, *list, string) {
 
 func follow(t failing, x *Index, src Source) {
 	t.Helper()
-	if err := x.catchUp(context.Background(), src); err != nil {
+	if err := x.CatchUp(context.Background(), src); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -634,7 +634,7 @@ func TestFailedBeginningIsRepeated(t *testing.T) {
 	defer closing(t, x)
 	x.dir = filepath.Join(dir, "index_meta.json", "no directory")
 	x.Rebuild()
-	if err := x.catchUp(t.Context(), src); err == nil {
+	if err := x.CatchUp(t.Context(), src); err == nil {
 		t.Fatal("an index inside a file")
 	}
 	if _, err := x.Find(t.Context(), Query{Scopes: allScopes(), Limit: 1}); err == nil {
@@ -663,7 +663,7 @@ func TestOpensWithoutRoom(t *testing.T) {
 		t.Errorf("found %v", hits.IDs)
 	}
 	src := &list{generation: "one", docs: samples}
-	if err := x.catchUp(t.Context(), src); err == nil {
+	if err := x.CatchUp(t.Context(), src); err == nil {
 		t.Fatal("an index inside a file")
 	}
 	if err := os.Remove(place); err != nil {

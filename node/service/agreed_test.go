@@ -26,7 +26,7 @@ func (l *countyLog) Agree(_ context.Context, command []byte) error {
 	if l.cut {
 		return errs.ErrNoQuorum
 	}
-	l.agree(command)
+	l.county.Agree(command)
 	l.everywhere()
 	return nil
 }
@@ -111,7 +111,7 @@ func TestDecisionWithoutEffectIsShown(t *testing.T) {
 	}
 	b.step("duty", r, "take_over", quoting(r))
 	c.live(b)
-	c.agree(late)
+	c.Agree(late)
 	c.everywhere()
 	r = c.same(r.ID, "accepted", other)
 	card := countyBox.decision("officer", r.ID)

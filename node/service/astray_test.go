@@ -213,7 +213,7 @@ func TestWordsUnderANewKey(t *testing.T) {
 	c.everywhere()
 	handed := a.step("duty", r, "offer", offerTo(other))
 	c.live(a)
-	c.apply(b, len(c.log))
+	c.apply(b, len(c.Batches))
 	b.step("duty", handed, "take_over", quoting(handed))
 	c.live(b)
 	countyBox.step("officer", r, "instruct", matter.Input{Note: "请当面核实"})

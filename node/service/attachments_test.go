@@ -240,8 +240,8 @@ func TestStandInKeepsASecondCopy(t *testing.T) {
 	r := a.step("duty", a.reportHere("县中心停机时的事"), "accept", matter.Input{})
 	f := a.attach("duty", r)
 	c.live(a)
-	c.apply(a, len(c.log))
-	c.apply(b, len(c.log))
+	c.apply(a, len(c.Batches))
+	c.apply(b, len(c.Batches))
 	c.comes("nobody stands in", func() bool { return b.HasFile(f) })
 	c.comes("its copy is not counted", func() bool { return a.file("duty", r, f).Copies == 2 })
 	if err := b.Tidy(context.Background(), f.Hash); err != nil || !b.HasFile(f) {

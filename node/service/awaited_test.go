@@ -88,7 +88,7 @@ func TestKilledWithANewKind(t *testing.T) {
 			t.Error("what was answered is not there:", err)
 		}
 	}
-	c.apply(killed, len(c.log))
+	c.apply(killed, len(c.Batches))
 	killed.check()
 	c.heal()
 	c.converged()
@@ -119,7 +119,7 @@ func TestLostStoreReadsTheCountysKinds(t *testing.T) {
 		a.close()
 	}
 	a.open()
-	c.apply(a, len(c.log))
+	c.apply(a, len(c.Batches))
 	if have := a.views()[r.ID]; have != want {
 		t.Errorf("%q\ninstead of\n%q", have, want)
 	}

@@ -54,7 +54,7 @@ func TestBadgeFollowsTheNewestWord(t *testing.T) {
 	c.live(a)
 	c.everywhere()
 	badge("county_log")
-	reach.set(func() { reach.applied = uint64(len(c.log)) })
+	reach.set(func() { reach.applied = uint64(len(c.Batches)) })
 	badge("applied")
 	if got := badgeOf(t, a, a.step("duty", r, "note", matter.Input{Note: "又有新情况"})); got != "saved" {
 		t.Errorf("with the next word: %s", got)
@@ -69,7 +69,7 @@ func TestAnOfferSaysWhetherItArrived(t *testing.T) {
 	reach := &testReach{boxes: 1}
 	a.ConnectReach(reach)
 	r := c.offered(a, other)
-	for _, applied := range []uint64{0, uint64(len(c.log))} {
+	for _, applied := range []uint64{0, uint64(len(c.Batches))} {
 		reach.set(func() { reach.applied = applied })
 		seen, err := a.View(a.people["duty"], r.ID)
 		if err != nil || seen.OfferedTo == "" || seen.Badge.Code != "offered" || seen.Badge.Arrived != (applied > 0) {

@@ -23,11 +23,11 @@ func BenchmarkCatchUp(b *testing.B) {
 		c.join(box)
 	}
 	c.heal()
-	from := len(c.log)
+	from := len(c.Batches)
 	work(other, matters)
 	c.gather(other)
 	ops := 0
-	for _, batch := range c.log[from:] {
+	for _, batch := range c.Batches[from:] {
 		ops += len(batch.Entries)
 	}
 	away.check()
@@ -89,7 +89,7 @@ func (c *county) gather(b *testBox) {
 
 // catchUp applies the rest of the log in the parts that an engine gives.
 func (c *county) catchUp(b *testBox) {
-	for at := b.County.Place.Load().Index.N; at < uint64(len(c.log)); at = b.County.Place.Load().Index.N {
+	for at := b.County.Place.Load().Index.N; at < uint64(len(c.Batches)); at = b.County.Place.Load().Index.N {
 		c.apply(b, 8)
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/custody"
 	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -17,95 +18,34 @@ import (
 	"github.com/fengqiao/fengqiao/packaging/test/scale"
 )
 
-// county is a model of the county's log: what boxes propose gets an index,
-// and every box applies it when it is told to.
+// county is a set of boxes that share a model of the county's log.
 type county struct {
-	lines   sync.RWMutex // held by a box that asks another for attachments
-	down    []*testBox   // that nobody reaches
-	t       testing.TB
-	cluster [16]byte
-	log     []envelope.Batch
-	acked   map[envelope.Hash]map[uint32]uint64
-	said    map[envelope.Hash]uint64 // of the new incarnation, before history comes in
-	boxes   []*testBox
+	*fixture.Log
+	lines sync.RWMutex // held by a box that asks another for attachments
+	down  []*testBox   // that nobody reaches
+	t     testing.TB
+	boxes []*testBox
 }
 
 func newCounty(t testing.TB) *county {
-	return &county{t: t, cluster: [16]byte{9}, acked: map[envelope.Hash]map[uint32]uint64{}, said: map[envelope.Hash]uint64{}}
+	return &county{Log: fixture.NewLog(t), t: t}
 }
 
-func (c *county) append(entries ...envelope.Entry) {
-	at := envelope.Index{Cluster: c.cluster, Generation: 1, N: uint64(len(c.log) + 1)}
-	for i := range entries {
-		entries[i].Index = at
-	}
-	c.log = append(c.log, envelope.Batch{Place: envelope.Place{Index: at, Term: 1}, Entries: entries,
-		Rows: []envelope.Row{{Key: []byte("last"), Value: fmt.Appendf(nil, "%d", at.N)}}})
-}
-
-// join federates a box and gives it the seat of its tenant.
 func (c *county) join(b *testBox) {
 	c.t.Helper()
-	ended, incarnation, err := b.Federate(context.Background(), c.cluster, 1)
-	if err != nil {
-		c.t.Fatal(err)
-	}
-	m := envelope.Member{PublicKey: b.ID.PublicKey(), Organisation: b.Organisation(), Server: "s"}
-	control := &envelope.Control{Kind: envelope.ControlJoin, Cluster: c.cluster, Generation: 1,
-		Join: &envelope.Join{Member: m, Seat: b.Organisation(), Term: 1, Incarnation: incarnation, Old: ended}}
-	if len(c.log) > 0 { // the tree above stands before anybody comes in
-		for first := c.boxes[0]; c.acked[first.ID.Origin()][first.ID.Federated()] < c.said[first.ID.Origin()]; {
-			c.propose(first, first.ID.Federated(), 50)
-		}
-	} else {
-		control = &envelope.Control{Kind: envelope.ControlFound, Cluster: c.cluster, Generation: 1,
-			Found: &envelope.Found{Member: m, Incarnation: incarnation, Old: ended}}
-	}
-	c.append(envelope.Entry{Control: control})
+	c.Join(c.members(), b.Custody)
 	c.boxes = append(c.boxes, b)
-	c.acked[b.ID.Origin()] = map[uint32]uint64{}
-	c.said[b.ID.Origin()] = b.Flow.Overlay.Answered()
-	for _, k := range b.SealKeys() {
-		c.control(envelope.Control{Kind: envelope.ControlSealKey, SealKey: &k})
-	}
 }
 
-// propose puts operations of one incarnation into the log, whole journal
-// groups until there are n.
+func (c *county) members() (all []*custody.Custody) {
+	for _, b := range c.boxes {
+		all = append(all, b.Custody)
+	}
+	return all
+}
+
 func (c *county) propose(b *testBox, incarnation uint32, n int) int {
-	c.t.Helper()
-	acked := c.acked[b.ID.Origin()]
-	if incarnation < b.ID.Federated() && acked[b.ID.Federated()] < c.said[b.ID.Origin()] {
-		return 0 // what history is judged by goes first
-	}
-	var entries []envelope.Entry
-	var frames [][]byte
-	b.Storage.Segments.Lock() // housekeeping moves segments
-	present, last := b.Said()
-	err := b.EachAnsweredUpTo(present, last, func(r envelope.Replayed) error {
-		if r.Head.Incarnation != incarnation || r.Head.Seq <= acked[incarnation] || len(entries) >= n {
-			return nil
-		}
-		for _, raw := range r.Ops {
-			op, err := envelope.Decode(raw)
-			if err != nil {
-				return err
-			}
-			entries = append(entries, envelope.Entry{Op: op, Bytes: raw, Author: op.Origin})
-		}
-		acked[incarnation] = r.Head.Seq
-		frames = append(frames, r.KeyFrames...)
-		return nil
-	})
-	b.Storage.Segments.Unlock()
-	if err != nil {
-		c.t.Fatal(err)
-	}
-	if len(entries) > 0 {
-		c.append(entries...)
-		c.log[len(c.log)-1].KeyFrames = frames
-	}
-	return len(entries)
+	return c.Propose(b.Custody, incarnation, n)
 }
 
 // live proposes all that a box said as a member.
@@ -115,15 +55,9 @@ func (c *county) live(b *testBox) {
 	}
 }
 
-// control puts a change of the county into the log.
-func (c *county) control(control envelope.Control) {
-	control.Cluster, control.Generation = c.cluster, 1
-	c.append(envelope.Entry{Control: &control})
-}
-
 // seat moves a custodian's seat.
 func (c *county) seat(custodian string, to *testBox, term uint64) {
-	c.control(
+	c.Control(
 		envelope.Control{Kind: envelope.ControlSeat, Seat: &envelope.Seating{Custodian: custodian, Origin: to.ID.Origin(), Term: term}},
 	)
 }
@@ -135,70 +69,31 @@ func (c *county) decide(b *testBox, who string, r *domain.Record, step string, i
 	if err != nil {
 		c.t.Fatal(err)
 	}
-	c.agree(command)
-}
-
-// agree gives a decision its place, as the order does.
-func (c *county) agree(command []byte) {
-	c.t.Helper()
-	cmd, err := envelope.DecodeCommand(command)
-	if err != nil {
-		c.t.Fatal(err)
-	}
-	at := envelope.Index{Cluster: c.cluster, Generation: 1, N: uint64(len(c.log) + 1)}
-	op, author, err := envelope.DecodeDecision(cmd.Decision.Op, at)
-	if err != nil {
-		c.t.Fatal(err)
-	}
-	c.append(envelope.Entry{Op: op, Bytes: cmd.Decision.Op, Author: author})
-	c.log[len(c.log)-1].KeyFrames = cmd.Decision.KeyFrames
+	c.Agree(command)
 }
 
 // everywhere applies the whole log on every box.
 func (c *county) everywhere() {
 	c.t.Helper()
 	for _, b := range c.boxes {
-		c.apply(b, len(c.log))
+		c.apply(b, len(c.Batches))
 	}
 }
 
-// apply brings a box at most n entries further.
-func (c *county) apply(b *testBox, n int) {
-	c.t.Helper()
-	from := b.County.Place.Load().Index.N
-	to := min(from+uint64(n), uint64(len(c.log)))
-	if from == to {
-		return
-	}
-	if _, err := b.Apply(context.Background(), c.log[from:to]); err != nil {
-		c.t.Fatal(err)
-	}
-}
+func (c *county) apply(b *testBox, n int) { c.Apply(b.Custody, n) }
 
-// heal proposes everything, live work first, and applies it everywhere.
-func (c *county) heal() {
-	c.t.Helper()
-	for _, old := range []bool{false, true} {
-		for _, b := range c.boxes {
-			for inc := b.ID.Incarnation(); inc > 0; inc-- {
-				for (inc < b.ID.Federated()) == old && c.propose(b, inc, 50) > 0 {
-				}
-			}
-		}
-	}
-	c.everywhere()
-}
+func (c *county) heal() { c.Exchange(c.members()) }
 
 // idle heals the county and runs the jobs of its boxes, until none has more to write.
 func (c *county) idle() {
 	c.t.Helper()
 	c.heal()
 	for range 20 {
-		before := len(c.log)
+		before := len(c.Batches)
 		for _, b := range c.boxes {
 			b.idle()
 		}
-		if c.heal(); len(c.log) == before {
+		if c.heal(); len(c.Batches) == before {
 			return
 		}
 	}
@@ -225,8 +120,8 @@ func (c *county) unsettled() (problems []string) {
 	var first []byte
 	for i, b := range c.boxes {
 		place, digest, err := b.Digest()
-		if err != nil || place.Index.N != uint64(len(c.log)) {
-			problems = append(problems, fmt.Sprintf("box %d at %d of %d: %v", i, place.Index.N, len(c.log), err))
+		if err != nil || place.Index.N != uint64(len(c.Batches)) {
+			problems = append(problems, fmt.Sprintf("box %d at %d of %d: %v", i, place.Index.N, len(c.Batches), err))
 		}
 		if i == 0 {
 			first = digest
@@ -264,7 +159,7 @@ func (c *county) unsettled() (problems []string) {
 func (c *county) difference(a, b *testBox) string {
 	var out string
 	seen := 0
-	for _, batch := range c.log {
+	for _, batch := range c.Batches {
 		for _, e := range batch.Entries {
 			if e.Op == nil {
 				continue
@@ -292,7 +187,7 @@ func (c *county) difference(a, b *testBox) string {
 
 func (c *county) verdicts(b *testBox) map[string]int {
 	out := map[string]int{}
-	for _, batch := range c.log {
+	for _, batch := range c.Batches {
 		for _, e := range batch.Entries {
 			if e.Op != nil {
 				v, _, _ := b.Store.Verdict(e.Op.ID())

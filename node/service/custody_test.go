@@ -522,12 +522,12 @@ func TestAfterTheDisabling(t *testing.T) {
 	c.live(a)
 	c.everywhere()
 	c.seat(township, countyBox, 2)
-	c.apply(countyBox, len(c.log))
+	c.apply(countyBox, len(c.Batches))
 	if _, err := countyBox.Disable(context.Background(), a.people["security"], a.people["duty"].User, false); err != nil {
 		t.Fatal(err)
 	}
 	c.live(countyBox)
-	c.apply(b, len(c.log))
+	c.apply(b, len(c.Batches))
 	b.close() // what it knows of the disabling survives
 	b.open()
 	said := lastAppended(a, a.step("duty", r, "note", matter.Input{Note: "还不知道"}))
@@ -569,7 +569,7 @@ func TestDisabledForCause(t *testing.T) {
 	c.live(a)
 	c.everywhere()
 	c.seat(township, countyBox, 2)
-	c.apply(countyBox, len(c.log))
+	c.apply(countyBox, len(c.Batches))
 	if _, err := countyBox.Disable(context.Background(), a.people["security"], a.people["duty"].User, true); err != nil {
 		t.Fatal(err)
 	}

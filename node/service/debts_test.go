@@ -31,7 +31,7 @@ func (c *county) hosts(b, guest *testBox, term uint64) {
 		c.t.Fatal(err)
 	}
 	b.open()
-	c.apply(b, len(c.log))
+	c.apply(b, len(c.Batches))
 }
 
 // reportFor reports a matter of another tenant, as its people do at the box
@@ -187,10 +187,10 @@ func TestOfferedRightAfterJoining(t *testing.T) {
 	r := a.step("duty", a.reportHere("入网当天移交"), "accept", matter.Input{})
 	c.join(countyBox)
 	c.join(a)
-	for i := range c.log { // the county's key comes later than everything else
-		if e := c.log[i].Entries; len(e) == 1 && e[0].Control != nil && e[0].Control.SealKey != nil &&
+	for i := range c.Batches { // the county's key comes later than everything else
+		if e := c.Batches[i].Entries; len(e) == 1 && e[0].Control != nil && e[0].Control.SealKey != nil &&
 			e[0].Control.SealKey.Organisation == "330681" {
-			c.log[i].Entries = nil
+			c.Batches[i].Entries = nil
 		}
 	}
 	c.everywhere()
@@ -203,7 +203,7 @@ func TestOfferedRightAfterJoining(t *testing.T) {
 		t.Fatalf("it can be read without a key: %q", title)
 	}
 	for _, k := range countyBox.SealKeys() {
-		c.control(envelope.Control{Kind: envelope.ControlSealKey, SealKey: &k})
+		c.Control(envelope.Control{Kind: envelope.ControlSealKey, SealKey: &k})
 	}
 	c.everywhere()
 	if err := a.Attend(context.Background()); err != nil { // as it does by itself soon

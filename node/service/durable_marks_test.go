@@ -60,7 +60,7 @@ func TestLaterDeliveryKeepsTheReading(t *testing.T) {
 	def, _ := a.Policy.Load().Definition(r.Definition)
 	mustSucceed(t, a.NoteShown(a.people["grid"], def, r, true))
 	c.seat(township, top, 2)
-	c.apply(top, len(c.log))
+	c.apply(top, len(c.Batches))
 	top.clock.advance(time.Hour)
 	mustSucceed(t, top.NoteShown(a.people["grid"], def, r, false))
 	c.heal()

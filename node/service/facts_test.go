@@ -126,7 +126,7 @@ func TestFactsConverge(t *testing.T) {
 	}
 
 	c.seat(township, top, 2)
-	c.apply(top, len(c.log))
+	c.apply(top, len(c.Batches))
 	mustSucceed(t, here.PutAll(ctx, township, []facts.Entry{{Key: "both", Value: "town"}, {Key: "same", Value: 1}}))
 	top.clock.advance(time.Hour)
 	mustSucceed(t, standIn.PutAll(ctx, township, []facts.Entry{{Key: "both", Value: "county"}, {Key: "same", Value: 1}}))

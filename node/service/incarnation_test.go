@@ -88,7 +88,7 @@ func TestI16RestoredBehindItsBack(t *testing.T) {
 	waiting = a.step("duty", waiting, "accept", matter.Input{})
 	a.close()
 	a.open()
-	c.acked[a.ID.Origin()][a.ID.Incarnation()] = 0
+	c.Acked[a.ID.Origin()][a.ID.Incarnation()] = 0
 	c.heal()
 	c.converged()
 	c.everybodyHas(before, forgotten, since, waiting)
@@ -203,7 +203,7 @@ func TestSayingAgainGoesOnAfterACrash(t *testing.T) {
 	if err := errors.Join(a.Settled(context.Background()), a.CheckOrder(context.Background())); err != nil {
 		t.Error("what was said again is taken for damage:", err)
 	}
-	c.apply(a, len(c.log))
+	c.apply(a, len(c.Batches))
 	c.heal()
 	c.converged()
 	c.everybodyHas(said...)
@@ -232,7 +232,7 @@ func TestWhatTwoLivesSayAgainCountsOnce(t *testing.T) {
 	c.converged()
 	c.everybodyHas(first, second)
 	again := 0
-	for _, e := range slices.Concat(entriesOf(c.log)...) {
+	for _, e := range slices.Concat(entriesOf(c.Batches)...) {
 		if e.Op == nil || e.Op.Again == nil {
 			continue
 		}

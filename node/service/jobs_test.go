@@ -165,7 +165,7 @@ func TestJobsWriteIsRefusedIfASeatMoved(t *testing.T) {
 	got := a.overtaken(false, func() {
 		sits = a.Sits(township)
 		c.seat(township, top, 2)
-		c.apply(a, len(c.log))
+		c.apply(a, len(c.Batches))
 	}, func(ctx context.Context) error {
 		if !sits {
 			return nil

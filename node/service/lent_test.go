@@ -25,7 +25,7 @@ func (c *county) attends(boxes ...*testBox) {
 		}
 		for _, k := range b.SealKeys() {
 			if said, _ := b.Policy.Load().Members.SealKey(k.Organisation); said.Version < k.Version {
-				c.control(envelope.Control{Kind: envelope.ControlSealKey, SealKey: &k})
+				c.Control(envelope.Control{Kind: envelope.ControlSealKey, SealKey: &k})
 			}
 		}
 	}
@@ -72,11 +72,11 @@ func TestSeatGoesHome(t *testing.T) {
 	if guests := countyBox.ID.Guests(); len(guests) > 0 {
 		t.Errorf("it keeps the keys of %v", guests)
 	}
-	before := len(c.log)
+	before := len(c.Batches)
 	noted := a.step("duty", kept, "note", matter.Input{Note: "回来以后的说明"})
 	written := a.reportHere("回来以后的")
 	c.live(a)
-	for _, batch := range c.log[before:] {
+	for _, batch := range c.Batches[before:] {
 		for _, raw := range batch.KeyFrames {
 			if f, err := envelope.DecodeKeyFrame(raw); err != nil || f.Reader == township && f.Version != 2 {
 				t.Errorf("sealed with version %d, %v", f.Version, err)
@@ -94,7 +94,7 @@ func TestSeatGoesHome(t *testing.T) {
 	}
 	countyBox.open()
 	a.restore(image) // it had the old keys alone
-	c.apply(a, len(c.log))
+	c.apply(a, len(c.Batches))
 	c.reborn(a, a.ID.Incarnation(), said+1)
 	c.heal()
 	if title := countyBox.titleAt(countyBox.people["duty"], old.ID); title != "出借之前" {

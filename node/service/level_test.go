@@ -163,7 +163,7 @@ func TestUnreadableKindStopsApplyingAlone(t *testing.T) {
 	c.live(top)
 	c.laterKind()
 	place := town.County.Place.Load().Index.N
-	if _, err := town.Apply(ctx, c.log[place:]); !errors.Is(err, envelope.ErrNewer) {
+	if _, err := town.Apply(ctx, c.Batches[place:]); !errors.Is(err, envelope.ErrNewer) {
 		t.Fatalf("a kind that cannot be read: %v", err)
 	}
 	for range 2 {
@@ -179,9 +179,9 @@ func TestUnreadableKindStopsApplyingAlone(t *testing.T) {
 // laterKind gives the newest kind in the log a key that no release here knows.
 func (c *county) laterKind() {
 	c.t.Helper()
-	for i := len(c.log) - 1; i >= 0; i-- {
-		for n := range c.log[i].Entries {
-			e := &c.log[i].Entries[n]
+	for i := len(c.Batches) - 1; i >= 0; i-- {
+		for n := range c.Batches[i].Entries {
+			e := &c.Batches[i].Entries[n]
 			if e.Op == nil || e.Op.Definition.ID != records.KindDefinition {
 				continue
 			}

@@ -61,7 +61,7 @@ func TestRepeatedAfterAnOlderDisk(t *testing.T) {
 			case "order":
 				c.live(a)
 				a.restore(image)
-				c.apply(a, len(c.log))
+				c.apply(a, len(c.Batches))
 				c.reborn(a, a.ID.Incarnation(), seq+1)
 			case "neighbour":
 				lost := *a
@@ -75,7 +75,7 @@ func TestRepeatedAfterAnOlderDisk(t *testing.T) {
 					t.Fatal(err)
 				}
 				a.open()
-				c.apply(a, len(c.log))
+				c.apply(a, len(c.Batches))
 			}
 			again, err := a.reportAs("report-1")
 			if err != nil || again.ID != first.ID {
@@ -151,7 +151,7 @@ func TestRepeatedInTheDark(t *testing.T) {
 			if err != nil || second.ID == first.ID {
 				t.Fatal(second, err)
 			}
-			c.apply(a, len(c.log))
+			c.apply(a, len(c.Batches))
 			c.reborn(a, a.ID.Incarnation(), seq+1)
 			c.idle()
 			if !a.rings(tells, second) {
@@ -220,9 +220,9 @@ func stepsRepeated(t *testing.T, more int) {
 	}
 	a.step("duty", a.step("duty", now, "note", matter.Input{Note: "只说过一次"}), "resolve",
 		matter.Input{Fields: map[string]any{"result": "已修好"}})
-	c.apply(a, len(c.log))
+	c.apply(a, len(c.Batches))
 	life := a.ID.Incarnation()
-	c.acked[a.ID.Origin()][life] = a.Flow.Overlay.Answered() // what does not follow on what the order has is not let in
+	c.Acked[a.ID.Origin()][life] = a.Flow.Overlay.Answered() // what does not follow on what the order has is not let in
 	c.reborn(a, life, seq+1)
 	c.heal()
 	c.converged()
@@ -354,7 +354,7 @@ func TestRecallWaitsForItsMatter(t *testing.T) {
 		answer <- err
 	}()
 	c.live(a)
-	c.apply(countyBox, len(c.log))
+	c.apply(countyBox, len(c.Batches))
 	if err := <-answer; err != nil {
 		t.Error(err)
 	}
@@ -396,7 +396,7 @@ func TestDecisionWaitsForItsAuthor(t *testing.T) {
 	case <-time.After(200 * time.Millisecond):
 	}
 	c.live(countyBox)
-	c.apply(countyBox, len(c.log))
+	c.apply(countyBox, len(c.Batches))
 	close(log.proceed)
 	if err := <-answer; err != nil {
 		t.Error(err)
@@ -528,7 +528,7 @@ func (l *forgetful) Agree(ctx context.Context, command []byte) error {
 		l.everywhere()
 		return nil
 	}
-	l.agree(command)
+	l.county.Agree(command)
 	return errs.ErrUnknownOutcome
 }
 

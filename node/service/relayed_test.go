@@ -187,7 +187,7 @@ func TestOperationsRelayedWhileTheyAreOrderedDoNotStayPending(t *testing.T) {
 		a.reportHere("同时到达的事")
 		c.live(a)
 		var heard []*envelope.Range
-		for _, batch := range c.log[b.County.Place.Load().Index.N:] {
+		for _, batch := range c.Batches[b.County.Place.Load().Index.N:] {
 			for _, e := range batch.Entries {
 				if e.Op != nil && e.Op.Seq > from {
 					heard = append(heard, &envelope.Range{Ops: [][]byte{e.Bytes}})
@@ -196,7 +196,7 @@ func TestOperationsRelayedWhileTheyAreOrderedDoNotStayPending(t *testing.T) {
 		}
 		relayed := make(chan error, 1)
 		go func() {
-			for b.County.Place.Load().Index.N < uint64(len(c.log)) {
+			for b.County.Place.Load().Index.N < uint64(len(c.Batches)) {
 				runtime.Gosched()
 			}
 			var err error
@@ -205,7 +205,7 @@ func TestOperationsRelayedWhileTheyAreOrderedDoNotStayPending(t *testing.T) {
 			}
 			relayed <- err
 		}()
-		c.apply(b, len(c.log))
+		c.apply(b, len(c.Batches))
 		if err := <-relayed; err != nil {
 			t.Fatal(err)
 		}

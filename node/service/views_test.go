@@ -83,7 +83,7 @@ func TestI11OwnWordStaysVisible(t *testing.T) {
 			}
 		}
 	}()
-	for a.County.Place.Load().Index.N < uint64(len(c.log)) {
+	for a.County.Place.Load().Index.N < uint64(len(c.Batches)) {
 		c.apply(a, 1)
 	}
 	close(done)

@@ -49,30 +49,32 @@ var monday = time.Date(2026, 3, 2, 9, 0, 0, 0, records.Local)
 func New(t testing.TB) *Box {
 	t.Helper()
 	dir, people := fixture.Clone(t, "apptest", func(dir string) fixture.People {
-		original := found(t, dir, monday, fixture.Township())
+		original := Found(t, dir, monday, fixture.Township())
 		original.Stop()
 		return original.People
 	})
-	return open(t, dir, monday, people)
+	return Open(t, dir, monday, people)
 }
 
 // NewFrom sets up another box than the usual township. That is slower than New.
 func NewFrom(t testing.TB, now time.Time, spec fixture.Spec) *Box {
 	t.Helper()
-	return found(t, t.TempDir(), now, spec)
+	return Found(t, t.TempDir(), now, spec)
 }
 
-func found(t testing.TB, dir string, now time.Time, spec fixture.Spec) *Box {
+// Found sets up a box in a directory of the caller's choice.
+func Found(t testing.TB, dir string, now time.Time, spec fixture.Spec) *Box {
 	t.Helper()
 	if err := service.Init(dir); err != nil {
 		t.Fatal(err)
 	}
-	b := open(t, dir, now, nil)
+	b := Open(t, dir, now, nil)
 	b.People = fixture.Found(t, b.Box, spec)
 	return b
 }
 
-func open(t testing.TB, dir string, now time.Time, people fixture.People) *Box {
+// Open opens a box that was set up before.
+func Open(t testing.TB, dir string, now time.Time, people fixture.People) *Box {
 	t.Helper()
 	b := &Box{Dir: dir, Time: &Clock{}}
 	b.Time.millis.Store(now.UnixMilli())

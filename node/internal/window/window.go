@@ -28,6 +28,8 @@ type Options struct {
 
 	// ICP and PoliceFiling are the numbers under which the site is filed. They stand at the foot of every page.
 	ICP, PoliceFiling string
+
+	Now func() time.Time // nil: the system's clock
 }
 
 // Window is a running one.
@@ -54,6 +56,9 @@ func Serve(ctx context.Context, o Options) error {
 	defer s.close()
 	w := &Window{store: s, log: o.Log, came: newBell(), now: time.Now, filing: filing{o.ICP, o.PoliceFiling},
 		space: &diskspace.Watch{Dir: o.Dir, Marks: diskspace.UsualMarks}}
+	if o.Now != nil {
+		w.now = o.Now
+	}
 	if err := w.clean(); err != nil {
 		return err
 	}

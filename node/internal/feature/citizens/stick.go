@@ -139,7 +139,7 @@ func (b *Citizens) ToWindowStick() ([]byte, error) {
 	if err := b.app.Records.Refresh(); err != nil {
 		return nil, err
 	}
-	for list, since := range map[string]int64{"fw": time.Now().Add(-keptFor).UnixMilli(), "fs": 0} {
+	for list, since := range map[string]int64{"fw": b.now().Add(-keptFor).UnixMilli(), "fs": 0} {
 		err := b.app.Records.Each(records.KeyOf(list, tenant), since, math.MaxInt64, func(r *domain.Record) error {
 			if r.Erased {
 				out.Forget = append(out.Forget, r.ID.String())

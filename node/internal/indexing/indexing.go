@@ -1,12 +1,18 @@
-package node
+// Package indexing connects a box with its search index. Neither of them imports the other.
+package indexing
 
 import (
 	"context"
-	"errors"
 
 	"github.com/fengqiao/fengqiao/node/service"
 	"github.com/fengqiao/fengqiao/search"
 )
+
+// Source returns the changes of a box, for an index to follow.
+func Source(box *service.Box) search.Source { return source{box} }
+
+// Connect has a box answer searches from an index.
+func Connect(box *service.Box, index *search.Index) { box.Connect(finder{index}) }
 
 // source gives the index the box's changes in its own words.
 type source struct{ box *service.Box }
@@ -32,21 +38,6 @@ func folded(numbers []string) []string {
 		out[i] = search.FoldNumber(n)
 	}
 	return out
-}
-
-// Reindex builds the search index of a box that does not run again.
-func Reindex(ctx context.Context, dir string, progress func(percent int)) (err error) {
-	box, err := OpenBox(service.Options{Dir: dir, Offline: true})
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, box.Close()) }()
-	index, err := search.Open(box.IndexDir())
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, index.Close()) }()
-	return index.Refill(ctx, source{box}, progress)
 }
 
 // finder gives the service the index in the service's words.
