@@ -138,6 +138,8 @@ type Catalogue struct {
 	Roles   []Option            `json:"roles"`
 	Plans   []any               `json:"plans"` // proposals for emergencies
 	Posts   []Post              `json:"posts"` // that the plans name
+	// Asks are the inputs of steps that a client plans before a record offers them, by "effect/holder" or else by effect.
+	Asks map[string][]Ask `json:"asks,omitempty"`
 }
 
 // Post is a post that a plan names in words, and the units that answer to it;
@@ -382,6 +384,10 @@ type Action struct {
 	Likely   bool          `json:"likely,omitempty"` // it deserves a button beside the main one
 	// NoteTitle labels the note of a step that asks for something particular in it.
 	NoteTitle string `json:"note_title,omitempty"`
+	// Asks are the inputs of an allowed action beyond Inputs. One with the key of a field in Inputs replaces that field.
+	Asks []Ask `json:"asks,omitempty"`
+	// OwnForm is set where the step is taken through a route of its feature, and not through takeStep.
+	OwnForm bool `json:"own_form,omitempty"`
 }
 
 // ActionField is a field of the record that a step asks for.

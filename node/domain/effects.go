@@ -278,7 +278,7 @@ func ask(f *folding) *envelope.Verdict {
 		switch {
 		case f.r.Extended(clock) >= def.Extensions:
 			return verdict(envelope.Invalid, ReasonTooMany)
-		case !def.admits(input(f.op, InLimit)):
+		case !def.Admits(input(f.op, InLimit)):
 			return verdict(envelope.Invalid, ReasonTooLong)
 		}
 	}
@@ -289,9 +289,8 @@ func ask(f *folding) *envelope.Verdict {
 	return nil
 }
 
-// admits: where the kind bounds an extension, it is asked for in the same
-// unit and within the bound.
-func (c *Clock) admits(limit string) bool {
+// Admits reports whether an extension is within the kind's bound, and in the same unit.
+func (c *Clock) Admits(limit string) bool {
 	if c.Longest == "" {
 		return true
 	}
@@ -367,7 +366,7 @@ func extend(f *folding) *envelope.Verdict {
 	if !isLimit(limit) {
 		return verdict(envelope.Invalid, ReasonInput)
 	}
-	if def, ok := f.def.Clock(asked.Clock); !ok || !def.admits(limit) {
+	if def, ok := f.def.Clock(asked.Clock); !ok || !def.Admits(limit) {
 		return verdict(envelope.Invalid, ReasonTooLong)
 	}
 	f.r.Clocks = append(f.r.Clocks, ClockEvent{Clock: asked.Clock, Kind: ClockExtend, At: f.op.At, Limit: limit})

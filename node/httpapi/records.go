@@ -57,6 +57,15 @@ func recordRoutes(g *registry) {
 			}
 			return c.server.box.ViewAfter(c.caller, id)
 		})
+	add(g, Route{Method: get, Path: "/records/:id/steps/:step/choices/:input", ID: "listStepChoices", Permission: PermMatters, Status: 200,
+		Summary: "The valid values of an input that an action declares with lookup"},
+		func(c *call, _ none) (api.AskChoices, error) {
+			id, err := c.record()
+			if err != nil {
+				return api.AskChoices{}, err
+			}
+			return c.server.box.Viewer(c.caller).Choices(c.ctx(), id, c.Param("step"), c.Param("input"))
+		})
 	add(g, Route{Method: post, Path: "/records/:id/undo", ID: "undoStep", Permission: PermMatters, Status: 200,
 		Repeat:  RepeatHarmless,
 		Summary: "Take one's own newest step on a record back, within two minutes and before anybody built on it"},

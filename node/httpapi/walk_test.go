@@ -257,6 +257,9 @@ var aboutRecords = map[string]struct {
 	"POST /records/:id/steps/:step": {func(o *object) []string { return o.act }, func(c *client, o *object) (int, []byte) {
 		return c.do("POST", "/records/"+o.id+"/steps/"+o.step, map[string]any{"inputs": map[string]any{"no_such_input": 1}})
 	}},
+	"GET /records/:id/steps/:step/choices/:input": {func(o *object) []string { return o.act }, func(c *client, o *object) (int, []byte) {
+		return c.do("GET", "/records/"+o.id+"/steps/"+o.step+"/choices/to", nil)
+	}},
 	"POST /records/:id/calls": {func(o *object) []string { return o.attach }, func(c *client, o *object) (int, []byte) {
 		return c.do("POST", "/records/"+o.id+"/calls", map[string]any{"fields": map[string]any{}})
 	}},

@@ -55,7 +55,7 @@ func (c *county) unheard(countyBox, a *testBox, force bool) *domain.Record {
 	c.live(a)
 	c.everywhere()
 	if force {
-		c.decide(countyBox, "officer", r, "recall", matter.Input{Inputs: map[string]any{"to": "330681"}, Note: "县里办"})
+		c.decide(countyBox, "officer", r, "recall", matter.Input{Note: "县里办"}) // It goes to the county by default.
 	} else {
 		countyBox.step("duty", r, "take_over", quoting(r))
 		c.live(countyBox)

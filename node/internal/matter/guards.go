@@ -6,6 +6,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
@@ -30,22 +31,26 @@ func (t *Turn) guard(d *Draft, r *domain.Record) error {
 		return t.guardOrganisation(d, r)
 	case r == nil && d.Def.Family != domain.FamilyRegister:
 		t.unique(d, &wrong)
-	case d.Step.Effect == domain.Extend && redOn(r, t.clockOf(d)):
+	case d.Step.Effect == domain.Extend && RedOn(r, t.clockOf(d)):
 		// A red card voids a request for more time, as in the provincial
 		// system.
 		wrong.Add("clock", "red_card", "已亮红牌，延期申请失效", "A red card stands: the request for more time is void.")
-	case d.Step.Effect == domain.IssueCard && d.Open[domain.InColour] == nil && redOn(r, t.clockOf(d)):
+	case d.Step.Effect == domain.IssueCard && d.Open[domain.InColour] == nil && RedOn(r, t.clockOf(d)):
 		wrong.Add("colour", "red_card", "已亮红牌，不再亮牌", "A red card stands: no further card is issued.")
 	case d.Step.Effect == domain.LiftCard && t.fromAbove(d, r):
 		wrong.Add("colour", "card_from_above", "这块牌是上级亮的，由上级取消", "The county issued this card, and the county lifts it.")
 	default:
-		for _, a := range t.Box.Abilities {
-			if a.Guard != nil {
-				a.Guard(t, d, r, &wrong)
-			}
-		}
+		t.guardByFeatures(d, r, &wrong)
 	}
 	return wrong.OrNil()
+}
+
+func (t *Turn) guardByFeatures(d *Draft, r *domain.Record, wrong *errs.InputError) {
+	for _, a := range t.Box.Abilities {
+		if a.Guard != nil {
+			a.Guard(t, d, r, wrong)
+		}
+	}
 }
 
 // unique refuses a user name or code that was taken since it was checked.
@@ -67,26 +72,27 @@ func (t *Turn) clockOf(d *Draft) string {
 	return s
 }
 
-// fromAbove reports whether a card was issued by an organisation above the
-// matter's custodian for which the caller does not act.
 func (t *Turn) fromAbove(d *Draft, r *domain.Record) bool {
 	round, _ := d.Values.Open[domain.InRound].(int64)
 	card := slices.IndexFunc(r.Cards, func(c domain.Card) bool {
 		return c.Clock == t.clockOf(d) && c.Round == round && c.Colour == records.Text(d.Values.Open[domain.InColour])
 	})
-	if card < 0 {
-		return false
-	}
-	at := slices.IndexFunc(r.Appended, func(e domain.Entry) bool { return e.Op == r.Cards[card].Issued })
+	return card >= 0 && CardFromAbove(t.Policy(), d.Caller, r, r.Cards[card])
+}
+
+// CardFromAbove reports whether a card was issued by an organisation above the matter's custodian for which the caller does not act.
+func CardFromAbove(p *policy.Policy, c policy.Caller, r *domain.Record, card domain.Card) bool {
+	at := slices.IndexFunc(r.Appended, func(e domain.Entry) bool { return e.Op == card.Issued })
 	if at < 0 {
 		return false
 	}
 	issuer := r.Appended[at].Actor.Organisation
-	return issuer != r.Custodian && domain.Within(t.Policy(), r.Custodian, issuer) &&
-		!slices.ContainsFunc(d.Caller.Grants, func(g domain.Grant) bool { return g.Organisation == issuer })
+	return issuer != r.Custodian && domain.Within(p, r.Custodian, issuer) &&
+		!slices.ContainsFunc(c.Grants, func(g domain.Grant) bool { return g.Organisation == issuer })
 }
 
-func redOn(r *domain.Record, clock string) bool {
+// RedOn reports whether a red card stands on a clock.
+func RedOn(r *domain.Record, clock string) bool {
 	return slices.ContainsFunc(r.Cards, func(c domain.Card) bool { return c.Clock == clock && c.Colour == records.Red && !c.Lifted })
 }
 

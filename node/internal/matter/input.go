@@ -377,7 +377,7 @@ func (rd *Reader) input(step *domain.Step, name string, v any) {
 			return
 		}
 	}
-	if field, ok := records.ReservedInputs[path]; ok && (path != domain.InStart || slices.Contains(tellsWhen, step.Effect)) {
+	if field, ok := records.ReservedInputs[path]; ok && (path != domain.InStart || TellsWhen(step.Effect)) {
 		rd.declared(path, &field, v)
 		return
 	}
@@ -413,10 +413,11 @@ func (rd *Reader) declared(path string, f *domain.Field, v any) {
 	}
 }
 
-// tellsWhen are the effects of steps that may tell of something earlier: what a
-// person noted on paper and enters afterwards. Clocks that begin with the step
-// count from then.
-var tellsWhen = []domain.Effect{domain.Move, domain.Note, domain.AssistDone}
+// TellsWhen reports whether steps with an effect may tell of something earlier, such as what a person noted on paper.
+// Clocks that begin with the step count from then.
+func TellsWhen(e domain.Effect) bool {
+	return e == domain.Move || e == domain.Note || e == domain.AssistDone
+}
 
 func (rd *Reader) note(step *domain.Step, note string) {
 	title := domain.Text{ZH: "说明", EN: "Note"}

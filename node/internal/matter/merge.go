@@ -34,6 +34,13 @@ func (b *Matters) otherHalf(c policy.Caller, d *Draft, r *domain.Record) (*Draft
 		}
 		d.Values.Open[domain.InRecord] = id.String()
 		return b.half(c, id, domain.MergeFrom, map[string]any{domain.InRecord: d.Record.String(), domain.InClocks: r.BroughtClocks(d.Def)})
+	case domain.LinkTo: // It has no other half, but people name the other record by its number here too.
+		text := records.Text(d.Values.Open[domain.InRecord])
+		if _, notID := envelope.ParseRecordID(text); notID != nil && text != "" {
+			id, err := b.named(c, d)
+			d.Values.Open[domain.InRecord] = id.String()
+			return nil, err
+		}
 	case domain.UnmergeFrom:
 		if !r.Merged() {
 			return nil, nil // the fold says so
@@ -74,7 +81,7 @@ func (b *Matters) named(c policy.Caller, d *Draft) (envelope.RecordID, error) {
 	id, err := envelope.ParseRecordID(text)
 	if err != nil {
 		r, rerr := b.Record(d.Record)
-		if rerr != nil {
+		if rerr = errors.Join(rerr, b.Listed()); rerr != nil {
 			return id, rerr
 		}
 		for _, number := range append(fold.NumberSpellings(text), Beside(r.Number, text)) {

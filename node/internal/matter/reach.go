@@ -44,14 +44,17 @@ func Addressees(r *domain.Record) (out []addressee) {
 	return out
 }
 
+// staffTest is Policy.Staffed, or the same over an index where many offices are tried.
+type staffTest func(family domain.Family, target string, pass func(domain.Subject) bool) bool
+
 func anybodyAt(domain.Subject) bool { return true }
 
 // guardReach refuses to send a matter to people none of whom could read it, or
 // go on with it.
-func (t *Turn) guardReach(op *envelope.Operation, before, after *domain.Record) error {
+func (t *Turn) guardReach(by envelope.Actor, before, after *domain.Record, staffed staffTest) error {
 	p := t.Policy()
 	def, known := p.Definition(after.Definition)
-	if !known || before == nil || op.Actor.User.IsZero() || domain.Accuses(def, after) || after.Erased ||
+	if !known || before == nil || by.User.IsZero() || domain.Accuses(def, after) || after.Erased ||
 		def.Family == domain.FamilyNotice {
 		return nil // see guardAccused; a notice is for everybody
 	}
@@ -59,7 +62,7 @@ func (t *Turn) guardReach(op *envelope.Operation, before, after *domain.Record) 
 	var wrong errs.InputError
 	for _, a := range Addressees(after) {
 		able := func(s domain.Subject) bool { return p.GoesOn(s, def, after, a.next) }
-		if slices.Contains(had, a) || p.Staffed(def.Family, a.Target, able) || !p.Staffed(def.Family, a.Target, anybodyAt) {
+		if slices.Contains(had, a) || staffed(def.Family, a.Target, able) || !staffed(def.Family, a.Target, anybodyAt) {
 			continue
 		}
 		name := t.Box.TargetName(p, a.Target)

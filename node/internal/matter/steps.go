@@ -350,7 +350,13 @@ func (b *Matters) DraftStep(c policy.Caller, id envelope.RecordID, step, seen st
 		}
 		return nil, errs.ErrForbidden
 	}
-	return d, b.Fill(p, d, r, in)
+	if err := b.Fill(p, d, r, in); err != nil {
+		return d, err
+	}
+	if s.Effect == domain.Recall && d.Values.Open[domain.InTo] == nil {
+		d.Values.Open[domain.InTo] = p.AboveTenant(r.Custodian)
+	}
+	return d, nil
 }
 
 // repeated gives the record after a request that was already done, also to

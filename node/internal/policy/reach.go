@@ -79,3 +79,28 @@ func (p *Policy) Occupied(family domain.Family) map[string]bool {
 	}
 	return out
 }
+
+// Staff returns the active caseworkers by the code of each office that they work for, and by their own id.
+func (p *Policy) Staff() map[string][]domain.Subject {
+	staff := map[string][]domain.Subject{}
+	for id, acc := range p.Accounts {
+		if !acc.Active() || acc.Username == records.BreakGlassUser {
+			continue
+		}
+		var targets []string
+		for _, g := range acc.Grants {
+			if domain.Excludes(g.Role, domain.RoleDutyOfficer) {
+				continue
+			}
+			targets = append(targets, id.String(), g.Organisation)
+			if tenant := p.TenantOf(g.Organisation); domain.IsOffice(p, Caller{}.Actor(g), tenant) {
+				targets = append(targets, tenant)
+			}
+		}
+		slices.Sort(targets)
+		for _, target := range slices.Compact(targets) {
+			staff[target] = append(staff[target], domain.Subject{User: id, Grants: acc.Grants})
+		}
+	}
+	return staff
+}

@@ -1,6 +1,7 @@
 package view
 
 import (
+	"errors"
 	"slices"
 	"strings"
 
@@ -13,10 +14,16 @@ import (
 
 // actions lists the steps that the viewer's roles have on the record. A
 // step that the state or a condition forbids is shown with the reason.
-func (v *Viewer) actions(def *domain.Definition, r *domain.Record) []api.Action {
+func (v *Viewer) actions(def *domain.Definition, r *domain.Record) ([]api.Action, error) {
 	out := make([]api.Action, 0, len(def.Steps)/2)
 	if r.Erased { // every step would be refused
-		return out
+		return out, nil
+	}
+	var failed error
+	objects := matter.Objections(v.Box.Matters, v.Policy, v.Caller, r)
+	offer := func(def *domain.Definition, step *domain.Step) {
+		a, err := v.action(def, step, r, objects)
+		out, failed = append(out, a), errors.Join(failed, err)
 	}
 	asked := matter.ConsentOn(v.Policy, def, r).Asked != nil // see Erasing for what may be done then
 	for i := range def.Steps {
@@ -24,12 +31,12 @@ func (v *Viewer) actions(def *domain.Definition, r *domain.Record) []api.Action 
 		if step.Effect == domain.Create || step.Effect == domain.Erase && asked || hiddenEffect(step.Effect) || !v.Offers(def, step, r) {
 			continue
 		}
-		out = append(out, v.action(def, step, r))
+		offer(def, step)
 	}
 	now, _, again := v.Policy.OpensAgain(def, r)
 	for _, step := range again {
 		if v.Offers(now, step, r) {
-			out = append(out, v.action(now, step, r))
+			offer(now, step)
 		}
 	}
 	if amend := v.Box.Correction(v.Policy, v.Caller, def, r); amend != nil {
@@ -46,10 +53,10 @@ func (v *Viewer) actions(def *domain.Definition, r *domain.Record) []api.Action 
 		}
 		out = append(out, a)
 	}
-	return out
+	return out, failed
 }
 
-func (v *Viewer) action(def *domain.Definition, step *domain.Step, r *domain.Record) api.Action {
+func (v *Viewer) action(def *domain.Definition, step *domain.Step, r *domain.Record, objects matter.Objector) (api.Action, error) {
 	a := api.Action{Step: step.ID, Title: step.Title.In(v.Lang), Effect: string(step.Effect), Allowed: true,
 		Note: step.Note, Document: step.Document, Holder: string(step.Holder)}
 	_, a.Initials = catalog.Spell(step.Title.ZH)
@@ -59,8 +66,21 @@ func (v *Viewer) action(def *domain.Definition, step *domain.Step, r *domain.Rec
 	for j := range step.Inputs {
 		a.Inputs = append(a.Inputs, step.Inputs[j])
 	}
-	v.blocked(def, step, r, &a)
-	return a
+	if v.blocked(def, step, r, &a); !a.Allowed {
+		return a, nil
+	}
+	switch objection, err := objects(def, step); {
+	case err != nil:
+		return a, err
+	case objection == nil:
+	case objection.Code == "own_page":
+		a.OwnForm = true
+	default:
+		a.Allowed, a.Why = false, objection.Message.In(v.Lang)
+		return a, nil
+	}
+	err := v.declare(def, step, r, &a)
+	return a, err
 }
 
 // Offers reports whether the viewer's roles have the step on the record. One that
@@ -114,9 +134,40 @@ func (v *Viewer) asksFor(step *domain.Step, path string) bool {
 	return slices.ContainsFunc(step.Fields, func(s domain.StepField) bool { return s.Key == head && s.Value == "" })
 }
 
-// structural: what the effect itself needs.
+var ownRequest = domain.Text{ZH: "自己的申请须由别人审批", EN: "Somebody else decides on your own request."}
+
+// asked reports whether a request is the viewer's own.
+func (v *Viewer) asked(r *domain.Record, request domain.Asked) bool {
+	return slices.ContainsFunc(r.Steps, func(e domain.Entry) bool { return e.Op == request.Op && e.Actor.User == v.Caller.User })
+}
+
+// excludedByOffer reports whether the fold refuses a step while the matter is offered to another tenant.
+func excludedByOffer(def *domain.Definition, step *domain.Step) bool {
+	to, moves := def.State(step.To)
+	return step.Effect == domain.OfferTo || step.Effect == domain.MergeInto || step.Effect == domain.Move && moves && to.Closed
+}
+
+// structural says why the step's effect is impossible on the record, or returns "".
 func (v *Viewer) structural(def *domain.Definition, step *domain.Step, r *domain.Record) string {
+	if class, _ := domain.ClassOf(step.Effect); r.Merged() && class != envelope.ClassB && step.Effect != domain.UnmergeFrom {
+		return v.Say("已归并到另一件，请先取消归并", "It was merged into another matter. Undo the merge first.")
+	}
+	if r.Offer != nil && excludedByOffer(def, step) {
+		return v.Say("移交尚未答复，请先撤回移交", "An offer is open. Withdraw it first.")
+	}
+	pause := slices.IndexFunc(r.Asked, func(a domain.Asked) bool { return a.Kind == domain.AskSuspension })
 	switch step.Effect {
+	case domain.MergeInto:
+		if r.Suspended {
+			return v.Say("已在中止，请先恢复办理", "It is suspended. Resume it first.")
+		}
+		if len(r.Children) > 0 {
+			return v.Say("已有别的事项归并到这一件", "Other matters were merged into this one.")
+		}
+	case domain.AskSuspension:
+		if pause >= 0 {
+			return v.Say("已有中止申请，等待审批", "A request for a pause awaits its decision.")
+		}
 	case domain.Extend:
 		if !slices.ContainsFunc(r.Asked, func(a domain.Asked) bool { return a.Kind == domain.AskExtension }) {
 			return v.Say("没有待批的延期申请", "No extension was asked for.")
@@ -128,6 +179,9 @@ func (v *Viewer) structural(def *domain.Definition, step *domain.Step, r *domain
 	case domain.Suspend:
 		if r.Suspended {
 			return v.Say("已在中止", "It is suspended already.")
+		}
+		if pause >= 0 && v.asked(r, r.Asked[pause]) {
+			return ownRequest.In(v.Lang)
 		}
 	case domain.Resume:
 		if !r.Suspended {

@@ -430,7 +430,9 @@ func (v *Viewer) Page(f lookup.Found) (out api.Record, err error) {
 		return out, err
 	}
 	out.Addressed = v.addressed(f, out.Timeline)
-	out.Actions = v.actions(def, r)
+	if out.Actions, err = v.actions(def, r); err != nil {
+		return out, err
+	}
 	if out.Files, err = v.files(f); err != nil {
 		return out, err
 	}

@@ -57,6 +57,7 @@ func New(below *matter.Matters) *Views {
 }
 
 func (b *Views) prepare() {
+	b.ViewHooks.Catalogue = append(b.ViewHooks.Catalogue, plannedAsks)
 	b.Added.Shows = b.shown.take
 	b.Added.Health = append(b.Added.Health, b.CalendarCheck, func() []health.Check { return []health.Check{b.CountyCheck()} })
 	b.Sessions.Local = func() *store.Local { return b.Local }

@@ -4100,6 +4100,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/records/{id}/steps/{step}/choices/{input}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The valid values of an input that an action declares with lookup
+         * @description The valid values of an input that an action declares with lookup. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        get: operations["listStepChoices"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/records/{id}/undo": {
         parameters: {
             query?: never;
@@ -6164,6 +6184,7 @@ export interface components {
         };
         Action: {
             allowed: boolean;
+            asks?: components["schemas"]["Ask"][];
             document?: string;
             effect: string;
             fields?: components["schemas"]["ActionField"][];
@@ -6174,6 +6195,7 @@ export interface components {
             missing?: components["schemas"]["Missing"][];
             note?: string;
             note_title?: string;
+            own_form?: boolean;
             step: string;
             title: string;
             why?: string;
@@ -6265,6 +6287,33 @@ export interface components {
             loans: components["schemas"]["Loan"][];
             open: boolean;
             requests: components["schemas"]["FileRequest"][];
+        };
+        Ask: {
+            choices?: components["schemas"]["AskChoice"][];
+            hidden?: boolean;
+            key: string;
+            lookup?: boolean;
+            required?: boolean;
+            table?: string;
+            title: components["schemas"]["AskTitle"];
+            /** @enum {string} */
+            type: "code" | "codes" | "org" | "orgs" | "record" | "text" | "int" | "time";
+            value?: unknown;
+        };
+        AskChoice: {
+            title: string;
+            value: unknown;
+            with?: {
+                [key: string]: unknown;
+            };
+        };
+        AskChoices: {
+            choices: components["schemas"]["AskChoice"][];
+            more: boolean;
+        };
+        AskTitle: {
+            en: string;
+            zh: string;
         };
         Asked: {
             clock?: string;
@@ -6553,6 +6602,9 @@ export interface components {
             round: number;
         };
         Catalogue: {
+            asks?: {
+                [key: string]: components["schemas"]["Ask"][];
+            };
             kinds: unknown[];
             plans: unknown[];
             posts: components["schemas"]["Post"][];
@@ -19409,6 +19461,43 @@ export interface operations {
             413: components["responses"]["413"];
             422: components["responses"]["422"];
             429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listStepChoices: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                step: string;
+                input: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AskChoices"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {

@@ -42,6 +42,7 @@ func New(a *app.App, reg *app.Registry) *Archive {
 	reg.Index(ledger.Lists{Part: "archive", Version: 1, Of: lists,
 		Feeds: func(r *domain.Record) bool { return r.Definition.ID == records.KindMediation }})
 	reg.StepHook(app.StepHook{Compute: b.lend, Validate: b.signed})
+	reg.RecordSection(b.declareReader)
 	reg.Consumer(jobs.Consumer{Name: "archive.give", Kinds: []string{records.KindMediation},
 		Scope: b.scope, Rescan: b.eachCase, Handle: b.give})
 	reg.Consumer(jobs.Consumer{Name: "archive.digests", Kinds: []string{records.KindMediation},

@@ -31,6 +31,7 @@ func incidents(r *domain.Record) bool { return r.Definition.ID == records.KindIn
 func (b *Responses) register(reg *app.Registry) {
 	reg.Index(ledger.Lists{Part: "responses", Version: 3, Of: listsOfResponse, Feeds: incidents})
 	reg.StepHook(app.StepHook{Companions: b.reaching})
+	reg.RecordSection(declareInputs)
 	reg.OnArrival(b.attendResponses)
 	reg.OnDeadlineCheck(incident.Of(b.app).RingUnsigned)
 	reg.StepHook(app.StepHook{Companions: b.takeUpEvent})
