@@ -10,6 +10,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/fengqiao/fengqiao/node/internal/xmltoken"
 )
 
 const (
@@ -66,14 +68,12 @@ func wordParts(file []byte, parts *regexp.Regexp) (string, error) {
 	return out.String(), nil
 }
 
-// paragraphs writes the text of a part of WordprocessingML. It reads tokens
-// without the stack that the decoder keeps: a hostile file may nest a
-// million deep.
+// paragraphs writes the text of a part of WordprocessingML.
 func paragraphs(part io.Reader, out *strings.Builder) error {
-	d := xml.NewDecoder(part)
+	d := xmltoken.NewReader(part)
 	inText := false
 	for out.Len() < MaxText*4 {
-		token, err := d.RawToken()
+		token, err := d.Next()
 		if errors.Is(err, io.EOF) {
 			return nil
 		}

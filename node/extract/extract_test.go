@@ -194,6 +194,10 @@ func TestBombs(t *testing.T) {
 			t.Errorf("%s: %d bytes, %v", name, len(text), err)
 		}
 	}
+	crowded := packed("word/document.xml", 0, strings.NewReader("<p"+strings.Repeat(` a=""`, 100_000)+"/>"))
+	if _, err := WordBody(crowded); !errors.Is(err, ErrUnreadable) {
+		t.Errorf("an element with 100,000 attributes: %v", err)
+	}
 }
 
 type blanks struct{}

@@ -163,6 +163,7 @@ func TestZipBombs(t *testing.T) {
 		l    Limits
 	}{
 		{"ratio", rawWorkbook(t, huge, nil), Limits{}},
+		{"attributes", rawWorkbook(t, small+"<p"+strings.Repeat(` a=""`, 100_000)+"/>", nil), Limits{}},
 		{"part", rawWorkbook(t, small, nil), Limits{Part: 100}},
 		{"total", rawWorkbook(t, small, nil), Limits{Unzipped: 600}},
 		{"parts", rawWorkbook(t, small, many), Limits{Parts: 40}},

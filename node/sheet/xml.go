@@ -6,6 +6,8 @@ import (
 	"errors"
 	"io"
 	"strings"
+
+	"github.com/fengqiao/fengqiao/node/internal/xmltoken"
 )
 
 // maxDepth is far beyond any SpreadsheetML part.
@@ -43,7 +45,7 @@ func (e element) attr(name string) string {
 type xmlReader struct {
 	part  io.ReadCloser
 	limit *limitedReader
-	d     *xml.Decoder
+	d     *xmltoken.Reader
 	depth int
 }
 
@@ -53,7 +55,7 @@ func (w *workbook) openPart(f *zip.File) (*xmlReader, error) {
 		return nil, errDamaged()
 	}
 	limit := &limitedReader{r: part, left: w.limits.Part}
-	return &xmlReader{part: part, limit: limit, d: xml.NewDecoder(limit)}, nil
+	return &xmlReader{part: part, limit: limit, d: xmltoken.NewReader(limit)}, nil
 }
 
 func (x *xmlReader) close() error {
@@ -66,7 +68,10 @@ func (x *xmlReader) close() error {
 // next gives io.EOF at the end of a complete document.
 func (x *xmlReader) next() (element, error) {
 	for {
-		token, err := x.d.RawToken()
+		token, err := x.d.Next()
+		if errors.Is(err, xmltoken.ErrTooLarge) {
+			return element{}, errBomb()
+		}
 		if errors.Is(err, io.EOF) && x.depth == 0 {
 			return element{}, io.EOF
 		}
