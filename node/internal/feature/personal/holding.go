@@ -37,6 +37,11 @@ func (v value) mask() domain.Mask {
 	return v.field.Mask
 }
 
+// listsPeople reports whether the text has a person or a household on each line. Even a party of the record gets only their own.
+func (v value) listsPeople() bool {
+	return slices.Contains([]string{"households", "others", "attendees"}, v.path)
+}
+
 // party keeps the values that a correction replaced apart, since they may have been somebody else's.
 func (v value) party() string {
 	if v.former {

@@ -48,6 +48,10 @@ func (q *request) passages(h *holding) (out []DataPassage) {
 			out = append(out, DataPassage{Label: label, Text: v.text})
 		case v.mask() != "" && !mentions:
 			out = append(out, DataPassage{Label: label, Text: deidentify.Black})
+		case !h.isOwn() || v.listsPeople():
+			if lines := q.person.linesOf(v.text); lines != "" {
+				out = append(out, black(label, lines))
+			}
 		default:
 			out = append(out, black(label, v.text))
 		}

@@ -53,6 +53,12 @@ func (p person) isIn(text string) bool {
 	return slices.ContainsFunc(numbers, p.hasNumber)
 }
 
+// linesOf returns the lines of a text that mention the person. A semicolon ends a line too, since lists are also typed that way.
+func (p person) linesOf(text string) string {
+	lines := strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune("\r\n\u2028;；", r) })
+	return strings.Join(slices.DeleteFunc(lines, func(line string) bool { return !p.isIn(line) }), "\n")
+}
+
 // party is what the fields of a record say of one human being.
 type party struct{ name, otherName, idcard, otherIDCard, phone bool }
 

@@ -357,3 +357,14 @@ func TestStoredSample(t *testing.T) {
 	}
 	b.expect(b.answer(request), []string{"申请修路", "■■■东头", "不提供：正在侦查", "300 件"}, []string{"雨天积水", omitted.Number})
 }
+
+func TestAnswerLeavesOutTheNeighboursLines(t *testing.T) {
+	b := newOffice(t)
+	b.MustCreate("duty", "danger_zone", "add", object{"title": "后山", "village": fixture.Village,
+		"households": name + "，3，需要轮椅\n后山12号，1，独居 聋哑"})
+	b.event("走访", object{"people/0/name": nil, "people/0/idcard": nil, "content": "东头一户有哮喘；" + name + "家漏雨\n西头一户卧床"})
+	b.event("本人来电", object{"content": "路灯不亮\n已经三天"})
+	request := b.request("see")
+	b.decide(request, granting(b.find(request)))
+	b.expect(b.answer(request), []string{"需要轮椅", "漏雨", "已经三天"}, []string{"聋哑", "哮喘", "卧床"})
+}
