@@ -55,6 +55,9 @@ func (l *moving) open() bool {
 func (b *Lists) tryList(l *moving, c policy.Caller, before []*ImportJob) error {
 	l.job.mu.Lock()
 	defer l.job.mu.Unlock()
+	if l.job.table == nil { // An erasure has dropped the file meanwhile.
+		return nil
+	}
 	l.job.before = slices.Clone(before)
 	err := b.dryRun(c, l.job)
 	l.problem = domain.Text{}

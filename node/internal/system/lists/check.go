@@ -62,7 +62,7 @@ func (b *Lists) newJob(c policy.Caller, id, part, name string, data []byte, hash
 		return nil, err
 	}
 	now, _ := b.Clock.Now()
-	j := &ImportJob{owner: c.User, hash: hash, list: l, data: data, company: company{sheet: part}, Record: matter.NewRecordID(),
+	j := &ImportJob{owner: c.User, lang: c.Lang, hash: hash, list: l, data: data, company: company{sheet: part}, Record: matter.NewRecordID(),
 		view: api.Import{
 			File:      files.CleanName(name),
 			Kind:      id,

@@ -43,6 +43,7 @@ type ImportJob struct {
 	mu      sync.Mutex
 	view    api.Import
 	owner   envelope.RecordID
+	lang    string // of whoever uploaded it
 	hash    string
 	list    *list
 	table   *sheet.Table
@@ -286,7 +287,7 @@ func (b *Lists) start(c policy.Caller, j *ImportJob) error {
 		err := b.runImport(context.Background(), c, j)
 		j.mu.Lock()
 		defer j.mu.Unlock()
-		j.table, j.Rows, j.data = nil, nil, nil
+		j.dropFile()
 		_ = j.Bundle.Close() // only read
 		j.Bundle = nil
 		if j.view.State = "done"; err != nil {

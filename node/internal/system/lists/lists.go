@@ -26,6 +26,7 @@ func New(below *view.Views) *Lists {
 func (b *Lists) prepare() {
 	b.ImportJobs.replayed = map[envelope.RecordID]bool{}
 	b.Added.Replayed = append(b.Added.Replayed, b.ImportJobs.noteReplayed)
+	b.Added.Erasing = append(b.Added.Erasing, b.forgetUploads)
 	b.Routes = append(b.Routes, b.routes()...)
 	b.followCounty()
 	b.takeDossiers()

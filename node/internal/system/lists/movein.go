@@ -414,7 +414,7 @@ func (b *Lists) move(c policy.Caller, kind, part string, f moved) (*ImportJob, e
 	}
 	j.view.ID, j.view.State = past.ID.String(), records.ImportDone
 	j.view.Rows, j.view.Done = int(past.Int("rows")), int(past.Int("rows"))
-	j.table, j.data = nil, nil
+	j.dropFile()
 	return j, nil
 }
 
