@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/fixture"
@@ -149,8 +148,8 @@ func TestCommitteeMembersAreAList(t *testing.T) {
 	if err != nil || !strings.Contains(fmt.Sprint(sheet.Rows), "老杨调解室") && !strings.Contains(fmt.Sprint(sheet.Rows), township+"-C11") {
 		t.Errorf("%v %v", sheet.Rows, err)
 	}
-	if log, err := b.Storage.Audit.Read(audit.Filter{Action: "export", Limit: 1}); err != nil || len(log) != 1 ||
-		log[0].Details["reason"] != "换届核对" {
+	if log, err := b.AuditPage(b.Technician(), "export", "", 0, 0, ""); err != nil || len(log.Items) == 0 ||
+		log.Items[0].Details["reason"] != "换届核对" {
 		t.Errorf("the reason is not in the audit: %+v %v", log, err)
 	}
 }

@@ -207,8 +207,12 @@ func DropStore(dir string) error { return store.Drop(filepath.Join(dir, "store.d
 func (b *Ledger) Note(e audit.Entry) error {
 	now, _ := b.Clock.Now()
 	e.At = now
+	e, err := b.sealTyped(e)
+	if err != nil {
+		return err
+	}
 	defer b.Stalled("audit").Stop()
-	_, err := b.Storage.Audit.Append(e)
+	_, err = b.Storage.Audit.Append(e)
 	return diskspace.AsFull(err)
 }
 

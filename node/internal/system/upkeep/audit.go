@@ -7,6 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
@@ -160,6 +161,10 @@ func readLog(v *view.Viewer, log *audit.Log, f audit.Filter, cursor string, wind
 }
 
 func describeEntry(v *view.Viewer, e audit.Entry) (item api.AuditEntry, err error) {
+	e, opened := ledger.OpenTyped(v.Box.Ledger, e)
+	if !opened {
+		e.Reason = v.Say("（已加密，请在该单位的机器上查看）", "(encrypted; read it on that organisation's box)")
+	}
 	item = api.AuditEntry{
 		Seq: e.Seq, At: e.At, Actor: e.Actor, Role: v.Label("role", e.Role), OrganisationName: v.Policy.Name(e.Organisation),
 		Action: e.Action, ActionTitle: v.Label("audit_action", e.Action),

@@ -2,6 +2,7 @@ package upkeep_test
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -11,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/apptest"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
 )
 
@@ -122,6 +124,31 @@ func TestSearchOfTheAuditIsBoundedAndLosesNothing(t *testing.T) {
 		}
 		if !slices.Equal(got, want) || pages != (total+window-1)/window {
 			t.Errorf("window %d found %v in %d pages, want %v", window, got, pages, want)
+		}
+	}
+}
+
+func TestTypedReasonsAreSealed(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	const typed = "回访闻人秋棠"
+	for _, e := range []audit.Entry{
+		{Action: "export_asked", Details: map[string]string{"reason": typed}},
+		{Action: "open_picture", Reason: typed},
+	} {
+		if err := b.NoteFor(b.People["duty"].User, e); err != nil {
+			t.Fatal(err)
+		}
+		stored, err := b.Storage.Audit.Read(audit.Filter{Action: e.Action})
+		if err != nil || len(stored) != 1 || strings.Contains(fmt.Sprint(stored), typed) {
+			t.Errorf("the log has %+v, %v", stored, err)
+		}
+		page, err := b.AuditPage(b.Technician(), e.Action, "", 0, 0, "")
+		if err != nil || page.Items[0].Reason != e.Reason || !maps.Equal(page.Items[0].Details, e.Details) {
+			t.Errorf("the auditor reads %+v, %v", page, err)
+		}
+		if sent, _ := ledger.SplitTyped(b.Ledger, e); strings.Contains(fmt.Sprint(sent), typed) {
+			t.Errorf("syslog gets the text of an earlier release's entry: %+v", sent)
 		}
 	}
 }

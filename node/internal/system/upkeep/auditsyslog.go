@@ -261,7 +261,7 @@ func (b *Upkeep) syslogMessages(after audit.Head) (messages []syslog.Message, la
 }
 
 func syslogMessage(v *view.Viewer, s audit.Stored) (m syslog.Message, err error) {
-	e := s.Entry
+	e, _ := ledger.SplitTyped(v.Box.Ledger, s.Entry)
 	body := syslogEntry{Box: v.Box.Origin(), Seq: e.Seq, Hash: hex.EncodeToString(s.Head.Hash[1:]), Action: e.Action, Result: e.Result,
 		User: e.Actor, Role: e.Role, Organisation: e.Organisation, Address: e.Address, Kind: e.ObjectKind, Object: e.Object,
 		Reason: e.Reason, Details: e.Details}
