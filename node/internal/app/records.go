@@ -47,6 +47,11 @@ func (r Records) Accused(record *domain.Record) (policy.Accused, error) {
 	return r.core.AccusedOf(record)
 }
 
+// RequireKeys returns a refusal for people while the key of one of a record's values has not reached this box.
+func (r Records) RequireKeys(record *domain.Record, values ...envelope.SealedField) error {
+	return ledger.RequireKeys(r.core.Ledger, record.ID, values)
+}
+
 // Deadlines returns the deadlines of a record.
 func (r Records) Deadlines(p *policy.Policy, def *domain.Definition, record *domain.Record) ([]policy.Deadline, error) {
 	return r.core.Deadlines(p, def, record)

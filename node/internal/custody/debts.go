@@ -193,6 +193,7 @@ func (b *Custody) othersOn(r *domain.Record) (tenants []string) {
 // matter. A debt to a tenant that has said no key stays.
 func (b *Custody) pay(ctx context.Context, x ledger.Debt) error {
 	paid := true
+	b.County.Debts.Settle(x) // This comes first, so that a debt which arises again meanwhile is kept.
 	err := b.Do(ctx, func(t *ledger.Turn) error {
 		r, err := t.Record(x.Record)
 		if errors.Is(err, errs.ErrNotFound) {
@@ -207,8 +208,8 @@ func (b *Custody) pay(ctx context.Context, x ledger.Debt) error {
 		}
 		return t.GrantContent(r, x.Tenant)
 	})
-	if err == nil && paid {
-		b.County.Debts.Settle(x)
+	if err != nil || !paid {
+		b.County.Debts.Add(x)
 	}
 	return err
 }

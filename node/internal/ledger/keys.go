@@ -92,6 +92,20 @@ func (b *Ledger) noKey(record envelope.RecordID) error {
 	return err
 }
 
+// RequireKeys refuses to adopt or print values whose keys have not reached this box, because they would be taken for empty.
+func RequireKeys(b *Ledger, record envelope.RecordID, values []envelope.SealedField) error {
+	for _, f := range values {
+		switch _, err := b.ContentKey(record, f.Key); {
+		case errors.Is(err, errs.ErrNotGranted):
+			return errs.Wrong("", "key_awaited", "有些内容还没有送到本机，对方系统连线后自动送到，请届时再办",
+				"Some of the text has not reached this box. It comes by itself when the other box is on line; try again then.")
+		case err != nil && !errors.Is(err, errs.ErrErased):
+			return err
+		}
+	}
+	return nil
+}
+
 // Unreadable reports that a value is not to be had here, which is no failure.
 func Unreadable(err error) bool {
 	return errors.Is(err, errs.ErrErased) || errors.Is(err, errs.ErrNotGranted)

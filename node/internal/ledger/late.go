@@ -48,12 +48,15 @@ func (t *orderTurn) astray(j *judgement) bool {
 	return j.verdict.Code == envelope.Late || domain.MightStep(t.base, op, def, step, r)
 }
 
-// oweNews: words of this box's own were sealed for those who had the matter when
-// they were written. Whoever took it over since got the older keys with it.
+// oweNews notes the keys that an operation of this box brings to a record whose readers it did not know when it sealed them.
+// Either custody has changed since, or another tenant created the same record during a cut.
 func (t *orderTurn) oweNews(j *judgement) {
 	op, r := j.entry.Op, j.base
-	if j.entry.Author != t.Box.ID.Origin() || op.Class == envelope.ClassC || r == nil || op.Epoch >= r.Epoch ||
-		r.Custodian == t.Box.Organisation() {
+	if j.entry.Author != t.Box.ID.Origin() || op.Class == envelope.ClassC || r == nil || r.Custodian == t.Box.Organisation() {
+		return
+	}
+	createdTwice := j.before != nil && t.effectOf(op) == domain.Create && t.base.TenantOf(op.Actor.Organisation) != r.Custodian
+	if op.Epoch >= r.Epoch && !createdTwice {
 		return
 	}
 	given := AllSealed(j.before)
@@ -61,6 +64,9 @@ func (t *orderTurn) oweNews(j *judgement) {
 		return !slices.ContainsFunc(given, func(g envelope.SealedField) bool { return g.Key == s.Key })
 	}) {
 		t.Box.County.Debts.Add(Debt{r.ID, r.Custodian})
+		if r.Offer != nil { // The offer went out without these keys.
+			t.Box.County.Debts.Add(Debt{r.ID, r.Offer.To})
+		}
 	}
 }
 

@@ -15,7 +15,7 @@ import (
 
 // guard refuses what two records or two persons forbid together.
 func (t *Turn) guard(d *Draft, r *domain.Record) error {
-	if err := errors.Join(t.guardErasing(d, r), t.guardServed(d, r)); err != nil {
+	if err := errors.Join(t.guardErasing(d, r), t.guardServed(d, r), t.guardAdoption(d, r)); err != nil {
 		return err
 	}
 	var wrong errs.InputError

@@ -29,6 +29,19 @@ func renumberAdopted(r *domain.Record, op *envelope.Operation) {
 	}
 }
 
+// guardAdoption refuses to adopt a late step that this box cannot read yet.
+func (t *Turn) guardAdoption(d *Draft, r *domain.Record) error {
+	if r == nil || d.Step.Effect != domain.Adopt {
+		return nil
+	}
+	for _, l := range r.OpenLate() {
+		if d.Values.Open[domain.InQuote] == domain.OpText(l.Op) && d.Values.Open[domain.InStep] == l.Step {
+			return ledger.RequireKeys(t.Box.Ledger, r.ID, l.Sealed)
+		}
+	}
+	return nil
+}
+
 // What people wrote and the county did not apply goes astray when the matter
 // lies elsewhere by then. So every box keeps it beside the record, and the one
 // that has the matter shows it to whoever may decide: it is entered by an

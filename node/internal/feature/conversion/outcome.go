@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/files"
@@ -14,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 const fieldResult = "result"
@@ -21,7 +23,7 @@ const fieldResult = "result"
 // follow gives a source the outcome of its successor, and the successor the files of its source.
 func (s *service) follow(ctx context.Context, source *domain.Record) error {
 	def, known := s.app.Node.Policy().Definition(source.Definition)
-	if !known || source.Erased || source.Refused || !s.app.Node.HoldsSeat(source.Custodian) {
+	if !known || source.Erased || source.Refused {
 		return nil
 	}
 	successor, kind, err := s.successorOf(source)
@@ -31,6 +33,9 @@ func (s *service) follow(ctx context.Context, source *domain.Record) error {
 	opening := openingTo(def, kind.ID)
 	if opening == nil {
 		return nil
+	}
+	if !s.app.Node.HoldsSeat(source.Custodian) {
+		return s.grantAnswer(ctx, source, successor, answerOf(outcomeOf(opening, successor), def, source, kind, successor))
 	}
 	box := s.app.Commands.SystemCaller(source.Custodian)
 	switch outcome := outcomeOf(opening, successor); {
@@ -65,11 +70,52 @@ func outcomeOf(opening *domain.Opening, successor *domain.Record) *domain.Outcom
 
 var placeholder = regexp.MustCompile(`\{(\w+)\}`)
 
-// inputOf fills in an outcome. The texts of a successor stay out of a source that more people may read.
+// withholds reports whether the texts of a successor stay out of its source, which more people may read.
+func withholds(def *domain.Definition, source *domain.Record, kind *domain.Definition, successor *domain.Record) bool {
+	return domain.Accuses(kind, successor) || domain.Restricted(kind, successor) && !domain.Restricted(def, source)
+}
+
+// answerOf returns the sealed values that an outcome takes from a successor to its source. The outcome may be nil.
+func answerOf(
+	outcome *domain.Outcome, def *domain.Definition, source *domain.Record, kind *domain.Definition, successor *domain.Record,
+) (values []envelope.SealedField) {
+	if outcome == nil || withholds(def, source, kind, successor) {
+		return nil
+	}
+	for _, word := range placeholder.FindAllStringSubmatch(outcome.Text, -1) {
+		if value, has := successor.SealedAt(word[1], seal.Full); has {
+			values = append(values, value)
+		}
+	}
+	return values
+}
+
+// grantAnswer gives a successor's keys to a tenant that has taken over its source, and waits for the answer to close it.
+func (s *service) grantAnswer(ctx context.Context, source, successor *domain.Record, answer []envelope.SealedField) error {
+	if len(answer) == 0 || source.State != domain.StateConverted || !s.app.Node.HoldsSeat(successor.Custodian) ||
+		slices.Contains(policy.NotifiedTenants(s.app.Node.Policy(), successor), source.Custodian) {
+		return nil
+	}
+	if slices.ContainsFunc(successor.Appended, func(e domain.Entry) bool {
+		return e.Effect == domain.GrantContent && e.Target == source.Custodian && e.Op.Origin == s.app.Node.Origin() &&
+			(successor.LastA.Origin != e.Op.Origin || e.Op.Compare(successor.LastA) > 0)
+	}) {
+		return nil
+	}
+	return s.app.Commands.Tx(ctx, func(t *matter.Turn) error { return t.GrantContent(successor, source.Custodian) })
+}
+
+// inputOf fills in an outcome. It returns jobs.ErrNotYet until the key of the answer has reached this box.
 func (s *service) inputOf(
 	outcome *domain.Outcome, def *domain.Definition, source *domain.Record, kind *domain.Definition, successor *domain.Record,
 ) (in matter.Input, failed error) {
-	withheld := domain.Accuses(kind, successor) || domain.Restricted(kind, successor) && !domain.Restricted(def, source)
+	if err := s.app.Records.RequireKeys(successor, answerOf(outcome, def, source, kind, successor)...); err != nil {
+		if errors.As(err, new(*errs.InputError)) {
+			return in, jobs.ErrNotYet
+		}
+		return in, err
+	}
+	withheld := withholds(def, source, kind, successor)
 	viewer := s.app.Views.For(policy.Caller{Lang: "zh"})
 	text := placeholder.ReplaceAllStringFunc(outcome.Text, func(word string) string {
 		key := strings.Trim(word, "{}")

@@ -85,7 +85,7 @@ func (v *viewer) sheets(f lookup.Found, paper string) ([]printing.Form, error) {
 	}
 	if title, ok := reportTitle(f, paper); ok {
 		s, err := v.reportSheet(f, title)
-		return []printing.Form{s}, err
+		return []printing.Form{s}, cmp.Or(err, v.app.Records.RequireKeys(f.Record, f.Record.Sealed...))
 	}
 	if paper == records.PaperForwarded && view.Forwarded(f.Def, f.Record) {
 		s, err := v.form(f, paper, "", false)
@@ -436,6 +436,7 @@ func (p *filler) sealed(f *domain.Field, path string) string {
 	if !ok || f.Sensitivity == domain.SenseSecret {
 		return ""
 	}
+	p.keep(p.v.app.Records.RequireKeys(p.f.Record, s))
 	if p.f.Sight >= domain.SightTeam {
 		return p.text(p.v.view.OpenOrErased(p.f.Record, s))
 	}
@@ -520,6 +521,11 @@ func (p *filler) seal(b *catalog.PaperBlock) []printing.Block {
 func (p *filler) timeline() []api.TimelineEntry {
 	entries, err := p.v.view.Timeline(p.f, records.AllEntries(p.f.Record))
 	p.keep(err)
+	for _, e := range entries {
+		if e.Note != nil && !e.Note.Hidden && e.Note.V == "" { // One remark without its key does not hold up the whole history.
+			e.Note.V = "（内容还没有送到本机）"
+		}
+	}
 	return entries
 }
 

@@ -53,6 +53,9 @@ func (v *viewer) wordsOfLetter(f lookup.Found, l view.Letter) (map[string]string
 			return nil, err
 		}
 	}
+	if err := v.app.Records.RequireKeys(f.Record, source.Sealed...); err != nil {
+		return nil, err
+	}
 	told, err := v.view.Entry(f, source)
 	words["$words"], words["$why"], words["$decision"] = records.NoteText(told), told.Inputs["reason"].Text, told.Inputs["decision"].Text
 	if l.Paper == "minutes" && err == nil {
