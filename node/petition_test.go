@@ -1,6 +1,8 @@
 package node_test
 
 import (
+	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -155,4 +157,84 @@ func TestCountyAtLevelTwoReadsThePetitionAndAnswers(t *testing.T) {
 		t.Fatal(err)
 	}
 	converge(t, time.Minute, a.county, a.town)
+}
+
+// isTold waits until the officer's inbox and the page tell of the county's answer, and acknowledges it.
+func (a *appeal) isTold(words string) {
+	a.Helper()
+	inInbox := func() bool {
+		var inbox any
+		if err := a.town.Box.Call(a.Context(), a.officer, "getInbox", nil, nil, &inbox); err != nil {
+			a.Fatal(err)
+		}
+		return strings.Contains(fmt.Sprint(inbox), "上级另有意见，请核对")
+	}
+	until(a.T, "the inbox does not tell", inInbox)
+	a.says(a.town, a.officer, words)
+	if a.step("review_noted", nil); inInbox() {
+		a.Error("the row stays after it was acknowledged")
+	}
+}
+
+func TestCountysReviewReplacesOneRecordedDuringACut(t *testing.T) {
+	t.Parallel()
+	for _, state := range []string{"reviewed", "closed"} {
+		a := newAppeal(t, envelope.Level)
+		a.step("refer_review", nil)
+		a.says(a.county, a.reviewer, "枫桥镇报请复查")
+		a.town.line.set(true)
+		if err := a.decide("decide_review"); err != nil {
+			t.Fatal(err)
+		}
+		a.step("review", map[string]any{"review_organ": "诸暨市人民政府", "review_decision": "refuse", "review_text": "维持"})
+		a.step("serve", map[string]any{"served_on": time.Now().In(beijing).Format(time.DateOnly)})
+		if state == "closed" {
+			a.step("close", map[string]any{"close_reason": "performed"})
+		}
+		converge(t, time.Minute, a.county)
+		a.town.line.set(false)
+		a.isTold("已改按上级的意见记载")
+		page := a.reaches(state)
+		if page.Fields["review_decision"].V != "support" || page.Fields["review_text"].V != "应当补发" || page.Fields["served_on"].V != nil {
+			t.Errorf("%s: the record has %+v", state, page.Fields)
+		}
+		a.printed(a.town, a.officer, "review", "予以支持", "应当补发")
+		converge(t, time.Minute, a.county, a.town)
+	}
+}
+
+func TestTownshipAtLevelTwoIsToldOfAnAnswerThatCrossedItsOwn(t *testing.T) {
+	t.Parallel()
+	a := newAppeal(t, 2)
+	a.step("refer_review", nil)
+	a.says(a.county, a.reviewer, "协办完成")
+	a.town.line.set(true)
+	_, answered := a.county.Box.Step(t.Context(), a.reviewer, a.id, "assist_done", "", service.Input{Note: "应当补发"})
+	_, recorded := a.town.Box.Step(t.Context(), a.officer, a.id, "review", "",
+		service.Input{Fields: map[string]any{"review_decision": "refuse", "review_text": "维持"}, Note: "诸暨市人民政府"})
+	if err := errors.Join(answered, recorded); err != nil {
+		t.Fatal(err)
+	}
+	a.town.line.set(false)
+	a.isTold("之后才收到上级的答复")
+}
+
+func TestNoLetterIsPrintedWithoutItsKey(t *testing.T) {
+	t.Parallel()
+	a := newAppeal(t, envelope.Level)
+	converge(t, time.Minute, a.county, a.town)
+	a.town.line.set(true)
+	in := service.Input{Inputs: map[string]any{"to": countyCode}, Note: "提级办理"}
+	if _, err := a.county.Box.Step(t.Context(), a.reviewer, a.id, "recall", "", in); err != nil {
+		t.Fatalf("%+v", err)
+	}
+	var refusal *service.InputError
+	if _, err := a.county.Box.Paper(a.reviewer, a.id, "opinion"); !errors.As(err, &refusal) || refusal.Fields[0].Code != "key_awaited" {
+		t.Errorf("printing without the key: %v", err)
+	}
+	a.town.line.set(false)
+	until(t, "the letter is not printed after healing", func() bool {
+		page, err := a.county.Box.Paper(a.reviewer, a.id, "opinion")
+		return err == nil && strings.Contains(string(page), "没有少发")
+	})
 }

@@ -27,12 +27,20 @@ const (
 	MarkFactsCarried  = "facts_carried"
 	MarkEvacuated     = "evacuated" // on a response: its number of evacuated people was counted from the lists
 	MarkCalledAgain   = "called_again"
-	MarkRated         = "rated"  // a note that asks the box which has the matter to enter a citizen's rating
-	MarkJoined        = "joined" // on an addition that came before its matter: that matter has it now
+	MarkRated         = "rated"            // a note that asks the box which has the matter to enter a citizen's rating
+	MarkJoined        = "joined"           // on an addition that came before its matter: that matter has it now
+	MarkOverruled     = "review_overruled" // the county's own review replaced the one that the township recorded
+	MarkDigestRead    = "digest_released"  // somebody read the digest of a case and released it to the county
 	MarkOnWall        = "on_wall"
 	MarkOffWall       = "off_wall"
 	MarkKept          = "retention_kept" // the matter was struck from this year's proposal to erase
 )
+
+// LaterMarks has the titles of the marks that are not in step_mark, because a released rules level freezes its tables.
+var LaterMarks = map[string]domain.Text{
+	MarkOverruled:  {ZH: "改按上级的意见记载", EN: "Replaced by the county's decision"},
+	MarkDigestRead: {ZH: "审阅并共享摘要", EN: "Digest read and released"},
+}
 
 // ReasonRetention is the reason to erase a matter whose retention period is over.
 const ReasonRetention = "retention"

@@ -540,6 +540,8 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 	}
 	if mark := records.MarkOf(e); mark != "" && v.Box.HasCode(nil, "step_mark", mark) {
 		t.Title, e.Inputs = v.Label("step_mark", mark), nil
+	} else if title, known := records.LaterMarks[mark]; known {
+		t.Title, e.Inputs = title.In(v.Lang), nil
 	}
 	if adopted {
 		t.Title += v.Say("（由"+v.ActorName(adopter)+"采纳）", " (adopted by "+v.ActorName(adopter)+")")

@@ -103,6 +103,7 @@ func (b *petitions) fillPage(v *view.Viewer, f lookup.Found, out *api.Record) er
 	if why, early := notHeldYet(f.Record, v.Now); early {
 		out.Notes = append(out.Notes, api.RecordNote{ID: "hearing", Text: why.In(v.Lang)})
 	}
+	noteCrossing(v, f, out)
 	if turn == nil {
 		return nil
 	}

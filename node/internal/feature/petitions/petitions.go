@@ -23,14 +23,17 @@ func New(a *app.App, reg *app.Registry) {
 	b := &petitions{app: a}
 	reg.StepHook(app.StepHook{Companions: b.complete, Validate: b.guard})
 	reg.Action(stepRefer, b.refer)
+	reg.Action(stepNoted, b.acknowledge)
 	reg.Consumer(jobs.Consumer{Name: "petitions.reviews", Kinds: []string{records.KindPetition},
-		Scope: a.Intake.SeatScope, Rescan: b.eachOpen, Handle: b.enterDecision})
+		Scope: b.decisionScope, Rescan: b.eachPetition, Handle: b.followCounty})
 	reg.RowSection(b.fillRow)
 	reg.RecordSection(b.fillPage)
 	reg.Inbox(view.InboxSource{ID: "reviews", Title: domain.Text{ZH: "复查复核", EN: "Reviews"},
 		Who: []string{domain.RolePetitionOfficer, domain.RoleCountyOfficer}, Read: b.reviewRows})
 	reg.Inbox(view.InboxSource{ID: "proxy", Title: domain.Text{ZH: "我代理的信访", EN: "Petitions by proxy"},
 		Who: proxyRoles, Read: b.proxyRows})
+	reg.Inbox(view.InboxSource{ID: "crossed_reviews", Title: domain.Text{ZH: "上级另有意见", EN: "Reviews decided twice"},
+		Who: []string{domain.RolePetitionOfficer, domain.RoleLeader}, Read: b.crossedRows})
 }
 
 const (
@@ -48,6 +51,8 @@ func (b *petitions) complete(c policy.Caller, d *matter.Draft, r *domain.Record)
 		return nil, nil
 	case d.Step.ID == stepCharge && d.Values.Open[domain.FieldResponsible] == nil:
 		return nil, addLeader(c, d, r)
+	case d.Step.ID == review.id || d.Step.ID == rereview.id:
+		quoteReferral(b.app.Node.Policy(), d, r)
 	}
 	return b.tellProxy(c, d, r)
 }

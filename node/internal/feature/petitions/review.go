@@ -2,7 +2,6 @@ package petitions
 
 import (
 	"context"
-	"math"
 	"slices"
 	"unicode/utf8"
 
@@ -217,45 +216,4 @@ func (b *petitions) guardOrgan(p *policy.Policy, s stage, d *matter.Draft, r *do
 func (b *petitions) unchecked(err error, wrong *errs.InputError) {
 	b.app.Log.Error("the organ of a petition's review cannot be read", "error", err)
 	wrong.Add("step", "unreadable", "读不出复查机关，请稍后再试", "The reviewing organ cannot be read. Try again later.")
-}
-
-// enterDecision enters the decision that the county has appended to a petition of this box.
-func (b *petitions) enterDecision(ctx context.Context, r *domain.Record) error {
-	s, waits := stageOf(r)
-	if !waits || !b.app.Node.HoldsSeat(r.Custodian) {
-		return nil
-	}
-	all := records.AllEntries(r)
-	only := func(step string) []domain.Entry {
-		return slices.DeleteFunc(slices.Clone(all), func(e domain.Entry) bool { return e.Step != step })
-	}
-	decisions := only(s.decide())
-	if len(decisions) <= len(only(s.came())) {
-		return nil
-	}
-	decision := decisions[len(decisions)-1]
-	note, _ := noteOf(decision) // The step requires it.
-	text, err := b.app.Records.DecryptField(r, note)
-	if err != nil {
-		return err
-	}
-	p := b.app.Node.Policy()
-	fields := map[string]any{s.organ(): p.Organ(p.TenantOf(r.AuthorOf(decision).Organisation)),
-		s.id + "_decision": decision.Inputs["decision"], s.id + "_text": text}
-	_, err = b.app.Commands.Step(ctx, b.app.Commands.SystemCaller(r.Custodian), r.ID, s.came(), "", matter.Input{Fields: fields})
-	return err
-}
-
-// eachOpen visits the open petitions of the tenants for which this box writes.
-func (b *petitions) eachOpen(_ context.Context, visit func(envelope.RecordID) error) error {
-	for _, tenant := range b.app.Intake.Seats() {
-		hits, err := b.app.Records.Scan(records.KeyOf("o", tenant, records.KindPetition), nil, false, math.MaxInt)
-		for i := 0; err == nil && i < len(hits); i++ {
-			err = visit(hits[i].ID)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }
