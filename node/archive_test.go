@@ -29,7 +29,7 @@ func TestCountyReadsWhatTownshipsFiled(t *testing.T) {
 	converge(t, time.Minute, county, a)
 	until(t, "the county does not go by the new rules", func() bool { return atNewestLevel(a) })
 	filed := func(facts string, more map[string]any) envelope.RecordID {
-		fields := map[string]any{"title": "排水纠纷", "type": "0101", "source": "application", "committee": townA, "facts": facts}
+		fields := map[string]any{"title": "排水纠纷", "type": "0201", "source": "application", "committee": townA, "facts": facts}
 		for key, value := range more {
 			fields[key] = value
 		}
@@ -134,7 +134,7 @@ func TestFaultLargeArchive(t *testing.T) {
 		t.Fatal(err)
 	}
 	for i := range cases {
-		fields := map[string]any{"title": "排水纠纷", "type": "0101", "source": "application", "committee": townA,
+		fields := map[string]any{"title": "排水纠纷", "type": "0201", "source": "application", "committee": townA,
 			"facts": fmt.Sprintf("第 %d 户的雨水倒灌进邻居的地窖", i)}
 		if _, err := a.Box.Create(t.Context(), a.Box.Technician(), "mediation", "import", service.Input{Fields: fields}); err != nil {
 			t.Fatal(err)

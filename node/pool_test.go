@@ -3,6 +3,7 @@ package node_test
 import (
 	"encoding/json"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -13,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/feature/archive"
 	"github.com/fengqiao/fengqiao/node/internal/feature/registers"
+	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -301,5 +303,49 @@ func TestDirectoryIsSharedWhenTheLevelRises(t *testing.T) {
 	titled := p.other.Box.RoleName(domain.RoleJusticeOfficer, "zh") + "（" + p.other.Box.NameOf(townA) + "）"
 	if name := p.other.Box.StaffName(p.justice.User); name != titled {
 		t.Errorf("another township's officer is called %s", name)
+	}
+}
+
+func TestPrivateDigestWaitsForItsRelease(t *testing.T) {
+	t.Parallel()
+	for _, level := range []uint16{2, envelope.Level} {
+		p := newSharedPool(t, level)
+		isFound := func(word string, want bool) {
+			t.Helper()
+			p.until(fmt.Sprintf("level %d: %s is to be found: %v", level, word, want), func() bool {
+				return len(p.search(p.county, p.officer, "", word)) > 0 == want && (level == 2 || len(p.digests(word)) > 0 == want)
+			})
+		}
+		id := p.file("陈水根因漏水患上抑郁症。", nil)
+		release := func(seen string) error {
+			return p.owner.Box.Call(t.Context(), p.justice, "releaseDigest", map[string]string{"id": id.String()},
+				archive.DigestRelease{Seen: seen}, nil)
+		}
+		correct := func(id envelope.RecordID, fields map[string]any) {
+			_, err := p.owner.Box.Step(t.Context(), p.justice, id, "correct", "",
+				service.Input{Fields: fields, Inputs: map[string]any{"reason": "typo"}, Note: "补正"})
+			p.must(err)
+		}
+		other := p.file(eaves, nil)
+		isFound("滴水檐", true) // The jobs have passed the first case by now.
+		isFound("抑郁症", false)
+		page, err := p.owner.Box.View(p.justice, id)
+		if p.must(err); page.HeldDigest == nil || !strings.Contains(page.HeldDigest.Facts, "抑郁症") {
+			t.Fatalf("the page shows %+v", page.HeldDigest)
+		}
+		forged := service.Input{Note: page.HeldDigest.Seen, Inputs: map[string]any{"relation": records.MarkDigestRead}}
+		if _, err := p.owner.Box.Step(t.Context(), p.justice, id, "note", "", forged); err == nil {
+			t.Error("an ordinary note releases the digest")
+		}
+		p.must(release(page.HeldDigest.Seen))
+		isFound("抑郁症", true)
+
+		correct(id, map[string]any{"facts": "陈水根因漏水患上抑郁症，曾经住院。"})
+		isFound("抑郁症", false)
+		if release(page.HeldDigest.Seen) == nil {
+			t.Error("a text is released that nobody read")
+		}
+		correct(other, map[string]any{"type": "0103"})
+		isFound("滴水檐", false)
 	}
 }

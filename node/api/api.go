@@ -554,6 +554,7 @@ type Record struct {
 	Addressed    []Addressed  `json:"addressed,omitempty"`
 	OfferedPhone string       `json:"offered_phone,omitempty"` // of the house to which it is offered
 	Notes        []RecordNote `json:"notes,omitempty"`
+	HeldDigest   *HeldDigest  `json:"held_digest,omitempty"` // only for those who may release it
 	// MeetAt is when the parties of a mediation case meet next, in Unix milliseconds.
 	MeetAt int64 `json:"meet_at,omitempty"`
 }
@@ -564,6 +565,14 @@ type RecordNote struct {
 	Text   string    `json:"text"`
 	Urgent bool      `json:"urgent,omitempty"`
 	Button *NextStep `json:"button,omitempty"` // a step that takes no input
+}
+
+// HeldDigest is the digest of a case that the county gets only after somebody has read and released it.
+type HeldDigest struct {
+	Title string `json:"title"`
+	Facts string `json:"facts"`
+	Terms string `json:"terms"`
+	Seen  string `json:"seen"` // identifies this text, and is sent back with the release
 }
 
 // Addressed is what somebody said to an office about a matter.

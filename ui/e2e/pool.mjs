@@ -36,7 +36,7 @@ export async function poolTests({ county, fengqiao, diankou, password, context, 
   await test('every township of the demo county has filed cases, mediators and petitions', async () => {
     await until('all townships share digests', async () => {
       const { facets } = await write(mediator, '/search', { kind: 'case_digest' })
-      return facets.town?.length === 4 && facets.town.every((town) => town.count >= 5)
+      return facets.town?.length === 4 && facets.town.every((town) => town.count >= 3) // The others wait for a release.
     }, slow)
     await until('the county finds petitions of all townships', async () => {
       const { facets } = await write(officer, '/search', { kind: 'petition' })
@@ -104,6 +104,17 @@ export async function poolTests({ county, fengqiao, diankou, password, context, 
     await justice.locator('.page .tabbar').getByText('调阅记录').click()
     await justice.locator('tbody tr', { hasText: /演示调解员.*店口镇人民调解委员会/s }).waitFor({ timeout: slow })
     await look(justice, 'pool-log')
+
+    // A family's case reaches the other townships only once somebody has read its digest.
+    const family = await write(justice, '/search', { kind: 'mediation', state: 'archived', q: '老屋' })
+    await justice.goto(`${fengqiao}/app/r/${family.items[0].row.id}`)
+    await button(justice, '审阅摘要').click()
+    await justice.locator('dialog').getByText(/老屋/).first().waitFor()
+    await accessible(justice, 'the release of a digest')
+    await look(justice, 'pool-release')
+    await button(justice, '同意共享').click()
+    await button(justice, '审阅摘要').waitFor({ state: 'detached' })
+    await justice.goto(`${fengqiao}/app/archive`)
 
     await askFor('老屋')
     await justice.locator('.page .tabbar').getByText('调阅申请').click()

@@ -1,6 +1,8 @@
 package view
 
 import (
+	"crypto/sha256"
+	"encoding/base32"
 	"slices"
 	"strings"
 
@@ -30,7 +32,40 @@ func (v *Viewer) Lends(def *domain.Definition, r *domain.Record) bool {
 
 // Digest is what the archive shows of a case that the reader has not borrowed. Known people, places and numbers are
 // replaced for certain, and other names as far as they are recognised.
-type Digest struct{ Title, Facts, Terms string }
+type Digest struct {
+	Title, Facts, Terms string
+	// Private is set if the case concerns a family or somebody's health. Such a digest is shown only once it is released.
+	Private bool
+}
+
+// Fingerprint identifies the text. A release names it, and so covers no other wording.
+func (d Digest) Fingerprint() string {
+	sum := sha256.Sum256([]byte(d.Title + "\x00" + d.Facts + "\x00" + d.Terms))
+	return base32.StdEncoding.EncodeToString(sum[:10])
+}
+
+// AwaitsRelease reports whether the digest of a case is private, and nobody who answers for the case has released this text.
+// A release is a marked note on the case, so it needs no rules level.
+func (v *Viewer) AwaitsRelease(r *domain.Record, d Digest) (bool, error) {
+	if !d.Private {
+		return false, nil
+	}
+	for _, e := range r.Appended {
+		if records.MarkOf(e) != records.MarkDigestRead {
+			continue
+		}
+		for _, note := range e.Sealed {
+			text, err := v.Box.Open(r, note)
+			if err != nil && !ledger.Unreadable(err) {
+				return true, err
+			}
+			if strings.Contains(text, d.Fingerprint()) {
+				return false, nil
+			}
+		}
+	}
+	return true, nil
+}
 
 // Digest de-identifies a mediation case. It checks no rights.
 func (v *Viewer) Digest(def *domain.Definition, r *domain.Record) (out Digest, err error) {
@@ -55,7 +90,9 @@ func (v *Viewer) Digest(def *domain.Definition, r *domain.Record) (out Digest, e
 	if err != nil {
 		return Digest{}, err
 	}
-	secrets = append(secrets, v.placesAndStaffIn(out.Title+"\n"+out.Facts+"\n"+out.Terms)...)
+	whole := out.Title + "\n" + out.Facts + "\n" + out.Terms
+	out.Private = deidentify.IsPrivate(r.Text(def.Search.Type), whole)
+	secrets = append(secrets, v.placesAndStaffIn(whole)...)
 	for into := range parts {
 		*into = deidentify.Plain(deidentify.Rewrite(*into, secrets))
 	}

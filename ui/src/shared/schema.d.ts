@@ -3780,6 +3780,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/records/{id}/digest": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Release the digest of a case about a family or health, as it was read
+         * @description Release the digest of a case about a family or health, as it was read. For justice_officer, leader.
+         */
+        post: operations["releaseDigest"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/records/{id}/duplicates": {
         parameters: {
             query?: never;
@@ -6768,6 +6788,7 @@ export interface components {
             };
             files: components["schemas"]["File"][];
             heading: string;
+            held_digest?: components["schemas"]["HeldDigest"];
             helps?: boolean;
             holder: string;
             holder_name: string;
@@ -7083,6 +7104,9 @@ export interface components {
             said?: components["schemas"]["Value"];
             stands?: components["schemas"]["Value"];
             title: string;
+        };
+        DigestRelease: {
+            seen: string;
         };
         DirectoryTrial: {
             password?: string;
@@ -7666,6 +7690,12 @@ export interface components {
             started_at: number;
             version: string;
             walls: components["schemas"]["Wall"][];
+        };
+        HeldDigest: {
+            facts: string;
+            seen: string;
+            terms: string;
+            title: string;
         };
         HitRate: {
             among_three: number;
@@ -8621,6 +8651,7 @@ export interface components {
             };
             files: components["schemas"]["File"][];
             heading: string;
+            held_digest?: components["schemas"]["HeldDigest"];
             helps?: boolean;
             holder: string;
             holder_name: string;
@@ -18785,6 +18816,51 @@ export interface operations {
             401: components["responses"]["401"];
             403: components["responses"]["403"];
             404: components["responses"]["404"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    releaseDigest: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DigestRelease"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"net/http"
 	"slices"
 	"sync"
 	"time"
@@ -49,12 +50,13 @@ func New(a *app.App, reg *app.Registry) *Archive {
 		Scope: b.digestScope, Rescan: b.eachCase, Handle: b.keepDigest})
 	reg.Index(ledger.Lists{Part: "archive.requests", Version: 1, Of: indexRequest,
 		Feeds: func(r *domain.Record) bool { return r.Definition.ID == kindRequest }})
-	reg.StepHook(app.StepHook{Companions: sendRequest})
+	reg.StepHook(app.StepHook{Companions: sendRequest, Validate: guardRelease})
 	reg.Copies(matter.Copy{Name: "archive", Is: func(r *domain.Record) bool {
 		return r.Definition.ID == records.KindDigest || r.Definition.ID == kindCopy
 	}})
 	reg.Inbox(view.InboxSource{ID: "archive", Title: domain.Text{ZH: "调阅申请", EN: "Requests for files"}, Who: searchers, Read: b.inboxRows})
 	reg.Routes(b.routes()...)
+	reg.RecordSection(b.showHeldDigest)
 	reg.ArchiveReaders(b.mayRead)
 	reg.Receivers(b.receivers)
 	return b
@@ -178,6 +180,8 @@ func (b *Archive) routes() []route.Route {
 			Summary: "Whether the county keeps an archive of mediation, and who read what in it"}, b.state),
 		route.New(route.Route{Right: opens, Method: route.Post, Path: "/archive", ID: "openArchive", Repeat: route.Harmless,
 			Summary: "Open or stop the county's archive of mediation"}, b.open),
+		route.New(route.Route{Right: decides, Method: route.Post, Path: "/records/:id/digest", ID: "releaseDigest", Repeat: route.Harmless,
+			Status: http.StatusNoContent, Summary: "Release the digest of a case about a family or health, as it was read"}, route.About(b.release)),
 		route.New(route.Route{Right: asks, Method: route.Post, Path: "/archive/requests", ID: "requestFile", Repeat: route.Answer,
 			Summary: "Ask a township for the full file behind a digest"}, b.ask),
 		route.New(route.Route{Right: decides, Method: route.Post, Path: "/archive/requests/:id/decision", ID: "decideFileRequest",

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"maps"
+	"slices"
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -16,6 +17,9 @@ import (
 const (
 	stateShared   = "shared"
 	stateWithheld = "withheld"
+
+	// digestRules is raised when the rules for sharing change, so that a box looks again at the digests that exist.
+	digestRules = "2"
 
 	mostTitle = 120  // characters of a digest's title
 	mostText  = 4000 // characters of its other texts
@@ -36,7 +40,7 @@ func (b *Archive) digestScope() (scope string, active bool, err error) {
 	if rule == nil || err != nil {
 		return "", false, err
 	}
-	return seatScope(p, own) + "/" + rule.State, true, nil
+	return seatScope(p, own) + "/" + rule.State + "/" + digestRules, true, nil
 }
 
 // keepDigest makes the digest of a filed case, and takes it back when the case is reopened, restricted or corrected.
@@ -45,23 +49,19 @@ func (b *Archive) keepDigest(ctx context.Context, r *domain.Record) error {
 	if r.Custodian != b.app.Node.Organisation() {
 		return nil
 	}
-	wanted, err := b.digestOf(r)
+	wanted, waits, err := b.digestOf(r)
 	if err != nil {
 		return err
 	}
-	var digests []*domain.Record
-	err = b.app.Records.EachCopy(r.ID, func(made *domain.Record) error {
-		if made.Definition.ID == records.KindDigest && !made.Erased && made.Custodian == r.Custodian {
-			digests = append(digests, made)
-		}
-		return nil
-	})
+	digests, err := b.digestsOf(r)
 	if err != nil {
 		return err
 	}
-	box, missing := b.app.Commands.OwnCaller(), wanted != nil
+	box, missing := b.app.Commands.OwnCaller(), wanted != nil && !waits
 	for _, digest := range digests {
 		current, err := b.says(digest, wanted)
+		// Whoever shares a withheld digest again does so on the page that shows its text.
+		current = current && (!waits || slices.ContainsFunc(digest.Steps, func(e domain.Entry) bool { return e.Step == "share_again" }))
 		if err == nil && digest.State == stateShared && !current {
 			_, err = b.app.Commands.Step(ctx, box, digest.ID, "outdate", "", matter.Input{})
 		}
@@ -80,20 +80,32 @@ func (b *Archive) keepDigest(ctx context.Context, r *domain.Record) error {
 	return err
 }
 
-// digestOf returns the fields of a case's digest, or nil if the case must have none.
-func (b *Archive) digestOf(r *domain.Record) (map[string]any, error) {
+// digestsOf returns the digests that a case's custodian has made of it.
+func (b *Archive) digestsOf(r *domain.Record) (digests []*domain.Record, err error) {
+	err = b.app.Records.EachCopy(r.ID, func(made *domain.Record) error {
+		if made.Definition.ID == records.KindDigest && !made.Erased && made.Custodian == r.Custodian {
+			digests = append(digests, made)
+		}
+		return nil
+	})
+	return digests, err
+}
+
+// digestOf returns the fields of a case's digest, or nil if the case must have none, and whether they wait for a release.
+func (b *Archive) digestOf(r *domain.Record) (fields map[string]any, waits bool, err error) {
 	def, known := b.app.Node.Policy().Definition(r.Definition)
 	if !known || !records.Filed(def, r) {
-		return nil, nil
+		return nil, false, nil
 	}
 	if counts, err := b.app.Records.InEffect(r); err != nil || !counts {
-		return nil, err
+		return nil, false, err
 	}
-	digest, err := b.app.Views.For(b.app.Commands.OwnCaller()).Digest(def, r)
+	v := b.app.Views.For(b.app.Commands.OwnCaller())
+	digest, err := v.Digest(def, r)
 	if err != nil || digest.Title == "" {
-		return nil, err
+		return nil, false, err
 	}
-	fields := map[string]any{"year": int64(time.UnixMilli(cmp.Or(ledger.CameUp(r), r.CreatedAt)).In(records.Local).Year())}
+	fields = map[string]any{"year": int64(time.UnixMilli(cmp.Or(ledger.CameUp(r), r.CreatedAt)).In(records.Local).Year())}
 	for key, text := range map[string]string{
 		"title": shortened(digest.Title, mostTitle), "facts": shortened(digest.Facts, mostText), "result": shortened(digest.Terms, mostText),
 		"type": r.Text(def.Search.Type), "outcome": r.Text(def.Search.Outcome),
@@ -102,7 +114,8 @@ func (b *Archive) digestOf(r *domain.Record) (map[string]any, error) {
 			fields[key] = text
 		}
 	}
-	return fields, nil
+	waits, err = v.AwaitsRelease(r, digest)
+	return fields, waits, err
 }
 
 func shortened(text string, most int) string {

@@ -39,12 +39,18 @@ func (s *searching) addDigest(m *match) error {
 		return nil
 	}
 	digest, err := s.Digest(m.Def, m.Record)
+	if err != nil {
+		return err
+	}
+	if waits, err := s.AwaitsRelease(m.Record, digest); waits || err != nil {
+		return err
+	}
 	m.title = digest.Title
 	m.passages = append(m.passages,
 		view.Passage{Class: domain.SightText, Title: s.Say("案件名称", "Case"), Text: digest.Title},
 		view.Passage{Class: domain.SightText, Title: s.Say("纠纷事实", "Facts"), Text: digest.Facts},
 		view.Passage{Class: domain.SightText, Title: s.Say("协议内容", "Terms"), Text: digest.Terms})
-	return err
+	return nil
 }
 
 // filedUnder is the time by which a record is filed under a year. A digest knows only the year of its case.

@@ -44,6 +44,16 @@ export const t = dictionary({
     zh: '这是{town}一件已归档案件的摘要，由系统自动隐去姓名、地点和号码。发现有遗漏的，请告诉该地司法所撤下。',
     en: 'This is the digest of a case that {town} filed. If a name has remained in it, ask the justice office there to withhold it.',
   },
+  digestHeld: {
+    zh: '本案可能涉及婚姻家庭或健康情况，摘要经审阅后才供全县查阅。',
+    en: 'This case may concern a family or health. Its digest is shown in the county only after somebody has read it.',
+  },
+  readDigest: { zh: '审阅摘要', en: 'Read the digest' },
+  releaseMeans: {
+    zh: '全县的调解员将看到以下文字，以及乡镇和年份。熟人能认出当事人的，请不要共享。',
+    en: 'Mediators of the whole county will see this text, with the township and the year. Keep it back if it gives anybody away.',
+  },
+  releaseDigest: { zh: '同意共享', en: 'Release it' },
   ask: { zh: '申请调阅全卷', en: 'Ask for the full file' },
   askingMeans: {
     zh: '由{town}的司法所或领导审批，答复会出现在您的待办里。',

@@ -1,0 +1,30 @@
+package deidentify
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/fengqiao/fengqiao/search/fold"
+)
+
+// privateTypes begin the codes of the dispute types for marriage and family, bodily harm, medical injury and injury at work.
+var privateTypes = []string{"01", "0303", "0502", "0507"}
+
+// The words are broad on purpose: a false hit costs one reading, and a miss publishes somebody's illness.
+var (
+	familyWords = strings.Fields(`婚 彩礼 聘金 聘礼 夫妻 前夫 前妻 婆媳 同居 恋爱 出轨 外遇 私生 亲子 家暴 家庭暴力 家庭纠纷 家庭矛盾
+		赡养 抚养 扶养 收养 监护 探望权 探视 分家 继承 遗产 遗嘱`)
+	healthWords = strings.Fields(`病 症 癌 瘤 炎 医 诊 疗 药 患 伤 残 孕 聋 哑 盲 瘫 癫 疯 住院 出院 卫生院 手术 骨折 缝针 缝合 截肢 流产 引产
+		堕胎 打胎 小产 不育 分娩 抑郁 焦虑 精神 心理 智障 智力 痴呆 自闭 失眠 失明 失能 卧床 轮椅 中风 脑梗 心梗 心脏 脑震荡 出血 血压 血糖 哮喘
+		结核 乙肝 艾滋 梅毒 hiv 感染 传染 过敏 中毒 吸毒 戒毒 透析 昏迷 抢救 康复 护理 疫苗 尘肺 自杀 轻生 健康`)
+	// harmless takes out everyday words that contain one of those above.
+	harmless = strings.NewReplacer("隐患", " ", "水患", " ", "农药", " ", "病虫", " ", "伤和气", " ", "残留", " ", "盲目", " ", "炎热", " ")
+)
+
+// IsPrivate reports whether a dispute concerns a family or speaks of health. Neighbours recognise such a story without its names.
+func IsPrivate(disputeType, text string) bool {
+	text = harmless.Replace(strings.Map(fold.Rune, text))
+	occurs := func(word string) bool { return strings.Contains(text, word) }
+	return slices.ContainsFunc(privateTypes, func(code string) bool { return strings.HasPrefix(disputeType, code) }) ||
+		slices.ContainsFunc(familyWords, occurs) || slices.ContainsFunc(healthWords, occurs)
+}
