@@ -2,9 +2,10 @@
 import { computed, nextTick, onMounted, ref, watch } from 'vue'
 import FeatureSlot from '../kit/FeatureSlot.vue'
 import ModalDialog from '../kit/ModalDialog.vue'
-import { dateTime, say, type Key } from '../shared/i18n'
-import { limits, useStep, type Given, type StepBody } from '../shared/step'
+import { say } from '../shared/i18n'
+import { useStep, type Given, type StepBody } from '../shared/step'
 import type { Action, RecordView } from '../shared/types'
+import AskList from './AskList.vue'
 import FieldInput from './FieldInput.vue'
 import StepIntro from './StepIntro.vue'
 import { useStepLayout } from './steplayout'
@@ -18,7 +19,7 @@ import { t } from './words'
 const props = defineProps<{ record: RecordView; action: Action; given?: Given; alike?: number }>()
 const emit = defineEmits<{ done: [RecordView]; said: [StepBody]; close: [] }>()
 const step = useStep(props.record, props.action, props.given)
-const { kind, inputs, note, errors, changes, busy, clocks, colours, amendable, amended } = step
+const { inputs, note, errors, changes, busy, amendable, amended } = step
 const layout = useStepLayout(step, props.record, props.action, props.given)
 const { main, folded, unfolded, propsOf, textOf, outward, reviewed, title, final } = layout
 const about = props.alike ? t('bulk.count', { n: props.alike }) : [props.record.number, props.record.title].filter(Boolean).join(' ')
@@ -51,7 +52,7 @@ async function send() {
 }
 useSubmitKey(send)
 useAcceptKey(step.protect)
-const filedItems = (props.record.documents ?? []).filter((d) => !d.void)
+if (!props.alike) void step.narrow()
 </script>
 
 <template>
@@ -65,49 +66,13 @@ const filedItems = (props.record.documents ?? []).filter((d) => !d.void)
             <el-option v-for="f in amendable" :key="f.key" :value="f.key" :label="say(f.title)" />
           </el-select>
         </el-form-item>
-        <el-form-item
-          v-if="step.picksDocument && !action.document && action.effect === 'document'"
-          :label="t('step.document')"
-          label-for="f-document"
-        >
-          <el-select id="f-document" :model-value="inputs.document as string" @update:model-value="step.chooseDocument">
-            <el-option v-for="d in kind.documents" :key="d.id" :value="d.id" :label="`${d.no} ${say(d.title)}`" />
-          </el-select>
-        </el-form-item>
-        <el-form-item v-if="action.effect === 'void_document'" :label="t('step.document')" label-for="f-document">
-          <el-select
-            id="f-document"
-            :model-value="`${inputs.document}/${inputs.item}`"
-            @update:model-value="(v: string) => step.chooseDocument(v.split('/')[0], Number(v.split('/')[1]))"
-          >
-            <el-option
-              v-for="d in filedItems"
-              :key="`${d.type}/${d.n}`"
-              :value="`${d.type}/${d.n}`"
-              :label="`${d.title} ${dateTime(d.filed_at)}`"
-            />
-          </el-select>
-        </el-form-item>
+        <AskList v-if="step.documents && !step.documents.hidden" :ask="step.documents" :step="step" />
 
         <FieldInput v-for="item in main" :key="item.path" v-bind="propsOf(item)">
           <template #below="{ id }"><StepPhrases :field="id" v-bind="textOf(item)" /></template>
         </FieldInput>
 
-        <el-form-item v-if="step.wantsClock" :label="t('step.clock')" label-for="f-clock">
-          <el-select id="f-clock" v-model="inputs.clock">
-            <el-option v-for="c in clocks" :key="c.id" :value="c.id" :label="`${c.title}${t('mark.aside', { text: c.text })}`" />
-          </el-select>
-        </el-form-item>
-        <el-form-item v-if="step.wantsLimit" :label="t('step.limit')" label-for="f-limit">
-          <el-select id="f-limit" v-model="inputs.limit">
-            <el-option v-for="l in limits" :key="l" :value="l" :label="t(`limit.${l}` as Key)" />
-          </el-select>
-        </el-form-item>
-        <el-form-item v-if="step.wantsColour" :label="t('step.colour')">
-          <el-radio-group v-model="inputs.colour" :aria-label="t('step.colour')">
-            <el-radio-button v-for="c in colours" :key="c" :value="c">{{ t(`card.${c}` as Key) }}</el-radio-button>
-          </el-radio-group>
-        </el-form-item>
+        <AskList v-for="ask in step.lists" :key="ask.key" :ask="ask" :step="step" />
 
         <el-form-item
           v-if="action.note" class="whole" :label="action.note_title ?? t('step.note')" label-for="step-note"

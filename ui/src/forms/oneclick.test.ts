@@ -6,7 +6,8 @@ import { isOneClick } from './oneclick'
 function oneClick(step: Partial<StepDef>, record: object = {}, inputs = {}) {
   const def = { id: 'go', effect: 'move', to: 'next', roles: [], ...step } as StepDef
   const kind = { family: 'event', fields: [{ key: 'accused' }], steps: [def] } as unknown as Kind
-  return isOneClick(kind, { fields: {}, ...record } as RecordView, { ...def, step: 'go', allowed: true } as unknown as Action, inputs)
+  const action = { ...def, step: 'go', allowed: true, asks: def.holder ? [{ key: 'to', required: true }] : [] } as unknown as Action
+  return isOneClick(kind, { fields: {}, ...record } as RecordView, action, inputs)
 }
 
 it('takes a step with one click only if nothing is required and it can be undone', () => {

@@ -21,7 +21,7 @@ export function isOneClick(kind: Kind, record: RecordView, action: Action, input
   const fields = (action.fields ?? []).filter((f) => !f.value)
   if (fields.some((f) => f.required) || step.inputs?.some((f) => f.required && !inputs[f.key])) return false
   if (fields.length && !step.to) return false // The step only sets its fields.
-  if (action.holder === 'to' && !inputs.to) return false
+  if (action.asks?.some((ask) => ask.required && (inputs[ask.key] ?? '') === '')) return false
   const values = valuesOf(record.fields)
   // The form of an accusation says who will read it.
   if (accuses(kind, values) && (action.holder === 'to' || fields.length)) return false

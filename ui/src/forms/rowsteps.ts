@@ -1,7 +1,7 @@
 // Takes a step from a row of a list. The form belongs to StepLayer, so it stays open when the row moves or leaves.
 import { shallowRef } from 'vue'
 import { api, sentence } from '../shared/api'
-import { say } from '../shared/i18n'
+import { planned } from '../shared/asks'
 import type { Values } from '../shared/step'
 import { useReference } from '../shared/stores/reference'
 import { useSession } from '../shared/stores/session'
@@ -28,8 +28,7 @@ function route(matter: RecordView, wanted: string): { action?: Action; first?: A
   if (action || !step || !useSession().has(...step.roles)) return { action }
   const leadsOn = (a: Action) => step.from?.includes(steps.find((s) => s.id === a.step)?.to ?? '')
   const first = matter.actions.find((a) => preludes.includes(a.step) && a.allowed && leadsOn(a))
-  const { effect, fields, inputs, note, holder } = step
-  return first ? { first, action: { step: wanted, title: say(step.title), allowed: true, effect, fields, inputs, note, holder } } : {}
+  return first ? { first, action: planned(step) } : {}
 }
 function refuse(why: string) {
   announce(t('notTaken', { why }), record.value, true)

@@ -31,7 +31,7 @@ export function useStepLayout(step: ReturnType<typeof useStep>, record: RecordVi
   const asksSomething = action.note === 'required' || !!given.review?.length || atFirst.some((item) => item.required && needed(item))
   const optional = atFirst.filter((item) => !needed(item)).map((item) => item.path)
   const folds = !!definition?.to && asksSomething && optional.length >= fewestFolded
-  const leading = step.picksDocument ? [] : atFirst.filter((item) => item.required).map((item) => item.path)
+  const leading = step.documents ? [] : atFirst.filter((item) => item.required).map((item) => item.path)
   const position = (item: Item) => (leading.includes(item.path) ? 0 : atFirst.some((x) => x.path === item.path) || !definition?.to ? 1 : 2)
   const ordered = computed(() => [...items.value].sort((a, b) => position(a) - position(b)))
   const inFold = (item: Item) => folds && (optional.includes(item.path) || position(item) === 2)
@@ -55,7 +55,8 @@ export function useStepLayout(step: ReturnType<typeof useStep>, record: RecordVi
   }
   /** The props of an item's field. */
   const propsOf = (item: Item) => ({
-    field: item.field, path: item.path, required: item.required, brief: item.brief, errors: step.errors.value, aside: outward(item.path),
+    field: item.input && step.valid.value[item.path] ? { ...item.field, only: step.valid.value[item.path] } : item.field,
+    path: item.path, required: item.required, brief: item.brief, errors: step.errors.value, aside: outward(item.path),
     values: item.input ? step.inputs.value : step.values.value,
     standing: item.input ? undefined : record.fields,
     onChange: item.input ? step.setInput : step.set,

@@ -1,6 +1,7 @@
 // The same step on several matters: each is a request of its own, so that
 // one that is refused holds nothing up, and says why.
 import { api, newKey, sentence } from '../shared/api'
+import { fitted } from '../shared/asks'
 import type { StepBody } from '../shared/step'
 import type { Action, RecordView } from '../shared/types'
 
@@ -51,7 +52,7 @@ export const takeAll = (records: RecordView[], step: string, body: StepBody) =>
     try {
       const after = await api.post('/records/{id}/steps/{step}', {
         path: { id: record.id, step },
-        body: { ...body, seen: record.version },
+        body: { ...body, inputs: fitted(record.actions.find((a) => a.step === step), body.inputs), seen: record.version },
         key: newKey(),
       })
       return { record, after: after as RecordView }

@@ -8,14 +8,15 @@ import StepPhrases from '../forms/StepPhrases.vue'
 import { slots } from '../forms/stepslots'
 import FeatureSlot from '../kit/FeatureSlot.vue'
 import ModalDialog from '../kit/ModalDialog.vue'
-import { say, type Key } from '../shared/i18n'
+import { say } from '../shared/i18n'
 import { after } from '../shared/photos'
-import { limits, useStep, type Given } from '../shared/step'
+import { useStep, type Given } from '../shared/step'
 import type { Action, RecordView } from '../shared/types'
 import type { Attachment } from '../shared/offline/outbox'
 import PhotoPicker from '../shared/offline/PhotoPicker.vue'
 import { deliver } from '../shared/offline/post'
 import { t } from '../shared/offline/words'
+import PhoneAskList from './PhoneAskList.vue'
 import PhoneField from './PhoneField.vue'
 
 const props = defineProps<{ record: RecordView; action: Action; given?: Given; mayAttach?: boolean }>()
@@ -27,7 +28,7 @@ const picker = ref<InstanceType<typeof PhotoPicker>>()
 const ends = props.action.fields?.some((f) => f.key === 'result')
 const opened = props.record
 const step = useStep(opened, props.action, props.given, (parcel) => deliver(parcel, files.value))
-const { kind, inputs, note, errors, changes, busy, clocks, colours, amendable, amended } = step
+const { inputs, note, errors, changes, busy, amendable, amended } = step
 const layout = useStepLayout(step, opened, props.action, props.given)
 const { main, folded, unfolded, restTitle, propsOf, textOf, outward, reviewed, title, final } = layout
 const late = ref(false) // it was not just now
@@ -57,33 +58,11 @@ const context = computed(() => ({
           <option v-for="f in amendable" :key="f.key" :value="f.key">{{ say(f.title) }}</option>
         </select>
       </div>
-      <div v-if="step.picksDocument && !action.document" class="field">
-        <label for="p-document">{{ t('step.document') }}</label>
-        <select id="p-document" :value="inputs.document" @change="step.chooseDocument(($event.target as HTMLSelectElement).value)">
-          <option v-for="d in kind.documents" :key="d.id" :value="d.id">{{ d.no }} {{ say(d.title) }}</option>
-        </select>
-      </div>
+      <PhoneAskList v-if="step.documents && !step.documents.hidden" :ask="step.documents" :step="step" />
       <PhoneField v-for="item in main" :key="item.path" v-bind="propsOf(item)">
         <template #below="{ id }"><StepPhrases :field="id" v-bind="textOf(item)" /></template>
       </PhoneField>
-      <div v-if="step.wantsClock" class="field">
-        <label for="p-clock">{{ t('step.clock') }}</label>
-        <select id="p-clock" v-model="inputs.clock">
-          <option v-for="c in clocks" :key="c.id" :value="c.id">{{ c.title }}{{ t('mark.aside', { text: c.text }) }}</option>
-        </select>
-      </div>
-      <div v-if="step.wantsLimit" class="field">
-        <label for="p-limit">{{ t('step.limit') }}</label>
-        <select id="p-limit" v-model="inputs.limit">
-          <option v-for="l in limits" :key="l" :value="l">{{ t(`limit.${l}` as Key) }}</option>
-        </select>
-      </div>
-      <div v-if="step.wantsColour" class="field">
-        <label for="p-colour">{{ t('step.colour') }}</label>
-        <select id="p-colour" v-model="inputs.colour">
-          <option v-for="c in colours" :key="c" :value="c">{{ t(`card.${c}` as Key) }}</option>
-        </select>
-      </div>
+      <PhoneAskList v-for="ask in step.lists" :key="ask.key" :ask="ask" :step="step" />
       <div v-if="action.note" class="field" :class="{ 'is-error': errors.note }">
         <label for="p-note">
           {{ action.note_title ?? t('step.note') }}<b v-if="action.note === 'required'" class="red"> *</b>

@@ -8,6 +8,7 @@ import { api, ApiError, sentence } from './api'
 import { drafts, useKept } from './drafts'
 import { creatable, useIntake, usualKind } from './intake'
 import { connected, follow, heard, lost, now, setServerTime } from './live'
+import { ahead } from './offline/ahead'
 import { pinia } from './pinia'
 import { stale, useFurther, useResource } from './resource'
 import { useStep } from './step'
@@ -296,6 +297,23 @@ describe('a step', () => {
   const record = (more = {}) =>
     ({ id: 'a', kind: 'event', version: '1', fields: {}, clocks: [], timeline: [{ op: '1' }], ...more }) as unknown as RecordView
   const finish = { step: 'finish', title: '办结', effect: 'move', note: 'optional' } as unknown as Action
+  it('sends what the box proposes, and what a choice brings with it', () => {
+    const choices = [{ value: 'red', with: { round: 2 } }, { value: 'red', with: { round: 1 } }]
+    const asks = [
+      { ...text('to'), value: '330681' }, { ...text('colour'), value: 'red', choices }, { ...text('round'), value: 2, hidden: true },
+    ]
+    const { out, w } = within(() => useStep(record({ id: 'b' }), { ...finish, asks } as Action))
+    w.unmount() // No draft is kept.
+    expect([...out.extra, ...out.lists].map((f) => f.key)).toEqual(['to', 'colour'])
+    expect(out.said()?.inputs).toEqual({ to: '330681', colour: 'red', round: 2 })
+    out.choose(out.lists[0], 1)
+    expect(out.said()?.inputs.round).toBe(1)
+  })
+  it('of a matter that a phone kept before the upgrade gets its inputs from the catalogue', () => {
+    useReference().catalogue!.asks = { 'move/to': [text('to')] }
+    const actions = [{ ...finish, allowed: true, holder: 'to' }, { effect: 'ask_extension', allowed: true }]
+    expect(ahead(record({ actions }), kind('event'), [], () => true).actions).toMatchObject([{ asks: [{ key: 'to' }] }, { allowed: false }])
+  })
   it('that was typed and never sent is offered again', async () => {
     vi.stubGlobal('fetch', () => Promise.reject(new TypeError('away')))
     const first = within(() => useStep(record(), finish))

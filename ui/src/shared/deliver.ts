@@ -16,7 +16,7 @@ export interface Parcel {
 export type Deliver = (parcel: Parcel) => Promise<unknown>
 
 /** told are the effects of steps that may tell of something earlier. */
-export const told = ['move', 'note', 'assist_done']
+const told = ['move', 'note', 'assist_done']
 
 export const stepParcel = (record: { id: string; title: string; heading: string }, step: { step: string; title: string; effect: string }) =>
   ({

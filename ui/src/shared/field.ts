@@ -44,8 +44,8 @@ export function useField(props: FieldProps, change: (path: string, value: unknow
   const reference = useReference()
   const offered = useAccused(props.field, () => reference.organisations, () => reference.people)
   const choices = computed(() => {
-    const { type, table, key } = props.field
-    const all = offered(reference.choices(props.field))
+    const { type, table, key, only } = props.field
+    const all = offered(reference.choices(props.field)).filter((c) => !only || only.has(c.value))
     if (table === 'urgency' && props.standing?.[props.path]?.v !== onlineUrgency) return all.filter((c) => c.value !== onlineUrgency)
     return type === 'org' || type === 'orgs' ? ownFirst(all, reference.organisations, useSession().session?.box.organisation, key) : all
   })

@@ -4,18 +4,18 @@
 import { computed, onMounted, ref, watch } from 'vue'
 import { accusedField, accuses, fits, keepAway, unanswered } from './accuse'
 import { api, ApiError, arrived, fieldErrors, newKey, sentence } from './api'
-import { stepParcel, told, type Deliver } from './deliver'
+import { fieldOf, proposed, setBy } from './asks'
+import { stepParcel, type Deliver } from './deliver'
 import { DraftKeeper, drafts, type Draft } from './drafts'
 import { entered, nextDue, written } from './filling'
 import { notYet, ofEach, wanted } from './gates'
-import { say, t, type Key } from './i18n'
+import { say, t } from './i18n'
 import { now } from './live'
 import { showMistake } from './mistakes'
 import { Delay } from './pending'
 import { useProtection } from './protect'
 import { useReference } from './stores/reference'
-import { useSession } from './stores/session'
-import type { Action, DocumentType, Field, Kind, RecordView, TimelineEntry } from './types'
+import type { Action, Ask, DocumentType, Field, Kind, RecordView, TimelineEntry } from './types'
 
 export type Values = Record<string, unknown>
 /** StepBody is what a person said for a step. */
@@ -29,25 +29,6 @@ export interface Asked {
   field: Field
   required: boolean
   brief?: string[]
-}
-export const limits = ['24h', '1wd', '3wd', '5wd', '10wd', '15d', '30d']
-const colours = ['normal', 'yellow', 'red']
-const clockEffects = ['ask_extension', 'extend', 'card', 'lift_card']
-const offerEffects = ['take_over', 'return_offer', 'withdraw_offer']
-
-/** labels of the inputs that effects ask for beside the definition's own. */
-const own = (key: string, type: Field['type'], label: Key, table?: string): Field => ({
-  key, type, title: { zh: t(label), en: t(label) }, table, required: true,
-})
-function ownInputs(action: Action): Field[] {
-  const out: Field[] = []
-  if (action.holder === 'to' || action.effect === 'offer') out.push(own('to', 'org', 'step.to'))
-  if (action.effect === 'assist') out.push(own('targets', 'orgs', 'step.helpers'))
-  if (action.step === 'consult') out.push(own('targets', 'codes', 'step.advisers', 'advisers'))
-  else if (action.effect === 'copy' && !['advise', 'borrow'].includes(action.step)) out.push(own('targets', 'orgs', 'step.copies'))
-  if (action.effect === 'merge_into') out.push(own('record', 'label', 'step.main'))
-  if (action.effect === 'link') out.push(own('record', 'label', 'step.other'), own('relation', 'code', 'step.relation', 'relation'))
-  return out
 }
 
 /** shownValues are the values that this person sees whole, under a path. */
@@ -80,7 +61,7 @@ export interface Given {
 export function useStep(record: RecordView, action: Action, given: Given = {}, deliver?: Deliver) {
   const kind = useReference().kind(record.kind) as Kind
   const values = ref<Values>({})
-  const inputs = ref<Values>({ ...given.inputs })
+  const inputs = ref<Values>({})
   const note = ref('')
   const errors = ref<Record<string, string>>({})
   const problem = ref('')
@@ -100,13 +81,12 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
   const says = action.holder === 'to' ? t('accuse.sends') : action.step === 'forward' ? t('accuse.forwards') : undefined
   const accusing = accuses(kind, standing) ? says : undefined
   const amendable = kind.fields.filter((f) => f.type !== 'point').filter(fits(kind, standing))
-  const picksDocument = ['document', 'void_document'].includes(action.effect)
-  const wantsClock = clockEffects.includes(action.effect)
-  const wantsLimit = ['ask_extension', 'extend'].includes(action.effect)
-  const wantsColour = ['card', 'lift_card'].includes(action.effect)
+  const declared = action.asks ?? []
+  const documents = declared.find((a) => a.key === 'document')
+  /** The inputs with listed choices. That of the document stands apart, above the document's fields. */
+  const lists = declared.filter((a) => a.choices && !a.hidden && a !== documents)
   /** whenField asks when it was, of steps that may tell of something earlier. */
-  const whenField = told.includes(action.effect) ? { ...own('start', 'time', 'step.when'), required: false } : undefined
-  const clocks = record.clocks.filter((c) => c.state !== 'stopped')
+  const whenField = declared.filter((a) => a.key === 'start').map(fieldOf).pop()
 
   const mark = useProtection(record, values, whole, (path) => amends || !!action.fields?.some((f) => f.key === path))
   const definition = kind.steps.find((s) => s.id === action.step)
@@ -126,7 +106,19 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
       return [{ path: f.key, field, required: !!f.required || gated.value.includes(f.key), brief }]
     })
   })
-  const extra = [...(definition?.inputs ?? action.inputs ?? []), ...ownInputs(action)]
+  const ofKind = (definition?.inputs ?? action.inputs ?? []).filter((f) => !declared.some((a) => a.key === f.key))
+  const extra = [...ofKind, ...declared.filter((a) => !a.choices && !a.hidden && a.key !== whenField?.key).map(fieldOf)]
+
+  const valid = ref<Record<string, Set<unknown>>>({})
+  /** narrow asks the box which addressees it would accept. Those of an accusation depend on whom the form names. */
+  async function narrow() {
+    for (const ask of declared.filter((a) => a.lookup && a.type !== 'record' && !accuses(kind, standing))) {
+      const path = { id: record.id, step: action.step, input: ask.key }
+      // Without an answer everybody stays listed, and the box explains a wrong choice when the form is sent.
+      const list = await api.get('/records/{id}/steps/{step}/choices/{input}', { path }).catch(() => undefined)
+      if (list) valid.value[ask.key] = new Set(list.choices.map((c) => c.value))
+    }
+  }
 
   const document = computed<DocumentType | undefined>(() =>
     kind.documents?.find((d) => d.id === (action.document || inputs.value.document)),
@@ -142,13 +134,15 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
       })),
   )
 
-  /** chooseDocument starts a document, or its next item, from what is known. */
-  function chooseDocument(id: string, item?: number) {
-    inputs.value.document = id
-    const d = kind.documents?.find((x) => x.id === id)
-    const filed = (record.documents ?? []).filter((x) => x.type === id)
-    inputs.value.item = item ?? (d?.many ? filed.length : 0)
+  function choose(ask: Ask, at: number) {
+    inputs.value = { ...inputs.value, ...setBy(ask, ask.choices![at]) }
+    delete errors.value[ask.key]
+    if (ask === documents) startDocument()
+  }
+  /** startDocument fills the chosen document from what is known. */
+  function startDocument() {
     if (action.effect !== 'document') return
+    const d = document.value
     const known = Object.entries(d ? written(kind, d, inputs.value.item as number, standing) : {})
       .map(([key, v]): [string, unknown] => [`${documentPath.value}/${key}`, v])
       .concat(Object.entries(given.values ?? {}).filter(([path]) => within(documentPath.value)(path)))
@@ -176,18 +170,13 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
     if (amends && said.length) chooseAmended(said[0])
     for (const a of asked.value) Object.assign(before, shownValues(record, within(a.path)))
     values.value = { ...before, ...(amends ? {} : entered(asked.value, standing)), ...given.values }
-    if (action.step === 'borrow') inputs.value.reader = useSession().session?.user.name
-    if (wantsClock && clocks.length) inputs.value.clock = clocks[0].id
-    if (wantsLimit) inputs.value.limit = record.asked?.[0]?.limit ?? '3wd'
-    if (wantsColour) inputs.value.colour = 'yellow'
-    if (wantsColour) inputs.value.round = 1
+    const implied = declared.map((ask) => ask.choices?.find((c) => c.value === given.inputs?.[ask.key])?.with)
+    const stated = Object.entries(given.inputs ?? {}).filter(([, v]) => v !== undefined)
+    inputs.value = Object.assign(proposed(declared), ...implied, Object.fromEntries(stated))
     // An empty list says that nobody was chosen; programs leave it out.
-    for (const f of definition?.inputs ?? []) if (f.type === 'orgs') inputs.value[f.key] ??= []
-    for (const f of definition?.inputs ?? []) if (f.default) inputs.value[f.key] ??= f.default
-    const chosen = action.document || (inputs.value.document as string) || (kind.documents?.[0]?.id ?? '')
-    if (picksDocument) chooseDocument(chosen, inputs.value.item as number | undefined)
-    const offer = record.timeline.filter((e) => e.effect === 'offer').pop()
-    if (offer && offerEffects.includes(action.effect)) inputs.value.offer = offer.op
+    for (const f of ofKind) if (f.type === 'orgs') inputs.value[f.key] ??= []
+    for (const f of ofKind) if (f.default) inputs.value[f.key] ??= f.default
+    startDocument()
   }
   begin()
 
@@ -255,8 +244,8 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
   }
   /** take fills in what was proposed, wherever the step asks for it. */
   const asks = computed(() => [...asked.value.map((a) => a.path), ...extra.map((f) => f.key)])
-  const take = (proposed: Values) => {
-    for (const [path, v] of Object.entries(proposed))
+  const take = (proposal: Values) => {
+    for (const [path, v] of Object.entries(proposal))
       if (asked.value.some((a) => a.path === path)) set(path, v)
       else if (extra.some((f) => f.key === path)) setInput(path, v)
   }
@@ -334,8 +323,8 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
   return {
     firstTaken, accusing, protection: mark.protection, protect: mark.accept, found, restore, discard, forget, moved,
     kind, values, inputs, note, errors, problem,
-    changes, busy, asked, extra, clocks, colours,
-    amends, amendable, amended, chooseAmended, picksDocument, document, documentFields, chooseDocument,
-    wantsClock, wantsLimit, wantsColour, whenField, set, setInput, asks, take, said, send,
+    changes, busy, asked, extra, lists, choose, valid, narrow,
+    amends, amendable, amended, chooseAmended, documents, document, documentFields,
+    whenField, set, setInput, asks, take, said, send,
   }
 }

@@ -102,7 +102,11 @@ export interface Field {
   default?: string
   from?: string[]
   fills?: Record<string, string>
+  /** The values to which the box has narrowed the choices. */
+  only?: Set<unknown>
 }
+export type Ask = S['Ask']
+export type AskChoice = S['AskChoice']
 export type Action = Omit<S['Action'], 'inputs'> & { inputs?: Field[] }
 export type RecordView = Omit<S['Conversation'], 'actions'> & { actions: Action[] }
 export interface KindState {

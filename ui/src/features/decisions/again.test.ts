@@ -15,7 +15,7 @@ describe('what was done apart', () => {
     ],
   })
   it('fills the form of the same step with what was said, and with nothing masked', () => {
-    expect(saidBefore({ inputs: [] } as unknown as Action, step() as unknown as DecidedStep))
+    expect(saidBefore({ asks: [{ key: 'to', lookup: true }] } as unknown as Action, step() as unknown as DecidedStep))
       .toEqual({ values: { urgency: 'urgent' }, inputs: { to: 'x' } })
   })
   it('rings where something can be decided', () => {

@@ -16,7 +16,7 @@ export interface Form {
 /** saidBefore is what the form of an action takes over from a step. */
 export function saidBefore(action: Action, s: DecidedStep): Given {
   const whole = s.differs.filter((d) => d.path && d.said && !d.said.masked && !d.said.hidden)
-  const asked = ['to', 'targets', ...(action.inputs ?? []).map((f) => f.key)]
+  const asked = [...(action.asks ?? []).filter((ask) => ask.lookup || ask.table), ...(action.inputs ?? [])].map((f) => f.key)
   const inputs = Object.entries(s.said.inputs ?? {}).filter(([key]) => asked.includes(key))
   return {
     values: Object.fromEntries(whole.map((d) => [d.path, d.said!.v])),

@@ -22,7 +22,7 @@ export const ownField = (key: string, type: Field['type'], title: string, more: 
   ({ key, type, title: { zh: title, en: title }, ...more })
 
 export function useCaseForm(record: RecordView, action: Action, { route, fields, values, shape = (body) => body }: Options) {
-  const plain = { ...action, effect: 'move', document: undefined, fields: fields.map((key) => ({ key, required: false })) }
+  const plain = { ...action, effect: 'move', document: undefined, asks: [], fields: fields.map((key) => ({ key, required: false })) }
   const step = useStep(record, plain, { values }, ({ body, key }) => {
     const { seen, ...said } = body as unknown as StepBody & { seen: string }
     return api.post(`/mediations/{id}/${route}`, { path: { id: record.id }, body: { seen, ...shape(said) }, key })

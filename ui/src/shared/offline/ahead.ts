@@ -1,18 +1,21 @@
 // A matter as it will stand once the steps in the outbox have arrived, so that somebody without
 // a signal can sign for it, arrive and finish. The box decides when they come.
+import { planned, plannedAsks } from '../asks'
 import { say } from '../i18n'
 import type { Action, Kind, RecordView, StepDef } from '../types'
+import { t } from './words'
 
 /** usual are the steps that the box names as next; to arrive is one in an emergency alone. */
 const usual = (record: RecordView) => ['sign', ...(record.urgency === 'emergency' ? ['arrive'] : []), 'resolve', 'rectify']
 
-export function ahead(record: RecordView, kind: Kind, taken: string[], has: (...roles: string[]) => boolean): RecordView {
+export function ahead(kept: RecordView, kind: Kind, taken: string[], has: (...roles: string[]) => boolean): RecordView {
+  const record = declared(kept)
   const moves = taken.flatMap((id) => kind.steps.find((s) => s.id === id && s.effect === 'move') ?? [])
   if (!moves.length || record.response) return record
   const state = kind.states.find((s) => s.id === moves.reduce((at, s) => s.to ?? at, record.state))!
   const open = (s: StepDef) =>
     s.effect === 'move' && !s.needs && !!s.from?.includes(state.id) && !!s.where?.includes('holder') && has(...s.roles)
-  const offered = moves.some((s) => s.holder) ? [] : kind.steps.filter(open).map(actionOf) // else it has left these hands
+  const offered = moves.some((s) => s.holder) ? [] : kind.steps.filter(open).map(planned) // else it has left these hands
   const next = usual(record).map((id) => offered.find((a) => a.step === id && !taken.includes(id))).find(Boolean)
   return {
     ...record,
@@ -25,5 +28,10 @@ export function ahead(record: RecordView, kind: Kind, taken: string[], has: (...
   }
 }
 
-const actionOf = (s: StepDef): Action =>
-  ({ step: s.id, title: say(s.title), effect: s.effect, allowed: true, fields: s.fields, inputs: s.inputs, note: s.note, holder: s.holder })
+/** Completes a matter that the phone kept before the box declared inputs. Every newer one declares those of its note. */
+function declared(record: RecordView): RecordView {
+  if (!record.actions.some((a) => a.allowed && !a.asks && plannedAsks(a))) return record
+  const complete = (a: Action): Action =>
+    (plannedAsks(a) || !a.allowed ? { ...a, asks: plannedAsks(a) } : { ...a, allowed: false, why: t('needsSignal') })
+  return { ...record, actions: record.actions.map(complete) }
+}

@@ -6,6 +6,7 @@ export const t = dictionary({
   camera: { zh: '拍照上报', en: 'Photo report' },
   noPhoto: { zh: '不拍照，直接上报', en: 'Report without a photo' },
   reportFirst: { zh: '信号不好？先写上报，登录后发送', en: 'Bad signal? Write a report first; it goes after signing in' },
+  needsSignal: { zh: '有信号时打开这一件后才能办理', en: 'Open this matter with a signal first.' },
   report: { zh: '上报', en: 'Report' },
   what: { zh: '是什么事', en: 'What it is' },
   'topic.rubbish': { zh: '垃圾杂物', en: 'Rubbish' },
