@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
@@ -66,6 +67,7 @@ type service struct {
 	app *app.App
 	// putting keeps two requests from passing the limit of put-off rows together.
 	putting sync.Mutex
+	strays  atomic.Pointer[strays]
 }
 
 // New registers the feature. It comes before the features that replace rows of matters.

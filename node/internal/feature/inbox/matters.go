@@ -27,6 +27,7 @@ type reader struct {
 	ctx    context.Context
 	app    *app.App
 	view   *view.Viewer
+	strays *strays
 	tenant string
 	desk   bool // The person does the duty officer's work.
 }
@@ -41,7 +42,7 @@ func (b *service) visible(v *view.Viewer, id envelope.RecordID) (lookup.Found, e
 
 // matters returns a row for each matter in which the viewer has something to do. The rows found before an error are kept.
 func (b *service) matters(ctx context.Context, v *view.Viewer) (rows []view.InboxRow, err error) {
-	m := &reader{ctx: ctx, app: b.app, view: v, tenant: v.Policy.TenantOfCaller(v.Caller)}
+	m := &reader{ctx: ctx, app: b.app, view: v, strays: b.straysUnder(v.Policy), tenant: v.Policy.TenantOfCaller(v.Caller)}
 	if m.desk, err = m.keepsDesk(); err != nil {
 		return nil, err
 	}
@@ -63,8 +64,9 @@ func (b *service) matters(ctx context.Context, v *view.Viewer) (rows []view.Inbo
 		more, err := m.each(q, take)
 		cut, failed = cut || more, errors.Join(failed, err)
 	}
-	more, err := b.eachOpen(m.tenant, v.Policy.MatterKinds(), seen, func(r *domain.Record) error {
-		if !watched(r) {
+	lists := append(openLists(m.tenant, v.Policy.MatterKinds()), records.KeyOf("q", ledger.AskedOffer))
+	more, err := b.eachOpen(lists, seen, func(r *domain.Record) error {
+		if (!watched(r) || r.Custodian != m.tenant) && !m.keepsStray(r) {
 			return nil
 		}
 		f, err := b.visible(v, r.ID)

@@ -16,14 +16,19 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
-// eachOpen visits a tenant's open matters, and reports whether there are more of one kind than it reads. It uses the core's index,
-// because an earlier release would report a new one as damage after an upgrade is taken back.
-// The records in skip are not read.
-func (b *service) eachOpen(
-	tenant string, kinds []string, skip map[envelope.RecordID]bool, visit func(*domain.Record) error,
-) (more bool, err error) {
+// openLists returns the index keys of a tenant's open matters. They are the core's,
+// because an earlier release would report a new index as damage after an upgrade is taken back.
+func openLists(tenant string, kinds []string) (lists [][]byte) {
 	for _, kind := range kinds {
-		hits, err := b.app.Records.Scan(records.KeyOf("o", tenant, kind), nil, false, mostMatters)
+		lists = append(lists, records.KeyOf("o", tenant, kind))
+	}
+	return lists
+}
+
+// eachOpen visits the matters of some lists, and reports whether one is longer than it reads. The records in skip are not read.
+func (b *service) eachOpen(lists [][]byte, skip map[envelope.RecordID]bool, visit func(*domain.Record) error) (more bool, err error) {
+	for _, list := range lists {
+		hits, err := b.app.Records.Scan(list, nil, false, mostMatters)
 		if err != nil {
 			return more, err
 		}
@@ -87,8 +92,8 @@ func (b *service) meetings(v *view.Viewer) ([]InboxMeeting, error) {
 	out := []InboxMeeting{}
 	year, month, date := time.UnixMilli(v.Now).In(records.Local).Date()
 	from := time.Date(year, month, date, 0, 0, 0, 0, records.Local)
-	tenant := v.Policy.TenantOfCaller(v.Caller)
-	_, err := b.eachOpen(tenant, kindsWithMeetings(v), nil, func(r *domain.Record) error { // The rows of matters say when there are too many.
+	lists := openLists(v.Policy.TenantOfCaller(v.Caller), kindsWithMeetings(v))
+	_, err := b.eachOpen(lists, nil, func(r *domain.Record) error { // The rows of matters say when there are too many.
 		if at := records.Meeting(r); at < from.UnixMilli() || at >= from.AddDate(0, 0, 1).UnixMilli() {
 			return nil
 		}

@@ -22,14 +22,18 @@ const (
 )
 
 // row returns what a matter asks of the reader. Its group is empty if it asks nothing.
-func (m *reader) row(f lookup.Found) (view.InboxRow, error) {
-	var row view.InboxRow
+func (m *reader) row(f lookup.Found) (row view.InboxRow, err error) {
 	if records.IsOpen(f.Def, f.Record) {
 		if m.awaitsArrival(f) {
 			return view.InboxRow{Group: view.GroupSent, Fill: m.fillSent}, nil
 		}
 		if row = m.approval(f); row.Group == "" {
 			row = m.turn(f)
+		}
+		if row.Group == "" {
+			if row, err = m.stray(f); err != nil {
+				return row, err
+			}
 		}
 	}
 	if row.Group != "" && row.Group != view.GroupApprove && records.Runs(f.Def, f.Record) {
@@ -152,12 +156,26 @@ func (m *reader) turn(f lookup.Found) view.InboxRow {
 		}
 		return view.InboxRow{Group: view.GroupEmergency, Action: m.open("处置", "Open"), Fill: m.fillTurn}
 	}
-	// A notice that was issued, and a matter that was offered elsewhere, wait for others.
-	offered := r.Offer != nil && r.Offer.To == m.tenant
-	if def.Family == domain.FamilyNotice && r.State != "draft" || r.Offer != nil && !offered {
+	row := m.ownTurn(f)
+	if row.Group == "" && !m.waitsForOthers(f) && v.Helps(r) && (m.desk || !m.has(domain.RoleLeader)) {
+		return view.InboxRow{Group: view.GroupHandle, Action: m.byEffect(f, domain.AssistDone), Fill: m.fillTurn}
+	}
+	return row
+}
+
+// waitsForOthers is true for a notice that was issued, and for a matter that was offered elsewhere.
+func (m *reader) waitsForOthers(f lookup.Found) bool {
+	r := f.Record
+	return f.Def.Family == domain.FamilyNotice && r.State != "draft" || r.Offer != nil && r.Offer.To != m.tenant
+}
+
+// ownTurn returns the row of a matter that the reader has to move on, and does not merely help with.
+func (m *reader) ownTurn(f lookup.Found) view.InboxRow {
+	r, def, v := f.Record, f.Def, m.view
+	if m.waitsForOthers(f) {
 		return view.InboxRow{}
 	}
-	own := offered && m.desk || m.holds(f)
+	own := r.Offer != nil && m.desk || m.holds(f)
 	if own || m.has(domain.RoleLeader) && v.Mine(r) {
 		step := m.next(f)
 		switch {
@@ -171,9 +189,6 @@ func (m *reader) turn(f lookup.Found) view.InboxRow {
 		case own && !takesItself(def, r, step):
 			return view.InboxRow{Group: m.groupOf(f, step), Action: m.take(step), Fill: m.fillTurn}
 		}
-	}
-	if v.Helps(r) && (m.desk || !m.has(domain.RoleLeader)) {
-		return view.InboxRow{Group: view.GroupHandle, Action: m.byEffect(f, domain.AssistDone), Fill: m.fillTurn}
 	}
 	return view.InboxRow{}
 }

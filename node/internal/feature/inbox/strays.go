@@ -1,0 +1,172 @@
+package inbox
+
+import (
+	"slices"
+	"sync"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+)
+
+// A matter is normally a row for whoever has its next step (turn.go). A stray is one for which that rule finds nobody:
+// no step leads ahead, its unit has no staff, or its handler has left. It goes to the nearest people who can act on it.
+
+// mostJudged bounds the memory of strays.
+const mostJudged = 50_000
+
+// strays finds who looks after stray matters under one policy. All readers share its results.
+type strays struct {
+	policy *policy.Policy
+	staff  map[string][]domain.Subject
+
+	mu     sync.Mutex
+	judged map[envelope.RecordID]judgement
+}
+
+// judgement holds until the matter's history changes.
+type judgement struct {
+	last     envelope.OpID
+	appended int
+	keepers  []envelope.RecordID
+}
+
+func (b *service) straysUnder(p *policy.Policy) *strays {
+	s := b.strays.Load()
+	if s == nil || s.policy != p {
+		s = &strays{policy: p, staff: p.Staff(), judged: map[envelope.RecordID]judgement{}}
+		b.strays.Store(s)
+	}
+	return s
+}
+
+// keepsStray reports whether an open matter is a stray that falls to the reader.
+func (m *reader) keepsStray(r *domain.Record) bool {
+	def, known := m.view.Policy.Definition(r.Definition)
+	if !known || !isOfficeWork(def, r) {
+		return false
+	}
+	if domain.Restricted(def, r) { // Its readers may change with another record.
+		return slices.Contains(m.keepers(def, r), m.view.Caller.User)
+	}
+	s := m.strays
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	j, found := s.judged[r.ID]
+	if !found || j.last != r.LastA || j.appended != len(r.Appended) {
+		if len(s.judged) >= mostJudged {
+			clear(s.judged)
+		}
+		j = judgement{r.LastA, len(r.Appended), m.keepers(def, r)}
+		s.judged[r.ID] = j
+	}
+	return slices.Contains(j.keepers, m.view.Caller.User)
+}
+
+// isOfficeWork is false for a matter that is paused, that another matter answers, or that has no single holder.
+func isOfficeWork(def *domain.Definition, r *domain.Record) bool {
+	return policy.IsMatter(def) && def.Family != domain.FamilyNotice && !domain.IsResponse(def) && !r.Erased &&
+		r.State != "suspended" && r.State != domain.StateConverted
+}
+
+// keepers returns those to whom a matter falls, or nobody if it is somebody's turn.
+func (m *reader) keepers(def *domain.Definition, r *domain.Record) []envelope.RecordID {
+	f, p := lookup.Found{Record: r, Def: def}, m.view.Policy
+	places := slices.Concat(r.List(domain.FieldAssigned), []string{r.Holder, r.Custodian, r.Text(domain.FieldCommittee), r.Reporter})
+	if r.Offer != nil {
+		places = append(places, r.Offer.To)
+	}
+	var people []*reader
+	for _, place := range places {
+		for _, person := range m.strays.staff[place] {
+			if slices.ContainsFunc(people, func(o *reader) bool { return o.view.Caller.User == person.User }) {
+				continue
+			}
+			v := m.app.Views.For(policy.Caller{Subject: person})
+			other := &reader{view: v, tenant: p.TenantOfCaller(v.Caller)}
+			other.desk = other.has(domain.RoleDutyOfficer) || other.has(domain.RoleCountyOfficer)
+			if other.ownTurn(f).Group != "" {
+				return nil
+			}
+			people = append(people, other)
+		}
+	}
+	for _, isNear := range nearness(f) {
+		var keepers []envelope.RecordID
+		for _, other := range people {
+			if isNear(other) {
+				keepers = append(keepers, other.view.Caller.User)
+			}
+		}
+		if len(keepers) > 0 {
+			return keepers
+		}
+	}
+	return nil
+}
+
+// nearness lists the tests for a stray's keepers, the best first.
+func nearness(f lookup.Found) []func(*reader) bool {
+	moves := func(m *reader) bool {
+		return m.can(f, func(s *domain.Step) bool {
+			changes := s.To != "" || s.Holder == domain.HolderTo || len(s.Start) > 0
+			return s.Effect == domain.Resume || s.Effect == domain.Move && changes && s.To != domain.StateConverted
+		})
+	}
+	has := func(effects ...domain.Effect) func(*reader) bool {
+		return func(m *reader) bool {
+			return m.can(f, func(s *domain.Step) bool { return slices.Contains(effects, s.Effect) })
+		}
+	}
+	if f.Record.Offer != nil {
+		return []func(*reader) bool{has(domain.TakeOver), has(domain.WithdrawOffer)}
+	}
+	return []func(*reader) bool{
+		func(m *reader) bool { return m.holds(f) && moves(m) },
+		func(m *reader) bool { return (m.desk || slices.Contains(m.specialties(), f.Def.ID)) && moves(m) },
+		func(m *reader) bool { return m.has(domain.RoleLeader) && moves(m) },
+		moves,
+		has(domain.OfferTo, domain.Recall),
+		has(domain.Move, domain.Amend),
+	}
+}
+
+// can reports whether the reader's roles have a step of some sort on a matter.
+func (m *reader) can(f lookup.Found, fits func(*domain.Step) bool) bool {
+	for i := range f.Def.Steps {
+		if step := &f.Def.Steps[i]; fits(step) && matter.Offers(m.view.Policy, m.view.Caller, f.Def, step, f.Record) {
+			return true
+		}
+	}
+	return false
+}
+
+// stray returns the row of a stray that falls to the reader. There is none while a clock runs that will move the matter by itself.
+func (m *reader) stray(f lookup.Found) (row view.InboxRow, err error) {
+	r := f.Record
+	if !m.keepsStray(r) {
+		return row, nil
+	}
+	if r.Offer != nil && r.Offer.To == m.tenant {
+		return view.InboxRow{Group: view.GroupSign, Action: m.byEffect(f, domain.TakeOver)}, nil
+	}
+	clocks, err := m.view.Clocks(f.Def, r)
+	if slices.ContainsFunc(clocks, func(c api.Clock) bool {
+		rule, _ := f.Def.Clock(c.ID)
+		return rule.Then != "" && c.State != "stopped" && c.DueAt > m.view.Now
+	}) {
+		return row, nil
+	}
+	row = view.InboxRow{Group: view.GroupHandle, Action: m.open("继续办理", "Continue"), Fill: m.fillTurn}
+	switch {
+	case r.Offer != nil:
+		row.Progress = m.view.Say("对方无人能接收", "Nobody there can take it over")
+	case !m.holds(f):
+		row.Progress = m.view.Say("无人接手", "Nobody has it")
+	}
+	return row, err
+}
