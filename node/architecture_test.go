@@ -158,7 +158,7 @@ var layers = []string{
 	"errs jobs", "health", "records", "pdf", "sample",
 	"countylink deidentify diskspace dossier figure media passwords printing statute syslog thumbnail timesource wire xmltoken",
 	"classify muster rollout scan window", "benchpropose",
-	"policy sessions", "route", "ledger", "facts lookup", "countywide", "custody", "files", "matter", "tally", "view", "intake",
+	"policy sessions", "complaint route", "ledger", "facts lookup", "countywide", "custody", "files", "matter", "tally", "view", "intake",
 	"app", "roster", "incident integration precedent rounds", "feature system", "fixture", "apptest readpages",
 }
 

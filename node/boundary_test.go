@@ -27,7 +27,7 @@ var (
 	outsideCore = []string{"feature", "incident", "integration", "precedent", "roster", "rounds"}
 	// core is what must work without knowing them. The services in system/ are left out, because
 	// they import, export and search records of every type.
-	core = []string{"app", "custody", "facts", "files", "intake", "ledger", "lookup", "matter", "policy", "tally", "view"}
+	core = []string{"app", "complaint", "custody", "facts", "files", "intake", "ledger", "lookup", "matter", "policy", "tally", "view"}
 	// coreTypes give access to the whole box.
 	coreTypes = []string{
 		"ledger.Ledger", "ledger.Writer", "lookup.Lookup", "custody.Custody", "files.Files", "matter.Matters", "view.Views",
@@ -150,4 +150,33 @@ func TestCoreNamesNoKindOfAFeature(t *testing.T) {
 			t.Errorf("%s: %s is a feature's record type; let the feature register a hook", positions.Position(node.Pos()), value)
 		}
 	})
+}
+
+// inspecting names the files that read a matter's sealed values without an audit entry or a declared copy, and says why that is safe.
+var inspecting = map[string]string{
+	"feature/cases/cases.go":         "checks that a typical case names nobody",
+	"feature/citizens/enter.go":      "checks the receipt of a message",
+	"feature/citizens/pending.go":    "finds the matter for which a message waits",
+	"feature/duty/calls.go":          "compares a caller's number",
+	"feature/figures/aims.go":        "takes only the name of an organisation",
+	"feature/open311/requests.go":    "gives a system its own ticket number",
+	"feature/outbox/item.go":         "gives a system its own ticket number",
+	"feature/personal/decided.go":    "reads the reviewer's stored choices",
+	"feature/registers/proposals.go": "matches keywords",
+	"feature/tickets/twins.go":       "compares ticket numbers",
+	"feature/wall/scene.go":          "looks for cue words",
+	"precedent/learn.go":             "learns word counts, and forgets restricted and erased matters",
+}
+
+func TestInspectingIsListed(t *testing.T) {
+	t.Parallel()
+	callers := map[string]bool{}
+	inspect(t, outsideCore, func(p typedPackage, node ast.Node) {
+		if call, ok := node.(*ast.SelectorExpr); ok && call.Sel.Name == "Inspect" && typeName(p.info.TypeOf(call.X)) == "app.Records" {
+			callers[p.name+"/"+filepath.Base(positions.Position(node.Pos()).Filename)] = true
+		}
+	})
+	if got, want := slices.Sorted(maps.Keys(callers)), slices.Sorted(maps.Keys(inspecting)); !slices.Equal(got, want) {
+		t.Errorf("Records.Inspect is called in %q, and allowed in %q. Use Show or Carry for text that anybody reads.", got, want)
+	}
 }

@@ -119,7 +119,7 @@ func sightOf(rules Rules, user envelope.RecordID, g Grant, def *Definition, r *R
 	if Accuses(def, r) {
 		return sightNamed(user, g.Role, def, r)
 	}
-	rel := relations(rules, envelope.Actor{User: user, Organisation: g.Organisation, Role: g.Role}, r)
+	rel := relations(rules, envelope.Actor{User: user, Organisation: g.Organisation, Role: g.Role}, r.withPresentTeam())
 	if def.Family == FamilyRegister {
 		return sightOfEntry(g.Role, def, r, rel)
 	}
@@ -140,8 +140,11 @@ func sightOf(rules Rules, user envelope.RecordID, g Grant, def *Definition, r *R
 
 // Restricted matters (minors, domestic violence) are seen by the handling team,
 // by whom it told or asked to help, and by the leader only. Who reported one or
-// sent it on follows how it goes, by codes alone.
+// sent it on follows how it goes, by codes alone. The restriction may be inherited: see Protection.
 func Restricted(def *Definition, r *Record) bool {
+	if r.protection != nil && r.protection.Cause != nil {
+		return true
+	}
 	if def.Restricted == nil {
 		return false
 	}
@@ -412,6 +415,9 @@ func MayStep(rules Rules, a envelope.Actor, def *Definition, step *Step, r *Reco
 		return true
 	}
 	if sightOf(rules, a.User, Grant{Role: a.Role, Organisation: a.Organisation}, def, r) == SightNone {
+		return false
+	}
+	if r.protection != nil && !MayStep(rules, a, def, step, r.Bare()) { // The fold would refuse it.
 		return false
 	}
 	rel := relations(rules, a, r)

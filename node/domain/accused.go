@@ -33,8 +33,11 @@ var accusing = map[Family]struct{ field, code string }{
 	FamilyEvent:    {"restricted", "informer"},
 }
 
-// Accuses reports whether a matter is seen by the people whom it names alone.
+// Accuses reports whether a matter is seen by the people whom it names alone. That may be inherited: see Protection.
 func Accuses(def *Definition, r *Record) bool {
+	if r.protection != nil && r.protection.Accuses {
+		return true
+	}
 	mark, ok := accusing[def.Family]
 	return ok && r.Text(mark.field) == mark.code
 }
@@ -45,7 +48,7 @@ func WouldAccuse(def *Definition, r *Record, op *envelope.Operation) bool {
 	if code, set := op.Open[mark.field]; ok && set {
 		return code == mark.code
 	}
-	return r != nil && Accuses(def, r)
+	return r != nil && Accuses(def, r.Bare())
 }
 
 // AsksAccused reports whether a kind asks who is accused.
@@ -58,6 +61,9 @@ func AsksAccused(def *Definition) bool {
 // Where the kind does not ask who is accused, or nobody is named, it is also
 // theirs who registered it.
 func Named(def *Definition, r *Record) []string {
+	if r.protection != nil && r.protection.Accuses {
+		return r.protection.Readers
+	}
 	named := r.List(FieldAssigned)
 	if by := r.CreatedBy.String(); !r.CreatedBy.IsZero() && (len(named) == 0 || !AsksAccused(def)) {
 		return append(slices.Clip(named), by)

@@ -55,6 +55,7 @@ var applied = envelope.Verdict{Code: envelope.Applied}
 // first operation and is never changed; when the verdict is not applied
 // the result is r, except that a late step is remembered for adoption.
 func Fold(r *Record, op *envelope.Operation, rules Rules) (*Record, envelope.Verdict) {
+	r = r.Bare()
 	f := folding{op: op, rules: rules}
 	switch {
 	case op.Definition == FactKind || r != nil && r.IsFact():

@@ -51,6 +51,8 @@ type Record struct {
 	Refused    bool                   `cbor:"40,keyasint,omitempty"` // by the county; with a late report, until somebody adopts it
 	Late       []LateStep             `cbor:"41,keyasint,omitempty"` // to adopt or leave, in order of their places
 	Before     *Before                `cbor:"42,keyasint,omitempty"` // so that the newest step can be taken back
+
+	protection *Protection // derived for readers, and never stored
 }
 
 // LateStep is what a former custodian did unseen: whoever has the record

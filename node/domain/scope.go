@@ -54,6 +54,7 @@ const (
 // a matter of the asker's filter, so that moving an organisation changes no
 // record.
 func ScopeTerms(def *Definition, r *Record) []string {
+	r = r.withPresentTeam()
 	out := []string{termFamily + string(def.Family), termUnlimited, termCustodian + r.Custodian, termHolder + r.Holder,
 		termCreator + r.CreatedBy.String(), termReporter + r.Reporter}
 	switch {

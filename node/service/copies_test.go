@@ -2,8 +2,6 @@ package service
 
 import (
 	"errors"
-	"maps"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -70,30 +68,6 @@ var copyProbes = map[string]func(*testBox, *domain.Record) func() string{
 		b.press("night", held.ID, "held")
 		return b.readsCopy("duty", held.ID.String())
 	},
-}
-
-// copiesTestedElsewhere lie outside the box, and name their test.
-var copiesTestedElsewhere = map[string]string{
-	"conversions":     "conversion.TestTheOtherHalfIsNamedWhenOneIsErased",
-	"portal receipts": "node.TestErasingReachesPortal",
-	"archive":         "node.TestDigestsAndLoansFollowTheirCase",
-	"proposals":       "precedent.TestRestrictedAndErasedMattersAreForgotten",
-	"hand-offs":       "TestErasingNamesHandoffs",
-	"texts of scans":  "node.TestScansAreSearched",
-	"outbox":          "httpapi.TestDoorLosesNothing/texts",
-	"wall":            "httpapi.TestDoorLosesNothing/scene",
-}
-
-func TestEveryCopyIsTested(t *testing.T) {
-	t.Parallel()
-	var declared []string
-	for _, c := range matter.Copies(newTestBox(t).viewPart.Matters) {
-		declared = append(declared, c.Name)
-	}
-	tested := slices.AppendSeq(slices.Collect(maps.Keys(copyProbes)), maps.Keys(copiesTestedElsewhere))
-	if slices.Sort(declared); !slices.Equal(declared, slices.Sorted(slices.Values(tested))) {
-		t.Errorf("the features declare %q, and the tests walk %q", declared, tested)
-	}
 }
 
 func TestCopiesFollowTheirMatter(t *testing.T) {

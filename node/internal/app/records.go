@@ -27,19 +27,15 @@ func (r Records) Visible(p *policy.Policy, s domain.Subject, id envelope.RecordI
 	return r.core.Visible(p, s, id)
 }
 
-// Decrypt returns the plain values of the named fields.
-func (r Records) Decrypt(record *domain.Record, fields ...string) (map[string]any, error) {
-	return r.core.PlainValues(record, fields...)
-}
-
-// DecryptField returns the plain text of one encrypted value.
-func (r Records) DecryptField(record *domain.Record, field envelope.SealedField) (string, error) {
-	return r.core.Open(record, field)
-}
-
 // Anonymise replaces the names and numbers of a record's people in a text, for the fields that match.
 func (r Records) Anonymise(def *domain.Definition, record *domain.Record, text, with string, match func(path string) bool) (string, error) {
 	return lookup.ReplacePeople(r.core.Lookup, def, record, text, with, match)
+}
+
+// WithoutReporter takes the reporter of a matter from outside out of a text.
+func (r Records) WithoutReporter(record *domain.Record, text string) (string, error) {
+	text, err := lookup.ReplaceReporter(r.core.Lookup, record, text)
+	return lookup.HideNumbers(text), err
 }
 
 // Accused returns the people whom a record accuses.

@@ -136,11 +136,6 @@ func (r *Registry) Action(step string, run func(context.Context, policy.Caller, 
 	r.add(matter.Ability{Steps: map[string]func(context.Context, policy.Caller, envelope.RecordID) (*domain.Record, error){step: run}})
 }
 
-// Copies declares what the feature repeats of a matter's content, so that restricting and erasing reach it.
-func (r *Registry) Copies(copies ...matter.Copy) {
-	r.add(matter.Ability{Copies: copies})
-}
-
 // ChooseStep lets a feature replace the step that a person asked for by another one.
 func (r *Registry) ChooseStep(choose func(id envelope.RecordID, step string, in matter.Input) string) {
 	hooks := &r.open().StepHooks

@@ -110,7 +110,8 @@ func (b *Custody) renewOpen(ctx context.Context) (failed error) {
 // see restateAccusations; what people closed stays as it was.
 func (b *Custody) renews(p *policy.Policy, now *domain.Definition, r *domain.Record) bool {
 	old, known := p.Definition(r.Definition)
-	if !known || !b.Sits(r.Custodian) || r.Erased || r.Merged() || r.Refused || domain.Accuses(old, r) && !domain.AsksAccused(old) {
+	if !known || !b.Sits(r.Custodian) || r.Erased || r.Merged() || r.Refused ||
+		domain.Accuses(old, r.Bare()) && !domain.AsksAccused(old) {
 		return false
 	}
 	if !records.IsOpen(old, r) {

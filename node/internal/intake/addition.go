@@ -214,15 +214,8 @@ func (in Intake) accusedInOrigin(r *domain.Record) (string, error) {
 	return in.accusedIn(origin)
 }
 
-// PassedOn reports whether a record is an addition that was passed on to its matter.
-func PassedOn(r *domain.Record) bool {
-	_, relation := records.Origin(r)
-	lifted := hasMark(r.Steps, records.MarkHoldLifted) && r.Text(records.FieldRestricted) == ""
-	return relation == records.RelationAddition && (lifted || Joined(r))
-}
-
 // Joined reports whether an addition that came before its matter has been added to it.
-func Joined(r *domain.Record) bool { return hasMark(r.Appended, records.MarkJoined) }
+func Joined(r *domain.Record) bool { return records.HasMark(r.Appended, records.MarkJoined) }
 
 // PassOn copies an addition that was kept apart to its matter, and reports whether it did.
 // One that the matter's readers may not see stays apart.

@@ -162,7 +162,7 @@ func (in Intake) followRoster(ctx context.Context, tenant string, _ int64) error
 func (in Intake) updateReaders(ctx context.Context, r *domain.Record) error {
 	m := in.matters
 	def, known := m.Policy.Load().Definition(r.Definition)
-	if !known || !records.Held(def, r) || !domain.Accuses(def, r) || r.Offer != nil {
+	if !known || !records.Held(def, r) || !domain.Accuses(def, r.Bare()) || r.Offer != nil {
 		return nil
 	}
 	text, err := in.textOf(def, r)

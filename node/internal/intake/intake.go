@@ -21,9 +21,9 @@ import (
 
 // Steps of the kinds that take notes from outside.
 const (
-	StepSignal   = "signal"    // from another system or a device
-	StepToldMore = "told_more" // from a citizen
-	StepOpinion  = "opinion"   // from a citizen, on a notice
+	StepSignal   = records.StepSignal // from another system or a device
+	StepToldMore = "told_more"        // from a citizen
+	StepOpinion  = "opinion"          // from a citizen, on a notice
 )
 
 const (
@@ -41,6 +41,8 @@ func Of(m *matter.Matters) Intake { return Intake{m} }
 func Register(v *view.Views) {
 	in := Of(v.Matters)
 	v.Annotate = append(v.Annotate, in.annotate)
+	v.ViewHooks.Inbox = append(v.ViewHooks.Inbox, view.InboxSource{ID: "reporters", Title: domain.Text{ZH: "反映人", EN: "Reporters"},
+		Who: []string{domain.RoleDutyOfficer, domain.RoleLeader, domain.RoleCountyOfficer}, Read: in.awaitedReporters})
 	v.Added.Lists = append(v.Added.Lists, ledger.Lists{Part: "intake", Version: 2, Of: index, Feeds: func(r *domain.Record) bool {
 		return r.Author().Role == domain.RoleBox && r.Definition.ID != records.KindAlarm
 	}})
@@ -50,7 +52,6 @@ func Register(v *view.Views) {
 		Steps: map[string]func(context.Context, policy.Caller, envelope.RecordID) (*domain.Record, error){
 			stepLift: in.lift, stepRelease: in.release,
 		},
-		Copies: []matter.Copy{{Name: "additions", Is: PassedOn}},
 	})
 }
 
@@ -85,10 +86,6 @@ func index(d *ledger.Deriver, _ *policy.Policy, _ string) {
 	if d.Open && len(pendingEscalations(d.R)) > 0 {
 		d.Key(escalatedKey(d.R.Custodian), d.R.CreatedAt)
 	}
-}
-
-func hasMark(entries []domain.Entry, mark string) bool {
-	return slices.ContainsFunc(entries, func(e domain.Entry) bool { return records.MarkOf(e) == mark })
 }
 
 // leading returns the matter that people work on in place of one that was merged or converted.

@@ -131,7 +131,7 @@ func (b *Service) Values(def *domain.Definition, r *domain.Record, texts bool) (
 	if !texts {
 		return out, nil
 	}
-	plain, err := b.app.Records.Decrypt(r, FieldNumber, domain.FieldTitle, "content", "facts", "result", "reply")
+	plain, err := b.app.Records.Carry(r, b.OtherSystems).Values(FieldNumber, domain.FieldTitle, "content", "facts", "result", "reply")
 	text := func(keys ...string) (first string) {
 		for _, key := range keys {
 			first = cmp.Or(first, records.Text(plain[key]))

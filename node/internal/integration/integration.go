@@ -30,6 +30,9 @@ const KindSystem = "system"
 
 // Service knows the other systems of one box.
 type Service struct {
+	// OtherSystems is declared by the outbox, which knows what was sent.
+	OtherSystems app.Destination
+
 	app      *app.App
 	paces    paces
 	uses     uses

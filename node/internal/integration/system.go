@@ -128,7 +128,7 @@ func (b *Service) System(id envelope.RecordID) (*System, error) {
 
 // SystemOf is nil while the box lacks the keys of the record.
 func (b *Service) SystemOf(r *domain.Record) (*System, error) {
-	values, err := b.app.Records.Decrypt(r, "settings", "key", "signing")
+	values, err := b.app.Records.Entry(r).Values("settings", "key", "signing")
 	if err != nil || len(values) < 3 {
 		return nil, err
 	}

@@ -536,8 +536,16 @@ func (b *Ledger) index(seq uint64) envelope.Index {
 	return envelope.Index{Cluster: cluster, Generation: generation, N: seq}
 }
 
-// Record gives the newest answered view of a record.
+// Record gives the newest answered view of a record, with the protection of its complaint.
 func (b *Ledger) Record(id envelope.RecordID) (*domain.Record, error) {
+	r, err := b.bareRecord(id)
+	if err != nil {
+		return nil, err
+	}
+	return Protect(b, r)
+}
+
+func (b *Ledger) bareRecord(id envelope.RecordID) (*domain.Record, error) {
 	if r, ok := b.Flow.Overlay.record(id); ok {
 		return r, nil
 	}

@@ -61,6 +61,8 @@ type overlay struct {
 	moved    chan struct{}
 	answered chan struct{} // closed when the box answered something
 	recent   recentChanges // used by the writer's goroutine alone
+
+	complaint lastComplaint
 }
 
 type pending struct {
@@ -93,6 +95,7 @@ func (o *overlay) begin(rebirth func() error) error {
 func (o *overlay) add(g *Group) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
+	o.complaint.changes.Add(1)
 	o.issued++
 	g.ticket = o.issued
 	o.Queue = append(o.Queue, g)
@@ -127,6 +130,7 @@ func (o *overlay) unstaged() []*Group {
 func (o *overlay) noteStaged(n int) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
+	o.complaint.changes.Add(1)
 	o.Queue = slices.Clone(o.Queue[n:])
 }
 
@@ -471,6 +475,7 @@ func (b *Ledger) commit(loads []*Load) error {
 				l.events = append(l.events, Event{Record: id, Badge: true})
 			}
 		}
+		b.Flow.Overlay.complaint.changes.Add(1)
 		for _, follow := range b.Added.Carried {
 			follow(l)
 		}

@@ -100,9 +100,9 @@ var OwnLists = Lists{Part: "ledger", Version: 3}
 // An open matter feeds about so many index keys and counters.
 const usualKeys, usualCounters = 12, 8
 
-// Derive gives what lists and counters a record feeds.
+// Derive gives what lists and counters a record feeds. They are stored, so they depend on nothing that the record inherits.
 func (b *Ledger) Derive(r *domain.Record) (store.Derived, error) {
-	if r.IsFact() {
+	if r = r.Bare(); r.IsFact() {
 		return deriveFact(r), nil
 	}
 	p := b.Policy.Load()
@@ -366,7 +366,7 @@ func (b *Ledger) Imported(r *domain.Record) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	job, err := b.Record(id)
+	job, err := b.bareRecord(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return false, nil
 	}

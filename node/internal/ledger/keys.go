@@ -82,7 +82,7 @@ func (b *Ledger) ContentKey(record envelope.RecordID, id envelope.KeyID) (seal.C
 }
 
 func (b *Ledger) noKey(record envelope.RecordID) error {
-	r, err := b.Record(record)
+	r, err := b.bareRecord(record)
 	if err == nil && !r.Erased {
 		return errs.ErrNotGranted
 	}
@@ -248,6 +248,6 @@ func (b *Ledger) erased(entry string) bool {
 	if err != nil {
 		return false
 	}
-	r, err := b.Record(id)
+	r, err := b.bareRecord(id)
 	return err == nil && (r.Erased || r.Merged() && b.erased(r.Parent.String()))
 }

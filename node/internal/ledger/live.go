@@ -118,7 +118,7 @@ func (b *Ledger) EventsAfter(n uint64, limit int) (events []Event, ok bool, err 
 		return nil, false, err
 	}
 	for _, c := range changes {
-		r, err := b.Record(c.Record)
+		r, err := b.bareRecord(c.Record)
 		if err != nil {
 			return nil, false, err
 		}

@@ -335,7 +335,7 @@ func (t *Turn) Record(id envelope.RecordID) (*domain.Record, error) {
 			return r, nil
 		}
 	}
-	return t.Box.Record(id)
+	return t.Box.bareRecord(id)
 }
 
 // Policy is the policy as it stands at this turn.

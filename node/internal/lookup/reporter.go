@@ -9,6 +9,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/deidentify"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/seal"
@@ -18,6 +20,9 @@ import (
 // People whom staff added later are not the reporter.
 func IdentifiesReporter(def *domain.Definition, r *domain.Record, path string) bool {
 	field, known := def.FieldAt(path)
+	if source := domain.ProtectionOf(r).Source; source != nil && def.Family == domain.FamilyMediation { // The caller is its first party.
+		return known && field.Sensitivity == domain.SenseIdentity && strings.HasPrefix(path, "parties/0/") && records.NamesCaller(source)
+	}
 	return known && field.Sensitivity == domain.SenseIdentity && len(r.Steps) > 0 &&
 		(strings.HasPrefix(path, "reporter_") || strings.HasPrefix(path, "petitioners/") || slices.Contains(r.Steps[0].Changed, path))
 }
@@ -37,11 +42,64 @@ func WithoutReporter(b *Lookup, def *domain.Definition, r *domain.Record, f enve
 		}
 		sentFromOutside = e.Actor.Role == domain.RoleBox
 	}
-	text, err := ReplacePeople(b, def, r, text, "反映人", func(path string) bool { return IdentifiesReporter(def, r, path) })
-	if sentFromOutside { // a reporter may give a number in the text alone
-		text = domain.MaskText(text)
+	text, err := ReplaceReporter(b, r, text)
+	if sentFromOutside { // A reporter may give a name or a number in the text alone.
+		text = HideNumbers(replaceAll(text, deidentify.Speakers(text), theReporter))
 	}
 	return text, err
+}
+
+const theReporter = "反映人"
+
+// ReplaceReporter replaces, in any text, the reporter's name and telephone as the fields or the words of a report give them.
+func ReplaceReporter(b *Lookup, r *domain.Record, text string) (string, error) {
+	for ; r != nil; r = domain.ProtectionOf(r).Source {
+		def, known := b.Policy.Load().Definition(r.Definition)
+		if !known {
+			return "", errs.ErrUnknownKind
+		}
+		said, err := b.PlainValues(r, "content", "facts")
+		if err != nil {
+			return "", err
+		}
+		text, err = ReplacePeople(b, def, r, text, theReporter, func(path string) bool { return IdentifiesReporter(def, r, path) })
+		if err != nil {
+			return "", err
+		}
+		text = replaceAll(text, deidentify.Speakers(records.Text(said["content"])+records.Text(said["facts"])), theReporter)
+	}
+	return text, nil
+}
+
+// telephones matches a mobile number as domain.MaskText leaves it, and a landline. In a village the last digits say whose it is.
+var telephones = regexp.MustCompile(`\b(?:86)?1\d\d\*{4}\d{4}\b|\b0\d{2,3}[-) ）]?[2-9]\d{6,7}\b|` +
+	`((?:电话|号码|座机|短号|联系方式)[是为:： ]*)\d{6,8}\b`)
+
+// HideNumbers takes the telephone numbers out of a text, and masks the other numbers of persons.
+func HideNumbers(text string) string {
+	if text = domain.MaskText(text); !strings.ContainsAny(text, "0123456789") {
+		return text
+	}
+	return telephones.ReplaceAllString(text, "$1***")
+}
+
+// ReplaceQuotes replaces, in a text, a matter's title and description and the names and telephones of its people.
+func ReplaceQuotes(b *Lookup, def *domain.Definition, r *domain.Record, text, with string) (string, error) {
+	const shortest = 6 // characters; fewer are ordinary words such as 火灾
+	said, err := b.PlainValues(r, "content", domain.FieldTitle)
+	if err != nil {
+		return "", err
+	}
+	quotes := slices.DeleteFunc([]string{records.Text(said["content"]), records.Text(said[domain.FieldTitle])},
+		func(quote string) bool { return utf8.RuneCountInString(quote) < shortest })
+	return ReplacePeople(b, def, r, replaceAll(text, quotes, with), with, func(string) bool { return true })
+}
+
+func replaceAll(text string, words []string, with string) string {
+	for _, word := range words {
+		text = strings.ReplaceAll(text, word, with)
+	}
+	return text
 }
 
 // ReplacePeople replaces, in a text, the names and telephones that the chosen fields of a record hold.

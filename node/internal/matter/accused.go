@@ -20,9 +20,12 @@ import (
 	"github.com/fengqiao/fengqiao/node/seal"
 )
 
-// AccusedOf opens who is accused. Where the content is another tenant's it
+// AccusedOf opens who is accused in a complaint. Where the content is another tenant's it
 // counts as not asked, so that the matter goes to nobody.
 func (b *Matters) AccusedOf(r *domain.Record) (policy.Accused, error) {
+	if inherited := domain.ProtectionOf(r); inherited.Accuses {
+		return inherited.Accused, nil
+	}
 	f, ok := r.SealedAt(domain.FieldAccused, seal.Full)
 	if !ok {
 		return nil, nil
@@ -248,7 +251,7 @@ func (c *handing) merged(t *Turn) error {
 		}
 		def, _ := c.p.Definition(r.Definition)
 		accused := slices.ContainsFunc(domain.Named(def, r), func(name string) bool { return c.accused.Involves(c.p, c.after, name) })
-		if !domain.Accuses(def, r) || accused {
+		if !domain.Accuses(def, r.Bare()) || accused {
 			c.wrong.Add(
 				"record",
 				"accused",
@@ -264,7 +267,11 @@ func (c *handing) merged(t *Turn) error {
 // somebody. Who registers it does; once it is known who is accused, so do
 // those at its desk who are not.
 func (t *Turn) nameReaders(d *Draft, r *domain.Record, op *envelope.Operation) error {
-	if !domain.WouldAccuse(d.Def, r, op) || !domain.AsksAccused(d.Def) || !mayName(d.Step) {
+	step := d.Step
+	if late, adopts := d.Def.Step(records.Text(op.Open[domain.InStep])); adopts && step.Effect == domain.Adopt {
+		step = late
+	}
+	if r = r.Bare(); !domain.WouldAccuse(d.Def, r, op) || !domain.AsksAccused(d.Def) || !mayName(step) {
 		return nil
 	}
 	after, ok := t.preview(r, op)
@@ -276,7 +283,7 @@ func (t *Turn) nameReaders(d *Draft, r *domain.Record, op *envelope.Operation) e
 		return err
 	}
 	first := r == nil || !domain.Accuses(d.Def, r)
-	if !first && len(of) == 0 && !d.Caller.User.IsZero() && d.Step.Effect != domain.Amend && d.Step.ID != StepName {
+	if !first && len(of) == 0 && !d.Caller.User.IsZero() && step.Effect != domain.Amend && step.ID != StepName {
 		delete(op.Open, domain.FieldAssigned) // an earlier program goes on, and the matter stays with those who have it
 	}
 	asked := slices.ContainsFunc(op.Sealed, func(f envelope.SealedField) bool { return f.Path == domain.FieldAccused })
@@ -460,7 +467,8 @@ func (b *Matters) restateAccusations(ctx context.Context) (failed error) {
 
 func (b *Matters) restateAccusation(ctx context.Context, p *policy.Policy, now *domain.Definition, r *domain.Record) error {
 	old, known := p.Definition(r.Definition)
-	if !known || domain.AsksAccused(old) || !domain.Accuses(old, r) || !b.Sits(r.Custodian) || r.Erased || r.Merged() || r.Refused {
+	if !known || domain.AsksAccused(old) || !domain.Accuses(old, r.Bare()) || !b.Sits(r.Custodian) ||
+		r.Erased || r.Merged() || r.Refused {
 		return nil
 	}
 	named, err := b.workedOn(p, old, r)

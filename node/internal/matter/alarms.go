@@ -149,8 +149,8 @@ func (b *Matters) Raise(ctx context.Context, a Alarm) error {
 }
 
 // rings: an alarm is for the whole desk. Of a matter that accuses somebody here,
-// or may, only those hear whom it names: it comes in with them. An emergency from outside
-// always rings, and so does a matter that is held for the desk; the others hear its number.
+// or may, only those hear whom it names: it comes in with them. An emergency always rings if it came
+// from outside or only inherits the accusation, and so does a matter that is held for the desk; the others hear its number.
 func (b *Matters) rings(a Alarm) (bool, error) {
 	r, err := b.Record(a.Record)
 	if errors.Is(err, errs.ErrNotFound) {
@@ -160,7 +160,8 @@ func (b *Matters) rings(a Alarm) (bool, error) {
 		return false, err
 	}
 	def, known := b.Policy.Load().Definition(r.Definition)
-	if !known || !domain.Accuses(def, r) || records.Held(def, r) || a.Level == 1 && records.FromOutside(r) {
+	if !known || !domain.Accuses(def, r) || records.Held(def, r) ||
+		a.Level == 1 && (records.FromOutside(r) || !domain.Accuses(def, r.Bare())) {
 		return true, nil
 	}
 	of, err := b.AccusedOf(r)

@@ -19,6 +19,8 @@ import (
 // Matters are what people work on.
 type Matters struct {
 	*files.Files
+	// Copies are the places to which features carry text of matters. They are declared before the box opens.
+	Copies []Copy
 
 	Orphans   atomic.Int64 // accusations that nobody may handle
 	Abilities []Ability    // likewise
@@ -67,6 +69,7 @@ func (b *Matters) prepare() {
 	b.Added.Jobs.AddConsumer(
 		jobs.Consumer{Name: importsJob, Kinds: []string{records.KindImport}, Handle: b.reindexImport,
 			Rescan: b.eachImport, Scope: b.importScope},
+		jobs.Consumer{Name: "complaints.announce", Handle: b.announceProtection},
 		jobs.Consumer{Name: numbersJob, Handle: b.renumber, Rescan: b.eachSharedNumber, Scope: b.numberScope},
 	)
 }
@@ -77,5 +80,6 @@ func (b *Matters) guardSent(t *ledger.Turn, op *envelope.Operation, before, afte
 		return nil
 	}
 	mine := &Turn{t, b}
-	return errors.Join(mine.guardAccused(op.Actor, before, after), mine.guardReach(op.Actor, before, after, t.Policy().Staffed))
+	return errors.Join(mine.guardAccused(op.Actor, before, after), mine.guardInherited(op.Actor, before, after),
+		mine.guardReach(op.Actor, before, after, t.Policy().Staffed))
 }

@@ -45,6 +45,9 @@ func (b *Matters) otherHalf(c policy.Caller, d *Draft, r *domain.Record) (*Draft
 		if !r.Merged() {
 			return nil, nil // the fold says so
 		}
+		if parent, err := b.Record(r.Parent); err != nil || parent.Erased {
+			return nil, err // An erased matter takes no step, and its duplicates must get free to be erased too.
+		}
 		return b.half(c, r.Parent, domain.UnmergeChild, map[string]any{domain.InRecord: d.Record.String()})
 	}
 	return nil, nil

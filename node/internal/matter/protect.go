@@ -25,6 +25,10 @@ func (b *Matters) protection(def *domain.Definition, r *domain.Record) string {
 	if !domain.Restricted(def, r) {
 		return ""
 	}
+	if cause := domain.ProtectionOf(r).Cause; cause != nil && !domain.Restricted(def, r.Bare()) {
+		r = cause
+		def, _ = b.Policy.Load().Definition(r.Definition)
+	}
 	if reason := r.Text(records.FieldRestricted); reason != "" {
 		return reason
 	}

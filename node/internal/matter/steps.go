@@ -36,8 +36,6 @@ type Ability struct {
 	Inbox func(context.Context) error
 	// Steps are taken like those of a kind, but the feature carries them out.
 	Steps map[string]func(context.Context, policy.Caller, envelope.RecordID) (*domain.Record, error)
-	// Copies are what the feature makes of a matter's content.
-	Copies []Copy
 }
 
 // LateWords enter what somebody wrote without effect into a matter, or end the asking
@@ -473,6 +471,10 @@ func (b *Matters) SubmitAll(ctx context.Context, drafts []*Draft) ([]*domain.Rec
 		if r == nil {
 			continue // the request was answered before
 		}
+		if r, err = ledger.Protect(b.Ledger, r); err != nil {
+			return nil, err
+		}
+		records[i] = r
 		if err := errors.Join(b.watch(ctx, drafts[i].Def, r), b.takeAlarms(ctx, drafts[i].Caller, drafts[i].Def, r)); err != nil {
 			return nil, err
 		}
@@ -640,6 +642,9 @@ func Offers(p *policy.Policy, c policy.Caller, def *domain.Definition, step *dom
 	}
 	if (step.Effect == domain.CopyTo || step.Effect == domain.AskAssist) && domain.Accuses(def, r) {
 		return false // see guardAccused
+	}
+	if slices.Contains(spreading, step.Effect) && domain.Accuses(def, r) && !domain.Accuses(def, r.Bare()) {
+		return false
 	}
 	if step.ID == records.StepBorrow && (p.Members == nil || !records.InArchive(def, r, p.Members.County)) {
 		return false

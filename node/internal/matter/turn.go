@@ -3,6 +3,8 @@ package matter
 import (
 	"context"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 )
 
@@ -16,4 +18,13 @@ type Turn struct {
 // durable. fn must not block.
 func (b *Matters) Do(ctx context.Context, fn func(*Turn) error) error {
 	return b.Ledger.Do(ctx, func(t *ledger.Turn) error { return fn(&Turn{t, b}) })
+}
+
+// Record returns a record as it stands at this turn, with the protection of its complaint.
+func (t *Turn) Record(id envelope.RecordID) (*domain.Record, error) {
+	r, err := t.Turn.Record(id)
+	if err != nil {
+		return nil, err
+	}
+	return ledger.Protect(t.Box.Ledger, r)
 }

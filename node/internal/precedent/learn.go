@@ -137,7 +137,7 @@ func labelsOf(def *domain.Definition, r *domain.Record) (labels [questions]strin
 // reportOf decrypts what was reported in a matter, and the names of its people.
 func (b *Precedents) reportOf(def *domain.Definition, r *domain.Record) (classify.Report, error) {
 	paths := append([]string{fieldSubject}, detailFields...)
-	values, err := b.app.Records.Decrypt(r, append(paths, records.PathsOf(r, def.Search.Names)...)...)
+	values, err := b.app.Records.Inspect(r).Values(append(paths, records.PathsOf(r, def.Search.Names)...)...)
 	return reportIn(def, values), err
 }
 

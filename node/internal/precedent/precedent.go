@@ -16,7 +16,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/classify"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
-	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
@@ -50,7 +49,6 @@ func New(a *app.App, reg *app.Registry) *Precedents {
 	b := &Precedents{app: a}
 	b.lessons.Store(&map[subject]*lesson{})
 	reg.Job(jobs.Job{Name: "proposals.learn", Every: time.Minute, Run: b.keepUp, Unchecked: true})
-	reg.Copies(matter.Copy{Name: "proposals"})
 	return b
 }
 

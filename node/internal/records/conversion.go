@@ -2,6 +2,7 @@ package records
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -38,4 +39,28 @@ func AnswerStep(def *domain.Definition) (*domain.Step, bool) {
 		return def.Step("reply")
 	}
 	return def.Step("answer")
+}
+
+// SourcesKey is the index prefix of the matters whose place a successor took.
+func SourcesKey(successor envelope.RecordID) []byte { return KeyOf("sources", successor.String()) }
+
+// ConvertedKey is the index prefix of a tenant's converted matters that wait for an outcome.
+func ConvertedKey(tenant string) []byte { return KeyOf("converted", tenant) }
+
+// NamesCaller reports whether an event has the name or telephone of whoever reported it.
+func NamesCaller(r *domain.Record) bool {
+	return r.Has("reporter_name") || r.Has("reporter_phone") ||
+		r.Erased && slices.ContainsFunc(r.Steps[0].Changed, func(path string) bool { return strings.HasPrefix(path, "reporter_") })
+}
+
+// Mediates reports whether a case was accepted for mediation. Its parties then meet, so its team has to know them.
+func Mediates(def *domain.Definition, r *domain.Record) bool {
+	return def.Family == domain.FamilyMediation &&
+		slices.ContainsFunc(StandingSteps(r), func(e domain.Entry) bool { return TakesUp(def, r, e.Effect, e.To) })
+}
+
+// TakesUp reports whether a step to a state begins the work on a matter, unlike one that rejects or withdraws it.
+func TakesUp(def *domain.Definition, r *domain.Record, effect domain.Effect, to string) bool {
+	state, known := def.State(to)
+	return known && effect == domain.Move && state.Tone == "active" && len(r.Steps) > 0 && to != r.Steps[0].To
 }

@@ -65,6 +65,21 @@ func Origin(r *domain.Record) (envelope.RecordID, string) {
 	return id, Text(r.Steps[0].Inputs["relation"])
 }
 
+// StepSignal is the step by which the box adds a note from a device, another system or another matter.
+const StepSignal = "signal"
+
+// HasMark reports whether one of some entries bears a mark.
+func HasMark(entries []domain.Entry, mark string) bool {
+	return slices.ContainsFunc(entries, func(e domain.Entry) bool { return MarkOf(e) == mark })
+}
+
+// PassedOn reports whether a record is an addition that was kept apart at first, and whose text its matter has now.
+func PassedOn(r *domain.Record) bool {
+	_, relation := Origin(r)
+	return relation == RelationAddition &&
+		(HasMark(r.Steps, MarkHoldLifted) && r.Text(FieldRestricted) == "" || HasMark(r.Appended, MarkJoined))
+}
+
 // SourceSensor is the source of the events that devices report.
 const SourceSensor = "iot"
 
@@ -77,7 +92,7 @@ func FromOutside(r *domain.Record) bool {
 
 // Held reports whether the box restricted a matter on arrival and the desk has not decided yet.
 func Held(def *domain.Definition, r *domain.Record) bool {
-	if !FromOutside(r) || !domain.Restricted(def, r) || !IsOpen(def, r) || r.Erased {
+	if r = r.Bare(); !FromOutside(r) || !domain.Restricted(def, r) || !IsOpen(def, r) || r.Erased {
 		return false
 	}
 	decided := slices.ContainsFunc(r.Steps[1:], func(e domain.Entry) bool {

@@ -69,7 +69,7 @@ func (v *Viewer) Shift(r *domain.Record) api.Shift {
 		}
 	}
 	if f, ok := r.SealedAt("phone", seal.Full); ok {
-		if phone, err := v.app.Records.DecryptField(r, f); err == nil {
+		if phone, err := v.app.Records.Entry(r).Field(f); err == nil {
 			s.Phone = phone
 		}
 	}

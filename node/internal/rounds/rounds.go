@@ -108,7 +108,7 @@ type Task struct {
 
 // Plan reads one.
 func (b Rounds) Plan(r *domain.Record) (*Plan, error) {
-	values, err := b.app.Records.Decrypt(r, "title", "content", "questions", "place", "material", "attendees")
+	values, err := b.app.Records.Entry(r).Values("title", "content", "questions", "place", "material", "attendees")
 	p := &Plan{Record: r, Rhythm: Rhythm{r.Text("rhythm"), cmp.Or(r.Text("from"), Day(r.CreatedAt)), r.Text("until")},
 		Title: records.Text(values["title"]), Type: r.Text("type"), Content: records.Text(values["content"]),
 		Units: r.List("units"), questions: records.Text(values["questions"])}
@@ -174,7 +174,7 @@ func (b Rounds) Stops(p *Plan) (out []Stop, err error) {
 		if wanted != "all" && wanted != site.Text(fieldRisk) {
 			return nil
 		}
-		values, err := b.app.Records.Decrypt(site, domain.FieldTitle)
+		values, err := b.app.Records.Entry(site).Values(domain.FieldTitle)
 		out = append(out, Stop{Key: site.ID.String(), Name: records.Text(values[domain.FieldTitle]), Entry: site})
 		return err
 	})
@@ -184,7 +184,7 @@ func (b Rounds) Stops(p *Plan) (out []Stop, err error) {
 
 func (b Rounds) named(p *Plan, n int) (Stop, error) {
 	at := "stops/" + strconv.Itoa(n) + "/"
-	values, err := b.app.Records.Decrypt(p.Record, at+"name", at+"at")
+	values, err := b.app.Records.Entry(p.Record).Values(at+"name", at+"at")
 	s := Stop{Key: strconv.Itoa(n), Name: records.Text(values[at+"name"]), At: records.Text(values[at+"at"]), Unit: p.Text(at + "unit")}
 	id, words := envelope.ParseRecordID(p.Text(at + "name" + domain.RefID))
 	if err != nil || words != nil {
@@ -237,7 +237,7 @@ type Done map[string][]*domain.Record
 func (b Rounds) DoneIn(plan *Plan, period Period) (Done, error) {
 	out := Done{}
 	return out, b.app.Records.Each(doneIn(plan.ID, period.First), 0, math.MaxInt64, func(r *domain.Record) error {
-		values, err := b.app.Records.Decrypt(r, "stop")
+		values, err := b.app.Records.Entry(r).Values("stop")
 		stop := records.Text(values["stop"])
 		out[stop] = append(out[stop], r)
 		return err

@@ -51,7 +51,7 @@ func (b Rounds) stopAt(p *Plan, site *domain.Record) (Stop, bool, error) {
 		}
 	}
 	wanted := p.Text("sites")
-	values, err := b.app.Records.Decrypt(site, domain.FieldTitle)
+	values, err := b.app.Records.Entry(site).Values(domain.FieldTitle)
 	name, _ := values[domain.FieldTitle].(string)
 	return Stop{Key: site.ID.String(), Name: name, Entry: site}, wanted == "all" || wanted != "" && wanted == site.Text(fieldRisk), err
 }

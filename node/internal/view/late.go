@@ -71,8 +71,11 @@ func (b *Views) isAside(u ledger.Unapplied, own bool) (bool, error) {
 }
 
 // Reads is how much of words without effect the viewer may read: their author
-// all, others what they see of the matter, or saw when they were written.
+// all, others what they see of the matter, or saw when they were written. The accused read nothing.
 func (v *Viewer) Reads(f lookup.Found, u ledger.Unapplied) domain.Sight {
+	if accused, err := v.isAccused(f.Record); f.Sight == domain.SightNone && (accused || err != nil) {
+		return domain.SightNone
+	}
 	if u.Actor.User == v.Caller.User && !v.Caller.User.IsZero() {
 		return domain.SightTeam
 	}

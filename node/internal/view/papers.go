@@ -20,7 +20,7 @@ func OrNone(grid printing.Block) []printing.Block {
 // Forwarded: the matter lies with discipline inspection.
 func Forwarded(def *domain.Definition, r *domain.Record) bool {
 	step, ok := def.Step(records.StepForward)
-	return ok && domain.Accuses(def, r) && r.State == step.To
+	return ok && domain.Accuses(def, r.Bare()) && r.State == step.To
 }
 
 // letterRefs lists the letters that were issued in a petition.

@@ -258,7 +258,7 @@ func (b *Views) Find(c policy.Caller, q Query, id envelope.RecordID) (lookup.Fou
 	if q.Queue == "mine" && domain.IsResponse(def) && !p.Runs(c, r.Custodian) && domain.Idle(p, r, c.Actors()) {
 		return lookup.Found{}, false, nil // it asks nothing more of them
 	}
-	if q.figure() && q.counts() && domain.Accuses(def, r) && domain.AsksAccused(def) {
+	if q.figure() && q.counts() && domain.Accuses(def, r.Bare()) && domain.AsksAccused(def) {
 		return lookup.Found{}, false, nil // it is in no figure; the list of matters has it
 	}
 	sight := domain.SightOf(p, c.Subject, def, r)
@@ -285,7 +285,7 @@ func (q Query) counts() bool { return q.stillOpen() || q.From > 0 || q.Closed > 
 // countedAbove: a county's people read figures that count the restricted matters
 // of its townships. What accuses somebody is in none.
 func countedAbove(p *policy.Policy, c policy.Caller, def *domain.Definition, r *domain.Record) bool {
-	return domain.Restricted(def, r) && !domain.Accuses(def, r) && slices.ContainsFunc(c.Grants, func(g domain.Grant) bool {
+	return domain.Restricted(def, r) && !domain.Accuses(def, r.Bare()) && slices.ContainsFunc(c.Grants, func(g domain.Grant) bool {
 		runs := (g.Role == domain.RoleDutyOfficer || g.Role == domain.RoleLeader) && g.Organisation != r.Custodian
 		return (g.Role == domain.RoleCountyOfficer || runs) && domain.Within(p, r.Custodian, g.Organisation)
 	})

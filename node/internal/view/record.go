@@ -354,8 +354,8 @@ func (v *Viewer) fields(f lookup.Found) (map[string]api.Value, error) {
 // values of persons are read one by one, with a reason (Reveal).
 func (v *Viewer) Sealed(f lookup.Found, field *domain.Field, s envelope.SealedField, r *domain.Record) (*api.Value, error) {
 	switch {
-	case s.Path == domain.FieldAccused && f.Sight >= domain.SightTeam && domain.Accuses(f.Def, r):
-		of, err := v.Box.AccusedOf(r)
+	case s.Path == domain.FieldAccused && f.Sight >= domain.SightTeam && domain.Accuses(f.Def, r.Bare()):
+		of, err := v.Box.AccusedOf(r.Bare())
 		return &api.Value{V: []string(of), Text: v.accusedText(of)}, err
 	case field.Sensitivity == domain.SenseSecret:
 		return nil, nil

@@ -56,7 +56,7 @@ func (b *Views) Reveal(c policy.Caller, id envelope.RecordID, path, reason, addr
 	if err != nil {
 		return api.Revealed{}, err
 	}
-	value, err := b.Open(r, f)
+	value, err := b.Viewer(c).Open(r, f)
 	return api.Revealed{Value: value, Until: time.Now().Add(revealLife).UnixMilli()}, err
 }
 

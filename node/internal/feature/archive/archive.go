@@ -51,9 +51,7 @@ func New(a *app.App, reg *app.Registry) *Archive {
 	reg.Index(ledger.Lists{Part: "archive.requests", Version: 1, Of: indexRequest,
 		Feeds: func(r *domain.Record) bool { return r.Definition.ID == kindRequest }})
 	reg.StepHook(app.StepHook{Companions: sendRequest, Validate: guardRelease})
-	reg.Copies(matter.Copy{Name: "archive", Is: func(r *domain.Record) bool {
-		return r.Definition.ID == records.KindDigest || r.Definition.ID == kindCopy
-	}})
+	reg.Copies(matter.Copy{Kinds: []string{records.KindDigest, kindCopy}})
 	reg.Inbox(view.InboxSource{ID: "archive", Title: domain.Text{ZH: "调阅申请", EN: "Requests for files"}, Who: searchers, Read: b.inboxRows})
 	reg.Routes(b.routes()...)
 	reg.RecordSection(b.showHeldDigest)

@@ -127,6 +127,6 @@ func shortened(text string, most int) string {
 
 // says reports whether a digest has the wanted fields.
 func (b *Archive) says(digest *domain.Record, wanted map[string]any) (bool, error) {
-	has, err := b.app.Records.Decrypt(digest, "title", "facts", "result", "type", "outcome", "year")
+	has, err := b.app.Records.Entry(digest).Values("title", "facts", "result", "type", "outcome", "year")
 	return wanted != nil && maps.Equal(has, wanted), err
 }

@@ -163,7 +163,7 @@ func inputOf(v *view.Viewer, r *domain.Record, e *domain.Entry, path string) (st
 
 // describe shows a request to its reader or to those who answer for the file.
 func (b *Archive) describe(v *view.Viewer, q request) (FileRequest, error) {
-	said, err := b.app.Records.Decrypt(q.Record, "title", "reader")
+	said, err := b.app.Records.Entry(q.Record).Values("title", "reader")
 	if err != nil {
 		return FileRequest{}, err
 	}
@@ -201,7 +201,7 @@ func (b *Archive) nameCase(v *view.Viewer, q request, out *FileRequest) error {
 		if made.Definition.ID != records.KindDigest || made.State != stateShared || made.Erased || !q.lendable() {
 			return nil
 		}
-		said, err := b.app.Records.Decrypt(made, "title")
+		said, err := b.app.Records.Entry(made).Values("title")
 		out.Digest, out.Title = made.ID.String(), cmp.Or(records.Text(said["title"]), out.Title)
 		return err
 	})

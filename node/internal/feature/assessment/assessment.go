@@ -118,7 +118,7 @@ func (b *Assessments) open(c *route.Call, id envelope.RecordID) (*assessment, er
 
 // unseal decodes a field; known is false while its key is on the way.
 func (a *assessment) unseal(r *domain.Record, field string, into any) (known bool, err error) {
-	values, err := a.app.Records.Decrypt(r, field)
+	values, err := a.app.Records.Entry(r).Values(field)
 	if err != nil || values[field] == nil {
 		return false, err
 	}

@@ -62,9 +62,8 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Call
 	})
 	reg.StepHook(app.StepHook{Validate: onlyByItsPage})
 	reg.Copies(matter.Copy{
-		Name: "call-outs",
-		Is:   func(r *domain.Record) bool { return r.Definition.ID == muster.Kind },
-		Reads: func(c policy.Caller, r *domain.Record) bool { // who is called has to know what for
+		Kinds: []string{muster.Kind},
+		Reads: func(c policy.Caller, r *domain.Record, _ string) bool { // who is called has to know what for
 			person := muster.Of(r).Person(c.User.String())
 			return person != nil && person.Called > 0
 		},

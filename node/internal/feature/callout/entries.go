@@ -49,7 +49,7 @@ func (b *Callouts) contact(g Gateway, id string) (Callable, error) {
 	if r == nil {
 		return b.describe(g, id), err
 	}
-	values, err := b.app.Records.Decrypt(r, domain.FieldTitle, "phone")
+	values, err := b.app.Records.Entry(r).Values(domain.FieldTitle, "phone")
 	out := Callable{ID: id, Name: records.Text(values[domain.FieldTitle]), Unit: r.Text(domain.FieldVillage),
 		Phone: records.Text(values["phone"]), Ways: []string{}}
 	if def, known := b.app.Node.Policy().Definition(r.Definition); known {

@@ -51,7 +51,7 @@ func (b *Callouts) ownGateway(tenant string) (g Gateway, err error) {
 	if r == nil {
 		return g, err
 	}
-	values, err := b.app.Records.Decrypt(r, "settings")
+	values, err := b.app.Records.Entry(r).Values("settings")
 	return g, errors.Join(err, json.Unmarshal([]byte(cmp.Or(records.Text(values["settings"]), "{}")), &g))
 }
 

@@ -44,10 +44,11 @@ func New(a *app.App, reg *app.Registry) {
 			{Name: "since", Kind: route.Whole},
 		}}, b.practice))
 	reg.Routes(route.New(route.Route{Right: compares, Method: route.Get, Path: "/examples/orphans", ID: "listOrphans",
-		Summary: "Typical cases of the caller whose original was erased, to keep or withdraw"}, b.orphans))
+		Summary: "Typical cases of the caller whose original was erased or restricted, to keep or withdraw"}, b.orphans))
 	reg.Routes(route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/templates", ID: "listTemplates",
 		Summary: "The starter content of a register, to be checked locally",
 		Query:   []route.Param{{Name: "register", Kind: route.Text, Max: 64}, {Name: "type", Kind: route.Text, Max: 8}}}, b.templates))
+	reg.Copies(matter.Copy{Kinds: []string{kindExample, kindGuidance}, Excerpts: b.excerptsOf, Holders: b.retellings, Outlasts: true})
 	b.joinInbox(reg)
 	reg.StepHook(app.StepHook{Validate: b.guard})
 	reg.StepHook(app.StepHook{Validate: guardQuestion, Compute: b.answers})
@@ -90,7 +91,8 @@ func (b *Cases) draft(c *route.Call, id envelope.RecordID, _ route.None) (out Ex
 	if domain.Restricted(def, r) || domain.SightOf(p, c.Caller.Subject, def, r) < domain.FullSight(def) {
 		return out, errs.ErrForbidden
 	}
-	secrets, err := b.secretsOf(def, r)
+	shown := b.app.Records.Show(b.app.Views.For(c.Caller), r)
+	secrets, err := b.secretsOf(shown, def, r)
 	if err != nil {
 		return out, err
 	}
@@ -100,7 +102,7 @@ func (b *Cases) draft(c *route.Call, id envelope.RecordID, _ route.None) (out Ex
 		return out, err
 	}
 	for _, part := range parts {
-		text, err := b.textOf(r, part.from)
+		text, err := textOf(shown, r, part.from)
 		if err != nil {
 			return out, err
 		}
@@ -110,14 +112,14 @@ func (b *Cases) draft(c *route.Call, id envelope.RecordID, _ route.None) (out Ex
 }
 
 // textOf joins what stands at some places of a record.
-func (b *Cases) textOf(r *domain.Record, patterns []string) (string, error) {
+func textOf(sealed app.Text, r *domain.Record, patterns []string) (string, error) {
 	var all []string
 	for _, pattern := range patterns {
 		for _, f := range r.Sealed {
 			if f.Part != seal.Full || !matches(pattern, f.Path) {
 				continue
 			}
-			text, err := b.app.Records.DecryptField(r, f)
+			text, err := sealed.Field(f)
 			if err != nil && !ledger.Unreadable(err) {
 				return "", err
 			}
@@ -143,7 +145,7 @@ func (b *Cases) guard(t *matter.Turn, d *matter.Draft, r *domain.Record, wrong *
 	texts := map[string]string{}
 	if r != nil {
 		for _, f := range d.Def.Fields {
-			if text, err := b.textOf(r, []string{f.Key}); err == nil {
+			if text, err := textOf(b.app.Records.Entry(r), r, []string{f.Key}); err == nil {
 				texts[f.Key] = text
 			}
 		}
@@ -178,7 +180,7 @@ func (b *Cases) refuseNames(texts map[string]string, wrong *errs.InputError) {
 	if !known {
 		return
 	}
-	secrets, err := b.secretsOf(def, r)
+	secrets, err := b.secretsOf(b.app.Records.Inspect(r), def, r)
 	if err != nil {
 		b.app.Log.Warn("cases: a typical case is not compared with its source", "record", id, "err", err)
 	}
@@ -190,9 +192,9 @@ func (b *Cases) refuseNames(texts map[string]string, wrong *errs.InputError) {
 }
 
 // secretsOf are the words by which a case can be known: who and where.
-func (b *Cases) secretsOf(def *domain.Definition, r *domain.Record) ([]deidentify.Secret, error) {
+func (b *Cases) secretsOf(sealed app.Text, def *domain.Definition, r *domain.Record) ([]deidentify.Secret, error) {
 	all, err := deidentify.OfRecord(def, r, func(f envelope.SealedField) (string, error) {
-		value, err := b.app.Records.DecryptField(r, f)
+		value, err := sealed.Field(f)
 		if ledger.Unreadable(err) {
 			return "", nil
 		}

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -13,9 +12,10 @@ import (
 )
 
 // A case may be erased after others learnt from it. Whoever issued the typical one
-// then decides: it names nobody and stays, or it goes as well.
+// then decides: it names nobody and stays, or it goes as well. If the case is restricted, its story is hidden
+// at once, and the issuer is asked to withdraw what is left.
 
-// OrphanList are typical cases whose original was erased since somebody decided.
+// OrphanList are typical cases whose original is restricted, or was erased since somebody decided.
 type OrphanList struct {
 	Items []Orphan `json:"items"`
 }
@@ -24,6 +24,8 @@ type OrphanList struct {
 type Orphan struct {
 	ID    string `json:"id"`
 	Title string `json:"title"`
+
+	restricted bool
 }
 
 const (
@@ -52,51 +54,55 @@ func (b *Cases) orphans(c *route.Call, _ route.None) (OrphanList, error) {
 		if !known || !decides(p, c.Caller, def, r) {
 			continue
 		}
-		gone, err := b.sourceGone(r)
+		restricted, erased, err := b.originalOf(r)
 		if err != nil {
 			return out, err
 		}
-		if !gone {
+		if !restricted && (!erased || wasKept(r)) {
 			continue
 		}
-		title, err := b.textOf(r, []string{domain.FieldTitle})
+		title, err := b.app.Views.For(c.Caller).Plain(def, r, domain.FieldTitle)
 		if err != nil {
 			return out, err
 		}
-		out.Items = append(out.Items, Orphan{r.ID.String(), title})
+		out.Items = append(out.Items, Orphan{r.ID.String(), title, restricted})
 	}
 }
 
-// decides: who issued it, or whoever may where they have left; once.
+// decides reports whether the caller issued a typical case, or may act for an issuer who has left.
 func decides(p *policy.Policy, c policy.Caller, def *domain.Definition, r *domain.Record) bool {
 	step, known := def.Step(stepKeep)
 	if !known || !policy.MayTake(p, c, def, step, r) {
 		return false
 	}
+	by := records.LastStep(r, stepIssue).Actor.User
+	issuer := p.Accounts[by]
+	return by == c.User || issuer == nil || !issuer.Active()
+}
+
+// wasKept reports whether somebody chose to keep a typical case since it was last issued.
+func wasKept(r *domain.Record) bool {
 	for _, e := range slices.Backward(r.Steps) {
-		switch e.Step {
-		case stepKeep:
-			return false
-		case stepIssue:
-			issuer := p.Accounts[e.Actor.User]
-			return e.Actor.User == c.User || issuer == nil || !issuer.Active()
+		if e.Step == stepKeep || e.Step == stepIssue {
+			return e.Step == stepKeep
 		}
 	}
 	return false
 }
 
-func (b *Cases) sourceGone(r *domain.Record) (bool, error) {
-	from, err := b.textOf(r, []string{fieldFrom})
-	if err != nil {
-		return false, err
+// originalOf reports what has become of the case that a typical case retells.
+func (b *Cases) originalOf(r *domain.Record) (restricted, erased bool, err error) {
+	excerpts, err := b.excerptsOf(r)
+	if len(excerpts) == 0 {
+		return false, false, err
 	}
-	id, err := envelope.ParseRecordID(from)
-	if err != nil {
-		return false, nil // written from memory
-	}
-	source, err := b.app.Records.Get(id)
+	original, err := b.app.Records.Get(excerpts[0].From)
 	if errors.Is(err, errs.ErrNotFound) {
-		return false, nil
+		return false, false, nil
 	}
-	return err == nil && source.Erased, err
+	if err != nil {
+		return false, false, err
+	}
+	def, known := b.app.Node.Policy().Definition(original.Definition)
+	return known && domain.Restricted(def, original), original.Erased, nil
 }

@@ -180,7 +180,7 @@ func (b *Citizens) speaksFor(tenant string, r *domain.Record) (bool, error) {
 // sealed is the answer of a matter under the key that its receipt gives. The receipt
 // may be unreadable: an erased matter has none.
 func (b *Citizens) sealed(r *domain.Record) (out wire.Sealed, ok bool, err error) {
-	values, err := b.app.Records.Decrypt(r, fieldReceipt, domain.FieldTitle)
+	values, err := b.app.Records.Carry(r, b.portal).Values(fieldReceipt, domain.FieldTitle)
 	if err != nil {
 		return out, false, err
 	}
@@ -258,7 +258,7 @@ func (b *Citizens) addHeld(r *domain.Record, a *wire.Answer) error {
 			return nil
 		}
 		for _, e := range held.Steps {
-			if e.Step != stepReply && (e.Effect != domain.Create || intake.PassedOn(held)) {
+			if e.Step != stepReply && (e.Effect != domain.Create || records.PassedOn(held)) {
 				continue
 			}
 			line, _, err := b.lineOf(def, held, &e)
@@ -346,7 +346,7 @@ func (b *Citizens) lineOf(def *domain.Definition, r *domain.Record, e *domain.En
 	switch {
 	case resultField(def, r, e) != "":
 		field := resultField(def, r, e)
-		values, err := b.app.Records.Decrypt(r, field)
+		values, err := b.app.Records.Carry(r, b.portal).Values(field)
 		l.What, l.Said = domain.Text{ZH: "办理结果", EN: "Result"}, domain.MaskText(records.Text(values[field]))
 		return l, true, err
 	case answers && e.Step == answer.ID:
@@ -390,7 +390,7 @@ func (b *Citizens) ownWords(r *domain.Record) (string, error) {
 	}) {
 		return "", nil
 	}
-	values, err := b.app.Records.Decrypt(r, field)
+	values, err := b.app.Records.Carry(r, b.portal).Values(field)
 	said, _ := values[field].(string)
 	return said, err
 }
@@ -398,7 +398,7 @@ func (b *Citizens) ownWords(r *domain.Record) (string, error) {
 func (b *Citizens) noteOf(r *domain.Record, e *domain.Entry) (string, error) {
 	for _, s := range e.Sealed {
 		if s.Part == seal.Full && s.Path == domain.InNote {
-			return b.app.Records.DecryptField(r, s)
+			return b.app.Records.Carry(r, b.portal).Field(s)
 		}
 	}
 	return "", nil

@@ -29,6 +29,7 @@ import (
 // Citizens is the box's side of the window.
 type Citizens struct {
 	app     *app.App
+	portal  app.Destination
 	paired  chan struct{} // another window, or none
 	touched chan struct{} // something that is shown there changed
 	detour  detour
@@ -62,8 +63,8 @@ func New(a *app.App, reg *app.Registry) *Citizens {
 	reg.RecordSection(b.addCitizen)
 	reg.Inbox(view.InboxSource{ID: "citizens", Title: domain.Text{ZH: "答复群众", EN: "Answers to citizens"}, Who: route.Desk.Who,
 		Read: b.inboxRows})
-	reg.Copies(matter.Copy{Name: "notices", Is: func(r *domain.Record) bool { return r.Definition.ID == kindNotice }, Outside: b.wasPublic})
-	reg.Copies(matter.Copy{Name: "portal receipts", Outside: b.receiptStands})
+	reg.Copies(matter.Copy{Kinds: []string{kindNotice}, Outside: b.wasPublic})
+	b.portal = reg.Copies(matter.Copy{Outside: b.receiptStands})
 	reg.Index(ledger.Lists{Part: "citizens", Version: 1, Of: followed, Feeds: isFollowed})
 	reg.Index(ledger.Lists{Part: "citizens.pending", Version: 2, Of: indexPending, Feeds: mayBePending})
 	reg.Receivers(b.receivers)

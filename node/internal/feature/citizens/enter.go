@@ -205,7 +205,7 @@ func (b *Citizens) subject(id envelope.RecordID, a *arrival) (*domain.Record, er
 	case a.Act == wire.ActOpinion:
 		return r, nil
 	}
-	values, err := b.app.Records.Decrypt(r, fieldReceipt)
+	values, err := b.app.Records.Inspect(r).Values(fieldReceipt)
 	if err != nil {
 		return nil, err
 	}

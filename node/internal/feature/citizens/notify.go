@@ -62,7 +62,7 @@ func (n *notifier) mobileOf(r *domain.Record) (string, error) {
 	if r.Text("parties/0/role") == "applicant" {
 		paths = append(paths, "parties/0/phone")
 	}
-	values, err := n.app.Records.Decrypt(r, paths...)
+	values, err := n.app.Records.Carry(r, n.portal).Values(paths...)
 	for _, path := range paths {
 		if phone := records.Text(values[path]); wire.IsMobile(phone) {
 			return phone, err
@@ -116,7 +116,7 @@ func (n *notifier) subscriber(def *domain.Definition, r *domain.Record) (envelop
 			return origin, "", err
 		}
 	}
-	values, err := n.app.Records.Decrypt(r, fieldReceipt)
+	values, err := n.app.Records.Carry(r, n.portal).Values(fieldReceipt)
 	return r.ID, notifiedPhone(records.Text(values[fieldReceipt])), err
 }
 

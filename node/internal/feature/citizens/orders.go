@@ -66,7 +66,7 @@ func orderState(r *domain.Record) string {
 
 // orderOf has what the printed order has. Only the newer forms tell the inspector that the firm reads why a check failed.
 func (b *Citizens) orderOf(def *domain.Definition, r *domain.Record) (wire.Order, error) {
-	values, err := b.app.Records.Decrypt(r, domain.FieldTitle, fieldContent, "measures")
+	values, err := b.app.Records.Carry(r, b.portal).Values(domain.FieldTitle, fieldContent, "measures")
 	order := wire.Order{Matter: r.ID.String(), Number: r.Number, Title: records.Text(values[domain.FieldTitle]), State: orderState(r),
 		Found: records.Text(values[fieldContent]), Measures: records.Text(values["measures"]), By: r.Text("rectify_by")}
 	if _, answers := def.Step(stepFirmDone); err != nil || !answers {

@@ -81,7 +81,7 @@ func (b *Citizens) retryPending(ctx context.Context) error {
 }
 
 func (b *Citizens) retry(ctx context.Context, apart *domain.Record) error {
-	values, err := b.app.Records.Decrypt(apart, fieldReceipt, fieldContent)
+	values, err := b.app.Records.Inspect(apart).Values(fieldReceipt, fieldContent)
 	if err != nil {
 		return err
 	}

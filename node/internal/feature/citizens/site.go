@@ -149,7 +149,7 @@ func (b *Citizens) published(p *policy.Policy, tenant, kind string, since func(*
 			continue
 		}
 		about, withheld, err := b.subjectOf(r)
-		values, failed := b.app.Records.Decrypt(r, domain.FieldTitle, fieldContent)
+		values, failed := b.app.Records.Carry(r, b.portal).Values(domain.FieldTitle, fieldContent)
 		if err = errors.Join(err, failed); err != nil {
 			return out, err
 		}
@@ -183,7 +183,7 @@ func (b *Citizens) answerable(p *policy.Policy, r *domain.Record, n *wire.News) 
 		n.Until = endOfDay(r.Text(fieldUntil))
 	}
 	if concluded(r) {
-		values, err := b.app.Records.Decrypt(r, fieldOutcome)
+		values, err := b.app.Records.Carry(r, b.portal).Values(fieldOutcome)
 		if err != nil {
 			return err
 		}

@@ -64,7 +64,7 @@ func (b *Citizens) siteAnswer(site *domain.Record) (a wire.Answer, err error) {
 	}
 	said, err := b.saysRead(site)
 	for _, r := range slices.Backward(notices) {
-		values, failed := b.app.Records.Decrypt(r, domain.FieldTitle, fieldContent)
+		values, failed := b.app.Records.Carry(r, b.portal).Values(domain.FieldTitle, fieldContent)
 		title, _ := values[domain.FieldTitle].(string)
 		text, _ := values[fieldContent].(string)
 		l := wire.Line{At: r.CreatedAt, What: domain.Text{ZH: title, EN: title}, By: p.Name(r.Custodian), Said: text, Read: r.ID.String()}
@@ -79,7 +79,7 @@ func (b *Citizens) siteAnswer(site *domain.Record) (a wire.Answer, err error) {
 
 // saysRead is how a notice has it that an enterprise read it.
 func (b *Citizens) saysRead(site *domain.Record) (string, error) {
-	values, err := b.app.Records.Decrypt(site, domain.FieldTitle)
+	values, err := b.app.Records.Carry(site, b.portal).Values(domain.FieldTitle)
 	name, _ := values[domain.FieldTitle].(string)
 	return name + " 已阅知", err
 }

@@ -14,7 +14,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
-	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
@@ -34,7 +33,6 @@ func New(a *app.App, reg *app.Registry) {
 	reg.StepHook(app.StepHook{Companions: s.companions})
 	reg.ChooseStep(s.chooseJoin)
 	reg.RecordSection(s.annotate)
-	reg.Copies(matter.Copy{Name: "conversions", Outside: s.livesOn})
 	reg.Index(ledger.Lists{Part: "conversion", Version: 1, Of: index, Feeds: func(r *domain.Record) bool {
 		_, converted := records.Successor(r)
 		return converted
@@ -49,17 +47,11 @@ func index(d *ledger.Deriver, _ *policy.Policy, _ string) {
 	if !converted {
 		return
 	}
-	d.Key(sourcesKey(successor), d.R.CreatedAt)
+	d.Key(records.SourcesKey(successor), d.R.CreatedAt)
 	if d.R.State == domain.StateConverted {
-		d.Key(waitingKey(d.R.Custodian), d.R.CreatedAt)
+		d.Key(records.ConvertedKey(d.R.Custodian), d.R.CreatedAt)
 	}
 }
-
-func sourcesKey(successor envelope.RecordID) []byte {
-	return records.KeyOf("sources", successor.String())
-}
-
-func waitingKey(tenant string) []byte { return records.KeyOf("converted", tenant) }
 
 // eachSource visits the matters that a record answers, also those of the records that were merged into it.
 func (s *service) eachSource(r *domain.Record, visit func(*domain.Record) error) (failed error) {
@@ -72,7 +64,7 @@ func (s *service) eachSource(r *domain.Record, visit func(*domain.Record) error)
 		return nil
 	}
 	for _, id := range slices.Concat([]envelope.RecordID{r.ID}, r.Children) {
-		failed = errors.Join(failed, s.app.Records.Each(sourcesKey(id), 0, math.MaxInt64, visit))
+		failed = errors.Join(failed, s.app.Records.Each(records.SourcesKey(id), 0, math.MaxInt64, visit))
 	}
 	return failed
 }
@@ -80,7 +72,7 @@ func (s *service) eachSource(r *domain.Record, visit func(*domain.Record) error)
 func (s *service) rescan(_ context.Context, visit func(envelope.RecordID) error) error {
 	failed := s.app.Records.Refresh()
 	for _, tenant := range s.app.Intake.Seats() {
-		err := s.app.Records.Each(waitingKey(tenant), 0, math.MaxInt64, func(r *domain.Record) error { return visit(r.ID) })
+		err := s.app.Records.Each(records.ConvertedKey(tenant), 0, math.MaxInt64, func(r *domain.Record) error { return visit(r.ID) })
 		failed = errors.Join(failed, err)
 	}
 	return failed

@@ -11,6 +11,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/intake"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -163,10 +164,10 @@ func (s *service) fieldsOf(r *domain.Record, from, to *domain.Definition, o *dom
 // plain returns an encrypted value as a form would give it, or nil.
 func (s *service) plain(r *domain.Record, def *domain.Definition, key string) (any, error) {
 	if field, _ := def.FieldAt(key); field.Type != domain.TypePoint {
-		values, err := s.app.Records.Decrypt(r, key)
+		values, err := s.app.Records.Carry(r, app.SameComplaint).Values(key)
 		return values[key], err
 	}
-	values, err := s.app.Records.Decrypt(r, key+"/exact")
+	values, err := s.app.Records.Carry(r, app.SameComplaint).Values(key + "/exact")
 	if err != nil || len(values) == 0 {
 		return nil, err
 	}
@@ -181,7 +182,7 @@ func (s *service) people(r *domain.Record, rule *domain.CarriedPeople) ([]map[st
 	read := func(prefix string, keys ...string) (map[string]string, error) {
 		person := map[string]string{}
 		for _, key := range keys {
-			values, err := s.app.Records.Decrypt(r, prefix+key)
+			values, err := s.app.Records.Carry(r, app.SameComplaint).Values(prefix + key)
 			if err != nil {
 				return nil, err
 			}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/files"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
@@ -72,7 +73,7 @@ var placeholder = regexp.MustCompile(`\{(\w+)\}`)
 
 // withholds reports whether the texts of a successor stay out of its source, which more people may read.
 func withholds(def *domain.Definition, source *domain.Record, kind *domain.Definition, successor *domain.Record) bool {
-	return domain.Accuses(kind, successor) || domain.Restricted(kind, successor) && !domain.Restricted(def, source)
+	return domain.Accuses(kind, successor) || domain.Restricted(kind, successor) && !domain.Restricted(def, source.Bare())
 }
 
 // answerOf returns the sealed values that an outcome takes from a successor to its source. The outcome may be nil.
@@ -122,7 +123,7 @@ func (s *service) inputOf(
 		if field, has := kind.FieldAt(key); has && !field.Sealed() {
 			return viewer.FieldText(kind, key, successor.Open[key])
 		}
-		values, err := s.app.Records.Decrypt(successor, key)
+		values, err := s.app.Records.Carry(successor, app.SameComplaint).Values(key)
 		if failed = errors.Join(failed, err); withheld || values[key] == nil {
 			return "详情请联系承办单位。"
 		}

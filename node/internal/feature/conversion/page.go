@@ -67,26 +67,3 @@ func (s *service) annotateSource(v *view.Viewer, f lookup.Found, out *api.Record
 	out.Notes = append(out.Notes, api.RecordNote{ID: "converted_to", Text: text, Urgent: successor.Erased})
 	return nil
 }
-
-// livesOn names the other half of a conversion if that is not restricted or erased as this one is. Each has a retention of its own.
-func (s *service) livesOn(r *domain.Record) (out []domain.Text, err error) {
-	note := func(other *domain.Record) error {
-		def, known := s.app.Node.Policy().Definition(other.Definition)
-		if !known || other.Erased || !r.Erased && domain.Restricted(def, other) {
-			return nil
-		}
-		out = append(out, domain.Text{
-			ZH: def.Title.ZH + " " + other.Number + " 里有相同的内容，没有跟着限制知悉或清除，需要的请另行办理",
-			EN: def.Title.EN + " " + other.Number + " holds the same content and was not restricted or erased with it. Do that there if needed."})
-		return nil
-	}
-	if _, converted := records.Successor(r); !converted {
-		err = s.eachSource(r, note)
-		return out, err
-	}
-	successor, _, err := s.successorOf(r)
-	if err == nil {
-		err = note(successor)
-	}
-	return out, ignoreMissing(err)
-}

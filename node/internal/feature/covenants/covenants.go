@@ -132,7 +132,7 @@ func (f covenants) inboxRows(_ context.Context, v *view.Viewer) (rows []view.Inb
 		if r.Erased || !slices.Contains(v.Caller.Grants, domain.Grant{Role: domain.RoleVillageCadre, Organisation: village}) {
 			return nil
 		}
-		values, err := f.app.Records.Decrypt(r, domain.FieldTitle)
+		values, err := f.app.Records.Entry(r).Values(domain.FieldTitle)
 		rows = append(rows, view.InboxRow{Key: "entry/" + id, Group: view.GroupOther, Stamp: fmt.Sprint(r.ChangedAt), Page: "r/" + id,
 			PhonePage: "r/" + id, Title: records.Text(values[domain.FieldTitle]), Tag: v.Say("村规民约", "Covenant"),
 			Progress: v.Say("草案，待表决", "A draft, to be voted on"), Action: view.InboxAction{Title: v.Say("查看", "Open")}})

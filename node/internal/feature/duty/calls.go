@@ -139,7 +139,7 @@ func (b *Duty) knows(def *domain.Definition, r *domain.Record, phone string) (bo
 	if phone == "" {
 		return false, nil
 	}
-	numbers, err := b.app.Records.Decrypt(r, records.PathsOf(r, def.Search.Hashes)...)
+	numbers, err := b.app.Records.Inspect(r).Values(records.PathsOf(r, def.Search.Hashes)...)
 	for _, v := range numbers {
 		if number, _ := v.(string); domain.NormalNumber(number) == domain.NormalNumber(phone) {
 			return true, err

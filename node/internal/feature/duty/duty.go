@@ -6,7 +6,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/incident"
-	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/roster"
@@ -44,7 +43,6 @@ func (b *Duty) register(reg *app.Registry) {
 	reg.StepHook(app.StepHook{Companions: b.tellLeader, Validate: guardShift, Compute: b.measured})
 	reg.OnDeadlineCheck(b.renewShifts)
 	reg.StepHook(app.StepHook{Companions: b.comeOn})
-	reg.Copies(matter.Copy{Name: "duty timeline"})
 	reg.RecordSection(annotateCalls)
 	b.joinInbox(reg)
 	reg.Routes(b.routes()...)

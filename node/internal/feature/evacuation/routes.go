@@ -81,7 +81,7 @@ func (f evacuations) response(c policy.Caller, text string) (*domain.Record, err
 }
 
 func (f evacuations) show(list *domain.Record) (Evacuation, error) {
-	values, err := f.app.Records.Decrypt(list, domain.FieldTitle, "shelter", fieldHouseholds)
+	values, err := f.app.Records.Entry(list).Values(domain.FieldTitle, "shelter", fieldHouseholds)
 	out := Evacuation{ID: list.ID.String(), Title: records.Text(values[domain.FieldTitle]), Shelter: records.Text(values["shelter"]),
 		Village: f.app.Node.Policy().Name(list.Text(domain.FieldVillage))}
 	households, _ := parseHouseholds(records.Text(values[fieldHouseholds])) // They were checked when the list began.
@@ -119,7 +119,7 @@ func (f evacuations) showAll(response *domain.Record) (Evacuations, error) {
 		if zone.Erased || slices.ContainsFunc(lists, func(list *domain.Record) bool { return list.ID == listID(response.ID, zone.ID) }) {
 			return nil
 		}
-		values, err := f.app.Records.Decrypt(zone, domain.FieldTitle, fieldHouseholds)
+		values, err := f.app.Records.Entry(zone).Values(domain.FieldTitle, fieldHouseholds)
 		households, _ := parseHouseholds(records.Text(values[fieldHouseholds])) // One with a wrong line is refused when it is chosen.
 		village := zone.Text(domain.FieldVillage)
 		out.Zones = append(out.Zones, DangerZone{zone.ID.String(), records.Text(values[domain.FieldTitle]), p.Name(village),
@@ -158,7 +158,7 @@ func (f evacuations) beginZone(c *route.Call, response *domain.Record, text stri
 	if _, err := f.app.Records.Get(listID(response.ID, id)); !errors.Is(err, errs.ErrNotFound) {
 		return err
 	}
-	fields, err := f.app.Records.Decrypt(zone, domain.FieldTitle, domain.FieldVillage, "shelter", fieldHouseholds)
+	fields, err := f.app.Records.Entry(zone).Values(domain.FieldTitle, domain.FieldVillage, "shelter", fieldHouseholds)
 	if err != nil {
 		return err
 	}

@@ -124,7 +124,7 @@ func answersFor(p *policy.Policy, c policy.Caller, unit string) bool {
 }
 
 func (b Fieldwork) checkIn(c policy.Caller, t rounds.Task, r *domain.Record) (CheckIn, error) {
-	values, err := b.app.Records.Decrypt(r, "content", "found")
+	values, err := b.app.Records.Entry(r).Values("content", "found")
 	found := strings.Fields(records.Text(values["found"]))
 	out := CheckIn{ID: r.ID.String(), Stop: t.Stop.Name, At: r.Int("at"), Note: records.Text(values["content"]),
 		Zero: len(found) == 0, Found: []Finding{}}

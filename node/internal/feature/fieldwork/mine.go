@@ -127,7 +127,7 @@ func (b Fieldwork) describe(c policy.Caller, plan *rounds.Plan, t rounds.Task, d
 		}
 	}
 	for _, r := range done.By(rounds.Task{Stop: t.Stop}) {
-		values, err := b.app.Records.Decrypt(r, "content")
+		values, err := b.app.Records.Entry(r).Values("content")
 		if err != nil {
 			return out, err
 		}

@@ -92,7 +92,7 @@ func (b Fieldwork) visit(c *route.Call, in Visit) (Visited, error) {
 }
 
 func (b Fieldwork) visited(checkIn *domain.Record) (Visited, error) {
-	values, err := b.app.Records.Decrypt(checkIn, "found")
+	values, err := b.app.Records.Entry(checkIn).Values("found")
 	if err != nil {
 		return Visited{}, err
 	}
@@ -230,7 +230,7 @@ func (v *visiting) siteFields() (map[string]any, error) {
 	if site == nil {
 		return nil, nil
 	}
-	values, err := v.app.Records.Decrypt(site, "contact", "phone", "place", "type")
+	values, err := v.app.Records.Entry(site).Values("contact", "phone", "place", "type")
 	return map[string]any{"unit" + domain.RefID: site.ID.String(), "contact": values["contact"], "contact_phone": values["phone"],
 		"place": values["place"], "place_type": values["type"]}, err
 }

@@ -86,7 +86,7 @@ func (r *reading) target(def *domain.Definition, record *domain.Record) (string,
 	if domain.SightOf(r.view.Policy, r.view.Caller.Subject, def, record) < domain.SightTeam {
 		return "", nil
 	}
-	values, err := r.app.Records.Decrypt(record, "respondent")
+	values, err := r.app.Records.Inspect(record).Values("respondent")
 	return organisation.FindString(records.Text(values["respondent"])), err
 }
 

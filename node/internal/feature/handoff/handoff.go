@@ -75,7 +75,7 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service, paper
 				Summary: "Say that a package was received or is returned, with the digest of its SHA256SUMS"}, b.received),
 	)
 	reg.OnDeadlineCheck(b.remind)
-	reg.Copies(matter.Copy{Name: "hand-offs", Outside: b.handedTo})
+	reg.Copies(matter.Copy{Outside: b.handedTo})
 	reg.Receivers(func(string) ([]view.Receiver, error) {
 		return []view.Receiver{{Name: "法院、公安、检察院、法律援助机构", What: "一件事项的卷宗和附件，不含检举控告",
 			How: "承办人员逐件写明事由后移送，可加密码，记入审计"}}, nil
@@ -136,7 +136,7 @@ func (b *Handoffs) digests(id envelope.RecordID) (*domain.Record, []string, erro
 	if err != nil {
 		return nil, nil, err
 	}
-	values, err := b.app.Records.Decrypt(h, "digests")
+	values, err := b.app.Records.Entry(h).Values("digests")
 	return h, strings.Fields(records.Text(values["digests"])), err
 }
 
@@ -190,7 +190,7 @@ func (b *Handoffs) handedTo(r *domain.Record) (out []domain.Text, err error) {
 		if err != nil || h == nil {
 			return out, err
 		}
-		values, err := b.app.Records.Decrypt(h, "title")
+		values, err := b.app.Records.Entry(h).Values("title")
 		if err != nil {
 			return nil, err
 		}
@@ -204,7 +204,7 @@ func (b *Handoffs) handedTo(r *domain.Record) (out []domain.Text, err error) {
 
 func (b *Handoffs) show(c *route.Call, h *domain.Record) (Handoff, error) {
 	def, _ := b.app.Node.Policy().Definition(h.Definition)
-	values, err := b.app.Records.Decrypt(h, "title", "receipt")
+	values, err := b.app.Records.Entry(h).Values("title", "receipt")
 	return Handoff{ID: h.ID.String(), Office: records.Text(values["title"]), At: h.CreatedAt, State: h.State,
 		StateTitle: b.app.Views.For(c.Caller).StateTitle(def, h.State), Receipt: records.Text(values["receipt"])}, err
 }

@@ -60,7 +60,7 @@ func (s *service) ownClauses(c *route.Call, v *view.Viewer) (own []ModelClause, 
 	}
 	slices.SortStableFunc(found, func(x, y lookup.Found) int { return cmp.Compare(x.Record.CreatedAt, y.Record.CreatedAt) })
 	for _, f := range found {
-		plain, err := s.app.Records.Decrypt(f.Record, "title", "content")
+		plain, err := s.app.Records.Entry(f.Record).Values("title", "content")
 		if err != nil {
 			return nil, err
 		}

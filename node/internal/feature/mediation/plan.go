@@ -57,7 +57,7 @@ func (p *plan) value(path string) any {
 	if v, ok := p.given[path]; ok {
 		return v
 	}
-	stored, err := p.app.Records.Decrypt(p.record, path)
+	stored, err := p.app.Records.Show(p.view, p.record).Values(path)
 	p.failed = errors.Join(p.failed, err)
 	return stored[path]
 }

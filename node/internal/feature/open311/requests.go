@@ -155,7 +155,7 @@ func (b *Open311) eachOwn(a *asking, since int64, named []string, visit func(*do
 		if r == nil || len(r.Steps) == 0 || r.Steps[0].Step != integration.StepTakeIn {
 			return nil
 		}
-		values, err := b.app.Records.Decrypt(r, integration.FieldNumber)
+		values, err := b.app.Records.Inspect(r).Values(integration.FieldNumber)
 		if err != nil || idOf(a.system, records.Text(values[integration.FieldNumber])) != r.ID {
 			return err
 		}

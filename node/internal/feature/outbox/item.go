@@ -226,7 +226,7 @@ func (b *Outbox) outerNumber(r *domain.Record) (string, error) {
 			return viewer.OpenOrErased(r, e.WasSealed[at])
 		}
 	}
-	values, err := b.app.Records.Decrypt(r, integration.FieldNumber)
+	values, err := b.app.Records.Inspect(r).Values(integration.FieldNumber)
 	return records.Text(values[integration.FieldNumber]), err
 }
 

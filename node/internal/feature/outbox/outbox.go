@@ -82,7 +82,7 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Outb
 	reg.OnErase(b.forget)
 	reg.RecordSection(b.annotate)
 	reg.OnDeadlineCheck(b.ringWaiting)
-	reg.Copies(matter.Copy{Name: "outbox", Outside: b.sentTo})
+	b.integrations.OtherSystems = reg.Copies(matter.Copy{Outside: b.sentTo})
 	return b
 }
 

@@ -50,7 +50,7 @@ func (s *service) decisions(r *domain.Record) (out decided, step domain.Entry, e
 			if at < 0 {
 				break
 			}
-			part, err := s.app.Records.DecryptField(r, step.Sealed[at])
+			part, err := s.app.Records.Inspect(r).Field(step.Sealed[at])
 			if err != nil {
 				return out, step, err
 			}

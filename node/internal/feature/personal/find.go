@@ -86,26 +86,19 @@ func holdsPeople(def *domain.Definition) bool {
 
 func dateOf(r *domain.Record) int64 { return cmp.Or(ledger.CameUp(r), r.CreatedAt) }
 
-// isSecret reports whether a record is an accusation, or was made from one, merged into one or converted into one.
+// isSecret reports whether a record belongs to an accusation, or was made from one that does.
 // It does not ask who reads: the answer passes through other hands than those of an accusation's named readers.
 func (s *service) isSecret(p *policy.Policy, r *domain.Record) (bool, error) {
-	seen := map[envelope.RecordID]bool{{}: true, r.ID: true}
-	for queue := []*domain.Record{r}; len(queue) > 0; queue = queue[1:] {
-		if def, known := p.Definition(queue[0].Definition); !known || domain.Accuses(def, queue[0]) {
+	for seen := map[envelope.RecordID]bool{}; !seen[r.ID]; {
+		seen[r.ID] = true
+		if def, known := p.Definition(r.Definition); !known || domain.Accuses(def, r) {
 			return true, nil
 		}
-		origin, _ := records.Origin(queue[0])
-		successor, _ := records.Successor(queue[0])
-		for _, id := range []envelope.RecordID{origin, successor, queue[0].Parent} {
-			if seen[id] {
-				continue
-			}
-			seen[id] = true
-			if other, err := s.app.Records.Get(id); err == nil {
-				queue = append(queue, other)
-			} else if !errors.Is(err, errs.ErrNotFound) {
-				return false, err
-			}
+		id, _ := records.Origin(r)
+		if origin, err := s.app.Records.Get(id); err == nil {
+			r = origin
+		} else if !errors.Is(err, errs.ErrNotFound) {
+			return false, err
 		}
 	}
 	return false, nil

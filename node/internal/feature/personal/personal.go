@@ -98,7 +98,7 @@ func (s *service) open(c policy.Caller, id envelope.RecordID) (*request, error) 
 	if domain.SightOf(q.view.Policy, c.Subject, q.def, q.record) < domain.SightTeam {
 		return nil, errs.ErrForbidden
 	}
-	values, err := s.app.Records.Decrypt(q.record, "reporter_name", "idcard", "reporter_phone", "former_phone")
+	values, err := s.app.Records.Show(q.view, q.record).Values("reporter_name", "idcard", "reporter_phone", "former_phone")
 	if err != nil {
 		return nil, err
 	}

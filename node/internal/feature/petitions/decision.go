@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
@@ -72,7 +73,7 @@ func (b *petitions) enterDecision(ctx context.Context, r *domain.Record, s stage
 		return r, nil
 	}
 	note, _ := noteOf(decision) // The step requires it.
-	text, err := b.app.Records.DecryptField(r, note)
+	text, err := b.app.Records.Carry(r, app.SameComplaint).Field(note)
 	if errors.Is(err, errs.ErrNotGranted) {
 		return nil, jobs.ErrNotYet
 	} else if err != nil {

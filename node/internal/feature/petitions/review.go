@@ -7,6 +7,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -92,7 +93,7 @@ func (b *petitions) reviewedBy(r *domain.Record) (string, error) {
 	if !found {
 		return "", nil
 	}
-	name, err := b.app.Records.DecryptField(r, field)
+	name, err := b.app.Records.Carry(r, app.SameComplaint).Field(field)
 	if ledger.Unreadable(err) {
 		return "", nil
 	}

@@ -141,7 +141,7 @@ func (b *Registers) open(c *route.Call, in PictureInput) (out OpenedPicture, err
 		wrong.Add("reason", "required", "请写明为什么查看", "Say what you look for.")
 		return out, wrong
 	}
-	values, err := b.app.Records.Decrypt(r, fieldLink)
+	values, err := b.app.Records.Entry(r).Values(fieldLink)
 	if err != nil || !policy.IsRegister(def) {
 		return out, cmp.Or(err, errs.ErrNotFound)
 	}

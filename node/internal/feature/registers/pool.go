@@ -183,7 +183,7 @@ func (b *Registers) entryOf(def *domain.Definition, r *domain.Record) (*entry, e
 			keys = append(keys, f.Key)
 		}
 	}
-	values, err := b.app.Records.Decrypt(r, keys...)
+	values, err := b.app.Records.Entry(r).Values(keys...)
 	if err != nil {
 		return nil, err
 	}

@@ -149,7 +149,7 @@ type matched struct {
 
 // textOf is what people wrote in a matter, for words that tell what it is about.
 func (b *Registers) textOf(def *domain.Definition, r *domain.Record) (string, error) {
-	values, err := b.app.Records.Decrypt(r, def.Search.Text...)
+	values, err := b.app.Records.Inspect(r).Values(def.Search.Text...)
 	var text strings.Builder
 	for _, key := range def.Search.Text {
 		text.WriteString(records.Text(values[key]) + "\n")

@@ -392,7 +392,7 @@ func (v *viewer) report(m *monthly) (api.Report, error) {
 	if m.record != nil {
 		if domain.SightOf(v.view.Policy, v.view.Caller.Subject, m.def, m.record) >= domain.SightText {
 			var err error
-			if written, err = v.app.Records.Decrypt(m.record, "reasons", "shortcomings", "measures"); err != nil {
+			if written, err = v.app.Records.Entry(m.record).Values("reasons", "shortcomings", "measures"); err != nil {
 				return out, err
 			}
 		}

@@ -8,7 +8,6 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
-	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -59,15 +58,12 @@ func (b *Responses) carryFacts(
 		domain.SightOf(v.Policy, c.Subject, def, event) < domain.SightTeam {
 		return nil, nil
 	}
-	fields, err := b.app.Records.Decrypt(event, "content", "place", domain.FieldVillage, "occurred_at")
+	fields, err := b.app.Records.Carry(event, b.responses).Values("content", "place", domain.FieldVillage, "occurred_at")
 	if err != nil {
 		return nil, err
 	}
 	if text := records.Text(fields["content"]); text != "" && records.FromOutside(event) {
-		text, err = b.app.Records.Anonymise(def, event, text, "反映人", func(path string) bool {
-			return lookup.IdentifiesReporter(def, event, path)
-		})
-		if fields["content"] = domain.MaskText(text); err != nil {
+		if fields["content"], err = b.app.Records.WithoutReporter(event, text); err != nil {
 			return nil, err
 		}
 	}

@@ -9,12 +9,14 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/incident"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
 // Responses are to emergencies.
 type Responses struct {
-	app *app.App
+	app       *app.App
+	responses app.Destination
 
 	renewing sync.Mutex // so that none is renewed twice
 }
@@ -29,6 +31,8 @@ func New(a *app.App, reg *app.Registry) *Responses {
 func incidents(r *domain.Record) bool { return r.Definition.ID == records.KindIncident }
 
 func (b *Responses) register(reg *app.Registry) {
+	b.responses = reg.Copies(matter.Copy{Kinds: []string{records.KindIncident}, Excerpts: excerptsOf, Holders: b.startedFor,
+		Reads: needsPlace})
 	reg.Index(ledger.Lists{Part: "responses", Version: 3, Of: listsOfResponse, Feeds: incidents})
 	reg.StepHook(app.StepHook{Companions: b.reaching})
 	reg.RecordSection(declareInputs)

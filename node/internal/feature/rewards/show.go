@@ -52,7 +52,7 @@ func (m *month) show(route.None) (out RewardList, err error) {
 	if e := records.LastStep(m.record, "publish"); m.approved() {
 		out.ApprovedBy, out.Until = m.app.Directory.StaffName(e.Actor.User), e.At+publicity
 	}
-	paid, err := m.app.Records.Decrypt(m.record, "voucher")
+	paid, err := m.app.Records.Entry(m.record).Values("voucher")
 	out.Voucher = records.Text(paid["voucher"])
 	return out, err
 }

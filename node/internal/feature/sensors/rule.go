@@ -146,7 +146,7 @@ func (b *Sensors) guardThresholds(_ *matter.Turn, d *matter.Draft, r *domain.Rec
 	values := map[string]any{}
 	if r != nil {
 		var err error
-		if values, err = b.app.Records.Decrypt(r, numberPaths(r)...); err != nil {
+		if values, err = b.app.Records.Entry(r).Values(numberPaths(r)...); err != nil {
 			wrong.Add("", "unreadable", "读不出原有的预警值", "The thresholds cannot be read.")
 			return
 		}

@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/store"
@@ -29,6 +30,8 @@ const kindSensor = "sensor"
 
 // Sensors of a box.
 type Sensors struct {
+	notices app.Destination
+
 	app          *app.App
 	integrations *integration.Service
 	levels       *facts.Set // heldLevel by sensor
@@ -51,6 +54,7 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Sens
 	b.levels = reg.Facts("sensor_levels", nil)
 	b.warnings = reg.Facts("weather_warnings", nil)
 	about := []route.Param{{Name: "record", Kind: route.Text, Max: 40, Required: true}}
+	b.notices = reg.Copies(matter.Copy{Kinds: []string{"notice"}})
 	reg.Routes(
 		integration.RouteAny[Signal](b.integrations, integration.Alarms, route.Route{Method: route.Post, Path: "/door/alarms", ID: "signal",
 			Summary: "A reading, an alarm, a test, or only a sign of life of a device; a list of them; or any JSON that is mapped"}, b.post),
@@ -133,7 +137,7 @@ func (b *Sensors) of(tenant string) (map[string]*sensor, error) {
 	}
 	all := map[string]*sensor{}
 	err := b.integrations.Each(tenant, kindSensor, func(r *domain.Record) (bool, error) {
-		values, err := b.app.Records.Decrypt(r,
+		values, err := b.app.Records.Entry(r).Values(
 			append([]string{"title", "device", "place", "unit", "advice", "contact", "phone"}, numberPaths(r)...)...)
 		if b.states[r.ID] == nil {
 			b.states[r.ID] = &state{silent: true}

@@ -120,7 +120,7 @@ func (b *Sensors) warn(c *route.Call, _ route.None) (out api.Drafted, err error)
 // warningWords repeats an official warning in its own words, and composes that of a sensor.
 func (b *Sensors) warningWords(r *domain.Record, s *sensor, level int) (title, text string, err error) {
 	if s == nil {
-		values, err := b.app.Records.Decrypt(r, domain.FieldTitle, "content")
+		values, err := b.app.Records.Carry(r, b.notices).Values(domain.FieldTitle, "content")
 		return records.Text(values[domain.FieldTitle]), records.Text(values["content"]), err
 	}
 	v := b.app.Views.For(b.app.Commands.OwnCaller())

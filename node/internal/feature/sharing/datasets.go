@@ -173,7 +173,7 @@ func (b *Sharing) cells(set dataSet, def *domain.Definition, r *domain.Record) (
 	for _, c := range integration.Columns(set.Columns) {
 		if policy.IsRegister(def) && err == nil {
 			var own map[string]any
-			own, err = b.app.Records.Decrypt(r, c.Key)
+			own, err = b.app.Records.Entry(r).Values(c.Key)
 			values[c.Key] = domain.MaskText(b.app.Views.For(b.app.Commands.OwnCaller()).FieldText(def, c.Key, own[c.Key]))
 		}
 		out = append(out, sheet.Cell{Text: values[c.Key]})

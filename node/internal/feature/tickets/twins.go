@@ -16,7 +16,7 @@ func (b *Tickets) annotateTwins(v *view.Viewer, f lookup.Found, out *api.Record)
 	if f.Sight < domain.SightTeam || !records.FromOutside(r) || !r.Has(integration.FieldNumber) || r.Merged() || b.integrations.Done(r) {
 		return nil
 	}
-	values, err := b.app.Records.Decrypt(r, integration.FieldNumber)
+	values, err := b.app.Records.Inspect(r).Values(integration.FieldNumber)
 	if err != nil {
 		return err
 	}

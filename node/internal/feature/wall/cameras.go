@@ -109,7 +109,7 @@ func (b *Wall) cameraOf(r *domain.Record) (name, address string, err error) {
 	if in, err := b.app.Records.InEffect(r); err != nil || !in {
 		return "", "", err
 	}
-	values, err := b.app.Records.Decrypt(r, domain.FieldTitle, fieldSnapshot)
+	values, err := b.app.Records.Entry(r).Values(domain.FieldTitle, fieldSnapshot)
 	return records.Text(values[domain.FieldTitle]), records.Text(values[fieldSnapshot]), err
 }
 

@@ -213,7 +213,7 @@ func (v *wallView) addRegisters(out *api.WallOutlook) (err error) {
 			if marked++; kind != "shelter" && kind != "camera" || marked > mostMarks {
 				return nil
 			}
-			values, err := v.app.Records.Decrypt(r, domain.FieldTitle)
+			values, err := v.app.Records.Entry(r).Values(domain.FieldTitle)
 			out.Marks = append(out.Marks, api.WallMark{Sort: kind, Name: records.Text(values[domain.FieldTitle]),
 				Village: r.Text(domain.FieldVillage), Lng: r.Int("point/lng"), Lat: r.Int("point/lat")})
 			return err

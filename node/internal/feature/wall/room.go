@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/domain/screen"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
@@ -42,7 +43,7 @@ func (v *wallView) words(r *domain.Record, path string) (string, error) {
 	if !v.room || r.Custodian != v.app.Node.Organisation() {
 		return "", nil
 	}
-	values, err := v.app.Records.Decrypt(r, path)
+	values, err := v.app.Records.Carry(r, app.Display).Values(path)
 	return domain.MaskText(records.Text(values[path])), err
 }
 

@@ -51,7 +51,7 @@ func (b *Wall) sceneShown(r *domain.Record) (bool, error) {
 	if r.Text("source") == records.SourceSensor {
 		return true, nil
 	}
-	values, err := b.app.Records.Decrypt(r, domain.FieldTitle)
+	values, err := b.app.Records.Inspect(r).Values(domain.FieldTitle)
 	title := records.Text(values[domain.FieldTitle])
 	return (slices.Contains(disasterPlans, r.Text("plan")) || disasterWords.MatchString(title)) && !personalWords.MatchString(title), err
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/countywide"
 	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
-	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
@@ -46,7 +45,6 @@ func (b *Wall) register(reg *app.Registry) {
 	reg.Revivable("displays", b.displaysBefore)
 	reg.OnWall(records.KindOutline, records.KindDisplay)
 	reg.RecordSection(b.annotateScene)
-	reg.Copies(matter.Copy{Name: "wall"})
 	reg.Action(records.MarkOnWall, b.marking(records.MarkOnWall, "标题、地点和照片上墙"))
 	reg.Action(records.MarkOffWall, b.marking(records.MarkOffWall, "标题、地点和照片撤下大屏"))
 	reg.Routes(b.routes()...)

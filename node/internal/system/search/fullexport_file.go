@@ -158,7 +158,7 @@ func (v *viewer) peopleInFull(f lookup.Found) (people exportedPeople, place stri
 			strings.HasPrefix(s.Path, "documents/") || hidden && lookup.IdentifiesReporter(f.Def, f.Record, s.Path) {
 			continue
 		}
-		value, err := v.Box.Open(f.Record, s)
+		value, err := v.Open(f.Record, s)
 		if ledger.Unreadable(err) || err == nil && value == "" {
 			continue
 		} else if err != nil {

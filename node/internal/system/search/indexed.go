@@ -52,6 +52,9 @@ func (b *Search) SearchChanges(ctx context.Context, after uint64, limit, size in
 	var out []SearchText
 	for _, c := range changes {
 		r, err := b.StoredRecord(c.Record)
+		if err == nil {
+			r, err = ledger.Protect(b.Ledger, r)
+		}
 		if err != nil {
 			return nil, after, err
 		}

@@ -155,7 +155,7 @@ func (v *viewer) masked(f lookup.Found, title string) (_ string, names, phones [
 			field.Mask != domain.MaskName && field.Mask != domain.MaskPhone {
 			continue
 		}
-		value, err := v.Box.Open(f.Record, s)
+		value, err := v.Open(f.Record, s)
 		if ledger.Unreadable(err) || err == nil && value == "" {
 			continue
 		} else if err != nil {

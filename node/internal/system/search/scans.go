@@ -15,7 +15,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/files"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
-	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/ocr"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/scan"
@@ -52,7 +51,6 @@ func (b *Search) prepareScans() {
 		jobs.Job{Name: "scans.read", Every: unreadEvery, Wake: b.scans.read, Run: b.readScans, Unchecked: true},
 		jobs.Job{Name: "scans.fetch", Every: fetchEvery, Wake: b.scans.fetch, Run: b.fetchScans, Unchecked: true},
 	)
-	b.Abilities = append(b.Abilities, matter.Ability{Copies: []matter.Copy{{Name: "texts of scans"}}})
 	b.Added.Health = append(b.Added.Health, b.scansCheck)
 	b.Routes = append(b.Routes, b.scanRoutes()...)
 }

@@ -75,13 +75,17 @@ func (v *viewer) card(
 	if len(said) == 0 {
 		return nil
 	}
+	unseen := unseenBy(said, f.Record)
+	if f.Sight == domain.SightNone && domain.Accuses(f.Def, f.Record) {
+		unseen = nil
+	}
 	f.Sight = max(f.Sight, domain.SightSummary)
 	row, err := v.Row(f)
 	if err != nil {
 		return err
 	}
 	d := api.Decision{Record: row, Version: lookup.Version(f.Record), Cause: cause, Steps: []api.DecidedStep{}}
-	if d.Theirs, err = v.Timeline(f, unseenBy(said, f.Record)); err != nil {
+	if d.Theirs, err = v.Timeline(f, unseen); err != nil {
 		return err
 	}
 	for _, u := range said {
@@ -92,10 +96,24 @@ func (v *viewer) card(
 			return err
 		}
 		step.Choices = choices(f, u)
+		v.warnOfLifting(f, u, step.Choices)
 		d.Steps = append(d.Steps, step)
 	}
 	out.Items = append(out.Items, d)
 	return nil
+}
+
+// warnOfLifting tells whoever may leave a step that the matter's restriction rests on it.
+func (v *viewer) warnOfLifting(f lookup.Found, u ledger.Unapplied, choices []api.Choice) {
+	if !domain.ProtectionOf(f.Record).Late || !domain.Restricted(f.Def, &domain.Record{Open: u.Open}) {
+		return
+	}
+	for i, c := range choices {
+		if taken, known := f.Def.Step(c.Step); known && !c.Form && (taken.Effect != domain.Adopt || c.Inputs["step"] == "") {
+			choices[i].Help = v.Say("注意：限制知悉随之解除，应当回避的人又能看到这件事。",
+				"Careful: this lifts the restriction, and those who were kept out read the matter again. ") + c.Help
+		}
+	}
 }
 
 // lateChoices are those of whoever has the matter: a late step is adopted where

@@ -1,0 +1,96 @@
+package app
+
+import (
+	"errors"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+	"github.com/fengqiao/fengqiao/node/seal"
+)
+
+// Text reads the sealed values of one record. A feature gets it by saying what the values are for: Show, Carry, Inspect or Entry.
+type Text struct {
+	record *domain.Record
+	open   func(*domain.Record, envelope.SealedField) (string, error)
+	err    error
+}
+
+// Show is for text that a person is going to read. It checks their right, leaves an audit entry, and withholds what a page withholds.
+func (r Records) Show(v *view.Viewer, record *domain.Record) Text {
+	return Text{record, v.Open, v.NoteRead(record)}
+}
+
+// Destination is a place to which text may be carried. A feature gets one by declaring it, so that erasing knows every place.
+type Destination struct{ declared bool }
+
+// SameComplaint is the destination of text that stays within its complaint, all of whose records are protected together.
+var SameComplaint = Destination{declared: true}
+
+// Display is the destination of text on the large screen, which keeps nothing and leaves out what is restricted.
+var Display = Destination{declared: true}
+
+// Copies declares a place to which the feature carries text of matters, and how a copy there is linked to its matter.
+func (r *Registry) Copies(c matter.Copy) Destination {
+	r.core.Copies = append(r.core.Copies, c)
+	return Destination{declared: len(c.Kinds) > 0 || c.Outside != nil}
+}
+
+var (
+	errUndeclared = errors.New("app: text is carried to a place that was not declared")
+	errCasework   = errors.New("app: a matter's text is read with Show or Carry")
+)
+
+// Carry is for text that goes into another record, or out of the box.
+func (r Records) Carry(from *domain.Record, to Destination) Text {
+	if !to.declared {
+		return Text{err: errUndeclared}
+	}
+	return r.asBox(from)
+}
+
+// Inspect is for values that the box only compares or computes with. TestInspectingIsListed names every file that may call it.
+func (r Records) Inspect(record *domain.Record) Text { return r.asBox(record) }
+
+// Entry is for records that hold no complaint, such as settings, registers and notices. It refuses casework.
+func (r Records) Entry(record *domain.Record) Text {
+	if r.core.Policy.Load().IsCasework(record.Definition.ID) {
+		return Text{err: errCasework}
+	}
+	return r.asBox(record)
+}
+
+func (r Records) asBox(record *domain.Record) Text {
+	return Text{record: record, open: r.core.Viewer(r.core.BoxCallerFor(record.Custodian)).Open}
+}
+
+// Field returns the plain text of one sealed value.
+func (t Text) Field(f envelope.SealedField) (string, error) {
+	if t.err != nil {
+		return "", t.err
+	}
+	return t.open(t.record, f)
+}
+
+// Values returns the named fields, open or sealed. It leaves out those that are empty, erased or not granted to this box.
+func (t Text) Values(paths ...string) (map[string]any, error) {
+	if t.err != nil {
+		return nil, t.err
+	}
+	values := map[string]any{}
+	for _, path := range paths {
+		if value := t.record.Open[path]; value != nil {
+			values[path] = value
+		} else if f, sealed := t.record.SealedAt(path, seal.Full); sealed {
+			text, err := t.Field(f)
+			if err == nil {
+				values[path] = text
+			} else if !ledger.Unreadable(err) {
+				return nil, err
+			}
+		}
+	}
+	return values, nil
+}

@@ -1,0 +1,61 @@
+package responses
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+)
+
+// excerptsOf returns the events that a response follows, each with the texts that carryFacts took from it.
+func excerptsOf(response *domain.Record) (excerpts []matter.Excerpt, err error) {
+	for _, e := range response.Appended {
+		event, notID := envelope.ParseRecordID(records.Text(e.Inputs["record"]))
+		if e.Effect != domain.LinkTo || e.Inputs["relation"] != "follows" || notID != nil {
+			continue
+		}
+		paths := []string{}
+		for _, step := range response.Steps {
+			if records.MarkOf(step) == records.MarkFactsCarried && linkBefore(response, step.Op) == e.Op {
+				paths = slices.DeleteFunc(slices.Clone(step.Changed), func(path string) bool { return path != "content" && path != "place" })
+			}
+		}
+		excerpts = append(excerpts, matter.Excerpt{From: event, Paths: paths})
+	}
+	return excerpts, nil
+}
+
+// linkBefore returns the last link that a box wrote on a record before one of its steps.
+func linkBefore(r *domain.Record, step envelope.OpID) (link envelope.OpID) {
+	for _, e := range r.Appended {
+		if e.Effect == domain.LinkTo && e.Op.Origin == step.Origin && e.Op.Incarnation == step.Incarnation &&
+			e.Op.Seq < step.Seq && e.Op.Seq > link.Seq {
+			link = e.Op
+		}
+	}
+	return link
+}
+
+// startedFor returns the responses that were started for an event.
+func (b *Responses) startedFor(event *domain.Record) (responses []*domain.Record, err error) {
+	for _, l := range event.Links {
+		r, err := b.app.Records.Get(l.Record)
+		if err != nil && !errors.Is(err, errs.ErrNotFound) {
+			return nil, err
+		}
+		if err == nil && l.Relation == records.RelationCauses && incidents(r) {
+			responses = append(responses, r)
+		}
+	}
+	return responses, nil
+}
+
+// needsPlace leaves the place of a running response to its people, who must find it.
+func needsPlace(c policy.Caller, response *domain.Record, path string) bool {
+	return path == "place" && response.State == "active" && !c.User.IsZero()
+}

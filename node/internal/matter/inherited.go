@@ -1,0 +1,141 @@
+package matter
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+)
+
+// bucketAnnounced holds, for each restricted or erased matter, a hash of its readers when they were last announced.
+const bucketAnnounced = "announced_protection"
+
+// announceProtection puts the records whose readers have changed with another record into the change feed.
+// Reading does not wait for this. It serves those who follow the feed: the search index, figures, the portal and open pages.
+func (b *Matters) announceProtection(ctx context.Context, changed *domain.Record) error {
+	if !b.Policy.Load().IsCasework(changed.Definition.ID) {
+		return nil
+	}
+	relatives, err := ledger.Relatives(b.Ledger, changed)
+	if err != nil {
+		return err
+	}
+	for _, r := range append(relatives, changed) {
+		if err := b.announceReaders(ctx, r); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (b *Matters) announceReaders(ctx context.Context, r *domain.Record) error {
+	def, known := b.Policy.Load().Definition(r.Definition)
+	var now []byte
+	if known && (r.Erased || domain.Restricted(def, r)) {
+		sum := sha256.Sum256(fmt.Append(nil, r.Erased, r.LastA, domain.ScopeTerms(def, r)))
+		now = sum[:]
+	}
+	before, announced, err := b.Local.Get(bucketAnnounced, r.ID[:])
+	if err != nil || bytes.Equal(before, now) {
+		return err
+	}
+	affected, err := b.copiesOf(r)
+	if announced || r.Bare() != r {
+		affected = append(affected, r)
+	}
+	if err != nil || len(affected) == 0 {
+		return err
+	}
+	if err := b.announce(ctx, affected); err != nil {
+		return err
+	}
+	if now == nil {
+		return b.Local.Delete(bucketAnnounced, r.ID[:])
+	}
+	return b.Local.Put(bucketAnnounced, r.ID[:], now, time.Time{})
+}
+
+// announce lists records as changed, waits until that is on disk, and tells open pages.
+func (b *Matters) announce(ctx context.Context, affected []*domain.Record) error {
+	ids, events := make([]envelope.RecordID, len(affected)), make([]ledger.Event, len(affected))
+	for i, r := range affected {
+		ids[i] = r.ID
+	}
+	if err := b.RefreshAs(ids, true); err != nil {
+		return err
+	}
+	if err := b.CarriedIn(ctx); err != nil {
+		return err
+	}
+	head, err := b.Head()
+	if err != nil {
+		return err
+	}
+	for i, r := range affected {
+		events[i] = ledger.Event{N: head, Record: r.ID, Kind: r.Definition.ID}
+	}
+	b.Flow.Hub.Publish(events)
+	return nil
+}
+
+// guardInherited refuses a person's step that would go against the protection which a record has from its complaint.
+func (t *Turn) guardInherited(by envelope.Actor, before, after *domain.Record) error {
+	p := t.Policy()
+	def, known := p.Definition(after.Definition)
+	account := p.Accounts[by.User]
+	if !known || before == nil || account == nil {
+		return nil
+	}
+	before, err := ledger.Protect(t.Box.Ledger, before)
+	if err != nil {
+		return err
+	}
+	inherited := domain.ProtectionOf(before)
+	caller := policy.Caller{Subject: domain.Subject{User: by.User, Grants: account.Grants}}
+	if AwaitsReporter(p, caller, def, before) && records.Mediates(def, after) {
+		return errs.Wrong("", "reporter_withheld", AskForReporter.ZH, AskForReporter.EN)
+	}
+	if !inherited.Accuses {
+		return nil
+	}
+	accused := policy.Accused(inherited.Accused)
+	named := func(account string) bool {
+		return !slices.Contains(before.List(domain.FieldAssigned), account) && accused.Involves(p, after, account)
+	}
+	switch {
+	case domain.Accuses(def, after): // guardAccused judges it.
+	case after.Holder != before.Holder && after.Holder != after.Custodian && accused.Reaches(p, after.Holder):
+		return errs.Wrong("to", "accused", "不得把检举控告转给被检举控告的单位或其下属（信访工作条例第三十条）",
+			"An accusation must not reach the accused office, nor what lies below it.")
+	case slices.ContainsFunc(after.List(domain.FieldAssigned), named):
+		return errs.Wrong(domain.FieldAssigned, "accused", "所选人员中有应当回避的，请另选", "One of these people must not know of it. Choose others.")
+	case len(after.Copies) > len(before.Copies), len(after.Assists) > len(before.Assists), after.Offer != nil && before.Offer == nil,
+		len(after.Children) > len(before.Children), after.Merged() && !before.Merged():
+		return errs.Wrong("", "accused", "同一件事已登记为检举控告，本件不能抄告、协办、移交或归并，请在那一件上办理",
+			"The same complaint is an accusation, so this matter is not shared, handed over or merged. Work on the accusation.")
+	}
+	return nil
+}
+
+// AwaitsReporter reports whether the caller may not accept a case yet, because accepting it would show them a withheld reporter.
+func AwaitsReporter(p *policy.Policy, c policy.Caller, def *domain.Definition, r *domain.Record) bool {
+	source := domain.ProtectionOf(r).Source
+	return source != nil && def.Family == domain.FamilyMediation && records.NamesCaller(source) && !records.Mediates(def, r) &&
+		p.WithholdsReporter(c, r)
+}
+
+// AskForReporter says why a case cannot be accepted yet.
+var AskForReporter = domain.Text{ZH: "申请人的姓名和电话还由指挥室保管，指挥室提供后才能受理",
+	EN: "The desk still keeps the applicant's name and telephone. The case can be accepted once the desk has released them."}
+
+// spreading are the effects that guardInherited refuses for every input.
+var spreading = []domain.Effect{domain.CopyTo, domain.AskAssist, domain.OfferTo, domain.MergeInto}
