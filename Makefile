@@ -30,7 +30,7 @@ TAGS := nomsgpack,builtpages
 .PHONY: check check-possible check-lint check-ui check-system check-releases check-race check-e2e check-deb
 # Go knows best whether these are out of date.
 .PHONY: $(BIN) $(BIN)-testclock bin/faults bin/newer bin/bench bin/countylog bin/benchpropose bin/benchsearch
-.PHONY: faults faults-possible faults-box faults-county-1 faults-county-2 judges fuzz
+.PHONY: faults faults-possible faults-box faults-county-1 faults-county-2 judges fuzz simulate
 .PHONY: bench bench-ui bench-county bench-search bench-scans bench-large bench-upgrade
 
 help: ## show this list
@@ -196,6 +196,11 @@ faults-county-1: ## the first half of the county scenarios of `faults`
 faults-county-2: ## the second half
 faults-county-1 faults-county-2: faults-county-%: faults-possible bin/faults bin/newer
 	bin/faults -profile $(PROFILE) -half $* -newer bin/newer -ledger tmp/faults.jsonl
+
+DURATION ?= 20m
+
+simulate: weights font ## random work in a simulated county, with new seeds for DURATION; SEED=n sets the first
+	cd node/internal/simulation && $(LESS_GC) $(GO) test -vet=off -timeout 0 -run TestSimulation -simulate $(DURATION) -seed $(or $(SEED),0)
 
 FUZZTIME ?= 10m
 

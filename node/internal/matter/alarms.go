@@ -327,7 +327,7 @@ func (b *Matters) superviseRecord(ctx context.Context, p *policy.Policy, def *do
 }
 
 // lapse takes the step that a clock ends in. Where the step asks for what
-// is still missing, it is left to people.
+// is still missing, or an offer is open, it is left to people.
 func (b *Matters) lapse(ctx context.Context, def *domain.Definition, r *domain.Record, dl policy.Deadline, now int64) error {
 	c, ok := def.Clock(dl.Clock)
 	if !ok || c.Then == "" || !dl.IsRunning() || now < dl.Due {
@@ -339,7 +339,8 @@ func (b *Matters) lapse(ctx context.Context, def *domain.Definition, r *domain.R
 	}
 	_, err := b.StepWith(ctx, b.BoxCallerFor(r.Custodian), r.ID, c.Then, "", Input{}, nil)
 	var refusal *errs.Refusal
-	if errors.As(err, &refusal) && refusal.Verdict.Code == envelope.Invalid || errors.As(err, new(*errs.InputError)) {
+	waits := errors.As(err, &refusal) && (refusal.Verdict.Code == envelope.Invalid || refusal.Verdict.Reason == domain.ReasonOfferOpen)
+	if waits || errors.As(err, new(*errs.InputError)) {
 		return nil
 	}
 	return err

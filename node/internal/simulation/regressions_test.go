@@ -1,0 +1,24 @@
+package simulation
+
+import (
+	"testing"
+)
+
+// regressions are histories that once broke a rule.
+var regressions = map[string]string{
+	"the county recalls a matter": "a.duty event.register m1; c.officer recall m1; c.officer note m1",
+	"a matter that is offered does not close by itself": `a.grid event.record m1; a.duty offer m1; a.duty verify m1; time pass 192h
+		a.duty withdraw_offer m1`,
+	"a broken agreement stays in an inbox": `a.justice mediation.register m1; a.justice accept m1; a.justice draft_agreement m1
+		a.justice agree_written m1; a.justice breach m1; office finish m1`,
+	"a recalled matter reaches the county's inbox":    "a.duty event.register m1; a.duty dispatch m1; c.officer recall m1 to=C; time pass 1h",
+	"a hazard that fails its check stays in an inbox": "a.grid hazard.found_fixed m1; a.duty fail m1; time pass 1h",
+	"a project of the county is in an inbox":          "c.leader project.plan m1; time pass 1h",
+}
+
+func TestRegressions(t *testing.T) {
+	t.Parallel()
+	for name, text := range regressions {
+		t.Run(name, func(t *testing.T) { expectNoFailure(t, text, everydayRoutes) })
+	}
+}
