@@ -106,6 +106,10 @@ func (rd *Reader) accusable(name string) (of string, ok bool) {
 // guardAccused refuses what would hand such a matter to the accused, or to
 // people of whom nobody knows yet whether they are.
 func (t *Turn) guardAccused(by envelope.Actor, before, after *domain.Record) error {
+	before, after = before.Bare(), after.Bare()
+	if err := t.guardInherited(by, before, after); err != nil {
+		return err
+	}
 	p := t.Policy()
 	def, known := p.Definition(after.Definition)
 	if before == nil {

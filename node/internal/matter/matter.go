@@ -80,6 +80,5 @@ func (b *Matters) guardSent(t *ledger.Turn, op *envelope.Operation, before, afte
 		return nil
 	}
 	mine := &Turn{t, b}
-	return errors.Join(mine.guardAccused(op.Actor, before, after), mine.guardInherited(op.Actor, before, after),
-		mine.guardReach(op.Actor, before, after, t.Policy().Staffed))
+	return errors.Join(mine.guardAccused(op.Actor, before, after), mine.guardReach(op.Actor, before, after, t.Policy().Staffed))
 }

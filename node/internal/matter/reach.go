@@ -52,7 +52,7 @@ func anybodyAt(domain.Subject) bool { return true }
 // guardReach refuses to send a matter to people none of whom could read it, or
 // go on with it.
 func (t *Turn) guardReach(by envelope.Actor, before, after *domain.Record, staffed staffTest) error {
-	p := t.Policy()
+	p, after := t.Policy(), after.Bare() // Inherited readers follow the matter to where it is sent.
 	def, known := p.Definition(after.Definition)
 	if !known || before == nil || by.User.IsZero() || domain.Accuses(def, after) || after.Erased ||
 		def.Family == domain.FamilyNotice {
