@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -105,13 +106,26 @@ func Letters(p *policy.Policy, def *domain.Definition, r *domain.Record) (out []
 	for i, e := range steps {
 		issue(e, i)
 	}
-	for _, e := range r.Appended { // A higher organ decides on the petition as it stood when the review was requested.
+	// A higher organ decides on the petition as it stood when the review was requested.
+	for _, e := range append(quotedDecisions(steps), r.Appended...) {
 		if asked, decides := strings.CutPrefix(e.Step, "decide_"); decides {
 			issue(e, max(0, slices.IndexFunc(steps, func(s domain.Entry) bool { return s.Step == "request_"+asked })))
 		}
 	}
 	numberLetters(out)
 	noteService(out, r, steps)
+	return out
+}
+
+// quotedDecisions returns the county's decisions that the township's box entered in its place, after the order had refused them.
+func quotedDecisions(steps []domain.Entry) (out []domain.Entry) {
+	for _, e := range steps {
+		if records.MarkOf(e) == records.MarkOverruled && e.Inputs["quote"] != nil {
+			at, _ := e.Inputs["start"].(int64)
+			out = append(out, domain.Entry{Op: e.Op, Step: records.Text(e.Inputs["document"]), Effect: domain.AssistDone, At: at, Sealed: e.Sealed,
+				Actor: envelope.Actor{Organisation: records.Text(e.Inputs["to"])}, Inputs: map[string]any{"decision": e.Inputs["reason"]}})
+		}
+	}
 	return out
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
 	"math"
 	"slices"
 	"time"
@@ -14,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -35,8 +37,10 @@ func (b *petitions) followCounty(ctx context.Context, r *domain.Record) (err err
 		return nil
 	}
 	for _, s := range stages {
-		if r, err = b.enterDecision(ctx, r, s); err != nil {
-			return err
+		if decision, pending := pendingDecision(r, s); pending {
+			if r, err = b.enterDecision(ctx, r, s, decision, false); err != nil {
+				return err
+			}
 		}
 	}
 	_, listed, err := b.app.KV.Get(bucketCrossed, r.ID[:])
@@ -60,18 +64,34 @@ func pendingDecision(r *domain.Record, s stage) (decision domain.Entry, pending 
 	for _, e := range records.AllEntries(r) {
 		if e.Step == s.decide() {
 			decision, waiting = e, waiting+1
-		} else if e.Step == s.came() || s.overrules(e) {
+		} else if e.Step == s.came() || s.overrules(e) && e.Inputs["quote"] == nil {
 			waiting--
 		}
 	}
 	return decision, waiting > 0 && !r.Erased && !r.Merged()
 }
 
-func (b *petitions) enterDecision(ctx context.Context, r *domain.Record, s stage) (*domain.Record, error) {
-	decision, pending := pendingDecision(r, s)
-	if !pending {
-		return r, nil
-	}
+// enterRefused enters the county's decisions that the order refused, because the township's record of the review came first.
+func (b *petitions) enterRefused(ctx context.Context) error {
+	p := b.app.Node.Policy()
+	return b.app.Records.EachUnapplied(records.KindPetition, func(r *domain.Record, u ledger.Unapplied) error {
+		def, known := p.Definition(r.Definition)
+		at := slices.IndexFunc(stages, func(s stage) bool { return s.decide() == u.Step })
+		if !known || at < 0 || u.Reason != domain.ReasonState || r.Merged() || u.Tenant != p.AboveTenant(decider(p, r)) ||
+			lastIndex(records.StandingSteps(r), stages[at].id) < 0 {
+			return nil
+		}
+		_, err := b.enterDecision(ctx, r, stages[at], u.Entry(def), true)
+		if errors.Is(err, jobs.ErrNotYet) { // This runs again when the key arrives.
+			return nil
+		}
+		return err
+	})
+}
+
+func (b *petitions) enterDecision(
+	ctx context.Context, r *domain.Record, s stage, decision domain.Entry, refused bool,
+) (*domain.Record, error) {
 	note, _ := noteOf(decision) // The step requires it.
 	text, err := b.app.Records.Carry(r, app.SameComplaint).Field(note)
 	if errors.Is(err, errs.ErrNotGranted) {
@@ -82,7 +102,7 @@ func (b *petitions) enterDecision(ctx context.Context, r *domain.Record, s stage
 	p, box := b.app.Node.Policy(), b.app.Commands.SystemCaller(r.Custodian)
 	in := matter.Input{Fields: map[string]any{s.organ(): p.Organ(p.TenantOf(r.AuthorOf(decision).Organisation)),
 		s.id + "_decision": decision.Inputs["decision"], s.id + "_text": text}}
-	if r.State == s.state() {
+	if r.State == s.state() && !refused {
 		return b.app.Commands.Step(ctx, box, r.ID, s.came(), "", in)
 	}
 	steps := records.StandingSteps(r)
@@ -90,7 +110,13 @@ func (b *petitions) enterDecision(ctx context.Context, r *domain.Record, s stage
 	if recorded >= 0 && lastIndex(steps, policy.StepServe) > recorded && r.Open[s.id+"_decision"] != decision.Inputs["decision"] {
 		in.Fields[policy.FieldServed] = nil // The petitioner was served something else than the county's letter.
 	}
-	return b.app.Commands.StepWith(ctx, box, r.ID, records.StepRestate, "", in, map[string]any{domain.InRelation: records.MarkOverruled})
+	open := map[string]any{domain.InRelation: records.MarkOverruled}
+	if refused { // The record lacks the county's step, so this one carries what view.Letters needs for the letter.
+		in.Note = text
+		maps.Copy(open, map[string]any{domain.InQuote: domain.OpText(decision.Op), domain.InDocument: decision.Step,
+			domain.InReason: decision.Inputs["decision"], domain.InTo: decision.Actor.Organisation, domain.InStart: records.Happened(decision)})
+	}
+	return b.app.Commands.StepWith(ctx, box, r.ID, records.StepRestate, "", in, open)
 }
 
 // quoteReferral makes a recorded review quote the referral that the county has not answered yet.

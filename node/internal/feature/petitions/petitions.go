@@ -26,6 +26,7 @@ func New(a *app.App, reg *app.Registry) {
 	reg.Action(stepNoted, b.acknowledge)
 	reg.Consumer(jobs.Consumer{Name: "petitions.reviews", Kinds: []string{records.KindPetition},
 		Scope: b.decisionScope, Rescan: b.eachPetition, Handle: b.followCounty})
+	reg.OnArrival(b.enterRefused)
 	reg.RowSection(b.fillRow)
 	reg.RecordSection(b.fillPage)
 	reg.Inbox(view.InboxSource{ID: "reviews", Title: domain.Text{ZH: "复查复核", EN: "Reviews"},

@@ -1,0 +1,51 @@
+package service
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+)
+
+func TestCountysReviewWinsWhenItsOwnBoxWasCutOff(t *testing.T) {
+	t.Parallel()
+	c, countyBox, a, _ := federation(t)
+	c.raise()
+	a.people["clerk"] = fixture.Hire(t, a.Box, fixture.Account("clerk", "信访员", domain.RolePetitionOfficer, township))
+	c.idle()
+	type values = map[string]any
+	r, err := a.Create(t.Context(), a.people["clerk"], "petition", "", matter.Input{Fields: values{"title": "补偿款少发",
+		"channel": "visit", "class": "claim", "legal_route": "petition", "content": "少发三千元", "petitioners/0/name": "楼金花"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	take := func(step string, fields values) { r = a.step("clerk", r, step, matter.Input{Fields: fields}) }
+	today := time.UnixMilli(r.CreatedAt).In(records.Local).Format(time.DateOnly)
+	take("register", nil)
+	take("accept", values{"accepted_on": today})
+	take("reply", values{"decision": "refuse", "reply": "没有少发", "basis": "土地管理法", "replied_on": today})
+	take("request_review", nil)
+	take("refer_review", nil)
+	c.idle()
+	countyBox.step("officer", r, "decide_review", matter.Input{Inputs: values{"decision": "support"}, Note: "应当补发"})
+	take("review", values{"review_organ": "诸暨市人民政府", "review_decision": "refuse", "review_text": "维持"})
+	c.live(a)
+	c.idle()
+
+	page, err := a.View(a.people["clerk"], r.ID)
+	if err != nil || page.Fields["review_decision"].V != "support" || !strings.Contains(fmt.Sprint(page.Notes), "已改按上级的意见") {
+		t.Errorf("the township has %+v with the notes %+v, %v", page.Fields, page.Notes, err)
+	}
+	letter, err := a.Paper(a.people["clerk"], r.ID, "review")
+	for _, want := range []string{"予以支持", "应当补发", "诸暨市人民政府（印章）", records.ChineseDate(r.CreatedAt)} {
+		if !strings.Contains(string(letter), want) {
+			t.Errorf("the letter lacks %s: %v", want, err)
+		}
+	}
+	c.converged()
+}
