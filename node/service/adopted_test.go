@@ -37,7 +37,7 @@ func (b *testBox) createAs(c Caller, id envelope.RecordID, kind, step string, fi
 func TestAdoptedWorkKeepsItsAuthor(t *testing.T) {
 	t.Parallel()
 	c, countyBox, a := federationAt(t, 2)
-	c.seat(township, countyBox, 2)
+	c.hosts(countyBox, a, 2)
 	finding := a.reportHere("井盖丢了")
 	fromOutside := a.createAs(a.BoxCaller(), matter.NewRecordID(), "event", "take_in", map[string]any{"title": "路灯不亮", "type": "01"})
 	c.live(a)
@@ -68,7 +68,8 @@ func TestDeskAdoptsLateCheckInsAndCallOuts(t *testing.T) {
 	t.Parallel()
 	for level, want := range map[uint16]bool{2: false, domain.LevelFacts: true} {
 		c, countyBox, a := federationAt(t, level)
-		c.seat(township, countyBox, 2)
+		c.hosts(countyBox, a, 2)
+		c.level(level) // The box has been opened again.
 		late := []*domain.Record{a.createAs(a.people["grid"], matter.NewRecordID(), "check_in", "", checkInFields(a))}
 		if level >= domain.LevelFacts { // This county has the call-out of level 3, which no box writes at level 2.
 			fields := map[string]any{"title": "山洪", "type": "flood", "minutes": 3}

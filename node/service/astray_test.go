@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/files"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
 // choose takes a choice of a card, as the page does.
@@ -304,7 +305,7 @@ func TestLateEmergency(t *testing.T) {
 		if level > 1 {
 			c.raise()
 		}
-		c.seat(township, countyBox, 2)
+		c.hosts(countyBox, a, 2)
 		begun, err := a.Create(context.Background(), a.people["duty"], "incident", "", matter.Input{Fields: map[string]any{
 			"title": "山洪转移", "plan": firstCode(t, a, "incident_plan"), "level": firstCode(t, a, "response_level")}})
 		if err != nil {
@@ -404,5 +405,31 @@ func TestSeatGoesHomeWhilePeopleWrite(t *testing.T) {
 			t.Errorf("level %d: %s, %d notes, %v", level, r.State, len(r.Appended), err)
 		}
 		c.converged()
+	}
+}
+
+func TestLateStepThatNoLongerFitsIsOfferedAsWords(t *testing.T) {
+	t.Parallel()
+	c, countyBox, a, _ := federation(t)
+	c.raise()
+	r := a.step("duty", a.reportHere("路灯不亮"), "accept", matter.Input{})
+	c.idle()
+	a.step("duty", r, "dispatch", matter.Input{Inputs: map[string]any{"to": township + "001"}, Note: "请带上梯子"})
+	c.decide(countyBox, "officer", r, "recall", matter.Input{Inputs: map[string]any{"to": other}, Note: "属地有误"})
+	c.idle()
+	b := c.boxes[2] // It cannot dispatch to another township's village.
+	cards, err := b.Decisions(b.people["leader"])
+	if err != nil || len(cards.Items) != 1 {
+		t.Fatalf("%+v, %v", cards, err)
+	}
+	choice := cards.Items[0].Steps[0].Choices[0]
+	in := matter.Input{Inputs: map[string]any{"quote": choice.Inputs["quote"], "step": choice.Inputs["step"]}}
+	if r, err = b.Step(t.Context(), b.people["leader"], r.ID, choice.Step, "", in); err != nil || len(r.Undecided()) > 0 {
+		t.Fatalf("%s does not settle the step: %v", choice.Title, err)
+	}
+	page, err := b.View(b.people["leader"], r.ID)
+	hasWords := func(e api.TimelineEntry) bool { return strings.Contains(records.NoteText(e), "梯子") }
+	if err != nil || !slices.ContainsFunc(page.Timeline, hasWords) {
+		t.Errorf("the words are lost: %v", err)
 	}
 }

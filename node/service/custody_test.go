@@ -349,7 +349,7 @@ func TestSeatMoves(t *testing.T) {
 	c.everywhere()
 	unseen := a.step("duty", a.reportHere("还没送出去"), "accept", matter.Input{})
 	worked := a.step("duty", known, "dispatch", matter.Input{Inputs: map[string]any{"to": township + "001"}})
-	c.seat(township, countyBox, 2)
+	c.hosts(countyBox, a, 2)
 	c.live(a)
 	c.everywhere()
 	if r := c.same(known.ID, "accepted", township); len(r.OpenLate()) != 1 || r.OpenLate()[0].Op != worked.LastA {

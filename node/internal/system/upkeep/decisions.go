@@ -126,7 +126,9 @@ func (v *viewer) lateChoices(f lookup.Found, u ledger.Unapplied) []api.Choice {
 		if !policy.MayTake(v.Policy, v.Caller, f.Def, step, f.Record) {
 			return choices
 		}
-		if domain.TakesLate(f.Def, u.LateStep) {
+		if takes := domain.TakesLate(f.Def, u.LateStep); takes && v.isOvertaken(f, u) {
+			choices = append(choices, v.entering(f, u)...)
+		} else if takes {
 			choices = append(choices, api.Choice{Step: step.ID, Title: v.Say("采纳", "Adopt"),
 				Help: v.Say("照原样办理这一步，仍记在原经办人名下，并注明由您采纳；条件不满足时会说明",
 					"The step is taken as it was written. It keeps its author and says that you adopted it. You are told if it cannot be taken."),
@@ -146,11 +148,7 @@ func (v *viewer) lateChoices(f lookup.Found, u ledger.Unapplied) []api.Choice {
 	if !ok {
 		return choices
 	}
-	if id, ok := v.EnteringStep(f, u); ok && !f.Record.Refused {
-		choices = append(choices, api.Choice{Step: id, Title: v.Say("写入事项", "Enter it into the matter"),
-			Help:   v.Say("内容由您记入这一件，并注明原由谁、何时所写", "You enter the words into the matter, with who wrote them and when."),
-			Inputs: map[string]string{"quote": quote, "step": u.Step}})
-	}
+	choices = append(choices, v.entering(f, u)...)
 	help := v.Say("写明原因，这些内容不写入事项", "Say why; the words do not enter the matter.")
 	if f.Record.Refused {
 		help = v.Say("需要时请先照此重新登记，再写明登记到哪里", "Report it anew from here where it is needed, then say where.")
@@ -159,6 +157,25 @@ func (v *viewer) lateChoices(f lookup.Found, u ledger.Unapplied) []api.Choice {
 		choices,
 		api.Choice{Step: note, Title: v.Say("不采纳", "Leave"), Note: true, Help: help, Inputs: map[string]string{"quote": quote}},
 	)
+}
+
+// isOvertaken reports whether a late step no longer fits its matter. That is known only once the steps before it are decided
+// and its keys are here.
+func (v *viewer) isOvertaken(f lookup.Found, u ledger.Unapplied) bool {
+	waiting := f.Record.Undecided()
+	return len(waiting) > 0 && waiting[0].Op == u.Op && ledger.RequireKeys(v.Box.Ledger, f.Record.ID, u.Sealed) == nil &&
+		!matter.CanAdopt(v.Box.Matters, v.Policy, v.Caller, f.Def, f.Record, u.LateStep)
+}
+
+// entering returns the choice that keeps the words of a step without taking it, if the viewer has it.
+func (v *viewer) entering(f lookup.Found, u ledger.Unapplied) []api.Choice {
+	id, ok := v.EnteringStep(f, u)
+	if !ok || f.Record.Refused {
+		return nil
+	}
+	return []api.Choice{{Step: id, Title: v.Say("写入事项", "Enter it into the matter"),
+		Help:   v.Say("内容由您记入这一件，并注明原由谁、何时所写", "You enter the words into the matter, with who wrote them and when."),
+		Inputs: map[string]string{"quote": domain.OpText(u.Op), "step": u.Step}}}
 }
 
 // ownChoices are those of the tenant whose step has no effect. Where the matter
