@@ -2528,8 +2528,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Typical cases of the caller whose original was erased, to keep or withdraw
-         * @description Typical cases of the caller whose original was erased, to keep or withdraw. For county_officer, leader, justice_officer.
+         * Typical cases of the caller whose original was erased or restricted, to keep or withdraw
+         * @description Typical cases of the caller whose original was erased or restricted, to keep or withdraw. For county_officer, leader, justice_officer.
          */
         get: operations["listOrphans"];
         put?: never;
