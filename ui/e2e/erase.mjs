@@ -22,7 +22,7 @@ export default async function ({ url, context, signIn, test }) {
     await leader.reload()
     await more(leader, '清除个人信息', async () => {
       assert((await leader.locator('.step').innerText()).includes('另一人同意'), 'nobody is told what follows')
-      await choose(leader, 'f-reason', '误收')
+      await choose(leader, 'f-reason', '误收不应收集的信息')
       await leader.fill('#step-note', '当事人提出，经核实属误收。')
     })
     const waiting = leader.locator('.notices .note', { hasText: '等待另一人同意' })

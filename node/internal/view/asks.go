@@ -3,6 +3,7 @@ package view
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -35,6 +36,28 @@ func Choose(a *api.Action, ask api.Ask, choices []api.AskChoice, none string) {
 	a.Asks = append(a.Asks, ask)
 	for _, key := range matter.SortedKeys(choices[0].With) {
 		a.Asks = append(a.Asks, hidden(key, choices[0].With[key]))
+	}
+}
+
+// Narrow limits a coded input of an action's step to the codes that pass, and proposes none of them.
+func (v *Viewer) Narrow(def *domain.Definition, a *api.Action, key string, passes func(code string) bool, none string) {
+	step, known := def.Step(a.Step)
+	if !known || !a.Allowed || records.InputField(step, key) == nil {
+		return
+	}
+	field := records.InputField(step, key)
+	table, known := v.Box.Kinds.Embedded.TableOf(def, field.Table)
+	if !known {
+		return
+	}
+	ask := Ask(key, "code", field.Title)
+	for _, row := range table.Rows() {
+		if !row.Hidden && passes(row.Code.Code) {
+			ask.Choices = append(ask.Choices, api.AskChoice{Value: row.Code.Code, Title: v.ValueText(def, field, row.Code.Code)})
+		}
+	}
+	if a.Asks = append(a.Asks, ask); len(ask.Choices) == 0 {
+		a.Allowed, a.Why = false, none
 	}
 }
 
@@ -102,6 +125,11 @@ func (v *Viewer) declare(def *domain.Definition, step *domain.Step, r *domain.Re
 	case domain.Adopt:
 		late := Ask("quote", "code", domain.Text{ZH: "迟到的步骤", EN: "Late step"})
 		Choose(a, late, v.lateSteps(def, r), v.Say("没有迟到的步骤", "There is no late step."))
+	case domain.Erase:
+		if ends, limited := matter.RetentionEnds(def, r); !limited || time.UnixMilli(v.Now).In(records.Local).Year() < ends {
+			v.Narrow(def, a, "reason", func(code string) bool { return code != records.ReasonRetention },
+				v.Say("保管期限未满", "Its retention has not ended."))
+		}
 	case domain.LiftCard:
 		v.askStandingCard(def, r, a)
 	case domain.IssueCard:

@@ -75,6 +75,8 @@ func TestActionsWorkAsProposedOrAreBlocked(t *testing.T) {
 	expectBlocked(b, "duty", r, "extend", "ask_extension", "ask_suspension")
 	takeAsProposed(b, "leader", r, "extend")
 
+	expectBlocked(b, "duty", r, "to_errand") // Nobody is named for whom it would be run.
+
 	twin := b.NewEvent("grid", "路灯又不亮")
 	takeAsProposed(b, "duty", twin, "merge_into")
 	expectBlocked(b, "duty", r, "merge_into")
@@ -101,5 +103,14 @@ func TestALinkTakesTheNumberThatItsFormAsksFor(t *testing.T) {
 	r = b.Take("duty", r, "link", matter.Input{Inputs: map[string]any{"record": other.Number, "relation": "follows"}})
 	if len(r.Links) != 1 || r.Links[0].Record != other.ID {
 		t.Errorf("links: %v", r.Links)
+	}
+}
+
+func TestErasureDoesNotOfferARetentionThatStillRuns(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	asks := actionOf(b, "leader", b.Take("duty", b.NewEvent("grid", "路灯不亮"), "file_only", matter.Input{}), "erase").Asks
+	if len(asks) != 1 || slices.ContainsFunc(asks[0].Choices, func(c api.AskChoice) bool { return c.Value == "retention" }) {
+		t.Errorf("asks: %v", asks)
 	}
 }

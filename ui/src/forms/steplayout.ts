@@ -55,8 +55,8 @@ export function useStepLayout(step: ReturnType<typeof useStep>, record: RecordVi
   }
   /** The props of an item's field. */
   const propsOf = (item: Item) => ({
-    field: item.input && step.valid.value[item.path] ? { ...item.field, only: step.valid.value[item.path] } : item.field,
-    path: item.path, required: item.required, brief: item.brief, errors: step.errors.value, aside: outward(item.path),
+    only: item.input ? step.valid.value[item.path] : undefined,
+    field: item.field, path: item.path, required: item.required, brief: item.brief, errors: step.errors.value, aside: outward(item.path),
     values: item.input ? step.inputs.value : step.values.value,
     standing: item.input ? undefined : record.fields,
     onChange: item.input ? step.setInput : step.set,

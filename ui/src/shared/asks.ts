@@ -19,7 +19,7 @@ export function chosen(ask: Ask, inputs: Inputs): number {
 
 /** Fits inputs that were chosen for another matter to this one's action, whose clocks may differ. */
 export function fitted(action: Action | undefined, inputs: Inputs): Inputs {
-  const lists = action?.asks?.filter((ask) => ask.choices) ?? []
+  const lists = action?.asks?.filter((ask) => ask.choices?.some((c) => c.with)) ?? []
   return Object.assign({ ...inputs }, ...lists.map((ask) => setBy(ask, ask.choices![Math.max(0, chosen(ask, inputs))])))
 }
 

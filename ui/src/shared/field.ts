@@ -12,6 +12,8 @@ import type { Organisation } from './types'
 export interface FieldProps extends GroupProps {
   /** A short remark beside the label, such as where a value came from. */
   aside?: string
+  /** The values to which the box has narrowed the choices. */
+  only?: Set<unknown>
 }
 
 /** meant is what typed letters mean in a list: the one that they fit, or the
@@ -44,8 +46,8 @@ export function useField(props: FieldProps, change: (path: string, value: unknow
   const reference = useReference()
   const offered = useAccused(props.field, () => reference.organisations, () => reference.people)
   const choices = computed(() => {
-    const { type, table, key, only } = props.field
-    const all = offered(reference.choices(props.field)).filter((c) => !only || only.has(c.value))
+    const { type, table, key } = props.field
+    const all = offered(reference.choices(props.field)).filter((c) => props.only?.has(c.value) ?? true)
     if (table === 'urgency' && props.standing?.[props.path]?.v !== onlineUrgency) return all.filter((c) => c.value !== onlineUrgency)
     return type === 'org' || type === 'orgs' ? ownFirst(all, reference.organisations, useSession().session?.box.organisation, key) : all
   })

@@ -82,9 +82,11 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
   const accusing = accuses(kind, standing) ? says : undefined
   const amendable = kind.fields.filter((f) => f.type !== 'point').filter(fits(kind, standing))
   const declared = action.asks ?? []
+  const ofKind = kind.steps.find((s) => s.id === action.step)?.inputs ?? action.inputs ?? []
+  const beyondKind = declared.filter((a) => !a.hidden && !ofKind.some((f) => f.key === a.key))
   const documents = declared.find((a) => a.key === 'document')
   /** The inputs with listed choices. That of the document stands apart, above the document's fields. */
-  const lists = declared.filter((a) => a.choices && !a.hidden && a !== documents)
+  const lists = beyondKind.filter((a) => a.choices && a !== documents)
   /** whenField asks when it was, of steps that may tell of something earlier. */
   const whenField = declared.filter((a) => a.key === 'start').map(fieldOf).pop()
 
@@ -106,10 +108,9 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
       return [{ path: f.key, field, required: !!f.required || gated.value.includes(f.key), brief }]
     })
   })
-  const ofKind = (definition?.inputs ?? action.inputs ?? []).filter((f) => !declared.some((a) => a.key === f.key))
-  const extra = [...ofKind, ...declared.filter((a) => !a.choices && !a.hidden && a.key !== whenField?.key).map(fieldOf)]
+  const extra = [...ofKind, ...beyondKind.filter((a) => !a.choices && a.key !== whenField?.key).map(fieldOf)]
 
-  const valid = ref<Record<string, Set<unknown>>>({})
+  const valid = ref(Object.fromEntries(declared.filter((a) => a.choices).map((a) => [a.key, new Set(a.choices!.map((c) => c.value))])))
   /** narrow asks the box which addressees it would accept. Those of an accusation depend on whom the form names. */
   async function narrow() {
     for (const ask of declared.filter((a) => a.lookup && a.type !== 'record' && !accuses(kind, standing))) {

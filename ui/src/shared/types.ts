@@ -102,8 +102,6 @@ export interface Field {
   default?: string
   from?: string[]
   fills?: Record<string, string>
-  /** The values to which the box has narrowed the choices. */
-  only?: Set<unknown>
 }
 export type Ask = S['Ask']
 export type AskChoice = S['AskChoice']

@@ -56,21 +56,17 @@ func (s *service) open(c policy.Caller, d *matter.Draft, r *domain.Record) ([]*m
 	if !known {
 		return nil, errs.ErrUnknownKind
 	}
-	if p.WithholdsReporter(c, r) {
-		return nil, errs.Wrong("", "reporter_withheld", "反映人的姓名和电话由指挥室保管，请指挥室转办，或先提供给您",
-			"The desk keeps the reporter's name and telephone. Ask the desk to convert the matter, or to release them first.")
+	if err := obstacle(p, d, r, def); err != nil {
+		return nil, err
 	}
 	fields, err := s.fieldsOf(r, d.Def, def, o)
 	if err != nil {
 		return nil, err
 	}
 	if _, has := def.FieldAt(domain.FieldCommittee); has {
-		if fields[domain.FieldCommittee] = committeeFor(p, c, r); fields[domain.FieldCommittee] == "" {
-			return nil, errs.Wrong("", "no_committee", "还没有设立调解委员会，请管理员先在“机构”里添加",
-				"There is no mediation committee yet. Ask the administrator to add one to the organisations.")
-		}
+		fields[domain.FieldCommittee] = committeeFor(p, c, r)
 	}
-	if err := lacking(def, fields); err != nil {
+	if err := lacking(def, func(key string) bool { return fields[key] == nil }); err != nil {
 		return nil, err
 	}
 	id := successorID(r, o.Kind)
@@ -100,10 +96,10 @@ func committeeFor(p *policy.Policy, c policy.Caller, r *domain.Record) string {
 }
 
 // lacking names the required fields of the new matter for which the source has no value.
-func lacking(def *domain.Definition, fields map[string]any) error {
+func lacking(def *domain.Definition, lacks func(key string) bool) error {
 	var zh, en []string
 	for i := range def.Fields {
-		if f := &def.Fields[i]; f.Required && f.Default == "" && fields[f.Key] == nil {
+		if f := &def.Fields[i]; f.Required && f.Default == "" && lacks(f.Key) {
 			zh, en = append(zh, f.Title.ZH), append(en, f.Title.EN)
 		}
 	}

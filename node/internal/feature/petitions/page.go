@@ -92,7 +92,7 @@ func (b *petitions) fillPage(v *view.Viewer, f lookup.Found, out *api.Record) er
 	}
 	out.Actions = slices.DeleteFunc(out.Actions, func(a api.Action) bool { return isHidden(v, f, turn, out.Papers, a.Step) })
 	for i := range out.Actions {
-		adapt(v, f, &out.Actions[i])
+		adapt(v, f, &out.Actions[i], out.Papers)
 	}
 	if out.Next != nil && out.Next.Step == policy.StepServe && !mayServe(v, f) {
 		out.Next = nil
@@ -133,7 +133,7 @@ func isHidden(v *view.Viewer, f lookup.Found, turn *turn, papers []api.PaperRef,
 	return false
 }
 
-func adapt(v *view.Viewer, f lookup.Found, a *api.Action) {
+func adapt(v *view.Viewer, f lookup.Found, a *api.Action, papers []api.PaperRef) {
 	// ask requires a field, or the note in its place where this version of the kind has no such field.
 	ask := func(key, title string) {
 		if at := slices.IndexFunc(a.Fields, func(f api.ActionField) bool { return f.Key == key }); at >= 0 {
@@ -157,6 +157,11 @@ func adapt(v *view.Viewer, f lookup.Found, a *api.Action) {
 		if why, early := notHeldYet(f.Record, v.Now); early {
 			a.Allowed, a.Why = false, why.In(v.Lang)
 		}
+	case view.StepServeLetter:
+		v.Narrow(f.Def, a, "letter", func(code string) bool {
+			awaits := slices.ContainsFunc(papers, func(p api.PaperRef) bool { return p.Letter != nil && p.Letter.Awaits == code })
+			return awaits && (!policy.Unserved(f.Def, f.Record) || code != view.ServedIn(f.Record.State))
+		}, v.Say("没有其他待送达的文书", "No other letter waits to be served."))
 	case stepCharge:
 		a.Fields = nil // The box enters the leader who presses it.
 	}
