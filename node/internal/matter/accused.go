@@ -372,12 +372,14 @@ func (b *Matters) nameNext(ctx context.Context, r *domain.Record) (bool, error) 
 	named := domain.Named(def, r)
 	accused := func(account string) bool { return of.Involves(p, r, account) } // who changed office may be, since
 	able := slices.DeleteFunc(slices.Clone(named), func(account string) bool { return !p.Works(account) || accused(account) })
-	why := ""
+	why, handler := "", p.MissingHandler(def, r, of, able)
 	switch late := records.IsOpen(def, r) && r.HighestCard() != ""; {
 	case len(able) == 0:
 		why = "原知悉人员已不在岗，系统指定下一人"
 	case records.Held(def, r): // its readers follow the roster
 		return true, nil
+	case len(handler) > 0:
+		why = "现有知悉人员都不能办理下一步，系统增加一人"
 	case len(able) == 1 && late:
 		why = "临近期限或已逾期，系统增加一人"
 	case !slices.ContainsFunc(named, accused):
@@ -391,7 +393,7 @@ func (b *Matters) nameNext(ctx context.Context, r *domain.Record) (bool, error) 
 		next := p.ReadersAt(def.Family, r.Custodian, func(account string) bool {
 			return !accused(account) && !slices.Contains(able, account) && (len(of) > 0 || !mentions(account))
 		})
-		if len(next) == 0 {
+		if next = append(handler, next...); len(next) == 0 {
 			return len(able) > 0, nil
 		}
 		able = append(able, next[0])

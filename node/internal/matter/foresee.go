@@ -32,6 +32,12 @@ func rehearse(b *Matters, p *policy.Policy, c policy.Caller, def *domain.Definit
 	return rehearsal{t, d, by, r}
 }
 
+// guardResult asks the guards that judge what a person's step makes of a record. They get bare records, as in the writer.
+func (t *Turn) guardResult(by envelope.Actor, before, after *domain.Record, staffed staffTest) error {
+	before, after = before.Bare(), after.Bare()
+	return cmp.Or(t.guardAccused(by, before, after), t.guardInherited(by, before, after), t.guardReach(by, before, after, staffed))
+}
+
 // refusals separates what a guard has against a step from a failure to read.
 func refusals(err error) ([]errs.FieldError, error) {
 	var wrong *errs.InputError
@@ -63,7 +69,7 @@ func Objections(b *Matters, p *policy.Policy, c policy.Caller, r *domain.Record)
 		if after.Holder == r.Holder || domain.Accuses(def, r) && mayName(step) {
 			return nil, nil
 		}
-		found, err := refusals(b.guardSent(t.Turn, &envelope.Operation{Actor: by}, r, after))
+		found, err := refusals(t.guardResult(by, r, after, p.Staffed))
 		if len(found) == 0 {
 			return nil, err
 		}
@@ -79,6 +85,9 @@ func Destinations(
 	b *Matters, p *policy.Policy, c policy.Caller, def *domain.Definition, step *domain.Step, r *domain.Record,
 ) (out []string, err error) {
 	x, staff := rehearse(b, p, c, def, step, r), p.Staff()
+	staffed := func(_ domain.Family, target string, pass func(domain.Subject) bool) bool {
+		return slices.ContainsFunc(staff[target], pass)
+	}
 	candidates := slices.Sorted(maps.Keys(p.ByCode))
 	if step.ID == records.StepConsult {
 		people := slices.DeleteFunc(slices.Sorted(maps.Keys(staff)), func(id string) bool { return p.ByCode[id] != nil })
@@ -89,15 +98,16 @@ func Destinations(
 			continue
 		}
 		after := domain.Sent(p, x.by, step, r, to)
+		movesOn := func(s domain.Subject) bool { return p.MovesOn(s, def, after) }
+		if step.Holder == domain.HolderTo && to == r.Custodian && !slices.ContainsFunc(staff[to], movesOn) {
+			continue // The writer accepts this, but nobody at the centre could sign for it.
+		}
 		x.draft.Values.Open = map[string]any{domain.InTo: to, domain.InTargets: []string{to}}
-		wrong, err := refusals(cmp.Or(x.guard(x.draft, r), x.guardAccused(x.by, r, after)))
+		wrong, err := refusals(cmp.Or(x.guard(x.draft, r), x.guardResult(x.by, r, after, staffed)))
 		if err != nil {
 			return nil, err
 		}
-		staffed := func(_ domain.Family, target string, pass func(domain.Subject) bool) bool {
-			return slices.ContainsFunc(staff[target], pass)
-		}
-		if len(wrong) == 0 && x.guardReach(x.by, r, after, staffed) == nil {
+		if len(wrong) == 0 {
 			out = append(out, to)
 		}
 	}
@@ -134,7 +144,7 @@ func CanMerge(b *Matters, p *policy.Policy, c policy.Caller, child *domain.Recor
 	x := rehearse(b, p, c, parent.Def, step, parent.Record)
 	merged, grown := *child, *parent.Record
 	merged.Parent, grown.Children = grown.ID, append(slices.Clip(grown.Children), child.ID)
-	wrong, err := refusals(cmp.Or(x.guardAccused(x.by, child, &merged), x.guardAccused(x.by, parent.Record, &grown)))
+	wrong, err := refusals(cmp.Or(x.guardResult(x.by, child, &merged, p.Staffed), x.guardResult(x.by, parent.Record, &grown, p.Staffed)))
 	return len(wrong) == 0, err
 }
 
@@ -146,5 +156,5 @@ func CanAdopt(b *Matters, p *policy.Policy, c policy.Caller, def *domain.Definit
 	op := TrialOperation(b, p, x.draft, x.by)
 	ledger.QuoteLate(r, op)
 	after, folds := x.preview(r, op)
-	return folds && x.guard(x.draft, r) == nil && b.guardSent(x.Turn.Turn, op, r, after) == nil
+	return folds && x.guard(x.draft, r) == nil && x.guardResult(x.by, r, after, p.Staffed) == nil
 }

@@ -50,7 +50,7 @@ func (p *Policy) WorksAt(account, org string) bool {
 func (p *Policy) ToKnow(def *domain.Definition, r *domain.Record, of Accused, named, chosen []string) []string {
 	named = slices.DeleteFunc(named, func(id string) bool { return of.Involves(p, r, id) && !slices.Contains(chosen, id) })
 	if len(of) == 0 || slices.ContainsFunc(named, func(id string) bool { return p.WorksAt(id, r.Holder) }) {
-		return named
+		return append(named, p.MissingHandler(def, r, of, named)...)
 	}
 	named = append(
 		named,
@@ -132,4 +132,26 @@ func (p *Policy) Discipline(tenant, level string) string {
 		return o.Name + "纪工委"
 	}
 	return o.Name + "纪委"
+}
+
+// MissingHandler returns one more person to name on an open accusation that none of its readers can move on, or nobody.
+// Nobody is added before it is known who is accused.
+func (p *Policy) MissingHandler(def *domain.Definition, r *domain.Record, of Accused, named []string) []string {
+	if len(of) == 0 || len(named) >= MostNamed || !records.IsOpen(def, r) || r.Offer != nil {
+		return nil
+	}
+	could := func(account string) bool {
+		id, err := envelope.ParseRecordID(account)
+		if err != nil || !p.Works(account) || of.Involves(p, r, account) {
+			return false
+		}
+		theirs := r.Bare().Clone()
+		theirs.Open[domain.FieldAssigned] = []string{account}
+		return p.MovesOn(domain.Subject{User: id, Grants: p.Accounts[id].Grants}, def, theirs)
+	}
+	if slices.ContainsFunc(named, could) {
+		return nil
+	}
+	next := p.ReadersAt(def.Family, r.Custodian, could)
+	return next[:min(1, len(next))]
 }

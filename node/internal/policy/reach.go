@@ -104,3 +104,14 @@ func (p *Policy) Staff() map[string][]domain.Subject {
 	}
 	return staff
 }
+
+// MovesOn reports whether somebody has a step that takes a matter out of its state, other than a conversion.
+func (p *Policy) MovesOn(s domain.Subject, def *domain.Definition, r *domain.Record) bool {
+	return slices.ContainsFunc(def.Steps, func(step domain.Step) bool {
+		leaves := step.Effect == domain.Move && step.To != "" && step.To != r.State && step.To != domain.StateConverted
+		// A condition without a message says that the step is not for such matters at all.
+		foreign := func(f domain.Failed) bool { return f.Condition.Message == domain.Text{} }
+		return leaves && domain.StepFits(def, &step, r) && MayTake(p, Caller{Subject: s}, def, &step, r) &&
+			!slices.ContainsFunc(domain.CheckAll(step.Needs, r), foreign)
+	})
+}

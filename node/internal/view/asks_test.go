@@ -68,6 +68,9 @@ func TestActionsWorkAsProposedOrAreBlocked(t *testing.T) {
 	expectBlocked(b, "duty", r, "ask_extension") // The time to accept cannot be extended.
 	takeAsProposed(b, "duty", r, "card")
 	takeAsProposed(b, "duty", r, "accept")
+	if slices.Contains(choicesOf(b, "duty", r, "dispatch", "to"), fixture.Fengqiao) {
+		t.Error("the township is a choice, although nobody there signs")
+	}
 	takeAsProposed(b, "leader", r, "lift_card") // Its clock has stopped meanwhile.
 	b.Take("duty", b.MustRecord(r.ID), "dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Station}})
 	takeAsProposed(b, "duty", r, "ask_extension") // The first running clock is the one for signing.

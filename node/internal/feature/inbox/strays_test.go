@@ -49,3 +49,17 @@ func TestAHazardThatTheTownshipHoldsIsTheDesks(t *testing.T) {
 	r = b.Take("leader", r, "dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Fengqiao}})
 	expect(b, "duty", r, view.GroupHandle)
 }
+
+func TestAnAccusationGetsAReaderWhoCanWorkOnIt(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	b.Hire("justice", domain.RoleJusticeOfficer, fixture.Fengqiao)
+	report := func(accused string) *domain.Record {
+		return b.MustCreate("justice", "event", "report",
+			map[string]any{"title": "反映虚报补贴", "type": "01", "restricted": "informer", "accused": []any{b.UserID(accused)}})
+	}
+	expect(b, "duty", report("cadre"), view.GroupDispatch)
+	r := report("duty")
+	expect(b, "duty", r, "")
+	expect(b, "leader", r, view.GroupHandle)
+}

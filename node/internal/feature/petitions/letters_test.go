@@ -148,6 +148,15 @@ func TestServiceSaysHowAndWhen(t *testing.T) {
 	if got := o.refusal("cadre", r, "serve", matter.Input{Fields: values{"served_on": o.today()}}); got != "not_proxy" {
 		t.Errorf("a cadre without a mandate enters the service: %q", got)
 	}
+	var offered []api.AskChoice
+	for _, a := range o.page("officer", r).Actions {
+		if a.Step == "serve_letter" {
+			offered = a.Asks[len(a.Asks)-1].Choices
+		}
+	}
+	if len(offered) != 1 || offered[0].Value != "acceptance" {
+		t.Errorf("the letters to choose from: %v", offered)
+	}
 	r = o.Take("officer", r, "serve_letter", service("acceptance", o.today()))
 	if got := o.letter(r, "opinion"); got.Awaits != "opinion" {
 		t.Errorf("before its service: %+v", got)
