@@ -35,7 +35,7 @@ func rehearse(b *Matters, p *policy.Policy, c policy.Caller, def *domain.Definit
 // guardResult asks the guards that judge what a person's step makes of a record. They get bare records, as in the writer.
 func (t *Turn) guardResult(by envelope.Actor, before, after *domain.Record, staffed staffTest) error {
 	before, after = before.Bare(), after.Bare()
-	return cmp.Or(t.guardAccused(by, before, after), t.guardInherited(by, before, after), t.guardReach(by, before, after, staffed))
+	return cmp.Or(t.guardAccused(by, before, after), t.guardReach(by, before, after, staffed))
 }
 
 // refusals separates what a guard has against a step from a failure to read.
@@ -125,7 +125,7 @@ func (x rehearsal) addresses(to string) bool {
 	case step.Holder == domain.HolderTo:
 		return domain.MayAddress(p, x.by, x.r, to)
 	case step.Effect == domain.OfferTo, step.Effect == domain.Recall:
-		return to != x.r.Custodian && (org.Level == domain.LevelTownship || org.Level == domain.LevelCounty)
+		return to != x.r.Custodian && (org.Level == domain.LevelTownship || org.Level == domain.LevelCounty) && p.Handles(x.draft.Def, to)
 	case step.Effect == domain.AskAssist:
 		return !slices.ContainsFunc(x.r.Assists, func(a domain.Assist) bool { return a.Organisation == to && !a.Done })
 	case step.ID == records.StepConsult:

@@ -115,3 +115,21 @@ func (p *Policy) MovesOn(s domain.Subject, def *domain.Definition, r *domain.Rec
 			!slices.ContainsFunc(domain.CheckAll(step.Needs, r), foreign)
 	})
 }
+
+// Handles reports whether a tenant has a role that works on a kind of matter. One without any accounts yet gets the benefit of the doubt.
+func (p *Policy) Handles(def *domain.Definition, tenant string) bool {
+	arrival, known := def.Step(string(domain.TakeOver))
+	if !known {
+		return true
+	}
+	r, staffed := &domain.Record{State: arrival.To, Custodian: tenant, Holder: tenant}, false
+	able := p.Staffed(def.Family, tenant, func(s domain.Subject) bool {
+		staffed = true
+		return p.MovesOn(s, def, r)
+	})
+	if def.Family == domain.FamilyMediation && !able { // Mediators belong to a committee, and not to the tenant's own office.
+		committee := p.CommitteeFor(tenant, "")
+		able = committee != "" && p.Peopled(committee)
+	}
+	return able || !staffed
+}

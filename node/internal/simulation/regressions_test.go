@@ -13,7 +13,10 @@ var regressions = map[string]string{
 		a.justice agree_written m1; a.justice breach m1; office finish m1`,
 	"a recalled matter reaches the county's inbox":    "a.duty event.register m1; a.duty dispatch m1; c.officer recall m1 to=C; time pass 1h",
 	"a hazard that fails its check stays in an inbox": "a.grid hazard.found_fixed m1; a.duty fail m1; time pass 1h",
-	"a project of the county is in an inbox":          "c.leader project.plan m1; time pass 1h",
+	"a recalled matter does not fall back to its village": `a.grid event.report_village m1; a.cadre self_resolve m1
+		c.officer recall m1 to=C; c.leader reopen m1; time pass 1h`,
+	"an errand is not recalled to a county that runs none": "a.cadre errand.receive m1; c.officer recall m1; time pass 1h",
+	"a project of the county is in an inbox":               "c.leader project.plan m1; time pass 1h",
 }
 
 func TestRegressions(t *testing.T) {

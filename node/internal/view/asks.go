@@ -113,7 +113,7 @@ func (v *Viewer) declare(def *domain.Definition, step *domain.Step, r *domain.Re
 	a.Asks = fixedAsks(step)
 	switch step.Effect {
 	case domain.Recall:
-		if county := v.Policy.AboveTenant(r.Custodian); county != "" {
+		if county := v.Policy.AboveTenant(r.Custodian); county != "" && v.Policy.Handles(def, county) {
 			a.Asks[0].Value = county
 		}
 	case domain.TakeOver, domain.ReturnOffer, domain.WithdrawOffer:

@@ -7,6 +7,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 )
@@ -36,4 +37,14 @@ func obstacle(p *policy.Policy, d *matter.Draft, r *domain.Record, target *domai
 		sources, carried := d.Step.Opens.Carry[key]
 		return carried && d.Step.Opens.Values[key] == "" && !slices.ContainsFunc(strings.Split(sources, "|"), r.Has)
 	})
+}
+
+// findsNobody reports whether a step converts a matter to a kind on which nobody at its tenant works.
+func findsNobody(p *policy.Policy, f lookup.Found, stepID string) bool {
+	step, known := f.Def.Step(stepID)
+	if !known || !step.Converts() {
+		return false
+	}
+	target, _, known := p.Kind(step.Opens.Kind)
+	return known && !p.Handles(target, f.Record.Custodian)
 }

@@ -88,6 +88,9 @@ func (m *reader) keepers(def *domain.Definition, r *domain.Record) []envelope.Re
 			}
 			v := m.app.Views.For(policy.Caller{Subject: person})
 			other := &reader{view: v, tenant: p.TenantOfCaller(v.Caller)}
+			if p.Apart(other.tenant, r.Custodian) && (r.Offer == nil || r.Offer.To != other.tenant) {
+				continue // They had it before it was handed over, and their box cannot move it.
+			}
 			other.desk = other.has(domain.RoleDutyOfficer) || other.has(domain.RoleCountyOfficer)
 			if other.ownTurn(f).Group != "" {
 				return nil
