@@ -295,3 +295,9 @@ func TestTheAccusedDoesNotReadAnAdditionThatWasKeptApart(t *testing.T) {
 		t.Errorf("the accused reveals the telephone: %v", err)
 	}
 }
+
+func TestNoRestrictionLeavesAMatterWithoutReaders(t *testing.T) {
+	o := newOffice(t)
+	o.expectRefused("no_reader", "duty", o.convert(o.call(), "to_legal_aid"), "amend",
+		matter.Input{Fields: values{"restricted": "informer"}, Inputs: values{"reason": "supplement"}})
+}

@@ -30,7 +30,8 @@ func (c *Complaint) sumUp(box Box) error {
 			}
 		}
 		// Nobody can say any more whom a late step accuses, and somebody has to decide on it.
-		c.unasked = c.unasked || m.accuses() && !m.asMeant.Has(domain.FieldAccused)
+		// Nor can anybody say it on an accusation that has no reader.
+		c.unasked = c.unasked || m.accuses() && !m.asMeant.Has(domain.FieldAccused) && len(domain.Named(m.def, m.record)) > 0
 	}
 	slices.Sort(c.accused)
 	if c.accused = slices.Compact(c.accused); len(c.accused) > 1 {

@@ -1,12 +1,7 @@
 package matter
 
 import (
-	"bytes"
-	"context"
-	"crypto/sha256"
-	"fmt"
 	"slices"
-	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -15,77 +10,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
-
-// bucketAnnounced holds, for each restricted or erased matter, a hash of its readers when they were last announced.
-const bucketAnnounced = "announced_protection"
-
-// announceProtection puts the records whose readers have changed with another record into the change feed.
-// Reading does not wait for this. It serves those who follow the feed: the search index, figures, the portal and open pages.
-func (b *Matters) announceProtection(ctx context.Context, changed *domain.Record) error {
-	if !b.Policy.Load().IsCasework(changed.Definition.ID) {
-		return nil
-	}
-	relatives, err := ledger.Relatives(b.Ledger, changed)
-	if err != nil {
-		return err
-	}
-	for _, r := range append(relatives, changed) {
-		if err := b.announceReaders(ctx, r); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (b *Matters) announceReaders(ctx context.Context, r *domain.Record) error {
-	def, known := b.Policy.Load().Definition(r.Definition)
-	var now []byte
-	if known && (r.Erased || domain.Restricted(def, r)) {
-		sum := sha256.Sum256(fmt.Append(nil, r.Erased, r.LastA, domain.ScopeTerms(def, r)))
-		now = sum[:]
-	}
-	before, announced, err := b.Local.Get(bucketAnnounced, r.ID[:])
-	if err != nil || bytes.Equal(before, now) {
-		return err
-	}
-	affected, err := b.copiesOf(r)
-	if announced || r.Bare() != r {
-		affected = append(affected, r)
-	}
-	if err != nil || len(affected) == 0 {
-		return err
-	}
-	if err := b.announce(ctx, affected); err != nil {
-		return err
-	}
-	if now == nil {
-		return b.Local.Delete(bucketAnnounced, r.ID[:])
-	}
-	return b.Local.Put(bucketAnnounced, r.ID[:], now, time.Time{})
-}
-
-// announce lists records as changed, waits until that is on disk, and tells open pages.
-func (b *Matters) announce(ctx context.Context, affected []*domain.Record) error {
-	ids, events := make([]envelope.RecordID, len(affected)), make([]ledger.Event, len(affected))
-	for i, r := range affected {
-		ids[i] = r.ID
-	}
-	if err := b.RefreshAs(ids, true); err != nil {
-		return err
-	}
-	if err := b.CarriedIn(ctx); err != nil {
-		return err
-	}
-	head, err := b.Head()
-	if err != nil {
-		return err
-	}
-	for i, r := range affected {
-		events[i] = ledger.Event{N: head, Record: r.ID, Kind: r.Definition.ID}
-	}
-	b.Flow.Hub.Publish(events)
-	return nil
-}
 
 // guardInherited refuses a person's step that would go against the protection which a record has from its complaint.
 func (t *Turn) guardInherited(by envelope.Actor, before, after *domain.Record) error {
