@@ -279,7 +279,7 @@ func (m *matter) protection() (p protection) {
 				p.accusation, p.accused = true, append(p.accused, m.w.accusedIn(r)...)
 			}
 			p.named = slices.Concat(p.named, r.List(domain.FieldAssigned), []string{r.CreatedBy.String()})
-			if !accuses(r.Open) && part.isOpen() && r.State != domain.StateConverted && len(versions) == 1 {
+			if !accuses(r.Open) && part.isOpen() && (r.State != domain.StateConverted || r.Epoch > 1) && len(versions) == 1 {
 				p.waitsAt = append(p.waitsAt, r.Holder)
 			}
 			if p.team = append(p.team, parties(r)...); !r.Merged() {
