@@ -23,7 +23,7 @@ func (b *Matters) arrive(l *ledger.Load) {
 	}
 }
 
-func (b *Matters) importScope() (string, bool, error) { return "", b.InCounty(), nil }
+func (b *Matters) countyScope() (string, bool, error) { return "", b.InCounty(), nil }
 
 func (b *Matters) eachImport(_ context.Context, visit func(envelope.RecordID) error) error {
 	hits, err := b.Store.Scan(records.KeyOf("k", records.KindImport), nil, false, math.MaxInt32)

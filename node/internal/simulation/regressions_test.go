@@ -8,6 +8,8 @@ import (
 var regressions = map[string]string{
 	"the county keeps its half of an accusation": `a.duty event.register m1; a.duty to_petition m1; c.officer recall m1
 		a.petition amend m1.petition class=accusation accused=a.mayor; time pass 1h; c.officer note m1`,
+	"the keys follow a matter that is recalled twice during a cut": `a.duty event.register m1; line cut A; c.officer recall m1 to=C
+		c.officer recall m1 to=B`,
 	"the county recalls a matter": "a.duty event.register m1; c.officer recall m1; c.officer note m1",
 	"a matter that is offered does not close by itself": `a.grid event.record m1; a.duty offer m1; a.duty verify m1; time pass 192h
 		a.duty withdraw_offer m1`,
