@@ -361,6 +361,21 @@ func (b *Matters) KeepNamed(ctx context.Context) error {
 	return failed
 }
 
+// callForHandler runs KeepNamed at once if none of an accusation's readers can take its next step.
+func (b *Matters) callForHandler(def *domain.Definition, r *domain.Record) error {
+	if !domain.Accuses(def, r.Bare()) {
+		return nil
+	}
+	of, err := b.AccusedOf(r)
+	if len(b.Policy.Load().MissingHandler(def, r, of, domain.Named(def, r))) > 0 {
+		select {
+		case b.unhandled <- struct{}{}:
+		default:
+		}
+	}
+	return err
+}
+
 // nameNext names one more person where a matter needs one; false when there is
 // nobody who may know of it.
 func (b *Matters) nameNext(ctx context.Context, r *domain.Record) (bool, error) {

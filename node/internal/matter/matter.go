@@ -33,6 +33,7 @@ type Matters struct {
 	underway  underway
 	watches   Watches
 	arrived   chan struct{} // something of other boxes came
+	unhandled chan struct{} // a step left an accusation with nobody who can move it on
 	Notified  atomic.Uint32 // incarnation of which people were told
 }
 
@@ -54,7 +55,7 @@ func New(below *files.Files) *Matters {
 func (b *Matters) prepare() {
 	b.StepHooks.Alarms = map[string]AlarmRule{}
 	b.StepHooks.Codes = map[string]func(*domain.Definition, string) (bool, error){}
-	b.arrived = make(chan struct{}, 1)
+	b.arrived, b.unhandled = make(chan struct{}, 1), make(chan struct{}, 1)
 	b.Added.Loads = append(b.Added.Loads, b.loadWatches)
 	b.Added.Lists = append(b.Added.Lists, originIndex)
 	b.Added.Carried = append(b.Added.Carried, b.arrive)
@@ -64,7 +65,7 @@ func (b *Matters) prepare() {
 		jobs.Job{Name: deadlinesJob, Every: superviseEvery, Run: b.checkDeadlines},
 		jobs.Job{Name: "erasing.destroy", Every: eraseEvery, Wake: b.Lifecycle.Erased, Run: b.DestroyErased},
 		jobs.Job{Name: inboxJob, Every: attendEvery, Wake: b.arrived, Run: b.processInbox},
-		jobs.Job{Name: "accusations.readers", Every: namedEvery, Run: b.KeepNamed},
+		jobs.Job{Name: "accusations.readers", Every: namedEvery, Wake: b.unhandled, Run: b.KeepNamed},
 	)
 	b.Added.Jobs.AddConsumer(
 		jobs.Consumer{Name: importsJob, Kinds: []string{records.KindImport}, Handle: b.reindexImport,

@@ -475,6 +475,9 @@ func (b *Matters) SubmitAll(ctx context.Context, drafts []*Draft) ([]*domain.Rec
 			return nil, err
 		}
 		records[i] = r
+		if err := b.callForHandler(drafts[i].Def, r); err != nil {
+			return nil, err
+		}
 		if err := errors.Join(b.watch(ctx, drafts[i].Def, r), b.takeAlarms(ctx, drafts[i].Caller, drafts[i].Def, r)); err != nil {
 			return nil, err
 		}

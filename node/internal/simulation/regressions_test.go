@@ -20,7 +20,9 @@ var regressions = map[string]string{
 	"a recalled matter does not fall back to its village": `a.grid event.report_village m1; a.cadre self_resolve m1
 		c.officer recall m1 to=C; c.leader reopen m1; time pass 1h`,
 	"an errand is not recalled to a county that runs none": "a.cadre errand.receive m1; c.officer recall m1; time pass 1h",
-	"a project of the county is in an inbox":               "c.leader project.plan m1; time pass 1h",
+	"an accusation keeps a reader who can act": `a.petition petition.receive m1 accused=a.station; a.petition register m1
+		a.petition transfer m1 assigned=a.mediator`,
+	"a project of the county is in an inbox": "c.leader project.plan m1; time pass 1h",
 }
 
 func TestRegressions(t *testing.T) {
