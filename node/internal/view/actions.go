@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
@@ -59,7 +60,7 @@ func (v *Viewer) actions(def *domain.Definition, r *domain.Record) ([]api.Action
 func (v *Viewer) action(def *domain.Definition, step *domain.Step, r *domain.Record, objects matter.Objector) (api.Action, error) {
 	a := api.Action{Step: step.ID, Title: step.Title.In(v.Lang), Effect: string(step.Effect), Allowed: true,
 		Note: step.Note, Document: step.Document, Holder: string(step.Holder)}
-	_, a.Initials = catalog.Spell(step.Title.ZH)
+	a.Initials = initialsOf(step.Title.ZH)
 	for _, f := range step.Fields {
 		a.Fields = append(a.Fields, api.ActionField{Key: f.Key, Required: f.Required, Value: f.Value})
 	}
@@ -81,6 +82,18 @@ func (v *Viewer) action(def *domain.Definition, step *domain.Step, r *domain.Rec
 	}
 	err := v.declare(def, step, r, &a)
 	return a, err
+}
+
+// spelled holds the pinyin initials of the titles of steps. Spelling them anew would take a third of a page's time.
+var spelled sync.Map
+
+func initialsOf(title string) string {
+	if known, ok := spelled.Load(title); ok {
+		return known.(string)
+	}
+	_, initials := catalog.Spell(title)
+	spelled.Store(title, initials)
+	return initials
 }
 
 // Offers reports whether the viewer's roles have the step on the record. One that

@@ -17,7 +17,8 @@ func (s *service) annotate(v *view.Viewer, f lookup.Found, out *api.Record) erro
 		return nil
 	}
 	out.Actions = slices.DeleteFunc(out.Actions, func(a api.Action) bool { return a.Step == stepJoin }) // Merging leads to it.
-	if v.Policy.Members != nil && v.Policy.Members.County == f.Record.Custodian { // Some kinds have no role for a county's people.
+	// Some kinds have no role for a county's people.
+	if v.Policy.Members != nil && v.Policy.Members.County == f.Record.Custodian {
 		out.Actions = slices.DeleteFunc(out.Actions, func(a api.Action) bool { return findsNobody(v.Policy, f, a.Step) })
 	}
 	for i := range out.Actions {
