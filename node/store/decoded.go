@@ -2,6 +2,7 @@ package store
 
 import (
 	"sync"
+	"sync/atomic"
 
 	"go.etcd.io/bbolt"
 
@@ -11,23 +12,18 @@ import (
 
 // decodedRecords keeps records as they were decoded: a desk asks for the same ones all
 // day, and decoding is most of what that costs. When the younger half is full it
-// becomes the older one, and what nobody asked for meanwhile is forgotten.
+// becomes the older one, and what nobody asked for meanwhile is forgotten. A commit removes
+// what it wrote, so a hit needs no transaction. Nobody changes a record that was read.
 type decodedRecords struct {
 	mu         sync.Mutex
-	young, old map[envelope.RecordID]decoded
+	young, old map[envelope.RecordID]*domain.Record
+	commits    atomic.Uint64
 }
 
 // halfDecoded lets the cache hold what the largest inbox reads, which is 4,000 records.
 const halfDecoded = 2500
 
-// decoded is a record with the checked bytes of the file that it was read from; as long
-// as those are the same it is. Nobody changes a record that was read.
-type decoded struct {
-	from   string
-	record *domain.Record
-}
-
-func (d *decodedRecords) get(id envelope.RecordID) (decoded, bool) {
+func (d *decodedRecords) get(id envelope.RecordID) (*domain.Record, bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if r, ok := d.young[id]; ok {
@@ -40,15 +36,28 @@ func (d *decodedRecords) get(id envelope.RecordID) (decoded, bool) {
 	return r, ok
 }
 
-func (d *decodedRecords) add(id envelope.RecordID, r decoded) {
+// add keeps a record unless there was a commit since the count that was taken before reading it.
+func (d *decodedRecords) add(id envelope.RecordID, r *domain.Record, commits uint64) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.put(id, r)
+	if d.commits.Load() == commits {
+		d.put(id, r)
+	}
 }
 
-func (d *decodedRecords) put(id envelope.RecordID, r decoded) {
+func (d *decodedRecords) remove(all []written) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.commits.Add(1)
+	for _, w := range all {
+		delete(d.young, w.record.ID)
+		delete(d.old, w.record.ID)
+	}
+}
+
+func (d *decodedRecords) put(id envelope.RecordID, r *domain.Record) {
 	if d.young == nil || len(d.young) >= halfDecoded {
-		d.young, d.old = map[envelope.RecordID]decoded{}, d.young
+		d.young, d.old = map[envelope.RecordID]*domain.Record{}, d.young
 	}
 	d.young[id] = r
 }
@@ -59,20 +68,9 @@ func (s *Store) fileRecord(tx *bbolt.Tx, id envelope.RecordID) (*domain.Record, 
 	if v == nil {
 		return nil, nil
 	}
-	if kept, ok := s.decoded.get(id); ok && kept.from == string(v) {
-		return kept.record, nil
-	}
 	raw, err := unwrap(bucketView, id[:], v)
 	if err != nil {
 		return nil, err
 	}
-	from := string(v) // The record's texts and the cache share this copy.
-	r := readRecord(from[len(v)-len(raw):])
-	if r == nil {
-		r, err = unmarshalRecord(id[:], raw)
-	}
-	if err == nil {
-		s.decoded.add(id, decoded{from, r})
-	}
-	return r, err
+	return decodeRecord(id[:], raw)
 }

@@ -66,3 +66,21 @@ func TestRecentRecordsAreLimitedInBytes(t *testing.T) {
 		}
 	}
 }
+
+func TestADecodedRecordDoesNotOutliveACommit(t *testing.T) {
+	t.Parallel()
+	s := open(t, filepath.Join(t.TempDir(), "store.db"))
+	defer s.Close()
+	stale := &domain.Record{ID: recordID(1), State: "stale"}
+	for _, state := range []string{"first", "second"} {
+		before := s.decoded.commits.Load()
+		if err := commit(s, Batch{Rows: []Row{{Record: &domain.Record{ID: stale.ID, State: state}}}}); err != nil {
+			t.Fatal(err)
+		}
+		s.decoded.add(stale.ID, stale, before) // A reader that began before the commit ends after it.
+		s.recent.forget()
+		if r, _, err := s.Record(stale.ID); err != nil || r.State != state {
+			t.Fatalf("the record is %+v after the commit of %q (%v)", r, state, err)
+		}
+	}
+}

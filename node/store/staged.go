@@ -178,11 +178,18 @@ func (s *Store) Record(id envelope.RecordID) (r *domain.Record, found bool, err 
 	if r, ok := s.recent.get(id); ok {
 		return r, true, nil
 	}
+	if r, ok := s.decoded.get(id); ok {
+		return r, true, nil
+	}
+	commits := s.decoded.commits.Load()
 	err = s.view(func(tx *bbolt.Tx) error {
 		r, err = s.fileRecord(tx, id)
 		found = r != nil || err != nil
 		return err
 	})
+	if found && err == nil {
+		s.decoded.add(id, r, commits)
+	}
 	return r, found, err
 }
 
@@ -400,6 +407,7 @@ func (s *Store) Commit(n int) error {
 		}
 		return err
 	}
+	s.decoded.remove(records)
 	s.recent.add(records)
 	s.mu.Lock()
 	defer s.mu.Unlock()
