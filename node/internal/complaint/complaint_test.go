@@ -139,13 +139,14 @@ func TestAnAccusationClosesItsSourceAndItsDuplicates(t *testing.T) {
 	o.merge(duplicate, source)
 	petition := o.convert(source, "to_petition")
 	o.merge(joined, petition)
+	o.expectOnPage("mayor", source, true, name)
 	o.step("officer", petition, "register", values{"class": "accusation", "accused": []string{o.UserID("mayor"), fixture.Village},
 		"assigned": []string{o.UserID("officer"), o.UserID("leader")}}, nil)
 	o.expectReaders(source, "duty", "leader")
 	o.expectReaders(joined, "duty", "leader")
 	o.expectReaders(duplicate, "leader")
 	o.expectReaders(petition, "leader", "officer")
-	o.expectOnPage("officer", petition, true, source.Number+" 已随本件限制知悉")
+	o.expectOnPage("officer", petition, true, source.Number+" 已随本件限制知悉", "测试mayor在回避之前打开过")
 
 	o.Take("duty", o.MustRecord(source.ID), "come_back", matter.Input{Note: "另行办理"})
 	o.expectReaders(source, "duty", "leader")
@@ -209,14 +210,18 @@ func TestTheDuplicateOfAnErasedAccusationStaysClosedAndCanBeErased(t *testing.T)
 
 func TestAConversionKeepsWithholdingTheReporter(t *testing.T) {
 	o := newOffice(t)
-	for step, who := range map[string]string{"to_errand": "cadre", "to_mediation": "mediator"} {
-		source := o.ticket(report())
-		successor := o.convert(source, step)
+	inTextOnly := values{"title": "院墙", "type": "02", "scale": "01", "content": "我叫" + name + "，手机" + phone + "。隔壁天天吵架"}
+	for _, c := range []struct {
+		step, who string
+		fields    values
+	}{{"to_errand", "cadre", report()}, {"to_mediation", "mediator", report()}, {"to_mediation", "mediator", inTextOnly}} {
+		source, who := o.ticket(c.fields), c.who
+		successor := o.convert(source, c.step)
 		o.expectOnPage(who, successor, false, name, phone)
 		if who == "mediator" {
 			o.expectRefused("reporter_withheld", who, successor, "accept", matter.Input{Fields: values{"violence_check": "none",
 				"parties/0/consent": "given", "parties/1/name": "钱水根", "parties/1/role": "respondent", "parties/1/consent": "given",
-				"assigned": []string{o.UserID(who)}}})
+				"parties/0/name": "某某", "parties/0/role": "applicant", "assigned": []string{o.UserID(who)}}})
 		}
 		asked := func() bool {
 			return strings.Contains(fmt.Sprint(apptest.Call[values](o.Box, "duty", "getInbox", "", nil)), "还没有反映人")

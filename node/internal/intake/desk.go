@@ -94,7 +94,9 @@ func (in Intake) annotate(v *view.Viewer, f lookup.Found, out *api.Record) error
 			return err
 		}
 	}
-	if matter.AwaitsReporter(v.Policy, v.Caller, def, r) {
+	if awaits, err := matter.AwaitsReporter(in.matters, v.Policy, v.Caller, def, r); err != nil {
+		return err
+	} else if awaits {
 		blockAccepting(v, f, out)
 	}
 	if f.Sight < domain.SightTeam || !domain.Restricted(def, r) || r.Erased {

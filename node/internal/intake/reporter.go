@@ -10,7 +10,6 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/deidentify"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -18,19 +17,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
-
-// hasReporter reports whether anything in a matter says who reported it.
-func (in Intake) hasReporter(def *domain.Definition, r *domain.Record) (bool, error) {
-	if r.Erased || !records.FromOutside(r) && domain.ProtectionOf(r).Source == nil {
-		return false, nil
-	}
-	if records.HasMark(r.Appended, records.MarkReporter) ||
-		slices.ContainsFunc(r.Sealed, func(f envelope.SealedField) bool { return lookup.IdentifiesReporter(def, r, f.Path) }) {
-		return true, nil
-	}
-	text, err := in.textOf(def, r)
-	return lookup.HideNumbers(text) != text || len(deidentify.Speakers(text)) > 0, err
-}
 
 // unreleased returns the offices and people who work on a matter and cannot see its reporter.
 func unreleased(p *policy.Policy, r *domain.Record) (targets []string) {
@@ -62,7 +48,7 @@ func (in Intake) release(ctx context.Context, c policy.Caller, id envelope.Recor
 	if err != nil {
 		return nil, err
 	}
-	named, err := in.hasReporter(def, r)
+	named, err := lookup.NamesReporter(in.matters.Lookup, def, r)
 	if err != nil {
 		return nil, err
 	}
@@ -94,7 +80,7 @@ func (in Intake) names(targets []string) string {
 }
 
 func (in Intake) reporterNotes(v *view.Viewer, def *domain.Definition, r *domain.Record) ([]api.RecordNote, error) {
-	if named, err := in.hasReporter(def, r); err != nil || !named {
+	if named, err := lookup.NamesReporter(in.matters.Lookup, def, r); err != nil || !named {
 		return nil, err
 	}
 	if v.Policy.WithholdsReporter(v.Caller, r) {
@@ -111,8 +97,9 @@ func (in Intake) reporterNotes(v *view.Viewer, def *domain.Definition, r *domain
 	}
 	names := in.names(targets)
 	return []api.RecordNote{{ID: "reporter", Urgent: records.IsEmergency(r) || worked != r,
-		Text: v.Say(names+"看不到反映人的姓名和电话。反映的不是他们，才可以提供。",
-			names+" cannot see the reporter's name and telephone. Release them only if the matter is not about these people."),
+		Text: v.Say(names+"看不到反映人的姓名和电话。反映的不是他们，才可以提供。正文里的住址和经过他们照样能看。",
+			names+" cannot see the reporter's name and telephone. Release them only if the matter is not about these people. "+
+				"They do read the address and the story in the text."),
 		Button: &api.NextStep{Step: stepRelease, Title: v.Say("提供姓名和电话", "Release name and telephone")}}}, nil
 }
 
@@ -122,21 +109,21 @@ func (in Intake) awaitedReporters(_ context.Context, v *view.Viewer) (rows []vie
 	list := records.ConvertedKey(v.Policy.HomeOf(v.Caller, m.Organisation()))
 	err = m.EachBetween(list, 0, math.MaxInt64, func(r *domain.Record) error {
 		def, known := v.Policy.Definition(r.Definition)
-		if !known || !records.FromOutside(r) || !records.NamesCaller(r) ||
-			domain.SightOf(v.Policy, v.Caller.Subject, def, r) < domain.SightTeam {
+		if !known || !records.FromOutside(r) || domain.SightOf(v.Policy, v.Caller.Subject, def, r) < domain.SightTeam {
 			return nil
 		}
 		successor, err := in.workedOn(r)
 		if err != nil || successor == r || successor.State != successor.Steps[0].To {
 			return err
 		}
-		if targets := unreleased(v.Policy, successor); len(targets) > 0 {
+		named, err := lookup.NamesReporter(m.Lookup, def, r)
+		if named && len(unreleased(v.Policy, successor)) > 0 {
 			rows = append(rows, view.InboxRow{Key: "reporter/" + r.ID.String(), Group: view.GroupApprove,
 				Matter:   &lookup.Found{Record: r, Def: def, Sight: domain.SightTeam},
 				Progress: v.Say("承办方还没有反映人的姓名和电话", "Its handlers lack the reporter's name and telephone"),
 				Action:   view.InboxAction{Title: v.Say("去决定", "Decide")}})
 		}
-		return nil
+		return err
 	})
 	return rows, err
 }

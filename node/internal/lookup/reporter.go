@@ -27,23 +27,62 @@ func IdentifiesReporter(def *domain.Definition, r *domain.Record, path string) b
 		(strings.HasPrefix(path, "reporter_") || strings.HasPrefix(path, "petitioners/") || slices.Contains(r.Steps[0].Changed, path))
 }
 
+// NamesReporter reports whether a matter from outside says who reported it: in a field, in a note, or in its text.
+func NamesReporter(b *Lookup, def *domain.Definition, r *domain.Record) (bool, error) {
+	if r.Erased || !records.FromOutside(r) && domain.ProtectionOf(r).Source == nil {
+		return false, nil
+	}
+	if records.HasMark(r.Appended, records.MarkReporter) ||
+		slices.ContainsFunc(r.Sealed, func(f envelope.SealedField) bool { return IdentifiesReporter(def, r, f.Path) }) {
+		return true, nil
+	}
+	for _, f := range ledger.AllSealed(r) {
+		if f.Part != seal.Full {
+			continue
+		}
+		text, err := b.Open(r, f)
+		if ledger.Unreadable(err) {
+			continue
+		}
+		if err != nil {
+			return false, err
+		}
+		if field, known := def.FieldAt(f.Path); (!known || field.Sensitivity != domain.SenseSecret) && sentFromOutside(r, f) &&
+			(HideNumbers(text) != text || len(deidentify.Speakers(text)) > 0) {
+			return true, nil
+		}
+	}
+	return false, nil
+}
+
+// noteWith returns the appended entry that holds a sealed value, or nil.
+func noteWith(r *domain.Record, f envelope.SealedField) *domain.Entry {
+	for i := range r.Appended {
+		if slices.ContainsFunc(r.Appended[i].Sealed, func(s envelope.SealedField) bool { return bytes.Equal(s.Box, f.Box) }) {
+			return &r.Appended[i]
+		}
+	}
+	return nil
+}
+
+// sentFromOutside reports whether a value of a matter from outside came from its reporter, and not from staff.
+func sentFromOutside(r *domain.Record, f envelope.SealedField) bool {
+	if note := noteWith(r, f); note != nil {
+		return note.Actor.Role == domain.RoleBox
+	}
+	return f.Path != domain.InNote && slices.Contains(r.Steps[0].Changed, f.Path)
+}
+
 // WithoutReporter returns a sealed value as it is shown to somebody who may not learn the reporter.
 func WithoutReporter(b *Lookup, def *domain.Definition, r *domain.Record, f envelope.SealedField, text string) (string, error) {
 	if IdentifiesReporter(def, r, f.Path) {
 		return "", nil
 	}
-	sentFromOutside := f.Path != domain.InNote && slices.Contains(r.Steps[0].Changed, f.Path)
-	for _, e := range r.Appended {
-		if !slices.ContainsFunc(e.Sealed, func(s envelope.SealedField) bool { return bytes.Equal(s.Box, f.Box) }) {
-			continue
-		}
-		if records.MarkOf(e) == records.MarkReporter {
-			return "", nil
-		}
-		sentFromOutside = e.Actor.Role == domain.RoleBox
+	if note := noteWith(r, f); note != nil && records.MarkOf(*note) == records.MarkReporter {
+		return "", nil
 	}
 	text, err := ReplaceReporter(b, r, text)
-	if sentFromOutside { // A reporter may give a name or a number in the text alone.
+	if sentFromOutside(r, f) { // A reporter may give a name or a number in the text alone.
 		text = HideNumbers(replaceAll(text, deidentify.Speakers(text), theReporter))
 	}
 	return text, err

@@ -7,6 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
@@ -25,7 +26,11 @@ func (t *Turn) guardInherited(by envelope.Actor, before, after *domain.Record) e
 	}
 	inherited := domain.ProtectionOf(before)
 	caller := policy.Caller{Subject: domain.Subject{User: by.User, Grants: account.Grants}}
-	if AwaitsReporter(p, caller, def, before) && records.Mediates(def, after) {
+	awaits, err := AwaitsReporter(t.Box, p, caller, def, before)
+	if err != nil {
+		return err
+	}
+	if awaits && records.Mediates(def, after) {
 		return errs.Wrong("", "reporter_withheld", AskForReporter.ZH, AskForReporter.EN)
 	}
 	if !inherited.Accuses {
@@ -51,10 +56,16 @@ func (t *Turn) guardInherited(by envelope.Actor, before, after *domain.Record) e
 }
 
 // AwaitsReporter reports whether the caller may not accept a case yet, because accepting it would show them a withheld reporter.
-func AwaitsReporter(p *policy.Policy, c policy.Caller, def *domain.Definition, r *domain.Record) bool {
+func AwaitsReporter(b *Matters, p *policy.Policy, c policy.Caller, def *domain.Definition, r *domain.Record) (bool, error) {
 	source := domain.ProtectionOf(r).Source
-	return source != nil && def.Family == domain.FamilyMediation && records.NamesCaller(source) && !records.Mediates(def, r) &&
-		p.WithholdsReporter(c, r)
+	if source == nil || def.Family != domain.FamilyMediation || records.Mediates(def, r) || !p.WithholdsReporter(c, r) {
+		return false, nil
+	}
+	if !source.Erased { // The desk releases the reporter there, so that record decides whether there is one.
+		def, _ = p.Definition(source.Definition)
+		r = source
+	}
+	return lookup.NamesReporter(b.Lookup, def, r)
 }
 
 // AskForReporter says why a case cannot be accepted yet.

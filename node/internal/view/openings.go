@@ -55,6 +55,7 @@ type readings struct {
 	openedDay   string
 	openedToday map[openedBy]opened // read from the audit log once a day and after a restart
 
+	openers  sync.Map // the step that named the accused → who had opened the complaint
 	searches recentSearches
 	revealed revealPace
 	refusals refusalQuota

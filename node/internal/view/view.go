@@ -67,6 +67,6 @@ func (b *Views) prepare() {
 	b.asides = facts.New(b.Ledger, "asides", &facts.Legacy{Bucket: records.BucketBox, Prefix: records.AsidePrefix,
 		Tenant: func(string) (string, error) { return b.Organisation(), nil }})
 	b.Abilities = append(b.Abilities, matter.Ability{Inbox: b.ringPressed})
-	b.Annotate = append(b.Annotate, annotateProtection, annotateExcerpts)
+	b.Annotate = append(b.Annotate, annotateProtection, annotateExposure, annotateExcerpts)
 	b.Added.Jobs.Add(jobs.Job{Name: "events.heartbeat", Every: pulseEvery, Run: b.beat})
 }
