@@ -164,6 +164,8 @@ func (x *mix) weigh(m *matter, a action) float64 {
 		return x.taste("custody") * x.atJoint(m)
 	case oneOf(effect, domain.Amend, domain.MergeInto, domain.Erase):
 		return (0.5 + 2*x.taste(a.Effect)) * x.atJoint(m)
+	case oneOf(effect, domain.UnmergeFrom, domain.AssistDone, domain.ReturnOffer, domain.Refuse, domain.LiftCard):
+		return 2 // These are seldom possible.
 	case a.Step == "retell":
 		return 4
 	case step.Opens != nil || oneOf(a.Step, "respond", "hand_receipt"):
@@ -173,7 +175,7 @@ func (x *mix) weigh(m *matter, a action) float64 {
 	case moves || effect == domain.FileDocument:
 		return 4 + 3*x.taste(a.Step)
 	case oneOf(effect, domain.Move, ""):
-		return 0.4 * x.taste(a.Step)
+		return 0.1 + 0.4*x.taste(a.Step)
 	}
 	return 0.2 * x.taste(a.Step)
 }

@@ -190,6 +190,7 @@ func (w *world) remember(f *form) {
 	}
 	switch {
 	case f.verb == "decide":
+		w.reached[f.m.kind.ID+".adopt"] = true
 		clear(f.m.behindCut)
 	case f.by.box.cut && (f.m.behindCut[f.by.box] != nil || restricted(f.m.kind, r) && !f.page.Restricted):
 		f.m.behindCut[f.by.box] = r
@@ -204,6 +205,7 @@ func (w *world) discover() {
 			for _, e := range slices.Concat(r.Steps, r.Appended) {
 				w.reached[m.kind.ID+"."+e.Step] = true
 			}
+			w.reached["erasure"] = w.reached["erasure"] || r.Erased
 			successor, _ := records.Successor(r)
 			for _, link := range append(slices.Clip(r.Links), domain.Link{Record: successor}) {
 				if other := (&matter{w: w, id: link.Record.String()}); w.symbols[other.id] == "" && other.record() != nil {
@@ -218,7 +220,8 @@ func (w *world) discover() {
 func (m *matter) complaint() []*matter {
 	joins := func(a, b *matter) bool {
 		origin, relation := records.Origin(a.record())
-		return a.record().Parent.String() == b.id || relation == records.RelationConvertedFrom && origin.String() == b.id
+		successor, _ := records.Successor(a.record())
+		return oneOf(b.id, a.record().Parent.String(), successor.String()) || relation == records.RelationConvertedFrom && origin.String() == b.id
 	}
 	all := []*matter{m}
 	for i := 0; i < len(all); i++ {
@@ -275,12 +278,20 @@ func (m *matter) protection() (p protection) {
 		}
 		for _, r := range versions {
 			p.restricted = p.restricted || restricted(part.kind, r)
-			if restricted(part.kind, r) && accuses(r.Open) && domain.AsksAccused(part.kind) {
+			if restricted(part.kind, r) && accuses(r.Open) && part.kind.Family != domain.FamilyMediation {
 				p.accusation, p.accused = true, append(p.accused, m.w.accusedIn(r)...)
 			}
 			p.named = slices.Concat(p.named, r.List(domain.FieldAssigned), []string{r.CreatedBy.String()})
-			if !accuses(r.Open) && part.isOpen() && (r.State != domain.StateConverted || r.Epoch > 1) && len(versions) == 1 {
-				p.waitsAt = append(p.waitsAt, r.Holder)
+			if !accuses(r.Open) && part.isOpen() && r.State != domain.StateConverted {
+				p.waitsAt = append(p.waitsAt, r.Holder, r.Custodian, r.Text(domain.FieldCommittee))
+			}
+			for _, late := range r.OpenLate() { // One office must decide on it, and the other is told what became of its work.
+				p.waitsAt, p.team = append(p.waitsAt, r.Custodian), append(p.team, m.w.box(late.Actor.Organisation).code)
+			}
+			for _, e := range slices.Concat(r.Steps, r.Appended) {
+				if !accuses(r.Open) && e.Actor.Organisation == r.Holder {
+					p.named = append(p.named, e.Actor.User.String()) // They handle this part personally.
+				}
 			}
 			if p.team = append(p.team, parties(r)...); !r.Merged() {
 				p.team = append(p.team, r.Holder)

@@ -6,10 +6,19 @@ import (
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
-	"the county keeps its half of an accusation": `a.duty event.register m1; a.duty to_petition m1; c.officer recall m1
-		a.petition amend m1.petition class=accusation accused=a.mayor; time pass 1h; c.officer note m1`,
-	"the keys follow a matter that is recalled twice during a cut": `a.duty event.register m1; line cut A; c.officer recall m1 to=C
-		c.officer recall m1 to=B`,
+	"an accusation covers the call that it came from": `a.duty event.register m1; a.duty to_petition m1
+		a.petition register m1.petition class=accusation accused=a.mayor; time pass 1h`,
+	"a restriction covers a duplicate": `a.cadre event.register m1; a.duty event.register m2; a.duty merge_into m1
+		a.duty amend m2 restricted=informer accused=a.cadre; time pass 1h`,
+	"a restriction covers a response": "a.duty event.register m1; a.duty respond m1; a.duty amend m1 restricted=minor; time pass 1h",
+	"a restriction covers a typical case": `a.justice mediation.register m1; a.justice withdraw m1; a.justice retell m1
+		a.leader issue m1.typical_case; a.justice amend m1 restricted=minor; time pass 1h`,
+	"an errand withholds the reporter": "hotline ticket m1; a.duty to_errand m1; time pass 1h",
+	"a title withholds the reporter":   "citizen report m1; a.duty accept m1; a.duty dispatch m1 to=A.village; time pass 1h",
+	"a late restriction holds": `a.cadre event.register m1; line cut A; c.officer recall m1
+		a.duty amend m1 restricted=informer accused=a.mayor; line heal all`,
+	"erasure reaches a response": `a.duty event.register m1; a.duty respond m1; a.duty file_only m1; a.leader erase m1 _reason=request
+		a.mayor agree_to_erase m1; time pass 192h`,
 	"the county recalls a matter": "a.duty event.register m1; c.officer recall m1; c.officer note m1",
 	"a matter that is offered does not close by itself": `a.grid event.record m1; a.duty offer m1; a.duty verify m1; time pass 192h
 		a.duty withdraw_offer m1`,

@@ -144,7 +144,7 @@ func (w *world) wordsKeepTheirReaders(s sighting, p protection) {
 	if who := p.excludes(s.by, s.marker); who != "" {
 		w.fail("2 "+who+" reads "+where, "%s shows %s to %s", s.route, s.marker, s.by.name)
 	}
-	if s.m.record().Erased && (s.on == s.m || !s.m.namesWhatStays()) {
+	if s.m.record().Erased && (s.on == s.m || s.field() == s.path && !s.m.namesWhatStays()) {
 		w.fail("2 erased words stay in "+where, "%s shows %s to %s", s.route, s.marker, s.by.name)
 	}
 }

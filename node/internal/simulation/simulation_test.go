@@ -113,7 +113,8 @@ func (s *summary) reportCoverage(t *testing.T) {
 	}
 	report("steps of casework", casework)
 	report("steps of notices and registers", others)
-	report("reading routes", append(routes, "text message"))
+	report("reading routes", routes)
+	report("rare events", []string{"erasure", "text message"})
 }
 
 func (s *summary) reportFailures(t *testing.T) {

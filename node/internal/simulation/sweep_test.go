@@ -83,7 +83,7 @@ func (w *world) addresses(path string, m *matter) (all []string) {
 		return []string{path}
 	}
 	values := map[string][]string{"month": {start.Format("2006-01")}, "q": {url.QueryEscape(topic)}, "figure": {"reported"}, "type": {"01"},
-		"register": {"typical_case"}, "from": {"expert"}, "asks": {"to"}, "step": {"link"}, "key": {"record"}}
+		"register": {"typical_case"}, "from": {"expert"}, "asks": {"to"}, "step": {"link"}, "input": {"record"}}
 	if m != nil {
 		values["id"], values["record"], values["entry"] = []string{m.id}, []string{m.id}, []string{m.id}
 		values["since"] = []string{url.QueryEscape(m.firstVersion)}
