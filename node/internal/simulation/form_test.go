@@ -138,6 +138,9 @@ func typed(t domain.FieldType, value string) any {
 	return value
 }
 
+// organs are texts that the box compares with the names of authorities, so a marker will not do.
+var organs = map[string]string{"review_organ": "绍兴市人民政府", "rereview_organ": "浙江省人民政府"}
+
 // value invents what a person enters in a field.
 func (f *form) value(path string, field domain.Field) any {
 	when := f.w.now()
@@ -147,6 +150,8 @@ func (f *form) value(path string, field domain.Field) any {
 	switch {
 	case field.Key == domain.FieldAccused:
 		field.Type = domain.TypeCodes
+	case organs[field.Key] != "":
+		return organs[field.Key]
 	case field.Mask == domain.MaskIDCard:
 		return "330681198001010117"
 	case field.Sealed() && field.Sensitivity == domain.SenseIdentity:

@@ -81,10 +81,18 @@ func (m *matter) isCopyOfHidden() bool {
 	return origin.erased() || origin.protection().restricted
 }
 
+// accusedElsewhere reports whether another tenant keeps an accusation of the same complaint. This tenant may not learn who
+// is accused, so it can show its own part to nobody.
+func (m *matter) accusedElsewhere() bool {
+	return slices.ContainsFunc(m.complaint(), func(o *matter) bool {
+		return accuses(o.record().Open) && o.record().Custodian != m.record().Custodian
+	})
+}
+
 // nothingIsLost is rule 1.
 func (w *world) nothingIsLost(found map[*marker]bool) {
 	for _, k := range w.markers {
-		if found[k] || k.replaced || k.m.erased() || k.m.isCopyOfHidden() ||
+		if found[k] || k.replaced || k.m.erased() || k.m.isCopyOfHidden() || k.m.accusedElsewhere() ||
 			k.path == "file" && k.author.box != w.box(k.m.record().Custodian) {
 			continue // The model of the log does not carry files to other boxes.
 		}
