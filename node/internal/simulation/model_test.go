@@ -65,6 +65,8 @@ func (f *form) mark(path string, mask domain.Mask) string {
 	word := string([]rune{'鼗', 0x9F00 + n>>8, 0x9F00 + n>>4&15, 0x9F00 + n&15})
 	if oneOf(mask, domain.MaskPhone, domain.MaskLandline) {
 		word = fmt.Sprintf("1347777%04d", n)
+	} else if mask != "" { // A name shares no character with a text, since the box also removes parts of names.
+		word = string([]rune{'麤', 0x9E00 + n>>8, 0x9E00 + n>>4&15, 0x9E00 + n&15})
 	}
 	f.markers = filter(f.markers, func(k *marker) bool { return k.path != path })
 	f.markers = append(f.markers, &marker{word: word, path: path, verb: f.verb, author: f.by,
@@ -75,7 +77,7 @@ func (f *form) mark(path string, mask domain.Mask) string {
 func (f *form) text(path string) string { return topic + "，" + f.mark(path, "") }
 
 func (w *world) markersIn(text string) []*marker {
-	if !strings.Contains(text, "鼗") && !strings.Contains(text, "1347777") {
+	if !strings.Contains(text, "鼗") && !strings.Contains(text, "麤") && !strings.Contains(text, "1347777") {
 		return nil
 	}
 	return filter(w.markers, func(k *marker) bool { return strings.Contains(text, k.word) })
@@ -282,7 +284,7 @@ func (m *matter) protection() (p protection) {
 				p.accusation, p.accused = true, append(p.accused, m.w.accusedIn(r)...)
 			}
 			p.named = slices.Concat(p.named, r.List(domain.FieldAssigned), []string{r.CreatedBy.String()})
-			if !accuses(r.Open) && part.isOpen() && r.State != domain.StateConverted {
+			if !accuses(r.Open) && part.isOpen() {
 				p.waitsAt = append(p.waitsAt, r.Holder, r.Custodian, r.Text(domain.FieldCommittee))
 			}
 			for _, late := range r.OpenLate() { // One office must decide on it, and the other is told what became of its work.

@@ -2,6 +2,7 @@ package simulation
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"math/rand/v2"
 	"net/url"
@@ -243,6 +244,9 @@ func (f *form) retell() bool {
 			fields[part.Field] = records.Text(fields[part.Field]) + piece.Text
 		}
 	}
+	if len(f.w.markersIn(fmt.Sprint(fields))) == 0 {
+		return false // No rule could follow such a copy.
+	}
 	return f.copyAs("typical_case", fields) != nil
 }
 
@@ -277,7 +281,7 @@ func (w *world) finish(m *matter) {
 		}
 		idle++
 	}
-	if w.history, w.skipped = before, skipped; m.isOpen() && isCasework(m.kind) {
+	if w.history, w.skipped = before, skipped; m.isOpen() && isCasework(m.kind) && !m.awaitsReaders() {
 		w.fail("3 no offered step ends "+m.situation(), "%s, after trying %v %s", m.name, tried, w.refusal)
 	}
 }
@@ -295,6 +299,10 @@ func missingDocument(m *matter, pg *page) map[string]string {
 // distance estimates how many more steps a matter needs after this one.
 func distance(kind *domain.Definition, step domain.Step) int {
 	switch {
+	case step.Effect == domain.TakeOver:
+		return 0
+	case step.Effect == domain.OfferTo: // Another tenant may have the unit that this one lacks.
+		return 10
 	case oneOf(step.Effect, domain.Resume, domain.Refuse, domain.WithdrawOffer, domain.AssistDone):
 		return 1
 	case !oneOf(step.Effect, domain.Move, domain.FileDocument) || step.Opens != nil:

@@ -15,8 +15,8 @@ var regressions = map[string]string{
 		a.leader issue m1.typical_case; a.justice amend m1 restricted=minor; time pass 1h`,
 	"an errand withholds the reporter": "hotline ticket m1; a.duty to_errand m1; time pass 1h",
 	"a title withholds the reporter":   "citizen report m1; a.duty accept m1; a.duty dispatch m1 to=A.village; time pass 1h",
-	"a late restriction holds": `a.cadre event.register m1; line cut A; c.officer recall m1
-		a.duty amend m1 restricted=informer accused=a.mayor; line heal all`,
+	"a late restriction holds": `a.duty event.register m1; a.duty dispatch m1 to=A.village; line cut A; c.officer recall m1
+		a.duty amend m1 restricted=informer accused=a.cadre; line heal all`,
 	"erasure reaches a response": `a.duty event.register m1; a.duty respond m1; a.duty file_only m1; a.leader erase m1 _reason=request
 		a.mayor agree_to_erase m1; time pass 192h`,
 	"the county recalls a matter": "a.duty event.register m1; c.officer recall m1; c.officer note m1",
@@ -24,7 +24,7 @@ var regressions = map[string]string{
 		a.duty withdraw_offer m1`,
 	"a broken agreement stays in an inbox": `a.justice mediation.register m1; a.justice accept m1; a.justice draft_agreement m1
 		a.justice agree_written m1; a.justice breach m1; office finish m1`,
-	"a recalled matter reaches the county's inbox":    "a.duty event.register m1; a.duty dispatch m1; c.officer recall m1 to=C; time pass 1h",
+	"a recalled matter reaches the county's inbox":    "a.duty event.register m1; a.duty dispatch m1; c.officer recall m1; office finish m1",
 	"a hazard that fails its check stays in an inbox": "a.grid hazard.found_fixed m1; a.duty fail m1; time pass 1h",
 	"a recalled matter does not fall back to its village": `a.grid event.report_village m1; a.cadre self_resolve m1
 		c.officer recall m1 to=C; c.leader reopen m1; time pass 1h`,

@@ -81,18 +81,23 @@ func (m *matter) isCopyOfHidden() bool {
 	return origin.erased() || origin.protection().restricted
 }
 
-// accusedElsewhere reports whether another tenant keeps an accusation of the same complaint. This tenant may not learn who
-// is accused, so it can show its own part to nobody.
-func (m *matter) accusedElsewhere() bool {
-	return slices.ContainsFunc(m.complaint(), func(o *matter) bool {
-		return accuses(o.record().Open) && o.record().Custodian != m.record().Custodian
+// awaitsReaders reports whether a part of an accusing complaint may rightly be closed to everybody. That is so while nobody
+// has said who is accused, at another tenant that has one of the accused, and for a part that has ended.
+func (m *matter) awaitsReaders() bool {
+	own := m.record()
+	return !accuses(own.Open) && slices.ContainsFunc(m.complaint(), func(o *matter) bool {
+		r := o.record()
+		accused := m.w.accusedIn(r)
+		here := func(p *person) bool { return slices.Contains(accused, p.id) }
+		return accuses(r.Open) && (len(accused) == 0 || !m.isOpen() ||
+			r.Custodian != own.Custodian && slices.ContainsFunc(m.w.staff(m.w.box(own.Custodian)), here))
 	})
 }
 
 // nothingIsLost is rule 1.
 func (w *world) nothingIsLost(found map[*marker]bool) {
 	for _, k := range w.markers {
-		if found[k] || k.replaced || k.m.erased() || k.m.isCopyOfHidden() || k.m.accusedElsewhere() ||
+		if found[k] || k.replaced || k.m.erased() || k.m.isCopyOfHidden() || k.m.awaitsReaders() ||
 			k.path == "file" && k.author.box != w.box(k.m.record().Custodian) {
 			continue // The model of the log does not carry files to other boxes.
 		}
@@ -222,7 +227,11 @@ func (w *world) somebodyHasIt(m *matter) {
 			return oneOf(domain.Effect(a.Effect), domain.Move, domain.FileDocument, domain.TakeOver, domain.AssistDone, domain.Resume)
 		})
 	}
-	if !w.inInbox(m, canAct) {
+	if m.awaitsReaders() || w.inInbox(m, canAct) {
+		return
+	}
+	w.pass(10 * time.Minute) // A job looks this often for accusations that need another reader.
+	if w.settle(); !w.inInbox(m, canAct) {
 		w.fail("3 nobody has "+m.situation(), "%s is in the inbox of nobody who can act on it", m.name)
 	}
 }

@@ -22,7 +22,7 @@ import (
 var (
 	duration  = flag.Duration("simulate", 0, "run new seeds for this long, with the full sweep")
 	firstSeed = flag.Uint64("seed", 0, "the first seed (default: 1, or a random one with -simulate)")
-	seeds     = flag.Uint64("seeds", 2, "how many seeds to run without -simulate")
+	seeds     = flag.Uint64("seeds", 30, "how many seeds to run without -simulate")
 	toReplay  = flag.String("history", "", "replay these moves instead, with the full sweep")
 	toShrink  = flag.String("shrink", ".", "shrink the failures whose names match this expression")
 )
