@@ -59,13 +59,18 @@ func (k *marker) field() string {
 // topic is in every text, so that one search finds them all.
 const topic = "水渠"
 
+// A marker in a text consists of everyday words, because de-identification takes unknown ones for names.
+const markerStart = "还有"
+
+var nouns = strings.Fields("桌子 椅子 杯子 筷子 电视 冰箱 窗户 玻璃 衣服 鞋子 帽子 蔬菜 苹果 鸡蛋 饮料 玩具")
+
 func (f *form) mark(path string, mask domain.Mask) string {
 	f.w.drawn++
 	n := rune(f.w.drawn)
-	word := string([]rune{'鼗', 0x9F00 + n>>8, 0x9F00 + n>>4&15, 0x9F00 + n&15})
+	word := markerStart + nouns[n>>8] + nouns[n>>4&15] + nouns[n&15]
 	if oneOf(mask, domain.MaskPhone, domain.MaskLandline) {
 		word = fmt.Sprintf("1347777%04d", n)
-	} else if mask != "" { // A name shares no character with a text, since the box also removes parts of names.
+	} else if mask != "" { // A name has to be short.
 		word = string([]rune{'麤', 0x9E00 + n>>8, 0x9E00 + n>>4&15, 0x9E00 + n&15})
 	}
 	f.markers = filter(f.markers, func(k *marker) bool { return k.path != path })
@@ -77,7 +82,7 @@ func (f *form) mark(path string, mask domain.Mask) string {
 func (f *form) text(path string) string { return topic + "，" + f.mark(path, "") }
 
 func (w *world) markersIn(text string) []*marker {
-	if !strings.Contains(text, "鼗") && !strings.Contains(text, "麤") && !strings.Contains(text, "1347777") {
+	if !strings.Contains(text, markerStart) && !strings.Contains(text, "麤") && !strings.Contains(text, "1347777") {
 		return nil
 	}
 	return filter(w.markers, func(k *marker) bool { return strings.Contains(text, k.word) })

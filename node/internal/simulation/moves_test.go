@@ -158,6 +158,13 @@ func (f *form) post(path string, body any) bool {
 
 func (f *form) take(a action) bool {
 	f.fillAction(a)
+	if f.w.mix != nil && f.w.mix.seed == 0 { // Whoever finishes a matter also enters what its blocked steps wait for.
+		for _, blocked := range f.page.Actions {
+			for _, lack := range blocked.Missing {
+				f.correct(f.m.step(blocked.Step), &api.Problem{Errors: []api.FieldProblem{{Field: lack.Path, Message: lack.Message}}})
+			}
+		}
+	}
 	body := object{"seen": f.page.Version, "fields": f.fields, "inputs": f.inputs}
 	if a.Effect == string(domain.Erase) {
 		body["note"] = "本人要求" // The auditor reads it, and it outlasts the erasure.

@@ -6,6 +6,9 @@ import (
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"a self-check can be brought to an end": "a.leader self_check.check m1; office finish m1",
+	"a merge can be undone only while both matters are here": `a.duty event.register m1; a.duty event.register m2; a.duty merge_into m1
+		a.mayor unmerge_from m1; a.duty merge_into m1; c.officer recall m2; a.duty unmerge_from m1`,
 	"an accusation covers the call that it came from": `a.duty event.register m1; a.duty to_petition m1
 		a.petition register m1.petition class=accusation accused=a.mayor; time pass 1h`,
 	"a restriction covers a duplicate": `a.cadre event.register m1; a.duty event.register m2; a.duty merge_into m1

@@ -160,6 +160,22 @@ func excludedByOffer(def *domain.Definition, step *domain.Step) bool {
 	return step.Effect == domain.OfferTo || step.Effect == domain.MergeInto || step.Effect == domain.Move && moves && to.Closed
 }
 
+// keepsMerged says why a merge cannot be undone, or returns "". Undoing it also takes a step on the other matter.
+func (v *Viewer) keepsMerged(r *domain.Record) string {
+	if parent, err := v.Box.Record(r.Parent); err == nil && parent.Erased {
+		return "" // An erased matter releases its duplicates without a step.
+	}
+	parent, def, err := v.Box.Visible(v.Policy, v.Caller.Subject, r.Parent)
+	if err != nil {
+		return v.Say("打不开它并入的那一件，不能取消归并", "The matter that it was merged into cannot be opened.")
+	}
+	releases := func(s domain.Step) bool { return s.Effect == domain.UnmergeChild && v.Offers(def, &s, parent) }
+	if parent.Merged() || !slices.ContainsFunc(def.Steps, releases) {
+		return v.Say("它并入的那一件已结束或不归您办理，不能取消归并", "The matter that it was merged into has ended, or is not yours to change.")
+	}
+	return ""
+}
+
 // structural says why the step's effect is impossible on the record, or returns "".
 func (v *Viewer) structural(def *domain.Definition, step *domain.Step, r *domain.Record) string {
 	if class, _ := domain.ClassOf(step.Effect); r.Merged() && class != envelope.ClassB && step.Effect != domain.UnmergeFrom {
@@ -170,6 +186,8 @@ func (v *Viewer) structural(def *domain.Definition, step *domain.Step, r *domain
 	}
 	pause := slices.IndexFunc(r.Asked, func(a domain.Asked) bool { return a.Kind == domain.AskSuspension })
 	switch step.Effect {
+	case domain.UnmergeFrom:
+		return v.keepsMerged(r)
 	case domain.MergeInto:
 		if r.Suspended {
 			return v.Say("已在中止，请先恢复办理", "It is suspended. Resume it first.")
