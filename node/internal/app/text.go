@@ -2,6 +2,7 @@ package app
 
 import (
 	"errors"
+	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -64,6 +65,29 @@ func (r Records) Entry(record *domain.Record) Text {
 
 func (r Records) asBox(record *domain.Record) Text {
 	return Text{record: record, open: r.core.Viewer(r.core.BoxCallerFor(record.Custodian)).Open}
+}
+
+// Watch is for a feature that keeps a record's text in memory. The function that it returns reports whether that text is outdated,
+// because a matter from which it was taken has been restricted, opened again or erased. Call Watch before reading the text.
+func (r Records) Watch(record *domain.Record) (outdated func() bool, err error) {
+	_, excerpts, err := matter.ExcerptsOf(r.core.Matters, record)
+	if err != nil {
+		return nil, err
+	}
+	type state struct{ found, restricted, erased bool }
+	states := func() (all []state) {
+		for _, excerpt := range excerpts {
+			var s state
+			if origin, err := r.Get(excerpt.From); err == nil { // Reading the text again reports a failure.
+				def, known := r.core.Policy.Load().Definition(origin.Definition)
+				s = state{true, known && domain.Restricted(def, origin), origin.Erased}
+			}
+			all = append(all, s)
+		}
+		return all
+	}
+	before := states()
+	return func() bool { return !slices.Equal(states(), before) }, nil
 }
 
 // Field returns the plain text of one sealed value.

@@ -6,6 +6,8 @@ import (
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"the list of typical cases follows a restriction": `a.justice mediation.register m1; a.justice withdraw m1; a.justice retell m1
+		a.leader issue m1.typical_case; time pass 1h; a.justice amend m1 restricted=minor`,
 	"a self-check can be brought to an end": "a.leader self_check.check m1; office finish m1",
 	"a merge can be undone only while both matters are here": `a.duty event.register m1; a.duty event.register m2; a.duty merge_into m1
 		a.mayor unmerge_from m1; a.duty merge_into m1; c.officer recall m2; a.duty unmerge_from m1`,

@@ -35,6 +35,7 @@ type pool struct {
 type entry struct {
 	id       envelope.RecordID
 	changed  int64
+	outdated func() bool // its text depends on a matter whose readers have changed
 	state    string
 	open     bool
 	due      int64  // when somebody must look at it again
@@ -86,7 +87,7 @@ func (b *Registers) refresh(p *pool, def *domain.Definition, custodian string, r
 		}
 		there[hit.ID] = true
 		changed := math.MaxInt64 - ledger.DueOfKey(hit.Key)
-		if old := p.entries[hit.ID]; old != nil && old.changed == changed {
+		if old := p.entries[hit.ID]; old != nil && old.changed == changed && !old.outdated() {
 			if recent {
 				return nil
 			}
@@ -143,6 +144,10 @@ func (b *Registers) reread(p *pool, id envelope.RecordID, changed int64) error {
 		p.drop(id)
 		return nil
 	}
+	outdated, err := b.app.Records.Watch(r)
+	if err != nil {
+		return err
+	}
 	e, err := b.entryOf(def, r)
 	if err != nil {
 		return err
@@ -157,7 +162,7 @@ func (b *Registers) reread(p *pool, id envelope.RecordID, changed int64) error {
 		}
 		e.key, e.township = "", e.from
 	}
-	e.changed = changed
+	e.changed, e.outdated = changed, outdated
 	p.entries[id] = e
 	if e.open && e.key != "" {
 		p.same[e.key], p.moved = append(p.same[e.key], e), append(p.moved, e.key)
