@@ -42,6 +42,6 @@ var regressions = map[string]string{
 func TestRegressions(t *testing.T) {
 	t.Parallel()
 	for name, text := range regressions {
-		t.Run(name, func(t *testing.T) { expectNoFailure(t, text, everydayRoutes) })
+		t.Run(name, func(t *testing.T) { expectNoFailure(t, text, append(routeSet{"listRegisterEntries"}, everydayRoutes...)) })
 	}
 }
