@@ -42,6 +42,8 @@ var regressions = map[string]string{
 func TestRegressions(t *testing.T) {
 	t.Parallel()
 	for name, text := range regressions {
-		t.Run(name, func(t *testing.T) { expectNoFailure(t, text, append(routeSet{"listRegisterEntries"}, everydayRoutes...)) })
+		t.Run(name, func(t *testing.T) {
+			expectNoFailure(t, text, append(routeSet{"listRegisterEntries"}, everydayRoutes...))
+		})
 	}
 }
