@@ -6,7 +6,7 @@ import { itemsOf } from '../../shared/group'
 import { useSession } from '../../shared/stores/session'
 import type { Action, RecordView } from '../../shared/types'
 import CaseDialog from './CaseDialog.vue'
-import { useCaseForm } from './form'
+import { ownField, useCaseForm } from './form'
 import MeetingFields from './MeetingFields.vue'
 import PartiesInput from './PartiesInput.vue'
 import { t } from './words'
@@ -61,7 +61,7 @@ const known = ['type', 'facts', 'claims'].filter((key) => !lacks(key))
       <summary>{{ t('acceptRest') }}</summary>
       <div class="fields">
         <FieldInput v-for="key in [...known, ...folded]" :key="key" v-bind="field(key)" />
-        <FieldInput v-bind="input({ ...step.whenField!, title: { zh: t('acceptedAt'), en: t('acceptedAt') } })" />
+        <FieldInput v-bind="input(ownField('start', 'time', t('acceptedAt')))" />
         <el-form-item class="whole" :label="t('note')" label-for="step-note">
           <el-input id="step-note" v-model="step.note.value" type="textarea" :rows="2" maxlength="4000" />
         </el-form-item>
