@@ -62,7 +62,8 @@ func (b *Lists) newJob(c policy.Caller, id, part, name string, data []byte, hash
 		return nil, err
 	}
 	now, _ := b.Clock.Now()
-	j := &ImportJob{owner: c.User, lang: c.Lang, hash: hash, list: l, data: data, company: company{sheet: part}, Record: matter.NewRecordID(),
+	j := &ImportJob{uploader: uploader{c.User, c.Lang}, hash: hash, list: l, data: data, company: company{sheet: part},
+		Record: matter.NewRecordID(),
 		view: api.Import{
 			File:      files.CleanName(name),
 			Kind:      id,

@@ -154,7 +154,7 @@ func (d *dossiers) begin(c policy.Caller) (settled chan struct{}, err error) {
 	if err != nil {
 		return nil, err
 	}
-	j := &ImportJob{owner: c.User, list: l, Record: matter.NewRecordID()}
+	j := &ImportJob{uploader: uploader{c.User, c.Lang}, list: l, Record: matter.NewRecordID()}
 	in, sum := d.box.newIntake(d.box.Policy.Load(), nil), sha256.New()
 	for _, w := range rows {
 		if !w.Confirmed || w.Import != "" {

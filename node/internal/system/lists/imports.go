@@ -42,8 +42,6 @@ const (
 type ImportJob struct {
 	mu      sync.Mutex
 	view    api.Import
-	owner   envelope.RecordID
-	lang    string // of whoever uploaded it
 	hash    string
 	list    *list
 	table   *sheet.Table
@@ -53,9 +51,16 @@ type ImportJob struct {
 	Bundle  *Bundle // of attachments; nil for none
 	Record  envelope.RecordID
 	ended   chan struct{}
+	uploader
 	wording
 	findings
 	company
+}
+
+// uploader is who sent the file.
+type uploader struct {
+	owner envelope.RecordID
+	lang  string
 }
 
 // wording is what people said of the words of a table, and what they are asked.
