@@ -136,7 +136,12 @@ func (t *Turn) guardAccused(by envelope.Actor, before, after *domain.Record) err
 	if !domain.Accuses(def, after) {
 		return nil
 	}
-	if !was && !by.User.IsZero() && !domain.AsksAccused(def) && len(domain.Named(def, after)) == 0 {
+	worksHere := func(account string) bool {
+		id, err := envelope.ParseRecordID(account)
+		return err == nil && p.Works(account) && p.Accounts[id].Tenant == after.Custodian
+	}
+	if !was && !by.User.IsZero() && by.User != after.CreatedBy && !domain.AsksAccused(def) &&
+		!slices.ContainsFunc(domain.Named(def, after), worksHere) {
 		c.wrong.Add(records.FieldRestricted, "no_reader", "“"+def.Title.ZH+"”不能指定知悉人员，按举报保密后就没有人能看了；请在原事件上办，或另行登记检举控告",
 			"This kind names no readers, so nobody could open it afterwards. Restrict its source event, or register an accusation.")
 	}

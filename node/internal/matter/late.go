@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/seal"
 	"github.com/fengqiao/fengqiao/node/store"
 )
@@ -40,6 +41,28 @@ func (t *Turn) guardAdoption(d *Draft, r *domain.Record) error {
 		}
 	}
 	return nil
+}
+
+// numberGivenBefore returns the number that this box gave a matter with a step that then lost a conflict, or "".
+// Somebody may have been told that number, so the step keeps it when it is taken again.
+func (t *Turn) numberGivenBefore(r *domain.Record, op *envelope.Operation) (string, error) {
+	if r == nil || !t.Box.County.Undecided.Has(r.ID) {
+		return "", nil
+	}
+	s, err := t.Box.Shadow(r.ID)
+	if err != nil || s == nil {
+		return "", err
+	}
+	for _, x := range s.Refused {
+		lost, err := envelope.Decode(x.Bytes)
+		if err != nil {
+			return "", err
+		}
+		if x.Verdict.Code == envelope.Conflict && lost.Origin == t.Box.ID.Origin() && lost.Step == op.Step && lost.Epoch == r.Epoch {
+			return records.Text(lost.Open[domain.InNumber]), nil
+		}
+	}
+	return "", nil
 }
 
 // What people wrote and the county did not apply goes astray when the matter

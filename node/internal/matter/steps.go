@@ -598,6 +598,10 @@ func (t *Turn) number(d *Draft, r *domain.Record, op *envelope.Operation) error 
 	if !rule.Gives(ledger.TakenStep(op)) || r != nil && r.Number != "" {
 		return nil
 	}
+	if given, err := t.numberGivenBefore(r, op); given != "" || err != nil {
+		op.Open[domain.InNumber] = given
+		return err
+	}
 	if quality == envelope.TimeUnknown || quality == envelope.TimeSuspect {
 		return nil
 	}

@@ -6,6 +6,14 @@ import (
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"a step that is taken again keeps its number": `a.duty event.register m1; a.duty to_petition m1; a.petition offer m1.petition to=C
+		line cut A; c.petition return_offer m1.petition; a.petition register m1.petition; line heal all
+		a.petition register m1.petition; time pass 1h`,
+	"authors read the names in a step that lost": `a.duty mediation.register m1; a.justice offer m1 to=C; line cut A
+		c.officer return_offer m1; a.justice file m1 document=investigation_record; line heal all`,
+	"a restriction leaves a reader where the matter is": `c.justice legal_aid.apply m1; c.justice pass m1; c.officer recall m1 to=B
+		b.duty grant m1; b.duty amend m1 restricted=informer`,
+	"nothing is converted without its text": "a.mediator event.report m1; line cut A; c.officer recall m1 to=B; b.duty to_legal_aid m1",
 	"the list of typical cases follows a restriction": `a.justice mediation.register m1; a.justice withdraw m1; a.justice retell m1
 		a.leader issue m1.typical_case; time pass 1h; a.justice amend m1 restricted=minor`,
 	"a self-check can be brought to an end": "a.leader self_check.check m1; office finish m1",

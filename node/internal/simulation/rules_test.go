@@ -45,7 +45,10 @@ func (w *world) judgeHistory(routes routeSet) {
 	}
 	w.sweep(routes, func(s sighting) {
 		found[s.marker] = true
-		w.wordsKeepTheirReaders(s, protections[s.m])
+		// The desk writes a call-out for those whom it calls.
+		if s.route != "listOwnCallouts" || s.by != s.by.box.person("grid") || slices.Contains(protections[s.m].accused, s.by.id) {
+			w.wordsKeepTheirReaders(s, protections[s.m])
+		}
 		if key := s.by.name + s.m.name; s.identity && isCasework(s.m.kind) && !oneOf(s.author, nil, s.by) && !audited[key] {
 			audited[key] = true
 			w.identityIsAudited(s)
@@ -115,8 +118,9 @@ func (w *world) nothingIsLost(found map[*marker]bool) {
 	owners := map[string]*matter{}
 	for _, m := range w.matters {
 		r := m.record()
+		awaitsNumber := r.Number == "" && w.box(r.Custodian).County.Undecided.Has(r.ID) // It returns when the step is taken again.
 		for _, number := range m.numbers {
-			if number != r.Number && !slices.Contains(r.Aliases, number) && len(r.OpenLate()) == 0 {
+			if number != r.Number && !slices.Contains(r.Aliases, number) && len(r.OpenLate()) == 0 && !awaitsNumber {
 				w.fail("1 a number of "+m.kind.ID+" is lost", "%s had %s and has %q", m.name, number, r.Number)
 			}
 		}

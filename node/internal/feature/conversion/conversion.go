@@ -30,7 +30,7 @@ type service struct{ app *app.App }
 // New registers the feature.
 func New(a *app.App, reg *app.Registry) {
 	s := &service{app: a}
-	reg.StepHook(app.StepHook{Companions: s.companions, Validate: guardConversion})
+	reg.StepHook(app.StepHook{Companions: s.companions, Validate: s.guardConversion})
 	reg.ChooseStep(s.chooseJoin)
 	reg.RecordSection(s.annotate)
 	reg.Index(ledger.Lists{Part: "conversion", Version: 1, Of: index, Feeds: func(r *domain.Record) bool {

@@ -13,18 +13,18 @@ import (
 )
 
 // guardConversion refuses a conversion that no input could make possible. It reads no sealed text, because pages ask it too.
-func guardConversion(t *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
+func (s *service) guardConversion(t *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
 	if r == nil || !d.Step.Converts() {
 		return
 	}
 	var found *errs.InputError
-	if def, _, known := t.Policy().Kind(d.Step.Opens.Kind); known && errors.As(obstacle(t.Policy(), d, r, def), &found) {
+	if def, _, known := t.Policy().Kind(d.Step.Opens.Kind); known && errors.As(s.obstacle(t.Policy(), d, r, def), &found) {
 		wrong.Fields = append(wrong.Fields, found.Fields...)
 	}
 }
 
 // obstacle says why a matter cannot become one of the target kind, or returns nil.
-func obstacle(p *policy.Policy, d *matter.Draft, r *domain.Record, target *domain.Definition) error {
+func (s *service) obstacle(p *policy.Policy, d *matter.Draft, r *domain.Record, target *domain.Definition) error {
 	if p.WithholdsReporter(d.Caller, r) {
 		return errs.Wrong("", "reporter_withheld", "反映人的姓名和电话由指挥室保管，请指挥室转办，或先提供给您",
 			"The desk keeps the reporter's name and telephone. Ask the desk to convert the matter, or to release them first.")
@@ -32,6 +32,9 @@ func obstacle(p *policy.Policy, d *matter.Draft, r *domain.Record, target *domai
 	if _, has := target.FieldAt(domain.FieldCommittee); has && committeeFor(p, d.Caller, r) == "" {
 		return errs.Wrong("", "no_committee", "还没有设立调解委员会，请管理员先在“机构”里添加",
 			"There is no mediation committee yet. Ask the administrator to add one to the organisations.")
+	}
+	if err := s.app.Records.RequireKeys(r, r.Sealed...); err != nil { // The new matter would lack the text for good.
+		return err
 	}
 	return lacking(target, func(key string) bool {
 		sources, carried := d.Step.Opens.Carry[key]

@@ -56,7 +56,7 @@ func (s *service) open(c policy.Caller, d *matter.Draft, r *domain.Record) ([]*m
 	if !known {
 		return nil, errs.ErrUnknownKind
 	}
-	if err := obstacle(p, d, r, def); err != nil {
+	if err := s.obstacle(p, d, r, def); err != nil {
 		return nil, err
 	}
 	fields, err := s.fieldsOf(r, d.Def, def, o)

@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/view"
+	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 // Decisions lists what the caller may decide: what others did on matters that
@@ -95,11 +96,34 @@ func (v *viewer) card(
 		if err != nil {
 			return err
 		}
+		if err := v.unmaskOwn(f, u, step.Differs); err != nil {
+			return err
+		}
 		step.Choices = choices(f, u)
 		v.warnOfLifting(f, u, step.Choices)
 		d.Steps = append(d.Steps, step)
 	}
 	out.Items = append(out.Items, d)
+	return nil
+}
+
+// unmaskOwn shows authors the names and numbers that they typed into a step which lost a conflict. Nobody can adopt such a step,
+// so they need them to take it again.
+func (v *viewer) unmaskOwn(f lookup.Found, u ledger.Unapplied, differs []api.Difference) error {
+	if u.Code == envelope.Late || u.Actor.User != v.Caller.User || v.Caller.Away {
+		return nil
+	}
+	for _, s := range u.Sealed {
+		at := slices.IndexFunc(differs, func(d api.Difference) bool { return d.Path == s.Path && d.Said != nil && d.Said.Masked })
+		if at < 0 || s.Part != seal.Full {
+			continue
+		}
+		text, err := v.OpenOrErased(f.Record, s)
+		if err != nil {
+			return err
+		}
+		differs[at].Said = &api.Value{V: text}
+	}
 	return nil
 }
 
