@@ -44,7 +44,7 @@ func (w *world) openPortal() {
 		w.check(err)
 		return l
 	}
-	o := window.Options{Dir: w.t.TempDir(), Log: slog.New(slog.DiscardHandler), People: listen(), Boxes: listen(), Now: w.now}
+	o := window.Options{Dir: w.t.TempDir(), Log: slog.New(slog.DiscardHandler), People: listen(), Boxes: listen()}
 	p := &portal{dir: o.Dir, stick: w.t.TempDir(), pages: "http://" + o.People.Addr().String(), boxes: o.Boxes.Addr().String()}
 	gateway := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 		text, err := io.ReadAll(r.Body)

@@ -28,8 +28,6 @@ type Options struct {
 
 	// ICP and PoliceFiling are the numbers under which the site is filed. They stand at the foot of every page.
 	ICP, PoliceFiling string
-
-	Now func() time.Time // nil: the system's clock
 }
 
 // Window is a running one.
@@ -48,17 +46,17 @@ type Window struct {
 const tidyEvery = time.Hour
 
 // Serve runs a window until the context ends.
-func Serve(ctx context.Context, o Options) error {
+func Serve(ctx context.Context, o Options) error { return ServeWithClock(ctx, o, time.Now) }
+
+// ServeWithClock is Serve with another clock than the system's.
+func ServeWithClock(ctx context.Context, o Options, now func() time.Time) error {
 	s, err := openStore(o.Dir)
 	if err != nil {
 		return err
 	}
 	defer s.close()
-	w := &Window{store: s, log: o.Log, came: newBell(), now: time.Now, filing: filing{o.ICP, o.PoliceFiling},
+	w := &Window{store: s, log: o.Log, came: newBell(), now: now, filing: filing{o.ICP, o.PoliceFiling},
 		space: &diskspace.Watch{Dir: o.Dir, Marks: diskspace.UsualMarks}}
-	if o.Now != nil {
-		w.now = o.Now
-	}
 	if err := w.clean(); err != nil {
 		return err
 	}
