@@ -64,7 +64,7 @@ func (w *world) openPortal() {
 		b.person(domain.RoleSystemAdmin).must("PUT", "/gateway", object{"sms": object{"address": gateway.URL}, "voice": object{}}, nil)
 	}
 	ended := make(chan error, 1)
-	go func() { ended <- window.Serve(w.t.Context(), o) }()
+	go func() { ended <- window.ServeWithClock(w.t.Context(), o, w.now) }()
 	w.t.Cleanup(func() { w.check(<-ended) })
 	w.portal = p
 	w.carry()
