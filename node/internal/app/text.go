@@ -35,7 +35,7 @@ var Display = Destination{declared: true}
 
 // Copies declares a place to which the feature carries text of matters, and how a copy there is linked to its matter.
 func (r *Registry) Copies(c matter.Copy) Destination {
-	r.core.Copies = append(r.core.Copies, c)
+	matter.DeclareCopy(r.core.Matters, c)
 	return Destination{declared: len(c.Kinds) > 0 || c.Outside != nil}
 }
 

@@ -31,6 +31,9 @@ type Copy struct {
 	Outside func(*domain.Record) ([]domain.Text, error)
 }
 
+// DeclareCopy adds a declaration. It is called before the box opens.
+func DeclareCopy(b *Matters, c Copy) { b.declaredCopies = append(b.declaredCopies, c) }
+
 // Excerpt links fields of a record to the matter that they came from. Without paths it stands for all of the record's text.
 type Excerpt struct {
 	From  envelope.RecordID
@@ -49,8 +52,8 @@ func ExcerptsOf(b *Matters, r *domain.Record) (Copy, []Excerpt, error) {
 	if relation == records.RelationAddition {
 		return heldAddition, []Excerpt{{From: origin, Paths: []string{"reporter_name", "reporter_phone", "content"}}}, nil
 	}
-	for i := range b.Copies {
-		switch c := &b.Copies[i]; {
+	for i := range b.declaredCopies {
+		switch c := &b.declaredCopies[i]; {
 		case !slices.Contains(c.Kinds, r.Definition.ID):
 		case c.Excerpts == nil && relation != "":
 			return *c, []Excerpt{{From: origin}}, nil
@@ -97,7 +100,7 @@ func (b *Matters) madeCopies(id envelope.RecordID, whole bool) (copies []*domain
 // copiesOf returns all records that hold text of a matter and are not erased.
 func (b *Matters) copiesOf(r *domain.Record) ([]*domain.Record, error) {
 	copies, err := b.madeCopies(r.ID, false)
-	for _, c := range b.Copies {
+	for _, c := range b.declaredCopies {
 		if c.Holders != nil && err == nil {
 			var holders []*domain.Record
 			holders, err = c.Holders(r)
@@ -139,7 +142,7 @@ func CopiesOutside(b *Matters, r *domain.Record) (all []domain.Text, err error) 
 	if !r.Erased { // The restriction holds for the whole complaint.
 		concerned = append(concerned, relatives...)
 	}
-	for _, c := range b.Copies {
+	for _, c := range b.declaredCopies {
 		for _, one := range concerned {
 			if c.Outside == nil || one.Erased != r.Erased {
 				continue

@@ -19,8 +19,7 @@ import (
 // Matters are what people work on.
 type Matters struct {
 	*files.Files
-	// Copies are the places to which features carry text of matters. They are declared before the box opens.
-	Copies []Copy
+	declaredCopies []Copy
 
 	Orphans   atomic.Int64 // accusations that nobody may handle
 	Abilities []Ability    // likewise
