@@ -1,0 +1,71 @@
+package sensors
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+)
+
+// hear notes a sign of life, and ends the alarm over its silence.
+func (b *Sensors) hear(ctx context.Context, s *sensor) error {
+	if s.heard = b.integrations.Now(); !s.silent {
+		return nil
+	}
+	ring, _, err := b.silenceOf(s)
+	if err == nil && ring != nil {
+		_, err = b.app.Commands.Step(ctx, b.app.Commands.SystemCaller(s.Custodian), ring.ID, "clear", "",
+			matter.Input{Inputs: map[string]any{"reason": "handled"}})
+	}
+	s.silent = err != nil
+	return err
+}
+
+// silenceOf is the alarm over a device's silence that stands, and the round of the next.
+func (b *Sensors) silenceOf(s *sensor) (ring *domain.Record, next int64, err error) {
+	for ; ; next++ {
+		r, err := b.integrations.Find(s.alarm("silent", 0, next).ID())
+		if err != nil || r == nil {
+			return ring, next, err
+		}
+		if ring = r; r.State == "cleared" {
+			ring = nil
+		}
+	}
+}
+
+// watch rings for devices that are silent, and tells events how often theirs went on.
+func (b *Sensors) watch(ctx context.Context, tenant string, _ int64) error {
+	all, err := b.of(tenant)
+	for _, s := range all {
+		s.Lock()
+		err = errors.Join(err, b.ringSilent(ctx, s), b.tellRepeats(ctx, s))
+		s.Unlock()
+	}
+	b.unknown.Range(func(system, last any) bool {
+		if s := last.(stranger); s.system.Tenant == tenant && all[s.device] != nil {
+			b.integrations.Trouble(s.system, "device", domain.Text{})
+			b.unknown.Delete(system)
+		}
+		return true
+	})
+	return err
+}
+
+// ringSilent rings once for a silence, whatever people do with the alarm.
+func (b *Sensors) ringSilent(ctx context.Context, s *sensor) error {
+	since := max(s.heard.UnixMilli(), b.began.UnixMilli(), s.ChangedAt)
+	if s.Int("silence") == 0 || s.rung == since || b.integrations.Now().UnixMilli() < since+s.Int("silence")*time.Minute.Milliseconds() {
+		return nil
+	}
+	ring, next, err := b.silenceOf(s)
+	if err == nil && ring == nil {
+		err = b.app.Commands.RaiseAlarm(ctx, s.alarm("silent", 3, next))
+	}
+	if s.silent = true; err == nil {
+		s.rung = since
+	}
+	return err
+}
