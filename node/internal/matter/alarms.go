@@ -86,7 +86,7 @@ func (b *Matters) ringAgain(ctx context.Context, ring *domain.Record, def *domai
 	}
 	now, _ := b.Clock.Now()
 	rest := restOver(def, profiles)
-	if _, ok := b.StepHooks.Alarms[ring.Text("reason")]; ok {
+	if _, ok := b.StepHooks.Alarms[records.AlarmReason(ring)]; ok {
 		rest = restsFor
 	}
 	if now < ring.Steps[len(ring.Steps)-1].At+rest.Milliseconds() {
@@ -102,7 +102,8 @@ func (b *Matters) ringAgain(ctx context.Context, ring *domain.Record, def *domai
 
 // Alarm is what the box wants people to know at once.
 type Alarm struct {
-	Reason string // code of the table alarm_reason
+	Reason string // code of the table alarm_reason, or one of records.LaterReasons
+	Text   string // follows the title of a later reason; it must hold no personal data
 	Level  int64  // 1 highest … 4
 	Record envelope.RecordID
 	Clock  string // that ran out; each of a matter's clocks rings
@@ -122,8 +123,20 @@ func (a Alarm) ID() envelope.RecordID {
 	return envelope.RecordID(sum[:16])
 }
 
+// Open returns the open inputs of the step that raises the alarm.
+func (a Alarm) Open() map[string]any {
+	if _, later := records.LaterReasons[a.Reason]; later {
+		return map[string]any{domain.InReason: a.Reason}
+	}
+	return nil
+}
+
+// Input returns the fields of the step that raises the alarm.
 func (a Alarm) Input() Input {
-	in := Input{Fields: map[string]any{"reason": a.Reason, "level": a.Level}}
+	in := Input{Fields: map[string]any{"reason": cmp.Or(records.LaterReasons[a.Reason].Stored, a.Reason), "level": a.Level}}
+	if a.Text != "" {
+		in.Fields["text"] = a.Text
+	}
 	if !a.Record.IsZero() {
 		in.Fields["source"] = a.Record.String()
 	}
@@ -143,7 +156,7 @@ func (b *Matters) Raise(ctx context.Context, a Alarm) error {
 	if rings, err := b.rings(a); err != nil || !rings {
 		return err
 	}
-	_, err := b.CreateWith(ctx, b.BoxCallerFor(with), a.ID(), records.KindAlarm, "", a.Input(), nil)
+	_, err := b.CreateWith(ctx, b.BoxCallerFor(with), a.ID(), records.KindAlarm, "", a.Input(), a.Open())
 	b.Hurry() // streams hear of it when the store has it
 	return unlessStands(err)
 }
@@ -183,6 +196,7 @@ func (b *Matters) telling(ctx context.Context, a Alarm, do func(*Turn) error) er
 	if err != nil {
 		return err
 	}
+	d.Open = a.Open()
 	rings, err := b.rings(a)
 	if err != nil {
 		return err

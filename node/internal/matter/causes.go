@@ -155,7 +155,7 @@ func (b *Matters) follow(ctx context.Context, c policy.Caller, ring *domain.Reco
 	if b.reportTaken(ring, r) {
 		how = causeTaken
 	}
-	if rule, ok := b.StepHooks.Alarms[ring.Text("reason")]; ok {
+	if rule, ok := b.StepHooks.Alarms[records.AlarmReason(ring)]; ok {
 		if how = causeStands; !records.IsOpen(def, r) {
 			how = causeGone
 		} else if !rule.Stands(ring, r) {

@@ -43,7 +43,7 @@ func (b *Matters) featureAlarms(def *domain.Definition, r *domain.Record) (all [
 
 // repeats reports whether an acknowledged alarm is raised again if nobody acts on its record.
 func (b *Matters) repeats(alarm, about *domain.Record) bool {
-	if rule, ok := b.StepHooks.Alarms[alarm.Text("reason")]; ok {
+	if rule, ok := b.StepHooks.Alarms[records.AlarmReason(alarm)]; ok {
 		return rule.Repeats(alarm)
 	}
 	return records.IsEmergency(about)

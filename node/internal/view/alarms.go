@@ -25,8 +25,15 @@ func (v *Viewer) Alarm(r *domain.Record) (api.Alarm, error) {
 	if err != nil {
 		return api.Alarm{}, err
 	}
-	a := api.Alarm{ID: r.ID.String(), Level: r.Int("level"), Reason: r.Text("reason"), Title: title,
+	a := api.Alarm{ID: r.ID.String(), Level: r.Int("level"), Reason: records.AlarmReason(r), Title: title,
 		RaisedAt: matter.LastRaised(r), State: r.State, Version: lookup.Version(r)}
+	if def, known := v.Policy.Definition(r.Definition); known && a.Reason != r.Text("reason") && r.Has("text") && !v.Caller.Away {
+		detail, err := v.Plain(def, r, "text")
+		if err != nil {
+			return a, err
+		}
+		a.Title += v.Say("：", ": ") + detail
+	}
 	if t := r.Text("target"); t != "" {
 		a.OrganisationName = v.Policy.Name(t)
 	}
@@ -44,7 +51,10 @@ func (v *Viewer) Alarm(r *domain.Record) (api.Alarm, error) {
 // AlarmTitle says why an alarm rings. What a tenant above asked goes by one code,
 // which boxes of every release read, and here by what it did.
 func (v *Viewer) AlarmTitle(ring *domain.Record) (string, error) {
-	reason := ring.Text("reason")
+	reason := records.AlarmReason(ring)
+	if later, ok := records.LaterReasons[reason]; ok {
+		return later.Title.In(v.Lang), nil
+	}
 	title := cmp.Or(v.restoredTitle(ring), v.Label("alarm_reason", reason))
 	source, err := envelope.ParseRecordID(ring.Text("source"))
 	if err != nil || reason != reasonInstructed {
