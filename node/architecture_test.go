@@ -155,7 +155,7 @@ var doors = map[string][]string{
 // node/service puts them together, and nobody else enters them.
 var layers = []string{
 	"onnx", "ocr",
-	"errs jobs", "health", "records", "pdf", "sample",
+	"errs jobs tlstrust", "health", "records", "pdf", "sample",
 	"countylink deidentify diskspace dossier figure media passwords printing statute syslog thumbnail timesource wire xmltoken",
 	"classify muster rollout scan window", "benchpropose",
 	"policy sessions", "complaint route", "ledger", "facts lookup", "countywide", "custody", "files", "matter", "tally", "view", "intake",

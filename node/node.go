@@ -151,10 +151,14 @@ func New(o Options) (*Node, error) {
 	inside := door(box, o.Version)
 	inside.County = n.county
 	n.work.Go(func() { serveDoor(ctx, l, inside, log) })
-	n.work.Go(func() { part.upgrades.Run(ctx) })
-	n.work.Go(func() { index.Follow(ctx, indexing.Source(box), log) })
-	n.work.Go(func() { box.KeepNightly(ctx) })
-	n.work.Go(func() { part.compareClock(ctx) })
+	for name, loop := range map[string]func(context.Context){
+		"upgrade.agent":  part.upgrades.Run,
+		"search.follow":  func(ctx context.Context) { index.Follow(ctx, indexing.Source(box), log) },
+		"backup.nightly": box.KeepNightly,
+		"county.clock":   part.compareClock,
+	} {
+		n.work.Go(func() { box.Added.Jobs.Supervise(ctx, name, loop) })
+	}
 	return n, nil
 }
 

@@ -27,7 +27,8 @@ type upgradedBox struct {
 // connectUpgrades must be called before the county opens.
 func (c *county) connectUpgrades(o Options, web http.Handler, log *slog.Logger) {
 	box := upgradedBox{c.box, c, web}
-	c.upgrades = rollout.New(rollout.Options{Box: box, Data: o.Dir, Programs: o.Programs, Version: o.Version, Log: log})
+	c.upgrades = rollout.New(rollout.Options{Box: box, Data: o.Dir, Programs: o.Programs, Version: o.Version, Log: log,
+		Jobs: &c.box.Added.Jobs})
 	if c.config.Services == nil {
 		c.config.Services = map[string]cluster.Service{}
 	}

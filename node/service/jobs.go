@@ -50,6 +50,10 @@ func (b *Box) jobsCheck() (checks []health.Check) {
 		checks = append(checks, health.Check{Name: "jobs", Text: health.Say("%s 出错，本机会自动重试；一直不好请技术员查看日志",
 			"%s failed, and the box keeps trying. If that lasts, have a technician read the log.", strings.Join(failing, ", "))})
 	}
+	if panicked := b.Added.Jobs.Panicked(); len(panicked) > 0 {
+		checks = append(checks, health.Check{Name: "jobs", Text: health.Say("%s 一天内出现过程序错误，本机仍在运行；请技术员查看日志",
+			"%s met a program error within the last day, and the box went on. Have a technician read the log.", strings.Join(panicked, ", "))})
+	}
 	if len(parking) > 0 {
 		checks = append(checks, health.Check{Name: "jobs", Text: health.Say(
 			"%s 有 %d 条记录一直处理不了，本机每小时重试一次，其他记录不受影响；请技术员查看日志",

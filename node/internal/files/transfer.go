@@ -127,7 +127,11 @@ func (b *Files) tendDue(ctx context.Context) error {
 			return nil
 		}
 		b.Lifecycle.Work.Go(func() {
-			o, err := b.tendFiles(ctx, id)
+			var o Outcome
+			err := b.Added.Jobs.Guard("files.transfer", func() (err error) {
+				o, err = b.tendFiles(ctx, id)
+				return err
+			})
 			if err != nil && ctx.Err() == nil {
 				b.Log.Warn("attachments could not be tended", "record", id, "err", err)
 			}

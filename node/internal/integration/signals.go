@@ -1,8 +1,6 @@
 package integration
 
 import (
-	"crypto/tls"
-	"crypto/x509"
 	"net"
 	"net/url"
 )
@@ -39,15 +37,4 @@ func (b Broker) BrokerURL() *url.URL {
 		at.Host = net.JoinHostPort(at.Hostname(), brokerPorts[at.Scheme])
 	}
 	return at
-}
-
-// BrokerTLS trusts the given root alone, or else the system's. It returns nil if the root cannot be read.
-func (b Broker) BrokerTLS() *tls.Config {
-	config := &tls.Config{MinVersion: tls.VersionTLS12}
-	if b.MQTTRoot != "" {
-		if config.RootCAs = x509.NewCertPool(); !config.RootCAs.AppendCertsFromPEM([]byte(b.MQTTRoot)) {
-			return nil
-		}
-	}
-	return config
 }

@@ -57,6 +57,7 @@ type Scheduler struct {
 	mu      sync.Mutex
 	entries []*entry
 	kinds   kindCache
+	panics  map[string]time.Time // when guarded work last panicked, by name
 }
 
 // entry is a registered job with its state.

@@ -27,7 +27,7 @@ func (b *Lookup) Rederive() {
 	}
 	b.Lifecycle.Work.Go(func() {
 		defer b.Flow.Deriving.Unlock()
-		err := b.DeriveClocks()
+		err := b.Added.Jobs.Guard("deadlines.derive", b.DeriveClocks)
 		if err == nil {
 			err = b.CarriedIn(context.Background())
 		}

@@ -20,6 +20,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/upgrade"
 )
 
@@ -59,6 +60,7 @@ type Options struct {
 	Programs string // root's directory; "" where there is no installer
 	Version  string
 	Log      *slog.Logger
+	Jobs     *jobs.Scheduler // reports a panic in a visit to another box
 }
 
 // Agent looks after the upgrades of one box.

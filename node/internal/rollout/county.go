@@ -132,7 +132,11 @@ func (a *Agent) lead(ctx context.Context, visits *sync.WaitGroup) {
 		if !v.going && time.Since(v.at) >= pause {
 			v.going = true
 			o := offer{Plan: a.plan.ID, Install: install}
-			visits.Go(func() { a.visit(ctx, m, v, o) })
+			visits.Go(func() {
+				if a.o.Jobs.Guard("upgrade.agent", func() error { a.visit(ctx, m, v, o); return nil }) != nil {
+					a.noteReport(ctx, m, v, o, report{Stage: away}) // The box is visited again.
+				}
+			})
 		}
 	}
 }
@@ -154,17 +158,23 @@ func (a *Agent) visit(ctx context.Context, to Member, v *visit, o offer) {
 			why := explain(err)
 			r = report{Stage: stopped, Message: health.Say("县里的机器：%[1]s", "On the county's box: %[2]s", why.ZH, why.EN)}
 		}
-		a.mu.Lock()
-		if r.Stage == byHand && v.Running != "" && upgrade.Compare(to.Build, v.Running) >= 0 { // it is only starting
-			r.Stage = away
-		}
-		if r.Stage == away { // what it said last still tells people something
-			r.Running, r.Message = v.Running, v.Message
-		}
-		more = r.Stage == receiving && a.plan.ID == o.Plan && ctx.Err() == nil
-		v.report, v.at, v.going = r, time.Now(), more
-		a.mu.Unlock()
+		more = a.noteReport(ctx, to, v, o, r)
 	}
+}
+
+// noteReport keeps a box's answer, and reports whether the visit goes on.
+func (a *Agent) noteReport(ctx context.Context, to Member, v *visit, o offer, r report) (more bool) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if r.Stage == byHand && v.Running != "" && upgrade.Compare(to.Build, v.Running) >= 0 { // it is only starting
+		r.Stage = away
+	}
+	if r.Stage == away { // what it said last still tells people something
+		r.Running, r.Message = v.Running, v.Message
+	}
+	more = r.Stage == receiving && a.plan.ID == o.Plan && ctx.Err() == nil
+	v.report, v.at, v.going = r, time.Now(), more
+	return more
 }
 
 func (a *Agent) piece(m upgrade.Manifest, r report) ([]byte, error) {

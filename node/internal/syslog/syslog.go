@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/tlstrust"
 )
 
 // Port is the registered one.
@@ -73,18 +74,13 @@ var (
 	errUnsettled = errors.New("syslog: the server did not confirm the end of the connection")
 )
 
-// Send returns nil once the server has read all messages. After an error it may have any of them. The server's certificate must
-// name the address and be one of the authority's, which is PEM, or be signed by one. Without an authority the system's roots apply.
+// Send returns nil once the server has read all messages. After an error it may have any of them.
+// The authority is PEM, and is applied as tlstrust.Pasted says.
 func Send(ctx context.Context, address, authority string, messages []Message) error {
-	config := &tls.Config{MinVersion: tls.VersionTLS12}
-	if authority != "" {
-		config.RootCAs = x509.NewCertPool()
-		config.RootCAs.AppendCertsFromPEM([]byte(authority)) // An empty pool trusts nobody.
-	}
 	began := time.Now()
 	dialling, stop := context.WithTimeout(ctx, dialLimit)
 	defer stop()
-	raw, err := (&tls.Dialer{Config: config}).DialContext(dialling, "tcp", address)
+	raw, err := tlstrust.Pasted{PEM: authority}.Dial(dialling, "tcp", address)
 	if err != nil {
 		return err
 	}

@@ -3,7 +3,6 @@ package callout
 import (
 	"context"
 	"crypto/tls"
-	"crypto/x509"
 	"errors"
 	"fmt"
 	"io"
@@ -19,6 +18,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
+	"github.com/fengqiao/fengqiao/node/internal/tlstrust"
 )
 
 const patience = 10 * time.Second // with a gateway, for one message
@@ -107,19 +107,9 @@ func (c carrier) masked(said string) string {
 	return integration.Plain(longNumber.ReplaceAllString(strings.Join(strings.Fields(said), " "), "***"), longestAnswer)
 }
 
-func (c carrier) trust(server string) *tls.Config {
-	config := &tls.Config{ServerName: server, MinVersion: tls.VersionTLS12}
-	if c.root == "" {
-		return config
-	}
-	config.RootCAs = x509.NewCertPool()
-	if c.Preset == presetAliyun || c.Token != "" { // The root of a gateway in the house must not shut out a cloud.
-		if public, err := x509.SystemCertPool(); err == nil {
-			config.RootCAs = public
-		}
-	}
-	config.RootCAs.AppendCertsFromPEM([]byte(c.root))
-	return config
+// trust keeps the root of a gateway in the house from shutting out a cloud.
+func (c carrier) trust() tlstrust.Pasted {
+	return tlstrust.Pasted{PEM: c.root, AlsoPublic: c.Preset == presetAliyun || c.Token != ""}
 }
 
 // httpAnswer is what a provider said to a request.
@@ -157,7 +147,7 @@ func (c carrier) exchange(ctx context.Context, method, address string, header ht
 		return httpAnswer{}, err
 	}
 	request.Header = header
-	answer, err := (&http.Transport{TLSClientConfig: c.trust(""), DisableKeepAlives: true}).RoundTrip(request)
+	answer, err := c.trust().Transport().RoundTrip(request)
 	if err != nil {
 		return httpAnswer{}, err
 	}

@@ -57,11 +57,11 @@ func (c carrier) deliver(ctx context.Context, letter *mail.Msg) error {
 	line, own := plain, plain.LocalAddr().(*net.TCPAddr).IP
 	options := []mail.Option{
 		mail.WithDialContextFunc(func(context.Context, string, string) (net.Conn, error) { return line, nil }),
-		mail.WithHELO(greeting(own)), mail.WithTLSConfig(c.trust(host)), mail.WithTLSPolicy(mail.TLSOpportunistic),
+		mail.WithHELO(greeting(own)), mail.WithTLSConfig(c.trust().Config(host)), mail.WithTLSPolicy(mail.TLSOpportunistic),
 		mail.WithoutNoop(), mail.WithoutRset(),
 	}
 	if server.Scheme == "smtps" {
-		line, options = tls.Client(plain, c.trust(host)), append(options, mail.WithSSL())
+		line, options = tls.Client(plain, c.trust().Config(host)), append(options, mail.WithSSL())
 	}
 	if c.Account != "" {
 		options = append(options, mail.WithUsername(c.Account), mail.WithPassword(c.Secret),

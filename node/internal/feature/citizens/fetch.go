@@ -39,7 +39,8 @@ func (b *Citizens) listenAll(ctx context.Context, lines map[string]*line) (again
 	for tenant, l := range lines {
 		all.Go(func() {
 			defer stop()
-			if err := b.listen(ctx, tenant, l); err != nil && ctx.Err() == nil {
+			err := b.app.Node.Guard("citizens.fetch", func() error { return b.listen(ctx, tenant, l) })
+			if err != nil && ctx.Err() == nil {
 				l.note(err, 0)
 				b.detour.since.Store(0) // the county's box may have no window either
 				b.app.Log.Warn("the window for the public is not reached", "organisation", tenant, "err", err)

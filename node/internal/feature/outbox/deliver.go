@@ -27,6 +27,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/health"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/sheet"
 )
@@ -38,6 +39,9 @@ const (
 	folderOut    = "out"
 	postedAtOnce = 50
 )
+
+// errProgram stands for a panic on the page of a system, since its value might quote a matter.
+var errProgram = errors.New("internal error")
 
 // line is how the way to one system stands.
 type line struct {
@@ -58,7 +62,7 @@ func (b *Outbox) deliver(ctx context.Context, s *integration.System) {
 	if s.Address == "" && s.Folder == "" || !l.TryLock() {
 		return
 	}
-	b.app.Node.Go(func() {
+	b.app.Node.Go("outbox.deliver", func() {
 		defer l.Unlock()
 		if b.integrations.Now().Before(l.next) {
 			return
@@ -67,7 +71,11 @@ func (b *Outbox) deliver(ctx context.Context, s *integration.System) {
 		if s.Address == "" {
 			send = b.write
 		}
-		if err := send(ctx, s, l.failures); ctx.Err() == nil {
+		err := b.app.Node.Guard("outbox.deliver", func() error { return send(ctx, s, l.failures) })
+		if errors.As(err, new(*jobs.Panic)) {
+			err = errProgram
+		}
+		if ctx.Err() == nil {
 			b.integrations.Trouble(s, "outbox", l.note(b.integrations.Now(), err))
 		}
 	})

@@ -24,6 +24,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/health"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/route"
+	"github.com/fengqiao/fengqiao/node/internal/tlstrust"
 )
 
 // The box dials out to a system's MQTT broker, with protocol version 3.1.1, which every broker speaks. It keeps a
@@ -72,7 +73,7 @@ func (b *Sensors) subscribe(ctx context.Context) error {
 		ctx, stop := context.WithCancel(ctx)
 		sub := &subscriber{s.Broker, stop, make(chan struct{})}
 		running[s.ID] = sub
-		b.app.Node.Go(func() {
+		b.app.Node.Go("sensors.mqtt", func() {
 			defer close(sub.ended)
 			b.stayConnected(ctx, s)
 		})
@@ -128,7 +129,8 @@ func (b *Sensors) listen(ctx context.Context, s *integration.System) error {
 	ctx, end := context.WithCancelCause(ctx)
 	messages := make(chan mqtt.Message, 16)
 	options := mqtt.NewClientOptions().SetClientID(clientID(s)).SetUsername(s.MQTTUser).SetPassword(s.MQTTPassword).
-		SetTLSConfig(s.BrokerTLS()).SetProtocolVersion(4).SetCleanSession(false).SetAutoReconnect(false).SetAutoAckDisabled(true).
+		SetTLSConfig(tlstrust.Pasted{PEM: s.MQTTRoot}.Config(s.BrokerURL().Hostname())).
+		SetProtocolVersion(4).SetCleanSession(false).SetAutoReconnect(false).SetAutoAckDisabled(true).
 		SetKeepAlive(time.Minute).SetPingTimeout(2 * dialPatience).SetMaxIncomingPacketSize(mostPacket).
 		SetDialer(&net.Dialer{}).SetConnectTimeout(dialPatience).SetWriteTimeout(dialPatience).
 		SetConnectionLostHandler(func(_ mqtt.Client, err error) { end(err) }).

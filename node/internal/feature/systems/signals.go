@@ -6,6 +6,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
+	"github.com/fengqiao/fengqiao/node/internal/tlstrust"
 )
 
 // signals checks how the messages of a sensor platform are read.
@@ -40,7 +41,7 @@ func (c *checking) broker() {
 			"“"+topic+"” is no topic: + and # each fill a whole level, and # stands last.")
 	}
 	c.unless(c.MQTTPassword == "" || c.MQTTUser != "", "mqtt_user", "有密码时须写用户名", "A password needs a user name.")
-	c.unless(c.BrokerTLS() != nil, "mqtt_root", "读不出证书，请粘贴以 -----BEGIN CERTIFICATE----- 开头的全文",
+	c.unless(tlstrust.Pasted{PEM: c.MQTTRoot}.Readable(), "mqtt_root", "读不出证书，请粘贴以 -----BEGIN CERTIFICATE----- 开头的全文",
 		"The certificate cannot be read. Paste all of it, from -----BEGIN CERTIFICATE-----.")
 	c.unless(c.MQTTRoot == "" || at == nil || !slices.Contains([]string{"mqtt", "tcp", "ws"}, at.Scheme), "mqtt_root",
 		"这个地址不加密；要用证书，请写 mqtts:// 或 wss://", "This address is not encrypted. A certificate needs mqtts:// or wss://.")

@@ -62,7 +62,7 @@ func (b *Telephone) connect(ctx context.Context) error {
 func (b *Telephone) begin(ctx context.Context, s *integration.System) *extension {
 	ctx, stop := context.WithCancel(ctx)
 	e := &extension{settingsOf(s), stop, make(chan struct{})}
-	b.app.Node.Go(func() {
+	b.app.Node.Go("telephone.sip", func() {
 		defer close(e.ended)
 		defer stop()
 		var why domain.Text

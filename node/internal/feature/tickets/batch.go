@@ -108,7 +108,11 @@ func (b *Tickets) enterAll(ctx context.Context, r *reader, layouts []layout, out
 		out.Rows = append(out.Rows, TicketOutcome{})
 		outcomes.Unlock()
 		work := func() {
-			one, err := b.enter(ctx, r.system, t)
+			var one TicketOutcome
+			err := b.app.Node.Guard("tickets.file", func() (err error) {
+				one, err = b.enter(ctx, r.system, t)
+				return err
+			})
 			if err != nil {
 				fail(err)
 			}

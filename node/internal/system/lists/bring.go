@@ -158,8 +158,11 @@ func (b *Lists) BringMove(callers ...policy.Caller) (api.MoveIn, error) {
 		defer close(ended)
 		m.work.Lock()
 		defer m.work.Unlock()
-		problem := b.bringLists(lists, callers)
-		if err := b.rehearseMove(); err != nil { // what is left, on the new ground
+		var problem domain.Text
+		if err := b.guarded(func() error { problem = b.bringLists(lists, callers); return nil }); err != nil {
+			problem = failedSentence(err)
+		}
+		if err := b.guarded(b.rehearseMove); err != nil { // what is left, on the new ground
 			b.Log.Error("the rest of the move could not be tried", "err", err)
 		}
 		m.mu.Lock()

@@ -190,7 +190,7 @@ func (d *dossiers) begin(c policy.Caller) (settled chan struct{}, err error) {
 	d.box.Lifecycle.Work.Go(func() {
 		defer close(settled)
 		<-j.ended
-		if err := d.end(j); err != nil {
+		if err := d.box.guarded(func() error { return d.end(j) }); err != nil {
 			d.box.Log.Error("imported dossiers are still listed, and will be settled again", "err", err)
 		}
 	})

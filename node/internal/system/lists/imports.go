@@ -16,6 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -289,7 +290,7 @@ func (b *Lists) start(c policy.Caller, j *ImportJob) error {
 		defer close(j.ended)
 		b.ImportJobs.Running.Lock()
 		defer b.ImportJobs.Running.Unlock()
-		err := b.runImport(context.Background(), c, j)
+		err := b.guarded(func() error { return b.runImport(context.Background(), c, j) })
 		j.mu.Lock()
 		defer j.mu.Unlock()
 		j.dropFile()
@@ -308,10 +309,16 @@ func (b *Lists) start(c policy.Caller, j *ImportJob) error {
 	return nil
 }
 
+// guarded turns a panic in a part of an import into its error.
+func (b *Lists) guarded(part func() error) error { return b.Added.Jobs.Guard("lists.import", part) }
+
 // failedSentence says why a checked import ended without a row.
 func failedSentence(err error) domain.Text {
 	if errors.Is(err, errs.ErrFull) {
 		return domain.Text{ZH: "磁盘已满，导入已撤销。请清理后重新导入", EN: "The disk is full; the import was undone. Free space and import again."}
+	}
+	if errors.As(err, new(*jobs.Panic)) {
+		return domain.Text{ZH: "程序出错，导入中断。请技术员查看日志", EN: "A program error stopped the import. Have a technician read the log."}
 	}
 	var row *rowError
 	if errors.As(err, &row) {
@@ -339,7 +346,7 @@ func (b *Lists) runImport(ctx context.Context, c policy.Caller, j *ImportJob) er
 	if _, err := b.CreateWith(ctx, b.jobAuthor(c), j.Record, records.KindImport, "", matter.Input{Fields: fields}, nil); err != nil {
 		return err
 	}
-	if err := b.WriteRows(ctx, c, j); err != nil {
+	if err := b.guarded(func() error { return b.WriteRows(ctx, c, j) }); err != nil {
 		if _, undo := b.Step(ctx, b.BoxCaller(), j.Record, "undo", "", matter.Input{}); undo != nil {
 			return errors.Join(err, undo)
 		}

@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/internal/tlstrust"
 )
 
 // usualFilter finds people in OpenLDAP and in Active Directory.
@@ -79,7 +80,7 @@ func (w *SignInWays) withDirectory(ctx context.Context, use func(directory) *dir
 	if err != nil {
 		return directoryAway(err)
 	}
-	trust := w.trust(at.Hostname())
+	trust := tlstrust.Pasted{PEM: w.Root}.Config(at.Hostname())
 	line, err := ldap.DialURL(w.Directory, ldap.DialWithDialer(&net.Dialer{Timeout: serverAnswers}), ldap.DialWithTLSConfig(trust))
 	if err != nil {
 		return directoryAway(err)

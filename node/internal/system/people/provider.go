@@ -15,6 +15,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/internal/route"
+	"github.com/fengqiao/fengqiao/node/internal/tlstrust"
 	"github.com/fengqiao/fengqiao/node/seal"
 )
 
@@ -37,7 +38,7 @@ func (b *People) ProviderName() (string, error) {
 func (w *SignInWays) provider(ctx context.Context) (context.Context, *oidc.Provider, error) {
 	ctx = oidc.ClientContext(ctx, &http.Client{Timeout: serverAnswers,
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-		Transport:     &http.Transport{TLSClientConfig: w.trust(""), DisableKeepAlives: true}})
+		Transport:     tlstrust.Pasted{PEM: w.Root}.Transport()})
 	p, err := oidc.NewProvider(ctx, w.Issuer)
 	return ctx, p, err
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
-	"crypto/tls"
 	"crypto/x509"
 	"embed"
 	"encoding/json"
@@ -222,15 +221,6 @@ func (w *SignInWays) try(ctx context.Context) error {
 		}
 	}
 	return nil
-}
-
-func (w *SignInWays) trust(server string) *tls.Config {
-	config := &tls.Config{ServerName: server, MinVersion: tls.VersionTLS12}
-	if w.Root != "" {
-		config.RootCAs = x509.NewCertPool()
-		config.RootCAs.AppendCertsFromPEM([]byte(w.Root))
-	}
-	return config
 }
 
 // vouchable: administrators and the emergency account have their own passwords alone, so that

@@ -1,0 +1,54 @@
+package jobs
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+)
+
+// panicShown is how long a panic is reported. The work usually runs again within seconds, and the next shift should still learn of it.
+const panicShown = 24 * time.Hour
+
+// Guard calls f, which is work outside a job's own goroutine, such as one delivery or a library's callback. A panic in it is
+// logged, listed by Panicked under name, and returned as a *Panic. f must release its locks with defer.
+func (s *Scheduler) Guard(name string, f func() error) error {
+	err := Safely(f)
+	if !errors.As(err, new(*Panic)) {
+		return err
+	}
+	s.report(err, "job", name)
+	now := s.Now()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.panics == nil {
+		s.panics = map[string]time.Time{}
+	}
+	s.panics[name] = now
+	return err
+}
+
+// Supervise runs a loop until it returns or ctx ends. After a panic it starts the loop again with back-off.
+func (s *Scheduler) Supervise(ctx context.Context, name string, loop func(context.Context)) {
+	for pause := firstPause; s.Guard(name, func() error { loop(ctx); return nil }) != nil; pause = min(2*pause, longestPause) {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(pause):
+		}
+	}
+}
+
+// Panicked returns the sorted names of the guarded work that panicked within the last day.
+func (s *Scheduler) Panicked() (names []string) {
+	now := s.Now()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for name, at := range s.panics {
+		if now.Sub(at).Abs() < panicShown {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
