@@ -5,6 +5,7 @@ type Citizen struct {
 	Promises []Promise `json:"promises"`           // none until they have a receipt
 	Reads    bool      `json:"reads,omitempty"`    // they read the result, or the reason of a rejection
 	MayText  bool      `json:"may_text,omitempty"` // there is a gateway for text messages, and the matter has their mobile number
+	Texted   string    `json:"texted,omitempty"`   // in words: what became of the text message about the last answer
 }
 
 // Promise is one of the two fixed times on a receipt.
