@@ -77,7 +77,7 @@ func (v *Viewer) isOut(f lookup.Found) bool {
 const mostUnderway = 2
 
 // underway says in a few words who is out over an emergency or for a response, and
-// how far they have got: 应急管理站 08:33 出发.
+// how far they have got: 应急管理站 08:33 出发. Households that are still in a danger zone come first.
 func (v *Viewer) underway(f lookup.Found) (string, error) {
 	if v.view.Caller.Away || f.Sight < domain.SightText || !records.Runs(f.Def, f.Record) {
 		return "", nil
@@ -97,7 +97,11 @@ func (v *Viewer) underway(f lookup.Found) (string, error) {
 	if n := len(said) - mostUnderway; n > 0 {
 		said = append(said[:mostUnderway], v.view.Say(fmt.Sprintf("另有 %d 个单位", n), fmt.Sprintf("%d more units", n)))
 	}
-	return strings.Join(said, v.view.Say("，", ", ")), nil
+	there, err := Of(v.app).StillThere(f.Record, Latest)
+	if there.ZH != "" {
+		said = slices.Insert(said, 0, there.In(v.view.Lang))
+	}
+	return strings.Join(said, v.view.Say("，", ", ")), err
 }
 
 // gotTo names the last of the stages that a unit has reached.

@@ -69,10 +69,14 @@ func postsIn(who string) []string {
 	return strings.FieldsFunc(who, func(r rune) bool { return strings.ContainsRune("、，,；;/ ", r) })
 }
 
-// Posts says which units answer to the posts of the plans.
+// Posts says which units answer to the posts of the plans. For the villages, it proposes those with a danger zone.
 func (b Model) Posts(plans []catalog.Plan) ([]api.Post, error) {
 	p, out := b.app.Node.Policy(), []api.Post{}
 	answers, err := b.answers()
+	if err != nil {
+		return nil, err
+	}
+	endangered, err := b.endangered()
 	if err != nil {
 		return nil, err
 	}
@@ -83,7 +87,9 @@ func (b Model) Posts(plans []catalog.Plan) ([]api.Post, error) {
 					continue
 				}
 				post := api.Post{Name: name, Villages: slices.Contains(villagePosts, name), Units: answers[name]}
-				if len(post.Units) == 0 && !post.Villages {
+				if post.Villages {
+					post.Units = endangered
+				} else if len(post.Units) == 0 {
 					post.Units = p.UnitsNamed(b.app.Node.Organisation(), name)
 				}
 				out = append(out, post)

@@ -348,6 +348,8 @@ func (v *Viewer) reportLines(f lookup.Found, about *api.Response, text *textsOf)
 	for _, s := range about.Shelters {
 		counts = append(counts, fmt.Sprintf("%s安置 %d 人", s.Name, s.Housed))
 	}
+	there, err := Of(v.app).StillThere(r, Latest)
+	text.err = cmp.Or(text.err, err)
 	join := func(parts ...string) string {
 		return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), "；")
 	}
@@ -365,7 +367,7 @@ func (v *Viewer) reportLines(f lookup.Found, about *api.Response, text *textsOf)
 		"信息来源：" + unknown(text.at("source")),
 		"原因和性质：" + unknown(text.at("cause")),
 		"基本过程：" + unknown(text.at("course")),
-		"后果：" + unknown(strings.Join(counts, "、")),
+		"后果：" + unknown(join(strings.Join(counts, "、"), there.ZH)),
 		"影响范围：" + unknown(text.at("content")),
 		"发展趋势：" + unknown(text.at("trend")),
 		"已采取的措施：" + unknown(join(text.at("measures"), strings.Join(done, "、"))),
@@ -400,7 +402,16 @@ func (v *Viewer) Unsettled(def *domain.Definition, r *domain.Record) ([]unsettle
 		}
 		out = append(out, l)
 	}
-	return out, nil
+	there, err := Of(v.app).StillThere(r, Latest)
+	if there.ZH == "" {
+		return out, err
+	}
+	people := unsettledLine{"people_to", there.ZH, there.EN}
+	if i := slices.IndexFunc(out, func(l unsettledLine) bool { return l.Path == people.Path }); i >= 0 {
+		people.Zh, people.En = out[i].Zh+"；"+people.Zh, out[i].En+". "+people.En
+		out = slices.Delete(out, i, i+1)
+	}
+	return slices.Insert(out, 0, people), nil
 }
 
 // unaccepted counts the emergencies of a response's tenant that nobody has

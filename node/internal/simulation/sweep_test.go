@@ -70,6 +70,7 @@ var readings = sync.OnceValues(func() (all []reading, err error) {
 		reading{"listMatters", "POST", "/lists/matters", list},
 		reading{"exportList", "POST", "/lists/export", object{"title": "台账", "query": list}},
 		reading{"findSimilar", "POST", "/similar", object{"kind": "event", "fields": object{"title": topic, "content": topic}}},
+		reading{"previewHouseholds", "POST", "/evacuations/preview", object{"text": "1号，2"}},
 		reading{"reveal", "POST", "/records/{id}/reveal", object{"path": "reporter_phone", "reason": "contact"}},
 	), nil
 })

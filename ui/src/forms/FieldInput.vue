@@ -2,8 +2,10 @@
 // One field of a kind, as its definition says; groups repeat.
 import '../shared/now'
 import { computed } from 'vue'
+import FeatureSlot from '../kit/FeatureSlot.vue'
 import { useField, type FieldProps } from '../shared/field'
 import { say, t } from '../shared/i18n'
+import { slots } from '../shared/slots/field'
 import type { Choice } from '../shared/stores/reference'
 import EntryField from '../shared/EntryField.vue'
 import { isRead, written } from '../shared/typed'
@@ -79,6 +81,7 @@ function left() {
       :aria-required="required"
     />
     <slot v-if="wide" :id="id" name="below" />
+    <FeatureSlot v-if="wide" at="below" :slots="slots" :context="{ path, text: String(value ?? '') }" />
   </el-form-item>
 </template>
 

@@ -1,5 +1,5 @@
-// Package evacuation ticks off the households of danger zones during a response. The ticks give the response its number
-// of evacuated people, and the lists are erased 30 days after it has ended.
+// Package evacuation calls the villages of danger zones during a response, and ticks off their households. The ticks give
+// the response its number of evacuated people, and the lists are erased 30 days after it has ended.
 package evacuation
 
 import (
@@ -15,6 +15,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/household"
+	"github.com/fengqiao/fengqiao/node/internal/incident"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -28,11 +30,8 @@ var kinds embed.FS
 func init() { catalog.Bring(kinds) }
 
 const (
-	kindZone        = "danger_zone"
-	kindList        = "evacuation"
 	fieldHouseholds = "households"
 	fieldMoved      = "moved"
-	stepTick        = "tick"
 
 	// keptFor follows articles 84 and 85 of the Emergency Response Law: such data serve the emergency alone.
 	keptFor = 30 * 24 * time.Hour
@@ -46,7 +45,7 @@ type evacuations struct{ app *app.App }
 func New(a *app.App, reg *app.Registry) {
 	f := evacuations{a}
 	reg.Routes(
-		route.New(route.Route{Right: route.Desk, Method: route.Get, Path: "/evacuations", ID: "listEvacuations",
+		route.New(route.Route{Right: incident.Watch, Method: route.Get, Path: "/evacuations", ID: "listEvacuations",
 			Query:   []route.Param{{Name: "record", Kind: route.Text, Max: 40, Required: true}},
 			Summary: "The evacuation lists of a response, and the danger zones that have none"}, f.ofResponse),
 		route.New(route.Route{Right: route.Desk, Method: route.Post, Path: "/evacuations", ID: "beginEvacuation", Repeat: route.Harmless,
@@ -55,7 +54,11 @@ func New(a *app.App, reg *app.Registry) {
 			Summary: "The lists that the caller ticks off in running responses"}, f.mine),
 		route.New(route.Route{Right: route.Matters, Method: route.Post, Path: "/evacuations/:id/ticks", ID: "tickHousehold",
 			Repeat: route.Operation, Summary: "Say how it stands with one household"}, route.About(f.tick)),
+		route.New(route.Route{Right: route.Matters, Method: route.Post, Path: "/evacuations/preview", ID: "previewHouseholds",
+			Repeat: route.Harmless, Summary: "How the box reads a pasted table of households"}, preview),
 	)
+	reg.AlarmRule(reasonStays, f.alarmRule())
+	reg.AlarmRule(reasonSilent, f.alarmRule())
 	reg.StepHook(app.StepHook{Validate: checkHouseholds})
 	reg.StepHook(app.StepHook{Companions: f.guardNumber})
 	reg.Job(jobs.Job{Name: "evacuation.follow", Every: 5 * time.Second, Run: f.follow})
@@ -66,20 +69,9 @@ func (f evacuations) now() int64 {
 	return now
 }
 
-// listsOf returns the lists of a response that are not purged.
-func (f evacuations) listsOf(response envelope.RecordID) (lists []*domain.Record, err error) {
-	err = f.app.Records.EachCopy(response, func(r *domain.Record) error {
-		if r.Definition.ID == kindList && r.State == "active" && !r.Erased {
-			lists = append(lists, r)
-		}
-		return nil
-	})
-	return lists, err
-}
-
 // eachList visits the lists of a tenant that are not purged, each with its response.
 func (f evacuations) eachList(tenant string, visit func(list, response *domain.Record) error) (failed error) {
-	err := f.app.Records.Each(records.KeyOf("s", tenant, kindList, "active"), 0, math.MaxInt64, func(list *domain.Record) error {
+	err := f.app.Records.Each(records.KeyOf("s", tenant, household.Kind, "active"), 0, math.MaxInt64, func(list *domain.Record) error {
 		id, _ := records.Origin(list)
 		response, err := f.app.Records.Get(id)
 		if err == nil {
@@ -91,7 +83,7 @@ func (f evacuations) eachList(tenant string, visit func(list, response *domain.R
 	return errors.Join(failed, err)
 }
 
-// follow carries the ticks into their responses, and purges the lists whose time is over.
+// follow carries the ticks into their responses, call-outs and alarms, and purges the lists whose time is over.
 func (f evacuations) follow(ctx context.Context) (failed error) {
 	for _, tenant := range f.app.Intake.Seats() {
 		counted := map[envelope.RecordID]bool{}
@@ -100,11 +92,15 @@ func (f evacuations) follow(ctx context.Context) (failed error) {
 			if response.Erased || response.State != "active" && f.now()-ended >= keptFor.Milliseconds() {
 				return f.purge(ctx, list)
 			}
-			if counted[response.ID] {
+			if counted[response.ID] || !f.app.Node.HoldsSeat(response.Custodian) {
 				return nil
 			}
 			counted[response.ID] = true
-			return f.count(ctx, response)
+			lists, err := incident.Of(f.app).Lists(response.ID)
+			if err != nil {
+				return err
+			}
+			return errors.Join(f.answerByTicks(ctx, lists), f.ring(ctx, response), f.count(ctx, response, lists))
 		}))
 	}
 	return failed
@@ -127,18 +123,16 @@ func (f evacuations) purge(ctx context.Context, list *domain.Record) error {
 }
 
 // count writes the sum of the ticks into a response. Ticks that come late from a phone count after its end, too.
-func (f evacuations) count(ctx context.Context, response *domain.Record) error {
-	lists, err := f.listsOf(response.ID)
-	if err != nil || !f.app.Node.HoldsSeat(response.Custodian) {
-		return err
-	}
+func (f evacuations) count(ctx context.Context, response *domain.Record, lists []*domain.Record) error {
 	var moved int64
 	ticked := false
 	for _, list := range lists {
-		for _, t := range ticksOf(list) {
-			if ticked = true; t.state == stateMoved {
-				moved += t.people
-			}
+		households, err := incident.Of(f.app).Households(list, incident.Latest)
+		if len(households) == 0 { // A sum without this list would lose its people.
+			return err
+		}
+		for _, h := range households {
+			moved, ticked = moved+h.People, ticked || len(h.History) > 0
 		}
 	}
 	recently := slices.ContainsFunc(response.Steps, func(e domain.Entry) bool {
@@ -147,7 +141,7 @@ func (f evacuations) count(ctx context.Context, response *domain.Record) error {
 	if !ticked || recently || response.Open[fieldMoved] == moved {
 		return nil
 	}
-	_, err = f.app.Commands.StepWith(ctx, f.app.Commands.SystemCaller(response.Custodian), response.ID, records.StepRestate, "",
+	_, err := f.app.Commands.StepWith(ctx, f.app.Commands.SystemCaller(response.Custodian), response.ID, records.StepRestate, "",
 		matter.Input{Fields: map[string]any{fieldMoved: moved}}, map[string]any{domain.InRelation: records.MarkEvacuated})
 	return err
 }
@@ -158,7 +152,7 @@ func (f evacuations) guardNumber(c policy.Caller, d *matter.Draft, r *domain.Rec
 	if r == nil || !says || !domain.IsResponse(d.Def) || c.User.IsZero() || typed == r.Open[fieldMoved] {
 		return nil, nil
 	}
-	if lists, err := f.listsOf(r.ID); err != nil || len(lists) == 0 {
+	if lists, err := incident.Of(f.app).Lists(r.ID); err != nil || len(lists) == 0 {
 		return nil, err
 	}
 	return nil, errs.Wrong(fieldMoved, "counted", "已转移人数来自逐户勾选。名单之外的人，请记在转移名单的“名单外人员”里",

@@ -59,7 +59,7 @@ func TestTicksCountAndThenArePurged(t *testing.T) {
 		t.Errorf("the response counts %d", moved)
 	}
 
-	b.Take("leader", b.MustRecord(response.ID), "end", matter.Input{Fields: map[string]any{"result": "水已退去。"}})
+	b.Take("leader", b.MustRecord(response.ID), "end", matter.Input{Fields: map[string]any{"result": "水已退去。", "people_to": "村主任"}})
 	id, _ := envelope.ParseRecordID(lists[0].ID)
 	if b.Advance(29 * 24 * time.Hour); b.MustRecord(id).Erased || own("grid") != 0 {
 		t.Error("after 29 days the list is erased, or still on the phones")

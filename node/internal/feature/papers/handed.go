@@ -7,6 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/incident"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/printing"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -57,5 +58,10 @@ func (p *filler) stood(f lookup.Found, at int64) []string {
 	}
 	name, err := p.v.view.CalledMatter(f)
 	p.keep(err)
+	there, err := incident.Of(p.v.app).StillThere(f.Record, at)
+	p.keep(err)
+	if there.ZH != "" {
+		name += "（" + there.ZH + "）"
+	}
 	return []string{f.Record.Number, name, p.v.view.StateTitle(f.Def, state), p.v.view.Policy.Name(holder)}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/facts"
+	"github.com/fengqiao/fengqiao/node/internal/incident"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -63,7 +64,7 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Sens
 			integration.About(b.integrations, b.preview)),
 		integration.Route(b.integrations, integration.Alarms, route.Route{Method: route.Post, Path: "/door/warnings", ID: "takeWarning",
 			Accepts: "application/xml", Summary: "An official warning as CAP 1.2: an alert, its update or its cancellation"}, b.takeAlert),
-		route.New(route.Route{Right: route.Desk, Method: route.Get, Path: "/sensors", ID: "listSensors", Packed: true,
+		route.New(route.Route{Right: incident.Watch, Method: route.Get, Path: "/sensors", ID: "listSensors", Packed: true,
 			Summary: "Every sensor in use, with its thresholds and the readings of three days"}, b.list),
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/sensors/state", ID: "getSensorState", Query: about,
 			Summary: "What the device of an entry or event said last, and what it proposes"}, b.show),

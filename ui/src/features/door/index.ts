@@ -29,7 +29,7 @@ export const pages: Page[] = [
     order: 6,
     initials: 'jcyj',
     also: '水位 雨量 感知设备',
-    may: (session) => session.runsDesk,
+    may: (session) => session.runsDesk || session.has('station_officer'),
     manual: 'flood',
     view: () => import('./SensorsView.vue'),
   },

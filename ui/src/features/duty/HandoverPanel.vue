@@ -3,12 +3,14 @@
 // changed in the shift, the rest under one tick. The one who leaves signs, then
 // the one who comes, each under their own name, at the desk or on a phone.
 import { computed, ref } from 'vue'
+import FeatureSlot from '../../kit/FeatureSlot.vue'
 import PrintButton from '../../kit/PrintButton.vue'
 import { api } from '../../shared/api'
 import { useKept } from '../../shared/drafts'
 import { dateTime } from '../../shared/i18n'
 import { useResource, useTask } from '../../shared/resource'
 import RowList from '../../shared/RowList.vue'
+import { slots } from '../../shared/slots/situation'
 import { levelLook } from '../../shared/state'
 import { useBell } from '../../shared/stores/bell'
 import { useReference } from '../../shared/stores/reference'
@@ -137,6 +139,7 @@ function relieved() {
       <h3 :class="{ red: running.length }">{{ t('now.running') }} <span class="num">{{ running.length }}</span></h3>
       <RowList v-if="coming && !mine && handed(running).length" v-model:selected="taken" :rows="running" :href="link" empty="" />
       <RowList v-else :rows="running" :href="link" :empty="t('now.quiet')" />
+      <FeatureSlot v-for="r in running.filter((x) => x.counts)" :key="r.id" at="response" :slots="slots" :context="{ record: r.id }" />
       <template v-if="changed.length">
         <h3>{{ t('duty.changed') }} <span class="num">{{ changed.length }}</span></h3>
         <RowList :rows="changed" :most="6" :href="link" empty="" />

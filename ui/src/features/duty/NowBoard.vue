@@ -1,12 +1,14 @@
 <script setup lang="ts">
 // What somebody must know who takes over this minute, or leads and wakes up: who is
 // on duty, what runs, who is out, what the night brought, what was said last.
+import FeatureSlot from '../../kit/FeatureSlot.vue'
 import { api } from '../../shared/api'
 import ClockTag from '../../shared/ClockTag.vue'
 import { hourMinute, shortTime } from '../../shared/i18n'
 import PeopleLine from '../../shared/PeopleLine.vue'
 import { now } from '../../shared/live'
 import { useResource } from '../../shared/resource'
+import { slots } from '../../shared/slots/situation'
 import StateTag from '../../shared/StateTag.vue'
 import { useWorkbench } from '../../shared/stores/workbench'
 import type { Errand, Row } from '../../shared/types'
@@ -40,15 +42,18 @@ const steps = (e: Errand) =>
     <section class="card">
       <h2 :class="{ red: data.running.length }">{{ t('now.running') }} <span class="num">{{ data.running.length }}</span></h2>
       <p v-if="!data.running.length" class="soft none">{{ t('now.quiet') }}</p>
-      <a v-for="r in data.running" :key="r.id" class="run" :href="href(r.id)">
-        <b class="wrap">{{ r.title || r.heading }}</b>
-        <PeopleLine v-if="r.counts" :counts="r.counts" />
-        <span class="row small">
-          <StateTag :title="r.state_title" :tone="r.tone" />
-          <ClockTag v-if="r.clock && r.clock.state !== 'stopped'" :clock="r.clock" />
-          <span class="soft">{{ r.underway || `${t('row.with')} ${r.holder_name}` }} <time>{{ shortTime(r.created_at) }}</time></span>
-        </span>
-      </a>
+      <template v-for="r in data.running" :key="r.id">
+        <a class="run" :href="href(r.id)">
+          <b class="wrap">{{ r.title || r.heading }}</b>
+          <PeopleLine v-if="r.counts" :counts="r.counts" />
+          <span class="row small">
+            <StateTag :title="r.state_title" :tone="r.tone" />
+            <ClockTag v-if="r.clock && r.clock.state !== 'stopped'" :clock="r.clock" />
+            <span class="soft">{{ r.underway || `${t('row.with')} ${r.holder_name}` }} <time>{{ shortTime(r.created_at) }}</time></span>
+          </span>
+        </a>
+        <FeatureSlot v-if="r.counts" at="response" :slots="slots" :context="{ record: r.id }" />
+      </template>
     </section>
     <section v-if="cameIn.data.value" class="card came">
       <h2>{{ t('now.came') }} <span class="num">{{ cameIn.data.value.n }}{{ cameIn.data.value.more ? '+' : '' }}</span></h2>
@@ -63,6 +68,7 @@ const steps = (e: Errand) =>
     </section>
     <div class="beside">
       <DutyCard :duty="data.duty" />
+      <FeatureSlot at="forces" :slots="slots" :context="{}" />
       <section class="card">
         <h2>{{ t('now.out') }} <span class="num">{{ data.out.length }}</span></h2>
         <p v-if="!data.out.length" class="soft none">{{ t('now.nobodyOut') }}</p>

@@ -1,18 +1,17 @@
 <script setup lang="ts">
 // The desk chooses the zones to evacuate, follows the ticks, and ticks for whoever telephones.
 import { ref } from 'vue'
-import { api } from '../../shared/api'
-import { serverNow } from '../../shared/live'
-import { useResource, useTask } from '../../shared/resource'
+import { api, sentence } from '../../shared/api'
+import { useTask } from '../../shared/resource'
+import { useEvacuations } from './desk'
 import HouseholdList from './HouseholdList.vue'
 import { progress, type List, type Tick } from './lists'
+import StillThere from './StillThere.vue'
 import { t } from './words'
 
 const props = defineProps<{ record: string; closed?: boolean }>()
-const fiveSeconds = () => (props.closed ? 0 : Math.floor(serverNow.value / 5000)) // The event stream does not tell of lists.
-const { data, problem: unread, load } = useResource(() => api.get('/evacuations', { query: { record: props.record } }), [
-  () => props.record, fiveSeconds,
-])
+const { data, problem: unread, load } = useEvacuations(props)
+const opened = ref<Record<string, boolean>>({})
 const zones = ref<string[]>([])
 const { busy, problem, run } = useTask()
 const begin = () => run(async () => {
@@ -20,28 +19,32 @@ const begin = () => run(async () => {
   zones.value = []
   await load()
 })
-const tick = (list: List, body: Tick) => run(async () => {
-  await api.post('/evacuations/{id}/ticks', { path: { id: list.id }, body })
-  await load()
-})
+/** A press never waits for the one before it. */
+function tick(list: List, body: Tick) {
+  problem.value = ''
+  return api.post('/evacuations/{id}/ticks', { path: { id: list.id }, body }).then(load, (e) => { problem.value = sentence(e) })
+}
 </script>
 
 <template>
   <section v-if="unread || data?.items.length || data?.zones.length" class="card pile evacuation">
     <h2>{{ t('title') }}</h2>
-    <details v-for="list in data?.items" :key="list.id">
+    <StillThere v-if="data?.items.length" :lists="data.items" :calls="closed ? [] : data.calls" />
+    <details v-for="list in data?.items" :key="list.id" @toggle="opened[list.id] = ($event.target as HTMLDetailsElement).open">
       <summary>
         <b>{{ list.village }} {{ list.title }}</b>
         <span :class="progress(list).left ? 'amber' : 'green'">{{ t('progress', progress(list)) }}</span>
-        <span v-if="progress(list).refusing" class="tag red">▲ {{ t('refusing', { n: progress(list).refusing }) }}</span>
       </summary>
-      <HouseholdList :list="list" :readonly="closed" @tick="tick(list, $event)" />
+      <HouseholdList v-if="opened[list.id]" :list="list" @tick="tick(list, $event)" />
     </details>
     <fieldset v-if="data?.zones.length">
       <legend class="soft">{{ t('zones') }}</legend>
       <label v-for="z in [...data.zones].sort((a, b) => Number(!!b.near) - Number(!!a.near))" :key="z.id">
         <input v-model="zones" type="checkbox" :value="z.id"> {{ t('zone', { village: z.village, title: z.title, n: z.households }) }}
       </label>
+      <button v-if="data.zones.length > 1" type="button" class="btn link" @click="zones = data.zones.map((z) => z.id)">
+        {{ t('all') }}
+      </button>
       <button type="button" class="btn" :disabled="busy || !zones.length" @click="begin">{{ t('begin') }}</button>
     </fieldset>
     <p v-if="problem || unread" class="error" role="alert">{{ problem || unread }}</p>

@@ -1,14 +1,17 @@
 <script setup lang="ts">
 // A village's evacuation lists on the phone: as links on the first screen, and one of them as a screen of its own.
-import { computed } from 'vue'
+import { computed, watch } from 'vue'
+import { connected, serverNow } from '../../shared/live'
 import { useTask } from '../../shared/resource'
 import HouseholdList from './HouseholdList.vue'
 import { progress, type Tick } from './lists'
-import { lists, tick } from './own'
+import { lists, loadLists, tick } from './own'
 import { t } from './words'
 
 const props = defineProps<{ id?: string }>()
 const list = computed(() => lists.value.find((x) => x.id === props.id))
+// The event stream does not tell of the ticks of others.
+watch(() => Math.floor(serverNow.value / 15_000), () => list.value && connected.value && void loadLists())
 const { problem, run } = useTask()
 const say = (said: Tick) => tick(list.value!, said).catch((e: Error) => run(() => Promise.reject(e))) // Quick taps never wait.
 </script>
@@ -16,7 +19,7 @@ const say = (said: Tick) => tick(list.value!, said).catch((e: Error) => run(() =
 <template>
   <template v-if="!id">
     <a v-for="x in lists" :key="x.id" class="card link" :href="`#evacuation/${x.id}`">
-      <b>{{ t('title') }} · {{ x.title }}</b>
+      <b>{{ t('title') }} · {{ x.village }} {{ x.title }}</b>
       <span :class="progress(x).left ? 'red' : 'green'">{{ t('progress', progress(x)) }} ›</span>
     </a>
   </template>
@@ -26,7 +29,7 @@ const say = (said: Tick) => tick(list.value!, said).catch((e: Error) => run(() =
     <p v-if="list.shelter" class="wrap">{{ t('goTo', { shelter: list.shelter }) }}</p>
     <p role="status"><b>{{ t('progress', progress(list)) }}</b></p>
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
-    <div><HouseholdList :list="list" @tick="say" /></div>
+    <div><HouseholdList :key="list.id" :list="list" @tick="say" /></div>
     <p class="soft small">{{ t('purpose') }}</p>
   </section>
 </template>

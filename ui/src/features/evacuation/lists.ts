@@ -2,16 +2,29 @@
 import type { components } from '../../shared/schema'
 
 type S = components['schemas']
-export type Household = S['Household'] & { unsent?: boolean }
+export type Observation = S['HouseholdObservation'] & { unsent?: boolean }
+export type Household = Omit<S['Household'], 'observations'> & { observations?: Observation[] }
 export type List = Omit<S['Evacuation'], 'households'> & { households: Household[] }
-export type Tick = Required<Pick<S['HouseholdTick'], 'line' | 'state'>> & { people?: number }
+export type Tick = S['HouseholdTick'] & { line: number }
+export type Said = Omit<Tick, 'line'>
+export type VillageCall = S['VillageCall']
 
-/** The last line counts those who are not on the list, so it is never left. */
-export function progress({ households }: List) {
-  const listed = households.slice(0, -1)
-  return {
-    people: households.reduce((sum, h) => sum + (h.state === 'moved' ? h.people : 0), 0),
-    left: listed.filter((h) => h.state === 'open' || h.state === 'refused').length,
-    refusing: listed.filter((h) => h.state === 'refused').length,
-  }
+/** Whether somebody may still be in the house. */
+export const remains = (h: Pick<Household, 'standing' | 'disputed'>) => !!h.disputed || (h.standing !== 'moved' && h.standing !== 'away')
+export const inForce = (h: Household) => (h.observations ?? []).filter((o) => !o.withdrawn && o.saw !== 'open')
+
+const gravestFirst = ['refused', 'returned', 'partly', 'moved', 'unvisited']
+const rank = (h: Household) => (remains(h) ? gravestFirst.indexOf(h.standing) : gravestFirst.length)
+/** The lines of a list, led by those who are still there. */
+export const byNeed = ({ households }: List) => [...households.keys()].sort((a, b) => rank(households[a]) - rank(households[b]))
+
+export const progress = ({ households }: List) =>
+  ({ people: households.reduce((sum, h) => sum + h.people, 0), left: households.filter(remains).length })
+
+/** Settles a contradiction: says one observation again, in place of those that it contradicts. */
+export function settle(h: Household, right: Observation): Said {
+  const partial = (o: Observation) => o.saw === 'moved' && (o.people ?? 0) < h.listed
+  const replaces = inForce(h).filter((o) => right.saw !== 'refused' || o.empty || !partial(o)).map((o) => o.id)
+  if (right.saw === 'away' && h.people) return { state: 'moved', people: h.people, empty: true, replaces }
+  return { state: right.saw, people: right.people, empty: right.empty, replaces }
 }

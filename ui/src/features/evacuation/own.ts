@@ -1,9 +1,10 @@
 // The evacuation lists of the person at this phone, with the ticks that the box has not shown yet.
 import { computed, shallowRef } from 'vue'
 import { api, type Answer } from '../../shared/api'
-import { recall, remember } from '../../shared/offline/kept'
+import { boxTime, recall, remember } from '../../shared/offline/kept'
 import { items, post } from '../../shared/offline/post'
-import type { List, Tick } from './lists'
+import type { Household, List, Observation, Tick } from './lists'
+import { derive } from './rule'
 
 const key = 'evacuations'
 const pathOf = (list: List) => `/evacuations/${list.id}/ticks`
@@ -20,22 +21,31 @@ export async function loadLists() {
   made.value = made.value.filter((x) => waiting.includes(x.item) || !before.includes(x))
 }
 
-export const lists = computed<List[]>(() => {
-  const kept = recall<Answer<'/evacuations/mine', 'get'>>(key)
-  return (kept?.items ?? []).map((list) => ({
-    ...list,
-    households: list.households.map((household, line) => {
-      const own = items.value.filter((x) => x.path === pathOf(list) && x.state !== 'refused').flatMap((x) => {
-        const said = (x.body as Tick | undefined) ?? made.value.find((m) => m.item === x.id)
-        return said?.line === line ? [{ ...said, unsent: x.state !== 'accepted' }] : []
-      }).pop()
-      return own ? { ...household, state: own.state, people: own.people || household.listed, unsent: own.unsent } : household
-    }),
-  }))
-})
+/** The ticks of this phone for one household. One that an earlier release queued has no id, and corrects those before it. */
+function ownTicks(list: List, line: number) {
+  let own: (Observation & Pick<Tick, 'replaces'>)[] = []
+  for (const item of items.value.filter((x) => x.path === pathOf(list) && x.state !== 'refused')) {
+    const said = (item.body as Tick | undefined) ?? made.value.find((m) => m.item === item.id)
+    if (said?.line !== line) continue
+    const corrected = said.state === 'open' ? own[own.length - 1]?.saw : said.state
+    if (!said.id) own = own.filter((o) => o.saw !== corrected)
+    const people = said.people || list.households[line].listed
+    own.push({ ...said, id: said.id ?? '', saw: said.state, people, at: said.at ?? item.made, by: '', unsent: item.state !== 'accepted' })
+  }
+  return own
+}
 
-/** The outbox's title names no household, since it is listed for a week. */
+/** A list that an earlier release left on the phone has only the last tick of each household. */
+const lastTick = (h: Household): Observation[] =>
+  (h.standing || !h.at ? [] : [{ id: '', saw: h.state, people: h.people, at: h.at, by: h.by ?? '' }])
+
+export const lists = computed<List[]>(() => (recall<Answer<'/evacuations/mine', 'get'>>(key)?.items ?? []).map((list) => ({
+  ...list, households: list.households.map((h, line) => derive(h, [...lastTick(h), ...ownTicks(list, line)])),
+})))
+
+/** A tick is later than all that its author saw. The outbox's title names no household, since it is listed for a week. */
 export async function tick(list: List, said: Tick) {
-  const { id } = await post({ path: pathOf(list), body: { ...said }, title: `${list.title} · ${said.line + 1}`, when: 'at' })
-  made.value = [...made.value, { ...said, item: id }]
+  const body = { ...said, at: Math.max(Math.round(boxTime()), ...(list.households[said.line].observations ?? []).map((o) => o.at + 1)) }
+  const { id } = await post({ path: pathOf(list), body, title: `${list.title} · ${said.line + 1}` })
+  made.value = [...made.value, { ...body, item: id }]
 }

@@ -8,4 +8,4 @@ export const slots: PhoneSlot[] = [
   { at: 'top', order: 21, view: PhoneEvacuation, when: ({ place }) => !place && lists.value.length },
   { at: 'screen', order: 1, view: PhoneEvacuation, when: ({ place }) => place === 'evacuation', props: ({ id }) => ({ id: id ?? '-' }) },
 ]
-export const refresh = () => useSession().has('grid_member', 'village_cadre') && loadLists()
+export const refresh = () => useSession().has('grid_member', 'village_cadre', 'station_officer') && loadLists()

@@ -1,14 +1,19 @@
 <script setup lang="ts">
 // A response ends with a name on every line that is still open.
 import { computed, ref } from 'vue'
+import FeatureSlot from '../../kit/FeatureSlot.vue'
 import ModalDialog from '../../kit/ModalDialog.vue'
 import { api, fieldErrors, sentence } from '../../shared/api'
+import { useResource } from '../../shared/resource'
+import { slots } from '../../shared/slots/situation'
 import type { RecordView } from '../../shared/types'
 import { t } from './words'
 
 const props = defineProps<{ record: RecordView }>()
 const emit = defineEmits<{ done: [RecordView]; close: [] }>()
-const lines = computed(() => props.record.response!.unsettled)
+// A household can change without a step on the response, so the page's copy may be behind.
+const { data: fresh, load } = useResource(() => api.get('/records/{id}', { path: { id: props.record.id } }), [() => props.record])
+const lines = computed(() => (fresh.value ?? props.record).response!.unsettled)
 const report = computed(() => props.record.response!.report)
 const names = ref<Record<string, string>>({})
 const result = ref('')
@@ -26,6 +31,7 @@ async function end() {
   } catch (e) {
     problem.value = sentence(e)
     errors.value = fieldErrors(e)
+    await load()
   } finally {
     busy.value = false
   }
@@ -43,6 +49,7 @@ function toAll() {
       <p v-if="report.to && (report.state === 'none' || report.state === 'here')" role="status">
         <b class="red">▲ {{ t('incident.report.none', { to: report.to }) }}</b>
       </p>
+      <FeatureSlot at="response" :slots="slots" :context="{ record: record.id }" />
       <template v-if="lines.length">
         <p><b class="amber">▲ {{ t('incident.stillOpen', { n: lines.length }) }}</b></p>
         <div v-for="(l, i) in lines" :key="l.path" class="line">

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { firstPlan, plannedTasks, unitsOf } from './plan'
+import { endangered, firstPlan, plannedTasks, unitsOf } from './plan'
 import { atClock } from './response'
 
 describe('a plan', () => {
@@ -22,6 +22,11 @@ describe('a plan', () => {
     expect(unitsOf('派出所、村（社区）', posts, '001', {})).toEqual(['S04', '001'])
     expect(unitsOf('林业站', posts, '001', {})).toEqual([])
     expect(unitsOf('林业站', posts, '001', { 林业站: ['S06'] })).toEqual(['S06'])
+  })
+  it('reaches the villages with a danger zone when a flood names none', () => {
+    const posts = [{ name: '村', villages: true, units: ['001', '002'] }]
+    const units = (plan: string, village?: string) => unitsOf('村', posts, village, endangered(posts, { plan, village }))
+    expect([units('flood'), units('flood', '003'), units('fire')]).toEqual([['001', '002'], ['003'], []])
   })
   it('takes a time of the clock as that of the last day', () => {
     const now = Date.UTC(2026, 11, 22, 16, 10) // 00:10 here

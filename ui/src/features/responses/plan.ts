@@ -33,6 +33,11 @@ export function unitsOf(who: unknown, posts: Post[], village: unknown, answers: 
   return [...new Set(postsIn(who, posts).flatMap((p) => answers[p.name] ?? (p.villages ? here : p.units ?? [])))]
 }
 
+/** A flood or landslide that names no village, as after an official warning, concerns all villages with a danger zone. */
+export const endangered = (posts: Post[], { plan, village }: Values): Record<string, string[]> => Object.fromEntries(
+  posts.filter((p) => p.villages && !village && (plan === 'flood' || plan === 'geology')).map((p) => [p.name, p.units ?? []]),
+)
+
 /** planValues are the values of a new version of a plan, which begins with
  *  what is in force. */
 export const planValues = (plan: Plan): Values => ({
@@ -59,8 +64,9 @@ export const firstPlan = (plans: Plan[]): Values => {
  *  asks, once for each post. */
 export function usePlan(kind: Ref<string>, values: Ref<Values>, set: (path: string, v: unknown) => void) {
   const reference = useReference()
-  const answers = ref<Record<string, string[]>>({})
+  const picked = ref<Record<string, string[]>>({})
   const posts = computed(() => reference.catalogue?.posts ?? [])
+  const answers = computed(() => ({ ...endangered(posts.value, values.value), ...picked.value }))
   const tasks = computed(() => (kind.value === 'incident' ? Object.keys(values.value).filter((p) => /^tasks\/\d+\/who$/.test(p)) : []))
   const asked = computed(() => [...new Set(tasks.value.flatMap((p) => postsIn(values.value[p], posts.value)))]
     .filter((p) => (p.villages ? !values.value.village : !p.units?.length)))
@@ -92,6 +98,6 @@ export function usePlan(kind: Ref<string>, values: Ref<Values>, set: (path: stri
       set(to, given[to])
     }
   })
-  const answer = (post: string, units: string[]) => { answers.value = { ...answers.value, [post]: units } }
+  const answer = (post: string, units: string[]) => { picked.value = { ...picked.value, [post]: units } }
   return { asked, answers, answer }
 }

@@ -1,0 +1,113 @@
+package evacuation
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/household"
+	"github.com/fengqiao/fengqiao/node/internal/incident"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+)
+
+var (
+	reasonStays  = records.DeclareReason("household_stays", "manual", "危险区有住户不肯走或又回家了", "A household refuses to leave, or went back")
+	reasonSilent = records.DeclareReason("village_silent", "manual", "转移通知没有人响应，请打电话", "Nobody took the order to evacuate. Telephone")
+	reasonLate   = records.DeclareReason("late_tick", "added", "响应终止后又收到转移情况，请核对", "News of the evacuation came after the end")
+)
+
+// lateFor is how long after its arrival a late tick is still news.
+const lateFor = 24 * time.Hour
+
+// alarmRule ends the alarms of a running response with their cause.
+func (f evacuations) alarmRule() matter.AlarmRule {
+	return matter.AlarmRule{
+		Raised:  func(*domain.Definition, *domain.Record) ([]envelope.RecordID, error) { return nil, nil }, // Ticks end them, not steps.
+		Repeats: func(*domain.Record) bool { return false },
+		Stands: func(alarm, response *domain.Record) bool {
+			due, err := f.alarmsOf(response) // What cannot be read keeps ringing, and the job reports the failure.
+			return err != nil || slices.ContainsFunc(due, func(a matter.Alarm) bool { return a.ID() == alarm.ID })
+		},
+	}
+}
+
+func (f evacuations) ring(ctx context.Context, response *domain.Record) error {
+	due, failed := f.alarmsOf(response)
+	for _, alarm := range due {
+		_, err := f.app.Records.Get(alarm.ID())
+		if errors.Is(err, errs.ErrNotFound) {
+			err = f.app.Commands.RaiseAlarm(ctx, alarm)
+		}
+		failed = errors.Join(failed, err)
+	}
+	return failed
+}
+
+// alarmsOf returns the alarms for which a response gives cause now. They outlive the lists, so they name only the village.
+func (f evacuations) alarmsOf(response *domain.Record) (due []matter.Alarm, failed error) {
+	lists, err := incident.Of(f.app).Lists(response.ID)
+	if err != nil {
+		return nil, err
+	}
+	add := func(reason string, level int64, of *domain.Record, cause string) {
+		due = append(due, matter.Alarm{Reason: reason, Level: level, Record: response.ID, For: response.Custodian,
+			Clock: of.ID.String() + "/" + cause, Text: f.app.Node.Policy().Name(of.Text(domain.FieldVillage))})
+	}
+	for _, list := range lists {
+		households, err := incident.Of(f.app).Households(list, incident.Latest)
+		failed = errors.Join(failed, err)
+		for line, h := range households {
+			switch late := f.lastLate(response, h); {
+			case response.State == "active" && h.Cause != "":
+				add(reasonStays, 1, list, fmt.Sprintf("%d/%s/%d", line, h.Cause, falseAllClears(h)))
+			case late != nil && h.Remains():
+				add(reasonLate, 1, list, fmt.Sprintf("%d/%s", line, late.ID))
+			case late != nil: // The good news of one outbox shares an alarm.
+				add(reasonLate, 3, list, fmt.Sprint(late.Arrived/time.Minute.Milliseconds()))
+			}
+		}
+	}
+	calls, err := f.callsOf(lists)
+	for _, call := range calls {
+		if call != nil && call.State == "active" && response.State == "active" && f.callState(call) == "unanswered" {
+			add(reasonSilent, 1, call, "")
+		}
+	}
+	return due, errors.Join(failed, err)
+}
+
+// falseAllClears counts the withdrawn reports that people had left. Each may have ended an alarm, which must ring again.
+func falseAllClears(h incident.Household) (n int) {
+	for _, o := range h.History {
+		if o.Withdrawn && o.Saw == household.Moved {
+			n++
+		}
+	}
+	return n
+}
+
+func isLate(response *domain.Record, o household.Observation) bool {
+	return response.State != "active" && o.Arrived > records.LastStep(response, domain.StepEnd).At
+}
+
+// lastLate returns the last observation that came after the end and is news to the desk, or nil.
+func (f evacuations) lastLate(response *domain.Record, h incident.Household) *household.Observation {
+	p := f.app.Node.Policy()
+	for _, o := range slices.Backward(h.History) {
+		if !isLate(response, o) || f.now()-o.Arrived > lateFor.Milliseconds() {
+			continue
+		}
+		who, _ := envelope.ParseRecordID(o.Who) // The box wrote an account here.
+		if a := p.Accounts[who]; a == nil || !p.Runs(policy.Caller{Subject: domain.Subject{Grants: a.Grants}}, response.Custodian) {
+			return &o
+		}
+	}
+	return nil
+}
