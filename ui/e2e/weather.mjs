@@ -37,6 +37,16 @@ export default async function ({ url, context, signIn, test }) {
     await picture(desk, 'sensors')
   })
 
+  await test('a pasted list of households shows how it is read', async () => {
+    await desk.goto(`${url}/app/registers?register=danger_zone`)
+    await desk.getByRole('button', { name: /新增/ }).click()
+    await desk.fill('#f-households', '王某戊\t男\t82\t2')
+    await desk.getByText('分不清哪个数是人数').waitFor()
+    await desk.fill('#f-households', '姓名\t性别\t年龄\t人数\n王某戊\t男\t82\t2')
+    await desk.getByText('读出 1 户，共 2 人').waitFor()
+    await look(desk, 'flood-preview')
+  })
+
   await test('a weather warning rings, and its plan is started from it', async () => {
     const { outcome, id } = await door('warnings', warning, 'application/xml')
     assert(outcome === 'new', `the warning is ${outcome}`)

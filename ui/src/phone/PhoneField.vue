@@ -1,10 +1,12 @@
 <script setup lang="ts">
 // One field of a kind with the phone's own controls.
 import { computed, ref } from 'vue'
+import FeatureSlot from '../kit/FeatureSlot.vue'
 import { useField, type FieldProps } from '../shared/field'
 import { say, t } from '../shared/i18n'
 import EntryField from '../shared/EntryField.vue'
 import PickField from '../shared/PickField.vue'
+import { slots } from '../shared/slots/field'
 import PhoneGroup from './PhoneGroup.vue'
 
 const props = defineProps<FieldProps>()
@@ -93,6 +95,7 @@ const time = computed(() => text.value.replace(' ', 'T'))
       >
     </template>
     <slot v-if="(field.lines ?? 1) > 1" :id="id" name="below" />
+    <FeatureSlot v-if="(field.lines ?? 1) > 1" at="below" :slots="slots" :context="{ path, text }" />
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
   </div>
 </template>

@@ -2445,7 +2445,7 @@ export interface paths {
         };
         /**
          * The evacuation lists of a response, and the danger zones that have none
-         * @description The evacuation lists of a response, and the danger zones that have none. For duty_officer, leader.
+         * @description The evacuation lists of a response, and the danger zones that have none. For station_officer, duty_officer, leader.
          */
         get: operations["listEvacuations"];
         put?: never;
@@ -2474,6 +2474,26 @@ export interface paths {
         get: operations["listOwnEvacuations"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/evacuations/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * How the box reads a pasted table of households
+         * @description How the box reads a pasted table of households. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        post: operations["previewHouseholds"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4853,7 +4873,7 @@ export interface paths {
         };
         /**
          * Every sensor in use, with its thresholds and the readings of three days
-         * @description Every sensor in use, with its thresholds and the readings of three days. For duty_officer, leader.
+         * @description Every sensor in use, with its thresholds and the readings of three days. For station_officer, duty_officer, leader.
          */
         get: operations["listSensors"];
         put?: never;
@@ -6681,6 +6701,7 @@ export interface components {
             may_text?: boolean;
             promises: components["schemas"]["Promise"][];
             reads?: boolean;
+            texted?: string;
         };
         Clock: {
             due_at: number;
@@ -7341,6 +7362,7 @@ export interface components {
             zones: string[];
         };
         Evacuations: {
+            calls?: components["schemas"]["VillageCall"][];
             items: components["schemas"]["Evacuation"][];
             zones: components["schemas"]["DangerZone"][];
         };
@@ -7707,19 +7729,51 @@ export interface components {
         Household: {
             at?: number;
             by?: string;
+            disputed?: boolean;
             listed: number;
             name: string;
+            observations?: components["schemas"]["HouseholdObservation"][];
             people: number;
             remark?: string;
             /** @enum {string} */
+            standing: "refused" | "returned" | "partly" | "unvisited" | "away" | "moved";
+            /** @enum {string} */
             state: "open" | "moved" | "away" | "refused";
+        };
+        HouseholdObservation: {
+            at: number;
+            by: string;
+            empty?: boolean;
+            id: string;
+            late?: boolean;
+            people?: number;
+            /** @enum {string} */
+            saw: "open" | "moved" | "away" | "refused" | "returned";
+            withdrawn?: boolean;
+        };
+        HouseholdPreview: {
+            rows: components["schemas"]["HouseholdRow"][];
+        };
+        HouseholdRow: {
+            line: number;
+            name: string;
+            people: number;
+            problem?: string;
+            remark?: string;
+            skipped?: boolean;
+        };
+        HouseholdText: {
+            text?: string;
         };
         HouseholdTick: {
             at?: number;
+            empty?: boolean;
+            id?: string;
             line?: number;
             people?: number;
+            replaces?: string[];
             /** @enum {string} */
-            state: "open" | "moved" | "away" | "refused";
+            state: "open" | "moved" | "away" | "refused" | "returned";
         };
         Import: {
             asides?: components["schemas"]["ImportAside"][];
@@ -9831,6 +9885,18 @@ export interface components {
             revealable?: boolean;
             text?: string;
             v?: unknown;
+        };
+        VillageAnswer: {
+            at: number;
+            by: string;
+            cannot?: boolean;
+        };
+        VillageCall: {
+            answers: components["schemas"]["VillageAnswer"][];
+            contacts?: components["schemas"]["Contact"][];
+            /** @enum {string} */
+            state: "answered" | "calling" | "unanswered" | "no_accounts" | "not_called";
+            village: string;
         };
         Visit: {
             at?: number;
@@ -15775,6 +15841,50 @@ export interface operations {
             };
             401: components["responses"]["401"];
             403: components["responses"]["403"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    previewHouseholds: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HouseholdText"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HouseholdPreview"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {

@@ -136,6 +136,9 @@ var answers = map[string]string{domain.StepSignTask: muster.Coming, domain.StepD
 func (b *Callouts) takeSignatures(ctx context.Context, r, about *domain.Record) (_ *domain.Record, err error) {
 	m := muster.Of(r)
 	for _, e := range records.AllEntries(about) {
+		if !forTasks(r) && records.Happened(e) < r.CreatedAt { // What was said earlier answers no new call.
+			continue
+		}
 		answer, p := answers[e.Step], m.Person(e.Actor.User.String())
 		if answer == "" || p == nil || p.Arrived > 0 || p.Answer != "" && answer != muster.There {
 			continue
