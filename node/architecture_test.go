@@ -156,7 +156,7 @@ var doors = map[string][]string{
 var layers = []string{
 	"onnx", "ocr",
 	"errs jobs tlstrust", "health", "records", "pdf", "sample",
-	"countylink deidentify diskspace dossier figure media passwords printing statute syslog thumbnail timesource wire xmltoken",
+	"countylink deidentify diskspace dossier figure media passwords printing statute syslog thumbnail timesource warning wire xmltoken",
 	"classify household muster rollout scan window", "benchpropose",
 	"policy sessions", "complaint route", "ledger", "facts lookup", "countywide", "custody", "files", "matter", "tally", "view", "intake",
 	"app", "roster", "incident integration precedent rounds", "feature system", "fixture", "apptest readpages",

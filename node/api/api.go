@@ -1180,6 +1180,8 @@ type Workbench struct {
 	Box      Box         `json:"box"`
 	// HeldSends tells the desk what is not being sent since a restore or a seat move. See resumeSends.
 	HeldSends string `json:"held_sends,omitempty"`
+	// Warnings are those in force, the gravest first.
+	Warnings []Warning `json:"warnings,omitempty"`
 }
 
 // Draft is something being typed, kept sealed on the box.

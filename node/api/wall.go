@@ -123,6 +123,9 @@ type WallSnapshot struct {
 	Outline      string        `json:"outline"`   // version of the imported outlines, "" for the schematic map
 	BaseMap      string        `json:"base_map"`  // version of the base map, "" for none
 
+	// Warnings are those in force, the gravest first.
+	Warnings []Warning `json:"warnings,omitempty"`
+
 	// Outlook is missing for the first seconds after a wall began to ask.
 	Outlook *WallOutlook `json:"outlook,omitempty"`
 }

@@ -63,7 +63,7 @@ func (d doorway) warnings() {
 		}
 	}
 	var state struct{ Plan, Warning string }
-	if d.clients[duty].want(200, "GET", "/sensors/state?record="+first.ID, nil, &state); state.Plan+state.Warning != "flood1" {
+	if d.clients[duty].want(200, "GET", "/sensors/state?record="+first.ID, nil, &state); state.Plan != "flood" || state.Warning != "" {
 		d.Errorf("it proposes %+v", state)
 	}
 	for _, broken := range []string{"{}", yellow[:len(yellow)/2], capAlert("", "Alert", "", "暴雨", county)} {

@@ -261,8 +261,8 @@ func TestHigherLevelRingsAfterHandover(t *testing.T) {
 	if err := b.Attend(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if page := b.pageOf("duty", r.ID); page.Title != "桥头水位红色预警" || page.Urgency != "emergency" || !rings(b) {
-		t.Errorf("the township that has the matter sees %q, %s, and rings: %v", page.Title, page.Urgency, rings(b))
+	if page := b.pageOf("duty", r.ID); page.Fields["warning"].V != "1" || page.Urgency != "emergency" || !rings(b) {
+		t.Errorf("the township that has the matter sees level %v, %s, and rings: %v", page.Fields["warning"].V, page.Urgency, rings(b))
 	}
 }
 

@@ -157,8 +157,3 @@ func (r *Registry) Roster(current func(tenant string) (*domain.Record, error), s
 	core := r.open()
 	core.StepHooks.CurrentShift, core.ViewHooks.SecondOnCall = current, second
 }
-
-// Responses provides the running responses to an event, which follow its warning level.
-func (r *Registry) Responses(to func(event *domain.Record) ([]*domain.Record, error)) {
-	r.open().StepHooks.Responses = to
-}

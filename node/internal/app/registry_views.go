@@ -19,6 +19,12 @@ func (r *Registry) Gauges(read func(tenant string) ([]api.WallMark, error)) {
 	r.open().Gauges = read
 }
 
+// Warnings provides what Views.Warnings and Views.WarningOf return.
+func (r *Registry) Warnings(inForce func(tenant string) ([]api.Warning, error), of func(event *domain.Record) (*api.Warning, error)) {
+	hooks := &r.open().ViewHooks
+	hooks.Warnings, hooks.WarningOf = inForce, of
+}
+
 // RowSection adds to the row of a record in every list.
 func (r *Registry) RowSection(fill func(*view.Viewer, lookup.Found, *api.RecordRow) error) {
 	hooks := &r.open().ViewHooks

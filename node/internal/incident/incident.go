@@ -53,7 +53,6 @@ func Register(a *app.App, reg *app.Registry) {
 	reg.AlarmRule(records.ReasonUnsigned, matter.AlarmRule{Raised: b.unsignedIDs, Stands: b.stillUnsigned, Repeats: b.canSign})
 	reg.Codes(TablePlans, b.isPlan)
 	reg.ChooseStep(b.askedAbove)
-	reg.Responses(b.responsesTo)
 }
 
 // fillRow adds the reader's own task, the counts of people and the units that are out.
@@ -70,8 +69,8 @@ func (v *Viewer) fillRow(f lookup.Found, row *api.RecordRow) (err error) {
 	return err
 }
 
-// responsesTo returns the running responses at this box that began with an event.
-func (b Model) responsesTo(event *domain.Record) (responses []*domain.Record, err error) {
+// ResponsesTo returns the running responses at this box that began with an event.
+func (b Model) ResponsesTo(event *domain.Record) (responses []*domain.Record, err error) {
 	err = b.app.Records.Each(records.KeyOf("ko", records.KindIncident), 0, math.MaxInt64, func(r *domain.Record) error {
 		if b.app.Node.HoldsSeat(r.Custodian) && slices.ContainsFunc(r.Links, func(l domain.Link) bool { return l.Record == event.ID }) {
 			responses = append(responses, r)

@@ -354,7 +354,7 @@ func (v *Viewer) reportLines(f lookup.Found, about *api.Response, text *textsOf)
 		return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), "；")
 	}
 	unknown := func(s string) string { return cmp.Or(s, "正在核实") }
-	return []string{
+	lines := []string{
 		fmt.Sprintf(
 			"%s报告：%s，已启动%s%s响应。",
 			v.view.Policy.Name(r.Custodian),
@@ -373,6 +373,15 @@ func (v *Viewer) reportLines(f lookup.Found, about *api.Response, text *textsOf)
 		"已采取的措施：" + unknown(join(text.at("measures"), strings.Join(done, "、"))),
 		"下一步：" + unknown(join(text.at("next"), strings.Join(open, "、"))),
 	}
+	warnings, err := v.app.Views.Warnings(r.Custodian)
+	if text.err = cmp.Or(text.err, err); len(warnings) == 0 || r.State != "active" {
+		return lines
+	}
+	var inForce []string
+	for _, w := range warnings {
+		inForce = append(inForce, w.Title)
+	}
+	return slices.Insert(lines, 1, "现行预警："+join(inForce...))
 }
 
 // unsettledLine is one of what a response must not end over in silence.

@@ -5,8 +5,8 @@ import (
 	"context"
 	"errors"
 	"math"
-	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
@@ -21,6 +21,8 @@ type Escalation struct {
 	Urgency string
 	Warning string // "1" (red) to "4" (blue), or "" for none
 	Note    string
+	// Cause names the message behind it, so that AlarmsCausedBy finds its alarms.
+	Cause string
 	// RangHere says that this desk has heard it through another matter.
 	RangHere bool
 }
@@ -30,27 +32,17 @@ const (
 	stepChanged  = "outer_changed"
 )
 
-// ColourWords are the warning levels in Chinese, by their code.
-var ColourWords = map[string]string{"1": "红色", "2": "橙色", "3": "黄色", "4": "蓝色"}
-
-var colourInTitle = regexp.MustCompile(`[红橙黄蓝]色预警`)
-
 // Escalate raises the level of a matter and rings. If another box has the matter, or it has ended,
 // this desk hears it too, since the line may be cut; the other box raises the level when the note arrives.
 func (in Intake) Escalate(ctx context.Context, box policy.Caller, r *domain.Record, e Escalation) error {
 	m := in.matters
 	if m.Sits(r.Custodian) && !in.ended(r) {
-		return in.raise(ctx, r, e, nil)
+		return in.raise(ctx, r, e, map[string]any{})
 	}
 	open := map[string]any{domain.InRelation: records.MarkLevelRose, domain.InReason: e.Urgency, domain.InColour: e.Warning}
-	r, err := m.StepWith(ctx, box, r.ID, StepSignal, "", matter.Input{Note: e.Note}, open)
+	r, err := m.StepWith(ctx, box, r.ID, StepSignal, "", matter.Input{Note: e.Note}, e.withCause(open))
 	if err != nil {
 		return err
-	}
-	if higherWarning(e.Warning, r.Text(fieldWarning)) {
-		if err := in.followResponses(ctx, r, e); err != nil {
-			return err
-		}
 	}
 	own := slices.DeleteFunc(pendingEscalations(r), func(e domain.Entry) bool { return e.Op.Origin != m.ID.Origin() })
 	if len(own) == 0 || e.RangHere {
@@ -94,17 +86,28 @@ func pendingEscalations(r *domain.Record) (pending []domain.Entry) {
 	return pending
 }
 
-// Pending returns the highest urgency and warning level that were reported for a matter and not applied.
-func Pending(r *domain.Record) (highest Escalation) {
-	for _, e := range pendingEscalations(r) {
-		if urgency := records.Text(e.Inputs["reason"]); records.Graver(urgency, highest.Urgency) {
-			highest.Urgency = urgency
-		}
-		if warning := records.Text(e.Inputs["colour"]); higherWarning(warning, highest.Warning) {
-			highest.Warning = warning
+func (e Escalation) withCause(open map[string]any) map[string]any {
+	if e.Cause != "" {
+		open[domain.InClocks] = []string{e.Cause}
+	}
+	return open
+}
+
+func causeOf(e domain.Entry) string {
+	causes, _ := e.Inputs["clocks"].([]string)
+	return strings.Join(causes, "")
+}
+
+// AlarmsCausedBy returns the alarms that the escalations with a cause may have raised over a matter.
+// Release 35a668dc named no cause, so its rises of a matter that nothing was merged into go by the matter's own id.
+func AlarmsCausedBy(r *domain.Record, cause string) (alarms []matter.Alarm) {
+	for _, e := range records.AllEntries(r) {
+		if (e.Step == stepChanged || records.MarkOf(e) == records.MarkLevelRose) &&
+			(causeOf(e) == cause || causeOf(e) == "" && cause == r.ID.String() && len(r.Children) == 0) {
+			alarms = append(alarms, graverAlarm(r, "", e, ""), matter.Alarm{Reason: "emergency", Record: r.ID, Round: ledger.OpRound(e.Op)})
 		}
 	}
-	return highest
+	return alarms
 }
 
 func higherWarning(level, than string) bool { return level != "" && level < cmp.Or(than, "9") }
@@ -126,7 +129,7 @@ func (in Intake) applyEscalations(ctx context.Context) (failed error) {
 
 func (in Intake) apply(ctx context.Context, r *domain.Record, note domain.Entry) error {
 	m := in.matters
-	e := Escalation{Urgency: records.Text(note.Inputs["reason"]), Warning: records.Text(note.Inputs["colour"])}
+	e := Escalation{Urgency: records.Text(note.Inputs["reason"]), Warning: records.Text(note.Inputs["colour"]), Cause: causeOf(note)}
 	r, err := m.Record(r.ID) // an earlier note may have changed it
 	if err != nil {
 		return err
@@ -138,108 +141,28 @@ func (in Intake) apply(ctx context.Context, r *domain.Record, note domain.Entry)
 		}
 		return m.Raise(ctx, alarm)
 	}
-	if len(note.Sealed) > 0 {
-		if e.Note, err = m.Open(r, note.Sealed[0]); err != nil && !ledger.Unreadable(err) {
-			return err
-		}
-	}
 	return in.raise(ctx, r, e, map[string]any{domain.InQuote: domain.OpText(note.Op)})
 }
 
-// raise writes the level with the titles and texts that name it, as one request, and rings.
+// raise writes the higher urgency and level, and rings.
 func (in Intake) raise(ctx context.Context, r *domain.Record, e Escalation, open map[string]any) error {
 	m := in.matters
-	fields, warning := map[string]any{}, r.Text(fieldWarning)
+	fields := map[string]any{}
 	if records.Graver(e.Urgency, r.Text(records.FieldUrgency)) {
 		fields[records.FieldUrgency] = e.Urgency
 	}
-	if higherWarning(e.Warning, warning) {
-		warning = e.Warning
+	again := e.Warning != "" && e.Warning == r.Text(fieldWarning) && e.Urgency == records.UrgencyEmergency
+	if again || higherWarning(e.Warning, r.Text(fieldWarning)) { // Writing the level makes an emergency ring again.
+		fields[fieldWarning] = e.Warning
 	}
-	if e.Warning != "" && e.Warning == warning { // also at a second peak, so that an emergency rings again
-		fields[fieldWarning] = warning
-	}
-	input := matter.Input{Fields: fields}
-	if open == nil { // otherwise the note that it quotes says so already
-		input.Note = e.Note
-	}
-	d, err := m.DraftStep(m.BoxCallerFor(r.Custodian), r.ID, stepChanged, "", input)
+	d, err := m.DraftStep(m.BoxCallerFor(r.Custodian), r.ID, stepChanged, "", matter.Input{Fields: fields, Note: e.Note})
 	if err != nil {
 		return err
 	}
-	d.Open = open
-	drafts := []*matter.Draft{d}
-	if warning != r.Text(fieldWarning) {
-		if drafts, err = in.followLevel(r, e, drafts); err != nil {
-			return err
-		}
-	}
-	after, err := m.SubmitAll(ctx, drafts)
-	if err != nil || len(fields) == 0 && e.Warning == "" || len(fields) > 0 && records.IsEmergency(after[0]) { // that rings by itself
+	d.Open = e.withCause(open)
+	after, err := m.SubmitAll(ctx, []*matter.Draft{d})
+	if err != nil || len(fields) == 0 && e.Warning+e.Cause == "" || len(fields) > 0 && records.IsEmergency(after[0]) { // that rings by itself
 		return err
 	}
 	return m.Raise(ctx, graverAlarm(after[0], e.Urgency, after[0].Steps[len(after[0].Steps)-1], r.Custodian))
-}
-
-// followLevel drafts the new colour and reading for an event and for the responses to it.
-func (in Intake) followLevel(event *domain.Record, e Escalation, drafts []*matter.Draft) ([]*matter.Draft, error) {
-	m := in.matters
-	responses, err := in.matters.StepHooks.Responses(event)
-	if err != nil {
-		return nil, err
-	}
-	if m.Sits(event.Custodian) && !in.ended(event) {
-		responses = append(responses, event)
-	}
-	for _, r := range responses {
-		values, err := m.PlainValues(r, domain.FieldTitle, fieldContent)
-		if err != nil {
-			return nil, err
-		}
-		fields := map[string]any{}
-		if title := records.Text(values[domain.FieldTitle]); colourInTitle.MatchString(title) {
-			fields[domain.FieldTitle] = colourInTitle.ReplaceAllString(title, ColourWords[e.Warning]+"预警")
-		}
-		if text := newReading(records.Text(values[fieldContent]), e.Note); text != "" {
-			fields[fieldContent] = text
-		}
-		if len(fields) == 0 {
-			continue
-		}
-		d, err := m.DraftStep(m.BoxCallerFor(r.Custodian), r.ID, records.StepRestate, "", matter.Input{Fields: fields})
-		if err != nil {
-			return nil, err
-		}
-		d.Open = map[string]any{domain.InRelation: records.MarkLevelFollowed}
-		drafts = append(drafts, d)
-	}
-	return drafts, nil
-}
-
-// readingLine finds the sentence in which a device reported its level.
-var readingLine = regexp.MustCompile(`[^。\n]*[达降]到[红橙黄蓝]色预警值[^。\n]*。?`)
-
-const longestContent = 2000 // characters
-
-// newReading replaces the reported level in a text and keeps what people wrote around it.
-// It returns "" if the text reports no level.
-func newReading(text, note string) string {
-	at := readingLine.FindStringIndex(text)
-	if at == nil || note == "" {
-		return ""
-	}
-	if text = text[:at[0]] + cmp.Or(readingLine.FindString(note), note) + text[at[1]:]; len([]rune(text)) > longestContent {
-		return ""
-	}
-	return text
-}
-
-// followResponses updates the responses here whose event lies at another box.
-func (in Intake) followResponses(ctx context.Context, event *domain.Record, e Escalation) error {
-	drafts, err := in.followLevel(event, e, nil)
-	if err != nil || len(drafts) == 0 {
-		return err
-	}
-	_, err = in.matters.SubmitAll(ctx, drafts)
-	return err
 }

@@ -55,6 +55,8 @@ type SystemSettings struct {
 	Address    string   `json:"address,omitempty" maxLength:"400"` // to which it is posted
 	Sets       []string `json:"sets,omitempty" maxItems:"40"`
 
+	WakesForAll bool `json:"wakes_for_all,omitempty"` // its warnings of heat and fog ring like any other
+
 	SignalMapping
 	Broker
 

@@ -17,7 +17,6 @@ type Hooks struct {
 	Codes        map[string]func(def *domain.Definition, code string) (bool, error) // by code table
 	ChooseStep   []func(id envelope.RecordID, step string, in Input) string
 	CurrentShift func(tenant string) (*domain.Record, error)
-	Responses    func(event *domain.Record) ([]*domain.Record, error)
 }
 
 // AlarmRest is how long an acknowledged alarm with an AlarmRule stays quiet while its cause remains.

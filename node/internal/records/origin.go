@@ -31,6 +31,8 @@ const (
 	MarkJoined        = "joined"           // on an addition that came before its matter: that matter has it now
 	MarkOverruled     = "review_overruled" // the county's own review replaced the one that the township recorded
 	MarkDigestRead    = "digest_released"  // somebody read the digest of a case and released it to the county
+	MarkWarningState  = "warning_state"    // a note with the words of a warning, after they changed
+	MarkWarningBefore = "warning_before"   // a note with the words that an event had before the first change
 	MarkOnWall        = "on_wall"
 	MarkOffWall       = "off_wall"
 	MarkKept          = "retention_kept" // the matter was struck from this year's proposal to erase
@@ -38,8 +40,10 @@ const (
 
 // LaterMarks has the titles of the marks that are not in step_mark, because a released rules level freezes its tables.
 var LaterMarks = map[string]domain.Text{
-	MarkOverruled:  {ZH: "改按上级的意见记载", EN: "Replaced by the county's decision"},
-	MarkDigestRead: {ZH: "审阅并共享摘要", EN: "Digest read and released"},
+	MarkOverruled:     {ZH: "改按上级的意见记载", EN: "Replaced by the county's decision"},
+	MarkWarningState:  {ZH: "预警有变化", EN: "The warning changed"},
+	MarkWarningBefore: {ZH: "此前的预警内容", EN: "The warning until now"},
+	MarkDigestRead:    {ZH: "审阅并共享摘要", EN: "Digest read and released"},
 }
 
 // ReasonRetention is the reason to erase a matter whose retention period is over.
@@ -79,6 +83,9 @@ func PassedOn(r *domain.Record) bool {
 	return relation == RelationAddition &&
 		(HasMark(r.Steps, MarkHoldLifted) && r.Text(FieldRestricted) == "" || HasMark(r.Appended, MarkJoined))
 }
+
+// KindWarning is the kind of the live event that says that a warning has changed. No record has it.
+const KindWarning = "warning"
 
 // SourceSensor is the source of the events that devices report.
 const SourceSensor = "iot"

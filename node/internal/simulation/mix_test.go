@@ -15,6 +15,7 @@ import (
 
 const (
 	movesPerHistory = 45
+	floodEvery      = 5 // seeds
 	mostMatters     = 5 // that people enter; others follow from their steps
 )
 
@@ -78,6 +79,10 @@ func (w *world) epilogue(m *matter, erase bool) {
 
 func (w *world) nextMove() move {
 	l := &lottery{mix: w.mix}
+	if l.seed%floodEvery == 0 && (len(w.matters) == 0 || l.IntN(5) < 3) {
+		w.addFlood(l)
+		return l.winner
+	}
 	open := filter(w.matters, (*matter).isOpen)
 	if len(w.matters) == 0 || l.entered < mostMatters && l.IntN(1+5*len(open)) == 0 {
 		w.addArrivals(l)
@@ -99,6 +104,11 @@ func (w *world) nextMove() move {
 		l.add(l.taste("follow"), "citizen", "follow", m.name)
 	}
 	return l.winner
+}
+
+// addFlood adds what happens in a flood night beside the ordinary work.
+func (w *world) addFlood(l *lottery) {
+	w.addWarnings(l)
 }
 
 // addArrivals adds every way in which a matter can begin. Kinds with more states get more of them.

@@ -129,6 +129,8 @@ func (f *form) perform() bool {
 		}
 		f.w.settle()
 		f.w.pass(time.Minute)
+	case f.who == "weather":
+		return f.changeWeather()
 	case f.who == "hotline":
 		return f.ticket()
 	case f.who == "citizen" && f.verb == "report":

@@ -44,6 +44,8 @@ var regressions = map[string]string{
 	"an errand is not recalled to a county that runs none": "a.cadre errand.receive m1; c.officer recall m1; time pass 1h",
 	"an accusation keeps a reader who can act": `a.petition petition.receive m1 accused=a.station; a.petition register m1
 		a.petition transfer m1 assigned=a.mediator`,
+	"a warning that the county took over follows its issuer": `weather warn county colour=blue; weather publish all; c.officer recall county
+		line cut A; weather warn county colour=blue; line heal all; weather warn county; weather cancel county`,
 	"a project of the county is in an inbox": "c.leader project.plan m1; time pass 1h",
 }
 

@@ -20,6 +20,7 @@ import (
 // judgeMove applies the rules that hold at every moment. A box cannot know what happens behind a cut, so most wait for healing.
 func (w *world) judgeMove(f *form) {
 	w.judgeTexts()
+	w.shownIsInForce()
 	if !w.whole() {
 		return
 	}

@@ -60,6 +60,7 @@ type world struct {
 	boxes    []*box
 	people   []*person
 	portal   *portal
+	weather  *weather
 	symbols  map[string]string // the names that a history uses for codes and ids
 	pages    map[string]*page  // what people have opened since the last write
 	requests int

@@ -16,6 +16,8 @@ type Hooks struct {
 	Catalogue    []func(*api.Catalogue) error
 	SharedWork   map[string]func(*Viewer, *domain.Record) bool       // by record type
 	WakesPhone   map[string]func(policy.Caller, *domain.Record) bool // by record type
+	Warnings     func(tenant string) ([]api.Warning, error)
+	WarningOf    func(event *domain.Record) (*api.Warning, error)
 	HeldSends    func(policy.Caller) (string, error)
 	SecondOnCall func(*Viewer) (*api.User, error)
 	ReadsArchive func(*Viewer) (bool, error)

@@ -33,7 +33,7 @@ func (b *Views) Rouses(c policy.Caller, e ledger.Event) bool {
 // MayHear reports whether a change concerns the caller's stream: what they
 // may see, and the alarms that ring with them.
 func (b *Views) MayHear(c policy.Caller, e ledger.Event) bool {
-	if e.Kind == records.KindCounty {
+	if e.Kind == records.KindCounty || e.Kind == records.KindWarning {
 		return true
 	}
 	v := b.Viewer(c)

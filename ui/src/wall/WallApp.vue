@@ -15,6 +15,7 @@ import PairingCode from './PairingCode.vue'
 import { framed, previewed } from './preview'
 import { useLinger, useRotation } from './rotation'
 import RunningBand from './RunningBand.vue'
+import WarningBand from './WarningBand.vue'
 import { date, names, seconds, span, weekday, when } from './text'
 
 /** of is the township that somebody looks at from the county. */
@@ -166,6 +167,7 @@ watch(() => data.screen?.tried, async (tried, before) => {
       <p v-else-if="data.silent?.length" class="bar lag silent">
         ▲ {{ t('wall.cover.silent', { names: names(data.silent), time: when(data.as_of!, serverNow) }) }}
       </p>
+      <WarningBand />
       <RunningBand v-if="running.length" :running="running" />
       <AlarmBanner v-if="alarms.length" :alarms="alarms" :raised="data.alarms_raised ?? 0" />
     </div>

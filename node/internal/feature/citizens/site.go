@@ -132,7 +132,7 @@ func (b *Citizens) covenantShownSince(r *domain.Record) (at int64) {
 // published are the records of a kind that the public may read, with the time from
 // which each is public; 0 for one that is not.
 func (b *Citizens) published(p *policy.Policy, tenant, kind string, since func(*domain.Record) int64) ([]wire.News, error) {
-	out, subjects := []wire.News{}, map[string]envelope.RecordID{}
+	out, subjects := []wire.News{}, map[string]warningSubject{}
 	defer func() { keepNewestWarning(out, subjects) }()
 	rows := b.app.Records.Merge(false, records.KeyOf("c", tenant, kind)) // what changed last comes first
 	for len(out) < mostNews {
@@ -156,16 +156,13 @@ func (b *Citizens) published(p *policy.Policy, tenant, kind string, since func(*
 		if withheld {
 			continue
 		}
-		if about != nil {
-			subjects[r.ID.String()] = about.ID
-		}
 		n := wire.News{ID: r.ID.String(), Stage: r.Text("stage"), At: at, By: p.Name(cmp.Or(r.Text(domain.FieldVillage), r.Custodian))}
 		if about != nil {
 			n.Section = sections[about.Definition.ID]
 		}
 		n.Title, _ = values[domain.FieldTitle].(string)
 		n.Text, _ = values[fieldContent].(string)
-		if err := errors.Join(b.answerable(p, r, &n), b.markWarning(&n, r, about)); err != nil {
+		if err := errors.Join(b.answerable(p, r, &n), b.markWarning(&n, r, about, subjects)); err != nil {
 			return out, err
 		}
 		out = append(out, n)

@@ -1,60 +1,102 @@
 package citizens
 
 import (
+	"slices"
 	"strings"
-	"time"
 
-	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/intake"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/warning"
 	"github.com/fengqiao/fengqiao/node/internal/wire"
 )
 
-// warningLife is how long a warning that belongs to no event is in force, unless it is ended before.
-const warningLife = 72 * time.Hour
-
 var warningColours = []struct{ word, colour string }{{"红色", "red"}, {"橙色", "orange"}, {"黄色", "yellow"}, {"蓝色", "blue"}}
 
-// markWarning marks news as a warning in force, in the colour that its approved words name.
-// A warning about an event is in force while the event runs.
-func (b *Citizens) markWarning(n *wire.News, notice, event *domain.Record) (err error) {
-	if n.Stage != "warning" || notice.State != "issued" || strings.Contains(n.Title, "解除") {
+// warningSubject says which warning or event a notice is about, and what it said when it was approved.
+type warningSubject struct {
+	id       string
+	approved wire.News
+}
+
+// markWarning marks news as a warning in force. A notice about an official warning or a gauge follows that warning's state.
+// One that people wrote by themselves has the colour that it names, while its event runs or else for three days.
+func (b *Citizens) markWarning(n *wire.News, notice, event *domain.Record, subjects map[string]warningSubject) (err error) {
+	if n.Stage != "warning" || notice.State != "issued" {
 		return nil
+	}
+	_, relation := records.Origin(notice)
+	if event != nil && relation == records.RelationWarning {
+		state, err := b.app.Views.WarningOf(event)
+		if err != nil {
+			return err
+		}
+		if state != nil {
+			subjects[n.ID] = warningSubject{state.ID, *n}
+			followWarning(n, notice, *state)
+			return nil
+		}
 	}
 	for err == nil && event != nil && event.Merged() {
 		event, err = b.app.Records.Get(event.Parent)
 	}
-	if err != nil {
+	if err != nil || strings.Contains(n.Title, "解除") {
 		return err
 	}
-	if event == nil {
-		n.WarningEnds = n.At + warningLife.Milliseconds()
-	} else if def, known := b.app.Node.Policy().Definition(event.Definition); !known || intake.Over(def, event.State) {
-		return nil
-	}
-	n.Warning = "plain"
-	for _, text := range []string{n.Title, n.Text} {
-		for _, c := range warningColours {
-			if strings.Contains(text, c.word+"预警") {
-				n.Warning = c.colour
-				return nil
-			}
+	if event != nil {
+		if def, known := b.app.Node.Policy().Definition(event.Definition); !known || intake.Over(def, event.State) {
+			return nil
 		}
+		subjects[n.ID] = warningSubject{event.ID.String(), *n}
 	}
+	if event == nil || relation == records.RelationWarning {
+		n.WarningEnds = n.At + warning.Life
+	}
+	n.Warning = colourNamed(*n)
 	return nil
 }
 
-// keepNewestWarning leaves only the newest warning about each event in force.
-func keepNewestWarning(news []wire.News, events map[string]envelope.RecordID) {
-	newest := map[envelope.RecordID]int64{}
+func colourNamed(n wire.News) string {
+	for _, text := range []string{n.Title, n.Text} {
+		for _, c := range warningColours {
+			if strings.Contains(text, c.word+"预警") {
+				return c.colour
+			}
+		}
+	}
+	return "plain"
+}
+
+// followWarning gives news the colour, words and end of a warning. Words that the office changed stand until the issuer says
+// something new. After that they follow below the issuer's, as long as they name the same colour.
+func followWarning(n *wire.News, notice *domain.Record, state api.Warning) {
+	if state.Title == "" {
+		n.Title += "（已结束）"
+		return
+	}
+	approved := *n
+	own := state.Colour != "" && slices.ContainsFunc(notice.Steps, func(e domain.Entry) bool { return e.Effect == domain.Amend })
+	if n.Warning, n.WarningEnds = state.Colour, state.Until; own && notice.CreatedAt > state.At {
+		return
+	}
+	if n.Title, n.Text, n.At = state.Title, state.Text, state.At; own && colourNamed(approved) == state.Colour {
+		n.Text += "\n\n" + approved.By + "此前（" + records.ClockTime(approved.At) + "）的通知：\n" + approved.Text
+	}
+}
+
+// keepNewestWarning leaves one notice about each warning in force: the one that was approved last.
+func keepNewestWarning(news []wire.News, subjects map[string]warningSubject) {
+	newest := map[string]wire.News{}
 	for _, n := range news {
-		if event, has := events[n.ID]; has && n.Warning != "" {
-			newest[event] = max(newest[event], n.At)
+		if subject, has := subjects[n.ID]; has && subject.approved.At > newest[subject.id].At {
+			newest[subject.id] = subject.approved
 		}
 	}
 	for i, n := range news {
-		if event, has := events[n.ID]; has && n.At < newest[event] {
-			news[i].Warning = ""
+		if subject, has := subjects[n.ID]; has && newest[subject.id].ID != n.ID {
+			news[i] = subject.approved
+			news[i].Title += "（已有更新）"
 		}
 	}
 }

@@ -108,6 +108,9 @@ func (b *Duty) Workbench(ctx context.Context, c policy.Caller) (api.Workbench, e
 	if out.Duty, err = b.Duty(c); err != nil {
 		return out, err
 	}
+	if out.Warnings, err = b.app.Views.Warnings(b.app.Node.Policy().TenantOfCaller(c)); err != nil {
+		return out, err
+	}
 	if out.HeldSends, err = b.app.Views.HeldSends(c); err != nil {
 		return out, err
 	}

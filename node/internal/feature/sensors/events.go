@@ -1,11 +1,10 @@
 package sensors
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"maps"
+	"slices"
 	"strconv"
 	"time"
 
@@ -26,37 +25,21 @@ func (s *sensor) numberedEvent(round int) envelope.RecordID {
 // recentEvents is how many of a device's newest events are looked through for one that runs.
 const recentEvents = 20
 
-// latest is the matter in which a device's running or last event is dealt with; nil before the first.
-func (b *Sensors) latest(s *sensor) (last *domain.Record, err error) {
-	err = b.eachEvent(s, func(r *domain.Record) bool {
-		if last == nil || !b.integrations.Done(r) {
-			last = r
-		}
-		return b.integrations.Done(r)
-	})
-	return last, err
-}
-
-// eachEvent visits the matters in which a device's events are dealt with, the newest first, while visit returns true.
-func (b *Sensors) eachEvent(s *sensor, visit func(*domain.Record) bool) error {
+// handlingOfDevice says in which matters a device's recent events are dealt with.
+func (b *storms) handlingOfDevice(s *sensor) (handling, error) {
 	ids, err := b.eventsOf(s)
 	if err != nil {
-		return err
+		return handling{}, err
 	}
-	for _, id := range ids {
-		r, err := b.integrations.Find(id)
-		if r != nil {
-			r, err = b.integrations.Leading(r)
-		}
-		if err != nil || r != nil && !visit(r) {
-			return err
-		}
+	var events []string
+	for _, id := range slices.Backward(ids) {
+		events = append(events, id.String())
 	}
-	return nil
+	return b.handlingOf(s.Custodian, events)
 }
 
 // eventsOf lists the newest events of a device, beginning with the one that this process made last.
-func (b *Sensors) eventsOf(s *sensor) (ids []envelope.RecordID, err error) {
+func (b *storms) eventsOf(s *sensor) (ids []envelope.RecordID, err error) {
 	if !s.event.IsZero() {
 		ids = append(ids, s.event)
 	}
@@ -76,155 +59,94 @@ func (b *Sensors) eventsOf(s *sensor) (ids []envelope.RecordID, err error) {
 	}
 }
 
-func (b *Sensors) alarmed(ctx context.Context, s *sensor, in observation, level int) (SignalOutcome, error) {
-	r, err := b.latest(s)
+// observe acts on a signal whose reading, if it has one, is plausible and of the present. The outcome is "" if it gives no cause.
+func (b *storms) observe(ctx context.Context, s *sensor, in observation) (out SignalOutcome, err error) {
+	level := s.levelOf(in)
+	var r *domain.Record
+	if in.Value != nil {
+		r, out.Outcome, err = b.takeReading(ctx, s, in, level%plainAlarm)
+	}
+	if level == plainAlarm || in.Alarm && !s.alarming && out.Outcome == "grouped" {
+		var failed error
+		r, out.Outcome, failed = b.takeAlarm(ctx, s, in)
+		err = errors.Join(err, failed)
+	}
 	if err != nil {
 		return SignalOutcome{}, err
 	}
-	outcome := "grouped"
-	switch {
-	case r == nil || b.integrations.Done(r) && !b.lingers(s, r, level):
-		outcome = "new"
-		r, err = b.report(ctx, s, in, level)
-	case !b.integrations.Done(r) && (s.graver(r, in, level) || s.peaksAgain(level)):
-		outcome = "graver"
-		r, err = b.escalate(ctx, s, r, in, level)
+	if s.alarming = in.Alarm || s.alarming && in.Value == nil; r == nil || level == 0 {
+		return SignalOutcome{}, nil
+	}
+	switch out.ID, out.Number = r.ID.String(), r.Number; out.Outcome {
+	case "new":
+		s.event, s.repeats, s.noted = r.ID, 0, s.heard
+	case "graver":
+		s.noted = s.heard
 	default:
 		s.repeats++
 	}
+	return out, nil
+}
+
+// takeAlarm acts on a device that says alarm. It has no colour, and so no state: it rings unless its event is as grave already,
+// or was ended a moment ago, while the smoke has not cleared yet.
+func (b *storms) takeAlarm(ctx context.Context, s *sensor, in observation) (*domain.Record, string, error) {
+	h, err := b.handlingOfDevice(s)
 	if err != nil {
-		return SignalOutcome{}, err
+		return nil, "", err
 	}
-	if s.keep(in, level); outcome != "grouped" {
-		s.noted = s.heard
-	}
-	return SignalOutcome{Outcome: outcome, ID: r.ID.String(), Number: r.Number}, nil
-}
-
-// keep notes the level at which a device stands, so that reaching a higher one counts again.
-func (s *sensor) keep(in observation, level int) {
-	if in.Value != nil || level != 0 && s.held == 0 {
-		s.held, s.measured = level, s.measured || in.Value != nil
-	}
-	s.alarming = in.Alarm || s.alarming && in.Value == nil
-}
-
-func (s *sensor) rises(level int) bool { return s.held == 0 || level < s.held }
-
-// escalate raises the level of a device's running events and returns the one at its own desk. If all
-// were handed over, that desk gets a new one: it has to warn and move its people, also with its line cut.
-func (b *Sensors) escalate(ctx context.Context, s *sensor, latest *domain.Record, in observation,
-	level int) (own *domain.Record, err error) {
-	e := intake.Escalation{Urgency: s.urgencyOf(in, level), Note: s.says(in, level)}
-	if level != plainAlarm {
-		e.Warning = strconv.Itoa(level)
-	}
-	again, elsewhere := !s.graver(latest, in, level), map[envelope.RecordID]*domain.Record{}
-	err = b.eachEvent(s, func(r *domain.Record) bool {
-		switch {
-		case b.integrations.Done(r):
-		case r.Custodian == s.Custodian:
-			own = cmp.Or(own, r)
-		default:
-			elsewhere[r.ID] = r
+	rose := s.rise(in, plainAlarm)
+	if r := h.running(); r != nil {
+		if s.alarming || !records.Graver(rose.Urgency, r.Text(records.FieldUrgency)) {
+			return r, "grouped", nil
 		}
-		return true
-	})
-	matters, box := b.app.Intake, b.app.Commands.SystemCaller(s.Custodian)
-	switch {
-	case err != nil:
-	case own != nil:
-		err, e.RangHere = matters.Escalate(ctx, box, own, e), true
-	default:
-		own, err = b.report(ctx, s, in, level)
-		e.RangHere = e.Urgency == records.UrgencyEmergency
+	} else if h.last != nil {
+		def, _ := b.app.Node.Policy().Definition(h.last.Definition)
+		if ended, _ := b.integrations.Ending(def, h.last); s.heard.Sub(time.UnixMilli(ended.At)) < afterEnd {
+			return h.last, "grouped", nil
+		}
 	}
-	for _, r := range elsewhere {
-		err = errors.Join(err, matters.Escalate(ctx, box, r, e))
-	}
-	if err == nil && again {
-		s.peaked[level] = s.heard
-	}
-	return own, err
+	r, _, err := b.ring(ctx, s.Custodian, h, rose)
+	return r, h.outcomeOfRise(), err
 }
 
-// lingers reports whether a signal is still that of an event which people have ended: the
-// water has not risen since, or the smoke has not cleared yet.
-func (b *Sensors) lingers(s *sensor, r *domain.Record, level int) bool {
-	if level != plainAlarm {
-		unheard := intake.Pending(r).Warning // it was ended at another box before the higher level arrived
-		return !s.rises(level) && (unheard == "" || strconv.Itoa(level) > unheard)
+func (h handling) outcomeOfRise() string {
+	if h.running() == nil {
+		return "new"
 	}
-	def, _ := b.app.Node.Policy().Definition(r.Definition)
-	ended, _ := b.integrations.Ending(def, r)
-	return b.integrations.Now().Sub(time.UnixMilli(ended.At)) < afterEnd
+	return "graver"
 }
 
-// graver: than the event, and than the device was before, so that people may lower what
-// they have looked at.
-func (s *sensor) graver(r *domain.Record, in observation, level int) bool {
-	reported, pending := &domain.Record{Open: map[string]any{"warning": r.Text("warning"), "urgency": r.Text("urgency")}}, intake.Pending(r)
-	if pending.Warning != "" {
-		reported.Open["warning"] = min(pending.Warning, cmp.Or(r.Text("warning"), pending.Warning))
-	}
-	if records.Graver(pending.Urgency, r.Text("urgency")) {
-		reported.Open["urgency"] = pending.Urgency
-	}
-	return (s.rises(level) || in.Alarm && !s.alarming) && len(s.gravity(reported, in, level)) > 0
-}
-
-// peaksAgain reports whether a device reaches a level that it had left. One that wavers around
-// a threshold rings once in ten minutes.
-func (s *sensor) peaksAgain(level int) bool {
-	return level != plainAlarm && s.measured && s.rises(level) && s.heard.Sub(s.peaked[level]) >= noteEvery
-}
-
-// gravity are the values of an event that a signal raises.
-func (s *sensor) gravity(r *domain.Record, in observation, level int) map[string]any {
-	fields := map[string]any{}
-	if warning := strconv.Itoa(level); level != plainAlarm && warning < cmp.Or(r.Text("warning"), "9") {
-		fields["warning"] = warning
-	}
-	if urgency := s.urgencyOf(in, level); r.Text("urgency") == "" || records.Graver(urgency, r.Text("urgency")) {
-		fields["urgency"] = urgency
-	}
-	return fields
-}
-
+// says is the sentence in which a device reports, without the device's name.
 func (s *sensor) says(in observation, level int) string {
-	text := s.text("title") + "报警"
+	text := "报警"
 	if level != plainAlarm {
-		text = fmt.Sprintf("%s%s%s预警值 %s", s.text("title"), s.reaches(), colourWords[level], s.text(in.rule.prefix+colours[level]))
+		text = fmt.Sprintf("%s%s预警值 %s", s.reaches(), colourWords[level], s.text(in.rule.prefix+colours[level]))
 	}
 	if in.Value != nil {
 		text += "，读数 " + s.readingBy(in.rule, *in.Value)
 	}
 	if s.heard.Sub(in.at) > clockSkew {
-		text += "，设备时间 " + in.at.In(records.Local).Format("1月2日 15:04")
+		text += "，设备时间 " + dayAndTime(in.at.UnixMilli())
 	}
-	return integration.Plain(text+"。"+in.Text, 1000)
+	return text + "。"
 }
 
-func (b *Sensors) report(ctx context.Context, s *sensor, in observation, level int) (*domain.Record, error) {
-	fields := s.gravity(&domain.Record{}, in, level)
-	title := s.text("title") + "报警"
+// rise returns how a signal rings, and the event that it may open.
+func (s *sensor) rise(in observation, level int) rise {
+	title, reason := s.text("title")+"报警", ""
 	if level != plainAlarm {
-		title = s.text("title") + colourWords[level] + "预警"
+		title, reason = s.text("title")+colourWords[level]+"预警", matter.ReasonGraver
 	}
-	maps.Copy(fields, map[string]any{"title": title, "type": "07", "line": "hazard", "source": "iot", "scale": "01",
-		"content": s.says(in, level), "village": s.Text(domain.FieldVillage), "place": s.text("place"),
-		"reporter_name": s.text("contact"), "reporter_phone": s.text("phone")})
+	text := integration.Plain(s.text("title")+s.says(in, level)+in.Text, 1000)
+	fields := map[string]any{domain.FieldTitle: title, fieldContent: text, "village": s.Text(domain.FieldVillage), "place": s.text("place"),
+		"reporter_name": s.text("contact"), "reporter_phone": s.text("phone")}
 	if s.Has("point/lng") {
 		fields["point"] = map[string]any{"lng": s.Int("point/lng"), "lat": s.Int("point/lat")}
 	}
 	link := map[string]any{domain.InRecord: s.ID.String(), domain.InRelation: relationSource}
-	s.repeats = 0
-	r, err := b.app.Intake.TakeIn(ctx, b.app.Commands.SystemCaller(s.Custodian),
-		intake.Report{ID: matter.NewRecordID(), Kind: records.KindEvent, Step: integration.StepTakeIn, Fields: fields, Open: link})
-	if err == nil {
-		s.event = r.ID
-	}
-	return r, err
+	return rise{Escalation: intake.Escalation{Urgency: s.urgencyOf(in, level), Warning: levelCode(level), Note: text}, reason: reason,
+		event: intake.Report{ID: matter.NewRecordID(), Fields: fields, Open: link}}
 }
 
 const relationSource = "source"
@@ -233,8 +155,8 @@ func (b *Sensors) tellRepeats(ctx context.Context, s *sensor) error {
 	if s.repeats == 0 || b.integrations.Now().Sub(s.noted) < noteEvery {
 		return nil
 	}
-	r, err := b.latest(s)
-	if err == nil && r != nil && !b.integrations.Done(r) {
+	h, err := b.storms.handlingOfDevice(s)
+	if r := h.running(); err == nil && r != nil {
 		note := fmt.Sprintf("%s又报了 %d 次，最近一次 %s", s.text("title"), s.repeats, s.heard.Format("15:04"))
 		if s.value != nil {
 			note += "，读数 " + s.reading(*s.value)

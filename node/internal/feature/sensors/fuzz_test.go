@@ -4,7 +4,6 @@ import (
 	"errors"
 	"math"
 	"testing"
-	"time"
 	"unicode/utf8"
 
 	"github.com/fengqiao/fengqiao/node/internal/errs"
@@ -29,8 +28,8 @@ func FuzzSignals(f *testing.F) {
 	finite := func(n *float64) bool { return n == nil || !math.IsNaN(*n) && !math.IsInf(*n, 0) }
 	f.Fuzz(func(t *testing.T, raw []byte) {
 		if a, err := parseAlert(raw); err == nil {
-			info, ignored := a.infoFor("330681101", time.UnixMilli(0))
-			if ignored == "" && (info.title() == "" || !utf8.ValidString(info.title()+info.text())) {
+			info := a.noticeFor(place{"330681101", []point{{120.4, 29.8}}}, 0)
+			if !info.lifts && (info.Title == "" || !utf8.ValidString(info.Title+info.Text)) {
 				t.Errorf("a warning without readable words: %+v", info)
 			}
 		} else if !errors.As(err, new(*errs.InputError)) {

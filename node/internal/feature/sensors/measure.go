@@ -138,8 +138,9 @@ func (b *Sensors) noteFault(ctx context.Context, s *sensor, value float64) error
 
 // noteLate rings for a level that was reached while nobody heard of it.
 func (b *Sensors) noteLate(ctx context.Context, s *sensor, level int) error {
-	if level == 0 || !s.rises(level) {
-		return nil
+	w, err := b.storms.load(s.Custodian, gaugePrefix+s.ID.String())
+	if current, inForce := w.Current(w.now); err != nil || level == 0 || inForce && level >= current.Level {
+		return err
 	}
 	return b.ringHourly(ctx, s, "sensor_late", min(max(int64(level), 2), 3))
 }

@@ -12,11 +12,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
-	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/incident"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
-	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/store"
@@ -31,13 +29,9 @@ const kindSensor = "sensor"
 
 // Sensors of a box.
 type Sensors struct {
-	notices app.Destination
-
 	app          *app.App
 	integrations *integration.Service
-	levels       *facts.Set // heldLevel by sensor
-	warnings     *facts.Set // knownWarning by the sender and identifier of a CAP message
-	alerting     sync.Mutex // One CAP message is entered at a time.
+	storms       *storms
 	stale        atomic.Bool
 	looked       atomic.Uint64 // how far the store was when a stranger was last looked for
 	mu           sync.Mutex
@@ -52,10 +46,8 @@ type Sensors struct {
 // New registers the feature.
 func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Sensors {
 	b := &Sensors{app: a, integrations: integrations, listed: map[string]map[string]*sensor{}, states: map[envelope.RecordID]*state{}}
-	b.levels = reg.Facts("sensor_levels", nil)
-	b.warnings = reg.Facts("weather_warnings", nil)
+	b.storms = newStorms(a, reg, integrations)
 	about := []route.Param{{Name: "record", Kind: route.Text, Max: 40, Required: true}}
-	b.notices = reg.Copies(matter.Copy{Kinds: []string{"notice"}})
 	reg.Routes(
 		integration.RouteAny[Signal](b.integrations, integration.Alarms, route.Route{Method: route.Post, Path: "/door/alarms", ID: "signal",
 			Summary: "A reading, an alarm, a test, or only a sign of life of a device; a list of them; or any JSON that is mapped"}, b.post),
@@ -63,7 +55,8 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Sens
 			Repeat: route.Harmless, Summary: "How a mapping would read the last message of a system; nothing is stored"},
 			integration.About(b.integrations, b.preview)),
 		integration.Route(b.integrations, integration.Alarms, route.Route{Method: route.Post, Path: "/door/warnings", ID: "takeWarning",
-			Accepts: "application/xml", Summary: "An official warning as CAP 1.2: an alert, its update or its cancellation"}, b.takeAlert),
+			Accepts: "application/xml", Summary: "An official warning, its update or its cancellation, in CAP 1.2 or China's national format"},
+			b.storms.takeAlert),
 		route.New(route.Route{Right: incident.Watch, Method: route.Get, Path: "/sensors", ID: "listSensors", Packed: true,
 			Summary: "Every sensor in use, with its thresholds and the readings of three days"}, b.list),
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/sensors/state", ID: "getSensorState", Query: about,
@@ -93,17 +86,15 @@ type state struct {
 	sync.Mutex
 	heard, noted time.Time
 	newest
-	lag       lag                       // of the device's clock
-	valueless int                       // signals without a reading, before the first that had one
-	readings  []Reading                 // nil until they are loaded
-	event     envelope.RecordID         // that it gave rise to last
-	repeats   int                       // since the last note
-	held      int                       // the level at which it stands; 0 below all thresholds
-	measured  bool                      // held comes from a reading
-	alarming  bool                      // it said alarm
-	peaked    [plainAlarm + 1]time.Time // when it last rang for reaching a level again
-	rung      int64                     // since when it was silent when that rang
-	silent    bool                      // an alarm may stand
+	lag       lag               // of the device's clock
+	valueless int               // signals without a reading, before the first that had one
+	readings  []Reading         // nil until they are loaded
+	event     envelope.RecordID // that it gave rise to last
+	repeats   int               // since the last note
+	levelled  int64             // when this process last applied a reading to its warning, Unix ms
+	alarming  bool              // it said alarm
+	rung      int64             // since when it was silent when that rang
+	silent    bool              // an alarm may stand
 }
 
 // newest is the last reading of a device.

@@ -58,10 +58,6 @@ func (b *Sensors) signal(ctx context.Context, system *integration.System, in obs
 	}
 	s.Lock()
 	defer s.Unlock()
-	stored, err := b.loadLevel(s)
-	if err != nil {
-		return out, err
-	}
 	if err := b.hear(ctx, s); err != nil {
 		return out, err
 	}
@@ -73,15 +69,8 @@ func (b *Sensors) signal(ctx context.Context, system *integration.System, in obs
 	if err != nil {
 		return out, err
 	}
-	if level := s.levelOf(in); level == 0 {
-		out.Outcome = cmp.Or(setAside, "heard")
-		s.keep(in, level)
-	} else {
-		out, err = b.alarmed(ctx, s, in, level)
-	}
-	if err == nil && (in.Value != nil || in.Alarm) {
-		err = b.storeLevel(ctx, s, stored)
-	}
+	out, err = b.storms.observe(ctx, s, in)
+	out.Outcome = cmp.Or(out.Outcome, setAside, "heard")
 	out.doubt = doubt
 	return out, err
 }

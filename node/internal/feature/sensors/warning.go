@@ -2,7 +2,6 @@ package sensors
 
 import (
 	"cmp"
-	"fmt"
 	"strconv"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -14,22 +13,24 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
+	"github.com/fengqiao/fengqiao/node/internal/warning"
 )
 
 // SensorState stands beside an entry, and beside an event of its device.
 type SensorState struct {
-	ID         string   `json:"id"`
-	Title      string   `json:"title"`
-	HeardAt    int64    `json:"heard_at"` // 0: not since the box began
-	Reading    string   `json:"reading,omitempty"`
-	MeasuredAt int64    `json:"measured_at,omitempty"` // of the reading
-	Sums       []string `json:"sums,omitempty"`        // the rain of its other periods
-	Fault      string   `json:"fault,omitempty"`       // its last reading, if that was implausible
-	Warning    string   `json:"warning,omitempty"`     // level of the event
-	Plan       string   `json:"plan,omitempty"`
-	PlanTitle  string   `json:"plan_title,omitempty"`
-	Notice     string   `json:"notice,omitempty"` // the warning of this level, once it is drafted
-	Curve      *Curve   `json:"curve,omitempty"`  // none for an official warning
+	ID         string       `json:"id"`
+	Title      string       `json:"title"`
+	HeardAt    int64        `json:"heard_at"` // 0: not since the box began
+	Reading    string       `json:"reading,omitempty"`
+	MeasuredAt int64        `json:"measured_at,omitempty"` // of the reading
+	Sums       []string     `json:"sums,omitempty"`        // the rain of its other periods
+	Fault      string       `json:"fault,omitempty"`       // its last reading, if that was implausible
+	Warning    string       `json:"warning,omitempty"`     // the level that is in force
+	Plan       string       `json:"plan,omitempty"`
+	PlanTitle  string       `json:"plan_title,omitempty"`
+	Notice     string       `json:"notice,omitempty"`  // the public warning with the current words, once it is drafted
+	Current    *api.Warning `json:"current,omitempty"` // the state of the event's warning
+	Curve      *Curve       `json:"curve,omitempty"`   // none for an official warning
 }
 
 // about finds the record that the query names, and its sensor. The event of an official warning has none.
@@ -54,15 +55,16 @@ func (b *Sensors) about(c *route.Call) (*domain.Record, *sensor, error) {
 			return r, s, nil
 		}
 	}
-	plan, unread := b.warningPlan(r)
-	if plan != "" && domain.SightOf(p, c.Caller.Subject, def, r) >= domain.SightText {
+	known, _, unread := b.storms.knownEvent(r)
+	if known.Event != "" && domain.SightOf(p, c.Caller.Subject, def, r) >= domain.SightText {
 		return r, nil, nil
 	}
 	return nil, nil, cmp.Or(err, unread, errs.ErrNotFound)
 }
 
-func noticeID(r *domain.Record) envelope.RecordID {
-	return integration.ID("warning", r.ID.String(), r.Text("warning"))
+// noticeID names the public warning that is drafted from the current words.
+func noticeID(w *api.Warning) envelope.RecordID {
+	return integration.ID("warning", w.ID, w.Colour, strconv.FormatInt(w.At, 10), w.Title)
 }
 
 func (b *Sensors) show(c *route.Call, _ route.None) (SensorState, error) {
@@ -70,63 +72,60 @@ func (b *Sensors) show(c *route.Call, _ route.None) (SensorState, error) {
 	if err != nil {
 		return SensorState{}, err
 	}
-	out, plan := SensorState{ID: r.ID.String(), Title: b.app.Views.For(c.Caller).Say("气象预警", "Weather warning"), HeardAt: r.CreatedAt}, ""
-	if s == nil {
-		plan, err = b.warningPlan(r)
-	} else {
-		s.Lock()
-		out, err = b.stateOf(s)
-		s.Unlock()
+	v := b.app.Views.For(c.Caller)
+	out, plan := SensorState{ID: r.ID.String(), Title: v.Say("预警", "Warning"), HeardAt: r.CreatedAt}, ""
+	if s != nil {
+		out, err = b.lockedState(s)
 		plan = s.Text("proposes")
 	}
-	if err != nil || r.Definition.ID == kindSensor || b.integrations.Done(r) {
+	if err != nil || r.Definition.ID == kindSensor {
 		return out, err
 	}
-	if out.Warning, out.Plan = r.Text("warning"), plan; out.Plan != "" {
-		out.PlanTitle = b.app.Views.For(c.Caller).Label(incident.TablePlans, out.Plan)
+	if out.Current, err = b.storms.ofEvent(r); err != nil {
+		return out, err
 	}
-	notice, err := b.integrations.Find(noticeID(r))
+	inForce := out.Current != nil && out.Current.Colour != ""
+	if s == nil && out.Current != nil {
+		out.HeardAt, plan = max(out.HeardAt, out.Current.At), out.Current.Plan
+	}
+	if plan != "" && (inForce || !b.integrations.Done(r)) {
+		out.Plan, out.PlanTitle = plan, v.Label(incident.TablePlans, plan)
+	}
+	if !inForce {
+		return out, nil
+	}
+	out.Warning = levelCode(levelOfColour(out.Current.Colour))
+	notice, err := b.integrations.Find(noticeID(out.Current))
 	if notice != nil {
 		out.Notice = notice.ID.String()
 	}
 	return out, err
 }
 
-// warn has what the law wants of a warning: kind, level, since when, where, what to do, by whom.
-func (b *Sensors) warn(c *route.Call, _ route.None) (out api.Drafted, err error) {
-	r, s, err := b.about(c)
-	if err != nil {
-		return out, err
-	}
-	level, _ := strconv.Atoi(r.Text("warning"))
-	if level < 1 || level >= len(colourWords) {
-		return out, errs.Wrong("", "no_warning", "这件事没有预警等级", "This matter has no level of warning.")
-	}
-	out.Record = noticeID(r).String()
-	if stands, err := b.integrations.Find(noticeID(r)); stands != nil || err != nil {
-		return out, err
-	}
-	title, text, err := b.warningWords(r, s, level)
-	if err != nil {
-		return out, err
-	}
-	fields := map[string]any{"title": title, "content": text, "class": "warning", "stage": "warning", "urgency": urgencies[level]}
-	about := map[string]any{domain.InRecord: r.ID.String(), domain.InRelation: records.RelationWarning}
-	c.Caller.Key = ""
-	_, err = b.app.Commands.CreateWith(c.Context, c.Caller, noticeID(r), "notice", "announce", matter.Input{Fields: fields}, about)
-	return out, err
+func (b *Sensors) lockedState(s *sensor) (SensorState, error) {
+	s.Lock()
+	defer s.Unlock()
+	return b.stateOf(s)
 }
 
-// warningWords repeats an official warning in its own words, and composes that of a sensor.
-func (b *Sensors) warningWords(r *domain.Record, s *sensor, level int) (title, text string, err error) {
-	if s == nil {
-		values, err := b.app.Records.Carry(r, b.notices).Values(domain.FieldTitle, "content")
-		return records.Text(values[domain.FieldTitle]), records.Text(values["content"]), err
+// warn drafts the public notice of a warning in force. Once a second person has approved it, the portal follows the warning.
+func (b *Sensors) warn(c *route.Call, _ route.None) (out api.Drafted, err error) {
+	r, _, err := b.about(c)
+	if err != nil {
+		return out, err
 	}
-	v := b.app.Views.For(b.app.Commands.OwnCaller())
-	def, _ := v.Policy.Definition(s.Definition)
-	village, what := v.Policy.Name(s.Text(domain.FieldVillage)), v.FieldLabel(def, "type", s.Text("type"))+colourWords[level]+"预警"
-	text = fmt.Sprintf("%s 起，%s%s。可能影响%s及周边。\n%s\n%s发布", b.integrations.Now().Format("1月2日 15:04"), village, what, village,
-		cmp.Or(s.text("advice"), "请远离危险区域，听从村干部和工作人员的安排。"), v.Policy.Name(r.Custodian))
-	return village + what, text, nil
+	w, err := b.storms.ofEvent(r)
+	if w == nil || w.Colour == "" {
+		return out, cmp.Or(err, error(errs.Wrong("", "no_warning", "这件事现在没有生效的预警", "No warning is in force for this matter.")))
+	}
+	out.Record = noticeID(w).String()
+	if stands, err := b.integrations.Find(noticeID(w)); stands != nil || err != nil {
+		return out, err
+	}
+	fields := map[string]any{"title": w.Title, "content": w.Text, "class": "warning", "stage": "warning",
+		"urgency": urgencyOfBulletin(warning.Bulletin{Level: levelOfColour(w.Colour), Quiet: w.Quiet})}
+	about := map[string]any{domain.InRecord: r.ID.String(), domain.InRelation: records.RelationWarning}
+	c.Caller.Key = ""
+	_, err = b.app.Commands.CreateWith(c.Context, c.Caller, noticeID(w), "notice", "announce", matter.Input{Fields: fields}, about)
+	return out, err
 }

@@ -4,157 +4,259 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/intake"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
-	"github.com/fengqiao/fengqiao/node/internal/policy"
-	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/warning"
 )
 
 // WarningOutcome says what came of an official warning.
 type WarningOutcome struct {
-	Outcome string `json:"outcome" enum:"new,graver,noted,known,test,elsewhere,expired,unknown"`
-	ID      string `json:"id,omitempty"` // of the event
-	Number  string `json:"number,omitempty"`
-}
-
-// knownWarning is the stored fact that a CAP message belongs to an event. Under the event's own ID, it holds the plan.
-type knownWarning struct {
-	Event string `json:"event"`
-	Plan  string `json:"plan,omitempty"`
-}
-
-func messageKey(sender, identifier string) string {
-	return integration.ID("cap", sender, identifier).String()
-}
-
-// takeAlert makes an event of a warning. Updates and the cancellation go to that event, which only people end.
-func (b *Sensors) takeAlert(c integration.Call, file []byte) (out WarningOutcome, err error) {
-	a, err := parseAlert(file)
-	if err != nil {
-		return out, errors.Join(err, b.integrations.RingRefused(c.Context, c.System))
-	}
-	if a.Status != "actual" {
-		return WarningOutcome{Outcome: "test"}, nil
-	}
-	b.alerting.Lock()
-	defer b.alerting.Unlock()
-	tenant, key := c.System.Tenant, messageKey(a.Sender, a.Identifier)
-	if r, err := b.eventOfMessage(tenant, key); r != nil || err != nil {
-		return outcomeOf("known", r), err
-	}
-	r, err := b.referredEvent(tenant, a)
-	if err != nil {
-		return out, err
-	}
-	info, skipped := a.infoFor(tenant, b.integrations.Now())
-	box := b.app.Commands.SystemCaller(tenant)
-	switch {
-	case a.Type == "cancel" && r == nil:
-		return WarningOutcome{Outcome: "unknown"}, nil
-	case a.Type == "cancel":
-		out, err = outcomeOf("noted", r), b.note(c.Context, box, r, key, "预警已解除。"+cmp.Or(info.Description, a.Note))
-	case skipped != "":
-		return WarningOutcome{Outcome: skipped}, nil
-	case r == nil || b.integrations.Done(r) && info.graverThan(r):
-		r, err = b.reportWarning(c.Context, box, integration.ID("cap", tenant, key), a, info)
-		out = outcomeOf("new", r)
-	case info.graverThan(r):
-		level := info.level()
-		rise := intake.Escalation{Urgency: urgencies[level], Warning: strconv.Itoa(level), Note: integration.Plain(info.text(), 1000)}
-		out, err = outcomeOf("graver", r), b.app.Intake.Escalate(c.Context, box, r, rise)
-	default:
-		out, err = outcomeOf("noted", r), b.note(c.Context, box, r, key, "预警更新："+info.title()+"\n"+info.text())
-	}
-	if err != nil {
-		return out, err
-	}
-	return out, b.warnings.Put(c.Context, tenant, key, knownWarning{Event: r.ID.String()})
-}
-
-func (i alertInfo) graverThan(r *domain.Record) bool {
-	return i.level() != 0 && strconv.Itoa(i.level()) < cmp.Or(r.Text("warning"), "9")
+	Outcome  string   `json:"outcome" enum:"new,graver,noted,known,test,elsewhere,expired,unknown"`
+	ID       string   `json:"id,omitempty"` // of the event
+	Number   string   `json:"number,omitempty"`
+	Problems []string `json:"problems,omitempty"` // what was not understood
 }
 
 func outcomeOf(outcome string, r *domain.Record) WarningOutcome {
 	if r == nil {
-		return WarningOutcome{}
+		return WarningOutcome{Outcome: outcome}
 	}
-	return WarningOutcome{outcome, r.ID.String(), r.Number}
+	return WarningOutcome{Outcome: outcome, ID: r.ID.String(), Number: r.Number}
 }
 
-func (b *Sensors) eventOfMessage(tenant, key string) (*domain.Record, error) {
-	var known knownWarning
-	if found, err := b.warnings.Get(tenant, key, &known); !found {
-		return nil, err
-	}
-	id, err := envelope.ParseRecordID(known.Event)
-	if err != nil {
-		return nil, err
-	}
-	r, err := b.integrations.Find(id)
-	if r == nil {
-		return nil, err
-	}
-	return b.integrations.Leading(r)
+func messageKey(sender, identifier string) string { return digest("cap", sender, identifier) }
+
+// arrival is an official message on its way into the state of its storm.
+type arrival struct {
+	notice
+	alert               alert
+	tenant, key, digest string
+	referred            []knownWarning // the earlier messages that the box knows, the last first
+	missed              []string       // the keys of the others
 }
 
-// referredEvent returns the event of the last earlier message that a message refers to and the box knows, or nil.
-func (b *Sensors) referredEvent(tenant string, a alert) (*domain.Record, error) {
-	for _, reference := range slices.Backward(strings.Fields(a.References)) {
-		sender, identifier := a.Sender, reference // Some senders give the identifier alone.
-		if parts := strings.Split(reference, ","); len(parts) > 1 {
-			sender, identifier = parts[0], parts[1]
-		}
-		if r, err := b.eventOfMessage(tenant, messageKey(sender, identifier)); r != nil || err != nil {
-			return r, err
+// id names the message as the cause of alarms, and the event that it may open.
+func (m *arrival) id() envelope.RecordID { return integration.ID("cap", m.tenant, m.key) }
+
+// takeAlert applies an official message to the state of its storm.
+func (b *storms) takeAlert(c integration.Call, file []byte) (out WarningOutcome, err error) {
+	a, err := parseAlert(file)
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	ctx := context.WithoutCancel(c.Context) // A sender that hangs up must not leave half of it done.
+	switch {
+	case a.isTest():
+		return WarningOutcome{Outcome: "test"}, err
+	case err != nil:
+		return out, errors.Join(err, b.reportUnreadable(ctx, c.System, file))
+	}
+	m := &arrival{alert: a, tenant: c.System.Tenant, key: messageKey(a.Sender, a.Identifier)}
+	now, quality := b.app.Node.Now()
+	m.notice = a.noticeFor(placeOf(b.app.Node.Policy(), m.tenant), now)
+	if m.expired && quality != envelope.TimeSet && quality != envelope.TimeSynced {
+		m.expired, m.Ends, m.doubts = false, 0, append(m.doubts, "是否过期（本机时钟不准），按仍然有效处理")
+	}
+	m.Quiet = m.Quiet && !c.System.WakesForAll
+	m.digest = digest(a.Type, a.Sent, a.SendTime, fmt.Sprint(a.Infos))
+	unadopted := b.adoptEarlier(ctx, m.tenant)
+	if repeat, err := b.resolve(m); err != nil {
+		return out, err
+	} else if repeat != nil {
+		h, err := b.handlingOf(m.tenant, []string{repeat.Event})
+		return outcomeOf("known", h.present()), err
+	}
+	if m.lifts || m.elsewhere || m.expired {
+		out, err = b.withdraw(ctx, m)
+	} else {
+		out, err = b.update(ctx, m)
+	}
+	return out, errors.Join(err, unadopted)
+}
+
+// lookUp returns what is known of a message, or nil. One that release 35a668dc stored belongs to the storm of its event.
+func (b *storms) lookUp(tenant, key string) (*knownWarning, error) {
+	var known, event knownWarning
+	if found, err := b.known.Get(tenant, key, &known); !found || err != nil {
+		return nil, err
+	}
+	if known.Storm != "" {
+		return &known, nil
+	}
+	_, err := b.known.Get(tenant, known.Event, &event)
+	known.Storm, known.Chain = event.Storm, known.Event
+	return &known, err
+}
+
+// resolve finds the messages that an arrival refers to. If it is a repeat, or was superseded before it came, it returns what is known.
+func (b *storms) resolve(m *arrival) (repeat *knownWarning, err error) {
+	references := m.alert.references()
+	if repeat, err = b.lookUp(m.tenant, m.key); repeat != nil && repeat.Digest != "" && repeat.Digest != m.digest {
+		references, m.key = append(references, reference{m.alert.Sender, m.alert.Identifier}), digest(m.key, m.digest)
+		repeat, err = b.lookUp(m.tenant, m.key)
+	}
+	if repeat != nil || err != nil {
+		return repeat, err
+	}
+	for _, earlier := range references {
+		key := messageKey(earlier.sender, earlier.identifier)
+		switch known, err := b.lookUp(m.tenant, key); {
+		case err != nil:
+			return nil, err
+		case earlier.sender != m.alert.Sender && m.alert.Type != "cancel": // Each issuer has a state of its own.
+		case known == nil:
+			m.missed = append(m.missed, key)
+		case known.Storm != "":
+			m.referred = append(m.referred, *known)
+		case m.Sent != 0 && m.Sent < known.Lifted:
+			return known, nil
+		default:
+			m.missed = append(m.missed, key)
 		}
 	}
 	return nil, nil
 }
 
-func (b *Sensors) note(ctx context.Context, box policy.Caller, r *domain.Record, key, text string) error {
-	box.Key = "cap/" + r.ID.String() + "/" + key
-	r, err := b.app.Commands.Step(ctx, box, r.ID, integration.StepSignal, "", matter.Input{Note: integration.Plain(text, matter.MaxNote)})
-	if err != nil || b.integrations.Done(r) {
-		return err
+// remember stores a message, and those that it supersedes in case they still come.
+func (b *storms) remember(ctx context.Context, m *arrival, out WarningOutcome, known knownWarning) error {
+	known.Event = cmp.Or(out.ID, envelope.RecordID{}.String())
+	var entries []facts.Entry
+	for _, key := range slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(m.missed))), func(k string) bool { return k == m.key }) {
+		entries = append(entries, facts.Entry{Key: key, Value: known})
 	}
-	return b.app.Commands.RaiseAlarm(ctx,
-		matter.Alarm{Reason: "outer_added", Level: 3, Record: r.ID, Clock: key, For: b.app.Node.Policy().TenantOfCaller(box)})
+	known.Digest = m.digest
+	return b.known.PutAll(ctx, m.tenant, append(entries, facts.Entry{Key: m.key, Value: known}))
 }
 
-// reportWarning enters the event, unless a try that was cut off has done so. One of unknown level is urgent.
-func (b *Sensors) reportWarning(
-	ctx context.Context, box policy.Caller, id envelope.RecordID, a alert, i alertInfo,
-) (*domain.Record, error) {
-	tenant := b.app.Node.Policy().TenantOfCaller(box)
-	fields := map[string]any{"title": i.title(), "type": "07", "line": "hazard", "source": records.SourceSensor, "scale": "01",
-		"content": i.text(), "urgency": cmp.Or(urgencies[i.level()], "urgent"), "external_number": integration.Plain(a.Identifier, 60)}
-	if i.level() != 0 {
-		fields["warning"] = strconv.Itoa(i.level())
+// update takes a message that puts a warning in force.
+func (b *storms) update(ctx context.Context, m *arrival) (out WarningOutcome, err error) {
+	key, next, cause := m.hazard, m.Bulletin, m.id().String()
+	if len(m.referred) > 0 {
+		key, next.Chain = m.referred[0].Storm, m.referred[0].Chain
+	} else if m.alert.Type == "alert" {
+		next.Chain = cause
 	}
-	if err := b.warnings.Put(ctx, tenant, id.String(), knownWarning{id.String(), planFor(i.Event + " " + i.title())}); err != nil {
-		return nil, err
+	if !m.alert.isPublic() { // The state is not encrypted, and the public may read it.
+		next.Title, next.Text = hazardWords.FindString(m.hazard)+colourWords[m.Level]+"预警", "发布单位限定了知悉范围，详情请问值班室。"
 	}
-	r, err := b.integrations.Find(id)
-	if r == nil && err == nil {
-		r, err = b.app.Intake.TakeIn(ctx, box, intake.Report{ID: id, Kind: records.KindEvent, Step: integration.StepTakeIn, Fields: fields})
+	w, err := b.load(m.tenant, key)
+	if err != nil {
+		return out, err
 	}
-	if err != nil || records.IsEmergency(r) { // An emergency rings by itself.
-		return r, err
+	change := w.Take(next, cause, w.now)
+	next = w.Bulletins[w.Find(next)]
+	var rose *rise
+	if change.Rings {
+		rose = &rise{quiet: next.Quiet, reason: reasonWeather, joins: !change.Leads,
+			Escalation: intake.Escalation{Urgency: urgencyOfBulletin(next), Warning: levelCode(next.Level), Note: next.Title, Cause: cause},
+			event: intake.Report{ID: m.id(), Fields: map[string]any{domain.FieldTitle: next.Title, fieldContent: next.Text,
+				integration.FieldNumber: integration.Plain(m.alert.Identifier, 60)}}}
 	}
-	return r, b.app.Commands.RaiseAlarm(ctx, matter.Alarm{Reason: "weather", Level: 2, Record: id, For: tenant})
+	r, opened, err := b.announce(ctx, w, rose)
+	if err != nil {
+		return out, err
+	}
+	if out = outcomeOf("noted", r); opened {
+		out.Outcome = "new"
+	} else if change.Rings {
+		out.Outcome = "graver"
+	}
+	if change.Late && warning.Rank(m.Level) < warning.Rank(next.Level) {
+		m.doubts = append(m.doubts, "这条比现行的预警重，发布时间却更早，没有采用")
+	}
+	out.Problems = m.doubts
+	if err := b.noteUpdate(ctx, m, w, r, change); err != nil {
+		return out, err
+	}
+	return out, b.remember(ctx, m, out, knownWarning{Storm: key, Chain: next.Chain})
 }
 
-// warningPlan returns the plan that an official warning proposes, or "" if the event is none.
-func (b *Sensors) warningPlan(r *domain.Record) (string, error) {
-	var known knownWarning
-	_, err := b.warnings.Get(r.Custodian, r.ID.String(), &known)
-	return known.Plan, err
+// noteUpdate keeps the words of a message that is not shown, and tells the desk of changed words that did not ring.
+func (b *storms) noteUpdate(ctx context.Context, m *arrival, w *storm, r *domain.Record, change warning.Change) (err error) {
+	if r == nil {
+		return nil
+	}
+	current, _ := w.Current(w.now)
+	earlier, _ := w.stored.Current(w.now)
+	switch {
+	case change.Late:
+		err = b.noteMessage(ctx, m, r, "迟到的消息，已有更新的：")
+	case current.Title != m.Title || current.Text != m.Text:
+		err = b.noteMessage(ctx, m, r, "收到预警：")
+	case !change.Rings && !m.Quiet && !b.integrations.Done(r) && earlier.Chain == current.Chain && earlier.Text != current.Text:
+		err = b.app.Commands.RaiseAlarm(ctx, matter.Alarm{Reason: reasonUpdated, Level: 3, Record: r.ID, Clock: m.id().String(), For: m.tenant})
+	}
+	return errors.Join(err, b.reportDoubts(ctx, m, r))
+}
+
+func (b *storms) noteMessage(ctx context.Context, m *arrival, r *domain.Record, heading string) error {
+	return b.note(ctx, m.tenant, r, m.key, heading+m.Title+"\n"+strings.TrimPrefix(m.Text, m.Title))
+}
+
+// note adds a text to an event, once for each key.
+func (b *storms) note(ctx context.Context, tenant string, r *domain.Record, key, text string) error {
+	box := b.app.Commands.SystemCaller(tenant)
+	box.Key = "cap/" + digest(r.ID.String(), key, text)
+	_, err := b.app.Commands.Step(ctx, box, r.ID, integration.StepSignal, "", matter.Input{Note: shortened(text, matter.MaxNote)})
+	return err
+}
+
+// withdraw takes a cancellation, or a message that does not hold here and now. It ends every bulletin that the message supersedes.
+func (b *storms) withdraw(ctx context.Context, m *arrival) (out WarningOutcome, err error) {
+	how, known := warning.Cancelled, knownWarning{Lifted: m.Sent}
+	switch out.Outcome = "unknown"; {
+	case m.elsewhere:
+		out.Outcome = "elsewhere"
+	case !m.lifts:
+		out.Outcome, how = "expired", warning.Expired
+	}
+	if m.lifts && m.elsewhere || !m.lifts && len(m.referred) == 0 {
+		return out, nil
+	}
+	if len(m.referred)+len(m.missed) == 0 { // It names no message, so it means what its issuer has in force for this hazard and area.
+		m.referred = []knownWarning{{Storm: m.hazard}}
+	}
+	for _, earlier := range m.referred {
+		w, err := b.load(m.tenant, earlier.Storm)
+		if err != nil {
+			return out, err
+		}
+		i := slices.IndexFunc(w.Bulletins, func(b warning.Bulletin) bool {
+			return b.Chain == earlier.Chain ||
+				earlier.Chain == "" && b.Issuer == m.Issuer && b.Scope == m.Scope && cmp.Or(m.Level, b.Level) == b.Level
+		})
+		if i < 0 {
+			continue
+		}
+		known = knownWarning{Storm: w.key, Chain: w.Bulletins[i].Chain}
+		heading := "解除预警："
+		if !m.lifts {
+			heading = "预警的更新不含本地或已过期："
+		}
+		// An issuer that raises the colour for other townships leaves the old one standing here.
+		if raised := m.elsewhere && warning.Rank(m.Level) < warning.Rank(w.Bulletins[i].Level); raised ||
+			!w.End(known.Chain, how, m.Sent, w.now) {
+			heading = "收到消息，本地的预警不变："
+		}
+		r, _, err := b.announce(ctx, w, nil)
+		if err == nil && r != nil && r.ID.String() != out.ID {
+			out, err = outcomeOf("noted", r), b.noteMessage(ctx, m, r, heading)
+		}
+		if err != nil {
+			return out, err
+		}
+	}
+	if m.lifts && out.ID == "" {
+		if err := b.reportStrayCancel(ctx, m); err != nil {
+			return out, err
+		}
+	}
+	return out, b.remember(ctx, m, out, known)
 }

@@ -100,6 +100,12 @@ func (b *Wall) snapshot(lang, of string, room bool) (api.WallSnapshot, error) {
 			return out, err
 		}
 	}
+	if out.Warnings, err = b.app.Views.Warnings(v.of); err != nil {
+		return out, err
+	}
+	for i := range out.Warnings { // A wall shows colour and headline.
+		out.Warnings[i].Text, out.Warnings[i].Event = "", ""
+	}
 	if out.Outline, err = b.outlineVersion(); err != nil {
 		return out, err
 	}

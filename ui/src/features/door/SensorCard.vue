@@ -28,9 +28,10 @@ const warn = () => run(async () => { await router.push(`/r/${(await api.post('/s
       <b v-if="data.reading" class="num reading">{{ data.reading }}</b>
       <span class="soft">{{ data.heard_at ? t('heardAt', { time: shortTime(data.heard_at) }) : t('notHeard') }}</span>
     </p>
+    <p v-if="data.current && data.current.title !== record.title"><b>{{ data.current.title || t('warningOver') }}</b></p>
     <SensorNotes :sensor="data" />
     <SensorCurve v-if="data.curve" :curve="data.curve" :title="data.title" />
-    <p v-if="session.runsDesk && (data.plan || data.warning)" class="row">
+    <p v-if="session.runsDesk && (data.plan || data.current?.colour)" class="row">
       <RouterLink
         v-if="data.plan" class="btn main"
         :to="{ path: '/new/incident', query: { from: record.id, plan: data.plan, level: data.warning } }"
@@ -38,8 +39,9 @@ const warn = () => run(async () => { await router.push(`/r/${(await api.post('/s
         {{ t('proposedPlan', { plan: data.plan_title ?? '' }) }}
       </RouterLink>
       <RouterLink v-if="data.notice" class="btn" :to="`/r/${data.notice}`">{{ t('openWarning') }}</RouterLink>
-      <button v-else-if="data.warning" type="button" class="btn" :disabled="busy" @click="warn">{{ t('draftWarning') }}</button>
+      <button v-else-if="data.current?.colour" type="button" class="btn" :disabled="busy" @click="warn">{{ t('draftWarning') }}</button>
     </p>
+    <p v-if="session.runsDesk && data.current?.colour" class="soft">{{ t('portalFollows') }}</p>
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
   </section>
 </template>

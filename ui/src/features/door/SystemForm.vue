@@ -47,6 +47,7 @@ const submit = () => run(() => props.save(s.value).catch((e: unknown) => {
       <el-checkbox-group v-model="s.may">
         <el-checkbox v-for="use in uses" :key="use" :value="use">{{ t(use) }}</el-checkbox>
       </el-checkbox-group>
+      <el-checkbox v-if="may('alarms')" v-model="s.wakes_for_all">{{ t('wakesForAll') }}</el-checkbox>
     </fieldset>
     <div class="across">
       <label class="field">

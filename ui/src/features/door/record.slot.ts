@@ -4,7 +4,7 @@ import { useSession } from '../../shared/stores/session'
 
 export const slots: RecordSlot[] = [
   {
-    at: 'side', order: 5, view: later(() => import('./SensorCard.vue')), props: ({ record }) => ({ record }),
+    at: 'side', order: 1, view: later(() => import('./SensorCard.vue')), props: ({ record }) => ({ record }),
     when: ({ record }) => record.kind === 'sensor' || record.fields.source?.v === 'iot',
   },
   {

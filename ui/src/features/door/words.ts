@@ -149,6 +149,12 @@ export const t = dictionary({
   notHeard: { zh: '本机启动以来还没有信号', en: 'Not heard since the box began' },
   proposedPlan: { zh: '建议启动{plan}', en: 'Start: {plan}' },
   draftWarning: { zh: '起草给群众的预警', en: 'Draft the public warning' },
+  wakesForAll: { zh: '高温、大雾等预警也响铃叫人', en: 'Heat and fog wake people too' },
+  warningOver: { zh: '这条预警已经结束。', en: 'This warning has ended.' },
+  portalFollows: {
+    zh: '批准公开一次后，群众页面自动跟着预警升级、降级和解除。',
+    en: 'After one approval, the portal follows the warning up, down and to its end.',
+  },
   openWarning: { zh: '查看给群众的预警', en: 'Open the public warning' },
   wholeFile: { zh: '整卷和移送', en: 'The whole file' },
   asPDF: { zh: '整卷 PDF', en: 'As one PDF' },
