@@ -67,15 +67,24 @@ async function platform(device, settings, rule = { type: 'water', red: '13' }) {
 }
 
 const trials = {
-  async 'a wrong password is named, and with the right one a flood becomes an event'() {
+  async 'a wrong password is named, and with the right one a retained flood becomes an event'() {
     const p = await platform('aa01', { mqtt_address: `mqtt://127.0.0.1:${plain}`, mqtt_password: 'other' })
     await p.says('不接受用户名或密码')
     p.send([14], '--retain')
     await p.change({ mqtt_password: 'word' })
-    await p.hears(9)
-    assert(!(await p.events()).length && !(await p.troubles()), 'a retained message made an event, or the trouble stayed')
-    await p.hears(13.5)
     await until('its event', async () => (await p.events()).length === 1)
+    await p.hears(9)
+    assert(!(await p.troubles()), 'the trouble stayed')
+  },
+  async 'a topic without messages and QoS 0 are named, and 17 MB block nothing'() {
+    const p = await platform('aa06', { mqtt_address: `mqtt://127.0.0.1:${plain}` })
+    await p.says('没有收到过消息')
+    await p.hears(7)
+    p.send([8], '-q', '0')
+    await p.says('QoS 0')
+    p.send(['9'.repeat(17 << 20)])
+    await p.says('1 MB')
+    await p.hears(9)
   },
   async 'TLS needs the broker’s root'() {
     const p = await platform('aa02', { mqtt_address: `mqtts://127.0.0.1:${secure}` })

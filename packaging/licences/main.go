@@ -1,5 +1,5 @@
 // Command licences writes the notices of everything that a release holds:
-// Go modules, Go itself, the packages of the pages, PDFium, the weights for reading scans, and the common passwords.
+// Go modules, Go itself, the packages of the pages, PDFium, the weights for reading scans, the common passwords, and the dictionaries.
 package main
 
 import (
@@ -26,6 +26,9 @@ var weights string
 
 //go:embed passwords.txt
 var passwords string
+
+//go:embed dictionaries.txt
+var dictionaries string
 
 // part is one piece of other people's work.
 type part struct {
@@ -60,7 +63,7 @@ func write(out io.Writer, sbomOf string) error {
 	if err != nil {
 		return err
 	}
-	for _, t := range append(texts, text{said: pdfium}, text{said: weights}, text{said: passwords}) {
+	for _, t := range append(texts, text{said: pdfium}, text{said: weights}, text{said: passwords}, text{said: dictionaries}) {
 		if len(t.by) > 0 {
 			t.said = strings.Join(t.by, "\n") + "\n\n" + t.said
 		}

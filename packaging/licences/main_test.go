@@ -34,6 +34,11 @@ func TestNotices(t *testing.T) {
 	if len(texts) >= len(found) {
 		t.Errorf("%d notices of %d parts: none stands once", len(texts), len(found))
 	}
+	for _, words := range []string{"OpenCC", "jieba", "Sun Junyi"} {
+		if !strings.Contains(dictionaries, words) {
+			t.Errorf("the notice of the dictionaries lacks %q", words)
+		}
+	}
 	for _, name := range []string{"FreeType", "libjpeg-turbo", "OpenJPEG", "Little CMS"} {
 		if !strings.Contains(pdfium, "== "+name+"\n") {
 			t.Errorf("no notice of %s", name)

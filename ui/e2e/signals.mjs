@@ -18,19 +18,20 @@ export async function signalTests({ url, context, test, admin, duty, desk, conne
       time: new Date().toISOString(), deviceInfo: { deviceName: '天竺桥', devEui: '24e124000000aa01' }, fPort: 85, object,
       rxInfo: [{ rssi: -71 }],
     })).json()
-    assert((await uplink({ level: 65535 })).outcome === 'implausible', 'the preset does not find the level')
-    await duty.goto(`${url}/app/r/${sensor}`)
-    await duty.getByText('最近的读数 65535 米 不合理').waitFor()
-    await look(duty, 'fault')
     await uplink({ water_level: 9.5, battery: 90 })
     const card = admin.getByRole('region', { name: 'ChirpStack' })
     await card.getByRole('button', { name: '对应消息内容' }).click()
     await card.getByText('没有读数，也没有报警').waitFor()
+    await uplink({ battery: 89 }) // A later message does not replace the one that is shown.
     await card.getByRole('button', { name: '采用全部建议' }).click()
     await card.getByText('设备 24e124000000aa01 · 读数 9.5').waitFor()
     await look(admin, 'mapping')
     await card.getByRole('button', { name: '保存对应关系' }).click()
     await card.getByRole('form').waitFor({ state: 'detached' })
+    assert((await uplink({ water_level: 65535 })).outcome === 'implausible', 'the mapping does not find the level')
+    await duty.goto(`${url}/app/r/${sensor}`)
+    await duty.getByText('最近的读数 65535 米 不合理').waitFor()
+    await look(duty, 'fault')
 
     const wall = await (await context({ viewport: { width: 1920, height: 1080 } })).newPage()
     const frame = await duty.screenshot({ type: 'jpeg', quality: 40 })
@@ -79,7 +80,7 @@ export async function signalTests({ url, context, test, admin, duty, desk, conne
       await tick(duty, '读数降到预警值时预警')
       await look(duty, 'form')
     })
-    const uplink = (level) => post('alarms?event=up', { deviceInfo: { devEui: '24e124000000aa02' }, object: { level } })
+    const uplink = (level) => post('alarms?event=up', { deviceInfo: { devEui: '24e124000000aa02' }, object: { water_level: level } })
     const outcome = async (level) => (await (await uplink(level)).json()).outcome
     assert(await outcome(4) === 'heard', 'a full tower makes an event')
     assert(await outcome(0.8) === 'new', 'a tower that runs dry makes no event')

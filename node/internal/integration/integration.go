@@ -36,8 +36,8 @@ type Service struct {
 	app      *app.App
 	paces    paces
 	uses     uses
-	troubles sync.Map                             // what keeps a part of a system from working, by part
-	samples  sync.Map                             // the last body, by system and use
+	troubles sync.Map // what keeps a part of a system from working, by part
+	samples  samples
 	asked    []func(*System) (domain.Text, error) // for troubles; set before the box opens
 	watching []chan struct{}                      // set before the box opens
 

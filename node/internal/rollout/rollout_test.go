@@ -23,6 +23,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/upgrade"
 )
 
@@ -104,7 +105,8 @@ func (b *box) systemctl(_ context.Context, args ...string) error {
 	} else if path != "" {
 		version = next
 	}
-	a := New(Options{Box: b, Data: b.data, Programs: b.programs, Version: version, Log: slog.New(slog.DiscardHandler)})
+	a := New(Options{Box: b, Data: b.data, Programs: b.programs, Version: version, Log: slog.New(slog.DiscardHandler),
+		Jobs: new(jobs.Scheduler)})
 	ctx, cancel := context.WithCancel(b.w.Context())
 	ended := make(chan struct{})
 	b.stop = func() { cancel(); <-ended }

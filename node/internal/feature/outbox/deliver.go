@@ -107,7 +107,14 @@ func (b *Outbox) post(ctx context.Context, s *integration.System, failures int) 
 			return err
 		}
 		it := items[(i+failures)%len(items)]
-		why, err := b.postOne(ctx, s, it)
+		var why string
+		err := b.app.Node.Guard("outbox.deliver", func() (err error) {
+			why, err = b.postOne(ctx, s, it)
+			return err
+		})
+		if errors.As(err, new(*jobs.Panic)) { // It is listed for a person to send again, and holds up no other.
+			why, err = "本机程序出错，不知道是否送出，请技术员查看日志", nil
+		}
 		result := err
 		if why != "" {
 			result = &route.TurnedAway{Code: "refused"}

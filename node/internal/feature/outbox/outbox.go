@@ -329,10 +329,16 @@ func (b *Outbox) next(s *integration.System, most int) (out []*item, err error) 
 	rows, err := b.waitingRows(s, limit)
 	rows = slices.DeleteFunc(rows, func(r row) bool { return r.heldBy(hold) })
 	for _, r := range rows[:min(len(rows), most)] {
-		it, failed := b.itemOf(s, r.Matter)
-		due := false
-		if it != nil {
-			due, failed = b.due(s, it)
+		var it *item
+		var due bool
+		failed := b.app.Node.Guard("outbox.deliver", func() (err error) {
+			if it, err = b.itemOf(s, r.Matter); it != nil {
+				due, err = b.due(s, it)
+			}
+			return err
+		})
+		if errors.As(failed, new(*jobs.Panic)) {
+			continue // The matter keeps waiting, and those behind it go out.
 		}
 		if due {
 			out = append(out, it)

@@ -88,12 +88,27 @@ func (r reader) entryOf(item integration.Item) entry {
 	e := r.entryBy(r.paths, item)
 	if e.Device == "" {
 		e = r.entryBy(ownPaths, item)
+		e.ownForm = e.lost.ZH == ""
+	}
+	e.bare = e.ownForm
+	for path, text := range item {
+		e.bare = e.bare && (slices.Contains(integration.SignalKeys, path) || strings.HasPrefix(path, "topic#"))
+		e.maybeAlarm = e.maybeAlarm || e.alarmPath == "" && r.looksLikeAlarm(path, text)
 	}
 	if e.Device == "" {
 		e.lost = health.Say("消息里没有找到设备编号，请在“对应消息内容”里选出",
 			"No number of a device is found in a message. Choose it under “Map its messages”.")
 	}
 	return e
+}
+
+// looksLikeAlarm reports whether a member that is not mapped has a usual name of an alarm field, and says alarm.
+func (r reader) looksLikeAlarm(path, text string) bool {
+	if !usualNames["alarm"].MatchString(memberName(path)) {
+		return false
+	}
+	on, _ := r.meansAlarm(text)
+	return on && !slices.ContainsFunc(r.paths, func(c integration.Column) bool { return c.Heading == path })
 }
 
 // entryBy takes the first of several paths that has a value. Any of several alarms counts, and texts are joined.
@@ -117,7 +132,9 @@ func (r reader) entryBy(paths []integration.Column, item integration.Item) (e en
 			}
 		case "alarm":
 			on, known := r.meansAlarm(text)
-			if e.Alarm = e.Alarm || on; !known {
+			if e.Alarm = e.Alarm || on; known {
+				e.alarmPath = cmp.Or(e.alarmPath, c.Heading)
+			} else {
 				e.lost = health.Say("不知道 %s 的值“%s”是报警还是正常，请在“对应消息内容”里写明",
 					"It is unknown whether %s “%s” means alarm or normal. Say so under “Map its messages”.", path, shown)
 			}
@@ -163,7 +180,7 @@ func signalsOf(e entry, sensors map[string]*sensor) []observation {
 		return []observation{e.observation}
 	}
 	rain := e.observation
-	rain.Device, rain.Value, rain.Alarm = e.Device+rainSuffix, e.rain, false
+	rain.Device, rain.Value, rain.Alarm, rain.alarmPath = e.Device+rainSuffix, e.rain, false, ""
 	if own == nil && e.Value == nil && !e.Alarm {
 		return []observation{rain}
 	}

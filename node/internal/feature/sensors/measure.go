@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/health"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
 )
 
 // A reading decides the level of its sensor only if it is plausible and of the present. The desk is
@@ -49,19 +50,6 @@ func (s *sensor) checkClock(in *observation) (doubt domain.Text) {
 	}
 	in.at, in.timed = s.heard, false
 	return doubt
-}
-
-// checkMapping notices a gauge whose messages have never held a reading, which a mapping to the wrong path causes.
-func (s *sensor) checkMapping(system *integration.System, in observation) (doubt domain.Text) {
-	measures := slices.ContainsFunc(colours[1:], func(colour string) bool { return s.text(colour) != "" })
-	if in.Value != nil || s.value != nil || !measures || len(system.SignalPaths) == 0 {
-		return doubt
-	}
-	if s.valueless++; s.valueless < 3 {
-		return doubt
-	}
-	return health.Say("设备 %s 的消息里没有找到读数，请在“对应消息内容”里选出读数",
-		"No reading is found in the messages of the device %s. Choose it under “Map its messages”.", s.text("device"))
 }
 
 // faultCodes are what gauges send in place of a reading that they could not take.
@@ -147,7 +135,11 @@ func (b *Sensors) noteLate(ctx context.Context, s *sensor, level int) error {
 
 // ringHourly raises an alarm about a sensor at most once an hour for each level.
 func (b *Sensors) ringHourly(ctx context.Context, s *sensor, reason string, level int64) error {
-	alarm := s.alarm(reason, level, s.heard.Unix()/3600*10+level)
+	return b.raiseOnce(ctx, s.alarm(reason, level, s.heard.Unix()/3600*10+level))
+}
+
+// raiseOnce spares the writer an alarm that was raised before.
+func (b *Sensors) raiseOnce(ctx context.Context, alarm matter.Alarm) error {
 	if standing, err := b.integrations.Find(alarm.ID()); standing != nil || err != nil {
 		return err
 	}

@@ -9,6 +9,9 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 )
 
@@ -58,10 +61,17 @@ func (b *Sensors) receive(ctx context.Context, system *integration.System, body 
 	if refused.ZH != "" {
 		return SignalOutcome{}, b.refuseMessage(ctx, system, refused)
 	}
+	return b.takeEntries(ctx, system, entries, lang)
+}
+
+func (b *Sensors) takeEntries(ctx context.Context, system *integration.System, entries []entry, lang string) (SignalOutcome, error) {
 	r := &receipt{lang: lang}
 	var failed error
 	for _, e := range entries {
-		failed = errors.Join(failed, b.takeEntry(ctx, system, e, r))
+		failed = errors.Join(failed, b.app.Node.Guard("sensors.signal", func() error { return b.takeEntry(ctx, system, e, r) }))
+	}
+	if errors.As(failed, new(*jobs.Panic)) {
+		failed = errors.Join(failed, b.ringLost(ctx, system))
 	}
 	if r.lost {
 		failed = errors.Join(failed, b.integrations.RingRefused(ctx, system))
@@ -70,6 +80,15 @@ func (b *Sensors) receive(ctx context.Context, system *integration.System, body 
 		return r.SignalOutcome, cmp.Or(failed, r.refusal)
 	}
 	return r.SignalOutcome, nil
+}
+
+var reasonLost = records.DeclareReason("signal_lost", "input_refused",
+	"有设备消息本机处理不了，请到设备平台核对有没有报警", "The box could not process a device's message. Check its platform for an alarm")
+
+// ringLost tells the desk, at most once in ten minutes, of a message on which the box itself has failed.
+func (b *Sensors) ringLost(ctx context.Context, s *integration.System) error {
+	round := b.integrations.Now().Truncate(noteEvery).Unix()
+	return b.raiseOnce(ctx, matter.Alarm{Reason: reasonLost, Level: 2, Record: s.ID, Round: round, For: s.Tenant, Text: s.Name})
 }
 
 func (b *Sensors) refuseMessage(ctx context.Context, system *integration.System, why domain.Text) error {

@@ -12,13 +12,22 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
-// SignalPreview feeds the mapping screen with the last message of a system.
+// SignalPreview feeds the mapping screen with one message of a system: the one that the query names, or else the last.
 type SignalPreview struct {
 	At       int64                       `json:"at"` // when that message came; 0 if none has
 	Fields   []integration.MappingField  `json:"fields"`
 	Columns  []integration.MappingColumn `json:"columns"`
 	Signals  []string                    `json:"signals"` // as the box would take them, in words
 	Problems []string                    `json:"problems"`
+	Sample   string                      `json:"sample,omitempty"`  // the id of that message
+	Samples  []SignalSample              `json:"samples,omitempty"` // that message and the last of every other shape, the newest first
+}
+
+// SignalSample is a message that can be chosen on the mapping screen.
+type SignalSample struct {
+	ID    string   `json:"id"`
+	At    int64    `json:"at"`
+	Paths []string `json:"paths"` // those that not all of the messages have
 }
 
 var signalTitles = map[string]domain.Text{
@@ -36,20 +45,27 @@ var usualNames = map[string]*regexp.Regexp{
 	"device": regexp.MustCompile(`^(dev(ice)?(eui|id|no|sn|code)?|imei|sn|stcd|设备编号|测站编码)$`),
 	"value":  regexp.MustCompile(`^(value|(water)?level|z|depth|concentration|ppm|读数|水位|浓度)$`),
 	"rain":   regexp.MustCompile(`^(rain(fall)?(total|mm)?|drp|precipitation|降?雨量)$`),
-	"alarm":  regexp.MustCompile(`^((is|smoke|fire|gas)?alarm(status|state)?|sos|报警|告警)$`),
+	"alarm":  regexp.MustCompile(`^((is|smoke|fire|gas)?alarm|smoke|fire|sos|panic|press(ed)?|button)(status|state|detected)?$|^(报警|告警|火警)(状态)?$`),
 	"at":     regexp.MustCompile(`^(at|ts|tm|(date|report|collect)?time(stamp)?|(采集|上报)?时间)$`),
 	"text":   regexp.MustCompile(`^(text|remark|desc(ription)?|说明|备注)$`),
 	"test":   regexp.MustCompile(`^((is)?test|测试)$`),
 }
 
-// proposal guesses a key from the last name of a path. A member "value" is named by the one above it, as in level.value.
-func proposal(path string) string {
-	names := strings.Split(strings.ToLower(strings.NewReplacer("_", "", "-", "", "[]", "").Replace(path)), ".")
+var withoutMarks = strings.NewReplacer("_", "", "-", "", "[]", "")
+
+// memberName is the last name of a path, as usualNames has it. A member "value" is named by the one above it, as in level.value.
+func memberName(path string) string {
+	names := strings.Split(strings.ToLower(withoutMarks.Replace(path)), ".")
 	if n := len(names); n > 2 && names[n-1] == "value" {
 		names = names[:n-1]
 	}
+	return names[len(names)-1]
+}
+
+// proposal guesses a key from a path.
+func proposal(path string) string {
 	for _, key := range integration.SignalKeys {
-		if usualNames[key].MatchString(names[len(names)-1]) {
+		if usualNames[key].MatchString(memberName(path)) {
 			return key
 		}
 	}
@@ -62,12 +78,14 @@ func (b *Sensors) preview(c integration.Call, in integration.SignalMapping) (Sig
 	for _, key := range integration.SignalKeys {
 		out.Fields = append(out.Fields, integration.MappingField{Key: key, Title: signalTitles[key].In(lang), Required: key == "device"})
 	}
-	body, at := b.integrations.Sample(c.System, integration.Alarms)
+	shown, choices := b.integrations.ShowSample(c.System, integration.Alarms, c.Query("sample"))
+	body := shown.Body
 	if body == nil {
 		out.Columns = append(out.Columns, r.columns(nil)...)
 		return out, nil
 	}
-	out.At, out.Columns = at.UnixMilli(), append(out.Columns, r.columns(body.Items(r.list()))...)
+	out.Sample, out.Samples = shown.ID, describeSamples(choices)
+	out.At, out.Columns = shown.At.UnixMilli(), append(out.Columns, r.columns(body.Items(r.list()))...)
 	sensors, err := b.of(c.System.Tenant)
 	entries, refused := r.read(body)
 	problems := &receipt{lang: lang}
@@ -83,6 +101,20 @@ func (b *Sensors) preview(c integration.Call, in integration.SignalMapping) (Sig
 	}
 	out.Problems = append(out.Problems, problems.Problems...)
 	return out, err
+}
+
+func describeSamples(all []integration.Sample) (out []SignalSample) {
+	count := map[string]int{}
+	for _, sample := range all {
+		for _, path := range sample.Shape {
+			count[path]++
+		}
+	}
+	for _, sample := range all {
+		own := slices.DeleteFunc(append([]string{}, sample.Shape...), func(path string) bool { return count[path] == len(all) })
+		out = append(out, SignalSample{sample.ID, sample.At.UnixMilli(), own})
+	}
+	return out
 }
 
 // columns lists the paths of a sample and of the mapping. Those that are mapped or proposed come first.
@@ -130,6 +162,8 @@ func describe(in observation, registered bool, lang string) string {
 		say("测试", "a test", "")
 	case in.Alarm:
 		say("报警", "alarm", "")
+	case in.alarmPath != "":
+		say("正常，没有报警", "normal, no alarm", "")
 	case in.Value == nil:
 		say("没有读数，也没有报警", "neither a reading nor an alarm", "")
 	}

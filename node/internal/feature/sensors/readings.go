@@ -95,7 +95,8 @@ func (b *Sensors) keepReading(s *sensor, at time.Time, value float64) error {
 
 // stateOf returns what a sensor said last, and its curve. The caller holds the sensor's lock.
 func (b *Sensors) stateOf(s *sensor) (SensorState, error) {
-	err := b.loadReadings(s)
+	_, untested, err := b.untested(s)
+	err = errors.Join(err, b.loadReadings(s), b.loadLife(s))
 	since := b.integrations.Now().Add(-curveSpan).UnixMilli()
 	curve := &Curve{Thresholds: []Threshold{},
 		Readings: slices.DeleteFunc(append([]Reading{}, s.readings...), func(r Reading) bool { return r.At < since })}
@@ -105,8 +106,8 @@ func (b *Sensors) stateOf(s *sensor) (SensorState, error) {
 		}
 	}
 	slices.SortFunc(curve.Thresholds, func(x, y Threshold) int { return cmp.Compare(y.Value, x.Value) })
-	out := SensorState{ID: s.ID.String(), Title: s.text("title"), HeardAt: max(s.heard.UnixMilli(), 0), Curve: curve,
-		Sums: s.otherSums, Fault: s.fault}
+	out := SensorState{ID: s.ID.String(), Title: s.text("title"), HeardAt: max(s.heard.UnixMilli(), s.life.AliveAt), Curve: curve,
+		Sums: s.otherSums, Fault: s.fault, Untested: untested, Unmeasured: s.measuresNothing()}
 	if n := len(curve.Readings); s.value == nil && n > 0 {
 		out.Reading, out.HeardAt = s.reading(curve.Readings[n-1].Value), max(out.HeardAt, curve.Readings[n-1].At)
 		out.MeasuredAt = curve.Readings[n-1].At
@@ -123,11 +124,11 @@ func (b *Sensors) list(c *route.Call, _ route.None) (SensorList, error) {
 	out, p := SensorList{Items: []SensorRow{}}, b.app.Node.Policy()
 	all, err := b.of(p.TenantOfCaller(c.Caller))
 	for _, s := range all {
-		s.Lock()
-		state, unread := b.stateOf(s)
-		out.Items = append(out.Items, SensorRow{state, p.Name(s.Text(domain.FieldVillage)), b.statusOf(s, state)})
-		s.Unlock()
-		err = errors.Join(err, unread)
+		err = errors.Join(err, s.locked(func() error {
+			state, unread := b.stateOf(s)
+			out.Items = append(out.Items, SensorRow{state, p.Name(s.Text(domain.FieldVillage)), b.statusOf(s, state)})
+			return unread
+		}))
 	}
 	slices.SortFunc(out.Items, func(x, y SensorRow) int {
 		return cmp.Or(slices.Index(statusOrder, x.Status)-slices.Index(statusOrder, y.Status), cmp.Compare(x.Title, y.Title))
@@ -135,14 +136,14 @@ func (b *Sensors) list(c *route.Call, _ route.None) (SensorList, error) {
 	return out, err
 }
 
-// statusOf calls a sensor silent once its entry's time has passed. Without one, only a sensor that measures is expected to report.
+// statusOf calls a sensor silent once it has not measured for longer than it may. An untested detector is never normal.
 func (b *Sensors) statusOf(s *sensor, state SensorState) string {
-	quiet, allowed := b.integrations.Now().Sub(time.UnixMilli(state.HeardAt)), time.Duration(s.Int("silence"))*time.Minute
-	readings := state.Curve.Readings
-	if len(state.Curve.Thresholds) > 0 {
-		allowed = cmp.Or(allowed, current)
-	}
-	if state.HeardAt == 0 || allowed > 0 && quiet > allowed {
+	alive := max(s.life.AliveAt, state.MeasuredAt)
+	quiet, allowed, readings := b.integrations.Now().Sub(time.UnixMilli(alive)), s.allowedSilence(), state.Curve.Readings
+	if alive == 0 || allowed > 0 && quiet > allowed {
+		if s.fault != "" && b.integrations.Now().Sub(s.heard) <= cmp.Or(allowed, current) {
+			return "fault"
+		}
 		return "silent"
 	}
 	if len(readings) > 0 {
@@ -153,7 +154,7 @@ func (b *Sensors) statusOf(s *sensor, state SensorState) string {
 	if s.alarming && quiet < current {
 		return "alarm"
 	}
-	if s.fault != "" {
+	if s.fault != "" || state.Untested {
 		return "fault"
 	}
 	return "normal"

@@ -37,10 +37,17 @@ type Sensors struct {
 	mu           sync.Mutex
 	listed       map[string]map[string]*sensor // by tenant and device
 	states       map[envelope.RecordID]*state
-	unknown      sync.Map                          // stranger by system
-	misread      sync.Map                          // by system, the device whose message was not understood last
-	subscribers  map[envelope.RecordID]*subscriber // by system; only the job touches it
-	began        time.Time                         // a device was not silent while the box was off
+	platforms
+	began time.Time // a device was not silent while the box was off
+}
+
+// platforms is what the box knows about the systems that send signals.
+type platforms struct {
+	unknown     sync.Map                          // stranger by system
+	misread     sync.Map                          // by system, the device whose message was not understood last
+	subscribers map[envelope.RecordID]*subscriber // by system; only the job touches it
+	alarmFields *facts.Set                        // alarmField by sensor and device
+	gaps        gaps
 }
 
 // New registers the feature.
@@ -52,7 +59,8 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Sens
 		integration.RouteAny[Signal](b.integrations, integration.Alarms, route.Route{Method: route.Post, Path: "/door/alarms", ID: "signal",
 			Summary: "A reading, an alarm, a test, or only a sign of life of a device; a list of them; or any JSON that is mapped"}, b.post),
 		route.New(route.Route{Right: route.System, Method: route.Post, Path: "/systems/:id/signals/preview", ID: "previewSignals",
-			Repeat: route.Harmless, Summary: "How a mapping would read the last message of a system; nothing is stored"},
+			Query:  []route.Param{{Name: "sample", Kind: route.Text, Max: 40}},
+			Repeat: route.Harmless, Summary: "How a mapping would read a recent message of a system; nothing is stored"},
 			integration.About(b.integrations, b.preview)),
 		integration.Route(b.integrations, integration.Alarms, route.Route{Method: route.Post, Path: "/door/warnings", ID: "takeWarning",
 			Accepts: "application/xml", Summary: "An official warning, its update or its cancellation, in CAP 1.2 or China's national format"},
@@ -67,6 +75,11 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Sens
 	reg.StepHook(app.StepHook{Validate: b.guardThresholds})
 	reg.OnDeadlineCheck(b.watch)
 	reg.Job(jobs.Job{Name: "sensors.mqtt", Every: time.Minute, Wake: integrations.Watch(), Run: b.subscribe, Unchecked: true})
+	reg.Job(jobs.Job{Name: "sensors.gaps", Every: pulseEvery, Wake: integrations.Watch(), Run: b.tellGaps, Unchecked: true})
+	b.alarmFields = reg.Facts("sensor_alarm_fields", nil)
+	b.reportDevices()
+	b.reportTopics()
+	integrations.AskForTroubles(b.lastGap)
 	reg.Gauges(b.gauges)
 	reg.OnCommit(b.carried)
 	return b
@@ -86,15 +99,22 @@ type state struct {
 	sync.Mutex
 	heard, noted time.Time
 	newest
-	lag       lag               // of the device's clock
-	valueless int               // signals without a reading, before the first that had one
-	readings  []Reading         // nil until they are loaded
-	event     envelope.RecordID // that it gave rise to last
-	repeats   int               // since the last note
-	levelled  int64             // when this process last applied a reading to its warning, Unix ms
-	alarming  bool              // it said alarm
-	rung      int64             // since when it was silent when that rang
-	silent    bool              // an alarm may stand
+	lag      lag // of the device's clock
+	life     life
+	readings []Reading         // nil until they are loaded
+	event    envelope.RecordID // that it gave rise to last
+	repeats  int               // since the last note
+	levelled int64             // when this process last applied a reading to its warning, Unix ms
+	alarming bool              // it said alarm
+	rung     int64             // since when it was silent when that rang
+	silent   bool              // an alarm may stand
+}
+
+// locked calls f under the lock, and releases that even after a panic.
+func (s *state) locked(f func() error) error {
+	s.Lock()
+	defer s.Unlock()
+	return f()
 }
 
 // newest is the last reading of a device.

@@ -13,7 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/route"
 )
 
-// Signal is what a device says. With nothing but its number it says that it lives.
+// Signal is what a device says. With nothing but its number it is a sign of life, which counts for a device without thresholds.
 type Signal struct {
 	Device string   `json:"device" required:"true" minLength:"1" maxLength:"60"`
 	Value  *float64 `json:"value,omitempty"`
@@ -29,6 +29,11 @@ type observation struct {
 	at    time.Time // zero until checkClock, if the device gave none
 	timed bool      // at is the device's own time
 	rule  rule      // by which Value is judged; for rain, Value is the sum over the rule's period
+
+	alarmPath  string // where the message said alarm or normal; empty if it said neither
+	maybeAlarm bool   // it said neither, but a member that is not mapped looks like an alarm
+	ownForm    bool   // it is in the box's own form, and could be read
+	bare       bool   // it also has no member beside those of that form
 }
 
 // SignalOutcome is what came of it.
@@ -58,13 +63,25 @@ func (b *Sensors) signal(ctx context.Context, system *integration.System, in obs
 	}
 	s.Lock()
 	defer s.Unlock()
-	if err := b.hear(ctx, s); err != nil {
+	if out, err = b.judge(ctx, s, in); err != nil {
 		return out, err
 	}
+	if err := b.noteLife(ctx, system, s, in, out.Outcome); err != nil { // The signal has counted, and must not be sent again.
+		b.app.Log.Warn("a sign of life was not stored", "sensor", s.ID, "err", err)
+	}
+	if in.maybeAlarm && !in.Test && out.ID == "" && !s.isGauge() {
+		err = b.askToCheck(ctx, s)
+	}
+	return out, err
+}
+
+// judge applies a sensor's rule to a signal. The caller holds the sensor's lock.
+func (b *Sensors) judge(ctx context.Context, s *sensor, in observation) (out SignalOutcome, err error) {
+	s.heard = b.integrations.Now()
 	if in.Test {
 		return SignalOutcome{Outcome: "test"}, b.app.Commands.RaiseAlarm(ctx, s.alarm("sensor_test", 4, s.heard.Unix()/60))
 	}
-	doubt := cmp.Or(s.checkClock(&in), s.checkMapping(system, in))
+	doubt := s.checkClock(&in)
 	setAside, err := b.measure(ctx, s, &in)
 	if err != nil {
 		return out, err

@@ -9,17 +9,34 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 )
 
-// hear notes a sign of life, and ends the alarm over its silence.
-func (b *Sensors) hear(ctx context.Context, s *sensor) error {
-	if s.heard = b.integrations.Now(); !s.silent {
+// allowedSilence is the entry's limit. Without one, only a sensor with thresholds is expected to report; for others it is 0.
+func (s *sensor) allowedSilence() time.Duration {
+	if s.Int("silence") == 0 && s.hasThresholds() {
+		return current
+	}
+	return time.Duration(s.Int("silence")) * time.Minute
+}
+
+// endSilence ends the alarm over a device's silence.
+func (b *Sensors) endSilence(ctx context.Context, s *sensor) error {
+	if !s.silent {
 		return nil
 	}
 	ring, _, err := b.silenceOf(s)
-	if err == nil && ring != nil {
-		_, err = b.app.Commands.Step(ctx, b.app.Commands.SystemCaller(s.Custodian), ring.ID, "clear", "",
-			matter.Input{Inputs: map[string]any{"reason": "handled"}})
+	if err == nil {
+		err = b.clearAlarm(ctx, ring)
 	}
 	s.silent = err != nil
+	return err
+}
+
+// clearAlarm ends an alarm, which may be nil or have ended already.
+func (b *Sensors) clearAlarm(ctx context.Context, ring *domain.Record) error {
+	if ring == nil || ring.State == "cleared" {
+		return nil
+	}
+	_, err := b.app.Commands.Step(ctx, b.app.Commands.SystemCaller(ring.Custodian), ring.ID, "clear", "",
+		matter.Input{Inputs: map[string]any{"reason": "handled"}})
 	return err
 }
 
@@ -40,9 +57,7 @@ func (b *Sensors) silenceOf(s *sensor) (ring *domain.Record, next int64, err err
 func (b *Sensors) watch(ctx context.Context, tenant string, _ int64) error {
 	all, err := b.of(tenant)
 	for _, s := range all {
-		s.Lock()
-		err = errors.Join(err, b.ringSilent(ctx, s), b.tellRepeats(ctx, s))
-		s.Unlock()
+		err = errors.Join(err, s.locked(func() error { return errors.Join(b.ringSilent(ctx, s), b.tellRepeats(ctx, s)) }))
 	}
 	b.unknown.Range(func(system, last any) bool {
 		if s := last.(stranger); s.system.Tenant == tenant && all[s.device] != nil {
@@ -56,7 +71,7 @@ func (b *Sensors) watch(ctx context.Context, tenant string, _ int64) error {
 
 // ringSilent rings once for a silence, whatever people do with the alarm.
 func (b *Sensors) ringSilent(ctx context.Context, s *sensor) error {
-	since := max(s.heard.UnixMilli(), b.began.UnixMilli(), s.ChangedAt)
+	since := max(s.life.AliveAt, b.began.UnixMilli(), s.ChangedAt)
 	if s.Int("silence") == 0 || s.rung == since || b.integrations.Now().UnixMilli() < since+s.Int("silence")*time.Minute.Milliseconds() {
 		return nil
 	}

@@ -25,6 +25,8 @@ type SensorState struct {
 	MeasuredAt int64        `json:"measured_at,omitempty"` // of the reading
 	Sums       []string     `json:"sums,omitempty"`        // the rain of its other periods
 	Fault      string       `json:"fault,omitempty"`       // its last reading, if that was implausible
+	Untested   bool         `json:"untested,omitempty"`    // a detector whose alarm field was never seen
+	Unmeasured bool         `json:"unmeasured,omitempty"`  // its messages arrive, but hold no measurement
 	Warning    string       `json:"warning,omitempty"`     // the level that is in force
 	Plan       string       `json:"plan,omitempty"`
 	PlanTitle  string       `json:"plan_title,omitempty"`
@@ -75,7 +77,10 @@ func (b *Sensors) show(c *route.Call, _ route.None) (SensorState, error) {
 	v := b.app.Views.For(c.Caller)
 	out, plan := SensorState{ID: r.ID.String(), Title: v.Say("预警", "Warning"), HeardAt: r.CreatedAt}, ""
 	if s != nil {
-		out, err = b.lockedState(s)
+		err = s.locked(func() (err error) {
+			out, err = b.stateOf(s)
+			return err
+		})
 		plan = s.Text("proposes")
 	}
 	if err != nil || r.Definition.ID == kindSensor {
@@ -100,12 +105,6 @@ func (b *Sensors) show(c *route.Call, _ route.None) (SensorState, error) {
 		out.Notice = notice.ID.String()
 	}
 	return out, err
-}
-
-func (b *Sensors) lockedState(s *sensor) (SensorState, error) {
-	s.Lock()
-	defer s.Unlock()
-	return b.stateOf(s)
 }
 
 // warn drafts the public notice of a warning in force. Once a second person has approved it, the portal follows the warning.

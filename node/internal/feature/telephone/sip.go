@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/health"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 )
 
 // The library would log whole messages, with the numbers of callers.
@@ -66,7 +67,9 @@ func (b *Telephone) begin(ctx context.Context, s *integration.System) *extension
 		defer close(e.ended)
 		defer stop()
 		var why domain.Text
-		if err := b.listen(ctx, s); err != nil && ctx.Err() == nil {
+		if err := b.guard(func() error { return b.listen(ctx, s) }); errors.As(err, new(*jobs.Panic)) {
+			why = health.Say("程序出错，SIP 分机稍后重新启动；原因见日志", "A program error stopped the SIP extension, which starts again. The log says why.")
+		} else if err != nil && ctx.Err() == nil {
 			why = health.Say("SIP 分机不通（%v）", "The SIP extension is down (%v).", err)
 		}
 		b.integrations.Trouble(s, "sip", why)
@@ -90,12 +93,16 @@ func (b *Telephone) listen(ctx context.Context, s *integration.System) (err erro
 	if err != nil {
 		return err
 	}
-	server.OnInvite(func(r *sip.Request, tx sip.ServerTransaction) { b.invited(s, r, tx) })
+	server.OnInvite(b.guarded(func(r *sip.Request, tx sip.ServerTransaction) { b.invited(s, r, tx) }))
 	server.OnAck(func(*sip.Request, sip.ServerTransaction) {})
-	server.OnOptions(func(r *sip.Request, tx sip.ServerTransaction) { b.respond(r, tx, sip.StatusOK, "OK") }) // exchanges ask whether it lives
+	// Exchanges ask with OPTIONS whether the extension lives.
+	server.OnOptions(b.guarded(func(r *sip.Request, tx sip.ServerTransaction) { b.respond(r, tx, sip.StatusOK, "OK") }))
+	server.OnNoRoute(b.guarded(func(r *sip.Request, tx sip.ServerTransaction) {
+		b.respond(r, tx, sip.StatusMethodNotAllowed, "Method Not Allowed")
+	}))
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
-	go func() { fail(server.ServeUDP(socket)) }()
+	go func() { fail(b.guard(func() error { return server.ServeUDP(socket) })) }()
 	b.integrations.Trouble(s, "sip", domain.Text{})
 	if s.SIPAccount != "" {
 		account, err := newRegistration(agent, &s.SystemSettings)
@@ -108,6 +115,17 @@ func (b *Telephone) listen(ctx context.Context, s *integration.System) (err erro
 	}
 	<-ctx.Done()
 	return context.Cause(ctx)
+}
+
+func (b *Telephone) guard(f func() error) error { return b.app.Node.Guard("telephone.sip", f) }
+
+// guarded wraps a handler, which the library calls in a goroutine of its own. After a panic the caller is not kept waiting.
+func (b *Telephone) guarded(handle sipgo.RequestHandler) sipgo.RequestHandler {
+	return func(r *sip.Request, tx sip.ServerTransaction) {
+		if b.guard(func() error { handle(r, tx); return nil }) != nil {
+			_ = b.guard(func() error { b.respond(r, tx, sip.StatusBusyHere, "Busy Here"); return nil }) // A second panic is reported too.
+		}
+	}
 }
 
 // invited notes the caller and answers "busy here" at once. An extension that rang would keep the caller waiting

@@ -24,6 +24,7 @@ import (
 	"github.com/icholy/digest"
 
 	"github.com/fengqiao/fengqiao/node/internal/health"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 )
 
@@ -37,7 +38,9 @@ const (
 	// For so long every wall gets the same answer. Cameras lock an account after a few wrong passwords.
 	stillLife       = 1500 * time.Millisecond
 	failureLife     = 5 * time.Second
-	wrongSecretLife = 10 * time.Minute
+	refusalLife     = 30 * time.Second
+	wrongSecretLife = 10 * time.Minute // from the second refusal of a password in a row
+	digestAttempts  = 3
 )
 
 func cameraFault(code, zh, en string, figures ...any) *route.TurnedAway {
@@ -50,6 +53,8 @@ var (
 	errCameraAway   = cameraFault("camera_away", "连不上摄像头", "The camera does not answer.")
 	errCameraSecret = cameraFault("camera_password", "摄像头不接受抓图地址里的用户名或密码",
 		"The camera does not accept the user name or password in its snapshot address.")
+	errCameraForbids = cameraFault("camera_refused", "摄像头拒绝了请求（HTTP 403），请核对抓图地址的路径、通道和账号权限",
+		"The camera refuses the request (HTTP 403). Check the path and channel in its snapshot address, and the account's rights.")
 	errCameraTrust = cameraFault("camera_certificate", "摄像头的证书不可信", "The camera's certificate is not trusted.")
 	errNoStill     = cameraFault("camera_no_picture", "抓图地址返回的不是 8 MB 以内的 JPEG 或 PNG 图片",
 		"The snapshot address gives no JPEG or PNG picture of at most 8 MB.")
@@ -65,8 +70,9 @@ type still struct {
 
 // stills are the latest fetches, by snapshot address.
 type stills struct {
-	mu   sync.Mutex
-	last map[string]*still
+	mu      sync.Mutex
+	last    map[string]*still
+	refused map[string]bool // the addresses whose password was refused since their last picture
 }
 
 func (s *stills) get(ctx context.Context, address string) (route.File, error) {
@@ -75,7 +81,7 @@ func (s *stills) get(ctx context.Context, address string) (route.File, error) {
 	x := s.last[address]
 	if x == nil {
 		if s.last == nil {
-			s.last = map[string]*still{}
+			s.last, s.refused = map[string]*still{}, map[string]bool{}
 		}
 		x = &still{done: make(chan struct{})}
 		s.last[address] = x
@@ -95,14 +101,22 @@ func (s *stills) fetch(ctx context.Context, address string, x *still) {
 	ctx, cancel := context.WithTimeout(ctx, stillPatience)
 	defer cancel()
 	began := time.Now()
-	x.file, x.err = fetchStill(ctx, address)
+	x.err = jobs.Safely(func() (err error) {
+		x.file, err = fetchStill(ctx, address)
+		return err
+	})
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch {
 	case x.err == nil:
 		x.until = began.Add(stillLife)
-	case errors.Is(x.err, errCameraSecret):
+		delete(s.refused, address)
+	case errors.Is(x.err, errCameraSecret) && s.refused[address]:
 		x.until = time.Now().Add(wrongSecretLife)
+	case errors.Is(x.err, errCameraSecret):
+		x.until, s.refused[address] = time.Now().Add(refusalLife), true
+	case errors.Is(x.err, errCameraForbids):
+		x.until = time.Now().Add(refusalLife)
 	default:
 		x.until = time.Now().Add(failureLife)
 	}
@@ -144,8 +158,12 @@ func fetchStill(ctx context.Context, address string) (route.File, error) {
 	switch answer.StatusCode {
 	case http.StatusOK:
 		return readStill(answer)
-	case http.StatusUnauthorized, http.StatusForbidden:
-		return route.File{}, errCameraSecret
+	case http.StatusForbidden:
+		return route.File{}, errCameraForbids
+	case http.StatusUnauthorized:
+		if !staleNonce(answer) {
+			return route.File{}, errCameraSecret
+		}
 	}
 	return route.File{}, cameraFault("camera_refused", "摄像头没有给出图片（HTTP %d）", "The camera gave no picture (HTTP %d).", answer.StatusCode)
 }
@@ -156,15 +174,30 @@ func askCamera(ctx context.Context, address string) (*http.Response, error) {
 	if err != nil {
 		return nil, err
 	}
-	user := request.URL.User
 	answer, err := cameraTransport.RoundTrip(request)
-	if err != nil || answer.StatusCode != http.StatusUnauthorized || user == nil {
+	if err != nil || answer.StatusCode != http.StatusUnauthorized || request.URL.User == nil {
 		return answer, err
 	}
+	for range digestAttempts {
+		if answer, err = authenticate(request.Clone(ctx), answer); err != nil || !staleNonce(answer) {
+			break
+		}
+	}
+	return answer, err
+}
+
+// staleNonce reports whether a camera asks for the same password again under a new nonce (RFC 2617, 3.2.1).
+func staleNonce(answer *http.Response) bool {
+	challenge, err := digest.FindChallenge(answer.Header)
+	return answer.StatusCode == http.StatusUnauthorized && err == nil && challenge.Stale
+}
+
+// authenticate repeats a request with the proof that an answer asks for.
+func authenticate(request *http.Request, answer *http.Response) (*http.Response, error) {
 	if err := answer.Body.Close(); err != nil {
 		return nil, err
 	}
-	request = request.Clone(ctx)
+	user := request.URL.User
 	password, _ := user.Password()
 	challenge, err := digest.FindChallenge(answer.Header)
 	if err != nil {

@@ -45,6 +45,14 @@ func TestStills(t *testing.T) {
 		case path == "/basic" && password != "p@ss":
 			w.Header().Set("WWW-Authenticate", `Basic realm="camera"`)
 			w.WriteHeader(http.StatusUnauthorized)
+		case path == "/stale" && r.Header.Get("Authorization") == "":
+			w.Header().Set("WWW-Authenticate", `Digest realm="camera", nonce="n0", qop="auth"`)
+			w.WriteHeader(http.StatusUnauthorized)
+		case path == "/stale" && !strings.Contains(r.Header.Get("Authorization"), `nonce="n1"`), path == "/always-stale":
+			w.Header().Set("WWW-Authenticate", `Digest realm="camera", nonce="n1", qop="auth", stale=TRUE`)
+			w.WriteHeader(http.StatusUnauthorized)
+		case path == "/forbidden":
+			w.WriteHeader(http.StatusForbidden)
 		case path == "/moved":
 			http.Redirect(w, r, "/open", http.StatusFound)
 		case path == "/page":
@@ -72,6 +80,7 @@ func TestStills(t *testing.T) {
 		server.URL + "/open": "", as("p@ss") + "/digest?channel=1": "", as("p%40ss") + "/basic": "", server.URL + "/stream": "",
 		as("wrong") + "/digest": "camera_password", server.URL + "/basic": "camera_password", server.URL + "/moved": "camera_refused",
 		server.URL + "/page": "camera_no_picture", server.URL + "/large": "camera_no_picture", server.URL + "/broken": "camera_away",
+		as("p@ss") + "/stale": "", as("p@ss") + "/always-stale": "camera_refused", as("p@ss") + "/forbidden": "camera_refused",
 		private.URL: "camera_certificate",
 	} {
 		file, err := s.get(t.Context(), address)

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// What a reading alone does not say: the rain of other periods, that it is old, or that a newer one was not believed.
+// What a reading alone does not say: the rain of other periods, that it is old, or that the device cannot be relied on.
 import type { Schemas } from '../../shared/behind'
 import { shortTime } from '../../shared/format'
 import { t } from './words'
@@ -14,4 +14,6 @@ const old = 10 * 60_000
     {{ t('measuredAt', { time: shortTime(sensor.measured_at) }) }}
   </p>
   <p v-if="sensor.fault" class="note">▲ {{ t('faultReading', { reading: sensor.fault }) }}</p>
+  <p v-if="sensor.untested" class="note">▲ {{ t('untestedNote') }}</p>
+  <p v-else-if="sensor.unmeasured" class="note">▲ {{ t('unmeasuredNote') }}</p>
 </template>

@@ -4,6 +4,7 @@ import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
 import { api } from '../../shared/api'
+import type { Schemas } from '../../shared/behind'
 import { shortTime } from '../../shared/format'
 import { serverNow } from '../../shared/live'
 import { useResource } from '../../shared/resource'
@@ -15,7 +16,14 @@ import { t } from './words'
 const workbench = useWorkbench()
 const halfMinutes = () => Math.floor(serverNow.value / 30_000) // A reading below the thresholds changes no record.
 const { data, problem, load } = useResource(() => api.get('/sensors'), [() => workbench.tick, halfMinutes])
-const tones = { red: 'red', alarm: 'red', orange: 'amber', yellow: 'amber', blue: 'blue', fault: 'amber', silent: 'plain', normal: 'green' }
+const tones = {
+  red: 'red', alarm: 'red', orange: 'amber', yellow: 'amber', blue: 'blue', silent: 'plain', normal: 'green',
+  fault: 'amber', untested: 'amber', unmeasured: 'amber',
+}
+function statusOf(s: Schemas['SensorRow']) {
+  if (s.untested && s.status !== 'alarm') return 'untested'
+  return s.unmeasured && s.status === 'silent' ? 'unmeasured' : s.status
+}
 </script>
 
 <template>
@@ -26,7 +34,7 @@ const tones = { red: 'red', alarm: 'red', orange: 'amber', yellow: 'amber', blue
     <section v-for="s in data.items" :key="s.id" class="card pile" :aria-label="s.title">
       <div class="row">
         <h2 class="grow wrap"><RouterLink :to="`/r/${s.id}`">{{ s.title }}</RouterLink></h2>
-        <span class="tag" :class="tones[s.status]">{{ t(`status.${s.status}`) }}</span>
+        <span class="tag" :class="tones[statusOf(s)]">{{ t(`status.${statusOf(s)}`) }}</span>
       </div>
       <p>
         <b v-if="s.reading" class="num reading">{{ s.reading }}</b>

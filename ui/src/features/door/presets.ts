@@ -16,7 +16,7 @@ export const presets = {
   chirpstack: {
     may: ['alarms'],
     mqtt_topics: ['application/+/device/+/event/up'],
-    signal_paths: ['deviceInfo.devEui=device', 'time=at', 'object.level=value', 'object.alarm=alarm'],
+    signal_paths: ['deviceInfo.devEui=device', 'time=at'], // Each device's decoder names its reading and its alarm.
   },
   telephone: { may: ['calls'] },
   platform: { sends: 'closed', kinds: ['event'] },

@@ -205,6 +205,8 @@ export const t = dictionary({
   },
   'signals.received': { zh: '这是 {time} 收到的消息。请选出每一项是什么：', en: 'This message came at {time}. Choose what each value is:' },
   'signals.newest': { zh: '换成最新一条', en: 'Show the newest' },
+  'signals.samples': { zh: '收到过的几种消息', en: 'Kinds of messages received' },
+  'signals.radio': { zh: '显示 {n} 项无线网络信息', en: 'Show details of the radio network ({n})' },
   'signals.accept': { zh: '采用全部建议', en: 'Accept all proposals' },
   'signals.leave': { zh: '不用', en: 'Not used' },
   'signals.alarmWords': { zh: '还有哪些值表示报警（每行一个）', en: 'Further values that mean alarm (one a line)' },
@@ -221,6 +223,13 @@ export const t = dictionary({
   'status.fault': { zh: '◆ 读数不合理', en: '◆ Implausible reading' },
   faultReading: { zh: '最近的读数 {reading} 不合理，没有采用，请核实设备', en: 'Its last reading, {reading}, is implausible and was not used. Check it.' },
   measuredAt: { zh: '这个读数是 {time} 测的', en: 'This reading was taken at {time}' },
+  'status.untested': { zh: '◆ 未经测试', en: '◆ Untested' },
+  'status.unmeasured': { zh: '◆ 没有读数', en: '◆ No readings' },
+  untestedNote: {
+    zh: '还没有收到过它的报警状态，真报警时可能不响。请按一次设备的测试键；仍不行的，请系统管理员对应消息内容',
+    en: 'Its alarm state was never received, so a real alarm may not ring. Press its test button, or have its messages mapped.',
+  },
+  unmeasuredNote: { zh: '还有消息发来，但里面没有新的读数或报警状态，请检查设备', en: 'Its messages hold no new reading or alarm state. Check it.' },
   'status.silent': { zh: '○ 没有信号', en: '○ No signal' },
   'status.normal': { zh: '✓ 正常', en: '✓ Normal' },
 })
