@@ -42,9 +42,10 @@ func (s *seeder) floodWatch() {
 			"proposes": "flood"}, nil)
 	}
 	s.at(s.end-2*day, func() {
-		key := s.asAdmin("createSystem", nil, object{"name": gaugeSystem, "may": []any{"alarms"}, "until": s.date(360), "pace": 6000})["key"]
+		made := s.asAdmin("createSystem", nil, object{"name": gaugeSystem, "may": []any{"alarms"}, "until": s.date(360), "pace": 6000})
+		s.keep(s.box.ID.SetExtra(map[string]string{"simulated_system": fmt.Sprint(made["id"])})) // It sends nothing while the box is off.
 		for at := s.end - 2*day; at <= s.end; at += 2 * hour {
-			s.at(at, func() { s.measure(fmt.Sprint(key)) })
+			s.at(at, func() { s.measure(fmt.Sprint(made["key"])) })
 		}
 	})
 }

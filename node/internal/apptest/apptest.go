@@ -7,7 +7,9 @@ package apptest
 import (
 	"context"
 	"errors"
+	"runtime/debug"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -23,10 +25,21 @@ import (
 func init() { passwords.NewHashes = passwords.ArgonCost{Time: 1, Memory: 8} }
 
 // Clock is a synchronised clock that only the test moves.
-type Clock struct{ millis atomic.Int64 }
+type Clock struct {
+	millis atomic.Int64
+	trap   atomic.Pointer[string]
+}
+
+// PanicIn plants a program error: the clock panics once, when it is next read below a function whose name contains the text.
+func (c *Clock) PanicIn(function string) { c.trap.Store(&function) }
 
 // Now implements the box's clock.
-func (c *Clock) Now() (int64, envelope.TimeQuality) { return c.Millis(), envelope.TimeSynced }
+func (c *Clock) Now() (int64, envelope.TimeQuality) {
+	if trap := c.trap.Load(); trap != nil && strings.Contains(string(debug.Stack()), *trap) && c.trap.CompareAndSwap(trap, nil) {
+		panic("planted")
+	}
+	return c.Millis(), envelope.TimeSynced
+}
 
 // Millis returns the time in Unix milliseconds.
 func (c *Clock) Millis() int64 { return c.millis.Load() }
@@ -40,6 +53,9 @@ type Box struct {
 	fixture.Staff
 	Dir  string
 	Time *Clock
+
+	running context.Context // ends at Stop, and with it the connections that jobs have opened
+	stop    context.CancelFunc
 }
 
 // monday is when the clock of New begins.
@@ -93,6 +109,7 @@ func (b *Box) Start() {
 		b.T.Fatal(err)
 	}
 	b.Box, b.Staff.Box = box, box
+	b.running, b.stop = context.WithCancel(context.Background())
 	b.RunUntilIdle()
 }
 
@@ -101,6 +118,7 @@ func (b *Box) Stop() {
 	if b.Box == nil {
 		return
 	}
+	b.stop()
 	if err := b.Close(); err != nil {
 		b.T.Error(err)
 	}
@@ -117,7 +135,7 @@ func (b *Box) Advance(d time.Duration) {
 // RunUntilIdle runs the jobs that are due or were woken, until none is. An error of any job fails the test.
 func (b *Box) RunUntilIdle() {
 	b.T.Helper()
-	if err := b.Added.Jobs.RunUntilIdle(context.Background()); err != nil {
+	if err := b.Added.Jobs.RunUntilIdle(b.running); err != nil {
 		b.T.Fatal(err)
 	}
 }

@@ -20,6 +20,8 @@ import (
 
 const (
 	bucketGaps = "sensor_gaps"
+	// settingSimulated names the system of a demo, whose gauges stop with the box and so miss nothing.
+	settingSimulated = "simulated_system"
 	// pulseEvery is how often the box notes that it runs. A power cut leaves no other trace of its beginning.
 	pulseEvery  = 15 * time.Second
 	shortestGap = time.Minute
@@ -109,7 +111,10 @@ func (b *Sensors) tellGaps(ctx context.Context) error {
 		return err
 	}
 	now := b.integrations.Now()
-	listens := func(s *integration.System) bool { return s.Can(integration.Alarms) && !s.Revoked && !s.Over(now) }
+	listens := func(s *integration.System) bool {
+		simulated := s.BrokerURL() == nil && s.ID.String() == b.app.Node.Setting(settingSimulated)
+		return s.Can(integration.Alarms) && !s.Revoked && !s.Over(now) && !simulated
+	}
 	for _, s := range all {
 		if !listens(s) || s.BrokerURL() == nil {
 			b.endGap(s)

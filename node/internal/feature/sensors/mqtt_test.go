@@ -2,6 +2,7 @@ package sensors_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"net"
 	"strings"
 	"testing"
@@ -127,4 +128,22 @@ func TestQuietTopicsQoS0AndOversizedMessagesAreNamed(t *testing.T) {
 	}
 	b.publish("up", 1, false, b.pressed(0))
 	b.expectAlarms(1, "emergency", "")
+}
+
+func TestPanicInMQTTIsReportedAndBlocksNothing(t *testing.T) {
+	b := newBroker(t)
+	b.Time.PanicIn("(*Sensors).judge") // It holds the sensor's lock.
+	b.publish("up", 1, false, b.pressed(0))
+	b.expectAlarms(1, "signal_lost", "")
+
+	b.Time.PanicIn("(*brokerConn).Read") // It runs in a goroutine of the library.
+	b.check(packets.NewControlPacket(packets.Pingresp).Write(b.conn))
+	b.accept()
+	b.grant()
+	b.publish("up", 1, false, b.pressed(0))
+	b.expectAlarms(1, "emergency", "")
+	health, err := b.Health("en")
+	if err != nil || !strings.Contains(fmt.Sprint(health), "sensors.mqtt, sensors.signal met a program error") {
+		t.Errorf("health says %v, %v", health, err)
+	}
 }
