@@ -5538,8 +5538,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * How a mapping would read the last message of a system; nothing is stored
-         * @description How a mapping would read the last message of a system; nothing is stored. For system_admin.
+         * How a mapping would read a recent message of a system; nothing is stored
+         * @description How a mapping would read a recent message of a system; nothing is stored. For system_admin.
          */
         post: operations["previewSignals"];
         delete?: never;
@@ -9351,6 +9351,8 @@ export interface components {
             status: "red" | "orange" | "yellow" | "blue" | "alarm" | "fault" | "silent" | "normal";
             sums?: string[];
             title: string;
+            unmeasured?: boolean;
+            untested?: boolean;
             village: string;
             warning?: string;
         };
@@ -9366,6 +9368,8 @@ export interface components {
             reading?: string;
             sums?: string[];
             title: string;
+            unmeasured?: boolean;
+            untested?: boolean;
             warning?: string;
         };
         Session: {
@@ -9504,7 +9508,14 @@ export interface components {
             columns: components["schemas"]["MappingColumn"][];
             fields: components["schemas"]["MappingField"][];
             problems: string[];
+            sample?: string;
+            samples?: components["schemas"]["SignalSample"][];
             signals: string[];
+        };
+        SignalSample: {
+            at: number;
+            id: string;
+            paths: string[];
         };
         Similar: {
             addable?: string[];
@@ -22859,7 +22870,9 @@ export interface operations {
     };
     previewSignals: {
         parameters: {
-            query?: never;
+            query?: {
+                sample?: string;
+            };
             header: {
                 "Idempotency-Key": string;
                 "X-CSRF-Token": string;
