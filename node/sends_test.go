@@ -169,7 +169,7 @@ func (b *countyBox) tries(t *testing.T) int {
 	t.Helper()
 	var list json.RawMessage
 	b.invoke(t, b.duty, "listCallouts", "", nil, &list)
-	return strings.Count(string(list), `"way":"sms"`)
+	return strings.Count(string(list), `"way":"sms","at"`)
 }
 
 // runJobs runs jobs once, so that a test can say what they did not do.

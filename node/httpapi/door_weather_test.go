@@ -98,8 +98,8 @@ func (d doorway) unheardAlarm() {
 		d.Fatal("the desk did not have its three minutes")
 	}
 	eventually(d.T, "the messages go on", func() bool {
-		d.later(time.Minute)
-		return r.got("特急告警") >= 3
+		d.later(3 * time.Minute)
+		return r.got("特急告警") >= 2
 	})
 	var alarms struct{ Items []api.Alarm }
 	d.clients[duty].want(200, "GET", "/alarms", nil, &alarms)

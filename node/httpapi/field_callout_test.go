@@ -111,7 +111,7 @@ func (d doorway) callout() {
 	eventually(d.T, "the second gets a message", func() bool { return r.got("13900000001", `"sms"`, "这是演练", "人员走失") == 1 })
 	eventually(d.T, "it is noted", func() bool {
 		_, body := d.clients[duty].do("GET", "/callouts", nil)
-		return strings.Contains(string(body), `"way":"sms"`)
+		return strings.Contains(string(body), `"way":"sms","at"`)
 	})
 	d.create("cadre2", "event", values{"title": "不必叫醒", "type": "01"})
 	d.clock.by.Add((3 * time.Minute).Milliseconds())
@@ -120,7 +120,7 @@ func (d doorway) callout() {
 		d.Errorf("a phone in a pocket heard %v; the gateway %q", heard, r.bodies)
 	}
 	m := d.connect(values{"may": []string{"calls"}})
-	m.call(422, "POST", "/door/replies", values{"phone": "13900000002", "text": "啥"})
+	m.call(200, "POST", "/door/replies", values{"phone": "13900000002", "text": "啥"})
 	byAddress := "/door/replies?phone=+8613900000002&text=" + url.QueryEscape("收到") + "&key="
 	for key, want := range map[string]int{"": 401, m.Key + "x": 401, m.Key: 200} {
 		if status, said := m.do("GET", byAddress+key, nil); status != want {
@@ -136,8 +136,17 @@ func (d doorway) callout() {
 	if d.clients[duty].want(200, "POST", "/callouts/"+c.ID+"/end", nil, &c); c.Turnout != (api.Turnout{There: 1, Cannot: 1, Silent: 1}) {
 		d.Errorf("%+v", c)
 	}
+	m.call(200, "POST", "/door/replies", values{"phone": "13900000002", "text": "路断了过不去"})
+	m.call(200, "POST", "/door/replies", values{"phone": "13700000000", "text": "我是队长，换了手机"})
+	_, list := d.clients[duty].do("GET", "/callouts", nil)
+	_, alarms := d.clients[duty].do("GET", "/alarms", nil)
+	for _, want := range []string{`路断了过不去","late":true`, `换了手机","phone":"13700000000"`, "callout_reply", "callout_stray"} {
+		if !strings.Contains(string(list)+string(alarms), want) {
+			d.Errorf("the desk does not see %s", want)
+		}
+	}
 	_, paper := d.clients[duty].do("GET", "/callouts/"+c.ID+"/paper", nil)
-	for _, want := range []string{"召集演练报告", "短信、语音电话", "送达后没有应答", "第一人到场"} {
+	for _, want := range []string{"召集演练报告", "短信已提交、语音电话", "不能确定是否收到", "回复：啥", "第一人到场"} {
 		if !strings.Contains(string(paper), want) {
 			d.Errorf("the report lacks %s", want)
 		}

@@ -47,6 +47,7 @@ export async function gatewayTest({ context, signIn, test }) {
     answer = '{"errcode":0,"errmsg":"ok"}'
     await press('保存并试打电话')
     await page.getByText(answer).waitFor()
+    await page.getByText('已提交', { exact: true }).waitFor()
     assert(asked[1].endsWith('&number=13900000001'), asked[1])
 
     await page.reload()

@@ -78,7 +78,7 @@ export default async function ({ url, context, signIn, test }) {
     await button(desk, '按这个顺序叫 2 人').click()
     const team = async () => (await duty('GET', '/callouts/people')).entries.find((e) => e.name.includes('镇应急救援分队'))
     const { phone: number } = await team()
-    await until('the team gets a message', () => messages.some((m) => m.to === number && m.text.includes('请回电')))
+    await until('the team gets a message', () => messages.some((m) => m.to === number && m.text.includes('到溪边低洼区。请回电')))
     assert((await team()).state === 'called', 'the team is not called')
     await door('replies', JSON.stringify({ phone: number, text: '1' }))
     assert((await team()).state === 'coming', 'the team is not on its way')

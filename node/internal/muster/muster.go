@@ -1,5 +1,5 @@
 // Package muster holds the rules of a call-out: who is called next, by which way, and how many
-// have answered. It is pure; all that it knows stands in the record.
+// have answered. It is pure. It reads the record, and the sender adds what it knows of ways and receipts.
 package muster
 
 import (
@@ -35,15 +35,6 @@ const (
 	Cannot = "cannot"
 )
 
-const (
-	pageFirst  = 30 * time.Second // that an open page rings alone
-	voiceAfter = time.Minute      // of a message without an answer
-	// A failed message or call is tried again for as long as the call-out runs. The pause
-	// is a quarter of the time since the first try, within these bounds.
-	shortestRetry = 20 * time.Second
-	longestRetry  = 30 * time.Minute
-)
-
 // Muster is a call-out as it stands.
 type Muster struct {
 	Teams  []Team
@@ -67,13 +58,8 @@ type Person struct {
 	Answer   string // the last
 	Answered int64  // for the first time
 	Arrived  int64
-}
-
-// Try is one by one way.
-type Try struct {
-	Way    string
-	At     int64
-	Failed bool
+	Replies  []domain.Entry // whose notes hold what they wrote back
+	Ways     []string       // to their telephone; Of leaves this empty
 }
 
 // Of reads a record.
@@ -123,9 +109,16 @@ func (p *Person) take(e domain.Entry) {
 			*when = at
 		}
 	}
+	isReply := e.Actor.Role == domain.RoleBox && len(e.Sealed) > 0
+	if isReply {
+		p.Replies = append(p.Replies, e)
+	}
 	if e.Step == StepCall {
-		first(&p.Called)
-		p.Tries = append(p.Tries, Try{records.Text(e.Inputs["way"]), at, e.Inputs["failed"] == true})
+		if !isReply {
+			first(&p.Called)
+			state := map[bool]string{false: HandedOver, true: Refused}[e.Inputs["failed"] == true]
+			p.Tries = append(p.Tries, Try{records.Text(e.Inputs["way"]), at, state})
+		}
 		return
 	}
 	first(&p.Answered)
@@ -136,7 +129,7 @@ func (p *Person) take(e domain.Entry) {
 
 // counts: who was called does until their time is over or they say no.
 func (m *Muster) counts(p *Person, now int64) bool {
-	return p.Answer == Coming || p.Answer == There || p.Answer == "" && p.Called > 0 && now-p.Called < m.Wait.Milliseconds()
+	return p.Answer == Coming || p.Answer == There || p.Awaited() && now-p.timeBegins() < m.Wait.Milliseconds()
 }
 
 // Spent are the teams that will not be enough, whatever those answer who have yet to.
@@ -168,38 +161,6 @@ func (m *Muster) Next(now int64) (out []*Person) {
 		}
 	}
 	return out
-}
-
-// Way is that by which a person is to be tried now, of those that there are; "" for none.
-// What got through has its time before the next way is taken; what did not has none.
-func (p *Person) Way(now int64, ways []string) string {
-	if p.Called == 0 || p.Answer != "" {
-		return ""
-	}
-	for _, way := range ways {
-		tries := slices.DeleteFunc(slices.Clone(p.Tries), func(t Try) bool { return t.Way != way })
-		if len(tries) == 0 {
-			if p.patient(now) {
-				return ""
-			}
-			return way
-		}
-		last := tries[len(tries)-1]
-		if last.Failed && RetryDue(tries[0].At, last.At, now) {
-			return way
-		}
-	}
-	return ""
-}
-
-// RetryDue reports whether what has failed from first to last is to be tried again now.
-func RetryDue(first, last, now int64) bool {
-	return now-last >= min(max((last-first)/4, shortestRetry.Milliseconds()), longestRetry.Milliseconds())
-}
-
-func (p *Person) patient(now int64) bool {
-	waits := map[string]time.Duration{Page: pageFirst, SMS: voiceAfter}
-	return slices.ContainsFunc(p.Tries, func(t Try) bool { return !t.Failed && now-t.At < waits[t.Way].Milliseconds() })
 }
 
 // Turnout counts the answers.

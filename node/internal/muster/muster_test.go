@@ -15,13 +15,17 @@ func TestWhoIsCalledNext(t *testing.T) {
 		people []Person
 		want   string
 	}{
-		"the first":          {2, []Person{{}, {}, {}}, "ab"},
-		"they have time":     {2, []Person{{Called: fresh}, {Called: fresh}, {}}, ""},
-		"one cannot":         {2, []Person{{Called: fresh, Answer: Cannot}, {Called: fresh}, {}}, "c"},
-		"one is silent":      {2, []Person{{Called: old}, {Called: old, Answer: There}, {}, {}}, "c"},
-		"one came unasked":   {1, []Person{{Called: old}, {}, {Answer: Coming}}, ""},
-		"nobody is left":     {2, []Person{{Called: old}, {Called: old, Answer: Cannot}}, ""},
-		"who said no before": {1, []Person{{Answer: Cannot}, {}}, "b"},
+		"the first":           {2, []Person{{}, {}, {}}, "ab"},
+		"they have time":      {2, []Person{{Called: fresh}, {Called: fresh}, {}}, ""},
+		"one cannot":          {2, []Person{{Called: fresh, Answer: Cannot}, {Called: fresh}, {}}, "c"},
+		"one is silent":       {2, []Person{{Called: old}, {Called: old, Answer: There}, {}, {}}, "c"},
+		"one came unasked":    {1, []Person{{Called: old}, {}, {Answer: Coming}}, ""},
+		"nobody is left":      {2, []Person{{Called: old}, {Called: old, Answer: Cannot}}, ""},
+		"a message is queued": {1, []Person{{Called: old, Ways: []string{SMS}}, {}}, ""},
+		"but not for ever":    {1, []Person{{Called: 1, Ways: []string{SMS}}, {}}, "b"},
+		"it has just left":    {1, []Person{{Called: old, Tries: []Try{{SMS, fresh, HandedOver}}}, {}}, ""},
+		"the gateway is dead": {1, []Person{{Called: old, Ways: []string{SMS}, Tries: []Try{{SMS, fresh, Refused}}}, {}}, "b"},
+		"who said no before":  {1, []Person{{Answer: Cannot}, {}}, "b"},
 	} {
 		team := Team{Needed: c.needed}
 		for i := range c.people {
@@ -38,33 +42,25 @@ func TestWhoIsCalledNext(t *testing.T) {
 	}
 }
 
-func TestByWhichWay(t *testing.T) {
-	open, closed, both := Try{Page, 1, false}, Try{Page, 1, true}, []string{SMS, Voice}
-	lost := Try{SMS, 1, true}
+func TestWhenAWayIsDue(t *testing.T) {
 	for name, c := range map[string]struct {
-		tries []Try
-		ways  []string
-		at    int64
-		want  string
+		try   Try
+		way   string
+		after int64
 	}{
-		"an open page rings alone":  {[]Try{open}, both, 10, ""},
-		"and then it is not enough": {[]Try{open}, both, 31, SMS},
-		"a closed one":              {[]Try{closed}, both, 0, SMS},
-		"a message has its time":    {[]Try{closed, {SMS, 1, false}}, both, 50, ""},
-		"then a voice":              {[]Try{closed, {SMS, 1, false}}, both, 61, Voice},
-		"a lost message has none":   {[]Try{closed, lost}, both, 1, Voice},
-		"and is sent again":         {[]Try{closed, lost}, []string{SMS}, 21, SMS},
-		"however often it failed":   {[]Try{closed, lost, lost, {SMS, 60 * second, true}}, []string{SMS}, 80, SMS},
-		"at growing pauses":         {[]Try{closed, lost, {SMS, 600 * second, true}}, []string{SMS}, 740, ""},
-		"of half an hour at most":   {[]Try{closed, lost, {SMS, 36000 * second, true}}, []string{SMS}, 37800, SMS},
-		"until it has left":         {[]Try{closed, lost, {SMS, 60 * second, false}}, []string{SMS}, 999, ""},
-		"no gateway":                {[]Try{closed}, nil, 999, ""},
+		"an open page rings alone":  {Try{Page, 1, HandedOver}, SMS, 30},
+		"a closed one does not":     {Try{Page, 1, Refused}, SMS, 0},
+		"a message has its time":    {Try{SMS, 1, HandedOver}, Voice, 60},
+		"a refused one has none":    {Try{SMS, 1, Refused}, Voice, 0},
+		"nor has an unknown one":    {Try{SMS, 1, Unknown}, Voice, 0},
+		"a queued one has little":   {Try{Page, 1, Refused}, Voice, 15},
+		"and so has one that hangs": {Try{SMS, 1, Waiting}, Voice, 15},
 	} {
-		p := Person{Called: 1, Tries: c.tries}
-		if got := p.Way(c.at*second+1, c.ways); got != c.want {
-			t.Errorf("%s: %q, want %q", name, got, c.want)
+		p, at := Person{Called: 1, Tries: []Try{c.try}, Ways: []string{SMS, Voice}}, c.after*second+1
+		if p.Due(c.way, at-1) || !p.Due(c.way, at) {
+			t.Errorf("%s: %s is not due after %d seconds", name, c.way, c.after)
 		}
-		if p.Answer = Coming; p.Way(c.at*second+1, c.ways) != "" {
+		if p.Answer = Coming; p.Due(c.way, at) {
 			t.Errorf("%s: who has answered is called again", name)
 		}
 	}

@@ -55,7 +55,7 @@ func (b *Callouts) advance(ctx context.Context) (failed error) {
 
 func (b *Callouts) advanceOne(ctx context.Context, r *domain.Record) error {
 	hold, err := b.integrations.SendHold(r.Custodian)
-	if err != nil || len(unheld(r, hold).Teams) == 0 && hold.Active() {
+	if err != nil || hold.Active() && len(unheld(muster.Of(r), hold).Teams) == 0 {
 		return err
 	}
 	about, err := b.integrations.Find(muster.About(r))
@@ -63,7 +63,7 @@ func (b *Callouts) advanceOne(ctx context.Context, r *domain.Record) error {
 		return err
 	}
 	box, now := b.app.Commands.SystemCaller(r.Custodian), b.integrations.Now().UnixMilli()
-	if about != nil && (b.integrations.Done(about) || heard(about)) || about == nil && now-r.CreatedAt > longest.Milliseconds() {
+	if b.over(r, about) {
 		_, err := b.app.Commands.StepWith(ctx, box, r.ID, "end", "", matter.Input{}, matter.Vouched())
 		return err
 	}
@@ -72,8 +72,13 @@ func (b *Callouts) advanceOne(ctx context.Context, r *domain.Record) error {
 			return err
 		}
 	}
+	s, err := b.standingOf(r)
+	if err != nil {
+		return err
+	}
+	s.Muster = unheld(s.Muster, hold)
 	var drafts []*matter.Draft
-	for _, p := range unheld(r, hold).Next(now) {
+	for _, p := range s.Next(now) {
 		user, _ := envelope.ParseRecordID(p.ID) // An entry of a register is never online.
 		d, err := b.app.Commands.DraftStep(box, r.ID, muster.StepCall, "", call(p.ID, muster.Page, !b.app.Sessions.Online(user)))
 		if err != nil {
@@ -84,12 +89,39 @@ func (b *Callouts) advanceOne(ctx context.Context, r *domain.Record) error {
 	if len(drafts) > 0 {
 		_, err = b.app.Commands.SubmitAll(ctx, drafts)
 	}
-	return err
+	return errors.Join(err, b.askToTelephone(ctx, s, now))
 }
 
-// unheld returns a call-out without the teams that the send gate holds, and without their people.
-func unheld(r *domain.Record, hold integration.SendHold) *muster.Muster {
-	m := muster.Of(r)
+// reasonTelephone is stored under a code that ends with its call-out.
+var reasonTelephone = records.DeclareReason("callout_telephone", "manual",
+	"召集的短信和电话没有发到，请到“应急调度”看名单并打电话", "A call-out's messages do not get through. Telephone those named on Call-outs")
+
+// askToTelephone rings at the desk, which trusts the gateway and may not have the list open. Those who were called within one
+// minute share an alarm.
+func (b *Callouts) askToTelephone(ctx context.Context, s *standing, now int64) (failed error) {
+	if s.rank != rankPeople {
+		return nil
+	}
+	for _, team := range s.Teams {
+		count := muster.Count(team.People)
+		for _, p := range team.People {
+			if int(count.Coming+count.There) >= team.Needed || len(p.Ways) == 0 || !p.NeedsTelephone(now) {
+				continue
+			}
+			alarm := matter.Alarm{Reason: reasonTelephone, Level: 2, Record: s.record.ID, For: s.record.Custodian,
+				Round: (p.Called - s.record.CreatedAt) / time.Minute.Milliseconds()}
+			ring, err := b.integrations.Find(alarm.ID())
+			if ring == nil && err == nil {
+				err = b.app.Commands.RaiseAlarm(ctx, alarm)
+			}
+			failed = errors.Join(failed, err)
+		}
+	}
+	return failed
+}
+
+// unheld removes the teams that the send gate holds, and their people.
+func unheld(m *muster.Muster, hold integration.SendHold) *muster.Muster {
 	if !hold.Active() {
 		return m
 	}

@@ -1,14 +1,19 @@
 package callout
 
 import (
+	"cmp"
 	"context"
+	"errors"
+	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/incident"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/muster"
@@ -18,34 +23,139 @@ import (
 )
 
 // An urgent alarm that nobody acknowledges becomes a call-out, which goes from one telephone to the next.
-// When its list is through, it begins again.
+// When its list is through, another round follows after a pause. New emergencies, reminders and unverified reports
+// have their rounds apart, so that none hides another.
 
 const (
 	reasonAlarm = "alarm"
 	// alarmMinutes is how long the desk has to acknowledge, and then each person who is called.
 	alarmMinutes = 3
 	alarmWait    = alarmMinutes * time.Minute
+	// The pause between two rounds doubles within these bounds.
+	shortestRest = 5 * time.Minute
+	longestRest  = time.Hour
 )
 
 // heard reports whether a record is an alarm that somebody has acknowledged.
 func heard(r *domain.Record) bool { return r.Definition.ID == records.KindAlarm && r.State != "raised" }
 
-// followAlarms keeps one call-out running for as long as an urgent alarm of a tenant waits. Without a gateway it
-// calls nobody, since open pages ring for the alarm already.
+// roundID names the nth call-out since an alarm was last raised.
+func roundID(alarm *domain.Record, n int) envelope.RecordID {
+	return integration.ID("alarm round", alarm.ID.String(), fmt.Sprint(matter.LastRaised(alarm)), fmt.Sprint(n))
+}
+
+// rankOf returns the rank of a call-out. about may be nil.
+func (b *Callouts) rankOf(r, about *domain.Record) (rank, error) {
+	switch {
+	case r.Open["drill"] == true:
+		return rankDrill, nil
+	case !isRound(r, about):
+		return rankPeople, nil
+	}
+	switch first, err := b.alarmRank(about); {
+	case err != nil || r.ID == roundID(about, 0):
+		return first, err
+	case first == rankUnverified:
+		return rankUnverifiedAgain, nil
+	}
+	return rankReminder, nil
+}
+
+func isRound(r, about *domain.Record) bool {
+	return about != nil && about.Definition.ID == records.KindAlarm && r.Author().Role == domain.RoleBox
+}
+
+// alarmRank returns the rank of an alarm's first round. A report from outside is unverified until a person has taken a step on it,
+// unless a hotline's own operator made it an emergency.
+func (b *Callouts) alarmRank(alarm *domain.Record) (rank, error) {
+	reason := records.AlarmReason(alarm)
+	id, _ := envelope.ParseRecordID(alarm.Text("source")) // What is no ID finds no matter.
+	r, err := b.integrations.Find(id)
+	untouched := r != nil && records.FromOutside(r) && alarm.Author().Role == domain.RoleBox && !records.Responded(r) &&
+		!slices.ContainsFunc(r.Steps, func(e domain.Entry) bool { return !e.Actor.User.IsZero() })
+	switch {
+	case reason == records.ReasonDanger, untouched && (reason != "emergency" || r.Text("source") == "public"):
+		return rankUnverified, err
+	case reason == "red_card", reason == records.ReasonUnsigned:
+		return rankReminder, err
+	}
+	return rankNewAlarm, err
+}
+
+// followAlarms calls for as long as an urgent alarm of a tenant waits. Without a gateway it calls nobody, since open pages
+// ring for the alarm already.
 func (b *Callouts) followAlarms(ctx context.Context, tenant string) error {
 	g, err := b.gateway(tenant)
 	if err != nil || len(g.allWays()) == 0 {
 		return err
 	}
-	alarm, err := b.unheardAlarm(tenant)
-	if alarm == nil {
+	unheard, err := b.unheardAlarms(tenant)
+	if err != nil || len(unheard) == 0 {
 		return err
 	}
-	people, err := b.deskPeople(tenant)
+	anyRuns, firstRuns, err := b.endSpentRounds(ctx, tenant)
+	if err != nil {
+		return err
+	}
+	for _, rank := range slices.Sorted(maps.Keys(unheard)) {
+		alarm, n, err := b.nextRound(unheard[rank])
+		if err != nil {
+			return err
+		}
+		// A new emergency waits for nothing. Another first round waits for one that is ringing the same telephones.
+		if alarm != nil && (!anyRuns || n == 0 && (rank == rankNewAlarm || !firstRuns)) {
+			return b.beginRound(ctx, alarm, n)
+		}
+	}
+	return nil
+}
+
+// nextRound returns the round that is due for some alarms of one rank, the newest of which comes first.
+// An alarm's rounds also serve the others that were ringing when its first round began.
+func (b *Callouts) nextRound(alarms []*domain.Record) (_ *domain.Record, n int, err error) {
+	for _, alarm := range alarms {
+		last, err := b.integrations.Find(roundID(alarm, 0))
+		if err != nil {
+			return nil, 0, err
+		}
+		if last == nil || alarm != alarms[0] && last.CreatedAt < matter.LastRaised(alarms[0]) {
+			continue
+		}
+		return b.laterRound(alarm, last)
+	}
+	return alarms[0], 0, nil
+}
+
+// laterRound returns the round that follows an alarm's first, once the pause is over. After a round whose messages were all refused,
+// the pause is the shortest, so that a line that comes back is soon used.
+func (b *Callouts) laterRound(alarm, last *domain.Record) (_ *domain.Record, n int, err error) {
+	rest := shortestRest
+	for n = 1; ; n++ {
+		next, err := b.integrations.Find(roundID(alarm, n))
+		if err != nil {
+			return nil, 0, err
+		}
+		if next == nil {
+			break
+		}
+		last, rest = next, min(2*rest, longestRest)
+	}
+	var tries []muster.Try
+	for _, p := range muster.Of(last).People {
+		tries = slices.Concat(tries, p.By(muster.SMS), p.By(muster.Voice))
+	}
+	if len(tries) > 0 && !slices.ContainsFunc(tries, muster.Try.Left) {
+		rest = shortestRest
+	}
+	if last.State == "active" || b.integrations.Now().UnixMilli()-last.Steps[len(last.Steps)-1].At < rest.Milliseconds() {
+		return nil, 0, nil
+	}
+	return alarm, n, nil
+}
+
+func (b *Callouts) beginRound(ctx context.Context, alarm *domain.Record, n int) error {
+	people, err := b.deskPeople(alarm.Custodian)
 	if err != nil || len(people) == 0 {
-		return err
-	}
-	if busy, err := b.callsForAlarm(ctx, tenant); err != nil || busy {
 		return err
 	}
 	reason := reasonAlarm
@@ -54,21 +164,22 @@ func (b *Callouts) followAlarms(ctx context.Context, tenant string) error {
 	}
 	fields := map[string]any{"title": "特急告警没有人确认，请打开值班台确认", "type": reason, "minutes": alarmMinutes,
 		"teams/0/people": people, "teams/0/needed": 1}
-	_, err = b.app.Commands.CreateWith(ctx, b.app.Commands.SystemCaller(tenant), matter.NewRecordID(), muster.Kind, "",
+	_, err = b.app.Commands.CreateWith(ctx, b.app.Commands.SystemCaller(alarm.Custodian), roundID(alarm, n), muster.Kind, "",
 		matter.Input{Fields: fields}, follows(alarm.ID))
 	return err
 }
 
-// unheardAlarm returns the urgent alarm that has rung longest, if that is too long. While somebody is acknowledging
-// alarms, the desk is manned, and it returns none.
-func (b *Callouts) unheardAlarm(tenant string) (oldest *domain.Record, err error) {
+// unheardAlarms returns by rank the urgent alarms that have rung too long, the newest first. It leaves out a rank while
+// somebody is acknowledging alarms of that rank, since the desk is then working through them. Acknowledging an old
+// emergency does not put off a new one.
+func (b *Callouts) unheardAlarms(tenant string) (map[rank][]*domain.Record, error) {
 	hold, err := b.integrations.SendHold(tenant)
 	if err != nil {
 		return nil, err
 	}
-	now, manned := b.integrations.Now().UnixMilli(), false
+	since, unheard := b.integrations.Now().Add(-alarmWait).UnixMilli(), map[rank][]*domain.Record{}
 	for _, state := range []string{"raised", "acknowledged"} {
-		hits, err := b.app.Records.Scan(ledger.AlarmsOf(tenant, state, 1), nil, false, ledger.MostAlarms)
+		hits, err := b.app.Records.Scan(ledger.AlarmsOf(tenant, state, 1), nil, false, math.MaxInt)
 		if err != nil {
 			return nil, err
 		}
@@ -77,51 +188,62 @@ func (b *Callouts) unheardAlarm(tenant string) (oldest *domain.Record, err error
 			if err != nil {
 				return nil, err
 			}
-			rung := now - matter.LastRaised(r)
-			switch {
-			case heard(r):
-				manned = manned || now-r.ChangedAt < alarmWait.Milliseconds()
-			case rung < alarmWait.Milliseconds() || hold.Holds(r.LastA):
-			case oldest == nil || matter.LastRaised(r) < matter.LastRaised(oldest):
-				oldest = r
+			switch rank, err := b.alarmRank(r); {
+			case err != nil:
+				return nil, err
+			case r.State == "acknowledged" && r.ChangedAt > since:
+				unheard[rank] = slices.DeleteFunc(unheard[rank], func(other *domain.Record) bool {
+					return rank != rankNewAlarm || other.CreatedAt < r.CreatedAt+alarmWait.Milliseconds()
+				})
+			case !heard(r) && matter.LastRaised(r) <= since && !hold.Holds(r.LastA):
+				unheard[rank] = append(unheard[rank], r)
 			}
 		}
-		if oldest == nil || manned {
-			return nil, nil
+		maps.DeleteFunc(unheard, func(_ rank, alarms []*domain.Record) bool { return len(alarms) == 0 })
+		if len(unheard) == 0 {
+			break
 		}
 	}
-	return oldest, nil
+	for _, alarms := range unheard {
+		slices.SortStableFunc(alarms, func(x, y *domain.Record) int { return cmp.Compare(matter.LastRaised(y), matter.LastRaised(x)) })
+	}
+	return unheard, nil
 }
 
-// callsForAlarm reports whether a call-out for an alarm runs. It ends one whose people have all had their time.
+// endSpentRounds ends the rounds whose people have all had their time, and says what still runs.
 // Somebody who answered that they are coming has a quarter of an hour to acknowledge.
-func (b *Callouts) callsForAlarm(ctx context.Context, tenant string) (bool, error) {
+func (b *Callouts) endSpentRounds(ctx context.Context, tenant string) (anyRuns, firstRuns bool, err error) {
+	hold, unread := b.integrations.SendHold(tenant)
 	running, err := incident.Of(b.app).CallOuts(tenant)
-	if err != nil {
-		return false, err
+	if err = errors.Join(err, unread); err != nil {
+		return false, false, err
 	}
 	now := b.integrations.Now().UnixMilli()
 	for _, r := range running {
 		about, err := b.integrations.Find(muster.About(r))
 		if err != nil {
-			return false, err
+			return false, false, err
 		}
-		if about == nil || about.Definition.ID != records.KindAlarm {
+		if !isRound(r, about) || heard(about) || hold.Holds(r.Steps[0].Op) {
 			continue
 		}
-		m := muster.Of(r)
-		late := slices.ContainsFunc(m.People, func(p *muster.Person) bool {
+		s, err := b.standingOf(r)
+		if err != nil {
+			return false, false, err
+		}
+		late := slices.ContainsFunc(s.People, func(p *muster.Person) bool {
 			return p.Answer != "" && p.Answer != muster.Cannot && now-p.Answered > 5*alarmWait.Milliseconds()
 		})
-		if !late && (len(m.Spent(now)) == 0 || now-r.CreatedAt < alarmWait.Milliseconds()) {
-			return true, nil
+		if !late && len(s.Spent(now)) == 0 {
+			anyRuns, firstRuns = true, firstRuns || r.ID == roundID(about, 0)
+			continue
 		}
 		box := b.app.Commands.SystemCaller(tenant)
 		if _, err := b.app.Commands.StepWith(ctx, box, r.ID, "end", "", matter.Input{}, matter.Vouched()); err != nil {
-			return false, err
+			return false, false, err
 		}
 	}
-	return false, nil
+	return anyRuns, firstRuns, nil
 }
 
 // deskPeople returns those who can acknowledge an alarm and have a telephone: the shift, its leader, the other leaders,

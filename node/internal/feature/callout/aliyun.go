@@ -52,9 +52,10 @@ func hmacSHA256(key, text string) []byte {
 
 var (
 	wrongTemplate = domain.Text{ZH: "模板编号不对，或还没有通过审核", EN: "the template's code is wrong, or it is not approved"}
-	wrongVariable = domain.Text{ZH: "变量和审核通过的模板对不上", EN: "the variables do not fit the approved template"}
-	noCredit      = domain.Text{ZH: "余额不足，请充值", EN: "the account has no credit"}
-	aliyunAdvice  = map[string]domain.Text{
+	wrongVariable = domain.Text{ZH: "变量和审核通过的模板对不上；模板里有电话的，本单位要填好值班电话",
+		EN: "the variables do not fit the approved template; one with a telephone needs the office's duty telephone"}
+	noCredit     = domain.Text{ZH: "余额不足，请充值", EN: "the account has no credit"}
+	aliyunAdvice = map[string]domain.Text{
 		"InvalidAccessKeyId.NotFound":     wrongAccount,
 		"SignatureDoesNotMatch":           wrongAccount,
 		"isp.RAM_PERMISSION_DENY":         wrongAccount,
@@ -67,27 +68,24 @@ var (
 		"isv.AMOUNT_NOT_ENOUGH":           noCredit,
 		"isv.OUT_OF_SERVICE":              noCredit,
 		"isv.BUSINESS_LIMIT_CONTROL":      tooOften,
+		"isv.MOBILE_NUMBER_ILLEGAL":       wrongNumber,
+		"isv.BLACK_KEY_CONTROL_LIMIT":     wrongNumber,
 		"isv.DAY_LIMIT_CONTROL":           tooOften,
 	}
 )
 
 // aliyun sends a text message (SendSms) or makes a voice call (SingleCallByTts). Both take only an approved template.
 func (c carrier) aliyun(ctx context.Context, m Message) (string, error) {
-	at, err := url.Parse(c.Address)
-	if err != nil {
-		return "", err
-	}
 	template := c.templateFor(m)
 	if template == nil {
 		return "", &notSent{wrongTemplate, "no template"}
 	}
-	call := aliyunCall{host: at.Host, action: "SendSms", version: "2017-05-25", nonce: rand.Text(), at: m.At,
-		query: url.Values{"PhoneNumbers": {m.To}, "SignName": {c.Sign}, "TemplateCode": {template.Code}}}
+	action, query := "SendSms", url.Values{"PhoneNumbers": {m.To}, "SignName": {c.Sign}, "TemplateCode": {template.Code}, "OutId": {outID(m)}}
 	variablesIn := "TemplateParam"
 	if m.Way == muster.Voice {
-		call.action, call.query, variablesIn = "SingleCallByTts", url.Values{"CalledNumber": {m.To}, "TtsCode": {template.Code}}, "TtsParam"
+		action, query, variablesIn = "SingleCallByTts", url.Values{"CalledNumber": {m.To}, "TtsCode": {template.Code}}, "TtsParam"
 		if c.Caller != "" {
-			call.query.Set("CalledShowNumber", c.Caller)
+			query.Set("CalledShowNumber", c.Caller)
 		}
 	}
 	if len(template.Variables) > 0 {
@@ -96,8 +94,18 @@ func (c carrier) aliyun(ctx context.Context, m Message) (string, error) {
 			named[template.Variables[i].Name] = value
 		}
 		encoded, _ := json.Marshal(named) // Strings always encode.
-		call.query.Set(variablesIn, string(encoded))
+		query.Set(variablesIn, string(encoded))
 	}
+	return c.askAliyun(ctx, action, query, m.At, new(struct{}))
+}
+
+// askAliyun makes one request, and decodes a successful answer.
+func (c carrier) askAliyun(ctx context.Context, action string, query url.Values, now time.Time, into any) (string, error) {
+	at, err := url.Parse(c.Address)
+	if err != nil {
+		return "", err
+	}
+	call := aliyunCall{host: at.Host, action: action, version: "2017-05-25", nonce: rand.Text(), at: now, query: query}
 	header := call.signed(c.Account, c.Secret)
 	header.Set("Accept", "application/json")
 	answer, err := c.exchange(ctx, http.MethodPost, c.server()+"/?"+call.encodedQuery(), header, "")
@@ -108,5 +116,9 @@ func (c carrier) aliyun(ctx context.Context, m Message) (string, error) {
 	if json.Unmarshal([]byte(answer.body), &said) == nil && said.Code != "" && said.Code != "OK" {
 		answer.body = said.Code + " " + said.Message // The rest is long, and would crowd these out.
 	}
-	return answer.verdict(said.Code == "OK", aliyunAdvice[said.Code])
+	text, err := answer.verdict(said.Code == "OK", aliyunAdvice[said.Code])
+	if err != nil {
+		return "", err
+	}
+	return text, json.Unmarshal([]byte(answer.body), into)
 }

@@ -3,11 +3,12 @@
 package callout
 
 import (
+	"context"
 	"embed"
 	"sync"
+	"sync/atomic"
 	"time"
 
-	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
@@ -35,21 +36,21 @@ type Callouts struct {
 	integrations *integration.Service
 	county       *countywide.Setting // the county's gateway
 	deciding     sync.Mutex          // nobody is called twice
-	changed      chan struct{}
-	called       chan struct{}
-	toPost       chan struct{}
-	troubles     sync.Map // for each way whose last message failed, a domain.Text that says why
+	spending     sync.Mutex          // guards the counts of the reserve
+	wakes        []chan struct{}
+	textsQueued  atomic.Bool // Call-outs wait for the SIM card, so citizens' messages stand back.
+	troubles     sync.Map    // for each way whose last message failed, a domain.Text that says why
 	pacer        pacer
 	posts        *facts.Set // what the group was told
-	unposted     failedPosts
+	deliveries   *facts.Set
+	toTelephones app.Destination
 }
 
 const lookEvery = 5 * time.Second
 
 // New registers the feature.
 func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Callouts {
-	b := &Callouts{app: a, integrations: integrations, changed: make(chan struct{}, 1), called: make(chan struct{}, 1)}
-	b.toPost, b.posts, b.unposted.of = make(chan struct{}, 1), reg.Facts("callout_posts", nil), map[envelope.RecordID][2]int64{}
+	b := &Callouts{app: a, integrations: integrations, posts: reg.Facts("callout_posts", nil), deliveries: reg.Facts("deliveries", nil)}
 	reg.Routes(b.routes()...)
 	reg.Routes(b.replyRoutes()...)
 	reg.Routes(b.gatewayRoutes()...)
@@ -61,8 +62,9 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Call
 		return p != nil && p.Called > 0 && p.Answer == ""
 	})
 	reg.StepHook(app.StepHook{Validate: onlyByItsPage})
-	reg.Copies(matter.Copy{
-		Kinds: []string{muster.Kind},
+	b.toTelephones = reg.Copies(matter.Copy{
+		Outside: b.wordsOutside,
+		Kinds:   []string{muster.Kind},
 		Reads: func(c policy.Caller, r *domain.Record, _ string) bool { // who is called has to know what for
 			person := muster.Of(r).Person(c.User.String())
 			return person != nil && person.Called > 0
@@ -72,23 +74,32 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Call
 	reg.OnCommit(b.carried)
 	b.integrations.AddSender(integration.Sender{Held: b.held, Wake: b.wake})
 	reg.Health(b.check)
-	reg.Job( // three, so that a provider that hangs holds up neither the pages nor the other providers
-		jobs.Job{Name: "callouts.advance", Every: lookEvery, Wake: b.changed, Run: b.advance},
-		jobs.Job{Name: "callouts.send", Every: lookEvery, Wake: b.called, Run: b.reach, Unchecked: true},
-		jobs.Job{Name: "callouts.post", Every: lookEvery, Wake: b.toPost, Run: b.tellGroups, Unchecked: true},
-	)
+	reg.Job(jobs.Job{Name: "callouts.advance", Every: lookEvery, Wake: b.newWake(), Run: b.advance})
+	// Each way has its own jobs, so that a provider that hangs holds up neither the pages nor another provider.
+	for i, name := range []string{"callouts.send", "callouts.voice"} {
+		send := func(ctx context.Context) error { return b.sendQueue(ctx, smsAndVoice[i]) }
+		ask := func(ctx context.Context) error { return b.askReceipts(ctx, smsAndVoice[i]) }
+		reg.Job(jobs.Job{Name: name, Every: lookEvery, Wake: b.newWake(), Run: send, Unchecked: true},
+			jobs.Job{Name: name + "_receipts", Every: lookEvery, Run: ask, Unchecked: true})
+	}
+	reg.Job(jobs.Job{Name: "callouts.post", Every: lookEvery, Wake: b.newWake(), Run: b.tellGroups, Unchecked: true})
 	return b
 }
 
+func (b *Callouts) newWake() chan struct{} {
+	b.wakes = append(b.wakes, make(chan struct{}, 1))
+	return b.wakes[len(b.wakes)-1]
+}
+
 func (b *Callouts) wake() {
-	ledger.Signal(b.changed)
-	ledger.Signal(b.called)
-	ledger.Signal(b.toPost)
+	for _, job := range b.wakes {
+		ledger.Signal(job)
+	}
 }
 
 func (b *Callouts) carried(rows []store.Row) {
 	for _, row := range rows {
-		if kind := row.Record.Definition.ID; kind == muster.Kind || kind == records.KindIncident {
+		if kind := row.Record.Definition.ID; kind == muster.Kind || kind == records.KindIncident || heard(row.Record) {
 			b.wake()
 			return
 		}

@@ -8,9 +8,11 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"net/http/httptrace"
 	"net/url"
 	"regexp"
 	"strings"
+	"sync/atomic"
 	"time"
 	"unicode/utf8"
 
@@ -44,7 +46,7 @@ type carrier struct {
 	slot string // of the SIM card, in a gateway that has several
 }
 
-// notSent says why a message did not leave.
+// notSent says why a message did not leave, or why nobody knows whether it did.
 type notSent struct {
 	advice domain.Text // what it means; empty if the box does not know
 	detail string      // the provider's words, or the network's
@@ -59,23 +61,48 @@ func (e *notSent) text() domain.Text {
 	return domain.Text{ZH: e.advice.ZH + "（" + e.detail + "）", EN: e.advice.EN + " (" + e.detail + ")"}
 }
 
+// taken is the answer of a provider that took a message.
+type taken struct{ answer, reference string }
+
 // send returns the provider's answer. Neither that nor the error holds a telephone number or a secret.
-func (c carrier) send(ctx context.Context, m Message) (string, *notSent) {
+func (c carrier) send(ctx context.Context, m Message) (taken, *notSent) {
 	kind, known := presets[c.Preset]
 	if !known { // The county's box may run a later release.
-		return "", &notSent{domain.Text{ZH: "本机还不支持这种发送方式，请升级", EN: "this box needs an upgrade to send that way"}, c.Preset}
+		return taken{}, &notSent{domain.Text{ZH: "本机还不支持这种发送方式，请升级", EN: "this box needs an upgrade to send that way"}, c.Preset}
 	}
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	answer, err := kind.send(c, ctx, m)
-	if err == nil {
-		return c.masked(answer), nil
+	var written atomic.Bool
+	answer, err := kind.send(c, httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{WroteHeaders: func() { written.Store(true) }}), m)
+	switch {
+	case err == nil && kind.reference != nil:
+		return taken{c.masked(answer), kind.reference(answer)}, nil
+	case err == nil:
+		return taken{answer: c.masked(answer)}, nil
+	case written.Load() && !errors.As(err, new(*notSent)):
+		err = &notSent{noAnswer, err.Error()}
 	}
+	return taken{}, c.failure(err)
+}
+
+// receipt asks a provider that gives receipts what became of a message.
+func (c carrier) receipt(ctx context.Context, a awaitedReceipt, now time.Time) (receipt, *notSent) {
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	said, err := presets[c.Preset].receipt(c, ctx, a, now)
+	if err != nil {
+		return receipt{}, c.failure(err)
+	}
+	said.code = integration.Plain(c.masked(said.code), 40)
+	return said, nil
+}
+
+func (c carrier) failure(err error) *notSent {
 	var failed *notSent
 	if !errors.As(err, &failed) {
 		failed = &notSent{adviceOn(err), err.Error()}
 	}
-	return "", &notSent{failed.advice, c.masked(failed.detail)}
+	return &notSent{failed.advice, c.masked(failed.detail)}
 }
 
 func adviceOn(err error) domain.Text {
@@ -85,7 +112,7 @@ func adviceOn(err error) domain.Text {
 	case errors.As(err, &certificate):
 		return domain.Text{ZH: "对方的证书不可信，请填写它的根证书", EN: "its certificate is not trusted; enter its root certificate"}
 	case errors.As(err, &network):
-		return domain.Text{ZH: "连不上或没有答复，请检查地址和线路", EN: "it does not answer; check the address and the line"}
+		return noLine
 	}
 	return domain.Text{}
 }
@@ -127,10 +154,15 @@ func (a httpAnswer) verdict(taken bool, advice domain.Text) (string, error) {
 	if taken && a.status/100 == 2 {
 		return a.String(), nil
 	}
-	if advice.ZH == "" && (a.status == http.StatusUnauthorized || a.status == http.StatusForbidden) {
-		advice = wrongAccount
+	if advice.ZH == "" {
+		advice = statusAdvice[a.status]
 	}
 	return "", &notSent{advice, a.String()}
+}
+
+var statusAdvice = map[int]domain.Text{
+	http.StatusUnauthorized: wrongAccount, http.StatusForbidden: wrongAccount, http.StatusTooManyRequests: tooOften,
+	http.StatusGatewayTimeout: noAnswer,
 }
 
 // Advice that several providers share.

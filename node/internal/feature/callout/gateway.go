@@ -35,6 +35,11 @@ type GatewayTried struct {
 	Answer string `json:"answer"` // with long numbers and secrets masked
 }
 
+// GatewayTrials says how the last trial of each way stands.
+type GatewayTrials struct {
+	Items []MessageState `json:"items"`
+}
+
 func (b *Callouts) gatewayRoutes() []route.Route {
 	return []route.Route{
 		route.New(route.Route{Right: route.System, Method: route.Get, Path: "/gateway", ID: "getGateway",
@@ -43,6 +48,8 @@ func (b *Callouts) gatewayRoutes() []route.Route {
 			Summary: "Set it"}, b.putGateway),
 		route.New(route.Route{Right: route.System, Method: route.Post, Path: "/gateway/trial", ID: "tryGateway", Repeat: route.Answer,
 			Summary: "Send a message or a call through it"}, b.tryGateway),
+		route.New(route.Route{Right: route.System, Method: route.Get, Path: "/gateway/trial", ID: "listGatewayTrials",
+			Summary: "What became of the last trial of each way"}, b.listTrials),
 	}
 }
 
@@ -143,9 +150,28 @@ func (b *Callouts) tryGateway(c *route.Call, in GatewayTrial) (out GatewayTried,
 	if !ready {
 		return out, errs.Wrong("", "too_fast", "刚刚发过，对方不能收得这么快，请稍后再试", "The provider takes no more just now. Try again shortly.")
 	}
-	answer, lost := b.send(c.Context, through, m)
-	if lost != nil {
-		return out, errs.Wrong("", "not_sent", "没有发出："+lost.text().ZH, "It did not leave: "+lost.text().EN)
+	last, err := b.delivery(tenant, trialKey+in.Way)
+	if err != nil {
+		return out, err
 	}
-	return GatewayTried{answer}, nil
+	tried, err := b.deliver(c.Context, tenant, trialKey+in.Way, last, through, m)
+	if err == nil && tried.lost != nil {
+		state, why := muster.StateNames[tried.State], tried.lost.text()
+		err = errs.Wrong("", "not_sent", state.ZH+"："+why.ZH, "Trial: "+state.EN+"; "+why.EN)
+	}
+	return GatewayTried{tried.answer}, err
+}
+
+const trialKey = "trial/"
+
+func (b *Callouts) listTrials(c *route.Call, _ route.None) (GatewayTrials, error) {
+	out, tenant := GatewayTrials{Items: []MessageState{}}, b.app.Node.Policy().TenantOfCaller(c.Caller)
+	g, err := b.gateway(tenant)
+	for _, way := range g.allWays() {
+		d, unread := b.delivery(tenant, trialKey+way)
+		if err = cmp.Or(err, unread); d.N > 0 {
+			out.Items = append(out.Items, d.shown(way, c.Caller.Lang))
+		}
+	}
+	return out, err
 }

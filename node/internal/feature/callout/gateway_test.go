@@ -39,7 +39,8 @@ const storedProviders = `{"sms":{"provider":{"preset":"mas","address":"https://e
 	`"slots":"1,2","caller":"0575"}},"group":{"preset":"dingtalk","address":"https://example.org/robot/send","secret":"SEC","token":"t"}}`
 
 func TestStoredSampleOfProviders(t *testing.T) {
-	for stored, into := range map[string]any{storedProviders: new(Gateway), `{"at":1798400000000,"people":[0,2]}`: new(groupPost)} {
+	for stored, into := range map[string]any{storedProviders: new(Gateway), `{"at":1798400000000,"people":[0,2]}`: new(groupPost),
+		`{"n":1,"first":2,"at":3,"state":"refused","why":"dropped","code":"X","route":"ab","reference":"1^0","people":[0]}`: new(delivery)} {
 		if err := json.Unmarshal([]byte(stored), into); err != nil {
 			t.Fatal(err)
 		}

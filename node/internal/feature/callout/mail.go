@@ -28,11 +28,16 @@ func (c carrier) mail(ctx context.Context, m Message) (string, error) {
 
 	err := c.deliver(ctx, letter)
 	var refused *textproto.Error
+	var failed *mail.SendError
 	switch {
 	case letter.IsDelivered(): // A failure to say goodbye must not send it again.
 		return "SMTP " + letter.ServerResponse(), nil
 	case errors.As(err, &refused) && refused.Code == smtpBadCredentials:
 		return "", &notSent{wrongAccount, "SMTP " + refused.Error()}
+	case errors.As(err, &failed) && failed.Reason == mail.ErrSMTPDataClose && failed.ErrorCode() == 0: // The server has the whole mail.
+		return "", &notSent{noAnswer, err.Error()}
+	case failed != nil && failed.Reason == mail.ErrSMTPRcptTo && failed.ErrorCode() >= 500:
+		return "", &notSent{wrongNumber, err.Error()}
 	}
 	return "", cmp.Or(ctx.Err(), err)
 }

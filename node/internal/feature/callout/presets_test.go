@@ -125,7 +125,9 @@ func TestAliyunFillsTemplates(t *testing.T) {
 			"TtsParam": {variables}}},
 	} {
 		c.m.To, c.m.Organisation, c.m.Reason, c.m.At = "139", "枫桥镇", strings.Repeat("雨", 40), time.Unix(1798400000, 0)
-		mustSend(t, p, c.m)
+		if mustSend(t, p, c.m); c.m.Way == "sms" {
+			c.want.Set("OutId", outID(c.m))
+		}
 		r := mock.request
 		nonce := r.Header.Get("x-acs-signature-nonce")
 		want := aliyunCall{r.Host, c.action, "2017-05-25", nonce, c.m.At, c.want}
@@ -147,7 +149,7 @@ func TestRobots(t *testing.T) {
 		query, body    string
 	}{
 		{"dingtalk", "this is a secret", two, "access_token=T&sign=DJrE6qdyVGCQz9z5r2MDuNcNAhwYnuAkyj13cx169CA%3D&timestamp=1577262236757",
-			`{"at":{"atMobiles":["139","138"]},"msgtype":"text","text":{"content":"集合"}}`},
+			`{"at":{"atMobiles":["139","138"]},"msgtype":"text","text":{"content":"集合 @139 @138"}}`},
 		{"dingtalk", "", many, "access_token=T", `{"at":{"isAtAll":true},"msgtype":"text","text":{"content":"集合"}}`},
 		{"wecom", "", two, "key=T", `{"msgtype":"text","text":{"content":"集合","mentioned_mobile_list":["139","138"]}}`},
 		{"wecom", "", many, "key=T", `{"msgtype":"text","text":{"content":"集合","mentioned_mobile_list":["@all"]}}`},
@@ -194,6 +196,16 @@ func TestRefusalsAreToldWithoutNumbersOrSecrets(t *testing.T) {
 			if (kind.signsIn || kind.tokenKey != "") && send(preset, 200, answer) == nil {
 				t.Errorf("%s takes %q for success", preset, answer)
 			}
+		}
+	}
+}
+
+func TestTelephoneVariableHoldsDigits(t *testing.T) {
+	template := GatewayTemplate{Variables: []GatewayVariable{{Means: meansDutyPhone}}}
+	for phone, want := range map[string]string{"0575-87010002": "057587010002", "(0575) 8701 0002转12": "057587010002",
+		"0575-87010002-801": "057587010002", "+86 139 0000 0001": "13900000001"} {
+		if got := template.values(Message{DutyPhone: phone}); got[0] != want {
+			t.Errorf("%s: %q", phone, got)
 		}
 	}
 }

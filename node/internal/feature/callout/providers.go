@@ -3,6 +3,7 @@ package callout
 import (
 	"context"
 	"net/url"
+	"regexp"
 	"strings"
 	"time"
 
@@ -66,6 +67,9 @@ type preset struct {
 	signsIn  bool   // it needs an account and a secret
 	tokenKey string // the parameter in a robot's address that is its secret
 	pace     pace   // for each SIM card or robot; zero for no limit
+	// A provider that gives receipts has these. reference finds its name for a message in the answer to sending it.
+	reference func(answer string) string
+	receipt   func(carrier, context.Context, awaitedReceipt, time.Time) (receipt, error)
 }
 
 var (
@@ -81,7 +85,7 @@ var presets = map[string]preset{
 	"openvox":      {ways: onlySMS, send: openVox.send, signsIn: true},
 	"kannel":       {ways: onlySMS, send: kannel.send, signsIn: true},
 	presetMAS:      {ways: onlySMS, send: carrier.mas, signsIn: true},
-	presetAliyun:   {ways: smsAndVoice, send: carrier.aliyun, signsIn: true},
+	presetAliyun:   {ways: smsAndVoice, send: carrier.aliyun, signsIn: true, reference: aliyunReference, receipt: carrier.aliyunReceipt},
 	presetGet:      {ways: smsAndVoice, send: carrier.get},
 	presetPost:     {ways: smsAndVoice, send: carrier.post},
 	presetMail:     {ways: smsAndVoice, send: carrier.mail},
@@ -124,10 +128,23 @@ func (p GatewayProvider) templateFor(m Message) *GatewayTemplate {
 // reachesCitizens is false for a provider that works by templates and has none for citizens.
 func (p GatewayProvider) reachesCitizens() bool { return p.Callout == nil || p.Citizen != nil }
 
+// carriesText reports whether a provider sends the box's whole text, and not only the variables of a template.
+func (p GatewayProvider) carriesText() bool {
+	if p.Callout != nil {
+		return false
+	}
+	hasPattern := p.Preset == presetGet || p.Preset == presetPost && p.Template != ""
+	return !hasPattern || p.holds("{text}")
+}
+
 const longestVariable = 35 // characters that Aliyun takes
+
+// firstNumber finds a telephone number without its extension.
+var firstNumber = regexp.MustCompile(`\d(?:[- ()]*\d){5}\d*(?:[- ]\d{4}\b)*`)
 
 // values returns those of the variables, in their order.
 func (t *GatewayTemplate) values(m Message) (values []string) {
+	m.DutyPhone = dialled(firstNumber.FindString(m.DutyPhone)) // A variable for a telephone may take nothing but digits.
 	all := m.variables()
 	for _, v := range t.Variables {
 		values = append(values, integration.Plain(all[v.Means], longestVariable))

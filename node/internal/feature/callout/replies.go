@@ -8,7 +8,6 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/fengqiao/fengqiao/node/internal/errs"
-	"github.com/fengqiao/fengqiao/node/internal/incident"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/muster"
 	"github.com/fengqiao/fengqiao/node/internal/route"
@@ -17,10 +16,10 @@ import (
 // CalloutReply is what somebody wrote or pressed on their telephone: 1 coming, 2 there, 3 cannot.
 type CalloutReply struct {
 	Phone string `json:"phone" required:"true" maxLength:"30"`
-	Text  string `json:"text" required:"true" maxLength:"500"`
+	Text  string `json:"text" required:"true" maxLength:"2000"`
 }
 
-// CalloutReplied says how many call-outs a reply answered.
+// CalloutReplied says how many call-outs a reply answered. The desk reads it even if it answered none.
 type CalloutReplied struct {
 	Answered int `json:"answered"`
 }
@@ -29,7 +28,8 @@ func (b *Callouts) replyRoutes() []route.Route {
 	byAddress := integration.Route(b.integrations, integration.Calls, route.Route{Method: route.Get, Path: "/door/replies",
 		ID: "replyToCalloutByAddress", Summary: "The same for a SIM gateway, which can only call an address",
 		Query: []route.Param{
-			{Name: "phone", Kind: route.Text, Max: 30}, {Name: "text", Kind: route.Text, Max: 500}, {Name: "key", Kind: route.Text, Max: 200},
+			{Name: "phone", Kind: route.Text, Max: 30}, {Name: "text", Kind: route.Text, Max: longestReply},
+			{Name: "key", Kind: route.Text, Max: 200},
 		}},
 		func(c integration.Call, _ route.None) (CalloutReplied, error) {
 			if c.Query("phone") == "" {
@@ -96,31 +96,6 @@ func readReply(text string) string {
 		}
 	}
 	return cmp.Or(answer, acknowledgement)
-}
-
-// reply answers every call-out to which the owner of the telephone was called.
-func (b *Callouts) reply(c integration.Call, in CalloutReply) (out CalloutReplied, err error) {
-	means := readReply(in.Text)
-	if means == "" {
-		return out, errs.Wrong("text", "unknown_code", "应答是 1、2、3 或“收到”", "An answer is 1, 2, 3 or 收到.")
-	}
-	running, err := incident.Of(b.app).CallOuts(c.System.Tenant)
-	for _, r := range running {
-		for _, p := range muster.Of(r).People {
-			who, unread := b.contact(Gateway{}, p.ID)
-			if err = cmp.Or(err, unread); p.Called == 0 || !samePhone(who.Phone, in.Phone) {
-				continue
-			}
-			answer := means
-			if means == acknowledged {
-				answer = cmp.Or(p.Answer, muster.Coming)
-			}
-			if out.Answered++; p.Answer != answer {
-				err = cmp.Or(err, b.noteAnswer(c.Context, b.app.Commands.SystemCaller(r.Custodian), r.ID, p.ID, CalloutAnswer{Answer: answer}))
-			}
-		}
-	}
-	return out, err
 }
 
 // samePhone: gateways write a number with the country before it.

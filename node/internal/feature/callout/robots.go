@@ -39,6 +39,10 @@ func (c carrier) dingTalk(ctx context.Context, m Message) (string, error) {
 	at := map[string]any{"atMobiles": append([]string{}, m.Mentions...)}
 	if len(m.Mentions) > mostMentions {
 		at = map[string]any{"isAtAll": true}
+	} else {
+		for _, phone := range m.Mentions { // 钉钉 asks for each number in the text too.
+			m.Text += " @" + phone
+		}
 	}
 	return c.robot(ctx, query, map[string]any{"msgtype": "text", "text": map[string]any{"content": m.Text}, "at": at}, dingTalkAdvice)
 }

@@ -141,19 +141,19 @@ func TestRefusedSendsAreRetriedWhileTheCalloutRuns(t *testing.T) {
 	for range 8 { // longer than a call-out that was never tried stays worth sending
 		b.Advance(20 * time.Minute)
 	}
-	posts, messages := robot.got(), cloud.got()
+	posts, messages := robot.got(), cloud.got("SignName")
 	robot.say(robotOK)
 	cloud.say(`{"Code":"OK"}`)
 	b.Advance(30 * time.Minute)
-	if b.Advance(30 * time.Minute); posts < 6 || robot.got() != posts+1 || cloud.got() != messages+1 || lastTry(b).Failed {
-		t.Errorf("%d posts after %d, %d messages after %d", robot.got(), posts, cloud.got(), messages)
+	if b.Advance(30 * time.Minute); posts < 6 || robot.got() != posts+1 || cloud.got("SignName") != messages+1 || lastTry(b).Failed {
+		t.Errorf("%d posts after %d, %d messages after %d", robot.got(), posts, cloud.got("SignName"), messages)
 	}
 
 	robot.say("")
 	cloud.say("")
 	apptest.Call[object](b, "duty", "endCallout", "id="+callOut(b, cadres, 1), nil)
-	posts, messages = robot.got(), cloud.got()
-	if b.Advance(time.Minute); robot.got() != posts || cloud.got() != messages {
+	posts, messages = robot.got(), cloud.got("SignName")
+	if b.Advance(time.Minute); robot.got() != posts || cloud.got("SignName") != messages {
 		t.Error("an ended call-out is still sent")
 	}
 }

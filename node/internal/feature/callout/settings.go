@@ -62,6 +62,11 @@ func (g Gateway) ways() []string {
 	return slices.DeleteFunc(slices.Clone(smsAndVoice), func(name string) bool { return g.provider(name) == nil })
 }
 
+// carriesText reports whether the first way to a telephone sends the whole text. Who answers that gets no other.
+func (g Gateway) carriesText() bool {
+	return len(g.ways()) > 0 && g.provider(g.ways()[0]).carriesText()
+}
+
 // allWays also has the group.
 func (g Gateway) allWays() []string {
 	if g.Group == nil {

@@ -19,6 +19,8 @@ import (
 type CalloutList struct {
 	Items []Callout `json:"items"`
 	Waits bool      `json:"waits,omitempty"` // for the newer rules: until they are in force nobody is called
+	// Strays are the replies of the last seven days that belong to no call-out.
+	Strays []ReplyText `json:"strays,omitempty"`
 }
 
 // CalloutHead is what everybody who is called reads.
@@ -39,6 +41,8 @@ type Callout struct {
 	Turnout api.Turnout `json:"turnout"`
 	Lacking []string    `json:"lacking"` // units with too few coming and nobody left to call; "" for people chosen by hand
 	People  []Called    `json:"people"`
+	// Wordless says that somebody needs the title, and that a template or a restricted matter keeps it out of their message.
+	Wordless bool `json:"wordless,omitempty"`
 }
 
 // Callable is a colleague and the ways to them.
@@ -59,9 +63,28 @@ type Called struct {
 	Answer     string      `json:"answer,omitempty" enum:"coming,there,cannot"`
 	AnsweredAt int64       `json:"answered_at,omitempty"`
 	ArrivedAt  int64       `json:"arrived_at,omitempty"`
+
+	LeftAt    int64          `json:"left_at,omitempty"`   // when something first left, from which their time to answer runs
+	Unreached bool           `json:"unreached,omitempty"` // They count as silent, but nothing is known to have left.
+	Telephone bool           `json:"telephone,omitempty"` // The desk has to telephone them.
+	Messages  []MessageState `json:"messages,omitempty"`
+	Replies   []ReplyText    `json:"replies,omitempty"`
 }
 
-// CalledTry is one by one way.
+// MessageState is how the message by one way stands.
+type MessageState struct {
+	Way   string `json:"way" enum:"sms,voice,group"`
+	State string `json:"state" enum:"waiting,handed_over,delivered,unknown,refused"`
+	Words string `json:"words"`           // the state with its cause
+	At    int64  `json:"at,omitempty"`    // of the last try
+	Again bool   `json:"again,omitempty"` // Another try follows.
+}
+
+func (d delivery) shown(way, lang string) MessageState {
+	return MessageState{Way: way, State: d.State, Words: d.words().In(lang), At: d.At}
+}
+
+// CalledTry is one by one way. That it did not fail says nothing about its delivery.
 type CalledTry struct {
 	Way    string `json:"way" enum:"page,sms,voice,group"`
 	At     int64  `json:"at"`
@@ -73,6 +96,8 @@ type CallableList struct {
 	Items []Callable `json:"items"`
 	// Entries are teams, volunteers and experts without an account.
 	Entries []CallableEntry `json:"entries"`
+	// Wordless says that a template or a restricted matter keeps the desk's words out of their messages.
+	Wordless bool `json:"wordless,omitempty"`
 }
 
 // OwnCallouts are those to which somebody is called.
@@ -135,12 +160,13 @@ func (b *Callouts) callable(c *route.Call, _ route.None) (CallableList, error) {
 		return out, err
 	}
 	plan := ""
+	out.Wordless = !g.carriesText()
 	if id, err := envelope.ParseRecordID(c.Query("record")); err == nil {
 		about, _, err := b.app.Records.Visible(p, c.Caller.Subject, id)
 		if err != nil {
 			return out, err
 		}
-		plan = about.Text("plan")
+		plan, out.Wordless = about.Text("plan"), out.Wordless || b.keepsWords(about)
 	}
 	out.Entries, err = b.callableEntries(b.app.Views.For(c.Caller), g, tenant, plan)
 	return out, err
@@ -162,28 +188,45 @@ func (b *Callouts) head(c policy.Caller, r *domain.Record) (CalloutHead, error) 
 	return out, err
 }
 
+// called returns what came of calling a person.
+func (s *standing) called(p *muster.Person, now int64, lang string) Called {
+	running := s.record.State == "active"
+	out := Called{Callable: s.contacts[p.ID], CalledAt: p.Called, Tries: []CalledTry{}, Answer: p.Answer, AnsweredAt: p.Answered,
+		ArrivedAt: p.Arrived, LeftAt: p.Left(), Unreached: p.Unreached(), Telephone: running && p.NeedsTelephone(now)}
+	for _, t := range p.Tries {
+		if t.State != muster.Waiting {
+			out.Tries = append(out.Tries, CalledTry{t.Way, t.At, !t.Left()})
+		}
+	}
+	owed := running && p.Awaited() && !isStale(p, now)
+	for _, way := range []string{muster.SMS, muster.Voice, wayGroup} {
+		d, goesOn := s.last[s.key(p.ID, way)], owed && slices.Contains(out.Ways, way)
+		if d.State = cmp.Or(d.State, muster.Waiting); d.N > 0 || goesOn {
+			state := d.shown(way, lang)
+			state.Again = goesOn && d.retried()
+			out.Messages = append(out.Messages, state)
+		}
+	}
+	return out
+}
+
 func (b *Callouts) show(c policy.Caller, r *domain.Record) (out Callout, err error) {
-	g, err := b.gateway(r.Custodian)
+	s, err := b.standingOf(r)
 	if err != nil {
 		return out, err
 	}
-	m := muster.Of(r)
-	out = Callout{Running: r.State == "active", Turnout: api.Turnout(muster.Count(m.People)), Lacking: []string{}, People: []Called{}}
-	for _, p := range m.People {
-		who, err := b.contact(g, p.ID)
-		if err != nil {
+	now, v := b.integrations.Now().UnixMilli(), b.app.Views.For(c)
+	out = Callout{Running: r.State == "active", Turnout: api.Turnout(muster.Count(s.People)), Lacking: []string{}, People: []Called{}}
+	wordless := out.Running && (!s.gateway.carriesText() || b.keepsWords(s.about))
+	for _, p := range s.People {
+		one := s.called(p, now, c.Lang)
+		if one.Replies, err = repliesOf(v, r, p); err != nil {
 			return out, err
 		}
-		one := Called{who, p.Called, []CalledTry{}, p.Answer, p.Answered, p.Arrived}
-		for _, t := range p.Tries {
-			one.Tries = append(one.Tries, CalledTry(t))
-		}
 		out.People = append(out.People, one)
+		out.Wordless = out.Wordless || wordless && len(p.Ways) > 0 && s.needsWords(b.hasAccount(p.ID))
 	}
-	if err := b.addGroupTries(r, out.People); err != nil {
-		return out, err
-	}
-	for _, team := range m.Spent(b.integrations.Now().UnixMilli()) {
+	for _, team := range s.Spent(now) {
 		out.Lacking = append(out.Lacking, b.app.Node.Policy().Name(team.Unit))
 	}
 	out.CalloutHead, err = b.head(c, r)
@@ -200,6 +243,9 @@ func (b *Callouts) list(c *route.Call, _ route.None) (CalloutList, error) {
 		out.Items, err = append(out.Items, one), cmp.Or(err, failed)
 	}
 	slices.SortFunc(out.Items, func(x, y Callout) int { return cmp.Compare(y.At, x.At) })
+	if err == nil && c.Query("record") == "" {
+		out.Strays, err = b.strays(p.TenantOfCaller(c.Caller))
+	}
 	return out, err
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/muster"
 )
@@ -16,7 +17,7 @@ func (b *Callouts) HasSMS(tenant string) (bool, error) {
 }
 
 // SendSMS tells a citizen that there is an answer: by the text, or by the template that the provider has approved for that.
-// It returns jobs.ErrNotYet while the send gate holds its cause, or the provider takes no more.
+// It returns jobs.ErrNotYet while the send gate holds its cause, call-outs are in the queue, or another try is to follow.
 func (b *Callouts) SendSMS(ctx context.Context, tenant, id, phone, text string, cause envelope.OpID) error {
 	hold, err := b.integrations.SendHold(tenant)
 	if err != nil {
@@ -32,14 +33,30 @@ func (b *Callouts) SendSMS(ctx context.Context, tenant, id, phone, text string, 
 	if p := g.provider(muster.SMS); p == nil || !p.reachesCitizens() {
 		return jobs.ErrNotYet // The settings have just changed, and the caller will ask HasSMS again.
 	}
+	last, err := b.delivery(tenant, citizenKey(cause))
+	if err != nil || last.N > 0 && !last.retried() {
+		return err
+	}
+	if b.textsQueued.Load() || !last.due(b.integrations.Now().UnixMilli(), b.routeOf(g.provider(muster.SMS), g.Root, phone)) {
+		return jobs.ErrNotYet
+	}
 	through, ready := b.pacer.take(g, muster.SMS, b.integrations.Now())
 	if !ready {
 		return jobs.ErrNotYet
 	}
 	m := b.messageFrom(tenant)
 	m.ID, m.Way, m.To, m.Text, m.Reason, m.ForCitizen = id, muster.SMS, phone, text, "有了新答复", true
-	if _, lost := b.send(ctx, through, m); lost != nil {
-		return lost
+	out, err := b.deliver(ctx, tenant, citizenKey(cause), last, through, m)
+	if err == nil && out.retried() {
+		return jobs.ErrNotYet
 	}
-	return nil
+	return err
+}
+
+func citizenKey(cause envelope.OpID) string { return "citizen/" + domain.OpText(cause) }
+
+// SMSState says what became of the message that an operation caused. It is empty before the first try.
+func (b *Callouts) SMSState(tenant string, cause envelope.OpID) (domain.Text, error) {
+	d, err := b.delivery(tenant, citizenKey(cause))
+	return d.words(), err
 }

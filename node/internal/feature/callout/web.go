@@ -83,13 +83,15 @@ func (c carrier) authorisation() http.Header {
 	return header
 }
 
+var noSuccess = domain.Text{ZH: "答复里没有表示成功的字样", EN: "the answer lacks the words of success"}
+
 // judge reads the answer of a gateway whose make is not known.
 func (c carrier) judge(answer httpAnswer) (string, error) {
 	if c.Success == "" {
 		return answer.verdict(integration.RefusalIn([]byte(answer.body)) == nil, domain.Text{})
 	}
 	if answer.status/100 == 2 && !strings.Contains(answer.body, c.Success) {
-		return answer.verdict(false, domain.Text{ZH: "答复里没有表示成功的字样", EN: "the answer lacks the words of success"})
+		return answer.verdict(false, noSuccess)
 	}
 	return answer.verdict(true, domain.Text{})
 }

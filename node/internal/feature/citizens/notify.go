@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
+	"github.com/fengqiao/fengqiao/node/internal/muster"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/wire"
 )
@@ -22,8 +23,10 @@ import (
 type Gateway interface {
 	// HasSMS reports whether the tenant has set one up.
 	HasSMS(tenant string) (bool, error)
-	// SendSMS returns jobs.ErrNotYet while the send gate holds what the operation caused.
+	// SendSMS returns jobs.ErrNotYet while the message that the operation caused has to wait.
 	SendSMS(ctx context.Context, tenant, id, phone, text string, cause envelope.OpID) error
+	// SMSState says what became of that message. It is empty before the first try.
+	SMSState(tenant string, cause envelope.OpID) (domain.Text, error)
 }
 
 // notifier tells a citizen who asked for it that an answer is there. The message passes through other people's machines,
@@ -99,6 +102,28 @@ func (n *notifier) notify(ctx context.Context, r *domain.Record) error {
 		return err
 	}
 	return n.sent.Put(ctx, r.Custodian, r.ID.String(), domain.OpText(last))
+}
+
+// state says what became of the message about a matter's last answer. It is empty if none is owed.
+func (n *notifier) state(def *domain.Definition, r *domain.Record) (none domain.Text, err error) {
+	answers := answersOf(def, r)
+	if !isFollowed(r) || len(answers) == 0 || !n.app.Node.HoldsSeat(r.Custodian) {
+		return none, nil
+	}
+	last, told := answers[len(answers)-1], ""
+	if state, err := n.gateway.SMSState(r.Custodian, last.Op); err != nil || state != none {
+		return state, err
+	}
+	if _, err := n.sent.Get(r.Custodian, r.ID.String(), &told); err != nil || told == domain.OpText(last.Op) {
+		return muster.StateNames[muster.HandedOver], err // An earlier release sent it.
+	}
+	switch _, phone, err := n.subscriber(def, r); {
+	case errors.Is(err, jobs.ErrNotYet):
+		return none, nil
+	case err != nil || phone == "" || n.now().Sub(time.UnixMilli(last.At)) > worthTelling:
+		return none, err
+	}
+	return muster.StateNames[muster.Waiting], nil
 }
 
 // subscriber returns the matter that holds the receipt, and the number that asked for messages.

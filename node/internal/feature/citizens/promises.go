@@ -159,7 +159,11 @@ func (b *Citizens) addCitizen(v *view.Viewer, f lookup.Found, out *api.Record) e
 	if err != nil {
 		return err
 	}
-	out.Citizen = &api.Citizen{Promises: []api.Promise{}, MayText: phone != "",
+	texted, err := b.texts.state(f.Def, f.Record)
+	if err != nil {
+		return err
+	}
+	out.Citizen = &api.Citizen{Promises: []api.Promise{}, MayText: phone != "", Texted: texted.In(v.Lang),
 		Reads: f.Record.Has(fieldReceipt) && f.Def.Level > domain.LevelWords}
 	if !f.Record.Has(fieldReceipt) {
 		return nil

@@ -20,9 +20,12 @@ const running = computed(() => data.value?.items.filter((c) => c.running && !c.d
       <p v-for="p in c.people.filter((x) => x.called_at || x.answer)" :key="p.id" class="row">
         {{ p.name }}
         <span :class="p.answer && p.answer !== 'cannot' ? 'green' : 'amber'">
-          {{ t(`answer.${p.answer ?? 'silent'}`) }} <time v-if="p.answered_at">{{ hourMinute(p.arrived_at || p.answered_at) }}</time>
+          {{ t(`answer.${p.answer ?? (p.unreached ? 'unreached' : 'silent')}`) }}
+          <time v-if="p.answered_at">{{ hourMinute(p.arrived_at || p.answered_at) }}</time>
         </span>
         <a v-if="p.phone" class="num" :href="`tel:${p.phone}`">☎ {{ p.phone }}</a>
+        <span v-if="p.telephone" class="tag red">{{ t('noWay') }}</span>
+        <q v-for="(r, i) in p.replies" :key="i" class="wrap">{{ r.text }}</q>
       </p>
     </article>
   </section>

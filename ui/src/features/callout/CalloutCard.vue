@@ -11,17 +11,23 @@ import { t } from './words'
 type S = components['schemas']
 const props = defineProps<{ callout: S['Callout'] }>()
 const emit = defineEmits<{ changed: [] }>()
-const marks = { there: '✓', coming: '➜', cannot: '✕', silent: '▲' }
-const tones = { there: 'green', coming: 'blue', cannot: 'plain', silent: 'amber' }
-const order = ['silent', 'coming', 'there', 'cannot']
+const marks = { there: '✓', coming: '➜', cannot: '✕', silent: '▲', unreached: '☎' }
+const tones = { there: 'green', coming: 'blue', cannot: 'plain', silent: 'amber', unreached: 'red' }
+const order = ['unreached', 'silent', 'coming', 'there', 'cannot']
+const choices = { none: ['coming', 'cannot'], coming: ['there', 'cannot'], cannot: ['coming'], there: [] } as const
 const called = computed(() => props.callout.people.filter((p) => p.called_at || p.answer)
-  .map((p) => ({ ...p, state: p.answer ?? 'silent' as const })).sort((a, b) => order.indexOf(a.state) - order.indexOf(b.state)))
+  .map((p) => ({ ...p, state: p.answer ?? (p.unreached ? 'unreached' as const : 'silent' as const) }))
+  .sort((a, b) => order.indexOf(a.state) - order.indexOf(b.state)))
 const next = computed(() => props.callout.people.filter((p) => !p.called_at && !p.answer).map((p) => p.name))
-/** tried says what got through and what did not; a closed page is no failure. */
+const count = (state: string) => called.value.filter((p) => p.state === state).length
+const toTelephone = computed(() => called.value.filter((p) => p.telephone).length)
+const replies = computed(() => props.callout.people.flatMap((p) => (p.replies ?? []).map((r) => ({ ...r, name: p.name })))
+  .sort((a, b) => b.at - a.at))
+/** tried says how each message stands; a closed page is no failure. */
 function tried(p: S['Called']): string {
-  const last = new Map(p.tries.filter((x) => x.way !== 'page' || !x.failed).map((x) => [x.way, x]))
-  const said = [...last.values()].map((x) => `${t(`way.${x.way}`)} ${x.failed ? t('lost') : hourMinute(x.at)}`)
-  return said.join(' · ') || (p.answer ? '' : t(p.ways.length ? 'sending' : 'noWay'))
+  const rang = p.tries.filter((x) => x.way === 'page' && !x.failed).map((x) => `${t('way.page')} ${hourMinute(x.at)}`)
+  const sent = (p.messages ?? []).map((m) => [t(`way.${m.way}`), m.at && hourMinute(m.at), m.words, m.again && t('sentAgain')])
+  return [...rang, ...sent.map((parts) => parts.filter(Boolean).join(' '))].join(' · ')
 }
 const { busy, problem, run } = useTask()
 const act = (f: (path: { id: string }) => Promise<unknown>) => run(async () => {
@@ -41,23 +47,29 @@ const end = () => act((path) => api.post('/callouts/{id}/end', { path }))
       <time class="soft">{{ dateTime(callout.at) }}</time>
     </div>
     <div class="turnout">
-      <p v-for="(mark, state) in marks" :key="state" :class="callout.turnout[state] ? tones[state] : 'soft'">
-        <b class="num">{{ callout.turnout[state] }}</b>{{ mark }} {{ t(`answer.${state}`) }}
+      <p v-for="(mark, state) in marks" :key="state" :class="count(state) ? tones[state] : 'soft'">
+        <b class="num">{{ count(state) }}</b>{{ mark }} {{ t(`answer.${state}`) }}
       </p>
     </div>
     <p v-if="callout.running && callout.lacking.length" class="note" role="status">
       ▲ {{ t('lacking', { units: callout.lacking.join(t('mark.and')) }) }}
     </p>
+    <p v-if="toTelephone" class="note" role="status">☎ {{ t('toTelephone', { n: toTelephone }) }}</p>
+    <p v-if="callout.wordless" class="note">▲ {{ t('wordless') }}</p>
+    <p v-for="(r, i) in replies" :key="i" class="wrap">
+      <span class="soft">{{ hourMinute(r.at) }} {{ t(r.late ? 'repliedLate' : 'replied', { name: r.name }) }}</span> <b>{{ r.text }}</b>
+    </p>
     <details :open="callout.running">
       <summary>{{ t('people') }}</summary>
       <p v-for="p in called" :key="p.id" class="row person">
-        <b :class="tones[p.state]">{{ marks[p.state] }} {{ t(`answer.${p.state}`) }}</b>
+        <b :class="tones[p.state]">{{ marks[p.state] }} {{ t(!p.answer && p.replies ? 'seeReply' : `answer.${p.state}`) }}</b>
         <span>{{ p.name }} <span class="soft small">{{ p.office }}</span></span>
         <span class="grow soft small tried">{{ tried(p) }}</span>
-        <template v-if="callout.running && (!p.answer || p.answer === 'coming')">
+        <span v-if="p.telephone" class="tag red">{{ t('noWay') }}</span>
+        <template v-if="callout.running && (!p.answer || p.answer === 'coming' || p.replies)">
           <a v-if="p.phone" class="num" :href="`tel:${p.phone}`">☎ {{ p.phone }}</a>
           <button
-            v-for="r in p.answer ? (['there'] as const) : (['coming', 'cannot'] as const)" :key="r" type="button" class="btn"
+            v-for="r in choices[p.answer ?? 'none']" :key="r" type="button" class="btn"
             :disabled="busy" :aria-label="`${t(`answer.${r}`)}: ${p.name}`" @click="note(p.id, r)"
           >
             {{ t(`answer.${r}`) }}
@@ -75,7 +87,7 @@ const end = () => act((path) => api.post('/callouts/{id}/end', { path }))
 </template>
 
 <style scoped>
-.turnout { display: grid; grid-template-columns: repeat(4, 1fr); text-align: center; }
+.turnout { display: grid; grid-template-columns: repeat(5, 1fr); text-align: center; }
 .turnout b { display: block; font-size: 30px; line-height: 1.2; }
 .person { padding: 6px 0; border-top: 1px solid var(--line); }
 .tried { flex-basis: 8em; }

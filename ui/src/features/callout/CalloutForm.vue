@@ -47,6 +47,9 @@ const send = () => run(async () => {
         </button>
       </p>
       <label class="field">{{ t('what') }} <input v-model="form.title" required maxlength="200"></label>
+      <p v-if="data?.entries.some((e) => form.people.includes(e.id))" :class="data.wordless ? 'note' : 'soft small'" role="status">
+        {{ t(data.wordless ? 'wordless' : 'wordsLeave') }}
+      </p>
       <LoadState v-if="!data" :problem="unread" @retry="load" />
       <template v-else>
         <div class="row">

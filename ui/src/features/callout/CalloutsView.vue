@@ -3,6 +3,7 @@
 import { ref } from 'vue'
 import { api } from '../../shared/api'
 import LoadState from '../../kit/LoadState.vue'
+import { dateTime } from '../../shared/i18n'
 import { serverNow } from '../../shared/live'
 import { lazy } from '../../shared/pending'
 import { useResource } from '../../shared/resource'
@@ -30,6 +31,12 @@ const calling = ref<'real' | 'drill'>()
     </p>
     <LoadState v-if="!data && (problem || !record)" :problem="problem" @retry="load" />
     <p v-else-if="!record && !data?.items.length" class="card soft">{{ t('none') }}</p>
+    <section v-if="data?.strays" class="card pile strays" tabindex="0">
+      <h2>{{ t('strays') }}</h2>
+      <p v-for="(r, i) in data.strays" :key="i" class="wrap">
+        <time class="soft">{{ dateTime(r.at) }}</time> <a class="num" :href="`tel:${r.phone}`">☎ {{ r.phone }}</a> {{ r.text }}
+      </p>
+    </section>
     <CalloutCard v-for="c in data?.items" :key="c.id" :callout="c" @changed="load" />
     <CalloutForm
       v-if="calling" :record="record" :village="village" :flood="flood" :drill="calling === 'drill'"
@@ -37,3 +44,7 @@ const calling = ref<'real' | 'drill'>()
     />
   </div>
 </template>
+
+<style scoped>
+.strays { max-height: 30vh; overflow: auto; }
+</style>

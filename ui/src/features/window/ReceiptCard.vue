@@ -39,6 +39,7 @@ const give = () => run(async () => {
       <h2>{{ t('promised') }}</h2>
       <PromiseList :promises="record.citizen.promises" />
     </section>
+    <p v-if="record.citizen?.texted" class="card wrap">{{ t('texted', { state: record.citizen.texted }) }}</p>
     <div v-if="offered" class="card giving">
       <button type="button" :disabled="busy" @click="give">
         <b>＋ {{ t(followed ? 'replace' : firm ? 'giveFirm' : 'give') }}</b>

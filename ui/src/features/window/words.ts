@@ -58,6 +58,7 @@ export const t = dictionary({
   scan: { zh: '扫一扫，有事说一声', en: 'Scan, and tell us' },
   giveFirm: { zh: '给企业一个查询编号', en: 'Give the firm a receipt' },
   whyFirm: { zh: '企业凭它看整改通知、报告整改、做自查', en: 'With it the firm reads its orders, answers them and checks itself' },
+  texted: { zh: '提醒群众看答复的短信：{state}', en: 'Text that tells the citizen of the answer: {state}' },
   notify: { zh: '对方想在有答复时收到短信', en: 'They want a text message when there is an answer' },
   promised: { zh: '向群众的承诺', en: 'Promised to the citizen' },
   answerBy: { zh: '答复', en: 'Answer by' },

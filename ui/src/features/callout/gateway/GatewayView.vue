@@ -9,6 +9,7 @@ import CountySetting from '../../../shared/admin/CountySetting.vue'
 import { useResource, useTask } from '../../../shared/resource'
 import { formOf, none, settingsOf, ways, type Way } from './presets'
 import ProviderFields from './ProviderFields.vue'
+import TrialStates from './TrialStates.vue'
 import { t } from './words'
 
 type Trial = Way | 'citizen'
@@ -41,7 +42,7 @@ const save = (trial?: Trial) => run(async () => {
     errors.value = fieldErrors(e)
     throw e
   }
-  done.value = t(trial ? 'left' : 'saved')
+  if (!trial) done.value = t('saved')
 })
 </script>
 
@@ -71,6 +72,7 @@ const save = (trial?: Trial) => run(async () => {
     </p>
     <p v-if="problem" class="error wrap" role="alert">{{ marked ? t('marked') : problem }}</p>
     <p v-if="answer" class="soft">{{ t('answer') }} <code>{{ answer }}</code></p>
+    <TrialStates :busy="busy" />
   </form>
 </template>
 

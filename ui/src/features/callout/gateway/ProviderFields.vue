@@ -3,7 +3,7 @@
 import { computed } from 'vue'
 import TextField from '../../../forms/TextField.vue'
 import PatternField from './PatternField.vue'
-import { fresh, none, presets, type Provider, type Way } from './presets'
+import { fresh, none, presets, untried, type Provider, type Way } from './presets'
 import TemplateFields from './TemplateFields.vue'
 import { t, type Key } from './words'
 
@@ -42,6 +42,7 @@ function toggle(purpose: 'callout' | 'citizen') {
     </label>
     <template v-if="fields.length">
       <p class="soft">{{ t(`about.${preset}` as Key) }}</p>
+      <p v-if="untried.includes(preset)" class="note">▲ {{ t('untried') }}</p>
       <div class="across">
         <template v-for="f in fields" :key="`${preset}.${f.name}`">
           <PatternField

@@ -54,6 +54,9 @@ export const presets: Record<string, { ways: Way[]; fields: Field[] } | undefine
   wecom: { ways: ['group'], fields: [webhook] },
 }
 
+/** These have met only imitations of their vendors. */
+export const untried = ['yeastar', 'openvox', 'mas', 'aliyun', 'dingtalk', 'wecom']
+
 /** A provider as it begins when its kind is chosen. */
 export function fresh(preset: string, way: Way): Provider {
   if (preset !== 'aliyun') return { preset }

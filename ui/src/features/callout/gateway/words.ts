@@ -3,8 +3,8 @@ import { dictionary } from '../../../shared/i18n'
 export type Key = Parameters<typeof t>[0]
 export const t = dictionary({
   hint: {
-    zh: '用于召集、无人确认的特急告警和提醒群众看答复。发出的只有手机号、村名和事由。',
-    en: 'It serves call-outs, unheard alarms and notes to citizens. Only the telephone, the village and the reason leave the box.',
+    zh: '用于召集、无人确认的特急告警和提醒群众看答复。发出的是手机号、村名、事由，以及值班员写给队伍的话。',
+    en: 'It serves call-outs, unheard alarms and notes to citizens. Number, village, reason and the words for a team leave the box.',
   },
   'way.sms': { zh: '短信', en: 'Text messages' },
   'way.voice': { zh: '语音电话', en: 'Voice calls' },
@@ -96,7 +96,7 @@ export const t = dictionary({
   'sample.organisation': { zh: '某某镇', en: 'Our township' },
   'sample.village': { zh: '某某村', en: 'A village' },
   'sample.reason': { zh: '防汛预警', en: 'Flood warning' },
-  'sample.phone': { zh: '0575-00000000', en: '0575-00000000' },
+  'sample.phone': { zh: '057500000000', en: '057500000000' },
   'sample.time': { zh: '21:30', en: '21:30' },
   more: { zh: '回复和证书', en: 'Replies and certificate' },
   replies: { zh: '网关会把回复送回来（接法见手册）', en: 'The gateway brings replies back (the manual says how)' },
@@ -108,9 +108,17 @@ export const t = dictionary({
   'try.group': { zh: '保存并试发到群', en: 'Save and try a post' },
   marked: { zh: '没有保存，请修改标红的地方。', en: 'Not saved. Correct what is marked.' },
   saved: { zh: '已保存', en: 'Saved' },
-  left: { zh: '对方已收下，请看手机', en: 'The provider took it. Look at the telephone.' },
+  lastTrial: { zh: '上次试发（{way}，{at}）：', en: 'Last trial ({way}, {at}):' },
+  receipts: {
+    zh: '“已提交”只表示对方收下了，请看手机。只有阿里云能查回执，查到才显示“已送达”。',
+    en: '“Handed over” means only that the provider took it, so look at the telephone. Only Aliyun’s receipts make it “delivered”.',
+  },
+  untried: {
+    zh: '这种方式是按公开资料编写的，还没有用真实的设备或服务试过。请先试发，再演练一次。',
+    en: 'This was written from published descriptions and never tried against its vendor. Send a trial, then hold a drill.',
+  },
   answer: { zh: '对方的答复：', en: 'Its answer:' },
 })
 
 /** Aliyun's examples, and the names by which its templates are usually written, are Chinese in every language. */
-export const templateExamples = { callout: '${village}${reason}，请立即到岗。', citizen: '您向${unit}反映的事有了新答复，请到群众窗口查看。' }
+export const templateExamples = { callout: '${village}因${reason}召集人员，请立即到岗。', citizen: '您向${unit}反映的事有了新答复，请到群众窗口查看。' }

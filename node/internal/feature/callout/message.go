@@ -1,0 +1,86 @@
+package callout
+
+import (
+	"math"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/muster"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+)
+
+var mobileWithCountry = regexp.MustCompile(`^(?:00)?86(1\d{10})$`)
+
+// dialled is a number as providers take it: digits alone, and a mobile number without the country.
+func dialled(phone string) string {
+	return mobileWithCountry.ReplaceAllString(strings.Map(digit, phone), "$1")
+}
+
+func (b *Callouts) messageFrom(tenant string) Message {
+	p := b.app.Node.Policy()
+	return Message{Organisation: p.Name(tenant), DutyPhone: p.Phone(tenant)}
+}
+
+// needsWords reports whether somebody has to get the title of a call-out in the message. Colleagues read the desk's words on their
+// page, and messages pass through other people's machines. A title that the box wrote, such as an order to evacuate, names nobody.
+func (s *standing) needsWords(hasAccount bool) bool {
+	return !hasAccount || s.record.Author().Role == domain.RoleBox && s.rank == rankPeople && !forTasks(s.record)
+}
+
+// keepsWords reports whether the title must stay in the box, because its matter is restricted.
+func (b *Callouts) keepsWords(about *domain.Record) bool {
+	if about == nil {
+		return false
+	}
+	def, known := b.app.Node.Policy().Definition(about.Definition)
+	return !known || about.Erased || domain.Restricted(def, about)
+}
+
+// wordsOutside implements matter.Copy: what a team was sent cannot be taken back.
+func (b *Callouts) wordsOutside(about *domain.Record) (out []domain.Text, err error) {
+	err = b.app.Records.Each(matter.MadeFromKey(about.ID), 0, math.MaxInt64, func(r *domain.Record) error {
+		if r.Definition.ID == muster.Kind && slices.ContainsFunc(muster.Of(r).People, func(p *muster.Person) bool {
+			return p.Left() > 0 && !b.hasAccount(p.ID)
+		}) {
+			out = []domain.Text{{ZH: "召集时发给队伍、志愿者和专家的短信无法收回", EN: "Messages that called out teams, volunteers or experts cannot be taken back."}}
+		}
+		return nil
+	})
+	return out, err
+}
+
+// message returns what a call-out says. After an error it lacks the title, and is still worth sending.
+func (b *Callouts) message(s *standing, hasAccount, takesReplies bool) (_ Message, err error) {
+	r := s.record
+	v, m := b.app.Views.For(b.app.Commands.OwnCaller()), b.messageFrom(r.Custodian)
+	def, _ := v.Policy.Definition(r.Definition)
+	reason := v.FieldLabel(def, "type", r.Text("type"))
+	m.Text, m.Village, m.Reason = "【"+m.Organisation+"】", v.Policy.Name(r.Text(domain.FieldVillage)), reason
+	if r.Open["drill"] == true {
+		m.Text, m.Reason = m.Text+"这是演练。", reason+"演练"
+	}
+	m.Text += "紧急召集：" + m.Village + reason
+	if s.needsWords(hasAccount) && !b.keepsWords(s.about) {
+		var values map[string]any
+		values, err = b.app.Records.Carry(r, b.toTelephones).Values(domain.FieldTitle)
+		if title := strings.TrimRight(records.Text(values[domain.FieldTitle]), "。"); title != "" {
+			m.Text += "。" + strings.NewReplacer("【", "（", "】", "）").Replace(title) // Operators take these brackets for a signature.
+		}
+	}
+	if hasAccount {
+		m.Text += "。请打开枫桥手机页应答"
+	} else {
+		m.Text += "。请回电告知能否到场"
+	}
+	if takesReplies {
+		m.Text += "，或回复 1 马上到、2 已到、3 去不了"
+	}
+	if m.DutyPhone != "" {
+		m.Text += "。值班电话 " + m.DutyPhone
+	}
+	m.Text += "。"
+	return m, err
+}

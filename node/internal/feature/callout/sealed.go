@@ -1,0 +1,35 @@
+package callout
+
+import (
+	"encoding/json"
+	"errors"
+	"math"
+	"time"
+
+	"github.com/fengqiao/fengqiao/node/seal"
+)
+
+// putSealed keeps a row that holds a telephone number in local.db.
+func (b *Callouts) putSealed(bucket, key string, value any, life time.Duration) error {
+	plain, err := json.Marshal(value)
+	if err != nil {
+		return err
+	}
+	return b.app.KV.Put(bucket, []byte(key), seal.Seal(b.app.Node.DeriveKey(bucket), plain, []byte(key)), time.Now().Add(life))
+}
+
+// sealedRows returns the rows that putSealed keeps below a prefix, in the order of their keys.
+func sealedRows[T any](b *Callouts, bucket, prefix string) (all []T, failed error) {
+	rows, failed := b.app.KV.Scan(bucket, []byte(prefix), math.MaxInt)
+	for _, row := range rows {
+		var value T
+		plain, err := seal.Open(b.app.Node.DeriveKey(bucket), row.Value, row.Key)
+		if err == nil {
+			err = json.Unmarshal(plain, &value)
+		}
+		if failed = errors.Join(failed, err); err == nil {
+			all = append(all, value)
+		}
+	}
+	return all, failed
+}

@@ -1,0 +1,173 @@
+package callout_test
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"testing"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/apptest"
+	"github.com/fengqiao/fengqiao/node/internal/feature/callout"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+)
+
+func aliyunAt(m *mock) callout.GatewayWay {
+	return callout.GatewayWay{Provider: &callout.GatewayProvider{Preset: "aliyun", Address: m.url, Account: "id", Secret: "secret", Sign: "枫桥",
+		Callout: &callout.GatewayTemplate{Code: "T_1", Variables: []callout.GatewayVariable{{Name: "why", Means: "reason"}}}}}
+}
+
+func newest(b *apptest.Box) callout.Callout {
+	return apptest.Call[callout.CalloutList](b, "duty", "listCallouts", "", nil).Items[0]
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestOnlyAReceiptDelivers(t *testing.T) {
+	t.Parallel()
+	texts, calls := newMock(t, `{"Code":"OK","BizId":"12345678^0"}`), newMock(t, `{"Code":"OK","CallId":"87654321^1"}`)
+	b, cadres := township(t, callout.Gateway{SMS: aliyunAt(texts), Voice: aliyunAt(calls)}, 1)
+	callOut(b, cadres, 1)
+	apptest.Call[object](b, "admin", "tryGateway", "", object{"way": "sms", "phone": "13900000009"})
+	expect := func(text, call string) {
+		t.Helper()
+		b.Advance(5 * time.Second)
+		trial := apptest.Call[callout.GatewayTrials](b, "admin", "listGatewayTrials", "", nil).Items[0]
+		if got := newest(b).People[0].Messages; got[0].State != text || got[1].State != call || trial.State != text {
+			t.Fatalf("%+v and the trial %+v, want %s and %s", got, trial, text, call)
+		}
+	}
+	expect("handed_over", "waiting")
+	b.Stop()
+	b.Start()
+	texts.say(`{"Code":"OK","SmsSendDetailDTOs":{"SmsSendDetailDTO":[{"SendStatus":2,"ErrCode":"PORT_NOT_REGISTERED"}]}}`)
+	expect("refused", "handed_over")
+	calls.say(`{"Code":"OK","Data":"{\"state\":\"200000\"}"}`)
+	expect("refused", "delivered")
+	if texts.got("SignName") != 2 || texts.got("BizId=12345678^0") == 0 || calls.got("CallId=87654321^1") != 1 {
+		t.Errorf("%q %q", texts.requests, calls.requests)
+	}
+}
+
+func TestAHangingTextHoldsNoCallAndIsNotRepeated(t *testing.T) {
+	t.Parallel()
+	arrived, release, calls := make(chan bool, 9), make(chan bool), newMock(t, "")
+	hanging := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
+		arrived <- true
+		<-release
+		panic(http.ErrAbortHandler)
+	}))
+	defer hanging.Close()
+	b, cadres := township(t, callout.Gateway{SMS: callout.GatewayWay{Address: hanging.URL}, Voice: callout.GatewayWay{Address: calls.url}}, 1)
+	apptest.Call[object](b, "duty", "callOut", "", object{"title": "进水", "reason": "flood", "people": cadres})
+	must(t, b.Settled(t.Context()))
+	ended := make(chan error)
+	go func() { ended <- b.Added.Jobs.RunNow(t.Context(), "callouts.send") }()
+	<-arrived
+	b.Time.Add(15 * time.Second)
+	if err := b.Added.Jobs.RunNow(t.Context(), "callouts.voice"); err != nil || calls.got() != 1 {
+		t.Errorf("%d calls, %v", calls.got(), err)
+	}
+	b.Time.Add(time.Minute)
+	if got := newest(b).People[0].Messages[0]; got.State != "unknown" {
+		t.Errorf("a box that was killed now would find %+v", got)
+	}
+	close(release)
+	must(t, <-ended)
+	if b.Advance(10 * time.Minute); len(arrived) != 0 || newest(b).People[0].Messages[0].State != "unknown" {
+		t.Errorf("%d repeats, %+v", len(arrived), newest(b))
+	}
+}
+
+func TestAnIllegalNumberGoesToTheDesk(t *testing.T) {
+	t.Parallel()
+	texts := newMock(t, `{"Code":"isv.MOBILE_NUMBER_ILLEGAL"}`)
+	b, cadres := township(t, callout.Gateway{SMS: aliyunAt(texts)}, 1)
+	apptest.Call[object](b, "duty", "callOut", "", object{"title": "进水", "reason": "flood", "people": cadres})
+	b.RunUntilIdle()
+	b.Advance(40 * time.Minute)
+	if p := newest(b).People[0]; texts.got() != 1 || !p.Telephone || !p.Unreached || b.RaisedAlarms("callout_telephone") != 1 {
+		t.Errorf("%d tries, %+v", texts.got(), p)
+	}
+}
+
+func TestAnEarlierReleaseOnlyHandedOver(t *testing.T) {
+	t.Parallel()
+	texts := newMock(t, "")
+	b, cadres := township(t, callout.Gateway{SMS: callout.GatewayWay{Address: texts.url}}, 1)
+	made := apptest.Call[callout.Callout](b, "duty", "callOut", "", object{"title": "进水", "reason": "flood", "people": cadres})
+	id, err := envelope.ParseRecordID(made.ID)
+	must(t, err)
+	_, err = b.Step(t.Context(), b.BoxCaller(), id, "call", "", matter.Input{Inputs: object{"who": cadres[0], "way": "sms", "failed": false}})
+	must(t, err)
+	if b.Advance(time.Minute); texts.got() != 0 || newest(b).People[0].Messages[0].State != "handed_over" {
+		t.Errorf("%d messages, %+v", texts.got(), newest(b))
+	}
+}
+
+func TestATeamGetsTheDesksWords(t *testing.T) {
+	t.Parallel()
+	texts := newMock(t, `{"Code":"OK"}`)
+	b, cadres := township(t, callout.Gateway{SMS: callout.GatewayWay{Address: texts.url}}, 1)
+	team := b.MustCreate("duty", "volunteer", "", object{"title": "测试志愿者", "phone": "13800000001", "agreed_on": "2026-01-05",
+		"village": fixture.Village}).ID.String()
+	if callOut(b, append(cadres, team), 2); texts.got("张家进水") != 1 || texts.got("张家进水", "13800000001") != 1 || newest(b).Wordless {
+		t.Errorf("%q", texts.requests)
+	}
+	if apptest.Call[object](b, "admin", "putGateway", "", callout.Gateway{SMS: aliyunAt(texts)}); !newest(b).Wordless {
+		t.Error("the desk is not told that the template leaves its words out")
+	}
+
+	apptest.Call[object](b, "admin", "putGateway", "", callout.Gateway{SMS: callout.GatewayWay{Address: texts.url}})
+	about := b.Take("duty", b.NewEvent("duty", "有人举报"), "amend", matter.Input{Inputs: object{"reason": "typo"},
+		Fields: object{"restricted": "informer", "accused": []any{cadres[0]}, "assigned": []any{b.UserID("duty")}}})
+	made := apptest.Call[callout.Callout](b, "duty", "callOut", "",
+		object{"title": "李家举报", "reason": "other", "people": []string{team}, "record": about.ID.String()})
+	if b.RunUntilIdle(); texts.got("13800000001") != 2 || texts.got("李家") != 0 || !made.Wordless {
+		t.Errorf("for a restricted matter: %q", texts.requests)
+	}
+}
+
+func TestUnheardAlarmsLeaveAReserve(t *testing.T) {
+	t.Parallel()
+	const phone = "13700000001"
+	calls := newMock(t, "")
+	b, _ := township(t, callout.Gateway{Voice: callout.GatewayWay{Address: calls.url}}, 0)
+	leader := fixture.Account("asleep", "测试领导", domain.RoleLeader, fixture.Fengqiao)
+	leader.Phone = phone
+	fixture.Hire(t, b.Box, leader)
+	ring := func(reason string, steps int, each time.Duration, want int) envelope.RecordID {
+		t.Helper()
+		b.Time.Add(time.Second)
+		alarm := matter.Alarm{Reason: reason, Level: 1, Round: b.Time.Millis()}
+		must(t, b.Raise(t.Context(), alarm))
+		for range steps {
+			b.Advance(each)
+		}
+		if calls.got(phone) != want {
+			t.Fatalf("%s: %d calls, want %d", reason, calls.got(phone), want)
+		}
+		return alarm.ID()
+	}
+	ring(records.ReasonDanger, 12, 3*time.Minute, 3)
+	if rounds := len(apptest.Call[callout.CalloutList](b, "duty", "listCallouts", "", nil).Items); rounds != 3 {
+		t.Errorf("%d rounds in 36 minutes", rounds)
+	}
+	ring(records.ReasonDanger, 10, time.Hour, 6)
+	for n := 7; n <= 13; n++ {
+		ring(records.ReasonDanger, 1, time.Hour, min(n, 12))
+	}
+	flood := ring("iot", 1, 3*time.Minute, 13)
+	b.Take("duty", b.MustRecord(flood), "clear", matter.Input{Inputs: object{"reason": "handled"}})
+	if b.RunUntilIdle(); newest(b).Running {
+		t.Error("a cleared alarm goes on calling")
+	}
+}
