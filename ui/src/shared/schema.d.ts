@@ -2679,7 +2679,11 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        /**
+         * What became of the last trial of each way
+         * @description What became of the last trial of each way. For system_admin.
+         */
+        get: operations["listGatewayTrials"];
         put?: never;
         /**
          * Send a message or a call through it
@@ -6572,6 +6576,7 @@ export interface components {
         CallableList: {
             entries: components["schemas"]["CallableEntry"][];
             items: components["schemas"]["Callable"][];
+            wordless?: boolean;
         };
         Called: {
             /** @enum {string} */
@@ -6580,11 +6585,16 @@ export interface components {
             arrived_at?: number;
             called_at?: number;
             id: string;
+            left_at?: number;
+            messages?: components["schemas"]["MessageState"][];
             name: string;
             office: string;
             phone?: string;
+            replies?: components["schemas"]["ReplyText"][];
+            telephone?: boolean;
             tries: components["schemas"]["CalledTry"][];
             unit: string;
+            unreached?: boolean;
             ways: string[];
         };
         CalledTry: {
@@ -6605,6 +6615,7 @@ export interface components {
             title: string;
             turnout: components["schemas"]["Turnout"];
             village?: string;
+            wordless?: boolean;
         };
         CalloutAnswer: {
             /** @enum {string} */
@@ -6625,6 +6636,7 @@ export interface components {
         };
         CalloutList: {
             items: components["schemas"]["Callout"][];
+            strays?: components["schemas"]["ReplyText"][];
             waits?: boolean;
         };
         CalloutReplied: {
@@ -7625,6 +7637,9 @@ export interface components {
             /** @enum {string} */
             way: "sms" | "voice" | "group";
         };
+        GatewayTrials: {
+            items: components["schemas"]["MessageState"][];
+        };
         GatewayTried: {
             answer: string;
         };
@@ -8177,6 +8192,15 @@ export interface components {
         Mentioned: {
             name: string;
             read?: boolean;
+        };
+        MessageState: {
+            again?: boolean;
+            at?: number;
+            /** @enum {string} */
+            state: "waiting" | "handed_over" | "delivered" | "unknown" | "refused";
+            /** @enum {string} */
+            way: "sms" | "voice" | "group";
+            words: string;
         };
         Missing: {
             message: string;
@@ -8933,6 +8957,12 @@ export interface components {
             village?: string;
             withheld?: boolean;
             word?: components["schemas"]["Word"];
+        };
+        ReplyText: {
+            at: number;
+            late?: boolean;
+            phone?: string;
+            text: string;
         };
         Report: {
             as_of: number;
@@ -16323,6 +16353,38 @@ export interface operations {
             413: components["responses"]["413"];
             422: components["responses"]["422"];
             429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listGatewayTrials: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GatewayTrials"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {
