@@ -33,6 +33,7 @@ async function complaint({ test, open, duty, find, citizen, messages }) {
     await until('a message says that there is an answer', () => messages.length === 1)
     assert(messages[0].to === '13905850123' && !/垃圾|保洁|\d/.test(messages[0].text), JSON.stringify(messages))
     await desk.goto(new URL(`/app/r/${id}`, desk.url()).href)
+    await desk.getByText('提醒群众看答复的短信：已提交').waitFor()
   })
 
   await test('the citizen reads the result before rating it, 不满意 proposes rework, and closing over it needs a reason', async () => {

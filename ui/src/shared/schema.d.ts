@@ -2098,8 +2098,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * An official warning as CAP 1.2: an alert, its update or its cancellation
-         * @description An official warning as CAP 1.2: an alert, its update or its cancellation. For a system whose key allows it.
+         * An official warning, its update or its cancellation, in CAP 1.2 or China's national format
+         * @description An official warning, its update or its cancellation, in CAP 1.2 or China's national format. For a system whose key allows it.
          */
         post: operations["takeWarning"];
         delete?: never;
@@ -9368,6 +9368,7 @@ export interface components {
             items: components["schemas"]["SensorRow"][];
         };
         SensorRow: {
+            current?: components["schemas"]["Warning"];
             curve?: components["schemas"]["Curve"];
             fault?: string;
             heard_at: number;
@@ -9387,6 +9388,7 @@ export interface components {
             warning?: string;
         };
         SensorState: {
+            current?: components["schemas"]["Warning"];
             curve?: components["schemas"]["Curve"];
             fault?: string;
             heard_at: number;
@@ -9682,6 +9684,7 @@ export interface components {
             /** @enum {string} */
             source?: "" | "hotline" | "police" | "petition" | "superior" | "department";
             until: string;
+            wakes_for_all?: boolean;
             words_in?: string[];
         };
         SystemUse: {
@@ -10211,6 +10214,7 @@ export interface components {
             server_time: number;
             silent: string[];
             to_decide: number;
+            warnings?: components["schemas"]["Warning"][];
         };
         WallTask: {
             arrived_at?: number;
@@ -10229,11 +10233,24 @@ export interface components {
             reported: number;
             unknown?: boolean;
         };
+        Warning: {
+            at: number;
+            colour?: string;
+            ends?: number;
+            event?: string;
+            id: string;
+            plan?: string;
+            quiet?: boolean;
+            text: string;
+            title: string;
+            until?: number;
+        };
         WarningOutcome: {
             id?: string;
             number?: string;
             /** @enum {string} */
             outcome: "new" | "graver" | "noted" | "known" | "test" | "elsewhere" | "expired" | "unknown";
+            problems?: string[];
         };
         WeekReview: {
             box?: string;
@@ -10268,6 +10285,7 @@ export interface components {
             held_sends?: string;
             incoming: components["schemas"]["RecordRow"][];
             queues: components["schemas"]["Queue"][];
+            warnings?: components["schemas"]["Warning"][];
         };
     };
     responses: {
