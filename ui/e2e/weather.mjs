@@ -116,11 +116,12 @@ export default async function ({ url, context, signIn, test }) {
     // The number is written at most every 30 seconds, and the first ticks may have been counted alone.
     await until('the response counts five', async () => (await desk.locator('.incident .people b').first().innerText()) === '5', 90_000)
     await house(1).getByText('演示网格员').waitFor()
+    await button(desk, '10 分钟后再提醒').click()
+    await picture(desk, 'evacuation', desk.locator('.evacuation'))
     await desk.locator('.evacuation > details > summary').click()
     await desk.locator('.evacuation').scrollIntoViewIfNeeded()
     await accessible(desk, 'the evacuation at the desk')
     await look(desk, 'flood-desk')
-    await picture(desk, 'evacuation', desk.locator('.evacuation'))
   })
 
   await test('whoever ends the response is told who is still there, and that the county has had no report', async () => {

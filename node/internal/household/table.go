@@ -32,12 +32,12 @@ const (
 const largest = 20
 
 var (
-	countCell   = regexp.MustCompile(`^(\d{1,3})(?:\.0+)? ?([人口])?(?: (.*))?$`)
-	countInName = regexp.MustCompile(`^(.+?) (\d{1,3} ?[人口](?: .*)?)$`)
-	totalCell   = regexp.MustCompile(`(?i)^([合总小共] ?计|(sub)?total)([ :\d]|$)`)
-	serialCell  = regexp.MustCompile(`(?i)^(序号|no\.?|#)$`)
-	nameCell    = regexp.MustCompile(`(?i)姓名|户主|住户|门牌|住址|地址|name|house|address`)
-	otherCell   = regexp.MustCompile(`(?i)电话|手机|身份证|年龄|性别|责任|联系|phone`)
+	countCell    = regexp.MustCompile(`^(\d{1,3})(?:\.0+)? ?([人口])?(?: (.*))?$`)
+	countInName  = regexp.MustCompile(`^(.+?) (\d{1,3} ?[人口](?: .*)?)$`)
+	totalCell    = regexp.MustCompile(`(?i)^([合总小共] ?计|(sub)?total)([ :\d]|$)`)
+	needlessCell = regexp.MustCompile(`(?i)^(序号|no\.?|#)$|身份证|证件号`) // These columns do not go to the phones.
+	nameCell     = regexp.MustCompile(`(?i)姓名|户主|住户|门牌|住址|地址|name|house|address`)
+	otherCell    = regexp.MustCompile(`(?i)电话|手机|年龄|性别|责任|联系|phone`)
 	// countHeadings has the most exact heading first.
 	countHeadings = []*regexp.Regexp{
 		regexp.MustCompile(`^[需应]?转移人[数口]数?(\(.*\))?$`),
@@ -113,6 +113,9 @@ func linesOf(text string) []string {
 func split(line string) (cells []string, separator rune) {
 	cells = []string{line}
 	for _, candidate := range "\t,;|、" {
+		if !strings.ContainsRune(line, candidate) {
+			continue
+		}
 		reader := csv.NewReader(strings.NewReader(line))
 		reader.Comma, reader.LazyQuotes = candidate, true
 		if read, err := reader.Read(); err == nil && len(read) > 1 {
@@ -168,7 +171,7 @@ func (h headings) read(cells []string) Row {
 		}
 		cells = strings.Fields(cells[0])
 	}
-	if h.count < 0 || len(cells) > len(h.cells) && join(cells[len(h.cells):]) != "" {
+	if h.count < 0 || len(cells) > len(h.cells) && (h.separator == '\t' || join(cells[len(h.cells):]) != "") {
 		return Row{Name: join(cells), Doubt: Unclear}
 	}
 	if h.count >= len(cells) || !countCell.MatchString(cells[h.count]) {
@@ -180,7 +183,7 @@ func (h headings) read(cells []string) Row {
 		switch heading := h.cells[i]; {
 		case i == h.count:
 			remark = append(remark, rest)
-		case serialCell.MatchString(heading):
+		case needlessCell.MatchString(heading):
 		case nameCell.MatchString(heading) && !otherCell.MatchString(heading):
 			name = append(name, cell)
 		default:

@@ -77,7 +77,7 @@ func (v *Viewer) isOut(f lookup.Found) bool {
 const mostUnderway = 2
 
 // underway says in a few words who is out over an emergency or for a response, and
-// how far they have got: 应急管理站 08:33 出发. Households that are still in a danger zone come first.
+// how far they have got: 应急管理站 08:33 出发.
 func (v *Viewer) underway(f lookup.Found) (string, error) {
 	if v.view.Caller.Away || f.Sight < domain.SightText || !records.Runs(f.Def, f.Record) {
 		return "", nil
@@ -92,16 +92,14 @@ func (v *Viewer) underway(f lookup.Found) (string, error) {
 	}
 	for _, a := range v.setOut(f) {
 		u := v.TaskUnit(f.Record, *a.task, a.unit)
-		said = append(said, v.gotTo(a.unit, api.Errand{DepartedAt: u.DepartedAt, ArrivedAt: u.ArrivedAt}))
+		if words := v.gotTo(a.unit, api.Errand{DepartedAt: u.DepartedAt, ArrivedAt: u.ArrivedAt}); !slices.Contains(said, words) {
+			said = append(said, words)
+		}
 	}
 	if n := len(said) - mostUnderway; n > 0 {
 		said = append(said[:mostUnderway], v.view.Say(fmt.Sprintf("另有 %d 个单位", n), fmt.Sprintf("%d more units", n)))
 	}
-	there, err := Of(v.app).StillThere(f.Record, Latest)
-	if there.ZH != "" {
-		said = slices.Insert(said, 0, there.In(v.view.Lang))
-	}
-	return strings.Join(said, v.view.Say("，", ", ")), err
+	return strings.Join(said, v.view.Say("，", ", ")), nil
 }
 
 // gotTo names the last of the stages that a unit has reached.

@@ -55,7 +55,7 @@ func Register(a *app.App, reg *app.Registry) {
 	reg.ChooseStep(b.askedAbove)
 }
 
-// fillRow adds the reader's own task, the counts of people and the units that are out.
+// fillRow adds the reader's own task, the counts of people, the households that are still there and the units that are out.
 func (v *Viewer) fillRow(f lookup.Found, row *api.RecordRow) (err error) {
 	v.ownTask(f, row)
 	if domain.IsResponse(f.Def) && records.IsOpen(f.Def, f.Record) && f.Sight >= domain.SightText {
@@ -65,7 +65,14 @@ func (v *Viewer) fillRow(f lookup.Found, row *api.RecordRow) (err error) {
 			return text.err
 		}
 	}
-	row.Underway, err = v.underway(f)
+	if row.Underway, err = v.underway(f); err != nil || row.Counts == nil || v.view.Caller.Away {
+		return err
+	}
+	there, err := Of(v.app).StillThere(f.Record, Latest)
+	if there.ZH != "" && row.Underway != "" {
+		row.Underway = v.view.Say("；", "; ") + row.Underway
+	}
+	row.Underway = there.In(v.view.Lang) + row.Underway
 	return err
 }
 

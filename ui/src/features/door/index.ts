@@ -25,8 +25,8 @@ export const pages: Page[] = [
   {
     path: 'sensors',
     title: { zh: '监测预警', en: 'Sensors' },
-    at: ['duty'],
-    order: 6,
+    at: ['duty', 'rounds'],
+    order: 8,
     initials: 'jcyj',
     also: '水位 雨量 感知设备',
     may: (session) => session.runsDesk || session.has('station_officer'),

@@ -81,7 +81,7 @@ function add() {
 <style scoped>
 .household { display: flex; flex-wrap: wrap; gap: 6px 12px; align-items: center; padding: 8px 0; border-top: 1px solid var(--line); }
 .who { display: flex; flex: 1 1 18em; flex-wrap: wrap; gap: 0 10px; align-items: baseline; }
-.chips { flex: 0 0 auto; min-width: min(20em, 100%); }
+.chips { flex: 0 0 auto; min-width: min(21em, 100%); }
 .refused[aria-pressed=true] { border-color: var(--red); background: var(--red); }
 input { width: 4em; padding: 0 6px; border: 1px solid var(--edge); border-radius: 4px; background: var(--card); color: inherit; }
 input { min-height: 2em; font: inherit; }

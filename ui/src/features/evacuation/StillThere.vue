@@ -39,6 +39,7 @@ const zones = computed(() => props.lists.map((list) => {
 
 <style scoped>
 .still, .zone { display: grid; gap: 6px; }
+.still { padding-bottom: 8px; }
 .zone { padding-left: 10px; border-left: 4px solid var(--red); }
 p { display: flex; flex-wrap: wrap; gap: 2px 10px; align-items: baseline; }
 summary { cursor: pointer; }
