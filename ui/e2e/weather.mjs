@@ -135,5 +135,7 @@ export default async function ({ url, context, signIn, test }) {
     await leader.locator('.still').getByText(/3号/).waitFor()
     await leader.locator('.now').getByText(/镇应急救援分队/).waitFor()
     await look(leader, 'flood-now')
+    await desk.goto(`${url}/app/duty`)
+    await desk.locator('.handover .still').getByText(/3号/).waitFor()
   })
 }
