@@ -167,7 +167,7 @@ watch(() => data.screen?.tried, async (tried, before) => {
       <p v-else-if="data.silent?.length" class="bar lag silent">
         ▲ {{ t('wall.cover.silent', { names: names(data.silent), time: when(data.as_of!, serverNow) }) }}
       </p>
-      <WarningBand />
+      <WarningBand :all="data.warnings" />
       <RunningBand v-if="running.length" :running="running" />
       <AlarmBanner v-if="alarms.length" :alarms="alarms" :raised="data.alarms_raised ?? 0" />
     </div>

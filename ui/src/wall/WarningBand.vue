@@ -2,10 +2,11 @@
 // The gravest warning in force, in its colour. The others take turns beside it.
 import { computed } from 'vue'
 import { serverNow } from '../shared/live'
-import { data } from './feed'
+import type { Snapshot } from './feed'
 
+const props = defineProps<{ all: Snapshot['warnings'] }>()
 const turn = 10_000
-const warnings = computed(() => data.warnings?.filter((w) => (w.until ?? 0) > serverNow.value) ?? [])
+const warnings = computed(() => props.all?.filter((w) => (w.until ?? 0) > serverNow.value) ?? [])
 const shown = computed(() => {
   const others = warnings.value.slice(1)
   return [...warnings.value.slice(0, 1), ...(others.length ? [others[Math.floor(serverNow.value / turn) % others.length]] : [])]
