@@ -67,6 +67,14 @@ export async function signalTests({ url, context, test, admin, duty, desk, conne
     }
   })
 
+  await test('a detector whose alarm is not mapped is shown as untested', async () => {
+    const detector = await enter('sensor', { title: '天竺礼堂烟感', device: '24E124000000AA03', type: 'smoke' })
+    await post('alarms?event=up', { deviceInfo: { devEui: '24e124000000aa03' }, object: { smoke_alarm: false } })
+    await duty.goto(`${url}/app/r/${detector}`)
+    await duty.getByText('还没有收到过它的报警状态').waitFor()
+    await look(duty, 'untested')
+  })
+
   await test('the desk makes a water tower warn when it runs dry', async () => {
     const tower = await enter('sensor', { title: '天竺水塔', device: '24E124000000AA02', type: 'water', yellow: '5', red: '6' })
     await duty.goto(`${url}/app/r/${tower}`)
