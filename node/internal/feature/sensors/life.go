@@ -183,7 +183,18 @@ func (b *Sensors) troubleWith(test func(s *sensor, system string) (bool, error),
 	})
 }
 
+// unfinishedMapping names a mapping that finds the device and nothing about it, as a preset does.
+func unfinishedMapping(s *integration.System) (why domain.Text, _ error) {
+	measures := func(c integration.Column) bool { return c.Key == "value" || c.Key == "rain" || c.Key == "alarm" }
+	if paths := readerOf(s.SignalMapping).paths; s.Can(integration.Alarms) && len(paths) > 0 && !slices.ContainsFunc(paths, measures) {
+		why = health.Say("还没有选出读数或是否报警。请让平台发一条消息，再按“对应消息内容”",
+			"No reading or alarm is mapped yet. Have the platform send a message, and press “Map its messages”.")
+	}
+	return why, nil
+}
+
 func (b *Sensors) reportDevices() {
+	b.integrations.AskForTroubles(unfinishedMapping)
 	b.troubleWith(func(s *sensor, system string) (bool, error) {
 		field, untested, err := b.untested(s)
 		return untested && field.System == system, err

@@ -102,6 +102,19 @@ func TestGaugeIsAliveOnlyWhenItMeasures(t *testing.T) {
 	}
 }
 
+func TestUnmappedGaugeRingsWithoutALimitOfSilence(t *testing.T) {
+	p := newPlatform(t, members{"type": "water", "red": "13"})
+	if p.change("signal_paths", []string{"eui=device"}); !p.troubled("还没有选出") {
+		t.Error("a mapping without a reading or an alarm is not named")
+	}
+	for range 3 {
+		p.post(uplink(members{"level": 9}))
+		p.expectAlarms(0, "silent", "")
+		p.Advance(61 * time.Minute)
+	}
+	p.expectAlarms(1, "silent", "")
+}
+
 func TestDetectorIsUntestedUntilItsAlarmFieldIsSeen(t *testing.T) {
 	p := newPlatform(t, members{"type": "smoke"})
 	expect := func(untested bool) {

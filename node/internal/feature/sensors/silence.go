@@ -72,7 +72,8 @@ func (b *Sensors) watch(ctx context.Context, tenant string, _ int64) error {
 // ringSilent rings once for a silence, whatever people do with the alarm.
 func (b *Sensors) ringSilent(ctx context.Context, s *sensor) error {
 	since := max(s.life.AliveAt, b.began.UnixMilli(), s.ChangedAt)
-	if s.Int("silence") == 0 || s.rung == since || b.integrations.Now().UnixMilli() < since+s.Int("silence")*time.Minute.Milliseconds() {
+	watched := s.Int("silence") > 0 || s.hasThresholds() && s.measuresNothing()
+	if !watched || s.rung == since || b.integrations.Now().UnixMilli() < since+s.allowedSilence().Milliseconds() {
 		return nil
 	}
 	ring, next, err := b.silenceOf(s)
