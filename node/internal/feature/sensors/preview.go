@@ -45,10 +45,11 @@ var usualNames = map[string]*regexp.Regexp{
 	"device": regexp.MustCompile(`^(dev(ice)?(eui|id|no|sn|code)?|imei|sn|stcd|设备编号|测站编码)$`),
 	"value":  regexp.MustCompile(`^(value|(water)?level|z|depth|concentration|ppm|读数|水位|浓度)$`),
 	"rain":   regexp.MustCompile(`^(rain(fall)?(total|mm)?|drp|precipitation|降?雨量)$`),
-	"alarm":  regexp.MustCompile(`^((is|smoke|fire|gas)?alarm|smoke|fire|sos|panic|press(ed)?|button)(status|state|detected)?$|^(报警|告警|火警)(状态)?$`),
-	"at":     regexp.MustCompile(`^(at|ts|tm|(date|report|collect)?time(stamp)?|(采集|上报)?时间)$`),
-	"text":   regexp.MustCompile(`^(text|remark|desc(ription)?|说明|备注)$`),
-	"test":   regexp.MustCompile(`^((is)?test|测试)$`),
+	"alarm": regexp.MustCompile(`^((is|smoke|fire|gas)?alarm|smoke|fire|sos|panic|press(ed)?|button)(status|state|detected)?$` +
+		`|^(报警|告警|火警)(状态)?$`),
+	"at":   regexp.MustCompile(`^(at|ts|tm|(date|report|collect)?time(stamp)?|(采集|上报)?时间)$`),
+	"text": regexp.MustCompile(`^(text|remark|desc(ription)?|说明|备注)$`),
+	"test": regexp.MustCompile(`^((is)?test|测试)$`),
 }
 
 var withoutMarks = strings.NewReplacer("_", "", "-", "", "[]", "")
