@@ -140,6 +140,9 @@ func (d doorway) callout() {
 	m.call(200, "POST", "/door/replies", values{"phone": "13700000000", "text": "我是队长，换了手机"})
 	_, list := d.clients[duty].do("GET", "/callouts", nil)
 	_, alarms := d.clients[duty].do("GET", "/alarms", nil)
+	if d.calledOut("?record="+c.ID).ID != c.ID {
+		d.Error("the page to which these alarms lead does not show the call-out")
+	}
 	for _, want := range []string{`路断了过不去","late":true`, `换了手机","phone":"13700000000"`, "callout_reply", "callout_stray"} {
 		if !strings.Contains(string(list)+string(alarms), want) {
 			d.Errorf("the desk does not see %s", want)

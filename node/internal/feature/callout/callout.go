@@ -65,9 +65,9 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Call
 	b.toTelephones = reg.Copies(matter.Copy{
 		Outside: b.wordsOutside,
 		Kinds:   []string{muster.Kind},
-		Reads: func(c policy.Caller, r *domain.Record, _ string) bool { // who is called has to know what for
+		Reads: func(c policy.Caller, r *domain.Record, path string) bool { // who is called has to know what for
 			person := muster.Of(r).Person(c.User.String())
-			return person != nil && person.Called > 0
+			return path == domain.FieldTitle && person != nil && person.Called > 0
 		},
 	})
 	reg.Receivers(b.receivers)

@@ -249,9 +249,11 @@ func (b *Callouts) list(c *route.Call, _ route.None) (CalloutList, error) {
 	return out, err
 }
 
-// latest are all that run and those that ended last: for one matter, or for any.
+// latest are all that run and those that ended last: for one matter, or for any. A call-out's own ID finds that one.
 func (b *Callouts) latest(tenant, about string) ([]*domain.Record, error) {
-	beside := func(r *domain.Record) bool { return r.Erased || about != "" && about != muster.About(r).String() }
+	beside := func(r *domain.Record) bool {
+		return r.Erased || about != "" && about != muster.About(r).String() && about != r.ID.String()
+	}
 	running, err := incident.Of(b.app).CallOuts(tenant)
 	if err != nil {
 		return nil, err
