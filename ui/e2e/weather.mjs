@@ -52,7 +52,7 @@ export default async function ({ url, context, signIn, test }) {
     assert(outcome === 'new', `the warning is ${outcome}`)
     assert((await duty('GET', '/alarms')).items.some((a) => a.record === id && a.level === 1), 'it does not ring')
     await desk.goto(`${url}/app/r/${id}`)
-    await desk.getByText('低洼处的住户请转移').first().waitFor()
+    await desk.getByText('低洼处的住户请转移').filter({ visible: true }).first().waitFor()
     await desk.getByRole('link', { name: /防汛防台预案/ }).waitFor()
     await look(desk, 'flood-warning')
     await desk.getByRole('link', { name: /防汛防台预案/ }).click()
