@@ -12,6 +12,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/danger"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/files"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
@@ -28,8 +29,11 @@ type Addition struct {
 	Private      []string // the same, where it identifies the reporter
 	Urgency      string   // if the source gave one
 	Confidential bool
+	History      bool           // as in Report
 	Open         map[string]any // reserved inputs of its notes, such as a mark
 	Fields       map[string]any // of the matter that it becomes if it is kept apart
+
+	rang bool // as a cry for help, so it needs no second alarm
 }
 
 func (a Addition) text() string { return cleanText(strings.Join(a.Texts, "\n")) }
@@ -62,6 +66,13 @@ func (in Intake) Add(ctx context.Context, box policy.Caller, r *domain.Record, a
 		if held {
 			return in.keepApart(ctx, box, r.ID, r, a)
 		}
+	}
+	if !a.History && danger.In(slices.Concat(a.Texts, a.Private)...) {
+		// The alarm comes first, because after a crash a source does not repeat what the matter already has.
+		if err := in.Ring(ctx, Cry{Key: a.Key, Tenant: in.matters.Policy.Load().TenantOfCaller(box), About: lead}); err != nil {
+			return nil, err
+		}
+		a.rang = true
 	}
 	return in.write(ctx, box, r, a)
 }
@@ -129,7 +140,7 @@ func (in Intake) write(ctx context.Context, box policy.Caller, r *domain.Record,
 		}
 		note(r.ID, a.Step, key, text, a.Open)
 	}
-	if err != nil || len(parts) == 0 {
+	if err != nil || len(parts) == 0 || a.rang {
 		return takesFiles, err
 	}
 	return takesFiles, in.ringAdded(ctx, lead.ID, a.Step)
@@ -174,7 +185,7 @@ func (in Intake) keepApart(
 		return nil, err
 	}
 	report.Confidential = report.Confidential || report.about != ""
-	box.Key = ""
+	report.History, box.Key = a.History, ""
 	return in.TakeIn(ctx, box, report)
 }
 

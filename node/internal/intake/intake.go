@@ -42,7 +42,8 @@ func Register(v *view.Views) {
 	in := Of(v.Matters)
 	v.Annotate = append(v.Annotate, in.annotate)
 	v.ViewHooks.Inbox = append(v.ViewHooks.Inbox, view.InboxSource{ID: "reporters", Title: domain.Text{ZH: "反映人", EN: "Reporters"},
-		Who: []string{domain.RoleDutyOfficer, domain.RoleLeader, domain.RoleCountyOfficer}, Read: in.awaitedReporters})
+		Who: deskRoles, Read: in.awaitedReporters},
+		view.InboxSource{ID: "danger", Title: domain.Text{ZH: "遇险求助", EN: "Reports of danger"}, Who: deskRoles, Read: in.cryRows})
 	v.Added.Lists = append(v.Added.Lists, ledger.Lists{Part: "intake", Version: 2, Of: index, Feeds: func(r *domain.Record) bool {
 		return r.Author().Role == domain.RoleBox && r.Definition.ID != records.KindAlarm
 	}})
@@ -52,7 +53,7 @@ func Register(v *view.Views) {
 		Steps: map[string]func(context.Context, policy.Caller, envelope.RecordID) (*domain.Record, error){
 			stepLift: in.lift, stepRelease: in.release,
 		},
-	})
+	}, matter.Ability{Beside: in.alarmFromField, Due: in.endCries, Inbox: in.relayCries})
 }
 
 // SeatScope is the scope of a consumer that works for the tenants whose seats the box holds.

@@ -29,6 +29,7 @@ type Report struct {
 	Private      []string       // the same, where it identifies the reporter
 	Confidential bool           // the source asks for it
 	Then         string         // a step without input that the box takes in the same request
+	History      bool           // It tells of the past, so its words of danger do not ring.
 
 	about string // text of the matter that this one is an addition to
 }
@@ -49,9 +50,18 @@ func (in Intake) TakeIn(ctx context.Context, box policy.Caller, report Report) (
 	if err != nil {
 		return nil, err
 	}
-	r, err := matter.CreateAll(ctx, m, drafts[0], drafts[1:])
+	var alarm []*matter.Draft
+	if !report.History {
+		if alarm, err = in.alarmWith(nil, drafts...); err != nil {
+			return nil, err
+		}
+	}
+	r, err := matter.CreateAll(ctx, m, drafts[0], append(drafts[1:], alarm...))
 	if err != nil {
 		return nil, err
+	}
+	if alarm != nil {
+		m.Hurry()
 	}
 	return r, in.offerAbove(ctx, r)
 }

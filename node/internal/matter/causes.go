@@ -151,6 +151,9 @@ func (b *Matters) follow(ctx context.Context, c policy.Caller, ring *domain.Reco
 	if ring.State == "cleared" || !b.Sits(ring.Custodian) {
 		return nil
 	}
+	if records.AlarmReason(ring) == records.ReasonDanger {
+		return nil // Each needs its own acknowledgement. Intake ends it after that.
+	}
 	how, reason := causeOf(ring, def, r), "source_closed"
 	if b.reportTaken(ring, r) {
 		how = causeTaken

@@ -110,6 +110,7 @@ func (w *world) play(mv move) bool {
 	w.settle()
 	w.discover()
 	judgeGain()
+	w.criesRing(f)
 	w.judgeMove(f)
 	return true
 }

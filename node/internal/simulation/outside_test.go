@@ -126,7 +126,7 @@ func (w *world) submit(path, html string, fields map[string]string) (string, boo
 // reporter returns the words of somebody from outside, who also names themselves inside the text.
 func (f *form) reporter() (name, phone, text string) {
 	name, phone = f.mark("reporter_name", domain.MaskName), f.mark("reporter_phone", domain.MaskPhone)
-	return name, phone, f.text("content") + "，我是" + name + "，电话" + phone
+	return name, phone, f.mayCry(f.text("content") + "，我是" + name + "，电话" + phone)
 }
 
 // report has a citizen send the portal's form.
@@ -168,7 +168,7 @@ func (f *form) follow() bool {
 	if act == "" {
 		return false
 	}
-	_, ok := f.w.submit("/receipt", html, map[string]string{"act": act, "text": f.text("note"),
+	_, ok := f.w.submit("/receipt", html, map[string]string{"act": act, "text": f.mayCry(f.text("note")),
 		"rating": f.choose("rating", "satisfied", "dissatisfied")})
 	f.w.carry()
 	return ok

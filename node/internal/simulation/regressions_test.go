@@ -16,6 +16,12 @@ var regressions = map[string]string{
 	"nothing is converted without its text": "a.mediator event.report m1; line cut A; c.officer recall m1 to=B; b.duty to_legal_aid m1",
 	"the list of typical cases follows a restriction": `a.justice mediation.register m1; a.justice withdraw m1; a.justice retell m1
 		a.leader issue m1.typical_case; time pass 1h; a.justice amend m1 restricted=minor`,
+	"a cry follows its matter": `citizen report m1; line cut A; c.officer recall m1 to=B; citizen follow m1 cry=yes; line heal all
+		time pass 1h`,
+	"a cry outlasts its matter": `citizen report m1 cry=yes; a.duty accept m1; a.duty resolve m1; citizen follow m1 act=rate cry=yes
+		office finish m1; citizen follow m1 cry=yes; time pass 4h`,
+	"a cry rings when merged or held": `citizen report m1; a.duty event.register m2; a.duty merge_into m1; citizen follow m1 cry=yes
+		citizen report m3 confidential=yes cry=yes; citizen follow m3 cry=yes; citizen report m4 wish=legal_aid cry=yes`,
 	"a self-check can be brought to an end": "a.leader self_check.check m1; office finish m1",
 	"a merge can be undone only while both matters are here": `a.duty event.register m1; a.duty event.register m2; a.duty merge_into m1
 		a.mayor unmerge_from m1; a.duty merge_into m1; c.officer recall m2; a.duty unmerge_from m1`,

@@ -55,6 +55,8 @@ var posts = []struct{ name, role, unit, at string }{
 
 // world is the county in which one history takes place.
 type world struct {
+	cries cries
+
 	t        *testing.T
 	log      *fixture.Log
 	boxes    []*box

@@ -149,9 +149,16 @@ func (w *Window) heads(out http.ResponseWriter, r *http.Request, code string) er
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), maxWait)
 	defer cancel()
-	for {
+	for first := true; ; first = false {
 		next := w.came.wait()
 		heads, err := w.store.waiting(code, after, maxHeads)
+		switch {
+		case err != nil || w.isOwn(r) || r.URL.Query().Has("now"): // Only a box that has entered all before waits for more.
+		case r.Context().Err() != nil:
+			w.contact.expect(code, w.now().Add(redialWithin))
+		case first:
+			err = w.contact.asked(code, heads, w.now())
+		}
 		if err != nil {
 			return err
 		}

@@ -98,7 +98,7 @@ func (w *Window) join(p *page, r *http.Request, s *sent, n *wire.News, text stri
 	if text == "" {
 		text = p.T("我也遇到了同样的情况", "The same happened to me")
 	}
-	return w.begin(p, r, s, &wire.Message{Act: wire.ActReport, Same: n.About, Village: n.Village, Text: text, Lang: p.Lang})
+	return w.begin(p, r, s, &wire.Message{Act: wire.ActReport, Same: n.About, Village: n.Village, Text: s.withAnswer(text), Lang: p.Lang})
 }
 
 // begin sends what begins a matter, and gives its receipt.

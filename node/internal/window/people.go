@@ -2,6 +2,7 @@ package window
 
 import (
 	"bytes"
+	"cmp"
 	"embed"
 	"errors"
 	"html/template"
@@ -58,6 +59,8 @@ type page struct {
 	Kept      string // token of the pictures of a form that came back
 	KeptNames []string
 	sent      *sent
+
+	outOfContact bool
 }
 
 // T says one of two languages.
@@ -224,7 +227,7 @@ func (w *Window) enter(p *page, r *http.Request) error {
 		p.Code = ""
 		return errNoPage
 	}
-	p.Town = &t.Site
+	p.Town, p.outOfContact = &t.Site, w.contact.lost(p.Code, w.now())
 	return nil
 }
 
@@ -343,7 +346,7 @@ func (w *Window) open(p *page, r *http.Request) (*sent, error) {
 func (w *Window) ticketOf(p *page, r *http.Request, s *sent) (ticket, error) {
 	form, open := w.readTicket(s.fields["form"])
 	least := quickest
-	if w.limits.reached("send ", addressOf(r), crowded) {
+	if w.limits.reached("send ", addressOf(r), crowded) && !s.cries() {
 		least = unhurried
 	}
 	if form != nil && open < least {
@@ -383,19 +386,29 @@ func (w *Window) report(p *page, s *sent) (m *wire.Message, err error) {
 	if service := p.Service(); service != nil {
 		m.Text = strings.TrimSpace("申请办理：" + service.Title + "\n" + m.Text)
 	}
-	if m.Notify && !wire.IsMobile(m.Phone) {
-		return nil, &fault{"要短信提醒，请留一个手机号", "Leave a mobile number to get a text message."}
-	}
-	if m.Text == "" {
-		return nil, &fault{"请写一句话说明情况", "Say in a sentence what it is about."}
-	}
-	if m.Phone != "" && !domain.ValidPhone(domain.NormalPhone(m.Phone)) {
-		return nil, &fault{"电话号码好像不对，请核对；不想留电话可以不填", "The telephone number looks wrong. Correct it or leave it out."}
-	}
 	if slices.ContainsFunc(p.Town.Villages, func(v wire.Village) bool { return v.Code == s.fields["village"] }) {
 		m.Village = s.fields["village"]
 	}
-	return m, p.application(s, m)
+	m.Text = s.withAnswer(m.Text)
+	if err = cmp.Or(checkReport(m), p.application(s, m)); err != nil && s.cries() {
+		// A cry for help is not sent back over a detail. The box keeps a value that fits no field as text.
+		m.Notify = m.Notify && wire.IsMobile(m.Phone)
+		return m, nil
+	}
+	return m, err
+}
+
+func checkReport(m *wire.Message) error {
+	if m.Notify && !wire.IsMobile(m.Phone) {
+		return &fault{"要短信提醒，请留一个手机号", "Leave a mobile number to get a text message."}
+	}
+	if m.Text == "" {
+		return &fault{"请写一句话说明情况", "Say in a sentence what it is about."}
+	}
+	if m.Phone != "" && !domain.ValidPhone(domain.NormalPhone(m.Phone)) {
+		return &fault{"电话号码好像不对，请核对；不想留电话可以不填", "The telephone number looks wrong. Correct it or leave it out."}
+	}
+	return nil
 }
 
 // held is a receipt whose words fit.
@@ -498,6 +511,7 @@ func (w *Window) act(p *page, r *http.Request, s *sent, act string, h *held) err
 	if m.Text, err = s.text("text", maxText, wordsOfText); err != nil {
 		return err
 	}
+	m.Text = s.withAnswer(m.Text)
 	line := wire.Line{At: w.now().UnixMilli(), Said: m.Text}
 	switch {
 	case act == wire.ActMore && (m.Text != "" || len(s.pictures) > 0):

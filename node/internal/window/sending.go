@@ -152,7 +152,7 @@ func (s *sent) close() {
 // knownField matches the fields that some page has.
 var knownField = regexp.MustCompile(
 	`^(form|website|kept|wish|text|village|place|point|name|phone|type|other|service|priority|notify|confidential|` +
-		`number|words|act|rating|notice|plan|q\d{1,3})$`)
+		`danger|number|words|act|rating|notice|plan|q\d{1,3})$`)
 
 const (
 	maxParts      = 300 // a self-check has one for each question
@@ -299,7 +299,8 @@ func (w *Window) sendOnce(
 	if err := w.store.seal(out, m, pictures); err != nil {
 		return false, err
 	}
-	if again, err = w.store.keep(out); err == nil {
+	if again, err = w.store.keep(out); err == nil && !again {
+		w.contact.expect(tenant, w.now().Add(fetchedWithin))
 		w.came.ring()
 	}
 	return again, err

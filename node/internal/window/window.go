@@ -32,14 +32,15 @@ type Options struct {
 
 // Window is a running one.
 type Window struct {
-	store  *store
-	log    *slog.Logger
-	came   *bell // something was sent
-	limits limits
-	kept   keptPictures
-	space  *diskspace.Watch
-	now    func() time.Time
-	filing filing
+	store   *store
+	log     *slog.Logger
+	came    *bell // something was sent
+	limits  limits
+	contact contact
+	kept    keptPictures
+	space   *diskspace.Watch
+	now     func() time.Time
+	filing  filing
 }
 
 // tidyEvery is how often what has had its time is removed.

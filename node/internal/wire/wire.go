@@ -11,7 +11,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"strings"
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -341,16 +340,4 @@ func RecordID(window, number string) (id envelope.RecordID) {
 	copy(id[:], sum[:])
 	id[6], id[8] = 0x80|id[6]&0x0f, 0x80|id[8]&0x3f // UUID of version 8 (RFC 9562)
 	return id
-}
-
-// TitleOf is the first sentence, as far as it fits a line.
-func TitleOf(text string) string {
-	line, _, _ := strings.Cut(text, "\n")
-	if i := strings.IndexAny(line, "。！？；"); i > 0 {
-		line = line[:i]
-	}
-	if r := []rune(line); len(r) > 30 {
-		return string(r[:29]) + "…"
-	}
-	return line
 }

@@ -38,7 +38,7 @@ func (b *Citizens) enter(ctx context.Context, a *arrival) error {
 		if err := b.report(ctx, caller, id, a); err != nil {
 			return err
 		}
-		if err := b.attach(ctx, id, a); err != nil || a.Same == "" {
+		if err := b.attach(ctx, id, a); err != nil || a.Same == "" || a.cries() { // A cry is not merged into the crowd.
 			return err
 		}
 		return b.join(ctx, id, a)
@@ -61,6 +61,9 @@ func (b *Citizens) enter(ctx context.Context, a *arrival) error {
 	}
 	if errors.Is(err, errNotYet) {
 		return b.keepPending(ctx, caller, id, a)
+	}
+	if err == nil && (r == nil || a.Act == wire.ActCheck || a.Act == wire.ActFixed || a.Act == wire.ActRead) {
+		return b.cryApart(ctx, caller, id, a)
 	}
 	return err
 }
@@ -178,7 +181,10 @@ func (b *Citizens) opinion(ctx context.Context, caller policy.Caller, r *domain.
 	caller.Key = said.Key
 	_, err := b.app.Commands.Step(ctx, caller, r.ID, stepOpinion, "",
 		matter.Input{Note: cmp.Or(integration.Plain(a.Text, matter.MaxNote), "（没有文字）")})
-	return refusedAsNotYet(err)
+	if err != nil {
+		return refusedAsNotYet(err)
+	}
+	return b.cryApart(ctx, caller, r.ID, a)
 }
 
 // subject returns the record that a message is about. The portal only says which that is; the record itself knows the

@@ -88,8 +88,16 @@ func (b *Citizens) listen(ctx context.Context, tenant string, l *line) error {
 			}
 			compared = true
 		}
+		if isHeavy(window, heads) {
+			if err := b.criesFirst(ctx, client, c, window, last.seq); err != nil {
+				b.app.Log.Warn("waiting messages were not searched for cries for help", "organisation", tenant, "err", err)
+			}
+		}
 		if last, err = b.bringAll(ctx, client, c, window, last, heads); err != nil {
-			return err
+			return errors.Join(err, b.criesFirst(ctx, client, c, window, last.seq))
+		}
+		if len(heads) == 0 {
+			c.screened.Clear()
 		}
 	}
 	return nil
@@ -145,6 +153,18 @@ func (b *Citizens) bringAll(
 
 // bring opens one message and enters it; it reports whether the message is new to the box.
 func (b *Citizens) bring(ctx context.Context, tenant string, head wire.Head, ahead int64, body io.Reader) (*arrival, bool, error) {
+	a, fresh, err := b.unseal(tenant, head, ahead, body)
+	if err != nil {
+		return nil, false, err
+	}
+	if err := b.enter(ctx, a); err != nil {
+		return nil, false, errors.Join(errNotEntered, err)
+	}
+	return a, fresh, nil
+}
+
+// unseal reads the words of a message, and reports whether it is new to the box.
+func (b *Citizens) unseal(tenant string, head wire.Head, ahead int64, body io.Reader) (*arrival, bool, error) {
 	keys, err := b.keys(tenant)
 	if err != nil {
 		return nil, false, err
@@ -164,9 +184,6 @@ func (b *Citizens) bring(ctx context.Context, tenant string, head wire.Head, ahe
 	a := &arrival{tenant: tenant, window: head.Window, seq: head.Seq, name: hex.EncodeToString(head.Body[:12]), at: head.At - ahead,
 		Message: m, files: plain}
 	known, err := b.recognise(a)
-	if err == nil {
-		err = b.enter(ctx, a)
-	}
 	if err != nil {
 		return nil, false, errors.Join(errNotEntered, err)
 	}

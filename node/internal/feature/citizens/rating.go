@@ -11,6 +11,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/danger"
 	"github.com/fengqiao/fengqiao/node/internal/intake"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -38,7 +39,7 @@ func afterLead(text string) string {
 }
 
 // rate enters a rating and reports whether that was all of the message.
-// A remark that has to be held, or does not fit the field, is left to the caller.
+// A remark that has to be held, is a cry for help, or does not fit the field, is left to the caller.
 func (b *Citizens) rate(ctx context.Context, caller policy.Caller, r *domain.Record, a *arrival) (complete bool, err error) {
 	in := b.app.Intake
 	held, err := in.Holds(r, b.additionOf(a))
@@ -48,7 +49,7 @@ func (b *Citizens) rate(ctx context.Context, caller policy.Caller, r *domain.Rec
 	control := strings.ContainsFunc(a.Text, func(r rune) bool { return r != '\n' && unicode.IsControl(r) })
 	def, _ := b.app.Node.Policy().Definition(r.Definition) // Holds has found it.
 	_, takesRemark := def.FieldAt(fieldRemark)
-	complete = !held && !control && len([]rune(a.Text)) <= longestRemark && (takesRemark || a.Text == "")
+	complete = !held && !a.cries() && !control && len([]rune(a.Text)) <= longestRemark && (takesRemark || a.Text == "")
 	for _, part := range []string{"rate", "rated"} {
 		if entered, err := b.hasKey(a.key(part)); entered || err != nil {
 			return complete, err
@@ -149,6 +150,11 @@ func (b *Citizens) handleAdditions(ctx context.Context, r *domain.Record) error 
 	rangAtLead := (r.Merged() || r.State == domain.StateConverted) && e.Op.Origin == b.app.Node.Origin()
 	if !said || rangAtLead || b.now().Sub(time.UnixMilli(e.At)) > ringsFor && b.ended(r) {
 		return nil
+	}
+	if e.Op.Origin == b.app.Node.Origin() {
+		if text, err := b.noteOf(r, &e); err != nil && !ledger.Unreadable(err) || danger.In(text) {
+			return err // A cry for help has its own alarm.
+		}
 	}
 	return b.app.Intake.RaiseOnce(ctx, addedAlarm(r, ledger.OpRound(e.Op)))
 }

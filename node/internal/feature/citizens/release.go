@@ -52,6 +52,7 @@ type chain struct {
 	missing map[uint64]envelope.RecordID // released reports whose matters were not here; nil if the portal does not list them
 
 	checking sync.Mutex // guards keptMessage.ordered
+	screened sync.Map   // hashes of the waiting messages that criesFirst has read
 }
 
 func (b *Citizens) chainOf(tenant string, at pairing) *chain {
@@ -117,7 +118,8 @@ func (b *Citizens) enterBody(
 	if err = errors.Join(err, body.Close()); err != nil {
 		return e, false, err
 	}
-	ids := []envelope.RecordID{wire.RecordID(a.window, a.Number), intake.AdditionID(a.key("more")), intake.AdditionID(a.key("opinion"))}
+	ids := []envelope.RecordID{wire.RecordID(a.window, a.Number), intake.AdditionID(a.key("more")), intake.AdditionID(a.key("opinion")),
+		intake.AdditionID(a.key("danger"))}
 	for _, part := range keyedParts {
 		claim, claimed, err := b.app.Commands.Applied(policy.Caller{Key: a.key(part)})
 		if err != nil {

@@ -135,7 +135,13 @@ func (b *service) gather(c *route.Call, v *view.Viewer, out *Inbox) (rows []view
 				row.Stamp += fmt.Sprintf("/%d/%d", len(f.Record.Steps), len(f.Record.Appended))
 				row.Pinned = row.Pinned || records.Runs(f.Def, f.Record)
 			}
-			if at, known := places[row.Key]; known {
+			at, known := places[row.Key]
+			if row.Action.Title == "" && row.Fill == nil { // A row without a button keeps that of the row it replaces.
+				if row.Action.Title = v.Say("查看", "Open"); known {
+					row.Action, row.Fill = rows[at].Action, rows[at].Fill
+				}
+			}
+			if known {
 				rows[at] = row
 				continue
 			}

@@ -28,7 +28,7 @@ const piece = 1500
 func (b *Tickets) enter(ctx context.Context, s *integration.System, t *ticket) (TicketOutcome, error) {
 	out := TicketOutcome{Row: t.row, Sheet: t.sheet, Outer: t.text["number"], Outcome: "refused", Why: t.wrong}
 	if t.wrong != nil {
-		return out, nil
+		return out, b.ringRefused(ctx, s, t)
 	}
 	entering := &b.entering[laneOf(s, t)]
 	entering.Lock()
@@ -44,8 +44,9 @@ func (b *Tickets) enter(ctx context.Context, s *integration.System, t *ticket) (
 		return out, err
 	default:
 		out.Outcome, out.ID, out.Number, out.stateKept = outcome, r.ID.String(), r.Number, t.stateKept
+		return out, b.ringUnknownUrgency(ctx, s, t, r, outcome)
 	}
-	return out, nil
+	return out, b.ringRefused(ctx, s, t)
 }
 
 // enterOnce does what is still to be done for a ticket, also where a crash cut that short.
@@ -80,7 +81,7 @@ func (b *Tickets) create(ctx context.Context, s *integration.System, t *ticket, 
 	p, now := b.app.Node.Policy(), b.integrations.Now().UnixMilli()
 	t.begin(now, p.Calendar)
 	open[domain.InStart] = min(cmp.Or(t.at, now), now)
-	report := intake.Report{ID: id, Step: integration.StepTakeIn, Open: open, Confidential: t.confidential(),
+	report := intake.Report{ID: id, Step: integration.StepTakeIn, Open: open, Confidential: t.confidential(), History: b.isHistory(t),
 		Notes: append(pieces(t.text["content"])[1:], pieces(t.rest(s))...), Private: pieces(t.remarks(true))}
 	report.Kind, report.Fields = t.fields(s)
 	if def, _, known := p.Kind(report.Kind); known && t.state == meansFinished {
@@ -157,7 +158,11 @@ func pieces(text string) (out []string) {
 }
 
 func (t *ticket) fields(s *integration.System) (kind string, f map[string]any) {
-	f = map[string]any{"title": integration.Plain(cmp.Or(t.text["title"], wire.TitleOf(t.text["content"])), 60), "village": t.village,
+	title := wire.WithoutGreeting(t.text["title"])
+	if title == "" {
+		title = wire.TitleOf(t.text["content"])
+	}
+	f = map[string]any{"title": integration.Plain(title, 60), "village": t.village,
 		"urgency": cmp.Or(t.urgency(), "normal"), integration.FieldNumber: t.text["number"],
 		"content": strings.TrimSpace(pieces(t.text["content"])[0] + "\n" + t.terms())}
 	if t.due != 0 {

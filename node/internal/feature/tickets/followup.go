@@ -10,10 +10,12 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/danger"
 	"github.com/fengqiao/fengqiao/node/internal/intake"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/wire"
 	"github.com/fengqiao/fengqiao/node/seal"
 )
 
@@ -119,15 +121,15 @@ func (b *Tickets) matterOf(s *integration.System, t *ticket) (envelope.RecordID,
 // twice nor brings an old deadline back.
 func (b *Tickets) additionOf(r *domain.Record, t *ticket, k known, done bool) (a intake.Addition, err error) {
 	def, _ := b.app.Node.Policy().Definition(r.Definition)
-	a = intake.Addition{Step: intake.StepSignal, Urgency: t.urgency(),
+	a = intake.Addition{Step: intake.StepSignal, Urgency: t.urgency(), History: t.state == meansFinished && done && intake.Untouched(r),
 		Confidential: t.confidential() && !intake.WasLifted(r) && !domain.Accuses(def, r)}
 	said := append(pieces(t.text["content"]), t.terms())
 	if a.Confidential {
 		said = append(said, "来源系统要求保密")
 	}
 	held, err := b.app.Intake.Holds(r, intake.Addition{Texts: []string{t.text["title"]}})
-	if held {
-		said = append(said, t.text["title"])
+	if title := wire.WithoutGreeting(t.text["title"]); held || !k.has(integration.Plain(title, 60)) && danger.In(title) {
+		said = append(said, title)
 	}
 	if len(phonesIn(t.text["phone"])) > 0 && !k.hasPhoneOf(t) {
 		a.Private = []string{strings.TrimSpace("联系电话：" + t.text["phone"] + " " + t.text["name"])}

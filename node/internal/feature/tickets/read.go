@@ -27,6 +27,7 @@ type ticket struct {
 	period  period // a deadline that counts from the ticket's beginning
 	// level and state are what its words of urgency and state mean; "" where it has none that is understood.
 	level, state    string
+	unknownUrgency  string // the word, if it is not understood
 	village, tenant string
 	more            []remark     // what no field has
 	wrong           *domain.Text // it cannot be taken

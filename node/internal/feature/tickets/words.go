@@ -129,6 +129,7 @@ func (r *reader) readWords(t *ticket) {
 		return meaning
 	}
 	t.level, t.state = read(keyUrgency), read(keyState)
+	t.unknownUrgency = r.unknownUrgency(t)
 	if t.text[keyReason] != "" && (t.text[keyState] == "" || t.state == meansOpen) {
 		t.state = meansReturned
 	}

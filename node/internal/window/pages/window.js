@@ -75,6 +75,11 @@
     document.querySelectorAll('[aria-busy]').forEach(function (button) { button.removeAttribute('aria-busy') })
   })
 
+  // No required field keeps back a cry for help.
+  document.querySelectorAll('input[name=danger]').forEach(function (answer) {
+    answer.addEventListener('change', function () { answer.form.noValidate = answer.value === 'yes' })
+  })
+
   var kept = document.querySelector('form[data-keep]')
   if (kept) {
     var name = 'kept-' + kept.dataset.keep

@@ -48,12 +48,14 @@ const rough = computed(() => !typed.value.moved && (state.value === 'found' ? ac
 const mapping = ref(false)
 const move = (to: Point) => Object.assign(typed.value, { moved: to, village: '' })
 
+const greetings = /^(((.{0,5}(领导|书记|主任|镇长|同志)们?[，,：:]?)([你您]们?)?好|([你您]们?|大家|[早晚]上|[上下]午)好|在吗|喂+|hello|hi)([\s\p{P}]+|$))+/iu
+
 function fields() {
   const { topic, words, grave } = typed.value
   const [type, line] = topics[topic] ?? topics.other
   const said = words.trim()
   return {
-    title: [...(said.split('\n')[0] || t(`topic.${topic}` as Key))].slice(0, 40).join(''),
+    title: [...(said.replace(greetings, '').split('\n')[0] || t(`topic.${topic}` as Key))].slice(0, 40).join(''),
     content: said || undefined,
     type,
     line,

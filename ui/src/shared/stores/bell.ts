@@ -49,6 +49,7 @@ const define = defineStore('bell', () => {
   /** blocked tells that the browser gives no sound until somebody clicks. */
   const blocked = ref(false)
   let timer = 0
+  let sounding = 0 // the level that the timer repeats
   let rung = ''
   const told = new Set<string>()
 
@@ -126,11 +127,15 @@ const define = defineStore('bell', () => {
     const called = summoned.value.length > 0 || sent.value || waiting.value.some((a) => a.row.task) // to an emergency
     const level = called ? 1 : (loud.value[0]?.level ?? (waiting.value.length ? 3 : 0))
     const now = [...loud.value.map((a) => a.id), ...waiting.value.map((a) => a.key), ...summoned.value].sort().join()
-    const grown = now.split(',').some((k) => k && !rung.split(',').includes(k))
+    const fresh = now.split(',').filter((k) => k && !rung.split(',').includes(k))
     rung = now
+    const silent = !level || (aside.value && document.hidden && level > 1) // a phone in a pocket rings for emergencies alone
+    // A burst shares one sound: while an emergency rings, what arrives neither adds to its rhythm nor delays it.
+    if (!silent && level === sounding && (level === 1 || !fresh.length)) return
     clearInterval(timer)
-    if (!level || (aside.value && document.hidden && level > 1)) return // a phone in a pocket rings for emergencies alone
-    if (grown) void play(level)
+    sounding = silent ? 0 : level
+    if (silent) return
+    if (fresh.length) void play(level)
     timer = window.setInterval(() => void play(level), alarmPause[level] ?? arrivalPause)
   }
   async function play(level: number) {

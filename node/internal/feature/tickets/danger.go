@@ -1,0 +1,51 @@
+package tickets
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/danger"
+	"github.com/fengqiao/fengqiao/node/internal/intake"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
+)
+
+// Intake rings for words of danger. This file rings for the tickets that may hide a danger in another way.
+
+// historyAfter is the age from which a ticket that arrives for the first time tells of the past.
+const historyAfter = 7 * 24 * time.Hour
+
+func (b *Tickets) isHistory(t *ticket) bool {
+	return t.state == meansFinished || t.state != meansReturned && t.at != 0 && b.integrations.Now().Sub(time.UnixMilli(t.at)) > historyAfter
+}
+
+// unknownUrgency returns a ticket's word of urgency if the batch names it as not understood.
+// A batch names only a few, so a wrongly mapped column cannot ring for every row.
+func (r *reader) unknownUrgency(t *ticket) string {
+	doubt := TicketDoubt{Kind: doubtWord, Field: keyUrgency, Word: shortWord(t.text[keyUrgency])}
+	if t.level != "" || !slices.ContainsFunc(r.doubts, doubt.is) {
+		return ""
+	}
+	return doubt.Word
+}
+
+// ringUnknownUrgency rings once for each word of a system.
+func (b *Tickets) ringUnknownUrgency(ctx context.Context, s *integration.System, t *ticket, r *domain.Record, outcome string) error {
+	if t.unknownUrgency == "" || t.state == meansFinished || outcome != "added" && (b.isHistory(t) || b.integrations.Done(r)) {
+		return nil
+	}
+	return b.app.Intake.Ring(ctx, intake.Cry{Key: s.ID.String() + "/urgency/" + t.unknownUrgency, Tenant: s.Tenant, About: r,
+		Why: "看不懂工单的紧急程度“" + t.unknownUrgency + "”"})
+}
+
+// ringRefused rings for a cry in a row that cannot be taken, since nobody may be watching the sender's side.
+func (b *Tickets) ringRefused(ctx context.Context, s *integration.System, t *ticket) error {
+	if b.isHistory(t) || !danger.In(t.text["title"], t.text[keyContent]) {
+		return nil
+	}
+	key := integration.ID("refused cry", s.ID.String(), t.text["title"], t.text[keyContent])
+	return b.app.Intake.Ring(ctx, intake.Cry{Key: key.String(), Tenant: s.Tenant,
+		Why: fmt.Sprintf("%s的第 %d 行工单没有收下，请电话向对方问清", s.Name, t.row)})
+}
