@@ -22,6 +22,7 @@ export default async function ({ url, window, context, signIn, test }) {
     const citizen = await (await context(phone)).newPage()
     await citizen.goto(window)
     await citizen.getByRole('link', { name: '安全隐患' }).click()
+    await citizen.getByRole('group', { name: '现在有人有生命危险吗' }).getByLabel('没有').check()
     await citizen.getByLabel('什么事').fill('老桥的栏杆断了，小孩从那里上学。')
     await citizen.getByLabel('照片').setInputFiles(picture)
     await citizen.getByLabel('在哪个村').selectOption({ index: 1 })

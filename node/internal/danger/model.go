@@ -112,7 +112,7 @@ func passageAt(text string, signs []sign, from, to int) passage {
 type model map[string]float64
 
 // threshold is the log-odds above which a passage rings.
-const threshold = 0.3
+const threshold = 0.1
 
 func (m model) weigh(p passage) (sum float64) {
 	for _, f := range p.features {

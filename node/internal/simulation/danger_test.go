@@ -16,9 +16,11 @@ type cries struct {
 
 // mayCry now and then makes a cry for help of an outsider's text.
 func (f *form) mayCry(text string) string {
-	if f.rarely("cry") == "" {
+	// It draws nothing from the mix, so a seed makes the same moves with and without cries.
+	if mix := f.w.mix; f.wanted["cry"] == "" && (mix == nil || (mix.seed+uint64(len(f.w.history)))%4 != 0) {
 		return text
 	}
+	f.choices["cry"] = "yes"
 	return text + "。救命，有人被困"
 }
 
@@ -29,8 +31,8 @@ func (w *world) criesAt(b *box) []api.Alarm {
 	return filter(list.Items, func(a api.Alarm) bool { return a.Reason == records.ReasonDanger && a.Level == 1 && a.State == "raised" })
 }
 
-// criesRing is the rule that each cry raises an alarm of its own at once, even over a cut line, that the alarm
-// rings on whatever becomes of the matter, and that the desk which has the matter hears it too.
+// criesRing is rule 10: each cry raises an alarm of its own at once, even over a cut line, the alarm
+// rings on whatever becomes of the matter, and the desk which has the matter hears it too.
 func (w *world) criesRing(f *form) {
 	cried := f.choices["cry"] != ""
 	if cried {
@@ -47,17 +49,17 @@ func (w *world) criesRing(f *form) {
 	}
 	for id := range w.cries.heard {
 		if !ringing[id] {
-			w.fail("11 a cry falls silent by "+f.verb, "%s", f.matter)
+			w.fail("10 a cry falls silent by "+f.verb, "%s", f.matter)
 		}
 	}
 	if cried && len(ringing) <= len(w.cries.heard) {
-		w.fail("11 a cry does not ring", "%s", f.matter)
+		w.fail("10 a cry does not ring", "%s", f.matter)
 	}
 	w.cries.heard = ringing
 	for _, cry := range w.cries.sent {
 		r := cry.m.record()
 		if w.whole() && len(cry.m.complaint()) == 1 && r.Offer == nil && !r.Erased && !slices.Contains(desks, r.Custodian) {
-			w.fail("11 a cry does not reach the desk that has its matter", "%s", cry.matter)
+			w.fail("10 a cry does not reach the desk that has its matter", "%s", cry.matter)
 		}
 	}
 }

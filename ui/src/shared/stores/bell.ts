@@ -130,8 +130,9 @@ const define = defineStore('bell', () => {
     const fresh = now.split(',').filter((k) => k && !rung.split(',').includes(k))
     rung = now
     const silent = !level || (aside.value && document.hidden && level > 1) // a phone in a pocket rings for emergencies alone
-    // A burst shares one sound: while an emergency rings, what arrives neither adds to its rhythm nor delays it.
-    if (!silent && level === sounding && (level === 1 || !fresh.length)) return
+    // A burst shares one sound: while an emergency rings, reports of danger and new rows neither add to its rhythm nor delay it.
+    const shares = (key: string) => level === 1 && (key.endsWith(':new') || loud.value.some((a) => a.id === key && a.reason === 'danger'))
+    if (!silent && level === sounding && fresh.every(shares)) return
     clearInterval(timer)
     sounding = silent ? 0 : level
     if (silent) return

@@ -1,0 +1,72 @@
+package node_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/service"
+)
+
+func (b *countyBox) hearsOnlyCry(t *testing.T, title string) {
+	t.Helper()
+	until(t, "the desk does not hear the cry once", func() bool {
+		list, err := b.Box.Alarms(b.duty)
+		succeed(t, err)
+		heard := ""
+		for _, a := range list.Items {
+			if a.Reason == "danger" {
+				heard += a.Matter
+			}
+		}
+		return heard == title
+	})
+}
+
+func TestCryOvertakesWaitingPictures(t *testing.T) {
+	t.Parallel()
+	w, box := connectedWindow(t)
+	at, fields := "http://"+w.people+"/"+townA+"/send", map[string]string{"text": "路灯坏了"}
+	until(t, "the portal does not reach the office", func() bool {
+		fields["form"] = ticketOf(t, at)
+		return fields["form"] != "" && !strings.Contains(read(t, at), "联系不上")
+	})
+	box.stop(t)
+	until(t, "the portal takes no form", func() bool { return sent(t, at, fields) })
+	fields["text"] = "垃圾没人收"
+	_, err := post(at, "10.0.0.1", fields, jpegOf(t, 5<<20))
+	succeed(t, err)
+	fields["text"], fields["danger"] = "老桥东头", "yes"
+	_, err = post(at, "10.0.0.1", fields, jpegOf(t, 10_000))
+	succeed(t, err)
+	box.start(t)
+	box.hearsOnlyCry(t, "【有人遇险】老桥东头")
+	until(t, "the cry is not the first of three, with its picture", func() bool {
+		ids := box.eventIDs(t)
+		for _, id := range ids {
+			if r := box.current(t, id); strings.HasSuffix(r.Number, "001") {
+				return len(ids) == 3 && len(r.Files) == 1
+			}
+		}
+		return false
+	})
+}
+
+func TestCryInAnOpinionBecomesAnEvent(t *testing.T) {
+	t.Parallel()
+	w, box := connectedWindow(t)
+	leader := box.person(t, "leader01", domain.Grant{Role: domain.RoleLeader, Organisation: townA})
+	r, err := box.Box.Create(t.Context(), box.duty, "notice", "", service.Input{Fields: map[string]any{
+		"title": "修路方案", "class": "warning", "content": "请提意见"}})
+	succeed(t, err)
+	_, err = box.Box.Step(t.Context(), box.duty, r.ID, "ask_public", "", service.Input{Fields: map[string]any{"stage": "plan",
+		"opinions_until": time.Now().AddDate(0, 0, 7).Format(time.DateOnly)}})
+	succeed(t, err)
+	_, err = box.Box.Step(t.Context(), leader, r.ID, "publish", "", service.Input{})
+	succeed(t, err)
+	at, fields := "http://"+w.people+"/"+townA+"/news/"+r.ID.String(), map[string]string{"act": "opinion", "text": "路塌了，有人被埋"}
+	until(t, "the portal asks for no opinion", func() bool { fields["form"] = ticketOf(t, at); return fields["form"] != "" })
+	until(t, "the portal takes no opinion", func() bool { return sent(t, at, fields) })
+	box.hearsOnlyCry(t, fields["text"])
+}
