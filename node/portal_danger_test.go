@@ -45,7 +45,7 @@ func TestCryOvertakesWaitingPictures(t *testing.T) {
 	until(t, "the cry is not the first of three, with its picture", func() bool {
 		ids := box.eventIDs(t)
 		for _, id := range ids {
-			if r := box.current(t, id); strings.HasSuffix(r.Number, "001") {
+			if r := box.current(t, id); strings.HasSuffix(r.Number, "001号") {
 				return len(ids) == 3 && len(r.Files) == 1
 			}
 		}

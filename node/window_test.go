@@ -294,7 +294,7 @@ func TestMergedAndAdded(t *testing.T) {
 	until(t, "the window takes no addition", func() bool { return sent(t, "http://"+w.people+"/receipt", more) })
 	until(t, "nobody is told what the citizen added", func() bool {
 		list, err := box.Box.Alarms(box.duty)
-		return err == nil && slices.ContainsFunc(list.Items, func(a api.Alarm) bool { return a.Reason == "added" })
+		return err == nil && slices.ContainsFunc(list.Items, func(a api.Alarm) bool { return a.Reason == "danger" })
 	})
 	if reads(second, "水进屋了")() {
 		t.Error("somebody else reads what a citizen added")

@@ -69,7 +69,7 @@ func (in Intake) Add(ctx context.Context, box policy.Caller, r *domain.Record, a
 	}
 	if !a.History && danger.In(slices.Concat(a.Texts, a.Private)...) {
 		// The alarm comes first, because after a crash a source does not repeat what the matter already has.
-		if err := in.Ring(ctx, Cry{Key: a.Key, Tenant: in.matters.Policy.Load().TenantOfCaller(box), About: lead}); err != nil {
+		if err := in.ringForAddition(ctx, box, r, lead, a); err != nil {
 			return nil, err
 		}
 		a.rang = true

@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/wire"
 )
 
 // This file raises the alarm for a report of danger to life. Nobody has verified such a report, so its matter keeps
@@ -74,6 +75,37 @@ func (in Intake) Ring(ctx context.Context, c Cry) error {
 	if refusal, is := errors.AsType[*errs.Refusal](err); is && refusal.Verdict.Reason == domain.ReasonExists {
 		return nil
 	}
+	return err
+}
+
+// ringForAddition rings for a cry that is added to r, on which people work as lead. If that is of a kind which the desk
+// does not read, such as a mediation case, the cry also becomes an event.
+func (in Intake) ringForAddition(ctx context.Context, box policy.Caller, r, lead *domain.Record, a Addition) error {
+	p := in.matters.Policy.Load()
+	desk := domain.Subject{Grants: []domain.Grant{{Role: domain.RoleDutyOfficer, Organisation: lead.Custodian}}}
+	def, known := p.Definition(lead.Definition)
+	if !known || def.ID == records.KindEvent || domain.Accuses(def, lead) || domain.SightOf(p, desk, def, lead) >= domain.SightText {
+		return in.Ring(ctx, Cry{Key: a.Key, Tenant: p.TenantOfCaller(box), About: lead})
+	}
+	a.Key, a.Step, a.Fields = a.Key+"/danger", StepSignal, map[string]any{domain.FieldTitle: wire.TitleOf(a.text())}
+	if _, err := in.matters.Record(AdditionID(a.Key)); !errors.Is(err, errs.ErrNotFound) {
+		return err
+	}
+	if !r.Has("reporter_phone") { // The desk needs somebody to call back.
+		for _, first := range []string{"parties/0/", "petitioners/0/"} {
+			values, err := in.matters.PlainValues(r, first+"name", first+"phone")
+			if err != nil {
+				return err
+			}
+			for path, value := range values {
+				a.Fields["reporter_"+strings.TrimPrefix(path, first)] = value
+			}
+		}
+	}
+	if r.Definition.ID != records.KindEvent {
+		a.Fields["source"] = "public"
+	}
+	_, err := in.keepApart(ctx, box, r.ID, r, a)
 	return err
 }
 

@@ -2,10 +2,8 @@ package citizens
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/danger"
 	"github.com/fengqiao/fengqiao/node/internal/intake"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/wire"
@@ -45,7 +43,7 @@ func (b *Citizens) applications(tenant string) map[string][]wire.Choice {
 func (b *Citizens) asApplication(report *intake.Report, a *arrival) error {
 	offered := slices.ContainsFunc(b.applications(a.tenant)[a.Wish], func(c wire.Choice) bool { return c.Code == a.Type })
 	complete := a.Name != "" && domain.ValidPhone(domain.NormalPhone(a.Phone)) && (a.Wish != wire.WishMediation || a.Other != "")
-	if !offered || !complete || a.Same != "" || strings.HasPrefix(a.Text, danger.Declared) {
+	if !offered || !complete || a.Same != "" || a.cries() {
 		return nil
 	}
 	p := b.app.Node.Policy()

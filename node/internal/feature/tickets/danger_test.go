@@ -2,6 +2,7 @@ package tickets_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -9,6 +10,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/feature/inbox"
+	"github.com/fengqiao/fengqiao/node/internal/intake"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/view"
@@ -97,4 +100,22 @@ func TestCryFromTheFieldRings(t *testing.T) {
 	h.NewEvent("grid", "有人落水")
 	h.Take("grid", r, "note", matter.Input{Note: "修灯的师傅触电了，叫不醒"})
 	h.ringing(2)
+}
+
+func TestDeskCanReadTheCryThatItHears(t *testing.T) {
+	t.Parallel()
+	h := connect(apptest.New(t), integration.SourcePetition)
+	h.file("1 0 0 0", "工单编号,内容\nX1,有人落水\n")
+	dispute := h.NewDispute("共墙纠纷")
+	for range 2 {
+		_, err := intake.Of(h.Matters).Add(t.Context(), h.BoxCallerFor(dispute.Custodian), dispute,
+			intake.Addition{Key: "more", Step: intake.StepToldMore, Texts: []string{"有人落水"}})
+		h.must(err)
+	}
+	for _, alarm := range h.ringing(2) {
+		id, err := envelope.ParseRecordID(alarm.Text("source"))
+		if h.must(err); !strings.Contains(h.shown(h.MustRecord(id)), "有人落水") {
+			t.Errorf("the desk cannot read the cry in a %s", h.MustRecord(id).Definition.ID)
+		}
+	}
 }
