@@ -18,8 +18,13 @@ export default async function ({ url, context, signIn, test }) {
   const get = async (id) => (await api('GET', `/records/${id}`)).body
   const titled = async (title) => (await api('GET', '/records?kind=event')).body.items.filter((row) => row.title === title)
   const stepsOf = (matter) => matter.timeline.map((e) => e.step).filter((step) => !['opened', 'receipt'].includes(step)).join()
-  const arrives = async (title) =>
-    (await (await person(url, 'grid'))('POST', '/records', { kind: 'event', fields: { title, type: '01' } })).body.id
+  async function arrives(title) {
+    const { id } = (await (await person(url, 'grid'))('POST', '/records', { kind: 'event', fields: { title, type: '01' } })).body
+    const desk = await person(url, 'duty') // Words of violence ring, and no later walk expects that alarm.
+    for (const alarm of (await desk('GET', '/alarms')).body.items.filter((a) => a.record === id))
+      await desk('POST', `/records/${alarm.id}/steps/clear`, { inputs: { reason: 'false_alarm' } })
+    return id
+  }
   const duty = await signIn(await context({ viewport: { width: 1366, height: 768 } }), 'duty', '/app')
   const police = duty.getByRole('button', { name: '登记并交派出所' })
   async function begin(title) {

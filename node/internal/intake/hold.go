@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/danger"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
@@ -78,7 +79,8 @@ func (in Intake) hold(def *domain.Definition, tenant string, report *Report) err
 	default:
 		report.Fields[records.FieldRestricted] = reason
 	}
-	if reason != matter.Informed {
+	// The desk reads a restricted petition only if it is named, and it has to read a cry for help.
+	if reason != matter.Informed && (def.Family != domain.FamilyPetition || report.History || !danger.In(text)) {
 		return nil
 	}
 	readers, err := in.readers(def.Family, tenant, text+"\n"+report.about, false)

@@ -105,14 +105,15 @@ func TestCryFromTheFieldRings(t *testing.T) {
 func TestDeskCanReadTheCryThatItHears(t *testing.T) {
 	t.Parallel()
 	h := connect(apptest.New(t), integration.SourcePetition)
-	h.file("1 0 0 0", "工单编号,内容\nX1,有人落水\n")
+	h.StartShift("duty")
+	h.file("2 0 0 0", "工单编号,内容\nX1,有人落水\nX2,邻居家暴，有人落水\n")
 	dispute := h.NewDispute("共墙纠纷")
 	for range 2 {
 		_, err := intake.Of(h.Matters).Add(t.Context(), h.BoxCallerFor(dispute.Custodian), dispute,
 			intake.Addition{Key: "more", Step: intake.StepToldMore, Texts: []string{"有人落水"}})
 		h.must(err)
 	}
-	for _, alarm := range h.ringing(2) {
+	for _, alarm := range h.ringing(3) {
 		id, err := envelope.ParseRecordID(alarm.Text("source"))
 		if h.must(err); !strings.Contains(h.shown(h.MustRecord(id)), "有人落水") {
 			t.Errorf("the desk cannot read the cry in a %s", h.MustRecord(id).Definition.ID)
