@@ -33,7 +33,7 @@ const answer = (id: string, title: string, reply: Reply) => run(async () => {
 </script>
 
 <template>
-  <section v-for="c in open" :key="c.id" class="card pile summons" role="alert">
+  <section v-for="c in open" :key="c.id" class="card pile summons noprint" role="alert">
     <p class="row">
       <b class="grow red">● {{ c.drill ? t('drill') : '' }} {{ t('called') }} · {{ c.reason }}</b>
       <time class="soft">{{ hourMinute(c.at) }}</time>

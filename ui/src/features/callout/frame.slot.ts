@@ -4,6 +4,6 @@ import { useSession } from '../../shared/stores/session'
 import { loadSummons, summons } from './own'
 
 export const slots: FrameSlot[] = [
-  { at: 'overlay', order: 20, view: later(() => import('./SummonsCards.vue')), when: () => summons.value?.items.length },
+  { at: 'notice', order: 20, view: later(() => import('./SummonsCards.vue')), when: () => summons.value?.items.length },
 ]
 export const refresh = () => useSession().isAdmin || loadSummons()
