@@ -54,7 +54,7 @@ func (b *Matters) otherHalf(c policy.Caller, d *Draft, r *domain.Record) (*Draft
 }
 
 // asUrgent drafts the step that makes the parent as urgent as what is merged into
-// it, nil where it is or the caller may not.
+// it, or nil if it is already. Where the caller may not amend the parent, the box writes the urgency.
 func (b *Matters) asUrgent(c policy.Caller, d *Draft, r *domain.Record) (*Draft, error) {
 	id, ok := joins(d)
 	if d.Step.Effect != domain.MergeInto || !ok {
@@ -66,8 +66,16 @@ func (b *Matters) asUrgent(c policy.Caller, d *Draft, r *domain.Record) (*Draft,
 		return nil, err
 	}
 	amend, ok := def.Step(records.StepAmend)
-	if !ok || !records.Graver(r.Text("urgency"), parent.Text("urgency")) || !Offers(p, c, def, amend, parent) {
+	if !ok || !records.Graver(r.Text("urgency"), parent.Text("urgency")) || !b.Sits(parent.Custodian) {
 		return nil, nil
+	}
+	if !Offers(p, c, def, amend, parent) {
+		raise, err := b.DraftStep(b.BoxCallerFor(parent.Custodian), id, records.StepRestate, "",
+			Input{Fields: map[string]any{"urgency": r.Text("urgency")}})
+		if err == nil {
+			raise.Open = map[string]any{domain.InRelation: records.MarkUrgencyMerged}
+		}
+		return raise, err
 	}
 	return b.DraftStep(
 		c,

@@ -33,6 +33,7 @@ const (
 	MarkDigestRead    = "digest_released"  // somebody read the digest of a case and released it to the county
 	MarkWarningState  = "warning_state"    // a note with the words of a warning, after they changed
 	MarkWarningBefore = "warning_before"   // a note with the words that an event had before the first change
+	MarkUrgencyMerged = "urgency_merged"   // the matter took the urgency of one that was merged into it
 	MarkOnWall        = "on_wall"
 	MarkOffWall       = "off_wall"
 	MarkKept          = "retention_kept" // the matter was struck from this year's proposal to erase
@@ -43,6 +44,7 @@ var LaterMarks = map[string]domain.Text{
 	MarkOverruled:     {ZH: "改按上级的意见记载", EN: "Replaced by the county's decision"},
 	MarkWarningState:  {ZH: "预警有变化", EN: "The warning changed"},
 	MarkWarningBefore: {ZH: "此前的预警内容", EN: "The warning until now"},
+	MarkUrgencyMerged: {ZH: "随并入的事项提高紧急程度", EN: "Urgency raised by a merged matter"},
 	MarkDigestRead:    {ZH: "审阅并共享摘要", EN: "Digest read and released"},
 }
 

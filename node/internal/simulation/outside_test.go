@@ -179,11 +179,13 @@ func (f *form) ticket() bool {
 	b := f.w.box("A")
 	if b.hotline == nil {
 		var system struct{ ID, Key string }
-		var systems struct{ Items []struct{ Version string } }
+		type entry struct{ ID, Version string }
+		var systems struct{ Items []entry }
 		b.person(domain.RoleSystemAdmin).must("POST", "/systems", object{"name": "热线", "pace": 600, "may": []string{"tickets"},
 			"sends": "answers", "source": "hotline", "until": f.w.now().AddDate(0, 11, 0).Format(time.DateOnly)}, &system)
 		b.person("leader").must("GET", "/systems", nil, &systems)
-		b.person("leader").must("PUT", "/systems/"+system.ID+"/approval", object{"agreed": true, "seen": systems.Items[0].Version}, nil)
+		seen := first(systems.Items, func(e entry) bool { return e.ID == system.ID }).Version
+		b.person("leader").must("PUT", "/systems/"+system.ID+"/approval", object{"agreed": true, "seen": seen}, nil)
 		b.hotline = &person{name: "hotline", box: b, header: http.Header{"Authorization": {"Bearer " + system.Key}}}
 	}
 	name, phone, text := f.reporter()

@@ -52,6 +52,10 @@ var regressions = map[string]string{
 		a.petition transfer m1 assigned=a.mediator`,
 	"a warning that the county took over follows its issuer": `weather warn county colour=blue; weather publish all; c.officer recall county
 		line cut A; weather warn county colour=blue; line heal all; weather warn county; weather cancel county`,
+	"an accusation hides neither a warning nor its rise": `weather measure gauge metres=1; weather publish all
+		a.duty amend gauge accused=a.station restricted=informer; weather measure gauge`,
+	"an emergency that a leader merges stays one": `a.duty event.register m1 urgency=emergency; a.grid event.report m2
+		a.leader merge_into m1; time pass 1m`,
 	"a project of the county is in an inbox": "c.leader project.plan m1; time pass 1h",
 }
 

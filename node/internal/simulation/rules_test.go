@@ -420,7 +420,10 @@ func (w *world) watchFigures(f *form) (judge func()) {
 func (w *world) emergencyStays(m *matter) {
 	ended := func(o *matter) bool {
 		r := o.record()
-		return !o.isOpen() && !r.Merged() || r.Suspended || r.Has("result")
+		return !o.isOpen() && !r.Merged() || r.Suspended || r.Has("result") ||
+			r.Text("urgency") != records.UrgencyEmergency && slices.ContainsFunc(r.Steps, func(e domain.Entry) bool {
+				return !e.Actor.User.IsZero() && e.Was["urgency"] == records.UrgencyEmergency
+			})
 	}
 	if m.kind.ID != records.KindEvent || m.record().Text("urgency") != records.UrgencyEmergency || slices.ContainsFunc(m.complaint(), ended) {
 		return

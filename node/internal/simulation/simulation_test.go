@@ -23,6 +23,7 @@ var (
 	duration  = flag.Duration("simulate", 0, "run new seeds for this long, with the full sweep")
 	firstSeed = flag.Uint64("seed", 0, "the first seed (default: 1, or a random one with -simulate)")
 	seeds     = flag.Uint64("seeds", 30, "how many seeds to run without -simulate")
+	floods    = flag.Bool("floods", false, "run only the seeds that are flood nights")
 	toReplay  = flag.String("history", "", "replay these moves instead, with the full sweep")
 	toShrink  = flag.String("shrink", ".", "shrink the failures whose names match this expression")
 )
@@ -76,7 +77,9 @@ func TestSimulation(t *testing.T) {
 		})
 	}
 	for seed := from; long && time.Now().Before(end) || !long && seed < from+*seeds; seed++ {
-		queue <- seed
+		if !*floods || seed%floodEvery == 0 {
+			queue <- seed
+		}
 	}
 	close(queue)
 	workers.Wait()

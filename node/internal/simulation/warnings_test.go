@@ -60,11 +60,12 @@ func (w *world) addWarnings(l *lottery) {
 func (w *world) openWeather() *weather {
 	if w.weather == nil {
 		b := w.box("A")
-		var system struct{ Key string }
+		var system, gauge struct{ ID, Key string }
 		b.person(domain.RoleSystemAdmin).must("POST", "/systems", object{"name": "预警", "pace": 600, "may": []string{"alarms"},
 			"until": w.now().AddDate(0, 11, 0).Format(time.DateOnly)}, &system)
 		b.person("duty").must("POST", "/records", object{"kind": "sensor", "fields": object{"title": "桥头水位", "device": "W1",
-			"type": "water", "village": b.code + units[0].Code, "blue": "1", "yellow": "2", "orange": "3", "red": "4"}}, nil)
+			"type": "water", "village": b.code + units[0].Code, "blue": "1", "yellow": "2", "orange": "3", "red": "4"}}, &gauge)
+		w.symbols[gauge.ID] = "entry" // It is no matter of the history, so nobody changes its thresholds.
 		w.weather = &weather{issuers: map[string]*issuer{"county": {}, "province": {}, "gauge": {}}, approved: map[string]bool{},
 			door: &person{name: "weather", box: b, header: http.Header{"Authorization": {"Bearer " + system.Key}}}}
 	}
@@ -218,7 +219,7 @@ func (w *world) shownIsInForce() {
 
 // followsItsWarning reports whether an event runs, and nobody has given it words of their own.
 func followsItsWarning(m *matter) bool {
-	r := m.record()
+	r := m.at(m.w.box("A"))
 	return !intake.Over(m.kind, r.State) && !restricted(m.kind, r) && !slices.ContainsFunc(r.Steps, func(e domain.Entry) bool {
 		return !e.Actor.User.IsZero() && (slices.Contains(e.Changed, "title") || slices.Contains(e.Changed, "content"))
 	})

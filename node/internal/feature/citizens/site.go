@@ -154,6 +154,9 @@ func (b *Citizens) published(p *policy.Policy, tenant, kind string, since func(*
 			return out, err
 		}
 		if withheld {
+			if out, err = b.addIssuersWords(out, r, about, subjects); err != nil {
+				return out, err
+			}
 			continue
 		}
 		n := wire.News{ID: r.ID.String(), Stage: r.Text("stage"), At: at, By: p.Name(cmp.Or(r.Text(domain.FieldVillage), r.Custodian))}

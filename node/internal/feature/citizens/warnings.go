@@ -26,17 +26,11 @@ func (b *Citizens) markWarning(n *wire.News, notice, event *domain.Record, subje
 	if n.Stage != "warning" || notice.State != "issued" {
 		return nil
 	}
-	_, relation := records.Origin(notice)
-	if event != nil && relation == records.RelationWarning {
-		state, err := b.app.Views.WarningOf(event)
-		if err != nil {
-			return err
-		}
-		if state != nil {
-			subjects[n.ID] = warningSubject{state.ID, *n}
-			followWarning(n, notice, *state)
-			return nil
-		}
+	state, err := b.warningOf(notice, event)
+	if state != nil {
+		subjects[n.ID] = warningSubject{state.ID, *n}
+		followWarning(n, notice, *state)
+		return err
 	}
 	for err == nil && event != nil && event.Merged() {
 		event, err = b.app.Records.Get(event.Parent)
@@ -50,11 +44,33 @@ func (b *Citizens) markWarning(n *wire.News, notice, event *domain.Record, subje
 		}
 		subjects[n.ID] = warningSubject{event.ID.String(), *n}
 	}
-	if event == nil || relation == records.RelationWarning {
+	if _, relation := records.Origin(notice); event == nil || relation == records.RelationWarning {
 		n.WarningEnds = n.At + warning.Life
 	}
 	n.Warning = colourNamed(*n)
 	return nil
+}
+
+// warningOf returns the state of the warning that a notice was drafted from, or nil.
+func (b *Citizens) warningOf(notice, event *domain.Record) (*api.Warning, error) {
+	if _, relation := records.Origin(notice); event == nil || relation != records.RelationWarning || notice.State != "issued" {
+		return nil, nil
+	}
+	return b.app.Views.WarningOf(event)
+}
+
+// addIssuersWords keeps a warning on the portal when its event is restricted. Nothing of the event or the notice is shown then.
+func (b *Citizens) addIssuersWords(
+	news []wire.News, notice, event *domain.Record, subjects map[string]warningSubject,
+) ([]wire.News, error) {
+	state, err := b.warningOf(notice, event)
+	if state == nil || state.Colour == "" {
+		return news, err
+	}
+	n := wire.News{ID: notice.ID.String(), Stage: "warning", Title: state.Title, Text: state.Text, At: publishedAt(notice)}
+	subjects[n.ID] = warningSubject{state.ID, n}
+	n.Warning, n.WarningEnds, n.At = state.Colour, state.Until, state.At
+	return append(news, n), err
 }
 
 func colourNamed(n wire.News) string {

@@ -139,7 +139,7 @@ func (b *storms) handlingOf(tenant string, events []string) (h handling, err err
 		switch {
 		case err != nil:
 			return h, err
-		case r == nil || r.Erased:
+		case r == nil || r.Erased || b.accuses(r):
 			continue
 		case b.integrations.Done(r):
 		case r.Custodian == tenant:
@@ -150,6 +150,12 @@ func (b *storms) handlingOf(tenant string, events []string) (h handling, err err
 		h.last = cmp.Or(h.last, r)
 	}
 	return h, nil
+}
+
+// accuses reports whether a matter has become an accusation. The desk hears no alarm about those, so a rise needs another event.
+func (b *storms) accuses(r *domain.Record) bool {
+	def, known := b.app.Node.Policy().Definition(r.Definition)
+	return known && domain.Accuses(def, r)
 }
 
 // rise is a message or reading that rings.
