@@ -1,23 +1,27 @@
 <script setup lang="ts">
 // The warnings in force as one line above every page of the desk and the phone. It opens to their words.
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import { shortTime } from '../../../shared/format'
 import { serverNow } from '../../../shared/live'
 import { useWorkbench } from '../../../shared/stores/workbench'
 import { t } from './words'
 
 defineProps<{ linked?: boolean }>()
+const open = ref(false)
 const workbench = useWorkbench()
 // A phone without a signal hears of no expiry.
 const warnings = computed(() => workbench.bench?.warnings?.filter((w) => (w.until ?? 0) > serverNow.value) ?? [])
 </script>
 
 <template>
-  <details v-if="warnings.length" class="in-force noprint" :data-colour="warnings[0].colour">
+  <details
+    v-if="warnings.length" class="in-force noprint" :data-colour="warnings[0].colour"
+    @toggle="open = ($event.target as HTMLDetailsElement).open"
+  >
     <summary>
       {{ t('inForce') }}{{ warnings[0].title }} <span v-if="warnings.length > 1">{{ t('more', { n: warnings.length - 1 }) }}</span>
     </summary>
-    <div class="all" tabindex="0" role="group" :aria-label="t('inForce')">
+    <div v-if="open" class="all" tabindex="0" role="group" :aria-label="t('inForce')">
       <p v-for="w in warnings" :key="w.id" :data-colour="w.colour">
         <a v-if="linked" :href="`/app/r/${w.event}`">{{ w.title }}</a><b v-else>{{ w.title }}</b>
         <span>{{ w.text }}</span>
