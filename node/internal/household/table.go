@@ -38,6 +38,8 @@ var (
 	needlessCell = regexp.MustCompile(`(?i)^(序号|no\.?|#)$|身份证|证件号`) // These columns do not go to the phones.
 	nameCell     = regexp.MustCompile(`(?i)姓名|户主|住户|门牌|住址|地址|name|house|address`)
 	otherCell    = regexp.MustCompile(`(?i)电话|手机|年龄|性别|责任|联系|phone`)
+	// building ends the name of a place where many people live, whose number is no age.
+	building = regexp.MustCompile(`([院校厂场寺庙幢栋组村店馆棚]|[小中]学|幼儿园|工地|宿舍|公司|民宿|中心|小区|公寓|号楼)$`)
 	// countHeadings has the most exact heading first.
 	countHeadings = []*regexp.Regexp{
 		regexp.MustCompile(`^[需应]?转移人[数口]数?(\(.*\))?$`),
@@ -239,7 +241,8 @@ func findCount(cells []string) (at int, doubt string) {
 			continue
 		}
 		at, numbers = i, numbers+1
-		likely = likely || people <= largest && cells[i-1] != "男" && cells[i-1] != "女" && (hasWords(cells[:i]) || !hasWords(cells[i:]))
+		fits := people <= largest || building.MatchString(cells[i-1])
+		likely = likely || fits && cells[i-1] != "男" && cells[i-1] != "女" && (hasWords(cells[:i]) || !hasWords(cells[i:]))
 	}
 	switch {
 	case numbers == 0:

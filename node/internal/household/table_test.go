@@ -15,6 +15,7 @@ func TestTablesAsPeopleTypeAndPasteThem(t *testing.T) {
 		"户主 户籍人口 常住人口\n王某戊 5 2":                                      {Name: "王某戊", Remark: "5", Listed: 2},
 		"王某戊\t男\t82\t2人":                       {Name: "王某戊 男 82", Listed: 2},
 		"户主,身份证号,人数\n王某戊,000000194401010000,2": {Name: "王某戊", Listed: 2},
+		"敬老院，45":                               {Name: "敬老院", Listed: 45},
 		"敬老院，45人":                              {Name: "敬老院", Listed: 45},
 		"1号，2，138 0000 0000":                   {Name: "1号", Remark: "138 0000 0000", Listed: 2},
 	} {
