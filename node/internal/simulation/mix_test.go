@@ -80,7 +80,7 @@ func (w *world) epilogue(m *matter, erase bool) {
 func (w *world) nextMove() move {
 	l := &lottery{mix: w.mix}
 	if l.seed%floodEvery == 0 && (len(w.matters) == 0 || l.IntN(5) < 3) {
-		w.addFlood(l)
+		w.addWarnings(l)
 		return l.winner
 	}
 	open := filter(w.matters, (*matter).isOpen)
@@ -104,11 +104,6 @@ func (w *world) nextMove() move {
 		l.add(l.taste("follow"), "citizen", "follow", m.name)
 	}
 	return l.winner
-}
-
-// addFlood adds what happens in a flood night beside the ordinary work.
-func (w *world) addFlood(l *lottery) {
-	w.addWarnings(l)
 }
 
 // addArrivals adds every way in which a matter can begin. Kinds with more states get more of them.

@@ -8,6 +8,8 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/danger"
+	"github.com/fengqiao/fengqiao/node/internal/intake"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -38,36 +40,57 @@ var (
 		"收到其他号码的短信，请到“应急调度”查看", "A text came from another number. Read it on Call-outs")
 )
 
-// reply keeps a reply with every running call-out to which the owner of the telephone was called, or else with their last one.
-func (b *Callouts) reply(c integration.Call, in CalloutReply) (out CalloutReplied, err error) {
-	text := cmp.Or(integration.Plain(in.Text, longestReply), "（空）")
-	all, err := b.latest(c.System.Tenant, "")
-	kept := false
+// replier is the owner of a telephone on one call-out.
+type replier struct {
+	*muster.Person
+	callout    *domain.Record
+	restricted bool
+}
+
+// repliers finds a telephone on every running call-out to which its owner was called, or else on their last one.
+func (b *Callouts) repliers(tenant, phone string) (found []replier, err error) {
+	all, err := b.latest(tenant, "")
 	for _, r := range all { // Those that run come first.
-		running := r.State == "active"
-		if !running && (kept || b.integrations.Now().UnixMilli()-r.ChangedAt > day.Milliseconds()) {
+		if r.State != "active" && (len(found) > 0 || b.integrations.Now().UnixMilli()-r.ChangedAt > day.Milliseconds()) {
 			break
 		}
 		for _, p := range muster.Of(r).People {
 			who, unread := b.contact(Gateway{}, p.ID)
-			if err = cmp.Or(err, unread); p.Called == 0 || !samePhone(who.Phone, in.Phone) {
-				continue
+			if err = cmp.Or(err, unread); p.Called != 0 && samePhone(who.Phone, phone) {
+				about, unread := b.integrations.Find(muster.About(r))
+				found, err = append(found, replier{p, r, b.keepsWords(about)}), cmp.Or(err, unread)
 			}
-			answer := ""
-			if running {
-				answer = readReply(text)
-			}
-			if answer == acknowledged {
-				answer = cmp.Or(p.Answer, muster.Coming)
-			}
-			if answer != "" {
-				out.Answered++
-			}
-			kept, err = true, cmp.Or(err, b.keepReply(c.Context, r, p.ID, answer, text))
 		}
 	}
-	if !kept {
+	return found, err
+}
+
+// reply keeps a reply with its sender's call-outs. Free text may be about any of them, so it stays with a restricted one if there is one.
+func (b *Callouts) reply(c integration.Call, in CalloutReply) (out CalloutReplied, err error) {
+	text := cmp.Or(integration.Plain(in.Text, longestReply), "（空）")
+	found, err := b.repliers(c.System.Tenant, in.Phone)
+	restricted := slices.IndexFunc(found, func(p replier) bool { return p.restricted })
+	for i, p := range found {
+		answer, note := readReply(text), text
+		if answer == "" && restricted >= 0 && i != restricted {
+			note = "（回复记在本人的另一次召集里。看不到的，请打电话问本人。）"
+		}
+		if p.callout.State != "active" {
+			answer = ""
+		} else if answer == acknowledged {
+			answer = cmp.Or(p.Answer, muster.Coming)
+		}
+		if answer != "" {
+			out.Answered++
+		}
+		err = cmp.Or(err, b.keepReply(c.Context, p.callout, p.ID, answer, note))
+	}
+	if len(found) == 0 {
 		err = errors.Join(err, b.keepStray(c.Context, c.System.Tenant, integration.Plain(in.Phone, 30), text))
+	}
+	if danger.In(text) {
+		cry := intake.Cry{Key: matter.NewRecordID().String(), Tenant: c.System.Tenant, Why: "一条短信这样说，请到“应急调度”查看"}
+		err = errors.Join(err, b.app.Intake.Ring(c.Context, cry))
 	}
 	return out, err
 }

@@ -150,7 +150,7 @@ export default {
   'wall.answer.there': 'there',
   'wall.answer.coming': 'coming',
   'wall.answer.cannot': 'cannot',
-  'wall.answer.silent': 'silent',
+  'wall.answer.silent': 'no word',
   'wall.incident.way': 'on the way',
   'wall.incident.there': 'on site',
   'wall.map.light': 'Numbers and light: open matters',

@@ -150,7 +150,7 @@ export default {
   'wall.answer.there': '已到',
   'wall.answer.coming': '马上到',
   'wall.answer.cannot': '去不了',
-  'wall.answer.silent': '未应答',
+  'wall.answer.silent': '无回音',
   'wall.incident.way': '在路上',
   'wall.incident.there': '已到场',
   'wall.map.light': '数字是在办件数，越亮越多',
