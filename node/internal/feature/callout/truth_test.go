@@ -171,3 +171,26 @@ func TestUnheardAlarmsLeaveAReserve(t *testing.T) {
 		t.Error("a cleared alarm goes on calling")
 	}
 }
+
+func TestRepliesKeepARestrictionAndRingForDanger(t *testing.T) {
+	t.Parallel()
+	b, cadres := township(t, callout.Gateway{SMS: callout.GatewayWay{Address: newMock(t, "").url}}, 1)
+	system := apptest.Call[struct{ Key string }](b, "admin", "createSystem", "",
+		object{"name": "网关", "may": []string{"calls"}, "pace": 600, "until": "2026-09-01"})
+	about := b.Take("duty", b.NewEvent("duty", "孩子的事"), "amend",
+		matter.Input{Inputs: object{"reason": "typo"}, Fields: object{"restricted": "minor", "assigned": []any{b.UserID("duty")}}})
+	apptest.Call[object](b, "duty", "callOut", "", object{"title": "上门", "reason": "other", "people": cadres, "record": about.ID.String()})
+	open := callOut(b, cadres, 1)
+	for phone, text := range map[string]string{"13900000000": "李家的事我在办", "13700000000": "救命，水进屋了"} {
+		apptest.Call[object](b, "", "replyToCallout", "credential="+system.Key, object{"phone": phone, "text": text})
+	}
+	all := apptest.Call[callout.CalloutList](b, "duty", "listCallouts", "", nil).Items
+	for _, c := range all {
+		if replies := c.People[0].Replies; len(replies) != 1 || (replies[0].Text == "李家的事我在办") == (c.ID == open) {
+			t.Errorf("%q has the replies %+v", c.Title, replies)
+		}
+	}
+	if n := b.RaisedAlarms(records.ReasonDanger); n != 1 || len(all) != 2 {
+		t.Errorf("%d alarms ring for one cry, with %d call-outs", n, len(all))
+	}
+}
