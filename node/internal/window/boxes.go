@@ -6,6 +6,7 @@ import (
 	"crypto/rand"
 	"encoding/json"
 	"errors"
+	"io"
 	"net/http"
 	"os"
 	"strconv"
@@ -145,6 +146,9 @@ func reply(out http.ResponseWriter, v any) {
 func (w *Window) heads(out http.ResponseWriter, r *http.Request, code string) error {
 	after, err := strconv.ParseUint(r.URL.Query().Get("after"), 10, 64)
 	if err != nil {
+		return err
+	}
+	if _, err := io.Copy(io.Discard, r.Body); err != nil { // The server notices a broken connection only after the body is read.
 		return err
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), maxWait)
