@@ -79,12 +79,12 @@ func (b *storms) adoptEvent(ctx context.Context, tenant string, r *domain.Record
 	}
 	last.Scope, last.Chain = r.ID.String(), r.ID.String() // Its issuer and its area were not stored.
 	w.Take(last, last.Chain, last.At)
-	if err := b.join(ctx, w, r.ID); err != nil {
+	w.add(r.ID)
+	w.stored = warning.State{}
+	if _, _, err = b.announce(ctx, w, nil); err != nil {
 		return err
 	}
-	w.stored = warning.State{}
-	_, _, err = b.announce(ctx, w, nil)
-	return err
+	return b.join(ctx, w, r.ID) // This comes last, because it marks the event as adopted.
 }
 
 // lastMessage reads the issuer's last word from the history of an event. Words that a person changed are not taken for the issuer's.

@@ -101,7 +101,10 @@ func (b *storms) noteState(ctx context.Context, tenant string, r *domain.Record,
 	if r, err = note(now, maps.Clone(open)); err != nil {
 		return err
 	}
-	return b.follow(ctx, r)
+	if err := b.follow(ctx, r); err != nil { // The note reaches followChanged too, which is retried and shows in the box's health.
+		b.app.Log.Warn("an event does not follow its warning yet", "err", err)
+	}
+	return nil
 }
 
 // stateNotes returns the notes with the words of a warning, the oldest first.

@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/intake"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
@@ -94,13 +95,16 @@ func (b *storms) store(ctx context.Context, w *storm) error {
 	return err
 }
 
-// join makes an event part of a storm.
-func (b *storms) join(ctx context.Context, w *storm, event envelope.RecordID) error {
-	id := event.String()
-	if slices.Contains(w.Events, id) {
-		return nil
+func (w *storm) add(event envelope.RecordID) {
+	if id := event.String(); !slices.Contains(w.Events, id) {
+		w.Events = append(slices.Clone(w.Events[max(0, len(w.Events)-recentEvents):]), id)
 	}
-	w.Events = append(slices.Clone(w.Events[max(0, len(w.Events)-recentEvents):]), id)
+}
+
+// join makes an event part of a storm, and lets its page find the storm.
+func (b *storms) join(ctx context.Context, w *storm, event envelope.RecordID) error {
+	w.add(event)
+	id := event.String()
 	current, _ := w.Current(w.now)
 	return b.known.Put(ctx, w.tenant, id, knownWarning{Event: id, Plan: current.Plan, Storm: w.key})
 }
@@ -194,7 +198,7 @@ func (b *storms) announce(ctx context.Context, w *storm, rose *rise) (present *d
 	if err == nil && opened {
 		err = b.join(ctx, w, present.ID)
 	}
-	if err == nil && (rose != nil || untold == nil) {
+	if err == nil && !errors.Is(untold, errs.ErrStale) { // A job that met a change runs again.
 		err = b.store(ctx, w)
 	}
 	return present, opened, errors.Join(untold, err)
