@@ -44,7 +44,9 @@ func (b *Tickets) enter(ctx context.Context, s *integration.System, t *ticket) (
 		return out, err
 	default:
 		out.Outcome, out.ID, out.Number, out.stateKept = outcome, r.ID.String(), r.Number, t.stateKept
-		return out, b.ringUnknownUrgency(ctx, s, t, r, outcome)
+		if !r.Erased { // An erased matter takes no words, so a cry under its number is as good as refused.
+			return out, b.ringUnknownUrgency(ctx, s, t, r, outcome)
+		}
 	}
 	return out, b.ringRefused(ctx, s, t)
 }
