@@ -66,6 +66,9 @@ func (d doorway) wordsFollow() {
 			d.Errorf("under red it reads %q", got)
 		}
 	}
+	if got := d.record(duty, drafted.Record).Title; !strings.HasSuffix(got, "（现为红色）") {
+		d.Errorf("the office reads its blue notice as %q", got)
+	}
 	if d.wakes(red) != 1 || m.issues("noted", "a3", "Cancel", "a1", "解除", "") != red {
 		d.Error("red does not ring, or its cancellation goes elsewhere")
 	}

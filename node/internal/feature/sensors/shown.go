@@ -9,7 +9,9 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/view"
 	"github.com/fengqiao/fengqiao/node/internal/warning"
 )
 
@@ -131,4 +133,29 @@ func (b *storms) ofEvent(event *domain.Record) (*api.Warning, error) {
 	}
 	out, err := b.shown(w)
 	return &out, err
+}
+
+// markOutdatedNotice says what has become of a warning since its public notice was drafted. The notice keeps its own words.
+func (b *storms) markOutdatedNotice(v *view.Viewer, f lookup.Found, row *api.RecordRow) error {
+	if f.Def.ID != "notice" || row.Title == "" {
+		return nil
+	}
+	id, relation := records.Origin(f.Record)
+	if relation != records.RelationWarning {
+		return nil
+	}
+	event, err := b.integrations.Find(id)
+	if event == nil {
+		return err
+	}
+	w, err := b.ofEvent(event)
+	if w == nil {
+		return err
+	}
+	if now := colourWords[levelOfColour(w.Colour)]; w.Colour == "" {
+		row.Title += v.Say("（预警已结束）", " (the warning has ended)")
+	} else if !strings.Contains(row.Title, now) {
+		row.Title += v.Say("（现为"+now+"）", " (now "+w.Colour+")")
+	}
+	return err
 }

@@ -41,6 +41,7 @@ func newStorms(a *app.App, reg *app.Registry, integrations *integration.Service)
 	b := &storms{app: a, integrations: integrations, adopted: map[string]bool{}, states: reg.Facts("warning_states", nil),
 		known: reg.Facts("weather_warnings", nil), levels: reg.Facts("sensor_levels", nil)}
 	reg.Warnings(b.inForce, b.ofEvent)
+	reg.RowSection(b.markOutdatedNotice)
 	reg.OnWall(records.KindWarning)
 	reg.OnDeadlineCheck(b.expire)
 	reg.Consumer(jobs.Consumer{Name: "warnings.follow", Kinds: []string{records.KindEvent},

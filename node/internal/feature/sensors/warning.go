@@ -13,7 +13,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
-	"github.com/fengqiao/fengqiao/node/internal/warning"
 )
 
 // SensorState stands beside an entry, and beside an event of its device.
@@ -122,7 +121,7 @@ func (b *Sensors) warn(c *route.Call, _ route.None) (out api.Drafted, err error)
 		return out, err
 	}
 	fields := map[string]any{"title": w.Title, "content": w.Text, "class": "warning", "stage": "warning",
-		"urgency": urgencyOfBulletin(warning.Bulletin{Level: levelOfColour(w.Colour), Quiet: w.Quiet})}
+		"urgency": "urgent"} // As an emergency it would stand beside its event among the work in progress.
 	about := map[string]any{domain.InRecord: r.ID.String(), domain.InRelation: records.RelationWarning}
 	c.Caller.Key = ""
 	_, err = b.app.Commands.CreateWith(c.Context, c.Caller, noticeID(w), "notice", "announce", matter.Input{Fields: fields}, about)
