@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"math"
-	"slices"
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -19,26 +18,29 @@ import (
 
 // This file follows an alarm of danger once it is raised. It rings until somebody acknowledges it, whatever becomes of its matter.
 
-const (
-	// keptInSight is how long an acknowledged alarm stays on the workbench if the desk does nothing on its matter.
-	keptInSight = 2 * time.Hour
-	// keptForOtherDesk replaces it while the desk that has the matter has not heard, as over a cut line.
-	keptForOtherDesk = 24 * time.Hour
-)
+// keptForOtherDesk is how long an acknowledged alarm stays while the desk that has the matter has not heard, as over a cut line.
+const keptForOtherDesk = 24 * time.Hour
 
 // openCry is an alarm of danger that is not cleared.
 type openCry struct {
 	alarm *domain.Record
-	about *domain.Record // the matter that people work on now, or nil
+	about *domain.Record     // the matter that people work on now, or nil
+	def   *domain.Definition // of about, or nil
 }
 
 // eachCry visits the open alarms of danger at a tenant's desk. One that fails hides no other.
 func (in Intake) eachCry(tenant string, visit func(openCry) error) (failed error) {
+	seen := map[envelope.RecordID]bool{} // The index may still list an alarm under its former state.
 	for _, state := range []string{"raised", "acknowledged"} {
 		err := in.matters.EachBetween(ledger.AlarmsOf(tenant, state, 1), 0, math.MaxInt64, func(alarm *domain.Record) error {
-			if alarm.State == state && records.AlarmReason(alarm) == records.ReasonDanger {
+			if alarm.State != "cleared" && !seen[alarm.ID] && records.AlarmReason(alarm) == records.ReasonDanger {
+				seen[alarm.ID] = true
 				about, err := in.subjectOf(alarm)
-				failed = errors.Join(failed, unlessMissing(err), visit(openCry{alarm, about}))
+				c := openCry{alarm: alarm, about: about}
+				if about != nil {
+					c.def, _ = in.matters.Policy.Load().Definition(about.Definition)
+				}
+				failed = errors.Join(failed, unlessMissing(err), visit(c))
 			}
 			return nil
 		})
@@ -63,12 +65,10 @@ func (in Intake) subjectOf(alarm *domain.Record) (*domain.Record, error) {
 	return cmp.Or(lead, r), err
 }
 
-// handled reports whether the alarm is acknowledged and the desk has taken a step on its matter since it rang.
+// handled reports whether the alarm is acknowledged and judged. One that was meant for another desk waits for that desk.
 func (c openCry) handled() bool {
-	return c.alarm.State == "acknowledged" && c.about != nil && c.alarm.Text("target") == c.alarm.Custodian &&
-		slices.ContainsFunc(slices.Concat(c.about.Steps[1:], c.about.Appended), func(e domain.Entry) bool {
-			return e.At > c.alarm.CreatedAt && e.Effect != domain.Receipt && slices.Contains(deskRoles, e.Actor.Role)
-		})
+	_, elsewhere := c.relayed()
+	return c.alarm.State == "acknowledged" && c.judged() && (!elsewhere || c.alarm.Text("target") == c.alarm.Custodian)
 }
 
 // relayed returns the same cry for the desk that has the matter, and whether that is another desk.
@@ -92,24 +92,30 @@ func (in Intake) relayCries(ctx context.Context) (failed error) {
 	return failed
 }
 
-// endCries clears the acknowledged alarms that have done their work.
-func (in Intake) endCries(ctx context.Context, tenant string, now int64) error {
+// followCries clears the acknowledged alarms that have done their work, and rings again for those that were left alone.
+func (in Intake) followCries(ctx context.Context, tenant string, now int64) error {
 	m := in.matters
 	return in.eachCry(tenant, func(c openCry) error {
 		if c.alarm.State != "acknowledged" {
 			return nil
 		}
-		kept := keptInSight
-		if there, elsewhere := c.relayed(); elsewhere {
-			kept = keptForOtherDesk
-			if other, err := m.Record(there.id()); unlessMissing(err) != nil {
-				return err
-			} else if err == nil && other.State != "raised" {
-				kept = 0
+		rested := time.Duration(now-records.LastStep(c.alarm, "acknowledge").At) * time.Millisecond
+		switch there, elsewhere := c.relayed(); {
+		case c.handled():
+			if now-c.about.ChangedAt < matter.UndoWithin.Milliseconds() { // The step may still be undone.
+				return nil
 			}
-		}
-		if !c.handled() && now < records.LastStep(c.alarm, "acknowledge").At+kept.Milliseconds() {
+		case elsewhere:
+			other, err := m.Record(there.id())
+			if heard := err == nil && other.State != "raised"; !heard && rested < keptForOtherDesk {
+				return unlessMissing(err)
+			}
+		case rested < matter.AlarmRest:
 			return nil
+		default:
+			defer m.Hurry()
+			_, err := m.Step(ctx, m.BoxCallerFor(tenant), c.alarm.ID, records.StepRaiseAgain, "", matter.Input{})
+			return err
 		}
 		_, err := m.Step(ctx, m.BoxCallerFor(tenant), c.alarm.ID, "clear", "", matter.Input{Inputs: map[string]any{"reason": "handled"}})
 		return err

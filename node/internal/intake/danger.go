@@ -18,7 +18,7 @@ import (
 )
 
 // This file raises the alarm for a report of danger to life. Nobody has verified such a report, so its matter keeps
-// its urgency and its deadlines. The alarm also rings for a confidential matter, of which others then see only the number.
+// its urgency until the desk takes it up. The alarm also rings for a confidential matter, of which others see only the number.
 
 // Cry is a sign that somebody may be in danger.
 type Cry struct {
@@ -145,8 +145,7 @@ func wordsOf(drafts []*matter.Draft) (words []string) {
 
 // alarmFromField covers the events and notes that staff send to the desk without marking an emergency.
 func (in Intake) alarmFromField(c policy.Caller, d *matter.Draft, r *domain.Record) ([]*matter.Draft, error) {
-	atDesk := slices.ContainsFunc(deskRoles, func(role string) bool { return policy.HasRole(c.Grants, role) })
-	if d.Def.ID != records.KindEvent || c.User.IsZero() || atDesk {
+	if d.Def.ID != records.KindEvent || c.User.IsZero() || atDesk(c) {
 		return nil, nil
 	}
 	if r == nil && !Over(d.Def, d.Step.To) || r != nil && d.Step.ID == records.StepNote && !records.Runs(d.Def, r) {

@@ -77,7 +77,7 @@ func (b *Matters) rungOver(def *domain.Definition, r *domain.Record) bool {
 // still gives cause for it, was left alone too long.
 func (b *Matters) ringAgain(ctx context.Context, ring *domain.Record, def *domain.Definition, r *domain.Record) error {
 	if ring.State != "acknowledged" || ring.Int("level") != 1 || !b.repeats(ring, r) || !b.Sits(ring.Custodian) ||
-		causeOf(ring, def, r) != causeStands {
+		causeOf(ring, def, r) != causeStands || records.AlarmReason(ring) == records.ReasonDanger { // Intake follows a cry.
 		return nil
 	}
 	profiles, err := b.ProfilesOf(def)

@@ -2,6 +2,7 @@ package simulation
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -32,7 +33,7 @@ func (w *world) criesAt(b *box) []api.Alarm {
 }
 
 // criesRing is rule 10: each cry raises an alarm of its own at once, even over a cut line, the alarm
-// rings on whatever becomes of the matter, and the desk which has the matter hears it too.
+// rings until the desk calls it off, and the desk which has the matter hears it too.
 func (w *world) criesRing(f *form) {
 	cried := f.choices["cry"] != ""
 	if cried {
@@ -40,6 +41,10 @@ func (w *world) criesRing(f *form) {
 	}
 	if len(w.cries.sent) == 0 {
 		return
+	}
+	calledOff := strings.Contains(f.verb, "false_alarm") || strings.Contains(f.verb, "danger_over")
+	if calledOff { // That may also end the cries of merged matters, so only later ones are followed to their desk.
+		w.cries = cries{}
 	}
 	ringing, desks := map[string]bool{}, []string{}
 	for _, b := range w.boxes {

@@ -226,8 +226,14 @@ func (b *Views) Alarms(c policy.Caller) (api.AlarmList, error) {
 		}
 		return min(len(a.AcknowledgedBy), 1)
 	}
+	cry := func(a api.Alarm) int {
+		if a.Reason == records.ReasonDanger && a.State == "raised" {
+			return 0
+		}
+		return 1
+	}
 	slices.SortStableFunc(out.Items, func(a, b api.Alarm) int {
-		return cmp.Or(cmp.Compare(taken(a), taken(b)), cmp.Compare(a.Level, b.Level), cmp.Compare(b.RaisedAt, a.RaisedAt))
+		return cmp.Or(cmp.Compare(taken(a), taken(b)), cmp.Compare(a.Level, b.Level), cry(a)-cry(b), cmp.Compare(b.RaisedAt, a.RaisedAt))
 	})
 	out.Raised, err = b.raised(v, out.Items)
 	return out, err

@@ -144,6 +144,9 @@ func (v *Viewer) title(f lookup.Found) (string, error) {
 	if f.Sight < domain.SightText || v.Caller.Away {
 		return "", nil
 	}
+	if f.Def.ID == records.KindAlarm {
+		return records.LaterReasons[records.AlarmReason(f.Record)].Title.In(v.Lang), nil
+	}
 	if _, ok := f.Def.FieldAt("title"); ok {
 		text, err := v.Plain(f.Def, f.Record, "title")
 		if f.Sight < domain.SightTeam {
@@ -654,6 +657,9 @@ func (v *Viewer) inputText(def *domain.Definition, step *domain.Step, name strin
 	case domain.InRelation:
 		if text == records.RelationConvertedFrom { // The title of the step says so.
 			return ""
+		}
+		if text == policy.MarkCryTakenUp {
+			return v.Say("遇险求助，按特急办理", "A report of danger, handled as an emergency")
 		}
 		return v.Label("relation", text)
 	case domain.InStep:

@@ -58,7 +58,7 @@ if (!props.alike) void step.narrow()
 <template>
   <ModalDialog class="step" wide :title="title" @close="emit('close')">
     <el-form label-position="top" class="pile" @submit.prevent>
-      <StepIntro :about="about" :action="action" :accusing="step.accusing" :reviewed="alike ? [] : reviewed" />
+      <StepIntro :about="about" :action="action" :accusing="step.accusing" :danger="step.danger" :reviewed="alike ? [] : reviewed" />
       <FeatureSlot v-if="dispatches" at="units" :slots="slots" :context="context" />
       <div ref="body" class="fields">
         <el-form-item v-if="step.amends" :label="t('step.which')" label-for="f-which">

@@ -3,11 +3,12 @@
 import { say, t } from '../shared/i18n'
 import type { Action, Field, Value } from '../shared/types'
 
-defineProps<{ about: string; action: Action; accusing?: string; reviewed: { field: Field; value: Value }[] }>()
+defineProps<{ about: string; action: Action; accusing?: string; danger?: string; reviewed: { field: Field; value: Value }[] }>()
 </script>
 
 <template>
   <p class="soft wrap">{{ about }}</p>
+  <p v-if="danger" class="error">▲ {{ danger }}</p>
   <p v-if="accusing" class="note">◆ {{ accusing }}</p>
   <p v-if="action.effect === 'erase'" class="error final">{{ t('step.erases') }}</p>
   <dl v-for="{ field, value } in reviewed" :key="field.key" class="reviewed">

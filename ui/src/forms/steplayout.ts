@@ -24,7 +24,7 @@ export function useStepLayout(step: ReturnType<typeof useStep>, record: RecordVi
   const gates = judged(step.kind, definition)
   const needed = (item: Item) =>
     ((item.required || gates.includes(item.path)) && !known(item)) || item.field.type === 'money' || item.path in (given.values ?? {}) ||
-    (!!step.accusing && [accusedField, 'assigned'].includes(item.path))
+    (!!step.accusing && [accusedField, 'assigned'].includes(item.path)) || (!!step.danger && item.path === 'urgency')
 
   // Each field gets its place when the form opens, so that none moves while somebody types.
   const atFirst = items.value

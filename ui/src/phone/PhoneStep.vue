@@ -49,7 +49,9 @@ const context = computed(() => ({
 <template>
   <ModalDialog class="step" :title="title" @close="emit('close')">
     <form id="p-step" class="stack" autocomplete="off" novalidate @submit.prevent="send">
-      <StepIntro :about="record.title || record.heading" :action="action" :accusing="step.accusing" :reviewed="reviewed" />
+      <StepIntro
+        :about="record.title || record.heading" :action="action" :accusing="step.accusing" :danger="step.danger" :reviewed="reviewed"
+      />
       <FeatureSlot v-if="dispatches" at="units" :slots="slots" :context="context" />
       <div v-if="step.amends" class="field">
         <label for="p-which">{{ t('step.which') }}</label>

@@ -80,6 +80,8 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
   /** of such a matter this says whom a step brings it to, and what follows. */
   const says = action.holder === 'to' ? t('accuse.sends') : action.step === 'forward' ? t('accuse.forwards') : undefined
   const accusing = accuses(kind, standing) ? says : undefined
+  /** The box's warning that this step makes an emergency of a report of danger, unless it names another urgency. */
+  const danger = ['accept', 'dispatch'].includes(action.step) ? record.notes?.find((n) => n.id === 'danger_default')?.text : undefined
   const amendable = kind.fields.filter((f) => f.type !== 'point').filter(fits(kind, standing))
   const declared = action.asks ?? []
   const ofKind = kind.steps.find((s) => s.id === action.step)?.inputs ?? action.inputs ?? []
@@ -170,6 +172,7 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
     const said = Object.keys(given.values ?? {})
     if (amends && said.length) chooseAmended(said[0])
     for (const a of asked.value) Object.assign(before, shownValues(record, within(a.path)))
+    if (danger) before.urgency = 'emergency' // So any other choice is sent, also the one that the matter has now.
     values.value = { ...before, ...(amends ? {} : entered(asked.value, standing)), ...given.values }
     const implied = declared.map((ask) => ask.choices?.find((c) => c.value === given.inputs?.[ask.key])?.with)
     const stated = Object.entries(given.inputs ?? {}).filter(([, v]) => v !== undefined)
@@ -283,7 +286,8 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
     try {
       if (given.first && !firstTaken.value) {
         const path = { id: record.id, step: given.first.step }
-        seen = (await api.post('/records/{id}/steps/{step}', { path, body: { seen } })).version
+        const fields = danger && body.fields.urgency ? { urgency: body.fields.urgency } : undefined
+        seen = (await api.post('/records/{id}/steps/{step}', { path, body: { seen, fields } })).version
         firstTaken.value = true
       }
       const post = () => deliver
@@ -322,7 +326,7 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
   }
 
   return {
-    firstTaken, accusing, protection: mark.protection, protect: mark.accept, found, restore, discard, forget, moved,
+    firstTaken, accusing, danger, protection: mark.protection, protect: mark.accept, found, restore, discard, forget, moved,
     kind, values, inputs, note, errors, problem,
     changes, busy, asked, extra, lists, choose, valid, narrow,
     amends, amendable, amended, chooseAmended, documents, document, documentFields,

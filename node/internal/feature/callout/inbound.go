@@ -70,6 +70,16 @@ func (b *Callouts) reply(c integration.Call, in CalloutReply) (out CalloutReplie
 	text := cmp.Or(integration.Plain(in.Text, longestReply), "（空）")
 	found, err := b.repliers(c.System.Tenant, in.Phone)
 	restricted := slices.IndexFunc(found, func(p replier) bool { return p.restricted })
+	if danger.In(text) {
+		// If the call-outs could not be read, one of them may be restricted.
+		failed := b.app.Intake.TakeInMessage(c.Context, c.System.Tenant, integration.Plain(in.Phone, 30), text, restricted >= 0 || err != nil)
+		if failed != nil {
+			cry := intake.Cry{Key: matter.NewRecordID().String(), Tenant: c.System.Tenant, Why: "一条短信这样说，请到“应急调度”查看"}
+			err = errors.Join(err, failed, b.app.Intake.Ring(c.Context, cry))
+		} else if len(found) == 0 {
+			return out, err
+		}
+	}
 	for i, p := range found {
 		answer, note := readReply(text), text
 		if answer == "" && restricted >= 0 && i != restricted {
@@ -87,10 +97,6 @@ func (b *Callouts) reply(c integration.Call, in CalloutReply) (out CalloutReplie
 	}
 	if len(found) == 0 {
 		err = errors.Join(err, b.keepStray(c.Context, c.System.Tenant, integration.Plain(in.Phone, 30), text))
-	}
-	if danger.In(text) {
-		cry := intake.Cry{Key: matter.NewRecordID().String(), Tenant: c.System.Tenant, Why: "一条短信这样说，请到“应急调度”查看"}
-		err = errors.Join(err, b.app.Intake.Ring(c.Context, cry))
 	}
 	return out, err
 }

@@ -193,4 +193,19 @@ func TestRepliesKeepARestrictionAndRingForDanger(t *testing.T) {
 	if n := b.RaisedAlarms(records.ReasonDanger); n != 1 || len(all) != 2 {
 		t.Errorf("%d alarms ring for one cry, with %d call-outs", n, len(all))
 	}
+	for _, phone := range []string{"13700000000", "13900000000"} { // The first is the gateway's repeat.
+		apptest.Call[object](b, "", "replyToCallout", "credential="+system.Key, object{"phone": phone, "text": "救命，水进屋了"})
+	}
+	if n := b.RaisedAlarms(records.ReasonDanger); n != 2 {
+		t.Fatalf("%d alarms ring for two cries", n)
+	}
+	for range 2 {
+		alarm := acknowledgeFirst(b)
+		event := recordOf(b, alarm.Record)
+		values, err := b.PlainValues(event, "content", "reporter_phone")
+		secret := values["reporter_phone"] == "13900000000"
+		if err != nil || values["content"] != "救命，水进屋了" || event.Has("restricted") != secret || (alarm.Matter == values["content"]) == secret {
+			t.Errorf("%q rings for %v: %v", alarm.Matter, values, err)
+		}
+	}
 }

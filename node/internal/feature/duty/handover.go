@@ -35,6 +35,9 @@ func (b *Duty) unfinished(ctx context.Context, c policy.Caller) (pressing, log [
 	if err != nil {
 		return nil, nil, err
 	}
+	if pressing, err = b.app.Intake.WithCries(ctx, b.viewer(c).view, pressing); err != nil {
+		return nil, nil, err
+	}
 	log, err = b.app.Records.QueryAll(ctx, c, view.Query{Kinds: []string{records.KindDutyLog}, Open: true},
 		func(lookup.Found) bool { return true })
 	return pressing, log, err
@@ -90,10 +93,14 @@ func (b *Duty) Handover(ctx context.Context, c policy.Caller, shift envelope.Rec
 	if out.Log, err = v.view.Rows(entries); err != nil {
 		return out, err
 	}
+	cries, err := b.app.Intake.WithCries(ctx, v.view, nil)
+	if err != nil {
+		return out, err
+	}
 	since := beganAt(r)
 	for _, f := range append(pressing, entries...) {
 		switch id := f.Record.ID.String(); {
-		case records.Runs(f.Def, f.Record):
+		case records.Runs(f.Def, f.Record), slices.ContainsFunc(cries, func(cry lookup.Found) bool { return cry.Record.ID == f.Record.ID }):
 			out.Running = append(out.Running, id)
 		case f.Record.ChangedAt >= since:
 			out.Changed = append(out.Changed, id)

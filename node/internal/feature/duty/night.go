@@ -36,6 +36,9 @@ func (b *Duty) Situation(ctx context.Context, c policy.Caller) (api.Situation, e
 	if err != nil {
 		return out, err
 	}
+	if running, err = b.app.Intake.WithCries(ctx, v.view, running); err != nil {
+		return out, err
+	}
 	if out.Running, err = v.view.Rows(running); err != nil {
 		return out, err
 	}

@@ -285,5 +285,12 @@ func (m *reader) proposeUnit(row *view.InboxRow) error {
 		row.Action.Title = m.view.Say("交"+unit.ShortName, "Send to "+unit.ShortName)
 		row.Action.To, row.Action.Hint = unit.Code, unit.Reason
 	}
+	if err != nil || !row.Pinned {
+		return err
+	}
+	grave, err := m.app.Intake.BecomesEmergency(m.view.Caller, f.Record)
+	if grave {
+		row.Action.Title = m.view.Say("特急", "Emergency: ") + row.Action.Title
+	}
 	return err
 }

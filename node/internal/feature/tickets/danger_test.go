@@ -44,7 +44,7 @@ func (h *hotline) onTop(r *domain.Record) bool {
 	})
 }
 
-func TestEachCryNeedsItsOwnAcknowledgementAndNoMore(t *testing.T) {
+func TestEachCryNeedsItsOwnAcknowledgementAndJudgement(t *testing.T) {
 	t.Parallel()
 	h := connect(apptest.New(t), "hotline")
 	const table = "工单编号,标题,内容,是否保密\nA1,你好,厂房着火了，两个工人被困,\nA2,,有人落水,是\nA3,,路灯不亮,\n,,房子塌了，有人被埋,\n"
@@ -56,12 +56,14 @@ func TestEachCryNeedsItsOwnAcknowledgementAndNoMore(t *testing.T) {
 		h.ringing(2 - i)
 	}
 	h.Advance(20 * time.Minute)
-	h.ringing(0)
+	for _, alarm := range h.ringing(3) { // Nobody has acted on them.
+		h.Take("duty", alarm, "acknowledge", matter.Input{})
+	}
 	page, err := h.View(h.People["duty"], r.ID)
 	if h.must(err); page.Title != "厂房着火了，两个工人被困" || !h.onTop(r) || h.MustRecord(r.ID).HighestCard() != "" {
 		t.Errorf("%q is on top: %v, with the card %q", page.Title, h.onTop(r), h.MustRecord(r.ID).HighestCard())
 	}
-	if h.Take("duty", r, "accept", matter.Input{}); h.onTop(r) {
+	if h.Take("duty", r, "accept", matter.Input{Fields: map[string]any{"urgency": "normal"}}); h.onTop(r) {
 		t.Error("it stays on top after the desk has judged it")
 	}
 	h.Verify()
@@ -77,8 +79,11 @@ func TestHistoryIsSilentButACryAboutAClosedMatterRings(t *testing.T) {
 	if !h.onTop(r) || h.RaisedAlarms("outer_added") != 0 {
 		t.Error("the addition has no row, or a second alarm")
 	}
-	if h.Advance(3 * time.Hour); h.onTop(r) || h.MustRecord(alarm.ID).State != "cleared" {
-		t.Error("the acknowledged alarm does not end")
+	h.Advance(3 * time.Hour)
+	h.ringing(1)
+	h.Take("duty", r, "danger_over", matter.Input{})
+	if h.ringing(0); h.onTop(r) || h.MustRecord(alarm.ID).State != "cleared" {
+		t.Error("the alarm outlasts the danger")
 	}
 }
 

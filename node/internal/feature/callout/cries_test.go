@@ -1,0 +1,89 @@
+package callout_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/apptest"
+	"github.com/fengqiao/fengqiao/node/internal/feature/inbox"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+)
+
+func acknowledgeFirst(b *apptest.Box) api.Alarm {
+	b.Advance(time.Minute)
+	first := apptest.Call[api.AlarmList](b, "duty", "listAlarms", "", nil).Items[0]
+	b.Take("duty", recordOf(b, first.ID), "acknowledge", matter.Input{})
+	return first
+}
+
+func recordOf(b *apptest.Box, text string) *domain.Record {
+	id, err := envelope.ParseRecordID(text)
+	if err != nil {
+		b.T.Fatal(err)
+	}
+	return b.MustRecord(id)
+}
+
+func TestCryIsAnEmergencyUnlessTheDeskSaysOtherwise(t *testing.T) {
+	t.Parallel()
+	for _, way := range []string{"default", "accepted long ago", "normal", "false_alarm"} {
+		t.Run(way, func(t *testing.T) {
+			b := apptest.New(t)
+			r := b.NewEvent("grid", "路灯不亮")
+			if way == "accepted long ago" {
+				b.Take("duty", r, "accept", matter.Input{})
+				b.Advance(3 * time.Hour)
+			}
+			b.Take("grid", r, "note", matter.Input{Note: "有人落水"})
+			b.Advance(20 * time.Minute)
+			acknowledgeFirst(b)
+			switch b.Take("duty", r, "note", matter.Input{Note: "正在回电"}); way {
+			case "normal":
+				b.Take("duty", r, "accept", matter.Input{Fields: object{"urgency": way}})
+			case "false_alarm":
+				b.Take("duty", r, way, matter.Input{})
+				fallthrough
+			case "default":
+				b.Take("duty", r, "accept", matter.Input{})
+			}
+			b.Take("duty", b.MustRecord(r.ID), "dispatch", matter.Input{Inputs: object{"to": b.People["grid"].Grants[0].Organisation}})
+			b.Advance(time.Minute)
+			r = b.MustRecord(r.ID)
+			ringing := apptest.Call[api.AlarmList](b, "duty", "listAlarms", "", nil).Raised
+			if records.IsEmergency(r) == (way == "normal" || way == "false_alarm") || r.HighestCard() != "" || ringing != 0 {
+				t.Errorf("it is %s, with the card %q and %d alarms", r.Text("urgency"), r.HighestCard(), ringing)
+			}
+			b.Verify()
+		})
+	}
+}
+
+func TestCryComesFirstAndStaysInSight(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	shift := b.StartShift("duty")
+	id := b.NewEvent("grid", "有人落水").ID.String()
+	b.Advance(time.Minute)
+	if err := b.Raise(t.Context(), matter.Alarm{Reason: "manual", Level: 1}); err != nil {
+		t.Fatal(err)
+	}
+	first := acknowledgeFirst(b)
+	if page, err := b.View(b.People["duty"], recordOf(b, first.ID).ID); err != nil || !strings.Contains(page.Title, "遇险") {
+		t.Errorf("the first alarm is called %q: %v", page.Title, err)
+	}
+	if b.Advance(3 * time.Hour); recordOf(b, first.ID).State != "raised" {
+		t.Error("it does not ring again")
+	}
+	now := apptest.Call[api.Situation](b, "duty", "getSituation", "", nil)
+	handover := apptest.Call[api.Handover](b, "duty", "getHandover", "id="+shift.ID.String(), nil)
+	button := apptest.Call[inbox.Inbox](b, "duty", "getInbox", "", nil).Groups[0].Rows[0].Action.Title
+	if len(now.Running) != 1 || !slices.Contains(handover.Running, id) || !strings.Contains(button, "特急") {
+		t.Errorf("%d run, %v are handed over first, and the button says %q", len(now.Running), handover.Running, button)
+	}
+}
