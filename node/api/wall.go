@@ -270,6 +270,8 @@ type WallIncident struct {
 	Title   string `json:"title,omitempty"`
 	Place   string `json:"place,omitempty"`
 	Picture string `json:"picture,omitempty"` // the record whose picture /wall/picture gives
+	// Households says in words how many are not evacuated yet. It names nobody.
+	Households string `json:"households,omitempty"`
 }
 
 // WallTask is a task by the units that have it.

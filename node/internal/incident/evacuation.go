@@ -59,37 +59,64 @@ var remainders = []struct{ standing, zh, en string }{
 	{household.Moved, "说法不一", "in doubt"}, {household.Unvisited, "未上门", "not visited"},
 }
 
-// StillThere counts the households of a response that were not out at a time. It names nobody, and is empty if all were out.
+// tally counts the households that are not known to be safe.
+type tally struct {
+	remaining map[string]int // by standing
+	away      int
+}
+
+// StillThere counts the households of a response that were not out at a time, and those who were not found at home.
+// It names nobody, and is empty if all were evacuated.
 func (b Model) StillThere(response *domain.Record, at int64) (domain.Text, error) {
+	t, err := b.tally(response, at)
+	return t.text(), err
+}
+
+func (b Model) tally(response *domain.Record, at int64) (tally, error) {
 	if response.Definition.ID != records.KindIncident {
-		return domain.Text{}, nil
+		return tally{}, nil
 	}
 	lists, err := b.Lists(response.ID)
 	if err != nil {
-		return domain.Text{}, err
+		return tally{}, err
 	}
-	counts := map[string]int{}
+	t := tally{remaining: map[string]int{}}
 	for _, list := range lists {
+		if list.CreatedAt > at {
+			continue
+		}
 		households, err := b.Households(list, at)
 		if err != nil {
-			return domain.Text{}, err
+			return tally{}, err
 		}
 		for _, h := range households {
-			if list.CreatedAt <= at && h.Remains() {
-				counts[h.Standing]++
+			if h.Remains() {
+				t.remaining[h.Standing]++
+			} else if h.Standing == household.Away {
+				t.away++
 			}
 		}
 	}
+	return t, nil
+}
+
+func (t tally) text() (out domain.Text) {
 	var zh, en []string
 	for _, r := range remainders {
-		if n := counts[r.standing]; n > 0 {
+		if n := t.remaining[r.standing]; n > 0 {
 			zh, en = append(zh, fmt.Sprintf("%d 户%s", n, r.zh)), append(en, fmt.Sprintf("%d %s", n, r.en))
 		}
 	}
-	if len(zh) == 0 {
-		return domain.Text{}, nil
+	lead := domain.Text{ZH: "危险区有"}
+	if len(zh) > 0 {
+		out = domain.Text{ZH: "危险区还有 " + strings.Join(zh, "、"), EN: "Households still there: " + strings.Join(en, ", ")}
+		lead = domain.Text{ZH: "；另有", EN: ". "}
 	}
-	return domain.Text{ZH: "危险区还有 " + strings.Join(zh, "、"), EN: "Households still there: " + strings.Join(en, ", ")}, nil
+	if t.away > 0 {
+		out.ZH += fmt.Sprintf("%s %d 户不在家，去向待核实", lead.ZH, t.away)
+		out.EN += fmt.Sprintf("%sHouseholds not at home, to be traced: %d", lead.EN, t.away)
+	}
+	return out
 }
 
 // endangered returns the villages of the box's tenant that have a danger zone.

@@ -411,10 +411,11 @@ func (v *Viewer) Unsettled(def *domain.Definition, r *domain.Record) ([]unsettle
 		}
 		out = append(out, l)
 	}
-	there, err := Of(v.app).StillThere(r, Latest)
-	if there.ZH == "" {
+	households, err := Of(v.app).tally(r, Latest)
+	if len(households.remaining) == 0 { // Those who were not at home hold up no ending.
 		return out, err
 	}
+	there := households.text()
 	people := unsettledLine{"people_to", there.ZH, there.EN}
 	if i := slices.IndexFunc(out, func(l unsettledLine) bool { return l.Path == people.Path }); i >= 0 {
 		people.Zh, people.En = out[i].Zh+"；"+people.Zh, out[i].En+". "+people.En

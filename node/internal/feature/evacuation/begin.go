@@ -20,6 +20,7 @@ import (
 )
 
 // EvacuationInput names the zones to evacuate. One that has a list already keeps it.
+// One that another running response evacuates is refused, after the others have begun.
 type EvacuationInput struct {
 	Record string   `json:"record" required:"true" maxLength:"40"`
 	Zones  []string `json:"zones" required:"true" minItems:"1" maxItems:"200"`
@@ -41,27 +42,63 @@ func (f evacuations) begin(c *route.Call, in EvacuationInput) (Evacuations, erro
 	if response.State != "active" {
 		return Evacuations{}, errs.Wrong("record", "closed", "响应已经终止", "This response has ended.")
 	}
-	zones := map[string][]*domain.Record{}
+	f.beginning.Lock()
+	defer f.beginning.Unlock()
+	running, err := f.runningLists(response.Custodian)
+	if err != nil {
+		return Evacuations{}, err
+	}
+	var lists []newList
+	var refused error
 	for _, text := range slices.Compact(slices.Sorted(slices.Values(in.Zones))) {
 		id, _ := envelope.ParseRecordID(text) // What is none is not found.
 		zone, def, err := f.app.Records.Visible(p, c.Caller.Subject, id)
 		if err != nil || def.ID != incident.KindZone || zone.Custodian != response.Custodian || zone.Erased {
 			return Evacuations{}, cmp.Or(err, errs.ErrNotFound)
 		}
-		if _, err := f.app.Records.Get(listID(response.ID, id)); errors.Is(err, errs.ErrNotFound) {
-			village := zone.Text(domain.FieldVillage)
-			zones[village] = append(zones[village], zone)
-		} else if err != nil {
+		if running[listID(response.ID, id)] != nil {
+			continue
+		}
+		if other := evacuating(running, id); other != nil {
+			refused = errs.Wrong("zones", "evacuating", "有的危险区已在响应 "+other.Number+" 中转移，请用那里的名单。所选的其他危险区不受影响",
+				"Response "+other.Number+" is evacuating one of these zones. Use its list. Any other zones have begun.")
+			continue
+		}
+		list, err := f.copyZone(listID(response.ID, id), zone)
+		if err != nil {
 			return Evacuations{}, err
 		}
+		list.fields[fieldHouseholds] = household.Format(household.Households(records.Text(list.fields[fieldHouseholds])))
+		lists = append(lists, list)
 	}
-	for _, village := range slices.Sorted(maps.Keys(zones)) {
-		err = errors.Join(err, f.beginVillage(c.Context, response, village, zones[village])) // One that fails holds up no other.
+	if len(lists) > 0 || refused == nil {
+		err = errors.Join(f.issue(c.Context, response, lists, orderBegin), f.tellStations(c, response))
 	}
-	if err = errors.Join(err, f.tellStations(c, response)); err != nil {
+	if err = cmp.Or(err, refused); err != nil {
 		return Evacuations{}, err
 	}
 	return f.showAll(c.Caller, response)
+}
+
+// runningLists returns the running responses of a tenant by the ids of their lists.
+func (f evacuations) runningLists(tenant string) (map[envelope.RecordID]*domain.Record, error) {
+	running := map[envelope.RecordID]*domain.Record{}
+	return running, f.eachList(tenant, func(list, response *domain.Record) error {
+		if response.State == "active" && !response.Erased {
+			running[list.ID] = response
+		}
+		return nil
+	})
+}
+
+// evacuating returns the running response that evacuates a zone, or nil.
+func evacuating(running map[envelope.RecordID]*domain.Record, zone envelope.RecordID) *domain.Record {
+	for list, response := range running {
+		if list == listID(response.ID, zone) {
+			return response
+		}
+	}
+	return nil
 }
 
 // tellStations copies a response to the emergency stations that cannot open it, since not every plan gives them a task.
@@ -80,9 +117,33 @@ func (f evacuations) tellStations(c *route.Call, response *domain.Record) error 
 	return err
 }
 
-// beginVillage writes a village's lists and its call-out, all or nothing. It copies the households, so that a later change of the
-// register moves no line under somebody's thumb. A line whose number of people is in doubt delays nothing, and goes without one.
-func (f evacuations) beginVillage(ctx context.Context, response *domain.Record, village string, zones []*domain.Record) error {
+// newList is a list that is not written yet.
+type newList struct {
+	id      envelope.RecordID
+	village string
+	fields  map[string]any
+}
+
+// copyZone makes a list as a copy, so that a later change of the register moves no line under somebody's thumb.
+func (f evacuations) copyZone(id envelope.RecordID, zone *domain.Record) (newList, error) {
+	fields, err := f.app.Records.Entry(zone).Values(domain.FieldTitle, domain.FieldVillage, "shelter", fieldHouseholds)
+	return newList{id, zone.Text(domain.FieldVillage), fields}, err
+}
+
+// issue writes lists and calls each of their villages once. A village that fails holds up no other.
+func (f evacuations) issue(ctx context.Context, response *domain.Record, lists []newList, order string) (err error) {
+	villages := map[string][]newList{}
+	for _, list := range lists {
+		villages[list.village] = append(villages[list.village], list)
+	}
+	for _, village := range slices.Sorted(maps.Keys(villages)) {
+		err = errors.Join(err, f.issueTo(ctx, response, village, villages[village], order))
+	}
+	return err
+}
+
+// issueTo writes a village's lists and its call-out, all or nothing.
+func (f evacuations) issueTo(ctx context.Context, response *domain.Record, village string, lists []newList, order string) error {
 	var drafts []*matter.Draft
 	draft := func(id envelope.RecordID, kind string, fields map[string]any) error {
 		d, err := f.app.Commands.DraftCreate(f.app.Commands.SystemCaller(response.Custodian), id, kind, "", matter.Input{Fields: fields})
@@ -92,18 +153,13 @@ func (f evacuations) beginVillage(ctx context.Context, response *domain.Record, 
 		}
 		return err
 	}
-	for _, zone := range zones {
-		fields, err := f.app.Records.Entry(zone).Values(domain.FieldTitle, domain.FieldVillage, "shelter", fieldHouseholds)
-		if err != nil {
-			return err
-		}
-		fields[fieldHouseholds] = household.Format(household.Households(records.Text(fields[fieldHouseholds])))
-		if err := draft(listID(response.ID, zone.ID), household.Kind, fields); err != nil {
+	for _, list := range lists {
+		if err := draft(list.id, household.Kind, list.fields); err != nil {
 			return err
 		}
 	}
 	if people := f.peopleOf(response.Custodian, village); len(people) > 0 {
-		if err := draft(callID(drafts[0].Record), muster.Kind, callFields(village, people)); err != nil {
+		if err := draft(callID(drafts[0].Record), muster.Kind, callFields(order, village, people)); err != nil {
 			return err
 		}
 	}

@@ -20,6 +20,9 @@ import (
 const (
 	answerMinutes = 3
 	mostCalled    = 200 // as many as a team of a call-out holds
+
+	orderBegin      = "立即组织危险区人员转移，逐户核对名单"
+	orderSupplement = "危险区有新增人员，立即按补充名单转移"
 )
 
 // VillageCall says whether the latest order to evacuate has reached a village.
@@ -43,8 +46,8 @@ func callID(list envelope.RecordID) envelope.RecordID {
 }
 
 // callFields calls all of a village's people at once. A call-out outlives the lists, so it has none of their words.
-func callFields(village string, people []string) map[string]any {
-	return map[string]any{"title": "立即组织危险区人员转移，逐户核对名单", "type": "task", "village": village, "minutes": answerMinutes,
+func callFields(order, village string, people []string) map[string]any {
+	return map[string]any{"title": order, "type": "task", "village": village, "minutes": answerMinutes,
 		"teams/0/unit": village, "teams/0/people": people, "teams/0/needed": len(people)}
 }
 

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"math"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -39,11 +40,14 @@ const (
 	countPause = 30 * time.Second
 )
 
-type evacuations struct{ app *app.App }
+type evacuations struct {
+	app       *app.App
+	beginning *sync.Mutex // keeps two responses from taking one zone at once
+}
 
 // New registers the feature.
 func New(a *app.App, reg *app.Registry) {
-	f := evacuations{a}
+	f := evacuations{a, new(sync.Mutex)}
 	reg.Routes(
 		route.New(route.Route{Right: incident.Watch, Method: route.Get, Path: "/evacuations", ID: "listEvacuations",
 			Query:   []route.Param{{Name: "record", Kind: route.Text, Max: 40, Required: true}},
@@ -83,7 +87,7 @@ func (f evacuations) eachList(tenant string, visit func(list, response *domain.R
 	return errors.Join(failed, err)
 }
 
-// follow carries the ticks into their responses, call-outs and alarms, and purges the lists whose time is over.
+// follow carries the ticks into their responses, call-outs and alarms, lists added people, and purges expired lists.
 func (f evacuations) follow(ctx context.Context) (failed error) {
 	for _, tenant := range f.app.Intake.Seats() {
 		counted := map[envelope.RecordID]bool{}
@@ -100,7 +104,8 @@ func (f evacuations) follow(ctx context.Context) (failed error) {
 			if err != nil {
 				return err
 			}
-			return errors.Join(f.answerByTicks(ctx, lists), f.ring(ctx, response), f.count(ctx, response, lists))
+			return errors.Join(f.answerByTicks(ctx, lists), f.ring(ctx, response), f.count(ctx, response, lists),
+				f.supplement(ctx, response, lists))
 		}))
 	}
 	return failed

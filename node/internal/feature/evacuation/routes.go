@@ -21,9 +21,18 @@ import (
 
 // Evacuations are the lists of one response, or of one person.
 type Evacuations struct {
-	Items []Evacuation  `json:"items"`
-	Zones []DangerZone  `json:"zones"` // that the desk can still evacuate
-	Calls []VillageCall `json:"calls,omitempty"`
+	Items     []Evacuation    `json:"items"`
+	Zones     []DangerZone    `json:"zones"` // that the desk can still evacuate
+	Calls     []VillageCall   `json:"calls,omitempty"`
+	Elsewhere []ZoneElsewhere `json:"elsewhere,omitempty"`
+}
+
+// ZoneElsewhere is a danger zone that another running response evacuates.
+type ZoneElsewhere struct {
+	Title   string `json:"title"`
+	Village string `json:"village"` // by name
+	Record  string `json:"record"`  // that response
+	Number  string `json:"number"`
 }
 
 // DangerZone is an entry of the register, without its households.
@@ -147,14 +156,23 @@ func (f evacuations) showAll(c policy.Caller, response *domain.Record) (Evacuati
 	if _, _, known := p.Kind(household.Kind); err != nil || !known || response.State != "active" || !p.Runs(c, response.Custodian) {
 		return out, err
 	}
+	running, err := f.runningLists(response.Custodian)
+	if err != nil {
+		return out, err
+	}
 	zones := records.KeyOf("s", response.Custodian, incident.KindZone, "active")
 	err = f.app.Records.Each(zones, 0, math.MaxInt64, func(zone *domain.Record) error {
-		if zone.Erased || slices.ContainsFunc(lists, func(list *domain.Record) bool { return list.ID == listID(response.ID, zone.ID) }) {
+		if zone.Erased || running[listID(response.ID, zone.ID)] != nil {
 			return nil
 		}
 		values, err := f.app.Records.Entry(zone).Values(domain.FieldTitle, fieldHouseholds)
 		households := household.Households(records.Text(values[fieldHouseholds]))
 		village := zone.Text(domain.FieldVillage)
+		if other := evacuating(running, zone.ID); other != nil {
+			out.Elsewhere = append(out.Elsewhere,
+				ZoneElsewhere{records.Text(values[domain.FieldTitle]), p.Name(village), other.ID.String(), other.Number})
+			return err
+		}
 		out.Zones = append(out.Zones, DangerZone{zone.ID.String(), records.Text(values[domain.FieldTitle]), p.Name(village),
 			len(households), village == response.Text(domain.FieldVillage)})
 		return err

@@ -176,6 +176,10 @@ func (v *viewer) responseOnPaper(f lookup.Found) ([]printing.Block, error) {
 			known = append(known, p.title(key)+" "+value)
 		}
 	}
+	there, err := incident.Of(v.app).StillThere(f.Record, incident.Latest)
+	if p.keep(err); there.ZH != "" {
+		known = append(known, there.ZH)
+	}
 	var out []printing.Block
 	if len(known) > 0 {
 		out = []printing.Block{{Kind: "text", Text: f.Record.Number + "：" + strings.Join(known, "，") + "。"}}

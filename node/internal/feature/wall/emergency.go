@@ -153,6 +153,11 @@ func (v *wallView) incidentOf(def *domain.Definition, r *domain.Record, response
 	if domain.IsResponse(response.Def) {
 		out.People, out.CountedAt = incident.For(v.app, v.view).People(response.Def, of), of.Int("counted_at")
 	}
+	there, err := incident.Of(v.app).StillThere(of, incident.Latest)
+	if err != nil {
+		return nil, err
+	}
+	out.Households = there.In(v.view.Lang)
 	for _, t := range domain.ResponseTasks(of) {
 		out.Tasks++
 		if t.Done > 0 {
