@@ -130,6 +130,7 @@ export default async function ({ url, context, signIn, test }) {
     await leader.locator('dialog').getByText('还没有报告诸暨市').waitFor()
     await leader.locator('dialog').getByLabel(/1 户不肯走、1 户只走了一部分/).waitFor()
     await leader.locator('dialog .still').getByText(/3号/).waitFor()
+    await leader.locator('dialog .still').getByText('1 户不在家，去向待核实').waitFor()
     await look(leader, 'flood-end')
     await leader.goto(`${url}/app/duty/now`)
     await leader.locator('.still').getByText(/3号/).waitFor()

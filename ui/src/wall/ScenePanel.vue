@@ -30,6 +30,7 @@ const near = computed(() => data.outlook?.marks.filter((m) => m.village && m.vil
       <p v-else-if="data.incident.response && !data.incident.people.some((p) => p.n === 0)" class="amber">
         ▲ {{ t('wall.running.uncounted') }}
       </p>
+      <p v-if="data.incident.households" class="amber">▲ {{ data.incident.households }}</p>
       <div v-if="data.incident.turnout" class="counts turnout">
         <h2>{{ t('wall.scene.called') }}</h2>
         <p v-for="a in answers" :key="a" :class="data.incident.turnout[a] ? a : 'soft'">

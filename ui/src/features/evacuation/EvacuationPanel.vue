@@ -1,11 +1,13 @@
 <script setup lang="ts">
 // The desk chooses the zones to evacuate, follows the ticks, and ticks for whoever telephones.
-import { ref } from 'vue'
-import { api, sentence } from '../../shared/api'
+import { ref, watch } from 'vue'
+import { useRouter } from 'vue-router'
+import { api, newKey, sentence } from '../../shared/api'
 import { useTask } from '../../shared/resource'
+import { useSession } from '../../shared/stores/session'
 import { useEvacuations } from './desk'
 import HouseholdList from './HouseholdList.vue'
-import { progress, type List, type Tick } from './lists'
+import { progress, publicNotice, type List, type Tick } from './lists'
 import StillThere from './StillThere.vue'
 import { t } from './words'
 
@@ -19,6 +21,14 @@ const begin = () => run(async () => {
   zones.value = []
   await load()
 })
+// Somebody else may take a chosen zone, which can then no longer be unticked.
+watch(data, (now) => { zones.value = zones.value.filter((id) => now?.zones.some((z) => z.id === id)) })
+const router = useRouter()
+const session = useSession()
+const announce = () => run(async () => {
+  const body = { kind: 'notice', step: 'announce', fields: publicNotice(data.value?.items ?? []) }
+  await router.push(`/r/${(await api.post('/records', { body, key: newKey() })).id}`)
+})
 /** A press never waits for the one before it. */
 function tick(list: List, body: Tick) {
   problem.value = ''
@@ -27,16 +37,22 @@ function tick(list: List, body: Tick) {
 </script>
 
 <template>
-  <section v-if="unread || data?.items.length || data?.zones.length" class="card pile evacuation">
+  <section v-if="unread || data?.items.length || data?.zones.length || data?.elsewhere?.length" class="card pile evacuation">
     <h2>{{ t('title') }}</h2>
     <StillThere v-if="data?.items.length" :lists="data.items" :calls="closed ? [] : data.calls" />
     <details v-for="list in data?.items" :key="list.id" @toggle="opened[list.id] = ($event.target as HTMLDetailsElement).open">
       <summary>
         <b>{{ list.village }} {{ list.title }}</b>
-        <span :class="progress(list).left ? 'amber' : 'green'">{{ t('progress', progress(list)) }}</span>
+        <span :class="progress(list).done ? 'green' : 'amber'">{{ progress(list).text }}</span>
       </summary>
       <HouseholdList v-if="opened[list.id]" :list="list" @tick="tick(list, $event)" />
     </details>
+    <p v-if="data?.items.length && !closed && session.runsDesk">
+      <button type="button" class="btn" :disabled="busy" @click="announce">{{ t('announce') }}</button>
+    </p>
+    <p v-for="z in data?.elsewhere" :key="z.village + z.title">
+      <RouterLink :to="`/r/${z.record}`">{{ t('elsewhere', { village: z.village, title: z.title, number: z.number }) }}</RouterLink>
+    </p>
     <fieldset v-if="data?.zones.length">
       <legend class="soft">{{ t('zones') }}</legend>
       <label v-for="z in [...data.zones].sort((a, b) => Number(!!b.near) - Number(!!a.near))" :key="z.id">

@@ -1,17 +1,18 @@
 <script setup lang="ts">
-// Whether each village has the order, and which households are not out yet.
+// Whether each village has the order, and which households are not out yet or were not found at home.
 import { computed } from 'vue'
 import { hourMinute } from '../../shared/format'
-import { byNeed, remains, type List, type VillageCall } from './lists'
+import { byNeed, remains, untraced, type List, type VillageCall } from './lists'
 import StandingTag from './StandingTag.vue'
 import { t } from './words'
 
 const props = defineProps<{ lists: List[]; calls?: VillageCall[] }>()
-const few = 12 // unvisited households that are named without a click
+const few = 12 // households of a group that are named without a click
 const zones = computed(() => props.lists.map((list) => {
   const left = byNeed(list).map((line) => list.households[line]).filter(remains)
-  return { ...list, seen: left.filter((h) => h.standing !== 'unvisited'), unvisited: left.filter((h) => h.standing === 'unvisited') }
-}).filter((z) => z.seen.length + z.unvisited.length).sort((a, b) => b.seen.length - a.seen.length))
+  const unvisited = left.filter((h) => h.standing === 'unvisited')
+  return { ...list, seen: left.filter((h) => h.standing !== 'unvisited'), unvisited, away: list.households.filter(untraced) }
+}).filter((z) => z.seen.length + z.unvisited.length + z.away.length).sort((a, b) => b.seen.length - a.seen.length))
 </script>
 
 <template>
@@ -24,6 +25,12 @@ const zones = computed(() => props.lists.map((list) => {
       <details v-if="z.unvisited.length" :open="z.unvisited.length <= few">
         <summary class="amber">{{ t('unvisited', { n: z.unvisited.length }) }}</summary>
         {{ z.unvisited.map((h) => h.name).join(' · ') }}
+      </details>
+      <details v-if="z.away.length" :open="z.away.length <= few">
+        <summary class="amber">{{ t('untraced', { n: z.away.length }) }}</summary>
+        <p v-for="(h, i) in z.away" :key="i">
+          {{ h.name }} <span class="soft">{{ h.listed ? t('people', { n: h.listed }) : '' }} {{ h.remark }}</span>
+        </p>
       </details>
     </div>
     <p v-for="c in calls" :key="c.village">

@@ -1,5 +1,6 @@
 // What console and phone share about evacuation lists.
 import type { components } from '../../shared/schema'
+import { t } from './words'
 
 type S = components['schemas']
 export type Observation = S['HouseholdObservation'] & { unsent?: boolean }
@@ -11,6 +12,8 @@ export type VillageCall = S['VillageCall']
 
 /** Whether somebody may still be in the house. */
 export const remains = (h: Pick<Household, 'standing' | 'disputed'>) => !!h.disputed || (h.standing !== 'moved' && h.standing !== 'away')
+/** Nobody opened the door, and nobody knows that they are safe. */
+export const untraced = (h: Household) => h.standing === 'away' && !h.disputed
 export const inForce = (h: Household) => (h.observations ?? []).filter((o) => !o.withdrawn && o.saw !== 'open')
 
 const gravestFirst = ['refused', 'returned', 'partly', 'moved', 'unvisited']
@@ -18,8 +21,21 @@ const rank = (h: Household) => (remains(h) ? gravestFirst.indexOf(h.standing) : 
 /** The lines of a list, led by those who are still there. */
 export const byNeed = ({ households }: List) => [...households.keys()].sort((a, b) => rank(households[a]) - rank(households[b]))
 
-export const progress = ({ households }: List) =>
-  ({ people: households.reduce((sum, h) => sum + h.people, 0), left: households.filter(remains).length })
+export function progress({ households }: List) {
+  const people = households.reduce((sum, h) => sum + h.people, 0)
+  const left = households.filter(remains).length
+  const away = households.filter(untraced).length
+  return { done: !left && !away, text: t('progress', { left, people }) + (away ? ` · ${t('untraced', { n: away })}` : '') }
+}
+
+const supplementMark = /.\u8865\u5145\d+.$/ // The box ends the title of a supplementary list with it.
+/** The notice for the public names zones and shelters, and no household. A supplementary list is no further zone. */
+export function publicNotice(lists: List[]) {
+  const zones = lists.map(({ village, title, shelter = '' }) =>
+    t(shelter ? 'notice.zone' : 'notice.noShelter', { village, title: title.replace(supplementMark, ''), shelter }))
+  const content = [t('notice.leave'), ...new Set(zones), t('notice.help')].join('\n')
+  return { title: t('notice.title'), content, class: 'warning', stage: 'warning', urgency: 'urgent' }
+}
 
 /** Settles a contradiction: says one observation again, in place of those that it contradicts. */
 export function settle(h: Household, right: Observation): Said {
