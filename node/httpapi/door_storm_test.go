@@ -60,6 +60,10 @@ func (d doorway) wordsFollow() {
 		d.Errorf("after its event was resolved, the portal has %q", got)
 	}
 	red := m.issues("new", "a2", "Update", "a1", "暴雨红色预警[I级/特别严重]", "<instruction>立即转移。</instruction>")
+	var card struct{ Response string }
+	if d.clients[duty].want(200, "GET", "/sensors/state?record="+red, nil, &card); card.Response != response {
+		d.Error("the new event does not lead to the response that runs")
+	}
 	page := d.record(duty, response)
 	for _, got := range []string{portal(), page.Title + d.content(response), fmt.Sprint(page.Response.Report)} {
 		if !strings.Contains(got, "红色预警[I级") || !strings.Contains(got, "立即转移") || strings.ContainsAny(got, "蓝暂留") {

@@ -2,6 +2,7 @@ package sensors
 
 import (
 	"cmp"
+	"math"
 	"strconv"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -29,9 +30,10 @@ type SensorState struct {
 	Warning    string       `json:"warning,omitempty"`     // the level that is in force
 	Plan       string       `json:"plan,omitempty"`
 	PlanTitle  string       `json:"plan_title,omitempty"`
-	Notice     string       `json:"notice,omitempty"`  // the public warning with the current words, once it is drafted
-	Current    *api.Warning `json:"current,omitempty"` // the state of the event's warning
-	Curve      *Curve       `json:"curve,omitempty"`   // none for an official warning
+	Response   string       `json:"response,omitempty"` // one that runs under that plan already
+	Notice     string       `json:"notice,omitempty"`   // the public warning with the current words, once it is drafted
+	Current    *api.Warning `json:"current,omitempty"`  // the state of the event's warning
+	Curve      *Curve       `json:"curve,omitempty"`    // none for an official warning
 }
 
 // about finds the record that the query names, and its sensor. The event of an official warning has none.
@@ -94,6 +96,9 @@ func (b *Sensors) show(c *route.Call, _ route.None) (SensorState, error) {
 	}
 	if plan != "" && (inForce || !b.integrations.Done(r)) {
 		out.Plan, out.PlanTitle = plan, v.Label(incident.TablePlans, plan)
+		if out.Response, err = b.responseUnder(r.Custodian, plan); err != nil {
+			return out, err
+		}
 	}
 	if !inForce {
 		return out, nil
@@ -104,6 +109,17 @@ func (b *Sensors) show(c *route.Call, _ route.None) (SensorState, error) {
 		out.Notice = notice.ID.String()
 	}
 	return out, err
+}
+
+// responseUnder returns a tenant's running response under a plan, or "". A second one would call and count everybody twice.
+func (b *Sensors) responseUnder(tenant, plan string) (id string, err error) {
+	err = b.app.Records.Each(records.KeyOf("ko", records.KindIncident), 0, math.MaxInt64, func(r *domain.Record) error {
+		if r.Custodian == tenant && r.State == "active" && r.Text("plan") == plan {
+			id = r.ID.String()
+		}
+		return nil
+	})
+	return id, err
 }
 
 // warn drafts the public notice of a warning in force. Once a second person has approved it, the portal follows the warning.

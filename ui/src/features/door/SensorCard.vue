@@ -32,11 +32,12 @@ const warn = () => run(async () => { await router.push(`/r/${(await api.post('/s
     <SensorNotes :sensor="data" />
     <SensorCurve v-if="data.curve" :curve="data.curve" :title="data.title" />
     <p v-if="session.runsDesk && (data.plan || data.current?.colour)" class="row">
+      <RouterLink v-if="data.response" class="btn main" :to="`/r/${data.response}`">{{ t('responseRuns') }}</RouterLink>
       <RouterLink
-        v-if="data.plan" class="btn main"
+        v-if="data.plan" class="btn" :class="{ main: !data.response }"
         :to="{ path: '/new/incident', query: { from: record.id, plan: data.plan, level: data.warning } }"
       >
-        {{ t('proposedPlan', { plan: data.plan_title ?? '' }) }}
+        {{ t(data.response ? 'anotherResponse' : 'proposedPlan', { plan: data.plan_title ?? '' }) }}
       </RouterLink>
       <RouterLink v-if="data.notice" class="btn" :to="`/r/${data.notice}`">{{ t('openWarning') }}</RouterLink>
       <button v-else-if="data.current?.colour" type="button" class="btn" :disabled="busy" @click="warn">{{ t('draftWarning') }}</button>

@@ -150,6 +150,8 @@ export const t = dictionary({
   proposedPlan: { zh: '建议启动{plan}', en: 'Start: {plan}' },
   draftWarning: { zh: '起草给群众的预警', en: 'Draft the public warning' },
   wakesForAll: { zh: '高温、大雾等预警也响铃叫人', en: 'Heat and fog wake people too' },
+  responseRuns: { zh: '响应已在进行，去查看或调级', en: 'Open the response that runs already' },
+  anotherResponse: { zh: '另行启动{plan}', en: 'Start another: {plan}' },
   warningOver: { zh: '这条预警已经结束。', en: 'This warning has ended.' },
   portalFollows: {
     zh: '批准公开一次后，群众页面自动跟着预警升级、降级和解除。',
