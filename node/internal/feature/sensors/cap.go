@@ -196,7 +196,7 @@ func (a alert) read(i alertInfo, here place, now int64) notice {
 	area := here.locate(i.Areas)
 	n := notice{hazard: hazards[0], elsewhere: area.elsewhere, doubts: area.doubts,
 		lifts: a.Type == "cancel" || slices.Contains(i.Responses, "AllClear") || lifts(i.headline())}
-	n.Bulletin = warning.Bulletin{Issuer: digest(a.Sender), Scope: digest(append(hazards, area.parts...)...), Quiet: quiet,
+	n.Bulletin = warning.Bulletin{Issuer: digest(shortened(a.Sender, 200)), Scope: digest(append(hazards, area.parts...)...), Quiet: quiet,
 		Title: i.title(), Text: a.text(i), Plan: planFor(i.Event + " " + i.headline()), Ends: alertTime(i.Expires)}
 	if sent := alertTime(cmp.Or(a.Sent, a.SendTime)); sent <= now+clockSkew.Milliseconds() {
 		n.Sent = sent
