@@ -65,13 +65,13 @@ func (in Intake) unjudged(c policy.Caller, r *domain.Record) (alarms []*domain.R
 
 // presumeEmergency adds the urgency to a step that takes up a cry and names none. It drafts no further step.
 func (in Intake) presumeEmergency(c policy.Caller, d *matter.Draft, r *domain.Record) ([]*matter.Draft, error) {
-	chosen, named := d.Values.Open[records.FieldUrgency]
-	if r == nil || !takesUp(r, d.Step.ID) || !d.Step.Takes(records.FieldUrgency) || named && chosen != records.UrgencyEmergency {
+	_, named := d.Values.Open[records.FieldUrgency]
+	if r == nil || !takesUp(r, d.Step.ID) || !d.Step.Takes(records.FieldUrgency) || named {
 		return nil, nil
 	}
 	alarms, err := in.unjudged(c, r)
 	if len(alarms) > 0 {
-		d.Values.Open[records.FieldUrgency], d.Values.Open[domain.InRelation] = records.UrgencyEmergency, policy.MarkCryTakenUp
+		d.Values.Open[records.FieldUrgency] = records.UrgencyEmergency
 	}
 	return nil, err
 }

@@ -59,15 +59,6 @@ var clockKinds = map[domain.ClockKind]clock.Kind{
 	domain.ClockExtend: clock.Extend, domain.ClockChange: clock.Change, domain.ClockAdopt: clock.Adopt,
 }
 
-// MarkCryTakenUp marks the step that made an emergency of a report of danger. The short deadlines count from that step.
-const MarkCryTakenUp = "cry_taken_up"
-
-// cryTakenUpAt honours the mark only while the matter is an emergency, so that it cannot restart an ordinary deadline.
-func cryTakenUpAt(r *domain.Record, at int64) bool {
-	return records.IsEmergency(r) &&
-		slices.ContainsFunc(r.Steps, func(e domain.Entry) bool { return e.At == at && e.Inputs["relation"] == MarkCryTakenUp })
-}
-
 // ClockEvents gives the history of one clock in the clock package's words.
 func ClockEvents(r *domain.Record, id string) ([]clock.Event, error) {
 	var out []clock.Event
@@ -76,9 +67,6 @@ func ClockEvents(r *domain.Record, id string) ([]clock.Event, error) {
 			continue
 		}
 		event := clock.Event{Kind: clockKinds[e.Kind], At: e.At, Since: e.Since, Until: e.Until, Profile: e.Profile, Urgency: e.Urgency}
-		if e.Kind == domain.ClockChange && e.Since == 0 && e.Urgency == records.UrgencyEmergency && cryTakenUpAt(r, e.At) {
-			event.Since = e.At
-		}
 		if !e.Child.IsZero() {
 			event.Child = e.Child.String()
 		}

@@ -658,9 +658,6 @@ func (v *Viewer) inputText(def *domain.Definition, step *domain.Step, name strin
 		if text == records.RelationConvertedFrom { // The title of the step says so.
 			return ""
 		}
-		if text == policy.MarkCryTakenUp {
-			return v.Say("遇险求助，按特急办理", "A report of danger, handled as an emergency")
-		}
 		return v.Label("relation", text)
 	case domain.InStep:
 		return v.StepTitle(def, text)

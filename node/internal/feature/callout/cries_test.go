@@ -32,13 +32,13 @@ func recordOf(b *apptest.Box, text string) *domain.Record {
 
 func TestCryIsAnEmergencyUnlessTheDeskSaysOtherwise(t *testing.T) {
 	t.Parallel()
-	for _, way := range []string{"default", "accepted long ago", "normal", "false_alarm"} {
+	for _, way := range []string{"default", "accepted before", "normal", "false_alarm"} {
 		t.Run(way, func(t *testing.T) {
 			b := apptest.New(t)
 			r := b.NewEvent("grid", "路灯不亮")
-			if way == "accepted long ago" {
+			if way == "accepted before" {
 				b.Take("duty", r, "accept", matter.Input{})
-				b.Advance(3 * time.Hour)
+				b.Advance(time.Minute)
 			}
 			b.Take("grid", r, "note", matter.Input{Note: "有人落水"})
 			b.Advance(20 * time.Minute)
