@@ -7375,6 +7375,7 @@ export interface components {
         };
         Evacuations: {
             calls?: components["schemas"]["VillageCall"][];
+            elsewhere?: components["schemas"]["ZoneElsewhere"][];
             items: components["schemas"]["Evacuation"][];
             zones: components["schemas"]["DangerZone"][];
         };
@@ -9378,6 +9379,7 @@ export interface components {
             plan?: string;
             plan_title?: string;
             reading?: string;
+            response?: string;
             /** @enum {string} */
             status: "red" | "orange" | "yellow" | "blue" | "alarm" | "fault" | "silent" | "normal";
             sums?: string[];
@@ -9398,6 +9400,7 @@ export interface components {
             plan?: string;
             plan_title?: string;
             reading?: string;
+            response?: string;
             sums?: string[];
             title: string;
             unmeasured?: boolean;
@@ -10055,6 +10058,7 @@ export interface components {
             counted_at?: number;
             done: number;
             holder_name: string;
+            households?: string;
             id: string;
             kind_title: string;
             lat?: number;
@@ -10286,6 +10290,12 @@ export interface components {
             incoming: components["schemas"]["RecordRow"][];
             queues: components["schemas"]["Queue"][];
             warnings?: components["schemas"]["Warning"][];
+        };
+        ZoneElsewhere: {
+            number: string;
+            record: string;
+            title: string;
+            village: string;
         };
     };
     responses: {
