@@ -84,3 +84,8 @@ export function written(type: Type, value: unknown): string {
 /** isRead tells whether a value is of its type, not a text that nobody could read. */
 export const isRead = (type: Type, value: unknown) =>
   !readers[type] || typeof value !== 'string' || value === '' || (type === 'date' && day(value) === value)
+
+const greetings = /^(((.{0,5}(领导|书记|主任|镇长|同志)们?[，,：:]?)([你您]们?)?好|([你您]们?|大家|[早晚]上|[上下]午)好|在吗|喂+|hello|hi)([\s\p{P}]+|$))+/iu
+
+/** Removes the greeting from the start of a text, so that it does not become a title. */
+export const withoutGreeting = (text: string) => text.replace(greetings, '')

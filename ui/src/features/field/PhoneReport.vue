@@ -13,6 +13,7 @@ import { villageAt, type Outlines, type Point } from '../../shared/offline/place
 import { usePosition, useVillages } from '../../shared/offline/position'
 import { post } from '../../shared/offline/post'
 import { t, type Key } from '../../shared/offline/words'
+import { withoutGreeting } from '../../shared/typed'
 
 const FieldMap = lazy(() => import('./FieldMap.vue'))
 const emit = defineEmits<{ done: [] }>()
@@ -48,14 +49,12 @@ const rough = computed(() => !typed.value.moved && (state.value === 'found' ? ac
 const mapping = ref(false)
 const move = (to: Point) => Object.assign(typed.value, { moved: to, village: '' })
 
-const greetings = /^(((.{0,5}(领导|书记|主任|镇长|同志)们?[，,：:]?)([你您]们?)?好|([你您]们?|大家|[早晚]上|[上下]午)好|在吗|喂+|hello|hi)([\s\p{P}]+|$))+/iu
-
 function fields() {
   const { topic, words, grave } = typed.value
   const [type, line] = topics[topic] ?? topics.other
   const said = words.trim()
   return {
-    title: [...(said.replace(greetings, '').split('\n')[0] || t(`topic.${topic}` as Key))].slice(0, 40).join(''),
+    title: [...(withoutGreeting(said).split('\n')[0] || t(`topic.${topic}` as Key))].slice(0, 40).join(''),
     content: said || undefined,
     type,
     line,
