@@ -13,7 +13,8 @@ import (
 func TestStorms(t *testing.T) {
 	t.Parallel()
 	onOneBox(t, []doorPart{{"words", doorway.wordsFollow}, {"cancel", doorway.cancelStopsRinging}, {"gauge", doorway.gaugeOutlastsCancel},
-		{"heat", doorway.heatIsQuiet}, {"unread", doorway.unreadWarning}, {"wavering", doorway.waveringGauge}})
+		{"heat", doorway.heatIsQuiet}, {"unread", doorway.unreadWarning}, {"wavering", doorway.waveringGauge},
+		{"restricted", doorway.restrictedWarning}})
 }
 
 // issues sends a message whose sender is the first letter of its identifier.
@@ -160,4 +161,15 @@ func (d doorway) unreadWarning() {
 		}
 	}
 	d.Error("a red warning that cannot be read wakes nobody")
+}
+
+func (d doorway) restrictedWarning() {
+	m := d.connect(values{"may": []string{"alarms"}})
+	id := m.warns(200, `<alert><identifier>f1</identifier><sender>f</sender><status>Actual</status><msgType>Alert</msgType>
+<scope>Restricted</scope><info><headline>地质灾害红色预警</headline><description>公孙家屋后</description></info></alert>`).ID
+	_, phone := d.clients[member].do("GET", "/workbench", nil)
+	_, desk := d.clients[duty].do("GET", "/records/"+id, nil)
+	if !strings.Contains(string(phone), "地质灾害红色预警") || strings.Contains(string(phone), "公孙") || !strings.Contains(string(desk), "公孙") {
+		d.Errorf("a phone reads %s, and the desk %s", phone, desk)
+	}
 }
