@@ -46,7 +46,7 @@ var doors = map[string][]string{
 	"cluster/history":        {"cluster/envelope", "cluster/envelope/disk", "cluster/envelope/frame"},
 	"cluster/envelope/disk":  {},
 	"cluster/envelope/frame": {},
-	"search":                 {"search/fold"},
+	"search":                 {"search/fold", "search/internal/numbers", "search/internal/synonyms"},
 	"search/fold":            {},
 	"search/passages":        {},
 	"backup":                 {},
