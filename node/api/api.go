@@ -554,7 +554,7 @@ type Record struct {
 	Addressed    []Addressed  `json:"addressed,omitempty"`
 	OfferedPhone string       `json:"offered_phone,omitempty"` // of the house to which it is offered
 	Notes        []RecordNote `json:"notes,omitempty"`
-	HeldDigest   *HeldDigest  `json:"held_digest,omitempty"` // only for those who may release it
+	HeldDigest   *HeldDigest  `json:"held_digest,omitempty"` // only for those who may correct or withhold it
 	// MeetAt is when the parties of a mediation case meet next, in Unix milliseconds.
 	MeetAt int64 `json:"meet_at,omitempty"`
 }
@@ -567,12 +567,16 @@ type RecordNote struct {
 	Button *NextStep `json:"button,omitempty"` // a step that takes no input
 }
 
-// HeldDigest is the digest of a case that the county gets only after somebody has read and released it.
+// HeldDigest is the digest of a case as the county reads it once the case is filed, unless it is held back.
 type HeldDigest struct {
 	Title string `json:"title"`
 	Facts string `json:"facts"`
 	Terms string `json:"terms"`
-	Seen  string `json:"seen"` // identifies this text, and is sent back with the release
+	Seen  string `json:"seen"` // identifies this text, and is sent back with a decision
+	// State is "shared", "withheld", or "waits" for a private digest that nobody has released.
+	State     string `json:"state"`
+	Corrected bool   `json:"corrected,omitempty"`
+	MayShare  bool   `json:"may_share,omitempty"`
 }
 
 // Addressed is what somebody said to an office about a matter.

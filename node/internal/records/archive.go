@@ -55,3 +55,29 @@ const KindDigest = "case_digest"
 
 // DigestTerm is the only index term of a digest that a township shares. No ordinary search asks for it.
 func DigestTerm(custodian string) string { return "digest:" + custodian }
+
+// InDigestSum is the input of a digest's first step that has its agreed sum. The kind is frozen and has no field for it.
+const InDigestSum = domain.InItem
+
+// DigestSum returns the agreed sum of a digest in fen, rounded to two significant digits. Origin returns the digest's case.
+func DigestSum(r *domain.Record) (fen int64, ok bool) {
+	if r.Definition.ID != KindDigest || r.Erased || len(r.Steps) == 0 {
+		return 0, false
+	}
+	fen, _ = r.Steps[0].Inputs[InDigestSum[1:]].(int64)
+	return fen, fen > 0
+}
+
+// Marks of the notes on a case that withhold or correct its digest. A correction is a note with the title, followed by
+// one for each other part that is not empty.
+const (
+	MarkDigestWithheld = "digest_withheld"
+	MarkDigestTitle    = "digest_title"
+	MarkDigestFacts    = "digest_facts"
+	MarkDigestTerms    = "digest_terms"
+)
+
+// IsDigestMark reports whether a mark stands for a decision about the digest of a case.
+func IsDigestMark(mark string) bool {
+	return slices.Contains([]string{MarkDigestRead, MarkDigestWithheld, MarkDigestTitle, MarkDigestFacts, MarkDigestTerms}, mark)
+}

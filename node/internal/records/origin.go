@@ -46,6 +46,11 @@ var LaterMarks = map[string]domain.Text{
 	MarkWarningBefore: {ZH: "此前的预警内容", EN: "The warning until now"},
 	MarkUrgencyMerged: {ZH: "随并入的事项提高紧急程度", EN: "Urgency raised by a merged matter"},
 	MarkDigestRead:    {ZH: "审阅并共享摘要", EN: "Digest read and released"},
+
+	MarkDigestWithheld: {ZH: "不共享摘要", EN: "Digest withheld"},
+	MarkDigestTitle:    {ZH: "修改摘要：案件名称", EN: "Digest corrected: title"},
+	MarkDigestFacts:    {ZH: "修改摘要：纠纷事实", EN: "Digest corrected: facts"},
+	MarkDigestTerms:    {ZH: "修改摘要：协议内容", EN: "Digest corrected: terms"},
 }
 
 // ReasonRetention is the reason to erase a matter whose retention period is over.
