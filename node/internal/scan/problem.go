@@ -26,6 +26,7 @@ const (
 	FaxTwoD      Problem = "fax_2d"
 	OldJPEG      Problem = "old_jpeg"
 	Unsupported  Problem = "unsupported"
+	NoWeights    Problem = "no_weights"
 )
 
 var problemTexts = map[Problem]domain.Text{

@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"image"
+	"net/http"
 	"slices"
 	"time"
 
@@ -31,22 +32,6 @@ func Readable(media string) bool {
 	return slices.Contains([]string{mediaPDF, mediaJPEG, mediaPNG, mediaTIFF}, media)
 }
 
-// Page is what was read on one page. It has no lines if the page has a text layer, holds no print, or has a problem.
-type Page struct {
-	ocr.Page
-	Problem Problem `json:",omitempty"`
-}
-
-// Reading is what has been read of a file so far. Its zero value stands before the first page.
-type Reading struct {
-	Total   int     // pages of the file, 0 while that is not known
-	Pages   []Page  // from the first page on
-	Problem Problem // why the remaining pages are not read
-}
-
-// Done reports whether nothing is left to read.
-func (r Reading) Done() bool { return r.Problem != "" || r.Total > 0 && len(r.Pages) >= r.Total }
-
 // Read reads the first n pages of a file, or all if it has fewer. What is wrong with the file or with a page stands in
 // the result. An error means that the file is not at fault and may be tried again; it can be ocr.ErrNoWeights.
 func Read(ctx context.Context, media string, file []byte, n int) (r Reading, err error) {
@@ -66,7 +51,11 @@ func (l limits) carryOn(ctx context.Context, media string, file []byte, r Readin
 		return r, nil
 	}
 	if plain, ok := judgeByHeader(media, file); ok {
+		plain.Version = Version
 		return plain, nil
+	}
+	if len(r.Pages) == 0 {
+		r.Version = Version
 	}
 	if !ocr.Available() {
 		return r, ocr.ErrNoWeights
@@ -142,6 +131,11 @@ func (l limits) read(ctx context.Context, task request, file source) (outcome, e
 
 // showing lets one page be made at a time, which bounds the memory.
 var showing = make(chan struct{}, 1)
+
+// ShowPage returns a page of a reading as an upright JPEG. Errors are as in Show.
+func ShowPage(ctx context.Context, file []byte, r Reading, index int) ([]byte, error) {
+	return Show(ctx, http.DetectContentType(file), file, index, r.Pages[index].Turn)
+}
 
 // Show returns a page as a JPEG, turned clockwise by so many degrees. The first page has the index 0.
 // If the file is at fault, the error is a Problem.

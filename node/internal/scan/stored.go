@@ -18,15 +18,23 @@ type Summary struct {
 	Texts    []string        `json:"texts"` // the Prose of each page so far
 	Problem  Problem         `json:"problem,omitempty"`
 	Problems map[int]Problem `json:"problems,omitempty"` // by the index of the page
+	Files    map[int]string  `json:"files,omitempty"`    // the File of each page that has one
+	Version  int             `json:"version,omitempty"`
 }
 
 // Summary returns the summary of a reading of the named file.
 func (r Reading) Summary(file string) Summary {
-	s := Summary{File: file, Total: r.Total, Problem: r.Problem, Problems: map[int]Problem{}}
+	s := Summary{File: file, Total: r.Total, Problem: r.Problem, Problems: map[int]Problem{}, Version: r.Version}
 	for i, page := range r.Pages {
 		s.Texts = append(s.Texts, page.Prose())
 		if page.Problem != "" {
 			s.Problems[i] = page.Problem
+		}
+		if page.File != "" {
+			if s.Files == nil {
+				s.Files = map[int]string{}
+			}
+			s.Files[i] = page.File
 		}
 	}
 	return s
@@ -90,6 +98,6 @@ func Load(from io.Reader) (r Reading, file string, err error) {
 	if err = values.Decode(&s); err == nil {
 		err = values.Decode(&r.Pages)
 	}
-	r.Total, r.Problem = s.Total, s.Problem
+	r.Version, r.Total, r.Problem = s.Version, s.Total, s.Problem
 	return r, s.File, err
 }
