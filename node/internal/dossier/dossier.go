@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"golang.org/x/text/unicode/norm"
+
+	"github.com/fengqiao/fengqiao/node/internal/ocr"
 )
 
 // Page is the machine-read text of a page, from top to bottom.
@@ -17,6 +19,7 @@ type Page [][]Box
 type Box struct {
 	Text  string
 	Score float32
+	Weak  string // the characters of which the reader was not sure
 }
 
 // Doubt says why a person should look twice at a value. It is empty for a value that stands clearly on a page.
@@ -97,12 +100,15 @@ func rowsOf(pages []Page) (rows []row) {
 	return rows
 }
 
-// value returns text as found in the row. It is unclear if a box that shares a character with what was printed is.
+// value returns text as found in the row. It is unclear if what was printed has a placeholder, a weak character,
+// or a character of a box that was hard to read.
 func (r row) value(text, printed string) Value {
 	v := Value{Text: text, Page: r.page}
 	if r.page == 0 {
 		v.Doubt = FileName
-	} else if slices.ContainsFunc(r.boxes, func(b Box) bool { return b.Score < clearScore && strings.ContainsAny(tidy(b.Text), printed) }) {
+	} else if strings.ContainsRune(printed, ocr.Placeholder) || slices.ContainsFunc(r.boxes, func(b Box) bool {
+		return strings.ContainsAny(b.Weak, printed) || b.Score < clearScore && strings.ContainsAny(tidy(b.Text), printed)
+	}) {
 		v.Doubt = Unclear
 	}
 	return v
@@ -144,7 +150,7 @@ func spaced(words ...string) string {
 	return "(?:" + strings.Join(words, "|") + ")"
 }
 
-var committeeName = regexp.MustCompile(`^(?:\p{Han}{2,8}:)?(\p{Han}{2,30}调解委员会)(?:\(.*)?$`)
+var committeeName = regexp.MustCompile(`^(?:\p{Han}{2,8}:)?([\p{Han}〓]{2,30}调解委员会)(?:\(.*)?$`)
 
 func committee(rows []row) Value {
 	for _, r := range rows {

@@ -21,9 +21,9 @@ func read(text string) (pages []Page) {
 		for line := range strings.SplitSeq(sheet, "\n") {
 			var boxes []Box
 			for cell := range strings.SplitSeq(line, "|") {
-				box := Box{cell, 0.99}
+				box := Box{Text: cell, Score: 0.99}
 				if rest, faint := strings.CutPrefix(cell, "~"); faint {
-					box = Box{rest, 0.6}
+					box = Box{Text: rest, Score: 0.6}
 				}
 				boxes = append(boxes, box)
 			}

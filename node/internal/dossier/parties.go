@@ -16,12 +16,12 @@ var (
 	afterName = regexp.MustCompile(spaced("性别", "民族", "年龄", "出生", "住址", "住所", "地址", "身份证", "联系", "电话", "职业", "法定代表", "负责人",
 		"委托", "代理人", "统一社会", "单位或", "签名", "签字", "盖章") + `|[ ,(][男女](?:$|[ ,)\d])|[;。:\d]`)
 	bracketed  = regexp.MustCompile(`\([^)]*(?:\)|$)`)
-	personName = regexp.MustCompile(`^(?:\p{Han}{2,4}|\p{Han}{1,8}(?:[·•]\p{Han}{1,8})+)$`)
-	firmName   = regexp.MustCompile(`^[\p{Han}A-Za-z()]{2,40}` + firmEnding)
+	personName = regexp.MustCompile(`^(?:[〓\p{Han}]{2,4}|[〓\p{Han}]{1,8}(?:[·•][〓\p{Han}]{1,8})+)$`)
+	firmName   = regexp.MustCompile(`^[〓\p{Han}A-Za-z()]{2,40}` + firmEnding)
 	notAName   = regexp.MustCompile(`^[男女]$|.族$|[与及的已]|申请|当事|纠纷|调解|情况|协议|双方|[甲乙]方|姓名|名称|自愿|同意|日期|村民|务农|农民|现住|以下|简称`)
 	crowd      = regexp.MustCompile(`等[一二三四五六七八九十两]*[人户]?$`)
 	titleLabel = regexp.MustCompile(`^` + spaced("卷宗名称", "案卷题名", "案件名称", "卷名", "题名", "案由") + ` ?:?`)
-	twoSides   = regexp.MustCompile(`(?:^|[^\p{Han}、])(?:关于)?([\p{Han}、]{2,40}?)[与诉]([\p{Han}、]{2,})`)
+	twoSides   = regexp.MustCompile(`(?:^|[^〓\p{Han}、])(?:关于)?([〓\p{Han}、]{2,40}?)[与诉]([〓\p{Han}、]{2,})`)
 )
 
 // IsFirm reports whether a name is that of a firm or another organisation.

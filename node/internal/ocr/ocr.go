@@ -14,7 +14,7 @@ import (
 type Page struct {
 	Width, Height int    // of the image
 	Turn          int    // 0, 90, 180 or 270: degrees clockwise that make the image upright
-	Lines         []Line // in reading order
+	Lines         []Line // row by row across the whole image; Order gives the reading order
 }
 
 // Line is a run of text without a wide gap, such as a line of a paragraph or a cell of a table.
@@ -22,6 +22,7 @@ type Line struct {
 	Text  string
 	Row   int     // lines of one visual row share it; rows count from 0
 	Score float32 // the mean confidence of the characters, from 0 to 1
+	Weak  string  `json:",omitempty"` // the Chinese characters of Text that were read with little confidence
 	// Quad is the top left, top right, bottom right and bottom left of the text as read,
 	// in pixels from the top left corner of the image.
 	Quad  [4]image.Point
@@ -93,12 +94,23 @@ func (e *Engine) Read(img image.Image) (Page, error) {
 		return Page{}, err
 	}
 	var read []reading
+	var illegible []box
 	for _, b := range boxes {
 		r, err := e.recognise(sheet, b)
 		if err != nil {
 			return Page{}, err
 		}
 		if r.legible() {
+			read = append(read, r.withPlaceholders(sheet))
+		} else {
+			illegible = append(illegible, b)
+		}
+	}
+	for _, b := range illegible {
+		if !slices.ContainsFunc(read, b.follows) {
+			continue
+		}
+		if r := (reading{box: b}).withPlaceholders(sheet); len(r.characters) > 0 {
 			read = append(read, r)
 		}
 	}

@@ -38,9 +38,10 @@ func (r reading) score() float32 {
 	return sum / float32(max(1, len(r.characters)))
 }
 
-// legible leaves out what the recogniser makes of specks, rules and ornaments.
+// legible leaves out what the recogniser makes of specks, rules and ornaments. A clear surname keeps a name of rare characters.
 func (r reading) legible() bool {
-	return r.score() >= leastScore &&
+	shortName := len(r.characters) > 1 && len(r.characters) <= 3 && isHan(r.characters[0].value) && r.characters[0].score >= sureScore
+	return shortName || r.score() >= leastScore &&
 		slices.ContainsFunc(r.characters, func(c character) bool { return unicode.IsLetter(c.value) || unicode.IsNumber(c.value) })
 }
 
@@ -50,6 +51,9 @@ func (r reading) line(row, reduction int, size image.Point) Line {
 	var text []rune
 	for _, c := range r.characters {
 		text, l.Spans = append(text, c.value), append(l.Spans, c.at)
+		if c.score < sureScore && isHan(c.value) {
+			l.Weak += string(c.value)
+		}
 	}
 	l.Text = string(text)
 	whole := r.frame(1, 1)

@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// rows puts lines into reading order: rows from top to bottom, each from left to right.
+// rows sorts lines into rows from top to bottom, each from left to right.
 // The rows of a photo are not parallel, so each is followed in the direction of the long lines near it.
 func rows(lines []reading, right vector) [][]reading {
 	type row struct {

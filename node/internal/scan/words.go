@@ -25,10 +25,12 @@ func (p Page) Prose() string {
 func (p Page) prose() (text string, starts []int) {
 	var out strings.Builder
 	length, inRow := 0, 0
-	for i, line := range p.Lines {
+	order, starts := p.Order(), make([]int, len(p.Lines))
+	for i, at := range order {
+		line := p.Lines[at]
 		if i > 0 {
-			before := p.Lines[i-1]
-			if before.Row == line.Row || inRow < fullRow || !continues(before.Text, line.Text) {
+			before := p.Lines[order[i-1]]
+			if before.Row >= line.Row || inRow < fullRow || !continues(before.Text, line.Text) {
 				out.WriteByte(' ')
 				length++
 			}
@@ -38,7 +40,7 @@ func (p Page) prose() (text string, starts []int) {
 		}
 		n := utf8.RuneCountInString(line.Text)
 		out.WriteString(line.Text)
-		starts, length, inRow = append(starts, length), length+n, inRow+n
+		starts[at], length, inRow = length, length+n, inRow+n
 	}
 	return out.String(), starts
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/ocr"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
@@ -111,6 +112,11 @@ func (d *dossiers) fieldsOf(w *waitingDossier, wrong *errs.InputError) map[strin
 		values.Date = dossier.Day(values.Date, d.today())
 		if v["accepted_on"] = values.Date; values.Date == "" {
 			wrong.Add("date", "bad_date", "请填写今天或以前的日期，如 2019-03-05", "Give a day that is not in the future, such as 2019-03-05.")
+		}
+	}
+	for _, entry := range [][2]string{{numberColumn, values.Number}, {"applicants", values.Applicants}, {"respondents", values.Respondents}} {
+		if strings.ContainsRune(entry[1], ocr.Placeholder) {
+			wrong.Add(entry[0], "unread_character", "〓 是没有识别出的字，请对照图像改正", "〓 is a character that was not read. Type it from the picture.")
 		}
 	}
 	for side, names := range []string{values.Applicants, values.Respondents} {
