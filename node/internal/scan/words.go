@@ -16,9 +16,13 @@ const fullRow = 10
 
 // Prose returns the page's text for searching. Chinese print breaks its rows anywhere, so a long row
 // is joined to the next without a gap, and a name or phrase that is broken there is still found.
+// The exact text comes last, and has no outlines.
 func (p Page) Prose() string {
 	text, _ := p.prose()
-	return text
+	if text != "" && p.Exact != "" {
+		text += "\n"
+	}
+	return text + p.Exact
 }
 
 // prose also returns the character at which each line begins.
