@@ -6,7 +6,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode/utf8"
 )
 
 // Law is a text cut into articles.
@@ -15,8 +14,18 @@ type Law struct {
 	Year     string // The last year that stands above the first article: that of this edition.
 	Since    string // The day on which it took effect, as 2006-01-02. Empty for an amended text, whose articles differ in that.
 	Articles []Article
-	Missing  int  // How many numbers are skipped between the first article and the last.
+	Gaps     []Gap
 	Annexes  bool // Annexes follow the last article. They are left out.
+}
+
+// Gap is a run of numbers for which no article was found. The text of an article with a broken number stays with the one before.
+type Gap struct{ From, To int }
+
+func (g Gap) String() string {
+	if g.From == g.To {
+		return fmt.Sprintf("第%d条", g.From)
+	}
+	return fmt.Sprintf("第%d至%d条", g.From, g.To)
 }
 
 // Article is one article with its paragraphs.
@@ -41,7 +50,7 @@ func (e *OrderError) Error() string { return "statute: " + e.Label + " follows "
 var (
 	articleLine = regexp.MustCompile(`^(第\s*(` + numeral + `)\s*条(?:之([一二三四五六七八九十]{1,3}))?)(.*)$`)
 	// citing is how a line goes on that only cites an article, as happens where lines are wrapped.
-	citing      = regexp.MustCompile(`^(第` + numeral + `[款项]|规定|所[列称]|[的至和或、，。；）])`)
+	citing      = regexp.MustCompile(`^(第` + numeral + `[款项]|规定|所[列称述]|所规定|中的|[以之]外|[的至和或、，。；）])`)
 	headingLine = regexp.MustCompile(`^(第` + numeral + `(编|分编|章|节))([^，。；：]{0,40})$`)
 	// plainHeading is how judicial interpretations are divided: 一、一般规定.
 	plainHeading = regexp.MustCompile(`^[一二三四五六七八九十]{1,3}、[^，。；：]{2,30}$`)
@@ -58,12 +67,12 @@ func Parse(text string) (law Law, err error) {
 	var under [4]string
 	var preamble []string
 	for i := 0; i < len(lines); i++ {
-		line, started := lines[i], len(law.Articles) > 0
+		line, started := lines[i].text, len(law.Articles) > 0
 		next := ""
 		if i+1 < len(lines) {
-			next = lines[i+1]
+			next = lines[i+1].text
 		}
-		if a, ok, err := law.article(line); err != nil {
+		if a, ok, err := law.article(lines, i); err != nil {
 			return law, err
 		} else if ok {
 			a.Under = slices.DeleteFunc(slices.Clone(under[:]), func(h string) bool { return h == "" })
@@ -82,61 +91,21 @@ func Parse(text string) (law Law, err error) {
 			continue
 		}
 		switch {
-		case started && annexLine.MatchString(withoutBlanks(line)) && !slices.ContainsFunc(lines[i:], law.continues):
+		case started && annexLine.MatchString(withoutBlanks(line)) && !law.goesOn(lines[i:]):
 			law.Annexes, i = true, len(lines)
 		case started:
 			last := &law.Articles[len(law.Articles)-1]
-			last.Paragraphs = append(last.Paragraphs, line)
+			if n := len(last.Paragraphs); n > 0 && lines[i].inside {
+				last.Paragraphs[n-1] += line
+			} else {
+				last.Paragraphs = append(last.Paragraphs, line)
+			}
 		case under == [4]string{}:
 			preamble = append(preamble, line)
 		}
 	}
 	law.describe(preamble)
 	return law, nil
-}
-
-// linesOf returns the lines that are not empty, without indentation.
-func linesOf(text string) (lines []string) {
-	for _, line := range strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune("\n\r\v\f\u2028\u2029", r) }) {
-		if line = strings.TrimFunc(strings.TrimLeft(line, "#"), isBlank); line != "" {
-			lines = append(lines, line)
-		}
-	}
-	return lines
-}
-
-// continues reports whether a line begins the article after the last one.
-func (law *Law) continues(line string) bool {
-	m := articleLine.FindStringSubmatch(line)
-	return m != nil && number(m[2]) == law.Articles[len(law.Articles)-1].Number+1
-}
-
-// article reads a line that begins an article. Without a blank after its number, only the next number does.
-func (law *Law) article(line string) (a Article, ok bool, err error) {
-	m := articleLine.FindStringSubmatch(line)
-	if m == nil {
-		return a, false, nil
-	}
-	a = Article{Number: number(m[2]), Inserted: number(m[3]), Label: withoutBlanks(m[1])}
-	var last Article
-	if len(law.Articles) > 0 {
-		last = law.Articles[len(law.Articles)-1]
-	}
-	first, _ := utf8.DecodeRuneInString(m[4])
-	apart := m[4] == "" || isBlank(first) || strings.ContainsRune("【：:", first)
-	next := a.Number == last.Number+1 && a.Inserted == 0 || a.Number == last.Number && a.Inserted == last.Inserted+1
-	switch {
-	case a.Number == 0 || !apart && (!next || citing.MatchString(m[4])):
-		return a, false, nil
-	case a.Number < last.Number || a.Number == last.Number && a.Inserted <= last.Inserted:
-		return a, false, &OrderError{a.Label, last.Label}
-	case last.Number > 0:
-		law.Missing += max(0, a.Number-last.Number-1)
-	}
-	if rest := strings.TrimFunc(strings.TrimLeft(m[4], "：:"), isBlank); rest != "" {
-		a.Paragraphs = []string{rest}
-	}
-	return a, true, nil
 }
 
 // heading reads a line that is a heading. Its name may stand on the next line.

@@ -48,7 +48,7 @@ const published = `试验县人民代表大会常务委员会公告
 `
 
 func TestParse(t *testing.T) {
-	want := `试验县邻里条例 2024 2025-01-01 1 true
+	want := `试验县邻里条例 2024 2025-01-01 [第4条] true
 第1条 [第一编 总则 第一章 一般规定] [为了邻里和睦，制定本条例。]
 第2条 [第一编 总则 第一章 一般规定] [邻里之间应当互相方便： （一）依照本条例 第三条规定的顺序用水； （二）留出通道。]
 第2条之一 [第一编 总则 第一章 一般规定] [不得占用公共通道。]
@@ -61,7 +61,7 @@ func TestParse(t *testing.T) {
 		"web page":     strings.ReplaceAll(published, "　", "\u00a0"),
 	} {
 		law, err := Parse(text)
-		got := fmt.Sprint(law.Name, " ", law.Year, " ", law.Since, " ", law.Missing, law.Annexes)
+		got := fmt.Sprint(law.Name, " ", law.Year, " ", law.Since, " ", law.Gaps, law.Annexes)
 		for _, a := range law.Articles {
 			got += fmt.Sprint("\n", a.Short(), " ", a.Under, a.Paragraphs)
 		}

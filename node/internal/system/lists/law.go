@@ -165,7 +165,13 @@ func lawNotes(law *statute.Law, skipped, changed int) (notes []domain.Text) {
 	}
 	say(true, "按法律文本读取：《%s》，共 %d 条，%s至%s。请核对名称和条数", "Read as the law %s: %d articles, %s to %s. Check the name and the count.",
 		law.Name, len(law.Articles), law.Articles[0].Label, law.Articles[len(law.Articles)-1].Label)
-	say(law.Missing > 0, "条文号不连续，中间缺 %d 条", "The numbers have gaps: %d articles are missing.", law.Missing)
+	var gaps []string
+	for _, gap := range law.Gaps {
+		gaps = append(gaps, gap.String())
+	}
+	say(len(gaps) > 0, "没有找到%s。如果是条文号有误，它的文字会并入前一条，请改正文件后再导入",
+		"Not found: %s. If only its number is broken, its text is joined to the article before. Correct the file before you import it.",
+		strings.Join(gaps, "、"))
 	say(law.Annexes, "最后一条之后的附件不导入", "The annexes after the last article are not imported.")
 	say(skipped > 0, "%d 条已在调解资料中，不再导入", "%d articles are in the library already and are left out.", skipped)
 	say(changed > 0, "%d 条与已有的条文文字不同，另存一条，标题注明版本。旧条文仍在用，核对后请停用",

@@ -79,5 +79,6 @@ func TestLawIsImportedOnce(t *testing.T) {
 	refused("two.txt", law+law, "article_order")
 	refused("letter.docx", inWord(t, "这是一封信。"), "no_articles")
 	refused("old.doc", law, "not_docx")
+	bring("gap.txt", "试验用水条例\n第一条甲。第二条乙。\n笫三条丙。\n第四条丁。\n", 3, "没有找到第3条")
 	bring("table.csv", "标题,类别,内容\n第一条 问答,常见问答,这是表格。\n", 1, "")
 }
