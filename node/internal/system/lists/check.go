@@ -120,6 +120,9 @@ func (b *Lists) readTable(p *policy.Policy, j *ImportJob) error {
 	}
 	if j.table == nil || !slices.Equal(j.table.Header, table.Header) {
 		j.mapping = sheet.Guess(table.Header, j.list.Fields)
+		if err := j.findStates(table); err != nil {
+			return err
+		}
 	}
 	j.table, j.view.Rows, j.view.Hidden = table, table.RowCount, table.Hidden
 	return nil
@@ -259,6 +262,7 @@ func (b *Lists) dryRun(c policy.Caller, j *ImportJob) error {
 			continue
 		}
 		b.checkRow(c, j, in, matter)
+		j.stateOfRecent(row.Values, now)
 		matter, j.drawn.held = &row, nil
 		j.drawn.hold(row)
 	}
@@ -290,6 +294,7 @@ func (b *Lists) dryRun(c policy.Caller, j *ImportJob) error {
 		j.view.Notes = append(j.view.Notes, s.In(c.Lang))
 	}
 	j.view.Questions = b.questions(c, p, j)
+	j.askAboutRecent(c.Lang)
 	if j.view.ErrorCount == 0 && len(j.Rows) > 0 {
 		j.view.State = "checked"
 	}

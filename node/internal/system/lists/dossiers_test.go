@@ -171,10 +171,11 @@ func TestWrongValuesOfADossierAreRefusedByField(t *testing.T) {
 	rows := c.waiting()
 	c.confirm(rows[0], caseOf("〔2019〕1号"))
 	for code, change := range map[string]func(*lists.DossierValues){
-		"number twice":       func(v *lists.DossierValues) { v.Number = "（2019）1号" },
-		"date bad_date":      func(v *lists.DossierValues) { v.Date = "2999-01-01" },
-		"type required":      func(v *lists.DossierValues) { v.Type = "" },
-		"committee required": func(v *lists.DossierValues) { v.Committee = fixture.Village },
+		"number twice":                func(v *lists.DossierValues) { v.Number = "（2019）1号" },
+		"date bad_date":               func(v *lists.DossierValues) { v.Date = "2999-01-01" },
+		"applicants unread_character": func(v *lists.DossierValues) { v.Applicants = "阮〓华" },
+		"type required":               func(v *lists.DossierValues) { v.Type = "" },
+		"committee required":          func(v *lists.DossierValues) { v.Committee = fixture.Village },
 	} {
 		values := caseOf("")
 		change(&values)

@@ -19,6 +19,7 @@ import (
 type totals struct {
 	rows, open, overdue int
 	unsince             int // open matters that do not say since when
+	recent              int // recent rows of which nobody has said how they stand
 	first, last         int64
 	types, years        map[string]int
 	sums                map[string]int64 // money, by field

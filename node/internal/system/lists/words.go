@@ -196,6 +196,7 @@ func (b *Lists) learnWords(j *ImportJob, answers map[string]map[string]string) e
 		lasting[field] = maps.Clone(words)
 		delete(lasting[field], wholeTable) // the next table may be another committee's
 	}
+	delete(lasting[columnState], recentRows)
 	body, err := json.Marshal(lasting)
 	if err != nil {
 		return err

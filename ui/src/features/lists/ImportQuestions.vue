@@ -8,15 +8,18 @@ type Question = NonNullable<Import['questions']>[number]
 defineProps<{ questions: Question[]; busy: boolean }>()
 const emit = defineEmits<{ answer: [answers: Record<string, Record<string, string>>] }>()
 const answer = (q: Question, meaning: string) => emit('answer', { [q.field]: { [q.value]: meaning } })
+
+function wording(q: Question) {
+  if (q.field === 'state' && q.value === '近60天') return t('import.askRecent', { n: q.rows })
+  return q.value ? t('import.ask', { word: q.value, column: q.header, n: q.rows }) : t('import.askAll', { column: q.header })
+}
 </script>
 
 <template>
   <section class="questions" :aria-label="t('import.asks')">
     <h3>{{ t('import.asks') }}</h3>
     <div v-for="q in questions" :key="`${q.field} ${q.value}`" class="row">
-      <span class="word">
-        {{ q.value ? t('import.ask', { word: q.value, column: q.header, n: q.rows }) : t('import.askAll', { column: q.header }) }}
-      </span>
+      <span class="word">{{ wording(q) }}</span>
       <el-select
         class="meaning"
         :model-value="undefined"

@@ -138,7 +138,7 @@ const columns = computed<Column<Import>[]>(() => [
         <p v-for="note in job.notes" :key="note" class="note">{{ note }}</p>
         <ImportTotals v-if="job.totals && open" :totals="job.totals" />
         <el-progress v-if="job.state === 'running'" :percentage="percent" :aria-label="t('import.running')" />
-        <p v-if="job.state === 'checked'" class="row">
+        <p v-if="job.state === 'checked' && !job.questions?.length" class="row">
           <b class="green">✓ {{ t('import.right') }}</b>
           <button type="button" class="btn main" :disabled="busy" @click="commit">{{ t('import.commit', { n: job.rows }) }}</button>
         </p>

@@ -22,6 +22,7 @@ const { data: move } = useResource(() => api.get('/movein'))
 const { busy, problem, run } = useTask()
 const lists = computed(() => move.value?.lists ?? [])
 const ready = computed(() => lists.value.filter((l) => l.mine && l.state === 'checked'))
+const asking = computed(() => ready.value.find((l) => l.questions > 0))
 const editable = (l: List) => l.legible && (l.state === 'mapping' || l.state === 'checked')
 
 // Each file goes by itself, so that a wrong one keeps no other out.
@@ -151,7 +152,8 @@ const columns = computed<Column<List>[]>(() => [
           </button>
         </template>
       </DataTable>
-      <p v-if="ready.length" class="row">
+      <p v-if="asking" class="note">{{ t('move.answer', { file: asking.file }) }}</p>
+      <p v-else-if="ready.length" class="row">
         <el-popconfirm :title="t('move.ask')" :confirm-button-text="t('move.bring', { n: ready.length })" width="320" @confirm="bring">
           <template #reference>
             <button type="button" class="btn main" :disabled="busy">{{ t('move.bring', { n: ready.length }) }}</button>

@@ -48,6 +48,7 @@ export const t = dictionary({
   'import.undoAsk': { zh: '撤销这次导入的 {n} 行？', en: 'Take back the {n} rows of this import?' },
   'import.asks': { zh: '表中的这些写法指什么？', en: 'What do these words of the table mean?' },
   'import.ask': { zh: '“{word}”（{column}，{n} 行）', en: '"{word}" ({column}, {n} rows)' },
+  'import.askRecent': { zh: '近60天的 {n} 件没有写办理状态，它们现在是：', en: '{n} matters of the last 60 days have no state. They are:' },
   'import.askAll': { zh: '表中没有“{column}”这一列，整张表都是：', en: 'The table has no column "{column}". For all of it:' },
   'import.choose': { zh: '选一项，整列都按此登记', en: 'Choose once for the whole column' },
   'import.template': { zh: '下载模板', en: 'Download a template' },
@@ -79,6 +80,7 @@ export const t = dictionary({
   'move.out': { zh: '不导入', en: 'Left out' },
   'move.by': { zh: '由{who}导入', en: 'imported by {who}' },
   'move.look': { zh: '查看', en: 'Look' },
+  'move.answer': { zh: '请先在 {file} 一行按“查看”，回答其中的问题', en: 'Press Look beside {file} and answer its question first.' },
   'move.bring': { zh: '导入 {n} 个清单', en: 'Import {n} lists' },
   'move.ask': {
     zh: '总数已与原系统核对一致？每个清单要么全部导入，要么一行不导入；导入后可以逐个撤销。',
