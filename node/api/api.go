@@ -771,6 +771,10 @@ type SimilarCase struct {
 	Performed bool      `json:"performed,omitempty"`
 	Breached  bool      `json:"breached,omitempty"`
 	Typical   bool      `json:"typical,omitempty"` // marked as an example for others
+	Year      int       `json:"year,omitempty"`
+	// Digest is set for a de-identified case of the county's archive. Its amount is rounded, and its days are not known.
+	Digest bool   `json:"digest,omitempty"`
+	Terms  string `json:"terms,omitempty"` // the beginning of what was agreed
 }
 
 // SimilarCases are those that resemble a record most.
