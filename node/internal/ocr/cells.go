@@ -45,6 +45,9 @@ func (t table) cells() (cells [][]placed) {
 		}
 		cell := []placed{l}
 		for next, ok := t.neighbour(l, 1); ok && t.wraps(l, next); next, ok = t.neighbour(l, 1) {
+			if len(cell) > 1 && l.shorterThan(cell[len(cell)-2]) {
+				break
+			}
 			cell, l, taken[next.index] = append(cell, next), next, true
 		}
 		cells = append(cells, cell)
@@ -63,17 +66,29 @@ func (t table) neighbour(l placed, step int) (placed, bool) {
 	return placed{}, false
 }
 
-var labelled = regexp.MustCompile(`^\p{Han}{2,8}[:：]`)
+// shorterThan reports whether a line leaves room that another fills. Running text may be indented.
+func (p placed) shorterThan(q placed) bool {
+	if p.long {
+		return p.width()+3*p.size < q.width()
+	}
+	return p.width()+0.8*p.size < q.width()
+}
+
+var (
+	labelled = regexp.MustCompile(`^\p{Han}{2,8}[:：]`)
+	figure   = regexp.MustCompile(`^[\d.,% ]+$`)
+)
 
 // wraps reports whether the text of a line goes on in the line below it.
 func (t table) wraps(upper, lower placed) bool {
 	const widestPitch, padding = 2.4, 1.2
-	pitch, indent := lower.level-upper.level, 0.8*upper.size
-	if upper.long {
-		indent = 3 * upper.size
+	const idCardLength = 18
+	if figure.MatchString(upper.text) && len(upper.text+lower.text) != idCardLength {
+		return false
 	}
+	pitch := lower.level - upper.level
 	if back, ok := t.neighbour(lower, -1); !ok || back.index != upper.index || pitch > widestPitch*upper.size ||
-		lower.width() > upper.width()+indent || utf8.RuneCountInString(upper.text) < 2 || labelled.MatchString(lower.text) {
+		upper.shorterThan(lower) || utf8.RuneCountInString(upper.text) < 2 || labelled.MatchString(lower.text) {
 		return false
 	}
 	// Lines lie closer within a cell than across a rule.

@@ -11,8 +11,8 @@ import (
 const Placeholder = '〓'
 
 const (
-	guessScore = 0.5 // Below this a Chinese character is replaced by the placeholder.
-	sureScore  = 0.9 // Below this a character is kept, and listed as weak.
+	guessScore = 0.5  // Below this a Chinese character is replaced by the placeholder.
+	sureScore  = 0.95 // Below this a character is kept, and listed as weak.
 )
 
 func isHan(r rune) bool { return unicode.Is(unicode.Han, r) }
