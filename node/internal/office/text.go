@@ -1,0 +1,87 @@
+package office
+
+import (
+	"bytes"
+	"encoding/base64"
+	"errors"
+	"io"
+	"regexp"
+	"strings"
+
+	"github.com/fengqiao/fengqiao/node/charset"
+)
+
+// decode returns a text in UTF-8. It tolerates a few broken characters, and gives ErrUnknown for anything else.
+func decode(data []byte) ([]byte, error) {
+	encoding, err := charset.Detect(bytes.NewReader(data), int64(len(data)))
+	if errors.Is(err, charset.ErrBinary) {
+		return nil, ErrUnknown
+	} else if err != nil { // Detect reports damage only in UTF-8.
+		encoding = charset.UTF8
+	}
+	text, err := io.ReadAll(encoding.NewReader(bytes.NewReader(data)))
+	odd := 0
+	for _, c := range string(text) {
+		if c == '\ufffd' || c < '\t' || c > '\r' && c < '\x1a' {
+			odd++
+		}
+	}
+	if odd > (len(text)+180)/200 {
+		return nil, ErrUnknown
+	}
+	return text, err
+}
+
+var (
+	mimeStart = regexp.MustCompile(`(?i)^([\w-]+:.*\n([ \t].*\n)*)*mime-version:`)
+	htmlStart = regexp.MustCompile(`(?i)<(!doctype html|html|head|meta|body|table|div|style|p|h\d)[\s>]`)
+	lineEnds  = strings.NewReplacer("\r\n", "\n", "\r", "\n")
+)
+
+// textual reads plain text, and the markup that office systems save under the names .doc and .xls.
+func (r *reader) textual(data []byte) error {
+	if trimmed := bytes.TrimLeft(data, "\ufeff \r\n"); mimeStart.Match(cut(trimmed, 0, 8192)) {
+		return r.mht(trimmed)
+	}
+	text, err := decode(data)
+	if err != nil {
+		return err
+	}
+	head := bytes.TrimSpace(cut(text, 0, 8192))
+	has := func(s string) bool { return starts(head, "<") && bytes.Contains(head, []byte(s)) }
+	switch {
+	case has(":wordDocument"), has("<pkg:package"), has("office:spreadsheet") && !has("<html"):
+		return r.flatXML(text)
+	case starts(head, "<") && htmlStart.Match(head):
+		return r.html(text)
+	}
+	r.write(lineEnds.Replace(string(text)))
+	return nil
+}
+
+// flatXML reads a document or workbook that Office saved as a single XML file.
+func (r *reader) flatXML(data []byte) error {
+	inCell := false
+	return r.walkXML(data, func(t tag) {
+		if inCell {
+			r.write(strings.TrimSuffix(t.text, "T00:00:00.000"))
+		}
+		switch t.name {
+		case "Data":
+			inCell = true
+		case "/Data":
+			inCell = false
+			r.write("\t")
+		case "/Row":
+			r.endRow()
+		case "/binData", "/binaryData":
+			r.picture(fromBase64(t.text))
+		default:
+			r.prose(t)
+		}
+	})
+}
+
+func fromBase64(s string) ([]byte, error) {
+	return base64.StdEncoding.DecodeString(strings.NewReplacer(" ", "", "\t", "").Replace(s))
+}

@@ -1,0 +1,79 @@
+package office
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+)
+
+func (a *archive) xlsx() error {
+	w := &workbook{formats: map[int]string{}}
+	var item strings.Builder
+	inStyles := false
+	for _, name := range []string{"xl/sharedstrings.xml", "xl/styles.xml"} {
+		if a.members[name] == nil {
+			continue
+		}
+		err := a.walk(name, func(t tag) {
+			switch t.name {
+			case "/t":
+				item.WriteString(t.text)
+			case "/si":
+				w.shared = append(w.shared, item.String())
+				item.Reset()
+			case "numFmt":
+				w.setFormat(t.number("numFmtId"), t.attr("formatCode"))
+			case "cellXfs", "/cellXfs":
+				inStyles = t.name == "cellXfs"
+			case "xf":
+				if inStyles {
+					w.styles = append(w.styles, t.number("numFmtId"))
+				}
+			}
+			if len(w.shared)+len(w.styles)+len(w.formats) > maxItems {
+				a.halt = cmp.Or(a.halt, ErrTooLarge)
+			}
+		})
+		if err != nil {
+			return err
+		}
+	}
+	sheets := a.relations("xl/workbook.xml")
+	return a.story("xl/workbook.xml", func(t tag) {
+		switch t.name {
+		case "workbookPr":
+			w.from1904 = w.from1904 || t.attr("date1904") == "1" || t.attr("date1904") == "true"
+		case "sheet":
+			a.write(t.attr("name") + "\n")
+			a.skip(a.worksheet(w, sheets[t.attr("id")].target))
+		}
+	})
+}
+
+func (a *archive) worksheet(w *workbook, name string) error {
+	var cell tag
+	return a.story(name, func(t tag) {
+		switch t.name {
+		case "c":
+			cell = t
+		case "/v":
+			v, err := strconv.ParseFloat(strings.TrimSpace(t.text), 64)
+			switch kind := cell.attr("t"); {
+			case err == nil && kind == "s":
+				a.write(w.sharedText(int(v)))
+			case err == nil && (kind == "" || kind == "n"):
+				a.write(w.number(v, cell.number("s")))
+			default:
+				a.write(t.text)
+			}
+		case "/t":
+			a.write(t.text)
+		case "/oddHeader", "/oddFooter":
+			a.write(t.text + "\n")
+		case "/c":
+			a.write("\t")
+		case "/row":
+			a.endRow()
+		}
+	})
+}
