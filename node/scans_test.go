@@ -20,6 +20,7 @@ import (
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/feature/scans"
 	"github.com/fengqiao/fengqiao/node/internal/files"
 	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/ocr"
@@ -27,6 +28,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/sample"
 	"github.com/fengqiao/fengqiao/node/internal/scan"
 	"github.com/fengqiao/fengqiao/node/internal/system/search"
+	"github.com/fengqiao/fengqiao/node/internal/view"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -39,7 +41,7 @@ func attachScan(t *testing.T, b *service.Box, c service.Caller, id envelope.Reco
 	return r.Files[slices.IndexFunc(r.Files, func(f domain.File) bool { return f.Size == int64(len(file)) })]
 }
 
-func scanProgress(t *testing.T, b *service.Box, c service.Caller) (p search.ScanProgress) {
+func scanProgress(t *testing.T, b *service.Box, c service.Caller) (p scans.ScanProgress) {
 	t.Helper()
 	if err := b.Call(t.Context(), c, "getScanProgress", nil, nil, &p); err != nil {
 		t.Fatal(err)

@@ -421,6 +421,8 @@ type File struct {
 	// ReadPage is the first page of a scan that has machine-read text. Unread says what could not be read, and why.
 	ReadPage int    `json:"read_page,omitempty"`
 	Unread   string `json:"unread,omitempty"`
+	// Reading is waiting, read, partial or unread. It is empty for a file that has no text or is not searched.
+	Reading string `json:"reading,omitempty"`
 }
 
 // FiledDocument is a dossier document that was filed.

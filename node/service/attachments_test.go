@@ -308,7 +308,7 @@ func TestAttachmentThatAReaderBroughtStays(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.comes("its text is not read", func() bool {
-		_, err := os.Stat(countyBox.TextPath(f.Hash))
+		_, err := os.Stat(countyBox.TextPath(f.Hash) + ".scan")
 		return err == nil
 	})
 	close(line.letGo)

@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
+	"github.com/fengqiao/fengqiao/node/internal/feature/scans"
 	"github.com/fengqiao/fengqiao/node/internal/pdf"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/sample"
-	"github.com/fengqiao/fengqiao/node/internal/system/lists"
 )
 
 // The demo's seeds lie behind those that sample/write takes by default, so its dossiers can be imported into a demo too.
@@ -39,7 +39,7 @@ func AddInventedDossiers(ctx context.Context, b *Box, c Caller, committee string
 		if err != nil {
 			return err
 		}
-		var answer lists.DossiersAdded
+		var answer scans.DossiersAdded
 		if err := b.Call(ctx, c, "addWaitingDossiers", nil, sample.Form(files), &answer); err != nil || answer.Added == 0 {
 			return err
 		}
@@ -57,13 +57,13 @@ func AddInventedDossiers(ctx context.Context, b *Box, c Caller, committee string
 }
 
 func confirmInvented(ctx context.Context, b *Box, c Caller, d sample.Dossier, committee string) error {
-	var waiting lists.Dossiers
+	var waiting scans.Dossiers
 	if err := b.Call(ctx, c, "listWaitingDossiers", nil, nil, &waiting); err != nil {
 		return err
 	}
 	for _, w := range waiting.Items {
 		if strings.HasPrefix(w.Name, d.Name) {
-			return b.Call(ctx, c, "confirmWaitingDossier", map[string]string{"id": w.ID}, lists.DossierValues{
+			return b.Call(ctx, c, "confirmWaitingDossier", map[string]string{"id": w.ID}, scans.DossierValues{
 				Number: d.Number, Applicants: strings.Join(d.Applicants, "、"), Respondents: strings.Join(d.Respondents, "、"),
 				Date: d.Accepted.Format(time.DateOnly), Type: d.Type, Committee: committee}, nil)
 		}

@@ -37,6 +37,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/feature/responses"
 	"github.com/fengqiao/fengqiao/node/internal/feature/retention"
 	"github.com/fengqiao/fengqiao/node/internal/feature/rewards"
+	"github.com/fengqiao/fengqiao/node/internal/feature/scans"
 	"github.com/fengqiao/fengqiao/node/internal/feature/sensors"
 	"github.com/fengqiao/fengqiao/node/internal/feature/sharing"
 	"github.com/fengqiao/fengqiao/node/internal/feature/systems"
@@ -131,6 +132,8 @@ func newBox(o Options) *Box {
 		features:      &features{app: a, coreJobs: ofLayers},
 	}
 	intake.Register(core)
+	a.Imports = lists.Importer(b.listsPart)
+	scans.New(a, reg)
 	b.features.archive = archive.New(a, reg)
 	notices.New(reg)
 	petitions.New(a, reg)

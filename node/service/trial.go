@@ -26,8 +26,8 @@ func (b *Box) RefuseTrial() error {
 // A job that is not listed stays off.
 var trialJobs = []string{
 	"archive.digests", "archive.give", "callouts.advance", "conversation.mentions", "conversion.follow", "disk.reserve",
-	"dossiers.read", "evacuation.follow", "integrations.log", "journal.archive", "petitions.reviews", "proposals.learn", "registers.cache",
-	"responses.migrate", "retention.look", "scans.notice", "scans.read", "search.extract", "tickets.alarms", "wall.figures",
+	"evacuation.follow", "integrations.log", "journal.archive", "petitions.reviews", "proposals.learn", "registers.cache",
+	"responses.migrate", "retention.look", "scans.notice", "scans.read", "tickets.alarms", "wall.figures",
 }
 
 // confineTrial takes the other jobs from a trial copy before they start.

@@ -18,6 +18,7 @@ type App struct {
 	Commands    Commands
 	Intake      intake.Intake
 	Files       Files
+	Imports     Imports
 	Replication Replication
 	Views       Views
 	Audit       Audit

@@ -8,7 +8,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/files"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
-	"github.com/fengqiao/fengqiao/node/internal/scan"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
@@ -43,16 +42,6 @@ func (f Files) Open(p *policy.Policy, r *domain.Record, file domain.File) (io.Re
 	return f.core.OpenBlob(p, r, file)
 }
 
-// Reading returns what a machine has read of a scan so far, without a check of rights.
-func (f Files) Reading(r *domain.Record, file domain.File) (scan.Reading, error) {
-	return files.ReadingOf(f.core.Files, r, file)
-}
-
-// KeepReading stores pages of a scan that a feature has read itself, so that they are not read twice.
-func (f Files) KeepReading(r *domain.Record, file domain.File, reading scan.Reading) error {
-	return files.KeepReading(f.core.Files, r, file, reading)
-}
-
 // Has reports whether a file is stored at this box.
 func (f Files) Has(file domain.File) bool { return f.core.HasFile(file) }
 
@@ -63,3 +52,18 @@ func (f Files) Name(def *domain.Definition, r *domain.Record, file domain.File) 
 
 // TempDir returns a directory for temporary files on the data disk.
 func (f Files) TempDir() string { return f.core.Spool() }
+
+// Find returns a record and one of its files, without a check of rights.
+func (f Files) Find(id envelope.RecordID, hash envelope.Hash) (*domain.Record, domain.File, error) {
+	return f.core.FileOn(id, hash)
+}
+
+// EachRecord visits the records that have files.
+func (f Files) EachRecord(ctx context.Context, visit func(envelope.RecordID) error) error {
+	return f.core.EachFile(ctx, visit)
+}
+
+// Holders returns the boxes that should keep a file.
+func (f Files) Holders(r *domain.Record, file domain.File) []envelope.Hash {
+	return f.core.ReplicaSet(f.core.Policy.Load(), r, file)
+}

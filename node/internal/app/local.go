@@ -96,3 +96,6 @@ func (k KV) DeleteAll(bucket string, keys [][]byte) error {
 func (k KV) Scan(bucket string, prefix []byte, limit int) ([]store.LocalRow, error) {
 	return k.core.Local.Scan(bucket, prefix, limit)
 }
+
+// Scrub removes the traces of deleted rows from the disk.
+func (k KV) Scrub() error { return k.core.Local.Scrub() }

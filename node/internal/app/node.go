@@ -2,6 +2,7 @@ package app
 
 import (
 	"context"
+	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/catalog"
@@ -101,3 +102,9 @@ func (n Node) Go(name string, run func()) {
 // Guard calls f, and returns a panic in it as a *jobs.Panic, which is logged and named in the box's health. It is for
 // goroutines that the scheduler did not start, and for one message among many.
 func (n Node) Guard(name string, f func() error) error { return n.core.Added.Jobs.Guard(name, f) }
+
+// JobTime returns the time by which jobs are scheduled.
+func (n Node) JobTime() time.Time { return n.core.Added.Jobs.Now() }
+
+// Yield waits briefly while people keep the box busy.
+func (n Node) Yield(ctx context.Context) { n.core.Quiet(ctx) }

@@ -7,6 +7,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -275,4 +276,11 @@ func (b *Files) FileName(def *domain.Definition, r *domain.Record, f domain.File
 		}
 	}
 	return "附件"
+}
+
+// IsLitter reports whether a file is one that operating systems leave in archives.
+func IsLitter(name string) bool {
+	base := path.Base(name)
+	return strings.HasPrefix(name, "__MACOSX/") || base == ".DS_Store" || base == "Thumbs.db" || base == "desktop.ini" ||
+		strings.HasPrefix(base, "~$")
 }

@@ -27,8 +27,8 @@ const (
 	partialExt = ".part" // its first pages
 )
 
-// KeepText seals what write gives into texts/ under the attachment's name and an ending, unless the record was erased meanwhile.
-func KeepText(b *Files, r *domain.Record, f domain.File, ending string, write func(io.Writer) error) error {
+// keepText seals what write gives into texts/ under the attachment's name and an ending, unless the record was erased meanwhile.
+func keepText(b *Files, r *domain.Record, f domain.File, ending string, write func(io.Writer) error) error {
 	key, err := b.ContentKey(r.ID, f.Key)
 	if err != nil {
 		return err
@@ -49,7 +49,7 @@ func KeepText(b *Files, r *domain.Record, f domain.File, ending string, write fu
 	if err == nil {
 		_, _, err = w.Close()
 	}
-	if err == nil && ending != "" { // A scan is costly to read again.
+	if err == nil { // A scan is costly to read again.
 		err = tmp.Sync()
 	}
 	if err = errors.Join(err, tmp.Close()); err != nil {
@@ -67,9 +67,9 @@ func KeepText(b *Files, r *domain.Record, f domain.File, ending string, write fu
 func KeepReading(b *Files, r *domain.Record, f domain.File, reading scan.Reading) error {
 	write := func(to io.Writer) error { return reading.Write(to, hex.EncodeToString(f.Hash[:])) }
 	if !reading.Done() {
-		return diskspace.AsFull(KeepText(b, r, f, partialExt, write))
+		return diskspace.AsFull(keepText(b, r, f, partialExt, write))
 	}
-	if err := KeepText(b, r, f, readingExt, write); err != nil {
+	if err := keepText(b, r, f, readingExt, write); err != nil {
 		return diskspace.AsFull(err)
 	}
 	return Removed(b.TextPath(f.Hash) + partialExt)
@@ -83,24 +83,44 @@ func IsRead(b *Files, file envelope.Hash) bool {
 
 // ReadingOf returns what has been read of a scan so far, which may be nothing.
 func ReadingOf(b *Files, r *domain.Record, f domain.File) (scan.Reading, error) {
-	return loadReading(b, r, f, func(from io.Reader) (scan.Reading, error) {
-		reading, _, err := scan.Load(from)
-		return reading, err
-	})
+	return loadReading(b, r, f, bestReading, loadPages)
+}
+
+// bestReading prefers the finished reading, which is searched until a new one replaces it. It may be finished between the first two.
+var bestReading = []string{readingExt, partialExt, readingExt}
+
+func loadPages(from io.Reader) (scan.Reading, error) {
+	reading, _, err := scan.Load(from)
+	return reading, err
+}
+
+// UnfinishedReading returns the reading that is under way, which may be nothing.
+func UnfinishedReading(b *Files, r *domain.Record, f domain.File) (scan.Reading, error) {
+	return loadReading(b, r, f, []string{partialExt}, loadPages)
+}
+
+// FormerText returns the text that a release up to 35a668dc extracted. It is kept until the file has been read in full.
+func FormerText(b *Files, r *domain.Record, f domain.File) (string, error) {
+	text, err := loadReading(b, r, f, []string{""}, io.ReadAll)
+	return string(text), err
+}
+
+// Content reads an opened attachment and closes it.
+func Content(plain io.ReadCloser, f domain.File) ([]byte, error) {
+	content := make([]byte, min(f.Size, MaxFile))
+	_, err := io.ReadFull(plain, content)
+	return content, errors.Join(err, plain.Close())
 }
 
 // SummaryOf is ReadingOf without the places of the characters, and much quicker.
 func SummaryOf(b *Files, r *domain.Record, f domain.File) (scan.Summary, error) {
-	return loadReading(b, r, f, scan.LoadSummary)
+	return loadReading(b, r, f, bestReading, scan.LoadSummary)
 }
 
 // loadReading removes a damaged reading and has the scan read again.
-func loadReading[T any](b *Files, r *domain.Record, f domain.File, load func(io.Reader) (T, error)) (none T, err error) {
-	if !scan.Readable(f.Media) {
-		return none, nil
-	}
+func loadReading[T any](b *Files, r *domain.Record, f domain.File, endings []string, load func(io.Reader) (T, error)) (none T, err error) {
 	var in *os.File
-	for _, ending := range []string{readingExt, partialExt, readingExt} { // It may be finished between the first two.
+	for _, ending := range endings {
 		if in, err = os.Open(b.TextPath(f.Hash) + ending); !errors.Is(err, fs.ErrNotExist) {
 			break
 		}

@@ -13,7 +13,8 @@ import (
 
 // Summary is the text of a reading and what went wrong.
 type Summary struct {
-	File     string          `json:"file"` // the hash of the attachment, in hex
+	File     string          `json:"file"`            // the hash of the attachment, in hex
+	Plain    map[int]bool    `json:"plain,omitempty"` // the indexes of pages that have only exact text
 	Total    int             `json:"total"`
 	Texts    []string        `json:"texts"` // the Prose of each page so far
 	Problem  Problem         `json:"problem,omitempty"`
@@ -27,6 +28,12 @@ func (r Reading) Summary(file string) Summary {
 	s := Summary{File: file, Total: r.Total, Problem: r.Problem, Problems: map[int]Problem{}, Version: r.Version}
 	for i, page := range r.Pages {
 		s.Texts = append(s.Texts, page.Prose())
+		if len(page.Lines) == 0 && page.Exact != "" {
+			if s.Plain == nil {
+				s.Plain = map[int]bool{}
+			}
+			s.Plain[i] = true
+		}
 		if page.Problem != "" {
 			s.Problems[i] = page.Problem
 		}

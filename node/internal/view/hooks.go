@@ -25,6 +25,7 @@ type Hooks struct {
 	Revivable    []Revivable
 	Receivers    []func(tenant string) ([]Receiver, error)
 	LikelyUnit   func(context.Context, *Viewer, lookup.Found) (Proposed, error)
+	UnreadFiles  func(policy.Caller) (waiting, unread int, err error)
 }
 
 // sharedWork reports whether several units work on a record at once.

@@ -729,11 +729,6 @@ func (v *Viewer) files(f lookup.Found) ([]api.File, error) {
 			Op:       domain.OpText(file.Op),
 			Readable: opens && open, Tells: photo.Tells(file.Media), State: state, Copies: copies, Note: note.In(v.Lang),
 			MayDeclareLost: state == files.FileMissing && files.MayDeclareLost(v.Policy, v.Caller, f.Record)}
-		if item.Readable {
-			if err := v.describeScan(f.Record, file, &item); err != nil {
-				return nil, err
-			}
-		}
 		own := false
 		for _, e := range f.Record.Appended {
 			if e.Op == file.Op {

@@ -2,25 +2,19 @@ package view
 
 import (
 	"encoding/hex"
-	"errors"
-	"io"
-	"io/fs"
-	"os"
+	"fmt"
 	"slices"
 	"unicode/utf8"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/extract"
 	"github.com/fengqiao/fengqiao/node/internal/files"
-	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
-	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 const (
-	// MaxAttached bounds the text of one record's attachments, in bytes.
+	// MaxAttached bounds the text of one record's attachments, in bytes. Files attached after it is reached are named as unread.
 	MaxAttached = 4 << 20
 )
 
@@ -28,70 +22,40 @@ const (
 // reads them.
 func (v *Viewer) Attached(def *domain.Definition, r *domain.Record, sight domain.Sight) (out []Passage, err error) {
 	left := MaxAttached
-	for _, f := range r.Files {
+	for _, f := range records.FilesAsAttached(r) {
 		name := v.Box.FileName(def, r, f)
 		out = append(out, Passage{Class: domain.SightText, Title: v.Say("附件", "Attachment"), Text: name})
 		if sight < domain.FullSight(def) || left < 0 || !v.Box.MayUnseal(r) {
 			continue
 		}
-		text, err := v.Box.fileText(r, f)
+		text, err := files.FormerText(v.Box.Files, r, f)
 		if err != nil {
 			return nil, err
 		}
-		left -= len(text)
-		out = append(out, Passage{Class: domain.FullSight(def), Title: name, Text: text, File: true})
+		if text != "" {
+			out = append(out, Passage{Class: domain.FullSight(def), Title: name, Text: text, File: true})
+		}
 		read, err := files.SummaryOf(v.Box.Files, r, f)
 		if err != nil {
 			return nil, err
 		}
 		for _, n := range read.Printed() {
 			left -= len(read.Texts[n-1])
-			out = append(out, Passage{Class: domain.FullSight(def), Title: name, Text: read.Texts[n-1], File: true,
-				Scan: &api.ScanPage{File: hex.EncodeToString(f.Hash[:]), Page: n}})
+			p := Passage{Class: domain.FullSight(def), Title: name, Place: read.Files[n-1], Text: read.Texts[n-1], File: true}
+			if !read.Plain[n-1] {
+				p.Scan = &api.ScanPage{File: hex.EncodeToString(f.Hash[:]), Page: n}
+			} else if f.Media == "application/pdf" && read.Total > 1 {
+				p.Place = fmt.Sprintf(v.Say("第 %d 页", "page %d"), n)
+			}
+			out = append(out, p)
 		}
 	}
 	return out, nil
 }
 
-// describeScan says of an attachment where its machine-read text begins, and what could not be read.
-func (v *Viewer) describeScan(r *domain.Record, f domain.File, item *api.File) error {
-	read, err := files.SummaryOf(v.Box.Files, r, f)
-	if pages := read.Printed(); len(pages) > 0 {
-		item.ReadPage = pages[0]
-	}
-	item.Unread = read.Trouble().In(v.Lang)
-	return err
-}
-
-// fileText gives the text of an attachment, "" as long as nobody read it.
-func (b *Views) fileText(r *domain.Record, f domain.File) (string, error) {
-	if !extract.Readable(f.Media) || f.Size > extract.MaxFile {
-		return "", nil
-	}
-	in, err := os.Open(b.TextPath(f.Hash))
-	if errors.Is(err, fs.ErrNotExist) {
-		return "", b.MarkUnread(r.ID)
-	}
-	if err != nil {
-		return "", err
-	}
-	defer in.Close() // it is only read
-	key, err := b.ContentKey(r.ID, f.Key)
-	if ledger.Unreadable(err) {
-		return "", nil
-	}
-	if err != nil {
-		return "", err
-	}
-	plain, err := seal.OpenBlob(in, key.Key)
-	var text []byte
-	if err == nil {
-		text, err = io.ReadAll(plain)
-	}
-	if errors.Is(err, seal.ErrUnreadable) { // a crash cut it
-		return "", errors.Join(files.Removed(b.TextPath(f.Hash)), b.MarkUnread(r.ID))
-	}
-	return string(text), err
+// Searchable reports whether people search the records of a type.
+func Searchable(def *domain.Definition) bool {
+	return policy.IsMatter(def) || policy.IsRegister(def) || def.ID == records.KindDutyLog
 }
 
 const (
@@ -109,6 +73,9 @@ func (p Passage) Snippet(marks [][2]int) api.Snippet {
 	from := bestWindow(runes, marks)
 	to := min(from+snippetRunes, len(runes))
 	s := api.Snippet{Field: p.Title, Text: string(runes[from:to]), Marks: [][2]int{}, Scan: p.Scan}
+	if p.Place != "" {
+		s.Field += " · " + p.Place
+	}
 	for _, m := range marks {
 		if m[0] >= from && m[0] < to {
 			s.Marks = append(s.Marks, [2]int{m[0] - from, min(m[1], to) - from})
@@ -155,6 +122,7 @@ type Passage struct {
 	Masked string // how it is shown instead, "" as it is
 	Name   bool   // of a person
 	File   bool   // what an attachment says
+	Place  string // within an attachment: the page, or the file inside an archive
 	// Scan names the page on which a machine read the text.
 	Scan *api.ScanPage
 	// Numbers are the ID cards and telephones that were taken out of a file's text.

@@ -49,7 +49,8 @@ watch(large, showFirstMark)
     <LoadState v-if="!shown" class="waiting" :problem="busy ? '' : problem" :trace="trace" :rows="10" @retry="load" />
     <div v-else class="both">
       <div ref="sheet" class="sheet" tabindex="0" role="group" :aria-label="t('scan.picture')">
-        <div class="paper" :class="{ large }">
+        <p v-if="!shown.image">{{ t('scan.noPicture') }}</p>
+        <div v-else class="paper" :class="{ large }">
           <img :src="`data:image/jpeg;base64,${shown.image}`" :alt="t('scan.page', { n: page })" @load="showFirstMark">
           <svg viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
             <polygon v-for="(corners, i) in shown.outlines" :key="i" :points="corners.join(' ')" />

@@ -185,7 +185,7 @@ func (b *Bundle) Take(archive *zip.Reader) error {
 				"A path in the archive is not allowed: "+records.Clip(name),
 			)
 			continue
-		case f.FileInfo().IsDir() || litter(name):
+		case f.FileInfo().IsDir() || files.IsLitter(name):
 			continue
 		case !f.Mode().IsRegular():
 			wrong.Add(records.Clip(name), "not_a_file", records.Clip(name)+" 不是普通文件", records.Clip(name)+" is not a regular file.")
@@ -233,13 +233,6 @@ func bundleName(f *zip.File) (string, bool) {
 	outside := path.IsAbs(name) || clean == ".." || strings.HasPrefix(clean, "../") || strings.ContainsAny(name, ":\x00") ||
 		slices.Contains(strings.Split(name, "/"), "..")
 	return clean, !outside
-}
-
-// litter is what operating systems leave in archives.
-func litter(name string) bool {
-	base := path.Base(name)
-	return strings.HasPrefix(name, "__MACOSX/") || base == ".DS_Store" || base == "Thumbs.db" || base == "desktop.ini" ||
-		strings.HasPrefix(base, "~$")
 }
 
 // prove reads a file whole: its type, its true size, its checksum.

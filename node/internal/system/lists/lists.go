@@ -29,5 +29,4 @@ func (b *Lists) prepare() {
 	b.Added.Erasing = append(b.Added.Erasing, b.forgetUploads)
 	b.Routes = append(b.Routes, b.routes()...)
 	b.followCounty()
-	b.takeDossiers()
 }

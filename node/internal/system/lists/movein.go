@@ -223,7 +223,7 @@ func unpack(name string, data []byte) ([]moved, error) {
 				"A path in the archive is not allowed: "+records.Clip(inner),
 			)
 		}
-		if f.FileInfo().IsDir() || litter(inner) || !f.Mode().IsRegular() {
+		if f.FileInfo().IsDir() || files.IsLitter(inner) || !f.Mode().IsRegular() {
 			continue
 		}
 		if f.Flags&1 != 0 {

@@ -20,7 +20,7 @@ import (
 
 // ScanPageInput asks for a page of a scan. The words stand in the body, so that no address tells them.
 type ScanPageInput struct {
-	Page int    `json:"page" minimum:"1" maximum:"500"`
+	Page int    `json:"page" minimum:"1" maximum:"5000"`
 	Q    string `json:"q,omitempty" maxLength:"400"`
 }
 
@@ -29,7 +29,7 @@ type MarkedPage struct {
 	Name  string `json:"name"` // of the file
 	Page  int    `json:"page"`
 	Pages int    `json:"pages"` // that can be shown
-	Image string `json:"image"` // an upright JPEG, in base64
+	Image string `json:"image"` // an upright JPEG, in base64; empty for a page that is only text
 	// Outlines have four corners each, as x and y from 0 to 1.
 	Outlines []scan.Outline `json:"outlines"`
 	Text     string         `json:"text"`  // machine-read
@@ -39,8 +39,6 @@ type MarkedPage struct {
 
 func (b *Search) scanRoutes() []route.Route {
 	return []route.Route{
-		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/scans", ID: "getScanProgress",
-			Summary: "How far the box is with reading scans, and what it could not read"}, b.scanProgress),
 		route.New(route.Route{Right: route.Matters, Method: route.Post, Path: "/records/:id/files/:hash/page", ID: "showScanPage",
 			Repeat: route.Harmless, Summary: "A page of a scan with its machine-read text and the places of words; logged like opening the file"},
 			route.About(b.showPage)),
@@ -79,11 +77,18 @@ func (b *Search) showPage(c *route.Call, id envelope.RecordID, in ScanPageInput)
 	if err != nil {
 		return MarkedPage{}, err
 	}
-	content, err := contentOf(plain, f)
+	if page.File != "" {
+		name += " · " + page.File
+	}
+	if page.Exact != "" && !page.Showable() {
+		out.Name = name
+		return out, plain.Close()
+	}
+	content, err := files.Content(plain, f)
 	if err != nil {
 		return MarkedPage{}, err
 	}
-	picture, err := scan.Show(c.Context, f.Media, content, in.Page-1, page.Turn)
+	picture, err := scan.ShowPage(c.Context, content, reading, in.Page-1)
 	if problem := scan.Problem(""); errors.As(err, &problem) {
 		err = errs.Wrong("page", "no_picture", problem.Text().ZH, problem.Text().EN)
 	}
@@ -163,7 +168,7 @@ func (s *searching) scanSnippet(m match) (best api.Snippet, found bool) {
 			continue
 		}
 		if most = len(words); len(marks) == 0 {
-			p, marks = view.Passage{Title: p.Title, Text: typed, Scan: p.Scan}, [][2]int{{0, utf8.RuneCountInString(typed)}}
+			p, marks = view.Passage{Title: p.Title, Place: p.Place, Text: typed, Scan: p.Scan}, [][2]int{{0, utf8.RuneCountInString(typed)}}
 		}
 		best = p.Snippet(marks)
 	}

@@ -5,7 +5,6 @@ package search
 import (
 	"sync"
 
-	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
@@ -16,7 +15,6 @@ type Search struct {
 
 	Finder Finder
 	most   effort // for a whole list
-	scans  *scanJobs
 	// exporting is held while a request for full values is read and changed.
 	exporting *sync.Mutex
 }
@@ -29,11 +27,10 @@ func New(below *view.Views) *Search {
 }
 
 func (b *Search) prepare() {
-	b.Added.Jobs.Add(jobs.Job{Name: "search.extract", Every: unreadEvery, Wake: b.Unread, Run: b.readUnread})
 	b.Added.Health = append(b.Added.Health, b.indexCheck)
 	b.Abilities = append(b.Abilities, matter.Ability{Beside: b.tellFirst})
 	b.Routes = append(b.Routes, b.routes()...)
 	b.Routes = append(b.Routes, b.listRoutes()...)
-	b.prepareScans()
+	b.Routes = append(b.Routes, b.scanRoutes()...)
 	b.prepareFullExports()
 }

@@ -43,7 +43,10 @@ const titleOf = (id: string | undefined) => say(props.documents.find((d) => d.id
           </template>
         </span>
         <button v-if="f.read_page" type="button" class="btn small link" @click="reading = f">{{ t('scan.read') }}</button>
-        <span v-if="f.unread" class="soft small note">{{ t('scan.unread') }}{{ t('mark.colon') }}{{ f.unread }}</span>
+        <span v-if="f.unread" class="soft small note">
+          {{ t(f.reading === 'unread' ? 'scan.notRead' : 'scan.unread') }}{{ t('mark.colon') }}{{ f.unread }}
+        </span>
+        <span v-else-if="f.reading" class="soft small">{{ t(f.reading === 'waiting' ? 'scan.waiting' : 'scan.searchable') }}</span>
         <span v-if="f.note" class="soft small note">{{ f.note }}</span>
         <button v-if="f.may_declare_lost" type="button" class="btn small danger" @click="lose(f.name, f.hash)">
           {{ t('record.lost') }}

@@ -15,7 +15,7 @@ const { data, problem: failed, load } = useResource(() => api.get('/waiting-doss
 const { busy, problem, run } = useTask()
 const items = computed(() => data.value?.items ?? [])
 const count = (state: Dossier['state']) => items.value.filter((d) => d.state === state).length
-const reading = computed(() => !!data.value?.can_read && count('unread') > 0)
+const reading = computed(() => count('unread') > 0)
 const timer = window.setInterval(() => {
   if ((reading.value || count('importing')) && !document.hidden) round.value++
 }, 2000)
@@ -84,7 +84,6 @@ const shown = (d: Dossier, field: keyof Values) =>
   field === 'type' ? data.value?.types.find((c) => c.code === d.values.type)?.name : d.values[field]
 const doubtful = (d: Dossier) => d.troubles.length > 0 || proposed.some((f) => !d.values[f] || sourceOf(d, f)?.doubt)
 function standing(d: Dossier) {
-  if (d.state === 'unread') return data.value?.can_read ? 'unread' : 'fill'
   return d.state === 'read' && doubtful(d) ? 'doubtful' : d.state
 }
 </script>
@@ -95,7 +94,9 @@ function standing(d: Dossier) {
     <p class="soft">{{ t('dossiers.hint') }}</p>
     <div class="row">
       <FilePick folder :disabled="busy" :text="t('dossiers.folder')" @pick="add" />
-      <FilePick multiple accept=".pdf,.tif,.tiff,.jpg,.jpeg,.png,.zip" :disabled="busy" :text="t('dossiers.files')" @pick="add" />
+      <FilePick
+        multiple accept=".pdf,.tif,.tiff,.jpg,.jpeg,.png,.webp,.bmp,.zip" :disabled="busy" :text="t('dossiers.files')" @pick="add"
+      />
       <span v-if="sent !== undefined" class="soft" role="status">{{ t('dossiers.sending', { n: sent }) }}</span>
       <span v-else-if="added" role="status">{{ t('dossiers.added', { n: added.added }) }}</span>
     </div>

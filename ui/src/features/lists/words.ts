@@ -118,7 +118,6 @@ export const t = dictionary({
   'dossiers.bringing': { zh: '正在导入 {n} 卷', en: 'Importing {n}' },
   'dossiers.list': { zh: '等待确认的卷宗', en: 'Waiting dossiers' },
   'dossiers.unread': { zh: '等待识别', en: 'Not read yet' },
-  'dossiers.fill': { zh: '待填写', en: 'To fill in' },
   'dossiers.read': { zh: '待确认', en: 'To confirm' },
   'dossiers.doubtful': { zh: '请核对', en: 'Check' },
   'dossiers.confirmed': { zh: '已确认', en: 'Confirmed' },

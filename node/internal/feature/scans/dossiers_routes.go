@@ -1,4 +1,4 @@
-package lists
+package scans
 
 import (
 	"errors"
@@ -23,7 +23,7 @@ type Dossiers struct {
 	Items      []WaitingDossier `json:"items"`
 	Types      []DossierChoice  `json:"types"`
 	Committees []DossierChoice  `json:"committees"`
-	CanRead    bool             `json:"can_read"` // False in a build without the weights, where people fill in every row.
+	CanRead    bool             `json:"can_read"` // False in a build without the weights, which reads only text layers.
 }
 
 // DossierChoice is a type of dispute or a committee.
@@ -90,7 +90,7 @@ func (d *dossiers) routes() []route.Route {
 }
 
 func (d *dossiers) list(c *route.Call, _ route.None) (Dossiers, error) {
-	_, tenant, err := d.importer(c.Caller)
+	tenant, err := d.app.Imports.Tenant(c.Caller, records.KindMediation)
 	if err != nil {
 		return Dossiers{}, err
 	}
@@ -108,7 +108,7 @@ func (d *dossiers) list(c *route.Call, _ route.None) (Dossiers, error) {
 }
 
 func (d *dossiers) types() (codes []domain.Code) {
-	if table, known := d.box.Kinds.Embedded.Table(matter.TableMOJ); known {
+	if table, known := d.app.Node.Catalog().Table(matter.TableMOJ); known {
 		for _, r := range table.Rows() {
 			codes = append(codes, r.Code)
 		}
@@ -117,7 +117,7 @@ func (d *dossiers) types() (codes []domain.Code) {
 }
 
 func (d *dossiers) committees(tenant string) []DossierChoice {
-	p, out := d.box.Policy.Load(), []DossierChoice{}
+	p, out := d.app.Node.Policy(), []DossierChoice{}
 	for _, code := range p.Within(tenant) {
 		if o := p.ByCode[code]; o != nil && o.Level == domain.LevelCommittee && !o.Closed && p.TenantOf(code) == tenant {
 			out = append(out, DossierChoice{code, o.Name})
@@ -184,7 +184,7 @@ func committeeOf(printed dossier.Value, committees []DossierChoice) dossier.Valu
 }
 
 func (d *dossiers) picture(c *route.Call, _ route.None) (route.File, error) {
-	_, tenant, err := d.importer(c.Caller)
+	tenant, err := d.app.Imports.Tenant(c.Caller, records.KindMediation)
 	if err != nil {
 		return route.File{}, err
 	}
@@ -211,12 +211,12 @@ func (d *dossiers) picture(c *route.Call, _ route.None) (route.File, error) {
 	if err != nil {
 		return route.File{}, err
 	}
-	return route.File{Body: picture}, d.box.NoteFor(c.Caller.User,
+	return route.File{Body: picture}, d.app.Audit.Log(c.Caller.User,
 		audit.Entry{Action: "import_view", ObjectKind: records.KindMediation, Result: "ok", Details: map[string]string{"sha256": w.Hash}})
 }
 
 func (d *dossiers) discard(c *route.Call, in DossierIDs) (route.None, error) {
-	_, tenant, err := d.importer(c.Caller)
+	tenant, err := d.app.Imports.Tenant(c.Caller, records.KindMediation)
 	if err != nil {
 		return route.None{}, err
 	}
@@ -233,6 +233,6 @@ func (d *dossiers) discard(c *route.Call, in DossierIDs) (route.None, error) {
 	if err := d.remove(rows); err != nil {
 		return route.None{}, err
 	}
-	return route.None{}, d.box.NoteFor(c.Caller.User, audit.Entry{Action: "import_discard", ObjectKind: records.KindMediation, Result: "ok",
+	return route.None{}, d.app.Audit.Log(c.Caller.User, audit.Entry{Action: "import_discard", ObjectKind: records.KindMediation, Result: "ok",
 		Details: map[string]string{"rows": strconv.Itoa(len(rows))}})
 }

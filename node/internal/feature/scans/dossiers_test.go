@@ -1,4 +1,4 @@
-package lists_test
+package scans_test
 
 import (
 	"archive/zip"
@@ -17,20 +17,51 @@ import (
 
 	"golang.org/x/text/encoding/simplifiedchinese"
 
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/feature/scans"
 	"github.com/fengqiao/fengqiao/node/internal/files"
 	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/ocr"
 	"github.com/fengqiao/fengqiao/node/internal/pdf"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/sample"
-	"github.com/fengqiao/fengqiao/node/internal/system/lists"
 	"github.com/fengqiao/fengqiao/node/seal"
 	"github.com/fengqiao/fengqiao/node/service"
 )
+
+// clerk works at a box as its duty officer.
+type clerk struct {
+	*testing.T
+	box *apptest.Box
+	who policy.Caller
+}
+
+func newClerk(t *testing.T) clerk {
+	t.Parallel()
+	b := apptest.New(t)
+	return clerk{t, b, b.People["duty"]}
+}
+
+// bring imports a table.
+func (c clerk) bring(kind, table string) api.Import {
+	c.Helper()
+	job, err := c.box.BeginImport(c.who, kind, "list.csv", []byte(table))
+	if err == nil {
+		job, err = c.box.MapImport(c.who, job.ID, nil)
+	}
+	for err == nil && job.State != "done" && job.State != "failed" {
+		job, err = c.box.CommitImport(c.Context(), c.who, job.ID)
+	}
+	if err != nil || job.State != "done" {
+		c.Fatal(job.Errors, err)
+	}
+	return job
+}
 
 // tiny is a scan that is too small to be worth reading. Each width gives other bytes.
 func tiny(path string, width int) sample.File {
@@ -41,22 +72,22 @@ func tiny(path string, width int) sample.File {
 	return sample.File{Path: path, Data: out.Bytes()}
 }
 
-func (c clerk) upload(scans ...sample.File) lists.DossiersAdded {
+func (c clerk) upload(papers ...sample.File) scans.DossiersAdded {
 	c.Helper()
-	return apptest.Call[lists.DossiersAdded](c.box, "duty", "addWaitingDossiers", "", sample.Form(scans))
+	return apptest.Call[scans.DossiersAdded](c.box, "duty", "addWaitingDossiers", "", sample.Form(papers))
 }
 
-func (c clerk) waiting() []lists.WaitingDossier {
+func (c clerk) waiting() []scans.WaitingDossier {
 	c.Helper()
-	return apptest.Call[lists.Dossiers](c.box, "duty", "listWaitingDossiers", "", nil).Items
+	return apptest.Call[scans.Dossiers](c.box, "duty", "listWaitingDossiers", "", nil).Items
 }
 
-func caseOf(number string) lists.DossierValues {
-	return lists.DossierValues{Number: number, Applicants: "王芳，王军", Respondents: "青禾纺织有限公司", Date: "2019.3.5", Type: "10",
+func caseOf(number string) scans.DossierValues {
+	return scans.DossierValues{Number: number, Applicants: "王芳，王军", Respondents: "青禾纺织有限公司", Date: "2019.3.5", Type: "10",
 		Committee: fixture.Committee}
 }
 
-func (c clerk) confirm(w lists.WaitingDossier, values lists.DossierValues) {
+func (c clerk) confirm(w scans.WaitingDossier, values scans.DossierValues) {
 	c.Helper()
 	if err := c.box.Try("duty", "confirmWaitingDossier", "id="+w.ID, values, nil); err != nil {
 		c.Fatalf("%s: %#v", w.Name, err)
@@ -64,10 +95,10 @@ func (c clerk) confirm(w lists.WaitingDossier, values lists.DossierValues) {
 }
 
 // bringConfirmed imports the confirmed dossiers and returns those that still wait.
-func (c clerk) bringConfirmed() []lists.WaitingDossier {
+func (c clerk) bringConfirmed() []scans.WaitingDossier {
 	c.Helper()
-	rest := apptest.Call[lists.Dossiers](c.box, "duty", "commitWaitingDossiers", "", nil).Items
-	for slices.ContainsFunc(rest, func(w lists.WaitingDossier) bool { return w.State == "importing" }) {
+	rest := apptest.Call[scans.Dossiers](c.box, "duty", "commitWaitingDossiers", "", nil).Items
+	for slices.ContainsFunc(rest, func(w scans.WaitingDossier) bool { return w.State == "importing" }) {
 		time.Sleep(10 * time.Millisecond)
 		rest = c.waiting()
 	}
@@ -109,7 +140,7 @@ func (c clerk) storedScans() []string {
 	return found
 }
 
-func (c clerk) expectLeftOut(got lists.DossiersAdded, added int, want ...string) {
+func (c clerk) expectLeftOut(got scans.DossiersAdded, added int, want ...string) {
 	c.Helper()
 	said := fmt.Sprint(got.LeftOut)
 	unsaid := slices.ContainsFunc(want, func(s string) bool { return !strings.Contains(said, s) })
@@ -170,12 +201,12 @@ func TestWrongValuesOfADossierAreRefusedByField(t *testing.T) {
 	c.upload(tiny("a.png", 1), tiny("b.png", 2))
 	rows := c.waiting()
 	c.confirm(rows[0], caseOf("〔2019〕1号"))
-	for code, change := range map[string]func(*lists.DossierValues){
-		"number twice":                func(v *lists.DossierValues) { v.Number = "（2019）1号" },
-		"date bad_date":               func(v *lists.DossierValues) { v.Date = "2999-01-01" },
-		"applicants unread_character": func(v *lists.DossierValues) { v.Applicants = "阮〓华" },
-		"type required":               func(v *lists.DossierValues) { v.Type = "" },
-		"committee required":          func(v *lists.DossierValues) { v.Committee = fixture.Village },
+	for code, change := range map[string]func(*scans.DossierValues){
+		"number twice":                func(v *scans.DossierValues) { v.Number = "（2019）1号" },
+		"date bad_date":               func(v *scans.DossierValues) { v.Date = "2999-01-01" },
+		"applicants unread_character": func(v *scans.DossierValues) { v.Applicants = "阮〓华" },
+		"type required":               func(v *scans.DossierValues) { v.Type = "" },
+		"committee required":          func(v *scans.DossierValues) { v.Committee = fixture.Village },
 	} {
 		values := caseOf("")
 		change(&values)
@@ -185,7 +216,7 @@ func TestWrongValuesOfADossierAreRefusedByField(t *testing.T) {
 			t.Errorf("got %#v, want %s", err, code)
 		}
 	}
-	c.confirm(rows[1], lists.DossierValues{Type: "99", Committee: fixture.Committee})
+	c.confirm(rows[1], scans.DossierValues{Type: "99", Committee: fixture.Committee})
 	c.bring("mediation", "编号,案件名称,纠纷类别,调解委员会\n〔2019〕1号,旧案,邻里纠纷,枫桥镇人民调解委员会\n")
 	if rest := c.bringConfirmed(); len(rest) != 1 || rest[0].State == "confirmed" || rest[0].Values.Applicants == "" ||
 		!strings.Contains(fmt.Sprint(rest[0].Troubles), "已经有这个编号") {
@@ -222,7 +253,7 @@ func TestWaitingScansAreSealedGuardedAndRemoved(t *testing.T) {
 		t.Errorf("a page beyond the last: %v", err)
 	}
 	c.box.RunUntilIdle()
-	apptest.Call[any](c.box, "duty", "discardWaitingDossiers", "", lists.DossierIDs{IDs: []string{w.ID}})
+	apptest.Call[any](c.box, "duty", "discardWaitingDossiers", "", scans.DossierIDs{IDs: []string{w.ID}})
 	if len(c.waiting())+len(c.storedScans()) > 0 {
 		t.Errorf("%v remain", c.storedScans())
 	}
@@ -323,11 +354,11 @@ func TestAnImportThatFailsLeavesItsDossiersWaiting(t *testing.T) {
 
 func TestADossierOfManyPagesIsAttachedWhole(t *testing.T) {
 	c := newClerk(t)
-	var scans []sample.File
+	var papers []sample.File
 	for i := range 401 {
-		scans = append(scans, tiny(fmt.Sprintf("卷/%d/%d.png", min(i/200, 1), i), i+1))
+		papers = append(papers, tiny(fmt.Sprintf("卷/%d/%d.png", min(i/200, 1), i), i+1))
 	}
-	c.expectLeftOut(c.upload(scans...), 1, "1 一卷最多 200 个文件")
+	c.expectLeftOut(c.upload(papers...), 1, "1 一卷最多 200 个文件")
 	c.confirm(c.waiting()[0], caseOf("1号"))
 	rest := c.bringConfirmed()
 	var want []string
@@ -353,8 +384,8 @@ func scanner(t testing.TB) *sample.Scanner {
 }
 
 // truthOf returns the values that a person would confirm.
-func truthOf(d sample.Dossier) lists.DossierValues {
-	return lists.DossierValues{Number: strings.NewReplacer("（", "〔", "）", "〕").Replace(d.Number), Applicants: strings.Join(d.Applicants, "、"),
+func truthOf(d sample.Dossier) scans.DossierValues {
+	return scans.DossierValues{Number: strings.NewReplacer("（", "〔", "）", "〕").Replace(d.Number), Applicants: strings.Join(d.Applicants, "、"),
 		Respondents: strings.Join(d.Respondents, "、"), Date: d.Accepted.Format(time.DateOnly), Type: d.Type, Committee: fixture.Committee}
 }
 
@@ -364,11 +395,11 @@ func TestTheFirstPagesAreReadOnceAndProposed(t *testing.T) {
 	}
 	c, d := newClerk(t), sample.New(3)
 	d.Pages, d.Format = d.Pages[:2], sample.TIFF
-	scans, err := scanner(t).Files(d)
+	papers, err := scanner(t).Files(d)
 	if err != nil {
 		t.Fatal(err)
 	}
-	c.upload(scans[0], sample.File{Path: "坏.png", Data: tiny("", 1).Data[:20]})
+	c.upload(papers[0], sample.File{Path: "坏.png", Data: tiny("", 1).Data[:20]})
 	c.box.Stop()
 	c.box.Start()
 	c.box.RunUntilIdle()
@@ -379,7 +410,7 @@ func TestTheFirstPagesAreReadOnceAndProposed(t *testing.T) {
 	if rows[1].Values != truthOf(d) || rows[1].Pages != 2 {
 		t.Fatalf("got %+v, want %+v", rows[1], truthOf(d))
 	}
-	if !slices.Contains(rows[1].Sources, lists.DossierSource{Field: "committee", Page: 1, Doubt: "guessed"}) {
+	if !slices.Contains(rows[1].Sources, scans.DossierSource{Field: "committee", Page: 1, Doubt: "guessed"}) {
 		t.Errorf("the cover names another committee, and the sources are %+v", rows[1].Sources)
 	}
 	c.confirm(rows[1], rows[1].Values)
@@ -433,17 +464,17 @@ func BenchmarkDossierProposals(b *testing.B) {
 	for b.Loop() {
 		d := sample.New(seed)
 		seed++
-		scans, err := s.Files(d)
+		papers, err := s.Files(d)
 		if err != nil {
 			b.Fatal(err)
 		}
-		apptest.Call[any](box, "duty", "addWaitingDossiers", "", sample.Form(scans))
+		apptest.Call[any](box, "duty", "addWaitingDossiers", "", sample.Form(papers))
 		box.RunUntilIdle()
-		w := apptest.Call[lists.Dossiers](box, "duty", "listWaitingDossiers", "", nil).Items[0]
+		w := apptest.Call[scans.Dossiers](box, "duty", "listWaitingDossiers", "", nil).Items[0]
 		got, want := w.Values, truthOf(d)
 		for field, pair := range map[string][2]string{"number": {got.Number, want.Number}, "applicants": {got.Applicants, want.Applicants},
 			"respondents": {got.Respondents, want.Respondents}, "date": {got.Date, want.Date}, "type": {got.Type, want.Type}} {
-			marked := pair[0] == "" || slices.ContainsFunc(w.Sources, func(s lists.DossierSource) bool { return s.Field == field && s.Doubt != "" })
+			marked := pair[0] == "" || slices.ContainsFunc(w.Sources, func(s scans.DossierSource) bool { return s.Field == field && s.Doubt != "" })
 			if marked {
 				counts["marked"]++
 			}
@@ -456,7 +487,7 @@ func BenchmarkDossierProposals(b *testing.B) {
 				counts["unmarked-wrong"]++
 			}
 		}
-		apptest.Call[any](box, "duty", "discardWaitingDossiers", "", lists.DossierIDs{IDs: []string{w.ID}})
+		apptest.Call[any](box, "duty", "discardWaitingDossiers", "", scans.DossierIDs{IDs: []string{w.ID}})
 	}
 	for unit, n := range counts {
 		b.ReportMetric(n, unit)

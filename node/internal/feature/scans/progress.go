@@ -1,14 +1,11 @@
-package search
+package scans
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 	"strings"
 
-	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/files"
 	"github.com/fengqiao/fengqiao/node/internal/health"
 	"github.com/fengqiao/fengqiao/node/internal/ocr"
@@ -21,9 +18,9 @@ type ScanProgress struct {
 	Pages   int `json:"pages"` // that have been looked at
 	Waiting int `json:"waiting"`
 	Foreign int `json:"foreign"` // They wait for the box that owns their matter.
-	// Stopped says why nothing is read, if so.
+	// Stopped says why no picture is read, if so.
 	Stopped string `json:"stopped,omitempty"`
-	// Unread are the newest files with a problem among those that the caller may open.
+	// Unread are the newest files with a problem, and then those that wait, among those that the caller may open.
 	Unread     []UnreadScan `json:"unread"`
 	MoreUnread bool         `json:"more_unread,omitempty"`
 }
@@ -39,8 +36,8 @@ type UnreadScan struct {
 const mostUnread = 100
 
 // countScans returns the progress without its list, and the scans that have a problem.
-func (b *Search) countScans() (out ScanProgress, troubled []scanRow, err error) {
-	err = b.scans.queue.each(func(row scanRow) {
+func (s *scans) countScans() (out ScanProgress, troubled []scanRow, err error) {
+	err = s.queue.each(func(row scanRow) {
 		out.Pages += row.Pages
 		switch {
 		case row.Done:
@@ -50,7 +47,7 @@ func (b *Search) countScans() (out ScanProgress, troubled []scanRow, err error) 
 		default:
 			out.Waiting++
 		}
-		if row.Trouble {
+		if row.Trouble || row.Cut {
 			troubled = append(troubled, row)
 		}
 	})
@@ -63,16 +60,16 @@ func noWeights() domain.Text {
 	return domain.Text{ZH: zh, EN: en}
 }
 
-// scansCheck is said once there is a scan or the weights are missing. It fails only while that keeps scans waiting.
-func (b *Search) scansCheck() []health.Check {
+// scansCheck is said once there is a scan or the weights are missing. It fails only while that keeps scans unread.
+func (s *scans) scansCheck() []health.Check {
 	out := health.Check{Name: "scans", Title: domain.Text{ZH: "扫描件识别", EN: "Reading scans"}, OK: true}
-	progress, troubled, err := b.countScans()
+	progress, troubled, err := s.countScans()
 	waiting := progress.Waiting + progress.Foreign
 	switch {
 	case err != nil:
 		out.OK, out.Text = false, health.Say("读不出进度，请检查数据", "the progress cannot be read, check the data")
 	case !ocr.Available():
-		out.OK, out.Text = progress.Waiting == 0, noWeights()
+		out.OK, out.Text = !slices.ContainsFunc(troubled, func(row scanRow) bool { return row.Effort != onlyText }), noWeights()
 	case progress.Done+waiting == 0:
 		return nil
 	default:
@@ -82,8 +79,8 @@ func (b *Search) scansCheck() []health.Check {
 	return []health.Check{out}
 }
 
-func (b *Search) scanProgress(c *route.Call, _ route.None) (ScanProgress, error) {
-	out, troubled, err := b.countScans()
+func (s *scans) scanProgress(c *route.Call, _ route.None) (ScanProgress, error) {
+	out, _, err := s.countScans()
 	if err != nil {
 		return out, err
 	}
@@ -91,26 +88,38 @@ func (b *Search) scanProgress(c *route.Call, _ route.None) (ScanProgress, error)
 		out.Stopped = noWeights().In(c.Caller.Lang)
 	}
 	out.Unread = []UnreadScan{}
-	slices.SortFunc(troubled, func(a, b scanRow) int { return cmp.Or(cmp.Compare(b.Attached, a.Attached), a.before(b)) })
-	for _, row := range troubled {
-		id, err := envelope.ParseRecordID(row.Record)
+	rows, err := s.openRows()
+	if err != nil {
+		return out, err
+	}
+	slices.SortFunc(rows, func(a, b scanRow) int {
+		switch {
+		case a.Done == b.Done:
+			return cmp.Or(cmp.Compare(b.Attached, a.Attached), a.before(b))
+		case a.Done:
+			return -1
+		}
+		return 1
+	})
+	for _, row := range rows {
+		r, def, err := s.openable(c.Caller, row)
 		if err != nil {
 			return out, err
 		}
-		def, r, f, err := files.MayOpen(b.Files, c.Caller, id, row.file)
-		if errors.Is(err, errs.ErrNotFound) || errors.Is(err, errs.ErrForbidden) {
+		if r == nil || !files.HoldsFile(r, row.file) {
 			continue
 		}
-		if out.MoreUnread = len(out.Unread) == mostUnread; err != nil || out.MoreUnread {
-			return out, err
+		if out.MoreUnread = len(out.Unread) == mostUnread; out.MoreUnread {
+			break
 		}
-		summary, err := files.SummaryOf(b.Files, r, f)
+		f := r.Files[slices.IndexFunc(r.Files, func(f domain.File) bool { return f.Hash == row.file })]
+		summary, err := s.app.Files.Summary(r, f)
 		if err != nil {
 			return out, err
 		}
-		if why := summary.Trouble().In(c.Caller.Lang); why != "" {
-			out.Unread = append(out.Unread, UnreadScan{Record: row.Record, Number: r.Number, Name: b.FileName(def, r, f), Why: why})
-		}
+		_, why := stateOf(row, summary)
+		out.Unread = append(out.Unread,
+			UnreadScan{Record: row.Record, Number: r.Number, Name: s.app.Files.Name(def, r, f), Why: why.In(c.Caller.Lang)})
 	}
 	return out, nil
 }

@@ -1,4 +1,4 @@
-package lists
+package scans
 
 import (
 	"archive/zip"
@@ -38,6 +38,7 @@ import (
 )
 
 const (
+	maxUnpacked     = 4 << 30
 	maxUploadFiles  = 20_000
 	maxDossierFiles = records.ImportGroup // They are attached in one request.
 )
@@ -56,7 +57,7 @@ type DossierLeftOut struct {
 
 var (
 	whyLitter   = domain.Text{ZH: "系统自动生成的文件", EN: "The operating system made this file."}
-	whyNoScan   = domain.Text{ZH: "不是 PDF、JPEG、PNG 或 TIFF 扫描件", EN: "It is no scan in PDF, JPEG, PNG or TIFF."}
+	whyNoScan   = domain.Text{ZH: "不是 PDF、JPEG、PNG、TIFF、WebP 或 BMP 扫描件", EN: "It is no scan in PDF, JPEG, PNG, TIFF, WebP or BMP."}
 	whyEmpty    = domain.Text{ZH: "文件是空的", EN: "The file is empty."}
 	whySameName = domain.Text{ZH: "与另一个文件同名", EN: "Another file has the same name."}
 	whyDamaged  = domain.Text{ZH: "在压缩包内已损坏或设有密码", EN: "It is damaged in the archive, or has a password."}
@@ -69,8 +70,8 @@ var (
 	whyFull = domain.Text{ZH: fmt.Sprintf("最多 %d 卷等待确认，请先导入一部分", maxWaiting),
 		EN: fmt.Sprintf("At most %d dossiers can wait. Import some first.", maxWaiting)}
 
-	errUploadCut = badBundle("damaged", "文件没有传完整，请重新选择", "The files did not arrive whole. Choose them again.")
-	errTooMuch   = badBundle("too_large", fmt.Sprintf("一次最多 %d 个文件、%d GB，请分几次上传", maxUploadFiles, maxUnpacked>>30),
+	errUploadCut = errs.Wrong("file", "damaged", "文件没有传完整，请重新选择", "The files did not arrive whole. Choose them again.")
+	errTooMuch   = errs.Wrong("file", "too_large", fmt.Sprintf("一次最多 %d 个文件、%d GB，请分几次上传", maxUploadFiles, maxUnpacked>>30),
 		fmt.Sprintf("At most %d files of %d GB at a time. Upload in parts.", maxUploadFiles, maxUnpacked>>30))
 )
 
@@ -88,7 +89,7 @@ type upload struct {
 
 // add takes a form with one part for each file, named by its path. A ZIP among them stands for a folder.
 func (d *dossiers) add(c *route.Call, body io.Reader) (_ DossiersAdded, err error) {
-	_, tenant, err := d.importer(c.Caller)
+	tenant, err := d.app.Imports.Tenant(c.Caller, records.KindMediation)
 	if err != nil {
 		return DossiersAdded{}, err
 	}
@@ -97,11 +98,11 @@ func (d *dossiers) add(c *route.Call, body io.Reader) (_ DossiersAdded, err erro
 	if err := u.receive(body); err != nil {
 		return DossiersAdded{}, err
 	}
-	defer ledger.Signal(d.wake)
+	defer ledger.Signal(d.app.Files.ToRead())
 	if err := u.enter(tenant); err != nil {
 		return DossiersAdded{}, err
 	}
-	return u.answer, d.box.NoteFor(c.Caller.User, audit.Entry{Action: "import_upload", ObjectKind: records.KindMediation, Result: "ok",
+	return u.answer, d.app.Audit.Log(c.Caller.User, audit.Entry{Action: "import_upload", ObjectKind: records.KindMediation, Result: "ok",
 		Details: map[string]string{"rows": strconv.Itoa(u.answer.Added)}})
 }
 
@@ -147,10 +148,7 @@ func cleanPath(name string) string {
 }
 
 func (u *upload) unpack(name string, body io.Reader) (err error) {
-	if err := u.box.Storage.Space.Take(MaxBundle); err != nil {
-		return err
-	}
-	bundle, archive, err := u.box.spoolArchive(body)
+	bundle, archive, err := u.app.Imports.OpenArchive(body)
 	if err != nil {
 		return diskspace.AsFull(err)
 	}
@@ -188,7 +186,7 @@ func (u *upload) takeEntry(name string, f *zip.File, paths *[]string) error {
 }
 
 func isLitter(name string) bool {
-	return litter(name) || strings.Contains(name, "/__MACOSX/") || strings.HasPrefix(path.Base(name), ".")
+	return files.IsLitter(name) || strings.Contains(name, "/__MACOSX/") || strings.HasPrefix(path.Base(name), ".")
 }
 
 // take stores a scan and adds its name to paths, or notes why the file is left out.
@@ -244,7 +242,7 @@ func (u *upload) enter(tenant string) error {
 	for _, w := range rows {
 		waiting[w.Hash] = true
 	}
-	now, _ := u.box.Clock.Now()
+	now, _ := u.app.Node.Now()
 	for _, paths := range u.folders {
 		for _, group := range dossier.Group(paths) {
 			w := u.dossierOf(group)
@@ -293,14 +291,14 @@ func (u *upload) dossierOf(group dossier.Files) *waitingDossier {
 }
 
 func (d *dossiers) today() string {
-	now, _ := d.box.Clock.Now()
+	now, _ := d.app.Node.Now()
 	return time.UnixMilli(now).In(records.Local).Format(time.DateOnly)
 }
 
 // wasImported reports whether an import that still stands brought the same files.
 func (d *dossiers) wasImported(w *waitingDossier) (bool, error) {
 	var id string
-	if found, err := d.imported.Get(d.box.Organisation(), w.factKey(), &id); err != nil || !found {
+	if found, err := d.imported.Get(d.app.Node.Organisation(), w.factKey(), &id); err != nil || !found {
 		return false, err
 	}
 	state, err := d.stateOf(id)
@@ -313,7 +311,7 @@ func (d *dossiers) stateOf(id string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	job, err := d.box.Record(rid)
+	job, err := d.app.Records.Get(rid)
 	if errors.Is(err, errs.ErrNotFound) {
 		return "", nil
 	}

@@ -1,4 +1,4 @@
-package lists
+package scans
 
 import (
 	"bytes"
@@ -16,14 +16,12 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope/disk"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/diskspace"
 	"github.com/fengqiao/fengqiao/node/internal/dossier"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/files"
-	"github.com/fengqiao/fengqiao/node/internal/jobs"
-	"github.com/fengqiao/fengqiao/node/internal/policy"
-	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/seal"
 )
 
@@ -43,9 +41,8 @@ const (
 )
 
 type dossiers struct {
-	box      *Lists
+	app      *app.App
 	imported *facts.Set
-	wake     chan struct{}
 	mu       sync.Mutex      // guards the rows and running
 	running  map[string]bool // imports that this process is writing
 }
@@ -79,29 +76,7 @@ type waitingFile struct {
 	Turns  []int  `json:"turns,omitempty"` // the degrees that make each page that was read upright
 }
 
-func (b *Lists) takeDossiers() {
-	d := &dossiers{box: b, imported: facts.New(b.Ledger, dossierFacts, nil), wake: make(chan struct{}, 1),
-		running: map[string]bool{}}
-	b.Routes = append(b.Routes, d.routes()...)
-	b.Added.Loads = append(b.Added.Loads, d.sweep)
-	b.Added.Jobs.Add(jobs.Job{Name: "dossiers.read", Every: time.Minute, Wake: d.wake, Run: d.readNext, Unchecked: true})
-}
-
-// importer returns the list of mediation cases and the tenant for which the caller may import them.
-func (d *dossiers) importer(c policy.Caller) (*list, string, error) {
-	p := d.box.Policy.Load()
-	l, err := d.box.ListOf(p, records.KindMediation, nil)
-	if err != nil {
-		return nil, "", err
-	}
-	actor := p.Creator(c, l.step)
-	if actor.Organisation == "" {
-		return nil, "", errs.ErrForbidden
-	}
-	return l, p.TenantOf(actor.Organisation), nil
-}
-
-func (d *dossiers) key() seal.Key { return seal.Derive(d.box.ID.BoxKey(), bucketDossiers) }
+func (d *dossiers) key() seal.Key { return d.app.Node.DeriveKey(bucketDossiers) }
 
 func (w *waitingDossier) rowKey() []byte { return []byte(w.Tenant + "/" + w.ID) }
 
@@ -110,7 +85,7 @@ func (w *waitingDossier) factKey() string { return w.Tenant + "/" + w.Hash }
 
 // rows returns the waiting dossiers whose keys begin with a prefix.
 func (d *dossiers) rows(prefix string) ([]*waitingDossier, error) {
-	rows, err := d.box.Local.Scan(bucketDossiers, []byte(prefix), 1_000_000)
+	rows, err := d.app.KV.Scan(bucketDossiers, []byte(prefix), 1_000_000)
 	if err != nil {
 		return nil, err
 	}
@@ -118,12 +93,12 @@ func (d *dossiers) rows(prefix string) ([]*waitingDossier, error) {
 	for _, row := range rows {
 		plain, err := seal.Open(key, row.Value, row.Key)
 		if err != nil {
-			d.box.Log.Warn("a waiting dossier cannot be opened and is passed over", "err", err)
+			d.app.Log.Warn("a waiting dossier cannot be opened and is passed over", "err", err)
 			continue
 		}
 		w := new(waitingDossier)
 		if err := json.Unmarshal(plain, w); err != nil {
-			return nil, fmt.Errorf("lists: a waiting dossier: %w", err)
+			return nil, fmt.Errorf("scans: a waiting dossier: %w", err)
 		}
 		out = append(out, w)
 	}
@@ -146,7 +121,7 @@ func (d *dossiers) save(w *waitingDossier) error {
 	if err != nil {
 		return err
 	}
-	return diskspace.AsFull(d.box.Local.Put(bucketDossiers, w.rowKey(), seal.Seal(d.key(), plain, w.rowKey()), time.Time{}))
+	return diskspace.AsFull(d.app.KV.Put(bucketDossiers, w.rowKey(), seal.Seal(d.key(), plain, w.rowKey()), time.Time{}))
 }
 
 // remove deletes the rows before their files, so a crash leaves only files without a key.
@@ -156,10 +131,10 @@ func (d *dossiers) remove(gone []*waitingDossier) error {
 	for _, w := range gone {
 		keys, stored = append(keys, w.rowKey()), append(stored, w.Files...)
 	}
-	if err := d.box.Local.DeleteAll(bucketDossiers, keys); err != nil {
+	if err := d.app.KV.DeleteAll(bucketDossiers, keys); err != nil {
 		return err
 	}
-	return errors.Join(d.removeFiles(stored), d.box.Local.Scrub())
+	return errors.Join(d.removeFiles(stored), d.app.KV.Scrub())
 }
 
 func (d *dossiers) removeFiles(stored []waitingFile) (err error) {
@@ -194,7 +169,7 @@ func (d *dossiers) sweep() error {
 }
 
 func (d *dossiers) path(stored string) string {
-	return filepath.Join(d.box.Opts.Dir, dossierFolder, stored)
+	return filepath.Join(d.app.Node.Dir(), dossierFolder, stored)
 }
 
 // open returns the plain bytes of a scan, or with readingFile those of its reading.
@@ -225,7 +200,7 @@ func (d *dossiers) write(f waitingFile, ending string, plain []byte) error {
 	if _, _, err := w.Close(); err != nil {
 		return err
 	}
-	if err := cmp.Or(d.box.Storage.Space.Take(int64(sealed.Len())), disk.MkdirAll(d.path(""))); err != nil {
+	if err := cmp.Or(d.app.Node.CheckSpace(int64(sealed.Len())), disk.MkdirAll(d.path(""))); err != nil {
 		return diskspace.AsFull(err)
 	}
 	return diskspace.AsFull(disk.WriteFile(d.path(f.Stored+ending), sealed.Bytes()))

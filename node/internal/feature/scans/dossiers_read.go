@@ -1,4 +1,4 @@
-package lists
+package scans
 
 import (
 	"bytes"
@@ -11,12 +11,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/extract"
 	"github.com/fengqiao/fengqiao/node/internal/dossier"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
-	"github.com/fengqiao/fengqiao/node/internal/files"
-	"github.com/fengqiao/fengqiao/node/internal/ledger"
-	"github.com/fengqiao/fengqiao/node/internal/ocr"
 	"github.com/fengqiao/fengqiao/node/internal/scan"
 )
 
@@ -24,21 +20,20 @@ const (
 	// firstPages reach past a cover and a table of contents to the application. Reading stops sooner when all is found.
 	firstPages   = 4
 	pagesAtOnce  = 2 // Each reading starts a process and loads the models.
-	rowsOfAPage  = 40
 	mostFailures = 3
 )
 
-// readNext settles what a crash left of an import, and reads the first pages of the dossier that has waited longest.
-func (d *dossiers) readNext(ctx context.Context) error {
-	if err := d.settle(ctx); err != nil || !ocr.Available() {
-		return err
-	}
+// readNext reads the first pages of the dossier that has waited longest, and reports whether there was one.
+func (d *dossiers) readNext(ctx context.Context) (bool, error) {
 	rows, err := d.rows("")
 	at := slices.IndexFunc(rows, (*waitingDossier).unread)
 	if err != nil || at < 0 {
-		return err
+		return false, err
 	}
-	read := rows[at]
+	return true, d.readAndSave(ctx, rows[at])
+}
+
+func (d *dossiers) readAndSave(ctx context.Context, read *waitingDossier) error {
 	readings, failure := d.read(ctx, read)
 	if ctx.Err() != nil {
 		return ctx.Err()
@@ -48,7 +43,6 @@ func (d *dossiers) readNext(ctx context.Context) error {
 	w, err := d.row(read.Tenant, read.ID) // A person may have confirmed or discarded it meanwhile.
 	switch {
 	case errors.Is(err, errs.ErrNotFound):
-		ledger.Signal(d.wake)
 		return nil
 	case err != nil:
 		return err
@@ -68,11 +62,7 @@ func (d *dossiers) readNext(ctx context.Context) error {
 		}
 	}
 	w.Read, w.Files, w.Troubles, w.Proposal = true, read.Files, read.Troubles, read.Proposal
-	if err := d.save(w); err != nil {
-		return err
-	}
-	ledger.Signal(d.wake)
-	return nil
+	return d.save(w)
 }
 
 func (w *waitingDossier) unread() bool { return !w.Read && !w.Confirmed }
@@ -99,11 +89,6 @@ func (d *dossiers) read(ctx context.Context, w *waitingDossier) (readings []scan
 		own := boxesOf(r)
 		if trouble := r.Summary(f.Hash).Trouble(); trouble.ZH != "" {
 			w.Troubles = append(w.Troubles, domain.Text{ZH: f.Name + "：" + trouble.ZH, EN: f.Name + ": " + trouble.EN})
-		} else if extract.Readable(f.Media) && len(r.Summary(f.Hash).Printed()) == 0 {
-			if own[0], err = textLayer(ctx, f.Media, data); err != nil {
-				return nil, err
-			}
-			propose(own)
 		}
 		f.Pages, readings, pages = r.Total, append(readings, r), append(pages, own...)
 		for _, page := range r.Pages {
@@ -112,6 +97,10 @@ func (d *dossiers) read(ctx context.Context, w *waitingDossier) (readings []scan
 	}
 	if len(w.Troubles) == 0 && !slices.ContainsFunc(pages, func(p dossier.Page) bool { return len(p) > 0 }) {
 		w.Troubles = []domain.Text{{ZH: "前几页没有识别出文字，请对照图像填写", EN: "No print was found on the first pages. Fill it in from the picture."}}
+	}
+	if p := w.Proposal; len(w.Troubles) == 0 && p.Number.Text+p.Applicants.Text+p.Respondents.Text == "" {
+		w.Troubles = []domain.Text{{ZH: "前几页没有找到编号和当事人，请对照图像填写",
+			EN: "No number or party was found on the first pages. Fill it in from the picture."}}
 	}
 	return readings, nil
 }
@@ -129,40 +118,29 @@ func (d *dossiers) handOver(f waitingFile, r *domain.Record, file envelope.Hash)
 	if err != nil {
 		return err
 	}
-	r, attachment, err := d.box.FileOn(r.ID, file)
+	r, attachment, err := d.app.Files.Find(r.ID, file)
 	if err != nil {
 		return err
 	}
-	return files.KeepReading(d.box.Files, r, attachment, reading)
+	return d.app.Files.KeepReading(r, attachment, reading)
 }
 
-// boxesOf returns the pages of a reading, and one empty page for a file of which none was read.
+// boxesOf returns the first pages of a reading, and one empty page for a file of which none was read.
+// Print goes before a text layer, which may be only a watermark.
 func boxesOf(r scan.Reading) []dossier.Page {
-	pages := make([]dossier.Page, max(len(r.Pages), 1))
-	for i, page := range r.Pages {
-		for n, line := range page.Lines {
-			if n == 0 || line.Row != page.Lines[n-1].Row {
-				pages[i] = append(pages[i], nil)
+	first := r.Pages[:min(len(r.Pages), firstPages)]
+	pages := make([]dossier.Page, max(len(first), 1))
+	for i, page := range first {
+		if pages[i] = dossier.PageOf(page.Page); len(pages[i]) > 0 {
+			continue
+		}
+		for line := range strings.Lines(page.Exact) {
+			var row []dossier.Box
+			for cell := range strings.SplitSeq(strings.TrimSpace(line), "\t") {
+				row = append(row, dossier.Box{Text: cell, Score: 1})
 			}
-			last := &pages[i][len(pages[i])-1]
-			*last = append(*last, dossier.Box{Text: line.Text, Score: line.Score})
+			pages[i] = append(pages[i], row)
 		}
 	}
 	return pages
-}
-
-// textLayer returns the beginning of the text that a scanner's own software put into a PDF, as if it were one page.
-func textLayer(ctx context.Context, media string, file []byte) (page dossier.Page, err error) {
-	var reader extract.Reader
-	defer func() { err = errors.Join(err, reader.Close()) }()
-	text, err := reader.Text(ctx, media, file)
-	if err != nil && !errors.Is(err, extract.ErrUnreadable) { // The row will say that no print was found.
-		return nil, err
-	}
-	for line := range strings.Lines(text) {
-		if len(page) < firstPages*rowsOfAPage {
-			page = append(page, []dossier.Box{{Text: line, Score: 1}})
-		}
-	}
-	return page, nil
 }

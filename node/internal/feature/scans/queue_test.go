@@ -1,4 +1,4 @@
-package search
+package scans
 
 import (
 	"path/filepath"
@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/internal/scan"
 	"github.com/fengqiao/fengqiao/node/store"
 )
 
@@ -17,7 +18,7 @@ func openQueue(t *testing.T) (*store.Local, func() *scanQueue) {
 	}
 	t.Cleanup(func() { local.Close() })
 	return local, func() *scanQueue {
-		return &scanQueue{local: func() *store.Local { return local }, isRead: func(h envelope.Hash) bool { return h[0] != 0xff }}
+		return &scanQueue{local: local, isRead: func(h envelope.Hash) bool { return h[0] != 0xff }}
 	}
 }
 
@@ -30,8 +31,8 @@ func TestNewScansGoBeforeTheBacklog(t *testing.T) {
 		{Record: "long and under way", Attached: 6, Pages: 8},
 		{Record: "backlog under way", Attached: 1, Pages: 8, Backlog: true},
 		{Record: "imported a moment ago", Attached: 9, Backlog: true},
-		{Record: "old", Attached: 2, Backlog: true},
-		{Record: "done", Attached: 9, Done: true},
+		{Record: "a scan behind text", Attached: 10, Effort: needsOCR, Backlog: true},
+		{Record: "done", Attached: 9, Done: true, Version: scan.Version},
 		{Record: "another box's", Attached: 9, Foreign: true},
 	}
 	for i, row := range rows {
@@ -57,10 +58,10 @@ func TestNewScansGoBeforeTheBacklog(t *testing.T) {
 
 func TestStoredSampleOfScans(t *testing.T) {
 	local, open := openQueue(t)
-	const stored = `{"record":"r","attached":7,"backlog":true,"foreign":true,"pages":3,"done":true,"trouble":true}`
+	const stored = `{"record":"r","attached":7,"backlog":true,"foreign":true,"pages":3,"done":true,"trouble":true,"version":1}`
 	here, lost := envelope.Hash{1}, envelope.Hash{0xff}
 	for _, file := range []envelope.Hash{here, lost} {
-		if err := local.Put("scans", file[:], []byte(stored), time.Time{}); err != nil {
+		if err := local.Put("readings", file[:], []byte(stored), time.Time{}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -68,8 +69,8 @@ func TestStoredSampleOfScans(t *testing.T) {
 	if err := q.load(); err != nil {
 		t.Fatal(err)
 	}
-	waits := scanRow{Record: "r", Attached: 7, Backlog: true, Foreign: true, file: lost}
-	done := scanRow{Record: "r", Attached: 7, Backlog: true, Foreign: true, Pages: 3, Done: true, Trouble: true, file: here}
+	waits := scanRow{Record: "r", Attached: 7, Backlog: true, Foreign: true, Version: 1, file: lost}
+	done := scanRow{Record: "r", Attached: 7, Backlog: true, Foreign: true, Pages: 3, Done: true, Trouble: true, Version: 1, file: here}
 	if q.rows[here] != done || q.rows[lost] != waits {
 		t.Errorf("%+v", q.rows)
 	}

@@ -1,0 +1,96 @@
+package scans_test
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/apptest"
+	"github.com/fengqiao/fengqiao/node/internal/feature/scans"
+	"github.com/fengqiao/fengqiao/node/internal/files"
+	"github.com/fengqiao/fengqiao/node/internal/ocr"
+	"github.com/fengqiao/fengqiao/node/internal/pdf"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/sample"
+	"github.com/fengqiao/fengqiao/node/internal/scan"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+)
+
+// attach gives a new case some files, which no job has seen yet.
+func (c clerk) attach(papers ...sample.File) *domain.Record {
+	c.Helper()
+	c.bring("mediation", "编号,案件名称,纠纷类别,调解委员会\n1号,旧案,邻里纠纷,枫桥镇人民调解委员会\n")
+	r := c.numbered("1号")
+	for _, p := range papers {
+		var err error
+		if r, err = c.box.Attach(c.Context(), c.who, r.ID, files.Upload{Name: p.Path, Body: bytes.NewReader(p.Data)}); err != nil {
+			c.Fatal(err)
+		}
+	}
+	return r
+}
+
+func (c clerk) expectStates(r *domain.Record, waiting, unread int, states ...string) {
+	c.Helper()
+	shown, err := c.box.View(c.who, r.ID)
+	if err != nil || !slices.EqualFunc(shown.Files, states, func(f api.File, state string) bool {
+		return f.Reading == state && (f.Unread != "") == (state == "unread")
+	}) {
+		c.Errorf("the files are %+v, want %q: %v", shown.Files, states, err)
+	}
+	if w, u, err := c.box.ViewHooks.UnreadFiles(c.who); w != waiting || u != unread || err != nil {
+		c.Errorf("%d wait and %d are unread: %v", w, u, err)
+	}
+	if list := apptest.Call[scans.ScanProgress](c.box, "duty", "getScanProgress", "", nil).Unread; len(list) != waiting+unread {
+		c.Errorf("the list is %+v", list)
+	}
+}
+
+func TestEveryFileEndsWithAState(t *testing.T) {
+	c := newClerk(t)
+	r := c.attach(sample.File{Path: "笔录", Data: []byte("握手言和")}, sample.File{Path: "a.heic", Data: []byte("\x00\x00\x00\x18ftypheic0000")},
+		sample.File{Path: "a.amr", Data: []byte("#!AMR\n\x00")})
+	c.box.RunUntilIdle()
+	c.expectStates(r, 0, 1, "read", "unread", "")
+	if _, unread, err := c.box.ViewHooks.UnreadFiles(c.box.People["mediator"]); unread != 0 || err != nil {
+		t.Errorf("somebody who may not open the case counts %d: %v", unread, err)
+	}
+}
+
+func TestAFileBeyondTheTextOfOneRecordIsNamed(t *testing.T) {
+	c := newClerk(t)
+	r := c.attach(tiny("a.png", 1), sample.File{Path: "b.txt", Data: []byte("握手言和")})
+	long := scan.Reading{Version: scan.Version, Total: 1, Pages: []scan.Page{{Exact: strings.Repeat("a", view.MaxAttached+1)}}}
+	if err := files.KeepReading(c.box.Files, r, records.FilesAsAttached(r)[0], long); err != nil {
+		t.Fatal(err)
+	}
+	c.box.RunUntilIdle()
+	c.expectStates(r, 0, 1, "read", "unread")
+}
+
+func TestAnUpgradeReusesRecognisedPagesAndReadsTheOthers(t *testing.T) {
+	scanner(t)
+	c, doc := newClerk(t), pdf.Document{Fonts: pdf.SystemFonts()}
+	defer doc.Close()
+	for range 3 {
+		doc.Add().Write(pdf.Text{X: 72, Y: 100, Size: 14, Text: "双方握手言和"})
+	}
+	data, err := doc.Bytes()
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := c.attach(sample.File{Path: "a.pdf", Data: data})
+	former := scan.Reading{Total: 3, Pages: []scan.Page{{Page: ocr.Page{Lines: []ocr.Line{{Text: "早先读过"}}}}, {}, {}}}
+	if err := files.KeepReading(c.box.Files, r, r.Files[0], former); err != nil {
+		t.Fatal(err)
+	}
+	c.box.RunUntilIdle()
+	got, err := files.SummaryOf(c.box.Files, r, r.Files[0])
+	text := strings.Fields(strings.Join(got.Texts, " "))
+	if err != nil || got.Outdated() || !slices.Equal(text, []string{"早先读过", "双方握手言和", "双方握手言和"}) || got.Plain[0] || !got.Plain[1] {
+		t.Errorf("the reading is %+v: %v", got, err)
+	}
+}

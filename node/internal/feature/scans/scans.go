@@ -1,0 +1,42 @@
+// Package scans has every attachment read for the search, and imports folders of scanned dossiers. DESIGN.md explains the queue.
+package scans
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
+	"github.com/fengqiao/fengqiao/node/internal/jobs"
+	"github.com/fengqiao/fengqiao/node/internal/route"
+)
+
+type scans struct {
+	app      *app.App
+	queue    scanQueue
+	dossiers *dossiers
+	fetch    chan struct{}
+	silent   sync.Map // box → until when it is not asked, since it did not answer
+	counts   sync.Map // user → unreadCount
+}
+
+// New registers the feature.
+func New(a *app.App, reg *app.Registry) {
+	d := &dossiers{app: a, imported: reg.Facts(dossierFacts, nil), running: map[string]bool{}}
+	s := &scans{app: a, dossiers: d, fetch: make(chan struct{}, 1), queue: scanQueue{local: a.KV, isRead: a.Files.IsRead}}
+	reg.OnOpen(d.sweep)
+	reg.Consumer(jobs.Consumer{Name: "scans.notice", Unchecked: true, Rescan: a.Files.EachRecord,
+		Scope:  func() (string, bool, error) { return bucketScans, true, nil }, // The cursor of 35a668dc passed over office files.
+		Handle: func(_ context.Context, r *domain.Record) error { return s.notice(r) }})
+	reg.Job(
+		jobs.Job{Name: "scans.read", Every: time.Minute, Wake: a.Files.ToRead(), Run: s.readAll, Unchecked: true},
+		jobs.Job{Name: "scans.fetch", Every: fetchEvery, Wake: s.fetch, Run: s.fetchScans, Unchecked: true},
+	)
+	reg.Health(s.scansCheck)
+	reg.RecordSection(s.describeFiles)
+	reg.UnreadFiles(s.countUnread)
+	reg.Routes(d.routes()...)
+	reg.Routes(route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/scans", ID: "getScanProgress",
+		Summary: "How far the box is with reading scans, and what it could not read"}, s.scanProgress))
+}
