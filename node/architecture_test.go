@@ -64,7 +64,7 @@ var doors = map[string][]string{
 	"node/chart":           {},
 	"node/sheet":           {"node/charset", "node/chart", "node/domain", "node/geo", "node/internal/xmltoken"},
 	"node/docx":            {"node/chart"},
-	"node/extract":         {"node/charset", "node/internal/xmltoken", "node/sheet"},
+	"node/extract":         {"node/charset", "node/internal/office"},
 	"node/photo":           {},
 	"node/report":          {"node/domain"},
 	"node/geo":             {"node/charset", "node/domain"},

@@ -5,7 +5,6 @@
 package extract
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -15,7 +14,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/fengqiao/fengqiao/node/charset"
-	"github.com/fengqiao/fengqiao/node/sheet"
 )
 
 // Limits of one file.
@@ -39,8 +37,8 @@ const (
 var formats = map[string]format{
 	"text/plain":      func(_ *Reader, _ context.Context, file []byte) (string, error) { return plain(file) },
 	"application/pdf": (*Reader).pdf,
-	mediaWord:         func(_ *Reader, _ context.Context, file []byte) (string, error) { return docx(file) },
-	mediaExcel:        func(_ *Reader, ctx context.Context, file []byte) (string, error) { return xlsx(ctx, file) },
+	mediaWord:         (*Reader).office,
+	mediaExcel:        (*Reader).office,
 }
 
 // Readable reports whether files of a media type may have text.
@@ -61,7 +59,8 @@ func (r *Reader) Close() error {
 }
 
 // Text gives the text of a file, "" where it has none. ErrUnreadable says
-// that trying again is of no use.
+// that trying again is of no use. It works in the calling process and within
+// the limits above. The box itself reads attachments in a child process instead.
 func (r *Reader) Text(ctx context.Context, media string, file []byte) (text string, err error) {
 	read := formats[media]
 	if read == nil || len(file) > MaxFile {
@@ -108,34 +107,4 @@ func plain(file []byte) (string, error) {
 		return "", fmt.Errorf("%w: %w", ErrUnreadable, err)
 	}
 	return text, nil
-}
-
-// xlsx reads the cells of all visible sheets, row by row. A sheet that is
-// empty or too large is left out.
-func xlsx(ctx context.Context, file []byte) (string, error) {
-	var out strings.Builder
-	for names := []string{""}; len(names) > 0; names = names[1:] {
-		t, err := sheet.Read(bytes.NewReader(file), int64(len(file)), sheet.Options{Sheet: names[0]})
-		if t == nil {
-			return out.String(), fmt.Errorf("%w: %w", ErrUnreadable, err)
-		}
-		if names[0] == "" {
-			names = append(names, t.Sheets[1:]...)
-		}
-		if err != nil {
-			continue
-		}
-		out.WriteString(strings.Join(append(t.Above, strings.Join(t.Header, " ")), "\n") + "\n")
-		for row, err := range t.Rows() {
-			if err != nil || ctx.Err() != nil || out.Len() > MaxText*utf8.UTFMax {
-				return out.String(), ctx.Err()
-			}
-			for _, cell := range row.Cells {
-				if !cell.Merged {
-					out.WriteString(cell.Text + " ")
-				}
-			}
-		}
-	}
-	return out.String(), nil
 }

@@ -184,10 +184,10 @@ func TestBombs(t *testing.T) {
 	}
 	var r Reader
 	for name, file := range map[string][]byte{
-		"blank":  packed("word/document.xml", 0, io.LimitReader(blanks{}, 2*maxUnzipped)),
+		"blank":  packed("word/document.xml", 0, io.LimitReader(blanks{}, 129<<20)),
 		"nested": packed("word/document.xml", 0, strings.NewReader(strings.Repeat("<a>", 10<<20))),
 		"text":   packed("word/document.xml", 0, strings.NewReader("<t>"+strings.Repeat("长", 10<<20)+"</t>")),
-		"parts":  packed("word/document.xml", maxParts+1, strings.NewReader("<t>长</t>")),
+		"parts":  packed("word/document.xml", 20_001, strings.NewReader("<t>长</t>")),
 	} {
 		text, err := r.Text(t.Context(), docxType, file)
 		if utf8.RuneCountInString(text) > MaxText || err != nil && !errors.Is(err, ErrUnreadable) {

@@ -103,13 +103,12 @@ func textOf(p pdfium.Pdfium, doc references.FPDF_DOCUMENT) (string, error) {
 	}
 	var out strings.Builder
 	for i := range min(pages.PageCount, maxPages) {
-		page, err := p.GetPageText(
-			&requests.GetPageText{Page: requests.Page{ByIndex: &requests.PageByIndex{Document: doc, Index: i}}},
-		)
+		page := openPage{p: p, page: requests.Page{ByIndex: &requests.PageByIndex{Document: doc, Index: i}}}
+		sheet, err := page.sheet()
 		if err != nil || out.Len() > MaxText*4 {
 			return out.String(), err
 		}
-		out.WriteString(page.Text + "\n")
+		out.WriteString(sheet.Text + "\n")
 	}
 	return out.String(), nil
 }

@@ -21,12 +21,18 @@ var ErrLocked = errors.New("extract: the file needs a password")
 
 // Sheet is one page of a PDF, for somebody who reads its picture.
 type Sheet struct {
-	// Scanned is false for a page that has a text layer, or nothing that could hold words.
+	// Scanned is true if the page may show words that are not in Text: in a large image, or drawn as outlines.
 	Scanned bool
-	// Image is set if the page is a single image. Decoding that is far quicker than Draw.
+	// Image is set if a scanned page has a single image. Decoding that is far quicker than Draw.
 	Image *StoredImage
 	// Draw renders the page at about 200 dpi, which takes seconds. The result is valid until the visit returns.
 	Draw func() (image.Image, error)
+	// Text is the text layer with line ends and with tabs between cells, followed by what was typed into fields and comments.
+	Text string
+	// Boxes are the places of the cells and undivided lines of the text layer, in tenths of a point to the right and down.
+	Boxes []image.Rectangle
+	// Typeset is true if some text is visible, unlike the layer that a scanner hides behind its image.
+	Typeset bool
 }
 
 // StoredImage is an image as a PDF stores it.
@@ -42,7 +48,11 @@ const (
 	// fewLetters is more than the watermark or page number that scanner programs add as text.
 	fewLetters = 50
 	// manyPaths suggests print that was converted to outlines.
-	manyPaths  = 100
+	manyPaths = 100
+	// manyCurves tells such print from the rules of a table, beside any amount of text.
+	manyCurves = 1000
+	// largeImage is a share of the page, between that of a seal and that of an identity card.
+	largeImage = 0.04
 	drawPixels = 4_000_000
 )
 
@@ -77,39 +87,25 @@ type openPage struct {
 	release func() // frees what draw made
 }
 
-func (o *openPage) sheet() (Sheet, error) {
-	out := Sheet{Draw: o.draw}
-	text, err := o.p.GetPageText(&requests.GetPageText{Page: o.page})
-	if err != nil || letters(text.Text) >= fewLetters {
-		return out, err
-	}
-	objects, err := o.p.FPDFPage_CountObjects(&requests.FPDFPage_CountObjects{Page: o.page})
+func (o *openPage) sheet() (out Sheet, err error) {
+	out.Draw = o.draw
+	size, err := o.p.GetPageSize(&requests.GetPageSize{Page: o.page})
 	if err != nil {
 		return out, err
 	}
-	var only references.FPDF_PAGEOBJECT
-	pictures, paths, covered := 0, 0, false
-	for i := 0; i < objects.Count && pictures < 2 && paths < manyPaths; i++ {
-		object, err := o.p.FPDFPage_GetObject(&requests.FPDFPage_GetObject{Page: o.page, Index: i})
-		if err != nil {
-			return out, err
-		}
-		kind, err := o.p.FPDFPageObj_GetType(&requests.FPDFPageObj_GetType{PageObject: object.PageObject})
-		if err != nil {
-			return out, err
-		}
-		switch kind.Type {
-		case enums.FPDF_PAGEOBJ_IMAGE:
-			pictures, only = pictures+1, object.PageObject
-		case enums.FPDF_PAGEOBJ_FORM: // It may hold images.
-			pictures, covered = pictures+1, true
-		case enums.FPDF_PAGEOBJ_PATH: // One that lies over the image may black something out.
-			paths, covered = paths+1, covered || pictures > 0
-		}
+	s := survey{p: o.p}
+	if err := s.page(o.page); err != nil {
+		return out, err
 	}
-	out.Scanned = pictures > 0 || paths >= manyPaths
-	if pictures == 1 && !covered && paths < manyPaths {
-		out.Image = o.stored(only)
+	if out.Text, out.Boxes, err = o.text(); err != nil {
+		return out, err
+	}
+	n := letters(out.Text)
+	outlined := s.curves >= manyCurves || n < fewLetters && s.paths >= manyPaths
+	out.Typeset = s.typeset
+	out.Scanned = outlined || s.pictures > 0 && (n < fewLetters || s.area >= largeImage*size.Width*size.Height)
+	if out.Scanned && s.pictures == 1 && !s.covered && !outlined {
+		out.Image = o.stored(s.picture)
 	}
 	return out, nil
 }

@@ -1,9 +1,7 @@
 package scan
 
 import (
-	"bufio"
 	"bytes"
-	"encoding/gob"
 	"image"
 	"image/jpeg"
 	"io"
@@ -13,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/fengqiao/fengqiao/node/extract"
 	"github.com/fengqiao/fengqiao/node/internal/ocr"
 )
 
@@ -26,32 +25,43 @@ func init() {
 // child is the process that decodes and reads.
 type child struct {
 	request
-	out    *gob.Encoder
-	engine *ocr.Engine
-	said   atomic.Int64 // how many replies were sent; each begins a new allowance of time
+	wire     *wire
+	engine   *ocr.Engine
+	pdfium   extract.Reader // The process ends instead of closing it.
+	said     atomic.Int64   // how many replies were sent; each begins a new allowance of time
+	cpu      atomic.Int64   // the processor time at the last look
+	turnEnds time.Duration
+	over     bool // The turn has ended.
 }
 
 func serve(stdin io.Reader, stdout io.Writer) (code int) {
 	giveWay()
-	in, c := bufio.NewReader(stdin), &child{out: gob.NewEncoder(stdout)}
-	if gob.NewDecoder(in).Decode(&c.request) != nil {
+	c := &child{wire: newWire(stdin, stdout)}
+	if c.wire.decoder.Decode(&c.request) != nil {
 		return exitFailed
 	}
-	for i, size := range c.Sizes {
-		c.Sources[i].Data = make([]byte, size)
-		if _, err := io.ReadFull(in, c.Sources[i].Data); err != nil {
+	sources := make([]source, c.Sources)
+	for i := range sources {
+		if c.wire.get(&sources[i], &sources[i].Data) != nil {
 			return exitFailed
 		}
 	}
 	go func() { // The parent never closes the pipe, so its end means that the parent is gone.
-		_ = drain(in)
+		_ = drain(c.wire.in)
 		os.Exit(exitFailed)
 	}()
 	go c.watch()
-	if c.Sources[0].Media == mediaPDF {
-		c.cut(c.Sources[0].Data)
-	} else {
-		c.eachImage()
+	if c.Work != workRead {
+		c.walk(place{from: c.From}, sources[0].Data)
+		return 0
+	}
+	for _, s := range sources {
+		c.begin(place{})
+		if p, err := decodeImage(s); err != nil {
+			c.say(failedPage(err))
+		} else {
+			c.say(c.read(p.upright(readPixels)))
+		}
 	}
 	return 0
 }
@@ -62,6 +72,7 @@ func (c *child) watch() {
 	var since time.Duration
 	for range time.Tick(5 * time.Millisecond) {
 		memory, cpu, err := spent()
+		c.cpu.Store(int64(cpu))
 		if now := c.said.Load(); now != said {
 			said, since = now, cpu
 		}
@@ -77,38 +88,13 @@ func (c *child) watch() {
 }
 
 func (c *child) say(r reply) {
-	if c.out.Encode(r) != nil || r.Failure != "" {
+	if c.wire.put(&r, &r.Picture.Data) != nil || r.Failure != "" {
 		os.Exit(exitFailed)
 	}
 	c.said.Add(1)
 }
 
 func failedPage(err error) reply { return reply{Page: Page{Problem: problemOf(err)}} }
-
-// eachImage works on the wanted pages of a TIFF, or on sources that are one page each.
-func (c *child) eachImage() {
-	total := len(c.Sources)
-	decode := func(i int) (picture, error) { return decodeImage(c.Sources[i]) }
-	if file := c.Sources[0]; file.Media == mediaTIFF {
-		pages, err := tiffPages(file.Data)
-		if err != nil {
-			c.say(reply{Problem: problemOf(err)})
-			return
-		}
-		total, decode = len(pages), func(i int) (picture, error) { return pages[i].decode(file.Data) }
-	}
-	c.say(reply{Total: total})
-	for i := c.From; i < min(total, c.From+c.Count); i++ {
-		switch p, err := decode(i); {
-		case err != nil:
-			c.say(failedPage(err))
-		case c.Work == workShow:
-			c.say(c.show(p))
-		default:
-			c.say(c.read(p.upright(readPixels)))
-		}
-	}
-}
 
 func (c *child) read(img image.Image) reply {
 	size := img.Bounds().Size()
@@ -144,5 +130,5 @@ func asJPEG(img image.Image, quality int) reply {
 	if err := jpeg.Encode(&out, img, &jpeg.Options{Quality: quality}); err != nil {
 		return failedPage(err)
 	}
-	return reply{Picture: source{Media: mediaJPEG, Data: out.Bytes()}}
+	return reply{Picture: source{Data: out.Bytes()}}
 }

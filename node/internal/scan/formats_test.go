@@ -21,7 +21,7 @@ func testFile(t testing.TB, name string) []byte {
 	return file
 }
 
-// needsProcess skips under the race detector, whose memory alone exceeds the child's limit.
+// needsProcess skips in short runs.
 func needsProcess(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts processes")
@@ -86,8 +86,8 @@ func FuzzTIFFPages(f *testing.F) {
 }
 
 func TestPhotosAreUprightAndOnWhite(t *testing.T) {
-	for name, media := range map[string]string{"turned.jpg": mediaJPEG, "clear.png": mediaPNG} {
-		p, err := decodeImage(source{Media: media, Data: testFile(t, name)})
+	for _, name := range []string{"turned.jpg", "clear.png", "page.webp", "page.gif", "page.bmp"} {
+		p, err := decodeImage(source{Data: testFile(t, name)})
 		if got := outcomeOf(p, err); got != upright {
 			t.Fatalf("%s: %s", name, got)
 		}
@@ -101,20 +101,32 @@ func TestPicturesOfAPDF(t *testing.T) {
 	needsProcess(t)
 	names := []string{"JPEG", "G4", "colour with predictors", "bilevel with predictors", "turned page", "turned image", "plain grey",
 		"JPEG 2000", "text layer"}
-	got, err := usual.run(t.Context(), request{Work: workCut, Count: 20}, source{Media: mediaPDF, Data: testFile(t, "office.pdf")})
-	if err != nil || got.total != len(names) || len(got.pages) != len(names) {
-		t.Fatalf("%d of %d pages, %q, %v", len(got.pages), got.total, got.problem, err)
+	got := cutOut(t, testFile(t, "office.pdf"))
+	if len(got) != len(names) {
+		t.Fatalf("%d pages", len(got))
 	}
 	for i, name := range names {
-		s := got.pages[i].Picture
-		if name == "text layer" {
-			if s.Data != nil || got.pages[i].Page.Problem != "" {
-				t.Errorf("a page with a text layer gives %d bytes, %q", len(s.Data), got.pages[i].Page.Problem)
-			}
-		} else if drawn, looks := !s.Placed, outcomeOf(decodeImage(s)); looks != upright || drawn != (name == "JPEG 2000") {
-			t.Errorf("%s: %s, drawn by PDFium: %v, %q", name, looks, drawn, got.pages[i].Page.Problem)
+		s, page := got[i].Picture, got[i].Page
+		if drawn, looks := !s.Placed, outcomeOf(decodeImage(s)); looks != upright || drawn != (name == "JPEG 2000") {
+			t.Errorf("%s: %s, drawn by PDFium: %v, %q", name, looks, drawn, page.Problem)
+		}
+		if (page.Exact != "") != (name == "text layer") {
+			t.Errorf("%s has the text %q", name, page.Exact)
 		}
 	}
+}
+
+// cutOut returns what the first child takes out of a file.
+func cutOut(t *testing.T, file []byte) (pages []reply) {
+	t.Helper()
+	for task := usual.nextTurn(Reading{}, MaxPages); len(pages) == 0 || task.From != nil; task.From = pages[len(pages)-1].Next {
+		more, err := usual.run(t.Context(), task, source{Data: file})
+		if err != nil || len(more) == 0 {
+			t.Fatalf("after %d pages: %v", len(pages), err)
+		}
+		pages = append(pages, more...)
+	}
+	return pages
 }
 
 func TestShow(t *testing.T) {

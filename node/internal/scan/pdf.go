@@ -4,158 +4,112 @@ import (
 	"bytes"
 	"compress/zlib"
 	"context"
-	"encoding/binary"
-	"hash/crc32"
-	"image/color"
-	"image/jpeg"
 	"io"
-	"regexp"
-	"slices"
-
-	"golang.org/x/image/ccitt"
 
 	"github.com/fengqiao/fengqiao/node/extract"
 )
 
-// mostCut bounds the bytes of the pictures that go from one child to the next.
-const mostCut = 24 << 20
-
-// tiffPredictor is a way to store an image that cannot be told from plain pixels by their number.
-var tiffPredictor = regexp.MustCompile(`/Predictor\s+2\b`)
-
-// cut replies with a picture for each scanned page of a PDF.
-func (c *child) cut(file []byte) {
-	var reader extract.Reader // The process ends instead of closing it.
-	total, done, size := 0, 0, 0
+func (c *child) walkPDF(p place, file []byte) {
+	if len(p.from) == 0 && inflatesBeyond(file, mostStream, mostStreams) {
+		c.give(p, failedPage(Bomb))
+		return
+	}
+	total, i := 0, p.first()
 	begin := func(n int) {
-		if total = n; n > 0 {
-			c.say(reply{Total: n})
+		if total = n; i < total && !c.over {
+			c.begin(p.below(i, total))
 		}
 	}
-	err := reader.Sheets(context.Background(), file, c.From, begin, func(sheet extract.Sheet, err error) bool {
-		var r reply
-		switch {
-		case err != nil:
-			r = failedPage(err)
-		case sheet.Scanned || c.Work == workShow:
-			r = c.pictureOf(sheet, file)
+	err := c.pdfium.Sheets(context.Background(), file, i, begin, func(sheet extract.Sheet, err error) bool {
+		page, r := p.below(i, total), failedPage(err)
+		if err == nil {
+			r = c.sheet(page, sheet, file)
 		}
-		c.say(r)
-		done, size = done+1, size+len(r.Picture.Data)
-		return done < c.Count && size < mostCut && r.Page.Problem == "" // After an error PDFium may be in any state.
+		c.give(page, r)
+		c.over = c.over || r.Page.Problem == Broken // After an error PDFium may be in any state.
+		i++
+		begin(total)
+		return !c.over
 	})
 	if total <= 0 {
-		c.say(reply{Problem: problemOf(err)})
+		c.give(p, failedPage(err))
 	}
 }
 
+// sheet returns the text layer of a page, and its picture unless the layer says all that it shows.
+func (c *child) sheet(p place, sheet extract.Sheet, file []byte) (r reply) {
+	quality, text := judge(sheet.Text), tidy(inReadingOrder(sheet))
+	if quality == nonsense {
+		text = ""
+	}
+	if sheet.Scanned || quality != language || c.Work == workShow {
+		c.say(p.stamp(reply{Begun: true, Page: Page{Exact: text}})) // The layer is kept even if the picture stops the child.
+		if quality != language && sheet.Typeset {
+			sheet.Image = nil // The print is not all in the image.
+		}
+		r = c.pictureOf(sheet, file)
+	}
+	r.Page.Exact, r.Garbled = text, quality == nonsense && sheet.Typeset
+	r.Page.Visible = r.Page.Problem == "" || r.Page.Problem == c.NoOCR
+	return r
+}
+
 func (c *child) pictureOf(sheet extract.Sheet, file []byte) reply {
-	if sheet.Image != nil && tooLarge(sheet.Image.Width, sheet.Image.Height) {
+	switch {
+	case c.NoOCR != "":
+		return failedPage(c.NoOCR)
+	case sheet.Image != nil && tooLarge(sheet.Image.Width, sheet.Image.Height):
 		return failedPage(TooLarge)
 	}
-	s, direct := asFile(sheet.Image, file)
-	if direct && c.Work != workShow {
-		return reply{Picture: s}
+	if s, direct := asFile(sheet.Image, file); direct {
+		return c.picture(s)
 	}
-	var p picture
-	var err error
-	if direct {
-		p, err = decodeImage(s)
-	} else {
-		p.Image, err = sheet.Draw()
-	}
+	drawn, err := sheet.Draw()
 	switch {
 	case err != nil:
 		return failedPage(err)
 	case c.Work == workShow:
-		return c.show(p)
+		return c.show(picture{Image: drawn})
 	}
-	return asJPEG(p.upright(readPixels), 92)
+	return asJPEG(picture{Image: drawn}.upright(readPixels), 92)
 }
 
-// asFile makes a JPEG or PNG of a stored image without PDFium's slow decoders. PDFium does not tell
-// a filter's parameters, so the usual ones are tried. If none fits exactly, the page must be drawn.
-func asFile(img *extract.StoredImage, file []byte) (s source, ok bool) {
-	if img == nil || img.Width <= 0 || img.Height <= 0 {
-		return s, false
-	}
-	s = source{Media: mediaPNG, Placed: true, Turns: img.Turns, Bilevel: img.Bits == 1}
-	stride := (img.Width*img.Bits + 7) / 8
-	switch img.Filter {
-	case "DCTDecode":
-		size, err := jpeg.DecodeConfig(bytes.NewReader(img.Data))
-		s.Media, s.Data = mediaJPEG, img.Data
-		return s, err == nil && size.ColorModel != color.CMYKModel
-	case "CCITTFaxDecode":
-		for _, format := range []ccitt.SubFormat{ccitt.Group4, ccitt.Group3} {
-			rows := ccitt.NewReader(bytes.NewReader(img.Data), ccitt.MSB, format, img.Width, img.Height, nil)
-			if packed, err := packRows(rows, stride, img.Height); err == nil && s.Bilevel {
-				s.Data = wrapPNG(img, packed)
+// What one stream of a PDF may inflate to, and all together. The largest Chinese fonts have about 30 MB.
+const (
+	mostStream  = 64 << 20
+	mostStreams = 1 << 30
+)
+
+// inflatesBeyond finds a decompression bomb in a moment, where the interpreted PDFium would need minutes to reach the
+// memory limit. Images are limited by their pixels, and embedded files are not opened. What this misses meets the child's limits.
+func inflatesBeyond(file []byte, one, all int64) bool {
+	for {
+		before, after, found := bytes.Cut(file, []byte("stream"))
+		if !found {
+			return false
+		}
+		file = bytes.TrimLeft(after, " \r\n")
+		dictionary := before[bytes.LastIndex(before, []byte("obj"))+1:]
+		has := func(name string) bool { return bytes.Contains(dictionary, []byte(name)) }
+		if !has("/FlateDecode") || has("/Image") && has("/Width") || has("/EmbeddedFile") {
+			continue
+		}
+		packed := bytes.NewReader(file)
+		var stream io.Reader = packed
+		for range min(bytes.Count(dictionary, []byte("/FlateDecode")), 4) {
+			inner, err := zlib.NewReader(stream)
+			if err != nil {
 				break
 			}
+			stream = inner
 		}
-	case "FlateDecode":
-		if !slices.Contains([]int{1, 8, 24}, img.Bits) {
-			break
+		if stream == io.Reader(packed) { // It is encrypted or damaged.
+			continue
 		}
-		switch plain := int64(stride * img.Height); inflatedSize(img.Data, plain+int64(img.Height)) {
-		case plain + int64(img.Height): // Each row names its PNG predictor.
-			s.Data = wrapPNG(img, img.Data)
-		case plain:
-			if rows, err := zlib.NewReader(bytes.NewReader(img.Data)); err == nil && !tiffPredictor.Match(file) {
-				if packed, err := packRows(rows, stride, img.Height); err == nil {
-					s.Data = wrapPNG(img, packed)
-				}
-			}
+		n, _ := io.Copy(io.Discard, io.LimitReader(stream, one+1)) // A damaged stream counts as far as it goes.
+		if all -= n; n > one || all < 0 {
+			return true
 		}
+		file = file[len(file)-packed.Len():]
 	}
-	return s, s.Data != nil
-}
-
-// inflatedSize counts up to one byte more than most, and is -1 for damaged data.
-func inflatedSize(data []byte, most int64) int64 {
-	r, err := zlib.NewReader(bytes.NewReader(data))
-	if err != nil {
-		return -1
-	}
-	n, err := io.Copy(io.Discard, io.LimitReader(r, most+1))
-	if err != nil {
-		return -1
-	}
-	return n
-}
-
-// packRows compresses rows of pixels as a PNG holds them.
-func packRows(rows io.Reader, stride, height int) ([]byte, error) {
-	var out bytes.Buffer
-	w, err := zlib.NewWriterLevel(&out, zlib.BestSpeed)
-	row := make([]byte, 1+stride)
-	for y := 0; err == nil && y < height; y++ {
-		if _, err = io.ReadFull(rows, row[1:]); err == nil {
-			_, err = w.Write(row)
-		}
-	}
-	if err == nil {
-		err = w.Close()
-	}
-	return out.Bytes(), err
-}
-
-func wrapPNG(img *extract.StoredImage, packed []byte) []byte {
-	header := binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint32(nil, uint32(img.Width)), uint32(img.Height))
-	depth, colours := byte(img.Bits), byte(0)
-	if img.Bits == 24 {
-		depth, colours = 8, 2
-	}
-	out := []byte("\x89PNG\r\n\x1a\n")
-	chunk := func(name string, data []byte) {
-		out = binary.BigEndian.AppendUint32(out, uint32(len(data)))
-		from := len(out)
-		out = append(append(out, name...), data...)
-		out = binary.BigEndian.AppendUint32(out, crc32.ChecksumIEEE(out[from:]))
-	}
-	chunk("IHDR", append(header, depth, colours, 0, 0, 0))
-	chunk("IDAT", packed)
-	chunk("IEND", nil)
-	return out
 }

@@ -5,6 +5,9 @@ import (
 	"image"
 	"image/color"
 	"image/draw"
+	_ "image/gif" // for image.Decode
+
+	_ "golang.org/x/image/webp" // for image.Decode
 
 	"github.com/fengqiao/fengqiao/node/photo"
 )
@@ -27,7 +30,14 @@ type picture struct {
 }
 
 func decodeImage(s source) (picture, error) {
-	size, _, err := image.DecodeConfig(bytes.NewReader(s.Data))
+	if formatOf(s.Data) == formatTIFF {
+		pages, err := tiffPages(s.Data)
+		if err != nil {
+			return picture{}, err
+		}
+		return pages[s.Index].decode(s.Data)
+	}
+	size, kind, err := image.DecodeConfig(bytes.NewReader(s.Data))
 	if err != nil {
 		return picture{}, err
 	}
@@ -38,7 +48,7 @@ func decodeImage(s source) (picture, error) {
 	if grey, ok := img.(*image.Gray); ok && s.Bilevel {
 		makePaperWhite(grey)
 	}
-	if s.Media == mediaJPEG && !s.Placed {
+	if kind == "jpeg" && !s.Placed {
 		s.Turns = photo.Turns(s.Data)
 	}
 	return picture{Image: img, turns: s.Turns}, err

@@ -1,28 +1,38 @@
 package scan
 
 import (
-	"bufio"
 	"context"
-	"encoding/gob"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"os/exec"
+	"runtime/debug"
+	"slices"
 	"testing"
 	"time"
 )
 
 // limits are what a child may spend.
 type limits struct {
-	Pages   int
-	Memory  int64         // resident bytes
-	PageCPU time.Duration // Processor time is limited and not the clock, because a child may wait long for its turn.
-	Behind  bool          // It runs at the lowest priority.
+	Pages     int // of a file that need OCR
+	Text      int // bytes of a file
+	NoWeights bool
+	Memory    int64         // resident bytes
+	PageCPU   time.Duration // Processor time is limited and not the clock, because a child may wait long for its turn.
+	Behind    bool          // It runs at the lowest priority.
 }
 
 // usual leaves room under 400 MB for what is allocated between two looks. The time suits processors without a tuned path.
-var usual = limits{Pages: MaxPages, Memory: 360 << 20, PageCPU: 5 * time.Minute, Behind: !underTest()}
+var usual = limits{Pages: MaxPages, Text: maxText, Memory: memoryLimit(), PageCPU: 5 * time.Minute, Behind: !underTest()}
+
+// memoryLimit is higher under the race detector, whose own memory exceeds the usual limit.
+func memoryLimit() int64 {
+	if build, ok := debug.ReadBuildInfo(); ok && slices.Contains(build.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
+		return 3 << 30
+	}
+	return 360 << 20
+}
 
 // underTest is true in Go tests and in the boxes of browser tests. Other tests keep every
 // processor busy, so a reader at the lowest priority would need minutes for a page.
@@ -42,51 +52,9 @@ const (
 	exitFailed  = 12 // The file is not at fault.
 )
 
-type work int
-
-const (
-	workRead work = iota // read pages of images
-	workCut              // take the pictures out of a PDF
-	workShow             // make one page fit for a screen
-)
-
-// request is what a child reads first. The data of its sources follow.
-type request struct {
-	Work        work
-	From, Count int // pages
-	Turns       int // of the page to show
-	Limits      limits
-	Sources     []source
-	Sizes       []int
-}
-
-// source is a file. Several sources of one request are one page each.
-type source struct {
-	Media   string
-	Data    []byte
-	Placed  bool // It comes from a PDF, which ignores the orientation in a JPEG and gives Turns.
-	Turns   int  // clockwise quarters
-	Bilevel bool // Whether black or white is the paper is not known.
-}
-
-// reply is one message of a child: first the total or the file's problem, then one for each page.
-type reply struct {
-	Total   int
-	Problem Problem
-	Failure string // what went wrong that is not the file's fault
-	Page    Page
-	Picture source
-}
-
-// outcome is what a child achieved. If it was stopped at a page, that page is the last and has the problem.
-type outcome struct {
-	total   int
-	problem Problem
-	pages   []reply
-}
-
-// run starts a child, gives it a task and waits for its end.
-func (l limits) run(ctx context.Context, task request, sources ...source) (out outcome, err error) {
+// run starts a child, gives it a task and waits for its end. It returns the finished pages. A limit counts only
+// against the first page of a child: a later one may have suffered from those before it, and is left to the next child.
+func (l limits) run(ctx context.Context, task request, sources ...source) (out []reply, err error) {
 	program, err := ownProgram()
 	if err != nil {
 		return out, err
@@ -110,9 +78,11 @@ func (l limits) run(ctx context.Context, task request, sources ...source) (out o
 	quiet := time.AfterFunc(silence, func() { cancel(errors.New("scan: the reader fell silent")) })
 	defer quiet.Stop()
 	task.Limits = l
-	talked := send(in, task, sources)
+	var begun reply
+	pipes := newWire(answers, in)
+	talked := pipes.send(task, sources)
 	if talked == nil {
-		out, talked = receive(answers, func() { quiet.Reset(silence) })
+		out, begun, talked = receive(pipes, func() { quiet.Reset(silence) })
 	}
 	talked = errors.Join(talked, drain(answers))
 	ended := child.Wait()
@@ -123,10 +93,9 @@ func (l limits) run(ctx context.Context, task request, sources ...source) (out o
 	switch {
 	case problem == "": // A signal is never the file's fault: systemd stops the child together with the box.
 		return out, errors.Join(ended, talked)
-	case out.total == 0:
-		out.problem = problem
-	case len(out.pages) < min(task.Count, out.total-task.From):
-		out.pages = append(out.pages, reply{Page: Page{Problem: problem}})
+	case len(out) == 0:
+		begun.Page.Problem = problem
+		out = []reply{begun}
 	}
 	return out, nil
 }
@@ -136,34 +105,21 @@ func drain(r io.Reader) error {
 	return err
 }
 
-func send(to io.Writer, task request, sources []source) error {
-	for _, s := range sources {
-		task.Sizes = append(task.Sizes, len(s.Data))
-		s.Data = nil // gob would copy it on both sides.
-		task.Sources = append(task.Sources, s)
-	}
-	err := gob.NewEncoder(to).Encode(task)
-	for i := 0; err == nil && i < len(sources); i++ {
-		_, err = to.Write(sources[i].Data)
-	}
-	return err
-}
-
-func receive(from io.Reader, heard func()) (out outcome, err error) {
-	messages := gob.NewDecoder(bufio.NewReader(from))
-	for first := true; ; first = false {
+// receive returns the finished pages, and what the child began last.
+func receive(from *wire, heard func()) (pages []reply, begun reply, err error) {
+	for {
 		var r reply
-		switch err := messages.Decode(&r); {
+		switch err := from.get(&r, &r.Picture.Data); {
 		case errors.Is(err, io.EOF):
-			return out, nil
+			return pages, begun, nil
 		case err != nil:
-			return out, err
+			return pages, begun, err
 		case r.Failure != "":
-			return out, errors.New("scan: " + r.Failure)
-		case first:
-			out.total, out.problem = r.Total, r.Problem
+			return pages, begun, errors.New("scan: " + r.Failure)
+		case r.Begun:
+			begun = r
 		default:
-			out.pages = append(out.pages, r)
+			pages = append(pages, r)
 		}
 		heard()
 	}

@@ -1,12 +1,11 @@
 package scan
 
 import (
-	"bufio"
 	"context"
-	"encoding/gob"
 	"errors"
 	"io"
 	"os/exec"
+	"strings"
 	"syscall"
 	"testing"
 )
@@ -25,16 +24,14 @@ func TestChildGivesWayAndEndsWithItsParent(t *testing.T) {
 	if priority, err := syscall.Getpriority(syscall.PRIO_PGRP, child.Process.Pid); err != nil || 20-priority != lowestPriority {
 		t.Errorf("the child runs at %d, %v", 20-priority, err)
 	}
-	// Nobody reads its pictures, which are more than a pipe holds, so it cannot finish by itself.
-	pages := make([]source, 200)
-	for i := range pages {
-		pages[i] = source{Media: mediaJPEG, Data: testFile(t, "turned.jpg")}
-	}
-	var first reply
-	if err := send(in, request{Work: workShow, Count: len(pages), Limits: usual}, pages); err != nil {
+	// Nobody reads its pages, which are more than a pipe holds, so it cannot finish by itself.
+	pipes, task := newWire(io.LimitReader(out, 4096), in), usual.nextTurn(Reading{}, 1)
+	task.Limits = usual
+	if err := pipes.send(task, []source{{Data: []byte(strings.Repeat("调解记录。\n", 200_000))}}); err != nil {
 		t.Fatal(err)
 	}
-	if err := gob.NewDecoder(bufio.NewReader(io.LimitReader(out, 4096))).Decode(&first); err != nil || first.Total != len(pages) {
+	var first reply
+	if err := pipes.get(&first, &first.Picture.Data); err != nil || !first.Begun {
 		t.Fatalf("%+v, %v", first, err)
 	}
 	if err := in.Close(); err != nil { // This is all that the child sees of a killed parent.
@@ -49,8 +46,8 @@ func TestStoppingIsNotTheFilesFault(t *testing.T) {
 	needsProcess(t)
 	ctx, stop := context.WithCancel(t.Context())
 	go stop()
-	got, err := usual.run(ctx, request{Work: workCut, Count: 20}, source{Media: mediaPDF, Data: testFile(t, "office.pdf")})
-	if !errors.Is(err, context.Canceled) || got.problem != "" {
-		t.Errorf("%q, %v", got.problem, err)
+	got, err := Continue(ctx, "", testFile(t, "office.pdf"), Reading{}, 8)
+	if !errors.Is(err, context.Canceled) || got.Problem != "" {
+		t.Errorf("%q, %v", got.Problem, err)
 	}
 }

@@ -30,6 +30,7 @@ type Reading struct {
 	Total   int     // pages known so far. It grows while a container is read.
 	Pages   []Page  // from the first page on
 	Problem Problem // why the remaining pages are not read
+	Next    []int   // where to go on, as in Page.At
 }
 
 // Done reports whether nothing is left to read.

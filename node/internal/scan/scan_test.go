@@ -44,22 +44,6 @@ func claiming(t *testing.T, width, height uint32) []byte {
 	return file
 }
 
-func TestWhatNeedsNoProcess(t *testing.T) {
-	for name, c := range map[string]struct {
-		media string
-		file  []byte
-		want  Reading
-	}{
-		"icon":   {mediaPNG, claiming(t, 64, 64), Reading{Total: 1, Pages: []Page{{}}}},
-		"huge":   {mediaPNG, claiming(t, 30_000, 30_000), Reading{Problem: TooLarge}},
-		"broken": {mediaJPEG, []byte("\xff\xd8\xff\xe0 and nothing else"), Reading{Problem: Broken}},
-	} {
-		if got, err := Read(t.Context(), c.media, c.file, MaxPages); err != nil || !reflect.DeepEqual(got, c.want) || !got.Done() {
-			t.Errorf("%s: %+v, %v", name, got, err)
-		}
-	}
-}
-
 func TestAPageThatLiesOnItsSideIsReadAndMarked(t *testing.T) {
 	needsWeights(t)
 	scanner, err := sample.Open()
@@ -105,28 +89,28 @@ func TestLimitsFailOnePageAtATime(t *testing.T) {
 	needsWeights(t)
 	file := testFile(t, "office.tif")
 	twelve := Reading{Total: 15, Pages: make([]Page, 12)}
-	got, err := usual.carryOn(t.Context(), mediaTIFF, file, twelve, 8)
+	got, err := usual.carryOn(t.Context(), file, twelve, 8)
 	if err != nil || !got.Done() || !slices.Equal(problemsOf(got)[12:], []Problem{FaxTwoD, Unsupported, ""}) {
 		t.Errorf("%v, %v", problemsOf(got), err)
 	}
-	if why := got.Summary("").Trouble(); !strings.HasPrefix(why.ZH, "第 13 页等 2 页：不支持 G3 二维") {
+	if why := got.Summary("").Trouble(); !strings.HasPrefix(why.ZH, "第 13 页：不支持 G3 二维") || !strings.Contains(why.ZH, "；第 14 页：") {
 		t.Errorf("people are told %q", why.ZH)
 	}
 	few := usual
-	few.Pages = 13
-	if got, err = few.carryOn(t.Context(), mediaTIFF, file, twelve, 8); err != nil || len(got.Pages) != 13 || got.Problem != TooManyPages {
-		t.Errorf("%d pages, %q, %v", len(got.Pages), got.Problem, err)
+	few.Pages, twelve.Pages[0].Width = 1, 400
+	if got, err = few.carryOn(t.Context(), file, twelve, 8); err != nil || !got.Done() || got.Pages[14].Problem != TooManyPages {
+		t.Errorf("%v, %v", problemsOf(got), err)
 	}
 	hurried, cramped := usual, usual
 	hurried.PageCPU, cramped.Memory = 60*time.Millisecond, 60<<20
 	for want, l := range map[Problem]limits{TooSlow: hurried, TooHungry: cramped} {
-		got, err := l.carryOn(t.Context(), mediaTIFF, file, Reading{}, 8)
+		got, err := l.carryOn(t.Context(), file, Reading{}, 8)
 		// On a loaded machine the time may be over before the pages are counted.
 		if err != nil || got.Problem != want && (got.Done() || !slices.Equal(problemsOf(got), []Problem{want})) {
 			t.Errorf("%s: %q, %v, %v", want, got.Problem, problemsOf(got), err)
 		}
 	}
-	if got, err = Read(t.Context(), mediaPNG, claiming(t, 900, 900), 1); err != nil || !slices.Equal(problemsOf(got), []Problem{Broken}) {
+	if got, err = Read(t.Context(), mediaPNG, claiming(t, 900, 900), 1); err != nil || got.Problem != Broken {
 		t.Errorf("a picture that ends early: %v, %v", problemsOf(got), err)
 	}
 }

@@ -2,10 +2,7 @@ package scan
 
 import (
 	"encoding/json"
-	"fmt"
 	"io"
-
-	"github.com/fengqiao/fengqiao/node/domain"
 )
 
 // A reading is stored as two JSON values. The first is its Summary, which is all that a search needs.
@@ -21,11 +18,12 @@ type Summary struct {
 	Problems map[int]Problem `json:"problems,omitempty"` // by the index of the page
 	Files    map[int]string  `json:"files,omitempty"`    // the File of each page that has one
 	Version  int             `json:"version,omitempty"`
+	Next     []int           `json:"next,omitempty"`
 }
 
 // Summary returns the summary of a reading of the named file.
 func (r Reading) Summary(file string) Summary {
-	s := Summary{File: file, Total: r.Total, Problem: r.Problem, Problems: map[int]Problem{}, Version: r.Version}
+	s := Summary{File: file, Total: r.Total, Problem: r.Problem, Problems: map[int]Problem{}, Version: r.Version, Next: r.Next}
 	for i, page := range r.Pages {
 		s.Texts = append(s.Texts, page.Prose())
 		if len(page.Lines) == 0 && page.Exact != "" {
@@ -57,32 +55,6 @@ func (s Summary) Printed() (pages []int) {
 	return pages
 }
 
-// Trouble says what could not be read and why. It is empty if all is well.
-func (s Summary) Trouble() (out domain.Text) {
-	if len(s.Problems) > 0 {
-		first := s.Total
-		for i := range s.Problems {
-			first = min(first, i)
-		}
-		out = s.Problems[first].Text()
-		switch n := len(s.Problems); {
-		case n > 1:
-			out = domain.Text{ZH: fmt.Sprintf("第 %d 页等 %d 页：%s", first+1, n, out.ZH),
-				EN: fmt.Sprintf("%d pages, the first being page %d: %s", n, first+1, out.EN)}
-		case s.Total > 1:
-			out = domain.Text{ZH: fmt.Sprintf("第 %d 页：%s", first+1, out.ZH), EN: fmt.Sprintf("Page %d: %s", first+1, out.EN)}
-		}
-	}
-	switch whole := s.Problem.Text(); {
-	case s.Problem == "":
-		return out
-	case out.ZH == "":
-		return whole
-	default:
-		return domain.Text{ZH: out.ZH + "；" + whole.ZH, EN: out.EN + " " + whole.EN}
-	}
-}
-
 // Write stores a reading of the named file.
 func (r Reading) Write(to io.Writer, file string) error {
 	values := json.NewEncoder(to)
@@ -105,6 +77,6 @@ func Load(from io.Reader) (r Reading, file string, err error) {
 	if err = values.Decode(&s); err == nil {
 		err = values.Decode(&r.Pages)
 	}
-	r.Version, r.Total, r.Problem = s.Version, s.Total, s.Problem
+	r.Version, r.Total, r.Problem, r.Next = s.Version, s.Total, s.Problem, s.Next
 	return r, s.File, err
 }

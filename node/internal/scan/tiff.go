@@ -50,7 +50,7 @@ func tiffPages(file []byte) (pages []tiffPage, err error) {
 		order = binary.LittleEndian
 	}
 	seen, end := map[int64]bool{}, int64(len(file))
-	for at := int64(order.Uint32(file[4:])); at != 0 && !seen[at] && len(seen) <= 4*MaxPages; {
+	for at := int64(order.Uint32(file[4:])); at != 0 && !seen[at] && len(seen) <= 4*maxAllPages; {
 		seen[at] = true
 		if at+2 > end || at+2+int64(order.Uint16(file[at:]))*tiffEntry+4 > end {
 			return append(pages, tiffPage{offset: at}), nil

@@ -31,6 +31,9 @@ clear.paste("black", (0, 0, 200, 120))
 clear.save("clear.png")
 
 bilevel, grey = page.convert("1"), page.convert("L")
+page.save("page.webp")
+page.save("page.gif")
+bilevel.save("page.bmp")
 open("office.tif", "wb").close()
 for i, (image, tags, options) in enumerate([
     (bilevel, {}, "-c g4"),
