@@ -157,7 +157,7 @@ var layers = []string{
 	"danger onnx", "ocr",
 	"errs jobs tlstrust", "health", "records", "pdf", "sample",
 	"countylink deidentify diskspace dossier figure media passwords printing statute syslog thumbnail timesource warning wire xmltoken",
-	"classify household muster rollout scan window", "benchpropose",
+	"office", "classify household muster rollout scan window", "benchpropose",
 	"policy sessions", "complaint route", "ledger", "facts lookup", "countywide", "custody", "files", "matter", "tally", "view", "intake",
 	"app", "roster", "incident integration precedent rounds", "feature system", "fixture", "apptest readpages",
 }

@@ -15,6 +15,11 @@ node/internal/feature/sensors FuzzSignals
 node/photo FuzzPlain
 node/internal/thumbnail FuzzThumbnail
 node/internal/scan FuzzTIFFPages
+node/internal/office FuzzDoc
+node/internal/office FuzzXLS
+node/internal/office FuzzZippedXML
+node/internal/office FuzzMarkup
+node/internal/office FuzzContainers
 node/service FuzzStick
 node/internal/wire FuzzTransferFiles
 TARGETS

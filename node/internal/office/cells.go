@@ -16,9 +16,19 @@ type workbook struct {
 	from1904 bool
 }
 
+// headerCodes are the fonts, colours and placeholders of a printed header or footer.
+var headerCodes = regexp.MustCompile(`&("[^"]*"|K\S{6}|\d+|[A-Z])`)
+
+func (r *reader) header(text string) {
+	if text = strings.TrimSpace(headerCodes.ReplaceAllString(text, " ")); text != "" {
+		r.write("\n" + text)
+	}
+}
+
 var literals = regexp.MustCompile(`"[^"]*"|\[[^\]]*\]|[\\_*].|general`)
 
 func (w *workbook) setFormat(id int, code string) {
+	code = strings.NewReplacer(`"年"`, "年", `\年`, "年").Replace(code)
 	w.formats[id] = literals.ReplaceAllString(strings.ToLower(code[:min(len(code), 1024)]), "")
 }
 
@@ -47,7 +57,7 @@ func (w *workbook) number(v float64, style int) string {
 			return at.Format("15:04")
 		}
 		layout := "2006-01-02 15:04"
-		if id == 31 {
+		if id == 31 || id == 57 || id == 58 || strings.Contains(code, "年") {
 			layout = "2006年1月2日 15:04"
 		}
 		return strings.TrimSuffix(at.Format(layout), " 00:00")

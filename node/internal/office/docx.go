@@ -67,7 +67,7 @@ func (a *archive) follow(to relation) {
 		if a.first(to.target) {
 			a.nested("", func() ([]byte, error) { return a.load(to.target) })
 		}
-	case "slide", "notesSlide", "drawing", "chart", "diagramData", "comments", "cellImage":
+	case "slide", "notesSlide", "drawing", "chart", "diagramData", "comments", "cellImage", "richValueRel":
 		if !asides.MatchString(to.target) && a.first(to.target) {
 			a.skip(a.story(to.target, a.prose))
 		}
@@ -81,6 +81,8 @@ func (r *reader) prose(t tag) {
 		r.write(t.text)
 	case "/p", "br", "cr", "txbxContent", "/comment":
 		r.write("\n")
+	case "/v": // This is a label or value of a chart.
+		r.write(t.text + "\t")
 	case "noBreakHyphen":
 		r.write("-")
 	case "tab":

@@ -18,7 +18,7 @@ var spaces = regexp.MustCompile(`[\s\x{a0}]+`)
 
 func (r *reader) html(text []byte) error {
 	tokens := html.NewTokenizer(bytes.NewReader(text))
-	hidden := false
+	hidden, inCell := false, false
 	for r.halt == nil && tokens.Next() != html.ErrorToken {
 		t := tokens.Token()
 		apart := len(r.text) == 0 || r.text[len(r.text)-1] <= '\n' // The text so far ends with a line or a cell.
@@ -32,10 +32,12 @@ func (r *reader) html(text []byte) error {
 		case "script", "style", "xml":
 			hidden = t.Type == html.StartTagToken
 		case "td", "th":
-			if t.Type == html.EndTagToken || !apart {
+			if inCell { // The end tag of a cell is optional.
 				r.endCell()
 			}
+			inCell = t.Type == html.StartTagToken
 		case "tr":
+			inCell = false
 			if t.Type == html.EndTagToken || !apart {
 				r.endRow()
 			}

@@ -98,7 +98,9 @@ func (d *ofdDocument) page(name string) {
 		case "Template":
 			templates = append(templates, d.byID[t.attr("TemplateID")])
 		case "ImageObject":
-			pictures = append(pictures, d.byID[t.attr("ResourceID")])
+			if id := t.attr("ResourceID"); id != "" {
+				pictures = append(pictures, d.byID[id])
+			}
 		case "PathObject":
 			paths++
 		case "TextObject":
@@ -108,7 +110,9 @@ func (d *ofdDocument) page(name string) {
 				code = t
 			}
 		case "/TextCode":
-			runs = append(runs, place(object, code, t.text))
+			if runs = append(runs, place(object, code, t.text)); len(runs) > maxItems/8 {
+				d.halt = cmp.Or(d.halt, ErrTooLarge)
+			}
 		}
 	}
 	d.skip(d.walk(name, visit))
@@ -121,7 +125,10 @@ func (d *ofdDocument) page(name string) {
 	d.lines(runs)
 	for _, picture := range pictures {
 		if d.first(picture) {
-			d.picture(d.load(picture))
+			// A tiny square JBIG2 picture is the QR code of an invoice.
+			if data, err := d.load(picture); !starts(data, "\x97JB2") || len(data) > 1024 || u32(data, 24) != u32(data, 28) {
+				d.picture(data, err)
+			}
 		}
 	}
 }

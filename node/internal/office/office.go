@@ -136,7 +136,7 @@ func (r *reader) skip(err error) {
 
 func (r *reader) picture(data []byte, err error) {
 	if err == nil && !isPicture(data) {
-		err = fmt.Errorf("%w: a drawing such as EMF", ErrUnsupported)
+		err = fmt.Errorf("%w: a picture such as EMF or JBIG2", ErrUnsupported)
 	}
 	if r.skip(err); err == nil {
 		r.flush()

@@ -11,7 +11,7 @@ import (
 	"golang.org/x/text/encoding/simplifiedchinese"
 )
 
-var rtfControl = regexp.MustCompile(`(?s)^\\(?:([a-zA-Z]+)(-?\d{1,9})? ?|'([[:xdigit:]]{2})|(.?))`)
+var rtfControl = regexp.MustCompile(`(?s)^\\(?:([a-zA-Z]+)(-?\d{1,10})? ?|'([[:xdigit:]]{2})|(.?))`)
 
 // rtfGroup is the state that a closing brace restores.
 type rtfGroup struct {

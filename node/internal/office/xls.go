@@ -106,9 +106,7 @@ func (r *reader) xls(stream []byte) error {
 		case recDrawingGroup:
 			drawings = append(drawings, rec.data...)
 		case recHeader, recFooter:
-			if text := rec.text(0); text != "" {
-				r.write("\n" + text)
-			}
+			r.header(rec.text(0))
 		case recTextObject:
 			if len(rec.joins) > 0 {
 				text, _ := rec.chars(rec.joins[0], u16(rec.data, 10))

@@ -6,6 +6,8 @@ import (
 	"strings"
 )
 
+var cellEscapes = strings.NewReplacer("_x000D_", "", "_x000d_", "", "_x000A_", "\n", "_x000a_", "\n")
+
 func (a *archive) xlsx() error {
 	w := &workbook{formats: map[int]string{}}
 	var item strings.Builder
@@ -17,7 +19,7 @@ func (a *archive) xlsx() error {
 		err := a.walk(name, func(t tag) {
 			switch t.name {
 			case "/t":
-				item.WriteString(t.text)
+				item.WriteString(cellEscapes.Replace(t.text))
 			case "/si":
 				w.shared = append(w.shared, item.String())
 				item.Reset()
@@ -64,12 +66,12 @@ func (a *archive) worksheet(w *workbook, name string) error {
 			case err == nil && (kind == "" || kind == "n"):
 				a.write(w.number(v, cell.number("s")))
 			default:
-				a.write(t.text)
+				a.write(cellEscapes.Replace(t.text))
 			}
 		case "/t":
-			a.write(t.text)
+			a.write(cellEscapes.Replace(t.text))
 		case "/oddHeader", "/oddFooter":
-			a.write(t.text + "\n")
+			a.header(t.text)
 		case "/c":
 			a.write("\t")
 		case "/row":

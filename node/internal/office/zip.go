@@ -40,7 +40,9 @@ func (r *reader) zip(data []byte) error {
 		return a.xlsx()
 	case a.members["ofd.xml"] != nil:
 		return a.ofd()
-	case a.members["[content_types].xml"] != nil, a.members["mimetype"] != nil && a.members["content.xml"] != nil:
+	case a.members["mimetype"] != nil && a.members["content.xml"] != nil:
+		return a.odf()
+	case a.members["[content_types].xml"] != nil:
 		return ErrUnsupported
 	}
 	for _, f := range z.File {
