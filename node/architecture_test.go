@@ -53,6 +53,9 @@ var doors = map[string][]string{
 	"ui":                     {},
 	"ui/manual":              {"search/passages"},
 
+	"search/internal/numbers":  {},
+	"search/internal/synonyms": {},
+
 	"node/internal/indexing": {"node/service", "search"}, // It lies above the service, and so in no layer.
 
 	"node/api":             {},

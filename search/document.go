@@ -152,7 +152,8 @@ func indexed(d *Document) *document.Document {
 		out.AddField(newField(facetFields[f], values...))
 	}
 	for _, f := range []*field{newField(fieldHash, d.Hashes...), newField(fieldName, nameTerms(d.Names)...),
-		newField(fieldNumber, d.Numbers...), newField(fieldScope, d.Scope...), newField(fieldLength, strconv.Itoa(lengthCode(length)))} {
+		newField(fieldNumber, append([]string{articleOf(d.Title)}, d.Numbers...)...),
+		newField(fieldScope, d.Scope...), newField(fieldLength, strconv.Itoa(lengthCode(length)))} {
 		out.AddField(f)
 	}
 	return out

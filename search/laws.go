@@ -4,6 +4,8 @@ import (
 	"math"
 	"regexp"
 	"strings"
+
+	"github.com/fengqiao/fengqiao/search/internal/numbers"
 )
 
 // fieldLaw holds the name of the law that a document is an article of.
@@ -18,6 +20,20 @@ func lawOf(title string) string {
 		return ""
 	}
 	return strings.TrimPrefix(cited[1], "中华人民共和国")
+}
+
+// articleOf returns one term for all ways to cite an article, such as 《民法典》第二条 and 民法典2条. Other texts give "".
+func articleOf(text string) string {
+	if !strings.ContainsAny(text, "条條") {
+		return ""
+	}
+	folded := FoldNumber(text)
+	for n := range numbers.All(folded) {
+		if n.Start > 0 && strings.HasSuffix(n.Term, "条") {
+			return strings.TrimSuffix(strings.TrimPrefix(folded[:n.Start], "中华人民共和国"), "第") + n.Term
+		}
+	}
+	return ""
 }
 
 // lawOf returns "" for a document that is no article, or whose title the asker may not read.

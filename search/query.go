@@ -3,15 +3,13 @@ package search
 import (
 	"context"
 	"errors"
+	"maps"
 	"math"
-	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
 
 	"github.com/blevesearch/bleve/v2/index/scorch"
-
-	"github.com/fengqiao/fengqiao/search/fold"
 )
 
 // Scope is a filter over the scope terms of documents: it takes one that
@@ -34,6 +32,9 @@ type Query struct {
 	Except        []string // ids to leave out
 	ByTime        bool     // newest first, not best first
 	Offset, Limit int
+	// Near asks for what resembles the words, even if some documents have them all. It finds nothing unless
+	// the words describe something: a name or a number has no near misses.
+	Near bool
 }
 
 // Hits are what a query found.
@@ -53,7 +54,7 @@ type Hits struct {
 }
 
 // maxTime ends a query; what was found until then is the answer.
-const maxTime = 300 * time.Millisecond
+const maxTime = 2 * time.Second
 
 // Find answers a query. Totals and facets count the whole hit set.
 func (x *Index) Find(ctx context.Context, q Query) (hits Hits, err error) {
@@ -61,15 +62,20 @@ func (x *Index) Find(ctx context.Context, q Query) (hits Hits, err error) {
 	if len(q.Words) > 0 && len(words) == 0 {
 		return Hits{Exact: true}, nil // signs alone
 	}
+	if q.Near && !describes(textOf(q.Words)) {
+		return Hits{Alike: true}, nil
+	}
 	err = x.read(ctx, func(s *search) error {
-		hits.Exact = exact
 		found, err := s.open(&q)
 		if err != nil {
 			return err
 		}
-		total, err := s.match(found, words)
-		if total == 0 && err == nil && len(words) > 0 { // somebody's name may be written otherwise
-			hits.Alike = true
+		var total uint64
+		if !q.Near {
+			total, err = s.match(found, words)
+		}
+		hits.Exact, hits.Alike = exact, total == 0 && len(words) > 0
+		if hits.Alike && !q.Near && err == nil { // somebody's name may be written otherwise
 			if near, any := nearWords(words); any {
 				total, err = s.match(found, near)
 			}
@@ -78,7 +84,7 @@ func (x *Index) Find(ctx context.Context, q Query) (hits Hits, err error) {
 			return err
 		}
 		if total > 0 {
-			hits.IDs, err = s.ranked(&q, found, total)
+			hits.IDs, err = s.ranked(&q, found, words, total)
 		} else if asked, ok := questionOf(q.Words); ok {
 			hits.IDs, err = s.resembling(&q, found, asked)
 		}
@@ -87,55 +93,6 @@ func (x *Index) Find(ctx context.Context, q Query) (hits Hits, err error) {
 	})
 	return hits, err
 }
-
-// parts are what is between the signs of a word, each with its terms.
-type parts struct {
-	Word
-	terms   [][]string
-	names   []string // terms of persons, each of which is enough
-	numbers []string // spellings of a matter's number, each of which is enough
-}
-
-// nearWords also take persons whose names are nearly the same. It reports whether any word could be a name.
-func nearWords(words []parts) (out []parts, any bool) {
-	out = slices.Clone(words)
-	for i, w := range words {
-		if name := nameOf(w.Text); name != nil {
-			out[i].names, any = nearly(name), true
-		}
-	}
-	return out, any
-}
-
-// partsOf leaves words out that are signs alone. Exact: every part is one
-// term.
-func partsOf(words []Word) (out []parts, exact bool) {
-	exact = true
-	for _, w := range words {
-		p := parts{Word: w}
-		for _, part := range Words(w.Text) {
-			terms := termsOf(part)
-			slices.SortStableFunc(terms, longer)
-			p.terms, exact = append(p.terms, terms), exact && len(terms) == 1 && terms[0] == part
-		}
-		slices.SortStableFunc(p.terms, func(a, b []string) int { return longer(a[0], b[0]) })
-		if letters := Words(w.Text); len(letters) == 1 &&
-			!strings.ContainsFunc(letters[0], func(r rune) bool { return r < 'a' || r > 'z' }) {
-			p.names = letters
-		}
-		for _, spelling := range fold.NumberSpellings(w.Text) {
-			p.numbers = append(p.numbers, FoldNumber(spelling))
-		}
-		if len(p.terms) > 0 {
-			out = append(out, p)
-		}
-	}
-	return out, exact
-}
-
-// longer puts long terms first: they are in few documents, and what is left
-// for the others is small then.
-func longer(a, b string) int { return len(b) - len(a) }
 
 // search is one question to one snapshot of the index.
 type search struct {
@@ -217,30 +174,6 @@ func (s *search) open(q *Query) ([]matched, error) {
 	return out, nil
 }
 
-// match finds the documents that hold every word, each in a class of text
-// that the asker may read in that document.
-func (s *search) match(found []matched, words []parts) (total uint64, err error) {
-	for i := range found {
-		m := &found[i]
-		if m.hits, m.first = nil, nil; s.late() {
-			continue
-		}
-		m.hits = m.scopes[Summary]
-		for _, w := range words {
-			if m.hits == nil {
-				break
-			}
-			docs, err := m.word(w)
-			if err != nil {
-				return 0, err
-			}
-			m.hits = docs.and(m.hits)
-		}
-		m.first = m.first.and(m.hits)
-	}
-	return totalOf(found), nil
-}
-
 func totalOf(found []matched) (n uint64) {
 	for _, m := range found {
 		n += uint64(m.hits.count())
@@ -248,12 +181,17 @@ func totalOf(found []matched) (n uint64) {
 	return n
 }
 
-// ranked lists the page of hits.
-func (s *search) ranked(q *Query, found []matched, total uint64) ([]string, error) {
+// ranked lists the page of hits. Those with the typed words stand before those with synonyms.
+func (s *search) ranked(q *Query, found []matched, words []parts, total uint64) ([]string, error) {
 	if len(q.Words) == 0 || q.ByTime || total == 1 {
 		return names(found, newest(found, q.Offset+q.Limit), q.Offset)
 	}
 	by, terms := ofQuery.scorer(found), weightsOf(termsOfQuery(q.Words), everyClass...)
+	for _, w := range words {
+		for _, p := range w.phrases {
+			terms = append(terms, weightsOfPieces(p.pieces, 1)...)
+		}
+	}
 	top := best{keep: q.Offset + q.Limit}
 	for i := range found {
 		m := &found[i]
@@ -266,6 +204,11 @@ func (s *search) ranked(q *Query, found []matched, total uint64) ([]string, erro
 		}
 		for doc := range m.first.each {
 			score[doc] += firstScore
+		}
+		for _, reworded := range m.reworded {
+			for doc := range reworded.and(m.hits).each {
+				score[doc] -= rewordedScore
+			}
 		}
 		for doc := range m.hits.backward { // Of equal scores the newest wins, so most are turned down at once.
 			if score[doc] >= top.least() {
@@ -321,7 +264,12 @@ const (
 // holds all.
 func (s *search) resembling(q *Query, found []matched, asked question) ([]string, error) {
 	by := ofQuestion.scorer(found)
-	candidates, err := s.alike(found, by, weightsOf(asked.pairs, everyClass...), Only{}, considered)
+	terms := append(weightsOf(asked.pairs, everyClass...), asked.meanings...)
+	candidates, err := s.alike(found, by, terms, Only{}, considered)
+	if err == nil && len(candidates.hits) < maxAlike && len(asked.keys) > 0 {
+		candidates, err = s.alike(found, by, append(terms, weightsOf(asked.keys, Text)...), Only{}, considered)
+		maps.DeleteFunc(asked.singles, func(term string, _ float64) bool { return asked.keys[term] > 0 })
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -345,7 +293,7 @@ func (s *search) resembling(q *Query, found []matched, asked question) ([]string
 	}
 	top := ordered.sort()
 	factors := lawFactors(found, top)
-	for len(top) > 0 && top[len(top)-1].score < top[0].score/leastAlike {
+	for len(top) > 0 && top[len(top)-1].score < top[0].score/asked.spread(len(top)) {
 		top = top[:len(top)-1]
 	}
 	for i, h := range top {
@@ -565,62 +513,6 @@ func (p *part) any(field string, terms []string) (out set, err error) {
 	return out, nil
 }
 
-// word finds what a person wrote between spaces: a matter's number, a
-// personal number in full, or words that all stand in texts.
-func (m *matched) word(w parts) (set, error) {
-	hits := m.hits
-	for _, terms := range w.terms {
-		var within set
-		for c, field := range classFields {
-			docs, err := m.all(field, terms, m.scopes[c], hits)
-			if err != nil {
-				return nil, err
-			}
-			within = within.with(docs)
-		}
-		hits = within
-	}
-	number, err := m.any(fieldNumber, w.numbers)
-	if err != nil {
-		return nil, err
-	}
-	number = number.and(m.scopes[Summary])
-	if w.Hash != "" {
-		person, err := m.all(fieldHash, []string{w.Hash}, m.scopes[Identity], m.hits)
-		if err != nil {
-			return nil, err
-		}
-		number = number.with(person)
-	}
-	m.first = m.first.with(number)
-	persons, err := m.any(fieldName, w.names)
-	if err != nil {
-		return nil, err
-	}
-	return hits.with(number).with(persons.and(m.scopes[Identity])), nil
-}
-
-// all returns the documents that are in both sets and have all terms. The result is valid until the next call.
-func (p *part) all(field string, terms []string, scope, of set) (set, error) {
-	if scope == nil || of == nil {
-		return nil, nil
-	}
-	for i, t := range terms {
-		docs, err := p.docs(field, t)
-		if err != nil || docs.IsEmpty() {
-			return nil, err
-		}
-		if i == 0 {
-			p.left = append(p.left[:0], of...)
-			p.left.keep(scope)
-		}
-		if !p.left.keep(p.expand(docs, len(of))) {
-			return nil, nil
-		}
-	}
-	return p.left, nil
-}
-
 var everyClass = []Class{Summary, Text, Identity}
 
 // termsOfQuery are the terms that rank, each with its weight: pairs, and
@@ -645,7 +537,7 @@ func isPair(term string) bool {
 // countPairs says how often each pair of characters stands in a text.
 func countPairs(text string) map[string]float64 {
 	out := map[string]float64{}
-	scan(FoldString(text), func(term string, _, _ int) {
+	scan(join(text).text, func(term string, _, _ int) {
 		if isPair(term) {
 			out[term]++
 		}

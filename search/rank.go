@@ -5,6 +5,8 @@ import (
 	"maps"
 	"math"
 	"slices"
+
+	"github.com/RoaringBitmap/roaring/v2"
 )
 
 // Ranking is BM25 (Robertson and Zaragoza 2009, formula 3.15). How often a
@@ -26,8 +28,10 @@ var (
 // ofQuestion prefers a text that has many of a question's terms to one that repeats a few.
 var ofQuestion = bm25{k1: 1, b: 0.75}
 
-// firstScore puts what has the typed number before everything else.
-const firstScore = 1000
+const (
+	firstScore    = 5000 // puts what has the typed number before everything else
+	rewordedScore = 200  // is lost for each phrase that a hit has only in other words
+)
 
 // matched are the hits of one segment.
 type matched struct {
@@ -36,6 +40,8 @@ type matched struct {
 	texts  *readable // whose case text may be read, whatever the filters
 	hits   set
 	first  set // have a number that was typed
+	// reworded has, for each phrase, the documents that have it only in other words.
+	reworded []set
 }
 
 // weighted is a term in a class of text. Its rarity is counted when it is first needed, since most terms
@@ -46,6 +52,8 @@ type weighted struct {
 	boost   float64
 	idf     float64
 	counted bool
+	// spellings count as one term, so a text gains nothing by having many synonyms.
+	spellings [][]string
 }
 
 // weightsOf lists terms in a fixed order, so that the same query always adds up the same scores.
@@ -57,6 +65,53 @@ func weightsOf(boosts map[string]float64, of ...Class) []weighted {
 		}
 	}
 	return out
+}
+
+// weightsOfPieces gives one term for each piece that has several spellings.
+func weightsOfPieces(pieces []piece, boost float64) (out []weighted) {
+	for _, p := range pieces {
+		if p.number == "" && len(p.others) == 0 {
+			continue
+		}
+		w := weighted{term: p.text, spellings: p.spellings(), boost: boost}
+		if p.number != "" {
+			w.boost *= ofNumber
+		}
+		for _, w.class = range everyClass {
+			out = append(out, w)
+		}
+	}
+	return out
+}
+
+// ofNumber weighs a sum or date against a word: who remembers one means one case.
+const ofNumber = 2
+
+// postingsOf returns the documents that have a term in a field, in any of its spellings.
+func (p *part) postingsOf(field string, w *weighted) (*roaring.Bitmap, error) {
+	if w.spellings == nil {
+		return p.docs(field, w.term)
+	}
+	var each []*roaring.Bitmap
+	for _, terms := range w.spellings {
+		all, err := p.docs(field, terms[0])
+		for i := 1; i < len(terms) && err == nil && !all.IsEmpty(); i++ {
+			var docs *roaring.Bitmap
+			if docs, err = p.docs(field, terms[i]); err == nil {
+				all = roaring.And(all, docs)
+			}
+		}
+		if err != nil {
+			return nil, err
+		}
+		if !all.IsEmpty() {
+			each = append(each, all)
+		}
+	}
+	if len(each) == 1 {
+		return each[0], nil
+	}
+	return roaring.FastOr(each...), nil
 }
 
 // scorer has what the scores of one query have in common.
@@ -88,8 +143,8 @@ func (r bm25) scorer(found []matched) *scorer {
 func (s *scorer) weigh(w *weighted) (_ float64, err error) {
 	if !w.counted {
 		w.counted = true
-		if w.idf, err = s.most.rarity(w.class, w.term); err == nil && w.idf == 0 {
-			w.idf, err = s.rest.rarity(w.class, w.term)
+		if w.idf, err = s.most.rarity(w); err == nil && w.idf == 0 {
+			w.idf, err = s.rest.rarity(w)
 		}
 	}
 	return w.boost * w.idf, err
@@ -115,14 +170,14 @@ type sample struct {
 
 // rarity is the inverse document frequency of a term in some segments, 0
 // where the asker finds none.
-func (s sample) rarity(c Class, term string) (float64, error) {
+func (s sample) rarity(w *weighted) (float64, error) {
 	having := 0
 	for _, m := range s.segments {
-		docs, err := m.docs(classFields[c], term)
+		docs, err := m.postingsOf(classFields[w.class], w)
 		if err != nil {
 			return 0, err
 		}
-		having += m.countAmong(docs, m.scopes[c])
+		having += m.countAmong(docs, m.scopes[w.class])
 	}
 	if having == 0 {
 		return 0, nil
@@ -168,7 +223,7 @@ func (s *scorer) score(m *matched, within [classes]set, terms []weighted, late f
 			break
 		}
 		for level, field := range fieldsOf(w.class, w.term) {
-			postings, err := m.docs(field, w.term)
+			postings, err := m.postingsOf(field, w)
 			if err != nil {
 				return nil, err
 			}
@@ -235,7 +290,7 @@ type best struct {
 // least is the score below which a hit has no chance.
 func (b *best) least() float32 {
 	if len(b.hits) < b.keep || b.keep == 0 {
-		return 0
+		return -math.MaxFloat32
 	}
 	return b.hits[0].score
 }

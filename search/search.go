@@ -21,7 +21,7 @@ import (
 )
 
 // format changes whenever analysis or mapping do: an older index is rebuilt.
-const format = "fengqiao-search-12"
+const format = "fengqiao-search-13"
 
 // Class is a class of sensitivity. Texts of different classes are indexed
 // apart, since an asker may read one and not the other.

@@ -21,6 +21,8 @@ type part struct {
 	*scratch
 	segment *scorch.SegmentSnapshot
 	dicts   map[string]segment.TermDictionary
+	// read has the postings that this query has looked up. It needs most of them to match, to weigh and to score.
+	read map[[2]string]*roaring.Bitmap
 }
 
 var none = roaring.New()
@@ -28,6 +30,9 @@ var none = roaring.New()
 // docs are the documents that have a term. The set lies in the file: it may
 // be read as long as the snapshot is held, and never changed.
 func (p *part) docs(field, term string) (*roaring.Bitmap, error) {
+	if docs := p.read[[2]string{field, term}]; docs != nil {
+		return docs, nil
+	}
 	dict, ok := p.dicts[field]
 	if !ok {
 		var err error
@@ -36,7 +41,14 @@ func (p *part) docs(field, term string) (*roaring.Bitmap, error) {
 		}
 		p.dicts[field] = dict
 	}
-	return docsOf(dict, []byte(term))
+	docs, err := docsOf(dict, []byte(term))
+	if err == nil && docs != none {
+		if p.read == nil {
+			p.read = map[[2]string]*roaring.Bitmap{}
+		}
+		p.read[[2]string{field, term}] = docs
+	}
+	return docs, err
 }
 
 func docsOf(dict segment.TermDictionary, term []byte) (*roaring.Bitmap, error) {
@@ -64,6 +76,8 @@ type columns struct {
 	values [facets]column
 	length []uint8 // code
 	laws   column
+	// placeholders is set if a text has a character that could not be read.
+	placeholders bool
 
 	mu       sync.Mutex
 	readable map[string]*readable // by scope
@@ -115,6 +129,17 @@ func readColumns(s *scorch.SegmentSnapshot) (*columns, error) {
 	var err error
 	if c.laws, err = readColumn(s, fieldLaw); err != nil {
 		return nil, err
+	}
+	for _, field := range classFields {
+		dict, err := s.Segment().Dictionary(field)
+		if err != nil {
+			return nil, err
+		}
+		docs, err := docsOf(dict, []byte(string(placeholder)))
+		if err != nil {
+			return nil, err
+		}
+		c.placeholders = c.placeholders || !docs.IsEmpty()
 	}
 	err = each(s, fieldLength, func(term string, doc uint32) {
 		code, _ := strconv.Atoi(term)

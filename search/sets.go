@@ -73,6 +73,15 @@ func (s set) keep(other set) bool {
 	return left != 0
 }
 
+// without returns the documents that the other set lacks. It changes neither set.
+func (s set) without(other set) set {
+	out := slices.Clone(s)
+	for i := range min(len(s), len(other)) {
+		out[i] &^= other[i]
+	}
+	return out
+}
+
 // with adds the documents of another set and returns the result, as append does.
 func (s set) with(other set) set {
 	if s == nil {

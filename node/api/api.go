@@ -886,6 +886,10 @@ type SearchResult struct {
 	Alike bool `json:"alike,omitempty"`
 	// Instead is what may have been meant where nothing holds all the words.
 	Instead string `json:"instead,omitempty"`
+	// Also names the synonyms of the typed words that stand in the hits.
+	Also []string `json:"also,omitempty"`
+	// Near has records that lack one of the words, where fewer than ten have them all. They are not counted.
+	Near []SearchHit `json:"near,omitempty"`
 	// Partial: the time was over before all was looked at.
 	Partial bool `json:"partial,omitempty"`
 	// Rebuilding: the results are those so far, Percent of all are in.

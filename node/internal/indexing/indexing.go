@@ -43,13 +43,14 @@ func folded(numbers []string) []string {
 // finder gives the service the index in the service's words.
 type finder struct{ *search.Index }
 
-func (f finder) Find(ctx context.Context, q service.FinderQuery) (service.FinderHits, error) {
+func queryOf(q service.FinderQuery) search.Query {
 	in := search.Query{
 		Only:   search.Only(q.Only),
 		From:   q.From,
 		To:     q.To,
 		Except: q.Except,
 		ByTime: q.ByTime,
+		Near:   q.Near,
 		Offset: q.Offset,
 		Limit:  q.Limit,
 	}
@@ -59,6 +60,15 @@ func (f finder) Find(ctx context.Context, q service.FinderQuery) (service.Finder
 	for c, s := range q.Scopes {
 		in.Scopes[c] = search.Scope(s)
 	}
+	return in
+}
+
+func (f finder) Corrections(ctx context.Context, q service.FinderQuery) ([]string, error) {
+	return f.Index.Corrections(ctx, queryOf(q))
+}
+
+func (f finder) Find(ctx context.Context, q service.FinderQuery) (service.FinderHits, error) {
+	in := queryOf(q)
 	hits, err := f.Index.Find(ctx, in)
 	return service.FinderHits{
 		IDs:     hits.IDs,
@@ -67,6 +77,7 @@ func (f finder) Find(ctx context.Context, q service.FinderQuery) (service.Finder
 		Alike:   hits.Alike,
 		Partial: hits.Partial,
 		Counts:  hits.Counts,
+		Others:  search.OtherWords(in.Words, hits.Alike),
 	}, err
 }
 
@@ -89,7 +100,7 @@ func (f finder) Like(ctx context.Context, q service.FinderLike) ([]string, func(
 // sharedWords are enough to say why two matters are alike.
 const sharedWords = 6
 
-func (f finder) Words(text string) []string { return search.Words(text) }
+func (f finder) Words(text string) []string { return search.Phrases(text) }
 func (f finder) Mark(text, query string, alike bool) [][2]int {
 	return search.Mark(text, query, alike)
 }

@@ -53,7 +53,7 @@ func archiveTerm(custodian string) string { return "archive:" + custodian }
 // KindDigest is the de-identified form of a filed case, which the mediators of the whole county search.
 const KindDigest = "case_digest"
 
-// DigestTerm is the only index term of a digest that a township shares. No ordinary search asks for it.
+// DigestTerm is the only index term of a digest that a township shares. Only readers of the archive ask for it.
 func DigestTerm(custodian string) string { return "digest:" + custodian }
 
 // InDigestSum is the input of a digest's first step that has its agreed sum. The kind is frozen and has no field for it.

@@ -106,7 +106,7 @@ func (o *own) ask(q question) (time.Duration, int64, error) {
 		return time.Since(start), int64(len(ids)), err
 	}
 	query := search.Query{Scopes: [3]search.Scope{officer(), officer(), officer()}, Words: words(q.text), Limit: 10}
-	hits, err := o.index.Find(context.Background(), query)
+	hits, err := o.find(query)
 	if err != nil {
 		return 0, 0, err
 	}
@@ -116,6 +116,18 @@ func (o *own) ask(q question) (time.Duration, int64, error) {
 		}
 	}
 	return time.Since(start), int64(hits.Total), nil
+}
+
+// find asks as the box does, which fills a result of fewer than ten hits with near misses.
+func (o *own) find(q search.Query) (search.Hits, error) {
+	hits, err := o.index.Find(context.Background(), q)
+	if err != nil || hits.Alike || hits.Total >= 10 {
+		return hits, err
+	}
+	q.Near, q.Except, q.Limit = true, hits.IDs, 10-len(hits.IDs)
+	near, err := o.index.Find(context.Background(), q)
+	hits.IDs = append(hits.IDs, near.IDs...)
+	return hits, err
 }
 
 func words(text string) (out []search.Word) {
@@ -134,7 +146,7 @@ func (o *own) list(q asked) ([]string, error) {
 		)
 		return found.IDs, err
 	}
-	hits, err := o.index.Find(context.Background(), search.Query{Scopes: [3]search.Scope{all, all, all}, Words: words(q.text), Limit: 100})
+	hits, err := o.find(search.Query{Scopes: [3]search.Scope{all, all, all}, Words: words(q.text), Limit: 100})
 	return hits.IDs, err
 }
 

@@ -21,7 +21,8 @@ const cells = {
   holder: { width: '9.5em', text: (r) => (r.withheld ? t('row.withheld') : r.holder_name) },
   state: { width: '9em', text: (r) => r.state_title },
   due: { width: '9.5em', text: (r) => r.clock?.text },
-  created: { width: '10.5em', text: (r) => when(r.created_at) },
+  // A digest knows only the year of its case.
+  created: { width: '10.5em', text: (r) => (r.kind === 'case_digest' ? String(new Date(r.created_at).getFullYear()) : when(r.created_at)) },
   changed: { width: '10.5em', text: (r) => when(r.changed_at) },
 } satisfies Record<string, Pick<Column<Row>, 'width' | 'text'>>
 

@@ -67,6 +67,8 @@ export const t = dictionary({
   notFound: { zh: '没有找到。可减少词语，或清除条件', en: 'Nothing was found. Use fewer words or clear the filters.' },
   withClosed: { zh: '在全部事项里找', en: 'Look among all matters' },
   alike: { zh: '没有记录含全部词语，以下是最相近的', en: 'Nothing holds all the words. These are the closest.' },
+  also: { zh: '同时搜索了：{words}', en: 'Also searched for: {words}' },
+  near: { zh: '以下记录不含全部词语，但内容相近', en: 'These lack some of the words, but are close' },
   instead: { zh: '您是不是要找：{words}', en: 'Did you mean: {words}' },
   partial: { zh: '搜索超过时限，只列出已找到的结果，可加词或加筛选条件', en: 'Time ran out: these are the results so far. Add words or filters.' },
   rebuilding: { zh: '索引重建中 {n} %，以下是目前已找到的结果', en: 'Rebuilding the index: {n} %. These are the results so far.' },

@@ -1,10 +1,16 @@
 package search
 
 import (
+	"errors"
+	"maps"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
@@ -14,22 +20,82 @@ import (
 
 func isDigest(def *domain.Definition) bool { return def.ID == records.KindDigest }
 
-// archiveScope returns the filter of what the caller finds in the archive. Digests are found only when they are asked for.
-func (s *searching) archiveScope() domain.Scope {
-	tenants := s.Policy.MemberTenants()
-	switch {
-	case !s.archive:
-		return nil
-	case s.q.Only[FacetKind] == records.KindDigest:
-		terms := make([]string, len(tenants))
-		for i, tenant := range tenants {
-			terms[i] = records.DigestTerm(tenant)
-		}
-		return domain.Scope{{terms}}
-	case s.IsArchivist():
-		return records.ArchiveScope(tenants)
+// scopes are the caller's own with the archive: at the county its cases, and elsewhere the digests.
+func (s *searching) scopes() [3]domain.Scope {
+	if s.searchesCases() {
+		return s.scopesWith(records.ArchiveScope(s.Policy.MemberTenants()))
 	}
-	return nil
+	return s.alikeScopes()
+}
+
+func (s *searching) searchesCases() bool {
+	return s.archive && s.IsArchivist() && s.q.Only[FacetKind] != records.KindDigest
+}
+
+// alikeScopes have the digests at the county too. Its index knows the names in a case, so a typed name would lift that case to the top.
+func (s *searching) alikeScopes() [3]domain.Scope {
+	if !s.archive || len(s.words) == 0 && s.q.Only[FacetKind] == "" {
+		return s.viewer.scopes()
+	}
+	var terms []string
+	for _, tenant := range s.Policy.MemberTenants() {
+		terms = append(terms, records.DigestTerm(tenant))
+	}
+	return s.scopesWith(domain.Scope{{terms}})
+}
+
+func (s *searching) scopesWith(archive domain.Scope) [3]domain.Scope {
+	out := s.viewer.scopes()
+	out[0], out[1] = append(out[0], archive...), append(out[1], archive...)
+	return out
+}
+
+// repeatsOwnCase reports whether a hit is the digest of a case that the caller may read, or that is listed already.
+// Such a digest is listed only if digests are asked for.
+func (s *searching) repeatsOwnCase(f lookup.Found) (bool, error) {
+	if !isDigest(f.Def) || s.asked.Only[FacetKind] == records.KindDigest {
+		return false, nil
+	}
+	id, _ := records.Origin(f.Record)
+	if slices.Contains(s.listed, id.String()) {
+		return true, nil
+	}
+	r, def, err := s.Box.Visible(s.Policy, s.Caller.Subject, id)
+	if errors.Is(err, errs.ErrNotFound) {
+		return false, nil
+	}
+	return err == nil && domain.SightOf(s.Policy, s.Caller.Subject, def, r) >= domain.SightText, err
+}
+
+// kindArchive stands for two kinds in a search: filed cases and digests. Their types and outcomes are counted together under it.
+const (
+	kindArchive   = "archive"
+	kindMediation = "mediation"
+	stateFiled    = "archived"
+)
+
+// indexedValues returns the values of a record under its own kind and, if it belongs there, under kindArchive.
+func indexedValues(def *domain.Definition, r *domain.Record) FacetValues {
+	out := valuesOf(def, r)
+	if isDigest(def) || def.ID == kindMediation && r.State == stateFiled {
+		for _, facet := range []int{FacetKind, FacetType, FacetOutcome} {
+			for _, value := range out[facet] {
+				out[facet] = append(out[facet], kindArchive+strings.TrimPrefix(value, def.ID))
+			}
+		}
+	}
+	return out
+}
+
+// shownCounts leaves each hit counted once: under kindArchive if that was asked for, and otherwise under its own kind.
+func (s *searching) shownCounts(counts FacetCounts) FacetCounts {
+	delete(counts[FacetKind], kindArchive)
+	for _, facet := range []int{FacetType, FacetOutcome} {
+		maps.DeleteFunc(counts[facet], func(value string, _ int) bool {
+			return strings.HasPrefix(value, kindArchive+"/") != (s.q.Only[FacetKind] == kindArchive)
+		})
+	}
+	return counts
 }
 
 // addDigest gives a case that the caller has not borrowed its de-identified text. Only that text can match,

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"iter"
 	"maps"
 	"path/filepath"
 	"regexp"
@@ -21,6 +22,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/view"
+	"github.com/fengqiao/fengqiao/search/fold"
 )
 
 // Finder is the index, which the composition root connects; the service
@@ -31,6 +33,7 @@ type Finder interface {
 	// Like lists records whose case text resembles a text, as far as the
 	// scope lets it be read, and says what two texts share that others do not.
 	Like(ctx context.Context, q FinderLike) (ids []string, shared func(a, b string) []string, err error)
+	// Words splits a query into the phrases that Mark finds in full or not at all.
 	Words(text string) []string
 	// Mark finds the words of a query in a text as spans of characters, and
 	// parts of them where the text is only alike.
@@ -84,6 +87,7 @@ type FinderQuery struct {
 	Scopes        [3]domain.Scope
 	Except        []string
 	ByTime        bool
+	Near          bool // asks for what resembles the words, even if some records have them all
 	Offset, Limit int
 }
 
@@ -95,6 +99,7 @@ type FinderHits struct {
 	Total                 int64
 	Exact, Alike, Partial bool
 	Counts                FacetCounts
+	Others                []string // the words that were looked for beside the typed ones
 }
 
 // FacetCounts are hits by value, for each of FacetNames.
@@ -196,6 +201,7 @@ func (b *Search) Search(ctx context.Context, c policy.Caller, q SearchQuery) (ap
 	if err == nil && (out.Alike || out.Total == 0) {
 		out.Instead, err = s.instead(ctx)
 	}
+	out.Also = s.also
 	status := b.Finder.Status()
 	out.IndexedTo, out.Rebuilding, out.Percent = status.IndexedTo, status.Rebuilding, status.Percent
 	if status.Renewing { // The old index still answers in full.
@@ -248,15 +254,26 @@ type searching struct {
 	words []FinderWord
 	alike bool // nothing holds all the words
 	// archive: the caller finds by their words what the townships filed, too.
-	archive bool
+	archive      bool
+	asked        FinderQuery
+	listed       []string // the full hits, while near misses are looked for
+	others, also []string // the synonyms that were looked for, and those that hits have
 }
 
-// scopes are the viewer's, with the archive.
-func (s *searching) scopes() [3]domain.Scope {
-	out := s.viewer.scopes()
-	archive := s.archiveScope()
-	out[0], out[1] = append(out[0], archive...), append(out[1], archive...)
-	return out
+// find asks the index within the caller's scopes.
+func (s *searching) find(ctx context.Context, q FinderQuery) (FinderHits, error) {
+	q.Words, q.Scopes = s.words, s.scopes()
+	s.asked = q
+	hits, err := s.Box.Finder.Find(ctx, q)
+	if err == nil && hits.Alike && s.searchesCases() {
+		q.Scopes = s.alikeScopes()
+		hits, err = s.Box.Finder.Find(ctx, q)
+	}
+	if err != nil {
+		return hits, s.failed(ctx, err)
+	}
+	s.alike, s.others = hits.Alike, hits.Others
+	return hits, nil
 }
 
 // match is a hit whose record was read, with what of it the caller may see.
@@ -278,77 +295,37 @@ func (s *searching) run(ctx context.Context) (api.SearchResult, error) {
 		limit = hitsPage
 	}
 	end := s.q.Offset + limit
-	hits, err := s.Box.Finder.Find(ctx, FinderQuery{Words: s.words, Only: s.q.Only,
-		From: s.q.From, To: s.q.To, Scopes: s.scopes(), Except: except, ByTime: s.q.Sort == "time", Limit: max(end, judged)})
+	hits, err := s.find(ctx, FinderQuery{Only: s.q.Only, From: s.q.From, To: s.q.To, Except: except, ByTime: s.q.Sort == "time",
+		Limit: 2*end + judged}) // Some hits fail the check on their record.
 	if err != nil {
-		return out, s.failed(ctx, err)
+		return out, err
 	}
-	out.Partial, s.alike = hits.Partial, hits.Alike
-	if !current || hits.Total <= judged {
-		found, err := s.judge(hits.IDs)
+	var page []match
+	var listed []string
+	counts, checked := newFacetCounts(), true
+	for m, err := range s.judged(hits.IDs) {
 		if err != nil {
 			return out, err
 		}
-		out.Alike = s.alike && len(found) > 0
-		out.Total, out.Exact, out.Facets = int64(len(found)), current && !hits.Partial, s.facets(countFacets(found))
-		out.Items, err = s.hits(found[min(s.q.Offset, len(found)):min(end, len(found))])
-		return out, err
+		if len(listed) == end && current && hits.Total > judged {
+			checked = false
+			break
+		}
+		if listed = append(listed, m.Record.ID.String()); len(listed) > s.q.Offset && len(listed) <= end {
+			page = append(page, m)
+		}
+		countFacets(counts, m)
 	}
-	found, err := s.judge(hits.IDs[min(s.q.Offset, len(hits.IDs)):min(end, len(hits.IDs))])
-	if err != nil {
-		return out, err
+	out.Partial, out.Alike = hits.Partial, s.alike && len(listed) > 0
+	out.Total, out.Exact = int64(len(listed)), current && !hits.Partial && hits.Total == int64(len(hits.IDs))
+	if !checked {
+		out.Total, out.Exact, counts = hits.Total, hits.Exact && !s.archive, hits.Counts
 	}
-	out.Total, out.Exact, out.Facets = hits.Total, hits.Exact, s.facets(hits.Counts)
-	out.Items, err = s.hits(found)
+	out.Facets = s.facets(s.shownCounts(counts))
+	if out.Items, err = s.hits(page); err == nil && checked && s.q.Offset == 0 {
+		out.Near, err = s.near(ctx, listed, nil)
+	}
 	return out, err
-}
-
-// instead is the query with a word put right: the name of an organisation
-// that sounds the same or differs in one character, which everybody may
-// know, and which finds something for this person.
-func (s *searching) instead(ctx context.Context) (string, error) {
-	words := slices.Clone(s.words)
-	for i, w := range s.words {
-		name := s.meant(w.Text)
-		if name == "" {
-			continue
-		}
-		words[i] = FinderWord{Text: name}
-		hits, err := s.Box.Finder.Find(
-			ctx,
-			FinderQuery{Words: words, Only: s.q.Only, From: s.q.From, To: s.q.To, Scopes: s.scopes(), Limit: 1},
-		)
-		if err != nil {
-			return "", s.failed(ctx, err)
-		}
-		if hits.Alike || hits.Total == 0 {
-			return "", nil
-		}
-		var text []string
-		for _, w := range words {
-			text = append(text, w.Text)
-		}
-		return strings.Join(text, " "), nil
-	}
-	return "", nil
-}
-
-// meant names the organisation that a word nearly names.
-func (s *searching) meant(word string) string {
-	var near []string
-	for _, o := range s.Policy.ByCode {
-		if o.Name == word {
-			return ""
-		}
-		if s.Box.Finder.SameName(o.Name, word, true) {
-			near = append(near, o.Name)
-		}
-	}
-	slices.Sort(near)
-	if len(near) == 0 {
-		return ""
-	}
-	return near[0]
 }
 
 // failed says what a person can do about an index that did not answer.
@@ -433,31 +410,40 @@ func (v *viewer) scopes() [3]domain.Scope {
 	}
 }
 
-// judge keeps the hits that the caller may see and whose visible text
-// matches: the index may be a moment behind, and finds words of more than
-// two characters by their parts.
-func (s *searching) judge(ids []string) ([]match, error) {
-	var out []match
-	for _, text := range ids {
-		f, ok, err := s.visibleHit(text)
-		if err != nil {
-			return nil, err
-		}
-		if !ok {
-			continue
-		}
-		m := match{Found: f}
-		if m.passages, m.numbers, err = s.passages(f); err != nil {
-			return nil, err
-		}
-		if err := s.addDigest(&m); err != nil {
-			return nil, err
-		}
-		if s.matches(m) {
-			out = append(out, m)
+// judged visits the hits that the caller may see and whose visible text matches. The index may be
+// a moment behind, and finds words of more than two characters by their parts.
+func (s *searching) judged(ids []string) iter.Seq2[match, error] {
+	return func(yield func(match, error) bool) {
+		for _, id := range ids {
+			if m, ok, err := s.judge(id); (ok || err != nil) && !yield(m, err) {
+				return
+			}
 		}
 	}
-	return out, nil
+}
+
+func (s *searching) judge(id string) (m match, ok bool, err error) {
+	f, ok, err := s.visibleHit(id)
+	if err != nil || !ok {
+		return m, false, err
+	}
+	if twice, err := s.repeatsOwnCase(f); twice || err != nil {
+		return m, false, err
+	}
+	if m, err = s.matchOf(f); err != nil || !s.matches(m) {
+		return m, false, err
+	}
+	s.noteOthers(m)
+	return m, true, nil
+}
+
+// matchOf reads what the caller may search in a record.
+func (s *searching) matchOf(f lookup.Found) (m match, err error) {
+	m.Found = f
+	if m.passages, m.numbers, err = s.passages(f); err == nil {
+		err = s.addDigest(&m)
+	}
+	return m, err
 }
 
 // visibleHit reads a record that the index named.
@@ -478,7 +464,7 @@ func (s *searching) visibleHit(text string) (lookup.Found, bool, error) {
 
 // fits: the record, which may be newer than the index, passes the filters.
 func (s *searching) fits(def *domain.Definition, r *domain.Record) bool {
-	for i, values := range valuesOf(def, r) {
+	for i, values := range indexedValues(def, r) {
 		if only := s.q.Only[i]; only != "" && !slices.Contains(values, only) {
 			return false
 		}
@@ -516,17 +502,33 @@ func valuesOf(def *domain.Definition, r *domain.Record) (out FacetValues) {
 	return out
 }
 
-// matches: every word stands in what the caller may see of the record.
+// matches reports whether every word stands in what the caller may see of the record, or any part of one if it is only alike.
 func (s *searching) matches(m match) bool {
+	text := wholeText(m.passages)
+	isName := func(w FinderWord) bool {
+		return slices.ContainsFunc(m.passages, func(p view.Passage) bool { return p.Name && s.Box.Finder.SameName(p.Text, w.Text, s.alike) })
+	}
 	if s.alike {
-		return slices.ContainsFunc(m.passages, func(p view.Passage) bool { return len(s.mark(p)) > 0 })
+		return len(s.Box.Finder.Mark(text, s.q.Text, true)) > 0 || slices.ContainsFunc(s.words, isName)
 	}
 	for _, w := range s.words {
-		if !s.hasNumber(m, w) && !s.isNumber(m.Record, w.Text) && !s.contains(m.passages, w.Text) {
+		if !s.hasNumber(m, w) && !s.isNumber(m.Record, w.Text) && !isName(w) && !s.contains(text, w.Text) {
 			return false
 		}
 	}
 	return true
+}
+
+// betweenPassages is a sign, because white space would join the end of one passage to the start of the next.
+const betweenPassages = "|"
+
+func wholeText(passages []view.Passage) string {
+	var text strings.Builder
+	for _, p := range passages {
+		text.WriteString(p.Text)
+		text.WriteString(betweenPassages)
+	}
+	return text.String()
 }
 
 // hasNumber reports whether a word is one of a record's ID cards or telephones, or the end of a telephone.
@@ -545,24 +547,17 @@ func (s *searching) mark(p view.Passage) [][2]int {
 	return marks
 }
 
-func (s *searching) contains(passages []view.Passage, word string) bool {
-	if slices.ContainsFunc(passages, func(p view.Passage) bool { return p.Name && s.Box.Finder.SameName(p.Text, word, false) }) {
-		return true
-	}
-	for _, part := range s.Box.Finder.Words(word) {
-		if !slices.ContainsFunc(passages, func(p view.Passage) bool { return len(s.Box.Finder.Mark(p.Text, part, false)) > 0 }) {
-			return false
-		}
-	}
-	return true
+// contains reports whether a text has every phrase of a word, as typed or in other words.
+func (s *searching) contains(text, word string) bool {
+	return !slices.ContainsFunc(s.Box.Finder.Words(word), func(phrase string) bool { return len(s.Box.Finder.Mark(text, phrase, false)) == 0 })
 }
 
 // isNumber: the word is the matter's number or parts of it in their order,
 // however the brackets are written: 枫人调0012 of 枫人调〔2026〕0012号.
 func (s *searching) isNumber(r *domain.Record, word string) bool {
-	parts := numberParts.FindAllString(strings.Join(s.Box.Finder.Words(word), ""), -1)
+	parts := numberParts.FindAllString(fold.Compact(word), -1)
 	return slices.ContainsFunc(append([]string{r.Number}, r.Aliases...), func(n string) bool {
-		rest := strings.Join(s.Box.Finder.Words(n), "")
+		rest := fold.Compact(n)
 		for _, part := range parts {
 			at := strings.Index(rest, part)
 			if at < 0 {
@@ -576,18 +571,19 @@ func (s *searching) isNumber(r *domain.Record, word string) bool {
 
 var numberParts = regexp.MustCompile(`\d+|\D+`)
 
-func countFacets(found []match) (out FacetCounts) {
+func newFacetCounts() (out FacetCounts) {
 	for i := range out {
 		out[i] = map[string]int{}
 	}
-	for _, m := range found {
-		for i, values := range valuesOf(m.Def, m.Record) {
-			for _, value := range values {
-				out[i][value]++
-			}
+	return out
+}
+
+func countFacets(into FacetCounts, m match) {
+	for i, values := range indexedValues(m.Def, m.Record) {
+		for _, value := range values {
+			into[i][value]++
 		}
 	}
-	return out
 }
 
 // facets names the values counted, the most frequent first.
@@ -629,12 +625,19 @@ func (v *viewer) facetText(facet int, code string, kinds map[string]int) string 
 		return ""
 	}
 	kind, value, _ := strings.Cut(code, "/")
+	inArchive := kind == kindArchive
+	if inArchive {
+		kind = kindMediation
+	}
 	def, _, known := v.Policy.Kind(kind)
 	if !known {
 		return ""
 	}
 	switch facet {
 	case FacetType:
+		if inArchive {
+			return v.FieldLabel(def, def.Search.Type, value)
+		}
 		return def.Title.In(v.Lang) + " · " + v.FieldLabel(def, def.Search.Type, value)
 	case FacetOutcome:
 		return v.FieldLabel(def, def.Search.Outcome, value)
@@ -656,18 +659,44 @@ func (s *searching) hits(found []match) ([]api.SearchHit, error) {
 		}
 		out[i].Row = row
 		s.describeCase(m, &out[i])
-		out[i].Snippets = s.endSnippets(m)
-		for _, p := range m.passages {
-			if p.Scan != nil || len(out[i].Snippets) == maxSnippets {
-				continue
-			}
-			if marks := s.mark(p); len(marks) > 0 {
-				out[i].Snippets = append(out[i].Snippets, p.Snippet(marks))
-			}
-		}
-		if page, found := s.scanSnippet(m); found {
-			out[i].Snippets = append(out[i].Snippets[:min(len(out[i].Snippets), maxSnippets-1)], page)
-		}
+		out[i].Snippets = s.snippets(m)
 	}
 	return out, nil
+}
+
+// snippets returns the best passages of a hit. If the pieces of a phrase stand in different passages, it marks each of them.
+func (s *searching) snippets(m match) []api.Snippet {
+	out := s.endSnippets(m)
+	for _, p := range m.passages {
+		if p.Scan != nil || len(out) == maxSnippets && !s.alike {
+			continue
+		}
+		if marks := s.mark(p); len(marks) > 0 {
+			out = append(out, p.Snippet(marks))
+		}
+	}
+	if s.alike {
+		slices.SortStableFunc(out, func(a, b api.Snippet) int { return markedLength(b) - markedLength(a) })
+		out = out[:min(len(out), maxSnippets)]
+	}
+	if page, found := s.scanSnippet(m); found {
+		out = append(out[:min(len(out), maxSnippets-1)], page)
+	}
+	if len(out) == 0 && !s.alike {
+		s.alike = true
+		defer func() { s.alike = false }()
+		return s.snippets(m)
+	}
+	return out
+}
+
+// markedLength counts the characters of the different words that a snippet marks. Single characters say little, and count for nothing.
+func markedLength(s api.Snippet) (n int) {
+	runes, seen := []rune(s.Text), map[string]bool{}
+	for _, mark := range s.Marks {
+		if word := string(runes[mark[0]:mark[1]]); !seen[word] && mark[1]-mark[0] > 1 {
+			seen[word], n = true, n+mark[1]-mark[0]
+		}
+	}
+	return n
 }

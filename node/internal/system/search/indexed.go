@@ -3,6 +3,7 @@ package search
 import (
 	"context"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -10,7 +11,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
-	"github.com/fengqiao/fengqiao/node/internal/statute"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 	"github.com/fengqiao/fengqiao/node/seal"
 )
@@ -91,7 +91,7 @@ func (v *viewer) searchText(r *domain.Record) (SearchText, error) {
 	if counts, err := v.Box.Imported(r); err != nil || !counts {
 		return out, err
 	}
-	out = SearchText{ID: out.ID, Values: valuesOf(def, r), At: r.CreatedAt, Scope: domain.ScopeTerms(def, r)}
+	out = SearchText{ID: out.ID, Values: indexedValues(def, r), At: r.CreatedAt, Scope: domain.ScopeTerms(def, r)}
 	out.Scope = append(out.Scope, records.ArchiveTerms(def, r, v.Box.Organisation())...)
 	if isDigest(def) {
 		out.Scope = []string{records.DigestTerm(r.Custodian)}
@@ -109,12 +109,16 @@ func (v *viewer) searchText(r *domain.Record) (SearchText, error) {
 	if err != nil {
 		return out, err
 	}
+	var texts [len(out.Texts)]strings.Builder
 	for _, p := range passages {
 		rest, _ := domain.SplitNumbers(p.Text)
-		out.Texts[p.Class-domain.SightSummary] += rest + "\n"
+		texts[p.Class-domain.SightSummary].WriteString(rest + betweenPassages)
 		if p.Name {
 			out.Names = append(out.Names, p.Text)
 		}
+	}
+	for c := range texts {
+		out.Texts[c] = texts[c].String()
 	}
 	if title, ok := def.FieldAt(domain.FieldTitle); ok && def.ID == kindReference {
 		if at := slices.IndexFunc(passages, func(p view.Passage) bool { return p.Title == title.Title.In(v.Lang) }); at >= 0 {
@@ -186,11 +190,6 @@ func (v *viewer) read(def *domain.Definition, r *domain.Record, sight domain.Sig
 			p.Masked = domain.MaskValue(field.Mask, p.Text)
 		}
 		out = append(out, p)
-		if def.ID == kindReference && s.Path == domain.FieldTitle {
-			if p.Text = statute.InFigures(p.Text); p.Text != "" { // 第二百八十八条 is found by 第288条.
-				out = append(out, p)
-			}
-		}
 	}
 	notes, err := v.notes(def, r)
 	if err != nil {
@@ -200,7 +199,7 @@ func (v *viewer) read(def *domain.Definition, r *domain.Record, sight domain.Sig
 	if err != nil {
 		return nil, nil, err
 	}
-	out = slices.Concat(out, notes, attached)
+	out = slices.Concat(out, v.sums(def, r), notes, attached)
 	if sight >= domain.SightTeam {
 		for i, p := range out {
 			rest, found := domain.SplitNumbers(p.Text)
@@ -212,6 +211,17 @@ func (v *viewer) read(def *domain.Definition, r *domain.Record, sight domain.Sig
 	}
 	slices.Sort(numbers)
 	return out, slices.Compact(numbers), nil
+}
+
+// sums returns a record's fields of money, so that an agreed sum is found however the terms put it.
+func (v *viewer) sums(def *domain.Definition, r *domain.Record) (out []view.Passage) {
+	for _, field := range def.Fields {
+		if field.Type == domain.TypeMoney && r.Int(field.Key) > 0 {
+			yuan := strconv.FormatFloat(float64(r.Int(field.Key))/100, 'f', -1, 64)
+			out = append(out, view.Passage{Class: domain.SightText, Title: field.Title.In(v.Lang), Text: yuan + "元"})
+		}
+	}
+	return out
 }
 
 // notes of the timeline are case text.

@@ -42,8 +42,10 @@ func (b *Search) list(c *route.Call, in ListQuery) (MatterList, error) {
 	if err != nil {
 		return out, err
 	}
-	if out.Facets, out.Search = counts.named(s.viewer), s.notes; s.notes != nil && len(out.IDs) == 0 {
-		out.Search.Alike = false
+	if out.Facets, out.Search = counts.named(s.viewer), s.notes; s.notes != nil {
+		if err := s.explain(c.Context, out.IDs); err != nil {
+			return out, err
+		}
 	}
 	out.Items, err = s.rows(out.IDs[:min(firstRows, len(out.IDs))])
 	return out, err
@@ -137,8 +139,8 @@ func (s *selection) hitOf(f lookup.Found) (hit api.SearchHit, err error) {
 		hit.Row, err = s.Row(f)
 		return hit, err
 	}
-	m := match{Found: f}
-	if m.passages, m.numbers, err = s.passages(f); err != nil {
+	m, err := s.search.matchOf(f)
+	if err != nil {
 		return hit, err
 	}
 	hits, err := s.search.hits([]match{m})

@@ -129,9 +129,13 @@ func (v *viewer) exportTexts(f lookup.Found, row api.RecordRow, title, names, ph
 	if row.Clock != nil {
 		left, due = row.Clock.Text, timeText(row.Clock.DueAt)
 	}
+	created := timeText(row.CreatedAt)
+	if isDigest(f.Def) {
+		created = filedUnder(f.Def, f.Record).Format("2006")
+	}
 	return []string{row.Number, title, row.KindTitle, row.TypeText, row.StateTitle, left, due, row.CustodianName,
 		v.Policy.Name(row.Village), row.HolderName, row.SourceText, v.Label("urgency", row.Urgency),
-		names, phones, timeText(row.CreatedAt), timeText(records.ClosedAt(f.Def, f.Record))}
+		names, phones, created, timeText(records.ClosedAt(f.Def, f.Record))}
 }
 
 func cellsOf(texts []string, columns int) []sheet.Cell {

@@ -40,6 +40,7 @@ type selection struct {
 	query  view.Query // the conditions that the store's indexes know
 	search *searching // nil without words
 	notes  *ListSearch
+	queued map[envelope.RecordID]bool // of a search within a queue
 }
 
 func (b *Search) selection(c policy.Caller, f ListFilter) (s *selection, err error) {
@@ -112,29 +113,37 @@ func (s *selection) eachHit(ctx context.Context, most effort, take func(lookup.F
 		return false, err
 	}
 	more = hits.Total > int64(len(hits.IDs))
-	queued := map[envelope.RecordID]bool{}
+	s.queued = map[envelope.RecordID]bool{}
 	if s.query.Queue != "" {
 		complete, err := s.Box.Each(ctx, s.Caller, s.query, most.read, func(f lookup.Found) (bool, error) {
-			queued[f.Record.ID] = true
+			s.queued[f.Record.ID] = true
 			return true, nil
 		})
 		if more = more || !complete; err != nil {
 			return false, err
 		}
 	}
-	for _, id := range hits.IDs {
-		found, err := s.search.judge([]string{id})
+	for m, err := range s.search.judged(hits.IDs) {
 		if err != nil || ctx.Err() != nil {
 			return false, cmp.Or(err, ctx.Err())
 		}
-		if len(found) == 0 || !s.Box.Matches(s.query, found[0].Found) || s.query.Queue != "" && !queued[found[0].Record.ID] {
-			continue
-		}
-		if goOn, err := take(found[0].Found); err != nil || !goOn {
+		if goOn, err := take(m.Found); err != nil || !goOn {
 			return true, err
 		}
 	}
 	return more, nil
+}
+
+// explain completes the notes of a search that listed these records.
+func (s *selection) explain(ctx context.Context, listed []string) (err error) {
+	if s.notes.Alike || len(listed) == 0 {
+		if s.notes.Instead, err = s.search.instead(ctx); err != nil {
+			return err
+		}
+	}
+	s.notes.Near, err = s.search.near(ctx, listed, s.takes)
+	s.notes.Alike, s.notes.Also = s.notes.Alike && len(listed) > 0, s.search.also
+	return err
 }
 
 // ask gives the index the words and those conditions that it knows.
@@ -155,24 +164,22 @@ func (s *selection) ask(ctx context.Context, limit int) (FinderHits, error) {
 		}
 	}
 	// The index knows when a record was entered. An imported matter came up earlier, so only the start of a period narrows it.
-	hits, err := s.Box.Finder.Find(ctx, FinderQuery{Words: s.search.words, Only: only, From: q.From, Scopes: s.search.scopes(),
-		Except: except, Limit: limit})
+	hits, err := s.search.find(ctx, FinderQuery{Only: only, From: q.From, Except: except, Limit: limit})
 	if err != nil {
-		return hits, s.search.failed(ctx, err)
+		return hits, err
 	}
 	status := s.Box.Finder.Status()
-	s.search.alike = hits.Alike
 	s.notes = &ListSearch{Alike: hits.Alike, Partial: hits.Partial, Behind: status.IndexedTo < state.Head,
 		Rebuilding: status.Rebuilding, Percent: status.Percent}
-	if hits.Alike || hits.Total == 0 {
-		s.notes.Instead, err = s.search.instead(ctx)
-	}
-	return hits, err
+	return hits, nil
 }
 
-// takes applies the conditions that view.Query does not know.
+// takes applies the conditions that view.Query does not know, and to the hit of a search all of them.
 func (s *selection) takes(f lookup.Found) (bool, error) {
 	def, r, want := f.Def, f.Record, s.filter
+	if s.search != nil && (!s.Box.Matches(s.query, f) || s.query.Queue != "" && !s.queued[r.ID]) {
+		return false, nil
+	}
 	// A withheld row shows little, so conditions on anything else must not select it.
 	if f.Withheld && want.Topic+want.Source+want.Outcome+want.Mediator+want.Typical != "" {
 		return false, nil

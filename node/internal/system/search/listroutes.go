@@ -66,6 +66,9 @@ type ListSearch struct {
 	Behind     bool   `json:"behind,omitempty"` // the index lacks the newest changes
 	Rebuilding bool   `json:"rebuilding,omitempty"`
 	Percent    int    `json:"percent,omitempty"`
+
+	Also []string        `json:"also,omitempty"`
+	Near []api.SearchHit `json:"near,omitempty"`
 }
 
 // ListPlace is where a matter is. Without a position of its own it stands at its village.

@@ -28,6 +28,7 @@ const reference = useReference()
 const contacts = useContacts()
 const list = ref<HTMLElement>()
 const found = shallowRef<Row[]>([])
+const instead = ref<string>()
 const problem = ref('')
 const mostOfEach = 6
 const lookPause = 200
@@ -50,7 +51,8 @@ const numbers = computed<Command[]>(() => (words.value ? findContacts(contacts.l
   text: [line.name, line.office].filter(Boolean).join(' · '), hint: line.phone, run: openWith('/contacts', line.name),
 })))
 const matters = computed<Command[]>(() => found.value.map((row) => ({
-  text: row.title || row.heading, hint: [row.number, row.state_title].filter(Boolean).join(' · '), run: () => router.push(`/r/${row.id}`),
+  text: row.title || row.heading, run: () => router.push(`/r/${row.id}`),
+  hint: (row.number ? [row.number, row.state_title] : [row.kind_title, row.custodian_name]).filter(Boolean).join(' · '),
 })))
 
 const groups = computed<{ title: string; items: Command[] }[]>(() => {
@@ -60,9 +62,10 @@ const groups = computed<{ title: string; items: Command[] }[]>(() => {
   ]
   const named = commands.filter((group) => group.items.some((command) => isNamed(command, words.value)))
   const search = { text: t('find.all', { words: words.value }), run: openWith('/records', words.value) }
+  const corrected = instead.value ? [{ text: t('find.instead', { words: instead.value }), run: openWith('/records', instead.value) }] : []
   return [
     ...named,
-    { title: t('find.title'), items: words.value && !session.isAdmin ? [search] : [] },
+    { title: t('find.title'), items: words.value && !session.isAdmin ? [search, ...corrected] : [] },
     ...commands.filter((group) => !named.includes(group)),
     { title: t('place.directory'), items: numbers.value },
     { title: t('place.matters'), items: matters.value },
@@ -76,6 +79,7 @@ async function look(q: string) {
     const hits = await api.post('/search', { body: { q, limit: mostOfEach } })
     if (q !== words.value) return
     found.value = hits.items.map((hit) => hit.row)
+    instead.value = hits.instead
     if (hits.partial) problem.value = t('find.partial')
   } catch (e) {
     if (q === words.value) problem.value = sentence(e)
@@ -85,6 +89,7 @@ const looking = new Delay('search')
 watch(words, (q) => {
   looking.cancel()
   found.value = []
+  instead.value = undefined
   problem.value = ''
   if (!session.isAdmin && q.length > 1) looking.start(lookPause, () => look(q))
 }, { immediate: true })

@@ -15,9 +15,11 @@ import ListFilters from '../../list/ListFilters.vue'
 import { pieces } from '../../list/marks'
 import { useMatters } from '../../list/matters'
 import MatterTable from '../../list/MatterTable.vue'
+import NearHits from '../../list/NearHits.vue'
 import NextStep from '../../list/NextStep.vue'
 import PrintSheet from '../../list/PrintSheet.vue'
 import SaveView from '../../list/SaveView.vue'
+import SearchNotes from '../../list/SearchNotes.vue'
 import { sheetTitle } from '../../list/title'
 import { addressOf, allViews, loadSavedViews, savedViewsKnown } from '../../list/views'
 import { t } from '../../list/words'
@@ -124,13 +126,7 @@ function narrow(by: string, code: string) {
       </p>
       <div class="notes small amber" role="status">
         <p v-if="list?.more && !counting">▲ {{ t('bounded', { n: rows.length.toLocaleString('en') }) }}</p>
-        <p v-if="list?.search?.alike">▲ {{ t('alike') }}</p>
-        <p v-if="list?.search?.partial">▲ {{ t('partial') }}</p>
-        <p v-if="list?.search?.rebuilding">▲ {{ t('rebuilding', { n: list.search.percent ?? 0 }) }}</p>
-        <p v-else-if="list?.search?.behind">▲ {{ t('behind') }}</p>
-        <button v-if="list?.search?.instead" type="button" class="btn small link" @click="search(list.search.instead)">
-          {{ t('instead', { words: list.search.instead }) }}
-        </button>
+        <SearchNotes v-if="list?.search" :notes="list.search" @search="search" />
       </div>
       <div class="fill-rest">
         <EmptyState v-if="unknownView && savedViewsKnown()" :text="t('noView')" />
@@ -168,6 +164,7 @@ function narrow(by: string, code: string) {
             <NextStep v-else :row="row" />
           </template>
         </MatterTable>
+        <NearHits v-if="!onMap && list?.search?.near" :hits="list.search.near" />
       </div>
       <BulkBar v-model="selected" class="at-foot" up @done="load" />
     </div>

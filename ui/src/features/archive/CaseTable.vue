@@ -6,6 +6,9 @@ import DataTable from '../../kit/DataTable.vue'
 import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'
 import type { Column } from '../../kit/table'
+import { pieces } from '../../list/marks'
+import NearHits from '../../list/NearHits.vue'
+import SearchNotes from '../../list/SearchNotes.vue'
 import { api } from '../../shared/api'
 import type { Schemas } from '../../shared/behind'
 import { lazy } from '../../shared/pending'
@@ -13,23 +16,28 @@ import { useFurther, useResource } from '../../shared/resource'
 import type { SearchInput } from '../../shared/types'
 import { t } from './words'
 
-/** With `digests` it searches what townships share; otherwise the cases that the county's box holds. */
+/** With `digests` the box has its own cases and what other townships share; otherwise it is the county's and holds all cases. */
 const props = defineProps<{ digests: boolean }>()
-const filed = props.digests ? { kind: 'case_digest' } : { kind: 'mediation', state: 'archived' }
 const facets = ['town', 'type', 'year', 'outcome'] as const
 const page = 50
 const typed = ref('')
 const q = ref<SearchInput>({})
 const fetchPage = (offset = 0) =>
-  api.post('/search', { body: { ...q.value, ...filed, sort: q.value.q ? '' : 'time', limit: page, offset } })
+  api.post('/search', { body: { ...q.value, kind: 'archive', sort: q.value.q ? '' : 'time', limit: page, offset } })
 const { data, problem, load } = useResource(() => fetchPage(), [q])
 const further = useFurther(data, (pages) => fetchPage(pages.flatMap((p) => p.items).length))
+/** A long result is counted exactly only when its last page is read. */
+const total = computed(() => further.pages.value.slice(-1)[0]?.total ?? 0)
 const hits = computed(() => further.pages.value.flatMap((p) => p.items))
 /** said is what of a case has the words; its codes stand in the columns. */
 const said = (h: (typeof hits.value)[number]) =>
   (h.snippets ?? []).filter((s) => !s.text.includes(h.row.heading) && s.text !== h.row.title)
 const ScanPage = lazy(() => import('../../list/ScanPage.vue'))
 const scanned = ref<{ record: string; at: Schemas['ScanPage']; name: string }>()
+function search(words: string) {
+  typed.value = words
+  q.value = { ...q.value, q: words.trim() }
+}
 const narrow = (facet: typeof facets[number], value: string) => { q.value = { ...q.value, [facet]: value || undefined } }
 const columns = computed<Column<(typeof hits.value)[number]>[]>(() => [
   { id: 'case', title: t('case') },
@@ -42,7 +50,7 @@ const columns = computed<Column<(typeof hits.value)[number]>[]>(() => [
 
 <template>
   <section>
-    <form class="row bar" role="search" @submit.prevent="q = { ...q, q: typed.trim() }">
+    <form class="row bar" role="search" @submit.prevent="search(typed)">
       <el-input v-model="typed" class="grow" maxlength="100" clearable :placeholder="t('find')" :aria-label="t('find')" />
       <el-select
         v-for="f in facets" :key="f" :model-value="q[f]" class="facet" clearable :placeholder="t(f)" :aria-label="t(f)"
@@ -56,7 +64,8 @@ const columns = computed<Column<(typeof hits.value)[number]>[]>(() => [
     </form>
     <LoadState v-if="!data" :problem="problem" :rows="8" @retry="load" />
     <template v-else>
-      <p class="soft">{{ t('total', { n: data.total }) }} · {{ t(digests ? 'whyDigests' : 'why') }}</p>
+      <p class="soft">{{ t('total', { n: total }) }} · {{ t(digests ? 'whyDigests' : 'why') }}</p>
+      <SearchNotes v-if="q.q" role="status" :notes="data" @search="search" />
       <EmptyState v-if="!hits.length" :text="t('none')" />
       <DataTable v-else :label="t('case')" :columns="columns" :rows="hits" :row-key="(h) => h.row.id">
         <template #case="{ row: h }">
@@ -66,14 +75,16 @@ const columns = computed<Column<(typeof hits.value)[number]>[]>(() => [
             <button v-if="s.scan" type="button" class="btn small link" @click="scanned = { record: h.row.id, at: s.scan, name: s.field }">
               {{ t('scanPage', { n: s.scan.page }) }}
             </button>
-            {{ s.field }}{{ t('mark.colon') }}{{ s.text }}
+            {{ s.field }}{{ t('mark.colon') }}
+            <component :is="p.hit ? 'mark' : 'span'" v-for="(p, j) in pieces(s)" :key="j">{{ p.text }}</component>
           </span>
         </template>
         <template #committee="{ row: h }">
           {{ h.committee || h.row.custodian_name }} <span v-if="h.committee" class="soft small">{{ h.row.custodian_name }}</span>
         </template>
       </DataTable>
-      <p v-if="data.total > hits.length" class="further">
+      <NearHits v-if="data.near" :hits="data.near" />
+      <p v-if="total > hits.length" class="further">
         <button type="button" class="btn" :disabled="further.busy.value" @click="further.more">{{ t('more') }}</button>
       </p>
     </template>

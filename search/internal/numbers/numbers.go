@@ -1,0 +1,111 @@
+// Package numbers finds sums, dates and serial numbers in a folded text, and gives each one term for all its spellings.
+package numbers
+
+import (
+	"iter"
+	"strings"
+	"unicode/utf8"
+)
+
+// Number is a sum, a date, or a number with 号 or 条.
+type Number struct {
+	Start, End int      // in bytes, with its unit
+	Term       string   // such as 12000, 2018年9月17日 or 288条
+	Wider      []string // terms that find it too, such as the month of a date
+}
+
+// All visits the numbers of a text. It passes over Chinese numerals below 100 that have no unit, since those are mostly words.
+func All(folded string) iter.Seq[Number] {
+	return func(yield func(Number) bool) {
+		before := ' '
+		for at := 0; at < len(folded); {
+			r, size := utf8.DecodeRuneInString(folded[at:])
+			if isDigit(r) && !isLatin(before) || digitOf(r) > 0 || unitOf(r) == 10 {
+				n, ok := dateAt(folded[at:])
+				if !ok {
+					n, ok = quantityAt(folded[at:], before == '第')
+				}
+				if ok {
+					size = n.End
+					r, _ = utf8.DecodeLastRuneInString(folded[:at+size])
+					if n.Start, n.End = at, at+size; !yield(n) {
+						return
+					}
+				}
+			}
+			at, before = at+size, r
+		}
+	}
+}
+
+func isDigit(r rune) bool { return r >= '0' && r <= '9' }
+
+func isLatin(r rune) bool { return isDigit(r) || r >= 'a' && r <= 'z' }
+
+func first(s string) rune {
+	r, _ := utf8.DecodeRuneInString(s)
+	return r
+}
+
+// cutDigits cuts the digits off the beginning of a text.
+func cutDigits(s string) (digits, rest string) {
+	rest = strings.TrimLeftFunc(s, isDigit)
+	return s[:len(s)-len(rest)], rest
+}
+
+// cutAny cuts off the first of the words that a text begins with.
+func cutAny(s string, words ...string) (rest string, ok bool) {
+	for _, word := range words {
+		if rest, ok = strings.CutPrefix(s, word); ok {
+			break
+		}
+	}
+	return rest, ok
+}
+
+// hanBytes is the length of every Chinese numeral.
+const hanBytes = 3
+
+// digitOf returns the value of a Chinese digit, or -1.
+func digitOf(r rune) int {
+	switch r {
+	case '零', '〇', '○':
+		return 0
+	case '一', '壹':
+		return 1
+	case '二', '两', '贰':
+		return 2
+	case '三', '叁':
+		return 3
+	case '四', '肆':
+		return 4
+	case '五', '伍':
+		return 5
+	case '六', '陆':
+		return 6
+	case '七', '柒':
+		return 7
+	case '八', '捌':
+		return 8
+	case '九', '玖':
+		return 9
+	}
+	return -1
+}
+
+// unitOf returns what a character multiplies by, or 0.
+func unitOf(r rune) float64 {
+	switch r {
+	case '十', '拾':
+		return 10
+	case '百', '佰':
+		return 100
+	case '千', '仟':
+		return 1000
+	case '万':
+		return 1e4
+	case '亿':
+		return 1e8
+	}
+	return 0
+}
