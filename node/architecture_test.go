@@ -54,7 +54,7 @@ var doors = map[string][]string{
 	"ui/manual":              {"search/passages"},
 
 	"search/internal/numbers":  {},
-	"search/internal/synonyms": {},
+	"search/internal/synonyms": {"search/fold"},
 
 	"node/internal/indexing": {"node/service", "search"}, // It lies above the service, and so in no layer.
 

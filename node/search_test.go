@@ -598,7 +598,7 @@ func TestSearchCountsManyHits(t *testing.T) {
 			t.Errorf("%s: total %d, in facets %d, %d shown, exact %v; want %d", who, out.Total, sum, len(out.Items), out.Exact, want)
 		}
 	}
-	if out := w.search("leader", service.SearchQuery{Text: "路灯不亮", Offset: 220, Limit: 50}); len(out.Items) != 10 || out.Exact {
+	if out := w.search("leader", service.SearchQuery{Text: "路灯不亮", Offset: 220, Limit: 50}); len(out.Items) != 10 || !out.Exact {
 		t.Errorf("last page: %d shown, exact %v", len(out.Items), out.Exact)
 	}
 	if out := w.search("leader", service.SearchQuery{Text: "路灯", Only: service.Facets{service.FacetType: "event/01"}}); out.Total != each ||

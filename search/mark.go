@@ -30,7 +30,7 @@ func Mark(text, query string, alike bool) [][2]int {
 
 // findHints returns the official words for a question and both ends of long synonyms, or else its telling characters.
 func (j joined) findHints(folded string) [][2]int {
-	spans := j.find(strings.Fields(officialWords(folded))...)
+	spans := j.find(strings.Fields(linkedWords(folded))...)
 	for _, p := range meaningsOf(folded) {
 		for _, pairs := range termsOfEach(p.others) {
 			if first, last := j.find(pairs[0]), j.find(pairs[len(pairs)-1]); len(first) > 0 && len(last) > 0 {
@@ -111,7 +111,7 @@ func OtherWords(words []Word, alike bool) (out []string) {
 		pieces = append(pieces, phraseOf(text).pieces...)
 	}
 	if alike {
-		pieces = append(meaningsOf(typed), piece{others: strings.Fields(officialWords(typed))})
+		pieces = append(meaningsOf(typed), piece{others: strings.Fields(linkedWords(typed))})
 	}
 	for _, p := range pieces {
 		for _, other := range p.others {

@@ -48,7 +48,7 @@ func partsOf(words []Word) (out []parts, exact bool) {
 				phrase.pieces = nil
 			}
 			s := seek(phrase)
-			p.phrases, exact = append(p.phrases, s), exact && s.isExact()
+			p.phrases, exact = append(p.phrases, s), exact && (s.literal && s.typed[0][0] == text || !s.literal && len(s.pieces) == 1)
 		}
 		slices.SortStableFunc(p.phrases, func(a, b sought) int { return longer(a.text, b.text) })
 		if len(p.phrases) == 1 && !strings.ContainsFunc(p.phrases[0].text, func(r rune) bool { return r < 'a' || r > 'z' }) {
@@ -65,11 +65,6 @@ func partsOf(words []Word) (out []parts, exact bool) {
 		out[0].numbers = append(out[0].numbers, cited)
 	}
 	return out, exact
-}
-
-func (s sought) isExact() bool {
-	return (!s.literal || s.typed[0][0] == s.text) &&
-		!slices.ContainsFunc(slices.Concat(s.ofPieces...), func(terms []string) bool { return len(terms) > 1 })
 }
 
 // textOf returns the folded words of a query, with blanks between them.
@@ -205,4 +200,9 @@ func (p *part) all(field string, terms []string, scope, of set) (set, error) {
 		}
 	}
 	return p.left, nil
+}
+
+// hasReworded reports whether a hit has a phrase only in other words.
+func hasReworded(m matched) bool {
+	return slices.ContainsFunc(m.reworded, func(docs set) bool { return docs.and(m.hits) != nil })
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"maps"
 	"math"
+	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -74,7 +75,7 @@ func (x *Index) Find(ctx context.Context, q Query) (hits Hits, err error) {
 		if !q.Near {
 			total, err = s.match(found, words)
 		}
-		hits.Exact, hits.Alike = exact, total == 0 && len(words) > 0
+		hits.Exact, hits.Alike = exact && !slices.ContainsFunc(found, hasReworded), total == 0 && len(words) > 0
 		if hits.Alike && !q.Near && err == nil { // somebody's name may be written otherwise
 			if near, any := nearWords(words); any {
 				total, err = s.match(found, near)

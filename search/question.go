@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"sync"
 	"unicode/utf8"
 
 	"github.com/fengqiao/fengqiao/search/internal/numbers"
@@ -13,34 +14,49 @@ import (
 
 // A question is a query whose words no document has in full. It is answered by the documents that resemble it.
 
-//go:embed official.txt
-var officialTable string
+var (
+	//go:embed official.txt
+	officialTable string
+	//go:embed spoken.txt
+	spokenTable string
+)
 
-// official maps everyday words to the words that laws and files have for the same thing.
-var official, longestEveryday = readOfficial(officialTable)
+// Both tables link a typed word to words that a text about it probably has: official to those of laws, spoken to those of case files.
+var (
+	official = sync.OnceValue(func() links { return readLinks(officialTable) })
+	spoken   = sync.OnceValue(func() links { return readLinks(spokenTable) })
+)
 
-func readOfficial(table string) (out map[string]string, longest int) {
-	out = map[string]string{}
-	for line := range strings.Lines(table) {
-		if words := strings.Fields(line); len(words) > 0 && words[0] != "#" {
-			out[words[0]] += strings.Join(words[1:], " ") + " "
-			longest = max(longest, len(words[0]))
-		}
-	}
-	return out, longest
+type links struct {
+	to      map[string]string
+	longest int
 }
 
-// officialWords returns the official words for the everyday ones in a folded text, separated by blanks.
-func officialWords(folded string) string {
+func readLinks(table string) links {
+	l := links{to: map[string]string{}}
+	for line := range strings.Lines(FoldString(table)) {
+		if words := strings.Fields(line); len(words) > 0 && words[0] != "#" {
+			l.to[words[0]] += strings.Join(words[1:], " ") + " "
+			l.longest = max(l.longest, len(words[0]))
+		}
+	}
+	return l
+}
+
+// from returns the words that those of a folded text link to, separated by blanks.
+func (l links) from(folded string) string {
 	var out strings.Builder
 	for start := range folded {
-		rest := folded[start:min(start+longestEveryday, len(folded))]
+		rest := folded[start:min(start+l.longest, len(folded))]
 		for at, r := range rest {
-			out.WriteString(official[rest[:min(at+utf8.RuneLen(r), len(rest))]])
+			out.WriteString(l.to[rest[:min(at+utf8.RuneLen(r), len(rest))]])
 		}
 	}
 	return out.String()
 }
+
+// linkedWords returns what both tables give for a folded text.
+func linkedWords(folded string) string { return official().from(folded) + spoken().from(folded) }
 
 // withoutFillers blanks the words that make a sentence a question without saying what it is about.
 // Many of them are rare in laws and files, so rarity alone would give them great weight.
@@ -54,18 +70,22 @@ var withoutFillers = func() *strings.Replacer {
 	return strings.NewReplacer(blanks...)
 }()
 
-// Weights of terms, where a pair that was typed has 1. They were chosen on the tuning questions of the benchmark.
+// Weights of terms, where a pair that was typed has 1. They were chosen on tuning questions, never on held-out ones.
 const (
-	ofOfficial    = 0.7
-	ofFiller      = 0.05 // still finds something where nothing else does
-	ofSingle      = 0.65
-	ofMeaning     = 1.2  // a word or any of its synonyms
-	ofSynonymPart = 0.25 // a pair or a character of a synonym
+	ofSingle       = 0.65
+	ofFiller       = 0.05 // still finds something where nothing else does
+	ofMeaning      = 0.9  // a word or any of its synonyms
+	ofSynonymPart  = 0.25 // a pair or a character of a synonym
+	ofOfficial     = 0.7  // a pair of a linked word, in a long question
+	ofLinked       = 0.5  // the same in a short one
+	ofLinkedSingle = 0.2
 )
 
+// Lengths of a query, in characters.
 const (
-	shortQuestion = 8 // characters
 	fewestKeys    = 3
+	shortQuestion = 8
+	longQuestion  = 13
 )
 
 // question has the weights of the terms by which documents resemble a query.
@@ -95,7 +115,8 @@ func questionOf(words []Word) (question, bool) {
 
 // addOtherWords adds synonyms and official words. A long question has enough words of its own, so synonyms count for less there.
 func (q *question) addOtherWords(folded string) {
-	brevity := min(1, math.Pow(shortQuestion/float64(len(q.pairs)+1), 2))
+	length := len(q.pairs) + 1
+	brevity := min(1, math.Pow(shortQuestion/float64(length), 2))
 	meanings := meaningsOf(folded)
 	for _, p := range meanings {
 		overlaps := 0.0 // 狗咬, 狗 and 咬 must not count as three words.
@@ -105,11 +126,14 @@ func (q *question) addOtherWords(folded string) {
 			}
 		}
 		q.meanings = append(q.meanings, weightsOfPieces([]piece{p}, ofMeaning*brevity/overlaps)...)
-		if brevity == 1 {
+		if length <= shortQuestion {
 			q.add(strings.Join(p.others, " "), ofSynonymPart, ofSynonymPart)
 		}
 	}
-	q.add(officialWords(folded), ofOfficial-0.2*brevity, ofSingle-0.45*brevity)
+	if length < longQuestion {
+		q.add(spoken().from(folded), ofLinked*brevity, ofLinkedSingle*brevity)
+	}
+	q.add(official().from(folded), ofOfficial+(ofLinked-ofOfficial)*brevity, ofSingle+(ofLinkedSingle-ofSingle)*brevity)
 }
 
 // spread is how many times lower than the best a score may be, for the hit in some place. One lucky hit of a
@@ -136,13 +160,6 @@ func keysOf(folded string) map[string]float64 {
 		}
 	}
 	return out
-}
-
-func tune(k string, d float64) float64 {
-	if v, err := strconv.ParseFloat(os.Getenv("T"+k), 64); err == nil {
-		return v
-	}
-	return d
 }
 
 // meaningsOf returns the words of a text that have synonyms, and its sums and dates.
@@ -174,7 +191,7 @@ func describes(folded string) bool {
 		}
 		if all += n; p.Known {
 			listed += n
-		} else if officialWords(p.Text) != "" {
+		} else if linkedWords(p.Text) != "" {
 			listed += min(n, 2)
 		}
 	}

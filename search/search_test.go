@@ -144,7 +144,7 @@ func TestFinding(t *testing.T) {
 		"灯": "a", "路灯": "a", "挡住采光": "b", "采光 邻居": "b", "采光，邻居": "b", "ａｂｃ": "c", "ABC公司": "c", "12": "c,b", "2": "", "排放12吨": "c",
 		"枫事〔2026〕1号": "a", "枫事[2026]001": "a", "（2026）枫人调１２号": "b", "枫事〔2025〕1号": "",
 		"枫事[2026]00001号": "a", "（2026）枫人调0012号": "b", "【２０２６】枫人调0012号": "b", "2026枫人调0012号": "b", "枫人调0012": "b", "00001": "a",
-		"不存在": "", "灯不": "a", "\"村口\"~9": "", "建房挡住": "b", "纠纷": "b", "糾紛": "b", "单小明": "a", "单小明 路灯": "a", "shanxiaoming": "a", "danxiaoming": "a",
+		"不存在": "", "灯不": "a", "\"建国\"~9": "", "建房挡住": "b", "纠纷": "b", "糾紛": "b", "单小明": "a", "单小明 路灯": "a", "shanxiaoming": "a", "danxiaoming": "a",
 		"SXM": "a", "xiaoming 路灯": "a", "xiaoming 垃圾": "", "shan": "",
 		"": "c,b,a", "***": "", "？ 路灯": "a", "路灯*": "a", "kind:event": "", "*:*": "", "/.*/": "",
 	} {
@@ -153,7 +153,7 @@ func TestFinding(t *testing.T) {
 			t.Errorf("%q gave %q of %d, want %q", text, got, hits.Total, want)
 		}
 	}
-	for text, want := range map[string]string{"单小明 垃圾": "a,c", "单晓明": "a", "单小朋": "a", "善小明": "a", "单小明 邻居": "a,b",
+	for text, want := range map[string]string{"单小明 垃圾": "a,c", "单晓明": "a", "单小朋": "a", "善小明": "a", "单小明 邻居": "b,a",
 		"邻居建房挡了我家采光怎么办": "b"} {
 		if hits := find(t, x, Query{Words: words(text), Scopes: allScopes()}); !hits.Alike || strings.Join(hits.IDs, ",") != want {
 			t.Errorf("%q resembles %v, want %q", text, hits.IDs, want)
@@ -354,7 +354,7 @@ func TestTermsOfWords(t *testing.T) {
 			t.Errorf("%q has the terms %q, want %q", in, got, want)
 		}
 	}
-	for text, want := range map[string]bool{"枫": true, "枫桥": true, "abc": true, "车祸": false, "路灯不": false, "村村村": false} {
+	for text, want := range map[string]bool{"枫": true, "枫桥": true, "abc": true, "路灯不": false, "村村村": false} {
 		if _, exact := partsOf(words(text)); exact != want {
 			t.Errorf("%q is one term: %t", text, exact)
 		}

@@ -5,16 +5,14 @@ import (
 	"regexp"
 	"testing"
 	"unicode"
-
-	"github.com/fengqiao/fengqiao/search/fold"
 )
 
 func TestEveryDisputeTypeHasWords(t *testing.T) {
 	covered := map[string]int{}
 	for word, p := range loaded().words {
 		for _, r := range word {
-			if fold.Rune(r) != r || !unicode.Is(unicode.Han, r) {
-				t.Errorf("no folded query has %q", word)
+			if !unicode.Is(unicode.Han, r) {
+				t.Errorf("%q is not a Chinese word", word)
 			}
 		}
 		for _, typ := range p.Types {
