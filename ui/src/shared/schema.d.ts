@@ -7478,6 +7478,7 @@ export interface components {
             op?: string;
             read_page?: number;
             readable: boolean;
+            reading?: string;
             size: number;
             state: string;
             tells?: boolean;
@@ -7730,8 +7731,11 @@ export interface components {
             walls: components["schemas"]["Wall"][];
         };
         HeldDigest: {
+            corrected?: boolean;
             facts: string;
+            may_share?: boolean;
             seen: string;
+            state: string;
             terms: string;
             title: string;
         };
@@ -8103,8 +8107,10 @@ export interface components {
         };
         ListSearch: {
             alike?: boolean;
+            also?: string[];
             behind?: boolean;
             instead?: string;
+            near?: components["schemas"]["SearchHit"][];
             partial?: boolean;
             percent?: number;
             rebuilding?: boolean;
@@ -9343,6 +9349,7 @@ export interface components {
         };
         SearchResult: {
             alike?: boolean;
+            also?: string[];
             exact: boolean;
             facets: {
                 [key: string]: components["schemas"]["FacetCount"][];
@@ -9351,6 +9358,7 @@ export interface components {
             indexed_to: number;
             instead?: string;
             items: components["schemas"]["SearchHit"][];
+            near?: components["schemas"]["SearchHit"][];
             partial?: boolean;
             percent: number;
             rebuilding?: boolean;
@@ -9567,11 +9575,14 @@ export interface components {
             amount?: number;
             breached?: boolean;
             days: number;
+            digest?: boolean;
             outcome: string;
             performed?: boolean;
             row: components["schemas"]["RecordRow"];
             shared: string[];
+            terms?: string;
             typical?: boolean;
+            year?: number;
         };
         SimilarCases: {
             guides: components["schemas"]["RecordRow"][];
