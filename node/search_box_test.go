@@ -3,6 +3,7 @@ package node_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -101,5 +102,20 @@ func TestOneSearchCoversTheCounty(t *testing.T) {
 	}
 	if first("寿锦帆") != first("戚松涛") {
 		t.Error("at the county, a name lifts its case to the top")
+	}
+}
+
+func TestSearchCountsTheFilesThatItCannotRead(t *testing.T) {
+	t.Parallel()
+	w := newTown(t)
+	r := w.report("cadre", "event", map[string]any{"title": "材料", "type": "01", "village": villageA})
+	photo := service.Upload{Name: "a.heic", Body: strings.NewReader("\x00\x00\x00\x18ftypheic0000")}
+	if _, err := w.node.Box.Attach(t.Context(), w.people["cadre"], r.ID, photo); err != nil {
+		t.Fatal(err)
+	}
+	asked := service.SearchQuery{Text: "寿锦帆"}
+	until(t, "the search does not count the file", func() bool { return w.search("cadre", asked).FilesUnread == 1 })
+	if got := w.search("other cadre", asked); got.FilesUnread+got.FilesWaiting > 0 {
+		t.Error("it is counted for somebody who may not see the matter")
 	}
 }

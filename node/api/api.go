@@ -890,6 +890,9 @@ type SearchResult struct {
 	Also []string `json:"also,omitempty"`
 	// Near has records that lack one of the words, where fewer than ten have them all. They are not counted.
 	Near []SearchHit `json:"near,omitempty"`
+	// These count the attachments that the caller may open and that the search could not look into. GET /scans names them.
+	FilesWaiting int `json:"files_waiting,omitempty"`
+	FilesUnread  int `json:"files_unread,omitempty"`
 	// Partial: the time was over before all was looked at.
 	Partial bool `json:"partial,omitempty"`
 	// Rebuilding: the results are those so far, Percent of all are in.

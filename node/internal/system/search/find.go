@@ -1,19 +1,14 @@
 package search
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"iter"
-	"maps"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
 
-	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -22,7 +17,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/view"
-	"github.com/fengqiao/fengqiao/search/fold"
 )
 
 // Finder is the index, which the composition root connects; the service
@@ -200,6 +194,9 @@ func (b *Search) Search(ctx context.Context, c policy.Caller, q SearchQuery) (ap
 	out, err := s.run(ctx)
 	if err == nil && (out.Alike || out.Total == 0) {
 		out.Instead, err = s.instead(ctx)
+	}
+	if err == nil && len(s.words) > 0 {
+		out.FilesWaiting, out.FilesUnread, err = b.ViewHooks.UnreadFiles(c)
 	}
 	out.Also = s.also
 	status := b.Finder.Status()
@@ -408,295 +405,4 @@ func (v *viewer) scopes() [3]domain.Scope {
 		domain.ScopeOf(v.Policy, v.Caller.Subject, domain.SightText),
 		domain.ScopeOf(v.Policy, v.Caller.Subject, domain.SightTeam),
 	}
-}
-
-// judged visits the hits that the caller may see and whose visible text matches. The index may be
-// a moment behind, and finds words of more than two characters by their parts.
-func (s *searching) judged(ids []string) iter.Seq2[match, error] {
-	return func(yield func(match, error) bool) {
-		for _, id := range ids {
-			if m, ok, err := s.judge(id); (ok || err != nil) && !yield(m, err) {
-				return
-			}
-		}
-	}
-}
-
-func (s *searching) judge(id string) (m match, ok bool, err error) {
-	f, ok, err := s.visibleHit(id)
-	if err != nil || !ok {
-		return m, false, err
-	}
-	if twice, err := s.repeatsOwnCase(f); twice || err != nil {
-		return m, false, err
-	}
-	if m, err = s.matchOf(f); err != nil || !s.matches(m) {
-		return m, false, err
-	}
-	s.noteOthers(m)
-	return m, true, nil
-}
-
-// matchOf reads what the caller may search in a record.
-func (s *searching) matchOf(f lookup.Found) (m match, err error) {
-	m.Found = f
-	if m.passages, m.numbers, err = s.passages(f); err == nil {
-		err = s.addDigest(&m)
-	}
-	return m, err
-}
-
-// visibleHit reads a record that the index named.
-func (s *searching) visibleHit(text string) (lookup.Found, bool, error) {
-	id, err := envelope.ParseRecordID(text)
-	if err != nil {
-		return lookup.Found{}, false, err
-	}
-	r, def, err := s.Box.Visible(s.Policy, s.Caller.Subject, id)
-	if errors.Is(err, errs.ErrNotFound) {
-		return lookup.Found{}, false, nil
-	}
-	if err != nil || !Searchable(def) && !isDigest(def) || r.Erased || !s.fits(def, r) {
-		return lookup.Found{}, false, err
-	}
-	return lookup.Found{Record: r, Def: def, Sight: domain.SightOf(s.Policy, s.Caller.Subject, def, r)}, true, nil
-}
-
-// fits: the record, which may be newer than the index, passes the filters.
-func (s *searching) fits(def *domain.Definition, r *domain.Record) bool {
-	for i, values := range indexedValues(def, r) {
-		if only := s.q.Only[i]; only != "" && !slices.Contains(values, only) {
-			return false
-		}
-	}
-	return r.CreatedAt >= s.q.From && (s.q.To == 0 || r.CreatedAt < s.q.To)
-}
-
-// valuesOf gives what facets and filters read of a record. Codes of types
-// and outcomes mean something within their kind only, so they are named with
-// it.
-func valuesOf(def *domain.Definition, r *domain.Record) (out FacetValues) {
-	add := func(facet int, value string) {
-		if value != "" {
-			out[facet] = append(out[facet], value)
-		}
-	}
-	within := func(facet int, field string) {
-		if code := r.Text(field); code != "" {
-			add(facet, def.ID+"/"+code)
-		}
-	}
-	add(FacetKind, def.ID)
-	within(FacetType, def.Search.Type)
-	add(FacetTown, r.Custodian)
-	add(FacetVillage, r.Text(domain.FieldVillage))
-	add(FacetYear, filedUnder(def, r).Format("2006"))
-	add(FacetState, r.State)
-	within(FacetOutcome, def.Search.Outcome)
-	if def.Family == domain.FamilyMediation {
-		out[FacetMediator] = r.List(domain.FieldAssigned)
-	}
-	if typical, _ := r.Open[fieldTypical].(bool); typical {
-		add(FacetTypical, isTypical)
-	}
-	return out
-}
-
-// matches reports whether every word stands in what the caller may see of the record, or any part of one if it is only alike.
-func (s *searching) matches(m match) bool {
-	text := wholeText(m.passages)
-	isName := func(w FinderWord) bool {
-		return slices.ContainsFunc(m.passages, func(p view.Passage) bool { return p.Name && s.Box.Finder.SameName(p.Text, w.Text, s.alike) })
-	}
-	if s.alike {
-		return len(s.Box.Finder.Mark(text, s.q.Text, true)) > 0 || slices.ContainsFunc(s.words, isName)
-	}
-	for _, w := range s.words {
-		if !s.hasNumber(m, w) && !s.isNumber(m.Record, w.Text) && !isName(w) && !s.contains(text, w.Text) {
-			return false
-		}
-	}
-	return true
-}
-
-// betweenPassages is a sign, because white space would join the end of one passage to the start of the next.
-const betweenPassages = "|"
-
-func wholeText(passages []view.Passage) string {
-	var text strings.Builder
-	for _, p := range passages {
-		text.WriteString(p.Text)
-		text.WriteString(betweenPassages)
-	}
-	return text.String()
-}
-
-// hasNumber reports whether a word is one of a record's ID cards or telephones, or the end of a telephone.
-func (s *searching) hasNumber(m match, w FinderWord) bool {
-	return w.Hash != "" && slices.ContainsFunc(withEnds(m.numbers), func(n string) bool { return s.Box.numberHash(n) == w.Hash })
-}
-
-// mark finds what matches in a passage. A name that is written otherwise
-// matches as a whole.
-func (s *searching) mark(p view.Passage) [][2]int {
-	marks := s.Box.Finder.Mark(p.Text, s.q.Text, s.alike)
-	if len(marks) == 0 && p.Name &&
-		slices.ContainsFunc(s.words, func(w FinderWord) bool { return s.Box.Finder.SameName(p.Text, w.Text, s.alike) }) {
-		return [][2]int{{0, utf8.RuneCountInString(p.Text)}}
-	}
-	return marks
-}
-
-// contains reports whether a text has every phrase of a word, as typed or in other words.
-func (s *searching) contains(text, word string) bool {
-	return !slices.ContainsFunc(s.Box.Finder.Words(word), func(phrase string) bool { return len(s.Box.Finder.Mark(text, phrase, false)) == 0 })
-}
-
-// isNumber: the word is the matter's number or parts of it in their order,
-// however the brackets are written: 枫人调0012 of 枫人调〔2026〕0012号.
-func (s *searching) isNumber(r *domain.Record, word string) bool {
-	parts := numberParts.FindAllString(fold.Compact(word), -1)
-	return slices.ContainsFunc(append([]string{r.Number}, r.Aliases...), func(n string) bool {
-		rest := fold.Compact(n)
-		for _, part := range parts {
-			at := strings.Index(rest, part)
-			if at < 0 {
-				return false
-			}
-			rest = rest[at+len(part):]
-		}
-		return len(parts) > 0
-	})
-}
-
-var numberParts = regexp.MustCompile(`\d+|\D+`)
-
-func newFacetCounts() (out FacetCounts) {
-	for i := range out {
-		out[i] = map[string]int{}
-	}
-	return out
-}
-
-func countFacets(into FacetCounts, m match) {
-	for i, values := range indexedValues(m.Def, m.Record) {
-		for _, value := range values {
-			into[i][value]++
-		}
-	}
-}
-
-// facets names the values counted, the most frequent first.
-func (v *viewer) facets(counts FacetCounts) map[string][]api.FacetCount {
-	out := map[string][]api.FacetCount{}
-	for i, values := range counts {
-		list := []api.FacetCount{}
-		for code, n := range values {
-			if text := v.facetText(i, code, counts[FacetKind]); text != "" {
-				list = append(list, api.FacetCount{Code: code, Text: text, Count: int64(n)})
-			}
-		}
-		slices.SortFunc(list, func(a, b api.FacetCount) int {
-			return cmp.Or(cmp.Compare(b.Count, a.Count), strings.Compare(a.Code, b.Code))
-		})
-		out[FacetNames[i]] = list
-	}
-	return out
-}
-
-// facetText names a value. Kinds share the codes of states: the first of
-// those found that has one names it.
-func (v *viewer) facetText(facet int, code string, kinds map[string]int) string {
-	switch facet {
-	case FacetTown, FacetVillage:
-		return v.Policy.Name(code)
-	case FacetYear:
-		return code
-	case FacetMediator:
-		return v.AccountName(code)
-	case FacetTypical:
-		return v.Say("典型案例", "Typical cases")
-	case FacetState:
-		for _, kind := range slices.Sorted(maps.Keys(kinds)) {
-			if def, _, known := v.Policy.Kind(kind); known && v.StateTitle(def, code) != "" {
-				return v.StateTitle(def, code)
-			}
-		}
-		return ""
-	}
-	kind, value, _ := strings.Cut(code, "/")
-	inArchive := kind == kindArchive
-	if inArchive {
-		kind = kindMediation
-	}
-	def, _, known := v.Policy.Kind(kind)
-	if !known {
-		return ""
-	}
-	switch facet {
-	case FacetType:
-		if inArchive {
-			return v.FieldLabel(def, def.Search.Type, value)
-		}
-		return def.Title.In(v.Lang) + " · " + v.FieldLabel(def, def.Search.Type, value)
-	case FacetOutcome:
-		return v.FieldLabel(def, def.Search.Outcome, value)
-	}
-	return def.Title.In(v.Lang)
-}
-
-const (
-	maxSnippets = 3
-)
-
-// hits are the rows of matches, with the best passages marked.
-func (s *searching) hits(found []match) ([]api.SearchHit, error) {
-	out := make([]api.SearchHit, len(found))
-	for i, m := range found {
-		row, err := s.Row(m.Found)
-		if err != nil {
-			return nil, err
-		}
-		out[i].Row = row
-		s.describeCase(m, &out[i])
-		out[i].Snippets = s.snippets(m)
-	}
-	return out, nil
-}
-
-// snippets returns the best passages of a hit. If the pieces of a phrase stand in different passages, it marks each of them.
-func (s *searching) snippets(m match) []api.Snippet {
-	out := s.endSnippets(m)
-	for _, p := range m.passages {
-		if p.Scan != nil || len(out) == maxSnippets && !s.alike {
-			continue
-		}
-		if marks := s.mark(p); len(marks) > 0 {
-			out = append(out, p.Snippet(marks))
-		}
-	}
-	if s.alike {
-		slices.SortStableFunc(out, func(a, b api.Snippet) int { return markedLength(b) - markedLength(a) })
-		out = out[:min(len(out), maxSnippets)]
-	}
-	if page, found := s.scanSnippet(m); found {
-		out = append(out[:min(len(out), maxSnippets-1)], page)
-	}
-	if len(out) == 0 && !s.alike {
-		s.alike = true
-		defer func() { s.alike = false }()
-		return s.snippets(m)
-	}
-	return out
-}
-
-// markedLength counts the characters of the different words that a snippet marks. Single characters say little, and count for nothing.
-func markedLength(s api.Snippet) (n int) {
-	runes, seen := []rune(s.Text), map[string]bool{}
-	for _, mark := range s.Marks {
-		if word := string(runes[mark[0]:mark[1]]); !seen[word] && mark[1]-mark[0] > 1 {
-			seen[word], n = true, n+mark[1]-mark[0]
-		}
-	}
-	return n
 }

@@ -141,6 +141,9 @@ func (s *selection) explain(ctx context.Context, listed []string) (err error) {
 			return err
 		}
 	}
+	if s.notes.FilesWaiting, s.notes.FilesUnread, err = s.Box.ViewHooks.UnreadFiles(s.Caller); err != nil {
+		return err
+	}
 	s.notes.Near, err = s.search.near(ctx, listed, s.takes)
 	s.notes.Alike, s.notes.Also = s.notes.Alike && len(listed) > 0, s.search.also
 	return err

@@ -67,8 +67,10 @@ type ListSearch struct {
 	Rebuilding bool   `json:"rebuilding,omitempty"`
 	Percent    int    `json:"percent,omitempty"`
 
-	Also []string        `json:"also,omitempty"`
-	Near []api.SearchHit `json:"near,omitempty"`
+	Also         []string        `json:"also,omitempty"`
+	Near         []api.SearchHit `json:"near,omitempty"`
+	FilesWaiting int             `json:"files_waiting,omitempty"`
+	FilesUnread  int             `json:"files_unread,omitempty"`
 }
 
 // ListPlace is where a matter is. Without a position of its own it stands at its village.

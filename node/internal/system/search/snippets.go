@@ -1,0 +1,63 @@
+package search
+
+import (
+	"slices"
+
+	"github.com/fengqiao/fengqiao/node/api"
+)
+
+const (
+	maxSnippets = 3
+)
+
+// hits are the rows of matches, with the best passages marked.
+func (s *searching) hits(found []match) ([]api.SearchHit, error) {
+	out := make([]api.SearchHit, len(found))
+	for i, m := range found {
+		row, err := s.Row(m.Found)
+		if err != nil {
+			return nil, err
+		}
+		out[i].Row = row
+		s.describeCase(m, &out[i])
+		out[i].Snippets = s.snippets(m)
+	}
+	return out, nil
+}
+
+// snippets returns the best passages of a hit. If the pieces of a phrase stand in different passages, it marks each of them.
+func (s *searching) snippets(m match) []api.Snippet {
+	out := s.endSnippets(m)
+	for _, p := range m.passages {
+		if p.Scan != nil || len(out) == maxSnippets && !s.alike {
+			continue
+		}
+		if marks := s.mark(p); len(marks) > 0 {
+			out = append(out, p.Snippet(marks))
+		}
+	}
+	if s.alike {
+		slices.SortStableFunc(out, func(a, b api.Snippet) int { return markedLength(b) - markedLength(a) })
+		out = out[:min(len(out), maxSnippets)]
+	}
+	if page, found := s.scanSnippet(m); found {
+		out = append(out[:min(len(out), maxSnippets-1)], page)
+	}
+	if len(out) == 0 && !s.alike {
+		s.alike = true
+		defer func() { s.alike = false }()
+		return s.snippets(m)
+	}
+	return out
+}
+
+// markedLength counts the characters of the different words that a snippet marks. Single characters say little, and count for nothing.
+func markedLength(s api.Snippet) (n int) {
+	runes, seen := []rune(s.Text), map[string]bool{}
+	for _, mark := range s.Marks {
+		if word := string(runes[mark[0]:mark[1]]); !seen[word] && mark[1]-mark[0] > 1 {
+			seen[word], n = true, n+mark[1]-mark[0]
+		}
+	}
+	return n
+}
