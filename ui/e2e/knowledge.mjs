@@ -121,7 +121,7 @@ export default async function ({ url, context, signIn, test }) {
 
     const leader = await open('leader', new URL(writer.url()).pathname)
     await leader.getByText(/文中仍可能留有人名/).waitFor()
-    await leader.getByText('乙的屋檐越界，雨水冲坏甲的墙。乙妻子不肯赔数千元，甲要求修好。邻居某某当时在场，电话某号码。').first().waitFor()
+    await leader.getByText('乙的屋檐越界，雨水冲坏甲的墙。乙妻子不肯赔约6000元，甲要求修好。邻居某某当时在场，电话某号码。').first().waitFor()
     await look(leader, 'knowledge-example')
     const approving = await effort(leader)
     await act(leader, '审核发布')

@@ -112,8 +112,9 @@ export async function poolTests({ county, fengqiao, diankou, password, context, 
     await justice.locator('dialog').getByText(/老屋/).first().waitFor()
     await accessible(justice, 'the release of a digest')
     await look(justice, 'pool-release')
-    await button(justice, '同意共享').click()
-    await button(justice, '审阅摘要').waitFor({ state: 'detached' })
+    await justice.getByRole('radio', { name: '同意共享' }).check()
+    await button(justice, '保存').click()
+    await justice.getByText('本案隐去姓名的摘要可供全县查阅').waitFor()
     await justice.goto(`${fengqiao}/app/archive`)
 
     await askFor('老屋')

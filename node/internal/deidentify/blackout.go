@@ -34,7 +34,8 @@ func BlackOut(text string, own []string, others []Secret) (cautious, certain str
 	for _, word := range own {
 		secrets = append(secrets, Secret{word, stays})
 	}
-	known, shaped := l.known(rest, append(secrets, others...)), formed(rest)
+	known := l.known(rest, append(secrets, others...))
+	shaped := formed(rest, known)
 	all := slices.Concat(known, shaped)
 	harmless := func(f found) bool {
 		return f.instead == stays || slices.Contains(shaped, f) && !slices.Contains(personalForms, f.instead)

@@ -3,6 +3,7 @@ package deidentify
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/fengqiao/fengqiao/search/fold"
 )
@@ -33,14 +34,34 @@ func folded(text string) []rune {
 // Rewrite puts a text in words that name nobody. The pieces still hold what was replaced: see Plain.
 func Rewrite(text string, secrets []Secret) []Piece {
 	l, original, rest := loadLexicon(), []rune(text), folded(text)
-	all := slices.Concat(l.known(rest, secrets), formed(rest))
-	blot(rest, all)
+	all := l.blotCertain(rest, secrets)
 	tokens := l.segment(rest)
 	if short := l.shortForms(rest, tokens, secrets); len(short) > 0 {
 		blot(rest, short)
 		all, tokens = append(all, short...), l.segment(rest)
 	}
-	all = slices.Concat(all, l.places(rest, tokens), l.people(rest, tokens))
+	return pieces(original, slices.Concat(all, l.places(rest, tokens), l.people(rest, tokens)))
+}
+
+// Recheck is Rewrite for a text that a person has corrected. It guesses no strangers and places, so restored words stay.
+func Recheck(text string, secrets []Secret) []Piece {
+	l, rest := loadLexicon(), folded(text)
+	all := l.blotCertain(rest, secrets)
+	short := slices.DeleteFunc(l.shortForms(rest, l.segment(rest), secrets), func(f found) bool {
+		return rest[f.to-1] == '某' && strings.ContainsRune(l.stops+"付方", rest[f.from]) // 于某年某月 is not the party 于某.
+	})
+	return pieces([]rune(text), append(all, short...))
+}
+
+// blotCertain finds the secrets and what has a fixed form, and blots them out.
+func (l *lexicon) blotCertain(text []rune, secrets []Secret) []found {
+	all := l.known(text, secrets)
+	all = append(all, formed(text, all)...)
+	blot(text, all)
+	return all
+}
+
+func pieces(original []rune, all []found) []Piece {
 	slices.SortStableFunc(all, func(x, y found) int {
 		return cmp.Or(cmp.Compare(x.from, y.from), cmp.Compare(y.to, x.to))
 	})

@@ -37,7 +37,7 @@ func invent(r *rand.Rand) planted {
 	a, b, witness, place := name(), name(), name(), pick(r, rarePlaces)
 	phone := fmt.Sprintf("1%d%09d", 3+r.IntN(6), r.IntN(1e9))
 	date := fmt.Sprintf("%d年%d月%d日", 2019+r.IntN(7), 1+r.IntN(12), 1+r.IntN(28))
-	money := fmt.Sprintf("%d元", 300+r.IntN(90000))
+	money := fmt.Sprintf("%d元", 301+10*r.IntN(9000))
 	house := fmt.Sprintf("%d号", 1+r.IntN(300))
 	text := fmt.Sprintf("%s，%s与%s因排水沟走向发生争执，地点在%s旁边%s。%s在场目睹，说双方都动了手。%s垫付医药费%s，联系电话%s。"+
 		"经调解，双方达成协议，任何一方不得反悔。", date, a, b, place, house, witness, a, money, phone)
@@ -91,7 +91,7 @@ func TestRewrite(t *testing.T) {
 	for text, want := range map[string]string{
 		"赵国强与钱美凤系邻居":   "甲与乙系邻居",
 		"在枫源村的晒场上":     "在某村的晒场上",
-		"欠款3.65万元":     "欠款数万元",
+		"欠款3.65万元":     "欠款约3.7万元",
 		"车牌浙D12345的货车": "车牌某号牌的货车",
 	} {
 		if got := Plain(Rewrite(text, secrets)); got != want {
@@ -118,7 +118,7 @@ func TestSpellings(t *testing.T) {
 		"被申请人的母亲说，德胜一直在外地。":                        "被申请人的母亲说，丁一直在外地。",
 		"水根妻子和热依汗去找老刘，陳水根不在。":                      "丙妻子和乙去找丁，丙不在。",
 		"邻居李德胜在场，王师傅也来了。":                          "邻居某某在场，某某师傅也来了。",
-		"补偿陆仟元整，另付三十二万六千元和1,200.50元。":              "补偿数千元，另付数十万元和数千元。",
+		"补偿陆仟元整，另付三十二万六千元和1,200.50元。":              "补偿约6000元，另付约33万元和约1200元。",
 		"邻居马志强当时在场。调解员随后走访了田秀英家，主任谷建华也来劝说。":        "邻居某某当时在场。调解员随后走访了某某家，主任某某也来劝说。",
 		"王国栋作证。工友吐尔逊·卡德尔、扎西顿珠都看见了。":                "某某作证。工友某某、某某都看见了。",
 	} {

@@ -171,7 +171,7 @@ func (x *mix) weigh(m *matter, a action) float64 {
 		return (0.5 + 2*x.taste(a.Effect)) * x.atJoint(m)
 	case oneOf(effect, domain.UnmergeFrom, domain.AssistDone, domain.ReturnOffer, domain.Refuse, domain.LiftCard):
 		return 2 // These are seldom possible.
-	case a.Step == "retell":
+	case oneOf(a.Step, "retell", "correct_digest", "withhold_digest", "release_digest"):
 		return 4
 	case step.Opens != nil || oneOf(a.Step, "respond", "hand_receipt"):
 		return (0.3 + x.taste("copies")/2) * (0.5 + x.taste(a.Step)/2)

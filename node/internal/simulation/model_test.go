@@ -34,6 +34,7 @@ type matter struct {
 	papers       map[*person]map[string]string // the names of signed and issued papers, by reader and text
 	behindCut    map[*box]*domain.Record       // the record as it stood where somebody restricted it during a cut
 	firstVersion string
+	digest       digestWish
 	printable    []string // the papers that its pages have listed
 }
 

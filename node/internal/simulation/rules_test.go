@@ -21,6 +21,9 @@ import (
 func (w *world) judgeMove(f *form) {
 	w.judgeTexts()
 	w.shownIsInForce()
+	for _, m := range w.matters {
+		w.rejectedWordingStaysHome(m)
+	}
 	if !w.whole() {
 		return
 	}

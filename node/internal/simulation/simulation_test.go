@@ -117,7 +117,7 @@ func (s *summary) reportCoverage(t *testing.T) {
 	report("steps of casework", casework)
 	report("steps of notices and registers", others)
 	report("reading routes", routes)
-	report("rare events", []string{"erasure", "text message"})
+	report("rare events", []string{"erasure", "text message", "correct_digest", "withhold_digest", "release_digest"})
 }
 
 func (s *summary) reportFailures(t *testing.T) {

@@ -27,6 +27,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/indexing"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/system/lists"
+	"github.com/fengqiao/fengqiao/node/service"
 	"github.com/fengqiao/fengqiao/search"
 )
 
@@ -140,6 +141,9 @@ func foundCounty(t *testing.T, dir string) {
 		w.connect(b, tenant.name)
 	}
 	w.log.Exchange(w.connected())
+	w.settle()
+	_, err := w.boxes[0].Create(t.Context(), w.boxes[0].People[domain.RoleSystemAdmin], records.KindArchive, "", service.Input{})
+	w.check(err)
 	w.settle()
 	for _, b := range w.boxes {
 		b.Stop()

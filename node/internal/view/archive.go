@@ -34,9 +34,25 @@ func (v *Viewer) Lends(def *domain.Definition, r *domain.Record) bool {
 // replaced for certain, and other names as far as they are recognised.
 type Digest struct {
 	Title, Facts, Terms string
-	// Private is set if the case concerns a family or somebody's health. Such a digest is shown only once it is released.
-	Private bool
+	// Sum is the agreed sum in fen, rounded. It is 0 if there is none, or if a correction has left it out.
+	Sum       int64
+	Corrected bool
+	// Waits is set if the case concerns a family or somebody's health, and nobody has released this wording.
+	Waits bool
+	// WithheldBy is the role of whoever keeps the digest back, or "".
+	WithheldBy string
 }
+
+// The kind case_digest limits its texts to so many characters.
+const (
+	mostDigestTitle = 120
+	mostDigestText  = 4000
+)
+
+// Shared reports whether the county may read the digest of a filed case.
+func (d Digest) Shared() bool { return d.Title != "" && !d.Waits && d.WithheldBy == "" }
+
+func (d Digest) text() string { return d.Title + "\n" + d.Facts + "\n" + d.Terms }
 
 // Fingerprint identifies the text. A release names it, and so covers no other wording.
 func (d Digest) Fingerprint() string {
@@ -44,59 +60,87 @@ func (d Digest) Fingerprint() string {
 	return base32.StdEncoding.EncodeToString(sum[:10])
 }
 
-// AwaitsRelease reports whether the digest of a case is private, and nobody who answers for the case has released this text.
-// A release is a marked note on the case, so it needs no rules level.
-func (v *Viewer) AwaitsRelease(r *domain.Record, d Digest) (bool, error) {
-	if !d.Private {
-		return false, nil
+// Digest de-identifies a mediation case, and applies what people have decided about it. It checks no rights.
+func (v *Viewer) Digest(def *domain.Definition, r *domain.Record) (Digest, error) {
+	decided, err := v.digestDecisions(r)
+	if err != nil {
+		return Digest{}, err
 	}
-	for _, e := range r.Appended {
-		if records.MarkOf(e) != records.MarkDigestRead {
-			continue
-		}
-		for _, note := range e.Sealed {
-			text, err := v.Box.Open(r, note)
-			if err != nil && !ledger.Unreadable(err) {
-				return true, err
-			}
-			if strings.Contains(text, d.Fingerprint()) {
-				return false, nil
-			}
-		}
-	}
-	return true, nil
+	d, _, err := v.digestAfter(decided, def, r)
+	return d, err
 }
 
-// Digest de-identifies a mediation case. It checks no rights.
-func (v *Viewer) Digest(def *domain.Definition, r *domain.Record) (out Digest, err error) {
-	read := func(f envelope.SealedField) (string, error) {
+// CorrectedDigest returns the digest that a case would have after a correction, and the pieces of the checked wording.
+func CorrectedDigest(v *Viewer, def *domain.Definition, r *domain.Record, wording Digest) (Digest, []deidentify.Piece, error) {
+	decided, err := v.digestDecisions(r)
+	if err != nil {
+		return Digest{}, nil, err
+	}
+	decided.correction = &wording
+	return v.digestAfter(decided, def, r)
+}
+
+func (v *Viewer) digestAfter(
+	decided digestDecisions, def *domain.Definition, r *domain.Record,
+) (d Digest, pieces []deidentify.Piece, err error) {
+	for into, patterns := range map[*string][]string{
+		&d.Title: {"title"},
+		&d.Facts: {"facts", "claims"},
+		&d.Terms: {"documents/agreement/*/terms", "documents/oral_agreement_form/*/terms"},
+	} {
+		if *into, err = joinedText(r, patterns, v.readable(r)); err != nil {
+			return Digest{}, nil, err
+		}
+	}
+	secrets, err := deidentify.OfRecord(def, r, v.readable(r))
+	if err != nil {
+		return Digest{}, nil, err
+	}
+	private, rewrite := deidentify.IsPrivate(r.Text(def.Search.Type), d.text()), deidentify.Rewrite
+	if decided.correction != nil { // It is checked at each reading, since the case may have gained a party.
+		d, rewrite = *decided.correction, deidentify.Recheck
+		d.Corrected, private = true, private || deidentify.IsPrivate("", d.text())
+	}
+	secrets = append(secrets, v.placesAndStaffIn(d.text())...)
+	for _, part := range []*string{&d.Title, &d.Facts, &d.Terms} {
+		rewritten := rewrite(*part, secrets)
+		*part, pieces = deidentify.Plain(rewritten), append(pieces, rewritten...)
+	}
+	d.addSum(r.Int("agreed_amount"))
+	d.Title, d.Facts, d.Terms = cutTo(d.Title, mostDigestTitle), cutTo(d.Facts, mostDigestText), cutTo(d.Terms, mostDigestText)
+	d.Waits, d.WithheldBy = private && !decided.releases(d), decided.withheldBy
+	return d, pieces, nil
+}
+
+// addSum puts the agreed sum before the terms. A corrected digest has it only while its terms name it.
+func (d *Digest) addSum(fen int64) {
+	if fen <= 0 {
+		return
+	}
+	if !d.Corrected {
+		d.Terms = strings.TrimSpace("协议金额：" + deidentify.About(fen) + "。\n" + d.Terms)
+	}
+	if strings.Contains(d.Terms, deidentify.About(fen)) {
+		d.Sum = deidentify.Rounded(fen)
+	}
+}
+
+func cutTo(text string, most int) string {
+	if runes := []rune(text); len(runes) > most {
+		return string(runes[:most-1]) + "…"
+	}
+	return text
+}
+
+// readable returns a function that decrypts a field of a record, and gives "" for one whose key this box lacks.
+func (v *Viewer) readable(r *domain.Record) func(envelope.SealedField) (string, error) {
+	return func(f envelope.SealedField) (string, error) {
 		text, err := v.Box.Open(r, f)
 		if ledger.Unreadable(err) {
 			return "", nil
 		}
 		return text, err
 	}
-	parts := map[*string][]string{
-		&out.Title: {"title"},
-		&out.Facts: {"facts", "claims"},
-		&out.Terms: {"documents/agreement/*/terms", "documents/oral_agreement_form/*/terms"},
-	}
-	for into, patterns := range parts {
-		if *into, err = joinedText(r, patterns, read); err != nil {
-			return Digest{}, err
-		}
-	}
-	secrets, err := deidentify.OfRecord(def, r, read)
-	if err != nil {
-		return Digest{}, err
-	}
-	whole := out.Title + "\n" + out.Facts + "\n" + out.Terms
-	out.Private = deidentify.IsPrivate(r.Text(def.Search.Type), whole)
-	secrets = append(secrets, v.placesAndStaffIn(whole)...)
-	for into := range parts {
-		*into = deidentify.Plain(deidentify.Rewrite(*into, secrets))
-	}
-	return out, nil
 }
 
 func joinedText(r *domain.Record, patterns []string, read func(envelope.SealedField) (string, error)) (string, error) {

@@ -17,6 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
@@ -32,29 +33,34 @@ const listLent = "lent" // cases that were read, by tenant, the newest first
 
 // Archive is what the box does for it.
 type Archive struct {
-	app *app.App
+	app   *app.App
+	facts *facts.Set
 	// answering is held from the check of a request to its write, so that a double press writes once.
 	answering sync.Mutex
+	// sharing is held from reading a case to writing its digest or a decision on it, so that no rejected wording slips out.
+	sharing sync.Mutex
 }
 
 // New registers the feature.
 func New(a *app.App, reg *app.Registry) *Archive {
-	b := &Archive{app: a}
+	b := &Archive{app: a, facts: reg.Facts("archive", nil)}
+	reg.Consumer(jobs.Consumer{Name: "archive.announce", Kinds: []string{records.KindArchive},
+		Scope: b.announceScope, Rescan: b.eachRule, Handle: b.announce})
 	reg.Index(ledger.Lists{Part: "archive", Version: 1, Of: lists,
 		Feeds: func(r *domain.Record) bool { return r.Definition.ID == records.KindMediation }})
 	reg.StepHook(app.StepHook{Compute: b.lend, Validate: b.signed})
 	reg.RecordSection(b.declareReader)
 	reg.Consumer(jobs.Consumer{Name: "archive.give", Kinds: []string{records.KindMediation},
 		Scope: b.scope, Rescan: b.eachCase, Handle: b.give})
-	reg.Consumer(jobs.Consumer{Name: "archive.digests", Kinds: []string{records.KindMediation},
+	reg.Consumer(jobs.Consumer{Name: "archive.digests", Kinds: []string{records.KindMediation, records.KindDigest},
 		Scope: b.digestScope, Rescan: b.eachCase, Handle: b.keepDigest})
 	reg.Index(ledger.Lists{Part: "archive.requests", Version: 1, Of: indexRequest,
 		Feeds: func(r *domain.Record) bool { return r.Definition.ID == kindRequest }})
-	reg.StepHook(app.StepHook{Companions: sendRequest, Validate: guardRelease})
+	reg.StepHook(app.StepHook{Companions: sendRequest, Validate: guardDecisions})
 	reg.Copies(matter.Copy{Kinds: []string{records.KindDigest, kindCopy}})
 	reg.Inbox(view.InboxSource{ID: "archive", Title: domain.Text{ZH: "调阅申请", EN: "Requests for files"}, Who: searchers, Read: b.inboxRows})
 	reg.Routes(b.routes()...)
-	reg.RecordSection(b.showHeldDigest)
+	reg.RecordSection(b.showDigest)
 	reg.ArchiveReaders(b.mayRead)
 	reg.Receivers(b.receivers)
 	return b
@@ -82,14 +88,15 @@ func loans(r *domain.Record) (out []domain.Entry) {
 }
 
 // scope pauses the consumer unless the county keeps an archive and this box holds its township's seat.
-// All cases are looked at again when the seat has come back.
+// All cases are looked at again when the seat has come back, or the county has been upgraded.
 func (b *Archive) scope() (scope string, active bool, err error) {
 	p, own := b.app.Node.Policy(), b.app.Node.Organisation()
 	open, err := b.ArchiveOpen(p)
 	if !open || err != nil || own == p.Members.County || !b.app.Node.HoldsSeat(own) {
 		return "", false, err
 	}
-	return seatScope(p, own), true, nil
+	lags, err := b.countyLags(p)
+	return fmt.Sprint(seatScope(p, own), "/", lags), true, err
 }
 
 func seatScope(p *policy.Policy, own string) string {
@@ -121,6 +128,9 @@ func (b *Archive) give(ctx context.Context, r *domain.Record) error {
 	def, known := p.Definition(r.Definition)
 	if !known || r.Custodian != b.app.Node.Organisation() || !records.Filed(def, r) || records.InArchive(def, r, p.Members.County) {
 		return nil
+	}
+	if waits, err := b.awaitsCounty(def, r); waits || err != nil {
+		return err
 	}
 	if err := b.yieldToLink(ctx); err != nil {
 		return err
@@ -178,8 +188,8 @@ func (b *Archive) routes() []route.Route {
 			Summary: "Whether the county keeps an archive of mediation, and who read what in it"}, b.state),
 		route.New(route.Route{Right: opens, Method: route.Post, Path: "/archive", ID: "openArchive", Repeat: route.Harmless,
 			Summary: "Open or stop the county's archive of mediation"}, b.open),
-		route.New(route.Route{Right: decides, Method: route.Post, Path: "/records/:id/digest", ID: "releaseDigest", Repeat: route.Harmless,
-			Status: http.StatusNoContent, Summary: "Release the digest of a case about a family or health, as it was read"}, route.About(b.release)),
+		route.New(route.Route{Right: asks, Method: route.Post, Path: "/records/:id/digest", ID: "releaseDigest", Repeat: route.Harmless,
+			Status: http.StatusNoContent, Summary: "Release, correct or withhold the digest of a case, also before it is filed"}, route.About(b.review)),
 		route.New(route.Route{Right: asks, Method: route.Post, Path: "/archive/requests", ID: "requestFile", Repeat: route.Answer,
 			Summary: "Ask a township for the full file behind a digest"}, b.ask),
 		route.New(route.Route{Right: decides, Method: route.Post, Path: "/archive/requests/:id/decision", ID: "decideFileRequest",

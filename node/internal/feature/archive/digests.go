@@ -11,7 +11,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 const (
@@ -19,10 +21,9 @@ const (
 	stateWithheld = "withheld"
 
 	// digestRules is raised when the rules for sharing change, so that a box looks again at the digests that exist.
-	digestRules = "2"
+	digestRules = "3"
 
-	mostTitle = 120  // characters of a digest's title
-	mostText  = 4000 // characters of its other texts
+	stepShareAgain = "share_again"
 )
 
 // madeFrom links a new record to the case that it is about.
@@ -43,41 +44,89 @@ func (b *Archive) digestScope() (scope string, active bool, err error) {
 	return seatScope(p, own) + "/" + rule.State + "/" + digestRules, true, nil
 }
 
-// keepDigest makes the digest of a filed case, and takes it back when the case is reopened, restricted or corrected.
-// A digest is never amended, since its history would keep the earlier wording. One that a person withheld stays withheld.
+// keepDigest handles a changed case, or a digest that somebody shared again and whose wording may be old.
 func (b *Archive) keepDigest(ctx context.Context, r *domain.Record) error {
+	id := r.ID
+	if r.Definition.ID == records.KindDigest {
+		if !sharedAgain(r) {
+			return nil
+		}
+		id, _ = records.Origin(r)
+	}
 	if r.Custodian != b.app.Node.Organisation() {
 		return nil
 	}
-	wanted, waits, err := b.digestOf(r)
-	if err != nil {
+	if made, err := b.renewDigest(ctx, id); err != nil || !made {
 		return err
 	}
-	digests, err := b.digestsOf(r)
-	if err != nil {
-		return err
+	return b.yieldToLink(ctx)
+}
+
+func sharedAgain(digest *domain.Record) bool {
+	return slices.ContainsFunc(digest.Steps, func(e domain.Entry) bool { return e.Step == stepShareAgain })
+}
+
+// renewDigest makes the digest of a filed case, and takes it back when the case is reopened, restricted or corrected.
+// A digest is never amended, since its history would keep the earlier wording.
+func (b *Archive) renewDigest(ctx context.Context, id envelope.RecordID) (made bool, err error) {
+	b.sharing.Lock()
+	defer b.sharing.Unlock()
+	r, err := b.app.Records.Get(id)
+	if err != nil || r.Custodian != b.app.Node.Organisation() {
+		return false, err
 	}
-	box, missing := b.app.Commands.OwnCaller(), wanted != nil && !waits
+	digests, err := b.digestsOf(r) // They are read first, so that one which is withheld meanwhile is not taken for missing.
+	if err != nil {
+		return false, err
+	}
+	wanted, fields, err := b.digestOf(r)
+	if err != nil {
+		return false, err
+	}
+	box, missing := b.app.Commands.OwnCaller(), wanted.Shared()
 	for _, digest := range digests {
-		current, err := b.says(digest, wanted)
+		if digest.State != stateShared {
+			continue
+		}
+		current, err := b.says(digest, fields, wanted.Sum)
 		// Whoever shares a withheld digest again does so on the page that shows its text.
-		current = current && (!waits || slices.ContainsFunc(digest.Steps, func(e domain.Entry) bool { return e.Step == "share_again" }))
-		if err == nil && digest.State == stateShared && !current {
+		if current && wanted.WithheldBy == "" && (!wanted.Waits || sharedAgain(digest)) {
+			missing = false
+		} else if err == nil {
 			_, err = b.app.Commands.Step(ctx, box, digest.ID, "outdate", "", matter.Input{})
 		}
 		if err != nil {
-			return err
+			return false, err
 		}
-		missing = missing && digest.State != stateWithheld && (digest.State != stateShared || !current)
 	}
 	if open, err := b.ArchiveOpen(b.app.Node.Policy()); err != nil || !open || !missing {
-		return err
+		return false, err
 	}
-	if err := b.yieldToLink(ctx); err != nil {
-		return err
+	inputs := madeFrom(r.ID)
+	if wanted.Sum > 0 {
+		inputs[records.InDigestSum] = wanted.Sum
 	}
-	_, err = b.app.Commands.CreateWith(ctx, box, matter.NewRecordID(), records.KindDigest, "", matter.Input{Fields: wanted}, madeFrom(r.ID))
-	return err
+	_, err = b.app.Commands.CreateWith(ctx, box, matter.NewRecordID(), records.KindDigest, "", matter.Input{Fields: fields}, inputs)
+	return true, err
+}
+
+// takeBack drafts the steps that end the sharing of a case's present digests.
+func (b *Archive) takeBack(by policy.Caller, r *domain.Record) (drafts []*matter.Draft, err error) {
+	digests, err := b.digestsOf(r)
+	if err != nil {
+		return nil, err
+	}
+	for _, digest := range digests {
+		if digest.State == stateShared {
+			d, err := b.app.Commands.DraftStep(b.app.Commands.SystemCaller(r.Custodian), digest.ID, "outdate", "", matter.Input{})
+			if err != nil {
+				return nil, err
+			}
+			drafts = append(drafts, d)
+		}
+	}
+	placeholder, err := b.placeholder(by, r, digests)
+	return append(drafts, placeholder...), err
 }
 
 // digestsOf returns the digests that a case's custodian has made of it.
@@ -91,42 +140,29 @@ func (b *Archive) digestsOf(r *domain.Record) (digests []*domain.Record, err err
 	return digests, err
 }
 
-// digestOf returns the fields of a case's digest, or nil if the case must have none, and whether they wait for a release.
-func (b *Archive) digestOf(r *domain.Record) (fields map[string]any, waits bool, err error) {
+// digestOf returns a case's digest and the fields of its record. Both are empty if the case must have none.
+func (b *Archive) digestOf(r *domain.Record) (digest view.Digest, fields map[string]any, err error) {
 	def, known := b.app.Node.Policy().Definition(r.Definition)
 	if !known || !records.Filed(def, r) {
-		return nil, false, nil
+		return digest, nil, nil
 	}
 	if counts, err := b.app.Records.InEffect(r); err != nil || !counts {
-		return nil, false, err
+		return digest, nil, err
 	}
-	v := b.app.Views.For(b.app.Commands.OwnCaller())
-	digest, err := v.Digest(def, r)
+	digest, err = b.app.Views.For(b.app.Commands.OwnCaller()).Digest(def, r)
 	if err != nil || digest.Title == "" {
-		return nil, false, err
+		return digest, nil, err
 	}
-	fields = map[string]any{"year": int64(time.UnixMilli(cmp.Or(ledger.CameUp(r), r.CreatedAt)).In(records.Local).Year())}
-	for key, text := range map[string]string{
-		"title": shortened(digest.Title, mostTitle), "facts": shortened(digest.Facts, mostText), "result": shortened(digest.Terms, mostText),
+	fields = map[string]any{"title": digest.Title, "facts": digest.Facts, "result": digest.Terms,
 		"type": r.Text(def.Search.Type), "outcome": r.Text(def.Search.Outcome),
-	} {
-		if text != "" {
-			fields[key] = text
-		}
-	}
-	waits, err = v.AwaitsRelease(r, digest)
-	return fields, waits, err
+		"year": int64(time.UnixMilli(cmp.Or(ledger.CameUp(r), r.CreatedAt)).In(records.Local).Year())}
+	maps.DeleteFunc(fields, func(_ string, value any) bool { return value == "" })
+	return digest, fields, nil
 }
 
-func shortened(text string, most int) string {
-	if runes := []rune(text); len(runes) > most {
-		return string(runes[:most-1]) + "…"
-	}
-	return text
-}
-
-// says reports whether a digest has the wanted fields.
-func (b *Archive) says(digest *domain.Record, wanted map[string]any) (bool, error) {
+// says reports whether a digest has the wanted fields and sum.
+func (b *Archive) says(digest *domain.Record, wanted map[string]any, sum int64) (bool, error) {
 	has, err := b.app.Records.Entry(digest).Values("title", "facts", "result", "type", "outcome", "year")
-	return wanted != nil && maps.Equal(has, wanted), err
+	carried, _ := records.DigestSum(digest)
+	return wanted != nil && maps.Equal(has, wanted) && carried == sum, err
 }

@@ -3,83 +3,203 @@ package archive
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/deidentify"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
-var errOtherText = conflict("digest_changed", "摘要已有变动，请刷新后重新审阅", "The digest has changed. Reload and read it again.")
+var (
+	errOtherText   = conflict("digest_changed", "摘要已有变动，请重新打开审阅", "The digest has changed. Open it and read it again.")
+	errNeedsOffice = conflict("digest_needs_office", "这份摘要须由司法所或领导同意共享", "Only the justice office or a leader can release this digest.")
+)
 
-// DigestRelease releases the digest of a case to the county.
+// DigestRelease is a decision about the digest of a case. With Seen alone it releases the digest.
 type DigestRelease struct {
 	// Seen comes with the digest on the case's page.
 	Seen string `json:"seen" required:"true" maxLength:"40"`
+	// Share releases the digest if true, and withholds it if false. A correction without it does neither.
+	Share      *bool             `json:"share,omitempty"`
+	Correction *DigestCorrection `json:"correction,omitempty"`
 }
 
-// mayRelease reports whether the viewer reads a filed case, and decides for its township what the archive gets.
-func mayRelease(v *view.Viewer, def *domain.Definition, r *domain.Record) bool {
-	return def.ID == records.KindMediation && records.Filed(def, r) && answersFor(v, r.Custodian) &&
-		domain.SightOf(v.Policy, v.Caller.Subject, def, r) >= domain.SightText
+// DigestCorrection replaces the whole wording of a digest.
+type DigestCorrection struct {
+	Title string `json:"title" required:"true" maxLength:"120"`
+	Facts string `json:"facts" maxLength:"4000"`
+	Terms string `json:"terms" maxLength:"4000"`
 }
 
-// heldDigest returns the digest of a case if it waits for a release, and otherwise nil.
-func (b *Archive) heldDigest(v *view.Viewer, def *domain.Definition, r *domain.Record) (*api.HeldDigest, error) {
-	digest, err := v.Digest(def, r)
-	if err != nil || digest.Title == "" {
-		return nil, err
+// reviewer returns the viewer with only the role in which they decide on the digest of a case, and false if they have none.
+// A case has a digest to review from its outcome on, so that a decision can be stored before the case is filed.
+func reviewer(v *view.Viewer, def *domain.Definition, r *domain.Record) (policy.Caller, bool) {
+	c := v.Caller
+	if def.ID != records.KindMediation || r.Merged() || r.Erased || domain.Restricted(def, r) || domain.Accuses(def, r) ||
+		slices.Contains([]string{"registered", "accepted", "assigned", "mediating", "suspended"}, r.State) {
+		return c, false
 	}
-	if waits, err := v.AwaitsRelease(r, digest); err != nil || !waits {
-		return nil, err
+	files, known := def.Step(records.StepArchive)
+	for _, role := range []string{domain.RoleJusticeOfficer, domain.RoleLeader, domain.RoleMediator} {
+		for _, g := range v.Caller.Grants {
+			c.Grants = []domain.Grant{g}
+			if g.Role == role && v.Policy.TenantOf(g.Organisation) == r.Custodian &&
+				domain.SightOf(v.Policy, c.Subject, def, r) >= domain.SightText &&
+				(role != domain.RoleMediator || known && policy.MayTake(v.Policy, c, def, files, r)) {
+				return c, true
+			}
+		}
 	}
-	return &api.HeldDigest{Title: digest.Title, Facts: digest.Facts, Terms: digest.Terms, Seen: digest.Fingerprint()}, nil
+	return c, false
 }
 
-// showHeldDigest puts a digest that waits on the page of its case. One that a person withheld is shared again on its own page.
-func (b *Archive) showHeldDigest(v *view.Viewer, f lookup.Found, out *api.Record) error {
-	if !mayRelease(v, f.Def, f.Record) {
+func isMediator(reviewer policy.Caller) bool { return reviewer.Grants[0].Role == domain.RoleMediator }
+
+// mayShare lets a mediator take back only a mediator's withholding, and release nothing private.
+func mayShare(reviewer policy.Caller, d view.Digest) bool {
+	return !isMediator(reviewer) || !d.Waits && (d.WithheldBy == "" || d.WithheldBy == domain.RoleMediator)
+}
+
+// showDigest puts the digest on the page of its case, from where the closing form takes it too.
+func (b *Archive) showDigest(v *view.Viewer, f lookup.Found, out *api.Record) error {
+	by, reviews := reviewer(v, f.Def, f.Record)
+	if !reviews {
 		return nil
 	}
-	if open, err := b.ArchiveOpen(v.Policy); err != nil || !open {
+	if rule, err := b.ArchiveRule(v.Policy); err != nil || rule == nil {
 		return err
 	}
-	made, err := b.digestsOf(f.Record)
-	if err != nil || slices.ContainsFunc(made, func(d *domain.Record) bool { return d.State == stateWithheld || d.State == stateShared }) {
+	d, err := v.Digest(f.Def, f.Record)
+	if err != nil || d.Title == "" {
 		return err
 	}
-	out.HeldDigest, err = b.heldDigest(v, f.Def, f.Record)
-	return err
+	out.HeldDigest = &api.HeldDigest{Title: d.Title, Facts: d.Facts, Terms: d.Terms, Seen: d.Fingerprint(),
+		State: stateShared, Corrected: d.Corrected, MayShare: mayShare(by, d)}
+	if d.WithheldBy != "" {
+		out.HeldDigest.State = stateWithheld
+	} else if d.Waits {
+		out.HeldDigest.State = "waits"
+	}
+	return nil
 }
 
-func (b *Archive) release(c *route.Call, id envelope.RecordID, in DigestRelease) (none route.None, err error) {
-	b.answering.Lock()
-	defer b.answering.Unlock()
+// markedNote is a part of a decision.
+type markedNote struct{ mark, text string }
+
+// review stores a decision and takes back the wording that it rejects, all or nothing.
+func (b *Archive) review(c *route.Call, id envelope.RecordID, in DigestRelease) (none route.None, err error) {
+	b.sharing.Lock()
+	defer b.sharing.Unlock()
 	v := b.app.Views.For(c.Caller)
 	r, def, err := b.app.Records.Visible(v.Policy, c.Caller.Subject, id)
-	if err != nil || !mayRelease(v, def, r) {
-		return none, cmp.Or(err, errs.ErrNotFound)
-	}
-	held, err := b.heldDigest(v, def, r)
-	if err != nil || held == nil {
+	if err != nil {
 		return none, err
 	}
-	if held.Seen != in.Seen {
-		return none, errOtherText
+	by, reviews := reviewer(v, def, r)
+	if !reviews {
+		return none, errs.ErrNotFound
 	}
-	note := matter.Input{Note: "已审阅案件摘要，同意全县查阅（摘要校验码 " + held.Seen + "）。"}
-	_, err = b.app.Commands.StepWith(c.Context, c.Caller, id, "note", "", note, map[string]any{domain.InRelation: records.MarkDigestRead})
+	notes, err := notesFor(v, by, def, r, in)
+	if err != nil || len(notes) == 0 {
+		return none, err
+	}
+	var drafts []*matter.Draft
+	for _, note := range notes {
+		d, err := b.app.Commands.DraftStep(by, id, records.StepNote, "", matter.Input{Note: note.text})
+		if err != nil {
+			return none, err
+		}
+		d.Open = map[string]any{domain.InRelation: note.mark}
+		if note.mark == records.MarkDigestRead {
+			if d.Open[domain.InItem], err = view.WithheldDigests(v, r); err != nil {
+				return none, err
+			}
+		}
+		drafts = append(drafts, d)
+	}
+	if notes[0].mark != records.MarkDigestRead {
+		back, err := b.takeBack(by, r)
+		if err != nil {
+			return none, err
+		}
+		drafts = append(drafts, back...)
+	}
+	_, err = b.app.Commands.SubmitAll(c.Context, drafts)
 	return none, err
 }
 
-// guardRelease refuses the mark of a release among the inputs that a caller gives, since anybody may write a note.
-func guardRelease(_ *matter.Turn, d *matter.Draft, _ *domain.Record, wrong *errs.InputError) {
-	if d.Values.Open[domain.InRelation] == records.MarkDigestRead {
-		wrong.Add("relation", "own_route", "请在案件页面按“审阅摘要”", "Use Read the digest on the case's page.")
+// notesFor checks a decision and returns the notes that record it, without what holds already. A withholding comes first and
+// a release last, so a box that has received only some of them shows nothing that was rejected.
+func notesFor(v *view.Viewer, by policy.Caller, def *domain.Definition, r *domain.Record, in DigestRelease) ([]markedNote, error) {
+	before, err := v.Digest(def, r)
+	after := before
+	if err == nil && in.Correction != nil {
+		after, err = corrected(v, def, r, *in.Correction)
 	}
+	if err != nil {
+		return nil, err
+	}
+	var notes []markedNote
+	withholds := in.Share != nil && !*in.Share
+	if withholds && (before.WithheldBy == "" || before.WithheldBy == domain.RoleMediator && !isMediator(by)) {
+		notes = append(notes, markedNote{records.MarkDigestWithheld, "本案摘要不供全县查阅。"})
+	}
+	changes := after.Fingerprint() != before.Fingerprint()
+	if in.Seen != before.Fingerprint() && (changes || in.Correction == nil && !withholds) {
+		return nil, errOtherText
+	}
+	if changes {
+		notes = append(notes, markedNote{records.MarkDigestTitle, after.Title}, markedNote{records.MarkDigestFacts, after.Facts},
+			markedNote{records.MarkDigestTerms, after.Terms})
+	}
+	if !withholds && (in.Share != nil || in.Correction == nil) && !after.Shared() {
+		if !mayShare(by, after) {
+			return nil, errNeedsOffice
+		}
+		notes = append(notes, markedNote{records.MarkDigestRead, "已审阅案件摘要，同意全县查阅（摘要校验码 " + after.Fingerprint() + "）。"})
+	}
+	return slices.DeleteFunc(notes, func(n markedNote) bool { return n.text == "" }), nil
+}
+
+// corrected returns the digest as a correction would make it. It refuses one with a known name, a number or an exact sum.
+func corrected(v *view.Viewer, def *domain.Definition, r *domain.Record, in DigestCorrection) (view.Digest, error) {
+	tidy := func(text string) string { return strings.TrimSpace(strings.ReplaceAll(text, "\r\n", "\n")) }
+	d, replaced, err := view.CorrectedDigest(v, def, r, view.Digest{Title: tidy(in.Title), Facts: tidy(in.Facts), Terms: tidy(in.Terms)})
+	var wrong errs.InputError
+	if d.Title == "" {
+		wrong.Add("correction", "required", "请填写摘要的案件名称", "Give the digest a title.")
+	}
+	if at := slices.IndexFunc(replaced, func(p deidentify.Piece) bool { return p.Was != "" && p.Was != p.Text }); at >= 0 {
+		p := replaced[at]
+		wrong.Add("correction", "identifies", "摘要里不能有“"+p.Was+"”，请删去或写作“"+p.Text+"”",
+			"A digest must not contain “"+p.Was+"”. Remove it or write “"+p.Text+"”.")
+	}
+	return d, cmp.Or(err, wrong.OrNil())
+}
+
+// guardDecisions refuses the marks among the inputs that a caller gives, since anybody may write a note.
+// Once a case has a decision, an earlier wording cannot be shared again from its own page.
+func guardDecisions(t *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
+	const zh, en = "请在案件页面按“审阅摘要”", "Use Read the digest on the case's page."
+	if records.IsDigestMark(records.Text(d.Values.Open[domain.InRelation])) {
+		wrong.Add("relation", "own_route", zh, en)
+	}
+	if d.Def.ID == records.KindDigest && d.Step.ID == stepShareAgain {
+		id, _ := records.Origin(r)
+		if file, err := t.Record(id); err != nil || isReviewed(file) {
+			wrong.Add("step", "own_route", zh, en)
+		}
+	}
+}
+
+func isReviewed(r *domain.Record) bool {
+	return slices.ContainsFunc(r.Appended, func(e domain.Entry) bool { return records.IsDigestMark(records.MarkOf(e)) })
 }

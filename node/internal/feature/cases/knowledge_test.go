@@ -31,7 +31,7 @@ func TestPartiesKeepTheirLetters(t *testing.T) {
 		"documents/rights_notice/0/signed_by": "骆建国、陈水根", "documents/rights_notice/0/given_on": "2026-03-02"}})
 	b.Take("mediator", r, "fail", matter.Input{Fields: map[string]any{"end_reason": "refuse", "remedies": []any{"lawsuit"}}})
 	example := apptest.Call[cases.Example](b, "mediator", "draftExample", "id="+r.ID.String(), nil)
-	for i, want := range []string{"甲与乙排水纠纷", "乙的屋檐越界，雨水冲坏甲的墙。乙妻子不肯赔数千元。"} {
+	for i, want := range []string{"甲与乙排水纠纷", "乙的屋檐越界，雨水冲坏甲的墙。乙妻子不肯赔约6000元。"} {
 		if got := deidentify.Plain(example.Parts[i].Pieces); got != want {
 			t.Errorf("it reads %s, want %s", got, want)
 		}

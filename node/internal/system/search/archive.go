@@ -105,10 +105,7 @@ func (s *searching) addDigest(m *match) error {
 		return nil
 	}
 	digest, err := s.Digest(m.Def, m.Record)
-	if err != nil {
-		return err
-	}
-	if waits, err := s.AwaitsRelease(m.Record, digest); waits || err != nil {
+	if err != nil || !digest.Shared() {
 		return err
 	}
 	m.title = digest.Title

@@ -1,38 +1,32 @@
 <script setup lang="ts">
-// On a filed case about a family or health: its digest, to be read before the county gets it.
-import { ref } from 'vue'
+// On a filed case: whether the county gets its digest, and the way to read, correct, withhold or release it.
+import { computed, ref } from 'vue'
 import ModalDialog from '../../kit/ModalDialog.vue'
-import { api } from '../../shared/api'
-import { useTask } from '../../shared/resource'
 import type { RecordView } from '../../shared/types'
+import DigestFields from './DigestFields.vue'
 import { t } from './words'
 
 const props = defineProps<{ record: RecordView, reload: () => Promise<void> }>()
-// The dialog keeps the text with which it opened, so a change that arrives meanwhile is not released unread.
-const shown = ref<RecordView['held_digest']>()
-const { busy, problem, run } = useTask()
-const release = (seen: string) => run(async () => {
-  await api.post('/records/{id}/digest', { path: { id: props.record.id }, body: { seen } })
-  shown.value = undefined
+const state = computed(() => props.record.held_digest?.state as 'shared' | 'waits' | 'withheld')
+const open = ref(false)
+let store: (() => Promise<boolean>) | undefined
+const before = (work: typeof store) => { store = work }
+async function save() {
+  if (!await store?.()) return
+  open.value = false
   await props.reload()
-})
+}
 </script>
 
 <template>
   <p class="note row">
-    <span class="grow">{{ t('digestHeld') }}</span>
-    <button type="button" class="btn" @click="shown = record.held_digest">{{ t('readDigest') }}</button>
+    <span class="grow">{{ t(`digest.${state}`) }}</span>
+    <button type="button" class="btn" @click="open = true">{{ t('readDigest') }}</button>
   </p>
-  <ModalDialog v-if="shown" :title="t('readDigest')" @close="shown = undefined">
-    <div class="pile">
-      <p class="soft">{{ t('releaseMeans') }}</p>
-      <strong>{{ shown.title }}</strong>
-      <p class="wrap">{{ shown.facts }}</p>
-      <p v-if="shown.terms" class="wrap">{{ shown.terms }}</p>
-      <p v-if="problem" class="error" role="alert">{{ problem }}</p>
-    </div>
+  <ModalDialog v-if="open" :title="t('readDigest')" @close="open = false">
+    <DigestFields :record="record" :before="before" />
     <template #footer>
-      <button type="button" class="btn main" :disabled="busy" @click="release(shown.seen)">{{ t('releaseDigest') }}</button>
+      <button type="button" class="btn main" @click="save">{{ t('saveDigest') }}</button>
     </template>
   </ModalDialog>
 </template>

@@ -7,7 +7,7 @@ export const slots: RecordSlot[] = [
     props: ({ record }) => ({ record }),
   },
   {
-    at: 'notice', order: 51, view: later(() => import('./HeldDigest.vue')), when: (c) => !!c.record.held_digest,
+    at: 'notice', order: 51, view: later(() => import('./HeldDigest.vue')), when: (c) => c.record.closed && c.record.held_digest,
     props: ({ record, reload }) => ({ record, reload }),
   },
 ]

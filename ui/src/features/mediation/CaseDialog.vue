@@ -11,11 +11,15 @@ import type { CaseForm } from './form'
 import { t } from './words'
 
 /** `record` follows the box. `lesser` names a second button that does only part of the work, and `outcome` says what the form files. */
-const props = defineProps<{ form: CaseForm; record: RecordView; title: string; submit: string; lesser?: string; outcome?: string }>()
+const props = defineProps<{
+  form: CaseForm; record: RecordView; title: string; submit: string; lesser?: string; outcome?: string; closes?: boolean
+}>()
 const emit = defineEmits<{ done: [RecordView]; close: []; chosen: [whole: boolean] }>()
 const { step, action } = props.form
 const body = ref<HTMLElement>()
-const context = computed(() => ({ record: props.record, action, asks: step.asks.value, take: step.take }))
+let saveFirst: (() => Promise<boolean>) | undefined
+const before = (save: typeof saveFirst) => { saveFirst = save }
+const context = computed(() => ({ record: props.record, action, asks: step.asks.value, take: step.take, before }))
 watch(() => props.record, step.moved)
 onMounted(() => nextTick(() => body.value?.querySelector<HTMLElement>('.first input, .first textarea')?.focus()))
 watch(step.errors, async () => { // What is wrong is never folded away.
@@ -24,6 +28,7 @@ watch(step.errors, async () => { // What is wrong is never folded away.
 })
 
 async function send(whole = true) {
+  if (saveFirst && !await saveFirst()) return
   emit('chosen', whole)
   const after = await step.send()
   if (after) emit('done', after)
@@ -38,6 +43,7 @@ useAcceptKey(step.protect)
       <div ref="body" class="case-form pile">
         <p class="soft">{{ [record.number, record.title].filter(Boolean).join(' ') }}</p>
         <slot />
+        <div v-show="closes"><FeatureSlot at="closing" :slots="slots" :context="context" /></div>
       </div>
     </el-form>
     <template #footer>

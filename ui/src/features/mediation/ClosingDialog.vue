@@ -53,7 +53,7 @@ const buttons = computed(() => {
 
 <template>
   <CaseDialog
-    :form="form" :record="record" :title="action.title" v-bind="buttons" :outcome="archives ? t('archiveGives') : ''"
+    :form="form" :record="record" :title="action.title" v-bind="buttons" :outcome="archives ? t('archiveGives') : ''" :closes="ends"
     @chosen="whole = $event" @done="emit('done', $event)" @close="emit('close')"
   >
     <div v-if="visits" class="fields">

@@ -11,10 +11,13 @@ export interface StepContext {
   take?: (values: Record<string, unknown>) => void
   /** Takes the step with this unit as its receiver. */
   sendTo?: (unit: string) => void
+  /** Sets what is saved before the form is sent. The form stays open unless that resolves to true. */
+  before?: (save?: () => Promise<boolean>) => void
 }
 
 /**
  * `units` is a place of fixed height above the receiver of a dispatch, and `notes` is below the buttons.
+ * `closing` is the end of the form that closes or files a mediation case.
  * A `dialog` replaces the console's form: it gets `record` and its `props`, and emits `done` and `close`.
  */
-export type StepSlot = Slot<'units' | 'notes' | 'dialog', StepContext>
+export type StepSlot = Slot<'units' | 'notes' | 'closing' | 'dialog', StepContext>

@@ -1,0 +1,115 @@
+package deidentify
+
+import (
+	"math"
+	"regexp"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+)
+
+const (
+	digitWord = `[一二两三四五六七八九壹贰叁参肆伍陆柒捌玖]`
+	unitWord  = `[十拾百佰千仟万亿]`
+	figures   = `(?:\d{1,3}(?:[, ]\d{3})+\b|\d+)(?:\.\d+)?`
+	factor    = `(?:` + figures + `|` + digitWord + `(?:点[零一二三四五六七八九]+)?)`
+	units     = `(?: ?[余多]?` + unitWord + `)`
+	// withUnits matches 1.2万, 十二万 and 壹万零伍佰. Its group is what follows the last unit, as in 一万二.
+	withUnits = `(?:[十拾]` + units + `*|` + factor + units + `+)(?:[零〇]?` + factor + units + `+)*([零〇]?` + factor + `)?`
+	currency  = ` ?[余多]?(?:[元圆]|块钱?)(?:零?(?:\d|` + digitWord + `)[角毛](?:(?:\d|` + digitWord + `)分)?)?整?`
+
+	mostYuan = 1e15
+)
+
+var (
+	// numberLike has the groups: sign of the currency, number, end of the number, currency.
+	numberLike = regexp.MustCompile(`约?((?:人民币|rmb|[¥￥]) ?)*(` + withUnits + `|` + figures + `|[〇零一二三四五六七八九]{4,})(` + currency + `)?`)
+	numberPart = regexp.MustCompile(`[\d.]+|.`)
+	inFigures  = strings.NewReplacer(append(strings.Fields(`〇 0 零 0 一 1 二 2 两 2 三 3 四 4 五 5 六 6 七 7 八 8 九 9
+		壹 1 贰 2 叁 3 参 3 肆 4 伍 5 陆 6 柒 7 捌 8 玖 9 点 .`), ",", "", " ", "", "余", "", "多", "")...)
+	unitValues = map[string]float64{"十": 10, "拾": 10, "百": 100, "佰": 100, "千": 1e3, "仟": 1e3, "万": 1e4, "亿": 1e8}
+
+	moneyBefore = regexp.MustCompile(`(?:[赔偿付欠借还退款费金资租价额计礼]|损失|利息)[了给为:#]*$`)
+	rangeAfter  = regexp.MustCompile(`^[-—~至到]` + figures + `元`)
+	// counted matches what shows that the number before it is no money.
+	counted = regexp.MustCompile(`^(?:[余多]?(?:[年月日号室天个次期笔人户斤克吨亩米株棵只头羽尾件箱袋度砖瓦幢栋弄组]|公[斤里顷]|[平立]方|单元|小时|[红青瓷地]砖)` +
+		`|[-—/.: ]\d|[a-z%@])`)
+	// roughly matches the start of 两三万 and 几十万, which say no more than a rounded sum does.
+	roughly = regexp.MustCompile(`^(?:一两|[两二]三|三[四五]|四五|五六|六七|七八|八九|[几数]十)` + unitWord + `*$`)
+)
+
+// Rounded keeps two significant digits of a sum.
+func Rounded(fen int64) int64 {
+	step := int64(1)
+	for fen/step >= 100 {
+		step *= 10
+	}
+	return (fen + step/2) / step * step
+}
+
+// About writes a sum with two significant digits: 约1.2万元.
+func About(fen int64) string {
+	rounded, unit, name := float64(Rounded(fen)), 1e2, "元"
+	switch {
+	case rounded >= 1e10:
+		unit, name = 1e10, "亿元"
+	case rounded >= 1e6:
+		unit, name = 1e6, "万元"
+	}
+	return "约" + strconv.FormatFloat(rounded/unit, 'f', -1, 64) + name
+}
+
+// fenOf reads a number of yuan that numberLike matched.
+func fenOf(number string) int64 {
+	var total, section, pending, lastUnit float64
+	parts := numberPart.FindAllString(inFigures.Replace(number), -1)
+	for i, part := range parts {
+		unit := unitValues[part]
+		switch {
+		case unit == 0:
+			pending, _ = strconv.ParseFloat(part, 64) // It can only be too large, and is limited below.
+			if i > 0 && i == len(parts)-1 && len(part) == 1 {
+				pending *= lastUnit / 10 // 一万二
+			}
+			continue
+		case unit >= 1e4:
+			total, section = total+(section+pending)*unit, 0
+		case pending == 0:
+			section += unit
+		default:
+			section += pending * unit
+		}
+		pending, lastUnit = 0, unit
+	}
+	return int64(math.Round(100 * min(total+section+pending, mostYuan)))
+}
+
+// sums finds the sums of money in a folded text. One that names no currency is given none.
+func sums(runes []rune) (out []found) {
+	text := string(runes)
+	bytes, at := 0, 0
+	for _, m := range numberLike.FindAllStringSubmatchIndex(text, -1) {
+		from := at + utf8.RuneCountInString(text[bytes:m[0]])
+		bytes, at = m[0], from
+		number, end, named := text[m[4]:m[5]], m[1], text[m[5]:m[1]]
+		if named == "" && m[6] >= 0 && (counted.MatchString(text[end:]) || strings.Contains("两参陆", text[m[6]:m[7]])) {
+			number, end = text[m[4]:m[6]], m[6] // 三万一次付清
+		}
+		fen, before, after := fenOf(number), string(runes[max(0, from-8):from]), text[end:]
+		instead := About(fen)
+		switch {
+		case from > 0 && roughly.MatchString(string(runes[from-1])+number):
+			continue
+		case m[2] >= 0 || named != "" && !strings.HasSuffix(named, "块") || rangeAfter.MatchString(after):
+		case fen < 100_00 || counted.MatchString(after):
+			continue
+		case named != "":
+		case strings.ContainsAny(number, "万亿千仟") || fen < 1_000_000_00 && moneyBefore.MatchString(before):
+			instead = strings.TrimSuffix(instead, "元")
+		default:
+			continue
+		}
+		out = append(out, found{from, from + utf8.RuneCountInString(text[m[0]:end]), instead, true})
+	}
+	return out
+}
