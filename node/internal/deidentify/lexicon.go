@@ -26,6 +26,7 @@ type lexicon struct {
 	surname, given, sounds map[rune]cost
 	alone                  map[rune]cost // of a character that stands as a word, estimated from the words that have it
 	lists                  map[string]map[string]bool
+	plain                  map[rune]cost // characters that no given name has
 	stops                  string
 }
 
@@ -40,7 +41,7 @@ const (
 // loadLexicon reads the lists when the first text is rewritten, so that an idle box does not hold them.
 var loadLexicon = sync.OnceValue(func() *lexicon {
 	l := &lexicon{surname: map[rune]cost{}, given: map[rune]cost{}, sounds: map[rune]cost{}, alone: map[rune]cost{},
-		lists: map[string]map[string]bool{}}
+		plain: map[rune]cost{}, lists: map[string]map[string]bool{}}
 	characters := map[string]string{}
 	for line := range strings.Lines(wordLists) {
 		words := strings.Fields(line)
@@ -62,6 +63,7 @@ var loadLexicon = sync.OnceValue(func() *lexicon {
 	lower(l.given, characters["given"], 5.3)
 	lower(l.sounds, characters["sounds1"], 4)
 	lower(l.sounds, characters["sounds2"], 5.6)
+	lower(l.plain, characters["plain"], never)
 	l.stops = characters["stops"]
 	return l
 })

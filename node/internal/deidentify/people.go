@@ -114,7 +114,7 @@ func (l *lexicon) cueAfter(text []rune) cost {
 
 // givenCost is the cost of the character at a place as one of a given name.
 func (l *lexicon) givenCost(text []rune, at int) cost {
-	if at >= len(text) || !isHan(text[at]) {
+	if at >= len(text) || !isHan(text[at]) || l.plain[text[at]] > 0 {
 		return never
 	}
 	if c, ok := l.given[text[at]]; ok {
@@ -145,7 +145,7 @@ func (l *lexicon) hanNames(text []rune, at int, offer func(to int, c cost)) {
 	if l.starting("compound", text[at:]) > 0 {
 		withGiven(at+2, 5)
 	}
-	withGiven(at+1, cmp.Or(l.surname[text[at]], noSurname))
+	withGiven(at+1, cmp.Or(l.surname[text[at]], l.plain[text[at]], noSurname))
 	second := l.givenCost(text, at+1)
 	if second == never {
 		return
@@ -177,7 +177,7 @@ func (l *lexicon) soundedNames(text []rune, at int, offer func(to int, c cost)) 
 		if size == 0 {
 			var usual bool
 			if c, usual = l.sounds[text[i]]; !usual {
-				c = oddSound
+				c = cmp.Or(l.plain[text[i]], oddSound)
 			}
 			size = 1
 		}

@@ -10,7 +10,9 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/indexing"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/service"
 )
 
 // digestWish is what people have last decided about the digest of a case.
@@ -93,7 +95,7 @@ func (m *matter) archiveHits() map[string]string {
 	shown := map[string]string{}
 	for who, kind := range map[string]string{"b.mediator": records.KindDigest, "c.officer": records.KindMediation} {
 		p := m.w.person(who)
-		p.box.catchUpIndex()
+		m.w.check(p.box.index.CatchUp(m.w.t.Context(), indexing.Source(p.box.Box.Box)))
 		var found api.SearchResult
 		p.must("POST", "/search", object{"q": topic, "kind": kind}, &found)
 		for _, hit := range found.Items {
@@ -114,7 +116,7 @@ func TestDigests(t *testing.T) {
 	for seed, dispute := range []string{"0103", "0201", "0201"} {
 		o := run(t, fmt.Sprint("seed ", seed), everydayRoutes, func(w *world) {
 			rand.New(rand.NewPCG(uint64(seed), 0)).Shuffle(len(moves), func(i, j int) { moves[i], moves[j] = moves[j], moves[i] })
-			begin := parse(t, "a.mediator mediation.register m1 type="+dispute+"; a.mediator accept m1; a.mediator fail m1")
+			begin := parse(t, "a.mediator mediation.register m1 type="+dispute+"; a.mediator withdraw m1")
 			for _, mv := range slices.Concat(begin, moves, parse(t, "office finish m1; a.justice release_digest m1")) {
 				w.play(mv)
 			}
@@ -129,4 +131,66 @@ func TestDigests(t *testing.T) {
 			t.Errorf("these moves were not possible:\n%s%s", o.skipped, o.refusal)
 		}
 	}
+}
+
+// filedCase imports a case at A with an agreed sum that its text does not name.
+func (w *world) filedCase(name, facts string) *matter {
+	a := w.box("A")
+	r, err := a.Create(w.t.Context(), a.Technician(), records.KindMediation, "import", service.Input{Fields: object{
+		"title": "排水纠纷", "type": "0201", "source": "application", "committee": a.code + "-C01", "facts": topic + facts, "outcome": "written",
+		"agreed_amount": int64(12345_00), "parties/0/name": "骆德胜", "parties/0/role": "applicant"}})
+	w.check(err)
+	w.settle()
+	return w.track(name, r.ID.String())
+}
+
+func (m *matter) sharedDigest() *domain.Record {
+	return first(m.digestsAt(m.w.box("B")), func(r *domain.Record) bool { return r.State == "shared" })
+}
+
+func TestDecisionsOnAFiledDigest(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	m, mediator, justice := w.filedCase("m1", "被骆德胜堵塞。"), w.person("a.mediator"), w.person("a.justice")
+	decide := func(p *person, body object) bool {
+		defer w.settle()
+		body["seen"] = justice.open(m).HeldDigest.Seen
+		return p.call("POST", m.path("/digest"), body, nil).ok()
+	}
+	correct := func(facts string) bool {
+		return decide(mediator, object{"correction": object{"title": "纠纷", "facts": topic + facts}})
+	}
+	expect := func(holds bool, otherwise string) {
+		t.Helper()
+		if !holds {
+			t.Fatalf("%s; the archive shows %v", otherwise, m.archiveHits())
+		}
+	}
+	sum, _ := records.DigestSum(m.sharedDigest())
+	expect(sum == 12000_00 && mediator.open(m).HeldDigest.Terms == "协议金额：约1.2万元。", "the sum is missing")
+	for _, facts := range []string{"被骆 德胜堵塞", "，老骆不修", "，电话13800001234", "，赔12345元", "在枫源村"} {
+		expect(!correct(facts), facts+" is accepted")
+	}
+	expect(!decide(w.person("b.mediator"), object{"share": false}), "another township decides")
+
+	steps := "/records/" + m.sharedDigest().ID.String() + "/steps/"
+	justice.must("POST", steps+"withhold", object{}, nil)
+	expect(correct("被甲和陈水根堵住。") && len(m.archiveHits()) == 0, "a digest that was withheld on its own page is found")
+	expect(!decide(mediator, object{}), "a mediator overrules the justice office")
+	expect(!justice.call("POST", steps+"share_again", object{}, nil).ok(), "the first wording is shared again")
+	expect(decide(justice, object{}) && len(m.archiveHits()) == 2, "the release has no effect")
+	_, hasSum := records.DigestSum(m.sharedDigest())
+	expect(!hasSum, "the sum outlives its removal")
+
+	justice.must("POST", m.path("/steps/correct"), object{"note": "补正", "inputs": object{"reason": "typo"},
+		"fields": object{"facts": topic + "漏水。", "parties/1/name": "陈水根", "parties/1/role": "respondent"}}, nil)
+	w.settle()
+	expect(strings.Count(fmt.Sprint(m.archiveHits()), "被甲和乙堵住") == 2, "the correction is lost, or names a new party")
+
+	m = w.filedCase("m2", "漏水。")
+	justice.must("POST", m.path("/digest"), object{"seen": "stale", "share": false}, nil)
+	w.replicate() // No job has run.
+	expect(m.sharedDigest() == nil, "a withheld digest waits for a job")
+	expect(slices.ContainsFunc(m.digestsAt(justice.box), func(r *domain.Record) bool { return r.State == "withheld" }),
+		"nothing stops release 35a668dc from making another")
 }

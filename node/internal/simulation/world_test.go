@@ -142,7 +142,9 @@ func foundCounty(t *testing.T, dir string) {
 	}
 	w.log.Exchange(w.connected())
 	w.settle()
-	_, err := w.boxes[0].Create(t.Context(), w.boxes[0].People[domain.RoleSystemAdmin], records.KindArchive, "", service.Input{})
+	admin := fixture.Hire(t, w.boxes[0].Box.Box, fixture.Account("archive", "Carchive", domain.RoleSystemAdmin, fixture.County))
+	w.settle()
+	_, err := w.boxes[0].Create(t.Context(), admin, records.KindArchive, "", service.Input{})
 	w.check(err)
 	w.settle()
 	for _, b := range w.boxes {

@@ -43,7 +43,7 @@ useAcceptKey(step.protect)
       <div ref="body" class="case-form pile">
         <p class="soft">{{ [record.number, record.title].filter(Boolean).join(' ') }}</p>
         <slot />
-        <div v-show="closes"><FeatureSlot at="closing" :slots="slots" :context="context" /></div>
+        <FeatureSlot v-if="closes" at="closing" :slots="slots" :context="context" />
       </div>
     </el-form>
     <template #footer>
