@@ -138,7 +138,8 @@ func (w *world) filedCase(name, facts string) *matter {
 	a := w.box("A")
 	r, err := a.Create(w.t.Context(), a.Technician(), records.KindMediation, "import", service.Input{Fields: object{
 		"title": "排水纠纷", "type": "0201", "source": "application", "committee": a.code + "-C01", "facts": topic + facts, "outcome": "written",
-		"agreed_amount": int64(12345_00), "parties/0/name": "骆德胜", "parties/0/role": "applicant"}})
+		"agreed_amount": int64(12345_00), "parties/0/name": "骆德胜", "parties/0/role": "applicant",
+		"assigned": []any{a.person("mediator").id}}})
 	w.check(err)
 	w.settle()
 	return w.track(name, r.ID.String())

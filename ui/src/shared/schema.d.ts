@@ -3814,8 +3814,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Release the digest of a case about a family or health, as it was read
-         * @description Release the digest of a case about a family or health, as it was read. For justice_officer, leader.
+         * Release, correct or withhold the digest of a case, also before it is filed
+         * @description Release, correct or withhold the digest of a case, also before it is filed. For mediator, justice_officer, leader.
          */
         post: operations["releaseDigest"];
         delete?: never;
@@ -7138,8 +7138,15 @@ export interface components {
             stands?: components["schemas"]["Value"];
             title: string;
         };
+        DigestCorrection: {
+            facts?: string;
+            terms?: string;
+            title: string;
+        };
         DigestRelease: {
+            correction?: components["schemas"]["DigestCorrection"];
             seen: string;
+            share?: null | boolean;
         };
         DirectoryTrial: {
             password?: string;
