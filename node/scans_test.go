@@ -28,7 +28,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/sample"
 	"github.com/fengqiao/fengqiao/node/internal/scan"
 	"github.com/fengqiao/fengqiao/node/internal/system/search"
-	"github.com/fengqiao/fengqiao/node/internal/view"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 

@@ -35,6 +35,8 @@ func (c clerk) attach(papers ...sample.File) *domain.Record {
 
 func (c clerk) expectStates(r *domain.Record, waiting, unread int, states ...string) {
 	c.Helper()
+	c.box.Hire("officer", domain.RoleJusticeOfficer, c.box.Organisation())
+	c.who = c.box.People["officer"]
 	shown, err := c.box.View(c.who, r.ID)
 	if err != nil || !slices.EqualFunc(shown.Files, states, func(f api.File, state string) bool {
 		return f.Reading == state && (f.Unread != "") == (state == "unread")
@@ -44,7 +46,7 @@ func (c clerk) expectStates(r *domain.Record, waiting, unread int, states ...str
 	if w, u, err := c.box.ViewHooks.UnreadFiles(c.who); w != waiting || u != unread || err != nil {
 		c.Errorf("%d wait and %d are unread: %v", w, u, err)
 	}
-	if list := apptest.Call[scans.ScanProgress](c.box, "duty", "getScanProgress", "", nil).Unread; len(list) != waiting+unread {
+	if list := apptest.Call[scans.ScanProgress](c.box, "officer", "getScanProgress", "", nil).Unread; len(list) != waiting+unread {
 		c.Errorf("the list is %+v", list)
 	}
 }
@@ -55,8 +57,8 @@ func TestEveryFileEndsWithAState(t *testing.T) {
 		sample.File{Path: "a.amr", Data: []byte("#!AMR\n\x00")})
 	c.box.RunUntilIdle()
 	c.expectStates(r, 0, 1, "read", "unread", "")
-	if _, unread, err := c.box.ViewHooks.UnreadFiles(c.box.People["mediator"]); unread != 0 || err != nil {
-		t.Errorf("somebody who may not open the case counts %d: %v", unread, err)
+	if _, unread, err := c.box.ViewHooks.UnreadFiles(c.who); unread != 0 || err != nil {
+		t.Errorf("somebody who may not open the files counts %d: %v", unread, err)
 	}
 }
 
