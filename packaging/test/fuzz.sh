@@ -15,6 +15,12 @@ node/internal/feature/sensors FuzzSignals
 node/photo FuzzPlain
 node/internal/thumbnail FuzzThumbnail
 node/internal/scan FuzzTIFFPages
+node/internal/scan FuzzFilledFax
+node/internal/scan FuzzStoredImage
+node/internal/scan FuzzPDFStreams
+node/internal/scan FuzzText
+node/internal/statute FuzzParse
+search/internal/numbers FuzzAll
 node/internal/office FuzzDoc
 node/internal/office FuzzXLS
 node/internal/office FuzzZippedXML
