@@ -130,6 +130,7 @@ func (o *openPage) annotation(index int) (text string, err error) {
 	if err != nil || kind.Subtype == enums.FPDF_ANNOT_SUBTYPE_LINK {
 		return "", err
 	}
+	o.pinned = o.pinned || kind.Subtype == enums.FPDF_ANNOT_SUBTYPE_FILEATTACHMENT
 	key := "Contents"
 	if kind.Subtype == enums.FPDF_ANNOT_SUBTYPE_WIDGET {
 		key = "V"

@@ -33,6 +33,8 @@ type Sheet struct {
 	Boxes []image.Rectangle
 	// Typeset is true if some text is visible, unlike the layer that a scanner hides behind its image.
 	Typeset bool
+	// Pinned is true if a comment on the page holds a file. Contents does not name such files.
+	Pinned bool
 }
 
 // StoredImage is an image as a PDF stores it.
@@ -59,13 +61,27 @@ const (
 // Sheets visits the pages of a PDF from an index on, until visit returns false. It tells begin the number of pages first.
 // A page that cannot be loaded is visited with its error. Sheets has no time limit of its own.
 func (r *Reader) Sheets(ctx context.Context, file []byte, from int, begin func(total int), visit func(Sheet, error) bool) error {
-	source := &requests.OpenDocument{FileReader: bytes.NewReader(file), FileReaderSize: int64(len(file))}
-	err := r.open(ctx, source, func(p pdfium.Pdfium, doc references.FPDF_DOCUMENT) error {
+	return r.Contents(ctx, file, from, func(pages int, _ []string) { begin(pages) }, visit)
+}
+
+// streamed lets PDFium read a file without a copy in its own memory.
+func streamed(file []byte) *requests.OpenDocument {
+	return &requests.OpenDocument{FileReader: bytes.NewReader(file), FileReaderSize: int64(len(file))}
+}
+
+// Contents is like Sheets, and also tells begin the names of the embedded files.
+func (r *Reader) Contents(ctx context.Context, file []byte, from int,
+	begin func(pages int, embedded []string), visit func(Sheet, error) bool) error {
+	err := r.open(ctx, streamed(file), func(p pdfium.Pdfium, doc references.FPDF_DOCUMENT) error {
 		pages, err := p.FPDF_GetPageCount(&requests.FPDF_GetPageCount{Document: doc})
 		if err != nil {
 			return err
 		}
-		begin(pages.PageCount)
+		names, err := embeddedNames(p, doc)
+		if err != nil {
+			return err
+		}
+		begin(pages.PageCount, names)
 		for i, more := from, true; more && i < pages.PageCount; i++ {
 			page := &openPage{p: p, page: requests.Page{ByIndex: &requests.PageByIndex{Document: doc, Index: i}}}
 			more = visit(page.sheet())
@@ -85,6 +101,7 @@ type openPage struct {
 	p       pdfium.Pdfium
 	page    requests.Page
 	release func() // frees what draw made
+	pinned  bool
 }
 
 func (o *openPage) sheet() (out Sheet, err error) {
@@ -102,7 +119,7 @@ func (o *openPage) sheet() (out Sheet, err error) {
 	}
 	n := letters(out.Text)
 	outlined := s.curves >= manyCurves || n < fewLetters && s.paths >= manyPaths
-	out.Typeset = s.typeset
+	out.Typeset, out.Pinned = s.typeset, o.pinned
 	out.Scanned = outlined || s.pictures > 0 && (n < fewLetters || s.area >= largeImage*size.Width*size.Height)
 	if out.Scanned && s.pictures == 1 && !s.covered && !outlined {
 		out.Image = o.stored(s.picture)

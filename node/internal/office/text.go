@@ -11,8 +11,28 @@ import (
 	"github.com/fengqiao/fengqiao/node/charset"
 )
 
+// withoutNULs drops the zero bytes that pad a text or stray into it, and keeps those of UTF-16 and of binary files.
+func withoutNULs(data []byte) []byte {
+	body := bytes.TrimRight(data, "\x00")
+	if len(body) == 0 || bytes.IndexByte(data, 0) < 0 {
+		return data
+	}
+	runs := 0
+	for range bytes.FieldsFuncSeq(body, func(r rune) bool { return r == 0 }) {
+		runs++
+	}
+	if runs <= 2+len(body)/200 && !starts(data, "\xff\xfe", "\xfe\xff") {
+		bare := bytes.ReplaceAll(body, []byte{0}, nil)
+		if _, err := charset.Text(bare); err == nil {
+			return bare
+		}
+	}
+	return cut(data, 0, len(body)+len(body)%2) // The last character of UTF-16 may end with a zero.
+}
+
 // decode returns a text in UTF-8. It tolerates a few broken characters, and gives ErrUnknown for anything else.
 func decode(data []byte) ([]byte, error) {
+	data = withoutNULs(data)
 	encoding, err := charset.Detect(bytes.NewReader(data), int64(len(data)))
 	if errors.Is(err, charset.ErrBinary) {
 		return nil, ErrUnknown

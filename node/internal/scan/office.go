@@ -2,6 +2,7 @@ package scan
 
 import (
 	"cmp"
+	"path"
 
 	"github.com/fengqiao/fengqiao/node/internal/office"
 )
@@ -9,7 +10,7 @@ import (
 // walkOffice gives the pages of an office file, a ZIP archive or a plain text.
 // The number of parts is not known beforehand, so each is held back until it is clear whether another follows.
 func (c *child) walkOffice(p place, file []byte) {
-	if len(p.at) > 0 { // Package office hands out only those members that it does not know.
+	if p.declined {
 		c.give(p, failedPage(Unknown))
 		return
 	}
@@ -40,7 +41,7 @@ func (c *child) walkOffice(p place, file []byte) {
 }
 
 func (c *child) walkPart(p place, part office.Part) {
-	p.name = part.Name
+	p.name, p.declined = path.Join(p.name, part.Name), true
 	c.begin(p)
 	switch {
 	case part.Err != nil:

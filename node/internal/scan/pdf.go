@@ -5,22 +5,32 @@ import (
 	"compress/zlib"
 	"context"
 	"io"
+	"path"
 
 	"github.com/fengqiao/fengqiao/node/extract"
 )
 
+// deepestPDF is how many containers may lie around a PDF.
+const deepestPDF = 6
+
+// walkPDF gives the pages of a PDF, and then those of its embedded files.
 func (c *child) walkPDF(p place, file []byte) {
-	if len(p.from) == 0 && inflatesBeyond(file, mostStream, mostStreams) {
+	if len(p.at) > deepestPDF || len(p.from) == 0 && inflatesBeyond(file, mostStream, mostStreams) {
 		c.give(p, failedPage(Bomb))
 		return
 	}
-	total, i := 0, p.first()
-	begin := func(n int) {
-		if total = n; i < total && !c.over {
+	var names []string
+	pages, total, i := 0, 0, p.first()
+	announce := func() {
+		if i < pages && !c.over {
 			c.begin(p.below(i, total))
 		}
 	}
-	err := c.pdfium.Sheets(context.Background(), file, i, begin, func(sheet extract.Sheet, err error) bool {
+	begin := func(n int, embedded []string) {
+		pages, total, names = n, n+len(embedded), embedded
+		announce()
+	}
+	err := c.pdfium.Contents(context.Background(), file, i, begin, func(sheet extract.Sheet, err error) bool {
 		page, r := p.below(i, total), failedPage(err)
 		if err == nil {
 			r = c.sheet(page, sheet, file)
@@ -28,11 +38,21 @@ func (c *child) walkPDF(p place, file []byte) {
 		c.give(page, r)
 		c.over = c.over || r.Page.Problem == Broken // After an error PDFium may be in any state.
 		i++
-		begin(total)
+		announce()
 		return !c.over
 	})
 	if total <= 0 {
 		c.give(p, failedPage(err))
+	}
+	for ; i < total && !c.over; i++ {
+		member := p.below(i, total)
+		member.name = path.Join(p.name, names[i-pages])
+		c.begin(member)
+		if data, err := c.pdfium.Embedded(context.Background(), file, i-pages); err != nil {
+			c.give(member, failedPage(err))
+		} else {
+			c.walk(member, data)
+		}
 	}
 }
 
@@ -51,6 +71,9 @@ func (c *child) sheet(p place, sheet extract.Sheet, file []byte) (r reply) {
 	}
 	r.Page.Exact, r.Garbled = text, quality == nonsense && sheet.Typeset
 	r.Page.Visible = r.Page.Problem == "" || r.Page.Problem == c.NoOCR
+	if sheet.Pinned && r.Page.Problem == "" && c.Work != workShow {
+		r.Page.Problem = PinnedFile
+	}
 	return r
 }
 
@@ -81,7 +104,7 @@ const (
 )
 
 // inflatesBeyond finds a decompression bomb in a moment, where the interpreted PDFium would need minutes to reach the
-// memory limit. Images are limited by their pixels, and embedded files are not opened. What this misses meets the child's limits.
+// memory limit. Images are limited by their pixels. What this misses meets the child's limits.
 func inflatesBeyond(file []byte, one, all int64) bool {
 	for {
 		before, after, found := bytes.Cut(file, []byte("stream"))
@@ -91,7 +114,7 @@ func inflatesBeyond(file []byte, one, all int64) bool {
 		file = bytes.TrimLeft(after, " \r\n")
 		dictionary := before[bytes.LastIndex(before, []byte("obj"))+1:]
 		has := func(name string) bool { return bytes.Contains(dictionary, []byte(name)) }
-		if !has("/FlateDecode") || has("/Image") && has("/Width") || has("/EmbeddedFile") {
+		if !has("/FlateDecode") || has("/Image") && has("/Width") {
 			continue
 		}
 		packed := bytes.NewReader(file)

@@ -22,15 +22,16 @@ func stream(dictionary string, data []byte) string {
 }
 
 // pdfOf makes a PDF of pages of 240 by 400 points. They may use the font /F, the image /I, and the form /G that holds it.
-func pdfOf(t testing.TB, contents ...string) []byte { return paddedPDF(t, 0, contents...) }
+func pdfOf(t testing.TB, contents ...string) []byte { return pdfWith(t, "", nil, contents...) }
 
-func paddedPDF(t testing.TB, padding int, contents ...string) []byte {
-	objects := []string{"<</Type/Catalog/Pages 2 0 R>>", "",
+// pdfWith adds entries to the catalogue, and a stream as object 6.
+func pdfWith(t testing.TB, entries string, data []byte, contents ...string) []byte {
+	objects := []string{"<</Type/Catalog/Pages 2 0 R" + entries + ">>", "",
 		"<</Type/Font/Subtype/Type0/BaseFont/STSong-Light/Encoding/UniGB-UCS2-H/DescendantFonts[<</Type/Font/Subtype/CIDFontType0" +
 			"/BaseFont/STSong-Light/CIDSystemInfo<</Registry(Adobe)/Ordering(GB1)/Supplement 4>>" +
 			"/FontDescriptor<</Flags 6/FontBBox[0 -200 1000 900]/Ascent 880/Descent -120>>>>]>>",
 		stream("/Subtype/Image/Width 240/Height 400/BitsPerComponent 8/ColorSpace/DeviceRGB/Filter/DCTDecode", testFile(t, "turned.jpg")),
-		stream("/Subtype/Form/BBox[0 0 1 1]/Resources<</XObject<</I 4 0 R>>>>", []byte("/I Do")), stream("", make([]byte, padding))}
+		stream("/Subtype/Form/BBox[0 0 1 1]/Resources<</XObject<</I 4 0 R>>>>", []byte("/I Do")), stream("", data)}
 	kids := ""
 	for _, content := range contents {
 		content, notes, _ := strings.Cut(content, "%annotations")
@@ -109,10 +110,25 @@ func TestWhichPagesOfAPDFNeedOCR(t *testing.T) {
 
 func TestLayerIsKeptBesideOCRInTheLargestPDF(t *testing.T) {
 	needsWeights(t)
-	file := paddedPDF(t, 63<<20, "q 240 0 0 400 0 0 cm /I Do Q "+set(9, 380, agreed))
+	file := pdfWith(t, "", make([]byte, 63<<20), "q 240 0 0 400 0 0 cm /I Do Q "+set(9, 380, agreed))
 	got, err := Read(t.Context(), "", file, MaxPages)
 	if err != nil || got.Summary("").State() != StateRead || got.Pages[0].Exact != agreed || got.Pages[0].Width == 0 {
 		t.Errorf("%+v, %v", got, err)
+	}
+}
+
+func TestFilesInAPDFAreReadOrReported(t *testing.T) {
+	needsProcess(t)
+	const entries = "/Names<</EmbeddedFiles<</Names[(a)<</F(a.zip)/EF<</F 6 0 R>>>>(b)<</F(lost.doc)>>]>>>>"
+	inner := zipOf(t, "1.txt", gigabytes, "2.pdf", string(pdfOf(t, set(9, 380, "协议"))), "3.txt", "回访\x00")
+	got, turns := withoutOCR(t, usual, pdfWith(t, entries, inner, set(9, 380, "封面")+"%annotations <</Subtype/FileAttachment>>"))
+	var pages []string
+	for _, page := range got.Pages {
+		pages = append(pages, page.File+":"+page.Exact+string(page.Problem))
+	}
+	const want = "[:封面pinned_file a.zip/1.txt:unpacks_too_large a.zip/2.pdf:协议 a.zip/3.txt:回访 lost.doc:broken]"
+	if fmt.Sprint(pages) != want || turns < 2 || got.Summary("").State() != StatePartial {
+		t.Errorf("%v in %d turns", pages, turns)
 	}
 }
 

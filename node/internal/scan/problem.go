@@ -37,6 +37,7 @@ const (
 	Abandoned     Problem = "abandoned"
 	Garbled       Problem = "garbled"
 	OfficeFeature Problem = "office_feature"
+	PinnedFile    Problem = "pinned_file"
 	NoPicture     Problem = "no_picture" // only of Show
 )
 
@@ -71,6 +72,8 @@ var problemTexts = map[Problem]domain.Text{
 		EN: "This kind of document, or a drawing or object in it, cannot be read. Attach it as PDF."},
 	Garbled: {ZH: "PDF 里的文字是乱码，请上传原文档，或打印后扫描",
 		EN: "The text in the PDF is scrambled. Attach the original document, or print and scan it."},
+	PinnedFile: {ZH: "批注里夹带的附件没有识别，请从 PDF 中另存出来后单独上传",
+		EN: "A file inside a comment was not read. Save it from the PDF and attach it separately."},
 	NoPicture: {ZH: "这一页只有文字，版式请下载原文件查看", EN: "This page is only text. Download the file to see its layout."},
 }
 

@@ -3,6 +3,7 @@
 package scan
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -127,7 +128,7 @@ func (l limits) recognise(ctx context.Context, pages []reply) ([]reply, error) {
 	}
 	for i, got := range read {
 		to := &pages[places[i]]
-		to.Page.Page, to.Page.Problem, to.Page.Visible = got.Page.Page, got.Page.Problem, got.Page.Problem == ""
+		to.Page.Page, to.Page.Problem, to.Page.Visible = got.Page.Page, cmp.Or(got.Page.Problem, to.Page.Problem), got.Page.Problem == ""
 		if to.Garbled && to.Page.Problem == "" && len(to.Page.Lines) == 0 {
 			to.Page.Problem = Garbled
 		}

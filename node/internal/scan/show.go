@@ -42,8 +42,8 @@ func show(ctx context.Context, file []byte, at []int, turn int) ([]byte, error) 
 	switch {
 	case err != nil:
 		return nil, err
-	case len(pages) == 0:
-		return nil, errNoPage
+	case len(pages) == 0: // A reading counts the pages of embedded files, which an index alone cannot reach.
+		return nil, errors.Join(errNoPage, NoPicture)
 	case pages[0].Page.Problem != "":
 		return nil, pages[0].Page.Problem
 	case len(pages[0].Picture.Data) == 0:

@@ -18,6 +18,8 @@ type place struct {
 	rest int   // nodes that are known to follow
 	next []int // the first of them
 	from []int // where to go on below this node; empty for its beginning
+
+	declined bool // Package office handed this node out because it does not know the format.
 }
 
 func (p place) first() int {
