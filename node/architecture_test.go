@@ -48,6 +48,7 @@ var doors = map[string][]string{
 	"cluster/envelope/frame": {},
 	"search":                 {"search/fold", "search/internal/numbers", "search/internal/synonyms"},
 	"search/fold":            {},
+	"search/likeness":        {"search/fold", "search/internal/synonyms"},
 	"search/passages":        {},
 	"backup":                 {},
 	"ui":                     {},
@@ -189,6 +190,7 @@ var ground = []string{
 	"node/store",
 	"node/upgrade",
 	"search/fold",
+	"search/likeness",
 }
 
 // layerOf is the row of a package, -1 for one outside node/internal.

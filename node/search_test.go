@@ -513,9 +513,9 @@ func TestSimilarCases(t *testing.T) {
 		if n == 0 {
 			continue
 		}
-		first, second := like.Items[0], like.Items[1]
-		if first.Row.ID != typical.ID.String() || !first.Typical || second.Row.ID != alike || second.Outcome != "不予受理" ||
-			!slices.Contains(second.Shared, "翻建") {
+		at := slices.IndexFunc(like.Items, func(c api.SimilarCase) bool { return c.Row.ID == alike })
+		if at < 0 || like.Items[at].Outcome != "不予受理" || !slices.Contains(like.Items[at].Shared, "翻建") ||
+			like.Items[1-at].Row.ID != typical.ID.String() || !like.Items[1-at].Typical {
 			t.Errorf("%+v", like.Items)
 		}
 		if len(like.Guides) != 1 || like.Guides[0].ID != guide.ID.String() {

@@ -35,15 +35,22 @@ const yuan = (amount: number) => (amount / fen).toLocaleString('zh-CN')
       <li v-for="c in cases" :key="c.row.id">
         <RouterLink :to="`/r/${c.row.id}`">{{ c.row.title || c.row.heading }}</RouterLink>
         <span v-if="c.typical" class="tag">{{ t('cases.typical') }}</span>
+        <p class="soft">
+          {{ c.row.custodian_name }} · {{ t('cases.year', { n: String(c.year) }) }}
+          <template v-if="c.digest"> · {{ c.row.kind_title }}</template>
+          <template v-else-if="c.days"> · {{ t('cases.days', { n: c.days }) }}</template>
+        </p>
         <p>
-          <b>{{ c.outcome }}</b> · {{ c.days ? t('cases.days', { n: c.days }) : t('cases.sameDay') }}
-          <template v-if="c.amount"> · {{ t('cases.amount', { n: yuan(c.amount) }) }}</template>
+          <b>{{ c.outcome }}</b>
+          <template v-if="c.amount"> · {{ t(c.digest ? 'cases.about' : 'cases.amount', { n: yuan(c.amount) }) }}</template>
           <span v-if="c.performed" class="green"> · ✓ {{ t('cases.performed') }}</span>
           <span v-else-if="c.breached" class="amber"> · ▲ {{ t('cases.breached') }}</span>
         </p>
+        <p v-if="c.terms">{{ c.terms }}</p>
         <p v-if="c.shared.length" class="soft">{{ t('cases.shared') }} <mark v-for="w in c.shared" :key="w">{{ w }}</mark></p>
       </li>
     </ul>
+    <p v-if="cases.some((c) => c.amount)" class="soft examples">{{ t('cases.examples') }}</p>
   </FoldCard>
 </template>
 
@@ -51,6 +58,7 @@ const yuan = (amount: number) => (amount / fen).toLocaleString('zh-CN')
 .cases ul { display: grid; gap: 12px; margin: 0; padding: 0; list-style: none; }
 .cases ul + h2 { margin-top: 14px; }
 .cases p { margin-top: 2px; font-size: 14px; }
+.cases .examples { margin-top: 12px; }
 .cases .tag { margin-left: 8px; }
 .cases mark { margin-right: 6px; }
 </style>

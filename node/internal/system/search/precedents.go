@@ -1,0 +1,235 @@
+package search
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/deidentify"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/seal"
+	"github.com/fengqiao/fengqiao/search/likeness"
+)
+
+const (
+	maxCandidates = 50  // of the viewer's own matters, and of the digests
+	maxOfType     = 15  // more of each, which may have no pair of characters in common with the matter
+	comparedRunes = 600 // of each text
+	shownTerms    = 120 // characters
+)
+
+const (
+	fieldAgreedAmount = "agreed_amount"
+	fieldPerformedOn  = "performed_on"
+	fieldTypical      = "typical"
+	stateBreached     = "breached"
+)
+
+// termsPaths are where a case, or a digest, says what was agreed.
+var termsPaths = []string{"documents/agreement/*/terms", "documents/oral_agreement_form/*/terms", "result"}
+
+// incidental are the searchable fields that do not say what a matter is about.
+var incidental = []string{"place", "address", "entrustment", "confirmation_number", "source"}
+
+// precedents lists the ended matters of the same sort, the most alike first.
+func (v *viewer) precedents(ctx context.Context, l likened) ([]api.SimilarCase, error) {
+	found, err := v.endedCandidates(ctx, l)
+	if err != nil {
+		return nil, err
+	}
+	texts, cases := make([]fieldTexts, len(found)), make([]likeness.Case, len(found))
+	for i, f := range found {
+		if texts[i], err = v.fieldTexts(f); err != nil {
+			return nil, err
+		}
+		cases[i] = texts[i].compared(f.Def)
+	}
+	out, order := []api.SimilarCase{}, likeness.Rank(l.Case, cases)
+	for _, i := range order[:min(len(order), maxCases)] {
+		c, err := v.similarCase(found[i])
+		if err != nil {
+			return nil, err
+		}
+		c.Shared = likeness.Shared(l.text(), cases[i].Title+"。"+cases[i].Facts)
+		terms := strings.Join(texts[i].at(termsPaths), "\n")
+		if c.Terms = clipRunes(terms, shownTerms); c.Terms != terms {
+			c.Terms += "…"
+		}
+		out = append(out, c)
+	}
+	return out, nil
+}
+
+// endedCandidates returns matters that the viewer may read, and the county's digests of other cases.
+func (v *viewer) endedCandidates(ctx context.Context, l likened) (found []lookup.Found, err error) {
+	seen, text := map[string]bool{l.self: true}, likeness.Query(l.Case)
+	add := func(ids []string, most int) error {
+		for limit := len(found) + most; len(ids) > 0 && len(found) < limit; ids = ids[1:] {
+			f, id, err := v.endedCase(ids[0])
+			if err != nil {
+				return err
+			}
+			if id != "" && !seen[id] {
+				seen[id], found = true, append(found, f)
+			}
+		}
+		return nil
+	}
+	collect := func(kind string, scope domain.Scope) error {
+		ofType := Facets{FacetType: kind + "/" + l.Type}
+		ids, _, err := v.Box.Finder.Like(ctx,
+			FinderLike{Text: text, Scope: scope, Only: Facets{FacetKind: kind}, Prefer: ofType, Limit: likeCases})
+		if err != nil {
+			return err
+		}
+		if err := add(ids, maxCandidates); err != nil || l.Type == "" {
+			return err
+		}
+		newest, err := v.Box.Finder.Find(ctx,
+			FinderQuery{Only: ofType, Scopes: [3]domain.Scope{scope, scope}, ByTime: true, Limit: maxCandidates})
+		if err != nil {
+			return err
+		}
+		return add(newest.IDs, maxOfType)
+	}
+	if err := collect(l.def.ID, v.scopes()[1]); err != nil || l.def.Family != domain.FamilyMediation {
+		return found, err
+	}
+	if reads, err := v.ReadsArchive(); err != nil || !reads {
+		return found, err
+	}
+	var digests []string
+	for _, tenant := range v.Policy.MemberTenants() {
+		digests = append(digests, records.DigestTerm(tenant))
+	}
+	err = collect(records.KindDigest, domain.Scope{{digests}})
+	return found, err
+}
+
+// endedCase reads a hit, and returns the id of its case, or "" if it is not to be offered. A readable case replaces its digest.
+func (v *viewer) endedCase(hit string) (f lookup.Found, id string, err error) {
+	s := &searching{viewer: v}
+	f, visible, err := s.visibleHit(hit)
+	if err != nil || !visible || f.Sight < domain.SightText || isDigest(f.Def) && !domain.IsShared(f.Def, f.Record) {
+		return f, "", err
+	}
+	origin := f.Record.ID
+	if isDigest(f.Def) {
+		origin, _ = records.Origin(f.Record)
+		own, visible, err := s.visibleHit(origin.String())
+		if err != nil {
+			return f, "", err
+		}
+		if visible && own.Sight >= domain.SightText {
+			f = own
+		}
+	}
+	if f.Record.Merged() || f.Record.Text(f.Def.Search.Outcome) == "" {
+		return f, "", nil
+	}
+	return f, origin.String(), nil
+}
+
+// fieldTexts are the values of a record or a draft, by path.
+type fieldTexts map[string]any
+
+// fieldTexts opens what a record is compared by, as far as the viewer may read it. Notes and attachments are not part of that.
+func (v *viewer) fieldTexts(f lookup.Found) (fieldTexts, error) {
+	r, out := f.Record, fieldTexts{f.Def.Search.Type: f.Record.Text(f.Def.Search.Type)}
+	if f.Sight < domain.SightText {
+		return out, nil
+	}
+	wanted := slices.Concat(teamText(f.Def), termsPaths, f.Def.Search.Names)
+	for _, s := range r.Sealed {
+		field, known := f.Def.FieldAt(s.Path)
+		if !known || s.Part != seal.Full || !matchesPath(wanted, s.Path) || field.Sensitivity == domain.SenseSecret ||
+			f.Sight < domain.SightTeam && (field.Sensitivity == domain.SenseIdentity || field.Mask != "") {
+			continue
+		}
+		text, err := v.Open(r, s)
+		if err != nil && !ledger.Unreadable(err) {
+			return nil, err
+		}
+		out[s.Path] = domain.MaskText(text)
+	}
+	return out, nil
+}
+
+func matchesPath(patterns []string, name string) bool {
+	return slices.ContainsFunc(patterns, func(pattern string) bool {
+		return slices.EqualFunc(strings.Split(pattern, "/"), strings.Split(name, "/"), func(p, n string) bool { return p == "*" || p == n })
+	})
+}
+
+// at returns the texts at some paths, in the order of the patterns.
+func (t fieldTexts) at(patterns []string) (out []string) {
+	names := slices.Sorted(maps.Keys(t))
+	for i := range patterns {
+		for _, name := range names {
+			if text, _ := t[name].(string); text != "" && matchesPath(patterns[i:i+1], name) {
+				out = append(out, text)
+			}
+		}
+	}
+	return out
+}
+
+// compared returns the texts without the names of people and places.
+func (t fieldTexts) compared(def *domain.Definition) likeness.Case {
+	names := t.at(def.Search.Names)
+	nameless := func(patterns ...string) string {
+		text := clipRunes(strings.Join(t.at(patterns), "。"), comparedRunes)
+		for _, name := range names {
+			text = strings.ReplaceAll(text, name, "，")
+		}
+		if def.Family != domain.FamilyMediation {
+			return text
+		}
+		var kept []string
+		for _, piece := range deidentify.Rewrite(text, nil) {
+			if piece.Was == "" {
+				kept = append(kept, piece.Text)
+			}
+		}
+		return strings.Join(kept, "，")
+	}
+	facts := slices.DeleteFunc(teamText(def), func(p string) bool {
+		return p == domain.FieldTitle || slices.Contains(incidental, p) || slices.Contains(termsPaths, p)
+	})
+	typ, _ := t[def.Search.Type].(string)
+	return likeness.Case{Type: typ, Title: nameless(domain.FieldTitle), Facts: nameless(facts...), Terms: nameless(termsPaths...)}
+}
+
+func (v *viewer) similarCase(f lookup.Found) (api.SimilarCase, error) {
+	r := f.Record
+	row, err := v.Row(f)
+	c := api.SimilarCase{Row: row, Digest: isDigest(f.Def), Outcome: v.FieldLabel(f.Def, f.Def.Search.Outcome, r.Text(f.Def.Search.Outcome))}
+	if c.Digest {
+		c.Amount, _ = records.DigestSum(r)
+		c.Year, c.Row.CreatedAt = filedUnder(f.Def, r).Year(), filedUnder(f.Def, r).UnixMilli()
+		return c, err
+	}
+	c.Year = time.UnixMilli(cmp.Or(ledger.CameUp(r), r.CreatedAt)).In(records.Local).Year()
+	c.Amount, c.Days = r.Int(fieldAgreedAmount), (endedAt(f)-r.CreatedAt)/(24*time.Hour).Milliseconds()
+	c.Performed, c.Breached = r.Text(fieldPerformedOn) != "", r.State == stateBreached
+	c.Typical, _ = r.Open[fieldTypical].(bool)
+	return c, err
+}
+
+// endedAt is when the outcome was set last.
+func endedAt(f lookup.Found) int64 {
+	at := f.Record.CreatedAt
+	for _, e := range f.Record.Steps {
+		if slices.Contains(e.Changed, f.Def.Search.Outcome) {
+			at = max(at, e.At)
+		}
+	}
+	return at
+}
