@@ -47,15 +47,14 @@ var doors = map[string][]string{
 	"cluster/envelope/disk":  {},
 	"cluster/envelope/frame": {},
 	"search":                 {"search/fold", "search/internal/numbers", "search/internal/synonyms"},
-	"search/fold":            {},
-	"search/likeness":        {"search/fold", "search/internal/synonyms"},
+	"search/fold":            {"search/internal/synonyms"},
 	"search/passages":        {},
 	"backup":                 {},
 	"ui":                     {},
 	"ui/manual":              {"search/passages"},
 
 	"search/internal/numbers":  {},
-	"search/internal/synonyms": {"search/fold"},
+	"search/internal/synonyms": {},
 
 	"node/internal/indexing": {"node/service", "search"}, // It lies above the service, and so in no layer.
 
@@ -158,7 +157,7 @@ var doors = map[string][]string{
 // those of lower rows; abilities, all in one row, know nothing of one another.
 // node/service puts them together, and nobody else enters them.
 var layers = []string{
-	"danger onnx", "ocr",
+	"danger likeness onnx", "ocr",
 	"errs jobs tlstrust", "health", "records", "pdf", "sample",
 	"countylink deidentify diskspace dossier figure media passwords printing statute syslog thumbnail timesource warning wire xmltoken",
 	"office", "classify household muster rollout scan window", "benchpropose",
@@ -190,7 +189,6 @@ var ground = []string{
 	"node/store",
 	"node/upgrade",
 	"search/fold",
-	"search/likeness",
 }
 
 // layerOf is the row of a package, -1 for one outside node/internal.

@@ -46,9 +46,9 @@ func TestKnowledgeStandsBesideTheCase(t *testing.T) {
 		"第288条": "试验民事法典第288条", "288条": "试验民事法典第288条", "民事法典第288条": "试验民事法典第288条", "《试验民事法典》第２８８条": "试验民事法典第288条",
 		"法典第二百八十八条": "试验民事法典第288条", "互相方便": "试验民事法典第288条", "试验条例第247条": "《试验条例》第二百四十七条",
 	} {
-		until(t, query+" does not find its one article in the township", func() bool {
+		until(t, query+" does not find its article first in the township", func() bool {
 			found, err := town.Box.Search(ctx, mediator, service.SearchQuery{Text: query})
-			return err == nil && !found.Alike && len(found.Items) == 1 && found.Items[0].Row.Title == want
+			return err == nil && !found.Alike && len(found.Items) > 0 && found.Items[0].Row.Title == want
 		})
 	}
 

@@ -22,15 +22,11 @@ func lawOf(title string) string {
 	return strings.TrimPrefix(cited[1], "中华人民共和国")
 }
 
-// articleOf returns one term for all ways to cite an article, such as 《民法典》第二条 and 民法典2条. Other texts give "".
+// articleOf returns the term of the first article that a text cites, such as 2条 for 《民法典》第二条, or "".
 func articleOf(text string) string {
-	if !strings.ContainsAny(text, "条條") {
-		return ""
-	}
-	folded := FoldNumber(text)
-	for n := range numbers.All(folded) {
-		if n.Start > 0 && strings.HasSuffix(n.Term, "条") {
-			return strings.TrimSuffix(strings.TrimPrefix(folded[:n.Start], "中华人民共和国"), "第") + n.Term
+	for n := range numbers.All(FoldString(text)) {
+		if strings.HasSuffix(n.Term, "条") {
+			return n.Term
 		}
 	}
 	return ""

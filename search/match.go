@@ -12,8 +12,9 @@ import (
 type parts struct {
 	Word
 	phrases []sought
+	article string   // The library entry that has it in its title ranks first.
 	names   []string // terms of persons, each of which is enough
-	numbers []string // spellings of the number of a matter or an article, each of which is enough
+	numbers []string // spellings of a matter's number, each of which is enough
 }
 
 // sought is a phrase with the terms of its spellings.
@@ -41,7 +42,7 @@ func seek(p phrase) sought {
 func partsOf(words []Word) (out []parts, exact bool) {
 	exact = true
 	for _, w := range words {
-		p, spellings := parts{Word: w}, fold.NumberSpellings(w.Text)
+		p, spellings := parts{Word: w, article: articleOf(w.Text)}, fold.NumberSpellings(w.Text)
 		for _, text := range Phrases(w.Text) {
 			phrase := phraseOf(text)
 			if len(spellings) > 1 && phrase.literal { // The number of a paper has no synonyms.
@@ -60,9 +61,6 @@ func partsOf(words []Word) (out []parts, exact bool) {
 		if len(p.phrases) > 0 {
 			out = append(out, p)
 		}
-	}
-	if cited := articleOf(textOf(words)); cited != "" && len(out) > 0 {
-		out[0].numbers = append(out[0].numbers, cited)
 	}
 	return out, exact
 }
@@ -132,6 +130,13 @@ func (m *matched) word(w parts) (hits set, err error) {
 		number = number.with(person)
 	}
 	m.first = m.first.with(number)
+	if w.article != "" {
+		cited, err := m.all(fieldNumber, []string{w.article}, m.scopes[Text], hits)
+		if err != nil {
+			return nil, err
+		}
+		m.first = m.first.with(cited)
+	}
 	persons, err := m.any(fieldName, w.names)
 	if err != nil {
 		return nil, err

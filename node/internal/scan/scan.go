@@ -56,7 +56,9 @@ func (l limits) carryOn(ctx context.Context, file []byte, r Reading, n int) (Rea
 	if len(r.Pages) == 0 {
 		r.Version = Version
 	}
-	if len(pages) == 0 { // The file ends before the page that it promised.
+	if len(pages) == 0 && len(r.Next) == 0 && len(r.Pages) > 0 { // The pages of version 0 were all that the file has.
+		r.Total = len(r.Pages)
+	} else if len(pages) == 0 { // The file ends before the page that it promised.
 		r.Problem = Broken
 	}
 	r.Pages = slices.Clip(r.Pages)

@@ -9,8 +9,6 @@ import (
 	"strings"
 	"sync"
 	"unicode/utf8"
-
-	"github.com/fengqiao/fengqiao/search/fold"
 )
 
 //go:embed synonyms.txt
@@ -29,7 +27,7 @@ type list struct {
 	begins map[string]bool // every beginning of a word, and the word itself
 }
 
-var loaded = sync.OnceValue(func() list { return read(strings.Map(fold.Rune, table)) })
+var loaded = sync.OnceValue(func() list { return read(table) })
 
 func read(table string) list {
 	l, typ := list{words: map[string]*Piece{}, begins: map[string]bool{}}, ""

@@ -86,13 +86,15 @@ func TestAnUpgradeReusesRecognisedPagesAndReadsTheOthers(t *testing.T) {
 	}
 	r := c.attach(sample.File{Path: "a.pdf", Data: data})
 	former := scan.Reading{Total: 3, Pages: []scan.Page{{Page: ocr.Page{Lines: []ocr.Line{{Text: "早先读过"}}}}, {}, {}}}
+	former.Pages[2] = former.Pages[0]
 	if err := files.KeepReading(c.box.Files, r, r.Files[0], former); err != nil {
 		t.Fatal(err)
 	}
 	c.box.RunUntilIdle()
 	got, err := files.SummaryOf(c.box.Files, r, r.Files[0])
 	text := strings.Fields(strings.Join(got.Texts, " "))
-	if err != nil || got.Outdated() || !slices.Equal(text, []string{"早先读过", "双方握手言和", "双方握手言和"}) || got.Plain[0] || !got.Plain[1] {
+	if err != nil || got.Outdated() || got.State() != scan.StateRead ||
+		!slices.Equal(text, []string{"早先读过", "双方握手言和", "早先读过"}) || got.Plain[0] || !got.Plain[1] {
 		t.Errorf("the reading is %+v: %v", got, err)
 	}
 }

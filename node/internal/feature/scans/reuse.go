@@ -21,6 +21,9 @@ func reuse(former, reading scan.Reading, media string) (scan.Reading, int) {
 	}
 	for i := len(reading.Pages); good(i); i++ {
 		reading = scan.Reading{Version: scan.Version, Total: former.Total, Pages: append(reading.Pages, former.Pages[i])}
+		if media == mediaPDF {
+			reading.Total++ // Embedded files may follow the last page.
+		}
 	}
 	pages := 1
 	for pages < pagesInTurn && !good(len(reading.Pages)+pages) {

@@ -17,7 +17,7 @@ import (
 
 const (
 	recentSpan = 60 * 24 * time.Hour // A petition may take this long.
-	recentRows = "近60天"              // The question about recent rows has this in place of a word.
+	recentRows = "≤60"               // The question about recent rows has this in place of a word.
 )
 
 // stagesByWord returns the stage that each word of a state stands for. Yes and no say nothing without their heading.

@@ -9,10 +9,10 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/likeness"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/statute"
-	"github.com/fengqiao/fengqiao/search/likeness"
 )
 
 // kindReference holds manuals, articles of law and answers.

@@ -10,7 +10,7 @@ const emit = defineEmits<{ answer: [answers: Record<string, Record<string, strin
 const answer = (q: Question, meaning: string) => emit('answer', { [q.field]: { [q.value]: meaning } })
 
 function wording(q: Question) {
-  if (q.field === 'state' && q.value === '近60天') return t('import.askRecent', { n: q.rows })
+  if (q.field === 'state' && q.value === '≤60') return t('import.askRecent', { n: q.rows })
   return q.value ? t('import.ask', { word: q.value, column: q.header, n: q.rows }) : t('import.askAll', { column: q.header })
 }
 </script>

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/fengqiao/fengqiao/search/internal/synonyms"
+	"github.com/fengqiao/fengqiao/search/fold"
 )
 
 // Case is what a matter is compared by. The caller takes the names out.
@@ -104,7 +104,7 @@ func features(c Case) (words, topics map[string]float64) {
 					add(string(runes[i-1:i+1]), weight*ofPair)
 				}
 			}
-			for _, word := range synonyms.Within(phrase) {
+			for _, word := range fold.WordsWithin(phrase) {
 				share := weight * ofWord
 				if len(word.Types) > 0 {
 					share = weight * ofTypedWord

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/fengqiao/fengqiao/search/internal/synonyms"
+	"github.com/fengqiao/fengqiao/search/fold"
 )
 
 //go:embed sorts.txt
@@ -39,7 +39,7 @@ const (
 // sortsOf weighs the sorts that a case may be of, and returns the best one if the evidence for it is clear.
 func sortsOf(c Case) (_ vector, best *disputeSort) {
 	text := beginning(c.Title+"。"+c.Facts) + "。" + beginning(c.Terms)
-	words, weights, most := synonyms.Split(text), map[string]float64{}, 0.0
+	words, weights, most := fold.SplitWords(text), map[string]float64{}, 0.0
 	meant := map[string][]string{} // the text's words for each synonym
 	for _, word := range words {
 		for _, other := range word.Others {

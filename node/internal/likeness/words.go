@@ -10,7 +10,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/fengqiao/fengqiao/search/fold"
-	"github.com/fengqiao/fengqiao/search/internal/synonyms"
 )
 
 // boilerplate lists the words that files of every sort have.
@@ -20,8 +19,8 @@ var boilerplate string
 
 var withoutBoilerplate = sync.OnceValue(func() *strings.Replacer {
 	replaced := map[string]string{}
-	for word := range synonyms.Words() { // 不当得利 keeps its 不.
-		if len(synonyms.Split(word)[0].Types) > 0 {
+	for word := range fold.ListedWords() { // 不当得利 keeps its 不.
+		if len(fold.SplitWords(word)[0].Types) > 0 {
 			replaced[word] = word
 		}
 	}
@@ -53,7 +52,7 @@ func phrases(text string) []string {
 func Query(c Case) string {
 	own := phrases(c.Title + "。" + c.Facts)
 	all := slices.Concat(own, own) // Its own words weigh more.
-	for _, word := range synonyms.Within(strings.Join(own, "。")) {
+	for _, word := range fold.WordsWithin(strings.Join(own, "。")) {
 		if len(word.Types) > 0 {
 			all = append(all, word.Others...)
 		}
@@ -83,7 +82,7 @@ func Shared(a, b string) []string {
 				found, start = append(found, string(runes[start:end])), end-1
 			}
 		}
-		for _, word := range synonyms.Split(phrase) {
+		for _, word := range fold.SplitWords(phrase) {
 			if slices.ContainsFunc(word.Others, func(other string) bool { return strings.Contains(first, other) }) {
 				found = append(found, word.Text)
 			}
