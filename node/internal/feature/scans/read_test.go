@@ -75,6 +75,11 @@ func TestAFileBeyondTheTextOfOneRecordIsNamed(t *testing.T) {
 
 func TestAnUpgradeReusesRecognisedPagesAndReadsTheOthers(t *testing.T) {
 	scanner(t)
+	upgradeThreePages(t, 1)
+	upgradeThreePages(t, 3)
+}
+
+func upgradeThreePages(t *testing.T, recognised int) {
 	c, doc := newClerk(t), pdf.Document{Fonts: pdf.SystemFonts()}
 	defer doc.Close()
 	for range 3 {
@@ -85,8 +90,10 @@ func TestAnUpgradeReusesRecognisedPagesAndReadsTheOthers(t *testing.T) {
 		t.Fatal(err)
 	}
 	r := c.attach(sample.File{Path: "a.pdf", Data: data})
-	former := scan.Reading{Total: 3, Pages: []scan.Page{{Page: ocr.Page{Lines: []ocr.Line{{Text: "早先读过"}}}}, {}, {}}}
-	former.Pages[2] = former.Pages[0]
+	former, want := scan.Reading{Total: 3, Pages: make([]scan.Page, 3)}, slices.Repeat([]string{"双方握手言和"}, 3)
+	for i := range recognised {
+		former.Pages[i].Lines, want[i] = []ocr.Line{{Text: "早先读过"}}, "早先读过"
+	}
 	if err := files.KeepReading(c.box.Files, r, r.Files[0], former); err != nil {
 		t.Fatal(err)
 	}
@@ -94,7 +101,7 @@ func TestAnUpgradeReusesRecognisedPagesAndReadsTheOthers(t *testing.T) {
 	got, err := files.SummaryOf(c.box.Files, r, r.Files[0])
 	text := strings.Fields(strings.Join(got.Texts, " "))
 	if err != nil || got.Outdated() || got.State() != scan.StateRead ||
-		!slices.Equal(text, []string{"早先读过", "双方握手言和", "早先读过"}) || got.Plain[0] || !got.Plain[1] {
+		!slices.Equal(text, want) || got.Total != 3 || got.Plain[0] || got.Plain[1] != (recognised == 1) {
 		t.Errorf("the reading is %+v: %v", got, err)
 	}
 }
