@@ -135,7 +135,8 @@ func TestMediatorBorrowsAnotherTownshipsFile(t *testing.T) {
 	p.until("no digest reaches the other township", func() bool { return len(p.digests("滴水檐")) > 0 })
 	p.settle()
 	hits := p.digests("滴水檐")
-	if len(hits) != 1 || hits[0].Row.Title != "甲与乙排水纠纷" || len(p.digests("骆建国")) > 0 || len(p.search(p.other, p.mediator, "", "滴水檐")) > 0 {
+	if len(hits) != 1 || hits[0].Row.Title != "甲与乙排水纠纷" || len(p.digests("骆建国")) > 0 ||
+		len(p.search(p.other, p.mediator, "", "滴水檐")) != 1 {
 		t.Fatalf("found %+v", hits)
 	}
 	p.namesNobody("the hit", hits)

@@ -75,8 +75,8 @@ func TestAFileBeyondTheTextOfOneRecordIsNamed(t *testing.T) {
 
 func TestAnUpgradeReusesRecognisedPagesAndReadsTheOthers(t *testing.T) {
 	scanner(t)
-	upgradeThreePages(t, 1)
-	upgradeThreePages(t, 3)
+	t.Run("some", func(t *testing.T) { upgradeThreePages(t, 1) })
+	t.Run("all", func(t *testing.T) { upgradeThreePages(t, 3) })
 }
 
 func upgradeThreePages(t *testing.T, recognised int) {
