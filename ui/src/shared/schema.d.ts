@@ -8116,6 +8116,8 @@ export interface components {
             alike?: boolean;
             also?: string[];
             behind?: boolean;
+            files_unread?: number;
+            files_waiting?: number;
             instead?: string;
             near?: components["schemas"]["SearchHit"][];
             partial?: boolean;
@@ -9361,6 +9363,8 @@ export interface components {
             facets: {
                 [key: string]: components["schemas"]["FacetCount"][];
             };
+            files_unread?: number;
+            files_waiting?: number;
             head: number;
             indexed_to: number;
             instead?: string;
