@@ -12,7 +12,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/scan"
-	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 // Reading returns what a machine has read of a scan so far, without a check of rights.
@@ -75,7 +74,7 @@ func (f Files) EachToRead(visit func(envelope.RecordID) error) error {
 // Searched reports whether this box searches the attachments of a record.
 func (f Files) Searched(r *domain.Record) (bool, error) {
 	def, known := f.core.Policy.Load().Definition(r.Definition)
-	if !known || !view.Searchable(def) || r.Erased || !f.core.MayUnseal(r) {
+	if !known || !f.core.ViewHooks.Searchable(def) || r.Erased || !f.core.MayUnseal(r) {
 		return false, nil
 	}
 	return f.core.Imported(r)

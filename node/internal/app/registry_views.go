@@ -64,6 +64,11 @@ func (r *Registry) ArchiveReaders(mayRead func(*view.Viewer) (bool, error)) {
 	r.open().ViewHooks.ReadsArchive = mayRead
 }
 
+// Digests tells the views about the records of the archive.
+func (r *Registry) Digests(hooks view.DigestHooks) {
+	r.open().ViewHooks.Digests = hooks
+}
+
 // HeldSends provides what Views.HeldSends returns.
 func (r *Registry) HeldSends(banner func(policy.Caller) (string, error)) {
 	r.open().ViewHooks.HeldSends = banner

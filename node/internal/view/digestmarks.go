@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
@@ -48,7 +47,7 @@ func (v *Viewer) digestDecisions(r *domain.Record) (d digestDecisions, err error
 			d.correction.Terms = text
 		}
 	}
-	withheld, err := WithheldDigests(v, r)
+	withheld, err := v.Box.ViewHooks.Digests.Withheld(r)
 	if withheld > d.lifted {
 		d.withheldBy = domain.RoleJusticeOfficer
 	}
@@ -57,15 +56,4 @@ func (v *Viewer) digestDecisions(r *domain.Record) (d digestDecisions, err error
 
 func (d digestDecisions) releases(digest Digest) bool {
 	return slices.ContainsFunc(d.released, func(note string) bool { return strings.Contains(note, digest.Fingerprint()) })
-}
-
-// WithheldDigests counts the digests of a case that were withheld on their own pages. A placeholder has no year and does not count.
-func WithheldDigests(v *Viewer, r *domain.Record) (n int64, err error) {
-	err = matter.EachMadeFrom(v.Box.Matters, r.ID, func(made *domain.Record) error {
-		if made.Definition.ID == records.KindDigest && made.State == "withheld" && made.Has("year") {
-			n++
-		}
-		return nil
-	})
-	return n, err
 }

@@ -26,6 +26,14 @@ type Hooks struct {
 	Receivers    []func(tenant string) ([]Receiver, error)
 	LikelyUnit   func(context.Context, *Viewer, lookup.Found) (Proposed, error)
 	UnreadFiles  func(policy.Caller) (waiting, unread int, err error)
+	Searchable   func(*domain.Definition) bool
+	Digests      DigestHooks
+}
+
+// DigestHooks tell the views about the records in which the archive shares its digests.
+type DigestHooks struct {
+	Withheld func(of *domain.Record) (int64, error)          // counts the digests of a case that were withheld on their own pages
+	IsSum    func(def *domain.Definition, input string) bool // The archive shows that input itself.
 }
 
 // sharedWork reports whether several units work on a record at once.

@@ -623,7 +623,7 @@ func (v *Viewer) Inputs(def *domain.Definition, step *domain.Step, e domain.Entr
 	out := map[string]api.Value{}
 	for name, value := range e.Inputs {
 		if "_"+name == domain.InRecord && !v.sees(fmt.Sprint(value)) || slices.Contains(unsaid, "_"+name) ||
-			"_"+name == domain.InStep && e.Effect == domain.LinkTo || "_"+name == records.InDigestSum && def.ID == records.KindDigest {
+			"_"+name == domain.InStep && e.Effect == domain.LinkTo || v.Box.ViewHooks.Digests.IsSum(def, "_"+name) {
 			continue
 		}
 		out[name] = api.Value{V: value, Text: v.inputText(def, step, name, value)}

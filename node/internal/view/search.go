@@ -53,11 +53,6 @@ func (v *Viewer) Attached(def *domain.Definition, r *domain.Record, sight domain
 	return out, nil
 }
 
-// Searchable reports whether people search the records of a type.
-func Searchable(def *domain.Definition) bool {
-	return policy.IsMatter(def) || policy.IsRegister(def) || def.ID == records.KindDutyLog
-}
-
 const (
 	snippetRunes = 80
 )

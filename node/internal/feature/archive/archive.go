@@ -62,6 +62,7 @@ func New(a *app.App, reg *app.Registry) *Archive {
 	reg.Routes(b.routes()...)
 	reg.RecordSection(b.showDigest)
 	reg.ArchiveReaders(b.mayRead)
+	reg.Digests(view.DigestHooks{Withheld: b.countWithheld, IsSum: isSum})
 	reg.Receivers(b.receivers)
 	return b
 }

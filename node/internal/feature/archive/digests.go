@@ -166,3 +166,18 @@ func (b *Archive) says(digest *domain.Record, wanted map[string]any, sum int64) 
 	carried, _ := records.DigestSum(digest)
 	return wanted != nil && maps.Equal(has, wanted) && carried == sum, err
 }
+
+// countWithheld counts the digests of a case that were withheld on their own pages. A placeholder has no year and does not count.
+func (b *Archive) countWithheld(r *domain.Record) (n int64, err error) {
+	err = b.app.Records.EachCopy(r.ID, func(made *domain.Record) error {
+		if made.Definition.ID == records.KindDigest && made.State == stateWithheld && made.Has("year") {
+			n++
+		}
+		return nil
+	})
+	return n, err
+}
+
+func isSum(def *domain.Definition, input string) bool {
+	return def.ID == records.KindDigest && input == records.InDigestSum
+}

@@ -119,7 +119,7 @@ func (b *Archive) review(c *route.Call, id envelope.RecordID, in DigestRelease) 
 		}
 		d.Open = map[string]any{domain.InRelation: note.mark}
 		if note.mark == records.MarkDigestRead {
-			if d.Open[domain.InItem], err = view.WithheldDigests(v, r); err != nil {
+			if d.Open[domain.InItem], err = b.countWithheld(r); err != nil {
 				return none, err
 			}
 		}

@@ -75,7 +75,7 @@ func (b *Search) SearchChanges(ctx context.Context, after uint64, limit, size in
 
 // Searchable families are what people look for.
 func Searchable(def *domain.Definition) bool {
-	return view.Searchable(def)
+	return policy.IsMatter(def) || policy.IsRegister(def) || def.ID == records.KindDutyLog
 }
 
 func (b *Search) SearchText(c policy.Caller, r *domain.Record) (SearchText, error) {

@@ -32,5 +32,6 @@ func (b *Search) prepare() {
 	b.Routes = append(b.Routes, b.routes()...)
 	b.Routes = append(b.Routes, b.listRoutes()...)
 	b.Routes = append(b.Routes, b.scanRoutes()...)
+	b.ViewHooks.Searchable = Searchable
 	b.prepareFullExports()
 }
