@@ -217,6 +217,7 @@ func TestReadingGoesOn(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	until(t, "the reading does not end", func() bool { return scanProgress(t, w.node.Box, w.people["duty"]).Done == 1 })
 	until(t, "the second page is not added to the first", func() bool { return finds("早先读过 握手言和") })
 	if err := os.Truncate(w.node.Box.TextPath(f.Hash)+".scan", 100); err != nil {
 		t.Fatal(err)
