@@ -13,7 +13,8 @@ export function setServerTime(ms: number) {
   at = performance.now()
   serverNow.value = ms
 }
-export const now = () => base + (performance.now() - at)
+/** now is in whole milliseconds, because forms propose it and the box refuses a fraction. */
+export const now = () => Math.floor(base + (performance.now() - at))
 
 let ticking = 0
 export function startClock() {

@@ -55,7 +55,7 @@ export const recallThing = <T>(key: string) => quietly((db) => db.get('things', 
 export const rememberThing = (key: string, value: unknown) => quietly((db) => db.put('things', value, key))
 
 /** boxTime goes on while the phone sleeps, however wrong its clock is set. */
-export const boxTime = () => Date.now() + (recall<number>('skew') ?? 0)
+export const boxTime = () => Math.floor(Date.now() + (recall<number>('skew') ?? 0))
 export function heardTime(now: number) {
   void remember('skew', now - Date.now())
   void remember('heard', now)
