@@ -19,6 +19,7 @@ var forms = []struct {
 }{
 	{regexp.MustCompile(`[京津沪渝冀豫云辽黑湘皖鲁新苏浙赣鄂桂甘晋蒙陕吉闽贵粤青藏川宁琼][a-z][·• ]?[a-z0-9]{5,6}`), "某号牌"},
 	{regexp.MustCompile(`[\w.+-]+@[\w-]+(\.[\w-]+)+`), "某邮箱"},
+	{regexp.MustCompile(`(微信|抖音|快手|微博|支付宝|qq|账|帐)(账?号|名|id)?[是为:“" ]*[a-z][\w-]{3,}|\bwxid_\w+`), "某账号"},
 	{regexp.MustCompile(`(\d{2,4}|` + numeral + `{4}|今|去|前|当)年` + month + `(` + day + `)?`), "某年某月"},
 	{regexp.MustCompile(`\d{4}[-/.]\d{1,2}[-/.]\d{1,2}`), "某年某月"},
 	{regexp.MustCompile(month + day), "某月某日"},

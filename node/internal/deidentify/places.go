@@ -1,6 +1,9 @@
 package deidentify
 
-import "strings"
+import (
+	"regexp"
+	"strings"
+)
 
 // The longest own names before an ending, in characters.
 const (
@@ -43,6 +46,24 @@ func (l *lexicon) places(text []rune, tokens []token) (out []found) {
 		}
 	}
 	return out
+}
+
+// seatOfFirm is the start of a firm's full name that says where it is registered.
+var seatOfFirm = regexp.MustCompile(`^(\p{Han}{2,3}[省市县区镇乡])+`)
+
+// tradeNames lists what people call a firm: 宏达 and 宏达纺织 for 诸暨市宏达纺织有限公司.
+func (l *lexicon) tradeNames(full []rune) (forms []string) {
+	const word = 2 // characters
+	name := []rune(seatOfFirm.ReplaceAllString(string(full[:len(full)-l.ending("firms", full)]), ""))
+	// A seat without its ending may still stand first: 浙江宏达纺织.
+	for start := 0; start == 0 || start == word && len(name) >= 3*word; start += word {
+		for end := start + word; end <= len(name); end++ {
+			if !l.everyday(name[start:start+word]) || start == 0 && end >= 2*word {
+				forms = append(forms, string(name[start:end]))
+			}
+		}
+	}
+	return forms
 }
 
 // odd reports whether a word is rare enough to be part of an own name.

@@ -155,3 +155,16 @@ func FuzzRewrite(f *testing.F) {
 		}
 	})
 }
+
+func TestTradeNamesAndAccounts(t *testing.T) {
+	secrets := []Secret{{"诸暨市宏达纺织有限公司", "甲"}, {"浙江鑫澜物业管理有限公司", "乙"}}
+	for text, want := range map[string]string{
+		"宏达纺织拖欠工资，宏达不认。":       "甲拖欠工资，甲不认。",
+		"鑫澜物业催交物业管理费。":         "乙催交物业管理费。",
+		"留下微信号fy_8821，说用微信转账。": "留下某账号，说用微信转账。",
+	} {
+		if got := Plain(Rewrite(text, secrets)); got != want {
+			t.Errorf("%s reads %s, want %s", text, got, want)
+		}
+	}
+}

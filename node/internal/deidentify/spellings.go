@@ -112,7 +112,7 @@ func (l *lexicon) otherPerson(text []rune, tokens []token, f found) token {
 	return token{}
 }
 
-// formsOf lists the short forms of a person's name, and the name of a place if that is an everyday word.
+// formsOf lists the short forms of a person's or a firm's name, and the name of a place if that is an everyday word.
 func (l *lexicon) formsOf(s Secret, party bool) (forms []string) {
 	name := folded(s.Word)
 	if s.Instead == somewhere && l.everyday(name) {
@@ -125,6 +125,9 @@ func (l *lexicon) formsOf(s Secret, party bool) (forms []string) {
 		return slices.DeleteFunc(strings.FieldsFunc(string(name), isGap), func(part string) bool { return len([]rune(part)) < 2 })
 	}
 	name = slices.DeleteFunc(name, isGap)
+	if party && len(name) > 3 && l.ending("firms", name) > 0 {
+		return l.tradeNames(name)
+	}
 	surname := max(1, l.starting("compound", name))
 	switch given := len(name) - surname; {
 	case len(name) == 4 && l.starting("parts", name) == 2:

@@ -23,7 +23,7 @@ onUnmounted(() => props.before())
 <template>
   <section class="pile digest">
     <h3 v-if="headed">{{ t('digest') }}</h3>
-    <p class="soft">{{ t('releaseMeans') }}</p>
+    <p class="soft">{{ t('releaseMeans') }} {{ t('countyKeeps') }}</p>
     <template v-if="editing">
       <label class="field">{{ t('digestTitle') }} <input v-model="review.wording.title" maxlength="120"></label>
       <label class="field">{{ t('digestFacts') }} <textarea v-model="review.wording.facts" rows="4" maxlength="4000" /></label>

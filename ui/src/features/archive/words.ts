@@ -48,13 +48,17 @@ export const t = dictionary({
   'digest.shared': { zh: '本案隐去姓名的摘要可供全县查阅。', en: 'The county may read a digest of this case, without names.' },
   'digest.withheld': { zh: '本案的摘要不共享。', en: 'The digest of this case is withheld.' },
   'digest.waits': {
-    zh: '本案可能涉及婚姻家庭或健康情况，摘要经司法所或领导同意后才供全县查阅。',
-    en: 'This case may concern a family or health. The county gets its digest only once the justice office or a leader releases it.',
+    zh: '本案可能涉及婚姻家庭、健康或其他隐私，摘要经司法所或领导同意后才供全县查阅。',
+    en: 'This case may touch on private life. The county gets its digest only once the justice office or a leader releases it.',
   },
   readDigest: { zh: '审阅摘要', en: 'Read the digest' },
   releaseMeans: {
     zh: '归档并共享后，全县的调解员能看到以下文字，以及乡镇、年份、类别和结果。熟人能认出当事人的，请修改或不共享。',
     en: 'If shared, the county reads this text with township, year, type and outcome. Correct or withhold it if it gives anybody away.',
+  },
+  countyKeeps: {
+    zh: '不论是否共享摘要，县里的主管人员都能看到案件编号、村和日期，并可登记理由后调阅全卷。',
+    en: 'Either way, the county’s officers see the number, village and date, and may borrow the file if they log a reason.',
   },
   'choice.shared': { zh: '同意共享', en: 'Share it' },
   'choice.waits': { zh: '暂不共享，留待审阅', en: 'Keep it for review' },
