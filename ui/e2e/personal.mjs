@@ -14,7 +14,7 @@ export default async function ({ url, context, signIn, test }) {
   }
   const event = (fields) => post('/records', { kind: 'event', step: 'register', fields: { type: '01', ...fields } })
   const own = { 'people/0/name': name, 'people/0/idcard': idcard }
-  const road = await event({ ...own, title: '申请修路', place: '老桥东头', content: '雨天积水，外号黑皮的人也摔过。' })
+  const road = await event({ ...own, title: '申请修路，高坡积水', place: '老桥东头', content: '雨天积水，外号黑皮的人也摔过。' })
   await post(`/records/${road.id}/steps/file_only`, {})
   await event({ ...own, title: '排水沟堵塞', content: '邻居端木长青（13905750002）堆放砖块。', 'people/1/name': '端木长青' })
   await event({ title: '申请临时救助', 'people/0/name': '淳于海', content: `由${name}陪同前来。` })
@@ -60,7 +60,7 @@ export default async function ({ url, context, signIn, test }) {
     const paper = await approve(seen)
     await look(paper, 'answer')
     const text = await paper.innerText('body')
-    for (const words of ['申请修路', idcard, '堆放砖块', '陪同前来', '查阅过的单位']) assert(text.includes(words), `the answer lacks ${words}`)
+    for (const words of ['申请修路，高坡积水', idcard, '堆放砖块', '陪同前来', '查阅过的单位']) assert(text.includes(words), `the answer lacks ${words}`)
     for (const words of ['端木长青', '13905750002', '淳于海', '临时救助', '老桥东头', '摔过']) assert(!text.includes(words), `the answer has ${words}`)
 
     await desk.reload()
