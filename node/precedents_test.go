@@ -69,3 +69,18 @@ func TestOnlyFittingArticlesAreOffered(t *testing.T) {
 		t.Errorf("offered %q, %v", got, err)
 	}
 }
+
+func TestAnOldCaseIsFoundByItsDateAndMediator(t *testing.T) {
+	t.Parallel()
+	w := newTown(t)
+	fields := map[string]any{"title": "渗水", "type": "0201", "facts": "楼上渗水。", "source": "application", "committee": panel, "outcome": "oral",
+		"assigned": []string{w.people["mediator"].User.String()}, "accepted_on": "2019-03-05", "former_mediators": "陈国平"}
+	if _, err := w.node.Box.Create(t.Context(), w.people["duty"], "mediation", "import", service.Input{Fields: fields}); err != nil {
+		t.Fatal(err)
+	}
+	for words, want := range map[string]bool{"2019-3-5": true, "2019年3月5日": true, "2019年3月": true, "陈国平": true, "2019年4月": false} {
+		if found := w.search("mediator", service.SearchQuery{Text: words}); (found.Total == 1 && !found.Alike) != want {
+			t.Errorf("%s finds %+v", words, found.Items)
+		}
+	}
+}

@@ -14,6 +14,7 @@ import (
 const (
 	longestCorrected = 12 // characters of a phrase
 	maxCorrections   = 5
+	nameLength       = 3 // Two characters of such a word are not changed into a word that only rhymes.
 )
 
 // Corrections returns the query with one character changed so that it finds something for the asker, the likeliest first.
@@ -91,7 +92,7 @@ func guesses(word string) (out []guess) {
 		listed := []rune(text)
 		for start := 0; len(listed) > 1 && start+len(listed) <= len(runes); start++ {
 			if at, ok := onlyDifference(listed, runes[start:]); ok && isHan(runes[start+at]) {
-				if like := soundsLike(listed[at], runes[start+at]); like > 0 || len(listed) > 2 {
+				if like := soundsLike(listed[at], runes[start+at]); like > 0 && len(runes) != nameLength || len(listed) > 2 {
 					add(start+at, listed[at], len(listed), len(listed)+2*like)
 				}
 			}

@@ -784,6 +784,8 @@ type SimilarCases struct {
 	Items   []SimilarCase `json:"items"`
 	Guides  []RecordRow   `json:"guides"`  // how the county wants such matters handled
 	Library []RecordRow   `json:"library"` // typical cases of the county
+	// Type is the type that guides are chosen by. For a dispute filed under a whole group, its words may narrow it.
+	Type string `json:"type,omitempty"`
 }
 
 // Similar is what the box knows of caller and matter.

@@ -31,8 +31,7 @@ const (
 
 // What is added at most to the cosine of two cases' words.
 const (
-	bySort  = 0.32
-	byTopic = 0.15
+	bySort  = 0.6
 	byType  = 0.08
 	byGroup = 0.01
 )
@@ -40,13 +39,13 @@ const (
 // What a candidate needs in order to be offered.
 const (
 	traceOfSort     = 0.02
-	leastSort       = 0.22
+	leastSort       = 0.18
 	leastWords      = 0.06
 	manyWords       = 0.26
-	leastScore      = 0.25
-	leastOfBest     = 0.35
+	leastScore      = 0.22
+	leastOfBest     = 0.3
 	leastBest       = 0.3  // If the best one scores less, the archive has nothing of this sort.
-	leastBestOfSort = 0.35 // The same where the sort is clear, and so adds to every true match.
+	leastBestOfSort = 0.45 // The same where the sort is clear, and so adds to every true match.
 	surely          = 0.75 // A higher score, as that of a copy, says no more.
 )
 
@@ -90,10 +89,9 @@ func cosine(a, b vector) (sum float64) {
 	return sum
 }
 
-// features weighs the characters, pairs and words of a case, and the types of dispute to which its words belong.
-// Each counts once, because what a file repeats most is names.
-func features(c Case) (words, topics map[string]float64) {
-	words, topics = map[string]float64{}, map[string]float64{}
+// features weighs the characters, pairs and words of a case. Each counts once, because what a file repeats most is names.
+func features(c Case) map[string]float64 {
+	words := map[string]float64{}
 	add := func(feature string, weight float64) { words[feature] = max(words[feature], weight) }
 	read := func(text string, weight float64) {
 		for _, phrase := range phrases(text) {
@@ -110,11 +108,6 @@ func features(c Case) (words, topics map[string]float64) {
 					share = weight * ofTypedWord
 				}
 				share /= math.Sqrt(float64(1 + len(word.Others)))
-				if words["="+word.Text] == 0 {
-					for _, typ := range word.Types {
-						topics[typ] += weight / float64(len(word.Types))
-					}
-				}
 				add("="+word.Text, share)
 				for _, other := range word.Others {
 					add("="+other, share)
@@ -125,22 +118,20 @@ func features(c Case) (words, topics map[string]float64) {
 	read(c.Title, 1)
 	read(c.Facts, 1)
 	read(c.Terms, ofTerms)
-	return words, topics
+	return words
 }
 
 type profile struct {
-	typ                  string
-	words, topics, sorts vector
-	sort                 *disputeSort // nil unless it is clear
+	typ          string
+	words, sorts vector
+	sort         *disputeSort // nil unless it is clear
 }
 
 // profiles weighs each feature by how few of the cases have it. One that all have still counts, since they may all be of one sort.
 func profiles(cases []Case) []profile {
 	out, words, having := make([]profile, len(cases)), make([]map[string]float64, len(cases)), map[string]float64{}
 	for i, c := range cases {
-		var topics map[string]float64
-		words[i], topics = features(c)
-		out[i] = profile{typ: c.Type, topics: normalised(topics)}
+		words[i], out[i].typ = features(c), c.Type
 		out[i].sorts, out[i].sort = sortsOf(c)
 		for feature := range words[i] {
 			having[feature]++
@@ -160,7 +151,7 @@ func profiles(cases []Case) []profile {
 
 func (p profile) likeness(other profile) float64 {
 	const groupDigits = 2
-	score := cosine(p.words, other.words) + byTopic*cosine(p.topics, other.topics) + bySort*cosine(p.sorts, other.sorts)
+	score := cosine(p.words, other.words) + bySort*cosine(p.sorts, other.sorts)
 	switch {
 	case p.typ == "":
 	case p.typ == other.typ:

@@ -20,3 +20,19 @@ func TestRank(t *testing.T) {
 		t.Errorf("%d of 120 candidates of one sort are kept", len(got))
 	}
 }
+
+func TestNarrowType(t *testing.T) {
+	for filed, want := range map[string]string{"05": "0599", "0503": "0503", "02": "02", "": ""} {
+		if got := NarrowType(Case{Type: filed, Facts: "饲养的犬只咬伤孩子。"}); got != want {
+			t.Errorf("a bite filed under %q gets %q, want %q", filed, got, want)
+		}
+	}
+}
+
+func TestNoCueIsTooLongToBeFound(t *testing.T) {
+	for cue := range cues() {
+		if len([]rune(cue)) > longestCue {
+			t.Error(cue)
+		}
+	}
+}

@@ -9599,6 +9599,7 @@ export interface components {
             guides: components["schemas"]["RecordRow"][];
             items: components["schemas"]["SimilarCase"][];
             library: components["schemas"]["RecordRow"][];
+            type?: string;
         };
         SimilarInput: {
             fields: {

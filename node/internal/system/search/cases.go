@@ -48,12 +48,12 @@ func (b *Search) SimilarCases(ctx context.Context, c policy.Caller, id envelope.
 	if err != nil {
 		return out, err
 	}
-	l := likened{Case: texts.compared(def), def: def, self: id.String()}
+	l := texts.likened(def, id.String())
 	if out, err = v.cases(ctx, l); err != nil || !v.compares(def) || l.Type == "" {
 		return out, err
 	}
 	library, err := v.library(ctx, l)
-	out.Library = append(out.Library, library...)
+	out.Type, out.Library = l.narrowType(), append(out.Library, library...)
 	return out, err
 }
 

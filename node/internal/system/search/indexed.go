@@ -146,10 +146,10 @@ func (v *viewer) passages(f lookup.Found) ([]view.Passage, []string, error) {
 
 // read opens what a sight reads of a record: its number and coded heading,
 // the texts that the definition names for search, papers, notes and
-// attachments, and persons. The heading is found in both languages.
+// attachments, and persons. The heading is found in both languages, the viewer's first.
 func (v *viewer) read(def *domain.Definition, r *domain.Record, sight domain.Sight) (out []view.Passage, numbers []string, err error) {
 	title := v.Say("摘要", "Summary")
-	for _, lang := range []string{"zh", "en"} {
+	for _, lang := range []string{v.Say("zh", "en"), v.Say("en", "zh")} {
 		c := v.Caller
 		c.Lang = lang
 		in := v.Box.viewer(c)
@@ -160,7 +160,7 @@ func (v *viewer) read(def *domain.Definition, r *domain.Record, sight domain.Sig
 		return out, nil, nil
 	}
 	names := records.PathsOf(r, def.Search.Names)
-	named := append(records.PathsOf(r, def.Search.Text), names...)
+	named := slices.Concat(records.PathsOf(r, def.Search.Text), names, []string{"former_mediators"}) // The frozen kind omits that one.
 	for _, s := range r.Sealed {
 		field, ok := def.FieldAt(s.Path)
 		if !ok || s.Part != seal.Full || field.Sensitivity == domain.SenseSecret || field.Mask == domain.MaskAccount {
@@ -199,7 +199,7 @@ func (v *viewer) read(def *domain.Definition, r *domain.Record, sight domain.Sig
 	if err != nil {
 		return nil, nil, err
 	}
-	out = slices.Concat(out, v.sums(def, r), notes, attached)
+	out = slices.Concat(out, v.sumsAndDates(def, r), notes, attached)
 	if sight >= domain.SightTeam {
 		for i, p := range out {
 			rest, found := domain.SplitNumbers(p.Text)
@@ -213,12 +213,15 @@ func (v *viewer) read(def *domain.Definition, r *domain.Record, sight domain.Sig
 	return out, slices.Compact(numbers), nil
 }
 
-// sums returns a record's fields of money, so that an agreed sum is found however the terms put it.
-func (v *viewer) sums(def *domain.Definition, r *domain.Record) (out []view.Passage) {
+// sumsAndDates returns a record's open fields of money and dates, so that they find it even if no text repeats them.
+func (v *viewer) sumsAndDates(def *domain.Definition, r *domain.Record) (out []view.Passage) {
 	for _, field := range def.Fields {
 		if field.Type == domain.TypeMoney && r.Int(field.Key) > 0 {
 			yuan := strconv.FormatFloat(float64(r.Int(field.Key))/100, 'f', -1, 64)
 			out = append(out, view.Passage{Class: domain.SightText, Title: field.Title.In(v.Lang), Text: yuan + "元"})
+		}
+		if field.Type == domain.TypeDate && r.Text(field.Key) != "" {
+			out = append(out, view.Passage{Class: domain.SightText, Title: field.Title.In(v.Lang), Text: r.Text(field.Key)})
 		}
 	}
 	return out

@@ -36,6 +36,14 @@ func (l likened) isDispute() bool {
 	return ok && field.Table == matter.TableDispute
 }
 
+// narrowType is the matter's type, or for a dispute that has only a group, the type that its words point to.
+func (l likened) narrowType() string {
+	if l.isDispute() {
+		return likeness.NarrowType(l.Case)
+	}
+	return l.Type
+}
+
 // library lists the typical cases, manuals and answers that fit a matter, and then the articles of law.
 func (v *viewer) library(ctx context.Context, l likened) ([]api.RecordRow, error) {
 	var found []lookup.Found
@@ -61,6 +69,11 @@ func (v *viewer) fittingEntries(ctx context.Context, l likened, kind string) (fo
 		if ofType, err = v.entries(ctx, FinderQuery{Only: Facets{FacetKind: kind, FacetType: kind + "/" + l.Type}, ByTime: true}); err != nil {
 			return nil, err
 		}
+		narrow := l.narrowType()
+		ofType = slices.DeleteFunc(ofType, func(f lookup.Found) bool {
+			typ := f.Record.Text(f.Def.Search.Type)
+			return typ != l.Type && !strings.HasPrefix(typ, narrow)
+		})
 	}
 	var cases []likeness.Case
 	q := FinderLike{Text: likeness.Query(l.Case), Only: Facets{FacetKind: kind}, Prefer: Facets{FacetType: kind + "/" + l.Type}}

@@ -181,7 +181,7 @@ func (t fieldTexts) at(patterns []string) (out []string) {
 	return out
 }
 
-// compared returns the texts without the names of people and places.
+// compared returns the texts without the parties' names.
 func (t fieldTexts) compared(def *domain.Definition) likeness.Case {
 	names := t.at(def.Search.Names)
 	nameless := func(patterns ...string) string {
@@ -189,22 +189,32 @@ func (t fieldTexts) compared(def *domain.Definition) likeness.Case {
 		for _, name := range names {
 			text = strings.ReplaceAll(text, name, "，")
 		}
-		if def.Family != domain.FamilyMediation {
-			return text
-		}
-		var kept []string
-		for _, piece := range deidentify.Rewrite(text, nil) {
-			if piece.Was == "" {
-				kept = append(kept, piece.Text)
-			}
-		}
-		return strings.Join(kept, "，")
+		return text
 	}
 	facts := slices.DeleteFunc(teamText(def), func(p string) bool {
 		return p == domain.FieldTitle || slices.Contains(incidental, p) || slices.Contains(termsPaths, p)
 	})
 	typ, _ := t[def.Search.Type].(string)
 	return likeness.Case{Type: typ, Title: nameless(domain.FieldTitle), Facts: nameless(facts...), Terms: nameless(termsPaths...)}
+}
+
+// likened returns the matter that others are compared with. A dispute also loses whatever looks like a name, a place or a sum,
+// so that no candidate matches by these. Doing the same to each candidate would double the time.
+func (t fieldTexts) likened(def *domain.Definition, self string) likened {
+	l := likened{Case: t.compared(def), def: def, self: self}
+	if def.Family != domain.FamilyMediation {
+		return l
+	}
+	for _, text := range []*string{&l.Title, &l.Facts, &l.Terms} {
+		var kept []string
+		for _, piece := range deidentify.Rewrite(*text, nil) {
+			if piece.Was == "" {
+				kept = append(kept, piece.Text)
+			}
+		}
+		*text = strings.Join(kept, "，")
+	}
+	return l
 }
 
 func (v *viewer) similarCase(f lookup.Found) (api.SimilarCase, error) {

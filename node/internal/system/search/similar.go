@@ -85,7 +85,7 @@ func (b *Search) Similar(ctx context.Context, c policy.Caller, kind string, fiel
 	out.Conflicts, out.Named = v.Conflicts(def, fields), v.GoesTo(def, fields)
 	_, text := draftText(def, fields)
 	typ, _ := fields[def.Search.Type].(string)
-	like, err := v.cases(ctx, likened{Case: fieldTexts(fields).compared(def), def: def, self: self})
+	like, err := v.cases(ctx, fieldTexts(fields).likened(def, self))
 	out.Cases, out.Guides = like.Items, like.Guides
 	if err == nil && typ == "" {
 		out.Usual, err = v.usualType(ctx, def, text, self)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
 )
 
 const (
@@ -29,7 +30,8 @@ func (s *searching) hits(found []match) ([]api.SearchHit, error) {
 func (s *searching) snippets(m match) []api.Snippet {
 	out := s.endSnippets(m)
 	for _, p := range m.passages {
-		if p.Scan != nil || len(out) == maxSnippets && !s.alike {
+		translates := p.Class == domain.SightSummary && len(out) > 0 && out[len(out)-1].Field == p.Title
+		if p.Scan != nil || translates || len(out) == maxSnippets && !s.alike {
 			continue
 		}
 		if marks := s.mark(p); len(marks) > 0 {

@@ -11,9 +11,10 @@ import { t } from './words'
 const props = defineProps<{ id: string; type?: string; dispute: boolean }>()
 // These are hints: without them the page is whole.
 const { data } = useResource(() => api.get('/records/{id}/cases', { path: { id: props.id } }), [() => props.id, () => props.type])
+const guided = computed(() => (props.dispute && data.value ? data.value.type ?? props.type : undefined))
 const { data: shipped } = useResource(
-  async () => (props.dispute && props.type ? api.get('/templates', { query: { register: 'reference', type: props.type } }) : null),
-  [() => props.type],
+  async () => (guided.value ? api.get('/templates', { query: { register: 'reference', type: guided.value } }) : null),
+  [guided],
 )
 const templates = computed(() => shipped.value?.items ?? [])
 const left = computed(() => templates.value.filter((g) => !data.value?.library.some((entry) => entry.title === g.title)))

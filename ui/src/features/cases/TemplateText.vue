@@ -11,7 +11,10 @@ defineProps<{ entry: Schemas['EntryTemplate'] }>()
     <p v-for="line in entry.lines" :key="line.label"><b>{{ line.label }}</b> {{ line.text }}</p>
     <p v-if="entry.laws?.length">
       <b>{{ t('laws') }}</b>
-      <RouterLink v-for="law in entry.laws" :key="law" :to="{ path: '/search', query: { q: law } }">{{ law }}</RouterLink>
+      <RouterLink v-for="law in entry.laws" :key="law" :to="{ path: '/records', query: { q: law, kind: 'reference' } }">
+        {{ law }}
+      </RouterLink>
+      <span class="soft">{{ t('lawsImported') }}</span>
     </p>
   </div>
 </template>

@@ -60,6 +60,7 @@ export const t = dictionary({
   },
   template: { zh: '范本', en: 'Template' },
   templates: { zh: '系统自带范本', en: 'Templates that come with the system' },
+  lawsImported: { zh: '查不到条文的，请司法所在“调解资料”中导入这部法律。', en: 'If an article is missing, ask the justice office to import its law.' },
   checkLocally: { zh: '系统自带的范本，请按本地情况和现行规定核对后使用。', en: 'A template. Check it against local practice and current law.' },
   templatesWhy: {
     zh: '以下是范本，还不是本单位的条目。请按本地情况核对，修改后采用。',
