@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/base32"
 	"slices"
@@ -83,15 +84,19 @@ func CorrectedDigest(v *Viewer, def *domain.Definition, r *domain.Record, wordin
 func (v *Viewer) digestAfter(
 	decided digestDecisions, def *domain.Definition, r *domain.Record,
 ) (d Digest, pieces []deidentify.Piece, err error) {
+	var claims string
 	for into, patterns := range map[*string][]string{
 		&d.Title: {"title"},
-		&d.Facts: {"facts", "claims"},
+		&d.Facts: {"facts"},
+		&claims:  {"claims"},
 		&d.Terms: {"documents/agreement/*/terms", "documents/oral_agreement_form/*/terms"},
 	} {
 		if *into, err = joinedText(r, patterns, v.readable(r)); err != nil {
 			return Digest{}, nil, err
 		}
 	}
+	facts, terms := SplitSettlement(r, d.Facts)
+	d.Facts, d.Terms = strings.TrimSpace(facts+"\n"+claims), cmp.Or(d.Terms, terms)
 	secrets, err := deidentify.OfRecord(def, r, v.readable(r))
 	if err != nil {
 		return Digest{}, nil, err

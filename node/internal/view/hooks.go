@@ -34,6 +34,7 @@ type Hooks struct {
 type DigestHooks struct {
 	Withheld func(of *domain.Record) (int64, error)          // counts the digests of a case that were withheld on their own pages
 	IsSum    func(def *domain.Definition, input string) bool // The archive shows that input itself.
+	Open     func(*policy.Policy) (bool, error)              // reports whether the county keeps an archive now
 }
 
 // sharedWork reports whether several units work on a record at once.

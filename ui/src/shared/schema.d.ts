@@ -7250,6 +7250,7 @@ export interface components {
             can_read: boolean;
             committees: components["schemas"]["DossierChoice"][];
             items: components["schemas"]["WaitingDossier"][];
+            sharing?: string;
             types: components["schemas"]["DossierChoice"][];
         };
         DossiersAdded: {

@@ -59,10 +59,12 @@ func New(a *app.App, reg *app.Registry) *Archive {
 	reg.StepHook(app.StepHook{Companions: sendRequest, Validate: guardDecisions})
 	reg.Copies(matter.Copy{Kinds: []string{records.KindDigest, kindCopy}})
 	reg.Inbox(view.InboxSource{ID: "archive", Title: domain.Text{ZH: "调阅申请", EN: "Requests for files"}, Who: searchers, Read: b.inboxRows})
+	reg.Inbox(view.InboxSource{ID: "digests", Title: domain.Text{ZH: "案件摘要", EN: "Digests"},
+		Who: []string{domain.RoleJusticeOfficer}, Read: b.waitingRow})
 	reg.Routes(b.routes()...)
 	reg.RecordSection(b.showDigest)
 	reg.ArchiveReaders(b.mayRead)
-	reg.Digests(view.DigestHooks{Withheld: b.countWithheld, IsSum: isSum})
+	reg.Digests(view.DigestHooks{Withheld: b.countWithheld, IsSum: isSum, Open: b.ArchiveOpen})
 	reg.Receivers(b.receivers)
 	return b
 }

@@ -54,7 +54,7 @@ func (b *Archive) keepDigest(ctx context.Context, r *domain.Record) error {
 		id, _ = records.Origin(r)
 	}
 	if r.Custodian != b.app.Node.Organisation() {
-		return nil
+		return b.setWaiting(r.ID, false)
 	}
 	if made, err := b.renewDigest(ctx, id); err != nil || !made {
 		return err
@@ -84,6 +84,7 @@ func (b *Archive) renewDigest(ctx context.Context, id envelope.RecordID) (made b
 		return false, err
 	}
 	box, missing := b.app.Commands.OwnCaller(), wanted.Shared()
+	waits := wanted.Waits && wanted.WithheldBy == ""
 	for _, digest := range digests {
 		if digest.State != stateShared {
 			continue
@@ -91,13 +92,16 @@ func (b *Archive) renewDigest(ctx context.Context, id envelope.RecordID) (made b
 		current, err := b.says(digest, fields, wanted.Sum)
 		// Whoever shares a withheld digest again does so on the page that shows its text.
 		if current && wanted.WithheldBy == "" && (!wanted.Waits || sharedAgain(digest)) {
-			missing = false
+			missing, waits = false, false
 		} else if err == nil {
 			_, err = b.app.Commands.Step(ctx, box, digest.ID, "outdate", "", matter.Input{})
 		}
 		if err != nil {
 			return false, err
 		}
+	}
+	if err := b.setWaiting(id, waits); err != nil {
+		return false, err
 	}
 	if open, err := b.ArchiveOpen(b.app.Node.Policy()); err != nil || !open || !missing {
 		return false, err

@@ -132,8 +132,10 @@ func (b *Archive) review(c *route.Call, id envelope.RecordID, in DigestRelease) 
 		}
 		drafts = append(drafts, back...)
 	}
-	_, err = b.app.Commands.SubmitAll(c.Context, drafts)
-	return none, err
+	if _, err = b.app.Commands.SubmitAll(c.Context, drafts); err != nil {
+		return none, err
+	}
+	return none, b.setWaiting(id, false) // The inbox moves on at once. The consumer lists the case again if it still waits.
 }
 
 // notesFor checks a decision and returns the notes that record it, without what holds already. A withholding comes first and

@@ -16,6 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 	"github.com/fengqiao/fengqiao/node/internal/scan"
+	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 // Dossiers are the scanned dossiers that wait at the caller's township.
@@ -24,6 +25,8 @@ type Dossiers struct {
 	Types      []DossierChoice  `json:"types"`
 	Committees []DossierChoice  `json:"committees"`
 	CanRead    bool             `json:"can_read"` // False in a build without the weights, which reads only text layers.
+	// Sharing says what the county will get of these cases, while its archive is open.
+	Sharing string `json:"sharing,omitempty"`
 }
 
 // DossierChoice is a type of dispute or a committee.
@@ -95,6 +98,9 @@ func (d *dossiers) list(c *route.Call, _ route.None) (Dossiers, error) {
 		return Dossiers{}, err
 	}
 	out := Dossiers{Items: []WaitingDossier{}, Committees: d.committees(tenant), CanRead: ocr.Available()}
+	if out.Sharing, err = view.SharingNotice(d.app.Views.For(c.Caller)); err != nil {
+		return Dossiers{}, err
+	}
 	for _, code := range d.types() {
 		out.Types = append(out.Types, DossierChoice{code.Code, domain.Text{ZH: code.ZH, EN: code.EN}.In(c.Caller.Lang)})
 	}

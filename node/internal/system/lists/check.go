@@ -293,6 +293,11 @@ func (b *Lists) dryRun(c policy.Caller, j *ImportJob) error {
 		j.standingNotes(in.former), j.remarks.say(j.list)) {
 		j.view.Notes = append(j.view.Notes, s.In(c.Lang))
 	}
+	notes, err := b.ledgerNotes(c, j)
+	if err != nil {
+		return err
+	}
+	j.view.Notes = append(j.view.Notes, notes...)
 	j.view.Questions = b.questions(c, p, j)
 	j.askAboutRecent(c.Lang)
 	if j.view.ErrorCount == 0 && len(j.Rows) > 0 {

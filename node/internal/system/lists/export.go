@@ -171,7 +171,9 @@ func (b *Lists) exportList(out *Table, withAccusations bool) (accusations int, e
 	if err != nil {
 		return 0, err
 	}
-	l.Fields = slices.DeleteFunc(l.Fields, func(f sheet.Field) bool { return f.Key == filesColumn || f.Helper }) // files travel in backups
+	l.Fields = slices.DeleteFunc(l.Fields, func(f sheet.Field) bool {
+		return f.Key == filesColumn || f.Helper || isSettlement(f.Key) // Files travel in backups.
+	})
 	for i := range l.Fields {
 		out.Header = append(out.Header, l.Fields[i].Title.ZH)
 	}

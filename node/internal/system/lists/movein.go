@@ -375,7 +375,7 @@ func (l *list) weigh(header []string) (weight int, whole bool) {
 	mapped, shifts := 0, false // a column for each shift, with the people in it
 	for i, key := range m {
 		shift := l.id == ListRosters && l.means(l.field("slot"), header[i])
-		if shifts = shifts || shift; key != "" || shift {
+		if shifts = shifts || shift; key != "" && key != columnClosed || shift { // Ledgers of every kind have a closing date.
 			mapped++
 		}
 	}

@@ -654,6 +654,9 @@ func (b *Lists) matterList(l *list, header []string) {
 	}
 	l.standingColumns()
 	l.Fields = append(l.Fields, added...)
+	if l.id == records.KindMediation {
+		l.ledgerColumns()
+	}
 	l.row = func(in *intake, v map[string]any, wrong *errs.InputError) matter.Input {
 		return matterRow(in, l, v, people, wrong)
 	}
@@ -685,7 +688,7 @@ var registerNames = map[string][]string{
 	"title":     {"标题", "名称", "案由", "案名", "纠纷名称", "事项名称", "事件名称"},
 	"type":      {"类型", "类别", "纠纷类型", "事件类型", "隐患类型", "隐患种类"},
 	"village":   {"村", "村社", "村社区", "村居", "所在村", "所属村社"},
-	"facts":     {"简况", "案情", "案情简介", "纠纷简况", "纠纷简要情况", "基本情况"},
+	"facts":     {"简况", "案情", "案情简介", "简要案情", "基本案情", "纠纷简况", "纠纷简要情况", "基本情况"},
 	"content":   {"内容", "简况", "事件描述", "基本情况", "隐患描述", "隐患内容", "存在问题", "存在的问题", "处置经过"},
 	"outcome":   {"结果", "处理结果", "办理结果"},
 	"amount":    {"金额", "涉案金额"},
@@ -808,6 +811,9 @@ func matterRow(in *intake, l *list, v map[string]any, people []string, wrong *er
 	in.splitParties(v)
 	fillRoles(v)
 	dateAgreement(v)
+	if l.id == records.KindMediation && in.mapped != nil { // A scanned dossier has no columns.
+		l.completeCase(v, wrong)
+	}
 	if in.live = in.stood(l, v, wrong); in.live.stage == nil {
 		in.leaveFormer(l, v, people)
 	}

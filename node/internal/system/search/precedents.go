@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/likeness"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/view"
 	"github.com/fengqiao/fengqiao/node/seal"
 )
 
@@ -158,6 +159,9 @@ func (v *viewer) fieldTexts(f lookup.Found) (fieldTexts, error) {
 			return nil, err
 		}
 		out[s.Path] = domain.MaskText(text)
+	}
+	if f.Def.ID == records.KindMediation && len(out.at(termsPaths)) == 0 {
+		out["facts"], out["result"] = view.SplitSettlement(r, records.Text(out["facts"]))
 	}
 	return out, nil
 }

@@ -108,6 +108,7 @@ function standing(d: Dossier) {
     <template v-if="data && items.length">
       <p v-if="!data.can_read" class="note">{{ t('dossiers.cannotRead') }}</p>
       <p v-if="!data.committees.length" class="note">{{ t('dossiers.noCommittee') }}</p>
+      <p v-if="data.sharing" class="note">{{ data.sharing }}</p>
       <div class="row">
         <b>{{ t('dossiers.counts', { n: items.length, confirmed: count('confirmed') }) }}</b>
         <template v-if="reading">

@@ -1,0 +1,48 @@
+package view
+
+import (
+	"strings"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+)
+
+// A mediation ledger gives terms and a closing date, but not the signing date and the other values that an agreement's document
+// requires. The kind has no other field for them, so an import appends them to the facts under these labels.
+const (
+	closedLabel = "\n结案日期："
+	termsLabel  = "\n协议内容："
+)
+
+// JoinSettlement appends a ledger's closing date and terms to the facts of a case. Each may be empty.
+func JoinSettlement(facts, closed, terms string) string {
+	if closed != "" {
+		facts += closedLabel + strings.Join(strings.Fields(closed), " ")
+	}
+	if terms != "" {
+		facts += termsLabel + terms
+	}
+	return strings.TrimSpace(facts)
+}
+
+// SplitSettlement separates the facts of an imported case from its terms, and drops the closing date.
+func SplitSettlement(r *domain.Record, text string) (facts, terms string) {
+	if r.Import == "" {
+		return text, ""
+	}
+	facts, terms, _ = strings.Cut("\n"+text, termsLabel)
+	facts, dated, _ := strings.Cut(facts, closedLabel)
+	_, rest, _ := strings.Cut(dated, "\n")
+	return strings.TrimSpace(facts + "\n" + rest), strings.TrimSpace(terms)
+}
+
+// SharingNotice tells somebody who is about to import mediation cases what the county will get. It is "" without an open archive.
+func SharingNotice(v *Viewer) (string, error) {
+	if open, err := v.Box.ViewHooks.Digests.Open(v.Policy); err != nil || !open {
+		return "", err
+	}
+	return v.Say("县级调解档案库已开通：导入后，已结案件的摘要不经审阅就供全县查阅。摘要自动隐去姓名和号码，个别可能遗漏。"+
+		"系统认出的婚姻家庭、涉及健康的案件，司法所或领导同意后才共享；限制知悉的不共享。",
+		"The county's archive is open: after the import, digests of the closed cases are shared with the county unread. "+
+			"Names and numbers are hidden automatically, which can miss one. Cases recognised as being about a family or health "+
+			"wait for the justice office or a leader. Restricted cases are not shared."), nil
+}
