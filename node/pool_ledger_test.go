@@ -69,5 +69,5 @@ func TestImportedLedgerReachesTheArchive(t *testing.T) {
 	}
 	_, err = box.UndoImport(t.Context(), p.justice, job.ID)
 	p.must(err)
-	p.until("the digest of an undone import waits", func() bool { return p.waitingDigests().Key == "" })
+	p.until("the digests of an undone import remain", func() bool { return p.waitingDigests().Key == "" && len(p.digests("重做防水")) == 0 })
 }
