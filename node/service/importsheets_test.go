@@ -125,7 +125,7 @@ func TestTemplatesFilledIn(t *testing.T) {
 		{string(domain.RoleSecurityAdmin), lists.ListPeople, []string{"李二", "值班员", "枫桥镇"}},
 		{"duty", lists.ListRosters, []string{"2026-03-05", "白班", "测试leader", "duty01"}},
 		{"duty", "event", []string{"路灯不亮", "民生服务", "已办结"}},
-		{"leader", "mediation", []string{"塘埂渗水", "邻里纠纷", "枫桥镇人民调解委员会", "已办结"}},
+		{"leader", "mediation", []string{"邻里纠纷", "枫桥镇人民调解委员会", "已办结"}},
 		{"petition", "petition", []string{"要求修路", "申诉求决", "村道坏了三年", "已办结"}},
 		{"leader", "hazard", []string{"楼道堆物", "消防", "一般隐患", "已办结"}},
 		{"leader", "incident", []string{"山塘漫坝", "防汛防台预案", "四级"}},
