@@ -11,9 +11,9 @@ import (
 // Mark finds the phrases of a query in a text, as typed or in other words. It returns spans of characters, in the order of
 // the phrases. In a text that is merely alike, it also marks parts of phrases, or else the official words for them.
 func Mark(text, query string, alike bool) [][2]int {
-	j, spans := join(text), [][2]int{}
+	j, spans, paperNumber := join(text), [][2]int{}, !alike && isPaperNumber(query)
 	for _, typed := range Phrases(query) {
-		found := j.findPhrase(phraseOf(typed))
+		found := j.findPhrase(phraseIn(typed, paperNumber))
 		if len(found) == 0 && alike {
 			found = j.findPairs(typed)
 			for _, p := range meaningsOf(typed) {

@@ -44,10 +44,7 @@ func partsOf(words []Word) (out []parts, exact bool) {
 	for _, w := range words {
 		p, spellings := parts{Word: w, article: articleOf(w.Text)}, fold.NumberSpellings(w.Text)
 		for _, text := range Phrases(w.Text) {
-			phrase := phraseOf(text)
-			if len(spellings) > 1 && phrase.literal { // The number of a paper has no synonyms.
-				phrase.pieces = nil
-			}
+			phrase := phraseIn(text, len(spellings) > 1)
 			s := seek(phrase)
 			p.phrases, exact = append(p.phrases, s), exact && (s.literal && s.typed[0][0] == text || !s.literal && len(s.pieces) == 1)
 		}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/fengqiao/fengqiao/search/fold"
 	"github.com/fengqiao/fengqiao/search/internal/numbers"
 	"github.com/fengqiao/fengqiao/search/internal/synonyms"
 )
@@ -49,6 +50,20 @@ const particles = "的了着过被把给在和跟与因第"
 
 // suffixes complete a word of which the list has only the stem, such as 抛掷物品.
 const suffixes = "地品子儿会只权期"
+
+// isPaperNumber reports whether a query is one word that looks like the number of a matter or a paper.
+func isPaperNumber(query string) bool {
+	return strings.ContainsAny(query, "12１２") && len(strings.Fields(query)) == 1 && len(fold.NumberSpellings(query)) > 1
+}
+
+// phraseIn is phraseOf, except that a part of a paper's number has no synonyms and is no sum.
+func phraseIn(text string, paperNumber bool) phrase {
+	p := phraseOf(text)
+	if paperNumber && p.literal {
+		p.pieces = nil
+	}
+	return p
+}
 
 func phraseOf(text string) phrase {
 	p := phrase{text: text, literal: !strings.ContainsFunc(text, isSign)}

@@ -59,12 +59,12 @@ const maxTime = 2 * time.Second
 
 // Find answers a query. Totals and facets count the whole hit set.
 func (x *Index) Find(ctx context.Context, q Query) (hits Hits, err error) {
+	if q.Near && !describes(textOf(q.Words)) {
+		return Hits{Alike: true}, nil
+	}
 	words, exact := partsOf(q.Words)
 	if len(q.Words) > 0 && len(words) == 0 {
 		return Hits{Exact: true}, nil // signs alone
-	}
-	if q.Near && !describes(textOf(q.Words)) {
-		return Hits{Alike: true}, nil
 	}
 	err = x.read(ctx, func(s *search) error {
 		found, err := s.open(&q)
