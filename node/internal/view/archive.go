@@ -38,7 +38,7 @@ type Digest struct {
 	// Sum is the agreed sum in fen, rounded. It is 0 if there is none, or if a correction has left it out.
 	Sum       int64
 	Corrected bool
-	// Waits is set if the case concerns a family or somebody's health, and nobody has released this wording.
+	// Waits is set if the case is private (deidentify.IsPrivate), and nobody has released this wording.
 	Waits bool
 	// WithheldBy is the role of whoever keeps the digest back, or "".
 	WithheldBy string

@@ -44,7 +44,7 @@ func (b *Archive) waitingRow(_ context.Context, v *view.Viewer) ([]view.InboxRow
 	}
 	return []view.InboxRow{{Key: "digests", Group: view.GroupOther, Stamp: count, Page: "r/" + cases[0].String(),
 		Tag: v.Say("案件摘要", "Digests"), Title: v.Say(count+" 份案件摘要待审阅", "Digests to read: "+count),
-		Progress: v.Say("涉及家庭或健康，同意后才共享", "About a family or health, and not shared until released"),
+		Progress: v.Say("可能涉及隐私，同意后才共享", "Possibly private, and not shared until released"),
 		Action:   view.InboxAction{Title: v.Say("看下一份", "Open the next")}}}, nil
 }
 
