@@ -3,6 +3,7 @@ package office
 import (
 	"bytes"
 	"encoding/binary"
+	"errors"
 	"io"
 	"slices"
 	"unicode/utf16"
@@ -41,7 +42,7 @@ func fromUTF16(data []byte) string {
 }
 
 func unlessEOF(err error) error {
-	if err == io.EOF {
+	if errors.Is(err, io.EOF) {
 		return nil
 	}
 	return err

@@ -51,7 +51,7 @@ func Parts(data []byte) iter.Seq2[Part, error] {
 		r := &reader{yield: yield, left: maxUnpacked}
 		err := r.file(data)
 		r.flush()
-		if err = cmp.Or(r.halt, err); err != nil && r.halt != errStopped {
+		if err = cmp.Or(r.halt, err); err != nil && !errors.Is(r.halt, errStopped) {
 			yield(Part{}, classify(err))
 		}
 	}

@@ -85,7 +85,7 @@ func smallReader(t *testing.T) *reader {
 func TestNestedFilesShareTheLimits(t *testing.T) {
 	for _, content := range []string{pad(png, 300_000), strings.Repeat("x", 40_000)} {
 		r, inner := smallReader(t), zipped("a", content)
-		if r.skip(r.file([]byte(zipped("a", inner, "b", inner)))); r.halt != ErrTooLarge {
+		if r.skip(r.file([]byte(zipped("a", inner, "b", inner)))); !errors.Is(r.halt, ErrTooLarge) {
 			t.Errorf("two members of %d bytes gave %v", len(content), r.halt)
 		}
 	}
