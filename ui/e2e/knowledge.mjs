@@ -66,7 +66,7 @@ export default async function ({ url, context, signIn, test }) {
       { name: '下载.txt', mimeType: 'text/plain', buffer: Buffer.from(law) })
     await upload()
     await justice.getByText('《中华人民共和国民法典》，共 2 条').waitFor()
-    await justice.getByText(/没有找到第 ?289 ?条/).scrollIntoViewIfNeeded()
+    await justice.getByText('没有找到第1至287条、第289条').scrollIntoViewIfNeeded()
     await look(justice, 'knowledge-import')
     await hands.click(justice.getByRole('button', { name: '导入 2 行' }))
     await justice.getByRole('heading', { name: /已导入/ }).waitFor()
