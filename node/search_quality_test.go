@@ -88,6 +88,5 @@ func TestSearchQuality(t *testing.T) {
 		}
 	}
 	t.Logf("similar cases of another sort: %d of %d offered", offered-same, offered)
-	// The target is 80 %. One point is left for ties among the candidates, which the index may break either way.
-	atLeast(79, "the first five similar cases that are of the same sort", same, 5*len(filed)) // A missing row is a miss.
+	atLeast(80, "the first five similar cases that are of the same sort", same, 5*len(filed)) // A missing row is a miss.
 }
