@@ -1,0 +1,102 @@
+package records
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+)
+
+// A tie is a marked note that names another matter. It changes no state, holder or clock, and every release folds it.
+const (
+	MarkSplit      = "split_to"            // on a call: one of its demands became the other matter
+	MarkAlongside  = "converted_alongside" // on a source that stays with its holder: the other matter is its successor
+	MarkSameAs     = "joined_by"           // on a successor that existed before: the other matter is such a source
+	MarkTakenBack  = "conversion_ended"    // on either of the two: the conversion no longer stands
+	MarkHasOutcome = "successor_outcome"   // on such a source: the outcome of its successor, or that it was undone
+)
+
+// RelationSplitFrom is the relation by which a part names the call that it was split from.
+const RelationSplitFrom = "split_from"
+
+// Tie returns the inputs of a tie. No request can set the input "clocks" in any release, so nobody can type a tie as a plain note.
+func Tie(mark string, other envelope.RecordID) map[string]any {
+	return map[string]any{domain.InRelation: mark, domain.InRecord: other.String(), domain.InClocks: []string{"unchanged"}}
+}
+
+// TieOf returns the mark of a tie and the matter that it names. The mark is "" for any other entry.
+func TieOf(e *domain.Entry) (mark string, other envelope.RecordID) {
+	if e.Effect != domain.Note || e.Inputs["clocks"] == nil {
+		return "", other
+	}
+	other, err := envelope.ParseRecordID(Text(e.Inputs["record"]))
+	if err != nil {
+		return "", other
+	}
+	return MarkOf(*e), other
+}
+
+// Ties returns the ties of a record that have one of some marks, oldest first.
+func Ties(r *domain.Record, marks ...string) (ties []*domain.Entry) {
+	for i := range r.Appended {
+		if mark, _ := TieOf(&r.Appended[i]); mark != "" && slices.Contains(marks, mark) {
+			ties = append(ties, &r.Appended[i])
+		}
+	}
+	slices.SortStableFunc(ties, func(a, b *domain.Entry) int { return cmp.Compare(a.At, b.At) })
+	return ties
+}
+
+// Tied returns the matters that a record names with a mark, oldest first, without those that were taken back.
+func Tied(r *domain.Record, mark string) (ids []envelope.RecordID) {
+	for _, e := range Ties(r, mark, MarkTakenBack) {
+		found, other := TieOf(e)
+		if ids = slices.DeleteFunc(ids, func(id envelope.RecordID) bool { return id == other }); found == mark {
+			ids = append(ids, other)
+		}
+	}
+	return ids
+}
+
+// Parts returns the matters that were split from a call, oldest first. The call keeps the receipt and the ticket, and a part has no parts.
+func Parts(r *domain.Record) []envelope.RecordID { return Tied(r, MarkSplit) }
+
+// PartOf returns the call that a matter was split from.
+func PartOf(r *domain.Record) (call envelope.RecordID, isPart bool) {
+	if call, relation := Origin(r); relation == RelationSplitFrom {
+		return call, true
+	}
+	return call, false
+}
+
+// Alongside returns the successor of a matter that was converted and stayed with its holder. Such a matter gets a result of its own.
+func Alongside(r *domain.Record) (id envelope.RecordID, found bool) {
+	ids := Tied(r, MarkAlongside)
+	if _, replaced := Successor(r); replaced || len(ids) == 0 {
+		return id, false
+	}
+	return ids[len(ids)-1], true
+}
+
+// AnySuccessor returns the successor of a matter, whether it took the matter's place or runs alongside it.
+func AnySuccessor(r *domain.Record) (envelope.RecordID, bool) {
+	if id, found := Successor(r); found {
+		return id, true
+	}
+	return Alongside(r)
+}
+
+// WithUnit reports whether a matter lies with a village or another unit, and not at its centre.
+func WithUnit(r *domain.Record) bool { return r.Holder != r.Custodian }
+
+// WorksOn reports whether a unit has a matter, or still has to help with it.
+func WorksOn(unit string, r *domain.Record) bool {
+	return r.Holder == unit || slices.ContainsFunc(r.Assists, func(a domain.Assist) bool { return a.Organisation == unit && !a.Done })
+}
+
+// CallsOff reports whether a merge would take a dispatched event from a unit that has nothing to do on the other matter.
+func CallsOff(child, parent *domain.Record) bool {
+	return child.Definition.ID == KindEvent && WithUnit(child) && (child.State == "dispatched" || child.State == "in_progress") &&
+		!WorksOn(child.Holder, parent)
+}
