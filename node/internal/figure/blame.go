@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
 // Round is one run of a clock.
@@ -45,7 +46,7 @@ func (m *Matter) firstMissed() (first int64, unit string) {
 func (m *Matter) holder(at int64) (unit string, since int64) {
 	unit, since = domain.CustodianOf(m.Rules, m.Reporter), m.CreatedAt
 	for _, e := range m.steps {
-		moves := e.Target != "" && e.Target != unit && e.Effect != domain.AskAssist && e.Effect != domain.OfferTo
+		moves := records.HandedTo(*e) != "" && e.Target != unit
 		if moves && (e.At <= at || e.Effect == domain.Create) {
 			unit, since = e.Target, e.At
 		}

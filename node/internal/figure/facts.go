@@ -83,7 +83,9 @@ type Matter struct {
 	Rounds []Round
 	Case   *report.Case // of a mediation that was accepted
 
-	steps []*domain.Entry // that nobody took back
+	steps   []*domain.Entry // that nobody took back
+	results []records.Result
+	worker  string // see records.Unit
 }
 
 // Facts reads a matter.
@@ -95,6 +97,8 @@ func (c *Catalogue) Facts(m Matter) Facts {
 			m.steps = m.steps[:len(m.steps)-1]
 		}
 	}
+	m.results, _ = records.Results(m.Def, m.Record)
+	m.worker = records.Unit(m.Def, m.Record)
 	x := m.codes()
 	for _, f := range c.All {
 		if !f.IsRate() && m.fits(f) {
@@ -226,22 +230,23 @@ func (m *Matter) moment(f *Figure) int64 {
 	return 0
 }
 
-// unit is for whom a matter counts. Work that is done goes back to the centre, and stays
-// that of who did it.
+// unit is for whom a matter counts. A result that was sent back still counts for the unit that gave it, so that no unit
+// improves its figures by returning the matter, and the next unit does not inherit the blame.
 func (m *Matter) unit(f *Figure) string {
-	committee := m.Text(domain.FieldCommittee)
 	switch {
 	case f.Who == whoReporter:
 		return m.Reporter
-	case committee != "":
-		return committee
-	case f.Stock():
-		return m.Holder
-	}
-	for _, e := range slices.Backward(m.steps) {
-		if e.From != e.To && slices.Contains([]string{"resolved", "self_resolved", "replied", "rectified"}, e.To) {
-			return e.Actor.Organisation
+	case f.At == AtDue:
+		return records.Turn(m.Record)
+	case f.At == AtStep:
+		step := m.first(f.Steps, f.Second)
+		for _, result := range m.results {
+			if step != nil && result.Step.Op == step.Op {
+				return result.Unit
+			}
 		}
+	case f.At == AtSettled && len(m.results) > 0 && m.worker != "":
+		return m.results[len(m.results)-1].Unit
 	}
-	return m.Holder
+	return m.worker
 }

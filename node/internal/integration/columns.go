@@ -119,17 +119,18 @@ func (b *Service) Values(def *domain.Definition, r *domain.Record, texts bool) (
 		"id": r.ID.String(), "number": r.Number, "kind": def.Title.ZH, "type": said(def.Search.Type), "type_code": r.Text(def.Search.Type),
 		"source": cmp.Or(said("source"), said("channel")), "urgency": said("urgency"), "township": v.Policy.Name(r.Custodian),
 		"village": said(domain.FieldVillage), "village_code": village, "state": v.StateTitle(def, r.State), "state_code": r.State,
-		"unit": v.Policy.Name(r.Holder), "reported_at": minute(r.CreatedAt), "changed_at": minute(r.ChangedAt), "rating": said("rating"),
+		"reported_at": minute(r.CreatedAt), "changed_at": minute(r.ChangedAt), "rating": said("rating"),
 	}
 	if lng, lat, known := v.Policy.PlaceOf(r); known {
 		out["lng"], out["lat"] = degrees(lng), degrees(lat)
 	}
-	last, done := b.Ending(def, r)
-	if done {
-		out["done_at"], out["unit"] = minute(last.At), v.Policy.Name(last.Actor.Organisation)
+	result, done := records.ResultOf(def, r)
+	if done && result.At() > 0 {
+		out["done_at"] = minute(result.At())
 	}
-	if !texts {
-		return out, nil
+	var err error
+	if out["unit"], err = v.UnitName(def, r); err != nil || !texts {
+		return out, err
 	}
 	plain, err := b.app.Records.Carry(r, b.OtherSystems).Values(FieldNumber, domain.FieldTitle, "content", "facts", "result", "reply")
 	text := func(keys ...string) (first string) {
@@ -139,10 +140,12 @@ func (b *Service) Values(def *domain.Definition, r *domain.Record, texts bool) (
 		return domain.MaskText(first)
 	}
 	out["outer_number"], out["title"] = records.Text(plain[FieldNumber]), text(domain.FieldTitle)
-	out["content"], out["result"] = text("content", "facts"), text("result", "reply")
-	if state, _ := def.State(r.State); err == nil && done && out["result"] == "" && state.Tone == "bad" { // why it was not accepted
-		plain["why"], err = b.Words(r, last)
-		out["result"] = text("why")
+	out["content"], out["result"] = text("content", "facts"), ""
+	if words, has := result.Text(def, r); err == nil && done && has {
+		if words.Path == domain.InNote {
+			plain[words.Path], err = b.Words(r, result.Step)
+		}
+		out["result"] = text(words.Path)
 	}
 	return out, err
 }

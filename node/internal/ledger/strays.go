@@ -18,12 +18,13 @@ import (
 type Mark struct {
 	Tenant, Village string
 	Card            string // the highest
+	Turn            string // who answers for the card
 	Emergency       bool
 	Urged           bool
 }
 
 func marksOf(r *domain.Record) Mark {
-	return Mark{Tenant: r.Custodian, Village: r.Text(domain.FieldVillage), Card: r.HighestCard(),
+	return Mark{Tenant: r.Custodian, Village: r.Text(domain.FieldVillage), Card: r.HighestCard(), Turn: records.Turn(r),
 		Emergency: r.Text("urgency") == records.UrgencyEmergency, Urged: r.Urged > 0}
 }
 

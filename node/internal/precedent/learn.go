@@ -115,7 +115,7 @@ func (b *Precedents) usable(r *domain.Record) (def *domain.Definition, usable bo
 	return def, usable, err
 }
 
-// labelsOf returns the final type of a matter, and the last unit to which its centre sent it and that did not return it.
+// labelsOf returns the final type of a matter, and the last unit to which its centre sent it and from which it did not come back.
 func labelsOf(def *domain.Definition, r *domain.Record) (labels [questions]string) {
 	labels[askType] = r.Text(def.Search.Type)
 	for _, e := range records.StandingSteps(r) {
@@ -124,7 +124,7 @@ func labelsOf(def *domain.Definition, r *domain.Record) (labels [questions]strin
 		case !known || step.Effect != domain.Move:
 		case step.Holder == domain.HolderTo && e.Actor.Organisation == r.Custodian:
 			labels[askUnit] = e.Target
-		case step.ID == "return" && e.Actor.Organisation == labels[askUnit]:
+		case step.ID == "return" && e.Target == r.Custodian, step.ID == "take_back":
 			labels[askUnit] = ""
 		}
 	}

@@ -64,11 +64,6 @@ func At(prefix []byte, when int64, id envelope.RecordID) []byte {
 
 func DayOf(ms int64) string { return time.UnixMilli(ms).In(Local).Format("20060102") }
 
-func IsOpen(def *domain.Definition, r *domain.Record) bool {
-	state, ok := def.State(r.State)
-	return ok && !state.Closed && !r.Merged() && !r.Erased
-}
-
 // ClosedAt is when the record last came into a closed state, 0 while open
 // or when an import brought it closed.
 func ClosedAt(def *domain.Definition, r *domain.Record) int64 {

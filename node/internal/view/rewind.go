@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -29,9 +30,7 @@ func recordAfter(r *domain.Record, standing []domain.Entry, step int) *domain.Re
 	envelope.SortSealed(then.Sealed)
 	then.Holder = ""
 	for _, e := range then.Steps {
-		if e.Target != "" && e.Effect != domain.AskAssist && e.Effect != domain.OfferTo {
-			then.Holder = e.Target
-		}
+		then.Holder = cmp.Or(records.HandedTo(e), then.Holder)
 		if number := records.Text(e.Inputs["number"]); number != "" {
 			then.Number = number
 		}

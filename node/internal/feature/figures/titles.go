@@ -23,6 +23,8 @@ func (r *reading) sayf(zh, en string, values ...any) string {
 func (r *reading) title(by figure.By, p part) string {
 	def, _, known := r.view.Policy.Kind(p.kind)
 	switch {
+	case p.code == "" && by == figure.ByUnit:
+		return r.view.Say("已转为其他事项", "Converted to other matters")
 	case p.code == "":
 		return r.view.Say("未填写", "Not given")
 	case by == figure.ByType && known:

@@ -323,7 +323,7 @@ func (p *filler) fixed(name string) string {
 	case "$organisation":
 		return p.v.view.Policy.Name(r.Custodian)
 	case "$holder":
-		return p.v.view.Policy.Name(r.Holder)
+		return p.v.view.Policy.Name(records.Turn(r))
 	case "$reporter":
 		return p.v.view.Policy.Name(r.Reporter)
 	case "$state":

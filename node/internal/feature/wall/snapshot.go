@@ -363,7 +363,7 @@ func (v *wallView) addOverdue(s *api.WallSection, tenant string) error {
 				api.WallOverdue{ID: r.ID.String(), KindTitle: s.Title, TypeText: v.view.FieldText(def, def.Search.Type, r.Text(def.Search.Type)),
 					VillageName: v.view.Policy.Name(
 						r.Text(domain.FieldVillage),
-					), HolderName: v.view.Policy.Name(r.Holder), DueAt: c.DueAt, State: c.State, ClockTitle: c.Title},
+					), HolderName: v.view.Policy.Name(records.Turn(r)), DueAt: c.DueAt, State: c.State, ClockTitle: c.Title},
 			)
 		}
 	}
@@ -512,26 +512,25 @@ func (v *wallView) wallShift(s *api.Shift) api.WallDuty {
 // wallCards counts the cards that stand against units, red ones first.
 func (v *wallView) wallCards(w *api.WallSnapshot) error {
 	sums := map[string]*api.WallCards{}
-	for i := range v.tenants {
-		h := &v.tenants[i]
-		prefix := records.KeyOf("card", h.Code)
-		err := v.app.Records.EachCounter(prefix, func(key []byte, n int64) error {
-			parts := records.KeyParts(key[len(prefix):])
-			if sums[parts[0]] == nil {
-				sums[parts[0]] = &api.WallCards{Name: v.view.Policy.Name(parts[0])}
-			}
-			if parts[1] == records.Red {
-				sums[parts[0]].Red += n
-				h.Red += n
-			} else {
-				sums[parts[0]].Yellow += n
-				h.Yellow += n
-			}
-			return nil
-		})
-		if err != nil {
-			return err
+	codes := v.codes()
+	err := v.view.EachMark(codes, func(m ledger.Mark) {
+		at := slices.Index(codes, m.Tenant)
+		if m.Card == "" || at < 0 {
+			return
 		}
+		if sums[m.Turn] == nil {
+			sums[m.Turn] = &api.WallCards{Name: v.view.Policy.Name(m.Turn)}
+		}
+		if m.Card == records.Red {
+			sums[m.Turn].Red++
+			v.tenants[at].Red++
+		} else {
+			sums[m.Turn].Yellow++
+			v.tenants[at].Yellow++
+		}
+	})
+	if err != nil {
+		return err
 	}
 	for _, code := range slices.Sorted(maps.Keys(sums)) {
 		w.Cards = append(w.Cards, *sums[code])

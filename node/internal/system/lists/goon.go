@@ -218,8 +218,14 @@ func (l *list) tellStanding(r *domain.Record, v map[string]any) {
 	if at := cmp.Or(records.StartOf(r), ledger.CameUp(r)); at > 0 {
 		v[columnSince] = at
 	}
-	if v[columnState] != stageEnded && l.field(columnHolder) != nil {
+	if l.field(columnHolder) == nil {
+		return
+	}
+	// An import hands the matter to this organisation if its stage takes one. Otherwise it only notes who did the work.
+	if slices.ContainsFunc(l.Stages, func(s *domain.Step) bool { return s.To == v[columnState] && s.Holder == domain.HolderTo }) {
 		v[columnHolder] = r.Holder
+	} else if unit := records.Unit(l.Def, r); unit != "" && unit != r.Custodian {
+		v[columnHolder] = unit
 	}
 }
 

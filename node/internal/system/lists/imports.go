@@ -485,6 +485,9 @@ func (b *Lists) draftRow(c policy.Caller, j *ImportJob, row importRow) (*matter.
 	if row.number != "" {
 		d.Open[domain.InNumber] = row.number
 	}
+	if row.live.holder != "" { // It names the unit of a matter whose work was already done.
+		d.Open[domain.InTo] = row.live.holder
+	}
 	if row.live.since > 0 {
 		d.Open[domain.InStart] = row.live.since
 	}

@@ -31,7 +31,10 @@ func (b *Search) list(c *route.Call, in ListQuery) (MatterList, error) {
 	out := MatterList{AsOf: s.Now}
 	counts := newListFacets()
 	out.IDs, out.More, err = s.ordered(c.Context, in, most, func(f lookup.Found) error {
-		counts.add(s.viewer, f)
+		counts.add(s, f)
+		if domain.Accuses(f.Def, f.Record.Bare()) && !f.Withheld {
+			out.Uncounted++
+		}
 		if !in.Places {
 			return nil
 		}

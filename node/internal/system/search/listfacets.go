@@ -27,7 +27,7 @@ func newListFacets() *listFacets {
 }
 
 // add counts a withheld matter only by what its row shows.
-func (l *listFacets) add(v *viewer, f lookup.Found) {
+func (l *listFacets) add(v *selection, f lookup.Found) {
 	values := valuesOf(f.Def, f.Record)
 	values[FacetYear] = []string{time.UnixMilli(cameUp(f.Record)).In(records.Local).Format("2006")}
 	for facet, codes := range values {
@@ -39,7 +39,9 @@ func (l *listFacets) add(v *viewer, f lookup.Found) {
 		}
 	}
 	if !f.Withheld {
-		l.count("holder", f.Record.Holder, func() string { return v.Policy.Name(f.Record.Holder) })
+		for _, unit := range v.unitsOf(f) {
+			l.count("holder", unit, func() string { return v.Policy.Name(unit) })
+		}
 		l.count("source", f.Record.Text(view.SourceField(f.Def)), func() string { return v.sourceText(f.Def, f.Record) })
 	}
 }

@@ -45,7 +45,7 @@ type selection struct {
 
 func (b *Search) selection(c policy.Caller, f ListFilter) (s *selection, err error) {
 	s = &selection{viewer: b.viewer(c), filter: f}
-	q := view.Query{Queue: f.Queue, Town: f.Town, Holder: f.Holder, Village: f.Village,
+	q := view.Query{Queue: f.Queue, Town: f.Town, Village: f.Village,
 		Open: f.Open == "true" || f.Clock != "", From: f.From, To: f.To, Closed: f.Closed, Kinds: parts(f.Kind), Type: f.Type}
 	if at := strings.LastIndex(f.Type, "/"); at >= 0 {
 		q.Kinds, q.Type = []string{f.Type[:at]}, f.Type[at+1:]
@@ -55,6 +55,10 @@ func (b *Search) selection(c policy.Caller, f ListFilter) (s *selection, err err
 			def, _, _ := s.Policy.Kind(id)
 			return string(def.Family) != f.Family
 		})
+	}
+	// A notice is no case, and no figure counts it. It is listed for whoever asks for its kind, a queue or words.
+	if len(q.Kinds) == 0 && f.Family == "" && (f.Queue == "" || f.Queue == "all") && strings.TrimSpace(f.Q) == "" {
+		q.Kinds = s.Policy.Casework()
 	}
 	if !strings.Contains(f.State, ",") {
 		q.State = f.State
@@ -184,7 +188,7 @@ func (s *selection) takes(f lookup.Found) (bool, error) {
 		return false, nil
 	}
 	// A withheld row shows little, so conditions on anything else must not select it.
-	if f.Withheld && want.Topic+want.Source+want.Outcome+want.Mediator+want.Typical != "" {
+	if f.Withheld && want.Holder+want.Topic+want.Source+want.Outcome+want.Mediator+want.Typical != "" {
 		return false, nil
 	}
 	values := valuesOf(def, r)
@@ -196,6 +200,7 @@ func (s *selection) takes(f lookup.Found) (bool, error) {
 		lacks(want.Outcome, values[FacetOutcome]...),
 		lacks(want.Mediator, values[FacetMediator]...),
 		lacks(want.Typical, values[FacetTypical]...),
+		want.Holder != "" && !slices.Contains(s.unitsOf(f), want.Holder),
 		want.Kind != "" && !slices.Contains(parts(want.Kind), def.ID),
 		want.State != "" && !slices.Contains(parts(want.State), r.State),
 		want.Open == "false" && records.IsOpen(def, r),
@@ -207,6 +212,20 @@ func (s *selection) takes(f lookup.Found) (bool, error) {
 		return due < s.query.Due, err
 	}
 	return true, nil
+}
+
+// unitsOf returns the units under which a matter is filtered and counted. As in an assessment, the work of a grid is also
+// that of its village. A list of deadlines goes by who answers for them, as the figure of overdue matters does.
+func (s *selection) unitsOf(f lookup.Found) []string {
+	unit := records.Unit(f.Def, f.Record)
+	if s.filter.Clock != "" {
+		unit = records.Turn(f.Record)
+	}
+	units, tenant := []string{unit}, s.Policy.TenantOf(unit)
+	for o := s.Policy.ByCode[unit]; o != nil && tenant != "" && o.Code != tenant && o.Parent != tenant; o = s.Policy.ByCode[o.Parent] {
+		units = append(units, o.Parent)
+	}
+	return units
 }
 
 // typeDispute is the type of an event about a quarrel.

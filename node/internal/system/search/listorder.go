@@ -61,7 +61,9 @@ func (o *listOrder) keyOf(f lookup.Found) (key sortKey, err error) {
 	case "village":
 		key.text = o.spell(o.Policy.Name(r.Text(domain.FieldVillage)))
 	case "holder":
-		key.text = o.spell(o.Policy.Name(r.Holder))
+		name, err := o.UnitName(def, r)
+		key.text = o.spell(name)
+		return key, err
 	case "state":
 		if key.number, key.text = 1, o.spell(o.StateTitle(def, r.State)); !records.IsOpen(def, r) {
 			key.number = 2

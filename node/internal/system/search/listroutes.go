@@ -19,7 +19,7 @@ type ListFilter struct {
 	Type     string `json:"type,omitempty" maxLength:"128"`  // a code, or kind/code
 	Town     string `json:"town,omitempty" maxLength:"32"`   // a township, or "all"
 	Village  string `json:"village,omitempty" maxLength:"32"`
-	Holder   string `json:"holder,omitempty" maxLength:"32"`
+	Holder   string `json:"holder,omitempty" maxLength:"32"` // the unit that does or did the work, with the units below it
 	Source   string `json:"source,omitempty" maxLength:"64"`
 	Urgency  string `json:"urgency,omitempty" maxLength:"32"`
 	Outcome  string `json:"outcome,omitempty" maxLength:"64"` // kind/code
@@ -56,6 +56,8 @@ type MatterList struct {
 	Places []ListPlace                 `json:"places,omitempty"`
 	AsOf   int64                       `json:"as_of"`
 	Search *ListSearch                 `json:"search,omitempty"`
+	// Uncounted is how many of the matters are accusations, which no figure counts.
+	Uncounted int `json:"uncounted,omitempty"`
 }
 
 // ListSearch says how the words of a list were found. Its fields are those of SearchResult.

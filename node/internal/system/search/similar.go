@@ -366,7 +366,11 @@ func (v *viewer) duplicate(id envelope.RecordID, s sought) (*candidate, error) {
 	if err != nil {
 		return nil, err
 	}
-	score, why := v.likeness(s, r, def, resemblance, s.told.Alike(told))
+	alike := s.told.Alike(told)
+	score, why := v.likeness(s, r, def, resemblance, alike)
+	if why == "" {
+		why = v.inCommonWords(alike.Words, s.text, whole, v.Policy.Name(r.Text(domain.FieldVillage)))
+	}
 	if score == 0 {
 		return nil, nil
 	}
@@ -394,23 +398,22 @@ func (s sought) mayBeTwin(def *domain.Definition, r *domain.Record) bool {
 }
 
 // likeness says how much a matter seems to be the one that is sought, 0 for not
-// at all, and why.
+// at all. It gives a reason unless that lies in their words.
 func (v *viewer) likeness(s sought, r *domain.Record, def *domain.Definition, text int64, l catalog.Likeness) (int64, string) {
 	const told, urgent = alikeAtLeast, 100
-	inWords := v.inCommonWords(l.Words, v.Policy.Name(r.Text(domain.FieldVillage)))
 	near := s.isNear(r)
 	ended := records.ClosedAt(def, r)
 	switch {
 	case records.IsOpen(def, r) && near && l.Near() &&
 		(s.urgency == records.UrgencyEmergency || r.Text("urgency") == records.UrgencyEmergency) &&
 		r.CreatedAt > v.Now-emergencyLasts.Milliseconds():
-		return urgent, inWords
+		return urgent, ""
 	case l.Other, !near && !l.Named:
 		return 0, ""
 	case near && text >= alikeAtLeast:
 		return text, v.Say(fmt.Sprintf("内容相近 %d %%", text), fmt.Sprintf("Text alike by %d %%", text))
 	case l.Same && (ended == 0 || ended > v.Now-endedSince.Milliseconds()):
-		return told, inWords
+		return told, ""
 	}
 	return 0, ""
 }
@@ -442,10 +445,11 @@ func teamText(def *domain.Definition) (paths []string) {
 	return paths
 }
 
-// inCommonWords names the words that two reports share. Single characters and parts of the village's name say nothing.
-func (v *viewer) inCommonWords(words []string, village string) string {
+// inCommonWords names the words that stand in both reports, and none for which one of them has only a synonym.
+// Single characters and parts of the village's name say nothing.
+func (v *viewer) inCommonWords(words []string, one, other, village string) string {
 	words = slices.DeleteFunc(slices.Clone(words), func(w string) bool {
-		return utf8.RuneCountInString(w) < 2 || strings.Contains(village, w)
+		return utf8.RuneCountInString(w) < 2 || strings.Contains(village, w) || !strings.Contains(one, w) || !strings.Contains(other, w)
 	})
 	if len(words) == 0 {
 		return v.Say("内容相近", "The texts are alike")
