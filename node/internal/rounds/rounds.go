@@ -10,7 +10,6 @@ import (
 	"math"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/catalog"
@@ -114,12 +113,7 @@ func (b Rounds) Plan(r *domain.Record) (*Plan, error) {
 		Units: r.List("units"), questions: records.Text(values["questions"])}
 	if p.Type == Training {
 		p.Session = &TrainingSession{StartsAt: r.Int("starts_at"), Place: records.Text(values["place"]),
-			Material: records.Text(values["material"]), Files: len(r.Files), Attendees: []string{}}
-		for name := range strings.Lines(records.Text(values["attendees"])) {
-			if name = strings.TrimSpace(name); name != "" {
-				p.Session.Attendees = append(p.Session.Attendees, name)
-			}
-		}
+			Material: records.Text(values["material"]), Files: len(r.Files), Attendees: attendeesIn(records.Text(values["attendees"]))}
 		if p.Session.StartsAt != 0 && !r.Has("until") {
 			p.Rhythm = Rhythm{r.Text("rhythm"), cmp.Or(r.Text("from"), Day(min(r.CreatedAt, p.Session.StartsAt))), Day(p.Session.StartsAt)}
 		}
