@@ -21,7 +21,7 @@ func (h *held) checks(s *sent, m *wire.Message) (bool, error) {
 		case "no":
 			lines = append(lines, wire.Unmet+q.ZH)
 		default:
-			return false, &fault{"每一项都请选“是”或“否”", "Answer every question with yes or no."}
+			return false, wrongField("q"+strconv.Itoa(i), "每一项都请选“是”或“否”", "Answer every question with yes or no.")
 		}
 	}
 	h.Checks[at].Done = true
@@ -36,7 +36,7 @@ func (h *held) fixes(s *sent, m *wire.Message) (bool, error) {
 		return false, nil
 	}
 	if m.Text == "" {
-		return false, &fault{"请写一句话说明怎么改的", "Say in a sentence what was done."}
+		return false, wrongField("text", "请写一句话说明怎么改的", "Say in a sentence what was done.")
 	}
 	order := &h.Orders[at]
 	m.Notice, order.State, order.Answers, order.Why = order.Matter, wire.OrderReported, false, ""

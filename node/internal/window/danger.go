@@ -27,5 +27,6 @@ func (p *page) Unread() bool { return p.sent == nil && p.Fault != "" }
 
 // Unreached reports whether the page has to say that messages do not get to the office now.
 func (p *page) Unreached() bool {
-	return p.outOfContact && slices.Contains([]string{"home", "form", "sent", "progress", "notices", "news", "thanks"}, p.Name)
+	sending := []string{"home", "form", "sent", "progress", "notices", "news", "thanks", "question", "question_answered"}
+	return p.outOfContact && p.Town != nil && slices.Contains(sending, p.Name)
 }

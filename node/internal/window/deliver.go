@@ -3,14 +3,23 @@ package window
 import (
 	"bytes"
 	"compress/gzip"
+	"errors"
+	"fmt"
+	"hash/crc32"
 	"net/http"
 	"slices"
 	"strings"
 )
 
-// closed are pages that hold words of a receipt beside what somebody typed: packed
-// together, their length would tell of the words.
-var closed = []string{"ask", "sent", "progress", "notices"}
+// assetVersion is part of the addresses of the style sheet and the script, so that an upgrade reaches a browser's cache.
+var assetVersion = func() string {
+	css, err1 := pages.ReadFile("pages/window.css")
+	script, err2 := pages.ReadFile("pages/window.js")
+	if err := errors.Join(err1, err2); err != nil {
+		panic(err) // They are embedded.
+	}
+	return fmt.Sprintf("%08x", crc32.ChecksumIEEE(slices.Concat(css, script)))
+}()
 
 // deliver sends a body, packed where the browser takes that and the page has no secret.
 func deliver(out http.ResponseWriter, r *http.Request, status int, body []byte, secret bool) error {
@@ -32,4 +41,8 @@ func packed(body []byte) []byte {
 	return b.Bytes()
 }
 
-func (p *page) isClosed() bool { return slices.Contains(closed, p.Name) }
+// isClosed reports whether a page holds a secret beside what somebody typed. Its compressed length would give the secret away.
+func (p *page) isClosed() bool {
+	_, hasReceipt := p.Data.(*held)
+	return hasReceipt || p.Name == "ask"
+}

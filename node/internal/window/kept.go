@@ -78,7 +78,7 @@ func (w *Window) keepPictures(p *page) {
 		return
 	}
 	if p.Kept = w.kept.keep(p.sent.pictures, w.now()); p.Kept == "" {
-		p.Fault += " " + p.T("照片请重新选择。", "Please choose the pictures again.")
+		p.NotKept = true
 		return
 	}
 	for _, picture := range p.sent.pictures {

@@ -78,7 +78,7 @@ func (w *Window) answered(p *page, r *http.Request) error {
 
 func (w *Window) opinion(p *page, r *http.Request, s *sent, n *wire.News, text string) error {
 	if text == "" {
-		return &fault{"请写下您的意见", "Write what you think."}
+		return wrongField("text", "请写下您的意见", "Write what you think.")
 	}
 	form, err := w.ticketOf(p, r, s)
 	if err != nil {
@@ -110,7 +110,7 @@ func (w *Window) begin(p *page, r *http.Request, s *sent, m *wire.Message) error
 	receipt := wire.ReceiptOf(form)
 	key := receipt.Key(passwords.Key)
 	m.Number, m.Answer = receipt.Number, key[:]
-	first := &wire.Answer{Title: wire.TitleOf(m.Text), State: wire.StateSent, Phone: p.Town.Phone, Lines: []wire.Line{
+	first := &wire.Answer{Title: wire.TitleOf(m.Text), State: wire.StateSent, Phone: p.Town.Phone, Files: len(s.pictures), Lines: []wire.Line{
 		{At: w.now().UnixMilli(), What: domain.Text{ZH: "已提交", EN: "Sent"}, Said: m.Text}}}
 	again, err := w.sendOnce(p.Code, form, m, s.pictures, first, key)
 	if err == nil && again && len(s.pictures) > 0 { // somebody went back for a picture; the same pictures change nothing
@@ -120,6 +120,9 @@ func (w *Window) begin(p *page, r *http.Request, s *sent, m *wire.Message) error
 	if err != nil {
 		return err
 	}
-	p.Name, p.Title, p.Data = "sent", p.T("已经提交", "It was sent"), receipt
+	p.Name, p.Title, p.Data = "sent", p.T("已经提交", "It was sent"), &held{Receipt: receipt, Answer: *first, key: key}
+	if !m.Notify { // The page promises no message that will not come.
+		delete(p.Values, "notify")
+	}
 	return nil
 }

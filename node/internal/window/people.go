@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"embed"
 	"errors"
+	"fmt"
 	"html/template"
 	"io"
 	"net/http"
@@ -31,6 +32,8 @@ var templates = template.Must(template.New("").Funcs(template.FuncMap{
 		}
 		return time.UnixMilli(at).In(beijing).Format("01-02 15:04")
 	},
+	"inc":    func(n int) int { return n + 1 },
+	"assets": func() string { return assetVersion },
 	"apart": func(number string) string {
 		if len(number) != 12 {
 			return number
@@ -50,6 +53,8 @@ type page struct {
 	Town       *wire.Site
 	Title      string
 	Fault      string
+	Mistakes   mistakes // the fields that the fault is about
+	Done       string   // confirms what was just sent
 	Ticket     string
 	Values     map[string]string
 	Data       any
@@ -58,6 +63,7 @@ type page struct {
 
 	Kept      string // token of the pictures of a form that came back
 	KeptNames []string
+	NotKept   bool // there was no room for them
 	sent      *sent
 
 	outOfContact bool
@@ -74,21 +80,12 @@ func (p *page) T(zh, en string) string {
 // In reads a text of both.
 func (p *page) In(t domain.Text) string { return t.In(p.Lang) }
 
-// Again returns what was typed into a field of the form that came back with a fault.
-func (p *page) Again(act, field string) string {
-	if p.Fault == "" || p.Values["act"] != act {
-		return ""
-	}
-	return p.Values[field]
-}
-
-// Wishes lists what people may come for.
-func (p *page) Wishes() []wire.Wish { return wire.Wishes }
-
 func (w *Window) people() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /{$}", w.show(w.towns))
 	mux.HandleFunc("GET /{town}", w.show(w.home))
+	mux.HandleFunc("GET /{town}/apply", w.show(w.apply))
+	mux.HandleFunc("GET /{town}/receipt", w.show(w.ask))
 	mux.HandleFunc("GET /{town}/send", w.show(w.form))
 	mux.HandleFunc("POST /{town}/send", w.show(w.take))
 	mux.HandleFunc("GET /{town}/news/{id}", w.show(w.news))
@@ -145,6 +142,7 @@ func (w *Window) show(do func(*page, *http.Request) error) http.HandlerFunc {
 		switch {
 		case errors.As(err, &wrong):
 			status, p.Fault = http.StatusUnprocessableEntity, p.T(wrong.zh, wrong.en)
+			errors.As(err, &p.Mistakes)
 			w.keepPictures(p)
 		case errors.Is(err, errNoPage):
 			status, p.Name, p.Title = http.StatusNotFound, "lost", p.T("没有这个页面", "There is no such page")
@@ -291,9 +289,12 @@ func (w *Window) form(p *page, r *http.Request) error {
 func (p *page) asForm() {
 	wish, ok := wire.WishOf(p.Values["wish"])
 	if !ok {
-		wish = wire.Wishes[0]
+		wish.Hint = domain.Text{ZH: "例如：老桥东头的路灯三天不亮了", EN: "For example: the lamp at the old bridge has been out for three days"}
 	}
-	p.Name, p.Title, p.Data = "form", p.In(wish.Name), wish
+	p.Name, p.Title, p.Data = "form", p.T("反映问题", "Report a problem"), wish
+	if p.Applies() {
+		p.Title = p.In(wish.Name)
+	}
 	if service := p.Service(); service != nil {
 		p.Title = p.T("申请：", "Apply: ") + service.Title
 	}
@@ -376,8 +377,9 @@ func (w *Window) report(p *page, s *sent) (m *wire.Message, err error) {
 	}{
 		{&m.Text, "text", maxText, wordsOfText},
 		{&m.Place, "place", maxShort, wordsOfPlace},
+		{&m.Other, "other", 60, fault{"对方的姓名", "The other party's name"}},
 		{&m.Name, "name", 40, wordsOfName},
-		{&m.Phone, "phone", 20, wordsOfPhone},
+		{&m.Phone, "phone", 30, wordsOfPhone},
 	} {
 		if *f.into, err = s.text(f.name, f.limit, f.title); err != nil {
 			return nil, err
@@ -389,39 +391,46 @@ func (w *Window) report(p *page, s *sent) (m *wire.Message, err error) {
 	if slices.ContainsFunc(p.Town.Villages, func(v wire.Village) bool { return v.Code == s.fields["village"] }) {
 		m.Village = s.fields["village"]
 	}
-	m.Text = s.withAnswer(m.Text)
-	if err = cmp.Or(checkReport(m), p.application(s, m)); err != nil && s.cries() {
-		// A cry for help is not sent back over a detail. The box keeps a value that fits no field as text.
-		m.Notify = m.Notify && wire.IsMobile(m.Phone)
-		return m, nil
+	m.Text, m.Phone = s.withAnswer(m.Text), cmp.Or(wire.Mobile(m.Phone), m.Phone)
+	// A cry for help is not sent back over a detail. The box keeps a value that fits no field as text.
+	if wrong := p.checkReport(s, m); len(wrong) > 0 && !s.cries() {
+		return nil, wrong
 	}
-	return m, err
+	m.Notify = m.Notify && wire.IsMobile(m.Phone)
+	return m, nil
 }
 
-func checkReport(m *wire.Message) error {
-	if m.Notify && !wire.IsMobile(m.Phone) {
-		return &fault{"要短信提醒，请留一个手机号", "Leave a mobile number to get a text message."}
-	}
+func (p *page) checkReport(s *sent, m *wire.Message) (wrong mistakes) {
 	if m.Text == "" {
-		return &fault{"请写一句话说明情况", "Say in a sentence what it is about."}
+		wrong.add("text", "请写一句话说明情况", "Say in a sentence what it is about.")
+	}
+	p.application(s, m, &wrong)
+	if m.Notify && !wire.IsMobile(m.Phone) {
+		wrong.add("phone", "要短信提醒，请留一个手机号", "Leave a mobile number to get a text message.")
 	}
 	if m.Phone != "" && !domain.ValidPhone(domain.NormalPhone(m.Phone)) {
-		return &fault{"电话号码好像不对，请核对；不想留电话可以不填", "The telephone number looks wrong. Correct it or leave it out."}
+		wrong.add("phone", "电话号码好像不对，请核对位数", "The telephone number looks wrong. Check its digits.")
 	}
-	return nil
+	return wrong
 }
 
 // held is a receipt whose words fit.
 type held struct {
 	wire.Receipt
 	wire.Answer
-	Gone bool
-	key  seal.Key
-	of   receipt
+	key seal.Key
+	of  receipt
 }
 
-// Open reports whether the matter still runs.
-func (h held) Open() bool { return h.State != wire.StateDone }
+// part returns the matter that a form names, or nil. A form that names none is about the first.
+func (h *held) part(matter string) *wire.Answer {
+	for _, a := range h.Matters() {
+		if matter == "" || a.Matter == matter {
+			return a
+		}
+	}
+	return nil
+}
 
 // reads notes that the owner has read a notice; false for one that does not wait for it.
 func (h *held) reads(notice string) bool {
@@ -432,27 +441,41 @@ func (h *held) reads(notice string) bool {
 	return i >= 0
 }
 
-func (w *Window) ask(p *page, _ *http.Request) error {
+func (w *Window) ask(p *page, r *http.Request) error {
+	if p.Town == nil { // The page names the only township, or lists all for somebody who has lost their receipt.
+		if err := w.towns(p, r); err != nil {
+			return err
+		}
+	}
 	p.Name, p.Title = "ask", p.T("查进度", "How far is it?")
 	return nil
 }
 
 // receipt shows how far a matter got, and takes what its owner adds.
 func (w *Window) receipt(p *page, r *http.Request) error {
-	p.Name, p.Title = "ask", p.T("查进度", "How far is it?")
+	if err := w.ask(p, r); err != nil {
+		return err
+	}
 	s, refused := w.open(p, r)
 	if refused != nil && (s == nil || s.fields["act"] == "" || !errors.As(refused, new(*fault))) {
 		return refused
 	}
-	h, err := w.find(r, s.fields["number"], s.fields["words"])
+	h, err := w.find(p, r, s)
 	if err != nil {
 		return err
 	}
+	p.Town = nil
 	r.SetPathValue("town", h.of.Tenant)
 	if err := w.enter(p, r); err != nil && !errors.Is(err, errNoPage) { // it may have left
 		return err
 	}
 	p.Name, p.Title, p.Data = "progress", h.Title, &h
+	if _, other := otherPages[h.State]; other {
+		return w.otherPage(p, r, s, &h, refused)
+	}
+	if len(h.Parts) > 0 {
+		p.Title = fmt.Sprintf(p.T("您反映的 %d 件事", "Your %d matters"), len(h.Parts)+1)
+	}
 	if h.State == wire.StateNotices {
 		p.Name = "notices"
 	}
@@ -464,12 +487,21 @@ func (w *Window) receipt(p *page, r *http.Request) error {
 
 // find opens a receipt. A wrong number and wrong words are answered alike, and take as
 // long.
-func (w *Window) find(r *http.Request, typed, words string) (h held, err error) {
+func (w *Window) find(p *page, r *http.Request, s *sent) (h held, err error) {
+	if token := s.fields["link"]; token != "" {
+		return w.openLink(p, token)
+	}
 	lost := &fault{"没有找到。请核对 12 位编号和四个词，写同音字也可以",
 		"It was not found. Check the 12 digits and the four words; Latin letters will do."}
-	h.Number, h.Words = numberOf(typed), wire.Heard(words)
-	if h.Number == "" || h.Words == "" {
-		return h, lost
+	var wrong mistakes
+	if h.Number = numberOf(s.fields["number"]); h.Number == "" {
+		wrong.add("number", "没有找到这个编号，请核对 12 位数字", "This number was not found. Check its 12 digits.")
+	}
+	if h.Words = wire.Heard(s.fields["words"]); h.Words == "" {
+		wrong.add("words", "请核对四个词，一共八个字，写同音字也可以", "Check the four words. They are eight characters; pinyin will do.")
+	}
+	if len(wrong) > 0 {
+		return h, wrong
 	}
 	if w.limits.reached("number ", h.Number, guessesOfNumber) {
 		return h, &fault{"这个编号查询错的次数太多，请过一小时再试，或直接打电话", "Too many wrong tries for this number. Try again in an hour, or telephone."}
@@ -483,22 +515,12 @@ func (w *Window) find(r *http.Request, typed, words string) (h held, err error) 
 		}
 	}
 	h.key = h.Receipt.Key(passwords.Key)
-	var known bool
-	if h.of, known, err = w.store.receiptOf(h.Number); err != nil {
+	if opens, err := w.unseal(&h); err != nil || opens {
 		return h, err
 	}
-	if known {
-		h.Answer, err = wire.OpenAnswer(h.of.Answer, h.key, h.Number)
-	}
-	if !known || err != nil {
-		w.limits.take("guess ", address, guesses, w.now())
-		w.limits.take("number ", h.Number, guessesOfNumber, w.now())
-		return h, lost
-	}
-	if h.Gone = h.of.Gone; h.Gone && h.State == wire.StateSent {
-		h.State = wire.StateOffice
-	}
-	return h, nil
+	w.limits.take("guess ", address, guesses, w.now())
+	w.limits.take("number ", h.Number, guessesOfNumber, w.now())
+	return h, inField("words", lost)
 }
 
 // act is what somebody adds to a matter of their own.
@@ -507,7 +529,13 @@ func (w *Window) act(p *page, r *http.Request, s *sent, act string, h *held) err
 	if err != nil {
 		return err
 	}
-	m := &wire.Message{Act: act, Number: h.Number, Matter: h.Matter, Lang: p.Lang, Confidential: s.fields["confidential"] != ""}
+	about := h.part(s.fields["part"])
+	if about == nil && act == wire.ActMore { // The part was merged back meanwhile.
+		about = &h.Answer
+	} else if about == nil {
+		return errNoPage
+	}
+	m := &wire.Message{Act: act, Number: h.Number, Matter: about.Matter, Lang: p.Lang, Confidential: s.fields["confidential"] != ""}
 	if m.Text, err = s.text("text", maxText, wordsOfText); err != nil {
 		return err
 	}
@@ -517,11 +545,11 @@ func (w *Window) act(p *page, r *http.Request, s *sent, act string, h *held) err
 	case act == wire.ActMore && (m.Text != "" || len(s.pictures) > 0):
 		line.What = domain.Text{ZH: "您补充了情况", EN: "You added something"}
 	case act == wire.ActMore:
-		return &fault{"请写一句话，或选一张照片", "Write a sentence, or choose a picture."}
-	case act == wire.ActWithdraw && h.Open():
+		return wrongField("text", "请写一句话，或选一张照片", "Write a sentence, or choose a picture.")
+	case act == wire.ActWithdraw && about.State != wire.StateDone:
 		line.What = domain.Text{ZH: "您请求撤回", EN: "You asked to withdraw it"}
-	case act == wire.ActRate && h.Rates && s.has("rating", "satisfied", "fair", "dissatisfied"):
-		m.Rating, h.Rated, h.Rates = s.fields["rating"], s.fields["rating"], false
+	case act == wire.ActRate && about.Rates && s.has("rating", "satisfied", "fair", "dissatisfied"):
+		m.Rating, about.Rated, about.Rates = s.fields["rating"], s.fields["rating"], false
 		line.What = domain.Text{ZH: "您作了评价", EN: "You rated it"}
 	case act == wire.ActRead:
 		if !h.reads(s.fields["notice"]) {
@@ -542,8 +570,14 @@ func (w *Window) act(p *page, r *http.Request, s *sent, act string, h *held) err
 	default:
 		return errNoPage
 	}
-	if n := len(h.Lines); n == 0 || h.Lines[n-1].What != line.What || h.Lines[n-1].Said != line.Said { // or sent again
-		h.Lines = append(h.Lines, line)
+	if n := len(about.Lines); n == 0 || about.Lines[n-1].What != line.What || about.Lines[n-1].Said != line.Said { // or sent again
+		about.Lines = append(about.Lines, line)
 	}
-	return w.send(h.of.Tenant, form.withPictures(s.pictures), m, s.pictures, &h.Answer, h.key)
+	about.Files += len(s.pictures)
+	again, err := w.sendOnce(h.of.Tenant, form.withPictures(s.pictures), m, s.pictures, &h.Answer, h.key)
+	if again {
+		about.Files -= len(s.pictures)
+	}
+	p.Done = p.T("已提交", "Sent")
+	return err
 }

@@ -152,7 +152,7 @@ func (s *sent) close() {
 // knownField matches the fields that some page has.
 var knownField = regexp.MustCompile(
 	`^(form|website|kept|wish|text|village|place|point|name|phone|type|other|service|priority|notify|confidential|` +
-		`danger|number|words|act|rating|notice|plan|q\d{1,3})$`)
+		`danger|number|words|link|part|act|rating|notice|plan|q\d{1,3})$`)
 
 const (
 	maxParts      = 300 // a self-check has one for each question
@@ -183,7 +183,7 @@ func (w *Window) receive(parts *multipart.Reader) (s *sent, err error) {
 	for n, size := 0, 0; n < maxParts && size <= maxFieldBytes; n++ {
 		part, err := parts.NextPart()
 		if errors.Is(err, io.EOF) {
-			return s, cmp.Or(w.addKept(s), refused)
+			return s, inField("pictures", cmp.Or(w.addKept(s), refused))
 		}
 		if err != nil {
 			return s, errors.Join(errBrokenForm, err)
@@ -356,8 +356,8 @@ func (s *sent) text(name string, limit int, title fault) (string, error) {
 		return r
 	}, strings.ReplaceAll(s.fields[name], "\r\n", "\n"))
 	if n := utf8.RuneCountInString(v); n > limit {
-		return v, &fault{fmt.Sprintf("%s有 %d 字，最多 %d 字", title.zh, n, limit),
-			fmt.Sprintf("%s has %d characters, at most %d fit.", title.en, n, limit)}
+		return v, wrongField(name, fmt.Sprintf("%s有 %d 字，最多 %d 字", title.zh, n, limit),
+			fmt.Sprintf("%s has %d characters, at most %d fit.", title.en, n, limit))
 	}
 	return v, nil
 }

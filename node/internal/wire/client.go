@@ -25,6 +25,7 @@ type Client struct {
 	http    http.Client
 	skew    time.Duration
 	start   string
+	links   bool
 }
 
 // ErrReplaced: another box has the seat of the organisation.
@@ -63,6 +64,9 @@ func (c *Client) Skew() time.Duration { return c.skew }
 // Start names the start of the window that answered last; "" for an earlier release.
 func (c *Client) Start() string { return c.start }
 
+// OpensLinks reports whether the portal that answered last opens links.
+func (c *Client) OpensLinks() bool { return c.links }
+
 func (c *Client) ask(ctx context.Context, method, path string, body any) (*http.Response, error) {
 	raw, err := json.Marshal(body)
 	if err != nil {
@@ -81,7 +85,7 @@ func (c *Client) ask(ctx context.Context, method, path string, body any) (*http.
 	if ms, err := strconv.ParseInt(answer.Header.Get(HeaderClock), 10, 64); err == nil {
 		c.skew = time.Until(time.UnixMilli(ms))
 	}
-	c.start = answer.Header.Get(HeaderStart)
+	c.start, c.links = answer.Header.Get(HeaderStart), answer.Header.Get(HeaderLinks) != ""
 	if answer.StatusCode < http.StatusMultipleChoices {
 		return answer, nil
 	}

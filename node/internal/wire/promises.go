@@ -47,10 +47,21 @@ type Order struct {
 	Answers  bool   `json:"answers,omitempty"` // the firm can say here that it is done
 }
 
-var mobile = regexp.MustCompile(`^(\+?86)?1[3-9]\d{9}$`)
+var (
+	mobile     = regexp.MustCompile(`^(?:\+?86|0086|0)?(1[3-9]\d{9})$`)
+	separators = regexp.MustCompile(`[- .．·()]`)
+)
+
+// Mobile returns the eleven digits of a mobile number however it is grouped, or "" for any other text.
+func Mobile(phone string) string {
+	if m := mobile.FindStringSubmatch(separators.ReplaceAllString(domain.NormalPhone(phone), "")); m != nil {
+		return m[1]
+	}
+	return ""
+}
 
 // IsMobile reports whether a telephone number takes text messages.
-func IsMobile(phone string) bool { return mobile.MatchString(domain.NormalPhone(phone)) }
+func IsMobile(phone string) bool { return Mobile(phone) != "" }
 
 // Unmet begins each line of a self-check that names a question which was answered with no.
 const Unmet = "未做到："

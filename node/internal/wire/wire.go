@@ -28,6 +28,7 @@ const (
 	ActRead     = "read"    // an enterprise has read a notice
 	ActCheck    = "check"   // and has checked itself: Notice names the plan, Text what is not in order
 	ActFixed    = "fixed"   // or has carried out an order: Notice names the hazard
+	ActAdvise   = "advise"  // a notable answers a question
 )
 
 // Message is what somebody sent.
@@ -177,6 +178,11 @@ type Answer struct {
 
 	Promises []Promise `json:"promises,omitempty"` // Due is the first open one, for portals of an earlier release
 
+	Todo       string   `json:"todo,omitempty"`        // what the office needs from the citizen; a line repeats it for earlier portals
+	Files      int      `json:"files,omitempty"`       // how many pictures and films the citizen sent; 0 if that is not known
+	Parts      []Answer `json:"parts,omitempty"`       // further matters from the same call
+	NeedsWords bool     `json:"needs_words,omitempty"` // a link does not open it
+
 	Checks []Check `json:"checks,omitempty"` // of an enterprise
 	Orders []Order `json:"orders,omitempty"`
 }
@@ -197,7 +203,12 @@ const (
 	StateWork   = "work"
 	StateDone   = "done"
 
-	StateNotices = "notices" // no matter: what was sent to an enterprise
+	StateNotices  = "notices"  // no matter: what was sent to an enterprise
+	StateReplaced = "replaced" // the office gave another receipt
+
+	StateQuestion         = "question" // to a notable: the only line has it, and Due is its last moment
+	StateQuestionAnswered = "question_answered"
+	StateQuestionEnded    = "question_ended"
 )
 
 // Line is one thing that happened, or that somebody said.
@@ -207,6 +218,8 @@ type Line struct {
 	By   string      `json:"by,omitempty"` // office
 	Said string      `json:"said,omitempty"`
 	Read string      `json:"read,omitempty"` // notice that waits for a word that it was read
+
+	OfPart bool `json:"of_part,omitempty"` // see AddPart
 }
 
 // Seal closes an answer under the key of its receipt.

@@ -1,9 +1,49 @@
-// Everything works without this: it makes pictures small before they are sent, offers the
+// This opens a receipt's link. Everything else works without it: it makes pictures small before they are sent, offers the
 // place, and keeps what was typed while a page is loaded again.
 (function () {
   'use strict'
   var pixels = 1920 * 1440 // by area, so that a long screenshot stays readable
   var longest = 16000 // what a canvas takes
+
+  // The token stays in the fragment, so that the page can be saved and loaded again. Only the body of a request carries it.
+  function openLink() {
+    if (!/^#\d{12}/.test(location.hash)) return
+    var form = document.body.appendChild(document.createElement('form'))
+    form.method = 'post'
+    form.enctype = 'multipart/form-data'
+    form.action = '/receipt' + location.hash
+    var token = form.appendChild(document.createElement('input'))
+    token.type = 'hidden'
+    token.name = 'link'
+    token.value = location.hash.slice(1)
+    form.submit()
+  }
+  document.querySelectorAll('input[name=link]').forEach(function (token) { token.form.action = '/receipt#' + token.value })
+  window.addEventListener('hashchange', openLink)
+  if (document.querySelector('[data-opens]')) openLink()
+
+  document.querySelectorAll('.keep').forEach(function (keep) {
+    var link = keep.querySelector('input')
+    link.value = location.origin + link.defaultValue
+    keep.hidden = false
+    keep.querySelector('button').addEventListener('click', function () {
+      link.select()
+      link.setSelectionRange(0, link.value.length)
+      // Unlike the clipboard API, this also works over plain HTTP and inside WeChat. If it fails, the link stays selected.
+      if (document.execCommand('copy')) this.textContent = this.dataset.done
+    })
+  })
+
+  var fault = document.querySelector('.fault')
+  if (fault) {
+    fault.focus()
+    fault.addEventListener('click', function (event) {
+      var field = event.target.hash && document.querySelector(event.target.hash)
+      if (!field) return
+      event.preventDefault()
+      field.focus()
+    })
+  }
 
   function shrink(file) {
     if (!/^image\/(jpeg|png|webp)$/.test(file.type) || file.size < 400000 || !window.createImageBitmap) return Promise.resolve(file)
@@ -38,6 +78,12 @@
       chosen.forEach(function (file) {
         all.items.add(file)
         var item = list.appendChild(document.createElement('li'))
+        if (/^image\//.test(file.type)) {
+          var preview = item.appendChild(document.createElement('img'))
+          preview.alt = ''
+          preview.onload = preview.onerror = function () { URL.revokeObjectURL(preview.src) }
+          preview.src = URL.createObjectURL(file)
+        }
         item.appendChild(document.createElement('span')).textContent = file.name
         var remove = item.appendChild(document.createElement('button'))
         remove.type = 'button'
