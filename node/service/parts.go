@@ -161,7 +161,9 @@ func newBox(o Options) *Box {
 	outbox.New(a, reg, integrations)
 	telephone.New(a, reg, integrations)
 	sharing.New(a, reg, integrations)
-	citizens.SendTexts(b.citizensPart, reg, callout.New(a, reg, integrations))
+	gateway := callout.New(a, reg, integrations)
+	citizens.SendTexts(b.citizensPart, reg, gateway)
+	citizens.SendLinks(b.citizensPart, reg, gateway)
 	open311.New(a, reg, integrations, b.citizensPart)
 	handoff.New(a, reg, integrations, b.papersPart)
 	if o.Offline { // the layers keep the box's own files; whatever reaches outside is an ability's

@@ -34,6 +34,7 @@ const (
 	MarkWarningState  = "warning_state"    // a note with the words of a warning, after they changed
 	MarkWarningBefore = "warning_before"   // a note with the words that an event had before the first change
 	MarkUrgencyMerged = "urgency_merged"   // the matter took the urgency of one that was merged into it
+	MarkNotable       = "notable_opinion"  // what a notable answered through their link
 	MarkOnWall        = "on_wall"
 	MarkOffWall       = "off_wall"
 	MarkKept          = "retention_kept" // the matter was struck from this year's proposal to erase
@@ -45,6 +46,7 @@ var LaterMarks = map[string]domain.Text{
 	MarkWarningState:  {ZH: "预警有变化", EN: "The warning changed"},
 	MarkWarningBefore: {ZH: "此前的预警内容", EN: "The warning until now"},
 	MarkUrgencyMerged: {ZH: "随并入的事项提高紧急程度", EN: "Urgency raised by a merged matter"},
+	MarkNotable:       {ZH: "乡贤意见", EN: "Opinion of a notable"},
 	MarkDigestRead:    {ZH: "审阅并共享摘要", EN: "Digest read and released"},
 
 	MarkDigestWithheld: {ZH: "不共享摘要", EN: "Digest withheld"},

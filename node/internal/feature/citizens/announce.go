@@ -7,6 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/intake"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -69,6 +70,19 @@ func unfit(p *policy.Policy, def *domain.Definition, r *domain.Record, own strin
 		return &domain.Text{ZH: "限制知悉的事项不能公开", EN: "A restricted matter cannot be published."}
 	}
 	return nil
+}
+
+// aboutPeople are the types of event that concern particular people: disputes, public order, special groups and emergencies.
+var aboutPeople = []string{"02", "03", "04", "07"}
+
+// worthAnnouncing reports whether an event is a trouble that others may share, such as a broken lamp.
+func (b *Citizens) worthAnnouncing(def *domain.Definition, r *domain.Record) (bool, error) {
+	if unfit(b.app.Node.Policy(), def, r, b.app.Node.Organisation()) != nil || intake.Over(def, r.State) ||
+		slices.Contains(aboutPeople, r.Text("type")) || r.Text("line") == "dispute" || r.State == domain.StateConverted {
+		return false, nil
+	}
+	sensitive, err := b.isSensitive(r)
+	return !sensitive, err
 }
 
 // sections names the part of the portal for each kind of text that can be published there.

@@ -76,12 +76,11 @@ func (b *Citizens) all(tenant string) error {
 		return err
 	}
 	since := time.Now().Add(-keptFor).UnixMilli()
-	return b.app.Records.Each(records.KeyOf("fw", tenant), since, time.Now().UnixMilli(), func(r *domain.Record) error {
-		b.mu.Lock()
-		defer b.mu.Unlock()
-		b.stale[r.ID] = struct{}{}
+	note := func(r *domain.Record) error {
+		b.again([]envelope.RecordID{r.ID})
 		return nil
-	})
+	}
+	return errors.Join(b.eachAsking(tenant, note), b.app.Records.Each(records.KeyOf("fw", tenant), since, time.Now().UnixMilli(), note))
 }
 
 // everySite notes all enterprises that have a receipt.
@@ -154,14 +153,17 @@ func (b *Citizens) untold(tenant string) (ids []envelope.RecordID, answers []wir
 			erased = append(erased, id)
 			continue
 		}
-		sealed, ok, err := b.sealed(r)
+		if call, isPart := records.PartOf(r); isPart { // It may be here for a change of the matter that it went into.
+			b.again([]envelope.RecordID{call})
+		}
+		sealed, err := b.sealedPages(r)
 		if err != nil {
 			return ids, answers, erased, err
 		}
-		if ok {
-			ids, answers = append(ids, id), append(answers, sealed)
+		if len(sealed) > 0 {
+			ids, answers = append(ids, id), append(answers, sealed...)
 		}
-		if len(answers) == batch {
+		if len(answers) >= batch {
 			break
 		}
 	}
@@ -175,33 +177,6 @@ func (b *Citizens) speaksFor(tenant string, r *domain.Record) (bool, error) {
 		return false, err
 	}
 	return slices.ContainsFunc(r.Steps, func(e domain.Entry) bool { return e.Actor.Organisation == tenant }), nil
-}
-
-// sealed is the answer of a matter under the key that its receipt gives. The receipt
-// may be unreadable: an erased matter has none.
-func (b *Citizens) sealed(r *domain.Record) (out wire.Sealed, ok bool, err error) {
-	values, err := b.app.Records.Carry(r, b.portal).Values(fieldReceipt, domain.FieldTitle)
-	if err != nil {
-		return out, false, err
-	}
-	receipt, _ := values[fieldReceipt].(string)
-	number, key, ok := readSecret(receipt)
-	if !ok {
-		return out, false, nil
-	}
-	answer, err := b.answerOf(r)
-	if err != nil {
-		return out, false, err
-	}
-	answer.Title, _ = values[domain.FieldTitle].(string)
-	out.Number, out.Matter = number, r.ID.String()
-	if out.Answer, err = answer.Seal(key, number); err != nil {
-		return out, false, err
-	}
-	if answer.State == wire.StateDone {
-		out.Until = r.ChangedAt + keptFor.Milliseconds()
-	}
-	return out, true, nil
 }
 
 // answerOf is how far a matter got, in words for the one who brought it: its states,

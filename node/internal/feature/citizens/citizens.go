@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/countywide"
+	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -37,6 +38,8 @@ type Citizens struct {
 	noticed atomic.Bool         // enterprises have another notice, or another plan
 	stick   sync.Mutex          // one is read at a time
 	texts   *notifier           // set before the box opens
+	links   *linkTexts          // set before the box opens
+	asking  *facts.Set          // the records that have a question to a notable
 
 	mu     sync.Mutex
 	lines  map[string]*line               // by organisation
@@ -60,6 +63,9 @@ func New(a *app.App, reg *app.Registry) *Citizens {
 	reg.StepHook(app.StepHook{Validate: anotherApproves, Companions: b.asksApproval})
 	reg.StepHook(app.StepHook{Compute: informed, Validate: reasonToClose})
 	reg.StepHook(app.StepHook{Compute: b.greenChannel})
+	b.asking = reg.Facts("notable_questions", nil)
+	reg.StepHook(app.StepHook{Validate: oneNotable})
+	reg.CreationFields(b.receiptFields)
 	reg.RecordSection(b.addCitizen)
 	reg.Inbox(view.InboxSource{ID: "citizens", Title: domain.Text{ZH: "答复群众", EN: "Answers to citizens"}, Who: route.Desk.Who,
 		Read: b.inboxRows})
@@ -121,6 +127,9 @@ func (b *Citizens) changed(rows []store.Row) {
 		if origin, relation := records.Origin(r); slices.Contains(onReceiptOfOrigin, relation) {
 			b.stale[origin] = struct{}{}
 		}
+		if asksNotable(r) {
+			b.stale[r.ID], some = struct{}{}, true
+		}
 		switch {
 		case isFollowed(r), r.Erased && r.Definition.ID == kindSite:
 			b.stale[r.ID] = struct{}{}
@@ -148,7 +157,7 @@ func (b *Citizens) changed(rows []store.Row) {
 }
 
 // onReceiptOfOrigin are the relations of matters whose progress is read with the receipt of the one that they came from.
-var onReceiptOfOrigin = []string{records.RelationAddition, records.RelationConvertedFrom}
+var onReceiptOfOrigin = []string{records.RelationAddition, records.RelationConvertedFrom, records.RelationSplitFrom}
 
 // shown are the kinds that make up what an organisation shows.
 var shown = []string{records.KindOrganisation, kindNotice, kindCovenant, kindService}
@@ -163,6 +172,7 @@ type line struct {
 	ahead  time.Duration // its clock
 	opened bool          // all answers were looked through since the start
 	day    string        // on which enterprises were last told
+	older  atomic.Bool   // the portal opens no links
 
 	start     string                     // of the window, as it last said
 	retell    bool                       // it started anew, perhaps from an older disk

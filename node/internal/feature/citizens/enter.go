@@ -59,6 +59,9 @@ func (b *Citizens) enter(ctx context.Context, a *arrival) error {
 	if r != nil {
 		err = b.apply(ctx, caller, r, a)
 	}
+	if errors.Is(err, errReplaced) {
+		return b.keepFromReplaced(ctx, caller, id, a)
+	}
 	if errors.Is(err, errNotYet) {
 		return b.keepPending(ctx, caller, id, a)
 	}
@@ -72,6 +75,8 @@ func (b *Citizens) apply(ctx context.Context, caller policy.Caller, r *domain.Re
 	switch a.Act {
 	case wire.ActOpinion:
 		return b.opinion(ctx, caller, r, a)
+	case wire.ActAdvise:
+		return b.advised(ctx, caller, r, a)
 	case wire.ActCheck:
 		return b.selfChecked(ctx, caller, r, a)
 	case wire.ActFixed:
@@ -108,10 +113,16 @@ func (b *Citizens) additionOf(a *arrival) intake.Addition {
 		text = "企业已自查。" + a.Text
 	case wire.ActFixed:
 		text = "企业报告已整改。" + a.Text
+	case wire.ActAdvise:
+		text = "乡贤意见。" + a.Text
 	case wire.ActRead:
 		text = "企业已阅知通知。"
 	}
-	return intake.Addition{Key: a.key("more"), Step: stepMore, Texts: []string{text}, Confidential: a.Confidential}
+	step := stepMore
+	if a.Act == wire.ActAdvise { // It must not appear on the reporter's receipt.
+		step = records.StepSignal
+	}
+	return intake.Addition{Key: a.key("more"), Step: step, Texts: []string{text}, Confidential: a.Confidential}
 }
 
 const (
@@ -199,6 +210,8 @@ func (b *Citizens) subject(id envelope.RecordID, a *arrival) (*domain.Record, er
 	}
 	fromSite := a.Act == wire.ActRead || a.Act == wire.ActCheck || a.Act == wire.ActFixed
 	switch {
+	case a.Act == wire.ActAdvise: // Entering it checks the number.
+		return r, nil
 	case a.Act == wire.ActOpinion && r.Definition.ID == kindCovenant:
 		if !r.Has(fieldUntil) {
 			return nil, errNotYet
@@ -211,15 +224,51 @@ func (b *Citizens) subject(id envelope.RecordID, a *arrival) (*domain.Record, er
 	case a.Act == wire.ActOpinion:
 		return r, nil
 	}
-	values, err := b.app.Records.Inspect(r).Values(fieldReceipt)
-	if err != nil {
+	if err := b.checkReceipt(r, a); err != nil {
 		return nil, err
 	}
-	// A restored box may lack the receipt, or know an earlier one.
-	if number, _, _ := readSecret(records.Text(values[fieldReceipt])); number == "" || number != a.Number {
-		return nil, errNotYet
-	}
 	return r, nil
+}
+
+// errReplaced says that a message was sent with a receipt which the office had replaced by then.
+var errReplaced = errors.New("citizens: the receipt was replaced")
+
+// checkReceipt returns nil if a message was sent with the receipt that showed a matter at that time.
+func (b *Citizens) checkReceipt(r *domain.Record, a *arrival) error {
+	holder, err := b.receiptHolder(r)
+	if err != nil {
+		return err
+	}
+	values, err := b.app.Records.Inspect(holder).Values(fieldReceipt)
+	if number, _, ok := readSecret(records.Text(values[fieldReceipt])); err != nil || ok && number == a.Number {
+		return err
+	}
+	replaced, err := b.replacedReceipts(holder)
+	switch i := slices.IndexFunc(replaced, func(old replacedReceipt) bool { return old.Number == a.Number }); {
+	case err != nil:
+		return err
+	case i < 0: // A restored box may lack the receipt, or know an earlier one.
+		return errNotYet
+	case a.at > replaced[i].at:
+		return errReplaced
+	}
+	return nil
+}
+
+// keepFromReplaced enters what a portal took before it knew of the replacement. The desk reads it, and no receipt shows it.
+func (b *Citizens) keepFromReplaced(ctx context.Context, box policy.Caller, subject envelope.RecordID, a *arrival) error {
+	addition := b.additionOf(a)
+	addition.Fields = map[string]any{domain.FieldTitle: "有人用已作废的凭证留言", "source": "public", fieldFollowed: false}
+	r, err := b.app.Records.Get(subject)
+	if err != nil {
+		return err
+	}
+	addition.Confidential = addition.Confidential || b.isRestricted(r)
+	apart, err := b.app.Intake.AddToUnknown(ctx, box, subject, addition)
+	if err != nil {
+		return err
+	}
+	return b.attach(ctx, apart.ID, a)
 }
 
 // refusedAsNotYet turns a refusal into errNotYet, so that the message reaches the desk instead of being lost.

@@ -77,6 +77,7 @@ func (b *Citizens) listen(ctx context.Context, tenant string, l *line) error {
 		if err != nil {
 			return err
 		}
+		l.older.Store(!client.OpensLinks())
 		l.note(nil, client.Skew())
 		if l.startedAnew(client.Start()) {
 			compared = false

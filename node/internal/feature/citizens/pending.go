@@ -31,7 +31,7 @@ type pendingMessage struct {
 var pendingTitles = map[string]string{
 	wire.ActRate: "评价（原件不在本机）", wire.ActOpinion: "群众意见（暂时不能记入公告）",
 	wire.ActCheck: "企业自查（暂时不能记入计划）", wire.ActRead: "企业阅知（暂时不能记入通知）",
-	wire.ActFixed: "企业报告已整改（暂时不能记入隐患）",
+	wire.ActFixed: "企业报告已整改（暂时不能记入隐患）", wire.ActAdvise: "乡贤意见（暂时不能记入事项）",
 }
 
 // keepPending enters a message that cannot be applied to its subject.
@@ -70,7 +70,7 @@ func (b *Citizens) retryPending(ctx context.Context) error {
 	failed, since := b.app.Records.Refresh(), b.now().Add(-keptFor).UnixMilli()
 	for _, tenant := range b.app.Intake.Seats() {
 		err := b.app.Records.Each(pendingKey(tenant), since, math.MaxInt64, func(apart *domain.Record) error {
-			if err := refusedAsNotYet(b.retry(ctx, apart)); !errors.Is(err, errNotYet) {
+			if err := refusedAsNotYet(b.retry(ctx, apart)); !errors.Is(err, errNotYet) && !errors.Is(err, errReplaced) {
 				failed = errors.Join(failed, err)
 			}
 			return ctx.Err()
@@ -113,7 +113,7 @@ func (b *Citizens) retry(ctx context.Context, apart *domain.Record) error {
 			return err
 		}
 		complete = len(apart.Files) == 0
-	case wire.ActCheck, wire.ActRead:
+	case wire.ActCheck, wire.ActRead, wire.ActAdvise:
 		if complete = true; !held {
 			err = b.apply(ctx, caller, r, a)
 		}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -32,7 +33,7 @@ func withPhone(window, phone string) string {
 	if !wire.IsMobile(phone) {
 		return window
 	}
-	return window + ";" + domain.NormalPhone(phone)
+	return window + ";" + wire.Mobile(phone)
 }
 
 func notifiedPhone(secret string) string {
@@ -55,6 +56,49 @@ func readSecret(s string) (number string, key seal.Key, ok bool) {
 	return parts[1], seal.Key(raw), true
 }
 
+// drawnPrefix begins the secret of a receipt that the box drew. Its random bytes follow, so that its words can be shown.
+const drawnPrefix = "-"
+
+// drawReceipt returns the secret of a new receipt. The phone is the number that asked for text messages, or "".
+func drawReceipt(phone string) string {
+	random := make([]byte, 16)
+	rand.Read(random)
+	receipt := wire.ReceiptOf(random)
+	key := receipt.Key(passwords.Key)
+	return secretOf(withPhone(drawnPrefix+base64.RawStdEncoding.EncodeToString(random), phone), receipt.Number, key[:])
+}
+
+// drawnReceipt returns number and words. The box does not know the words of a receipt from the portal or an earlier release.
+func drawnReceipt(secret string) (wire.Receipt, bool) {
+	first, drawn := strings.CutPrefix(secret[:max(0, strings.IndexAny(secret, "; "))], drawnPrefix)
+	random, err := base64.RawStdEncoding.DecodeString(first)
+	return wire.ReceiptOf(random), drawn && err == nil && len(random) > 0
+}
+
+// slipOf returns a matter's receipt as it is handed over, or nil if its words are not known.
+func (b *Citizens) slipOf(r *domain.Record, at pairing) (*api.PortalSlip, error) {
+	secret, err := b.secretIn(r)
+	receipt, drawn := drawnReceipt(secret)
+	if err != nil || !drawn {
+		return nil, err
+	}
+	slip := &api.PortalSlip{Number: receipt.Number, Words: receipt.Words, Public: at.public}
+	if slip.Link, err = b.linkOf(r.Custodian, r); err != nil {
+		return nil, err
+	}
+	slip.QR, err = printing.QR(cmp.Or(slip.Link, strings.TrimSuffix(at.public, "/")+"/receipt"))
+	return slip, err
+}
+
+func mayGive(p *policy.Policy, c policy.Caller, def *domain.Definition, r *domain.Record) bool {
+	step, ok := records.AnswerStep(def)
+	if def.ID == kindSite {
+		step, ok = def.Step(records.StepAmend)
+	}
+	_, gives := def.Step(stepGive)
+	return ok && gives && policy.MayTake(p, c, def, step, r)
+}
+
 // giveReceipt draws a receipt for a matter that staff registered. Whoever may answer
 // the citizen may give one; a later one takes the place of the first.
 func (b *Citizens) giveReceipt(c *route.Call, id envelope.RecordID, _ route.None) (out Receipt, err error) {
@@ -63,13 +107,7 @@ func (b *Citizens) giveReceipt(c *route.Call, id envelope.RecordID, _ route.None
 		return out, err
 	}
 	var wrong errs.InputError
-	given := map[string]any{fieldFollowed: true}
-	step, ok := records.AnswerStep(def)
-	if def.ID == kindSite {
-		step, ok = def.Step(records.StepAmend)
-		given = map[string]any{}
-	}
-	if _, gives := def.Step(stepGive); !ok || !gives || !policy.MayTake(b.app.Node.Policy(), c.Caller, def, step, r) {
+	if !mayGive(b.app.Node.Policy(), c.Caller, def, r) {
 		wrong.Add("", "not_yours", "由经办单位给查询编号", "The office that deals with it gives the receipt.")
 		return out, &wrong
 	}
@@ -87,16 +125,16 @@ func (b *Citizens) giveReceipt(c *route.Call, id envelope.RecordID, _ route.None
 			return out, cmp.Or(err, errs.Wrong("notify", "no_mobile", "没有短信网关或对方的手机号，发不了短信", "There is no gateway or no mobile number."))
 		}
 	}
-	random := make([]byte, 16)
-	rand.Read(random)
-	receipt := wire.ReceiptOf(random)
-	key := receipt.Key(passwords.Key)
-	given[fieldReceipt] = secretOf(withPhone("-", phone), receipt.Number, key[:])
-	in := matter.Input{Fields: given}
-	if _, err = b.app.Commands.Step(c.Context, b.app.Commands.SystemCaller(r.Custodian), id, stepGive, "", in); err != nil {
+	in := matter.Input{Fields: map[string]any{fieldReceipt: drawReceipt(phone)}}
+	if def.ID != kindSite {
+		in.Fields[fieldFollowed] = true
+	}
+	if r, err = b.app.Commands.Step(c.Context, b.app.Commands.SystemCaller(r.Custodian), id, stepGive, "", in); err != nil {
 		return out, err
 	}
-	out = Receipt{Number: receipt.Number, Words: receipt.Words, Public: at.public}
-	out.QR, err = printing.QR(strings.TrimSuffix(at.public, "/") + "/receipt")
-	return out, err
+	slip, err := b.slipOf(r, at)
+	if err != nil || slip == nil {
+		return out, cmp.Or(err, errs.ErrNotFound) // It was erased meanwhile.
+	}
+	return Receipt(*slip), nil
 }

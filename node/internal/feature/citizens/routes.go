@@ -39,8 +39,9 @@ type Codes struct {
 type Receipt struct {
 	Number string `json:"number"`
 	Words  string `json:"words"`
-	Public string `json:"public"` // address where they are asked for
-	// QR leads to that address, and holds neither number nor words.
+	Public string `json:"public"`         // address where they are asked for
+	Link   string `json:"link,omitempty"` // opens the receipt without typing
+	// QR holds the link, so it is as secret as the words. Without a link it leads to the page that asks for them.
 	QR []string `json:"qr"`
 }
 

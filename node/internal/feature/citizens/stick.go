@@ -10,6 +10,7 @@ import (
 	"math"
 	"time"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -139,22 +140,35 @@ func (b *Citizens) ToWindowStick() ([]byte, error) {
 	if err := b.app.Records.Refresh(); err != nil {
 		return nil, err
 	}
-	for list, since := range map[string]int64{"fw": b.now().Add(-keptFor).UnixMilli(), "fs": 0} {
-		err := b.app.Records.Each(records.KeyOf(list, tenant), since, math.MaxInt64, func(r *domain.Record) error {
-			if r.Erased {
-				out.Forget = append(out.Forget, r.ID.String())
-			}
-			sealed, ok, err := b.sealed(r)
-			if ok {
-				out.Answers = append(out.Answers, sealed)
-			}
-			return err
-		})
-		if err != nil {
-			return nil, err
-		}
+	if err := b.addPages(tenant, &out); err != nil {
+		return nil, err
 	}
 	return out.Sign(keys.Sign)
+}
+
+// addPages adds every page that the portal shows for a tenant, and names the erased matters.
+func (b *Citizens) addPages(tenant string, out *wire.Return) error {
+	added := map[envelope.RecordID]bool{}
+	add := func(r *domain.Record) error {
+		if added[r.ID] {
+			return nil
+		}
+		if added[r.ID] = true; r.Erased {
+			out.Forget = append(out.Forget, r.ID.String())
+		}
+		sealed, err := b.sealedPages(r)
+		out.Answers = append(out.Answers, sealed...)
+		return err
+	}
+	withHolder := func(r *domain.Record) error {
+		holder, err := b.receiptHolder(r)
+		if err == nil && holder.Custodian == tenant {
+			err = add(holder)
+		}
+		return errors.Join(err, add(r))
+	}
+	return errors.Join(b.app.Records.Each(records.KeyOf("fw", tenant), b.now().Add(-keptFor).UnixMilli(), math.MaxInt64, withHolder),
+		b.app.Records.Each(records.KeyOf("fs", tenant), 0, math.MaxInt64, add), b.eachAsking(tenant, add))
 }
 
 // ConnectWindowByStick pairs the organisation with a window that the box cannot dial:

@@ -1,0 +1,94 @@
+package citizens
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/wire"
+)
+
+// secretIn returns a matter's receipt as it is stored, or "" if it has none that this box can read.
+func (b *Citizens) secretIn(r *domain.Record) (string, error) {
+	values, err := b.app.Records.Carry(r, b.portal).Values(fieldReceipt)
+	return records.Text(values[fieldReceipt]), err
+}
+
+// receiptHolder returns the matter whose receipt shows r: r itself, or the one that it was split or converted from.
+func (b *Citizens) receiptHolder(r *domain.Record) (*domain.Record, error) {
+	for seen := []envelope.RecordID{r.ID}; !r.Has(fieldReceipt); seen = append(seen, r.ID) {
+		id, relation := records.Origin(r)
+		if relation != records.RelationSplitFrom && relation != records.RelationConvertedFrom || slices.Contains(seen, id) {
+			break
+		}
+		origin, err := b.app.Records.Get(id)
+		if errors.Is(err, errs.ErrNotFound) {
+			break
+		}
+		if err != nil {
+			return nil, err
+		}
+		r = origin
+	}
+	return r, nil
+}
+
+// linkOf returns the link to a matter's receipt for a message, or "" if no link would open it at the tenant's portal.
+func (b *Citizens) linkOf(tenant string, holder *domain.Record) (string, error) {
+	secret, err := b.secretIn(holder)
+	number, key, ok := readSecret(secret)
+	if err != nil || !ok {
+		return "", err
+	}
+	if needed, err := b.needsWords(holder); err != nil || needed {
+		return "", err
+	}
+	at, paired, err := b.pairingOf(tenant)
+	if err != nil || !paired || b.portalIsOlder(tenant) {
+		return "", err
+	}
+	return wire.Link{Number: number, Key: key}.URL(at.public), nil
+}
+
+// portalIsOlder reports whether a tenant's portal has answered, and is of a release that opens no links.
+func (b *Citizens) portalIsOlder(tenant string) bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	l := b.lines[tenant]
+	return l != nil && l.older.Load()
+}
+
+// needsWords reports whether only the four words open a receipt. The link of an automatic receipt may have gone to a
+// telephone that somebody else reads, so it stops working when one of its matters is restricted.
+func (b *Citizens) needsWords(holder *domain.Record) (bool, error) {
+	if !automaticReceipt(holder) {
+		return false, nil
+	}
+	parts, err := b.splitOff(holder)
+	return slices.ContainsFunc(append(parts, holder), b.isRestricted), err
+}
+
+func (b *Citizens) isRestricted(r *domain.Record) bool {
+	def, known := b.app.Node.Policy().Definition(r.Definition)
+	return !known || domain.Restricted(def, r) || domain.Accuses(def, r)
+}
+
+// splitOff returns the matters that were split from a call and share its receipt.
+func (b *Citizens) splitOff(r *domain.Record) (parts []*domain.Record, err error) {
+	for _, id := range records.Parts(r) {
+		part, err := b.app.Records.Get(id)
+		if errors.Is(err, errs.ErrNotFound) {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		if call, _ := records.PartOf(part); call == r.ID && part.Parent != r.ID && !part.Erased && !part.Refused && !part.Has(fieldReceipt) {
+			parts = append(parts, part)
+		}
+	}
+	return parts, nil
+}

@@ -1,0 +1,35 @@
+package matter
+
+import (
+	"maps"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+)
+
+// ExtendCreation adds fields to the draft of a new record that only its tenant reads, and seals the draft again.
+// The fields do not count as part of the request, so a repeated request is recognised even if they are random.
+func ExtendCreation(b *Matters, d *Draft, fields map[string]any) error {
+	if len(fields) == 0 {
+		return nil
+	}
+	p, step := b.Policy.Load(), *d.Step
+	step.Note = ""
+	added, err := b.readInput(p, d.Caller, d.Def, &step, Input{Fields: fields})
+	if err != nil {
+		return err
+	}
+	maps.Copy(d.Values.Open, added.Open)
+	d.Values.Text = append(d.Values.Text, added.Text...)
+	s, err := b.SealerFor(d.Record, d.Def.ID, nil, p.TenantOf(p.Creator(d.Caller, d.Step).Organisation))
+	if err != nil {
+		return err
+	}
+	for _, t := range d.Values.Text {
+		if err := s.Add(t.Path, t.Value, t.mask); err != nil {
+			return err
+		}
+	}
+	envelope.SortSealed(s.Fields)
+	d.Fields, d.Frames = s.Fields, s.Frames
+	return nil
+}
