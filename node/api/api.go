@@ -287,6 +287,10 @@ type Pressed struct {
 	At               int64  `json:"at"`
 	Title            string `json:"title"`
 	Note             string `json:"note,omitempty"`
+	DueAt            int64  `json:"due_at,omitempty"` // for the answer, in Unix ms
+	Late             bool   `json:"late,omitempty"`
+	// Step is the action that answers a card of the township's own. A tenant above is answered with a copy.
+	Step string `json:"step,omitempty"`
 }
 
 // NextStep names a step that is possible now.
@@ -354,6 +358,7 @@ type TimelineEntry struct {
 	Inputs      map[string]Value `json:"inputs,omitempty"`
 	Changed     []FieldChange    `json:"changed,omitempty"`
 	AfterClose  bool             `json:"after_close,omitempty"`
+	For         string           `json:"for,omitempty"` // the unit for which the desk recorded it
 	// The rest, and the values after each change, are given only in a Conversation.
 	Undone   bool        `json:"undone,omitempty"`
 	Mark     string      `json:"mark,omitempty"` // what a note stands for, such as called_again
@@ -388,6 +393,10 @@ type Action struct {
 	Asks []Ask `json:"asks,omitempty"`
 	// OwnForm is set where the step is taken through a route of its feature, and not through takeStep.
 	OwnForm bool `json:"own_form,omitempty"`
+	// For names the unit on whose behalf the desk would take the step.
+	For string `json:"for,omitempty"`
+	// Locked lists the fields that this person may not correct, because their unit is measured by them.
+	Locked []string `json:"locked,omitempty"`
 }
 
 // ActionField is a field of the record that a step asks for.

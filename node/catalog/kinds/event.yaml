@@ -1,8 +1,8 @@
 # 事件: what grid members, villages, the public and sensors report, and how
 # a township deals with it.
 id: event
-version: 6
-level: 3
+version: 7
+level: 4
 title: {zh: 事件, en: Event}
 family: event
 number: {step: report,
@@ -309,12 +309,13 @@ steps:
     where: [custodian]
     stop: [sign]
     note: required # who took the call there
+  # The desk takes sign, arrive and resolve for a unit that works by telephone.
   - id: sign
     title: {zh: 签收, en: Sign for}
     effect: move
     from: [dispatched]
     to: in_progress
-    roles: [station_officer, village_cadre, grid_member, mediator, justice_officer, petition_officer]
+    roles: [station_officer, village_cadre, grid_member, mediator, justice_officer, petition_officer, duty_officer, county_officer]
     where: [holder]
     stop: [sign]
     note: optional
@@ -322,7 +323,7 @@ steps:
     title: {zh: 到达现场, en: On site}
     effect: move
     from: [dispatched, in_progress]
-    roles: [station_officer, village_cadre, grid_member, mediator, justice_officer, petition_officer]
+    roles: [station_officer, village_cadre, grid_member, mediator, justice_officer, petition_officer, duty_officer, county_officer]
     where: [holder, assist, assigned]
     note: optional
   - id: return
@@ -335,6 +336,16 @@ steps:
     inputs:
       - {key: reason, title: {zh: 退回原因, en: Reason}, type: code, table: return_reason, required: true}
     holder: sender
+    stop: [sign]
+    note: required
+  - id: take_back
+    title: {zh: 撤回交办, en: Take back from the unit}
+    effect: move
+    from: [accepted, dispatched, in_progress]
+    to: accepted
+    roles: [duty_officer, leader, county_officer]
+    where: [custodian]
+    holder: custodian
     stop: [sign]
     note: required
   - id: escalate
@@ -594,13 +605,13 @@ steps:
   - id: resolve
     title: {zh: 办结, en: Resolve}
     effect: move
-    from: [accepted, in_progress]
+    from: [accepted, dispatched, in_progress]
     to: resolved
     roles: [station_officer, village_cadre, grid_member, duty_officer, county_officer, mediator, justice_officer, petition_officer]
     where: [holder]
     fields: [{key: result, required: true}, {key: method}, {key: informed}, {key: solved}, {key: people_count}, {key: scale}]
     holder: custodian
-    stop: [handle, feedback, outer]
+    stop: [accept, sign, handle, feedback, outer]
     start: [verify]
     note: optional
   - id: self_resolve

@@ -1,8 +1,8 @@
 # 安全隐患: inspection, hazard, rectification, recheck. YAML
 # alone.
 id: hazard
-version: 4
-level: 3
+version: 5
+level: 4
 title: {zh: 安全隐患, en: Hazard}
 family: event
 number: {step: found, also: [found_fixed], pattern: "{abbr}隐〔{year}〕{seq:4}号", per: [year]}
@@ -94,6 +94,19 @@ steps:
     roles: [station_officer, duty_officer, village_cadre]
     where: [holder]
     fields: [{key: measures}, {key: rectify_by}, {key: grade}]
+    gate: ordering
+    stop: [order]
+    start: [rectify]
+    note: optional
+  - id: order_own # An inspector need not wait for the desk to send their own finding back.
+    title: {zh: 下达整改通知, en: Order rectification}
+    effect: move
+    from: [found]
+    to: rectifying
+    roles: [station_officer]
+    where: [reporter]
+    fields: [{key: measures}, {key: rectify_by}, {key: grade}]
+    holder: actor
     gate: ordering
     stop: [order]
     start: [rectify]

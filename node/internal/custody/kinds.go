@@ -68,8 +68,8 @@ const (
 	newerEvery = 10 * time.Minute
 )
 
-// renewed are the kinds whose open matters move to the version in force.
-var renewed = []string{"petition"}
+// renewed are the kinds whose open matters move to the version in force, once that has at least the given level.
+var renewed = map[string]uint16{records.KindPetition: 1, records.KindEvent: 4, "hazard": 4}
 
 func (b *Custody) KeepNewer(ctx context.Context) error {
 	if b.Organisation() == "" || b.Storage.Space.Take(0) != nil {
@@ -82,14 +82,16 @@ func (b *Custody) KeepNewer(ctx context.Context) error {
 // be opened again.
 func (b *Custody) renewOpen(ctx context.Context) (failed error) {
 	p := b.Policy.Load()
-	for _, kind := range renewed {
+	for kind, level := range renewed {
 		now, _, ok := p.Kind(kind)
-		if !ok {
+		if !ok || now.Level < level {
 			continue
 		}
 		lists := [][]byte{records.KeyOf("ko", kind)}
 		for _, custodian := range p.SeatsOf(b.ID.Origin(), b.Organisation()) {
-			lists = append(lists, records.KeyOf("s", custodian, kind, "closed"))
+			if kind == records.KindPetition {
+				lists = append(lists, records.KeyOf("s", custodian, kind, "closed"))
+			}
 		}
 		for _, list := range lists {
 			failed = errors.Join(failed, b.EachBetween(list, 0, math.MaxInt64, func(r *domain.Record) error {
@@ -113,6 +115,10 @@ func (b *Custody) renews(p *policy.Policy, now *domain.Definition, r *domain.Rec
 	if !known || !b.Sits(r.Custodian) || r.Erased || r.Merged() || r.Refused ||
 		domain.Accuses(old, r.Bare()) && !domain.AsksAccused(old) {
 		return false
+	}
+	if now.ID != records.KindPetition {
+		// A step would void an acceptance of the offer that is on its way. Texts from before level 3 were not written for outsiders.
+		return records.IsOpen(old, r) && r.Offer == nil && (old.Level > domain.LevelWords || now.ID == records.KindEvent && !r.Has("receipt"))
 	}
 	if !records.IsOpen(old, r) {
 		return r.Text("close_reason") == "no_review" // somebody may have asked in time all the same

@@ -201,7 +201,12 @@ func (t *Turn) Merge(child, parent envelope.RecordID) error {
 	if err != nil {
 		return err
 	}
-	return t.stageHalf(parent, domain.MergeFrom, map[string]any{domain.InRecord: child.String(), domain.InClocks: r.BroughtClocks(def)})
+	main, err := t.Record(parent)
+	if err != nil {
+		return err
+	}
+	return t.stageHalf(parent, domain.MergeFrom,
+		map[string]any{domain.InRecord: child.String(), domain.InClocks: records.MergedClocks(def, r, main)})
 }
 
 func (t *Turn) stageHalf(id envelope.RecordID, effect domain.Effect, open map[string]any) error {

@@ -1,6 +1,7 @@
 package matter
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -93,7 +94,7 @@ func (b *Matters) correct(
 	if err := b.Fill(p, d, r, in); err != nil {
 		return nil, err
 	}
-	if err := lacksOf(amend, d, in); err != nil {
+	if err := cmp.Or(lacksOf(amend, d, in), guardMeasured(p, d, r)); err != nil {
 		return nil, err
 	}
 	restate, _ := records.StepOf(def, domain.Restate)

@@ -98,7 +98,10 @@ func Destinations(
 			continue
 		}
 		after := domain.Sent(p, x.by, step, r, to)
-		movesOn := func(s domain.Subject) bool { return p.MovesOn(s, def, after) }
+		movesOn := func(s domain.Subject) bool {
+			_, takesBack := def.Step(records.StepTakeBack) // The desk takes such a matter back instead of dispatching it to itself.
+			return p.MovesOn(s, def, after) && !(takesBack && p.Runs(policy.Caller{Subject: s}, r.Custodian))
+		}
 		if step.Holder == domain.HolderTo && to == r.Custodian && !slices.ContainsFunc(staff[to], movesOn) {
 			continue // The writer accepts this, but nobody at the centre could sign for it.
 		}

@@ -18,6 +18,9 @@ func (t *Turn) guard(d *Draft, r *domain.Record) error {
 	if err := errors.Join(t.guardErasing(d, r), t.guardServed(d, r), t.guardAdoption(d, r)); err != nil {
 		return err
 	}
+	if err := guardMeasured(t.Policy(), d, r); err != nil {
+		return err
+	}
 	var wrong errs.InputError
 	if r != nil {
 		if t.guardElsewhere(d, r, &wrong); len(wrong.Fields) > 0 {

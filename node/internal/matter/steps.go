@@ -538,6 +538,7 @@ func (t *Turn) Decide(d *Draft, key string) (*domain.Record, error) {
 	if r != nil && d.Step.Effect == domain.Adopt {
 		ledger.QuoteLate(r, op)
 	}
+	t.keepDeskOnTeam(d, r, op)
 	if err := errors.Join(t.nameReaders(d, r, op), t.number(d, r, op)); err != nil {
 		return nil, err
 	}
@@ -613,9 +614,8 @@ func (t *Turn) number(d *Draft, r *domain.Record, op *envelope.Operation) error 
 	return nil
 }
 
-// current reports *Changed when a class A step stands that the person did not
-// see. One that was said again since the draft began, or had been said before,
-// is the one that they saw.
+// current returns *Changed if the record has a class A step that the person did not see.
+// A step that was reissued counts as the one that they saw, and a mere move to newer rules is no change.
 func (t *Turn) current(d *Draft, r *domain.Record) error {
 	if d.seen == nil || r == nil || *d.seen == r.LastA {
 		return nil
@@ -627,6 +627,9 @@ func (t *Turn) current(d *Draft, r *domain.Record) error {
 	}
 	if row.Verdict.Reason == domain.ReasonAgain {
 		seen = row.Verdict.With
+	}
+	if onlyRenewedSince(r, seen) {
+		seen = r.LastA
 	}
 	if seen != r.LastA {
 		return &errs.Changed{Record: r, Since: seen}
@@ -645,6 +648,9 @@ func changesNothing(step *domain.Step, r *domain.Record) bool {
 
 func Offers(p *policy.Policy, c policy.Caller, def *domain.Definition, step *domain.Step, r *domain.Record) bool {
 	if !domain.StepFits(def, step, r) || changesNothing(step, r) || !policy.MayTake(p, c, def, step, r) {
+		return false
+	}
+	if idleAtDesk(p, c, def, step, r) || judgesOwnWork(p, c, def, step, r) || ordersAnothersWork(step, r) {
 		return false
 	}
 	if (step.Effect == domain.CopyTo || step.Effect == domain.AskAssist) && domain.Accuses(def, r) {

@@ -68,3 +68,14 @@ func (b *Matters) underNewRules(d *Draft, r *domain.Record) *Draft {
 	step, _ := d.Def.Step(id)
 	return &Draft{Caller: b.BoxCallerFor(r.Custodian), Def: d.Def, Ref: d.Ref, Step: step, Record: r.ID}
 }
+
+// onlyRenewedSince reports whether all that followed a step is the box's move of the record to a newer version of its kind.
+func onlyRenewedSince(r *domain.Record, seen envelope.OpID) bool {
+	n := len(r.Steps)
+	if n < 2 || r.Steps[n-2].Op != seen {
+		return false
+	}
+	last := r.Steps[n-1]
+	return last.Effect == domain.Restate && last.Op == r.LastA && len(last.Changed)+len(last.Inputs) == 0 &&
+		(r.Restated == nil || *r.Restated != last.Op)
+}

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
 // actions lists the steps that the viewer's roles have on the record. A
@@ -48,6 +49,7 @@ func (v *Viewer) actions(def *domain.Definition, r *domain.Record) ([]api.Action
 			Effect:   string(domain.Amend),
 			Allowed:  true,
 			Note:     amend.Note,
+			Locked:   matter.LockedFields(v.Policy, v.Caller, def, r),
 		}
 		for i := range amend.Inputs {
 			a.Inputs = append(a.Inputs, amend.Inputs[i])
@@ -61,6 +63,12 @@ func (v *Viewer) action(def *domain.Definition, step *domain.Step, r *domain.Rec
 	a := api.Action{Step: step.ID, Title: step.Title.In(v.Lang), Effect: string(step.Effect), Allowed: true,
 		Note: step.Note, Document: step.Document, Holder: string(step.Holder)}
 	a.Initials = initialsOf(step.Title.ZH)
+	if matter.OnBehalf(v.Policy, v.Caller, def, step, r) {
+		a.Title, a.For = v.ActionTitle(def, step, r), v.Policy.Name(r.Holder)
+	}
+	if step.Effect == domain.Amend {
+		a.Locked = matter.LockedFields(v.Policy, v.Caller, def, r)
+	}
 	for _, f := range step.Fields {
 		a.Fields = append(a.Fields, api.ActionField{Key: f.Key, Required: f.Required, Value: f.Value})
 	}
@@ -82,6 +90,14 @@ func (v *Viewer) action(def *domain.Definition, step *domain.Step, r *domain.Rec
 	}
 	err := v.declare(def, step, r, &a)
 	return a, err
+}
+
+// ActionTitle returns what the viewer's button for a step says.
+func (v *Viewer) ActionTitle(def *domain.Definition, step *domain.Step, r *domain.Record) string {
+	if title, _ := records.TitleOnBehalf(def, step.ID); matter.OnBehalf(v.Policy, v.Caller, def, step, r) {
+		return title.In(v.Lang)
+	}
+	return step.Title.In(v.Lang)
 }
 
 // spelled holds the pinyin initials of the titles of steps. Spelling them anew would take a third of a page's time.

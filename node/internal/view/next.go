@@ -47,6 +47,9 @@ func (v *Viewer) next(def *domain.Definition, r *domain.Record) *api.NextStep {
 	for i := range def.Steps {
 		step := &def.Steps[i]
 		n, ahead := distance(def, step, here)
+		if step.ID == records.StepSign && matter.OnBehalf(v.Policy, v.Caller, def, step, r) {
+			continue // The desk can record the unit's result without signing first.
+		}
 		if ahead && n < nearest && !stands(step, r) && v.Offers(def, step, r) && v.Possible(def, step, r) {
 			best, nearest = step, n
 		}
@@ -54,7 +57,7 @@ func (v *Viewer) next(def *domain.Definition, r *domain.Record) *api.NextStep {
 	if best == nil {
 		return nil
 	}
-	return &api.NextStep{Step: best.ID, Title: best.Title.In(v.Lang)}
+	return &api.NextStep{Step: best.ID, Title: v.ActionTitle(def, best, r)}
 }
 
 // stands: all that a step asks for stands already, as the mediators of a case that

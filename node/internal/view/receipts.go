@@ -40,7 +40,7 @@ func SentOut(def *domain.Definition, r *domain.Record) *domain.Entry {
 		return nil
 	}
 	for _, e := range slices.Backward(records.StandingSteps(r)) {
-		if e.Step == "return" {
+		if e.Step == "return" || e.Step == records.StepTakeBack {
 			return nil
 		}
 		if e.To == stateDispatched && e.Target != "" {
@@ -133,6 +133,9 @@ func (v *Viewer) Dispatch(def *domain.Definition, r *domain.Record) (*api.Dispat
 			told = records.Happened(e)
 		case e.Step == records.StepArrive && out.ArrivedAt == 0:
 			out.ArrivedAt, out.ArrivedBy = records.Happened(e), v.ActorName(e.Actor)
+			if unit := records.ActedFor(def, r, e); unit != "" {
+				out.ArrivedBy = v.Policy.Name(unit)
+			}
 		}
 	}
 	if told > 0 && out.SignedAt == 0 {

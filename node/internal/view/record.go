@@ -518,6 +518,9 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 	if e.Target != "" {
 		t.TargetName = v.Policy.Name(e.Target)
 	}
+	if unit := records.ActedFor(f.Def, f.Record, e); unit != "" {
+		t.For = v.Policy.Name(unit)
+	}
 	step, _ := f.Def.Step(e.Step)
 	t.Title = v.StepTitle(f.Def, e.Step)
 	switch e.Effect {

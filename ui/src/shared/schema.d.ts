@@ -6232,10 +6232,12 @@ export interface components {
             document?: string;
             effect: string;
             fields?: components["schemas"]["ActionField"][];
+            for?: string;
             holder?: string;
             initials?: string;
             inputs?: unknown[];
             likely?: boolean;
+            locked?: string[];
             missing?: components["schemas"]["Missing"][];
             note?: string;
             note_title?: string;
@@ -8631,9 +8633,12 @@ export interface components {
         };
         Pressed: {
             at: number;
+            due_at?: number;
+            late?: boolean;
             note?: string;
             organisation: string;
             organisation_name: string;
+            step?: string;
             title: string;
         };
         Prevention: {
@@ -9836,6 +9841,7 @@ export interface components {
             at: number;
             changed?: components["schemas"]["FieldChange"][];
             effect: string;
+            for?: string;
             from?: string;
             happened_at?: number;
             inputs?: {

@@ -63,6 +63,12 @@ export const t = dictionary({
       'With level 3, wall displays and the record of what was sent survive a replaced box, more kinds of matter give citizens a ' +
       'receipt, and matters get their newer forms.',
   },
+  'newrules.4': {
+    zh: '第 4 级：值班员可以替电话联系的单位签收、记到场、录结果，也可以撤回交办；检查人可以直接下达整改通知。在办的事项十分钟内跟上。',
+    en:
+      'With level 4, the desk can sign, record the arrival and the result for a unit that works by telephone, or take the matter back. ' +
+      'Inspectors order the rectification of their own findings. Open matters follow within ten minutes.',
+  },
   'newrules.alone': {
     zh: '本机已升级。启用后可以使用新版本的全部事项种类。',
     en: 'This box is updated. With the newer rules it can use all kinds of matter of this release.',
