@@ -41,7 +41,7 @@ export default defineConfig({
     pool: 'vmForks',
     maxWorkers: 2,
     testTimeout: 60_000,
-    include: ['src/**/*.test.ts'],
+    include: ['src/**/*.test.{ts,mjs}'],
     setupFiles: ['src/shared/test.setup.ts'],
     server: { deps: { inline: ['element-plus'] } },
   },

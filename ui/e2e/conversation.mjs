@@ -36,7 +36,7 @@ export default async function ({ url, context, signIn, test }) {
     await desk.locator('.earlier', { hasText: '宅基地界址争议' }).waitFor()
     for (const part of ['承办', '属地']) await desk.locator('.phones p', { hasText: part }).locator('a[href^="tel:"]').first().waitFor()
     assert((await desk.locator('article .btn.main:not(.details)').allInnerTexts()).join().trim() === '催办', 'the main button is not 催办')
-    assert((await desk.locator('.actions .btn:not(.details)').count()) <= 5, 'more than three buttons beside the main one and the menu')
+    assert((await desk.locator('.actions .btn:not(.details)').count()) <= 4, 'more than three buttons beside the menu')
   })
 
   await test('a mention reaches the inbox of a unit, and whoever may not read the matter is neither offered nor reached', async () => {

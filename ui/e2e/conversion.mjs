@@ -46,8 +46,9 @@ export default async function ({ url, window, context, signIn, test }) {
     await picture(desk, 'conversion')
     const hands = await effort(desk)
     await hands.click(press)
+    await hands.click(desk.locator('.step .send'))
     await desk.getByText('已转为调解案件，现在：待受理').waitFor()
-    await hands.atMost('a call becomes a mediation case', { forms: 0, clicks: 1 })
+    await hands.atMost('a call becomes a mediation case', { forms: 1, clicks: 2 })
 
     const page = await signIn(await context({ viewport: { width: 1366, height: 768 } }), 'mediator', '/app')
     await page.getByRole('link', { name: fields.title }).first().click()

@@ -1,5 +1,5 @@
 // The log and the handover, signed by two persons.
-import { assert, choose, person, settled, until, write } from './kit.mjs'
+import { assert, choose, offered, person, settled, until, write } from './kit.mjs'
 
 /** take signs for what is handed on: what runs one by one, the rest together. */
 async function take(p) {
@@ -51,7 +51,7 @@ export default async function ({ url, context, signIn, test }) {
     await next.locator('article .tabbar').getByRole('button', { name: '办理经过' }).click()
     const timeline = await next.locator('.timeline').innerText()
     assert(timeline.includes('演示值班员乙') && timeline.includes('交班') && / 件：/.test(timeline), timeline)
-    await next.locator('.actions').getByRole('button', { name: '打印' }).click()
+    await (await offered(next, '打印…')).click()
     const sheet = await next.context().request.get(url + await next.locator('a[href$="/papers/handover"]').getAttribute('href'))
     assert(sheet.ok(), `the handover sheet answers ${sheet.status()}`)
     await next.context().close()

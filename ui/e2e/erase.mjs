@@ -13,10 +13,7 @@ export default async function ({ url, context, signIn, test }) {
     const { pathname } = new URL(desk.url())
     const leader = await signIn(await context(), 'leader', pathname)
     await leader.getByRole('button', { name: '更多操作' }).click()
-    assert(
-      (await leader.locator('.actions .menu button:disabled', { hasText: '清除个人信息' }).innerText()).includes('没有办结'),
-      'an open matter can be erased',
-    )
+    assert(!/清除个人信息|不再办理/.test(await leader.locator('.entries').innerText()), 'an open matter can be erased')
     await more(desk, '备案')
 
     await leader.reload()

@@ -83,15 +83,31 @@ export async function pick(input, files) {
 export const tick = (p, words) => p.locator('.step .el-checkbox', { hasText: words }).first().click({ timeout: patience })
 
 const detailsOf = (p, step) => p.locator('.actions').getByRole('button', { name: `${step}：填写详情`, exact: true })
-/** offered finds the button of a step, and opens the menu of further steps if it is there. */
+/** Finds the button of a step: in the head, in a banner, in the menu, or under one of the menu's tasks. */
 export async function offered(p, step) {
-  const button = p.locator('.actions').getByRole('button', { name: step, exact: true }).first()
-  const opener = p.locator('.actions').getByRole('button', { name: /^更多/ })
+  const button = p.locator('.actions, .notices, article > header').getByRole('button', { name: step, exact: true }).first()
+  const opener = p.locator('article').getByRole('button', { name: /^更多操作/ })
+  const [tasks, back] = [p.locator('.entries .leads'), p.locator('.entries .back')]
+  let looked = 0
   await until(`${step} is offered`, async () => {
     if (await button.count()) return button.isEnabled()
-    if ((await opener.count()) && (await opener.getAttribute('aria-expanded')) !== 'true') await opener.click()
-  })
+    if (!(await opener.count())) return false
+    if ((await opener.getAttribute('aria-expanded')) !== 'true') await opener.click()
+    else if (await back.count()) await back.click()
+    else await tasks.evaluateAll((all, n) => all[n % all.length]?.click(), looked++)
+  }, patience, 25)
   return button
+}
+/** Opens the correction of a value by the title of its field, also if it is empty. */
+export async function correct(p, field) {
+  const value = p.getByTitle(`更正${field}`, { exact: true }).first()
+  await p.waitForSelector('.add-value')
+  if (await value.count()) await value.click()
+  else {
+    await p.locator('.add-value').evaluate((e) => { e.open = true })
+    await p.locator('.add-value').getByRole('button', { name: field, exact: true }).click()
+  }
+  await p.waitForSelector('.step', { timeout: patience })
 }
 /** openMore opens the form of a step of the open record, also if one click would take it. */
 export async function openMore(p, step) {

@@ -44,6 +44,7 @@ export default async function ({ url, window, context, signIn, test }) {
     await until('the photo arrives', async () => (await officers[reader]('GET', `/records/${row.id}`)).body.files.length === 1)
     await look(desk, 'outside-held')
     await desk.getByRole('button', { name: '解除保密' }).click()
+    await desk.getByRole('dialog').getByRole('button', { name: '解除保密' }).click()
     await desk.getByRole('button', { name: '受理', exact: true }).waitFor()
     await officers[reader]('POST', `/records/${row.id}/steps/accept`, {})
     await officers[reader]('POST', `/records/${row.id}/steps/dispatch`, { inputs: { to: village } })
@@ -55,6 +56,7 @@ export default async function ({ url, window, context, signIn, test }) {
     await desk.getByRole('button', { name: '提供姓名和电话' }).waitFor()
     await look(desk, 'outside-release')
     await desk.getByRole('button', { name: '提供姓名和电话' }).click()
+    await desk.getByRole('dialog').getByRole('button', { name: '提供姓名和电话' }).click()
     await cadre.getByText('0017').first().waitFor()
   })
 

@@ -34,7 +34,7 @@ export default async function ({ context, signIn, test }) {
     const duty = await signIn(await context(), 'duty', '/app/')
     const due = duty.locator('.queue tbody tr', { hasText: '防汛物资仓库' })
     await due.getByRole('button', { name: /核对无误/ }).click()
-    await duty.locator('.queue tr.gone', { hasText: '防汛物资仓库' }).waitFor() // It keeps its place while the pointer is on the table.
+    await duty.locator('.step .send').click()
     await duty.mouse.move(600, 5)
     await due.waitFor({ state: 'detached' })
     await duty.goto(duty.url().replace(/\/app.*/, '/app/registers?register=force'))

@@ -2,7 +2,7 @@
 import { accessible } from './accessible.mjs'
 import { today } from './clock.mjs'
 import { effort } from './effort.mjs'
-import { act, assert, choose, openMore, person, tick, until, write } from './kit.mjs'
+import { act, assert, choose, offered, openMore, person, tick, until, write } from './kit.mjs'
 import { look, lookAtPrint, picture } from './picture.mjs'
 
 const day = today()
@@ -131,7 +131,7 @@ async function shortWay({ context, signIn, test }) {
   })
 
   await test('every paper of the dossier opens, laid out for A4', async () => {
-    await p.locator('.actions').getByRole('button', { name: '打印' }).click()
+    await (await offered(p, '打印…')).click()
     const links = await p.locator('article a[href*="/papers/"]:not([download])').evaluateAll((all) => [...new Set(all.map((a) => a.href))])
     assert(links.length >= 15, `${links.length} papers`)
     const paper = await p.context().newPage()

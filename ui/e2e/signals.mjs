@@ -1,7 +1,7 @@
 // A sensor platform is mapped by example, and the flood that it reports brings the cameras nearby onto the wall.
 import { once } from 'node:events'
 import { createServer } from 'node:http'
-import { act, assert, choose, person, tick, until, write } from './kit.mjs'
+import { act, assert, person, tick, until, write } from './kit.mjs'
 
 const look = (page, name) =>
   process.env.PICTURES && page.screenshot({ path: `${process.env.PICTURES}/signals-${name}.png`, fullPage: true })
@@ -80,11 +80,8 @@ export async function signalTests({ url, context, test, admin, duty, desk, conne
     await duty.goto(`${url}/app/r/${tower}`)
     await act(duty, '修改', async () => {
       // The thresholds and their direction are only valid together, so one form takes all three.
-      await choose(duty, 'f-which', '黄色预警值')
       await write(duty, 'f-yellow', '1')
-      await choose(duty, 'f-which', '红色预警值')
       await write(duty, 'f-red', '0.3')
-      await choose(duty, 'f-which', '读数降到')
       await tick(duty, '读数降到预警值时预警')
       await look(duty, 'form')
     })

@@ -5,20 +5,19 @@ import type { Action } from '../shared/types'
 import type { Steps } from './useSteps'
 import { t } from './words'
 
-/** `menu` draws it as an entry of a MenuButton. */
-const props = defineProps<{ steps: Steps; action: Action; main?: boolean; menu?: boolean }>()
+const props = defineProps<{ steps: Steps; action: Action; main?: boolean }>()
 const split = computed(() => props.steps.direct(props.action))
 const details = computed(() => t('withDetails', { what: props.action.title }))
-const look = computed(() => (props.menu ? 'bare' : { btn: true, main: props.main }))
+const look = computed(() => ({ btn: true, main: props.main }))
 </script>
 
 <template>
-  <span class="action" :class="{ split, entry: menu }">
+  <span class="action" :class="{ split }">
     <button
       type="button" :class="look" :disabled="!action.allowed" :aria-disabled="steps.busy.value || undefined" :title="action.why"
       @click="steps.take(action)"
     >
-      {{ action.title }}<small v-if="menu && action.why">{{ action.why }}</small>
+      {{ action.title }}
     </button>
     <button v-if="split" type="button" class="details" :class="look" :aria-label="details" :title="details" @click="steps.open(action)">
       …
@@ -32,9 +31,6 @@ const look = computed(() => (props.menu ? 'bare' : { btn: true, main: props.main
 .split > .btn:first-child { border-top-right-radius: 0; border-bottom-right-radius: 0; }
 .btn.details { flex: none; margin-left: -1px; padding-right: 9px; padding-left: 9px; border-radius: 0 5px 5px 0; }
 .btn.main.details { border-left-color: var(--on-brand); }
-.entry > button { padding: 6px 12px; border-radius: 4px; }
-.entry > button:disabled { background: none; color: var(--soft); cursor: default; }
-small { margin-left: 10px; }
 [aria-disabled] { filter: grayscale(1); cursor: progress; }
 @media (hover: none) {
   .btn.details { min-width: 44px; }

@@ -19,7 +19,7 @@ import { t } from './words'
 const props = defineProps<{ record: RecordView; action: Action; given?: Given; alike?: number }>()
 const emit = defineEmits<{ done: [RecordView]; said: [StepBody]; close: [] }>()
 const step = useStep(props.record, props.action, props.given)
-const { inputs, note, errors, changes, busy, amendable, amended } = step
+const { inputs, note, errors, changes, busy } = step
 const layout = useStepLayout(step, props.record, props.action, props.given)
 const { main, folded, unfolded, propsOf, textOf, outward, reviewed, title, final } = layout
 const about = props.alike ? t('bulk.count', { n: props.alike }) : [props.record.number, props.record.title].filter(Boolean).join(' ')
@@ -61,11 +61,6 @@ if (!props.alike) void step.narrow()
       <StepIntro :about="about" :action="action" :accusing="step.accusing" :danger="step.danger" :reviewed="alike ? [] : reviewed" />
       <FeatureSlot v-if="dispatches" at="units" :slots="slots" :context="context" />
       <div ref="body" class="fields">
-        <el-form-item v-if="step.amends" :label="t('step.which')" label-for="f-which">
-          <el-select id="f-which" :model-value="amended" filterable default-first-option @update:model-value="step.chooseAmended">
-            <el-option v-for="f in amendable" :key="f.key" :value="f.key" :label="say(f.title)" />
-          </el-select>
-        </el-form-item>
         <AskList v-if="step.documents && !step.documents.hidden" :ask="step.documents" :step="step" />
 
         <FieldInput v-for="item in main" :key="item.path" v-bind="propsOf(item)">

@@ -17,16 +17,17 @@ it('takes a step with one click only if nothing is required and it can be undone
   expect(oneClick({ note: 'required' })).toBe(false)
   expect(oneClick({ fields: [{ key: 'result', required: true }] })).toBe(false)
   expect(oneClick({ to: undefined, fields: [{ key: 'tasks' }] })).toBe(false)
+  expect(oneClick({ to: 'referred', opens: {} } as Partial<StepDef>)).toBe(false)
   expect(oneClick({ effect: 'urge' })).toBe(false)
   expect(oneClick({}, { offered_to: 'neighbour' })).toBe(false)
   expect(oneClick({ holder: 'to' }, { fields: { restricted: { v: 'informer' } } }, { to: 'police' })).toBe(false)
 })
 
-it('confirms an entry of a register with one click, and asks before it is closed', () => {
+it('asks before any step on an entry of a register, since none can be undone', () => {
   const steps = [{ id: 'confirm', effect: 'move' }, { id: 'close', effect: 'move', to: 'closed' }]
   const kind = { family: 'register', fields: [], steps } as unknown as Kind
   const taken = (step: string) => isOneClick(kind, { fields: {} } as RecordView, { step, effect: 'move', allowed: true } as Action)
-  expect([taken('confirm'), taken('close')]).toEqual([true, false])
+  expect([taken('confirm'), taken('close')]).toEqual([false, false])
 })
 
 it('opens the form while a gate wants one of its fields', () => {

@@ -13,11 +13,10 @@ export function canUndo(kind: Kind, record: RecordView, action: Action): boolean
   return !record.offered_to && !record.parent && !(record.response && action.step === 'report')
 }
 
-/** Whether the step needs nothing beyond the given inputs, and can be undone or taken back, or only confirms a register's entry. */
+/** Whether the step needs nothing beyond the given inputs, and can be undone. */
 export function isOneClick(kind: Kind, record: RecordView, action: Action, inputs: Values = {}): boolean {
   const step = kind.steps.find((s) => s.id === action.step)
-  const harmless = canUndo(kind, record, action) || step?.to === 'referred' || (kind.family === 'register' && action.step === 'confirm')
-  if (!step || !action.allowed || !harmless || action.note === 'required') return false
+  if (!step || !action.allowed || !canUndo(kind, record, action) || action.note === 'required') return false
   const fields = (action.fields ?? []).filter((f) => !f.value)
   if (fields.some((f) => f.required) || step.inputs?.some((f) => f.required && !inputs[f.key])) return false
   if (fields.length && !step.to) return false // The step only sets its fields.

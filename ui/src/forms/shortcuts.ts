@@ -5,6 +5,8 @@ import type { Action, RecordView } from '../shared/types'
 export interface Shortcut {
   /** Values with which the step's form begins. */
   known?: Values
+  /** Inputs that the form sends without showing them. */
+  inputs?: Values
   /** Fields that the form leaves out, because another one asks the same. */
   omits?: string[]
   /** What the step's title states, so that one click records it. */

@@ -7,7 +7,7 @@ import type { Given } from '../shared/step'
 import { useReference } from '../shared/stores/reference'
 import type { Action, RecordView } from '../shared/types'
 import { announce, announceFailure, announceStep, dismissNotice, notice } from './notice'
-import { isOneClick } from './oneclick'
+import { canUndo, isOneClick } from './oneclick'
 import { shortcutOf, type Shortcut } from './shortcuts'
 import { t } from './words'
 
@@ -33,7 +33,7 @@ export function useSteps(record: Readonly<Ref<RecordView | null | undefined>>, d
     const kind = record.value && useReference().kind(record.value.kind)
     if (!kind || given?.review?.length || Object.keys(given?.values ?? {}).length) return false
     const shortcut = shortcutOf(record.value!, action)
-    if (shortcut.confirms) return action.allowed
+    if (shortcut.confirms) return action.allowed && canUndo(kind, record.value!, action)
     if (shortcut.asks && !deliver) return false
     return isOneClick(kind, record.value!, action, given?.inputs)
   }
@@ -44,9 +44,9 @@ export function useSteps(record: Readonly<Ref<RecordView | null | undefined>>, d
   /** Opens the step's form, also where nothing is required. */
   function open(action: Action, given?: Given): Outcome {
     close()
-    const { known, omits } = record.value ? shortcutOf(record.value, action) : ({} as Shortcut)
+    const { known, omits, inputs } = record.value ? shortcutOf(record.value, action) : ({} as Shortcut)
     const asked = omits ? { ...action, fields: action.fields?.filter((f) => !omits.includes(f.key)) } : action
-    const begun = known ? { ...given, values: { ...known, ...given?.values } } : given
+    const begun = { ...given, values: { ...known, ...given?.values }, inputs: { ...inputs, ...given?.inputs } }
     return new Promise((settle) => { form.value = { action: asked, given: begun, settle } })
   }
   function taken(action: Action, after: RecordView, waits: boolean) {

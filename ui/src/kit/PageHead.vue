@@ -19,7 +19,7 @@ watchEffect(() => { pageTitle.value = props.tab ?? heading.value })
 <template>
   <header class="head">
     <div class="name">
-      <h1>{{ heading }}</h1>
+      <h1><slot name="title">{{ heading }}</slot></h1>
       <span v-if="$slots.beside" class="soft small"><slot name="beside" /></span>
       <a
         v-if="inManual" class="about noprint" :href="`${manual()}/${inManual}`" target="_blank" rel="noopener"

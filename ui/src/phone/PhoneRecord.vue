@@ -3,15 +3,20 @@
 import { computed, onMounted, ref, toRef, watch } from 'vue'
 import { answerStep } from '../shared/conversation/answer'
 import ActionButton from '../forms/ActionButton.vue'
+import TaskEntries from '../forms/TaskEntries.vue'
 import { useSteps } from '../forms/useSteps'
 import FeatureSlot from '../kit/FeatureSlot.vue'
 import FoldCard from '../kit/FoldCard.vue'
+import MenuButton from '../kit/MenuButton.vue'
 import { collect } from '../kit/slots'
 import AddressedNote from '../shared/AddressedNote.vue'
 import BadgeTag from '../shared/BadgeTag.vue'
 import ClockTag from '../shared/ClockTag.vue'
+import AddValue from '../shared/conversation/AddValue.vue'
 import BlockedStep from '../shared/conversation/BlockedStep.vue'
-import { arrange } from '../shared/conversation/buttons'
+import { arrange, givesFeedback } from '../shared/conversation/buttons'
+import { provideCorrections } from '../shared/conversation/corrections'
+import CorrectValue from '../shared/conversation/CorrectValue.vue'
 import { conversationOf } from '../shared/conversation/history'
 import HistoryEntry from '../shared/conversation/HistoryEntry.vue'
 import MatterNotices from '../shared/conversation/MatterNotices.vue'
@@ -25,7 +30,7 @@ import { stepParcel } from '../shared/deliver'
 import FactList from '../shared/FactList.vue'
 import { keptMatters } from '../shared/offline/along'
 import { recall, remember } from '../shared/offline/kept'
-import { asItWillBe, placeOf } from '../shared/offline/matter'
+import { asItWillBe, hasWay, offersCall, placeOf } from '../shared/offline/matter'
 import OutboxList from '../shared/offline/OutboxList.vue'
 import { deliver, post } from '../shared/offline/post'
 import { shrink } from '../shared/offline/shrink'
@@ -34,7 +39,6 @@ import type { RecordContext, RecordSlot } from '../shared/slots/record'
 import StateTag from '../shared/StateTag.vue'
 import { useSession } from '../shared/stores/session'
 import { useWorkbench } from '../shared/stores/workbench'
-import type { RecordView } from '../shared/types'
 import PhoneStep from './PhoneStep.vue'
 
 const slots = collect(import.meta.glob<{ slots: RecordSlot[] }>('../features/*/phone-record.slot.ts', { eager: true }))
@@ -44,6 +48,7 @@ const session = useSession()
 const r = useRecord(toRef(props, 'id'), toRef(useWorkbench(), 'tick'), undefined, { ...keptMatters, ahead: asItWillBe })
 const { shown: record, kind, facts, sideFacts, isMatter, problem, gone, offered, mayAttach, mayWrite, revealed, title } = r
 const steps = useSteps(record, r.taken, deliver)
+const { empty } = provideCorrections(kind, record, steps.open)
 const first = record.value?.actions.find((a) => a.step === props.step)
 if (first) void steps.open(first)
 
@@ -51,14 +56,12 @@ const revealing = ref('')
 const reveal = (path: string) => { revealing.value = path }
 const context = computed<RecordContext>(() => ({
   record: record.value!, kind: kind.value!, facts: facts.value!, revealed: revealed.value, reload: r.load, take: steps.open, reveal,
-  steps,
+  steps, main: buttons.value.main,
 }))
-/** The next step has its own large button, which a feature draws. Without one, a few steps stand in its place. */
+/** A feature draws the main button, with those for the call and the way. */
 const buttons = computed(() => {
-  const next = offered.value.find((a) => a.step === record.value!.next?.step && a.allowed)
-  const { main, others, blocked } = arrange(kind.value!, record.value!, offered.value, 3)
-  const shown = next ? [] : [...(main ? [main] : []), ...others]
-  return { shown, more: offered.value.filter((a) => a !== next && !shown.includes(a)), blocked }
+  const taken = { buttons: Number(offersCall(record.value!)) + Number(hasWay(record.value!)), entries: 0 }
+  return arrange(kind.value!, record.value!, offered.value, taken)
 })
 const listed = computed(() => {
   const { single, groups } = isMatter.value ? sideFacts.value : facts.value!
@@ -75,14 +78,13 @@ const send: Send = async (message, files, left) => {
   const step = message?.reply ? answerStep(record.value!) : 'note'
   const parcel = stepParcel(record.value!, { step, title: t('talk.label'), effect: 'note' })
   const route = message?.reply ? {} : { path: `/records/${props.id}/messages`, when: 'start' }
-  const body = { note: message?.note, mentions: message?.reply ? undefined : message?.mentions }
+  const body = { note: message?.note, ...(message?.reply ? {} : { mentions: message?.mentions, feedback: givesFeedback(record.value!) }) }
   if (!message) await post({ record: props.id, title: parcel.title }, attachments)
   const answer = message && ((await deliver({ ...parcel, ...route, body }, attachments)) as Awaited<ReturnType<Send>>)
   for (const part of [undefined, ...files]) left(part)
   void r.load()
   return answer ?? { waits: !!message }
 }
-const finish = (after: RecordView) => steps.finish(after, after === record.value)
 </script>
 
 <template>
@@ -99,7 +101,7 @@ const finish = (after: RecordView) => steps.finish(after, after === record.value
         <StateTag :title="record.state_title" :tone="record.tone" />
         <BadgeTag v-if="session.session?.box.county || record.badge.code !== 'saved'" :badge="record.badge" />
       </p>
-      <h1 class="wrap">{{ record.title || record.heading }}</h1>
+      <h1 class="wrap"><CorrectValue path="title">{{ record.title || record.heading }}</CorrectValue></h1>
       <FeatureSlot at="notice" :slots="slots" :context="context" />
       <p v-if="!record.scene && placeOf(record)" class="wrap place">{{ placeOf(record) }}</p>
       <AddressedNote :record="record" />
@@ -111,20 +113,18 @@ const finish = (after: RecordView) => steps.finish(after, after === record.value
       <MatterNotices :record="record" :kind="kind" @take="steps.open" @done="r.load" />
       <p v-if="problem" class="error" role="alert">{{ problem }}</p>
       <FeatureSlot at="tools" :slots="slots" :context="context" />
-      <ActionButton v-for="a in buttons.shown" :key="a.step" :steps="steps" :action="a" />
+      <ActionButton v-for="a in buttons.others" :key="a.step" :steps="steps" :action="a" />
       <BlockedStep v-if="buttons.blocked" :record="record" :blocked="buttons.blocked" @open="steps.open" />
-      <details v-if="buttons.more.length">
-        <summary>{{ t('record.more') }}</summary>
-        <p class="row">
-          <ActionButton v-for="a in buttons.more" :key="a.step" :steps="steps" :action="a" />
-        </p>
-      </details>
+      <MenuButton v-if="buttons.menu.length" class="more" side="left" :text="t('record.more')" plain>
+        <TaskEntries :entries="buttons.menu" @open="steps.open" />
+      </MenuButton>
     </header>
 
     <FeatureSlot at="tab" :slots="slots" :context="context" />
     <MatterPeople v-if="isMatter" :record="record" :facts="facts" :revealed="revealed" @reveal="reveal" />
-    <FoldCard v-if="listed.length" :title="t('record.facts')" :open="!isMatter || !record.timeline[0]?.changed">
+    <FoldCard v-if="listed.length || empty.length" :title="t('record.facts')" :open="!isMatter || !record.timeline[0]?.changed">
       <FactList :facts="listed" :revealed="revealed" @reveal="reveal" />
+      <AddValue />
     </FoldCard>
     <FoldCard v-if="record.children?.length" :title="t('record.children')" :count="record.children.length" open>
       <p v-for="l in record.children" :key="l.id"><a :href="`#r/${l.id}`">{{ l.number }} {{ l.heading }}</a></p>
@@ -140,7 +140,7 @@ const finish = (after: RecordView) => steps.finish(after, after === record.value
 
     <PhoneStep
       v-if="steps.form.value" :record="record" :action="steps.form.value.action" :given="steps.form.value.given" :may-attach="mayAttach"
-      @done="finish" @close="steps.close"
+      @done="steps.finish" @close="steps.close"
     />
     <RevealDialog v-if="revealing" :title="title(revealing)" :reveal="(reason) => r.reveal(revealing, reason)" @close="revealing = ''" />
   </article>
@@ -148,6 +148,9 @@ const finish = (after: RecordView) => steps.finish(after, after === record.value
 
 <style scoped>
 .timeline { margin-top: 6px; padding: 0; list-style: none; }
+.more :deep(button) { width: 100%; min-height: 44px; white-space: normal; }
+.more > :deep(button) { color: var(--brand); }
+.more > :deep(.menu) { position: static; max-height: none; box-shadow: none; }
 .place { font-size: 1.125rem; }
 .stack > .message-box { position: sticky; bottom: 4px; z-index: 4; }
 .stack :deep(.fold > summary), .stack :deep(.choices li) { padding-top: 10px; padding-bottom: 10px; }

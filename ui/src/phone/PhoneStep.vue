@@ -8,7 +8,6 @@ import StepPhrases from '../forms/StepPhrases.vue'
 import { slots } from '../forms/stepslots'
 import FeatureSlot from '../kit/FeatureSlot.vue'
 import ModalDialog from '../kit/ModalDialog.vue'
-import { say } from '../shared/i18n'
 import { after } from '../shared/photos'
 import { useStep, type Given } from '../shared/step'
 import type { Action, RecordView } from '../shared/types'
@@ -28,7 +27,7 @@ const picker = ref<InstanceType<typeof PhotoPicker>>()
 const ends = props.action.fields?.some((f) => f.key === 'result')
 const opened = props.record
 const step = useStep(opened, props.action, props.given, (parcel) => deliver(parcel, files.value))
-const { inputs, note, errors, changes, busy, amendable, amended } = step
+const { inputs, note, errors, changes, busy } = step
 const layout = useStepLayout(step, opened, props.action, props.given)
 const { main, folded, unfolded, restTitle, propsOf, textOf, outward, reviewed, title, final } = layout
 const late = ref(false) // it was not just now
@@ -44,6 +43,7 @@ const dispatches = props.action.holder === 'to' && !step.accusing
 const context = computed(() => ({
   record: props.record, action: props.action, asks: step.asks.value, take: step.take, sendTo: dispatches ? sendTo : undefined,
 }))
+void step.narrow()
 </script>
 
 <template>
@@ -53,13 +53,6 @@ const context = computed(() => ({
         :about="record.title || record.heading" :action="action" :accusing="step.accusing" :danger="step.danger" :reviewed="reviewed"
       />
       <FeatureSlot v-if="dispatches" at="units" :slots="slots" :context="context" />
-      <div v-if="step.amends" class="field">
-        <label for="p-which">{{ t('step.which') }}</label>
-        <select id="p-which" :value="amended" @change="step.chooseAmended(($event.target as HTMLSelectElement).value)">
-          <option value="" />
-          <option v-for="f in amendable" :key="f.key" :value="f.key">{{ say(f.title) }}</option>
-        </select>
-      </div>
       <PhoneAskList v-if="step.documents && !step.documents.hidden" :ask="step.documents" :step="step" />
       <PhoneField v-for="item in main" :key="item.path" v-bind="propsOf(item)">
         <template #below="{ id }"><StepPhrases :field="id" v-bind="textOf(item)" /></template>

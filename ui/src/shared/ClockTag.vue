@@ -3,6 +3,7 @@
 import { computed } from 'vue'
 import { dateTime, t } from './i18n'
 import { clockLook, isLate } from './state'
+import { useSession } from './stores/session'
 import type { Clock } from './types'
 
 const props = defineProps<{ clock: Clock; titled?: boolean }>()
@@ -23,7 +24,7 @@ const tip = computed(() => {
     <span v-if="clock.state !== 'normal'" class="shape" aria-hidden="true">{{ look.shape }}</span>
     <b v-if="titled">{{ clock.title }}</b>
     {{ text }}
-    <small v-if="titled && clock.uncertain && clock.state !== 'stopped'">{{ t('clock.noCalendar') }}</small>
+    <small v-if="titled && clock.uncertain && clock.state !== 'stopped' && useSession().isAdmin">{{ t('clock.noCalendar') }}</small>
   </span>
 </template>
 

@@ -1,5 +1,6 @@
 <script setup lang="ts">
-// Values with their names. A telephone number dials, and a masked value can be asked for.
+// Values with their names. A telephone number dials, a masked value can be asked for, and a click corrects a value.
+import CorrectValue from './conversation/CorrectValue.vue'
 import MatterLink from './conversation/MatterLink.vue'
 import { t } from '../shared/conversation/words'
 import type { Fact } from './facts'
@@ -21,7 +22,8 @@ const ask = (f: Fact) => t(f.mask === 'name' ? 'talk.showName' : f.mask === 'add
       <dd class="wrap">
         <MatterLink v-if="f.entry" :id="f.entry">{{ f.text }}</MatterLink>
         <a v-else-if="dials(f)" class="num" :class="{ shown: revealed[f.path] }" :href="link(f)">{{ text(f) }}</a>
-        <span v-else :class="{ soft: f.hidden, shown: revealed[f.path] }">{{ text(f) }}</span>
+        <CorrectValue v-else :path="f.path"><span :class="{ soft: f.hidden, shown: revealed[f.path] }">{{ text(f) }}</span></CorrectValue>
+        <CorrectValue v-if="f.entry || dials(f)" :path="f.path" />
         <button v-if="asks(f)" type="button" class="btn link" @click="emit('reveal', f.path)">{{ ask(f) }}</button>
       </dd>
     </div>

@@ -11,12 +11,12 @@ const ours = computed(() => props.record.custodian === useSession().session?.box
 </script>
 
 <template>
-  <p v-if="record.offered_to" class="note" role="status">
+  <span>
     ◆ {{ t('record.offered') }} {{ record.offered_to }}
     <template v-if="ours && record.badge.arrived"> · ✓ {{ t('offer.arrived') }}</template>
     <b v-else-if="ours" class="amber">
       · ▲ {{ t('offer.away') }}
       <a v-if="record.offered_phone" class="num" :href="`tel:${record.offered_phone}`">☎ {{ record.offered_phone }}</a>
     </b>
-  </p>
+  </span>
 </template>

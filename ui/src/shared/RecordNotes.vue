@@ -1,25 +1,49 @@
 <script setup lang="ts">
-// What the box wants the reader of a matter to know, each with the button that settles it.
+// What the box wants the reader of a matter to know, each with the button that settles it. What cannot be undone is confirmed first.
+import { ref } from 'vue'
+import ModalDialog from '../kit/ModalDialog.vue'
 import { api } from './api'
+import { t } from './conversation/words'
 import { useTask } from './resource'
-import type { RecordView } from './types'
+import type { Action, RecordView } from './types'
 
+type Note = NonNullable<RecordView['notes']>[number]
 const props = defineProps<{ record: RecordView }>()
-const emit = defineEmits<{ done: [] }>()
+const emit = defineEmits<{ take: [Action]; done: [] }>()
 const { busy, problem, run } = useTask()
+const asking = ref<Note>()
+/** The button of these notes turns into its opposite. */
+const reversible = ['wall']
 
-const take = (step: string) => run(async () => {
-  await api.post('/records/{id}/steps/{step}', { path: { id: props.record.id, step }, body: {} })
+const take = (note: Note) => run(async () => {
+  asking.value = undefined
+  await api.post('/records/{id}/steps/{step}', { path: { id: props.record.id, step: note.button!.step }, body: {} })
   emit('done')
 })
+function press(note: Note) {
+  const action = props.record.actions.find((a) => a.step === note.button!.step)
+  if (action) emit('take', action)
+  else if (reversible.includes(note.id)) void take(note)
+  else asking.value = note
+}
 </script>
 
 <template>
   <p v-for="(note, i) in record.notes ?? []" :key="i" class="row" :class="note.urgent ? 'error' : 'note'" role="status">
     <span class="text wrap">▲ {{ note.text }}</span>
-    <button v-if="note.button" type="button" class="btn" :disabled="busy" @click="take(note.button.step)">{{ note.button.title }}</button>
+    <button v-if="note.button" type="button" class="btn" :disabled="busy" @click="press(note)">{{ note.button.title }}</button>
   </p>
   <p v-if="problem" class="error" role="alert">{{ problem }}</p>
+  <Teleport v-if="asking" to="body">
+    <ModalDialog :title="asking.button!.title" @close="asking = undefined">
+      <p class="wrap">{{ asking.text }}</p>
+      <template #footer>
+        <span class="grow soft small">{{ t('task.final') }}</span>
+        <button type="button" class="btn" @click="asking = undefined">{{ t('common.cancel') }}</button>
+        <button type="button" class="btn main" @click="take(asking)">{{ asking.button!.title }}</button>
+      </template>
+    </ModalDialog>
+  </Teleport>
 </template>
 
 <style scoped>

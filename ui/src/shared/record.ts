@@ -2,6 +2,7 @@
 // it, revealing masked values, attaching files.
 import { computed, onBeforeUnmount, onMounted, ref, watch, type Ref } from 'vue'
 import { api, ApiError, sentence, upload } from './api'
+import { isMatterKind } from './conversation/corrections'
 import { fieldAt, fieldTitle, groupFacts, isCaller, isPerson, type Facts } from './facts'
 import { presence, serverNow } from './live'
 import { useFreshness } from './resource'
@@ -13,11 +14,6 @@ const presencePause = 10_000
 const revealedFor = 60_000
 const inRoom = ['report', 'phoned', 'take', 'sign', 'told', 'depart', 'arrive', 'finish', 'done', 'people']
 const counted = ['moved', 'trapped', 'injured', 'missing', 'dead', 'counted_at', 'counted_by']
-
-/** answering are steps that answer something: a request, an offer, a pause. */
-const answering = ['extend', 'refuse', 'suspend', 'resume', 'take_over', 'return_offer', 'withdraw_offer', 'adopt', 'lift_card']
-/** hollow: there is nothing to answer, so the step is no choice. */
-export const hollow = (a: Action) => !a.allowed && !a.missing?.length && answering.includes(a.effect)
 
 /** Pocket is where a phone keeps matters; ahead adds the steps that have not left it yet. */
 interface Pocket {
@@ -92,9 +88,7 @@ export function useRecord(id: Ref<string>, tick: Ref<number>, step: () => string
   // What has its place among tasks, people and reports of a response is no button more,
   // nor is what opening the page says by itself.
   const elsewhere = (a: Action) => a.step === 'opened' || (!!record.value?.response && inRoom.includes(a.step))
-  const offered = computed(
-    () => shown.value?.actions.filter((a) => !hollow(a) && !elsewhere(a)) ?? [],
-  )
+  const offered = computed(() => shown.value?.actions.filter((a) => !elsewhere(a)) ?? [])
   const mayWrite = computed(() => offered.value.some((a) => a.step === 'note' && a.allowed))
   const mayAttach = computed(() =>
     !record.value?.erasure && !!kind.value?.steps.some((s) => s.effect === 'attach' && session.has(...s.roles)),
@@ -112,8 +106,7 @@ export function useRecord(id: Ref<string>, tick: Ref<number>, step: () => string
     void load()
   }
 
-  /** A register entry or a notice is read for its values, and a matter for its history. */
-  const isMatter = computed(() => ['event', 'mediation', 'petition'].includes(kind.value?.family ?? ''))
+  const isMatter = computed(() => isMatterKind(kind.value))
   /** The values that stand nowhere else on a matter's page. */
   const sideFacts = computed<Facts>(() => {
     const told = record.value!.timeline.flatMap((e) => e.changed ?? [])

@@ -8319,6 +8319,7 @@ export interface components {
             why: string;
         };
         NewMessage: {
+            feedback?: boolean;
             mentions?: string[];
             note: string;
             start?: number;
@@ -20256,6 +20257,7 @@ export interface operations {
             query: {
                 record: string;
                 asks: string;
+                step?: string;
             };
             header?: never;
             path?: never;

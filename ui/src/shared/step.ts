@@ -5,6 +5,7 @@ import { computed, onMounted, ref, watch } from 'vue'
 import { accusedField, accuses, fits, keepAway, unanswered } from './accuse'
 import { api, ApiError, arrived, fieldErrors, newKey, sentence } from './api'
 import { fieldOf, proposed, setBy } from './asks'
+import { correctable, keyOf } from './conversation/corrections'
 import { stepParcel, type Deliver } from './deliver'
 import { DraftKeeper, drafts, type Draft } from './drafts'
 import { entered, nextDue, written } from './filling'
@@ -43,7 +44,6 @@ interface Typed {
   values: Values
   inputs: Values
   note: string
-  amended: string
 }
 const toRead = 1500 // ms until what others did counts as seen
 
@@ -56,6 +56,8 @@ export interface Given {
   first?: Action
   /** Fields that the form shows for checking. */
   review?: string[]
+  /** The field that a correction asks for. Without it or any values, the form has all that may be corrected. */
+  corrects?: string
 }
 
 export function useStep(record: RecordView, action: Action, given: Given = {}, deliver?: Deliver) {
@@ -67,11 +69,12 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
   const problem = ref('')
   const changes = ref<TimelineEntry[]>([])
   const busy = ref(false)
-  const amended = ref('')
+  /** The fields that a correction shows. */
+  const amended = ref<string[]>([])
   const firstTaken = ref(false)
   let seen = record.version
   let key = newKey()
-  let before: Values = {}
+  const before: Values = {}
 
   const amends = action.effect === 'amend'
   const standing = shownValues(record, () => true)
@@ -82,7 +85,7 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
   const accusing = accuses(kind, standing) ? says : undefined
   /** The box's warning that this step makes an emergency of a report of danger, unless it names another urgency. */
   const danger = ['accept', 'dispatch'].includes(action.step) ? record.notes?.find((n) => n.id === 'danger_default')?.text : undefined
-  const amendable = kind.fields.filter((f) => f.type !== 'point').filter(fits(kind, standing))
+  const amendable = amends ? correctable(kind, record, action) : []
   const declared = action.asks ?? []
   const ofKind = kind.steps.find((s) => s.id === action.step)?.inputs ?? action.inputs ?? []
   const beyondKind = declared.filter((a) => !a.hidden && !ofKind.some((f) => f.key === a.key))
@@ -92,13 +95,12 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
   /** whenField asks when it was, of steps that may tell of something earlier. */
   const whenField = declared.filter((a) => a.key === 'start').map(fieldOf).pop()
 
-  const mark = useProtection(record, values, whole, (path) => amends || !!action.fields?.some((f) => f.key === path))
+  const mark = useProtection(record, values, whole, (path) => [...amendable, ...action.fields ?? []].some((f) => f.key === path))
   const definition = kind.steps.find((s) => s.id === action.step)
   const gated = computed(() => wanted(kind, definition, (path) => values.value[path] ?? record.fields[path]?.v))
   const asked = computed<Asked[]>(() => {
     if (amends) {
-      const paths = Object.keys(values.value)
-      const chosen = amendable.filter((f) => [amended.value, mark.marked.value].includes(f.key) || paths.some(within(f.key)))
+      const chosen = [...new Set([...amended.value, mark.marked.value])].flatMap((key) => amendable.find((f) => f.key === key) ?? [])
       return chosen.map((f) => ({ path: f.key, field: f, required: false }))
     }
     return (action.fields ?? []).filter((f) => !f.value).filter(fits(kind, whole())).flatMap((f) => {
@@ -158,19 +160,19 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
     Object.fromEntries(
       Object.entries(values.value).filter(([p, v]) => v !== before[p] && (v !== '' || before[p] !== undefined)),
     )
-  /** chooseAmended shows another field. Those already changed stay, since some values are only valid together. */
-  function chooseAmended(key: string) {
-    const edited = Object.keys(changed())
-    const staying = (path: string) => amendable.some((f) => within(f.key)(path) && edited.some(within(f.key)))
-    const typed = Object.entries(values.value).filter(([path]) => staying(path))
-    amended.value = key
-    before = shownValues(record, (path) => within(key)(path) || staying(path))
-    values.value = { ...shownValues(record, (path) => within(key)(path) && !staying(path)), ...Object.fromEntries(typed) }
+  /** Adds fields to a correction, with their present values. */
+  function alsoAmend(paths: string[]) {
+    const keys = amendable.map((f) => f.key).filter((key) => paths.some(within(key)) && !amended.value.includes(key))
+    if (!keys.length) return
+    const present = shownValues(record, (path) => keys.includes(keyOf(path)))
+    amended.value = [...amended.value, ...keys]
+    Object.assign(before, present)
+    values.value = { ...present, ...values.value }
   }
 
   function begin() {
-    const said = Object.keys(given.values ?? {})
-    if (amends && said.length) chooseAmended(said[0])
+    const said = given.corrects ? [given.corrects] : Object.keys(given.values ?? {})
+    alsoAmend(said.length ? said : amendable.map((f) => f.key))
     for (const a of asked.value) Object.assign(before, shownValues(record, within(a.path)))
     if (danger) before.urgency = 'emergency' // So any other choice is sent, also the one that the matter has now.
     values.value = { ...before, ...(amends ? {} : entered(asked.value, standing)), ...given.values }
@@ -180,6 +182,8 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
     // An empty list says that nobody was chosen; programs leave it out.
     for (const f of ofKind) if (f.type === 'orgs') inputs.value[f.key] ??= []
     for (const f of ofKind) if (f.default) inputs.value[f.key] ??= f.default
+    const replaces = Object.keys(record.fields).some((path) => amended.value.includes(keyOf(path)))
+    for (const f of ofKind) if (f.table === 'amend_reason') inputs.value[f.key] ??= replaces ? 'typo' : 'supplement'
     startDocument()
   }
   begin()
@@ -193,15 +197,14 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
   /** together joins what was typed before with what is typed now, which
    *  counts where both are. */
   function together(): Typed {
-    const typed = { values: values.value, inputs: inputs.value, note: note.value, amended: amended.value }
+    const typed = { values: amends ? changed() : values.value, inputs: inputs.value, note: note.value }
     const before = found.value?.data as unknown as Typed | undefined
-    if (!before || (typed.amended && typed.amended !== before.amended)) return typed
+    if (!before) return typed
     const since = (m: Values, at: Values) => Object.fromEntries(Object.entries(m).filter(([p, v]) => v !== at[p]))
     return {
       values: { ...before.values, ...since(typed.values, begun.values) },
       inputs: { ...before.inputs, ...since(typed.inputs, begun.inputs) },
       note: [before.note, typed.note].filter(Boolean).join('\n'),
-      amended: before.amended,
     }
   }
   const keep = () => keeper.save({ ...together() })
@@ -215,7 +218,7 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
   function restore() {
     const all = together()
     found.value = undefined
-    if (all.amended) chooseAmended(all.amended)
+    alsoAmend(Object.keys(all.values))
     values.value = { ...values.value, ...all.values }
     inputs.value = { ...inputs.value, ...all.inputs }
     note.value = all.note
@@ -310,6 +313,7 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
   function refused(e: unknown) {
     problem.value = sentence(e)
     errors.value = Object.fromEntries(Object.entries(fieldErrors(e)).map(([f, m]) => [f.replace(/^_/, ''), m]))
+    alsoAmend(Object.keys(errors.value)) // Some values are only valid together.
     void showMistake()
     if (!(e instanceof ApiError) || e.problem.code !== 'changed_meanwhile') return
     changes.value = e.problem.changes ?? []
@@ -329,7 +333,7 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
     firstTaken, accusing, danger, protection: mark.protection, protect: mark.accept, found, restore, discard, forget, moved,
     kind, values, inputs, note, errors, problem,
     changes, busy, asked, extra, lists, choose, valid, narrow,
-    amends, amendable, amended, chooseAmended, documents, document, documentFields,
+    documents, document, documentFields,
     whenField, set, setInput, asks, take, said, send,
   }
 }

@@ -23,6 +23,8 @@ type NewMessage struct {
 	Note     string   `json:"note" required:"true" maxLength:"8000"`
 	Mentions []string `json:"mentions,omitempty"` // codes of units and ids of accounts
 	Start    int64    `json:"start,omitempty"`    // when it was written, if it has waited on a phone
+	// Feedback says that the message tells how the work is going. The first such message stops the clock for feedback.
+	Feedback bool `json:"feedback,omitempty"`
 }
 
 // PostedMessage names those of the mentioned whom a message reached, and those whom it did not.
@@ -64,6 +66,11 @@ func (b *conversations) post(c *route.Call, id envelope.RecordID, in NewMessage)
 	if len(out.Unreached) > 0 {
 		input.Said = v.Say("\n（没有提醒到"+strings.Join(out.Unreached, "、")+"：对方看不到这一件）",
 			"\n(Not alerted, because they cannot read this matter: "+strings.Join(out.Unreached, ", ")+")")
+	}
+	if in.Feedback {
+		if err := b.recordFeedback(c, def, r, input); err != nil {
+			return out, err
+		}
 	}
 	var system map[string]any
 	if len(targets) > 0 {

@@ -66,6 +66,9 @@ func (b *Registers) proposals(c *route.Call, _ route.None) (ProposalList, error)
 	}
 	out.Learned = m.learned
 	out.Items, err = b.proposalsFor(c, m, asked)
+	if step := c.Query("step"); err == nil && step != "" && slices.Contains(asked, askedUnit) {
+		out.Items, err = b.validFor(c, r, step, out.Items)
+	}
 	return out, err
 }
 

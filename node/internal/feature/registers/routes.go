@@ -100,6 +100,7 @@ func (b *Registers) routes() []route.Route {
 			Query: []route.Param{
 				{Name: "record", Kind: route.Text, Max: 80, Required: true},
 				{Name: "asks", Kind: route.Text, Max: 200, Required: true},
+				{Name: "step", Kind: route.Text, Max: 80},
 			}}), b.proposals),
 		route.New(route.Route{Right: route.Matters, Method: route.Post, Path: "/registers/proposals/draft", ID: "proposeForDraft",
 			Repeat: route.Harmless, Summary: "The likely type of a matter that is being written, and the likely units with the reason"},

@@ -1,15 +1,18 @@
 <script setup lang="ts">
+import AddValue from '../../shared/conversation/AddValue.vue'
+import { useCorrections } from '../../shared/conversation/corrections'
 import { t } from '../../shared/i18n'
 import type { Facts } from '../../shared/facts'
 import FactList from '../../shared/FactList.vue'
 
 defineProps<{ facts: Facts; revealed: Record<string, string> }>()
 const emit = defineEmits<{ reveal: [path: string] }>()
+const corrections = useCorrections()
 </script>
 
 <template>
-  <section v-if="facts.single.length || facts.groups.length" class="card">
-    <div class="row"><h2 class="grow">{{ t('record.facts') }}</h2><slot /></div>
+  <section v-if="facts.single.length || facts.groups.length || corrections?.empty.value.length" class="card">
+    <h2>{{ t('record.facts') }}</h2>
     <FactList :facts="facts.single" :revealed="revealed" @reveal="(p) => emit('reveal', p)" />
     <template v-for="g in facts.groups" :key="g.key">
       <div v-for="item in g.items" :key="item.n" class="item">
@@ -17,6 +20,7 @@ const emit = defineEmits<{ reveal: [path: string] }>()
         <FactList :facts="item.facts" :revealed="revealed" @reveal="(p) => emit('reveal', p)" />
       </div>
     </template>
+    <AddValue />
   </section>
 </template>
 

@@ -14,7 +14,8 @@ import AddressedNote from '../../shared/AddressedNote.vue'
 import { api, upload } from '../../shared/api'
 import { answerStep } from '../../shared/conversation/answer'
 import BlockedStep from '../../shared/conversation/BlockedStep.vue'
-import { arrange } from '../../shared/conversation/buttons'
+import { arrange, givesFeedback } from '../../shared/conversation/buttons'
+import { provideCorrections } from '../../shared/conversation/corrections'
 import { conversationOf } from '../../shared/conversation/history'
 import HistoryEntry from '../../shared/conversation/HistoryEntry.vue'
 import MatterNotices from '../../shared/conversation/MatterNotices.vue'
@@ -47,15 +48,18 @@ watch(() => steps.form.value?.action.step, (step) => {
 function keepFocus() {
   if (document.activeElement === document.body) document.getElementById('page')?.focus({ preventScroll: true })
 }
-offer(() => record.value && { title: record.value.title || record.value.heading, actions: record.value.actions, take: steps.take })
+provideCorrections(kind, record, steps.open)
+const commands = computed(() => record.value?.actions.filter((a) => a.effect !== 'amend' || !isMatter.value) ?? [])
+offer(() => record.value && { title: record.value.title || record.value.heading, actions: commands.value, take: steps.take })
 
 const revealing = ref('')
 const reveal = (path: string) => { revealing.value = path }
 const context = computed<RecordContext>(() =>
   ({ record: record.value!, kind: kind.value!, facts: facts.value!, revealed: revealed.value, reload: r.load, take: steps.open, reveal }))
 const active = (at: string) => (record.value && kind.value ? slots.filter((s) => s.at === at && (!s.when || s.when(context.value))) : [])
-const buttons = computed(() => arrange(kind.value!, record.value!, offered.value, 3 - active('tools').length))
-const amend = computed(() => offered.value.find((a) => a.effect === 'amend' && a.allowed))
+const prints = computed(() => active('print').length > 0)
+const buttons = computed(() =>
+  arrange(kind.value!, record.value!, offered.value, { buttons: active('tools').length, entries: Number(prints.value) }))
 
 const tabs = computed(() => {
   const added = [...new Map(active('tab').map((s) => [s.tab!.id, { ...s.tab!, text: s.tab!.text() }])).values()]
@@ -84,7 +88,10 @@ const send: Send = async (message, files, left) => {
     let answer
     const step = answerStep(record.value!)
     if (message?.reply) await api.post('/records/{id}/steps/{step}', { path: { ...path, step }, body: { note: message.note } })
-    else if (message) answer = await api.post('/records/{id}/messages', { path, body: { note: message.note, mentions: message.mentions } })
+    else if (message) {
+      const body = { note: message.note, mentions: message.mentions, feedback: givesFeedback(record.value!) }
+      answer = await api.post('/records/{id}/messages', { path, body })
+    }
     left()
     dismissNotice()
     for (const file of files) {
@@ -108,9 +115,9 @@ const send: Send = async (message, files, left) => {
   </EmptyState>
   <article v-else :key="record.id" class="record fill">
     <div class="fill-main">
-      <RecordHead :record="record" :kind="kind" :others="others" :buttons="buttons" :steps="steps" :has-links="active('menu').length > 0">
+      <RecordHead :record="record" :kind="kind" :others="others" :buttons="buttons" :steps="steps" :prints="prints">
         <template #tools><FeatureSlot at="tools" :slots="slots" :context="context" /></template>
-        <template #menu><FeatureSlot at="menu" :slots="slots" :context="context" /></template>
+        <template #print><FeatureSlot at="print" :slots="slots" :context="context" /></template>
       </RecordHead>
       <div class="notices">
         <p v-if="problem" class="error" role="alert">{{ problem }}</p>
@@ -136,9 +143,7 @@ const send: Send = async (message, files, left) => {
     <aside class="fill-side">
       <template v-if="isMatter">
         <MatterPeople :record="record" :facts="facts" :revealed="revealed" @reveal="reveal" />
-        <FactsPanel :facts="sideFacts" :revealed="revealed" @reveal="reveal">
-          <button v-if="amend" type="button" class="btn link small noprint" @click="steps.open(amend)">{{ t('talk.amend') }}</button>
-        </FactsPanel>
+        <FactsPanel :facts="sideFacts" :revealed="revealed" @reveal="reveal" />
       </template>
       <LinksPanel :record="record" />
       <FeatureSlot at="side" :slots="slots" :context="context" />

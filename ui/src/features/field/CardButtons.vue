@@ -23,5 +23,5 @@ watch(steps.form, (form) => {
 </script>
 
 <template>
-  <MatterButtons :record="record" :steps="steps" />
+  <MatterButtons :record="record" :steps="steps" :next="record.actions.find((a) => a.step === record.next?.step && a.allowed)" />
 </template>

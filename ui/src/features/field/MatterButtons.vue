@@ -1,25 +1,23 @@
 <script setup lang="ts">
 // The three things that one does on the way: the next step, a call, the way there.
-import { computed } from 'vue'
 import ActionButton from '../../forms/ActionButton.vue'
 import type { Steps } from '../../forms/useSteps'
 import { useTask } from '../../shared/resource'
-import type { RecordView } from '../../shared/types'
-import { call, phoneOf, pointOf } from '../../shared/offline/matter'
+import type { Action, RecordView } from '../../shared/types'
+import { call, hasWay, offersCall } from '../../shared/offline/matter'
 import { t } from '../../shared/offline/words'
 
-const props = defineProps<{ record: RecordView; steps: Steps }>()
-const next = computed(() => props.record.actions.find((a) => a.step === props.record.next?.step && a.allowed))
+defineProps<{ record: RecordView; steps: Steps; next?: Action }>()
 const { busy, problem, run } = useTask()
 </script>
 
 <template>
   <p class="buttons">
     <ActionButton v-if="next" class="next" :steps="steps" :action="next" main />
-    <button v-if="!record.scene?.phone && phoneOf(record)" type="button" class="btn" :disabled="busy" @click="run(() => call(record))">
+    <button v-if="offersCall(record)" type="button" class="btn" :disabled="busy" @click="run(() => call(record))">
       <span aria-hidden="true">☎</span> {{ t('call') }}
     </button>
-    <a v-if="pointOf(record) || record.village" class="btn" :href="`#map/${record.id}`">➤ {{ t('way') }}</a>
+    <a v-if="hasWay(record)" class="btn" :href="`#map/${record.id}`">➤ {{ t('way') }}</a>
   </p>
   <p v-if="problem" class="error" role="alert">{{ problem }}</p>
 </template>

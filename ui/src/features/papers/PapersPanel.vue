@@ -1,18 +1,17 @@
 <script setup lang="ts">
-// The menu of papers to print that have no place in the dossier.
-import MenuButton from '../../kit/MenuButton.vue'
+// The papers to print that have no place in the dossier.
 import { t } from './words'
 
 defineProps<{ id: string; papers: { id: string; title: string }[] }>()
 </script>
 
 <template>
-  <MenuButton :text="t('record.papers')">
+  <div>
     <span v-for="p in papers" :key="p.id" class="paper">
       <a class="grow" :href="`/api/v1/records/${id}/papers/${p.id}`" target="_blank" rel="noopener">{{ p.title }}</a>
       <a :href="`/api/v1/records/${id}/papers/${p.id}/docx`" :aria-label="`${p.title} Word`" :title="t('record.docx')" download>Word</a>
     </span>
-  </MenuButton>
+  </div>
 </template>
 
 <style scoped>

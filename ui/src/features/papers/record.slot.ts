@@ -1,10 +1,11 @@
 import { later } from '../../shared/later'
 import type { RecordSlot } from '../../shared/slots/record'
 import { dossierTitle, ownPapers } from './papers'
+import PapersPanel from './PapersPanel.vue'
 
 export const slots: RecordSlot[] = [
   {
-    at: 'tools', order: 10, view: later(() => import('./PapersPanel.vue')), when: (c) => ownPapers(c).length,
+    at: 'print', order: 10, view: PapersPanel, when: (c) => ownPapers(c).length,
     props: (c) => ({ id: c.record.id, papers: ownPapers(c) }),
   },
   {

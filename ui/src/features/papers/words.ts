@@ -2,7 +2,6 @@ import { dictionary } from '../../shared/i18n'
 
 export type Key = Parameters<typeof t>[0]
 export const t = dictionary({
-  'record.papers': { zh: '打印', en: 'Print' },
   'record.docx': { zh: '可用 WPS、Word 打开修改，带页码', en: 'Opens in any office program, with page numbers' },
   'record.dossier': { zh: '卷宗', en: 'Dossier' },
   'record.complete': { zh: '材料齐全', en: 'Complete' },

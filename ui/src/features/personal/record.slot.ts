@@ -1,6 +1,6 @@
-import { later } from '../../shared/later'
 import type { RecordContext, RecordSlot } from '../../shared/slots/record'
 import { useSession } from '../../shared/stores/session'
+import AnswerButton from './AnswerButton.vue'
 
 /** The desk prints a refusal. Any other answer has the content of records that only a leader may read. */
 const printable = ({ record }: RecordContext) =>
@@ -8,5 +8,5 @@ const printable = ({ record }: RecordContext) =>
   (record.state === 'refused' || (['reviewed', 'answered'].includes(record.state) && useSession().has('leader')))
 
 export const slots: RecordSlot[] = [
-  { at: 'tools', order: 20, view: later(() => import('./AnswerButton.vue')), when: printable, props: (c) => ({ id: c.record.id }) },
+  { at: 'tools', order: 20, view: AnswerButton, when: printable, props: (c) => ({ id: c.record.id }) },
 ]

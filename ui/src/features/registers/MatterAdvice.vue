@@ -17,7 +17,7 @@ const { data } = useResource(
   [() => props.record.id, () => props.record.version],
 )
 const learned = computed(() => {
-  const all = data.value?.learned
+  const all = valueOf('source') === 'iot' ? undefined : data.value?.learned // Past complaints say nothing about a warning.
   return all?.types.choices.length || all?.units.choices.length ? all : undefined
 })
 const valueOf = (path: string) => props.record.fields[path]?.v as string | undefined

@@ -11,12 +11,12 @@ import { t } from './words'
 type Proposal = components['schemas']['Proposal']
 
 /** asks are the paths that the step wants filled. With `sendTo`, each proposed unit is a button that dispatches the matter. */
-const props = defineProps<{ record: string; asks: string[]; sendTo?: (unit: string) => void }>()
+const props = defineProps<{ record: string; step?: string; asks: string[]; sendTo?: (unit: string) => void }>()
 const emit = defineEmits<{ take: [values: Record<string, unknown>] }>()
 const known = ['assigned', 'former_mediators', 'committee', 'to', 'targets']
 const asks = computed(() => props.asks.filter((path) => known.includes(path)).join(','))
 const { data } = useResource(
-  async () => (asks.value ? api.get('/registers/proposals', { query: { record: props.record, asks: asks.value } }) : null),
+  async () => (asks.value ? api.get('/registers/proposals', { query: { record: props.record, step: props.step, asks: asks.value } }) : null),
   [() => props.record, asks],
 )
 /** take gives lists where forms hold them. */

@@ -14,6 +14,6 @@ const way = computed(() => unlocking(props.record, props.blocked))
 <template>
   <p class="row note blocked">
     <span class="grow">▲ {{ blocked.title }}{{ t('mark.colon') }}{{ blocked.missing!.map((m) => m.message).join(t('mark.also')) }}</span>
-    <button v-if="way" type="button" class="btn" @click="emit('open', way.action, { inputs: way.inputs })">{{ t('talk.unlock') }}</button>
+    <button v-if="way" type="button" class="btn" @click="emit('open', way.action, way)">{{ t('talk.unlock') }}</button>
   </p>
 </template>

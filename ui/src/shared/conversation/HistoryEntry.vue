@@ -8,6 +8,7 @@ import { serverNow } from '../live'
 import PhotoGallery from '../PhotoGallery.vue'
 import { shows } from '../photos'
 import type { Kind } from '../types'
+import CorrectValue from './CorrectValue.vue'
 import type { Told } from './history'
 import { t } from './words'
 
@@ -29,7 +30,7 @@ const values = computed(() => (e.value.effect === 'undo' ? [] : e.value.changed 
   const field = fieldAt(props.kind, c.path)
   const [before, after] = [c.before, c.after].map((v) => (v ? textOf(field, v) : ''))
   if (c.path.startsWith('point/') || before === after || (!after && e.value.undone)) return []
-  return [{ path: c.path, title: c.title, text: after || t('talk.emptied'), before, long: (field?.lines ?? 0) > 1 }]
+  return [{ path: c.path, title: c.title, text: after || t('talk.emptied'), before, value: c.after?.v ?? null, long: (field?.lines ?? 0) > 1 }]
 }))
 const said = computed(() => values.value.filter((v) => v.long))
 const set = computed(() => values.value.filter((v) => !v.long))
@@ -50,13 +51,15 @@ const note = computed(() => e.value.note && (e.value.note.hidden ? t('record.hid
         <b v-if="told.call" class="amber">{{ t('talk.call', { n: told.call }) }}</b>
         <span v-else-if="!message" class="deed">{{ e.title }} {{ documentTitle(e.inputs?.document?.v) }}</span>
         <span v-if="addressee">→ {{ addressee }}</span>
+        <span v-if="e.for" class="tag quiet">{{ t('talk.for', { unit: e.for }) }}</span>
         <span v-if="e.undone" class="tag quiet">{{ t('talk.undone') }}</span>
         <span v-if="e.happened_at" class="soft small">{{ t('record.written', { time: dateTime(e.at) }) }}</span>
         <span v-if="e.time_quality === 0 || e.time_quality === 3" class="amber small">▲ {{ t('clock.unsure') }}</span>
       </p>
       <div v-if="note || said.length || told.files.length" class="bubble">
         <p v-for="v in said" :key="v.path" class="wrap">
-          <span v-if="v.path !== 'content'" class="soft">{{ v.title }}{{ t('mark.colon') }}</span>{{ v.text }}
+          <span v-if="v.path !== 'content'" class="soft">{{ v.title }}{{ t('mark.colon') }}</span>
+          <CorrectValue :path="v.path" :shown="v.value">{{ v.text }}</CorrectValue>
         </p>
         <p v-if="note" class="wrap quote">{{ note }}</p>
         <PhotoGallery :record="record" :files="told.files" />

@@ -4,12 +4,13 @@ import { computed } from 'vue'
 import { unasked } from '../accuse'
 import ErasingNote from '../ErasingNote.vue'
 import ErasureNote from '../ErasureNote.vue'
-import { dateTime, t, type Key } from '../i18n'
-import OfferNote from '../OfferNote.vue'
+import { dateTime, t } from '../i18n'
 import RecordNotes from '../RecordNotes.vue'
 import type { Given } from '../step'
 import type { Action, Kind, RecordView } from '../types'
 import MatterLink from './MatterLink.vue'
+import RequestBanner from './RequestBanner.vue'
+import { requestsOf } from './requests'
 
 const props = defineProps<{ record: RecordView; kind?: Kind }>()
 const emit = defineEmits<{ take: [Action, Given]; done: [] }>()
@@ -18,11 +19,13 @@ const answer = computed(() => props.record.actions.find((a) => a.step === 'copy'
 </script>
 
 <template>
-  <p v-if="record.helps && !record.response" class="note" role="status">◆ {{ t('record.helps', { who: record.holder_name }) }}</p>
+  <RequestBanner
+    v-for="(request, i) in requestsOf(record)" :key="i" :record="record" :request="request" @take="(a, given) => emit('take', a, given)"
+  />
   <p v-if="record.parent" class="note"><MatterLink :id="record.parent">{{ t('record.merged') }}</MatterLink></p>
   <ErasingNote v-if="record.erasing" :id="record.id" :erasing="record.erasing" @done="emit('done')" />
   <ErasureNote v-if="record.erasure" :erasure="record.erasure" />
-  <RecordNotes :record="record" @done="emit('done')" />
+  <RecordNotes :record="record" @take="(a) => emit('take', a, {})" @done="emit('done')" />
   <p v-if="unasked(kind, record)" class="note amber" role="status">▲ {{ t('accuse.open') }}</p>
   <p v-for="u in (record.unreached ?? []).slice(0, 5)" :key="u.id" class="note amber" role="status">▲ {{ u.text }}</p>
   <p v-if="(record.unreached?.length ?? 0) > 5" class="note amber">{{ t('record.unreached', { n: record.unreached!.length - 5 }) }}</p>
@@ -35,10 +38,5 @@ const answer = computed(() => props.record.actions.find((a) => a.step === 'copy'
     <button v-if="answer" type="button" class="btn" @click="emit('take', answer, { inputs: { targets: [p.organisation] } })">
       {{ t('record.answer') }}
     </button>
-  </p>
-  <OfferNote :record="record" />
-  <p v-for="a in record.asked ?? []" :key="a.kind" class="note">
-    {{ t('record.asked') }} {{ t(a.kind === 'ask_extension' ? 'record.extension' : 'record.suspension') }}
-    {{ a.limit ? t(`limit.${a.limit}` as Key) : '' }}
   </p>
 </template>

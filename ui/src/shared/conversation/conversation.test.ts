@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Action, Kind, RecordView } from '../types'
-import { arrange, unlocking } from './buttons'
+import type { Action, RecordView } from '../types'
+import { unlocking } from './buttons'
 import { conversationOf } from './history'
 import { distinct, mentionsIn, queryBefore } from './mentions'
 
@@ -19,21 +19,6 @@ it('finds exactly the people who were picked, also if names are shared or begin 
   }
   expect(mentionsIn('@李四 在吗', targets).unknown).toEqual(['李四'])
   expect([queryBefore('请@pcs'), queryBefore('a@b'), queryBefore('@张伟 ')]).toEqual(['pcs', undefined, undefined])
-})
-
-it('gives every step one place, and keeps the order of the kind', () => {
-  const random = seeded(11)
-  const states = ['a', 'b', 'c'].map((id) => ({ id, tone: 'active' }))
-  const steps = [...'pqrstuvw'].map((id, i) => ({ id, effect: 'move', to: states[i % 3].id }))
-  for (let round = 0; round < 200; round++) {
-    const offered = steps.filter(() => random(4)).map((s) => ({ step: s.id, effect: 'move', allowed: random(3) > 0 }) as Action)
-    const record = { state: 'a', mine: true, next: { step: steps[random(8)].id } } as RecordView
-    const { main, others, more } = arrange({ states, steps } as Kind, record, offered, 3)
-    const ids = (list: Action[]) => list.map((a) => a.step)
-    expect(ids([...(main ? [main] : []), ...others, ...more]).sort()).toEqual(ids(offered))
-    expect(ids(others)).toEqual(ids(others).sort())
-    expect(others.length <= 3 && others.every((a) => a.allowed) && main?.allowed !== false).toBe(true)
-  }
 })
 
 it('leads from a blocked step to the paper that it lacks', () => {

@@ -10,10 +10,14 @@ export interface Told {
 
 const together = 5 * 60_000 // Files that follow somebody's entry within this time belong to it.
 
+/** Whether an entry is the feedback that the box recorded from a message, which says the same. */
+const repeatsMessage = (e: TimelineEntry, timeline: TimelineEntry[]) => e.step === 'feedback' && timeline.some((m) =>
+  m.step === 'note' && m.actor.id === e.actor.id && Math.abs(m.at - e.at) < together && m.note?.v === e.note?.v)
+
 export function conversationOf({ timeline, files }: Pick<RecordView, 'timeline' | 'files'>): Told[] {
   const out: Told[] = []
   let calls = 1
-  for (const entry of timeline.filter((e) => e.step !== 'opened')) {
+  for (const entry of timeline.filter((e) => e.step !== 'opened' && !repeatsMessage(e, timeline))) {
     const own = files.filter((f) => f.op === entry.op)
     const last = out[out.length - 1] as Told | undefined
     const follows = last?.entry.actor.id === entry.actor.id && last.entry.effect !== 'receipt' && entry.at - last.entry.at < together

@@ -184,7 +184,6 @@ const en: Record<keyof typeof zh, string> = {
   'step.repeat': 'What you typed is still here: submit it again, or drop it.',
   'step.again': 'Submit again',
   'step.drop': 'Drop',
-  'step.which': 'Which value',
   'step.erases':
     'Another person has to agree; the box does it a week later, and until then it can be stopped. Done, it cannot be ' +
     'undone: the keys of names, phones, text, notes and attachments are destroyed. The number, the codes and who did what ' +

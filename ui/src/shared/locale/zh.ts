@@ -175,7 +175,6 @@ export default {
   'step.repeat': '您填写的内容还在，可以确认后再次提交，或者放弃。',
   'step.again': '再次提交',
   'step.drop': '放弃',
-  'step.which': '更正哪一项',
   'step.note': '说明',
   'step.erases': '须另一人同意，再过七日由本机执行，期间可以停止。执行后无法恢复：姓名、电话、正文、说明和附件的密钥一并销毁，只留编号、类别和办理经过。',
   'record.doing': '{who} 正在办理：{what}',

@@ -11,7 +11,8 @@ const usual = (record: RecordView) => ['sign', ...(record.urgency === 'emergency
 export function ahead(kept: RecordView, kind: Kind, taken: string[], has: (...roles: string[]) => boolean): RecordView {
   const record = declared(kept)
   const moves = taken.flatMap((id) => kind.steps.find((s) => s.id === id && s.effect === 'move') ?? [])
-  if (!moves.length || record.response) return record
+  if (record.response) return record
+  if (!moves.length) return taken.includes('note') ? { ...record, version: '' } : record // A message may be recorded as feedback.
   const state = kind.states.find((s) => s.id === moves.reduce((at, s) => s.to ?? at, record.state))!
   const open = (s: StepDef) =>
     s.effect === 'move' && !s.needs && !!s.from?.includes(state.id) && !!s.where?.includes('holder') && has(...s.roles)

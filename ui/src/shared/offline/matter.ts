@@ -30,6 +30,10 @@ export function pointOf({ fields }: RecordView): { lng: number; lat: number } | 
 export const phoneOf = (record: RecordView) =>
   Object.keys(record.fields).sort((a, b) => a.length - b.length).find((path) => /phone$/.test(path) && record.fields[path].revealable)
 
+/** An emergency's scene has a button of its own for the call. */
+export const offersCall = (record: RecordView) => !record.scene?.phone && !!phoneOf(record)
+export const hasWay = (record: RecordView) => !!(pointOf(record) || record.village)
+
 /** call dials the person concerned. The number is masked until then, and the matter has that they were called. */
 export async function call(record: RecordView) {
   const body = { path: phoneOf(record)!, reason: 'contact' }

@@ -8,10 +8,10 @@ import type { Action, Kind, RecordView, TimelineEntry } from '../types'
 export type RecordPlace =
   /** Under the head: what the reader must know before anything else. */
   | 'notice'
-  /** Buttons beside the steps. */
+  /** A button beside the steps. It is one of the page's three, and must not be loaded later, or it would move the others. */
   | 'tools'
-  /** Links in the menu behind the last button. */
-  | 'menu'
+  /** Links under the menu's entry for printing. */
+  | 'print'
   /** Under one entry of the history, which the context names. */
   | 'entry'
   /** Cards at the side. One that has nothing to show draws nothing. */
@@ -31,6 +31,7 @@ export interface RecordContext {
   reveal: (path: string) => void
   /** On the phone, where a feature draws the button of the next step. */
   steps?: Steps
+  main?: Action
 }
 
 export interface RecordSlot extends Slot<RecordPlace, RecordContext> {
