@@ -108,6 +108,7 @@ func memberOf(box Box, p *policy.Policy, r *domain.Record) (member, error) {
 	}
 	m := member{record: r, def: def, undecided: append(r.Undecided(), conflicts...)}
 	m.addConversions(conflicts)
+	m.addTies()
 	if err := m.addMerges(box); err != nil {
 		return member{}, err
 	}
@@ -152,6 +153,21 @@ func (m *member) addConversions(conflicts []domain.LateStep) {
 	for _, l := range slices.Concat(r.Late, conflicts) {
 		if converts(l.Step) || l.Open[domain.InRelation] == records.RelationConvertedFrom {
 			m.join(l.Open[domain.InRecord])
+		}
+	}
+}
+
+// addTies counts the parts of a call, and a conversion that left its source at work. One that only joined two matters copied
+// no words, so it ends when it is taken back.
+func (m *member) addTies() {
+	r := m.record
+	if call, isPart := records.PartOf(r); isPart {
+		m.joined = append(m.joined, call)
+	}
+	m.joined = slices.Concat(m.joined, records.Parts(r), records.Tied(r, records.MarkSameAs), records.Tied(r, records.MarkAlongside))
+	for _, e := range records.Ties(r, records.MarkAlongside) {
+		if step, known := m.def.Step(records.Text(e.Inputs["step"])); known && step.Converts() {
+			m.join(e.Inputs["record"])
 		}
 	}
 }

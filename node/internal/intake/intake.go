@@ -51,7 +51,7 @@ func Register(v *view.Views) {
 		Due:   in.followRoster,
 		Inbox: in.applyEscalations,
 		Steps: map[string]func(context.Context, policy.Caller, envelope.RecordID) (*domain.Record, error){
-			stepLift: in.lift, stepRelease: in.release,
+			stepLift: in.lift, stepRelease: in.releaseTo(records.Successor), stepReleaseAlongside: in.releaseTo(records.Alongside),
 			stepFalseAlarm: in.clearCries("false_alarm"), stepDangerOver: in.clearCries("handled"),
 		},
 	}, matter.Ability{Beside: in.alarmFromField, Due: in.followCries, Inbox: in.relayCries}, matter.Ability{Beside: in.presumeEmergency})

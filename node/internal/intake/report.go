@@ -70,7 +70,8 @@ func (in Intake) TakeIn(ctx context.Context, box policy.Caller, report Report) (
 // People have read those, so nothing is held.
 func (in Intake) DraftSuccessor(source *domain.Record, def *domain.Definition, report Report) (drafts []*matter.Draft, err error) {
 	for _, e := range source.Appended {
-		if e.Step != StepSignal && e.Step != StepToldMore || records.MarkOf(e) == records.MarkReporter {
+		if e.Step != StepSignal && e.Step != StepToldMore || records.MarkOf(e) == records.MarkReporter ||
+			records.MarkOf(e) == records.MarkHasOutcome {
 			continue
 		}
 		for _, sealed := range e.Sealed {

@@ -40,8 +40,20 @@ func unreleased(p *policy.Policy, r *domain.Record) (targets []string) {
 	return targets
 }
 
+// stepReleaseAlongside releases a reporter to the handlers of a successor, and not to the unit that still has its source.
+const stepReleaseAlongside = "release_to_successor"
+
+// successorFinder names one sort of successor of a matter.
+type successorFinder func(*domain.Record) (envelope.RecordID, bool)
+
+func (in Intake) releaseTo(find successorFinder) func(context.Context, policy.Caller, envelope.RecordID) (*domain.Record, error) {
+	return func(ctx context.Context, c policy.Caller, id envelope.RecordID) (*domain.Record, error) {
+		return in.release(ctx, c, id, find)
+	}
+}
+
 // release gives the reporter's name and telephone to those who work on the matter now.
-func (in Intake) release(ctx context.Context, c policy.Caller, id envelope.RecordID) (*domain.Record, error) {
+func (in Intake) release(ctx context.Context, c policy.Caller, id envelope.RecordID, find successorFinder) (*domain.Record, error) {
 	m := in.matters
 	p := m.Policy.Load()
 	r, def, err := m.Visible(p, c.Subject, id)
@@ -55,7 +67,7 @@ func (in Intake) release(ctx context.Context, c policy.Caller, id envelope.Recor
 	if !policy.KeepsReporter(c, r) || domain.SightOf(p, c.Subject, def, r) < domain.SightTeam || !named {
 		return nil, errs.ErrForbidden
 	}
-	worked, err := in.workedOn(r)
+	worked, err := in.workedOn(r, find)
 	if err != nil {
 		return nil, err
 	}
@@ -87,32 +99,41 @@ func (in Intake) reporterNotes(v *view.Viewer, def *domain.Definition, r *domain
 		return []api.RecordNote{{ID: "reporter", Text: strings.TrimSpace(v.Say("反映人的姓名和电话由指挥室保管，需要联系时请向指挥室要 ",
 			"The desk keeps the reporter's name and telephone. Ask there if you need them. ") + v.Policy.Phone(r.Custodian))}}, nil
 	}
-	worked, err := in.workedOn(r)
+	worked, err := in.workedOn(r, records.Successor)
 	if err != nil {
 		return nil, err
 	}
+	notes := in.askToRelease(v, r, worked, "reporter", stepRelease)
+	alongside, err := in.workedOn(r, records.Alongside)
+	if err != nil || alongside == r {
+		return notes, err
+	}
+	return append(notes, in.askToRelease(v, r, alongside, "successor_reporter", stepReleaseAlongside)...), nil
+}
+
+// askToRelease tells the desk who works on a matter without knowing its reporter.
+func (in Intake) askToRelease(v *view.Viewer, r, worked *domain.Record, id, step string) []api.RecordNote {
 	targets := unreleased(v.Policy, worked)
 	if len(targets) == 0 || !policy.KeepsReporter(v.Caller, r) {
-		return nil, nil
+		return nil
 	}
 	names := in.names(targets)
-	return []api.RecordNote{{ID: "reporter", Urgent: records.IsEmergency(r) || worked != r,
+	return []api.RecordNote{{ID: id, Urgent: records.IsEmergency(r) || worked != r,
 		Text: v.Say(names+"看不到反映人的姓名和电话。反映的不是他们，才可以提供。正文里的住址和经过他们照样能看。",
 			names+" cannot see the reporter's name and telephone. Release them only if the matter is not about these people. "+
 				"They do read the address and the story in the text."),
-		Button: &api.NextStep{Step: stepRelease, Title: v.Say("提供姓名和电话", "Release name and telephone")}}}, nil
+		Button: &api.NextStep{Step: step, Title: v.Say("提供姓名和电话", "Release name and telephone")}}}
 }
 
 // awaitedReporters asks the desk about the converted matters whose new handlers have not begun and cannot reach the reporter.
 func (in Intake) awaitedReporters(_ context.Context, v *view.Viewer) (rows []view.InboxRow, err error) {
 	m := in.matters
-	list := records.ConvertedKey(v.Policy.HomeOf(v.Caller, m.Organisation()))
-	err = m.EachBetween(list, 0, math.MaxInt64, func(r *domain.Record) error {
+	err = in.eachConverted(v.Policy, v.Policy.HomeOf(v.Caller, m.Organisation()), func(r *domain.Record) error {
 		def, known := v.Policy.Definition(r.Definition)
 		if !known || !records.FromOutside(r) || domain.SightOf(v.Policy, v.Caller.Subject, def, r) < domain.SightTeam {
 			return nil
 		}
-		successor, err := in.workedOn(r)
+		successor, err := in.workedOn(r, records.AnySuccessor)
 		if err != nil || successor == r || successor.State != successor.Steps[0].To {
 			return err
 		}
@@ -128,9 +149,35 @@ func (in Intake) awaitedReporters(_ context.Context, v *view.Viewer) (rows []vie
 	return rows, err
 }
 
+// eachConverted visits a tenant's matters that wait for a successor, and those from outside beside which a successor has not begun.
+func (in Intake) eachConverted(p *policy.Policy, tenant string, visit func(*domain.Record) error) error {
+	failed := in.matters.EachBetween(records.ConvertedKey(tenant), 0, math.MaxInt64, visit)
+	visitSource := func(successor *domain.Record) error {
+		source := domain.ProtectionOf(successor).Source
+		if source == nil {
+			return nil
+		}
+		if id, _ := records.Alongside(source); id != successor.ID {
+			return nil
+		}
+		source, err := in.matters.Record(source.ID) // This one has its protection.
+		if err != nil {
+			return err
+		}
+		return visit(source)
+	}
+	for _, kind := range p.MatterKinds() {
+		def, _, _ := p.Kind(kind)
+		if first, converts := def.Step("take_from"); converts {
+			failed = errors.Join(failed, in.matters.EachBetween(records.KeyOf("s", tenant, kind, first.To), 0, math.MaxInt64, visitSource))
+		}
+	}
+	return failed
+}
+
 // workedOn returns the matter that was opened in place of one from outside, or else that matter itself.
-func (in Intake) workedOn(r *domain.Record) (*domain.Record, error) {
-	id, converted := records.Successor(r)
+func (in Intake) workedOn(r *domain.Record, find successorFinder) (*domain.Record, error) {
+	id, converted := find(r)
 	if !converted {
 		return r, nil
 	}

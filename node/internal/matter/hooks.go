@@ -16,6 +16,7 @@ type Hooks struct {
 	Alarms       map[string]AlarmRule                                               // by reason
 	Codes        map[string]func(def *domain.Definition, code string) (bool, error) // by code table
 	ChooseStep   []func(id envelope.RecordID, step string, in Input) string
+	Planners     []Planner
 	CurrentShift func(tenant string) (*domain.Record, error)
 }
 

@@ -142,7 +142,7 @@ func Settled(job *domain.Record) bool {
 // Happened is when the thing was that an entry tells of. What an import takes up is
 // taken up now; only its clocks count from before.
 func Happened(e domain.Entry) int64 {
-	if e.Effect == domain.Move && e.Inputs[importInput] != nil {
+	if e.Effect == domain.Move && (e.Inputs[importInput] != nil || e.From == domain.StateConverted) {
 		return e.At
 	}
 	if at, ok := e.Inputs["start"].(int64); ok && at < e.At {

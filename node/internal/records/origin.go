@@ -49,6 +49,12 @@ var LaterMarks = map[string]domain.Text{
 	MarkNotable:       {ZH: "乡贤意见", EN: "Opinion of a notable"},
 	MarkDigestRead:    {ZH: "审阅并共享摘要", EN: "Digest read and released"},
 
+	MarkSplit:      {ZH: "拆分诉求", EN: "Demand split off"},
+	MarkAlongside:  {ZH: "转办，本件照常办理", EN: "Converted, and still at work"},
+	MarkSameAs:     {ZH: "另有一件反映同一件事", EN: "Another matter is about the same"},
+	MarkTakenBack:  {ZH: "撤回转办", EN: "Conversion taken back"},
+	MarkHasOutcome: {ZH: "转办件的结果", EN: "Outcome of the successor"},
+
 	MarkDigestWithheld: {ZH: "不共享摘要", EN: "Digest withheld"},
 	MarkDigestTitle:    {ZH: "修改摘要：案件名称", EN: "Digest corrected: title"},
 	MarkDigestFacts:    {ZH: "修改摘要：纠纷事实", EN: "Digest corrected: facts"},

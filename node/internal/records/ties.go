@@ -20,6 +20,15 @@ const (
 // RelationSplitFrom is the relation by which a part names the call that it was split from.
 const RelationSplitFrom = "split_from"
 
+// ActionSplit is the action that makes a part. No kind has it as a step.
+const ActionSplit = "split"
+
+// LaterRelations has the titles of the relations that the frozen table lacks.
+var LaterRelations = map[string]domain.Text{
+	RelationSplitFrom: {ZH: "由其拆分", EN: "Split from"},
+	MarkSplit:         {ZH: "拆分出", EN: "Split off"},
+}
+
 // Tie returns the inputs of a tie. No request can set the input "clocks" in any release, so nobody can type a tie as a plain note.
 func Tie(mark string, other envelope.RecordID) map[string]any {
 	return map[string]any{domain.InRelation: mark, domain.InRecord: other.String(), domain.InClocks: []string{"unchanged"}}
@@ -72,11 +81,18 @@ func PartOf(r *domain.Record) (call envelope.RecordID, isPart bool) {
 
 // Alongside returns the successor of a matter that was converted and stayed with its holder. Such a matter gets a result of its own.
 func Alongside(r *domain.Record) (id envelope.RecordID, found bool) {
-	ids := Tied(r, MarkAlongside)
-	if _, replaced := Successor(r); replaced || len(ids) == 0 {
+	ties := Ties(r, MarkAlongside, MarkTakenBack)
+	if len(ties) == 0 {
 		return id, false
 	}
-	return ids[len(ids)-1], true
+	last := ties[len(ties)-1]
+	replaced := slices.ContainsFunc(StandingSteps(r), func(e domain.Entry) bool {
+		return e.To == domain.StateConverted && cmp.Or(cmp.Compare(e.At, last.At), e.Op.Compare(last.Op)) > 0
+	})
+	if mark, other := TieOf(last); mark == MarkAlongside && !replaced {
+		return other, true
+	}
+	return id, false
 }
 
 // AnySuccessor returns the successor of a matter, whether it took the matter's place or runs alongside it.
@@ -85,6 +101,25 @@ func AnySuccessor(r *domain.Record) (envelope.RecordID, bool) {
 		return id, true
 	}
 	return Alongside(r)
+}
+
+// Retired reports whether a successor was merged back into its source, which does not list it among its duplicates.
+func Retired(r *domain.Record) bool {
+	source, relation := Origin(r)
+	return relation == RelationConvertedFrom && r.Parent == source
+}
+
+// MadeTogether reports whether two matters are parts of one call, or a source and its successor. Neither duplicates the other.
+func MadeTogether(a, b *domain.Record) bool {
+	root := func(r *domain.Record) envelope.RecordID {
+		if id, relation := Origin(r); relation == RelationSplitFrom || relation == RelationConvertedFrom {
+			return id
+		}
+		return r.ID
+	}
+	ofA, _ := AnySuccessor(a)
+	ofB, _ := AnySuccessor(b)
+	return root(a) == root(b) || ofA == b.ID || ofB == a.ID
 }
 
 // WithUnit reports whether a matter lies with a village or another unit, and not at its centre.

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
 // Choices returns the valid values of an input that is declared with api.Ask.Lookup.
@@ -20,6 +21,11 @@ func (v *Viewer) Choices(ctx context.Context, id envelope.RecordID, stepID, key 
 	r, def, err := v.Box.Visible(v.Policy, v.Caller.Subject, id)
 	if err != nil {
 		return out, err
+	}
+	if stepID == records.ActionSplit { // The part is dispatched from the centre.
+		part := *r
+		part.Holder, part.State, part.Suspended, part.Offer = r.Custodian, "accepted", false, nil
+		r, stepID = &part, "dispatch"
 	}
 	def, _, step, known := v.Policy.StepOn(def, r, stepID)
 	switch {

@@ -1,0 +1,38 @@
+package view
+
+import (
+	"errors"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+)
+
+// titleOfSource names a successor for somebody who may read only the matter that it was converted from. It is "" for any other record.
+func (v *Viewer) titleOfSource(f lookup.Found) (string, error) {
+	id, relation := records.Origin(f.Record)
+	if relation != records.RelationConvertedFrom || f.Record.Erased || domain.Restricted(f.Def, f.Record) {
+		return "", nil
+	}
+	source, def, err := v.Box.Visible(v.Policy, v.Caller.Subject, id)
+	if errors.Is(err, errs.ErrNotFound) || err == nil && def.ID == f.Def.ID {
+		return "", nil
+	}
+	if err != nil {
+		return "", err
+	}
+	sight := domain.SightOf(v.Policy, v.Caller.Subject, def, source)
+	if sight < domain.SightText {
+		return "", nil
+	}
+	return v.title(lookup.Found{Record: source, Def: def, Sight: sight})
+}
+
+// relationTitle says how two records are related.
+func (v *Viewer) relationTitle(relation string) string {
+	if title, later := records.LaterRelations[relation]; later {
+		return title.In(v.Lang)
+	}
+	return v.Label("relation", relation)
+}
