@@ -144,6 +144,9 @@ func CanMerge(b *Matters, p *policy.Policy, c policy.Caller, child *domain.Recor
 	if !known || parent.Record.Suspended || !Offers(p, c, parent.Def, step, parent.Record) {
 		return false, nil
 	}
+	if records.IsEmergency(child) && records.CallsOff(child, parent.Record) {
+		return false, nil
+	}
 	x := rehearse(b, p, c, parent.Def, step, parent.Record)
 	merged, grown := *child, *parent.Record
 	merged.Parent, grown.Children = grown.ID, append(slices.Clip(grown.Children), child.ID)

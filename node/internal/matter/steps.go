@@ -230,6 +230,9 @@ func (b *Matters) StepWith(
 			return take(ctx, c, id)
 		}
 	}
+	if r, err := b.takePlanned(ctx, c, id, step, seen, in); r != nil || err != nil {
+		return r, err
+	}
 	if step == StepCorrect {
 		return b.correct(ctx, c, id, seen, in, mac)
 	}
