@@ -72,8 +72,6 @@ async function complaint({ test, open, duty, find, citizen, messages }) {
       'petitioners/0/name': '楼某某', 'petitioners/0/phone': '13905850124',
     } })
     await officer.goto(new URL(`/app/r/${id}`, officer.url()).href)
-    await officer.getByLabel('收到短信').check()
-    await officer.getByRole('button', { name: '给群众一个查询编号' }).click()
     const card = officer.locator('section', { hasText: '四个词' })
     await card.getByText('办结').waitFor()
     const [number, words] = await card.locator('dd').allInnerTexts()

@@ -116,6 +116,7 @@ export default async function ({ url, window, context, signIn, test }) {
     ]) {
       const text = `${link}的事（虚构）`
       await citizen.goto(window)
+      await citizen.getByRole('link', { name: '申请办事' }).click()
       await citizen.getByRole('link', { name: link }).click()
       await citizen.getByLabel('哪一类').selectOption({ label: type })
       if (kind === 'mediation') await citizen.getByLabel('对方的姓名').fill('陈试五')
@@ -123,7 +124,7 @@ export default async function ({ url, window, context, signIn, test }) {
       await citizen.getByLabel('姓名', { exact: true }).fill('骆试四')
       if (kind === 'legal_aid') {
         await send()
-        await citizen.getByText('提出申请要留姓名和电话').waitFor()
+        await citizen.getByRole('link', { name: '请留电话' }).waitFor()
       }
       await citizen.getByLabel('电话').fill('13905850663')
       await send()
@@ -142,8 +143,7 @@ export default async function ({ url, window, context, signIn, test }) {
       title: '来访反映修路（虚构）', content: '村道坑洼', channel: 'visit', class: 'suggestion',
     } })
     await page.goto(`${url}/app/r/${body.id}`)
-    await page.getByRole('button', { name: '查询编号' }).click()
-    const [number, words] = await Promise.all([0, 1].map((n) => page.locator('section[role=status] dd').nth(n).innerText()))
-    await reads({ number, words }, '村道坑洼')
+    const [number, words] = await Promise.all([0, 1].map((n) => page.locator('.receipt dd').nth(n).innerText()))
+    await reads({ number, words }, '承诺答复')
   })
 }

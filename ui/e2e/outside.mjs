@@ -21,14 +21,15 @@ export default async function ({ url, window, context, signIn, test }) {
   await test('a confidential report keeps its photo, waits at the desk, and the village gets no name unasked', async () => {
     await citizen.goto(window)
     const photo = await citizen.screenshot()
-    await citizen.getByRole('link', { name: '求助诉求' }).click()
+    await citizen.getByRole('link', { name: '反映问题' }).click()
     await citizen.getByLabel('什么事').fill('村口的路修了半年还没好')
     await citizen.getByLabel('请保密').check()
     await citizen.getByLabel('照片').setInputFiles({ name: 'road.png', mimeType: 'image/png', buffer: photo })
     await citizen.getByLabel('称呼').fill('夏侯明远')
     await citizen.getByLabel('电话').fill('不知道')
     await send()
-    await citizen.getByText('电话号码好像不对').waitFor()
+    await citizen.getByRole('link', { name: '电话号码好像不对' }).click()
+    await citizen.locator('[name=phone]:focus').waitFor()
     await look(citizen, 'outside-form')
     await citizen.getByLabel('电话').fill('13412340017')
     await send()
@@ -62,7 +63,7 @@ export default async function ({ url, window, context, signIn, test }) {
 
   await test("a second report after the browser's Back button arrives", async () => {
     await citizen.goto(window)
-    await citizen.getByRole('link', { name: '安全隐患' }).click()
+    await citizen.getByRole('link', { name: '反映问题' }).click()
     for (const text of ['东头的井盖丢了', '西头闻到煤气味']) {
       await citizen.getByLabel('什么事').fill(text)
       await send()

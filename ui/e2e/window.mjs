@@ -21,7 +21,7 @@ export default async function ({ url, window, context, signIn, test }) {
     const duty = await signIn(await context(), 'duty', '/app/')
     const citizen = await (await context(phone)).newPage()
     await citizen.goto(window)
-    await citizen.getByRole('link', { name: '安全隐患' }).click()
+    await citizen.getByRole('link', { name: '反映问题' }).click()
     await citizen.getByRole('group', { name: '现在有人有生命危险吗' }).getByLabel('没有').check()
     await citizen.getByLabel('什么事').fill('老桥的栏杆断了，小孩从那里上学。')
     await citizen.getByLabel('照片').setInputFiles(picture)
@@ -57,24 +57,32 @@ export default async function ({ url, window, context, signIn, test }) {
       const geolocation = { longitude: 120.4, latitude: 29.78, accuracy }
       const citizen = await (await context({ viewport: phone.viewport, permissions: ['geolocation'], geolocation })).newPage()
       await citizen.goto(window)
-      await citizen.getByRole('link', { name: '安全隐患' }).click()
+      await citizen.getByRole('link', { name: '反映问题' }).click()
       await citizen.getByRole('button', { name: '带上我现在的位置' }).click()
       await citizen.getByText(words).waitFor()
       assert((await citizen.locator('[name=point]').inputValue()) === point, `the point of a position that is good to ${accuracy} m`)
     }
   })
 
-  await test('whoever telephones gets a number and four words, and follows the matter with them', async () => {
+  await test('whoever telephones gets a receipt, whose link is in no address that is sent and can be revoked', async () => {
     const officer = await person(url, 'duty')
-    const title = '巷口的水管漏水（虚构）'
-    const { body } = await officer('POST', '/records', { kind: 'event', step: 'register', fields: { title, type: '01' } })
+    const fields = { title: '巷口的水管漏水（虚构）', type: '01', source: 'phone' }
+    const { body } = await officer('POST', '/records', { kind: 'event', step: 'register', fields })
     const duty = await signIn(await context(), 'duty', `/app/r/${body.id}`)
-    await duty.getByRole('button', { name: '给群众一个查询编号' }).click()
     const card = duty.locator('section', { hasText: '四个词' })
     const [number, words] = await Promise.all([0, 1].map((i) => card.locator('dd').nth(i).innerText()))
-    const citizen = await (await context(phone)).newPage()
-    await readReceipt(citizen, window, { number, words }, title)
-    await citizen.getByRole('heading', { name: title }).waitFor()
+    const citizen = await (await context({ viewport: phone.viewport })).newPage()
+    await readReceipt(citizen, window, { number, words }, '承诺办结')
+    const link = await citizen.getByLabel('您的专用链接').inputValue()
+    const sent = []
+    citizen.on('request', (r) => sent.push(r.url(), r.headers().referer))
+    await citizen.goto(window)
+    await citizen.goto(link, { waitUntil: 'commit' })
+    await citizen.getByText('承诺办结').waitFor()
+    assert(citizen.url() === link && !sent.join().includes(link.slice(-20)), `${citizen.url()} after ${sent}`)
+    await card.getByRole('button', { name: '更换查询编号' }).click()
+    await card.getByRole('button', { name: '作废并换新' }).click()
+    await readReceipt(citizen, window, { number, words }, '这张凭证已更换')
   })
 
   await test('the codes of the villages lead to the form with the village chosen', async () => {
@@ -84,7 +92,7 @@ export default async function ({ url, window, context, signIn, test }) {
     const citizen = await (await context(phone)).newPage()
     await citizen.goto(at)
     const village = await duty.locator('.codes li b').nth(1).innerText()
-    await citizen.getByRole('link', { name: '求助诉求' }).click()
+    await citizen.getByRole('link', { name: '反映问题' }).click()
     assert((await citizen.locator('select option:checked').innerText()) === village, `${at} chooses another village`)
   })
 
