@@ -1,8 +1,9 @@
 // The desk, a unit and a grid member talk on one matter: mentions, photos, templates, telephones, and a phone without a signal.
 import { accessible } from './accessible.mjs'
-import { assert, person, settled, until } from './kit.mjs'
+import { effort } from './effort.mjs'
+import { assert, choose, offered, person, settled, until } from './kit.mjs'
 import { pocket, signInAt } from './line.mjs'
-import { picture } from './picture.mjs'
+import { look, picture } from './picture.mjs'
 
 async function say(p, text) {
   await p.locator('#message').fill(text)
@@ -110,5 +111,40 @@ export default async function ({ url, context, signIn, test }) {
     const opened = body.items.filter((e) => e.object === id && JSON.stringify(e).includes(me))
       .filter((e) => ['open_matter', 'reveal'].includes(e.action))
     assert(opened.length === 1, `${opened.length} entries`)
+  })
+
+  await test('a value is corrected where it stands, by keyboard too', async () => {
+    await desk.getByTitle('更正发生村（社区）').press('Enter')
+    await choose(desk, 'f-village', '枫源村')
+    await look(desk, 'correction')
+    await desk.keyboard.press('Control+Enter')
+    await desk.locator('.facts').getByRole('button', { name: '枫源村' }).waitFor()
+  })
+
+  await test('the leader answers a request in its banner, and a village passes a matter to a grid', async () => {
+    const path = `/records/${(await register({ title: '村口路灯不亮', type: '01' })).id}`
+    const cadre = await person(url, 'village')
+    await duty('POST', `${path}/steps/dispatch`, { inputs: { to: village.code } })
+    const { actions } = (await cadre('POST', `${path}/steps/sign`, {})).body
+    const inputs = Object.fromEntries(actions.find((a) => a.step === 'ask_extension').asks.map((ask) => [ask.key, ask.value]))
+    await cadre('POST', `${path}/steps/ask_extension`, { inputs: { ...inputs, reason: 'complex' }, note: '灯杆要订货' })
+    const leader = await signIn(await context({ viewport: { width: 1366, height: 768 } }), 'leader', path.replace('/records', '/app/r'))
+    const banner = leader.locator('.request', { hasText: '灯杆要订货' })
+    await banner.getByRole('button', { name: '不同意申请' }).waitFor()
+    await offered(leader, '转为…')
+    await look(leader, 'request')
+    const hands = await effort(leader)
+    await leader.keyboard.press('Escape')
+    await hands.click(banner.getByRole('button', { name: '同意延期' }))
+    await hands.click(leader.locator('.step .send'))
+    await banner.waitFor({ state: 'detached' })
+    await hands.atMost('grant more time', { forms: 1, clicks: 2 })
+
+    const phone = await (await context(pocket)).newPage()
+    await phone.context().addCookies(cadre.cookies)
+    await phone.goto(url + path.replace('/records', '/m#r'))
+    await (await offered(phone, '交网格办理')).click()
+    await phone.locator('.units button', { hasText: '网格' }).first().click()
+    await phone.locator('.undo-notice', { hasText: /已交.*网格/ }).waitFor()
   })
 }

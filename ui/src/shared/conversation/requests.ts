@@ -18,9 +18,9 @@ export interface Request {
 
 export function requestsOf(record: RecordView): Request[] {
   const entryOf = (effect: string) => record.timeline.filter((e) => e.effect === effect).pop()
-  // A hearing and a review have the effects of these steps too, so the id must match as well.
+  // A hearing and a review have the effects of two of these steps, so their ids must match as well.
   const answer = (step: string, rest: Omit<Answer, 'action'> = {}): Answer[] =>
-    record.actions.filter((a) => a.step === step && a.effect === step).map((action) => ({ action, ...rest }))
+    record.actions.filter((a) => a.effect === step && (a.step === step || step === 'refuse')).map((action) => ({ action, ...rest }))
 
   const out = (record.asked ?? []).map(({ kind: effect, limit }): Request => {
     const entry = entryOf(effect)
