@@ -247,6 +247,10 @@ type RecordRow struct {
 	Unread        bool   `json:"unread"`
 	Helps         bool   `json:"helps,omitempty"` // the reader's office was asked to help
 	Badge         Badge  `json:"badge"`
+	// Unit does or did the work, while Holder has the next step. It is empty if another matter took this one's place.
+	Unit string `json:"unit,omitempty"`
+	// UnitName names Unit, or the unit of the matter that took this one's place.
+	UnitName string `json:"unit_name,omitempty"`
 	// Withheld: counted in a figure, and not to be opened by the reader.
 	Withheld bool `json:"withheld,omitempty"`
 	// Next is what the reader would most likely do next, where it is their turn.

@@ -53,7 +53,7 @@ const (
 		`<xf numFmtId="49" fontId="1" fillId="0" borderId="0" xfId="0" applyNumberFormat="1" applyFont="1"/>` +
 		`<xf numFmtId="49" fontId="0" fillId="2" borderId="0" xfId="0" applyNumberFormat="1" applyFill="1"/></cellXfs></styleSheet>`
 
-	sheetHead = `<worksheet ` + mainSpace + `><sheetViews><sheetView workbookViewId="0">` +
+	sheetHead = `<worksheet ` + mainSpace + `>%s<sheetViews><sheetView workbookViewId="0">` +
 		`<pane ySplit="%d" topLeftCell="A%d" activePane="bottomLeft" state="frozen"/></sheetView></sheetViews>` +
 		`<sheetFormatPr defaultColWidth="16" defaultRowHeight="15"/>`
 )
@@ -83,6 +83,8 @@ type Book struct {
 	Rows   Output
 	Charts []chart.Bars // stand below the rows
 	Widths []int        // of the first columns, in characters; the others have 16
+	// Printable makes the first line a heading, rules and wraps the cells, and sets the pages up for A4 landscape.
+	Printable bool
 }
 
 // Write writes the workbook.
@@ -94,9 +96,9 @@ func (b Book) Write(w io.Writer) error {
 	b.Charts = slices.DeleteFunc(slices.Clone(b.Charts), func(c chart.Bars) bool { return len(c.Names) == 0 })
 	book := `<workbook ` + mainSpace + ` xmlns:r="` + relSpace + `"><sheets><sheet name="` + escape(
 		b.Sheet,
-	) + `" sheetId="1" r:id="rId1"/></sheets></workbook>`
+	) + `" sheetId="1" r:id="rId1"/></sheets>` + b.repeatedHeader() + `</workbook>`
 	err := writeParts(z, [][2]string{{"[Content_Types].xml", b.types()}, {"_rels/.rels", packageRels}, {"xl/workbook.xml", book},
-		{"xl/_rels/workbook.xml.rels", workbookRels}, {"xl/styles.xml", styleSheet}})
+		{"xl/_rels/workbook.xml.rels", workbookRels}, {"xl/styles.xml", b.styles()}})
 	if err != nil {
 		return err
 	}
@@ -167,7 +169,12 @@ func (b Book) writeSheet(z *zip.Writer) error {
 		return err
 	}
 	out := sheetWriter{Writer: bufio.NewWriterSize(part, 64<<10), above: b.Above, widths: b.Widths, last: map[int]int{}}
-	fmt.Fprintf(out, xmlHead+sheetHead, len(b.Above)+1, len(b.Above)+2)
+	out.columns, out.printable = len(b.Header), b.Printable
+	properties := ""
+	if b.Printable {
+		properties = `<sheetPr><pageSetUpPr fitToPage="1"/></sheetPr>`
+	}
+	fmt.Fprintf(out, xmlHead+sheetHead, properties, len(b.Above)+1, len(b.Above)+2)
 	if err := eachRow(b.Header, b.Rows, out.row); err != nil {
 		return err
 	}
@@ -191,6 +198,9 @@ type sheetWriter struct {
 	merges []merge
 	last   map[int]int // of them, by column
 	rows   int         // written
+
+	columns   int
+	printable bool
 }
 
 func (w *sheetWriter) row(row int, cells []Cell) error {
@@ -214,16 +224,20 @@ func (w *sheetWriter) begin(first []Cell) {
 			if i < len(first) && first[i].Kind == Number {
 				style = int(first[i].Style)
 			}
-			width := 16
-			if i < len(w.widths) {
-				width = w.widths[i]
+			fixed := ""
+			if w.printable {
+				fixed = ` customWidth="1"`
 			}
-			w.WriteString(`<col min="` + itoa(i+1) + `" max="` + itoa(i+1) + `" width="` + itoa(width) + `" style="` + itoa(style) + `"/>`)
+			fmt.Fprintf(w, `<col min="%d" max="%[1]d" width="%d" style="%d"%s/>`, i+1, w.width(i), style, fixed)
 		}
 		w.WriteString(`</cols>`)
 	}
 	w.WriteString(`<sheetData>`)
 	for i, line := range w.above {
+		if i == 0 && w.printable {
+			w.title(line)
+			continue
+		}
 		_ = w.cells(i+1, []Cell{{Text: line}})
 	}
 	for i := range w.header {
@@ -235,13 +249,16 @@ func (w *sheetWriter) begin(first []Cell) {
 
 func (w *sheetWriter) cells(row int, cells []Cell) error {
 	w.rows = row
+	if w.printable && row > len(w.above) {
+		return w.ruledRow(row, cells)
+	}
 	w.WriteString(`<row r="` + itoa(row) + `">`)
 	for i, c := range cells {
 		switch {
 		case c.Merged:
 			w.merge(row, i+1)
 		case c.Text != "" || c.Err != nil: // an empty one has the format of its column
-			w.WriteString(cellXML(columnName(i+1)+itoa(row), c))
+			w.WriteString(styledCell(columnName(i+1)+itoa(row), c, styleOf(c)))
 		}
 	}
 	_, err := w.WriteString(`</row>`)
@@ -267,21 +284,30 @@ func (w *sheetWriter) end(drawing bool) {
 		}
 		w.WriteString(`</mergeCells>`)
 	}
+	if w.printable {
+		w.pageSetup()
+	}
 	if drawing {
 		w.WriteString(`<drawing xmlns:r="` + relSpace + `" r:id="rId1"/>`)
 	}
 	w.WriteString(`</worksheet>`)
 }
 
-func cellXML(ref string, c Cell) string {
-	style := textStyle
+func styleOf(c Cell) int {
 	switch {
 	case c.Kind == heading:
-		style = headerStyle
+		return headerStyle
 	case c.Err != nil:
-		style = wrongStyle
+		return wrongStyle
 	case isFigure(c):
-		return `<c r="` + ref + `" s="` + itoa(int(c.Style)) + `"><v>` + c.Text + `</v></c>`
+		return int(c.Style)
+	}
+	return textStyle
+}
+
+func styledCell(ref string, c Cell, style int) string {
+	if c.Err == nil && isFigure(c) {
+		return `<c r="` + ref + `" s="` + itoa(style) + `"><v>` + c.Text + `</v></c>`
 	}
 	return `<c r="` + ref + `" s="` + itoa(style) + `" t="inlineStr"><is><t xml:space="preserve">` + escape(
 		escapeCodes(outgoing(c)),

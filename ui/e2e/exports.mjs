@@ -19,6 +19,7 @@ export default async function ({ url, context, signIn, test }) {
   const leader = await signIn(await context(screen), 'leader', '/app/approvals')
 
   await test('a list in full is asked for, agreed to on a phone, and downloaded from the inbox', async () => {
+    await button(duty, '更多操作').click()
     await button(duty, '完整导出').click()
     await duty.getByLabel('用途').fill('交县中心回访')
     await look(duty, 'exports-ask')

@@ -39,6 +39,7 @@ export default async function ({ url, context, signIn, test }) {
       return times.length > 1 && times.join() === [...times].sort().join()
     })
     await choose(p, 'filter-village', '枫源村')
+    await p.getByRole('button', { name: '更多操作' }).click()
     await p.getByRole('button', { name: '视图' }).click()
     await p.getByRole('button', { name: '保存为视图' }).click()
     await p.getByLabel('名称').fill('枫源村全部')

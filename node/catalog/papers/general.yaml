@@ -5,7 +5,7 @@
 #   {doc.terms}                      a value of the dossier document printed
 #   {parties[role=applicant]/name}   of the items of a group that match
 #   {parties/name}                   of all items
-#   {$number} {$organisation} {$holder} {$reporter} {$state} {$kind} {$today}
+#   {$number} {$organisation} {$holder} {$unit} {$reporter} {$state} {$kind} {$today}
 #
 # A form is a draft (watermark) until its document is filed or its matter
 # closed. A letter leaves the house while the matter runs and is none. What is for
@@ -19,7 +19,7 @@
     - group: people
       columns: [name, phone, address, remark]
     - value: result
-    - table: [[method, solved], [rating, retention]]
+    - table: [[$unit], [method, solved], [rating, retention]]
     - steps: true
     - sign: [承办人, 审核人, 负责人]
 - id: dispatch_order
@@ -115,7 +115,7 @@
   title: {zh: 项目任务书, en: Project sheet}
   letter: true
   blocks:
-    - table: [[title], [type, village], [$holder, staff], [budget, funds]]
+    - table: [[title], [type, village], [$unit, staff], [budget, funds]]
     - value: content
     - heading: 节点
     - group: milestones

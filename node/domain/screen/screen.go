@@ -59,7 +59,7 @@ const (
 var pages = []string{Overview, Villages, Incident, Duty, Cards, Week, County}
 
 // panel says whether visitors may see it: who is on duty, which unit has a
-// card and what is done about an incident is for the tenant.
+// card and what is done about an incident is for the tenant. No wall draws "skyline", but stored layouts may name it.
 var panels = map[string]bool{
 	"map": true, "figures": true, "trend": true, "types": true, "states": true, "outcomes": true, "places": true, "mediation": true,
 	"overdue": true, "live": true, "duty": false, "roster": false, "cards": false, "incident": false,
@@ -70,15 +70,15 @@ var panels = map[string]bool{
 func Builtin() []Layout {
 	overview := Page{Overview, []string{"map", "figures", "hours", "live", "duty"}}
 	mediation := Page{"mediation", []string{"flow", "types", "states"}}
-	villages := Page{Villages, []string{"skyline", "overdue", "cards"}}
+	cards := Page{Cards, []string{"overdue", "cards"}}
 	week := Page{Week, []string{"week", "rates", "types"}}
 	duty := Page{Duty, []string{"duty", "roster", "forces"}}
 	county := Page{County, []string{"lines"}}
 	incident := Page{Incident, []string{"map", "scene", "incident"}}
 	return []Layout{
-		{Normal, 30, []Page{overview, mediation, villages, week, duty, county}},
+		{Normal, 30, []Page{overview, mediation, cards, week, duty, county}},
 		{Emergency, 60, []Page{incident, duty}},
-		{Meeting, 60, []Page{week, villages, mediation, {"petition", []string{"trend", "figures", "types", "outcomes"}}}},
+		{Meeting, 60, []Page{week, cards, mediation, {"petition", []string{"trend", "figures", "types", "outcomes"}}}},
 		{Visitor, 30, []Page{{Overview, []string{"map", "figures", "hours", "live"}}, mediation, week}},
 	}
 }

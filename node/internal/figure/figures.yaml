@@ -19,12 +19,14 @@ figures:
     by: [unit, village, grid]
   - id: open
     title: {zh: 在办, en: Open}
-    says: {zh: 此刻尚未结束的事项, en: Matters that are open now}
+    says: {zh: 此刻尚未结束的事项，含待核实、待结案的, en: "Matters that have not ended, also those that wait for a check or for closing"}
     at: open
     by: [unit, village, grid]
   - id: overdue
     title: {zh: 超期在办, en: Overdue}
-    says: {zh: 此刻已过期限的在办事项，算在当前承办单位, en: "Open matters past a deadline, with whoever has them"}
+    says:
+      zh: 此刻已过期限的在办事项，算在承办单位；报结后等核实的算在指挥室
+      en: Open matters past a deadline, with their unit; a late check counts for the centre
     at: due
     by: [unit, village, grid]
     better: less
@@ -60,7 +62,9 @@ figures:
     at: excused
   - id: on_time
     title: {zh: 按期率, en: On time}
-    says: {zh: 按期完成 ÷ 到期环节, en: Met ÷ deadlines}
+    says:
+      zh: 按期完成 ÷ 到期环节；一件事的受理、签收、办理、核实各算一个环节
+      en: Met ÷ deadlines; accepting, signing for, handling and checking a matter each count as one
     part: kept
     whole: deadlines
     better: more

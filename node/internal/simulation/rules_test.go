@@ -65,6 +65,7 @@ func (w *world) judgeHistory(routes routeSet) {
 	w.judgeOutbox()
 	if w.reading = (routeSet{"getFigure"}); routes.has("getFigure") {
 		w.figuresEqualTheirLists()
+		w.pagesAgree()
 	}
 }
 

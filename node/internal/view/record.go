@@ -67,7 +67,7 @@ func (v *Viewer) Row(f lookup.Found) (api.RecordRow, error) {
 		HolderName: v.Policy.Name(r.Holder), Village: r.Text(domain.FieldVillage),
 		Urgency: r.Text("urgency"), CreatedAt: cmp.Or(ledger.CameUp(r), r.CreatedAt), ChangedAt: r.ChangedAt, Card: r.HighestCard(),
 		Restricted: domain.Restricted(def, r), Urged: r.Urged, Returns: r.Returns, Mine: v.Mine(r), Unread: v.unread(r),
-		Helps: v.helps(r), Closed: !records.IsOpen(def, r),
+		Helps: v.helps(r), Closed: !records.IsOpen(def, r), Unit: records.Unit(def, r),
 	}
 	if field := SourceField(def); field != "" {
 		row.Source = r.Text(field)
@@ -85,6 +85,9 @@ func (v *Viewer) Row(f lookup.Found) (api.RecordRow, error) {
 	}
 	var err error
 	if row.Badge, err = v.Badge(r); err != nil {
+		return row, err
+	}
+	if row.UnitName, err = v.UnitName(def, r); err != nil {
 		return row, err
 	}
 	if row.Title, err = v.title(f); err != nil {

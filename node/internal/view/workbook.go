@@ -26,7 +26,7 @@ func (v *Viewer) WorkbookSaying(title, note string, columns []domain.Text, rows 
 		return r
 	}, title)
 	who, when := v.AccountName(v.Caller.User.String()), records.ClockTime(v.Now)
-	book := sheet.Book{Sheet: v.Say("清单", "List"), Above: []string{title, v.Say(
+	book := sheet.Book{Sheet: v.Say("清单", "List"), Printable: true, Above: []string{title, v.Say(
 		fmt.Sprintf("共 %d 条　%s 于 %s 导出　%s", len(rows), who, when, note),
 		fmt.Sprintf("%d rows, exported by %s on %s. %s", len(rows), who, when, note),
 	)}}
@@ -38,16 +38,25 @@ func (v *Viewer) WorkbookSaying(title, note string, columns []domain.Text, rows 
 	return route.File{Name: title + "-" + records.DayOf(v.Now) + ".xlsx", Body: body}, err
 }
 
-// widths fit each column to its longest cell, within limits. A Chinese character is two wide.
+// widths give each column room for its longest word, and for its longest cell in a few lines. A Chinese character is two wide.
 func widths(header []string, rows [][]sheet.Cell) []int {
-	const narrowest, widest = 8, 50
+	const (
+		narrowest, longestWord, usual, widest = 4, 18, 28, 70
+		fewLines, mostLines                   = 3, 26 // Excel shows no more than mostLines of a row.
+	)
 	out := make([]int, len(header))
 	fit := func(column int, text string) {
-		width := (len(text)+utf8.RuneCountInString(text))/2 + 2
-		out[column] = min(max(out[column], width, narrowest), widest)
+		length := (len(text) + utf8.RuneCountInString(text)) / 2
+		width := max(narrowest, min(length, 6), min(length/fewLines+1, usual), min(length/mostLines+1, widest))
+		for word := range strings.FieldsFuncSeq(text, func(r rune) bool { return r > unicode.MaxASCII || unicode.IsSpace(r) }) {
+			width = max(width, min(len(word), longestWord))
+		}
+		out[column] = max(out[column], width+width%2+1)
 	}
 	for column, text := range header {
-		fit(column, text)
+		if fit(column, ""); len(text) == utf8.RuneCountInString(text) { // A Chinese heading can wrap anywhere.
+			fit(column, text)
+		}
 		for _, row := range rows {
 			fit(column, row[column].Text)
 		}

@@ -1,19 +1,13 @@
 <script setup lang="ts">
-// Chooses the columns of a list. One of them always stays, because it is the link of each row.
+// A menu that only chooses the columns of a list.
 import MenuButton from '../kit/MenuButton.vue'
+import ColumnChoices from './ColumnChoices.vue'
 import { t } from './words'
 
-const props = defineProps<{ columns: { id: string; title: string }[]; always: string }>()
+defineProps<{ columns: { id: string; title: string }[]; always: string }>()
 const shown = defineModel<string[]>({ required: true })
-function toggle(id: string) {
-  shown.value = props.columns.map((c) => c.id).filter((other) => (other === id) !== shown.value.includes(other))
-}
 </script>
 
 <template>
-  <MenuButton :text="t('columns')" stay>
-    <label v-for="c in columns" :key="c.id">
-      <input type="checkbox" :checked="shown.includes(c.id)" :disabled="c.id === always" @change="toggle(c.id)"> {{ c.title }}
-    </label>
-  </MenuButton>
+  <MenuButton :text="t('columns')" stay><ColumnChoices v-model="shown" :columns="columns" :always="always" /></MenuButton>
 </template>

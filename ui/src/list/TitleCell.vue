@@ -18,31 +18,38 @@ const shortSources: Record<string, string> = { hotline: '12345', police: '110' }
 
 <template>
   <span class="title-cell">
-    <UrgencyTag :row="row" />
-    <span v-if="row.withheld" class="name"><MatterName :row="row" /></span>
-    <a v-else class="name" :href="href(`r/${row.id}`)" :title="row.title || row.heading" data-stop @click="emit('open')">
-      <template v-if="row.task">{{ t('row.task', { task: row.task }) }} · </template><MatterName :row="row" />
-    </a>
-    <span v-if="row.unread" class="tag red">{{ t('row.unread') }}</span>
-    <span v-if="shortSources[row.source ?? '']" class="tag quiet">{{ shortSources[row.source ?? ''] }}</span>
-    <span v-else-if="row.kind !== 'event' && !row.withheld && row.title" class="tag quiet kind">{{ row.kind_title }}</span>
-    <span v-if="row.calls" class="tag quiet">{{ t('row.calls', { n: row.calls }) }}</span>
-    <span v-if="row.helps" class="tag blue">{{ t('row.helps') }}</span>
-    <template v-if="!row.closed">
-      <CardTag v-if="row.card" :colour="row.card" :clock="row.clock" />
-      <span v-if="row.urged" class="tag quiet">{{ t('list.urged') }}</span>
-    </template>
-    <BadgeTag v-if="notable(row.badge, alone)" :badge="row.badge" />
-    <slot />
+    <span class="title-line">
+      <UrgencyTag :row="row" />
+      <span v-if="row.withheld" class="name"><MatterName :row="row" /></span>
+      <a v-else class="name" :href="href(`r/${row.id}`)" :title="row.title || row.heading" data-stop @click="emit('open')">
+        <template v-if="row.task">{{ t('row.task', { task: row.task }) }} · </template><MatterName :row="row" />
+      </a>
+    </span>
+    <span class="title-line">
+      <span v-if="row.unread" class="tag red">{{ t('row.unread') }}</span>
+      <span v-if="shortSources[row.source ?? '']" class="tag quiet">{{ shortSources[row.source ?? ''] }}</span>
+      <span v-else-if="row.kind !== 'event' && !row.withheld && row.title" class="tag quiet kind">{{ row.kind_title }}</span>
+      <span v-if="row.calls" class="tag quiet">{{ t('row.calls', { n: row.calls }) }}</span>
+      <span v-if="row.helps" class="tag blue">{{ t('row.helps') }}</span>
+      <template v-if="!row.closed">
+        <CardTag v-if="row.card" :colour="row.card" :clock="row.clock" />
+        <span v-if="row.urged" class="tag quiet">{{ t('list.urged') }}</span>
+      </template>
+      <BadgeTag v-if="notable(row.badge, alone)" :badge="row.badge" />
+      <slot />
+    </span>
   </span>
 </template>
 
 <style scoped>
-.title-cell { display: flex; gap: 5px; align-items: center; }
-.name { min-width: 4em; overflow: hidden; color: inherit; font-weight: 600; text-decoration: none; text-overflow: ellipsis; }
+/* Tags that have no room beside the title go below it. Both lines fit the fixed height of a row. */
+.title-cell { display: flex; flex-wrap: wrap; gap: 0 5px; align-items: center; line-height: 17px; }
+.title-line { display: flex; gap: 5px; align-items: center; max-width: 100%; }
+.title-line:empty { display: none; }
+.name { overflow: hidden; color: inherit; font-weight: 600; text-decoration: none; text-overflow: ellipsis; }
 a.name:hover { color: var(--brand); text-decoration: underline; }
-.title-cell :deep(.tag) { flex: none; padding: 0 5px; font-size: 12px; line-height: 18px; }
-@media print {
-  .title-cell { flex-wrap: wrap; }
+.title-cell :deep(.tag) { flex: none; padding: 0 5px; font-size: 12px; line-height: 13px; }
+@media print, (max-width: 1000px) {
+  table:not(.windowed) .title-line { flex-wrap: wrap; }
 }
 </style>

@@ -18,7 +18,7 @@ const cells = {
   urgency: { width: '6em', text: (r) => r.urgency && useReference().label('urgency', r.urgency) },
   town: { width: '7.5em', text: (r) => r.custodian_name },
   village: { width: '7.5em', text: (r) => r.village && useReference().orgName(r.village) },
-  holder: { width: '9.5em', text: (r) => (r.withheld ? t('row.withheld') : r.holder_name) },
+  holder: { width: '9.5em', text: (r) => (r.withheld ? t('row.withheld') : r.unit_name) },
   state: { width: '9em', text: (r) => r.state_title },
   due: { width: '9.5em', text: (r) => r.clock?.text },
   // A digest knows only the year of its case.

@@ -6866,6 +6866,8 @@ export interface components {
             type_text?: string;
             underway?: string;
             undo?: components["schemas"]["Undoable"];
+            unit?: string;
+            unit_name?: string;
             unreached?: components["schemas"]["Unreached"][];
             unread: boolean;
             urged?: number;
@@ -7474,6 +7476,7 @@ export interface components {
             says?: string;
             text: string;
             title: string;
+            whole?: string;
         };
         File: {
             at: number;
@@ -8194,6 +8197,7 @@ export interface components {
             more?: boolean;
             places?: components["schemas"]["ListPlace"][];
             search?: components["schemas"]["ListSearch"];
+            uncounted?: number;
         };
         MatterPhone: {
             name: string;
@@ -8714,6 +8718,7 @@ export interface components {
             value: number;
         };
         Receipt: {
+            link?: string;
             number: string;
             public: string;
             qr: string[];
@@ -8793,6 +8798,8 @@ export interface components {
             type_text?: string;
             underway?: string;
             undo?: components["schemas"]["Undoable"];
+            unit?: string;
+            unit_name?: string;
             unreached?: components["schemas"]["Unreached"][];
             unread: boolean;
             urged?: number;
@@ -8848,6 +8855,8 @@ export interface components {
             type?: string;
             type_text?: string;
             underway?: string;
+            unit?: string;
+            unit_name?: string;
             unread: boolean;
             urged?: number;
             urgency?: string;
@@ -8973,6 +8982,8 @@ export interface components {
             type?: string;
             type_text?: string;
             underway?: string;
+            unit?: string;
+            unit_name?: string;
             unread: boolean;
             urged?: number;
             urgency?: string;

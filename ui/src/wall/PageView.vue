@@ -20,7 +20,6 @@ import OverduePanel from './OverduePanel.vue'
 import RatesPanel from './RatesPanel.vue'
 import RosterPanel from './RosterPanel.vue'
 import ScenePanel from './ScenePanel.vue'
-import SkylinePanel from './SkylinePanel.vue'
 import TownsPanel from './TownsPanel.vue'
 import TrendPanel from './TrendPanel.vue'
 import WeekPanel from './WeekPanel.vue'
@@ -64,7 +63,6 @@ const panels = computed<Record<string, { is: unknown; props?: object }>>(() => {
     scene: { is: ScenePanel },
     hours: { is: HoursPanel },
     flow: { is: FlowPanel },
-    skyline: { is: SkylinePanel, props: { section: s } },
     week: { is: WeekPanel },
     rates: { is: RatesPanel },
     forces: { is: ForcesPanel },

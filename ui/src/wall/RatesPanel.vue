@@ -11,6 +11,9 @@ const partOf = (text: string) => (text.endsWith('%') ? parseFloat(text) / 100 : 
 
 <template>
   <WallPanel :title="t('wall.rates.title')" class="rates">
-    <RingFigure v-for="r in data.outlook?.rates" :key="r.id" :part="partOf(r.text)" :text="r.text" :title="r.title" />
+    <RingFigure
+      v-for="r in data.outlook?.rates" :key="r.id" :part="partOf(r.text)" :text="r.text"
+      :title="r.id === 'on_time' ? t('wall.rates.onTime') : r.title"
+    />
   </WallPanel>
 </template>

@@ -3,6 +3,7 @@
 // page with more beside its middle, and what is too small for one spreads it
 // over several pictures. Where a wall has bezels, panels stand between them.
 import { computed, ref, watch } from 'vue'
+import { shownPanels } from '../shared/wallpanels'
 import type { Snapshot } from './feed'
 import { fontFor, type Geometry } from './sight'
 
@@ -49,7 +50,8 @@ export function frameOf(width: number, height: number, g: Geometry, pages: Page[
   const size = { width: width / unit, height: height / unit }
   const head = rows > 1 && size.height / rows < strip + banner + panel
   const lay = columns > 1 || rows > 1 ? (p: Page) => between(p, size, columns, rows, head) : (p: Page) => open(p, size)
-  const sheets = pages.flatMap((p) => lay(widened(p, size, visitors)).map((sheet) => ({ ...sheet, main: p.panels[0] })))
+  const sheets = pages.map((p) => ({ ...p, panels: shownPanels(p.panels) }))
+    .flatMap((p) => lay(widened(p, size, visitors)).map((sheet) => ({ ...sheet, main: p.panels[0] })))
   return { unit, columns, rows, head, narrow: size.width / columns < 600, sheets }
 }
 
@@ -61,6 +63,7 @@ const companions: Record<string, string[]> = {
   incident: ['forces', 'duty', 'live', 'figures'],
   mediation: ['trend', 'outcomes', 'figures', 'overdue'],
   villages: ['figures', 'types', 'live', 'trend'],
+  cards: ['figures', 'types', 'live', 'trend'],
   week: ['trend', 'states', 'figures', 'overdue'],
   duty: ['figures', 'live', 'overdue'],
   county: ['figures', 'places', 'live', 'overdue'],
@@ -133,12 +136,11 @@ function around(p: Page, side: number, deep: number): Picture[] {
   const [under, foot] = ['hours', 'duty'].map((name) => rest.filter((n) => n === name))
   const others = rest.filter((n) => n !== 'hours' && n !== 'duty')
   const own = top.length > 0 && others.length <= (2 * side - 1) * deep
-  const alone = !own && main === 'skyline' && others.length <= side * deep // it needs the width
-  const room = own ? 2 * side - 1 : alone ? side : 2 * side
+  const room = own ? 2 * side - 1 : 2 * side
   return chunks(others, room * deep).map((part) => {
     const columns = [...(own ? [top] : []), ...deal(part, room)]
     if (foot.length) columns.push([...((part.length && columns.pop()) || []), ...foot])
-    const left = alone ? [] : columns.slice(0, own ? Math.ceil(columns.length / 2) : Math.floor(columns.length / 2))
+    const left = columns.slice(0, own ? Math.ceil(columns.length / 2) : Math.floor(columns.length / 2))
     const right = columns.slice(left.length)
     const cell = (x: number, of: string[][]): Cell => ({ x, y: 1, w: 1, h: 1, top: [], columns: of })
     const share = (of: string[][]) => `minmax(0, ${of.reduce((sum, names) => sum + (widths[names[0]] ?? 26), 0)}fr)`
@@ -146,7 +148,7 @@ function around(p: Page, side: number, deep: number): Picture[] {
     return {
       id: p.id,
       rows: 'minmax(0, 1fr)',
-      columns: [left.length && share(left), `minmax(0, ${(alone ? 76 : 58) + 22 * (side - 1)}fr)`, right.length && share(right)]
+      columns: [left.length && share(left), `minmax(0, ${58 + 22 * (side - 1)}fr)`, right.length && share(right)]
         .filter(Boolean).join(' '),
       cells: [...(left.length ? [cell(1, left)] : []), middle, ...(right.length ? [cell(middle.x + 1, right)] : [])],
     }

@@ -32,6 +32,11 @@ describe('frame', () => {
     expect(cells(7680).flat(3)).toContain('forces')
     expect(cells(7680, true).flat(3).sort()).toEqual(['figures', 'live', 'map', 'rates', 'trend'])
   })
+  it('opens a stored page that names the chart of villages', () => {
+    const shown = (panels: string[]) => frameOf(1920, 1080, none, [{ id: 'villages', panels }]).sheets[0].cells.map((c) => c.columns)
+    expect(shown(['skyline', 'overdue', 'cards']).flat(2)).toEqual(['overdue', 'cards'])
+    expect(shown(['skyline']).flat(2)).toEqual(['map'])
+  })
   it('gives the tasks of an emergency a picture of their own between bezels', () => {
     const page = { id: 'incident', panels: ['map', 'scene', 'incident'] }
     const [sheet] = frameOf(3840, 1080, built({ columns: 4, rows: 2, bezel_um: 900 }), [page]).sheets

@@ -65,3 +65,30 @@ func TestTemplates(t *testing.T) {
 		t.Errorf("the guides of one type: %v", own)
 	}
 }
+
+func TestEverydayWordsMeetTheRightResponsibility(t *testing.T) {
+	t.Parallel()
+	items := apptest.Call[cases.TemplateList](apptest.New(t), "leader", "listTemplates", "register=duty_item", nil).Items
+	for call, want := range map[string]string{
+		"低保补贴两个月没发":         "困难家庭帮扶[01]",
+		"自来水管漏水":            "供水供电[01]",
+		"工厂偷排污水":            "排水和河道[01]",
+		"卫生院不给报销":           "社保医保办理[01]",
+		"灭火器过期了":            "消防隐患[03]",
+		"路灯不亮，邻居们意见很大，影响通行": "路灯和道路破损[01]",
+		"承包工程的老板欠工资":        "拖欠工资[02]",
+	} {
+		got := ""
+		for _, item := range items {
+			for word := range strings.SplitSeq(fmt.Sprint(item.Values["words"]), "、") {
+				if strings.Contains(call, word) {
+					got += fmt.Sprint(item.Title, item.Values["types"])
+					break
+				}
+			}
+		}
+		if got != want {
+			t.Errorf("%s meets %s, want %s", call, got, want)
+		}
+	}
+}

@@ -74,6 +74,7 @@ type FigureValue struct {
 	Text   string `json:"text"`
 	N      int64  `json:"n"`
 	Of     *int64 `json:"of,omitempty"`     // what a rate is divided by
+	Whole  string `json:"whole,omitempty"`  // what Of counts, in words
 	Before *int64 `json:"before,omitempty"` // in the period before
 	Change string `json:"change,omitempty"`
 	Rows   string `json:"rows"` // the query that lists its matters
@@ -83,7 +84,7 @@ func (r *reading) show(q tally.Query, code, title string, v figure.Value) Figure
 	f := r.Figure(q.Figure)
 	out := FigureValue{Code: code, Title: title, Text: f.Text(v), N: v.N, Rows: q.Link(r.of)}
 	if f.IsRate() {
-		out.Of = &v.Of
+		out.Of, out.Whole = &v.Of, r.Figure(f.Whole).Title.In(r.view.Lang)
 	}
 	return out
 }

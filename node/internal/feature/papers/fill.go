@@ -324,6 +324,12 @@ func (p *filler) fixed(name string) string {
 		return p.v.view.Policy.Name(r.Custodian)
 	case "$holder":
 		return p.v.view.Policy.Name(records.Turn(r))
+	case "$unit":
+		name, err := p.v.view.UnitName(p.f.Def, r)
+		if err != nil {
+			p.err = err
+		}
+		return name
 	case "$reporter":
 		return p.v.view.Policy.Name(r.Reporter)
 	case "$state":
@@ -345,7 +351,7 @@ func (p *filler) fixed(name string) string {
 }
 
 var fixedTitles = map[string]string{"$dossier_number": "卷号", "$shelf_mark": "档号",
-	"$number": "编号", "$created": "立案日期", "$closed": "结案日期"}
+	"$unit": "承办单位", "$number": "编号", "$created": "立案日期", "$closed": "结案日期"}
 
 // lastReason is what was chosen with the latest step that gives a reason.
 func (p *filler) lastReason() string {

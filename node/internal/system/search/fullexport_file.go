@@ -99,11 +99,15 @@ func (b *Search) exportFile(c *route.Call, id envelope.RecordID, _ route.None) (
 		if err != nil {
 			return file, err
 		}
-		rows = append(rows, cells)
+		work, err := v.workTexts(f, leavesInFull(f) && !v.Policy.WithholdsReporter(v.Caller, f.Record))
+		if err != nil {
+			return file, err
+		}
+		rows = append(rows, append(cells, cellsOf(work, len(workColumns))...))
 	}
 	note := fmt.Sprintf(v.Say("含完整个人信息，经%s同意，仅限用于：%s", "It holds personal data in full. %s agreed, for this purpose only: %s"),
 		v.AccountName(q.DecidedBy.String()), q.Reason)
-	if file, err = v.WorkbookSaying(q.Title, note, fullColumns, rows); err != nil {
+	if file, err = v.WorkbookSaying(q.Title, note, slices.Concat(fullColumns, workColumns), rows); err != nil {
 		return route.File{}, err
 	}
 	return file, b.NoteFor(c.Caller.User, exportAudit(c, "export", q, len(rows), accusations))

@@ -73,7 +73,7 @@ func TestListIsWhatItsRowsSay(t *testing.T) {
 		{Type: "event/02"}:                       func(r api.RecordRow) bool { return r.Kind == "event" && r.Type == "02" },
 		{Topic: "disputes"}:                      func(r api.RecordRow) bool { return r.Kind == "mediation" || r.Type == "02" },
 		{State: "withdrawn,reported"}:            func(r api.RecordRow) bool { return r.State == "withdrawn" || r.State == "reported" },
-		{Holder: fixture.Fengqiao}:               func(r api.RecordRow) bool { return r.Holder == fixture.Fengqiao },
+		{Holder: fixture.Fengqiao}:               func(r api.RecordRow) bool { return r.Unit == fixture.Fengqiao },
 		{Clock: "overdue"}:                       late,
 		{Clock: "overdue", Queue: "reported"}:    nil,
 		{From: since}:                            func(r api.RecordRow) bool { return r.CreatedAt >= since },

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/audit"
@@ -51,9 +50,14 @@ func (b *Search) exportList(c *route.Call, in ListExportInput) (route.File, erro
 		if err != nil {
 			return route.File{}, err
 		}
-		rows = append(rows, cells)
+		work, err := s.workTexts(f, false)
+		if err != nil {
+			return route.File{}, err
+		}
+		rows = append(rows, append(cells, cellsOf(work, len(workColumns))...))
 	}
-	file, err := s.Workbook(in.Title, exportColumns, rows)
+	note := s.Say("登记的姓名、住址和各类号码已脱敏", "The names and addresses that were entered, and personal numbers, are masked.")
+	file, err := s.WorkbookSaying(in.Title, note, slices.Concat(exportColumns, workColumns), rows)
 	if err != nil {
 		return route.File{}, err
 	}
@@ -134,7 +138,7 @@ func (v *viewer) exportTexts(f lookup.Found, row api.RecordRow, title, names, ph
 		created = filedUnder(f.Def, f.Record).Format("2006")
 	}
 	return []string{row.Number, title, row.KindTitle, row.TypeText, row.StateTitle, left, due, row.CustodianName,
-		v.Policy.Name(row.Village), row.HolderName, row.SourceText, v.Label("urgency", row.Urgency),
+		v.Policy.Name(row.Village), row.UnitName, row.SourceText, v.Label("urgency", row.Urgency),
 		names, phones, created, timeText(records.ClosedAt(f.Def, f.Record))}
 }
 
@@ -152,7 +156,6 @@ func (v *viewer) masked(f lookup.Found, title string) (_ string, names, phones [
 		return title, nil, nil, nil
 	}
 	hidden := v.Policy.WithholdsReporter(v.Caller, f.Record)
-	var known []string
 	for _, s := range f.Record.Sealed {
 		field, ok := f.Def.FieldAt(s.Path)
 		if !ok || s.Part != seal.Full || field.Sensitivity == domain.SenseSecret ||
@@ -167,7 +170,7 @@ func (v *viewer) masked(f lookup.Found, title string) (_ string, names, phones [
 		}
 		list := &phones
 		if field.Mask == domain.MaskName {
-			list, known = &names, append(known, value)
+			list = &names
 		}
 		onPaper := strings.HasPrefix(s.Path, "documents/") // The papers also name staff and witnesses.
 		if f.Sight >= domain.SightTeam && !onPaper && (!hidden || !lookup.IdentifiesReporter(f.Def, f.Record, s.Path)) {
@@ -177,14 +180,8 @@ func (v *viewer) masked(f lookup.Found, title string) (_ string, names, phones [
 	if start, cut := strings.CutSuffix(title, "…"); cut { // A number that was cut off would not be recognised.
 		title = strings.TrimRight(start, "0123456789０１２３４５６７８９ -") + "…"
 	}
-	// The longest name goes first, so that a shorter one within it leaves no rest.
-	slices.SortFunc(known, func(a, b string) int { return len(b) - len(a) })
-	for _, name := range known {
-		if utf8.RuneCountInString(name) > 1 {
-			title = strings.ReplaceAll(title, name, domain.MaskValue(domain.MaskName, name))
-		}
-	}
-	return domain.MaskText(title), names, phones, nil
+	err = v.maskPeople([]*domain.Record{f.Record}, &title)
+	return domain.MaskText(title), names, phones, err
 }
 
 func timeText(ms int64) string {

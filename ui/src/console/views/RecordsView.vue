@@ -4,14 +4,14 @@ import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'
-import MenuButton from '../../kit/MenuButton.vue'
 import PageHead from '../../kit/PageHead.vue'
 import { useListAddress } from '../../list/address'
 import BulkBar from '../../list/BulkBar.vue'
 import { allColumns, columnOf, isLoaded, paperColumns, useChosenColumns, usualColumns, type ColumnId } from '../../list/columns'
-import ColumnsMenu from '../../list/ColumnsMenu.vue'
+import ColumnChoices from '../../list/ColumnChoices.vue'
 import { bodyOf } from '../../list/filters'
 import ListFilters from '../../list/ListFilters.vue'
+import ListMenu from '../../list/ListMenu.vue'
 import { pieces } from '../../list/marks'
 import { useMatters } from '../../list/matters'
 import MatterTable from '../../list/MatterTable.vue'
@@ -94,28 +94,35 @@ function narrow(by: string, code: string) {
   <div class="fill noprint">
     <div class="fill-main">
       <PageHead :title="heading" :tab="view?.saved ? t('view.all') : heading" :about="view?.about ?? 'find'">
-        <template #beside><span v-if="list" class="total" role="status">{{ t('total', { n: length }) }}</span></template>
+        <template #beside>
+          <span v-if="list" class="total" role="status">{{ t('total', { n: length }) }}</span>
+          <span v-if="list?.uncounted" class="soft small">{{ t('uncounted', { n: list.uncounted }) }}</span>
+        </template>
         <component :is="tool" v-for="(tool, i) in view?.tools" :key="i" @done="load" />
-        <MenuButton :text="t('views')">
-          <RouterLink v-for="v in allViews()" :key="v.id" :to="addressOf(v)">{{ v.saved ? '☆ ' : '' }}{{ v.title() }}</RouterLink>
-          <button v-if="query && !words" type="button" @click="saving = true">＋ {{ t('save') }}</button>
-          <button v-if="view?.saved" type="button" @click="removeView">{{ t('save.remove') }}</button>
-        </MenuButton>
         <span class="chips">
           <button type="button" class="btn" :aria-pressed="!onMap" @click="change({ show: undefined })">{{ t('table') }}</button>
           <button type="button" class="btn" :aria-pressed="onMap" @click="change({ show: 'map' })">{{ t('map') }}</button>
         </span>
-        <ColumnsMenu v-if="!onMap" v-model="chosenColumns" :columns="allColumns.map(columnOf)" always="title" />
-        <RouterLink v-if="mayImport && !view?.tools" class="btn" :to="{ path: '/import', query: { kind: filter.kind ?? filter.family } }">
-          {{ t('import') }}
-        </RouterLink>
         <button type="button" class="btn" :disabled="!rows.length || counting || sheet?.busy" @click="sheet?.print()">
           {{ t('record.print') }}
         </button>
         <button type="button" class="btn" :disabled="!rows.length || task.busy.value" @click="exportList">
           {{ selected.length ? t('exportSome', { n: selected.length }) : t('export') }}
         </button>
-        <button type="button" class="btn" :disabled="!rows.length" @click="inFull = toExport()">{{ t('full') }}</button>
+        <ListMenu>
+          <RouterLink v-if="mayImport && !view?.tools" :to="{ path: '/import', query: { kind: filter.kind ?? filter.family } }">
+            {{ t('import') }}
+          </RouterLink>
+          <button type="button" :disabled="!rows.length" @click="inFull = toExport()">{{ t('full') }}</button>
+          <template #views>
+            <button v-if="query && !words" type="button" @click="saving = true">＋ {{ t('save') }}</button>
+            <button v-if="view?.saved" type="button" @click="removeView">{{ t('save.remove') }}</button>
+            <RouterLink v-for="v in allViews()" :key="v.id" :to="addressOf(v)">{{ v.saved ? '☆ ' : '' }}{{ v.title() }}</RouterLink>
+          </template>
+          <template v-if="!onMap" #columns>
+            <ColumnChoices v-model="chosenColumns" :columns="allColumns.map(columnOf)" always="title" />
+          </template>
+        </ListMenu>
       </PageHead>
       <ListFilters :filter="filter" :words="words" :facets="list?.facets" :narrowed="narrowed" @set="set" @search="search" @clear="clear">
         <button v-if="changed" type="button" class="btn small main" @click="load">{{ t('list.changed') }}</button>

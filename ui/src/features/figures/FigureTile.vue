@@ -13,7 +13,7 @@ const open = useBehind()
     <span v-if="value.change" class="soft small num">{{ t('figure.before', { n: value.before ?? 0 }) }} · {{ value.change }}</span>
     <template v-else-if="value.of">
       <span class="track"><i :style="{ width: `${(100 * value.n) / value.of}%` }" /></span>
-      <span class="soft small num">{{ value.text.endsWith('%') ? `${value.n} / ${value.of}` : t('few') }}</span>
+      <span class="soft small num">{{ value.text.endsWith('%') ? `${value.n} / ${value.of} ${value.whole ?? ''}` : t('few') }}</span>
     </template>
   </button>
 </template>

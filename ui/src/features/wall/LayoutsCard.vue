@@ -12,6 +12,7 @@ import { readText } from '../../shared/textfile'
 import type { WallLayouts } from '../../shared/types'
 import DragList from './DragList.vue'
 import WallPreview from './WallPreview.vue'
+import { shownPanels } from '../../shared/wallpanels'
 import { t, type Key } from './words'
 
 const props = defineProps<{ layouts: WallLayouts }>()
@@ -20,16 +21,16 @@ const reference = useReference()
 const { busy, problem, run } = useTask()
 const fixed = ['overview', 'villages', 'week', 'duty', 'county', 'incident', 'cards'] as const
 const panels = [
-  'map', 'figures', 'hours', 'live', 'overdue', 'skyline', 'places', 'week', 'rates', 'trend', 'types', 'states', 'outcomes',
+  'map', 'figures', 'hours', 'live', 'overdue', 'places', 'week', 'rates', 'trend', 'types', 'states', 'outcomes',
   'flow', 'mediation', 'duty', 'roster', 'forces', 'cards', 'incident', 'scene', 'lines',
 ] as const
 const counted = ['event', 'mediation', 'petition'] // families whose figures walls show
 
-const copy = (l: WallLayouts): WallLayouts => JSON.parse(JSON.stringify(l))
+const copy = (l: WallLayouts): WallLayouts => JSON.parse(JSON.stringify(l), (key, value) => (key === 'panels' ? shownPanels(value) : value))
 const edited = ref(copy(props.layouts))
 const at = ref(edited.value.layouts[0].id)
 const layout = computed(() => edited.value.layouts.find((l) => l.id === at.value)!)
-const changed = computed(() => JSON.stringify(edited.value) !== JSON.stringify(props.layouts))
+const changed = computed(() => JSON.stringify(edited.value) !== JSON.stringify(copy(props.layouts)))
 const pages = computed(() => [...fixed.map((id) => ({ id: id as string, title: t(`screen.page.${id}`) })),
   ...(reference.catalogue?.kinds ?? []).filter((k) => counted.includes(k.family)).map((k) => ({ id: k.id, title: say(k.title) }))])
 

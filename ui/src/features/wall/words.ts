@@ -79,7 +79,6 @@ export const t = dictionary({
   'screen.page.county': { zh: '县级联网', en: 'The county’s lines' },
   'screen.panel.hours': { zh: '今天每小时', en: 'Today by the hour' },
   'screen.panel.flow': { zh: '受理到履行', en: 'Accepted to kept' },
-  'screen.panel.skyline': { zh: '各村在办', en: 'Open by place' },
   'screen.panel.week': { zh: '本周和上周', en: 'This week and last' },
   'screen.panel.rates': { zh: '三率', en: 'Rates' },
   'screen.panel.forces': { zh: '可用力量', en: 'Forces' },

@@ -129,7 +129,7 @@ export default {
   'wall.flow.0': 'Accepted',
   'wall.flow.1': 'Agreed',
   'wall.flow.2': 'Kept',
-  'wall.places.first': 'first {n} of {all}',
+  'wall.rates.onTime': 'Deadlines met',
   'wall.duty.desk': 'Desk',
   'wall.roster.none': 'No shifts are planned',
   'wall.forces.title': 'Forces',

@@ -129,7 +129,7 @@ export default {
   'wall.flow.0': '受理',
   'wall.flow.1': '达成协议',
   'wall.flow.2': '已履行',
-  'wall.places.first': '前 {n} 个，共 {all} 个',
+  'wall.rates.onTime': '环节按期率',
   'wall.duty.desk': '值班室',
   'wall.roster.none': '还没有排班',
   'wall.forces.title': '可用力量',

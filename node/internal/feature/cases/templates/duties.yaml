@@ -1,27 +1,27 @@
 # A responsibility list by the six business lines. It is a template: townships name their units differently and divide the work
 # differently, so it proposes nothing until somebody has checked an item and entered it.
-- {line: dispute, title: 邻里纠纷, type: "02", words: 邻居、采光、通行、漏水, lead: 司法所}
+- {line: dispute, title: 邻里纠纷, type: "02", words: 邻里、和邻居、跟邻居、与邻居、采光、楼上漏水, lead: 司法所}
 - {line: dispute, title: 婚姻家庭纠纷, type: "02", words: 离婚、彩礼、赡养、抚养、分家, lead: 司法所, assists: [派出所]}
-- {line: dispute, title: 土地承包和流转, type: "02", words: 承包、流转、田地、租金, lead: 农业农村办, assists: [司法所]}
+- {line: dispute, title: 土地承包和流转, type: "02", words: 承包地、土地承包、流转、田地、地租, lead: 农业农村办, assists: [司法所]}
 - {line: dispute, title: 拖欠工资, type: "02", words: 工资、工钱、欠薪, lead: 社会事务办, assists: [司法所]}
 - {line: dispute, title: 消费纠纷, type: "02", words: 退货、假货、缺斤少两, lead: 市场监管所}
-- {line: hazard, title: 消防隐患, type: "03", words: 消防、灭火器、飞线、充电, lead: 应急管理站, assists: [派出所]}
+- {line: hazard, title: 消防隐患, type: "03", words: 消防、灭火器、飞线、楼道充电, lead: 应急管理站, assists: [派出所]}
 - {line: hazard, title: 山林火情, type: "07", words: 山火、冒烟、烧荒, lead: 应急管理站, assists: [派出所, 农业农村办]}
 - {line: hazard, title: 燃气和危险化学品, type: "07", words: 煤气、燃气、泄漏、化学品, lead: 应急管理站, assists: [派出所, 市场监管所]}
 - {line: hazard, title: 危房和地质灾害, type: "07", words: 危房、裂缝、滑坡、塌方, lead: 自然资源所, assists: [应急管理站, 城建办]}
-- {line: hazard, title: 治安问题, type: "03", words: 偷、打架、赌博、诈骗, lead: 派出所}
+- {line: hazard, title: 治安问题, type: "03", words: 被偷、小偷、盗窃、打架、赌博、诈骗, lead: 派出所}
 - {line: livelihood, title: 供水供电, type: "01", words: 停水、水压、停电、自来水, lead: 城建办}
 - {line: livelihood, title: 路灯和道路破损, type: "01", words: 路灯、路面、井盖、塌陷, lead: 城建办, assists: [执法队]}
 - {line: livelihood, title: 排水和河道, type: "01", words: 淤塞、河道、污水、积水, lead: 农业农村办, assists: [执法队]}
-- {line: livelihood, title: 困难家庭帮扶, type: "04", words: 残疾、低保、独居、救助, lead: 社会事务办}
-- {line: appeal, title: 征地拆迁补偿, type: "05", words: 征地、拆迁、安置, lead: 自然资源所, assists: [信访办, 司法所]}
+- {line: livelihood, title: 困难家庭帮扶, type: "01", words: 残疾、低保、五保、特困、独居、救助金、临时救助, lead: 社会事务办}
+- {line: appeal, title: 征地拆迁补偿, type: "05", words: 征地、拆迁、安置房、安置费, lead: 自然资源所, assists: [信访办, 司法所]}
 - {line: appeal, title: 村务公开, type: "05", words: 村务、账目、集体资产, lead: 农业农村办, assists: [信访办]}
-- {line: appeal, title: 意见和建议, type: "05", words: 建议、意见, lead: 党政办, assists: [信访办]}
-- {line: service, title: 政策咨询, type: "06", words: 咨询、政策、补贴, lead: 便民服务中心}
+- {line: appeal, title: 意见和建议, type: "05", words: 建议、提意见, lead: 党政办, assists: [信访办]}
+- {line: service, title: 政策咨询, type: "06", words: 咨询、政策, lead: 便民服务中心}
 - {line: service, title: 社保医保办理, type: "01", words: 社保、医保、养老金、报销, lead: 便民服务中心, assists: [社会事务办]}
 - {line: service, title: 法律咨询和援助, type: "06", words: 律师、法律援助、打官司, lead: 司法所}
 - {line: enforcement, title: 占道经营和乱堆乱放, type: "01", words: 占道、摊位、堆放、乱停, lead: 执法队}
 - {line: enforcement, title: 违法建设, type: "01", words: 违建、搭建、加层, lead: 执法队, assists: [自然资源所]}
 - {line: enforcement, title: 噪音扰民, type: "01", words: 噪音、扰民、广场舞, lead: 执法队, assists: [派出所]}
-- {line: enforcement, title: 垃圾和卫生, type: "01", words: 垃圾、臭味、卫生, lead: 执法队}
-- {line: enforcement, title: 食品安全, type: "01", words: 食品、过期、变质、餐馆, lead: 市场监管所, assists: [卫生院]}
+- {line: enforcement, title: 垃圾和卫生, type: "01", words: 垃圾、臭味、环境卫生, lead: 执法队}
+- {line: enforcement, title: 食品安全, type: "01", words: 食品、保质期、变质、餐馆, lead: 市场监管所, assists: [卫生院]}

@@ -1,0 +1,75 @@
+package search
+
+import (
+	"cmp"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/deidentify"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/seal"
+)
+
+// maskPeople masks in some texts what the matters know of their people, and the names by which people introduce themselves.
+// A result may speak of any caller, so the people of merged duplicates and of a matter's origin are masked too.
+func (v *viewer) maskPeople(matters []*domain.Record, texts ...*string) error {
+	masks := map[string]domain.Mask{}
+	for _, r := range slices.Compact(matters) {
+		if err := v.addPeople(masks, r); err != nil {
+			return err
+		}
+		origin, _ := records.Origin(r)
+		for _, id := range slices.DeleteFunc(append([]envelope.RecordID{origin}, r.Children...), envelope.RecordID.IsZero) {
+			other, err := v.Box.Record(id)
+			if err == nil {
+				err = v.addPeople(masks, other)
+			}
+			if err != nil && !errors.Is(err, errs.ErrNotFound) {
+				return err
+			}
+		}
+	}
+	for _, text := range texts {
+		for _, name := range deidentify.Speakers(*text) {
+			masks[name] = domain.MaskName
+		}
+	}
+	// The longest value goes first, so that a shorter one within it leaves no rest.
+	longestFirst := func(a, b string) int { return cmp.Or(len(b)-len(a), strings.Compare(a, b)) }
+	for _, value := range slices.SortedFunc(maps.Keys(masks), longestFirst) {
+		for _, text := range texts {
+			*text = strings.ReplaceAll(*text, value, domain.MaskValue(masks[value], value))
+		}
+	}
+	return nil
+}
+
+// addPeople notes the names, numbers and home addresses of a matter with their masks.
+func (v *viewer) addPeople(masks map[string]domain.Mask, r *domain.Record) error {
+	def, known := v.Policy.Definition(r.Definition)
+	if !known {
+		return errs.ErrUnknownKind
+	}
+	for _, s := range r.Sealed {
+		field, ok := def.FieldAt(s.Path)
+		if !ok || s.Part != seal.Full || field.Mask == "" || field.Sensitivity == domain.SenseSecret {
+			continue
+		}
+		value, err := v.Box.Open(r, s)
+		if err != nil && !ledger.Unreadable(err) {
+			return err
+		}
+		publicPlace := s.Path == "place" && !strings.ContainsAny(value, "号幢栋室")
+		if utf8.RuneCountInString(value) > 1 && !publicPlace {
+			masks[value] = field.Mask
+		}
+	}
+	return nil
+}

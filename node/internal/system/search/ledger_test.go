@@ -1,0 +1,154 @@
+package search_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/apptest"
+	"github.com/fengqiao/fengqiao/node/internal/feature/figures"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/system/search"
+)
+
+type values = map[string]any
+
+// play takes steps that are written as who.step. The result of a step names who typed it.
+func play(b *apptest.Box, r *domain.Record, steps string) *domain.Record {
+	b.T.Helper()
+	for move := range strings.FieldsSeq(steps) {
+		who, step, _ := strings.Cut(move, ".")
+		var in matter.Input
+		switch step {
+		case "station", "village":
+			step, in.Inputs = "dispatch", values{"to": map[string]string{"station": fixture.Station, "village": fixture.Village}[step]}
+		case "resolve":
+			in.Fields = values{"result": "done by " + who}
+		case "return", "reopen", "reject":
+			in.Inputs, in.Note = values{"reason": b.FirstCode(step + "_reason")}, "why "+step
+		case "take_back":
+			in.Note = "why"
+		case "rate":
+			in.Fields = values{"rating": "fair"}
+		}
+		r = b.Take(who, r, step, in)
+	}
+	return r
+}
+
+func expectSheet(b *apptest.Box, r *domain.Record, has, lacks []string) {
+	b.T.Helper()
+	_, cells := export(b, "duty", search.ListExportInput{Title: "台账", IDs: []string{r.ID.String()}})
+	for _, text := range slices.Concat(has, lacks) {
+		if found := strings.Contains(cells, text); found != slices.Contains(has, text) {
+			b.T.Errorf("%q in the sheet of %s: %v", text, r.Number, found)
+		}
+	}
+}
+
+func countedFor(b *apptest.Box, figure, unit string) (n int) {
+	b.T.Helper()
+	for _, part := range apptest.Call[figures.FigureParts](b, "leader", "getFigure", "by=unit&figure="+figure, nil).Parts {
+		if part.Code == unit {
+			n += int(part.N)
+		}
+	}
+	return n
+}
+
+const (
+	signed   = "duty.station station.sign "
+	resolved = signed + "station.resolve "
+	closed   = " duty.verify duty.close"
+)
+
+func TestListSheetAndFiguresNameTheSameUnit(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	for _, c := range []struct{ steps, unit, result string }{
+		{signed, fixture.Station, ""},
+		{resolved, fixture.Station, "（待核实）done by station"},
+		{resolved + closed, fixture.Station, "done by station"},
+		{signed + "duty.resolve" + closed, fixture.Station, "done by duty"},
+		{"duty.station duty.sign duty.resolve" + closed, fixture.Station, "done by duty"},
+		{"duty.station duty.resolve" + closed, fixture.Station, "done by duty"},
+		{signed + "duty.take_back duty.resolve" + closed, fixture.Fengqiao, "done by duty"},
+		{signed + "station.return", fixture.Fengqiao, ""},
+		{signed + "duty.village cadre.sign cadre.resolve" + closed, fixture.Village, "done by cadre"},
+		{signed + "duty.village duty.step_back station.resolve" + closed, fixture.Station, "done by station"},
+		{resolved + "station.step_back", fixture.Station, ""},
+		{resolved + "duty.reopen", fixture.Station, ""},
+		{resolved + "duty.reopen duty.village cadre.sign cadre.resolve" + closed, fixture.Village, "done by cadre"},
+		{resolved + "duty.reopen station.return duty.reject", fixture.Fengqiao, "why reject"},
+	} {
+		r := play(b, b.MustCreate("duty", "event", "register", values{"title": "堆物", "type": "01"}), c.steps)
+		if !slices.Contains(list(b, "duty", search.ListQuery{Filter: search.ListFilter{Holder: c.unit}}).IDs, r.ID.String()) {
+			t.Errorf("after %s, the filter for %s lacks the matter", c.steps, c.unit)
+		}
+		name := ">" + b.Policy.Load().Name(c.unit) + "<"
+		if c.result == "" {
+			expectSheet(b, r, []string{name}, []string{"done by"})
+		} else {
+			expectSheet(b, r, []string{name, ">" + c.result + "<"}, nil)
+		}
+	}
+	b.NewCase(nil)
+	for _, unit := range []string{fixture.Station, fixture.Village, fixture.Fengqiao, fixture.Committee} {
+		for figure, open := range map[string]string{"open": "true", "closed": "false"} {
+			listed := list(b, "duty", search.ListQuery{Filter: search.ListFilter{Holder: unit, Open: open}}).IDs
+			if counted := countedFor(b, figure, unit); counted != len(listed) {
+				t.Errorf("%s of %s: %d counted, %d listed", figure, unit, counted, len(listed))
+			}
+		}
+	}
+	if n := countedFor(b, "redone", fixture.Station); n != 3 {
+		t.Errorf("three results of the station were sent back, and %d count for it", n)
+	}
+}
+
+func TestLedgerMasksComplaintAndResult(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	first := b.MustCreate("duty", "event", "register", values{"title": "堆物", "type": "01", "reporter_name": "张建国",
+		"people/0/name": "王大明", "people/0/address": "枫桥镇枫源村桥头路18号", "content": "张建国说王大明住枫桥镇枫源村桥头路18号，13800001234，门口堆物"})
+	second := b.MustCreate("duty", "event", "register", values{"title": "又是堆物", "type": "01", "reporter_name": "李秀英"})
+	b.Take("duty", second, "merge_into", matter.Input{Inputs: values{"record": first.ID.String(), "reason": b.FirstCode("merge_reason")}})
+	first = play(b, b.MustRecord(first.ID), signed)
+	first = play(b, b.Take("duty", first, "resolve", matter.Input{Fields: values{"result": "已清走，告知张建国和李秀英"}}), "duty.rate")
+	station, secrets := b.Policy.Load().Name(fixture.Station), []string{"张建国", "李秀英", "王大明", "18号", "13800001234"}
+	expectSheet(b, first, []string{"门口堆物", "已清走", "基本满意", `orientation="landscape"`}, secrets)
+	expectSheet(b, second, []string{"随" + first.Number + "办理", "已清走", station}, secrets)
+
+	hidden := b.MustCreate("duty", "event", "register", values{"title": "辍学", "type": "01", "restricted": "minor", "content": "孩子在家",
+		"assigned": []string{b.UserID("duty")}})
+	expectSheet(b, play(b, hidden, "duty.resolve"), []string{"限制知悉"}, []string{"孩子在家", "done by"})
+}
+
+func TestImportedMattersKeepTheirUnit(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	station := b.Policy.Load().Name(fixture.Station)
+	b.ImportTwoRows("event", "事件名称,事件大类,办理状态,承办单位,办理结果\n路灯,民生服务,已办结,"+station+",已修好\n井盖,民生服务,办结待核实,"+station+",已补上\n")
+	query := search.ListQuery{Filter: search.ListFilter{Holder: fixture.Station}}
+	_, cells := export(b, "duty", search.ListExportInput{Title: "台账", Query: query})
+	if !strings.Contains(cells, ">已修好<") || !strings.Contains(cells, "（待核实）已补上") {
+		t.Errorf("the station's ledger lacks its imported results: %s", cells)
+	}
+	if n := strings.Count(string(b.ExportCSV("event")), station); n != 2 {
+		t.Errorf("the file for another box names the station %d times", n)
+	}
+}
+
+func TestDuplicateQuotesOnlyWhatBothSaid(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	call := values{"title": "菜场门口有人打架", "type": "03", "village": fixture.Village, "urgency": "emergency"}
+	b.MustCreate("duty", "event", "register", call)
+	call["title"] = "菜场有人拿刀"
+	found, err := b.Similar(t.Context(), b.People["duty"], "event", call, "")
+	if err != nil || len(found.Duplicates) != 1 || found.Duplicates[0].Reasons[0] != "都说到“菜场”" {
+		t.Errorf("%+v, %v", found.Duplicates, err)
+	}
+}
