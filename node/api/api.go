@@ -542,6 +542,7 @@ type Record struct {
 	Files             []File           `json:"files"`
 	Documents         []FiledDocument  `json:"documents,omitempty"`
 	Citizen           *Citizen         `json:"citizen,omitempty"`
+	Portal            *Portal          `json:"portal,omitempty"`
 	Dossier           *Dossier         `json:"dossier,omitempty"`
 	Assists           []Copy           `json:"assists,omitempty"`
 	Copies            []Copy           `json:"copies,omitempty"`
