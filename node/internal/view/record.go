@@ -144,8 +144,11 @@ func (v *Viewer) withheld(f lookup.Found) (api.RecordRow, error) {
 // title, or for its team the beginning of its content where its kind has none.
 func (v *Viewer) title(f lookup.Found) (string, error) {
 	const most = 60 // runes of a content that stands for a title
-	if f.Sight < domain.SightText || v.Caller.Away {
+	if v.Caller.Away {
 		return "", nil
+	}
+	if f.Sight < domain.SightText {
+		return v.titleOfSource(f)
 	}
 	if f.Def.ID == records.KindAlarm {
 		return records.LaterReasons[records.AlarmReason(f.Record)].Title.In(v.Lang), nil
@@ -664,7 +667,7 @@ func (v *Viewer) inputText(def *domain.Definition, step *domain.Step, name strin
 		if text == records.RelationConvertedFrom { // The title of the step says so.
 			return ""
 		}
-		return v.Label("relation", text)
+		return v.relationTitle(text)
 	case domain.InStep:
 		return v.StepTitle(def, text)
 	case domain.InLimit:
@@ -823,7 +826,7 @@ func (v *Viewer) link(id envelope.RecordID, relation string) []api.Link {
 	if err != nil {
 		return nil
 	}
-	title := v.Label("relation", relation)
+	title := v.relationTitle(relation)
 	if title == "" {
 		title = relation
 	}
@@ -841,6 +844,8 @@ func (v *Viewer) linked(def *domain.Definition, r *domain.Record) string {
 	}
 	title, err := v.title(lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)})
 	switch {
+	case err == nil && title != "" && r.Number == "":
+		return def.Title.In(v.Lang) + " · " + title
 	case err == nil && title != "":
 		return title
 	case r.Number == "": // Nothing else would say what kind of matter it is.
