@@ -362,6 +362,7 @@ type TimelineEntry struct {
 	Inputs      map[string]Value `json:"inputs,omitempty"`
 	Changed     []FieldChange    `json:"changed,omitempty"`
 	AfterClose  bool             `json:"after_close,omitempty"`
+	Answer      *EntryAnswer     `json:"answer,omitempty"`
 	For         string           `json:"for,omitempty"` // the unit for which the desk recorded it
 	// The rest, and the values after each change, are given only in a Conversation.
 	Undone   bool        `json:"undone,omitempty"`
@@ -397,6 +398,8 @@ type Action struct {
 	Asks []Ask `json:"asks,omitempty"`
 	// OwnForm is set where the step is taken through a route of its feature, and not through takeStep.
 	OwnForm bool `json:"own_form,omitempty"`
+	// Answer is set where outsiders read a text of the step. A page shows it before the step is taken.
+	Answer *ActionAnswer `json:"answer,omitempty"`
 	// For names the unit on whose behalf the desk would take the step.
 	For string `json:"for,omitempty"`
 	// Locked lists the fields that this person may not correct, because their unit is measured by them.
@@ -573,6 +576,8 @@ type Record struct {
 	HeldDigest   *HeldDigest  `json:"held_digest,omitempty"` // only for those who may correct or withhold it
 	// MeetAt is when the parties of a mediation case meet next, in Unix milliseconds.
 	MeetAt int64 `json:"meet_at,omitempty"`
+	// PlannedAnswers is Action.Answer, by step, for the steps that are only offered after another one.
+	PlannedAnswers map[string]ActionAnswer `json:"planned_answers,omitempty"`
 }
 
 // RecordNote is something that the reader should know about a matter, with a button if one press settles it.
@@ -684,6 +689,9 @@ type StepInput struct {
 	Fields map[string]any `json:"fields,omitempty"`
 	Inputs map[string]any `json:"inputs,omitempty"`
 	Note   string         `json:"note,omitempty" maxLength:"8000"`
+	// Answer is the text that Action.Answer declares, and "" sends none. Without it, the result or the reason is sent, unless the matter is
+	// restricted. Merged reporters get only a text that is given here.
+	Answer *string `json:"answer,omitempty" maxLength:"8000"`
 }
 
 // RevealInput asks for the full value of a masked field.
