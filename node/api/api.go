@@ -392,6 +392,8 @@ type Action struct {
 	Holder   string        `json:"holder,omitempty"`
 	Missing  []Missing     `json:"missing,omitempty"`
 	Likely   bool          `json:"likely,omitempty"` // it deserves a button beside the main one
+	// Hint says in a sentence what the step will do to this matter.
+	Hint string `json:"hint,omitempty"`
 	// NoteTitle labels the note of a step that asks for something particular in it.
 	NoteTitle string `json:"note_title,omitempty"`
 	// Asks are the inputs of an allowed action beyond Inputs. One with the key of a field in Inputs replaces that field.
@@ -823,6 +825,8 @@ type Similar struct {
 	// Named are those who would know of a draft that accuses somebody.
 	Named []string `json:"named,omitempty"`
 	Usual *Usual   `json:"usual,omitempty"`
+	// Caller is set if earlier matters know the telephone of the reporter.
+	Caller *KnownCaller `json:"caller,omitempty"`
 	// Protect proposes to restrict the matter.
 	Protect *Protection `json:"protect,omitempty"`
 }

@@ -29,14 +29,17 @@ var LaterRelations = map[string]domain.Text{
 	MarkSplit:         {ZH: "拆分出", EN: "Split off"},
 }
 
-// Tie returns the inputs of a tie. No request can set the input "clocks" in any release, so nobody can type a tie as a plain note.
+// TieWord stands in the input "clocks" of a tie. No request can set that input in any release, so nobody can type a tie as a note.
+const TieWord = "unchanged"
+
+// Tie returns the inputs of a tie.
 func Tie(mark string, other envelope.RecordID) map[string]any {
-	return map[string]any{domain.InRelation: mark, domain.InRecord: other.String(), domain.InClocks: []string{"unchanged"}}
+	return map[string]any{domain.InRelation: mark, domain.InRecord: other.String(), domain.InClocks: []string{TieWord}}
 }
 
 // TieOf returns the mark of a tie and the matter that it names. The mark is "" for any other entry.
 func TieOf(e *domain.Entry) (mark string, other envelope.RecordID) {
-	if e.Effect != domain.Note || e.Inputs["clocks"] == nil {
+	if words, _ := e.Inputs["clocks"].([]string); e.Effect != domain.Note || !slices.Contains(words, TieWord) {
 		return "", other
 	}
 	other, err := envelope.ParseRecordID(Text(e.Inputs["record"]))
