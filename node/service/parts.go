@@ -40,6 +40,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/feature/scans"
 	"github.com/fengqiao/fengqiao/node/internal/feature/sensors"
 	"github.com/fengqiao/fengqiao/node/internal/feature/sharing"
+	"github.com/fengqiao/fengqiao/node/internal/feature/supervision"
 	"github.com/fengqiao/fengqiao/node/internal/feature/systems"
 	"github.com/fengqiao/fengqiao/node/internal/feature/telephone"
 	"github.com/fengqiao/fengqiao/node/internal/feature/tickets"
@@ -139,6 +140,7 @@ func newBox(o Options) *Box {
 	petitions.New(a, reg)
 	registers.New(a, reg, precedent.New(a, reg))
 	cases.New(a, reg)
+	supervision.New(a, reg)
 	conversation.New(a, reg)
 	mediation.New(a, reg)
 	conversion.New(a, reg)

@@ -1,8 +1,8 @@
 # 代办: somebody of the village carries people's papers to the window, and brings
 # back papers and answer.
 id: errand
-version: 2
-level: 3
+version: 3
+level: 4
 title: {zh: 代办, en: Errand}
 family: event
 number: {step: receive, also: [take_in, take_from], pattern: "{abbr}代〔{year}〕{seq:4}号", per: [year]}
@@ -188,6 +188,12 @@ steps:
     effect: attach
     from: ["*"]
     roles: [duty_officer, leader, grid_member, village_cadre, box]
+  - id: refuse_request # This kind's own step "refuse" has taken the id of the generic one.
+    title: {zh: 不同意申请, en: Refuse the request}
+    effect: refuse
+    roles: [duty_officer, leader]
+    where: [custodian]
+    note: required
 
 generic:
   version: 2

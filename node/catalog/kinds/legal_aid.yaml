@@ -1,8 +1,8 @@
 # 法律援助: the justice office looks at an application first, and passes it to the
 # county's legal aid centre. Some go through a green channel.
 id: legal_aid
-version: 2
-level: 3
+version: 3
+level: 4
 title: {zh: 法律援助, en: Legal aid}
 family: event
 number: {step: apply, also: [take_in, take_from], pattern: "{abbr}援〔{year}〕{seq:4}号", per: [year]}
@@ -164,6 +164,12 @@ steps:
     effect: attach
     from: ["*"]
     roles: [duty_officer, leader, justice_officer, box]
+  - id: refuse_request # This kind's own step "refuse" has taken the id of the generic one.
+    title: {zh: 不同意申请, en: Refuse the request}
+    effect: refuse
+    roles: [duty_officer, leader]
+    where: [custodian]
+    note: required
 
 generic:
   version: 2

@@ -21,14 +21,16 @@ type Mark struct {
 	Turn            string // who answers for the card
 	Emergency       bool
 	Urged           bool
+	Supervised      bool // A card has demanded an answer.
 }
 
 func marksOf(r *domain.Record) Mark {
 	return Mark{Tenant: r.Custodian, Village: r.Text(domain.FieldVillage), Card: r.HighestCard(), Turn: records.Turn(r),
-		Emergency: r.Text("urgency") == records.UrgencyEmergency, Urged: r.Urged > 0}
+		Emergency: r.Text("urgency") == records.UrgencyEmergency, Urged: r.Urged > 0,
+		Supervised: slices.ContainsFunc(r.Appended, records.DemandsAnswer)}
 }
 
-func (m Mark) any() bool { return m.Card != "" || m.Emergency || m.Urged }
+func (m Mark) any() bool { return m.Card != "" || m.Emergency || m.Urged || m.Supervised }
 
 // mark follows one record. What counts nowhere feeds no counter of open matters.
 func (s *strays) mark(p *policy.Policy, row store.Row) {

@@ -42,6 +42,7 @@ const (
 
 // LaterMarks has the titles of the marks that are not in step_mark, because a released rules level freezes its tables.
 var LaterMarks = map[string]domain.Text{
+	MarkCardAnswered:  {ZH: "答复督办", EN: "Answer the card"},
 	MarkOverruled:     {ZH: "改按上级的意见记载", EN: "Replaced by the county's decision"},
 	MarkWarningState:  {ZH: "预警有变化", EN: "The warning changed"},
 	MarkWarningBefore: {ZH: "此前的预警内容", EN: "The warning until now"},

@@ -34,11 +34,6 @@ var knownFailures = []knownFailure{
 		"citizen report m1; a.duty event.register m2; a.duty merge_into m1; a.duty resolve m2"},
 	{desk, "6 a promise is kept without an answer, by a conversion", "citizen report m1; a.duty to_petition m1"},
 	{desk, "6 a promise is kept without an answer, by an ending", "citizen report m1; a.duty file_only m1"},
-	{desk, "7 a unit moves its deadline by amend",
-		"a.duty event.register m1; a.duty dispatch m1 to=A.station; a.station amend m1 urgency=low"},
-	{desk, "7 a unit improves a figure by amend",
-		"a.duty event.register m1 urgency=urgent; a.duty dispatch m1 to=A.station; a.station sign m1; time pass 100h; " +
-			"a.station amend m1 urgency=low"},
 	{desk, "8 an emergency is before nobody: event referred .*", "a.duty event.register m1 urgency=emergency; a.duty to_mediation m1"},
 	{disputes, "5 the agreement of mediation changes",
 		"a.justice mediation.register m1; a.justice accept m1; a.justice draft_agreement m1; a.justice agree_written m1; a.justice parties m1"},

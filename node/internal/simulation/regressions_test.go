@@ -56,6 +56,13 @@ var regressions = map[string]string{
 		a.duty amend gauge accused=a.station restricted=informer; weather measure gauge`,
 	"an emergency that a leader merges stays one": `a.duty event.register m1 urgency=emergency; a.grid event.report m2
 		a.leader merge_into m1; time pass 1m`,
+	"a late unit cannot lower the urgency": `a.duty event.register m1 urgency=urgent; a.duty dispatch m1 to=A.station; a.station sign m1
+		time pass 100h; a.station amend m1 urgency=low`,
+	"the desk acts for a unit and takes a matter back": `a.duty event.register m1 urgency=emergency; a.duty dispatch m1 to=A.station
+		a.duty sign m1; a.duty take_back m1; a.duty dispatch m1 to=A.station; a.duty sign m1; a.duty arrive m1; a.duty resolve m1`,
+	"a card gets its answer": `a.duty event.register m1; a.duty dispatch m1 to=A.station; a.leader card m1; time pass 100h
+		a.station answer_card m1; office finish m1`,
+	"an inspector orders their own finding":  "a.station hazard.found m1; a.station order_own m1; office finish m1",
 	"a project of the county is in an inbox": "c.leader project.plan m1; time pass 1h",
 }
 

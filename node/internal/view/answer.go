@@ -58,17 +58,25 @@ func (v *Viewer) unanswered(f lookup.Found) (out []api.Pressed, err error) {
 		if answered(v.Policy, f.Record, e) || slices.ContainsFunc(out, func(p api.Pressed) bool { return p.Organisation == by }) {
 			continue
 		}
-		told, err := v.Entry(f, e)
+		p, err := v.Pressing(f, e)
 		if err != nil {
 			return nil, err
-		}
-		p := api.Pressed{Organisation: by, OrganisationName: v.Policy.Name(by), At: e.At, Title: told.Title}
-		if told.Note != nil {
-			p.Note, _ = told.Note.V.(string)
 		}
 		out = append(out, p)
 	}
 	return out, nil
+}
+
+// Pressing describes an entry that waits for an answer.
+func (v *Viewer) Pressing(f lookup.Found, e domain.Entry) (api.Pressed, error) {
+	told, err := v.Entry(f, e)
+	by, due := v.Policy.TenantOf(e.Actor.Organisation), records.AnswerDue(v.Policy.Calendar, e)
+	p := api.Pressed{Organisation: by, OrganisationName: v.Policy.Name(by), At: e.At, Title: told.Title,
+		DueAt: due, Late: due > 0 && v.Now > due}
+	if told.Note != nil {
+		p.Note, _ = told.Note.V.(string)
+	}
+	return p, err
 }
 
 // ringPressed raises an alarm for what the county asks of this tenant.
@@ -77,7 +85,7 @@ func (b *Views) ringPressed(ctx context.Context) error {
 		return nil // it comes again in seconds
 	}
 	p, own := b.Policy.Load(), b.Organisation()
-	ids, err := b.Viewer(b.BoxCaller()).markedOf(own)
+	ids, err := b.Viewer(b.BoxCaller()).markedOf(own, func(m ledger.Mark) bool { return m.Urged || m.Card != "" })
 	for _, id := range ids {
 		r, rerr := b.Record(id)
 		if err = errors.Join(err, rerr); rerr != nil {
@@ -96,8 +104,15 @@ func (b *Views) ringPressed(ctx context.Context) error {
 	return err
 }
 
-// markedOf names the open matters of a tenant that stand out.
-func (v *Viewer) markedOf(tenant string) (ids []envelope.RecordID, err error) {
+// Supervised returns a tenant's open matters on which a card has demanded an answer, oldest first. It checks no rights.
+func (v *Viewer) Supervised(tenant string) ([]envelope.RecordID, error) {
+	ids, err := v.markedOf(tenant, func(m ledger.Mark) bool { return m.Supervised })
+	slices.SortFunc(ids, func(a, b envelope.RecordID) int { return slices.Compare(a[:], b[:]) })
+	return ids, err
+}
+
+// markedOf returns the open matters of a tenant whose mark passes a test.
+func (v *Viewer) markedOf(tenant string, passes func(ledger.Mark) bool) (ids []envelope.RecordID, err error) {
 	s := &v.Box.Flow.Strays
 	s.Mu.Lock()
 	defer s.Mu.Unlock()
@@ -105,7 +120,7 @@ func (v *Viewer) markedOf(tenant string) (ids []envelope.RecordID, err error) {
 		return nil, err
 	}
 	for id, m := range s.Marks {
-		if m.Tenant == tenant && (m.Urged || m.Card != "") {
+		if m.Tenant == tenant && passes(m) {
 			ids = append(ids, id)
 		}
 	}

@@ -74,7 +74,8 @@ func (v *Viewer) askLimit(clocks []*domain.Clock, proposed string) api.Ask {
 	return ask
 }
 
-// askCard declares the clock and the colour of a new card. Where no clock runs, the card is for the matter as a whole.
+// askCard declares the clock and the colour of a new card, and the time for its answer.
+// Where no clock runs, the card is for the matter as a whole.
 func (v *Viewer) askCard(def *domain.Definition, r *domain.Record, a *api.Action) error {
 	deadlines, err := v.Box.Deadlines(v.Policy, def, r)
 	if err != nil {
@@ -100,7 +101,9 @@ func (v *Viewer) askCard(def *domain.Definition, r *domain.Record, a *api.Action
 	for _, code := range []string{"normal", "yellow", "red"} {
 		colour.Choices = append(colour.Choices, api.AskChoice{Value: code, Title: cardTitles[code].In(v.Lang)})
 	}
-	a.Asks = append(a.Asks, colour)
+	limit := v.askLimit(nil, "1wd")
+	limit.Title = api.AskTitle{ZH: "答复期限", EN: "Answer within"}
+	a.Asks = append(a.Asks, colour, limit)
 	return nil
 }
 

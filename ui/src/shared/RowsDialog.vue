@@ -47,7 +47,7 @@ const { busy, run } = useTask()
 const press = (what: 'urge' | 'supervise') => run(async () => {
   const done = { what: t(`figure.${what}`), n: 0, refused: [] as string[] }
   for (const r of rows.value.filter((r) => selected.value.includes(r.id))) {
-    const [step, inputs] = what === 'urge' ? ['urge', {}] : ['card', { colour: 'normal' }]
+    const [step, inputs] = what === 'urge' ? ['urge', {}] : ['card', { colour: 'normal', limit: '1wd' }]
     await api.post('/records/{id}/steps/{step}', { path: { id: r.id, step }, body: { inputs, note: note.value } })
       .then(() => done.n++, (e) => done.refused.push((r.number || r.heading) + t('mark.colon') + sentence(e)))
   }

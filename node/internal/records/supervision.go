@@ -1,0 +1,48 @@
+package records
+
+import (
+	"slices"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/domain/clock"
+)
+
+// MarkCardAnswered marks the note that answers a card (督办).
+const MarkCardAnswered = "card_answered"
+
+// DemandsAnswer reports whether an entry is a card that a person issued with a time limit for the answer.
+func DemandsAnswer(e domain.Entry) bool {
+	return e.Effect == domain.IssueCard && !e.Actor.User.IsZero() && e.Inputs["limit"] != nil
+}
+
+// AnswerDue returns when the answer to a card is due, in Unix ms, or 0 if the entry sets no limit.
+func AnswerDue(calendar *clock.Calendar, e domain.Entry) int64 {
+	limit, err := clock.ParseLimit(Text(e.Inputs["limit"]))
+	if err != nil || !DemandsAnswer(e) {
+		return 0
+	}
+	profiles := map[string]clock.Profile{"": {Rules: map[string]clock.Rule{"default": {Limit: limit}}}}
+	deadline, _ := clock.Due([]clock.Event{{Kind: clock.Start, At: e.At}}, calendar, profiles)
+	return deadline.Due
+}
+
+// UnansweredCards returns the cards that still demand an answer, oldest first. A result answers them too, and a lifted card needs none.
+func UnansweredCards(def *domain.Definition, r *domain.Record) (cards []domain.Entry) {
+	if !slices.ContainsFunc(r.Appended, DemandsAnswer) || !IsOpen(def, r) || r.Erased {
+		return nil
+	}
+	result, ended := ResultOf(def, r)
+	for _, e := range AllEntries(r) {
+		switch {
+		case DemandsAnswer(e):
+			cards = append(cards, e)
+		case MarkOf(e) == MarkCardAnswered, ended && e.Op == result.Step.Op:
+			cards = nil
+		case e.Effect == domain.LiftCard:
+			cards = slices.DeleteFunc(cards, func(card domain.Entry) bool {
+				return Text(card.Inputs["clock"]) == Text(e.Inputs["clock"]) && Text(card.Inputs["colour"]) == Text(e.Inputs["colour"])
+			})
+		}
+	}
+	return cards
+}
