@@ -547,6 +547,8 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 		step, _ = f.Def.Step(id)
 	} else if matter.RevertsImport(&e) {
 		t.Title = v.Say("撤销导入，恢复原来的内容", "Import undone, former values restored")
+	} else if e.Effect == domain.AssistDone && e.Inputs["reason"] == "cannot_help" { // No step of its own declines a request for help.
+		t.Title, e.Inputs = v.Say("无法协办", "Cannot help"), nil
 	} else if matter.Restricts(e) {
 		t.Title = v.Say("随相关事项限制知悉", "Restricted as a matter that belongs to it")
 	}
@@ -660,6 +662,9 @@ func (v *Viewer) inputText(def *domain.Definition, step *domain.Step, name strin
 	case domain.InReason:
 		if text == records.ReasonTwice {
 			return v.Say("编号与别的事项重复", "Another matter had the number already")
+		}
+		if step != nil && step.Effect == domain.MergeFrom { // Only the other half of a merge declares the input.
+			return v.Label("merge_reason", text)
 		}
 	case domain.InRecord:
 		return v.named(text)
