@@ -1,7 +1,7 @@
 // Citizens, firms and villages get their answer. The outsider's browser has its back/forward cache on.
 import { accessible } from './accessible.mjs'
 import { today } from './clock.mjs'
-import { act, assert, choose, openMore, until, write } from './kit.mjs'
+import { act, assert, choose, offered, openMore, until, write } from './kit.mjs'
 import { gateway, phone, staff, visitor } from './outsiders.mjs'
 import { look, lookAtPrint } from './picture.mjs'
 
@@ -207,8 +207,7 @@ async function covenant({ test, open, duty, citizen }) {
     await cadre.getByText(fields.title).click()
     async function step(title, values) {
       await cadre.locator('h1', { hasText: fields.title }).waitFor()
-      if (!(await button(cadre, title).isVisible())) await cadre.locator('header summary').click()
-      await button(cadre, title).click()
+      await (await offered(cadre, title)).click()
       await fill(values)
     }
     async function fill(values) {

@@ -4,18 +4,22 @@ import { computed } from 'vue'
 import { unasked } from '../accuse'
 import ErasingNote from '../ErasingNote.vue'
 import ErasureNote from '../ErasureNote.vue'
-import { dateTime, t } from '../i18n'
+import { dateTime } from '../i18n'
 import RecordNotes from '../RecordNotes.vue'
 import type { Given } from '../step'
 import type { Action, Kind, RecordView } from '../types'
 import MatterLink from './MatterLink.vue'
 import RequestBanner from './RequestBanner.vue'
 import { requestsOf } from './requests'
+import { t } from './words'
 
 const props = defineProps<{ record: RecordView; kind?: Kind }>()
 const emit = defineEmits<{ take: [Action, Given]; done: [] }>()
-/** A tenant above is answered with a copy, and reads the matter from then on. */
-const answer = computed(() => props.record.actions.find((a) => a.step === 'copy' && a.allowed))
+/** A card names the step that answers it. A tenant above is answered with a copy, and reads the matter from then on. */
+const pressed = computed(() => (props.record.pressed ?? []).map((p) => ({
+  ...p, answer: props.record.actions.find((a) => a.step === (p.step ?? 'copy') && a.allowed),
+  given: p.step ? {} : { inputs: { targets: [p.organisation] } },
+})))
 </script>
 
 <template>
@@ -33,10 +37,13 @@ const answer = computed(() => props.record.actions.find((a) => a.step === 'copy'
   <p v-if="record.conflicts?.length" class="note amber" role="status">
     ▲ {{ t('cases.conflict', { names: record.conflicts.join(t('mark.and')) }) }}
   </p>
-  <p v-for="p in record.pressed ?? []" :key="p.organisation" class="row note amber" role="status">
-    <span class="grow">▲ {{ t('record.pressed', { who: p.organisation_name, what: p.title, time: dateTime(p.at) }) }} {{ p.note }}</span>
-    <button v-if="answer" type="button" class="btn" @click="emit('take', answer, { inputs: { targets: [p.organisation] } })">
-      {{ t('record.answer') }}
+  <p v-for="(p, i) in pressed" :key="i" class="row" :class="p.late ? 'error' : 'note amber'" role="status">
+    <span class="grow">
+      ▲ {{ t('record.pressed', { who: p.organisation_name, what: p.title, time: dateTime(p.at) }) }} {{ p.note }}
+      <b v-if="p.due_at">{{ t(p.late ? 'task.answerLate' : 'task.answerBy', { time: dateTime(p.due_at) }) }}</b>
+    </span>
+    <button v-if="p.answer" type="button" class="btn" @click="emit('take', p.answer, p.given)">
+      {{ p.step ? p.answer.title : t('record.answer') }}
     </button>
   </p>
 </template>

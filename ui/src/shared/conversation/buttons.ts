@@ -33,7 +33,7 @@ export const givesFeedback = (record: RecordView) =>
 function unplaced(kind: Kind, record: RecordView, offered: Action[]): Action[] {
   const inBanner = [
     ...requestsOf(record).flatMap((r) => r.answers.map((x) => x.action.step)), ...(record.notes ?? []).map((n) => n.button?.step),
-    'answer_card',
+    ...(record.pressed ?? []).map((p) => p.step),
   ]
   const hasBox = offered.some((a) => a.step === 'note' && a.allowed)
   const inBox = hasBox ? ['note', ...(kind.id === 'event' ? ['feedback'] : []), ...(isMatterKind(kind) ? [answerStep(record)] : [])] : []

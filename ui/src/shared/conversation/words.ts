@@ -54,6 +54,8 @@ export const t = dictionary({
   'task.convert': { zh: '转为', en: 'Convert to' },
   'task.relate': { zh: '合并、拆分或关联', en: 'Merge, split or link' },
   'task.end': { zh: '不再办理', en: 'Stop handling it' },
+  'task.answerBy': { zh: '请在 {time} 前答复', en: 'Answer by {time}' },
+  'task.answerLate': { zh: '答复已超期（期限 {time}）', en: 'The answer was due at {time}' },
   'task.pause': { zh: '中止办理', en: 'Pause it' },
   'task.cannotHelp': { zh: '无法协办', en: 'Cannot help' },
   'task.correct': { zh: '更正{what}', en: 'Correct: {what}' },
