@@ -46,7 +46,7 @@ func (in Intake) lift(ctx context.Context, c policy.Caller, id envelope.RecordID
 	if err != nil {
 		return nil, err
 	}
-	passes := origin != nil && !origin.Erased && fields[records.FieldRestricted] == nil
+	passes := origin != nil && !origin.Erased && fields[records.FieldRestricted] == nil && in.takesAdditions(origin)
 	if passes {
 		if err := in.passOn(ctx, r, origin); err != nil {
 			return nil, err
@@ -124,4 +124,16 @@ func holdNote(v *view.Viewer, def *domain.Definition, r *domain.Record) api.Reco
 		note.Button.Title = v.Say("解除保密，转入原件", "Lift the hold and add it to its matter")
 	}
 	return note
+}
+
+// takesAdditions is false for a record such as a project. A held opinion about it stays an event when its hold is lifted.
+func (in Intake) takesAdditions(r *domain.Record) bool {
+	p := in.matters.Policy.Load()
+	def, known := p.Definition(r.Definition)
+	if !known {
+		return false
+	}
+	_, _, _, signals := p.StepOn(def, r, StepSignal)
+	_, told := def.Step(StepToldMore)
+	return signals || told || def.ID == kindNotice
 }

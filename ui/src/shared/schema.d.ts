@@ -6228,11 +6228,13 @@ export interface components {
         };
         Action: {
             allowed: boolean;
+            answer?: components["schemas"]["ActionAnswer"];
             asks?: components["schemas"]["Ask"][];
             document?: string;
             effect: string;
             fields?: components["schemas"]["ActionField"][];
             for?: string;
+            hint?: string;
             holder?: string;
             initials?: string;
             inputs?: unknown[];
@@ -6245,6 +6247,14 @@ export interface components {
             step: string;
             title: string;
             why?: string;
+        };
+        ActionAnswer: {
+            alone?: boolean;
+            from?: string;
+            hint: string;
+            required?: boolean;
+            text: string;
+            title: string;
         };
         ActionField: {
             key: string;
@@ -6843,6 +6853,10 @@ export interface components {
             papers?: components["schemas"]["PaperRef"][];
             parent?: string;
             phones?: components["schemas"]["MatterPhone"][];
+            planned_answers?: {
+                [key: string]: components["schemas"]["ActionAnswer"];
+            };
+            portal?: components["schemas"]["Portal"];
             presence?: components["schemas"]["Present"][];
             pressed?: components["schemas"]["Pressed"][];
             reporter: string;
@@ -7325,6 +7339,10 @@ export interface components {
         Enrolment: {
             qr: string[];
             secret: string;
+        };
+        EntryAnswer: {
+            text: string;
+            title: string;
         };
         EntryTemplate: {
             group: string;
@@ -7984,6 +8002,10 @@ export interface components {
             office?: string;
             unit?: string;
         };
+        KnownCaller: {
+            named_in?: string;
+            village?: string;
+        };
         KnownMatter: {
             matter: string;
             newest_at: number;
@@ -8596,6 +8618,27 @@ export interface components {
         PlaceList: {
             items: components["schemas"]["RegisterPlace"][];
         };
+        Portal: {
+            has_receipt?: boolean;
+            may_announce?: boolean;
+            may_give?: boolean;
+            questions?: components["schemas"]["PortalQuestion"][];
+            slip?: components["schemas"]["PortalSlip"];
+            texted?: string;
+        };
+        PortalQuestion: {
+            link?: string;
+            name: string;
+            qr?: string[];
+            texted?: string;
+        };
+        PortalSlip: {
+            link?: string;
+            number: string;
+            public: string;
+            qr: string[];
+            words: string;
+        };
         PositionInput: {
             accuracy?: number;
             lat: number;
@@ -8775,6 +8818,10 @@ export interface components {
             offered_to?: string;
             papers?: components["schemas"]["PaperRef"][];
             parent?: string;
+            planned_answers?: {
+                [key: string]: components["schemas"]["ActionAnswer"];
+            };
+            portal?: components["schemas"]["Portal"];
             presence?: components["schemas"]["Present"][];
             pressed?: components["schemas"]["Pressed"][];
             reporter: string;
@@ -9591,6 +9638,7 @@ export interface components {
         };
         Similar: {
             addable?: string[];
+            caller?: components["schemas"]["KnownCaller"];
             cases: components["schemas"]["SimilarCase"][];
             conflicts: string[];
             duplicates: components["schemas"]["Duplicate"][];
@@ -9645,6 +9693,7 @@ export interface components {
             text: string;
         };
         StepInput: {
+            answer?: null | string;
             fields?: {
                 [key: string]: unknown;
             };
@@ -9850,6 +9899,7 @@ export interface components {
         TimelineEntry: {
             actor: components["schemas"]["Actor"];
             after_close?: boolean;
+            answer?: components["schemas"]["EntryAnswer"];
             at: number;
             changed?: components["schemas"]["FieldChange"][];
             effect: string;

@@ -66,6 +66,7 @@ func New(a *app.App, reg *app.Registry) *Citizens {
 	b.asking = reg.Facts("notable_questions", nil)
 	reg.StepHook(app.StepHook{Validate: oneNotable})
 	reg.CreationFields(b.receiptFields)
+	reg.RecordSection(b.addPortal)
 	reg.RecordSection(b.addCitizen)
 	reg.Inbox(view.InboxSource{ID: "citizens", Title: domain.Text{ZH: "答复群众", EN: "Answers to citizens"}, Who: route.Desk.Who,
 		Read: b.inboxRows})

@@ -30,7 +30,7 @@ const offered = computed(() => {
   const roles = reference.kind('notice')?.steps.find((s) => s.id === 'announce')?.roles
   if (told.value || !roles || props.record.restricted) return false
   if (own.value) return own.value.states.includes(props.record.state) && session.has(...roles)
-  return props.record.kind === 'event' && props.record.actions.length > 0 && session.has('duty_officer', 'leader')
+  return props.record.portal?.may_announce && props.record.actions.length > 0 && session.has('duty_officer', 'leader')
 })
 function begin() {
   open.value = true

@@ -1,10 +1,8 @@
 <script setup lang="ts">
 // Whoever telephones or walks in gets the same receipt as at the portal. A firm gets one for its orders and notices.
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { api, type Answer } from '../../shared/api'
 import { useTask } from '../../shared/resource'
-import { useReference } from '../../shared/stores/reference'
-import { useSession } from '../../shared/stores/session'
 import type { RecordView } from '../../shared/types'
 import PromiseList from './PromiseList.vue'
 import ReceiptSlip from './ReceiptSlip.vue'
@@ -12,48 +10,50 @@ import { t } from './words'
 
 const props = defineProps<{ record: RecordView }>()
 const emit = defineEmits<{ given: [] }>()
-const reference = useReference()
-const session = useSession()
 const given = ref<Answer<'/records/{id}/receipt', 'post'>>()
 const notify = ref(false)
+const replacing = ref(false)
 const { busy, problem, run } = useTask()
-const stepOf = (id: string) => reference.kind(props.record.kind)?.steps.find((s) => s.id === id)
+const portal = computed(() => props.record.portal)
+const slip = computed(() => given.value ?? portal.value?.slip)
 const firm = computed(() => props.record.kind === 'site')
-const givers = computed(() => {
-  const roles = stepOf('answer')?.roles
-  if (roles) return props.record.sight === 'team' ? roles : []
-  return firm.value ? stepOf('amend')?.roles ?? [] : ['duty_officer', 'leader']
-})
-const offered = computed(() => stepOf('give_receipt') && session.has(...givers.value))
-const followed = computed(() => props.record.fields.followed?.v || props.record.timeline.some((e) => e.step === 'give_receipt'))
 const give = () => run(async () => {
   given.value = await api.post('/records/{id}/receipt', { path: { id: props.record.id }, query: { notify: notify.value || undefined } })
+  replacing.value = false
   emit('given')
+})
+watch(() => props.record.id, () => {
+  given.value = undefined
+  notify.value = replacing.value = false
 })
 </script>
 
 <template>
-  <ReceiptSlip v-if="given" :receipt="given" :record="record" />
-  <template v-else>
-    <section v-if="record.citizen?.promises.length" class="card">
-      <h2>{{ t('promised') }}</h2>
-      <PromiseList :promises="record.citizen.promises" />
-    </section>
-    <p v-if="record.citizen?.texted" class="card wrap">{{ t('texted', { state: record.citizen.texted }) }}</p>
-    <div v-if="offered" class="card giving">
-      <button type="button" :disabled="busy" @click="give">
-        <b>＋ {{ t(followed ? 'replace' : firm ? 'giveFirm' : 'give') }}</b>
-        <span class="soft">{{ problem || t(followed ? 'lost' : firm ? 'whyFirm' : 'why') }}</span>
-      </button>
-      <label v-if="record.citizen?.may_text" class="small"><input v-model="notify" type="checkbox"> {{ t('notify') }}</label>
-    </div>
-  </template>
+  <section v-if="slip || portal?.may_give || record.citizen?.promises.length || record.citizen?.texted" class="card receipt">
+    <h2 v-if="slip || record.citizen?.promises.length">{{ t(slip ? 'readOut' : 'promised') }}</h2>
+    <ReceiptSlip v-if="slip" :receipt="slip" :record="record" />
+    <div v-if="record.citizen?.promises.length"><PromiseList :promises="record.citizen.promises" /></div>
+    <p v-if="portal?.texted" class="soft small wrap">{{ t('linkTexted', { state: portal.texted }) }}</p>
+    <p v-if="record.citizen?.texted" class="soft small wrap">{{ t('texted', { state: record.citizen.texted }) }}</p>
+    <template v-if="portal?.may_give">
+      <button v-if="portal.has_receipt && !replacing" type="button" class="btn link" @click="replacing = true">{{ t('replace') }}</button>
+      <template v-else>
+        <p class="soft small">{{ t(replacing ? 'lost' : firm ? 'whyFirm' : 'why') }}</p>
+        <label v-if="record.citizen?.may_text" class="small"><input v-model="notify" type="checkbox"> {{ t('notify') }}</label>
+        <p class="row">
+          <button type="button" class="btn" :disabled="busy" @click="give">
+            {{ t(replacing ? 'revoke' : firm ? 'giveFirm' : 'give') }}
+          </button>
+          <button v-if="replacing" type="button" class="btn link" @click="replacing = false">{{ t('common.cancel') }}</button>
+        </p>
+        <p v-if="problem" class="error" role="alert">{{ problem }}</p>
+      </template>
+    </template>
+  </section>
 </template>
 
 <style scoped>
-.giving { display: grid; gap: 6px; }
-button { display: grid; gap: 4px; padding: 0; border: 0; background: none; }
-button { color: inherit; font: inherit; text-align: left; cursor: pointer; }
-b { color: var(--brand); }
+.receipt { display: grid; gap: 6px; justify-items: start; }
+h2 { margin: 0; }
 label { display: flex; gap: 6px; align-items: center; min-height: 28px; }
 </style>

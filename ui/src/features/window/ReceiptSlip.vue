@@ -1,14 +1,15 @@
 <script setup lang="ts">
 // A receipt, to be read out or printed. The print holds the slip alone, and nothing of the matter's page.
-import { onUnmounted } from 'vue'
+import { computed, onUnmounted } from 'vue'
 import type { Answer } from '../../shared/api'
 import QrCode from '../../shared/QrCode.vue'
 import type { RecordView } from '../../shared/types'
+import CopyLink from './CopyLink.vue'
 import PromiseList from './PromiseList.vue'
 import { t } from './words'
 
 const props = defineProps<{ receipt: Answer<'/records/{id}/receipt', 'post'>; record: RecordView }>()
-const number = props.receipt.number.replace(/(.{4})(?=.)/g, '$1 ')
+const number = computed(() => props.receipt.number.replace(/(.{4})(?=.)/g, '$1 '))
 const printed = () => document.body.classList.remove('prints-receipt')
 function print() {
   document.body.classList.add('prints-receipt')
@@ -19,17 +20,19 @@ onUnmounted(printed)
 </script>
 
 <template>
-  <section class="card" role="status">
+  <div role="status">
     <dl>
       <dt>{{ t('number') }}</dt>
       <dd class="num">{{ number }}</dd>
       <dt>{{ t('words') }}</dt>
       <dd>{{ receipt.words }}</dd>
     </dl>
-    <PromiseList :promises="record.citizen?.promises ?? []" />
-    <p class="soft small">{{ t('once', { at: receipt.public }) }}</p>
-    <button type="button" class="btn" @click="print">{{ t('printSlip') }}</button>
-  </section>
+    <p class="soft small wrap">{{ t('askedAt', { at: receipt.public }) }}</p>
+    <p class="row">
+      <button type="button" class="btn" @click="print">{{ t('printSlip') }}</button>
+      <CopyLink v-if="receipt.link" :key="receipt.link" :link="receipt.link" />
+    </p>
+  </div>
   <Teleport to="body">
     <div class="receipt-slip">
       <h1>{{ t('slip', { office: record.custodian_name }) }}</h1>
@@ -38,14 +41,16 @@ onUnmounted(printed)
       <p>{{ t('words') }} <b class="large">{{ receipt.words }}</b></p>
       <PromiseList :promises="record.citizen?.promises ?? []" />
       <QrCode :rows="receipt.qr" :label="receipt.public" />
-      <p>{{ t('slipHow', { at: receipt.public }) }}</p>
+      <p>{{ t(receipt.link ? 'slipScan' : 'slipHow', { at: receipt.public }) }}</p>
     </div>
   </Teleport>
 </template>
 
 <style scoped>
 dl { display: grid; grid-template-columns: auto 1fr; gap: 4px 14px; align-items: baseline; margin: 0 0 6px; }
-dd { margin: 0; font-size: 22px; font-weight: 700; }
+dd { margin: 0; font-size: 20px; font-weight: 700; word-break: keep-all; }
+.row { margin-top: 6px; }
+@media print { [role=status] { display: none; } }
 </style>
 
 <style>

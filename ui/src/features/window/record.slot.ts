@@ -3,5 +3,9 @@ import type { RecordSlot } from '../../shared/slots/record'
 
 export const slots: RecordSlot[] = [
   { at: 'side', order: 4, view: later(() => import('./ReceiptCard.vue')), props: (c) => ({ record: c.record, onGiven: c.reload }) },
+  {
+    at: 'side', order: 5, view: later(() => import('./QuestionCard.vue')), when: ({ record }) => record.portal?.questions,
+    props: ({ record }) => ({ record }),
+  },
   { at: 'side', order: 81, view: later(() => import('./PublicCard.vue')), props: ({ record }) => ({ record }) },
 ]
