@@ -51,10 +51,11 @@ export default async function ({ url, context, signIn, test }) {
     await desk.keyboard.press('Control+Enter')
     await desk.locator('.mentions', { hasText: `已提醒${police.name}` }).waitFor()
     const unit = await person(url, 'police')
-    const mentions = async () => (await unit('GET', '/inbox')).body.groups.filter((g) => JSON.stringify(g).includes(`mention/${id}`))
+    const mentions = async () => (await unit('GET', '/inbox')).body.groups.flatMap((g) => g.rows)
+      .filter((row) => row.record?.id === id && row.news?.unread)
     assert((await mentions()).length === 1, 'the unit has no row')
     await unit('GET', `/records/${id}/conversation`)
-    assert(!(await mentions()).length, 'the row stays after reading')
+    assert(!(await mentions()).length, 'the mark stays after reading')
     await desk.locator('.mentions', { hasText: '已读' }).waitFor()
   })
 

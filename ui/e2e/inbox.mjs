@@ -47,9 +47,12 @@ export default async function ({ url, context, signIn, test }) {
     await row.hover()
     const { y } = await row.boundingBox()
     await report('水沟盖板松动')
-    await p.getByRole('button', { name: /件新待办/ }).waitFor()
+    await until('the new row is announced', async () => {
+      await row.hover() // The pointer does not rest.
+      return p.getByRole('button', { name: /件新待办/ }).count()
+    })
     assert((await row.boundingBox()).y === y, 'the row moved under the pointer')
-    await p.mouse.move(600, 5)
+    await rowOf(p, '水沟盖板松动').waitFor() // Now it rests.
     await rowOf(p, '水沟盖板松动').getByRole('button', { name: /^暂缓/ }).click()
     await p.locator('dialog[open]', { hasText: '时限照常计算' }).waitFor()
     await accessible(p, 'putting off')
@@ -69,6 +72,7 @@ export default async function ({ url, context, signIn, test }) {
 
   await test("a leader has approvals at home and on the phone, and none of the duty officer's rows", async () => {
     const p = await signIn(await context(desk), 'leader', '/app')
+    await p.locator('.sent').getByText('山脚处有烟雾').first().waitFor()
     await p.locator('.approvals').getByRole('link', { name: /全部 \d+ 件/ }).click()
     for (const text of ['申请延期', '清除个人信息', '月度报告', '申诉', '奖补']) await rowOf(p, text).waitFor()
     assert(!(await headings(p)).some((h) => /待分派|待核实|已派出/.test(h)), "the duty officer's rows are there")
@@ -79,10 +83,30 @@ export default async function ({ url, context, signIn, test }) {
     await p.setViewportSize({ width: 390, height: 844 })
     await p.goto(`${url}/m`)
     await p.locator('.glance').waitFor()
-    assert((await p.locator('main h1').first().innerText()).includes('待我审批'), 'the phone opens with something else')
+    assert(/^已派出.*待我审批/.test((await p.locator('main h1').allInnerTexts()).join()), 'the phone opens with something else')
     assert(!(await p.locator('.camera').count()), "the leader's phone opens with the camera")
     await accessible(p, "a leader's phone")
     await p.context().close()
+  })
+
+  await test('the unit that must go has the red bar until it signs, and then reads what the desk writes', async () => {
+    const p = await signIn(await context(desk), 'police', '/app')
+    const phone = await signIn(await context({ viewport: { width: 390, height: 844 } }), 'police', '/m')
+    const duty = await person(url, 'duty')
+    const title = '广告牌倒塌压到人'
+    const fields = { title, type: '01', urgency: 'emergency' }
+    const { id } = (await duty('POST', '/records', { kind: 'event', step: 'register', fields })).body
+    await duty('POST', `/records/${id}/steps/dispatch`, { inputs: { to: '330681109-S04' } })
+    for (const page of [p, phone]) await page.locator('.go', { hasText: title }).waitFor()
+    await accessible(phone, 'the red bar')
+    assert(!(await p.locator('.queue thead').innerText()).includes('承办单位'), 'a unit has a column for its own name')
+    await rowOf(p, title).getByRole('button', { name: '签收' }).click()
+    await phone.locator('.go', { hasText: title }).waitFor({ state: 'detached' })
+    await duty('POST', `/records/${id}/messages`, { note: '地址报错了，在村东头' })
+    await rowOf(p, '在村东头').getByText('未阅').waitFor()
+    await phone.locator('.go', { hasText: '在村东头' }).click()
+    await rowOf(p, '在村东头').getByText('未阅').waitFor({ state: 'detached' })
+    for (const page of [p, phone]) await page.context().close()
   })
 
   await test('at 200 % the next step of a row is on the screen', async () => {

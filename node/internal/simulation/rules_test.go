@@ -27,6 +27,7 @@ func (w *world) judgeMove(f *form) {
 	if !w.whole() {
 		return
 	}
+	w.newsIsNoticed(f)
 	touched := w.matters
 	if f.m != nil {
 		touched = f.m.complaint()
@@ -203,7 +204,7 @@ func (w *world) inInbox(m *matter, test func(*person, *matter, view.InboxRow) bo
 		var waiting inbox.Inbox
 		p.must("GET", "/inbox", nil, &waiting)
 		for _, group := range waiting.Groups {
-			for _, row := range group.Rows {
+			for _, row := range filter(group.Rows, func(row view.InboxRow) bool { return row.Source != "mentions" }) { // News ends when read.
 				if slices.ContainsFunc(parts, func(o *matter) bool { return row.Record != nil && row.Record.ID == o.id && test(p, o, row) }) {
 					return true
 				}

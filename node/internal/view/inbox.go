@@ -14,7 +14,7 @@ const (
 	GroupEmergency = "emergency" // An emergency or a response runs, and it is the reader's turn.
 	GroupDesk      = "desk"      // The desk itself needs attention: a handover, or sends that are held.
 	GroupApprove   = "approve"
-	GroupMention   = "mention" // Somebody asked, answered or mentioned the reader.
+	GroupMention   = "mention" // News waits on a matter that asks nothing else of the reader.
 	GroupConflict  = "conflict"
 	GroupDispatch  = "dispatch"
 	GroupSign      = "sign"
@@ -33,6 +33,8 @@ type InboxSource struct {
 	// Who lists the roles for which Read is called. Read checks the rights to each row itself.
 	Who  []string
 	Read func(context.Context, *Viewer) ([]InboxRow, error)
+	// Annotate, if set, adds to every shown row that has a Matter, whichever source it came from.
+	Annotate func(*Viewer, *InboxRow) error
 }
 
 // InboxRow is one thing that waits for a person.
@@ -51,6 +53,11 @@ type InboxRow struct {
 	Record *api.RecordRow `json:"record,omitempty"`
 	// Fill completes a row that is shown. It suits work that is too costly for rows that are only counted.
 	Fill func(*InboxRow) error `json:"-"`
+
+	// News is the latest sentence on the matter that the reader may read.
+	News *InboxNews `json:"news,omitempty"`
+	// OnlyNews marks a row that is left out if its matter has another one.
+	OnlyNews bool `json:"-"`
 
 	// These texts stand in place of those of Record.
 	Title    string `json:"title,omitempty"`
@@ -72,6 +79,15 @@ type InboxRow struct {
 	Pinned bool `json:"pinned,omitempty"`
 	// Until is the day on which a row that was put off returns. The inbox sets it.
 	Until string `json:"until,omitempty"`
+}
+
+// InboxNews is what somebody else said or did on a matter.
+type InboxNews struct {
+	ID   string `json:"id"` // of the entry in the history
+	At   int64  `json:"at"` // Unix ms
+	Text string `json:"text"`
+	// Unread is true until the reader opens the matter's conversation.
+	Unread bool `json:"unread,omitempty"`
 }
 
 // InboxAction is the button of a row. With a step it takes the step, with contacts it shows whom to call, and otherwise it opens the row.

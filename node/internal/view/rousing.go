@@ -1,6 +1,8 @@
 package view
 
 import (
+	"slices"
+
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -27,7 +29,14 @@ func (b *Views) Rouses(c policy.Caller, e ledger.Event) bool {
 	case def.ID == records.KindAlarm:
 		return r.Int("level") == 1 && r.State == "raised"
 	}
-	return records.Runs(def, r) && v.Mine(r)
+	return records.Runs(def, r) && (v.Mine(r) || v.helps(r) || v.unread(r)) || records.IsEmergency(r) && v.justLost(def, r)
+}
+
+// justLost reports whether the last step took a matter from the viewer's unit.
+func (v *Viewer) justLost(def *domain.Definition, r *domain.Record) bool {
+	return !domain.Accuses(def, r) && slices.ContainsFunc(records.Withdrawals(v.Policy, def, r), func(w records.Withdrawal) bool {
+		return w.Step.Op == r.LastA && slices.Contains(OwnOrganisations(v.Caller), w.Unit)
+	})
 }
 
 // MayHear reports whether a change concerns the caller's stream: what they
@@ -48,5 +57,5 @@ func (b *Views) MayHear(c policy.Caller, e ledger.Event) bool {
 		return false
 	}
 	def, ok := v.Policy.Definition(r.Definition)
-	return ok && (e.Alarm && v.hears(def, r) || v.sawBefore(def, r))
+	return ok && (e.Alarm && v.hears(def, r) || v.sawBefore(def, r) || v.justLost(def, r))
 }

@@ -33,6 +33,7 @@ function refresh() {
 }
 // An administrator has no workbench, also where an unknown address leads there.
 router.beforeEach((to) => (session.isAdmin && to.meta.page === workbenchPage ? homeOf(session) : true))
+router.afterEach((to) => { if (to.path.startsWith('/r/')) bell.seen(to.path.split('/')[2]) })
 useLock()
 useTitle()
 const { ready, problem, start } = useApp(refresh, async () => {

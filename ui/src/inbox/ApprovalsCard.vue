@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// The first rows of a leader's approvals, on the overview.
+// The emergencies whose units are on their way, and the first rows of a leader's approvals, on the overview.
 import { computed } from 'vue'
 import { useWorkbench } from '../shared/stores/workbench'
 import InboxTable from './InboxTable.vue'
@@ -7,6 +7,7 @@ import { t } from './words'
 
 const most = 5
 const workbench = useWorkbench()
+const sent = computed(() => workbench.groups.find((g) => g.id === 'sent'))
 const first = computed(() => {
   const rows = workbench.approvalGroups.flatMap((g) => g.rows).slice(0, most)
   return [{ id: 'approve', title: t('inbox.approvals'), count: rows.length, rows }]
@@ -14,6 +15,10 @@ const first = computed(() => {
 </script>
 
 <template>
+  <section v-if="sent" class="card sent noprint">
+    <h2 class="red">● {{ sent.title }} <span class="num">{{ sent.count }}</span></h2>
+    <InboxTable :label="sent.title" :groups="[sent]" brief />
+  </section>
   <section v-if="workbench.approvals || workbench.inbox?.problems.length" class="card approvals noprint">
     <h2 class="row">
       <span class="grow">{{ t('inbox.approvals') }}</span>
@@ -25,6 +30,6 @@ const first = computed(() => {
 </template>
 
 <style scoped>
-.approvals { min-width: 0; }
+.approvals, .sent { min-width: 0; }
 h2 a { font-size: 14px; font-weight: 400; }
 </style>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// Groups of the inbox as one table, each row with its next step. Rows keep their places while the pointer or the keyboard is on them.
+// Groups of the inbox as one table, each row with its next step. Rows keep their places while the pointer or the keyboard moves on them.
 import { computed, onUnmounted, ref, shallowRef, watch } from 'vue'
 import StepButton from '../forms/StepButton.vue'
 import DataTable from '../kit/DataTable.vue'
@@ -9,40 +9,49 @@ import { lang } from '../shared/i18n'
 import MatterName from '../shared/MatterName.vue'
 import { useTask } from '../shared/resource'
 import { useReference } from '../shared/stores/reference'
+import { useSession } from '../shared/stores/session'
 import { useWorkbench } from '../shared/stores/workbench'
 import { cameFrom } from '../shared/trail'
 import { PutOffDialog, RowDialog, useRowDialogs } from './dialogs'
 import DueText from './DueText.vue'
+import NewsLine from './NewsLine.vue'
 import { putOff } from './putoff'
 import { addressOf, choose, isMatter, nameOf, type InboxGroup } from './rows'
-import { heldBack, inPlace, linesOf, type Line } from './steady'
+import { cannotWait, heldBack, inPlace, linesOf, type Line } from './steady'
 import { t } from './words'
 
 const props = defineProps<{ label: string; groups: InboxGroup[]; brief?: boolean }>()
 const selected = defineModel<string[]>('selected')
 const workbench = useWorkbench()
+const session = useSession()
 const reference = useReference()
 const { openKey, opened, puttingOff } = useRowDialogs()
 const { problem, run } = useTask()
 
 const fresh = computed(() => linesOf(props.groups))
 const lines = shallowRef(fresh.value)
-const pointed = ref(false)
-const focused = ref(false)
+const restsAfter = 3000 // ms without a move of the pointer or a key
+const held = ref(false)
+let resting = 0
+const letGo = () => { held.value = false }
+function hold() {
+  held.value = true
+  clearTimeout(resting)
+  resting = window.setTimeout(letGo, restsAfter)
+}
+onUnmounted(() => clearTimeout(resting))
 const titles = new Map<string, string>() // A group that has emptied keeps its title while its lines stand.
 const release = () => { lines.value = fresh.value }
-watch([fresh, pointed, focused], () => {
+watch([fresh, held], () => {
   for (const g of props.groups) titles.set(g.id, g.title)
-  lines.value = pointed.value || focused.value ? inPlace(lines.value, fresh.value) : fresh.value
+  const stand = held.value && !cannotWait(lines.value, fresh.value)
+  lines.value = stand ? inPlace(lines.value, fresh.value) : fresh.value
   if (selected.value?.length) selected.value = selected.value.filter((key) => fresh.value.some((line) => line.key === key))
 }, { immediate: true })
 const news = computed(() => heldBack(lines.value, fresh.value))
-/** A click also leaves the focus on a row, but only the keyboard's focus holds the rows. */
-const onKey = () => { focused.value = true }
-const onFocus = (e: FocusEvent) => { focused.value = !pointed.value && !!(e.target as Element).closest('tbody') }
 
 const villageOf = (line: Line) => line.village || line.record?.village || ''
-const holderOf = ({ record: r }: Line) => (r && r.holder !== r.custodian ? r.holder_name : '—')
+const holderOf = ({ record: r }: Line) => (r?.unit_name && r.unit !== r.custodian ? r.unit_name : '—')
 function progressOf(line: Line) {
   if (line.gone) return t('inbox.gone')
   return line.until ? t('inbox.returns', { day: line.until.slice(5) }) : line.progress || line.record?.underway || line.record?.state_title
@@ -54,7 +63,8 @@ narrowQuery.onchange = () => { narrow.value = narrowQuery.matches }
 onUnmounted(() => { narrowQuery.onchange = null })
 const columns = computed<Column<Line>[]>(() => {
   const wider = lang.value === 'en' && !narrow.value ? 2 : 0
-  const others = lines.value.some((line) => line.record && line.record.holder !== line.record.custodian)
+  const oversees = session.runsDesk || session.has('justice_officer', 'petition_officer')
+  const others = oversees && lines.value.some((line) => holderOf(line) !== '—')
   return [
     { id: 'title', title: t('inbox.matter') },
     ...(narrow.value ? [] : [{ id: 'village', title: t('inbox.village'), width: '6.5em' }]),
@@ -94,8 +104,7 @@ defineExpose({ putOff: (keys: string[]) => { puttingOff.value = fresh.value.filt
       v-if="lines.length" v-model:selected="selected" fixed :label="label" :columns="columns" :rows="lines" :row-key="(line) => line.key"
       :group="brief ? undefined : (line) => line.heading" :row-class="(line) => (line.gone ? 'gone' : undefined)"
       :row-name="(line) => (line.gone ? undefined : t('inbox.pick', { what: nameOf(line) }))"
-      @pointermove="pointed = $event.pointerType === 'mouse'" @pointerleave="pointed = false"
-      @keydown="onKey" @focusin="onFocus" @focusout="focused = false"
+      @pointermove="$event.pointerType === 'mouse' && hold()" @pointerleave="letGo" @keydown="hold" @focusin="hold"
     >
       <template #group="{ row: { heading } }">
         {{ titles.get(heading) }} <span class="num">{{ groupOf(heading)?.count ?? 0 }}</span>
@@ -107,7 +116,9 @@ defineExpose({ putOff: (keys: string[]) => { puttingOff.value = fresh.value.filt
         </span>
       </template>
       <template #title="{ row }">
-        <TitleCell v-if="row.record && opensMatter(row)" :row="row.record" @open="open(row)">
+        <TitleCell
+          v-if="row.record && opensMatter(row)" :row="row.news?.unread ? { ...row.record, unread: false } : row.record" @open="open(row)"
+        >
           <span v-if="row.tag" class="tag quiet">{{ row.tag }}</span>
         </TitleCell>
         <span v-else class="named">
@@ -120,6 +131,7 @@ defineExpose({ putOff: (keys: string[]) => { puttingOff.value = fresh.value.filt
           <span v-if="row.tag" class="tag quiet">{{ row.tag }}</span>
           <a v-if="row.phone" class="num small" :href="`tel:${row.phone}`">{{ row.phone }}</a>
         </span>
+        <NewsLine v-if="row.news" :news="row.news" />
       </template>
       <template #village="{ row }">
         <span :class="{ onscreen: row.record?.restricted }">{{ villageOf(row) && reference.orgName(villageOf(row)) }}</span>
@@ -162,6 +174,7 @@ defineExpose({ putOff: (keys: string[]) => { puttingOff.value = fresh.value.filt
 .news { position: absolute; top: 2px; right: 4px; z-index: 2; }
 .inbox :deep(.gone td), .inbox :deep(.gone a) { color: var(--soft); font-weight: 400; }
 .inbox :deep(th.actions .sr) { position: static; clip: auto; clip-path: none; }
+.said { margin: -2px 0 4px; }
 .rest { margin-left: 8px; font-weight: 400; }
 .rest > * { display: inline-block; min-height: 24px; margin-left: 12px; color: var(--brand); text-decoration: underline; }
 .named, .next { display: flex; gap: 5px; align-items: center; }

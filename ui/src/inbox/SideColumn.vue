@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// Beside the inbox: what features add, mentions, today's meetings and deadlines, and the telephones of the township's units.
+// Beside the inbox: what features add, today's meetings and deadlines, and the telephones of the township's units.
 import { computed, onMounted } from 'vue'
 import FeatureSlot from '../kit/FeatureSlot.vue'
 import { useContacts } from '../shared/contacts'
@@ -15,11 +15,6 @@ const contacts = useContacts()
 onMounted(() => contacts.loaded.value || contacts.load())
 
 const rows = computed(() => workbench.inbox?.groups.flatMap((g) => g.rows) ?? [])
-const mentions = computed(() => rows.value.flatMap(({ record, source }) => {
-  const word = source === 'mentions' ? record?.mention : record?.word
-  return record && word ? [{ id: record.id, ...word }] : []
-})
-  .sort((a, b) => b.at - a.at).slice(0, few))
 const today = computed(() => {
   const now = workbench.inbox?.as_of ?? 0
   const meetings = (workbench.inbox?.meetings ?? [])
@@ -34,12 +29,6 @@ const phones = computed(() => contacts.lines.value.filter((c) => ['station', 'co
 <template>
   <aside class="fill-side side noprint" :aria-label="t('inbox.side')">
     <FeatureSlot at="side" :slots="slots" :context="{}" />
-    <section v-if="mentions.length">
-      <h2>{{ t('inbox.mentions') }}</h2>
-      <RouterLink v-for="(m, i) in mentions" :key="i" class="mention wrap" :to="`/r/${m.id}`">
-        <b>{{ m.by }}</b> <time class="soft small">{{ hourMinute(m.at) }}</time><br>{{ m.text }}
-      </RouterLink>
-    </section>
     <section v-if="today.length">
       <h2>{{ t('inbox.today') }}</h2>
       <template v-for="(x, i) in today" :key="i">
@@ -70,8 +59,4 @@ const phones = computed(() => contacts.lines.value.filter((c) => ['station', 'co
 .line > :not(.cut) { flex: none; }
 .cut { overflow: hidden; color: inherit; text-overflow: ellipsis; white-space: nowrap; }
 .place { padding-left: 3.5em; }
-.mention {
-  display: -webkit-box; overflow: hidden; margin: 6px 0; color: inherit; text-decoration: none;
-  -webkit-box-orient: vertical; -webkit-line-clamp: 4;
-}
 </style>

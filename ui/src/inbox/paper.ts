@@ -12,7 +12,7 @@ export function paperColumns(groups: InboxGroup[]): Column<InboxRow>[] {
     { id: 'group', title: t('inbox.group'), text: (row) => groups.find((g) => g.id === row.group)?.title },
     { id: 'title', title: t('inbox.matter'), text: (row) => `${row.record?.number ?? row.tag ?? ''} ${name(row)}` },
     { id: 'village', title: t('inbox.village'), text: open((row) => useReference().orgName(row.village || row.record?.village || '')) },
-    { id: 'holder', title: t('inbox.holder'), text: open((row) => row.record?.holder_name) },
+    { id: 'holder', title: t('inbox.holder'), text: open((row) => row.record?.unit_name ?? row.record?.holder_name) },
     { id: 'progress', title: t('inbox.progress'), text: open((row) => row.progress || row.record?.state_title) },
     { id: 'due', title: t('inbox.due'), text: (row) => (dueOf(row) ? dateTime(dueOf(row)) : '') },
   ]

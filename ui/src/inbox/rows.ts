@@ -1,6 +1,7 @@
 // What console and phone need to know about a row of the inbox.
 import { chosen, href, onPhone } from '../shared/place'
 import type { components } from '../shared/schema'
+import { t } from './words'
 
 export type Inbox = components['schemas']['Inbox']
 export type InboxGroup = components['schemas']['InboxGroup']
@@ -25,3 +26,6 @@ export function addressOf(row: InboxRow): string | undefined {
 export function choose(row: InboxRow) {
   if (row.page && row.choice) chosen(row.page, '').value = row.choice
 }
+
+/** What the red bar says before the name of an emergency. */
+export const callOf = (signal: Inbox['bell'][number]) => t(signal.unsigned ? 'inbox.go' : 'alarm.level1')

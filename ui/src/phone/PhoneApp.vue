@@ -2,6 +2,7 @@
 // For grid members and village cadres: my day, a report, one matter.
 // The place is in the address after #, so that "back" works as expected.
 import { computed, onBeforeUnmount, onMounted, ref, watch } from 'vue'
+import { callOf } from '../inbox/rows'
 import FeatureSlot from '../kit/FeatureSlot.vue'
 import { renewed, useApp } from '../shared/app'
 import { pages } from '../shared/features'
@@ -59,6 +60,7 @@ const screen = computed(() => slots.find((slot) => slot.at === 'screen' && slot.
 const tabs = { '': 'day', map: 'map', book: 'book', outbox: 'outbox' } as const
 /** closed: without a session one can still write a report, since the signal may be gone again before one has signed in. */
 const closed = computed(() => session.signInNeeded && (place.value !== 'report' || !session.session?.seal))
+const emergency = computed(() => bell.emergencies.find((s) => s.record !== id.value))
 const unsent = computed(() => items.value.filter((x) => x.state !== 'accepted').length)
 
 function moved() {
@@ -92,6 +94,9 @@ onBeforeUnmount(() => window.removeEventListener('hashchange', moved))
       <button type="button" @click="otherLang">{{ lang === 'en' ? '中文' : 'EN' }}</button>
       <button type="button" @click="leave">{{ t('nav.out') }}</button>
     </header>
+    <a v-if="emergency && !session.signInNeeded" class="go wrap" :href="`#r/${emergency.record}`">
+      <span role="alert">● {{ callOf(emergency) }} · {{ emergency.text }} ›</span>
+    </a>
     <p v-if="notice" class="notice" role="alert">▲ {{ notice[lang] }}</p>
     <FeatureSlot v-if="!closed" at="notice" :slots="slots" :context="context" />
     <p v-if="lost && workbench.bench && !place && !closed" class="notice" role="status">
@@ -136,6 +141,10 @@ onBeforeUnmount(() => window.removeEventListener('hashchange', moved))
   min-height: 44px; padding: 8px; border: 0; background: none; color: inherit; line-height: 28px; text-decoration: none;
 }
 .bar b { padding-left: 4px; font-size: 1.0625rem; }
+.go {
+  position: sticky; top: 52px; z-index: 5; display: block; padding: 12px 14px; background: #961a20; color: #fff; font-weight: 700;
+  text-decoration: none;
+}
 .lost { padding: 0 6px; border-radius: 4px; background: #fff; color: var(--red); font-size: 14px; }
 .bar ~ :deep(.notice) { padding: 10px 14px; background: var(--amber-pale); color: var(--amber); font-weight: 600; }
 .phone { max-width: 720px; margin: 0 auto; padding: 12px 12px 5.5rem; }

@@ -4,6 +4,7 @@ import { computed } from 'vue'
 import { keptMatters } from '../shared/offline/along'
 import { asItWillBe, placeOf, waitingOn } from '../shared/offline/matter'
 import FeatureSlot from '../kit/FeatureSlot.vue'
+import NewsLine from '../inbox/NewsLine.vue'
 import type { InboxRow } from '../inbox/rows'
 import BadgeTag from '../shared/BadgeTag.vue'
 import CardTag from '../shared/CardTag.vue'
@@ -35,6 +36,7 @@ const phone = computed(() => props.task?.action.contacts?.[0])
     </b>
     <p v-if="record && !row.scene && placeOf(record)" class="wrap">{{ placeOf(record) }}</p>
     <WordLine v-if="row.word" :word="row.word" />
+    <NewsLine v-if="task?.news && task.news.at !== row.word?.at" :news="task.news" />
     <PeopleLine v-if="row.counts && !row.task" :counts="row.counts" />
     <div v-if="row.scene" class="above"><FeatureSlot at="scene" :slots="slots" :context="{ row }" /></div>
     <span class="row">
@@ -44,7 +46,7 @@ const phone = computed(() => props.task?.action.contacts?.[0])
       <CardTag v-if="row.card" :colour="row.card" />
       <ClockTag v-if="row.clock && row.clock.state !== 'stopped'" :clock="row.clock" />
       <BadgeTag v-if="notable(row.badge, alone)" :badge="row.badge" />
-      <span v-if="row.unread" class="tag red">{{ t('row.unread') }}</span>
+      <span v-if="row.unread && !task?.news?.unread" class="tag red">{{ t('row.unread') }}</span>
     </span>
     <a v-if="phone" class="btn above" :href="`tel:${phone.phone}`">☎ {{ phone.name }} {{ phone.phone }}</a>
     <FeatureSlot v-else-if="record" at="buttons" :slots="slots" :context="{ row, record }" />

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // A row of the inbox that is not a matter's own next step: an approval, an entry to check, a handover.
 import DueText from '../inbox/DueText.vue'
+import NewsLine from '../inbox/NewsLine.vue'
 import { addressOf, choose, nameOf, type InboxRow } from '../inbox/rows'
 import { api } from '../shared/api'
 import { useTask } from '../shared/resource'
@@ -21,6 +22,7 @@ const take = () => run(async () => {
       <a v-if="addressOf(row)" :href="addressOf(row)" @click="choose(row)">{{ nameOf(row) }}</a>
       <template v-else>{{ nameOf(row) }}</template>
     </b>
+    <NewsLine v-if="row.news" :news="row.news" />
     <span class="row small"><span v-if="row.tag" class="tag quiet">{{ row.tag }}</span> {{ row.progress }} <DueText :row="row" /></span>
     <p v-if="row.action.hint" class="soft small wrap">{{ row.action.hint }}</p>
     <p class="row">

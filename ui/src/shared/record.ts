@@ -45,7 +45,8 @@ export function useRecord(id: Ref<string>, tick: Ref<number>, step: () => string
   async function load() {
     const [of, mine] = [id.value, ++asked]
     try {
-      const got = (await api.get('/records/{id}/conversation', { path: { id: of } })) as RecordView
+      const query = document.hidden ? { unseen: 'true' } : undefined // A page in a pocket or behind another one reads nothing.
+      const got = (await api.get('/records/{id}/conversation', { path: { id: of }, query })) as RecordView
       if (of !== id.value || mine < landed) return
       landed = mine
       record.value = got
@@ -124,6 +125,9 @@ export function useRecord(id: Ref<string>, tick: Ref<number>, step: () => string
   const files = useFiles(id, load)
 
   watch(tick, load)
+  const onReturn = () => document.hidden || session.signInNeeded || load()
+  onMounted(() => document.addEventListener('visibilitychange', onReturn))
+  onBeforeUnmount(() => document.removeEventListener('visibilitychange', onReturn))
   watch(id, (_, before) => {
     void say(before, { left: true })
     record.value = null // never one matter under the address of another

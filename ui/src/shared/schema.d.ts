@@ -3792,8 +3792,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * A matter as its page shows it, with full values for whoever holds it
-         * @description A matter as its page shows it, with full values for whoever holds it. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         * A matter as its page shows it, with full values for whoever holds it; its news is then read, unless unseen is true
+         * @description A matter as its page shows it, with full values for whoever holds it; its news is then read, unless unseen is true. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
          */
         get: operations["getConversation"];
         put?: never;
@@ -7652,6 +7652,7 @@ export interface components {
             from?: string;
             has_secret?: boolean;
             preset: string;
+            reminder?: components["schemas"]["GatewayTemplate"];
             secret?: string;
             sign?: string;
             slots?: string;
@@ -7924,7 +7925,9 @@ export interface components {
         };
         Inbox: {
             as_of: number;
+            bell: components["schemas"]["InboxSignal"][];
             groups: components["schemas"]["InboxGroup"][];
+            locked?: boolean;
             meetings: components["schemas"]["InboxMeeting"][];
             problems: string[];
         };
@@ -7949,6 +7952,12 @@ export interface components {
             restricted?: boolean;
             title: string;
         };
+        InboxNews: {
+            at: number;
+            id: string;
+            text: string;
+            unread?: boolean;
+        };
         InboxPutOff: {
             rows: components["schemas"]["InboxSeen"][];
             until?: string;
@@ -7960,6 +7969,7 @@ export interface components {
             /** @enum {string} */
             group: "sent" | "emergency" | "desk" | "approve" | "mention" | "conflict" | "dispatch" | "sign" | "handle" | "verify" | "other" | "read";
             key: string;
+            news?: components["schemas"]["InboxNews"];
             page?: string;
             phone?: string;
             phone_page?: string;
@@ -7976,6 +7986,15 @@ export interface components {
         InboxSeen: {
             key: string;
             stamp: string;
+        };
+        InboxSignal: {
+            at: number;
+            key: string;
+            record?: string;
+            text?: string;
+            unsigned?: boolean;
+            /** @enum {string} */
+            why: "emergency" | "decide" | "offered" | "overdue" | "news" | "new";
         };
         IncomingCall: {
             at: number;
@@ -19098,7 +19117,9 @@ export interface operations {
     };
     getConversation: {
         parameters: {
-            query?: never;
+            query?: {
+                unseen?: string;
+            };
             header?: never;
             path: {
                 id: string;
@@ -19119,6 +19140,7 @@ export interface operations {
             401: components["responses"]["401"];
             403: components["responses"]["403"];
             404: components["responses"]["404"];
+            422: components["responses"]["422"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {

@@ -5,6 +5,7 @@ package callout
 import (
 	"context"
 	"embed"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -83,6 +84,15 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Call
 			jobs.Job{Name: name + "_receipts", Every: lookEvery, Run: ask, Unchecked: true})
 	}
 	reg.Job(jobs.Job{Name: "callouts.post", Every: lookEvery, Wake: b.newWake(), Run: b.tellGroups, Unchecked: true})
+	dispatched, carded := make(chan struct{}, 1), make(chan struct{}, 1)
+	reg.OnCommit(func(rows []store.Row) {
+		if slices.ContainsFunc(rows, func(row store.Row) bool { return records.IsEmergency(row.Record) }) {
+			ledger.Signal(dispatched)
+		}
+	})
+	b.integrations.AddSender(integration.Sender{Held: b.heldTexts, Wake: func() { ledger.Signal(dispatched); ledger.Signal(carded) }})
+	reg.Job(jobs.Job{Name: "callouts.dispatches", Every: 4 * lookEvery, Wake: dispatched, Run: b.textDispatches, Unchecked: true},
+		jobs.Job{Name: "callouts.cards", Every: 5 * time.Minute, Wake: carded, Run: b.textCards, Unchecked: true})
 	return b
 }
 

@@ -29,8 +29,9 @@ type GatewayProvider struct {
 	Sign     string `json:"sign,omitempty" maxLength:"100"`      // the sender's registered signature, or its code
 	Caller   string `json:"caller,omitempty" maxLength:"40"`     // the number that a voice call shows
 
-	Callout *GatewayTemplate `json:"callout,omitempty"`
-	Citizen *GatewayTemplate `json:"citizen,omitempty"` // tells a citizen that there is an answer
+	Callout  *GatewayTemplate `json:"callout,omitempty"`
+	Citizen  *GatewayTemplate `json:"citizen,omitempty"`  // tells a citizen that there is an answer
+	Reminder *GatewayTemplate `json:"reminder,omitempty"` // tells a handler of red cards
 }
 
 // GatewayTemplate is a text that the provider has approved.
@@ -122,8 +123,14 @@ func (p GatewayProvider) templateFor(m Message) *GatewayTemplate {
 	if m.ForCitizen {
 		return p.Citizen
 	}
+	if m.IsReminder {
+		return p.Reminder
+	}
 	return p.Callout
 }
+
+// reminds is false for a provider that works by templates and has none for red cards. That for call-outs would send people running.
+func (p GatewayProvider) reminds() bool { return p.Callout == nil || p.Reminder != nil }
 
 // reachesCitizens is false for a provider that works by templates and has none for citizens.
 func (p GatewayProvider) reachesCitizens() bool { return p.Callout == nil || p.Citizen != nil }
@@ -158,7 +165,7 @@ func (p *GatewayProvider) tidy() {
 		*field = strings.TrimSpace(*field)
 	}
 	p.HasSecret, p.Sign = false, strings.Trim(p.Sign, "【】")
-	for _, t := range []*GatewayTemplate{p.Callout, p.Citizen} {
+	for _, t := range []*GatewayTemplate{p.Callout, p.Citizen, p.Reminder} {
 		if t != nil {
 			t.Code = strings.TrimSpace(t.Code)
 		}

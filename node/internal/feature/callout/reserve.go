@@ -18,6 +18,7 @@ const (
 	rankUnverified                  // an alarm that an anonymous sender can cause
 	rankUnverifiedAgain             // a later round for such an alarm
 	rankDrill
+	rankCard // a red card, whose text waits for its share
 )
 
 const (
@@ -30,7 +31,8 @@ const (
 var allowances = map[string]map[rank][]pace{
 	muster.Voice: {rankNewAlarm: {{18, day}}, rankUnverified: {{12, day}, {3, time.Hour}},
 		rankReminder: {{10, day}, {3, time.Hour}}, rankUnverifiedAgain: {{6, day}, {3, time.Hour}}},
-	muster.SMS: {rankNewAlarm: {{45, day}}, rankUnverified: {{35, day}}, rankReminder: {{30, day}}, rankUnverifiedAgain: {{20, day}}},
+	muster.SMS: {rankNewAlarm: {{45, day}}, rankUnverified: {{35, day}}, rankReminder: {{30, day}}, rankUnverifiedAgain: {{20, day}},
+		rankCard: {{15, day}, {2, time.Hour}}},
 }
 
 func (b *Callouts) spentKey(way, phone string) []byte {

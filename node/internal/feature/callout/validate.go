@@ -80,7 +80,7 @@ func (p GatewayProvider) check(way string, f faults) {
 	f.unless(!addressed || kind.tokenKey == "" || p.Token != "", "address",
 		"请粘贴机器人的完整地址，包括问号后面的部分", "Paste the robot's whole address, with what follows the question mark.")
 	if p.Preset != presetMAS && p.Preset != presetAliyun {
-		f.unless(p.Callout == nil && p.Citizen == nil, "callout", "这种发送方式不用模板", "This provider takes no templates.")
+		f.unless(p.Callout == nil && p.Citizen == nil && p.Reminder == nil, "callout", "这种发送方式不用模板", "This provider takes no templates.")
 	}
 
 	switch p.Preset {
@@ -129,6 +129,9 @@ func (p GatewayProvider) checkTemplates(f faults) {
 		p.Callout.check("callout", p.Preset == presetAliyun, f, meansOrganisation, meansVillage, meansReason, meansDutyPhone, meansTime)
 		f.unless(slices.ContainsFunc(p.Callout.Variables, func(v GatewayVariable) bool { return v.Means == meansReason }), "callout/variables",
 			"要有一个变量填“事由”，否则分不清演练、测试和真事", "One variable must be the reason, or a drill or a trial would read as real.")
+	}
+	if p.Reminder != nil {
+		p.Reminder.check("reminder", p.Preset == presetAliyun, f, meansReason, meansOrganisation, meansDutyPhone, meansTime)
 	}
 	if p.Citizen != nil {
 		p.Citizen.check("citizen", p.Preset == presetAliyun, f, meansOrganisation, meansDutyPhone, meansTime)

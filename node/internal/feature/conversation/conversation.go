@@ -1,9 +1,11 @@
-// Package conversation is the page of a matter on which people write to one another: messages with mentions,
+// Package conversation is the page of a matter on which people write to one another: messages with mentions, each person's unread news,
 // the telephones of those who take part, and each office's reply templates.
 package conversation
 
 import (
 	"embed"
+	"errors"
+	"sync/atomic"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
@@ -22,8 +24,9 @@ var kinds embed.FS
 func init() { catalog.Bring(kinds) }
 
 type conversations struct {
-	app  *app.App
-	read *facts.Set // when a person read a message that mentions them
+	app   *app.App
+	read  *facts.Set   // when a person read a message that mentions them
+	began atomic.Int64 // when this box began to keep unread marks, in Unix ms
 }
 
 // New registers the feature.
@@ -31,7 +34,9 @@ func New(a *app.App, reg *app.Registry) {
 	b := &conversations{app: a, read: reg.Facts("mentions_read", nil)}
 	reg.Routes(
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/records/:id/conversation", ID: "getConversation",
-			Summary: "A matter as its page shows it, with full values for whoever holds it"}, route.About(b.open)),
+			Query:   []route.Param{{Name: "unseen", Kind: route.Text, Max: 5}},
+			Summary: "A matter as its page shows it, with full values for whoever holds it; its news is then read, unless unseen is true"},
+			route.About(b.open)),
 		route.New(route.Route{Right: route.Matters, Method: route.Post, Path: "/records/:id/messages", ID: "postMessage",
 			Repeat: route.Operation, Summary: "Write on a matter, and alert those of the mentioned who may read it"}, route.About(b.post)),
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/phrases", ID: "listPhrases",
@@ -40,7 +45,9 @@ func New(a *app.App, reg *app.Registry) {
 	reg.Consumer(jobs.Consumer{Name: "conversation.mentions", Handle: b.listMentions, Unchecked: true})
 	reg.StepHook(app.StepHook{Validate: guardMentions})
 	reg.RowSection(b.markRow)
-	reg.Inbox(view.InboxSource{ID: "mentions", Title: domain.Text{ZH: "提到我的", EN: "Mentions"}, Who: route.Matters.Who, Read: b.inboxRows})
+	reg.Inbox(view.InboxSource{ID: "mentions", Title: domain.Text{ZH: "新消息", EN: "News"}, Who: route.Matters.Who,
+		Read: b.inboxRows, Annotate: b.showNews})
+	reg.OnOpen(b.beginMarks)
 }
 
 func (b *conversations) open(c *route.Call, id envelope.RecordID, _ route.None) (out api.Conversation, err error) {
@@ -53,8 +60,10 @@ func (b *conversations) open(c *route.Call, id envelope.RecordID, _ route.None) 
 	if out.Earlier, err = earlier(v, f); err != nil {
 		return out, err
 	}
-	if err := b.markRead(c.Context, v, f); err != nil {
-		return out, err
+	if c.Query("unseen") != "true" {
+		if err := errors.Join(b.markRead(c.Context, v, f), b.markNewsRead(v, f)); err != nil {
+			return out, err
+		}
 	}
 	return out, b.showMentions(v, f, out.Timeline)
 }

@@ -8,12 +8,13 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/domain/clock"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
-// The matters that mention a target are listed in local.db. An index in the store would not do: after an upgrade
+// The matters with news for a target are listed in local.db. An index in the store would not do: after an upgrade
 // is taken back, the earlier release's check reports index keys that it does not know as damage.
 const (
 	bucketMentions = "mentions"
@@ -22,19 +23,28 @@ const (
 
 func prefixOf(target string) []byte { return []byte(target + "\x00") }
 
-// listMentions lists a matter under each of its targets for as long as the newest mention of that target waits.
+// listMentions lists a matter under each office and account for as long as a mention or other news waits for it.
 func (b *conversations) listMentions(_ context.Context, r *domain.Record) error {
-	newest := map[string]int64{}
-	for _, e := range r.Appended {
-		if isMention(e) {
-			for _, target := range records.SentTo(&e) {
-				newest[target] = max(newest[target], e.At)
-			}
-		}
+	p := b.app.Node.Policy()
+	def, known := p.Definition(r.Definition)
+	if !known {
+		return nil
 	}
 	now, _ := b.app.Node.Now()
-	for target, at := range newest {
-		left := mentionWaits - time.Duration(now-at)*time.Millisecond // local.db expires rows by the system's clock, not the box's.
+	until := map[string]int64{}
+	for _, n := range newsOn(p, def, r) {
+		targets, waits := n.to, newsWaits
+		if isMention(n.Entry) {
+			targets, waits = records.SentTo(&n.Entry), mentionWaits
+		} else if n.At < b.oldestNews(now) {
+			continue
+		}
+		for _, target := range targets { // Rounding to the day spares a synced write for each further message.
+			until[target] = max(until[target], clock.DayOf(n.At+waits.Milliseconds()).End())
+		}
+	}
+	for target, at := range until {
+		left := time.Duration(at-now) * time.Millisecond // local.db expires rows by the system's clock, not the box's.
 		if left <= 0 {
 			continue
 		}
@@ -55,7 +65,7 @@ func (b *conversations) listMentions(_ context.Context, r *domain.Record) error 
 	return nil
 }
 
-// eachMentioning visits the matters that have mentioned a target lately.
+// eachMentioning visits the matters that have had news for a target lately.
 func (b *conversations) eachMentioning(target string, visit func(*domain.Record) error) error {
 	prefix := prefixOf(target)
 	rows, err := b.app.KV.Scan(bucketMentions, prefix, mostMentioning)

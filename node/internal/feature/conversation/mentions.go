@@ -70,8 +70,8 @@ func answered(p *policy.Policy, r *domain.Record, m mention) bool {
 	})
 }
 
-// markRow puts the newest mention that waits for the viewer on a matter's row.
-func (b *conversations) markRow(v *view.Viewer, f lookup.Found, row *api.RecordRow) error {
+// newestMention returns the newest mention that waits for the viewer, or nil.
+func (b *conversations) newestMention(v *view.Viewer, f lookup.Found) (*domain.Entry, error) {
 	unread, err := b.unread(v, f)
 	var newest *domain.Entry
 	for i, m := range unread {
@@ -79,6 +79,12 @@ func (b *conversations) markRow(v *view.Viewer, f lookup.Found, row *api.RecordR
 			newest = &unread[i].message
 		}
 	}
+	return newest, err
+}
+
+// markRow puts the newest mention that waits for the viewer on a matter's row.
+func (b *conversations) markRow(v *view.Viewer, f lookup.Found, row *api.RecordRow) error {
+	newest, err := b.newestMention(v, f)
 	if newest == nil {
 		return err
 	}
@@ -89,35 +95,6 @@ func (b *conversations) markRow(v *view.Viewer, f lookup.Found, row *api.RecordR
 	told, err := v.Entry(f, *newest)
 	row.Mention.Text = records.NoteText(told)
 	return err
-}
-
-// inboxRows returns one row for each matter on which a mention waits for the viewer.
-func (b *conversations) inboxRows(_ context.Context, v *view.Viewer) (rows []view.InboxRow, err error) {
-	targets := append(view.OwnOrganisations(v.Caller), v.Caller.User.String(), v.Policy.TenantOfCaller(v.Caller))
-	seen := map[envelope.RecordID]bool{}
-	visit := func(r *domain.Record) error {
-		def, known := v.Policy.Definition(r.Definition)
-		if !known || seen[r.ID] {
-			return nil
-		}
-		seen[r.ID] = true
-		f := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)}
-		var marked api.RecordRow
-		if err := b.markRow(v, f, &marked); err != nil || marked.Mention == nil {
-			return err
-		}
-		rows = append(rows, view.InboxRow{Key: "mention/" + r.ID.String(), Group: view.GroupMention, Matter: &f,
-			Stamp: records.Itoa(marked.Mention.At), Progress: marked.Mention.By,
-			Action: view.InboxAction{Title: v.Say("查看回复", "Read and reply"), Hint: marked.Mention.Text}})
-		return nil
-	}
-	slices.Sort(targets)
-	for _, target := range slices.Compact(targets) {
-		if err := b.eachMentioning(target, visit); err != nil {
-			return rows, err // The inbox shows these, and says that some may be missing.
-		}
-	}
-	return rows, nil
 }
 
 // markRead notes that the viewer has the matter's mentions before them. On a full disk they stay unread.

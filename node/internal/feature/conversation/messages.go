@@ -14,7 +14,7 @@ import (
 )
 
 // A message is the step "note", and those whom it mentions are its input "targets". Every release folds that input and gives
-// it no meaning on a note, so mentions need no new rules level and change nobody's rights.
+// it no meaning on a note, so mentions need no new rules level and change nobody's rights (but see village.go).
 
 const mostMentions = 20
 
@@ -45,13 +45,19 @@ func (b *conversations) post(c *route.Call, id envelope.RecordID, in NewMessage)
 		return out, errs.Wrong("mentions", "too_many", fmt.Sprintf("一条最多提醒 %d 个单位或同事", mostMentions),
 			fmt.Sprintf("A message can mention at most %d units or colleagues.", mostMentions))
 	}
+	for _, target := range in.Mentions {
+		account, _ := envelope.ParseRecordID(target) // The code of a unit is no account.
+		if v.Policy.ByCode[target] == nil && v.Policy.Accounts[account] == nil {
+			return out, errs.Wrong("mentions", "unknown_code", "没有这个单位或同事", "There is no such unit or colleague.")
+		}
+	}
+	if r, err = b.invite(c, def, r, in); err != nil {
+		return out, err
+	}
 	readers := audienceOf(v.Policy, def, r, c.Caller.User)
 	var targets []string
 	for i, target := range in.Mentions {
-		account, _ := envelope.ParseRecordID(target) // The code of a unit is no account.
 		switch {
-		case v.Policy.ByCode[target] == nil && v.Policy.Accounts[account] == nil:
-			return out, errs.Wrong("mentions", "unknown_code", "没有这个单位或同事", "There is no such unit or colleague.")
 		case slices.Index(in.Mentions, target) < i:
 		case readers.reaches(target):
 			targets, out.Reached = append(targets, target), append(out.Reached, nameOf(v, target))

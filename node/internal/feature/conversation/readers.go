@@ -83,6 +83,7 @@ func (b *conversations) mentionable(v *view.Viewer, f lookup.Found) (out []api.M
 		return nil
 	}
 	readers, rank := audienceOf(v.Policy, f.Def, f.Record, v.Caller.User), map[string]int{}
+	readers.people = append(readers.people, invitable(v, f.Def, f.Record).people...)
 	add := func(target, office string, place int) {
 		if _, listed := rank[target]; listed || !readers.reaches(target) {
 			return

@@ -13,6 +13,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -35,7 +36,7 @@ var groups = []struct{ id, zh, en string }{
 	{view.GroupEmergency, "紧急处置", "Emergencies"},
 	{view.GroupDesk, "值班", "Duty"},
 	{view.GroupApprove, "待我审批", "To approve"},
-	{view.GroupMention, "提到我的", "Mentions"},
+	{view.GroupMention, "新消息", "News"},
 	{view.GroupConflict, "断网冲突", "Line conflicts"},
 	{view.GroupDispatch, "待分派", "To dispatch"},
 	{view.GroupSign, "待签收、待受理", "To sign for or accept"},
@@ -53,6 +54,9 @@ type Inbox struct {
 	// Problems has a sentence for each source that could not be read in full. Its rows are missing from the counts.
 	Problems []string       `json:"problems"`
 	Meetings []InboxMeeting `json:"meetings"` // today's, in order
+	// Bell says why rows ring. It is all that a locked session gets.
+	Bell   []InboxSignal `json:"bell"`
+	Locked bool          `json:"locked,omitempty"`
 }
 
 // InboxGroup holds the rows that ask for the same kind of work.
@@ -77,7 +81,7 @@ func New(a *app.App, reg *app.Registry) {
 	reg.Inbox(view.InboxSource{ID: "erasures", Title: domain.Text{ZH: "待清除的个人信息", EN: "Erasures"}, Who: route.Matters.Who,
 		Read: b.erasures})
 	reg.Routes(
-		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/inbox", ID: "getInbox",
+		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/inbox", ID: "getInbox", Locked: true,
 			Query:   []route.Param{{Name: "expand", Kind: route.Text, Max: 200}},
 			Summary: "Everything that waits for the caller; a group shows 20 rows, or 200 if expand names it"}, b.show),
 		route.New(route.Route{Right: route.Matters, Method: route.Put, Path: "/inbox/put-off", ID: "putOffInboxRows",
@@ -112,6 +116,10 @@ func (b *service) show(c *route.Call, _ route.None) (Inbox, error) {
 			out.Groups = append(out.Groups, InboxGroup{ID: g.id, Title: v.Say(g.zh, g.en), Count: len(all), Rows: shown})
 		}
 	}
+	if out.Bell = bell(v, out.Groups); c.Caller.Away {
+		out.Locked, out.Groups, out.Meetings = true, []InboxGroup{}, []InboxMeeting{}
+		return out, c.Context.Err()
+	}
 	if out.Meetings, err = b.meetings(v); err != nil {
 		b.report(v, &out, domain.Text{ZH: "今天的安排", EN: "Today's meetings"}, err)
 	}
@@ -123,6 +131,9 @@ func (b *service) gather(c *route.Call, v *view.Viewer, out *Inbox) (rows []view
 	places := map[string]int{}
 	for _, source := range b.app.Views.InboxSources() {
 		if !slices.ContainsFunc(source.Who, func(role string) bool { return policy.HasRole(c.Caller.Grants, role) }) {
+			continue
+		}
+		if c.Caller.Away && !slices.Contains(ringingSources, source.ID) {
 			continue
 		}
 		found, err := source.Read(c.Context, v)
@@ -148,7 +159,30 @@ func (b *service) gather(c *route.Call, v *view.Viewer, out *Inbox) (rows []view
 			places[row.Key], rows = len(rows), append(rows, row)
 		}
 	}
-	return rows
+	return joinNews(rows)
+}
+
+// joinNews leaves one row for a matter that has both news and a task. A copy to read is no task, and gives way to the news.
+func joinNews(rows []view.InboxRow) []view.InboxRow {
+	hasNews, hasTask := map[envelope.RecordID]bool{}, map[envelope.RecordID]bool{}
+	for _, row := range rows {
+		if f := row.Matter; f != nil && row.OnlyNews {
+			hasNews[f.Record.ID] = true
+		} else if f != nil && row.Group != view.GroupRead {
+			hasTask[f.Record.ID] = true
+		}
+	}
+	joined := rows[:0]
+	for _, row := range rows {
+		if f := row.Matter; f != nil && hasNews[f.Record.ID] {
+			if row.OnlyNews && hasTask[f.Record.ID] || row.Group == view.GroupRead {
+				continue
+			}
+			row.News = &view.InboxNews{Unread: true} // It gets its words if the row is shown.
+		}
+		joined = append(joined, row)
+	}
+	return joined
 }
 
 // report tells the reader that something is missing, and the log why.
@@ -165,7 +199,7 @@ func (b *service) report(v *view.Viewer, out *Inbox, what domain.Text, err error
 	}
 }
 
-// pick returns the first rows of a group. Beyond the limit it adds up to as many again that are pinned, urgent or new,
+// pick returns the first rows of a group. Beyond the limit it adds up to as many again that are pinned, urgent, new or unread,
 // because these would be at the far end of a long queue.
 func pick(rows []view.InboxRow, limit int, now int64) []view.InboxRow {
 	if len(rows) <= limit {
@@ -177,7 +211,7 @@ func pick(rows []view.InboxRow, limit int, now int64) []view.InboxRow {
 			return 3
 		case row.Matter == nil:
 			return 0
-		case now-row.Matter.Record.ChangedAt < view.LatelySince:
+		case row.News != nil, now-row.Matter.Record.ChangedAt < view.LatelySince:
 			return 2
 		case pressing(row.Matter.Record):
 			return 1
@@ -235,11 +269,19 @@ func (b *service) fill(v *view.Viewer, row *view.InboxRow) error {
 		if err := b.app.Views.MarkDelivered(v.Caller, f.Def, f.Record, false); err != nil {
 			return err
 		}
+		for _, source := range b.app.Views.InboxSources() {
+			if source.Annotate == nil {
+				continue
+			}
+			if err := source.Annotate(v, row); err != nil {
+				return err
+			}
+		}
 	}
 	if row.Record != nil && row.Action.Step != "" {
 		row.Action.Record = cmp.Or(row.Action.Record, row.Record.ID)
 	}
-	if row.Fill == nil {
+	if row.Fill == nil || v.Caller.Away {
 		return nil
 	}
 	return row.Fill(row)

@@ -79,7 +79,7 @@ func TestASentEmergencyComesFirstUntilTheUnitArrives(t *testing.T) {
 		t.Errorf("the first group is %s", first)
 	}
 	b.ExpectRefusal("pinned", "duty", "putOffInboxRows", "", until("2026-03-03", row))
-	expect(b, "leader", r, "")
+	expect(b, "leader", r, view.GroupSent)
 	expect(b, "station", r, view.GroupEmergency)
 	if delivered := expect(b, "duty", r, view.GroupSent); delivered.Progress == row.Progress {
 		t.Errorf("the station's inbox did not count as delivery: %s", delivered.Progress)

@@ -66,7 +66,7 @@ func (b *service) matters(ctx context.Context, v *view.Viewer) (rows []view.Inbo
 	}
 	lists := append(openLists(m.tenant, v.Policy.MatterKinds()), records.KeyOf("q", ledger.AskedOffer))
 	more, err := b.eachOpen(lists, seen, func(r *domain.Record) error {
-		if (!watched(r) || r.Custodian != m.tenant) && !m.keepsStray(r) {
+		if byTelephone, _ := m.byTelephone(r); !byTelephone && (!watched(r) || r.Custodian != m.tenant) && !m.keepsStray(r) {
 			return nil
 		}
 		f, err := b.visible(v, r.ID)

@@ -24,11 +24,14 @@ const (
 // row returns what a matter asks of the reader. Its group is empty if it asks nothing.
 func (m *reader) row(f lookup.Found) (row view.InboxRow, err error) {
 	if records.IsOpen(f.Def, f.Record) {
-		if m.awaitsArrival(f) {
+		if row = m.approval(f); m.awaitsArrival(f) && (m.desk || row.Group == "") {
 			return view.InboxRow{Group: view.GroupSent, Fill: m.fillSent}, nil
 		}
-		if row = m.approval(f); row.Group == "" {
+		if row.Group == "" {
 			row = m.turn(f)
+		}
+		if row.Group == "" {
+			row = m.telephoneRow(f)
 		}
 		if row.Group == "" {
 			if row, err = m.stray(f); err != nil {
@@ -43,7 +46,7 @@ func (m *reader) row(f lookup.Found) (row view.InboxRow, err error) {
 	word, err := m.view.Word(f)
 	switch {
 	case word != nil && row.Group != view.GroupApprove:
-		return view.InboxRow{Group: view.GroupMention, Progress: word.By, Action: m.open("查看回复", "Read and reply"), Fill: row.Fill}, err
+		return view.InboxRow{Group: view.GroupMention, Action: m.open("查看回复", "Read and reply"), Fill: row.Fill}, err
 	case row.Group == "" && m.view.Unread(f.Record):
 		return view.InboxRow{Group: view.GroupRead, Action: m.byEffect(f, domain.Receipt)}, err
 	}
@@ -84,7 +87,8 @@ func (m *reader) awaitsArrival(f lookup.Found) bool {
 	if sent == nil || sent.Target != r.Holder || m.view.Mine(r) {
 		return false
 	}
-	if sent.Actor.User != m.view.Caller.User && (!m.desk || r.Custodian != m.tenant) {
+	watches := m.desk || m.has(domain.RoleLeader) && records.IsEmergency(r)
+	if sent.Actor.User != m.view.Caller.User && (!watches || r.Custodian != m.tenant) {
 		return false
 	}
 	since := func(step string) bool {
@@ -112,6 +116,9 @@ func (m *reader) fillSent(row *view.InboxRow) error {
 		row.Progress = m.view.Say("已送达，未读", "Delivered, not read")
 	default:
 		row.Progress = m.view.Say("已派出，未送达", "Sent, not delivered")
+	}
+	if m.fillSentByTelephone(row) {
+		return nil
 	}
 	urged := slices.ContainsFunc(f.Record.Appended, func(e domain.Entry) bool { return e.Effect == domain.Urge && e.At >= d.SentAt })
 	contacts := m.view.Contacts(f.Record.Holder)
@@ -276,9 +283,6 @@ func (m *reader) proposeUnit(row *view.InboxRow) error {
 	step, ok := f.Def.Step(stepDispatch)
 	if !ok || step.To == "" || !m.desk {
 		return nil
-	}
-	if source := m.view.FieldText(f.Def, "source", f.Record.Open["source"]); row.Action.Step == stepAccept {
-		row.Progress = source
 	}
 	unit, err := m.app.Views.LikelyUnit(m.ctx, m.view, f)
 	if row.Action.Title, row.Action.Step = step.Title.In(m.view.Lang), stepDispatch; unit.Code != "" && f.Record.Returns == 0 {

@@ -3,9 +3,10 @@
 // there: nothing moves under a hand that types. The gravest alarm stands in it,
 // the others open over the page. The sound is in the store.
 import { computed, ref } from 'vue'
+import { callOf } from '../../inbox/rows'
 import { useTask } from '../../shared/resource'
 import { levelLook } from '../../shared/state'
-import { useBell, type Arrival } from '../../shared/stores/bell'
+import { useBell, type Signal } from '../../shared/stores/bell'
 import { useSession } from '../../shared/stores/session'
 import type { Alarm } from '../../shared/types'
 import { t, type Key } from './words'
@@ -18,26 +19,28 @@ const session = useSession()
 const { busy, problem, run } = useTask()
 const open = ref(false)
 const flood = 10 // alarms that people can take on one by one
-const first = computed(() => bell.alarms.find((a) => a.state === 'raised'))
+const raised = computed(() => bell.alarms.find((a) => a.state === 'raised'))
+/** An emergency of the person's own unit goes before every alarm but an urgent one that they must acknowledge. */
+const emergency = computed(() => (bell.loud.length ? undefined : bell.emergencies[0]))
+const first = computed(() => (emergency.value ? undefined : raised.value))
 /** With nothing to acknowledge, the bar names the emergency that is still being handled. */
 const running = computed(() => (first.value || session.isAdmin ? undefined : bell.alarms.find((a) => a.level <= 2 && a.record)))
 const others = computed(() => bell.alarms.filter((a) => a !== first.value))
 const taken = computed(() => bell.alarms.filter((a) => a.state !== 'raised').length)
 const rest = computed(() => Math.max(bell.raised + taken.value - (first.value ? 1 : 0), others.value.length))
-const shapes: [Arrival, string, string][] = [
+const shapes: [Signal['why'], string, string][] = [
+  ['emergency', '●', 'red'],
   ['decide', '▲', 'amber'],
   ['offered', '◆', 'blue'],
   ['overdue', '●', 'red'],
-  ['mention', '@', 'blue'],
+  ['news', '●', 'blue'],
   ['new', '■', 'blue'],
 ]
 const counts = computed(() => shapes.map(([why, shape, tone]) => ({ why, shape, tone, n: bell.count(why) })).filter((c) => c.n))
-const loud = computed(() => !!first.value && first.value.level <= 2)
+const loud = computed(() => !!emergency.value || (!!first.value && first.value.level <= 2))
 // What has just come stands by name, unless a grave alarm needs the room to say whom
 // to telephone; what is late is in the queue below.
-const latest = computed(() =>
-  loud.value ? undefined : bell.waiting.filter((a) => a.why !== 'overdue').sort((a, b) => b.row.created_at - a.row.created_at)[0],
-)
+const latest = computed(() => (loud.value ? undefined : bell.waiting.find((s) => s.why !== 'overdue' && s.record)))
 const silent = computed(() => bell.blocked && (bell.loud.length || bell.waiting.length))
 const take = (a: Alarm) => run(() => bell.acknowledge(a))
 </script>
@@ -52,6 +55,10 @@ const take = (a: Alarm) => run(() => bell.acknowledge(a))
   >
     <div class="bar">
       <AlarmLine v-if="first" :key="first.id" :alarm="first" class="first" @take="take" />
+      <p v-else-if="emergency" class="first go" role="alert">
+        <b>● {{ callOf(emergency) }}</b>
+        <RouterLink :to="`/r/${emergency.record}`" :title="emergency.text">{{ emergency.text }}</RouterLink>
+      </p>
       <p v-else-if="running" class="running">
         <b class="red">{{ levelLook[running.level] }} {{ t(`alarm.level${running.level}` as Key) }}</b>
         <RouterLink :to="`/r/${running.record}`">{{ [bell.nameOf(running), running.underway].filter(Boolean).join(' · ') }}</RouterLink>
@@ -69,8 +76,8 @@ const take = (a: Alarm) => run(() => bell.acknowledge(a))
           </RouterLink>
           <template v-else>{{ t(`bell.${c.why}` as Key) }} <b class="num">{{ c.n }}</b></template>
         </span>
-        <RouterLink v-if="latest" class="latest" :to="latest.why === 'decide' ? '/decisions' : `/r/${latest.row.id}`">
-          {{ latest.row.title || latest.row.heading }}
+        <RouterLink v-if="latest" class="latest" :to="latest.why === 'decide' ? '/decisions' : `/r/${latest.record}`">
+          {{ latest.text }}
         </RouterLink>
         <button type="button" class="btn small" @click="bell.takeNote">{{ t('bell.note') }}</button>
       </div>
@@ -108,8 +115,8 @@ const take = (a: Alarm) => run(() => bell.acknowledge(a))
 }
 .bar > * { flex: none; }
 .bar > .first { flex: 0 1 auto; }
-.bar > .running { flex: 0 1 auto; min-width: 0; overflow: hidden; text-overflow: ellipsis; }
-.running a { margin-left: 10px; color: inherit; }
+.bar > .running, .bar > .go { flex: 0 1 auto; min-width: 0; overflow: hidden; text-overflow: ellipsis; }
+.running a, .go a { margin-left: 10px; color: inherit; }
 .bar > .grow { flex: 1 1 0; }
 .sound { border-color: var(--amber); color: var(--amber); font-weight: 600; }
 .shape { margin-right: 4px; }

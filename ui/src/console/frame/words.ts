@@ -34,6 +34,8 @@ export const t = dictionary({
   'frame.about': { zh: '本页说明', en: 'About this page' },
   'frame.well': { zh: '运行正常', en: 'Running well' },
   'frame.demo': { zh: '演示数据', en: 'Demo data' },
+  'bell.news': { zh: '新消息', en: 'News' },
+  'bell.emergency': { zh: '特急', en: 'Emergency' },
   'frame.others': { zh: '另 {n} 条', en: '{n} more' },
   'frame.dial': { zh: '拨打', en: 'Call' },
   'find.keys': { zh: '搜索页面、操作、电话和事项', en: 'Search pages, tasks, telephones and matters' },

@@ -22,7 +22,6 @@ import InformNote from '../../shared/InformNote.vue'
 import { useIntake, usualKind } from '../../shared/intake'
 import { afterPaint } from '../../shared/paint'
 import type { IntakeSlot } from '../../shared/slots/intake'
-import { useBell } from '../../shared/stores/bell'
 import { useReference } from '../../shared/stores/reference'
 import { useSession } from '../../shared/stores/session'
 import type { Field } from '../../shared/types'
@@ -30,7 +29,6 @@ import type { Field } from '../../shared/types'
 const slots = collect(import.meta.glob<{ slots: IntakeSlot[] }>('../../features/*/intake.slot.ts', { eager: true }))
 const route = useRoute()
 const router = useRouter()
-const bell = useBell()
 const reference = useReference()
 const usual = usualKind()
 const kindID = computed(() => (route.params.kind as string) || usual)
@@ -40,7 +38,6 @@ const begin = (kind: string) => void router.replace({ name: 'new', params: { kin
 const from = computed(() => route.query.from as string | undefined)
 const unlinked = ref<{ id: string; why: string }>()
 const intake = useIntake(kindID, begin, async (r, how) => {
-  bell.mine(r.id)
   const link = { record: from.value, relation: 'follows' }
   // Saving once more is the same matter, and links it then.
   const why =

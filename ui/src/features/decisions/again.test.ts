@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { arrivals } from '../../shared/stores/bell'
-import type { Action, DecidedStep, Decision, Workbench } from '../../shared/types'
+import type { Action, DecidedStep } from '../../shared/types'
 import { saidBefore } from './again'
 
 describe('what was done apart', () => {
@@ -17,13 +16,5 @@ describe('what was done apart', () => {
   it('fills the form of the same step with what was said, and with nothing masked', () => {
     expect(saidBefore({ asks: [{ key: 'to', lookup: true }] } as unknown as Action, step() as unknown as DecidedStep))
       .toEqual({ values: { urgency: 'urgent' }, inputs: { to: 'x' } })
-  })
-  it('rings where something can be decided', () => {
-    const quiet = { as_of: 1, queues: [], incoming: [] } as unknown as Workbench
-    const decisions = [
-      { record: { id: 'a' }, steps: [step()] },
-      { record: { id: 'b' }, steps: [step({ choices: [] })] },
-    ] as unknown as Decision[]
-    expect(arrivals(quiet, true, decisions).map((a) => a.key)).toEqual(['a:decide'])
   })
 })

@@ -6,7 +6,6 @@ import { useBell } from './bell'
 vi.mock('../api', () => ({ api: { get: vi.fn() } }))
 vi.mock('../i18n', () => ({ t: (key: string) => key }))
 vi.mock('../live', () => ({ ring: vi.fn(async () => true), serverNow: { value: 0 } }))
-vi.mock('./decisions', () => ({}))
 vi.mock('./session', () => ({ useSession: () => ({ runsDesk: true }) }))
 
 it('gives a burst one sound, which goes on until the last alarm is acknowledged', async () => {

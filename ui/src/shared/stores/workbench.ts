@@ -1,4 +1,4 @@
-// The inbox of the person signed in, and the queues that the bell listens to. Both are kept fresh on every page.
+// The inbox of the person signed in, which the bell listens to, and the state of the desk. Both are kept fresh on every page.
 import { defineStore } from 'pinia'
 import { computed, ref, shallowRef } from 'vue'
 import { api, sentence, type Answer } from '../api'
@@ -20,13 +20,14 @@ const define = defineStore('workbench', () => {
   const freshness = useFreshness()
   let asked = 0
   let answered = 0
+  let unfolded = ''
 
   /** The groups without the rows that were put off. */
   const groups = computed(() => inbox.value?.groups.filter((g) => g.id !== 'put_off') ?? [])
   /** A leader with no other role has no workbench in the menu, so everything that waits is among the approvals. */
   const approvalGroups = computed(() => {
     const onlyLeads = useSession().session?.grants.every((g) => g.role === 'leader')
-    return groups.value.filter((g) => onlyLeads || g.id === 'approve')
+    return groups.value.filter((g) => (onlyLeads && g.id !== 'sent') || g.id === 'approve')
   })
   const waiting = computed(() => groups.value.reduce((n, g) => n + g.count, 0))
   const approvals = computed(() => approvalGroups.value.reduce((n, g) => n + g.count, 0))
@@ -34,21 +35,22 @@ const define = defineStore('workbench', () => {
   /** An answer that was overtaken by a later one is dropped, so that a finished row does not come back. */
   async function loadInbox() {
     const mine = ++asked
-    const got = await api.get('/inbox', { query: { expand: expanded.value.join() } })
-    if (mine > answered) [answered, inbox.value] = [mine, got]
-    useBell().takeMentions(groups.value.flatMap((g) => g.rows.flatMap((row) => row.record ?? [])))
+    const expand = expanded.value.join()
+    const got = await api.get('/inbox', { query: { expand } })
+    if (mine < answered) return
+    answered = mine
+    if (!got.locked) inbox.value = got // The hidden page keeps its rows, and the forms that are open on them.
+    useBell().take(got.bell ?? [], expand !== unfolded)
+    unfolded = expand
   }
-  /** For a locked session the queues come without titles, for the bell alone. */
-  async function loadQueues(locked: boolean) {
-    const decisions = useDecisions()
-    const [mine] = await Promise.all([api.get('/workbench'), locked || decisions.load()])
-    bench.value = mine
-    useBell().take(mine, decisions.list?.items ?? [])
+  async function loadBench(locked: boolean) {
+    const [got] = await Promise.all([api.get('/workbench'), locked || useDecisions().load()])
+    bench.value = got
   }
   async function load() {
     try {
       const locked = !!useSession().session?.locked
-      await Promise.all([loadQueues(locked), locked || loadInbox()])
+      await Promise.all([loadBench(locked), loadInbox()])
       problem.value = ''
       freshness.renewed()
     } catch (e) {

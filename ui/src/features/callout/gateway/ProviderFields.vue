@@ -23,11 +23,12 @@ const problemOf = (field: string) => props.errors[`${props.way === 'group' ? 'gr
 
 const purposes = computed(() => {
   if (preset.value !== 'aliyun' && preset.value !== 'mas') return []
-  return props.way === 'sms' && provider.value.callout ? (['callout', 'citizen'] as const) : (['callout'] as const)
+  return props.way === 'sms' && provider.value.callout ? (['callout', 'citizen', 'reminder'] as const) : (['callout'] as const)
 })
-function toggle(purpose: 'callout' | 'citizen') {
+function toggle(purpose: 'callout' | 'citizen' | 'reminder') {
   const template = provider.value[purpose] ? undefined : { code: '' }
-  provider.value = { ...provider.value, citizen: undefined, [purpose]: template }
+  const dependent = purpose === 'callout' ? { citizen: undefined, reminder: undefined } : {}
+  provider.value = { ...provider.value, ...dependent, [purpose]: template }
 }
 </script>
 
@@ -57,7 +58,7 @@ function toggle(purpose: 'callout' | 'citizen') {
       </div>
     </template>
     <template v-for="purpose in purposes" :key="purpose">
-      <label v-if="purpose === 'citizen' || preset === 'mas'" class="row">
+      <label v-if="purpose !== 'callout' || preset === 'mas'" class="row">
         <input type="checkbox" :checked="!!provider[purpose]" @change="toggle(purpose)"> {{ t(`use.${purpose}`) }}
       </label>
       <TemplateFields

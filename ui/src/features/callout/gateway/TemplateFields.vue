@@ -5,10 +5,13 @@ import TextField from '../../../forms/TextField.vue'
 import { meanings, placeName, preview, variablesOf, type Template } from './presets'
 import { t, templateExamples } from './words'
 
-const props = defineProps<{ purpose: 'callout' | 'citizen'; named: boolean; problemOf: (field: string) => string | undefined }>()
+const props = defineProps<{
+  purpose: 'callout' | 'citizen' | 'reminder'; named: boolean; problemOf: (field: string) => string | undefined
+}>()
 const template = defineModel<Template>({ required: true })
 const mostVariables = 10
-const allowed = computed(() => (props.purpose === 'callout' ? meanings : ['organisation', 'phone', 'time']))
+const general = ['organisation', 'phone', 'time']
+const allowed = computed(() => ({ callout: meanings, citizen: general, reminder: ['reason', ...general] })[props.purpose])
 const text = computed({
   get: () => template.value.text ?? '',
   set: (text) => (template.value = { ...template.value, text, variables: variablesOf(text, allowed.value, template.value.variables) }),

@@ -3,8 +3,8 @@ import { dictionary } from '../../../shared/i18n'
 export type Key = Parameters<typeof t>[0]
 export const t = dictionary({
   hint: {
-    zh: '用于召集、无人确认的特急告警和提醒群众看答复。发出的是手机号、村名、事由，以及值班员写给队伍的话。',
-    en: 'It serves call-outs, unheard alarms and notes to citizens. Number, village, reason and the words for a team leave the box.',
+    zh: '用于召集、无人确认的特急告警、提醒承办人和提醒群众看答复。发出的是手机号、村名、事由，以及值班员写给队伍的话。',
+    en: 'It serves call-outs, alarms and notes to handlers and citizens. Number, village, reason and the words for a team leave the box.',
   },
   'way.sms': { zh: '短信', en: 'Text messages' },
   'way.voice': { zh: '语音电话', en: 'Voice calls' },
@@ -84,6 +84,8 @@ export const t = dictionary({
   'place.way': { zh: '发送方式', en: 'way' },
   'template.callout': { zh: '召集用的模板', en: 'Template for call-outs' },
   'template.citizen': { zh: '提醒群众看答复的模板', en: 'Template that tells a citizen of an answer' },
+  'template.reminder': { zh: '红牌提醒的模板', en: 'Template for red cards' },
+  'use.reminder': { zh: '另有红牌提醒的模板（没有就不提醒承办人）', en: 'There is a template for red cards (without one they are not texted)' },
   'use.callout': { zh: '召集用审核过的模板发送', en: 'Send call-outs by an approved template' },
   'use.citizen': { zh: '另有提醒群众看答复的模板（没有就不提醒群众）', en: 'There is a template for citizens (without one they get no message)' },
   code: { zh: '模板编号', en: 'Code of the template' },
@@ -121,4 +123,7 @@ export const t = dictionary({
 })
 
 /** Aliyun's examples, and the names by which its templates are usually written, are Chinese in every language. */
-export const templateExamples = { callout: '${village}因${reason}召集人员，请立即到岗。', citizen: '您向${unit}反映的事有了新答复，请到群众窗口查看。' }
+export const templateExamples = {
+  callout: '${village}因${reason}召集人员，请立即到岗。', citizen: '您向${unit}反映的事有了新答复，请到群众窗口查看。',
+  reminder: '你单位承办的${reason}，请尽快办理。',
+}

@@ -1,0 +1,99 @@
+package callout
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/domain/clock"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/muster"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+)
+
+const longestHoliday = 14 // days
+
+func (b *Callouts) inOfficeHours() bool {
+	now := b.integrations.Now().UnixMilli()
+	today := clock.DayOf(now)
+	minute := (now - today.Start()) / time.Minute.Milliseconds()
+	return b.app.Node.Policy().Calendar.Works(today) &&
+		slices.ContainsFunc(clock.OfficeHours, func(hours clock.Interval) bool { return hours.From <= minute && minute < hours.To })
+}
+
+// freshRedCards returns the red cards against a matter's holder that were issued since the previous working day began.
+// An upgrade or a new gateway therefore sends nothing for older ones.
+func (b *Callouts) freshRedCards(f lookup.Found) (fresh []envelope.OpID) {
+	r := f.Record
+	if r.HighestCard() != records.Red {
+		return nil
+	}
+	today := clock.DayOf(b.integrations.Now().UnixMilli())
+	first := today - 1
+	for today-first < longestHoliday && !b.app.Node.Policy().Calendar.Works(first) {
+		first--
+	}
+	for _, e := range slices.Concat(r.Steps, r.Appended) {
+		if e.At >= first.Start() && slices.ContainsFunc(r.Cards, func(c domain.Card) bool {
+			return c.Issued == e.Op && c.Colour == records.Red && !c.Lifted && c.Against == r.Holder &&
+				(r.ClockRunning(c.Clock) || !e.Actor.User.IsZero())
+		}) {
+			fresh = append(fresh, e.Op)
+		}
+	}
+	return fresh
+}
+
+// textCards sends each telephone one text for all its new red cards.
+func (b *Callouts) textCards(ctx context.Context) error {
+	if !b.inOfficeHours() || b.textsQueued.Load() {
+		return nil
+	}
+	return b.eachOwed(b.freshRedCards, func(tenant string, g Gateway, owed []handlerText) (failed error) {
+		if !g.provider(muster.SMS).reminds() {
+			return nil
+		}
+		byPhone := map[string][]handlerText{}
+		for _, t := range owed {
+			byPhone[t.phone] = append(byPhone[t.phone], t)
+		}
+		for _, cards := range byPhone {
+			failed = errors.Join(failed, b.textCardsOf(ctx, tenant, g, cards))
+		}
+		return failed
+	})
+}
+
+func (b *Callouts) textCardsOf(ctx context.Context, tenant string, g Gateway, cards []handlerText) error {
+	if kept, err := b.reserved(rankCard, muster.SMS, cards[0].phone); kept || err != nil {
+		return err
+	}
+	matters, number := map[envelope.RecordID]bool{}, ""
+	for _, t := range cards {
+		if matters[t.about.Record.ID] = true; number == "" && !b.keepsWords(t.about.Record) {
+			number = t.about.Record.Number
+		}
+	}
+	m := b.messageFrom(tenant)
+	m.Reason, m.IsReminder = fmt.Sprintf("%d件事项被亮红牌", len(matters)), true
+	m.Text = "你单位承办的" + m.Reason
+	if number != "" && len(matters) > 1 {
+		number += "等"
+	}
+	if number != "" {
+		m.Text += "（" + number + "）"
+	}
+	m.Text += "，请尽快办理。"
+	d, err := b.textHandler(ctx, tenant, g, cards[0], m)
+	if d.N == 0 || d.retried() {
+		return err
+	}
+	for _, t := range cards[1:] {
+		err = errors.Join(err, b.deliveries.Put(ctx, tenant, t.key, d))
+	}
+	return err
+}

@@ -1,0 +1,90 @@
+package conversation
+
+import (
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/diskspace"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+)
+
+const (
+	// bucketMarks holds, for each account and matter, the operations that the person has read, separated by spaces.
+	// A time would not do, because a message from behind a cut line arrives after newer ones.
+	bucketMarks = "news_read"
+	// keyBegan holds when this box began to keep marks. Older news counts as read, so an upgrade or a restore marks nothing.
+	keyBegan = "began"
+)
+
+// beginMarks reads or stores when the marks began. A time in the future came from a wrong clock, and is replaced.
+func (b *conversations) beginMarks() error {
+	now, _ := b.app.Node.Now()
+	value, _, err := b.app.KV.Get(bucketMarks, []byte(keyBegan))
+	if err != nil {
+		return err
+	}
+	if began, err := strconv.ParseInt(string(value), 10, 64); err == nil && began <= now {
+		b.began.Store(began)
+		return nil
+	}
+	b.began.Store(now)
+	return unlessFull(b.app.KV.Put(bucketMarks, []byte(keyBegan), []byte(records.Itoa(now)), time.Time{}))
+}
+
+// unlessFull lets a box with a full disk open and show its matters. Their news stays unread.
+func unlessFull(err error) error {
+	if errors.Is(diskspace.AsFull(err), errs.ErrFull) {
+		return nil
+	}
+	return err
+}
+
+// oldestNews returns the time before which all news counts as read.
+func (b *conversations) oldestNews(now int64) int64 {
+	if b.began.Load() > now { // The clock was set back.
+		b.began.Store(now - records.HourMilli)
+	}
+	return max(b.began.Load(), now-newsWaits.Milliseconds())
+}
+
+func markKey(v *view.Viewer, r *domain.Record) []byte {
+	return slices.Concat(v.Caller.User[:], r.ID[:])
+}
+
+// unreadNews returns the part of a matter's news that the viewer has not read.
+func (b *conversations) unreadNews(v *view.Viewer, r *domain.Record, all []news) ([]news, error) {
+	oldest := b.oldestNews(v.Now)
+	recent := slices.DeleteFunc(slices.Clone(all), func(n news) bool { return n.At < oldest || n.isOvertaken(v, r) })
+	if len(recent) == 0 {
+		return nil, nil
+	}
+	mark, _, err := b.app.KV.Get(bucketMarks, markKey(v, r))
+	read := strings.Fields(string(mark))
+	return slices.DeleteFunc(recent, func(n news) bool { return slices.Contains(read, domain.OpText(n.Op)) }), err
+}
+
+// markNewsRead notes that the viewer has the matter's history before them.
+func (b *conversations) markNewsRead(v *view.Viewer, f lookup.Found) error {
+	all := newsFor(v, f)
+	unread, err := b.unreadNews(v, f.Record, all)
+	if err != nil || len(unread) == 0 {
+		return err
+	}
+	read := make([]string, len(all))
+	for i, n := range all {
+		read[i] = domain.OpText(n.Op)
+	}
+	if err := b.app.KV.Put(bucketMarks, markKey(v, f.Record), []byte(strings.Join(read, " ")), time.Now().Add(2*newsWaits)); err != nil {
+		return unlessFull(err)
+	}
+	b.app.Node.Publish([]ledger.Event{{Record: f.Record.ID, Kind: f.Def.ID, Badge: true}})
+	return nil
+}

@@ -1,0 +1,190 @@
+package conversation
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+)
+
+const (
+	// newsWaits is how long news stays unread. It outlasts the longest public holiday.
+	newsWaits       = 14 * records.Day
+	longestSentence = 120 // characters
+)
+
+// news is an entry of a matter's history that others should notice. It shows on every row of the matter.
+type news struct {
+	domain.Entry
+	// to lists the offices and accounts that get a row for it even if the matter asks nothing else of them.
+	to []string
+	// takenFrom is the unit that lost the matter by this step.
+	takenFrom string
+}
+
+// saysSomething reports whether an entry has words for colleagues, or changes what they have to do.
+func saysSomething(def *domain.Definition, e domain.Entry) bool {
+	if e.Inputs["import"] != nil || records.SaysOfErasing(&e) != "" {
+		return false
+	}
+	if def.Family == domain.FamilyNotice || domain.IsResponse(def) { // Their many steps have their own places on the page.
+		return isMention(e) || e.Effect == domain.Instruct
+	}
+	switch e.Effect {
+	case domain.Create, domain.Restate, domain.Attach, domain.LinkTo:
+		return false
+	case domain.Urge, domain.Amend, domain.Extend, domain.Suspend, domain.Resume, domain.IssueCard:
+		return !e.Actor.User.IsZero()
+	}
+	spoken := []string{"", records.MarkCalledAgain, records.MarkWarningState, records.MarkNotable, records.MarkHasOutcome}
+	for _, field := range e.Sealed {
+		if field.Path == domain.InNote {
+			return slices.Contains(spoken, records.MarkOf(e))
+		}
+	}
+	return false
+}
+
+// isMessage is true for words that stand by themselves. Any other step puts the matter before whoever acts next.
+func isMessage(e domain.Entry) bool {
+	return e.Effect == domain.Note || e.Effect == domain.Instruct || e.Effect == domain.Urge || e.Step == "feedback"
+}
+
+// team lists those who work on a matter and those who sent it to them.
+func team(def *domain.Definition, r *domain.Record) []string {
+	all := append([]string{r.Holder, r.Custodian}, r.List(domain.FieldAssigned)...)
+	for _, helper := range r.Assists {
+		if !helper.Done {
+			all = append(all, helper.Organisation)
+		}
+	}
+	for _, e := range slices.Backward(records.StandingSteps(r)) {
+		if step, known := def.Step(e.Step); known && step.Holder == domain.HolderTo && e.Target == r.Holder {
+			return append(all, e.Actor.Organisation, e.Actor.User.String())
+		}
+	}
+	if r.State == "resolved" { // The unit is still asked about its result.
+		all = append(all, r.Sender)
+	}
+	return all
+}
+
+// newsOn returns the news of a matter, the oldest first.
+func newsOn(p *policy.Policy, def *domain.Definition, r *domain.Record) (all []news) {
+	if !policy.IsMatter(def) || r.Erased {
+		return nil
+	}
+	withdrawals, standing := records.Withdrawals(p, def, r), slices.Concat(records.StandingSteps(r), r.Appended)
+	members, closed := team(def, r), records.ClosedAt(def, r)
+	for _, w := range withdrawals {
+		all = append(all, news{Entry: w.Step, to: []string{w.Unit}, takenFrom: w.Unit})
+	}
+	for _, e := range standing {
+		if !saysSomething(def, e) {
+			continue
+		}
+		n := news{Entry: e}
+		if isMessage(e) && !isMention(e) && e.At >= closed {
+			n.to = members
+		}
+		all = append(all, n)
+	}
+	slices.SortStableFunc(all, func(x, y news) int { return cmp.Or(cmp.Compare(x.At, y.At), x.Op.Compare(y.Op)) })
+	return all
+}
+
+// newsFor returns the news that the viewer may know of and did not write.
+func newsFor(v *view.Viewer, f lookup.Found) []news {
+	return slices.DeleteFunc(newsOn(v.Policy, f.Def, f.Record), func(n news) bool {
+		switch {
+		case n.Actor.User == v.Caller.User:
+			return true
+		case n.takenFrom != "":
+			return !slices.Contains(view.OwnOrganisations(v.Caller), n.takenFrom)
+		}
+		return f.Sight < domain.SightText || v.HidesDraft(f.Def, f.Record, n.Entry)
+	})
+}
+
+// isFor reports whether news is addressed to the viewer. What goes to a township is for its desk. A colleague at the same desk
+// is not told, and neither is anybody there once one of them has acted on it.
+func (n news) isFor(v *view.Viewer, r *domain.Record) bool {
+	if n.takenFrom != "" || slices.Contains(n.to, v.Caller.User.String()) && !n.isOvertaken(v, r) {
+		return true
+	}
+	return slices.ContainsFunc(v.Caller.Grants, func(g domain.Grant) bool {
+		office := g.Organisation
+		if tenant := v.Policy.TenantOf(office); g.Role == domain.RoleDutyOfficer || g.Role == domain.RoleCountyOfficer {
+			office = tenant
+		} else if office == tenant {
+			return false
+		}
+		atSameDesk := func(e domain.Entry) bool { return e.Actor.Organisation == g.Organisation && e.Actor.Role == g.Role }
+		return slices.Contains(n.to, office) && !atSameDesk(n.Entry) && !n.isFollowed(r, atSameDesk)
+	})
+}
+
+// isFollowed reports whether a later entry passes a test. A step that waited on a phone counts from when it was taken.
+func (n news) isFollowed(r *domain.Record, test func(domain.Entry) bool) bool {
+	later := func(e domain.Entry) bool { return records.Happened(e) > n.At && test(e) }
+	return slices.ContainsFunc(r.Steps, later) || slices.ContainsFunc(r.Appended, later)
+}
+
+// isOvertaken reports whether the viewer has moved the matter on since. Signing for it does not read a message.
+func (n news) isOvertaken(v *view.Viewer, r *domain.Record) bool {
+	return n.isFollowed(r, func(e domain.Entry) bool {
+		return e.Actor.User == v.Caller.User && (e.Target != "" || !isMessage(n.Entry) && e.Effect == domain.Move)
+	})
+}
+
+// sentence puts news into words. Rows are read over shoulders and leave no audit entry, so numbers are masked,
+// and a restricted matter says only which step was taken.
+func sentence(v *view.Viewer, f lookup.Found, n news) (string, error) {
+	if v.Caller.Away {
+		return "", nil
+	}
+	told, err := v.Entry(f, n.Entry)
+	if err != nil {
+		return "", err
+	}
+	head := told.Title
+	if n.Step == records.StepNote && records.MarkOf(n.Entry) == "" {
+		head = v.Say("留言", "Message")
+	}
+	if n.takenFrom != "" {
+		head = v.Say("不用再办，已"+head, "No longer yours: "+head)
+		if n.Target != "" && n.Target != f.Record.Custodian {
+			head = v.Say("不用再办，已改交其他单位", "No longer yours: sent to another unit")
+		}
+	}
+	if domain.Restricted(f.Def, f.Record) {
+		return head, nil
+	}
+	parts := []string{told.Inputs["reason"].Text, records.NoteText(told)}
+	if n.Effect == domain.Amend {
+		for _, change := range told.Changed {
+			parts = append(parts, change.Title)
+		}
+	}
+	if n.takenFrom == "" && !n.Actor.User.IsZero() {
+		by := told.Actor.OrganisationName
+		if n.Actor.Organisation == v.Policy.TenantOfCaller(v.Caller) {
+			by = told.Actor.Name
+		}
+		head = by + v.Say(" ", " · ") + head
+	}
+	text := strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), v.Say("，", "; "))
+	words := []rune(strings.Join(strings.Fields(domain.MaskText(text)), " "))
+	if len(words) == 0 {
+		return head, nil
+	}
+	if len(words) > longestSentence {
+		words = append(words[:longestSentence], '…')
+	}
+	return head + v.Say("：", ": ") + string(words), nil
+}

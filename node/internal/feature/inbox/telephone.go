@@ -1,0 +1,80 @@
+package inbox
+
+import (
+	"slices"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+)
+
+// byTelephone reports whether the reader's desk must record what the holder of a matter does, and whether the holder has been told.
+// That is so for a unit without accounts, and for one that the desk has telephoned or acted for, until it takes a step itself.
+func (m *reader) byTelephone(r *domain.Record) (works, told bool) {
+	if !m.desk || r.Custodian != m.tenant || r.Holder == r.Custodian || r.Suspended || r.Offer != nil {
+		return false, false
+	}
+	unstaffed := len(m.strays.staff[r.Holder]) == 0
+	for _, e := range slices.Backward(records.StandingSteps(r)) {
+		switch {
+		case domain.Within(m.view.Policy, e.Actor.Organisation, r.Holder), e.Target == r.Holder:
+			return unstaffed, false
+		case e.Actor.Organisation == r.Custodian && slices.Contains([]string{domain.StepTold, records.StepSign, records.StepArrive}, e.Step):
+			return true, true
+		}
+	}
+	return unstaffed, false
+}
+
+// forUnit returns the button of the first of some steps that the reader may take for the holder.
+func (m *reader) forUnit(f lookup.Found, ids ...string) (view.InboxAction, bool) {
+	for _, id := range ids {
+		if step, has := f.Def.Step(id); has && m.view.Offers(f.Def, step, f.Record) {
+			action := m.take(step)
+			if title, onBehalf := records.TitleOnBehalf(f.Def, id); onBehalf {
+				action.Title = title.In(m.view.Lang)
+			}
+			return action, true
+		}
+	}
+	return view.InboxAction{}, false
+}
+
+// telephoneRow keeps a matter that lies with such a unit before the desk.
+func (m *reader) telephoneRow(f lookup.Found) view.InboxRow {
+	works, told := m.byTelephone(f.Record)
+	if !works || !isOfficeWork(f.Def, f.Record) {
+		return view.InboxRow{}
+	}
+	next := m.next(f)
+	if next == nil && view.SentOut(f.Def, f.Record) == nil {
+		return view.InboxRow{} // It is a stray, which goes to whoever can move it.
+	}
+	row := view.InboxRow{Group: view.GroupHandle, Progress: m.view.Say("需电话联系", "Telephone the unit"), Action: m.open("继续办理", "Continue")}
+	if told {
+		row.Progress = m.view.Say("等单位回话", "Awaiting its call")
+	}
+	if action, offered := m.forUnit(f, "resolve"); offered {
+		row.Action = action
+	} else if next != nil {
+		row.Action = m.take(next)
+	}
+	return row
+}
+
+// fillSentByTelephone reports whether the desk's next step is to record the arrival. Before that it calls the unit.
+func (m *reader) fillSentByTelephone(row *view.InboxRow) bool {
+	works, told := m.byTelephone(row.Matter.Record)
+	if !works {
+		return false
+	}
+	if row.Progress = m.view.Say("需电话联系", "Telephone the unit"); told {
+		row.Progress = m.view.Say("已通知，未到场", "Told, not on site")
+	} else if len(m.view.Contacts(row.Matter.Record.Holder)) > 0 {
+		return false
+	}
+	action, offered := m.forUnit(*row.Matter, records.StepArrive, records.StepSign)
+	row.Action, row.Action.Record = action, row.Record.ID
+	return offered
+}
