@@ -124,7 +124,6 @@ export default async function ({ url, context, signIn, test }) {
     await duty.locator('.el-form-item', { hasText: '摘自事由' }).getByText('乐山村').waitFor()
     assert(await duty.inputValue('#f-reporter_phone') === '13905850666', 'the telephone was not picked out')
     await learned.getByRole('group', { name: '可能的类别' }).getByRole('link', { name: '老人代办社保卡（演示）' }).first().waitFor()
-    await learned.getByText(/用最近 \d+ 件试过/).first().waitFor()
     await duty.locator('.units .btn', { hasText: '以往相似事项' }).first().waitFor()
     await look(duty, 'call-learned')
     await accessible(duty, 'proposals from past matters')

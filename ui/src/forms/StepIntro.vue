@@ -8,6 +8,7 @@ defineProps<{ about: string; action: Action; accusing?: string; danger?: string;
 
 <template>
   <p class="soft wrap">{{ about }}</p>
+  <p v-if="action.hint" class="note">{{ action.hint }}</p>
   <p v-if="danger" class="error">▲ {{ danger }}</p>
   <p v-if="accusing" class="note">◆ {{ accusing }}</p>
   <p v-if="action.effect === 'erase'" class="error final">{{ t('step.erases') }}</p>

@@ -1,5 +1,6 @@
 // Package conversion turns a matter into one of another kind, as a step's `opens` declares it, and closes the source with the
 // outcome. The source keeps its number, its receipt and its ticket, so the answer goes back the way that the complaint came.
+// It also splits a call that has several demands.
 package conversion
 
 import (
@@ -16,6 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 // Steps that a kind with conversions has beside them.
@@ -31,6 +33,10 @@ type service struct{ app *app.App }
 func New(a *app.App, reg *app.Registry) {
 	s := &service{app: a}
 	reg.StepHook(app.StepHook{Companions: s.companions, Validate: s.guardConversion})
+	reg.StepHook(app.StepHook{Companions: s.tellUnitOfMerge})
+	reg.PlanStep(s.plan)
+	reg.Inbox(view.InboxSource{ID: "converted", Title: domain.Text{ZH: "已转办的特急事项", EN: "Converted emergencies"},
+		Who: []string{domain.RoleDutyOfficer, domain.RoleLeader, domain.RoleCountyOfficer}, Read: s.convertedEmergencies})
 	reg.ChooseStep(s.chooseJoin)
 	reg.RecordSection(s.annotate)
 	reg.Index(ledger.Lists{Part: "conversion", Version: 1, Of: index, Feeds: func(r *domain.Record) bool {
@@ -64,27 +70,56 @@ func (s *service) eachSource(r *domain.Record, visit func(*domain.Record) error)
 		return nil
 	}
 	for _, id := range slices.Concat([]envelope.RecordID{r.ID}, r.Children) {
-		failed = errors.Join(failed, s.app.Records.Each(records.SourcesKey(id), 0, math.MaxInt64, visit))
+		failed = errors.Join(failed, s.app.Records.Each(records.SourcesKey(id), 0, math.MaxInt64, visit), s.eachAlongside(id, visit))
+	}
+	return failed
+}
+
+// eachAlongside visits the sources that stayed at work beside a successor. They have no index, which 35a668dc would take for damage.
+func (s *service) eachAlongside(id envelope.RecordID, visit func(*domain.Record) error) (failed error) {
+	successor, err := s.app.Records.Get(id)
+	if err != nil {
+		return ignoreMissing(err)
+	}
+	sources := records.Tied(successor, records.MarkSameAs)
+	if origin, relation := records.Origin(successor); relation == records.RelationConvertedFrom && !slices.Contains(sources, origin) {
+		sources = append(sources, origin)
+	}
+	for _, sourceID := range sources {
+		source, err := s.app.Records.Get(sourceID)
+		if err != nil {
+			failed = errors.Join(failed, ignoreMissing(err))
+		} else if other, _ := records.Alongside(source); other == id {
+			failed = errors.Join(failed, visit(source))
+		}
 	}
 	return failed
 }
 
 func (s *service) rescan(_ context.Context, visit func(envelope.RecordID) error) error {
 	failed := s.app.Records.Refresh()
-	for _, tenant := range s.app.Intake.Seats() {
-		err := s.app.Records.Each(records.ConvertedKey(tenant), 0, math.MaxInt64, func(r *domain.Record) error { return visit(r.ID) })
-		failed = errors.Join(failed, err)
+	for _, kind := range s.app.Node.Policy().MatterKinds() {
+		failed = errors.Join(failed, s.app.Records.Each(records.KeyOf("ko", kind), 0, math.MaxInt64, func(r *domain.Record) error {
+			_, converted := records.AnySuccessor(r)
+			if _, relation := records.Origin(r); !converted && relation != records.RelationConvertedFrom {
+				return nil
+			}
+			return visit(r.ID)
+		}))
 	}
 	return failed
 }
 
 // handle brings a changed source up to date, or the sources of a changed successor.
 func (s *service) handle(ctx context.Context, r *domain.Record) error {
-	if _, converted := records.Successor(r); converted {
+	if _, converted := records.AnySuccessor(r); converted {
 		return s.follow(ctx, r)
 	}
-	if def, known := s.app.Node.Policy().Definition(r.Definition); !known || !isCasework(def) || len(r.Steps) < 2 {
+	if def, known := s.app.Node.Policy().Definition(r.Definition); !known || !isCasework(def) {
 		return nil
+	}
+	if err := s.retire(ctx, r); err != nil || len(r.Steps) < 2 {
+		return err
 	}
 	return s.eachSource(r, func(source *domain.Record) error { return s.follow(ctx, source) })
 }
@@ -95,7 +130,7 @@ func isCasework(def *domain.Definition) bool {
 
 // successorOf returns the matter that people work on in place of a source, with its kind.
 func (s *service) successorOf(source *domain.Record) (*domain.Record, *domain.Definition, error) {
-	id, _ := records.Successor(source)
+	id, _ := records.AnySuccessor(source)
 	r, err := s.app.Records.Get(id)
 	for err == nil && r.Merged() {
 		r, err = s.app.Records.Get(r.Parent)

@@ -177,6 +177,7 @@ func TestAMatterThatWasTakenBackGetsNoOutcome(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	source, mediation := convert(b, "duty", call(b, nil), "to_mediation")
+	b.Take("mediator", mediation, "note", matter.Input{Note: "已约双方"})
 	b.Take("duty", source, "come_back", matter.Input{Note: "点错了"})
 	if !hasNote(page(b, "mediator", mediation), "收回自办") {
 		t.Error("the mediator is not told")

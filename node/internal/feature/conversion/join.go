@@ -65,6 +65,12 @@ func (s *service) join(c policy.Caller, d *matter.Draft, r *domain.Record) ([]*m
 		return nil, errs.Wrong("record", "not_open", "那一件已经结束，或不能和其他事项一并办理",
 			"That matter has ended, or cannot be handled together with another.")
 	}
+	switch live, err := s.liveAlongside(d.Def, r); {
+	case err != nil:
+		return nil, err
+	case live != nil && (live.ID != other.ID || staysAtWork(r)):
+		return nil, convertedAlready()
+	}
 	d.Values.Open[domain.InRecord] = other.ID.String()
 	return s.tell(r, other, d.Def.Title.ZH+" "+r.Number+" 反映的是同一件事，本件的结果将一并答复给它")
 }

@@ -10,11 +10,15 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
 // guardConversion refuses a conversion that no input could make possible. It reads no sealed text, because pages ask it too.
 func (s *service) guardConversion(t *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
-	if r == nil || !d.Step.Converts() {
+	if r == nil {
+		return
+	}
+	if guardDispatch(d, r, wrong); !d.Step.Converts() {
 		return
 	}
 	var found *errs.InputError
@@ -23,8 +27,36 @@ func (s *service) guardConversion(t *matter.Turn, d *matter.Draft, r *domain.Rec
 	}
 }
 
+// guardDispatch refuses what was drafted before somebody else dispatched or converted the matter, and a late conversion
+// that would call off the unit which has the matter by now.
+func guardDispatch(d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
+	late, known := d.Def.Step(records.Text(d.Values.Open[domain.InStep]))
+	if staysAtWork(r) && (handsOver(d.Step) && !d.Trial || d.Step.Effect == domain.Adopt && known && handsOver(late)) {
+		wrong.Add("step", "at_work", "这一件已有单位在办，或是特急，请在事项页面上重新转办",
+			"A unit has this matter by now, or it is an emergency. Convert it again on its page.")
+	}
+	if d.Open[domain.InRelation] == records.MarkAlongside &&
+		(r.State == domain.StateConverted || d.Open[domain.InRound] != int64(len(records.Ties(r, records.MarkAlongside)))) {
+		wrong.Add("step", "converted", convertedText.ZH, convertedText.EN)
+	}
+}
+
+var convertedText = domain.Text{ZH: "已经转办过，要改请先撤回转办", EN: "It has been converted already. Take that conversion back first."}
+
+func convertedAlready() error { return errs.Wrong("", "converted", convertedText.ZH, convertedText.EN) }
+
 // obstacle says why a matter cannot become one of the target kind, or returns nil.
 func (s *service) obstacle(p *policy.Policy, d *matter.Draft, r *domain.Record, target *domain.Definition) error {
+	live, err := s.liveAlongside(d.Def, r)
+	if err != nil {
+		return err
+	}
+	if live != nil {
+		if origin, _ := records.Origin(live); staysAtWork(r) || origin != r.ID || live.Definition.ID != target.ID {
+			return convertedAlready()
+		}
+		return nil
+	}
 	if p.WithholdsReporter(d.Caller, r) {
 		return errs.Wrong("", "reporter_withheld", "反映人的姓名和电话由指挥室保管，请指挥室转办，或先提供给您",
 			"The desk keeps the reporter's name and telephone. Ask the desk to convert the matter, or to release them first.")

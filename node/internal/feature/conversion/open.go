@@ -29,18 +29,14 @@ func (s *service) companions(c policy.Caller, d *matter.Draft, r *domain.Record)
 	case d.Step.ID == stepJoin && d.Step.To == domain.StateConverted:
 		return s.join(c, d, r)
 	case d.Step.ID == stepComeBack && r.State == domain.StateConverted && !c.User.IsZero():
-		successor, _, err := s.successorOf(r)
-		if err != nil {
-			return nil, ignoreMissing(err)
-		}
-		return s.tell(r, successor, "原件 "+r.Number+" 已由指挥室收回自办，本件的结果不再答复给它")
+		return s.takeBack(d, r)
 	}
 	return nil, nil
 }
 
 // successorID is the same at every box, so that a conversion which is repeated after a seat has moved opens no second matter.
 func successorID(source *domain.Record, kind string) envelope.RecordID {
-	earlier := 0
+	earlier := len(records.Ties(source, records.MarkAlongside))
 	for _, e := range source.Steps {
 		if e.To == domain.StateConverted && e.From != e.To {
 			earlier++
@@ -57,6 +53,11 @@ func (s *service) open(c policy.Caller, d *matter.Draft, r *domain.Record) ([]*m
 		return nil, errs.ErrUnknownKind
 	}
 	if err := s.obstacle(p, d, r, def); err != nil {
+		return nil, err
+	}
+	if live, err := s.liveAlongside(d.Def, r); err != nil || live != nil { // The successor that ran alongside takes over now.
+		id, _ := records.Alongside(r)
+		d.Values.Open[domain.InRecord] = id.String()
 		return nil, err
 	}
 	fields, err := s.fieldsOf(r, d.Def, def, o)

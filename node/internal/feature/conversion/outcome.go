@@ -39,7 +39,10 @@ func (s *service) follow(ctx context.Context, source *domain.Record) error {
 		return s.grantAnswer(ctx, source, successor, answerOf(outcomeOf(opening, successor), def, source, kind, successor))
 	}
 	box := s.app.Commands.SystemCaller(source.Custodian)
+	_, alongside := records.Alongside(source)
 	switch outcome := outcomeOf(opening, successor); {
+	case alongside:
+		err = s.noteOutcome(ctx, source, successor, kind, outcome)
 	case outcome != nil && source.State == domain.StateConverted:
 		var in matter.Input
 		if in, err = s.inputOf(outcome, def, source, kind, successor); err == nil {
@@ -116,19 +119,7 @@ func (s *service) inputOf(
 		}
 		return in, err
 	}
-	withheld := withholds(def, source, kind, successor)
-	viewer := s.app.Views.For(policy.Caller{Lang: "zh"})
-	text := placeholder.ReplaceAllStringFunc(outcome.Text, func(word string) string {
-		key := strings.Trim(word, "{}")
-		if field, has := kind.FieldAt(key); has && !field.Sealed() {
-			return viewer.FieldText(kind, key, successor.Open[key])
-		}
-		values, err := s.app.Records.Carry(successor, app.SameComplaint).Values(key)
-		if failed = errors.Join(failed, err); withheld || values[key] == nil {
-			return "详情请联系承办单位。"
-		}
-		return records.Text(values[key])
-	})
+	text, failed := s.wordsOf(outcome, kind, successor, withholds(def, source, kind, successor))
 	step, _ := def.Step(outcome.Step)
 	if !step.Takes(fieldResult) {
 		return matter.Input{Note: shorten(text, matter.MaxNote)}, failed
@@ -141,6 +132,25 @@ func (s *service) inputOf(
 		}
 	}
 	return in, failed
+}
+
+// wordsOf fills in the text of an outcome.
+func (s *service) wordsOf(
+	outcome *domain.Outcome, kind *domain.Definition, successor *domain.Record, withheld bool,
+) (text string, failed error) {
+	viewer := s.app.Views.For(policy.Caller{Lang: "zh"})
+	text = placeholder.ReplaceAllStringFunc(outcome.Text, func(word string) string {
+		key := strings.Trim(word, "{}")
+		if field, has := kind.FieldAt(key); has && !field.Sealed() {
+			return viewer.FieldText(kind, key, successor.Open[key])
+		}
+		values, err := s.app.Records.Carry(successor, app.SameComplaint).Values(key)
+		if failed = errors.Join(failed, err); withheld || values[key] == nil {
+			return "详情请联系承办单位。"
+		}
+		return records.Text(values[key])
+	})
+	return text, failed
 }
 
 // shorten cuts a text to a length, and says so.
@@ -156,12 +166,12 @@ func shorten(text string, most int) string {
 // copyFiles attaches the files of a source to the matter that was opened for it, each once. That includes those
 // which come later, such as a photo from a phone that had no signal.
 func (s *service) copyFiles(ctx context.Context, def *domain.Definition, source, successor *domain.Record) error {
-	id, _ := records.Successor(source)
+	id, _ := records.AnySuccessor(source)
 	opened, err := s.app.Records.Get(id)
 	if err != nil {
 		return err
 	}
-	if origin, _ := records.Origin(opened); origin != source.ID || source.State != domain.StateConverted {
+	if origin, _ := records.Origin(opened); origin != source.ID || !records.IsOpen(def, source) {
 		return nil
 	}
 	type copied struct {

@@ -79,6 +79,9 @@ func (b *Search) Similar(ctx context.Context, c policy.Caller, kind string, fiel
 	if out.Duplicates, err = v.alike(ctx, def, fields, self, same); err != nil {
 		return out, err
 	}
+	if out.Caller, err = v.knownCaller(fields, earlier); err != nil {
+		return out, err
+	}
 	if out.Addable, err = v.Addable(out); err != nil {
 		return out, err
 	}
@@ -200,7 +203,8 @@ func (v *viewer) samePersons(def *domain.Definition, fields map[string]any, self
 // sought is a matter that others are compared with.
 type sought struct {
 	kind, self, village string
-	paths               []string // of its texts
+	record              *domain.Record // nil for a draft
+	paths               []string       // of its texts
 	text                string
 	told                catalog.Telling
 	urgency             string
@@ -227,6 +231,11 @@ func (v *viewer) alike(
 	var err error
 	if s.told, err = catalog.Tell(s.text); err != nil {
 		return out, err
+	}
+	if id, notID := envelope.ParseRecordID(self); notID == nil {
+		if s.record, _, err = v.Box.Visible(v.Policy, v.Caller.Subject, id); err != nil && !errors.Is(err, errs.ErrNotFound) {
+			return out, err
+		}
 	}
 	ids, err := v.candidates(ctx, s)
 	if err != nil {
@@ -347,7 +356,7 @@ func (v *viewer) duplicate(id envelope.RecordID, s sought) (*candidate, error) {
 		paths = teamText(def)
 	}
 	if def.ID != s.kind && !s.mayBeTwin(def, r) || f.Sight < domain.SightText || r.Merged() ||
-		ledger.CameUp(r) < v.Now-alikeSince.Milliseconds() {
+		ledger.CameUp(r) < v.Now-alikeSince.Milliseconds() || s.record != nil && records.MadeTogether(s.record, r) {
 		return nil, nil
 	}
 	whole, err := v.textAt(r, teamText(def))

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// The likely types and units of a report, each with the closed matters that speak for it, and how often that was right.
+// The likely types and units of a report, each with the closed matters that speak for it.
 import { computed } from 'vue'
 import type { Schemas } from '../../shared/behind'
 import { t } from './words'
@@ -38,9 +38,6 @@ const keyOf = (index: number) => (props.firstKey ? `Alt+${props.firstKey + index
           <a v-for="past in choice.cases" :key="past.id" :href="href(past.id)" :title="past.number">{{ past.title }}</a>
         </li>
       </ul>
-      <p v-if="group.rate" class="soft small">
-        {{ t('hitRate', group.rate) }} {{ group.rate.sure ? t('sureRate', group.rate) : t('neverSure') }}
-      </p>
     </div>
     <p class="soft small">{{ t('learnedFrom', { n: learned.matters }) }}</p>
   </section>

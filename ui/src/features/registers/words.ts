@@ -90,12 +90,6 @@ export const t = dictionary({
   likelyTypes: { zh: '可能的类别', en: 'Likely types' },
   likelyUnits: { zh: '以往的承办单位', en: 'Who handled them' },
   namedVillage: { zh: '事由里提到的村（社区）', en: 'Village named in the text' },
-  hitRate: {
-    zh: '用最近 {tried} 件试过：排第一的对了 {first} 件，前三个里有对的 {among_three} 件。',
-    en: 'Tried on the latest {tried}: the first was right for {first}, and one of the three for {among_three}.',
-  },
-  sureRate: { zh: '有把握的 {sure} 件，对了 {sure_right} 件。', en: 'It was sure of {sure}, and right about {sure_right}.' },
-  neverSure: { zh: '把握不足，不会预先选好。', en: 'That is too uncertain to preselect anything.' },
   learnedFrom: { zh: '根据已办结的 {n} 件推荐，仅供参考，请您确认。', en: 'Learned from {n} closed matters. The decision is yours.' },
   take: { zh: '选用', en: 'Take' },
   near: { zh: '附近的场所和力量', en: 'Close by' },

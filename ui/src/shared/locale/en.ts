@@ -157,6 +157,7 @@ const en: Record<keyof typeof zh, string> = {
     'and was not saved. Open it to correct:',
   'form.earlier': 'Earlier matters of this person',
   'form.suggested': 'proposed',
+  'form.known': 'from the last call',
   'form.picked': 'from the text',
   'form.join': 'Enter it there',
   'form.pressing': 'This may be the same matter: {what}',

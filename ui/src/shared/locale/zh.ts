@@ -148,6 +148,7 @@ export default {
   'form.arrived': '断网前的那次保存已经成功，内容是当时填写的；之后改的还在本页，没有存入。请打开更正：',
   'form.earlier': '此人以前的事项',
   'form.suggested': '按事由推荐',
+  'form.known': '据上次来电',
   'form.picked': '摘自事由',
   'form.join': '记入这一件',
   'form.pressing': '可能就是这一件：{what}',
