@@ -173,7 +173,7 @@ func (x *mix) weigh(m *matter, a action) float64 {
 		return 2 // These are seldom possible.
 	case oneOf(a.Step, "retell", "correct_digest", "withhold_digest", "release_digest"):
 		return 4
-	case step.Opens != nil || oneOf(a.Step, "respond", "hand_receipt"):
+	case step.Opens != nil || oneOf(a.Step, "split", "respond", "hand_receipt"):
 		return (0.3 + x.taste("copies")/2) * (0.5 + x.taste(a.Step)/2)
 	case moves && (state.Closed || oneOf(state.Tone, "bad", "neutral")):
 		return 0.2 + 0.5*x.taste("endings")*x.taste(a.Step)
