@@ -29,7 +29,7 @@ const reason = ref('same_matter')
         <label>
           <input type="radio" name="main" :checked="r === main" @change="chosen = r.id">
           {{ ' ' }}<b>{{ r.title || r.heading }}</b> <span class="soft num">
-            {{ r.number }} · {{ dateTime(r.created_at) }} · {{ r.holder_name }}
+            {{ r.number }} · {{ dateTime(r.created_at) }} · {{ r.unit_name ?? r.holder_name }}
           </span>
         </label>
         <span v-if="r === main" class="tag blue">{{ t('merge.main') }}</span>

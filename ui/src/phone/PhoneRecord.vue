@@ -107,7 +107,7 @@ const send: Send = async (message, files, left) => {
       <AddressedNote :record="record" />
       <ProgressBar v-if="isMatter" :record="record" :kind="kind" />
       <p v-if="isMatter && !record.closed" class="row">
-        <span>{{ t('talk.holder', { name: record.holder_name }) }}</span>
+        <span>{{ t('talk.holder', { name: record.unit_name ?? record.holder_name }) }}</span>
         <ClockTag v-for="c in record.clocks.filter((x) => x.state !== 'stopped')" :key="c.id" :clock="c" titled />
       </p>
       <MatterNotices :record="record" :kind="kind" @take="steps.open" @done="r.load" />

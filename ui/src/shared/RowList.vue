@@ -28,6 +28,7 @@ function toggle(id: string) {
   const list = selected.value ?? []
   selected.value = list.includes(id) ? list.filter((x) => x !== id) : [...list, id]
 }
+const unitOf = (row: Row) => row.unit_name ?? row.holder_name
 </script>
 
 <template>
@@ -57,10 +58,10 @@ function toggle(id: string) {
           <span class="num">{{ r.number || r.kind_title }}</span>
           <span v-if="r.title && r.heading !== r.title" class="grow cut" :class="{ onscreen: r.restricted }">{{ r.heading }}</span>
           <span v-else class="grow" />
-          <span v-if="r.custodian !== box?.organisation && r.custodian_name !== r.holder_name">{{ r.custodian_name }}</span>
+          <span v-if="r.custodian !== box?.organisation && r.custodian_name !== unitOf(r)">{{ r.custodian_name }}</span>
           <span v-if="r.withheld">{{ t('row.withheld') }}</span>
           <b v-else-if="r.underway" :class="{ onscreen: r.restricted }">{{ r.underway }}</b>
-          <span v-else-if="!r.closed" :class="{ onscreen: r.restricted }">{{ t('row.holder', { who: r.holder_name }) }}</span>
+          <span v-else-if="!r.closed" :class="{ onscreen: r.restricted }">{{ t('row.holder', { who: unitOf(r) }) }}</span>
           <StateTag :title="r.state_title" :tone="r.tone" />
           <b v-if="r.next" class="next">→ {{ r.next.title }}</b>
           <BadgeTag v-if="notable(r.badge, alone)" :badge="r.badge" />

@@ -78,7 +78,7 @@ func TestListSheetAndFiguresNameTheSameUnit(t *testing.T) {
 		{signed + "station.return", fixture.Fengqiao, ""},
 		{signed + "duty.village cadre.sign cadre.resolve" + closed, fixture.Village, "done by cadre"},
 		{signed + "duty.village duty.step_back station.resolve" + closed, fixture.Station, "done by station"},
-		{resolved + "station.step_back", fixture.Station, ""},
+		{signed + "duty.resolve duty.step_back", fixture.Station, ""},
 		{resolved + "duty.reopen", fixture.Station, ""},
 		{resolved + "duty.reopen duty.village cadre.sign cadre.resolve" + closed, fixture.Village, "done by cadre"},
 		{resolved + "duty.reopen station.return duty.reject", fixture.Fengqiao, "why reject"},
@@ -136,7 +136,7 @@ func TestImportedMattersKeepTheirUnit(t *testing.T) {
 	if !strings.Contains(cells, ">已修好<") || !strings.Contains(cells, "（待核实）已补上") {
 		t.Errorf("the station's ledger lacks its imported results: %s", cells)
 	}
-	if n := strings.Count(string(b.ExportCSV("event")), station); n != 2 {
+	if n := strings.Count(string(b.ExportCSV("event")), fixture.Station); n != 2 {
 		t.Errorf("the file for another box names the station %d times", n)
 	}
 }

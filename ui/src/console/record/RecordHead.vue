@@ -37,7 +37,9 @@ const doing = (p: Present) => {
         <span class="number num soft">{{ record.number || record.kind_title }}</span>
         <span v-for="a in record.aliases ?? []" :key="a" class="soft">{{ a }}</span>
         <StateTag :title="record.state_title" :tone="record.tone" />
-        <span v-if="kind.family !== 'register' && !record.closed" class="holder">{{ t('talk.holder', { name: record.holder_name }) }}</span>
+        <span v-if="kind.family !== 'register'" class="holder">
+          {{ t('talk.holder', { name: record.unit_name ?? record.holder_name }) }}
+        </span>
         <ClockTag v-for="c in running" :key="c.id" :clock="c" titled />
         <span class="present" :title="others.map(doing).join(t('mark.also'))">
           <span v-for="o in others" :key="o.id" class="tag" :class="o.step ? 'amber' : 'blue'" role="status">{{ doing(o) }}</span>
