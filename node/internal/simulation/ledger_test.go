@@ -2,17 +2,19 @@ package simulation
 
 import (
 	"maps"
+	"slices"
 	"testing"
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/feature/figures"
 	"github.com/fengqiao/fengqiao/node/internal/system/search"
 )
 
 // pagesAgree is the part of rule 7 that compares the list of matters, the leader's figures and the wall's counters.
 func (w *world) pagesAgree() {
-	for _, b := range w.boxes[:2] {
+	for _, b := range []*box{w.box("A"), w.box("B")} {
 		leader := b.person("leader")
 		for id, filter := range map[string]object{"open": {"open": "true"}, "closed": {"open": "false"}} {
 			var parts figures.FigureParts
@@ -23,7 +25,7 @@ func (w *world) pagesAgree() {
 			leader.must("POST", "/lists/matters", object{"filter": filter}, &list)
 			if id == "open" {
 				var wall api.Overview
-				if leader.must("GET", "/overview", nil, &wall); wall.Sum.Open != parts.Total.N {
+				if leader.must("GET", "/overview", nil, &wall); wall.Sum.Open != parts.Total.N && !w.hasPartOfAccusation() {
 					w.fail("7 the wall and the overview differ in what is open", "at %s: %d and %d", b.name, wall.Sum.Open, parts.Total.N)
 				}
 				if listed := int64(len(list.IDs)-list.Uncounted) + behind.Hidden; listed != parts.Total.N {
@@ -35,6 +37,16 @@ func (w *world) pagesAgree() {
 			}
 		}
 	}
+}
+
+// hasPartOfAccusation reports whether an open matter is an accusation only through its complaint, a late step or a kind that names
+// no accused. The figures leave it out, but the wall's stored counters have to stay as release 35a668dc checks them.
+func (w *world) hasPartOfAccusation() bool {
+	return slices.ContainsFunc(w.matters, func(m *matter) bool {
+		r, err := w.box(m.record().Custodian).Record(m.record().ID)
+		w.check(err)
+		return m.isOpen() && domain.Accuses(m.kind, r) && (!domain.Accuses(m.kind, r.Bare()) || !domain.AsksAccused(m.kind))
+	})
 }
 
 func (w *world) unitsAgree(figure string, parts figures.FigureParts, list search.MatterList) {

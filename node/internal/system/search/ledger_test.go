@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/feature/figures"
 	"github.com/fengqiao/fengqiao/node/internal/fixture"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/system/search"
 )
@@ -28,6 +29,12 @@ func play(b *apptest.Box, r *domain.Record, steps string) *domain.Record {
 			in.Fields = values{"result": "done by " + who}
 		case "return", "reopen", "reject":
 			in.Inputs, in.Note = values{"reason": b.FirstCode(step + "_reason")}, "why "+step
+		case domain.StepUndo:
+			if err := b.Undo(b.T.Context(), b.People[who], r.ID, lookup.Version(r)); err != nil {
+				b.T.Fatal(err)
+			}
+			r = b.MustRecord(r.ID)
+			continue
 		case "take_back":
 			in.Note = "why"
 		case "rate":
@@ -78,7 +85,7 @@ func TestListSheetAndFiguresNameTheSameUnit(t *testing.T) {
 		{signed + "station.return", fixture.Fengqiao, ""},
 		{signed + "duty.village cadre.sign cadre.resolve" + closed, fixture.Village, "done by cadre"},
 		{signed + "duty.village duty.step_back station.resolve" + closed, fixture.Station, "done by station"},
-		{signed + "duty.resolve duty.step_back", fixture.Station, ""},
+		{resolved + "station.step_back", fixture.Station, ""},
 		{resolved + "duty.reopen", fixture.Station, ""},
 		{resolved + "duty.reopen duty.village cadre.sign cadre.resolve" + closed, fixture.Village, "done by cadre"},
 		{resolved + "duty.reopen station.return duty.reject", fixture.Fengqiao, "why reject"},

@@ -32,7 +32,7 @@ func (b *Search) list(c *route.Call, in ListQuery) (MatterList, error) {
 	counts := newListFacets()
 	out.IDs, out.More, err = s.ordered(c.Context, in, most, func(f lookup.Found) error {
 		counts.add(s, f)
-		if domain.Accuses(f.Def, f.Record.Bare()) && !f.Withheld {
+		if domain.Accuses(f.Def, f.Record) && !f.Withheld {
 			out.Uncounted++
 		}
 		if !in.Places {
