@@ -202,6 +202,9 @@ func (v *viewer) moment(f lookup.Found, e domain.Entry) (api.Moment, error) {
 		Grave: records.IsEmergency(f.Record) || f.Def.ID == records.KindIncident ||
 			f.Def.ID == records.KindAlarm && f.Record.Int("level") == 1,
 	}
+	if said.For != "" {
+		m.Title += v.view.Say("（代"+said.For+"记录）", " (recorded for "+said.For+")")
+	}
 	if to := v.toldBy(e); to != "" {
 		m.Title += " → " + to
 	}

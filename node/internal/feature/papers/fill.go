@@ -540,7 +540,7 @@ func (p *filler) steps() []printing.Block {
 	for _, e := range p.timeline() {
 		b.Rows = append(
 			b.Rows,
-			[]string{timesOf(e), strings.TrimSpace(e.Actor.OrganisationName + " " + e.Actor.Name), e.Title, records.NoteText(e)},
+			[]string{timesOf(e), authorOf(e), e.Title, records.NoteText(e)},
 		)
 	}
 	return []printing.Block{b}
@@ -582,6 +582,15 @@ func (p *filler) clocks() []printing.Block {
 	return []printing.Block{b}
 }
 
+// authorOf names who wrote an entry, and the unit for which they recorded it.
+func authorOf(e api.TimelineEntry) string {
+	if e.For != "" {
+		return e.For + "（" + e.Actor.Name + "代记）"
+	}
+	return strings.TrimSpace(e.Actor.OrganisationName + " " + e.Actor.Name)
+}
+
+// cards lists the cards that stand, and by when those that demand an answer must get it.
 func (p *filler) cards() []printing.Block {
 	b := printing.Block{Kind: "grid", Head: []string{"督办", "时限", "责任单位"}}
 	for _, c := range p.f.Record.Cards {
@@ -601,6 +610,12 @@ func (p *filler) cards() []printing.Block {
 				p.v.view.Policy.Name(c.Against),
 			},
 		)
+	}
+	rules := p.v.view.Policy
+	for _, e := range records.UnansweredCards(p.f.Def, p.f.Record) {
+		if due := records.AnswerDue(rules.Calendar, e); due > 0 {
+			b.Rows = append(b.Rows, []string{"须答复", records.ClockTime(due) + " 前", rules.Name(records.Turn(p.f.Record))})
+		}
 	}
 	if len(b.Rows) == 0 {
 		return nil
