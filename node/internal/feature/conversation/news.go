@@ -41,7 +41,8 @@ func saysSomething(def *domain.Definition, e domain.Entry) bool {
 	case domain.Urge, domain.Amend, domain.Extend, domain.Suspend, domain.Resume, domain.IssueCard:
 		return !e.Actor.User.IsZero()
 	}
-	spoken := []string{"", records.MarkCalledAgain, records.MarkWarningState, records.MarkNotable, records.MarkHasOutcome}
+	spoken := []string{"", records.MarkCalledAgain, records.MarkWarningState, records.MarkNotable, records.MarkHasOutcome,
+		records.MarkCardAnswered}
 	for _, field := range e.Sealed {
 		if field.Path == domain.InNote {
 			return slices.Contains(spoken, records.MarkOf(e))
@@ -74,6 +75,16 @@ func team(def *domain.Definition, r *domain.Record) []string {
 	return all
 }
 
+// issuers lists the people who issued a card on a matter.
+func issuers(r *domain.Record) (people []string) {
+	for _, card := range r.Cards {
+		if !card.By.IsZero() {
+			people = append(people, card.By.String())
+		}
+	}
+	return people
+}
+
 // newsOn returns the news of a matter, the oldest first.
 func newsOn(p *policy.Policy, def *domain.Definition, r *domain.Record) (all []news) {
 	if !policy.IsMatter(def) || r.Erased {
@@ -91,6 +102,9 @@ func newsOn(p *policy.Policy, def *domain.Definition, r *domain.Record) (all []n
 		n := news{Entry: e}
 		if isMessage(e) && !isMention(e) && e.At >= closed {
 			n.to = members
+		}
+		if records.MarkOf(e) == records.MarkCardAnswered {
+			n.to = slices.Concat(n.to, issuers(r))
 		}
 		all = append(all, n)
 	}

@@ -15,8 +15,8 @@ func TestAMatterThatIsNobodysTurnGoesToSomebodyWhoCanAct(t *testing.T) {
 	b := apptest.New(t)
 	toTownship := matter.Input{Inputs: map[string]any{"to": fixture.Fengqiao}}
 	r := b.Take("duty", b.NewEvent("grid", "路灯不亮"), "accept", matter.Input{})
-	r = b.Take("leader", r, "dispatch", toTownship) // Nobody there has a role that signs.
-	expect(b, "duty", r, view.GroupHandle)
+	r = b.Take("leader", r, "dispatch", toTownship)
+	expect(b, "duty", r, view.GroupSign)
 	expect(b, "leader", r, "")
 
 	r = dispatch(b, r)
