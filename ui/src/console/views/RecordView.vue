@@ -27,6 +27,7 @@ import { offer } from '../../shared/here'
 import { useRecord } from '../../shared/record'
 import type { RecordContext, RecordSlot } from '../../shared/slots/record'
 import { useWorkbench } from '../../shared/stores/workbench'
+import { useArrival } from '../record/arrival'
 import FactsPanel from '../record/FactsPanel.vue'
 import FilesPanel from '../record/FilesPanel.vue'
 import LinksPanel from '../record/LinksPanel.vue'
@@ -52,6 +53,7 @@ provideCorrections(kind, record, steps.open)
 const commands = computed(() => record.value?.actions.filter((a) => a.effect !== 'amend' || !isMatter.value) ?? [])
 offer(() => record.value && { title: record.value.title || record.value.heading, actions: commands.value, take: steps.take })
 
+const arriving = useArrival(() => record.value?.id)
 const revealing = ref('')
 const reveal = (path: string) => { revealing.value = path }
 const context = computed<RecordContext>(() =>
@@ -146,6 +148,7 @@ const send: Send = async (message, files, left) => {
         <FactsPanel :facts="sideFacts" :revealed="revealed" @reveal="reveal" />
       </template>
       <LinksPanel :record="record" />
+      <span v-if="arriving" class="arriving" hidden />
       <FeatureSlot at="side" :slots="slots" :context="context" />
       <FilesPanel
         :record="record" :documents="kind.documents ?? []" :may-attach="mayAttach" :progress="progress" :problem="r.fileProblem.value"
@@ -167,6 +170,7 @@ const send: Send = async (message, files, left) => {
 .fill-main > .message-box { position: sticky; bottom: 0; z-index: 4; margin-top: 8px; }
 /* On an enlarged page the box would cover the history. */
 @media (max-height: 500px) { .fill-main > .message-box { position: static; } }
+.arriving ~ :deep(*) { visibility: hidden; }
 .fill-side { overflow-wrap: anywhere; }
 .fill-side > :deep(.card) { width: 100%; margin-bottom: 14px; padding: 0; border: 0; background: none; box-shadow: none; }
 .fill-side > :deep(.pile) { margin-bottom: 14px; }
