@@ -150,7 +150,6 @@ const send: Send = async (message, files, left) => {
 .timeline { margin-top: 6px; padding: 0; list-style: none; }
 .more :deep(button) { width: 100%; min-height: 44px; white-space: normal; }
 .more > :deep(button) { color: var(--brand); }
-.more > :deep(.menu) { position: static; max-height: none; box-shadow: none; }
 .place { font-size: 1.125rem; }
 .stack > .message-box { position: sticky; bottom: 4px; z-index: 4; }
 .stack :deep(.fold > summary), .stack :deep(.choices li) { padding-top: 10px; padding-bottom: 10px; }
