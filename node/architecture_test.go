@@ -162,7 +162,7 @@ var layers = []string{
 	"countylink deidentify diskspace dossier figure media passwords printing statute syslog thumbnail timesource warning wire xmltoken",
 	"office", "classify household muster rollout scan window", "benchpropose",
 	"policy sessions", "complaint route", "ledger", "facts lookup", "countywide", "custody", "files", "matter", "tally", "view", "intake",
-	"app", "roster", "incident integration precedent rounds", "feature system", "fixture", "apptest readpages",
+	"app", "roster", "incident integration outward precedent rounds", "feature system", "fixture", "apptest readpages",
 }
 
 // ground are the packages of node that every layer may use.

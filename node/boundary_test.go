@@ -24,7 +24,7 @@ const internal = module + "/node/internal/"
 
 var (
 	// outsideCore are the features and the models that they share. They reach the core through package app.
-	outsideCore = []string{"feature", "incident", "integration", "precedent", "roster", "rounds"}
+	outsideCore = []string{"feature", "incident", "integration", "outward", "precedent", "roster", "rounds"}
 	// core is what must work without knowing them. The services in system/ are left out, because
 	// they import, export and search records of every type.
 	core = []string{"app", "complaint", "custody", "facts", "files", "intake", "ledger", "lookup", "matter", "policy", "tally", "view"}

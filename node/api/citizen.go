@@ -4,6 +4,7 @@ package api
 type Citizen struct {
 	Promises []Promise `json:"promises"`           // none until they have a receipt
 	Reads    bool      `json:"reads,omitempty"`    // they read the result, or the reason of a rejection
+	Unasked  bool      `json:"unasked,omitempty"`  // their receipt came with the registration, so they may not have taken it down
 	MayText  bool      `json:"may_text,omitempty"` // there is a gateway for text messages, and the matter has their mobile number
 	Texted   string    `json:"texted,omitempty"`   // in words: what became of the text message about the last answer
 }

@@ -50,7 +50,7 @@ func recordRoutes(g *registry) {
 				id,
 				c.Param("step"),
 				in.Seen,
-				service.Input{Fields: route.Fields(in.Fields), Inputs: route.Fields(in.Inputs), Note: in.Note},
+				service.Input{Fields: route.Fields(in.Fields), Inputs: route.Fields(in.Inputs), Note: in.Note, Answer: in.Answer},
 			)
 			if err != nil {
 				return api.Record{}, err

@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/custody"
 	"github.com/fengqiao/fengqiao/node/internal/feature/account"
+	"github.com/fengqiao/fengqiao/node/internal/feature/answers"
 	"github.com/fengqiao/fengqiao/node/internal/feature/archive"
 	"github.com/fengqiao/fengqiao/node/internal/feature/assessment"
 	"github.com/fengqiao/fengqiao/node/internal/feature/callout"
@@ -167,6 +168,7 @@ func newBox(o Options) *Box {
 	citizens.SendTexts(b.citizensPart, reg, gateway)
 	citizens.SendLinks(b.citizensPart, reg, gateway)
 	open311.New(a, reg, integrations, b.citizensPart)
+	answers.New(a, reg)
 	handoff.New(a, reg, integrations, b.papersPart)
 	if o.Offline { // the layers keep the box's own files; whatever reaches outside is an ability's
 		b.Added.Jobs.Truncate(ofLayers)

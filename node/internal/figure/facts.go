@@ -154,12 +154,19 @@ func (m *Matter) fits(f *Figure) bool {
 // ended is none.
 func (m *Matter) first(names []string, second bool) *domain.Entry {
 	for _, e := range m.steps {
-		named := slices.Contains(names, e.Step) || slices.Contains(names, e.To)
+		named := slices.Contains(names, e.Step) || slices.Contains(names, e.To) ||
+			e.Step == "file_only" && slices.Contains(names, "reply") && m.answeredFiling(e)
 		if named && (!second || e.Actor.User != m.CreatedBy) && (e.Effect != domain.MergeInto || m.Merged()) {
 			return e
 		}
 	}
 	return nil
+}
+
+// answeredFiling reports whether the citizen got a text with a filing or after it. The filing then counts as a reply.
+func (m *Matter) answeredFiling(filing *domain.Entry) bool {
+	sent := func(e domain.Entry) bool { return e.At >= filing.At && records.AnswerOf(e).State == records.AnswerSent }
+	return sent(*filing) || slices.ContainsFunc(m.Appended, sent)
 }
 
 const whoReporter = "reporter"

@@ -99,13 +99,13 @@ figures:
   - id: requests
     title: {zh: 应回复的诉求, en: Requests to answer}
     says:
-      zh: 信访件和群众经网络、热线、电话、窗口反映的事件，从答复或超期时算起
-      en: Petitions, and events that citizens brought themselves, from when they were answered or became late
+      zh: 信访件和群众经网络、热线、电话、窗口反映的事件，从答复、备案或超期时算起
+      en: Petitions, and events that citizens brought themselves, from when they were answered, were filed or became late
     kinds: [event, petition]
     at: settled
-    steps: [reply, resolved, self_resolved]
+    steps: [reply, resolved, self_resolved, file_only]
     where: {any: [{present: channel}, {field: source, in: [public, web, hotline, phone, window]}]}
-    unless: [import, withdrawn, rejected, not_accepted, filed_only]
+    unless: [import, withdrawn, rejected, not_accepted, outer_ended]
   - id: replied
     title: {zh: 已回复, en: Answered}
     says: {zh: 群众诉求中已答复的，或已报结并告知反映人的, en: "Requests that were answered, or resolved with the citizen told"}

@@ -17,6 +17,7 @@ type Hooks struct {
 	Codes        map[string]func(def *domain.Definition, code string) (bool, error) // by code table
 	ChooseStep   []func(id envelope.RecordID, step string, in Input) string
 	Planners     []Planner
+	Answer       AnswerHook
 	CurrentShift func(tenant string) (*domain.Record, error)
 }
 

@@ -24,6 +24,8 @@ type Input struct {
 	Fields map[string]any
 	Inputs map[string]any
 	Note   string
+	// Answer is the step's text for outsiders. If it is nil, the box chooses a safe default.
+	Answer *string `json:",omitempty"`
 
 	Said string `json:"-"` // words of others, which follow the note: see enters
 }

@@ -391,7 +391,7 @@ func (b *Matters) Read(p *policy.Policy, d *Draft, in Input) (err error) {
 
 // Fill reads, checks and seals the input before the writer's turn.
 func (b *Matters) Fill(p *policy.Policy, d *Draft, existing *domain.Record, in Input) error {
-	if err := b.Read(p, d, in); err != nil {
+	if err := b.readWithAnswer(p, d, existing, in); err != nil {
 		return err
 	}
 	if existing != nil && d.Def.ID == records.KindOrganisation {

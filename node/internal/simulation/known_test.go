@@ -27,13 +27,6 @@ const (
 )
 
 var knownFailures = []knownFailure{
-	{desk, "5 a receipt loses the result that it showed",
-		"citizen report m1; a.duty accept m1; a.duty resolve m1; a.duty reopen m1; a.duty resolve m1"},
-	{desk, "6 a receipt shows the office's own (title|content)", "a.duty event.register m1; a.duty hand_receipt m1"},
-	{desk, "6 a promise is kept without an answer, by a merge",
-		"citizen report m1; a.duty event.register m2; a.duty merge_into m1; a.duty resolve m2"},
-	{desk, "6 a promise is kept without an answer, by a conversion", "citizen report m1; a.duty to_petition m1"},
-	{desk, "6 a promise is kept without an answer, by an ending", "citizen report m1; a.duty file_only m1"},
 	{desk, "8 an emergency is before nobody: event referred .*", "a.duty event.register m1 urgency=emergency; a.duty to_mediation m1"},
 	{disputes, "5 the agreement of mediation changes",
 		"a.justice mediation.register m1; a.justice accept m1; a.justice draft_agreement m1; a.justice agree_written m1; a.justice parties m1"},

@@ -42,6 +42,7 @@ type matter struct {
 type marker struct {
 	word, path, verb string
 	identity         bool
+	restricted       bool    // its matter was, when it was typed
 	author           *person // nil for an outsider
 	m                *matter
 	replaced         bool // somebody changed it, took it back or dismissed it
@@ -75,7 +76,7 @@ func (f *form) mark(path string, mask domain.Mask) string {
 		word = string([]rune{'麤', 0x9E00 + n>>8, 0x9E00 + n>>4&15, 0x9E00 + n&15})
 	}
 	f.markers = filter(f.markers, func(k *marker) bool { return k.path != path })
-	f.markers = append(f.markers, &marker{word: word, path: path, verb: f.verb, author: f.by,
+	f.markers = append(f.markers, &marker{word: word, path: path, verb: f.verb, author: f.by, restricted: f.page != nil && f.page.Restricted,
 		identity: oneOf(mask, domain.MaskName, domain.MaskPhone)})
 	return word
 }

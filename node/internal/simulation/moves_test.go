@@ -177,6 +177,11 @@ func (f *form) take(a action) bool {
 	} else if a.Note == "required" || a.Note != "" && f.rarely("note") != "" {
 		body["note"] = f.text("note")
 	}
+	if a.Answer != nil {
+		if body["answer"] = ""; a.Answer.Required || f.rarely("silent") == "" {
+			body["answer"] = f.text("answer")
+		}
+	}
 	return f.send(f.m.step(a.Step), f.m.path("/steps/", a.Step), body, nil)
 }
 

@@ -6,6 +6,16 @@ import (
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"a receipt keeps its first result":   "citizen report m1; a.duty accept m1; a.duty resolve m1; a.duty reopen m1; a.duty resolve m1",
+	"a receipt hides the desk's summary": "a.duty event.register m1; a.duty hand_receipt m1",
+	"a silent merge keeps no promise": `citizen report m1; a.duty event.register m2; a.duty merge_into m1 silent=yes
+		a.duty resolve m2 silent=yes; a.duty send_answer m2`,
+	"a silent conversion keeps no promise": "citizen report m1; a.duty to_petition m1 silent=yes",
+	"a silent filing keeps no promise":     "citizen report m1; a.duty file_only m1 silent=yes; a.duty send_answer m1",
+	"a unit's words wait for the desk": `citizen report m1; a.duty accept m1; a.duty dispatch m1 to=A.station; a.station sign m1
+		a.station reply m1; a.station resolve m1; a.duty verify m1`,
+	"the hotline gets only the checked answer": `hotline ticket m1; a.duty accept m1; a.duty dispatch m1 to=A.station; a.station sign m1
+		a.station resolve m1; a.duty verify m1`,
 	"a step that is taken again keeps its number": `a.duty event.register m1; a.duty to_petition m1; a.petition offer m1.petition to=C
 		line cut A; c.petition return_offer m1.petition; a.petition register m1.petition; line heal all
 		a.petition register m1.petition; time pass 1h`,

@@ -37,7 +37,7 @@ func (w *world) judgeMove(f *form) {
 		w.papersStay(m, f.verb)
 		w.emergencyStays(m)
 	}
-	if f.m != nil && f.m.receipt != nil && slices.ContainsFunc(f.markers, isForOutsiders) {
+	if f.m != nil && f.m.receipt != nil && slices.ContainsFunc(f.markers, isAddressed) {
 		w.judgeReceipts()
 	}
 }
@@ -271,11 +271,16 @@ func (w *world) papersStay(m *matter, verb string) {
 	m.papers[p] = printed
 }
 
-// isForOutsiders reports whether a marker was typed where the form says that the citizen reads it.
+// isAddressed reports whether a marker was typed where the form says that outsiders read it.
+func isAddressed(k *marker) bool {
+	return k.path == "answer" || k.path == "note" && oneOf(k.verb, "reply", "answer")
+}
+
+// isForOutsiders reports whether a marker may leave the office. A unit's never does, since the desk rewords all that it checks.
 func isForOutsiders(k *marker) bool {
-	state, moves := k.m.kind.State(k.m.step(k.verb).To)
-	rejects := moves && state.Closed && state.Tone == "bad"
-	return oneOf(k.path, "result", "reply") || k.path == "note" && (rejects || oneOf(k.verb, "reply", "answer"))
+	return isAddressed(k) && (k.restricted || !oneOf(k.m.kind.ID, "event", "petition") ||
+		oneOf(k.author.role, domain.RoleDutyOfficer, domain.RoleLeader, domain.RoleCountyOfficer) ||
+		k.m.kind.ID == "petition" && k.author.role == domain.RolePetitionOfficer)
 }
 
 var answerLine = regexp.MustCompile(`<b>(答复|办理结果)</b>[^<]*<p class="text">`)
@@ -297,35 +302,15 @@ func (w *world) judgeReceipts() {
 			}
 		}
 		for _, k := range m.answers {
-			if !slices.Contains(shown, k) && !m.erased() {
+			if !slices.Contains(shown, k) && !m.erased() && !k.m.erased() && !k.replaced {
 				w.fail("5 a receipt loses the "+k.path+" that it showed", "%s", k)
 			}
 		}
 		m.answers = filter(shown, isForOutsiders)
 		if strings.Contains(html, `class="kept"`) && len(m.answers) == 0 && !answerLine.MatchString(html) {
-			w.fail("6 a promise is kept without an answer, "+m.silentTurn(), "on the receipt of %s", m.name)
+			w.fail("6 a promise is kept without an answer", "on the receipt of %s", m.name)
 		}
 	}
-}
-
-// silentTurn names what may have been taken for an answer, so that a known failure excuses no other cause.
-func (m *matter) silentTurn() string {
-	passed := func(test func(string) bool) bool {
-		return slices.ContainsFunc(m.record().Steps, func(e domain.Entry) bool { return test(e.To) })
-	}
-	ends := func(id string) bool {
-		state, known := m.kind.State(id)
-		return known && (state.Closed || state.Tone != "active") || slices.Contains(m.step("rate").From, id)
-	}
-	switch {
-	case m.record().Merged():
-		return "by a merge"
-	case passed(func(state string) bool { return state == domain.StateConverted }):
-		return "by a conversion"
-	case passed(ends):
-		return "by an ending"
-	}
-	return "while the work goes on"
 }
 
 // judgeOutbox is rule 6 for what the hotline fetches.
@@ -339,7 +324,7 @@ func (w *world) judgeOutbox() {
 	}
 }
 
-// judgeTexts is rules 2 and 6 for text messages. Their provider reads them, so they hold no marker but the number that they go to.
+// judgeTexts is rules 2 and 6 for text messages. Their provider reads them, so they hold only their number and the outsider's text.
 func (w *world) judgeTexts() {
 	if w.portal == nil {
 		return
@@ -348,8 +333,10 @@ func (w *world) judgeTexts() {
 	defer w.portal.mu.Unlock()
 	for _, text := range w.portal.texts {
 		w.reached["text message"] = true
-		for _, k := range filter(w.markersIn(text), func(k *marker) bool { return k.path != "reporter_phone" }) {
-			w.fail("6 a text message holds the "+k.path, "%s", k)
+		for _, k := range w.markersIn(text) {
+			if k.path != "reporter_phone" && (!isForOutsiders(k) || k.restricted) {
+				w.fail("6 a text message holds the "+k.path, "%s", k)
+			}
 		}
 	}
 	w.portal.texts = nil

@@ -355,7 +355,9 @@ func (v *Viewer) appended(said lookup.Found, l domain.LateStep) ([]api.Differenc
 		if err != nil {
 			return nil, err
 		}
-		if add(v.Say("附件", "Attachment"), text); len(out) > 0 {
+		if records.ParseAnswerMark(l.Open[records.InAnswerMark]).State != "" {
+			add(v.Say("对外答复", "Answer to the outside"), domain.MaskText(text))
+		} else if add(v.Say("附件", "Attachment"), text); len(out) > 0 {
 			out[0].File, _ = l.Open[domain.InFile].(string)
 		}
 	}

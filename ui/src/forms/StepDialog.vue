@@ -7,6 +7,7 @@ import { useStep, type Given, type StepBody } from '../shared/step'
 import type { Action, RecordView } from '../shared/types'
 import AskList from './AskList.vue'
 import FieldInput from './FieldInput.vue'
+import StepAnswer from './StepAnswer.vue'
 import StepIntro from './StepIntro.vue'
 import { useStepLayout } from './steplayout'
 import StepNotes from './StepNotes.vue'
@@ -20,8 +21,9 @@ const props = defineProps<{ record: RecordView; action: Action; given?: Given; a
 const emit = defineEmits<{ done: [RecordView]; said: [StepBody]; close: [] }>()
 const step = useStep(props.record, props.action, props.given)
 const { inputs, note, errors, changes, busy } = step
+const { declared, text: answer } = step.answer
 const layout = useStepLayout(step, props.record, props.action, props.given)
-const { main, folded, unfolded, propsOf, textOf, outward, reviewed, title, final } = layout
+const { main, folded, unfolded, propsOf, textOf, answerLast, noteTitle, reviewed, title, final } = layout
 const about = props.alike ? t('bulk.count', { n: props.alike }) : [props.record.number, props.record.title].filter(Boolean).join(' ')
 const body = ref<HTMLElement>()
 const late = ref(false) // it was not just now
@@ -69,14 +71,15 @@ if (!props.alike) void step.narrow()
 
         <AskList v-for="ask in step.lists" :key="ask.key" :ask="ask" :step="step" />
 
+        <StepAnswer v-if="declared && !answerLast" v-model="answer" :declared="declared" :error="errors.answer" />
         <el-form-item
-          v-if="action.note" class="whole" :label="action.note_title ?? t('step.note')" label-for="step-note"
+          v-if="action.note" class="whole" :label="noteTitle" label-for="step-note"
           :required="action.note === 'required'" :error="errors.note"
         >
-          <template v-if="outward('note')" #label>{{ t('step.note') }} <small class="amber">{{ outward('note') }}</small></template>
           <el-input id="step-note" v-model="note" type="textarea" :rows="action.note === 'required' ? 3 : 2" maxlength="4000" />
           <StepPhrases v-model="note" field="step-note" />
         </el-form-item>
+        <StepAnswer v-if="declared && answerLast" v-model="answer" :declared="declared" :error="errors.answer" />
       </div>
       <details v-if="folded.length" class="rest" :open="unfolded" @toggle="unfolded = ($event.target as HTMLDetailsElement).open">
         <summary>

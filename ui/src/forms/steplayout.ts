@@ -1,6 +1,5 @@
 // Arranges the form of a step: what is required comes first, and what is optional or already known is folded away.
 import { computed, ref, watch } from 'vue'
-import { answerStep } from '../shared/conversation/answer'
 import { accusedField } from '../shared/accuse'
 import { judged } from '../shared/gates'
 import type { Asked, Given, useStep } from '../shared/step'
@@ -31,32 +30,23 @@ export function useStepLayout(step: ReturnType<typeof useStep>, record: RecordVi
   const asksSomething = action.note === 'required' || !!given.review?.length || atFirst.some((item) => item.required && needed(item))
   const optional = atFirst.filter((item) => !needed(item)).map((item) => item.path)
   const folds = !!definition?.to && asksSomething && optional.length >= fewestFolded
-  const leading = step.documents ? [] : atFirst.filter((item) => item.required).map((item) => item.path)
+  const leading = step.documents || action.effect === 'amend' ? [] : atFirst.filter((item) => item.required).map((item) => item.path)
   const position = (item: Item) => (leading.includes(item.path) ? 0 : atFirst.some((x) => x.path === item.path) || !definition?.to ? 1 : 2)
   const ordered = computed(() => [...items.value].sort((a, b) => position(a) - position(b)))
   const inFold = (item: Item) => folds && (optional.includes(item.path) || position(item) === 2)
   const main = computed(() => ordered.value.filter((item) => !inFold(item)))
   const folded = computed(() => ordered.value.filter(inFold))
+  /** The text that leaves stands below the input that it follows. */
+  const answerLast = step.answer.declared?.from === 'note'
+  const noteTitle = action.note_title ?? t(step.answer.declared && !answerLast ? 'innerNote' : 'step.note')
   const unfolded = ref(false)
   const wrong = (item: Item) => Object.keys(step.errors.value).some((path) => path.split('/')[0] === item.path)
   watch(() => folded.value.some((item) => wrong(item) || position(item) === 2), (must) => { unfolded.value ||= must })
 
-  /** Says of a text that it leaves the office. */
-  function outward(path: string): string | undefined {
-    if (path === 'note' && action.step === answerStep(record) && record.fields.followed?.v) return t('toCitizen')
-    const ticket = record.timeline.some((e) => e.step === 'take_in') && !!record.fields.external_number && !record.restricted
-    const rejects = step.kind.states.some((s) => s.id === definition?.to && s.closed && s.tone === 'bad')
-    const leaves = path === 'note' ? rejects : ['result', 'reply'].includes(path)
-    if (leaves && record.citizen?.reads) return t('toCitizen')
-    if (record.kind === 'hazard' && record.fields['unit/id'] && (path === 'measures' || (path === 'note' && action.step === 'fail'))) {
-      return t('toFirm')
-    }
-    return ticket && leaves ? t('toHotline') : undefined
-  }
   /** The props of an item's field. */
   const propsOf = (item: Item) => ({
     only: item.input ? step.valid.value[item.path] : undefined,
-    field: item.field, path: item.path, required: item.required, brief: item.brief, errors: step.errors.value, aside: outward(item.path),
+    field: item.field, path: item.path, required: item.required, brief: item.brief, errors: step.errors.value,
     values: item.input ? step.inputs.value : step.values.value,
     standing: item.input ? undefined : record.fields,
     onChange: item.input ? step.setInput : step.set,
@@ -73,7 +63,7 @@ export function useStepLayout(step: ReturnType<typeof useStep>, record: RecordVi
   const final = !canUndo(step.kind, record, action) && !['erase', 'amend', 'document'].includes(action.effect)
 
   return {
-    main, folded, unfolded, propsOf, textOf, outward, reviewed,
+    main, folded, unfolded, propsOf, textOf, answerLast, noteTitle, reviewed,
     title: given.first ? t('both', { first: given.first.title, what: action.title }) : action.title,
     restTitle: t('rest'),
     final: final ? t('final') : '',

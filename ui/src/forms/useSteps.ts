@@ -3,6 +3,7 @@ import { ref, shallowRef, watch, type Ref } from 'vue'
 import { valuesOf } from '../shared/accuse'
 import { api, ApiError } from '../shared/api'
 import { stepParcel, type Deliver } from '../shared/deliver'
+import { answerOf } from '../shared/outward'
 import type { Given } from '../shared/step'
 import { useReference } from '../shared/stores/reference'
 import type { Action, RecordView } from '../shared/types'
@@ -34,6 +35,7 @@ export function useSteps(record: Readonly<Ref<RecordView | null | undefined>>, d
     if (!kind || given?.review?.length || Object.keys(given?.values ?? {}).length) return false
     const shortcut = shortcutOf(record.value!, action)
     if (shortcut.confirms) return action.allowed && canUndo(kind, record.value!, action)
+    if (answerOf(record.value!, action, given?.first)) return false
     if (shortcut.asks && !deliver) return false
     return isOneClick(kind, record.value!, action, given?.inputs)
   }
@@ -71,7 +73,7 @@ export function useSteps(record: Readonly<Ref<RecordView | null | undefined>>, d
     busy.value = true
     try {
       const asks = async (a: Action, g?: Given) => !direct(a, g) || (await needsProtection(before, a))
-      if (first && (await asks(first))) {
+      if (first && (await asks({ ...first, answer: undefined }))) { // Its text stands in the form of the second step.
         const after = await open(first)
         if (!after) return
         before = after

@@ -1,6 +1,7 @@
 import { dictionary } from '../shared/i18n'
 
 export const t = dictionary({
+  answerAlone: { zh: '这一件的答复要单独核对，请打开办理', en: 'Its answer has to be read by itself. Open the matter.' },
   sample: { zh: '样例', en: 'Sample' },
   taken: { zh: '已办理：{what}', en: 'Done: {what}' },
   sentTo: { zh: '已交{unit}', en: 'Dispatched to {unit}' },
@@ -15,9 +16,7 @@ export const t = dictionary({
   final: { zh: '这一步办理后不能撤销。', en: 'This step cannot be undone.' },
   firstTaken: { zh: '已{first}；“{what}”还没有办理。', en: '“{first}” is done; “{what}” is not.' },
   rest: { zh: '更多（选填）', en: 'More (optional)' },
-  toHotline: { zh: '会回传给热线，请写群众看得懂的话', en: 'Goes back to the hotline: write for the caller' },
-  toFirm: { zh: '企业凭查询编号会看到这段话', en: 'The firm reads this with its receipt' },
-  toCitizen: { zh: '群众会看到这段话', en: 'The citizen will read this' },
+  innerNote: { zh: '内部说明', en: 'Note for colleagues' },
   units: { zh: '推荐单位', en: 'Proposed units' },
   noUnits: { zh: '写下事由后，这里推荐承办单位', en: 'Likely units appear here once the subject is written' },
   noneProposed: { zh: '没有推荐的单位，请在下面选择', en: 'No unit is proposed. Choose one below' },

@@ -1,5 +1,6 @@
 // The same step on several matters: each is a request of its own, so that
 // one that is refused holds nothing up, and says why.
+import { t } from '../forms/words'
 import { api, newKey, sentence } from '../shared/api'
 import { fitted } from '../shared/asks'
 import type { StepBody } from '../shared/step'
@@ -24,11 +25,10 @@ export function sharedSteps(records: RecordView[]): Shared[] {
   const steps = new Map<string, Shared>()
   for (const r of records) {
     for (const action of r.actions) {
-      if (!action.allowed || !together.includes(action.effect)) continue
+      if (!action.allowed || action.answer?.alone || !together.includes(action.effect)) continue
       const key = alike(r, action)
       const known = steps.get(key)
-      if (known) known.possible++
-      else steps.set(key, { action, possible: 1 })
+      steps.set(key, { action: known && !action.answer ? known.action : action, possible: (known?.possible ?? 0) + 1 })
     }
   }
   return [...steps.values()].sort((a, b) => b.possible - a.possible || urges(b) - urges(a))
@@ -49,10 +49,13 @@ export interface Outcome {
 }
 export const takeAll = (records: RecordView[], step: string, body: StepBody) =>
   inTurn(records, async (record): Promise<Outcome> => {
+    const action = record.actions.find((a) => a.step === step)
+    const unseen = action?.effect === 'move' && action.answer && (action.answer.alone || body.answer === undefined)
+    if (unseen) return { record, why: t('answerAlone') }
     try {
       const after = await api.post('/records/{id}/steps/{step}', {
         path: { id: record.id, step },
-        body: { ...body, inputs: fitted(record.actions.find((a) => a.step === step), body.inputs), seen: record.version },
+        body: { ...body, answer: action?.answer && body.answer, inputs: fitted(action, body.inputs), seen: record.version },
         key: newKey(),
       })
       return { record, after: after as RecordView }

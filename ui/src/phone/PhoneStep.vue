@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // The form of a step, with the phone's own controls.
 import { computed, ref, shallowRef } from 'vue'
+import StepAnswer from '../forms/StepAnswer.vue'
 import StepIntro from '../forms/StepIntro.vue'
 import { useStepLayout } from '../forms/steplayout'
 import StepNotes from '../forms/StepNotes.vue'
@@ -28,8 +29,9 @@ const ends = props.action.fields?.some((f) => f.key === 'result')
 const opened = props.record
 const step = useStep(opened, props.action, props.given, (parcel) => deliver(parcel, files.value))
 const { inputs, note, errors, changes, busy } = step
+const { declared, text: answer } = step.answer
 const layout = useStepLayout(step, opened, props.action, props.given)
-const { main, folded, unfolded, restTitle, propsOf, textOf, outward, reviewed, title, final } = layout
+const { main, folded, unfolded, restTitle, propsOf, textOf, answerLast, noteTitle, reviewed, title, final } = layout
 const late = ref(false) // it was not just now
 async function send() {
   const r = (await picker.value?.ready()) !== false && (await step.send())
@@ -58,15 +60,16 @@ void step.narrow()
         <template #below="{ id }"><StepPhrases :field="id" v-bind="textOf(item)" /></template>
       </PhoneField>
       <PhoneAskList v-for="ask in step.lists" :key="ask.key" :ask="ask" :step="step" />
+      <StepAnswer v-if="declared && !answerLast" v-model="answer" :declared="declared" :error="errors.answer" />
       <div v-if="action.note" class="field" :class="{ 'is-error': errors.note }">
         <label for="p-note">
-          {{ action.note_title ?? t('step.note') }}<b v-if="action.note === 'required'" class="red"> *</b>
-          <small class="amber">{{ outward('note') }}</small>
+          {{ noteTitle }}<b v-if="action.note === 'required'" class="red"> *</b>
         </label>
         <textarea id="p-note" v-model="note" rows="3" :required="action.note === 'required'" />
         <StepPhrases v-model="note" field="p-note" />
         <p v-if="errors.note" class="error">{{ errors.note }}</p>
       </div>
+      <StepAnswer v-if="declared && answerLast" v-model="answer" :declared="declared" :error="errors.answer" />
       <PhotoPicker
         v-if="mayAttach && (ends || action.note === 'required')" ref="picker" v-model="files"
         :prefix="ends ? after : ''" :label="ends ? t('afterPhoto') : undefined"

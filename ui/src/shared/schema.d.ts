@@ -6753,6 +6753,7 @@ export interface components {
             promises: components["schemas"]["Promise"][];
             reads?: boolean;
             texted?: string;
+            unasked?: boolean;
         };
         Clock: {
             due_at: number;

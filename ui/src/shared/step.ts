@@ -13,6 +13,7 @@ import { notYet, ofEach, wanted } from './gates'
 import { say, t } from './i18n'
 import { now } from './live'
 import { showMistake } from './mistakes'
+import { answerOf, useAnswer } from './outward'
 import { Delay } from './pending'
 import { useProtection } from './protect'
 import { useReference } from './stores/reference'
@@ -24,6 +25,7 @@ export interface StepBody {
   fields: Values
   inputs: Values
   note: string
+  answer?: string
 }
 export interface Asked {
   path: string
@@ -44,6 +46,7 @@ interface Typed {
   values: Values
   inputs: Values
   note: string
+  answer?: string
 }
 const toRead = 1500 // ms until what others did counts as seen
 
@@ -65,6 +68,7 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
   const values = ref<Values>({})
   const inputs = ref<Values>({})
   const note = ref('')
+  const answer = useAnswer(answerOf(record, action, given.first), (key) => (key === 'note' ? note.value : whole()[key]))
   const errors = ref<Record<string, string>>({})
   const problem = ref('')
   const changes = ref<TimelineEntry[]>([])
@@ -197,7 +201,7 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
   /** together joins what was typed before with what is typed now, which
    *  counts where both are. */
   function together(): Typed {
-    const typed = { values: amends ? changed() : values.value, inputs: inputs.value, note: note.value }
+    const typed = { values: amends ? changed() : values.value, inputs: inputs.value, note: note.value, answer: answer.edited.value }
     const before = found.value?.data as unknown as Typed | undefined
     if (!before) return typed
     const since = (m: Values, at: Values) => Object.fromEntries(Object.entries(m).filter(([p, v]) => v !== at[p]))
@@ -205,13 +209,15 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
       values: { ...before.values, ...since(typed.values, begun.values) },
       inputs: { ...before.inputs, ...since(typed.inputs, begun.inputs) },
       note: [before.note, typed.note].filter(Boolean).join('\n'),
+      answer: typed.answer ?? before.answer,
     }
   }
   const keep = () => keeper.save({ ...together() })
-  watch([values, inputs, note], () => {
+  watch([values, inputs, note, answer.edited], () => {
     kept = true
     keep()
   })
+  watch(answer.text, () => delete errors.value.answer)
   const opened = now()
   onMounted(mark.look) // also what others wrote
   onMounted(async () => { found.value = (await drafts('step', opened).catch(() => [])).find((d) => d.id === keeper.id) })
@@ -222,6 +228,7 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
     values.value = { ...values.value, ...all.values }
     inputs.value = { ...inputs.value, ...all.inputs }
     note.value = all.note
+    if (answer.declared) answer.edited.value = all.answer
   }
   function discard() {
     if (!kept) return forget()
@@ -271,6 +278,7 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
     const out = Object.fromEntries(wanted.map((w) => [w.path, t('form.required', { what: say(w.field.title) })]))
     if (unanswered(kind, whole()) && asked.value.some((a) => a.path === accusedField)) out[accusedField] = t('accuse.ask')
     if (action.note === 'required' && !note.value.trim()) out.note = t('form.required', { what: action.note_title ?? t('step.note') })
+    if (answer.declared?.required && !answer.text.value?.trim()) out.answer = t('form.required', { what: t('record.answer') })
     return out
   }
 
@@ -279,7 +287,8 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
     problem.value = ''
     errors.value = lacking()
     if (Object.keys(errors.value).length) void showMistake()
-    return Object.keys(errors.value).length ? null : { fields: changed(), inputs: filled(inputs.value), note: note.value }
+    const body = { fields: changed(), inputs: filled(inputs.value), note: note.value, answer: answer.text.value }
+    return Object.keys(errors.value).length ? null : body
   }
   /** send gives the new record, the old one while the step waits for a signal, or null where something is in the way. */
   async function send(): Promise<RecordView | null> {
@@ -287,10 +296,12 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
     if (!body) return null
     busy.value = true
     try {
+      const ofFirst = given.first?.answer && body.answer
+      if (given.first?.answer) delete body.answer
       if (given.first && !firstTaken.value) {
         const path = { id: record.id, step: given.first.step }
         const fields = danger && body.fields.urgency ? { urgency: body.fields.urgency } : undefined
-        seen = (await api.post('/records/{id}/steps/{step}', { path, body: { seen, fields } })).version
+        seen = (await api.post('/records/{id}/steps/{step}', { path, body: { seen, fields, answer: ofFirst } })).version
         firstTaken.value = true
       }
       const post = () => deliver
@@ -331,7 +342,7 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
 
   return {
     firstTaken, accusing, danger, protection: mark.protection, protect: mark.accept, found, restore, discard, forget, moved,
-    kind, values, inputs, note, errors, problem,
+    kind, values, inputs, note, answer, errors, problem,
     changes, busy, asked, extra, lists, choose, valid, narrow,
     documents, document, documentFields,
     whenField, set, setInput, asks, take, said, send,

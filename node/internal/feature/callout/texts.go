@@ -2,6 +2,7 @@ package callout
 
 import (
 	"context"
+	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -19,6 +20,11 @@ func (b *Callouts) HasSMS(tenant string) (bool, error) {
 // SendSMS tells a citizen that there is an answer: by the text, or by the template that the provider has approved for that.
 // It returns jobs.ErrNotYet while the send gate holds its cause, call-outs are in the queue, or another try is to follow.
 func (b *Callouts) SendSMS(ctx context.Context, tenant, id, phone, text string, cause envelope.OpID) error {
+	return b.SendSMSCopy(ctx, tenant, id, phone, text, cause, "")
+}
+
+// SendSMSCopy is SendSMS for one of several readers of an operation, each of whom has a delivery of their own.
+func (b *Callouts) SendSMSCopy(ctx context.Context, tenant, id, phone, text string, cause envelope.OpID, reader string) error {
 	hold, err := b.integrations.SendHold(tenant)
 	if err != nil {
 		return err
@@ -33,7 +39,7 @@ func (b *Callouts) SendSMS(ctx context.Context, tenant, id, phone, text string, 
 	if p := g.provider(muster.SMS); p == nil || !p.reachesCitizens() {
 		return jobs.ErrNotYet // The settings have just changed, and the caller will ask HasSMS again.
 	}
-	last, err := b.delivery(tenant, citizenKey(cause))
+	last, err := b.delivery(tenant, citizenKey(cause, reader))
 	if err != nil || last.N > 0 && !last.retried() {
 		return err
 	}
@@ -46,17 +52,24 @@ func (b *Callouts) SendSMS(ctx context.Context, tenant, id, phone, text string, 
 	}
 	m := b.messageFrom(tenant)
 	m.ID, m.Way, m.To, m.Text, m.Reason, m.ForCitizen = id, muster.SMS, phone, text, "有了新答复", true
-	out, err := b.deliver(ctx, tenant, citizenKey(cause), last, through, m)
+	out, err := b.deliver(ctx, tenant, citizenKey(cause, reader), last, through, m)
 	if err == nil && out.retried() {
 		return jobs.ErrNotYet
 	}
 	return err
 }
 
-func citizenKey(cause envelope.OpID) string { return "citizen/" + domain.OpText(cause) }
+func citizenKey(cause envelope.OpID, reader string) string {
+	return strings.TrimSuffix("citizen/"+domain.OpText(cause)+"/"+reader, "/")
+}
 
 // SMSState says what became of the message that an operation caused. It is empty before the first try.
 func (b *Callouts) SMSState(tenant string, cause envelope.OpID) (domain.Text, error) {
-	d, err := b.delivery(tenant, citizenKey(cause))
+	return b.SMSCopyState(tenant, cause, "")
+}
+
+// SMSCopyState is SMSState for one of several readers.
+func (b *Callouts) SMSCopyState(tenant string, cause envelope.OpID, reader string) (domain.Text, error) {
+	d, err := b.delivery(tenant, citizenKey(cause, reader))
 	return d.words(), err
 }

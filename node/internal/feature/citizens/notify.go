@@ -1,6 +1,7 @@
 package citizens
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,10 +12,10 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
-	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/facts"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/muster"
+	"github.com/fengqiao/fengqiao/node/internal/outward"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/wire"
 )
@@ -27,10 +28,12 @@ type Gateway interface {
 	SendSMS(ctx context.Context, tenant, id, phone, text string, cause envelope.OpID) error
 	// SMSState says what became of that message. It is empty before the first try.
 	SMSState(tenant string, cause envelope.OpID) (domain.Text, error)
+	// SendSMSCopy and SMSCopyState do the same for one of several readers of an operation.
+	SendSMSCopy(ctx context.Context, tenant, id, phone, text string, cause envelope.OpID, reader string) error
+	SMSCopyState(tenant string, cause envelope.OpID, reader string) (domain.Text, error)
 }
 
-// notifier tells a citizen who asked for it that an answer is there. The message passes through other people's machines,
-// so it names the office and nothing of the matter.
+// notifier sends each new text to the citizen who gets messages about a matter, or to its firm.
 type notifier struct {
 	*Citizens
 	gateway Gateway
@@ -43,7 +46,7 @@ const worthTelling = 3 * 24 * time.Hour
 // SendTexts gives the feature its gateway.
 func SendTexts(b *Citizens, reg *app.Registry, gateway Gateway) {
 	b.texts = &notifier{b, gateway, reg.Facts("citizen_texts", nil)}
-	reg.Consumer(jobs.Consumer{Name: "portal.notify", Kinds: slices.Collect(maps.Keys(doneClocks)),
+	reg.Consumer(jobs.Consumer{Name: "portal.notify", Kinds: append(slices.Collect(maps.Keys(doneClocks)), kindHazard),
 		Scope: b.app.Intake.SeatScope, Rescan: b.rescanFollowed, Handle: b.texts.notify})
 }
 
@@ -74,75 +77,195 @@ func (n *notifier) mobileOf(r *domain.Record) (string, error) {
 	return "", err
 }
 
-func (n *notifier) notify(ctx context.Context, r *domain.Record) error {
-	def, known := n.app.Node.Policy().Definition(r.Definition)
-	if !known || !isFollowed(r) || r.Erased || r.Refused || !n.app.Node.HoldsSeat(r.Custodian) {
-		return nil
+func (n *notifier) notify(ctx context.Context, changed *domain.Record) error {
+	ids, err := n.reader().Dependents(changed)
+	var waits error
+	for _, id := range append(ids, changed.ID) {
+		r, def, failed := n.reader().Find(id)
+		if r != nil {
+			failed = n.send(ctx, def, r)
+		}
+		if errors.Is(failed, jobs.ErrNotYet) {
+			waits, failed = failed, nil
+		}
+		err = errors.Join(err, failed)
 	}
-	answers := answersOf(def, r)
-	if len(answers) == 0 || n.now().Sub(time.UnixMilli(answers[len(answers)-1].At)) > worthTelling {
-		return nil
+	return cmp.Or(err, waits)
+}
+
+// news is the last text that the outsider of a matter got.
+type news struct {
+	outward.Text
+	id     string // of its message
+	reader string // the matter, if the text has other readers too
+}
+
+// newsOf returns nil if there is no text, or the matter that r was converted from announces it.
+func (n *notifier) newsOf(def *domain.Definition, r *domain.Record) (*news, error) {
+	_, isPart := records.PartOf(r)
+	if r.Erased || r.Refused || !r.Has(fieldReceipt) && !isPart && def.ID != kindHazard {
+		return nil, nil
 	}
-	last, told := answers[len(answers)-1].Op, ""
-	if _, err := n.sent.Get(r.Custodian, r.ID.String(), &told); err != nil || told == domain.OpText(last) {
+	told, err := n.reader().Read(def, r)
+	if err != nil || len(told.Texts) == 0 {
+		return nil, err
+	}
+	last := &news{Text: told.Texts[len(told.Texts)-1], id: fmt.Sprintf("%s.%d", r.ID, len(told.Texts))}
+	if last.State != "" { // A text that follows an undone one must not pass for a repetition.
+		last.id += fmt.Sprintf(".%d", last.After)
+	}
+	if last.Shared && last.Of.ID != r.ID {
+		last.reader = r.ID.String()
+	}
+	return last, nil
+}
+
+func (n *notifier) age(last *news) time.Duration { return n.now().Sub(time.UnixMilli(last.Entry.At)) }
+
+func (n *notifier) wasSent(tenant string, r *domain.Record, last *news) (bool, error) {
+	var op string
+	_, err := n.sent.Get(tenant, r.ID.String(), &op)
+	return op == domain.OpText(last.Entry.Op), err
+}
+
+func (n *notifier) send(ctx context.Context, def *domain.Definition, r *domain.Record) error {
+	last, err := n.newsOf(def, r)
+	if last == nil || n.age(last) > worthTelling {
 		return err
 	}
-	holder, phone, err := n.subscriber(def, r)
+	tenant, err := n.sender(r, last)
+	if tenant == "" || err != nil {
+		return err
+	}
+	if sent, err := n.wasSent(tenant, r, last); sent || err != nil {
+		return err
+	}
+	holder, phone, err := n.subscriber(r)
 	if err != nil || phone == "" {
 		return err
 	}
-	if available, err := n.available(r.Custodian); err != nil || !available {
-		return err
-	}
-	if !n.atPortal(r.Custodian, holder) {
+	if tenant == r.Custodian && tenant == holder.Custodian && !n.atPortal(tenant, holder.ID) {
 		return jobs.ErrNotYet
 	}
-	text := "【" + n.app.Node.Policy().Name(r.Custodian) + "】您反映或申请的事有了新答复，请凭编号和四个词到群众窗口查看。"
-	if err := n.gateway.SendSMS(ctx, r.Custodian, fmt.Sprintf("%s.%d", r.ID, len(answers)), phone, text, last); err != nil {
+	text, err := n.message(tenant, holder, last)
+	if err != nil {
 		return err
 	}
-	return n.sent.Put(ctx, r.Custodian, r.ID.String(), domain.OpText(last))
+	if err := n.gateway.SendSMSCopy(ctx, tenant, last.id, phone, text, last.Entry.Op, last.reader); err != nil {
+		return err
+	}
+	return n.sent.Put(ctx, tenant, r.ID.String(), domain.OpText(last.Entry.Op))
 }
 
-// state says what became of the message about a matter's last answer. It is empty if none is owed.
-func (n *notifier) state(def *domain.Definition, r *domain.Record) (none domain.Text, err error) {
-	answers := answersOf(def, r)
-	if !isFollowed(r) || len(answers) == 0 || !n.app.Node.HoldsSeat(r.Custodian) {
-		return none, nil
+// leftToCustodian is how long the township that took a report in waits for the one that has it now to send the message.
+// It cannot read that township's settings, only the record of its deliveries.
+const leftToCustodian = 5 * time.Minute
+
+// sender returns the tenant of this box that sends a message, or "".
+func (n *notifier) sender(r *domain.Record, last *news) (string, error) {
+	for _, tenant := range []string{r.Custodian, n.app.Node.Policy().TenantOf(r.Reporter)} {
+		if !n.app.Node.HoldsSeat(tenant) {
+			continue
+		}
+		if available, err := n.available(tenant); err != nil {
+			return "", err
+		} else if !available {
+			continue
+		}
+		if tenant == r.Custodian {
+			return tenant, nil
+		}
+		if n.age(last) < leftToCustodian {
+			return "", jobs.ErrNotYet
+		}
+		state, err := n.stateAt(r.Custodian, r, last)
+		if state.ZH != "" {
+			return "", err
+		}
+		return tenant, err
 	}
-	last, told := answers[len(answers)-1], ""
-	if state, err := n.gateway.SMSState(r.Custodian, last.Op); err != nil || state != none {
+	return "", nil
+}
+
+// longestQuote is how many characters of a text fit a message. A longer one is not cut, since half of it may mislead.
+const longestQuote = 120
+
+// message passes through other people's machines, so it quotes nothing of a restricted matter, or to a caller who did not ask for it.
+func (n *notifier) message(tenant string, holder *domain.Record, last *news) (string, error) {
+	words, err := n.reader().Open(&last.Text)
+	link, failed := n.linkOf(tenant, holder)
+	lead, where := "您反映或申请的事有了新答复", "请凭编号和四个词到群众窗口查看。"
+	if holder.Definition.ID == kindSite {
+		lead = cmp.Or(firmLeads[last.Occasion], "贵单位的整改通知有新情况")
+	}
+	if link != "" {
+		where = "详情：" + link + " "
+	}
+	private := n.isRestricted(last.Of) || n.isRestricted(holder) || automaticReceipt(holder)
+	if words != "" && last.State != "" && len([]rune(words)) <= longestQuote && !private {
+		lead += "：“" + words + "”"
+	}
+	return "【" + n.app.Node.Policy().Name(tenant) + "】" + lead + "，" + where, errors.Join(err, failed)
+}
+
+var firmLeads = map[outward.Occasion]string{outward.Order: "贵单位有一份整改通知", outward.FailedCheck: "贵单位的整改复查不合格"}
+
+// stateAt says what became of a tenant's message. It is empty before the first try.
+func (n *notifier) stateAt(tenant string, r *domain.Record, last *news) (domain.Text, error) {
+	state, err := n.gateway.SMSCopyState(tenant, last.Entry.Op, last.reader)
+	if err != nil || state.ZH != "" {
 		return state, err
 	}
-	if _, err := n.sent.Get(r.Custodian, r.ID.String(), &told); err != nil || told == domain.OpText(last.Op) {
-		return muster.StateNames[muster.HandedOver], err // An earlier release sent it.
+	sent, err := n.wasSent(tenant, r, last)
+	if sent { // by an earlier release
+		state = muster.StateNames[muster.HandedOver]
 	}
-	switch _, phone, err := n.subscriber(def, r); {
+	return state, err
+}
+
+// state says what became of the message about a matter's last text. It is empty if none is owed.
+func (n *notifier) state(def *domain.Definition, r *domain.Record) (none domain.Text, err error) {
+	last, err := n.newsOf(def, r)
+	if last == nil || !n.app.Node.HoldsSeat(r.Custodian) {
+		return none, err
+	}
+	for _, tenant := range []string{r.Custodian, n.app.Node.Policy().TenantOf(r.Reporter)} {
+		if state, err := n.stateAt(tenant, r, last); err != nil || state != none {
+			return state, err
+		}
+	}
+	if available, err := n.available(r.Custodian); err != nil || !available {
+		return none, err
+	}
+	switch _, phone, err := n.subscriber(r); {
 	case errors.Is(err, jobs.ErrNotYet):
 		return none, nil
-	case err != nil || phone == "" || n.now().Sub(time.UnixMilli(last.At)) > worthTelling:
+	case err != nil || phone == "" || n.age(last) > worthTelling:
 		return none, err
 	}
 	return muster.StateNames[muster.Waiting], nil
 }
 
-// subscriber returns the matter that holds the receipt, and the number that asked for messages.
-func (n *notifier) subscriber(def *domain.Definition, r *domain.Record) (envelope.RecordID, string, error) {
-	if origin, relation := records.Origin(r); relation == records.RelationConvertedFrom && !r.Has(fieldReceipt) {
-		step, _ := records.AnswerStep(def)
-		if answers := answersOf(def, r); answers[len(answers)-1].Step != step.ID {
-			return origin, "", nil // Its outcome closes the source, which announces that.
+// subscriber returns the record that holds the receipt, and the number that gets its messages.
+func (n *notifier) subscriber(r *domain.Record) (holder *domain.Record, phone string, err error) {
+	if r.Definition.ID != kindHazard {
+		if holder, err = n.receiptHolder(r); err == nil {
+			phone, err = n.recipient(holder)
 		}
-		source, err := n.app.Records.Get(origin)
-		if errors.Is(err, errs.ErrNotFound) {
-			return origin, "", jobs.ErrNotYet
-		}
-		if r = source; err != nil {
-			return origin, "", err
-		}
+		return holder, phone, err
 	}
-	values, err := n.app.Records.Carry(r, n.portal).Values(fieldReceipt)
-	return r.ID, notifiedPhone(records.Text(values[fieldReceipt])), err
+	if !r.Has(fieldInspected) || r.Import != "" {
+		return nil, "", nil
+	}
+	id, err := envelope.ParseRecordID(r.Text(fieldInspected))
+	if err != nil {
+		return nil, "", err
+	}
+	if holder, _, err = n.reader().Find(id); holder == nil || !holder.Has(fieldReceipt) {
+		return nil, "", err
+	}
+	values, err := n.app.Records.Carry(holder, n.portal).Values("phone")
+	return holder, wire.Mobile(records.Text(values["phone"])), err
 }
 
 // atPortal reports whether the portal is reached and nothing of a matter waits to be put there.

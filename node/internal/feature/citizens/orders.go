@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/outward"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/wire"
@@ -26,13 +27,23 @@ const (
 	mostOrders     = 10
 )
 
-// orders returns a firm's newest orders. One that has ended stays for as long as a receipt does.
-func (b *Citizens) orders(site *domain.Record) (out []wire.Order, err error) {
+// eachOrdered visits the hazards that a firm was ordered to put right. One that has ended stays for as long as a receipt does.
+func (b *Citizens) eachOrdered(site *domain.Record, visit func(*domain.Definition, *domain.Record) error) error {
 	ended := b.now().Add(-keptFor).UnixMilli()
-	err = b.app.Records.Each(records.KeyOf("use", site.ID.String()), 0, math.MaxInt64, func(r *domain.Record) error {
+	return b.app.Records.Each(records.KeyOf("use", site.ID.String()), 0, math.MaxInt64, func(r *domain.Record) error {
 		def, known := b.app.Node.Policy().Definition(r.Definition)
 		if !known || def.ID != kindHazard || r.Erased || r.Refused || r.Text(fieldInspected) != site.ID.String() ||
-			!r.Has("measures") || orderState(r) == "" || !records.IsOpen(def, r) && r.ChangedAt < ended {
+			!r.Has("measures") || !outward.IsOrdered(r) || !records.IsOpen(def, r) && r.ChangedAt < ended {
+			return nil
+		}
+		return visit(def, r)
+	})
+}
+
+// orders returns a firm's newest orders.
+func (b *Citizens) orders(site *domain.Record) (out []wire.Order, err error) {
+	err = b.eachOrdered(site, func(def *domain.Definition, r *domain.Record) error {
+		if orderState(r) == "" {
 			return nil
 		}
 		order, err := b.orderOf(def, r)
@@ -50,13 +61,9 @@ func (b *Citizens) orders(site *domain.Record) (out []wire.Order, err error) {
 	return out, err
 }
 
-// orderState returns "" for a hazard of which the firm has no order.
+// orderState returns "" for a hazard whose order is not in force.
 func orderState(r *domain.Record) string {
-	ordered := slices.ContainsFunc(records.StandingSteps(r), func(e domain.Entry) bool { return e.To == "rectifying" })
-	switch {
-	case !ordered:
-		return ""
-	case r.State == "rectifying" && r.Text("recheck") == "failed":
+	if r.State == "rectifying" && r.Text("recheck") == "failed" {
 		return wire.OrderFailed
 	}
 	return map[string]string{
@@ -64,19 +71,39 @@ func orderState(r *domain.Record) string {
 	}[r.State]
 }
 
-// orderOf has what the printed order has. Only the newer forms tell the inspector that the firm reads why a check failed.
-func (b *Citizens) orderOf(def *domain.Definition, r *domain.Record) (wire.Order, error) {
-	values, err := b.app.Records.Carry(r, b.portal).Values(domain.FieldTitle, fieldContent, "measures")
-	order := wire.Order{Matter: r.ID.String(), Number: r.Number, Title: records.Text(values[domain.FieldTitle]), State: orderState(r),
-		Found: records.Text(values[fieldContent]), Measures: records.Text(values["measures"]), By: r.Text("rectify_by")}
-	if _, answers := def.Step(stepFirmDone); err != nil || !answers {
-		return order, err
-	}
-	if order.Answers = r.State == "rectifying"; order.State == wire.OrderFailed {
-		failed := records.LastStep(r, "fail")
-		order.Why, err = b.noteOf(r, &failed)
+// orderOf has the texts that were written for the firm. The hazard's own title and description may name an informant.
+func (b *Citizens) orderOf(def *domain.Definition, r *domain.Record) (order wire.Order, err error) {
+	_, answers := def.Step(stepFirmDone)
+	order = wire.Order{Matter: r.ID.String(), Number: r.Number, State: orderState(r), By: r.Text("rectify_by"),
+		Title: b.app.Views.For(policy.Caller{Lang: "zh"}).FieldText(def, "type", r.Open["type"]), Answers: answers && r.State == "rectifying"}
+	told := outward.Own(def, r)
+	if order.Measures, err = b.reader().Open(told.Last(outward.Order)); err == nil && order.State == wire.OrderFailed {
+		order.Why, err = b.reader().Open(told.Last(outward.FailedCheck))
 	}
 	return order, err
+}
+
+// firmAnswer is a firm's page, with what it was told when one of its orders was paused, moved or ended.
+func (b *Citizens) firmAnswer(site *domain.Record) (wire.Answer, error) {
+	a, err := b.siteAnswer(site)
+	values, failed := b.app.Records.Carry(site, b.portal).Values(domain.FieldTitle)
+	a.Title = records.Text(values[domain.FieldTitle])
+	err = errors.Join(err, failed, b.eachOrdered(site, func(def *domain.Definition, r *domain.Record) error {
+		for _, text := range outward.Own(def, r).Texts {
+			if text.State == "" || text.Occasion == outward.Order || text.Occasion == outward.FailedCheck {
+				continue
+			}
+			said, err := b.reader().Open(&text)
+			if err != nil {
+				return err
+			}
+			a.Lines = append(a.Lines, wire.Line{At: text.Entry.At, By: b.officeOf(text.Entry), Said: said,
+				What: domain.Text{ZH: "关于 " + r.Number, EN: "About " + r.Number}})
+		}
+		return nil
+	}))
+	slices.SortStableFunc(a.Lines, func(x, y wire.Line) int { return cmp.Compare(x.At, y.At) })
+	return a, err
 }
 
 // fixed enters a firm's answer to an order, and returns the hazard. If that has moved on meanwhile, the answer is a note.

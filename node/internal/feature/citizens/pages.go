@@ -71,11 +71,7 @@ func (b *Citizens) receiptPage(r *domain.Record) ([]portalPage, error) {
 
 func (b *Citizens) progressOf(r *domain.Record) (wire.Answer, error) {
 	answer, err := b.answerOf(r)
-	if answer.Files = sentFiles(r); err != nil || answer.Title != "" {
-		return answer, err
-	}
-	values, err := b.app.Records.Carry(r, b.portal).Values(domain.FieldTitle)
-	answer.Title = records.Text(values[domain.FieldTitle])
+	answer.Files = sentFiles(r)
 	return answer, err
 }
 

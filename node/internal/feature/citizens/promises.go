@@ -3,7 +3,6 @@ package citizens
 import (
 	"cmp"
 	"context"
-	"errors"
 	"math"
 	"slices"
 	"time"
@@ -11,9 +10,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/domain/clock"
-	"github.com/fengqiao/fengqiao/node/internal/errs"
-	"github.com/fengqiao/fengqiao/node/internal/intake"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/outward"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 	"github.com/fengqiao/fengqiao/node/internal/wire"
@@ -34,47 +32,26 @@ func (b *Citizens) promises(def *domain.Definition, r *domain.Record) ([]wire.Pr
 	if err != nil || doneBy == 0 {
 		return nil, err
 	}
-	answer := wire.Promise{What: wire.PromiseAnswer, By: answerBy}
-	done := wire.Promise{What: wire.PromiseDone, By: doneBy, Met: doneAt(def, r)}
-	if entries := answersOf(def, r); len(entries) > 0 {
-		answer.Met = entries[0].At
-	}
-	lead, leadDef, err := b.leadOf(r)
+	told, err := b.reader().Read(def, r)
 	if err != nil {
 		return nil, err
 	}
-	if lead != nil {
-		if done.Met = doneAt(leadDef, lead); !r.Merged() {
-			_, done.By, err = b.promisedTimes(leadDef, lead)
+	answer := wire.Promise{What: wire.PromiseAnswer, By: answerBy}
+	done := wire.Promise{What: wire.PromiseDone, By: doneBy, Met: doneAt(told)}
+	if len(told.Texts) > 0 {
+		answer.Met = told.Texts[0].Entry.At
+	}
+	if id, converted := records.Successor(r); converted {
+		successor, kind, err := b.reader().Find(id)
+		if successor != nil {
+			_, done.By, err = b.promisedTimes(kind, successor)
 			done.By, done.Renewed = max(done.By, doneBy), done.By > doneBy
-			done.Met = cmp.Or(doneAt(def, r), done.Met)
 		}
-		if r.Merged() { // Its reporter reads only the states of the other matter, so its end is their answer.
-			answer.Met = cmp.Or(answer.Met, done.Met)
+		if err != nil {
+			return nil, err
 		}
 	}
-	return []wire.Promise{answer, done}, err
-}
-
-// leadOf returns the matter in which the work on a merged or converted one is done, or nil.
-func (b *Citizens) leadOf(r *domain.Record) (*domain.Record, *domain.Definition, error) {
-	id, converted := records.Successor(r)
-	if r.Merged() {
-		id = r.Parent
-	} else if !converted {
-		return nil, nil, nil
-	}
-	lead, err := b.app.Records.Get(id)
-	if errors.Is(err, errs.ErrNotFound) {
-		return nil, nil, nil
-	}
-	if err != nil {
-		return nil, nil, err
-	}
-	if def, known := b.app.Node.Policy().Definition(lead.Definition); known {
-		return lead, def, nil
-	}
-	return nil, nil, nil
+	return []wire.Promise{answer, done}, nil
 }
 
 // promisedTimes returns zeros for a matter that began without a deadline, such as an imported one.
@@ -99,7 +76,8 @@ func (b *Citizens) promisedTimes(def *domain.Definition, r *domain.Record) (answ
 		began = answerBy
 	}
 	doneBy = due(work, began, first.Urgency)
-	if given := slices.IndexFunc(r.Steps, func(e domain.Entry) bool { return e.Step == stepGive }); given >= 0 && !records.FromOutside(r) {
+	given := slices.IndexFunc(r.Steps, func(e domain.Entry) bool { return slices.Contains(e.Changed, fieldReceipt) })
+	if given >= 0 && !records.FromOutside(r) && (given > 0 || automaticReceipt(r)) {
 		answerBy = min(due(takeUp, r.Steps[given].At, unhurried), doneBy)
 	}
 	return answerBy, doneBy, nil
@@ -108,40 +86,20 @@ func (b *Citizens) promisedTimes(def *domain.Definition, r *domain.Record) (answ
 // unhurried is the row of the first deadline for somebody who has just spoken with the staff.
 const unhurried = "low"
 
-// answersOf returns the steps that told the citizen something: an answer, a result, a rejection, or who handles it from now on.
-// Accepting and dispatching are none.
-func answersOf(def *domain.Definition, r *domain.Record) (answers []domain.Entry) {
-	step, hasStep := records.AnswerStep(def)
-	for _, e := range records.StandingSteps(r) {
-		moved := e.To != "" && e.To != e.From && e.Effect != domain.Create && e.Effect != domain.MergeInto
-		ends := moved && def.Level > domain.LevelWords && (e.To == domain.StateConverted || isOver(def, e.To) && !isOver(def, e.From))
-		if hasStep && e.Step == step.ID || ends {
-			answers = append(answers, e)
-		}
-	}
-	return answers
-}
-
-// isOver reports whether the work is done in a state, as the citizen sees it.
-func isOver(def *domain.Definition, state string) bool {
-	step, rated := def.Step(stepRate)
-	return intake.Over(def, state) || rated && slices.Contains(step.From, state)
-}
-
-// doneAt returns since when the work on a matter is done, or 0 while it goes on.
-func doneAt(def *domain.Definition, r *domain.Record) (at int64) {
-	if r.Merged() {
+// doneAt returns when the citizen was told that the work is done, or 0. A later correction of that answer does not move it.
+func doneAt(told outward.Told) int64 {
+	if !told.Done() || len(told.Texts) == 0 {
 		return 0
 	}
-	for _, e := range records.StandingSteps(r) {
-		switch {
-		case slices.Contains(records.ReworkSteps, e.Step), e.To == domain.StateConverted:
-			at = 0
-		case at == 0 && e.To != "" && e.Effect != domain.MergeInto && isOver(def, e.To):
-			at = e.At
+	if told.Final == nil && records.AnswerOf(*told.Ending).State == "" { // Under an earlier release, a reply was the only way to say so.
+		return told.Ending.At
+	}
+	for _, text := range told.Texts {
+		if told.Final != nil && text.Occasion == outward.End && text.Entry.At >= min(told.Ending.At, told.Final.Entry.At) {
+			return text.Entry.At
 		}
 	}
-	return at
+	return 0
 }
 
 // addCitizen shows the promises on a matter's page, and asks for a reason where a step would close over a bad rating.
@@ -164,7 +122,7 @@ func (b *Citizens) addCitizen(v *view.Viewer, f lookup.Found, out *api.Record) e
 		return err
 	}
 	out.Citizen = &api.Citizen{Promises: []api.Promise{}, MayText: phone != "", Texted: texted.In(v.Lang),
-		Reads: f.Record.Has(fieldReceipt) && f.Def.Level > domain.LevelWords}
+		Unasked: automaticReceipt(f.Record), Reads: f.Record.Has(fieldReceipt) && f.Def.Level > domain.LevelWords}
 	if !f.Record.Has(fieldReceipt) {
 		return nil
 	}
@@ -180,7 +138,7 @@ func (b *Citizens) inboxRows(_ context.Context, v *view.Viewer) (rows []view.Inb
 	since := v.Now - owedFor.Milliseconds()
 	err = b.app.Records.Each(records.KeyOf("fw", v.Policy.TenantOfCaller(v.Caller)), since, math.MaxInt64, func(r *domain.Record) error {
 		def, known := v.Policy.Definition(r.Definition)
-		if !known || r.Erased || r.Merged() || !r.Has(fieldReceipt) || stateOf(def, r) == wire.StateOffice {
+		if !known || r.Erased || r.Merged() || !r.Has(fieldReceipt) || isUnread(def, r) {
 			return nil
 		}
 		f := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)}
@@ -208,8 +166,11 @@ func (b *Citizens) owedRow(v *view.Viewer, f lookup.Found) (row view.InboxRow, o
 		return row, true, nil
 	}
 	step, answers := records.AnswerStep(def)
-	if !answers || len(answersOf(def, r)) > 0 || !records.IsOpen(def, r) || !v.Offers(def, step, r) {
+	if !answers || automaticReceipt(r) || !records.IsOpen(def, r) || !v.Offers(def, step, r) {
 		return row, false, nil
+	}
+	if told, err := b.reader().Read(def, r); err != nil || len(told.Texts)+len(told.Waiting) > 0 || told.Ending != nil {
+		return row, false, err
 	}
 	row.Key, row.Progress = "answer/"+row.Key, v.Say("还没答复群众", "No answer yet")
 	row.Action = view.InboxAction{Title: step.Title.In(v.Lang), Step: step.ID}

@@ -13,48 +13,20 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
-// The forms of kinds at rules level 3 tell their users that the citizen reads a result, or the reason of a rejection.
-// What was written under an earlier version was written for colleagues, and stays inside.
-
 const fieldInformed = "informed"
 
-// resultField returns the field that holds the result which an entry gave to the citizen, or "" if it gave none.
-// A later result replaces an earlier one.
-func resultField(def *domain.Definition, r *domain.Record, e *domain.Entry) string {
-	field := fieldResult
-	if def.ID == records.KindPetition {
-		field = "reply"
-	}
-	gives := func(e domain.Entry) bool { return e.To != e.From && slices.Contains(e.Changed, field) }
-	if def.Level <= domain.LevelWords || !gives(*e) || !r.Has(field) {
-		return ""
-	}
-	for _, last := range slices.Backward(records.StandingSteps(r)) {
-		if gives(last) {
-			if last.Op != e.Op {
-				return ""
-			}
-			return field
-		}
-	}
-	return ""
-}
-
-// turnsAway reports whether an entry rejected the matter with a reason that the citizen reads.
-func turnsAway(def *domain.Definition, e *domain.Entry) bool {
-	state, known := def.State(e.To)
-	return def.Level > domain.LevelWords && known && e.To != e.From && state.Closed && state.Tone == "bad"
-}
-
-// informed records with a result whether it reaches the citizen. One who has a receipt or a ticket gets it by itself;
-// for any other the person who resolves the matter ticks that they told them. The answer rate counts only such results.
+// informed records with a result whether it reaches the citizen. A text for the holder of a receipt or a ticket does. Nobody knows
+// whether a caller took down an automatic receipt, so for them and all others the person who resolves the matter ticks that they told them.
+// The answer rate counts only such results.
 func informed(_ context.Context, d *matter.Draft, r *domain.Record) (map[string]any, error) {
 	if r == nil || d.Def.ID != records.KindEvent || !d.Step.Takes(fieldResult) || !d.Step.Takes(fieldInformed) || d.Step.To == "" ||
 		!slices.Contains(citizenSources, r.Text("source")) {
 		return nil, nil
 	}
 	ticket := r.Has("external_number") && records.FromOutside(r)
-	return map[string]any{fieldInformed: isFollowed(r) || ticket || d.Values.Open[fieldInformed] == true}, nil
+	declined := records.ParseAnswerMark(d.Values.Open[records.InAnswerMark]).State == records.AnswerDeclined
+	reads := isFollowed(r) && !automaticReceipt(r) || ticket
+	return map[string]any{fieldInformed: reads && !declined || d.Values.Open[fieldInformed] == true}, nil
 }
 
 // citizenSources are the sources of the events that the answer rate counts.

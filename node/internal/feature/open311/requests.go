@@ -2,6 +2,7 @@ package open311
 
 import (
 	"cmp"
+	"errors"
 	"math"
 	"slices"
 	"strings"
@@ -9,7 +10,9 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
+	"github.com/fengqiao/fengqiao/node/internal/outward"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
@@ -91,7 +94,7 @@ func (b *Open311) requestOf(a *asking, r *domain.Record) (request, error) {
 	v, wish := b.app.Views.For(a.Caller), wishOf(r.Text("type"), r.Text("line"))
 	def, _ := v.Policy.Definition(lead.Definition)
 	return request{ID: r.ID.String(), Status: map[bool]string{true: "closed", false: "open"}[b.integrations.Done(lead)],
-		StatusNotes: v.StateTitle(def, lead.State), ServiceName: wish.Name.In(v.Lang), ServiceCode: wish.Code,
+		StatusNotes: outward.Sentence(def, lead.State).In(v.Lang), ServiceName: wish.Name.In(v.Lang), ServiceCode: wish.Code,
 		Agency: v.Policy.Name(lead.Custodian), Requested: moment(r.CreatedAt), Updated: moment(lead.ChangedAt), at: r.CreatedAt}, nil
 }
 
@@ -213,33 +216,53 @@ func (b *Open311) updates(a *asking) (any, error) {
 	return list{"service_request_updates", "request_update", out}, err
 }
 
+func (b *Open311) reader() outward.Reader {
+	return outward.NewReader(b.app, b.integrations.OtherSystems)
+}
+
+func (b *Open311) told(r *domain.Record) (outward.Told, error) {
+	def, known := b.app.Node.Policy().Definition(r.Definition)
+	if !known {
+		return outward.Told{}, errs.ErrUnknownKind
+	}
+	return b.reader().Read(def, r)
+}
+
 func (b *Open311) updatesOf(a *asking, r *domain.Record) (out []update, err error) {
 	lead, err := b.integrations.Leading(r)
-	if err != nil {
+	told, failed := b.told(r)
+	if err = errors.Join(err, failed); err != nil {
 		return nil, err
 	}
-	v, steps := b.app.Views.For(a.Caller), slices.Clone(r.Steps[1:])
+	v, entries := b.app.Views.For(a.Caller), slices.Clone(r.Steps[1:])
 	def, _ := v.Policy.Definition(lead.Definition)
-	own := len(steps)
-	if lead != r { // how that goes since, and nothing that was said to others
-		steps = append(steps, slices.DeleteFunc(slices.Clone(lead.Steps), func(e domain.Entry) bool { return e.At < r.ChangedAt })...)
+	if lead != r { // how that goes since
+		merged := records.LastStep(r, string(domain.MergeInto)).At
+		entries = append(entries, slices.DeleteFunc(slices.Clone(lead.Steps), func(e domain.Entry) bool { return e.At < merged })...)
 	}
-	status := "OPEN"
-	for i, e := range steps {
-		u := update{ID: integration.ID("update", r.ID.String(), e.Op.String()).String(), Request: r.ID.String(), Updated: moment(e.At), at: e.At}
-		switch {
-		case e.Step == "reply" && i < own:
-			if u.Description, err = b.integrations.Words(r, e); err != nil {
-				return nil, err
-			}
-		case e.To != "" && e.To != e.From:
-			u.Description = v.StateTitle(def, e.To)
-			status = map[bool]string{true: "CLOSED", false: "OPEN"}[integration.Over(def, e.To) && e.To != "merged"]
-		default:
-			continue
+	words := map[envelope.OpID]string{}
+	for _, text := range told.Texts {
+		kind, _ := v.Policy.Definition(text.Of.Definition)
+		if text.Occasion != outward.Reply && (text.State == "" || !text.Restricted && integration.Withheld(kind, text.Of)) {
+			continue // Earlier releases sent only replies here, and a matter may have been restricted since.
 		}
-		u.Status = status
-		out = append(out, u)
+		if words[text.Entry.Op], err = b.reader().Open(&text); err != nil {
+			return nil, err
+		}
+		if !slices.ContainsFunc(entries, func(e domain.Entry) bool { return e.Op == text.Entry.Op }) {
+			entries = append(entries, domain.Entry{Op: text.Entry.Op, At: text.Entry.At})
+		}
+	}
+	slices.SortStableFunc(entries, func(x, y domain.Entry) int { return cmp.Compare(x.At, y.At) })
+	status := "OPEN"
+	for _, e := range entries {
+		if e.To != "" && e.To != e.From {
+			status = map[bool]string{true: "CLOSED", false: "OPEN"}[outward.Over(def, e.To)]
+		}
+		if said := cmp.Or(words[e.Op], outward.Progress(v.Policy, def, e).In(v.Lang)); said != "" {
+			out = append(out, update{ID: integration.ID("update", r.ID.String(), e.Op.String()).String(), Request: r.ID.String(),
+				Status: status, Updated: moment(e.At), Description: said, at: e.At})
+		}
 	}
 	return out, nil
 }

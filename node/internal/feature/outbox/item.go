@@ -1,6 +1,7 @@
 package outbox
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/integration"
+	"github.com/fengqiao/fengqiao/node/internal/outward"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/sheet"
 )
@@ -115,9 +117,11 @@ func (b *Outbox) itemOf(s *integration.System, id envelope.RecordID) (*item, err
 // older matter, such as cards, do not make it new work.
 func (b *Outbox) causeOf(s *integration.System, r *domain.Record) (cause envelope.OpID, err error) {
 	if answers(s) {
-		if r, err = b.integrations.Leading(r); err != nil {
+		texts, err := b.finalTexts(r)
+		if len(texts) == 0 {
 			return cause, err
 		}
+		return slices.MaxFunc(texts, func(a, b *outward.Text) int { return cmp.Compare(a.Entry.At, b.Entry.At) }).Entry.Op, nil
 	}
 	if len(r.Steps) > 0 {
 		cause = r.Steps[0].Op
@@ -184,7 +188,7 @@ func (b *Outbox) matterFor(s *integration.System, def *domain.Definition, r *dom
 	return values, err
 }
 
-// answerFor is there when the work on a ticket of the system is over.
+// answerFor is there when the work on a ticket of the system is over, and the office has written its answer.
 func (b *Outbox) answerFor(s *integration.System, def *domain.Definition, r *domain.Record) (map[string]string, error) {
 	if len(r.Steps) == 0 || r.Steps[0].Step != integration.StepTakeIn {
 		return nil, nil
@@ -206,16 +210,29 @@ func (b *Outbox) answerFor(s *integration.System, def *domain.Definition, r *dom
 		return nil, nil // the source ended it, and waits for no answer
 	}
 	withheld := integration.Withheld(def, r) || integration.Withheld(leadDef, lead)
+	texts, err := b.finalTexts(r)
+	if err != nil {
+		return nil, err
+	}
+	answer, ready, err := b.wordsOf(texts, withheld)
+	if !ready {
+		return nil, err
+	}
 	values, err := b.integrations.Values(leadDef, lead, !withheld)
+	if err != nil {
+		return nil, err
+	}
 	if withheld {
 		values = map[string]string{"number": values["number"], "state": values["state"], "done_at": values["done_at"],
-			"unit": values["township"], "result": "此件限制知悉，办理结果请电话联系承办单位"}
+			"unit": values["township"]}
 	}
-	if lead != r { // its words are another caller's
-		values["title"], values["content"] = "", ""
+	for _, key := range []string{"title", "content"} {
+		if lead != r || slices.ContainsFunc(r.Steps[1:], func(e domain.Entry) bool { return slices.Contains(e.Changed, key) }) {
+			values[key] = "" // These are another caller's words, or the office's own.
+		}
 	}
-	values["outer_number"] = number
-	return values, err
+	values["outer_number"], values["result"] = number, answer
+	return values, nil
 }
 
 // outerNumber is the one that a ticket came with, whatever people made of it since.

@@ -247,14 +247,18 @@ func (b *Outbox) gather(ctx context.Context, s *integration.System) error {
 	return nil
 }
 
-// queue lets a matter wait that the system has not had as it is now, and those merged into it.
+// queue lets a matter wait that the system has not had as it is now, and those that it answers.
 // If the record is an outcome, which may come from another box or an earlier incarnation, its matter is looked at again.
 func (b *Outbox) queue(ctx context.Context, s *integration.System, id envelope.RecordID) error {
 	r, err := b.integrations.Find(id)
 	if err != nil || r == nil {
 		return err
 	}
-	ids := append([]envelope.RecordID{id}, r.Children...)
+	ids, err := b.reader().Dependents(r)
+	if err != nil {
+		return err
+	}
+	ids = append(ids, id)
 	switch {
 	case r.IsFact():
 		fact := r.Fact()

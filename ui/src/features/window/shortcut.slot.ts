@@ -9,6 +9,6 @@ export function shortcut(record: RecordView, action: Action): Shortcut | undefin
   if (action.step === 'ask_notable' && action.note_title) return { inputs: { relation: 'question' } }
   if (!action.fields?.some((f) => f.key === 'informed' && !f.value)) return
   const ticket = record.fields.external_number && record.timeline.some((e) => e.step === 'take_in')
-  const asked = citizenSources.includes(record.fields.source?.v as string) && !record.fields.followed?.v && !ticket
+  const asked = citizenSources.includes(record.fields.source?.v as string) && (!record.fields.followed?.v || record.citizen?.unasked) && !ticket
   return asked ? undefined : { omits: ['informed'] }
 }

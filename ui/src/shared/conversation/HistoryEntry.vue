@@ -37,6 +37,9 @@ const set = computed(() => values.value.filter((v) => !v.long))
 const few = 6
 const line = (v: (typeof set.value)[number]) => `${v.title}${t('mark.colon')}${v.before ? `${v.before} → ` : ''}${v.text}`
 const note = computed(() => e.value.note && (e.value.note.hidden ? t('record.hidden') : String(e.value.note.v)))
+/** A text that only repeats what stands above it gets just its label. */
+const answer = computed(() =>
+  (e.value.answer?.text === (note.value || said.value[said.value.length - 1]?.text) ? '' : e.value.answer?.text))
 </script>
 
 <template>
@@ -56,12 +59,13 @@ const note = computed(() => e.value.note && (e.value.note.hidden ? t('record.hid
         <span v-if="e.happened_at" class="soft small">{{ t('record.written', { time: dateTime(e.at) }) }}</span>
         <span v-if="e.time_quality === 0 || e.time_quality === 3" class="amber small">▲ {{ t('clock.unsure') }}</span>
       </p>
-      <div v-if="note || said.length || told.files.length" class="bubble">
+      <div v-if="note || e.answer || said.length || told.files.length" class="bubble">
         <p v-for="v in said" :key="v.path" class="wrap">
           <span v-if="v.path !== 'content'" class="soft">{{ v.title }}{{ t('mark.colon') }}</span>
           <CorrectValue :path="v.path" :shown="v.value">{{ v.text }}</CorrectValue>
         </p>
         <p v-if="note" class="wrap quote">{{ note }}</p>
+        <p v-if="e.answer" class="wrap answer"><span class="tag quiet">{{ e.answer.title }}</span> {{ answer }}</p>
         <PhotoGallery :record="record" :files="told.files" />
         <p v-for="f in told.files.filter((x) => !shows(x))" :key="f.hash" class="small">
           <FileLink v-if="f.readable" :record="record" :file="f" /><span v-else>{{ f.name || t('record.hidden') }}</span>

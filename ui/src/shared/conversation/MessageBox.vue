@@ -30,7 +30,7 @@ const files = shallowRef<File[]>([])
 const reply = ref(false)
 const outcome = ref({ text: '', warns: false })
 const { busy, problem, run } = useTask()
-const mayReply = computed(() => props.record.actions.some((a) => a.step === answerStep(props.record) && a.allowed))
+const mayReply = computed(() => props.record.actions.find((a) => a.step === answerStep(props.record) && a.allowed))
 
 const keeper = new DraftKeeper(`${props.record.id}-message`, 'message')
 onMounted(async () => {
@@ -93,7 +93,7 @@ const submit = () => run(async () => {
   // A known name that is not offered goes along too, so that the box says under the message that it was not reached.
   const others = [...reference.people, ...reference.organisations.map((o) => ({ id: o.code, name: o.name }))]
   const { ids, unknown } = mentionsIn(note, [...readers.value, ...others])
-  const answers = reply.value && mayReply.value
+  const answers = reply.value && !!mayReply.value
   if (answers && ids.length) {
     problem.value = t('talk.publicAlone')
     return
@@ -154,7 +154,7 @@ const submit = () => run(async () => {
       <slot />
       <span class="grow" />
       <label v-if="mayReply" class="small">
-        <input v-model="reply" type="checkbox" @keydown.ctrl.enter="submit"> {{ t('talk.public') }}
+        <input v-model="reply" type="checkbox" @keydown.ctrl.enter="submit"> {{ mayReply.note_title ?? t('talk.public') }}
       </label>
       <button type="submit" class="btn send" title="Ctrl+Enter" :disabled="busy">{{ t('talk.send') }}</button>
     </div>

@@ -24,11 +24,11 @@ const reached = (x: Item) => (x.state === 'refused' ? -1 : stations.indexOf(x.st
 
 /** wordsOf is what the person wrote, wherever it stands in the body. */
 const wordsOf = (part: unknown, name = ''): string[] => typeof part === 'string'
-  ? (['note', 'content', 'result', 'found', 'question', 'measures'].includes(name) && part ? [part] : [])
+  ? (['note', 'content', 'result', 'found', 'question', 'measures', 'answer'].includes(name) && part ? [part] : [])
   : Object.entries(part ?? {}).flatMap(([key, v]) => wordsOf(v, key))
 const asNote = (x: Item) => again(x.id, {
   path: `/records/${x.record}/steps/note`, step: 'note', key: newKey(), when: 'inputs.start',
-  body: { note: [x.title.split(' · ')[0], ...wordsOf(x.body)].join(t('mark.colon')) },
+  body: { note: [x.title.split(' · ')[0], ...new Set(wordsOf(x.body))].join(t('mark.colon')) },
 })
 const anyway = (x: Item) => again(x.id, x.problem?.code === 'changed_meanwhile' ? { key: newKey(), body: { ...x.body, seen: '' } } : {})
 const dropping = ref('')

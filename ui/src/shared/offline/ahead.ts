@@ -16,7 +16,8 @@ export function ahead(kept: RecordView, kind: Kind, taken: string[], has: (...ro
   const state = kind.states.find((s) => s.id === moves.reduce((at, s) => s.to ?? at, record.state))!
   const open = (s: StepDef) =>
     s.effect === 'move' && !s.needs && !!s.from?.includes(state.id) && !!s.where?.includes('holder') && has(...s.roles)
-  const offered = moves.some((s) => s.holder) ? [] : kind.steps.filter(open).map(planned) // else it has left these hands
+  const withAnswer = (s: StepDef): Action => ({ ...planned(s), answer: record.actions.find((a) => a.step === s.id)?.answer })
+  const offered = moves.some((s) => s.holder) ? [] : kind.steps.filter(open).map(withAnswer) // else it has left these hands
   const next = usual(record).map((id) => offered.find((a) => a.step === id && !taken.includes(id))).find(Boolean)
   return {
     ...record,

@@ -1,0 +1,147 @@
+package answers
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/outward"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+)
+
+// declare adds their texts to the actions of a matter's page.
+func (s *service) declare(v *view.Viewer, f lookup.Found, out *api.Record) error {
+	m, err := s.situationOf(f.Def, f.Record)
+	if m == nil || err != nil {
+		return err
+	}
+	var check *api.ActionAnswer
+	if m.maySend(v.Policy, v.Caller) {
+		if check, err = s.check(v, m); err != nil {
+			return err
+		}
+		out.Actions = append(out.Actions, api.Action{Step: stepSend, Title: m.sendTitle(v), Effect: "answer", Allowed: true,
+			Likely: m.owed() && !m.verifies(v), Answer: check})
+	}
+	out.PlannedAnswers = map[string]api.ActionAnswer{}
+	for i := range f.Def.Steps {
+		step := &f.Def.Steps[i]
+		at := slices.IndexFunc(out.Actions, func(a api.Action) bool { return a.Step == step.ID })
+		switch occasion := m.occasion(step); {
+		case at >= 0 && m.checks(v.Policy, v.Caller, step):
+			out.Actions[at].Answer = check
+		case occasion == outward.None:
+		case occasion == outward.Reply:
+			if at >= 0 && !m.speaksForOffice(v.Policy, v.Caller) {
+				out.Actions[at].NoteTitle = v.Say("群众也能看到（指挥室核对后）", "The citizen reads it too, after the desk's check")
+			} else if at >= 0 {
+				out.Actions[at].NoteTitle = v.Say("群众也能看到", "The citizen reads it too")
+			}
+		case at >= 0:
+			out.Actions[at].Answer = m.answer(v, occasion, m.template(v, step, occasion))
+		case slices.ContainsFunc(v.Caller.Grants, func(g domain.Grant) bool { return slices.Contains(step.Roles, g.Role) }):
+			out.PlannedAnswers[step.ID] = *m.answer(v, occasion, m.template(v, step, occasion))
+		}
+	}
+	return nil
+}
+
+func (s *service) check(v *view.Viewer, m *situation) (*api.ActionAnswer, error) {
+	occasion := m.checkedOccasion()
+	text, err := s.proposal(v, m)
+	if err == nil && occasion != outward.Reply {
+		text, err = s.withoutPeople(m, text, m.shares())
+	}
+	if err == nil && v.Policy.WithholdsReporter(v.Caller, m.r) {
+		text, err = s.app.Records.WithoutReporter(m.r, text)
+	}
+	check := m.answer(v, occasion, template{text: text})
+	check.Alone = true
+	return check, err
+}
+
+// verifies reports whether the viewer has the matter to verify, whose form has the text.
+func (m *situation) verifies(v *view.Viewer) bool {
+	step, known := m.def.Step("verify")
+	return known && v.Offers(m.def, step, m.r)
+}
+
+func (m *situation) sendTitle(v *view.Viewer) string {
+	switch {
+	case len(m.told.Waiting) > 0:
+		return v.Say("核对答复", "Check the answer")
+	case m.told.Ending != nil && m.told.Final == nil:
+		return v.Say("答复结果", "Tell the result")
+	}
+	return v.Say("更正答复", "Correct the answer")
+}
+
+func (m *situation) answer(v *view.Viewer, occasion outward.Occasion, t template) *api.ActionAnswer {
+	a := &api.ActionAnswer{Text: t.text, From: t.from, Required: m.requires(occasion), Alone: m.restricted || m.shares() || m.firm}
+	switch {
+	case m.firm:
+		a.Title = v.Say("企业会看到这段话", "The firm will read this")
+	case m.ticket && occasion == outward.End:
+		a.Title = v.Say("热线和群众会看到这段话", "The hotline and the citizen will read this")
+	default:
+		a.Title = v.Say("群众会看到这段话", "The citizen will read this")
+	}
+	hints := []string{v.Say("只发出这段话。", "Only this text leaves the office.")}
+	if !m.speaksForOffice(v.Policy, v.Caller) {
+		hints[0] = v.Say("指挥室核对后才发出。", "It leaves once the desk has checked it.")
+	}
+	if m.shares() && occasion != outward.Reply {
+		hints = append(hints, v.Say("并入此件的其他反映人也会看到，请不要写任何人的个人情况；登记过的姓名会换成“当事人”。",
+			"Those whose reports were merged into this one read it too, so write nothing personal. Recorded names are taken out."))
+	}
+	if m.restricted {
+		hints = append(hints, v.Say("此件限制知悉，请只写可以外传的话。", "This matter is restricted, so write only what others may know."))
+	}
+	if occasion != outward.Reply {
+		hints = append(hints, v.Say("手机号、身份证号会隐去。", "Mobile and ID card numbers are masked."))
+	}
+	if !a.Required {
+		hints = append(hints, v.Say("留空则不发，也不算答复。", "If it is empty, no answer is sent or counted."))
+	}
+	a.Hint = strings.Join(hints, v.Say("", " "))
+	return a
+}
+
+// addToHistory shows each text with its step.
+func (s *service) addToHistory(v *view.Viewer, f lookup.Found, out *api.Record) (err error) {
+	if f.Sight < domain.SightText || f.Record.Erased || !slices.Contains(kinds, f.Def.ID) {
+		return nil
+	}
+	for _, e := range slices.Concat(f.Record.Steps, f.Record.Appended) {
+		title, shown := historyTitles[records.AnswerOf(e).State]
+		if !shown {
+			continue
+		}
+		at := slices.IndexFunc(out.Timeline, func(t api.TimelineEntry) bool { return t.Op == domain.OpText(e.Op) })
+		if at < 0 {
+			continue
+		}
+		entry, text := &out.Timeline[at], ""
+		if sealed := records.FullValue(e.Sealed, records.InAnswer); sealed != nil {
+			if text, err = v.OpenOrErased(f.Record, *sealed); err != nil {
+				return err
+			}
+		}
+		if f.Sight < domain.SightTeam {
+			text = domain.MaskText(text)
+		}
+		if entry.Answer = (&api.EntryAnswer{Title: title.In(v.Lang), Text: text}); records.NoteText(*entry) == noteOfSending {
+			entry.Title, entry.Note = v.Say("核对答复", "Check the answer"), nil
+		}
+	}
+	return nil
+}
+
+var historyTitles = map[string]domain.Text{
+	records.AnswerSent:     {ZH: "对外答复", EN: "Answer to the outside"},
+	records.AnswerWaits:    {ZH: "答复草稿，核对后才发出", EN: "Draft answer, which leaves only after a check"},
+	records.AnswerDeclined: {ZH: "未对外答复", EN: "No answer was sent"},
+}

@@ -1,0 +1,211 @@
+package citizens
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/outward"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/wire"
+)
+
+func (b *Citizens) reader() outward.Reader { return outward.NewReader(b.app, b.portal) }
+
+// answerOf is how far a matter got, for the one who brought it: their own words, fixed sentences for its states,
+// and the texts that were written for them. Nothing else of the file leaves the office.
+func (b *Citizens) answerOf(r *domain.Record) (a wire.Answer, err error) {
+	p := b.app.Node.Policy()
+	def, known := p.Definition(r.Definition)
+	if !known {
+		return a, errs.ErrUnknownKind
+	}
+	if def.ID == kindSite {
+		return b.firmAnswer(r)
+	}
+	told, err := b.reader().Read(def, r)
+	if err != nil {
+		return a, err
+	}
+	a = wire.Answer{Matter: r.ID.String(), State: wire.StateWork, Phone: phoneOf(p.ByCode[r.Custodian])}
+	if told.Done() {
+		a.State = wire.StateDone
+	} else if isUnread(def, r) {
+		a.State = wire.StateOffice
+	}
+	a.Rated, a.Rates = b.ratingOf(def, r, told)
+	if a.Title, err = b.ownWords(r, domain.FieldTitle); err != nil {
+		return a, err
+	}
+	a.Title = cmp.Or(a.Title, strings.TrimSpace("您的事项 "+r.Number))
+	if a.Promises, err = b.promises(def, r); err != nil {
+		return a, err
+	}
+	if open := slices.IndexFunc(a.Promises, func(p wire.Promise) bool { return p.Met == 0 }); open >= 0 {
+		a.Due = a.Promises[open].By
+	}
+	if papers := told.Last(outward.Papers); papers != nil && papers.Of.State == papers.Entry.To {
+		a.Todo, err = b.reader().Open(papers)
+	}
+	err = errors.Join(err, b.addOwn(r, &a), b.addStates(def, r, 0, told, &a), b.addTexts(told.Texts, &a), b.addHeld(r, &a))
+	slices.SortStableFunc(a.Lines, func(x, y wire.Line) int { return cmp.Compare(x.At, y.At) })
+	return a, err
+}
+
+// isUnread reports whether nobody has taken a matter up.
+func isUnread(def *domain.Definition, r *domain.Record) bool {
+	return slices.Contains([]string{"reported", "received", "applied"}, r.State) ||
+		def.Family == domain.FamilyMediation && r.State == "registered"
+}
+
+// ratingOf returns the citizen's rating of the present result, and whether they may give one.
+func (b *Citizens) ratingOf(def *domain.Definition, r *domain.Record, told outward.Told) (rated string, rates bool) {
+	note, pending := b.applicableRating(r)
+	step, rates := def.Step(stepRate)
+	if r.Merged() { // It takes no step, so its rating stays a note.
+		note, pending = pendingRating(r)
+		pending, rates = pending && told.Done() && note.At >= told.Ending.At, rates && told.Final != nil
+	} else {
+		rates = rates && slices.Contains(step.From, r.State)
+	}
+	if pending {
+		rated = records.Text(note.Inputs["reason"])
+	} else if !ratedEarlierResult(r) {
+		rated = r.Rating
+	}
+	return rated, rates && rated == "" && told.Done()
+}
+
+// addOwn adds what the citizen sent.
+func (b *Citizens) addOwn(r *domain.Record, a *wire.Answer) (err error) {
+	for _, e := range slices.Concat(r.Steps, r.Appended) {
+		l := wire.Line{At: e.At}
+		switch {
+		case records.MarkOf(e) == records.MarkRated && r.Quotes(e.Op): // The step that entered the rating has a line.
+			continue
+		case e.Step == stepMore:
+			l.What = domain.Text{ZH: "您补充了情况", EN: "You added something"}
+			l.Said, err = b.noteOf(r, &e)
+		case e.Effect == domain.Rate:
+			l.What = domain.Text{ZH: "已评价", EN: "Rated"}
+		case e.Effect == domain.Create:
+			l.What, l.By = domain.Text{ZH: "单位已收到", EN: "The office has it"}, b.officeOf(e)
+			l.Said, err = b.ownWords(r, storyField(r))
+		default:
+			continue
+		}
+		if err != nil {
+			return err
+		}
+		a.Lines = append(a.Lines, l)
+	}
+	return nil
+}
+
+func (b *Citizens) officeOf(e domain.Entry) string {
+	return b.app.Node.Policy().Name(cmp.Or(e.Target, e.Actor.Organisation))
+}
+
+// addStates adds a sentence for each step since a time that has no text, and goes on with the matter in which the work is done.
+func (b *Citizens) addStates(def *domain.Definition, r *domain.Record, since int64, told outward.Told, a *wire.Answer) error {
+	mergedAt := since
+	for _, e := range records.StandingSteps(r) {
+		what := outward.Progress(b.app.Node.Policy(), def, e)
+		hasText := slices.ContainsFunc(told.Texts, func(t outward.Text) bool { return t.Entry.Op == e.Op })
+		unchecked := told.Checking && outward.Over(def, e.To)
+		if unchecked {
+			what = domain.Text{ZH: "承办单位已报来结果，核对后答复您", EN: "The unit has reported its result. We answer once it is checked"}
+		}
+		if what.ZH != "" && e.At >= since && e.Effect != domain.Create && !hasText && !(unchecked && outward.Over(def, cmp.Or(e.From, e.To))) {
+			a.Lines = append(a.Lines, wire.Line{At: e.At, What: what, By: b.officeOf(e)})
+		}
+		if e.Effect == domain.MergeInto {
+			mergedAt = max(since, e.At)
+		}
+	}
+	id, continues := records.AnySuccessor(r)
+	if r.Merged() {
+		id, since = r.Parent, mergedAt
+	} else if !continues {
+		return nil
+	}
+	next, kind, err := b.reader().Find(id)
+	if next == nil || next.Erased {
+		return err
+	}
+	if origin, _ := records.Origin(next); !r.Merged() && origin == r.ID {
+		converted := outward.Sentence(def, domain.StateConverted)
+		a.Lines = append(slices.DeleteFunc(a.Lines, func(l wire.Line) bool { return l.What == converted }),
+			wire.Line{At: next.Steps[0].At, What: domain.Text{ZH: "已转为" + kind.Title.ZH, EN: "Now handled as: " + kind.Title.EN},
+				By: b.officeOf(next.Steps[0])})
+	} else if !r.Merged() || kind.ID != def.ID || outward.IsRestricted(kind, next) { // It is somebody else's.
+		return nil
+	}
+	return b.addStates(kind, next, since, told, a)
+}
+
+// addTexts adds what was written for the citizen.
+func (b *Citizens) addTexts(texts []outward.Text, a *wire.Answer) error {
+	p := b.app.Node.Policy()
+	for _, text := range texts {
+		said, err := b.reader().Open(&text)
+		if err != nil {
+			return err
+		}
+		def, _ := p.Definition(text.Of.Definition) // The reader has found it.
+		l := wire.Line{At: text.Entry.At, What: outward.Progress(p, def, text.Entry), By: b.officeOf(text.Entry), Said: said}
+		if state, moves := def.State(text.Entry.To); text.Occasion == outward.End && (!moves || state.Tone != "bad") {
+			l.What = domain.Text{ZH: "办理结果", EN: "Result"}
+		}
+		l.What = cmp.Or(l.What, domain.Text{ZH: "答复", EN: "Answer"})
+		a.Lines = append(a.Lines, l)
+	}
+	return nil
+}
+
+// addHeld adds what the reporter sent that is held apart from the matter, and the answers to that.
+func (b *Citizens) addHeld(r *domain.Record, a *wire.Answer) error {
+	return b.app.Records.EachCopy(r.ID, func(held *domain.Record) error {
+		def, known := b.app.Node.Policy().Definition(held.Definition)
+		if _, relation := records.Origin(held); !known || relation != records.RelationAddition || !isFollowed(held) || held.Erased {
+			return nil
+		}
+		said, err := b.ownWords(held, fieldContent)
+		if !records.PassedOn(held) {
+			a.Lines = append(a.Lines, wire.Line{At: held.Steps[0].At, Said: said,
+				What: domain.Text{ZH: "您补充了情况，由指挥室单独办理", EN: "You added something, which the desk handles apart"}})
+		}
+		unannounced := func(t outward.Text) bool { return t.State == "" && t.Occasion != outward.Reply }
+		return errors.Join(err, b.addTexts(slices.DeleteFunc(outward.Own(def, held).Texts, unannounced), a))
+	})
+}
+
+func storyField(r *domain.Record) string {
+	if r.Definition.ID == records.KindMediation {
+		return "facts"
+	}
+	return fieldContent
+}
+
+// ownWords returns a field if the citizen typed it at the portal, and nobody has changed it since.
+func (b *Citizens) ownWords(r *domain.Record, field string) (string, error) {
+	_, relation := records.Origin(r)
+	first := r.Steps[0]
+	typed := relation == records.RelationAddition || relation == "" && slices.Contains(first.Changed, fieldReceipt)
+	if first.Actor.Role != domain.RoleBox || !typed ||
+		slices.ContainsFunc(r.Steps[1:], func(e domain.Entry) bool { return slices.Contains(e.Changed, field) }) {
+		return "", nil
+	}
+	values, err := b.app.Records.Carry(r, b.portal).Values(field)
+	return records.Text(values[field]), err
+}
+
+func (b *Citizens) noteOf(r *domain.Record, e *domain.Entry) (string, error) {
+	if note := records.FullValue(e.Sealed, domain.InNote); note != nil {
+		return b.app.Records.Carry(r, b.portal).Field(*note)
+	}
+	return "", nil
+}

@@ -1,0 +1,72 @@
+package outbox
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/integration"
+	"github.com/fengqiao/fengqiao/node/internal/outward"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+)
+
+const withheldAnswer = "此件限制知悉，办理结果请电话联系承办单位"
+
+func (b *Outbox) reader() outward.Reader {
+	return outward.NewReader(b.app, b.integrations.OtherSystems)
+}
+
+// finalTexts returns the answer to a ticket and to each demand that was split from it, or none while one of them is missing.
+func (b *Outbox) finalTexts(ticket *domain.Record) (texts []*outward.Text, err error) {
+	ids := append([]envelope.RecordID{ticket.ID}, records.Parts(ticket)...)
+	for _, id := range ids {
+		r, def, err := b.reader().Find(id)
+		if r == nil {
+			return nil, err
+		}
+		if r.Erased || r.Refused || r.Merged() && slices.Contains(ids, r.Parent) {
+			continue
+		}
+		told, err := b.reader().Read(def, r)
+		if err == nil && told.Final == nil && told.Done() && id == ticket.ID {
+			told.Final, err = b.unmarkedResult(r)
+		}
+		if err != nil || told.Final == nil {
+			return nil, err
+		}
+		texts = append(texts, told.Final)
+	}
+	return texts, nil
+}
+
+func (b *Outbox) unmarkedResult(r *domain.Record) (*outward.Text, error) {
+	lead, err := b.integrations.Leading(r)
+	if err != nil {
+		return nil, err
+	}
+	def, known := b.app.Node.Policy().Definition(lead.Definition)
+	if !known {
+		return nil, errs.ErrUnknownKind
+	}
+	return outward.UnmarkedResult(def, lead), nil
+}
+
+// wordsOf joins the texts of an answer. One whose matter was restricted after it was written stays in the office.
+// ready is false while the key of one has not reached this box.
+func (b *Outbox) wordsOf(texts []*outward.Text, withheld bool) (answer string, ready bool, err error) {
+	var all []string
+	for _, text := range texts {
+		words, err := b.reader().Open(text)
+		def, _ := b.app.Node.Policy().Definition(text.Of.Definition) // The reader has found it.
+		if text.Of.Erased || !text.Restricted && (withheld || integration.Withheld(def, text.Of)) {
+			words = withheldAnswer
+		}
+		if err != nil || words == "" && text.State != "" {
+			return "", false, err
+		}
+		all = append(all, words)
+	}
+	return strings.Join(slices.Compact(all), "\n"), len(all) > 0, nil
+}
