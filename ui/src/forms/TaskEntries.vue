@@ -37,7 +37,9 @@ async function show(title?: string) {
 </template>
 
 <style scoped>
-.entries { display: grid; min-width: 13em; outline: none; }
+.entries { display: grid; outline: none; }
+/* The strut keeps the menu wide when a task has only short steps. */
+.entries::after { content: ''; width: 13em; }
 button { padding: 6px 12px; border-radius: 4px; }
 button:enabled:hover { background: var(--brand-pale); }
 button:disabled { background: none; color: var(--soft); cursor: default; }

@@ -38,7 +38,7 @@ function unplaced(kind: Kind, record: RecordView, offered: Action[]): Action[] {
   const hasBox = offered.some((a) => a.step === 'note' && a.allowed)
   const inBox = hasBox ? ['note', ...(kind.id === 'event' ? ['feedback'] : []), ...(isMatterKind(kind) ? [answerStep(record)] : [])] : []
   const explains = (a: Action) => a.missing?.length || a.effect === 'unmerge_from' || (a.effect === 'erase' && record.closed) ||
-    (a.effect === 'move' && !record.parent && taskOf(kind, a) === 'record')
+    (a.effect === 'move' && !record.parent && taskOf(kind, a) === 'record') || a.step === 'heard'
   return offered
     .filter((a) => !inBanner.includes(a.step) && (!inBox.includes(a.step) || a.step === record.next?.step))
     .filter((a) => !(a.effect === 'amend' && isMatterKind(kind)) && (a.allowed || explains(a)))
@@ -75,6 +75,8 @@ export function arrange(kind: Kind, record: RecordView, offered: Action[], taken
     if (a.holder === 'to') return sentOut && !record.mine ? 3 : 1
     if (['name', 'send_answer'].includes(a.step)) return undefined
     if (a.step === 'instruct') return record.closed ? undefined : 4
+    if (a.step === 'hear' || (a.step === 'urge' && actions.length <= mostButtons)) return 5
+    if (a.step === 'close' && isMatterKind(kind)) return 2
     if (a.document || a.step === 'assign') return 3
     if (taskOf(kind, a) !== 'record' || !settles(a)) return undefined
     return target(a) >= 0 ? 2 : 3

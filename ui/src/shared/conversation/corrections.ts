@@ -8,19 +8,20 @@ import type { Action, Field, Kind, RecordView } from '../types'
 export const isMatterKind = (kind?: Kind) => ['event', 'mediation', 'petition'].includes(kind?.family ?? '')
 
 const keptByBox = ['receipt', 'followed']
+const ofOutcome = ['method', 'solved', 'informed', 'rating', 'rating_text']
 export const keyOf = (path: string) => path.split('/')[0]
 
 export const correctable = (kind: Kind, record: RecordView, amend: Action): Field[] =>
   kind.fields.filter((f) => f.type !== 'point' && !keptByBox.includes(f.key) && !amend.locked?.includes(f.key))
     .filter(fits(kind, valuesOf(record.fields)))
 
-/** The empty ones among the fields. While a matter is open, what a later step requires is left to that step. */
+/** The empty ones among the fields. While a matter is open, its outcome and what a later step requires are left to the steps. */
 export function addable(kind: Kind, record: RecordView, fields: Field[]): Field[] {
   const filled = Object.keys(record.fields).map(keyOf)
   const index = (state?: string) => kind.states.findIndex((s) => s.id === state)
   const ahead = record.closed ? [] : kind.steps.filter((s) => s.effect !== 'create' && index(s.to) > index(record.state))
   const later = ahead.flatMap((s) => s.fields ?? []).filter((f) => f.required).map((f) => f.key)
-  return fields.filter((f) => !filled.includes(f.key) && !later.includes(f.key))
+  return fields.filter((f) => !filled.includes(f.key) && !later.includes(f.key) && (record.closed || !ofOutcome.includes(f.key)))
 }
 
 function corrections(kind: Ref<Kind | undefined>, record: Ref<RecordView | null>, open: (action: Action, given: Given) => unknown) {

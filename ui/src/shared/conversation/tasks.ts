@@ -12,19 +12,20 @@ type Task = (typeof tasks)[number]
 
 /** The steps and effects of each task. What is not listed is judged by where it leads, so a township's own kinds fit in too. */
 const members: Partial<Record<Task, string[]>> = {
+  record: ['dispatch_down'],
   papers: ['document', 'void', 'serve_letter', 'borrow', 'parties', 'opinion'],
   involve: ['offer', 'recall', 'assist', 'copy', 'ask_notable', 'escalate', 'take_back', 'assign', 'reassign'],
   time: ['urge', 'card', 'lift_card', 'instruct', 'take_charge', 'ask_extension', 'ask_suspension'],
   relate: ['merge_into', 'unmerge_from', 'join_other', 'split', 'link', 'adopt'],
   end: ['erase', 'forward'],
 }
+const listed = new Map(tasks.flatMap((task) => (members[task] ?? []).map((word) => [word, task] as const)))
 /** A mediation stays open in these states until its file is closed. */
 const givenUp = ['failed', 'terminated', 'withdrawn', 'rejected']
 
 export function taskOf(kind: Kind, action: Action): Task {
   const step = kind.steps.find((s) => s.id === action.step)
-  const listed = (word: string) => tasks.find((task) => members[task]?.includes(word))
-  const known = action.step === 'suspend' ? 'time' : listed(action.step) ?? listed(action.effect)
+  const known = action.step === 'suspend' ? 'time' : listed.get(action.step) ?? listed.get(action.effect)
   if (known) return known
   if (step && 'opens' in step && step.to === 'referred') return 'convert'
   if (action.holder === 'to') return 'involve'
@@ -35,7 +36,8 @@ export function taskOf(kind: Kind, action: Action): Task {
 
 /** Returns at most `room` entries. Where there is room, a task's steps are listed directly, which saves a click. */
 export function menuOf(kind: Kind, actions: Action[], room: number): MenuEntry[] {
-  const groups = tasks.map((task) => ({ task, actions: actions.filter((a) => taskOf(kind, a) === task) })).filter((g) => g.actions.length)
+  const taskAt = actions.map((a) => taskOf(kind, a))
+  const groups = tasks.map((task) => ({ task, actions: actions.filter((_, i) => taskAt[i] === task) })).filter((g) => g.actions.length)
   while (groups.length > room) groups[0].actions.push(...groups.splice(1, 1)[0].actions)
   let spare = room - groups.length
   return groups.flatMap(({ task, actions }) => {
