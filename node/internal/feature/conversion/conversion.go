@@ -33,7 +33,7 @@ type service struct{ app *app.App }
 func New(a *app.App, reg *app.Registry) {
 	s := &service{app: a}
 	reg.StepHook(app.StepHook{Companions: s.companions, Validate: s.guardConversion})
-	reg.StepHook(app.StepHook{Companions: s.tellUnitOfMerge})
+	reg.StepHook(app.StepHook{Validate: guardMerge})
 	reg.PlanStep(s.plan)
 	reg.Inbox(view.InboxSource{ID: "converted", Title: domain.Text{ZH: "已转办的特急事项", EN: "Converted emergencies"},
 		Who: []string{domain.RoleDutyOfficer, domain.RoleLeader, domain.RoleCountyOfficer}, Read: s.convertedEmergencies})

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
@@ -38,6 +39,22 @@ func guardDispatch(d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
 	if d.Open[domain.InRelation] == records.MarkAlongside &&
 		(r.State == domain.StateConverted || d.Open[domain.InRound] != int64(len(records.Ties(r, records.MarkAlongside)))) {
 		wrong.Add("step", "converted", convertedText.ZH, convertedText.EN)
+	}
+}
+
+// guardMerge keeps a unit on an emergency. Of any other merge that ends its work, a unit learns in its inbox.
+func guardMerge(t *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
+	if r == nil || d.Step.Effect != domain.MergeInto || !records.IsEmergency(r) {
+		return
+	}
+	id, err := envelope.ParseRecordID(records.Text(d.Values.Open[domain.InRecord]))
+	if err != nil {
+		return // The fold refuses it.
+	}
+	if parent, err := t.Record(id); err == nil && records.CallsOff(r, parent) { // The other half of the merge reports an error.
+		unit := t.Policy().Name(r.Holder)
+		wrong.Add("record", "unit_under_way", unit+"正在处置这件特急，归并会把他们撤下。请把另一件并入本件，或先在另一件上请他们协办",
+			unit+" is handling this emergency, and the merge would call them off. Merge the other way, or first ask them to help there.")
 	}
 }
 

@@ -66,9 +66,8 @@ func (s *service) explain(v *view.Viewer, f lookup.Found, out *api.Record) error
 		a := &out.Actions[i]
 		step, known := f.Def.Step(a.Step)
 		if known && step.Effect == domain.MergeInto && records.CallsOff(r, &domain.Record{}) {
-			a.Hint = v.Say(holder+"正在办理本件。并入不归他们办的事件后，他们会收到留言、不再办理；有一件限制知悉的，请另行电话告知。",
-				holder+" is working on this matter. Merging it into an event that is not theirs ends that, and leaves them a message. "+
-					"If either is restricted, telephone them.")
+			a.Hint = v.Say(holder+"正在办理本件。并入不归他们办的事件后，他们的待办里会提示不用再办。",
+				holder+" is working on this matter. Merging it into an event that is not theirs ends that, and their inbox says so.")
 		}
 		if !known || !step.Converts() {
 			continue
