@@ -27,7 +27,6 @@ const (
 )
 
 var knownFailures = []knownFailure{
-	{desk, "8 an emergency is before nobody: event referred .*", "a.duty event.register m1 urgency=emergency; a.duty to_mediation m1"},
 	{disputes, "5 the agreement of mediation changes",
 		"a.justice mediation.register m1; a.justice accept m1; a.justice draft_agreement m1; a.justice agree_written m1; a.justice parties m1"},
 }

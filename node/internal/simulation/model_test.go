@@ -215,8 +215,12 @@ func (w *world) discover() {
 				w.reached[m.kind.ID+"."+e.Step] = true
 			}
 			w.reached["erasure"] = w.reached["erasure"] || r.Erased
-			successor, _ := records.Successor(r)
-			for _, link := range append(slices.Clip(r.Links), domain.Link{Record: successor}) {
+			successor, _ := records.AnySuccessor(r)
+			links := append(slices.Clip(r.Links), domain.Link{Record: successor})
+			for _, part := range records.Parts(r) {
+				links = append(links, domain.Link{Record: part})
+			}
+			for _, link := range links {
 				if other := (&matter{w: w, id: link.Record.String()}); w.symbols[other.id] == "" && other.record() != nil {
 					w.track(m.name+"."+other.record().Definition.ID, other.id)
 				}
@@ -225,12 +229,13 @@ func (w *world) discover() {
 	}
 }
 
-// complaint returns the matters that conversions and standing merges join with this one, including itself.
+// complaint returns the matters that conversions, splits and standing merges join with this one, including itself.
 func (m *matter) complaint() []*matter {
 	joins := func(a, b *matter) bool {
 		origin, relation := records.Origin(a.record())
-		successor, _ := records.Successor(a.record())
-		return oneOf(b.id, a.record().Parent.String(), successor.String()) || relation == records.RelationConvertedFrom && origin.String() == b.id
+		successor, _ := records.AnySuccessor(a.record())
+		return oneOf(b.id, a.record().Parent.String(), successor.String()) ||
+			oneOf(relation, records.RelationConvertedFrom, records.RelationSplitFrom) && origin.String() == b.id
 	}
 	all := []*matter{m}
 	for i := 0; i < len(all); i++ {

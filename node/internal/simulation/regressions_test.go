@@ -23,6 +23,13 @@ var regressions = map[string]string{
 		c.officer return_offer m1; a.justice file m1 document=investigation_record; line heal all`,
 	"a restriction leaves a reader where the matter is": `c.justice legal_aid.apply m1; c.justice pass m1; c.officer recall m1 to=B
 		b.duty grant m1; b.duty amend m1 restricted=informer`,
+	"a converted emergency stays in sight": `a.duty event.register m1 urgency=emergency; a.duty to_mediation m1
+		a.duty event.register m2; a.duty to_mediation m2; a.duty amend m2 urgency=emergency`,
+	"a conversion beside a unit's work can be taken back": `citizen report m1; a.duty accept m1; a.duty dispatch m1 to=A.station
+		a.duty to_mediation m1; a.duty release_to_successor m1; a.duty come_back m1; a.duty to_petition m1
+		a.petition register m1.petition class=accusation accused=a.mayor; time pass 1h`,
+	"a part is protected with its call": `citizen report m1; a.duty split m1 to=A.station; a.duty amend m1.event restricted=minor
+		office finish m1; office finish m1.event; time pass 1h`,
 	"nothing is converted without its text": "a.mediator event.report m1; line cut A; c.officer recall m1 to=B; b.duty to_legal_aid m1",
 	"the list of typical cases follows a restriction": `a.justice mediation.register m1; a.justice withdraw m1; a.justice retell m1
 		a.leader issue m1.typical_case; time pass 1h; a.justice amend m1 restricted=minor`,
