@@ -663,7 +663,7 @@ func (v *Viewer) inputText(def *domain.Definition, step *domain.Step, name strin
 		if text == records.ReasonTwice {
 			return v.Say("编号与别的事项重复", "Another matter had the number already")
 		}
-		if step != nil && step.Effect == domain.MergeFrom { // Only the other half of a merge declares the input.
+		if v.Box.HasCode(nil, "merge_reason", text) { // A merge across kinds becomes a step that does not declare the input.
 			return v.Label("merge_reason", text)
 		}
 	case domain.InRecord:
