@@ -447,7 +447,7 @@ func (w *Window) ask(p *page, r *http.Request) error {
 			return err
 		}
 	}
-	p.Name, p.Title = "ask", p.T("查进度", "How far is it?")
+	p.Name, p.Title = "ask", p.T("查进度", "Follow your matter")
 	return nil
 }
 
