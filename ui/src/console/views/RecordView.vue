@@ -143,6 +143,7 @@ const send: Send = async (message, files, left) => {
       </MessageBox>
     </div>
     <aside class="fill-side">
+      <FeatureSlot at="top" :slots="slots" :context="context" />
       <template v-if="isMatter">
         <MatterPeople :record="record" :facts="facts" :revealed="revealed" @reveal="reveal" />
         <FactsPanel :facts="sideFacts" :revealed="revealed" @reveal="reveal" />

@@ -15,7 +15,8 @@ const notify = ref(false)
 const replacing = ref(false)
 const { busy, problem, run } = useTask()
 const portal = computed(() => props.record.portal)
-const slip = computed(() => given.value ?? portal.value?.slip)
+/** A slip has the promises too. */
+const promises = computed(() => (given.value || portal.value?.slip ? [] : props.record.citizen?.promises ?? []))
 const firm = computed(() => props.record.kind === 'site')
 const give = () => run(async () => {
   given.value = await api.post('/records/{id}/receipt', { path: { id: props.record.id }, query: { notify: notify.value || undefined } })
@@ -29,10 +30,12 @@ watch(() => props.record.id, () => {
 </script>
 
 <template>
-  <section v-if="slip || portal?.may_give || record.citizen?.promises.length || record.citizen?.texted" class="card receipt">
-    <h2 v-if="slip || record.citizen?.promises.length">{{ t(slip ? 'readOut' : 'promised') }}</h2>
-    <ReceiptSlip v-if="slip" :receipt="slip" :record="record" />
-    <div v-if="record.citizen?.promises.length"><PromiseList :promises="record.citizen.promises" /></div>
+  <ReceiptSlip v-if="given" :receipt="given" :record="record" />
+  <section v-if="portal?.may_give || portal?.texted || promises.length || record.citizen?.texted" class="card giving">
+    <div v-if="promises.length">
+      <h2>{{ t('promised') }}</h2>
+      <PromiseList :promises="promises" />
+    </div>
     <p v-if="portal?.texted" class="soft small wrap">{{ t('linkTexted', { state: portal.texted }) }}</p>
     <p v-if="record.citizen?.texted" class="soft small wrap">{{ t('texted', { state: record.citizen.texted }) }}</p>
     <template v-if="portal?.may_give">
@@ -53,7 +56,6 @@ watch(() => props.record.id, () => {
 </template>
 
 <style scoped>
-.receipt { display: grid; gap: 6px; justify-items: start; }
-h2 { margin: 0; }
+.giving { display: grid; gap: 6px; justify-items: start; }
 label { display: flex; gap: 6px; align-items: center; min-height: 28px; }
 </style>

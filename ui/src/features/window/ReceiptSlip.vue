@@ -20,19 +20,21 @@ onUnmounted(printed)
 </script>
 
 <template>
-  <div role="status">
+  <section class="card receipt" role="status">
+    <h2>{{ t('readOut') }}</h2>
     <dl>
       <dt>{{ t('number') }}</dt>
       <dd class="num">{{ number }}</dd>
       <dt>{{ t('words') }}</dt>
       <dd>{{ receipt.words }}</dd>
     </dl>
+    <PromiseList :promises="record.citizen?.promises ?? []" />
     <p class="soft small wrap">{{ t('askedAt', { at: receipt.public }) }}</p>
     <p class="row">
       <button type="button" class="btn" @click="print">{{ t('printSlip') }}</button>
       <CopyLink v-if="receipt.link" :key="receipt.link" :link="receipt.link" />
     </p>
-  </div>
+  </section>
   <Teleport to="body">
     <div class="receipt-slip">
       <h1>{{ t('slip', { office: record.custodian_name }) }}</h1>
@@ -47,8 +49,9 @@ onUnmounted(printed)
 </template>
 
 <style scoped>
-dl { display: grid; grid-template-columns: auto 1fr; gap: 4px 14px; align-items: baseline; margin: 0 0 6px; }
-dd { margin: 0; font-size: 20px; font-weight: 700; word-break: keep-all; }
+dl { display: grid; grid-template-columns: auto 1fr; gap: 2px 10px; align-items: baseline; margin: 0 0 6px; }
+dt { white-space: nowrap; }
+dd { margin: 0; font-size: 18px; font-weight: 700; word-break: keep-all; }
 .row { margin-top: 6px; }
 @media print { [role=status] { display: none; } }
 </style>

@@ -14,6 +14,8 @@ export type RecordPlace =
   | 'print'
   /** Under one entry of the history, which the context names. */
   | 'entry'
+  /** Above the facts at the console's side. It must not load later, or they would move. */
+  | 'top'
   /** Cards at the side. One that has nothing to show draws nothing. */
   | 'side'
   /** A tab beside the conversation. Slots with the same `tab.id` share it. */
