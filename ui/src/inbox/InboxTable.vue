@@ -174,7 +174,8 @@ defineExpose({ putOff: (keys: string[]) => { puttingOff.value = fresh.value.filt
 .news { position: absolute; top: 2px; right: 4px; z-index: 2; }
 .inbox :deep(.gone td), .inbox :deep(.gone a) { color: var(--soft); font-weight: 400; }
 .inbox :deep(th.actions .sr) { position: static; clip: auto; clip-path: none; }
-.said { margin: -2px 0 4px; }
+.said { margin-bottom: 3px; }
+.inbox :deep(.title-cell:not(:last-child)) { margin-top: 5px; }
 .rest { margin-left: 8px; font-weight: 400; }
 .rest > * { display: inline-block; min-height: 24px; margin-left: 12px; color: var(--brand); text-decoration: underline; }
 .named, .next { display: flex; gap: 5px; align-items: center; }

@@ -145,6 +145,8 @@ onBeforeUnmount(() => window.removeEventListener('hashchange', moved))
   position: sticky; top: 52px; z-index: 5; display: block; padding: 12px 14px; background: #961a20; color: #fff; font-weight: 700;
   text-decoration: none;
 }
+.go span { display: -webkit-box; overflow: hidden; line-height: 1.5rem; -webkit-box-orient: vertical; -webkit-line-clamp: 2; }
+.go ~ div :deep(.undo-notice.phone) { top: calc(80px + 3rem); } /* It must not cover the red bar. */
 .lost { padding: 0 6px; border-radius: 4px; background: #fff; color: var(--red); font-size: 14px; }
 .bar ~ :deep(.notice) { padding: 10px 14px; background: var(--amber-pale); color: var(--amber); font-weight: 600; }
 .phone { max-width: 720px; margin: 0 auto; padding: 12px 12px 5.5rem; }

@@ -407,8 +407,6 @@ const en: Record<keyof typeof zh, string> = {
   'bell.note': 'Noted',
   'bell.new': 'New',
   'bell.overdue': 'Overdue',
-  'bell.mention': 'Mentions',
-  'bell.urged': 'Urged',
   'bell.decide': 'Offline conflict',
   'bell.offered': 'Offered',
   'limit.24h': '24 hours',

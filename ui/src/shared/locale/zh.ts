@@ -383,8 +383,6 @@ export default {
   'bell.note': '知道了',
   'bell.new': '新到',
   'bell.overdue': '超期',
-  'bell.mention': '提到我的',
-  'bell.urged': '催办',
   'bell.decide': '断网冲突',
   'bell.offered': '移交待接',
   'limit.24h': '24 小时',
