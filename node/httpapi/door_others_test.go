@@ -165,7 +165,7 @@ func (d doorway) open311() {
 		d.Errorf("the public reads %+v", got)
 	}
 	got := fmt.Sprint(ask(200, "GET", "servicerequestupdates.xml?api_key="+m.Key, nil).Requests)
-	if want := fmt.Sprintf("[{%[1]s OPEN 明天修} {%[1]s OPEN 已受理} {%[1]s CLOSED 办结待核实}]", id); got != want {
+	if want := fmt.Sprintf("[{%[1]s OPEN 明天修} {%[1]s OPEN 已受理} {%[1]s CLOSED 已焊好}]", id); got != want {
 		d.Errorf("the reporter reads %s", got)
 	}
 }

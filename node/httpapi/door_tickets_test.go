@@ -213,7 +213,12 @@ func (d doorway) answers() {
 	}
 	d.resolve(id, "已修好，联系人 13800001234")
 	d.resolve(secret, "已报警并安置")
-	want := []string{"A-1 已修好，联系人 138****1234 枫桥", "A-2 已修好，联系人 138****1234 枫桥", "A-3 此件限制知悉，办理结果请电话联系承办单位 枫桥"}
+	if got := waiting(); len(got) != 1 {
+		d.Errorf("a merged or restricted ticket was answered unasked: %q", got)
+	}
+	d.step(duty, twin, "send_answer", service.Input{Answer: new("已恢复供水")})
+	d.step(duty, secret, "send_answer", service.Input{Answer: new("请来电")})
+	want := []string{"A-1 已修好，联系人 138****1234 枫桥", "A-2 已恢复供水 枫桥", "A-3 请来电 枫桥"}
 	if got := waiting(); !slices.Equal(got, want) || !slices.Equal(waiting(), want) {
 		d.Errorf("%q", got)
 	}
@@ -223,7 +228,7 @@ func (d doorway) answers() {
 	}
 	d.later(time.Minute)
 	d.step(duty, id, "reopen", service.Input{Inputs: values{"reason": "incomplete"}, Note: "又漏了"})
-	d.resolve(id, "已换管")
+	d.step(duty, id, "resolve", service.Input{Fields: values{"result": "已换管"}, Answer: new("已更换水管")})
 	_, workbook := d.clients[duty].do("GET", "/systems/"+m.ID+"/outbox/file", nil)
 	if got := waiting(); len(got) != 2 || !bytes.HasPrefix(workbook, []byte("PK")) {
 		d.Errorf("after it was sent back: %q", got)

@@ -30,8 +30,8 @@ async function complaint({ test, open, duty, find, citizen, messages }) {
     await look(desk, 'citizens-answer')
     await desk.keyboard.press('Control+Enter')
     await citizen.reads(receipt, '已按期')
-    await until('a message says that there is an answer', () => messages.length === 1)
-    assert(messages[0].to === '13905850123' && !/垃圾|保洁|\d/.test(messages[0].text), JSON.stringify(messages))
+    await until('a message brings the answer', () => messages.length === 1)
+    assert(messages[0].to === '13905850123' && /下午清运/.test(messages[0].text) && !/垃圾/.test(messages[0].text), JSON.stringify(messages))
     await desk.goto(new URL(`/app/r/${id}`, desk.url()).href)
     await desk.getByText('提醒群众看答复的短信：已提交').waitFor()
   })
@@ -40,6 +40,7 @@ async function complaint({ test, open, duty, find, citizen, messages }) {
     await act(desk, '办结', async () => {
       await desk.locator('.step').getByText('群众会看到这段话').waitFor()
       await desk.fill('#f-result', '垃圾已清运。')
+      await look(desk, 'citizens-text')
     })
     await citizen.reads(receipt, '垃圾已清运。')
     await citizen.check('citizens-result')

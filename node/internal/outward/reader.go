@@ -148,21 +148,21 @@ func (rd Reader) addLeads(told *Told, r *domain.Record, path []envelope.RecordID
 			}
 		}
 		if ended < 0 && r.Merged() {
-			told.follow(other, !lead.Erased && !IsRestricted(def, lead))
+			told.follow(other, e.At, !lead.Erased && !IsRestricted(def, lead))
 		}
 	}
 	return nil
 }
 
 // follow gives a merged matter the ending of its lead. An answer that was written for it alone comes first.
-func (t *Told) follow(lead Told, shares bool) {
+func (t *Told) follow(lead Told, since int64, shares bool) {
 	if t.Ending = lead.Ending; t.Ending == nil || t.Final != nil && t.Final.Entry.At < t.Ending.At {
 		t.Final, t.excused = nil, false
 	}
 	if t.Final != nil {
 		return
 	}
-	if lead.Final != nil && lead.Final.Shared {
+	if lead.Final != nil && lead.Final.Shared && lead.Final.Entry.At >= since {
 		t.Final = lead.Final
 	}
 	t.Checking, t.excused = lead.Checking, t.excused || shares && lead.Final == nil

@@ -11,8 +11,8 @@ import (
 var outcomes = map[string]string{
 	"mediation/agreed_written": "经调解，双方已达成协议。",
 	"mediation/agreed_oral":    "经调解，双方已达成协议。",
-	"mediation/failed":         "经调解，未能达成协议。您可以依法通过仲裁、行政或诉讼途径解决。",
-	"mediation/terminated":     "调解已终止，未能达成协议。您可以依法通过仲裁、行政或诉讼途径解决。",
+	"mediation/failed":         "经调解，未能达成协议，已告知其他解决途径。",
+	"mediation/terminated":     "调解已终止，未能达成协议，已告知其他解决途径。",
 	"mediation/withdrawn":      "当事人已撤回调解申请。",
 	"legal_aid/granted":        "已给予法律援助，援助律师会与申请人联系。",
 	"hazard/closed":            "经复查，隐患已整改合格。",

@@ -28,10 +28,19 @@ func (s *service) owing(id envelope.RecordID) (*situation, error) {
 		return nil, err
 	}
 	m, err := s.situationOf(def, r)
-	if m == nil || err != nil || !m.owed() || len(m.told.Waiting) == 0 && records.AnswerOf(*m.told.Ending).State == "" {
+	if m == nil || err != nil || !m.owed() || !m.isRecent() {
 		return nil, err
 	}
 	return m, nil
+}
+
+// isRecent reports whether this release took part in what is owed.
+func (m *situation) isRecent() bool {
+	return slices.ContainsFunc(m.related, hasMarks) || m.told.Ending != nil && records.AnswerOf(*m.told.Ending).State != ""
+}
+
+func hasMarks(r *domain.Record) bool {
+	return slices.ContainsFunc(r.Steps, func(e domain.Entry) bool { return records.AnswerOf(e).State != "" })
 }
 
 func (s *service) track(_ context.Context, r *domain.Record) error {
@@ -60,7 +69,7 @@ func (s *service) rescan(ctx context.Context, visit func(envelope.RecordID) erro
 	now, _ := s.app.Node.Now()
 	oldest := math.MaxInt64 - (now - rescanned.Milliseconds()) // The index has the newest change first.
 	marked := func(r *domain.Record) error {
-		if slices.ContainsFunc(r.Steps, func(e domain.Entry) bool { return records.AnswerOf(e).State != "" }) {
+		if hasMarks(r) {
 			return visit(r.ID)
 		}
 		return ctx.Err()

@@ -44,8 +44,6 @@ func (m *situation) template(v *view.Viewer, step *domain.Step, occasion outward
 		return template{text: outcome}
 	case step.Effect == domain.TakeOver:
 		return template{text: "这件事已转到" + v.Policy.Name(v.Policy.TenantOfCaller(v.Caller)) + "，由我们继续办理。"}
-	case step.Converts():
-		return template{text: "您反映的事已" + step.Title.ZH + "，有结果后答复您。"}
 	}
 	return cmp.Or(templates[step.To], template{from: outward.AddressedInput(m.def, step, occasion)})
 }

@@ -42,6 +42,9 @@ func (b *Outbox) finalTexts(ticket *domain.Record) (texts []*outward.Text, err e
 }
 
 func (b *Outbox) unmarkedResult(r *domain.Record) (*outward.Text, error) {
+	if r.Merged() && records.AnswerOf(records.LastStep(r, string(domain.MergeInto))).State != "" {
+		return nil, nil // The other matter may have ended before anybody followed it.
+	}
 	lead, err := b.integrations.Leading(r)
 	if err != nil {
 		return nil, err
