@@ -45,13 +45,3 @@ func (v *Viewer) UnitName(def *domain.Definition, r *domain.Record) (string, err
 	}
 	return v.Policy.Name(r.Custodian), nil
 }
-
-// ResultText returns the words of the result that stands, or "". The caller checks that the viewer may read the matter's text.
-func (v *Viewer) ResultText(def *domain.Definition, r *domain.Record) (string, error) {
-	if result, stands := records.ResultOf(def, r); stands {
-		if text, has := result.Text(def, r); has {
-			return v.OpenOrErased(r, text)
-		}
-	}
-	return "", nil
-}

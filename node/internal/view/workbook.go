@@ -48,6 +48,9 @@ func widths(header []string, rows [][]sheet.Cell) []int {
 	fit := func(column int, text string) {
 		length := (len(text) + utf8.RuneCountInString(text)) / 2
 		width := max(narrowest, min(length, 6), min(length/fewLines+1, usual), min(length/mostLines+1, widest))
+		if column == 0 { // It names the row, and a number is hard to read in pieces.
+			width = max(width, min(length, longestWord+2))
+		}
 		for word := range strings.FieldsFuncSeq(text, func(r rune) bool { return r > unicode.MaxASCII || unicode.IsSpace(r) }) {
 			width = max(width, min(len(word), longestWord))
 		}

@@ -22,6 +22,7 @@ const unfolded = ref('')
 </template>
 
 <style scoped>
+.list-menu { margin-left: auto; }
 .part { display: flex; justify-content: space-between; min-width: 12em; }
 .list-menu :deep(.part ~ :not(.part)) { margin-left: 12px; }
 </style>

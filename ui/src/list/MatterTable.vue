@@ -54,7 +54,7 @@ const secret = (row: Row, column: string) => row.restricted && ['village', 'hold
             <TitleCell :row="row" @open="opened"><slot name="tags" :row="row" /></TitleCell>
             <slot name="under" :row="row" />
           </template>
-          <ClockTag v-else-if="c.id === 'due' && row.clock" :clock="row.clock" />
+          <ClockTag v-else-if="c.id === 'due' && row.clock && !row.closed" :clock="row.clock" />
           <span v-else-if="c.id === 'state' && row.underway" :title="row.underway">
             <span :class="{ onscreen: row.restricted }">{{ row.underway }}</span>
             <span v-if="row.restricted" class="onpaper">{{ row.state_title }}</span>

@@ -87,10 +87,12 @@ func isCaseText(def *domain.Definition, path string) bool {
 func (v *viewer) resultOf(f lookup.Found) (text string, at int64, err error) {
 	def, r := f.Def, f.Record
 	result, stands := records.ResultOf(def, r)
-	if !stands || !v.readsText(f) {
-		return "", result.At(), nil
+	if !stands {
+		return "", 0, nil
 	}
-	if def.Family == domain.FamilyMediation {
+	if !v.readsText(f) {
+		text = v.FieldText(def, def.Search.Outcome, r.Open[def.Search.Outcome])
+	} else if def.Family == domain.FamilyMediation {
 		text, err = v.settlementOf(f)
 	} else if words, has := result.Text(def, r); has && (words.Path == domain.InNote || isCaseText(def, words.Path)) {
 		text, err = v.OpenOrErased(r, words)

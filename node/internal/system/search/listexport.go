@@ -130,7 +130,7 @@ const columnsOfRestricted = 8
 // exportTexts fills exportColumns.
 func (v *viewer) exportTexts(f lookup.Found, row api.RecordRow, title, names, phones string) []string {
 	var left, due string
-	if row.Clock != nil {
+	if row.Clock != nil && !row.Closed {
 		left, due = row.Clock.Text, timeText(row.Clock.DueAt)
 	}
 	created := timeText(row.CreatedAt)
