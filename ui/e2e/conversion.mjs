@@ -1,9 +1,9 @@
 // A call, a 12345 ticket or an application becomes the right kind of matter, and the outcome goes back the way that it came.
 import { today } from './clock.mjs'
 import { effort } from './effort.mjs'
-import { assert, person, until } from './kit.mjs'
+import { act, assert, choose, person, until } from './kit.mjs'
 import { formIsOldEnough, readReceipt } from './outsiders.mjs'
-import { picture } from './picture.mjs'
+import { look, picture } from './picture.mjs'
 
 export default async function ({ url, window, context, signIn, test }) {
   const [duty, mediator, officer, admin, leader] = await Promise.all(
@@ -145,5 +145,30 @@ export default async function ({ url, window, context, signIn, test }) {
     await page.goto(`${url}/app/r/${body.id}`)
     const [number, words] = await Promise.all([0, 1].map((n) => page.locator('.receipt dd').nth(n).innerText()))
     await reads({ number, words }, '承诺答复')
+  })
+
+  await test('a known caller is filled in, and a second demand becomes a matter of its own', async () => {
+    const caller = { reporter_name: '骆试九', reporter_phone: '13905850669', village: '330681109002' }
+    await duty('POST', '/records', { kind: 'event', step: 'register', fields: { title: '问医保报销（虚构）', type: '01', ...caller } })
+    await desk.goto(`${url}/app/new/event`)
+    await desk.fill('#f-title', '门口路灯不亮（虚构）')
+    await desk.fill('#f-reporter_phone', caller.reporter_phone)
+    await desk.keyboard.press('Tab')
+    await until('name and village are filled in', async () => await desk.getByText('据上次来电').count() === 2)
+    assert(await desk.inputValue('#f-reporter_name') === caller.reporter_name, 'another name was filled in')
+    await look(desk, 'call-known')
+    await desk.keyboard.type('骆师傅')
+    assert(await desk.inputValue('#f-reporter_name') === '骆师傅', 'typing did not replace the proposed name')
+    await choose(desk, 'f-type', '民生服务')
+    await desk.click('#intake .save')
+    await desk.waitForURL(/app\/r\//)
+    await act(desk, '拆分诉求', async () => {
+      await desk.fill('#f-content', '屋后垃圾没人清（虚构）')
+      await choose(desk, 'f-type', '民生服务')
+      await choose(desk, 'f-to', '综合执法队')
+      await look(desk, 'split')
+    })
+    await desk.getByRole('link', { name: '屋后垃圾没人清' }).first().waitFor()
+    await look(desk, 'split-done')
   })
 }

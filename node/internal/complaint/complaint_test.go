@@ -180,7 +180,7 @@ func TestARestrictionComesAndGoesForTheWholeComplaint(t *testing.T) {
 		o.step("duty", r, "dispatch", nil, values{"to": fixture.Village})
 	}
 	o.merge(duplicate, source)
-	o.Take("cadre", o.MustRecord(source.ID), "return", matter.Input{Note: "请调解", Inputs: values{"reason": o.FirstCode("return_reason")}})
+	o.Take("duty", o.MustRecord(source.ID), "take_back", matter.Input{Note: "改为调解"})
 	mediation := o.convert(source, "to_mediation")
 	for _, reason := range []any{"domestic_violence", nil, "minor"} {
 		o.amend("justice", mediation, values{"restricted": reason})
