@@ -6,8 +6,12 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
-// Retire ends a matter by merging it into the one that it was made from, which takes none of its clocks and counts no duplicate.
+// Retire ends a matter by merging it into the one that it was made from, which takes none of its clocks.
 // A merge is the only ending that the box may write in every kind.
 func (t *Turn) Retire(id, origin envelope.RecordID) error {
-	return t.stageHalf(id, domain.MergeInto, map[string]any{domain.InRecord: origin.String(), domain.InReason: records.ReasonSame})
+	err := t.stageHalf(id, domain.MergeInto, map[string]any{domain.InRecord: origin.String(), domain.InReason: records.ReasonSame})
+	if err != nil {
+		return err
+	}
+	return t.stageHalf(origin, domain.MergeFrom, map[string]any{domain.InRecord: id.String()})
 }

@@ -47,8 +47,8 @@ func (b *Matters) otherHalf(c policy.Caller, d *Draft, r *domain.Record) (*Draft
 			return nil, err
 		}
 	case domain.UnmergeFrom:
-		if !r.Merged() || records.Retired(r) {
-			return nil, nil // The fold refuses the former, and the latter has no other half.
+		if !r.Merged() {
+			return nil, nil // the fold says so
 		}
 		if parent, err := b.Record(r.Parent); err != nil || parent.Erased {
 			return nil, err // An erased matter takes no step, and its duplicates must get free to be erased too.

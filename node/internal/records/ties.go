@@ -106,10 +106,14 @@ func AnySuccessor(r *domain.Record) (envelope.RecordID, bool) {
 	return Alongside(r)
 }
 
-// Retired reports whether a successor was merged back into its source, which does not list it among its duplicates.
-func Retired(r *domain.Record) bool {
-	source, relation := Origin(r)
-	return relation == RelationConvertedFrom && r.Parent == source
+// Duplicates returns the matters that were merged into r, without the successors that ended there when r was taken back.
+func Duplicates(r *domain.Record) []envelope.RecordID {
+	return slices.DeleteFunc(slices.Clone(r.Children), func(child envelope.RecordID) bool {
+		names := func(e *domain.Entry) bool { return e.Inputs["record"] == child.String() }
+		return slices.ContainsFunc(Ties(r, MarkAlongside), names) || slices.ContainsFunc(r.Steps, func(e domain.Entry) bool {
+			return e.Effect == domain.Move && e.To == domain.StateConverted && names(&e)
+		})
+	})
 }
 
 // MadeTogether reports whether two matters are parts of one call, or a source and its successor. Neither duplicates the other.

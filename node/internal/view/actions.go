@@ -178,7 +178,7 @@ func excludedByOffer(def *domain.Definition, step *domain.Step) bool {
 
 // keepsMerged says why a merge cannot be undone, or returns "". Undoing it also takes a step on the other matter.
 func (v *Viewer) keepsMerged(r *domain.Record) string {
-	if parent, err := v.Box.Record(r.Parent); err == nil && parent.Erased || records.Retired(r) {
+	if parent, err := v.Box.Record(r.Parent); err == nil && parent.Erased {
 		return "" // An erased matter releases its duplicates without a step.
 	}
 	parent, def, err := v.Box.Visible(v.Policy, v.Caller.Subject, r.Parent)

@@ -69,7 +69,7 @@ func (v *Viewer) Scene(f lookup.Found) (*api.Scene, error) {
 // into it.
 func (v *Viewer) SceneOf(f lookup.Found) (*api.Scene, error) {
 	of := []lookup.Found{f}
-	for _, id := range f.Record.Children {
+	for _, id := range records.Duplicates(f.Record) {
 		child, err := v.Found(id)
 		if err != nil && !errors.Is(err, errs.ErrNotFound) {
 			return nil, err

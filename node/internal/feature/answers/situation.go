@@ -58,7 +58,7 @@ func (s *service) addReaders(m *situation, r *domain.Record, own, withMerged boo
 	if !withMerged {
 		return nil
 	}
-	for _, id := range r.Children {
+	for _, id := range records.Duplicates(r) {
 		child, _, err := s.reader.Find(id)
 		if err = errors.Join(err, s.addReaders(m, child, false, true)); err != nil {
 			return err

@@ -202,7 +202,7 @@ func (b *Citizens) answerable(p *policy.Policy, r *domain.Record, n *wire.News) 
 		}
 		def, known := p.Definition(about.Definition)
 		if known && unfit(p, def, about, r.Custodian) == nil {
-			n.About, n.Village, n.Others = about.ID.String(), about.Text(domain.FieldVillage), len(about.Children)+1
+			n.About, n.Village, n.Others = about.ID.String(), about.Text(domain.FieldVillage), len(records.Duplicates(about))+1
 		}
 	}
 	return nil

@@ -135,7 +135,7 @@ func (s *service) offerTakingBack(v *view.Viewer, f lookup.Found, successor *dom
 	a.Title, a.Initials = v.Say("撤回转办", "Take the conversion back"), "chzb"
 	a.Asks = slices.DeleteFunc(a.Asks, func(ask api.Ask) bool { return ask.Key == "start" })
 	a.Hint = v.Say("本件按原来的时限办理。那一件不会结束，只会收到说明。", "This matter keeps its former deadline. The other one goes on, and gets a note.")
-	if origin, _ := records.Origin(successor); origin == f.Record.ID && untouched(successor) {
+	if origin, _ := records.Origin(successor); origin == f.Record.ID && untouched(successor) && s.canTakeIn(f.Record, successor) {
 		a.Hint = v.Say("本件按原来的时限办理。那一件还没有人办过，随之结束。",
 			"This matter keeps its former deadline. Nobody has worked on the other one, so it ends.")
 	}

@@ -117,6 +117,12 @@ func cameWith(r *domain.Record, e domain.Entry) bool {
 	return e.Op.Origin == first.Origin && e.Op.Seq == first.Seq+uint64(len(before))
 }
 
+// canTakeIn reports whether the box can merge a successor into its source.
+func (s *service) canTakeIn(source, successor *domain.Record) bool {
+	def, known := s.app.Node.Policy().Definition(source.Definition)
+	return known && records.IsOpen(def, source) && !source.Suspended && source.Custodian == successor.Custodian
+}
+
 // retire ends a successor whose source was taken back, unless somebody has worked on it.
 func (s *service) retire(ctx context.Context, r *domain.Record) error {
 	source, _ := records.Origin(r)
@@ -130,6 +136,10 @@ func (s *service) retire(ctx context.Context, r *domain.Record) error {
 	needed := false // The step that took the source back may have lost a conflict.
 	if err := s.eachSource(r, func(*domain.Record) error { needed = true; return nil }); err != nil || needed {
 		return err
+	}
+	into, err := s.app.Records.Get(source)
+	if err != nil || !s.canTakeIn(into, r) {
+		return ignoreMissing(err) // Its handlers have the note, and end it themselves.
 	}
 	return s.app.Commands.Tx(ctx, func(t *matter.Turn) error { return t.Retire(r.ID, source) })
 }

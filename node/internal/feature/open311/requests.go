@@ -179,7 +179,7 @@ func (b *Open311) eachOwn(a *asking, since int64, named []string, visit func(*do
 	}
 	return b.integrations.Each(a.tenant, records.KindEvent, func(r *domain.Record) (bool, error) {
 		err := ifOwn(r)
-		for _, id := range r.Children {
+		for _, id := range records.Duplicates(r) {
 			child, failed := b.integrations.Find(id)
 			err = cmp.Or(err, failed, ifOwn(child))
 		}
