@@ -39,7 +39,7 @@ func useLevel3(t *testing.T, url string, kept level3, clock then, restored bool)
 			t.Errorf("the %s is %s, and was %s", r.Kind, r.State, state)
 		}
 	}
-	answers := map[string]string{"/phrases": samplePhrase, "/inbox": "mention/" + kept.Mentioned}
+	answers := map[string]string{"/phrases": samplePhrase, "/inbox": `"mention":{`} // on the row of kept.Mentioned
 	if !restored { // Saved views are in no backup.
 		answers["/lists/views"] = sampleView
 	}
