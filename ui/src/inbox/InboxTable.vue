@@ -54,7 +54,8 @@ const villageOf = (line: Line) => line.village || line.record?.village || ''
 const holderOf = ({ record: r }: Line) => (r?.unit_name && r.unit !== r.custodian ? r.unit_name : '—')
 function progressOf(line: Line) {
   if (line.gone) return t('inbox.gone')
-  return line.until ? t('inbox.returns', { day: line.until.slice(5) }) : line.progress || line.record?.underway || line.record?.state_title
+  const underway = session.runsDesk ? line.record?.underway : '' // A unit would read only its own name there.
+  return line.until ? t('inbox.returns', { day: line.until.slice(5) }) : line.progress || underway || line.record?.state_title
 }
 // On an enlarged page the next step must stay in sight, and English needs wider cells than Chinese.
 const narrowQuery = matchMedia('screen and (max-width: 800px)')

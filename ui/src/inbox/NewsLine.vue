@@ -13,5 +13,8 @@ defineProps<{ news: NonNullable<InboxRow['news']> }>()
 </template>
 
 <style scoped>
-.said { overflow: hidden; overflow-wrap: anywhere; text-overflow: ellipsis; }
+.said {
+  display: -webkit-box; overflow: hidden; overflow-wrap: anywhere; white-space: normal;
+  -webkit-box-orient: vertical; -webkit-line-clamp: 2;
+}
 </style>

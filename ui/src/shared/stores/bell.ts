@@ -41,7 +41,7 @@ const define = defineStore('bell', () => {
   const emergencies = computed(() => signals.value.filter((s) => s.why === 'emergency' && (s.unsigned || waiting.value.includes(s))))
   /** summoned are the call-outs that I have not answered. */
   const summoned = ref<string[]>([])
-  const count = (why: Signal['why']) => waiting.value.filter((a) => a.why === why).length
+  const count = (why: Signal['why']) => new Set(waiting.value.filter((s) => s.why === why).map((s) => s.record ?? s.key)).size
 
   const place = () => `signals:${session.session?.user.id}`
   const noted = (): string[] | null => JSON.parse(localStorage.getItem(place()) ?? 'null')
