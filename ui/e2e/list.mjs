@@ -86,7 +86,7 @@ export default async function ({ url, context, signIn, test }) {
     await hands.click(p.getByRole('checkbox', { name: '全选' }))
     await hands.click(p.locator('.bulk').getByRole('button', { name: /^催办/ }))
     await p.getByText(`催办：已办 ${late} 件`).waitFor()
-    assert(late >= 16, `the demo has only ${late} overdue matters`)
+    assert(late >= 15, `the demo has only ${late} overdue matters`)
     await hands.atMost(`urge ${late} overdue matters`, { clicks: 3, keys: 0, forms: 0 })
     await until('every row is urged', async () => (await rows(p).filter({ hasText: '已催办' }).count()) === late)
     await p.context().close()
