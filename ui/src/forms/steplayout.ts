@@ -60,7 +60,7 @@ export function useStepLayout(step: ReturnType<typeof useStep>, record: RecordVi
     .filter((f) => (given.review ?? (action.step === 'verify' ? ['result'] : [])).includes(f.key) && record.fields[f.key])
     .map((field) => ({ field, value: record.fields[field.key] }))
   // Erasing has a warning of its own, and a correction or a paper can be written again.
-  const final = !canUndo(step.kind, record, action) && !['erase', 'amend', 'document'].includes(action.effect)
+  const final = !action.hint && !canUndo(step.kind, record, action) && !['erase', 'amend', 'document'].includes(action.effect)
 
   return {
     main, folded, unfolded, propsOf, textOf, answerLast, noteTitle, reviewed,

@@ -8,6 +8,10 @@ export const slots: StepSlot[] = [
   },
   {
     at: 'notes', order: 10, view: ProposalList,
-    props: (c) => ({ record: c.record.id, step: c.action.step, asks: c.asks?.filter((path) => path !== 'to' || !c.sendTo), onTake: c.take }),
+    props: (c) => ({
+      record: c.record.id, step: c.action.step, onTake: c.take,
+      // What suits a call says nothing of the demand that is split from it.
+      asks: c.action.step === 'split' ? [] : c.asks?.filter((path) => path !== 'to' || !c.sendTo),
+    }),
   },
 ]
