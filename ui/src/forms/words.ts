@@ -1,7 +1,6 @@
 import { dictionary } from '../shared/i18n'
 
 export const t = dictionary({
-  answerAlone: { zh: '这一件的答复要单独核对，请打开办理', en: 'Its answer has to be read by itself. Open the matter.' },
   sample: { zh: '样例', en: 'Sample' },
   taken: { zh: '已办理：{what}', en: 'Done: {what}' },
   sentTo: { zh: '已交{unit}', en: 'Dispatched to {unit}' },

@@ -1,10 +1,10 @@
 // The same step on several matters: each is a request of its own, so that
 // one that is refused holds nothing up, and says why.
-import { t } from '../forms/words'
 import { api, newKey, sentence } from '../shared/api'
 import { fitted } from '../shared/asks'
 import type { StepBody } from '../shared/step'
 import type { Action, RecordView } from '../shared/types'
+import { t } from './words'
 
 // What is said alike to many. Papers, handovers and merges are for each alone.
 const together = ['urge', 'card', 'move', 'note', 'instruct', 'copy', 'assist', 'assist_done', 'receipt', 'link']
