@@ -549,6 +549,8 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 		t.Title = v.Say("撤销导入，恢复原来的内容", "Import undone, former values restored")
 	} else if e.Effect == domain.AssistDone && e.Inputs["reason"] == "cannot_help" { // No step of its own declines a request for help.
 		t.Title, e.Inputs = v.Say("无法协办", "Cannot help"), nil
+	} else if e.Inputs["relation"] == records.RelationQuestion {
+		e.Inputs = nil
 	} else if matter.Restricts(e) {
 		t.Title = v.Say("随相关事项限制知悉", "Restricted as a matter that belongs to it")
 	}

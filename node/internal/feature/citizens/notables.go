@@ -25,9 +25,8 @@ import (
 // key and stored nowhere. The answer is a marked entry, since no released kind lets the box write the field of the opinion.
 
 const (
-	stepAskNotable   = "ask_notable"
-	relationQuestion = "question"
-	questionLife     = 14 * 24 * time.Hour
+	stepAskNotable = "ask_notable"
+	questionLife   = 14 * 24 * time.Hour
 )
 
 // opinionSteps has, for each kind that asks notables, a step by which the box can write a note.
@@ -44,7 +43,7 @@ type question struct {
 func (q question) waits() bool { return !q.answered && !q.ended }
 
 func isQuestion(e domain.Entry) bool {
-	return e.Step == stepAskNotable && e.Inputs["relation"] == relationQuestion &&
+	return e.Step == stepAskNotable && e.Inputs["relation"] == records.RelationQuestion &&
 		slices.ContainsFunc(e.Sealed, isNote) && len(rowsAsked(e.Changed)) == 1
 }
 
@@ -64,7 +63,7 @@ func rowsAsked(paths []string) (rows []string) {
 
 // oneNotable refuses a question that would reach nobody.
 func oneNotable(_ *matter.Turn, d *matter.Draft, _ *domain.Record, wrong *errs.InputError) {
-	if d.Step.ID != stepAskNotable || d.Values.Open[domain.InRelation] != relationQuestion || !hasText(d, domain.InNote) {
+	if d.Step.ID != stepAskNotable || d.Values.Open[domain.InRelation] != records.RelationQuestion || !hasText(d, domain.InNote) {
 		return
 	}
 	var paths []string

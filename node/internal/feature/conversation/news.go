@@ -37,7 +37,7 @@ func saysSomething(def *domain.Definition, e domain.Entry) bool {
 	}
 	switch e.Effect {
 	case domain.Create, domain.Restate, domain.Attach, domain.LinkTo:
-		return false
+		return records.MarkOf(e) == records.MarkNotable // On a project it is a restatement.
 	case domain.Urge, domain.Amend, domain.Extend, domain.Suspend, domain.Resume, domain.IssueCard:
 		return !e.Actor.User.IsZero()
 	}

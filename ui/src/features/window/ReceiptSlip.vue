@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // A receipt, to be read out or printed. The print holds the slip alone, and nothing of the matter's page.
-import { computed, onUnmounted } from 'vue'
+import { computed, nextTick, onUnmounted, ref } from 'vue'
 import type { Answer } from '../../shared/api'
 import QrCode from '../../shared/QrCode.vue'
 import type { RecordView } from '../../shared/types'
@@ -10,8 +10,14 @@ import { t } from './words'
 
 const props = defineProps<{ receipt: Answer<'/records/{id}/receipt', 'post'>; record: RecordView }>()
 const number = computed(() => props.receipt.number.replace(/(.{4})(?=.)/g, '$1 '))
-const printed = () => document.body.classList.remove('prints-receipt')
-function print() {
+const printing = ref(false)
+function printed() {
+  printing.value = false
+  document.body.classList.remove('prints-receipt')
+}
+async function print() {
+  printing.value = true
+  await nextTick()
   document.body.classList.add('prints-receipt')
   window.addEventListener('afterprint', printed, { once: true })
   window.print()
@@ -20,7 +26,7 @@ onUnmounted(printed)
 </script>
 
 <template>
-  <section class="card receipt" role="status">
+  <section class="card receipt" aria-live="polite">
     <h2>{{ t('readOut') }}</h2>
     <dl>
       <dt>{{ t('number') }}</dt>
@@ -35,7 +41,7 @@ onUnmounted(printed)
       <CopyLink v-if="receipt.link" :key="receipt.link" :link="receipt.link" />
     </p>
   </section>
-  <Teleport to="body">
+  <Teleport v-if="printing" to="body">
     <div class="receipt-slip">
       <h1>{{ t('slip', { office: record.custodian_name }) }}</h1>
       <p>{{ record.number }}</p>
@@ -53,7 +59,7 @@ dl { display: grid; grid-template-columns: auto 1fr; gap: 2px 10px; align-items:
 dt { white-space: nowrap; }
 dd { margin: 0; font-size: 18px; font-weight: 700; word-break: keep-all; }
 .row { margin-top: 6px; }
-@media print { [role=status] { display: none; } }
+@media print { .receipt { display: none; } }
 </style>
 
 <style>
