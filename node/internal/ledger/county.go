@@ -279,7 +279,8 @@ func (t *orderTurn) operation(e *envelope.Entry) error {
 	if err != nil {
 		return err
 	}
-	if domain.IsHalf(t.effectOf(e.Op)) { // its other half is not here
+	effect := t.effectOf(e.Op)
+	if domain.IsHalf(effect) && (effect != domain.UnmergeFrom || e.Op.Level < levelLoneUnmerge) { // Its other half is not here.
 		j.refuse(envelope.OpID{})
 	}
 	held, err := t.hold(e)

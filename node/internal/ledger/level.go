@@ -94,3 +94,15 @@ func (b *Ledger) levelFor(def *domain.Definition) uint16 {
 	}
 	return max(b.Level(), def.Level)
 }
+
+// levelLoneUnmerge is the level from which a county lets a duplicate leave an erased matter, which cannot take its half of the step.
+const levelLoneUnmerge = 4
+
+// KeepsDuplicates says why the duplicates of an erased matter cannot be released yet. It is empty if they can.
+func KeepsDuplicates(b *Ledger) domain.Text {
+	if !b.InCounty() || b.Level() >= levelLoneUnmerge {
+		return domain.Text{}
+	}
+	return domain.Text{ZH: "它并入的那一件已清除，县里启用第 4 级规则后才能取消归并",
+		EN: "The matter that it was merged into is erased. Undoing that merge needs rules level 4."}
+}

@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
@@ -179,7 +180,7 @@ func excludedByOffer(def *domain.Definition, step *domain.Step) bool {
 // keepsMerged says why a merge cannot be undone, or returns "". Undoing it also takes a step on the other matter.
 func (v *Viewer) keepsMerged(r *domain.Record) string {
 	if parent, err := v.Box.Record(r.Parent); err == nil && parent.Erased {
-		return "" // An erased matter releases its duplicates without a step.
+		return ledger.KeepsDuplicates(v.Box.Ledger).In(v.Lang) // An erased matter releases its duplicates without a step.
 	}
 	parent, def, err := v.Box.Visible(v.Policy, v.Caller.Subject, r.Parent)
 	if err != nil {
