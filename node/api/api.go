@@ -825,6 +825,8 @@ type Similar struct {
 	// Named are those who would know of a draft that accuses somebody.
 	Named []string `json:"named,omitempty"`
 	Usual *Usual   `json:"usual,omitempty"`
+	// Danger is set if the words of an event say that somebody is in danger now.
+	Danger bool `json:"danger,omitempty"`
 	// Caller is set if earlier matters know the telephone of the reporter.
 	Caller *KnownCaller `json:"caller,omitempty"`
 	// Protect proposes to restrict the matter.

@@ -17,14 +17,25 @@ import (
 )
 
 // IdentifiesReporter reports whether a field of a matter from outside says who reported it.
-// People whom staff added later are not the reporter.
+// People whom staff added later are not the reporter, unless they called about it themselves.
 func IdentifiesReporter(def *domain.Definition, r *domain.Record, path string) bool {
 	field, known := def.FieldAt(path)
 	if source := domain.ProtectionOf(r).Source; source != nil && def.Family == domain.FamilyMediation { // The caller is its first party.
 		return known && field.Sensitivity == domain.SenseIdentity && strings.HasPrefix(path, "parties/0/") && records.NamesCaller(source)
 	}
 	return known && field.Sensitivity == domain.SenseIdentity && len(r.Steps) > 0 &&
-		(strings.HasPrefix(path, "reporter_") || strings.HasPrefix(path, "petitioners/") || slices.Contains(r.Steps[0].Changed, path))
+		(strings.HasPrefix(path, "reporter_") || strings.HasPrefix(path, "petitioners/") || slices.Contains(r.Steps[0].Changed, path) ||
+			addedByCall(r, path))
+}
+
+// addedByCall reports whether a value came with a repeated call, which is written as a correction and then a marked note.
+func addedByCall(r *domain.Record, path string) bool {
+	const sameRequest = 5000 // ms
+	return slices.ContainsFunc(r.Appended, func(call domain.Entry) bool {
+		return records.MarkOf(call) == records.MarkCalledAgain && slices.ContainsFunc(r.Steps, func(e domain.Entry) bool {
+			return e.Actor == call.Actor && e.At <= call.At && call.At-e.At < sameRequest && slices.Contains(e.Changed, path)
+		})
+	})
 }
 
 // NamesReporter reports whether a matter from outside says who reported it: in a field, in a note, or in its text.

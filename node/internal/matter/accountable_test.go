@@ -76,7 +76,8 @@ func TestDeskRecordsForAUnitWithoutAccounts(t *testing.T) {
 		}
 	}
 	r := b.Take("duty", dispatched(b, fixture.Station, values{}), "take_back", matter.Input{Note: "派错了"})
-	if r.Holder != r.Custodian || r.ClockRunning("sign") || pageOf(b, "duty", r).Dispatch != nil || actionOf(b, "duty", r, "resolve").For != "" {
+	if r.Holder != r.Custodian || r.ClockRunning("sign") || pageOf(b, "duty", r).Dispatch != nil ||
+		actionOf(b, "duty", r, "resolve").For != "" {
 		t.Errorf("the matter is not back at the desk: %s with %s", r.State, r.Holder)
 	}
 }
@@ -142,7 +143,8 @@ func TestMergeStartsNoClockOfAPassedStage(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	parent := b.Take("duty", b.NewEvent("grid", "井盖没了"), "accept", matter.Input{})
-	b.Take("duty", b.NewEvent("grid", "少个井盖"), "merge_into", matter.Input{Inputs: values{"record": parent.ID.String(), "reason": "same_matter"}})
+	b.Take("duty", b.NewEvent("grid", "少个井盖"), "merge_into",
+		matter.Input{Inputs: values{"record": parent.ID.String(), "reason": "same_matter"}})
 	if parent = b.MustRecord(parent.ID); parent.ClockRunning("accept") || !parent.ClockRunning("handle") {
 		t.Errorf("the clocks after the merge: %+v", parent.Clocks)
 	}

@@ -340,15 +340,15 @@ func (b *Matters) superviseRecord(ctx context.Context, p *policy.Policy, def *do
 	return nil
 }
 
-// lapse takes the step that a clock ends in. Where the step asks for what
-// is still missing, or an offer is open, it is left to people.
+// lapse takes the step that a clock ends in. It is left to people if the step lacks a value, an offer is open,
+// or somebody has called again about the result.
 func (b *Matters) lapse(ctx context.Context, def *domain.Definition, r *domain.Record, dl policy.Deadline, now int64) error {
 	c, ok := def.Clock(dl.Clock)
 	if !ok || c.Then == "" || !dl.IsRunning() || now < dl.Due {
 		return nil
 	}
 	step, ok := def.Step(c.Then)
-	if !ok || !domain.StepFits(def, step, r) {
+	if !ok || !domain.StepFits(def, step, r) || records.CalledAfterCheck(r) {
 		return nil
 	}
 	_, err := b.StepWith(ctx, b.BoxCallerFor(r.Custodian), r.ID, c.Then, "", Input{}, nil)

@@ -38,7 +38,8 @@ func (t *Turn) guard(d *Draft, r *domain.Record) error {
 		// A red card voids a request for more time, as in the provincial
 		// system.
 		wrong.Add("clock", "red_card", "已亮红牌，延期申请失效", "A red card stands: the request for more time is void.")
-	case d.Step.Effect == domain.IssueCard && d.Open[domain.InColour] == nil && RedOn(r, t.clockOf(d)):
+	case d.Step.Effect == domain.IssueCard && d.Open[domain.InColour] == nil && d.Values.Open[domain.InLimit] == nil &&
+		RedOn(r, t.clockOf(d)):
 		wrong.Add("colour", "red_card", "已亮红牌，不再亮牌", "A red card stands: no further card is issued.")
 	case d.Step.Effect == domain.LiftCard && t.fromAbove(d, r):
 		wrong.Add("colour", "card_from_above", "这块牌是上级亮的，由上级取消", "The county issued this card, and the county lifts it.")

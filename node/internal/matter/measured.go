@@ -19,15 +19,15 @@ var assessedFields = []string{domain.FieldRating, "rating_text", "source", "chan
 // unitRoles do the work that a desk, a justice office or a petition office supervises.
 var unitRoles = []string{domain.RoleGridMember, domain.RoleVillageCadre, domain.RoleStationOfficer, domain.RoleMediator}
 
-// isMeasured reports whether the caller works on matters of a kind without supervising them.
-func isMeasured(p *policy.Policy, c policy.Caller, def *domain.Definition) bool {
+// IsMeasured reports whether the caller works on matters of a kind without supervising them.
+func IsMeasured(p *policy.Policy, c policy.Caller, def *domain.Definition) bool {
 	return !c.User.IsZero() && p.IsCasework(def.ID) &&
 		!slices.ContainsFunc(c.Grants, func(g domain.Grant) bool { return !slices.Contains(unitRoles, g.Role) })
 }
 
 // LockedFields returns the fields that the caller may not correct. The urgency is not among them, because a unit may raise it.
 func LockedFields(p *policy.Policy, c policy.Caller, def *domain.Definition, r *domain.Record) (keys []string) {
-	if !isMeasured(p, c, def) {
+	if !IsMeasured(p, c, def) {
 		return nil
 	}
 	if def.Family != domain.FamilyMediation { // A mediator records source and satisfaction in the papers of the dossier.
@@ -60,7 +60,7 @@ func sentByDesk(r *domain.Record) bool {
 // judgesOwnWork reports whether a step would let a unit rate its own work, or drop an event that the desk gave it.
 func judgesOwnWork(p *policy.Policy, c policy.Caller, def *domain.Definition, step *domain.Step, r *domain.Record) bool {
 	drops := step.ID == "reject" || step.ID == "file_only" || step.ID == "withdraw"
-	if def.ID != records.KindEvent || !drops && step.Effect != domain.Rate || !isMeasured(p, c, def) {
+	if def.ID != records.KindEvent || !drops && step.Effect != domain.Rate || !IsMeasured(p, c, def) {
 		return false
 	}
 	if drops {
@@ -79,7 +79,7 @@ func judgesOwnWork(p *policy.Policy, c policy.Caller, def *domain.Definition, st
 
 // guardMeasured refuses a step by which a unit would move its own deadline or improve its own figures. r is nil for a new matter.
 func guardMeasured(p *policy.Policy, d *Draft, r *domain.Record) error {
-	if !isMeasured(p, d.Caller, d.Def) {
+	if !IsMeasured(p, d.Caller, d.Def) {
 		return nil
 	}
 	const code = "measured_by"

@@ -12,3 +12,9 @@ func Calls(r *domain.Record) (calls int, last int64) {
 	}
 	return calls, last
 }
+
+// CalledAfterCheck reports whether somebody has called again since the desk verified the result. A person must then close the matter.
+func CalledAfterCheck(r *domain.Record) bool {
+	_, last := Calls(r)
+	return r.State == "verified" && last > LastStep(r, "verify").At
+}

@@ -91,8 +91,8 @@ func (v *Viewer) askCard(def *domain.Definition, r *domain.Record, a *api.Action
 			choices = append(choices, choice)
 		}
 	}
-	if runs || matter.RedOn(r, "") {
-		Choose(a, Ask("clock", "code"), choices, v.Say("已亮红牌，不再亮牌", "A red card stands: no further card is issued."))
+	if len(choices) > 0 {
+		Choose(a, Ask("clock", "code"), choices, "")
 	} else {
 		a.Asks = append(a.Asks, hidden("round", int64(1)))
 	}
@@ -100,6 +100,9 @@ func (v *Viewer) askCard(def *domain.Definition, r *domain.Record, a *api.Action
 	colour.Value = "yellow"
 	for _, code := range []string{"normal", "yellow", "red"} {
 		colour.Choices = append(colour.Choices, api.AskChoice{Value: code, Title: cardTitles[code].In(v.Lang)})
+	}
+	if len(choices) == 0 && (runs || matter.RedOn(r, "")) { // After a red card there is no graver one, but an answer can be demanded.
+		colour.Value, colour.Choices = "normal", colour.Choices[:1]
 	}
 	limit := v.askLimit(nil, "1wd")
 	limit.Title = api.AskTitle{ZH: "答复期限", EN: "Answer within"}

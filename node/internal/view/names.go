@@ -82,6 +82,8 @@ func (v *Viewer) unreached(f lookup.Found) (out []api.Unreached) {
 	occupied := v.Policy.Occupied(f.Def.Family)
 	for _, a := range sent {
 		org, known := v.Policy.ByCode[a.Target]
+		reached := a.Target == f.Record.Holder && SentOut(f.Def, f.Record) != nil && f.Def.ID == records.KindEvent &&
+			!f.Record.ClockRunning(records.StepSign)
 		if !known || occupied[a.Target] || slices.ContainsFunc(out, func(u api.Unreached) bool { return u.ID == a.Target }) {
 			continue
 		}
@@ -95,6 +97,9 @@ func (v *Viewer) unreached(f lookup.Found) (out []api.Unreached) {
 				org.Name+"还没有人能在系统里看到，也没有登记电话，请另行通知",
 				"Nobody at "+org.Name+" can see this here yet, and no telephone is known. Please tell them another way.",
 			)
+		}
+		if reached {
+			u.Text = v.Say(org.Name+"靠电话联系，已通知。", org.Name+" works by telephone and was told. ") + u.Phone
 		}
 		out = append(out, u)
 	}

@@ -27,7 +27,7 @@ func (v *Viewer) next(def *domain.Definition, r *domain.Record) *api.NextStep {
 	if step, ok := def.Step(records.StepArrive); ok && v.underWay(def, r) && v.Offers(def, step, r) {
 		return &api.NextStep{Step: step.ID, Title: step.Title.In(v.Lang)}
 	}
-	if records.Dissatisfied(r) && def.ID != records.KindMediation {
+	if records.Dissatisfied(r) && def.ID != records.KindMediation || records.CalledAfterCheck(r) {
 		for _, id := range records.ReworkSteps {
 			if step, ok := def.Step(id); ok && v.Offers(def, step, r) && v.Possible(def, step, r) {
 				return &api.NextStep{Step: step.ID, Title: step.Title.In(v.Lang)}

@@ -9,7 +9,7 @@ import DraftNote from './DraftNote.vue'
 
 const props = defineProps<{ intake: Intake; href: (id: string) => string }>()
 const {
-  addable, pressing, problem, standing, busy, earlier, duplicates, conflicts, accusing, named, protection, found,
+  addable, pressing, problem, standing, busy, earlier, duplicates, conflicts, accusing, named, protection, found, danger, values,
 } = props.intake
 const reasons = (row: Row) => duplicates.value.find((d) => d.row.id === row.id)?.reasons.join(t('mark.also'))
 const alike = computed(() => duplicates.value.filter((d) => d !== pressing.value).map((d) => d.row))
@@ -30,6 +30,10 @@ const lists = computed(() => [
       <span class="soft small">{{ reasons(pressing.row) }}</span>
     </p>
     <p><button type="button" class="btn main" :aria-busy="busy" @click="intake.join(pressing.row.id)">{{ t('form.join') }}</button></p>
+  </div>
+  <div v-if="danger && values.urgency !== 'emergency'" class="danger pile" aria-live="polite">
+    <p class="red">▲ {{ t('form.danger') }}</p>
+    <p><button type="button" class="btn" @click="intake.set('urgency', 'emergency')">{{ t('form.raise') }}</button></p>
   </div>
   <div v-if="protection" class="note pile protection" role="status">
     <p>▲ {{ t('protect.ask', { what: protection.text, why: protection.why }) }}</p>
@@ -59,6 +63,7 @@ const lists = computed(() => [
 <style scoped>
 ul { padding: 0; list-style: none; }
 li { padding: 8px 0; border-bottom: 1px solid var(--line); overflow-wrap: anywhere; }
+.danger { padding: 8px 12px; border: 2px solid var(--red); border-radius: 6px; font-weight: 600; }
 li a { font-weight: 600; }
 li .btn { margin-top: 6px; }
 /* Below the form it could be missed. */

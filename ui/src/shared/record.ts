@@ -100,7 +100,8 @@ export function useRecord(id: Ref<string>, tick: Ref<number>, step: () => string
     const before = record.value
     if (before?.id === after.id && after.timeline && after.version) {
       const { mentionable, phones, earlier } = before
-      const timeline = after.timeline.map((e) => before.timeline.find((known) => known.op === e.op) ?? e)
+      const timeline = after.timeline.map((e) => before.timeline.find((known) => known.op === e.op) ??
+        { ...e, changed: e.changed?.map((c) => ({ ...c, after: after.fields[c.path] })) })
       landed = ++asked
       record.value = { ...after, mentionable, phones, earlier, timeline, fields: keepUnchanged(before.fields, after.fields) }
     }

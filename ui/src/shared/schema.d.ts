@@ -9691,6 +9691,7 @@ export interface components {
             caller?: components["schemas"]["KnownCaller"];
             cases: components["schemas"]["SimilarCase"][];
             conflicts: string[];
+            danger?: boolean;
             duplicates: components["schemas"]["Duplicate"][];
             guides: components["schemas"]["RecordRow"][];
             named?: string[];

@@ -216,3 +216,16 @@ func TestStoredMark(t *testing.T) {
 		t.Errorf("read %+v, wrote %q", got, want.Input())
 	}
 }
+
+func TestResultOfAFightIsNotProposed(t *testing.T) {
+	o := open(t)
+	id := o.call(fields{"type": "03"})
+	o.dispatch(id)
+	if a := o.declared(id, "resolve"); a.From != "" || a.Text == "" {
+		t.Errorf("proposed: %+v", a)
+	}
+	o.take("station", id, "resolve", result("嫌疑人已刑拘", new("嫌疑人已刑拘，有吸毒前科")))
+	if hint := o.declared(id, "verify").Hint; []rune(hint)[0] != '▲' {
+		t.Errorf("the desk is not warned: %s", hint)
+	}
+}

@@ -14,6 +14,17 @@ import (
 // discreet is all that is proposed for a restricted ticket, whose source cannot go without an answer.
 const discreet = "此件限制知悉，办理结果请电话联系承办单位"
 
+// dealtWith is proposed in place of a result that is likely to name suspects or victims.
+const dealtWith = "您反映的情况已由有关单位处置，感谢您及时告知。"
+
+// namesSuspects reports whether an event is an emergency, or is about public order or people under supervision.
+func namesSuspects(r *domain.Record) bool {
+	const publicOrder, specialGroups = "03", "04"
+	kind := r.Text("type")
+	return r.Definition.ID == records.KindEvent &&
+		(kind == publicOrder || kind == specialGroups || r.Text(records.FieldUrgency) == records.UrgencyEmergency)
+}
+
 // template is a proposed text. What the form has in the input from follows it.
 type template struct{ text, from string }
 
@@ -40,6 +51,8 @@ func (m *situation) template(v *view.Viewer, step *domain.Step, occasion outward
 		return template{text: discreet}
 	case m.restricted:
 		return template{}
+	case step.Takes("result") && namesSuspects(m.r):
+		return template{text: dealtWith}
 	case outcome != "":
 		return template{text: outcome}
 	case step.Effect == domain.TakeOver:
@@ -69,7 +82,10 @@ func (s *service) proposal(v *view.Viewer, m *situation) (text string, err error
 			return "", err
 		}
 	}
-	ending := templates[m.told.Ending.To]
+	ending, ownWords := templates[m.told.Ending.To]
+	if !ownWords && namesSuspects(r) {
+		return dealtWith, nil
+	}
 	field := cmp.Or(ending.from, outward.ResultField(def))
 	values, err := s.app.Records.Show(v, r).Values(field)
 	if text = records.Text(values[field]); err == nil && r != m.r {

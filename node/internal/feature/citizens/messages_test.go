@@ -60,3 +60,13 @@ func TestFirmHearsOfAnOrderAndAFailedCheck(t *testing.T) {
 	w.expect(w.notified(1)[0], "复查不合格：“通道仍有堆物”", "李某")
 	w.expect(w.open(slip.Link), "通道仍有堆物", "李某")
 }
+
+func TestUnitCannotTakeTheCallersReceipt(t *testing.T) {
+	t.Parallel()
+	w := newLinkedTown(t)
+	r, _ := w.call("路灯不亮")
+	w.Take("duty", r, "dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Station}})
+	if w.ExpectRefusal("not_yours", "station", "giveReceipt", "id="+r.ID.String(), nil); w.page("station", r).Portal.MayGive {
+		t.Error("the unit is offered a new receipt")
+	}
+}

@@ -73,7 +73,7 @@ func (b *Citizens) ratingOf(def *domain.Definition, r *domain.Record, told outwa
 	}
 	if pending {
 		rated = records.Text(note.Inputs["reason"])
-	} else if !ratedEarlierResult(r) {
+	} else if !records.RatedEarlierResult(r) {
 		rated = r.Rating
 	}
 	return rated, rates && rated == "" && told.Done()

@@ -90,7 +90,12 @@ func (b *Citizens) slipOf(r *domain.Record, at pairing) (*api.PortalSlip, error)
 	return slip, err
 }
 
+// mayGive reports whether the caller may give a receipt. Its holder rates the work, so in a unit
+// only the person who registered the matter may.
 func mayGive(p *policy.Policy, c policy.Caller, def *domain.Definition, r *domain.Record) bool {
+	if matter.IsMeasured(p, c, def) && c.User != r.CreatedBy {
+		return false
+	}
 	step, ok := records.AnswerStep(def)
 	if def.ID == kindSite {
 		step, ok = def.Step(records.StepAmend)
@@ -99,8 +104,7 @@ func mayGive(p *policy.Policy, c policy.Caller, def *domain.Definition, r *domai
 	return ok && gives && policy.MayTake(p, c, def, step, r)
 }
 
-// giveReceipt draws a receipt for a matter that staff registered. Whoever may answer
-// the citizen may give one; a later one takes the place of the first.
+// giveReceipt draws a receipt, which replaces any earlier one. The history names who was shown it.
 func (b *Citizens) giveReceipt(c *route.Call, id envelope.RecordID, _ route.None) (out Receipt, err error) {
 	r, def, err := b.app.Records.Visible(b.app.Node.Policy(), c.Caller.Subject, id)
 	if err != nil {
@@ -108,7 +112,7 @@ func (b *Citizens) giveReceipt(c *route.Call, id envelope.RecordID, _ route.None
 	}
 	var wrong errs.InputError
 	if !mayGive(b.app.Node.Policy(), c.Caller, def, r) {
-		wrong.Add("", "not_yours", "由经办单位给查询编号", "The office that deals with it gives the receipt.")
+		wrong.Add("", "not_yours", "请由指挥室或登记人给查询编号", "The desk, or whoever registered the matter, gives the receipt.")
 		return out, &wrong
 	}
 	at, paired, err := b.pairingOf(r.Custodian)
@@ -129,7 +133,8 @@ func (b *Citizens) giveReceipt(c *route.Call, id envelope.RecordID, _ route.None
 	if def.ID != kindSite {
 		in.Fields[fieldFollowed] = true
 	}
-	if r, err = b.app.Commands.Step(c.Context, b.app.Commands.SystemCaller(r.Custodian), id, stepGive, "", in); err != nil {
+	by := map[string]any{domain.InTargets: []string{c.Caller.User.String()}}
+	if r, err = b.app.Commands.StepWith(c.Context, b.app.Commands.SystemCaller(r.Custodian), id, stepGive, "", in, by); err != nil {
 		return out, err
 	}
 	slip, err := b.slipOf(r, at)

@@ -46,18 +46,6 @@ func reasonToClose(_ *matter.Turn, d *matter.Draft, r *domain.Record, wrong *err
 	}
 }
 
-// ratedEarlierResult reports whether the matter was done again since it was rated, so that the citizen may rate the new result.
-func ratedEarlierResult(r *domain.Record) bool {
-	redone := false
-	for _, e := range slices.Backward(records.StandingSteps(r)) {
-		if e.Effect == domain.Rate {
-			return redone
-		}
-		redone = redone || slices.Contains(records.ReworkSteps, e.Step)
-	}
-	return false
-}
-
 // ringDissatisfied tells the desk once of each such rating that a citizen gave at the portal.
 func (b *Citizens) ringDissatisfied(ctx context.Context, r *domain.Record) error {
 	if !records.Dissatisfied(r) {

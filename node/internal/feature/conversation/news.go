@@ -75,11 +75,11 @@ func team(def *domain.Definition, r *domain.Record) []string {
 	return all
 }
 
-// issuers lists the people who issued a card on a matter.
-func issuers(r *domain.Record) (people []string) {
-	for _, card := range r.Cards {
-		if !card.By.IsZero() {
-			people = append(people, card.By.String())
+// supervisors lists the people who had issued a card or an instruction on a matter by some time. They hear what its unit says.
+func supervisors(r *domain.Record, at int64) (people []string) {
+	for _, e := range r.Appended {
+		if (e.Effect == domain.IssueCard || e.Effect == domain.Instruct) && !e.Actor.User.IsZero() && e.At <= at {
+			people = append(people, e.Actor.User.String())
 		}
 	}
 	return people
@@ -96,15 +96,16 @@ func newsOn(p *policy.Policy, def *domain.Definition, r *domain.Record) (all []n
 		all = append(all, news{Entry: w.Step, to: []string{w.Unit}, takenFrom: w.Unit})
 	}
 	for _, e := range standing {
-		if !saysSomething(def, e) {
+		supervisedResult := e.Step == "resolve" && len(supervisors(r, e.At)) > 0
+		if !supervisedResult && !saysSomething(def, e) {
 			continue
 		}
 		n := news{Entry: e}
 		if isMessage(e) && !isMention(e) && e.At >= closed {
 			n.to = members
 		}
-		if records.MarkOf(e) == records.MarkCardAnswered {
-			n.to = slices.Concat(n.to, issuers(r))
+		if supervisedResult || records.MarkOf(e) == records.MarkCardAnswered || n.to != nil && e.Actor.Organisation != r.Custodian {
+			n.to = slices.Concat(n.to, supervisors(r, e.At))
 		}
 		all = append(all, n)
 	}

@@ -127,7 +127,13 @@ func annotateCalls(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	text := v.Say(fmt.Sprintf("第 %d 次来电已记入", calls), fmt.Sprintf("Call %d was entered", calls))
 	if slices.ContainsFunc(f.Record.Appended, func(e domain.Entry) bool { return e.Effect == domain.Urge && e.At >= last }) {
 		holder := v.Policy.Name(f.Record.Holder)
+		if slices.ContainsFunc(f.Record.Steps, func(e domain.Entry) bool { return e.Target == f.Record.Holder && e.At > last }) {
+			holder = v.Say("当时的承办单位", "the unit that had it")
+		}
 		text += v.Say("，已提醒"+holder, ", and "+holder+" was alerted")
+	}
+	if records.CalledAfterCheck(f.Record) {
+		text += v.Say("。核实后又来电，不会自动结案，请决定重办还是结案", ". It came after the check, so reopen or close the matter yourself")
 	}
 	out.Notes = append(out.Notes, api.RecordNote{ID: "called_again", Urgent: true, Text: text + " · " + records.ClockTime(last)})
 	return nil

@@ -21,7 +21,8 @@ type InboxSignal struct {
 }
 
 // ringingSources are the only ones that are read for a locked session.
-var ringingSources = []string{"matters", "mentions", "conflicts"}
+var ringingSources = []string{"matters", "mentions", "conflicts", "citizens", "converted", "danger", "owed_answers", "reporters",
+	"reviews", "supervision"}
 
 // bell returns the signals of the rows that are shown, the newest first.
 func bell(v *view.Viewer, groups []InboxGroup) []InboxSignal {

@@ -2,6 +2,9 @@ package supervision_test
 
 import (
 	"errors"
+	"fmt"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -62,7 +65,8 @@ func TestCardHasItsOwnDeadline(t *testing.T) {
 	if got := banners(b, r); len(got) != 1 || !got[0].Late || got[0].Note != "说明为什么还没修" || rowOf(b, "leader").Key == "" {
 		t.Fatalf("a message is no answer, and the issuer hears that it is overdue: %+v", got)
 	}
-	if _, err := b.Step(t.Context(), b.People["leader"], r.ID, "answer_card", "", matter.Input{Note: "算了"}); !errors.Is(err, errs.ErrForbidden) {
+	_, err := b.Step(t.Context(), b.People["leader"], r.ID, "answer_card", "", matter.Input{Note: "算了"})
+	if !errors.Is(err, errs.ErrForbidden) {
 		t.Errorf("the leader answers their own card: %v", err)
 	}
 	if _, err := b.Step(t.Context(), b.People["leader"], r.ID, "card", "", card("soon")); err == nil {
@@ -91,5 +95,23 @@ func TestWhatEndsTheWaitForAnAnswer(t *testing.T) {
 		if r = b.Take("leader", b.MustRecord(r.ID), "card", card("1wd")); len(banners(b, r)) != 1 {
 			t.Errorf("a second card after %s demands no answer", c.step)
 		}
+	}
+}
+
+func TestLeaderDemandsAnAnswerAfterARedCardAndHearsTheResult(t *testing.T) {
+	t.Parallel()
+	b, r := supervised(t)
+	b.Advance(40 * 24 * time.Hour)
+	page, err := b.View(b.People["leader"], r.ID)
+	if err != nil || page.Card != "red" ||
+		!slices.ContainsFunc(page.Actions, func(a api.Action) bool { return a.Step == "card" && a.Allowed }) {
+		t.Fatalf("no card is offered after the card %q: %v", page.Card, err)
+	}
+	r = b.Take("leader", b.MustRecord(r.ID), "card", card("1wd"))
+	b.Advance(time.Minute)
+	b.Take("station", r, "resolve", matter.Input{Fields: map[string]any{"result": "已修好"}})
+	b.Advance(time.Minute)
+	if inbox := fmt.Sprint(apptest.Call[any](b, "leader", "getInbox", "", nil)); !strings.Contains(inbox, "司法所 办结") {
+		t.Errorf("the leader does not hear of the result: %s", inbox)
 	}
 }

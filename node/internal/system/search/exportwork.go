@@ -45,7 +45,11 @@ func (v *viewer) workTexts(f lookup.Found, inFull bool) ([]string, error) {
 	if worked.Record.ID != f.Record.ID {
 		result = fmt.Sprintf(v.Say("随%s办理。", "Handled with %s. "), cmp.Or(worked.Record.Number, worked.Def.Title.In(v.Lang))) + result
 	}
-	return []string{complaint, result, timeText(at), v.FieldText(f.Def, domain.FieldRating, f.Record.Open[domain.FieldRating])}, nil
+	rating := v.FieldText(f.Def, domain.FieldRating, f.Record.Open[domain.FieldRating])
+	if rating != "" && records.RatedEarlierResult(f.Record) {
+		rating += v.Say("（重办前）", " (before it was redone)")
+	}
+	return []string{complaint, result, timeText(at), rating}, nil
 }
 
 // workedOn returns the matter that took the place of f if the viewer may read it, and otherwise f.
@@ -65,7 +69,7 @@ func (v *viewer) readsText(f lookup.Found) bool { return f.Sight >= domain.Sight
 
 // complaintOf returns what was reported, and the terms that an import appended to the facts of a case.
 func (v *viewer) complaintOf(f lookup.Found) (complaint, terms string, err error) {
-	for _, path := range []string{"content", "facts"} {
+	for _, path := range []string{"content", "facts", domain.FieldTitle} { // A short call has only its title.
 		if v.readsText(f) && f.Record.Has(path) && isCaseText(f.Def, path) {
 			complaint, err = v.Plain(f.Def, f.Record, path)
 			if f.Def.Family == domain.FamilyMediation {

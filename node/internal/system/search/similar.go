@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/danger"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
@@ -51,6 +52,7 @@ func (b *Search) Similar(ctx context.Context, c policy.Caller, kind string, fiel
 		return out, errs.ErrUnknownKind
 	}
 	var err error
+	out.Danger = kind == records.KindEvent && danger.In(records.Text(fields["title"]), records.Text(fields["content"]))
 	if out.Protect, err = v.Protect(def, fields); err != nil {
 		return out, err
 	}

@@ -16,7 +16,9 @@ const emit = defineEmits<{ take: [values: Record<string, unknown>] }>()
 const known = ['assigned', 'former_mediators', 'committee', 'to', 'targets']
 const asks = computed(() => props.asks.filter((path) => known.includes(path)).join(','))
 const { data } = useResource(
-  async () => (asks.value ? api.get('/registers/proposals', { query: { record: props.record, step: props.step, asks: asks.value } }) : null),
+  async () => (asks.value
+    ? api.get('/registers/proposals', { query: { record: props.record, step: props.step, asks: asks.value } })
+    : null),
   [() => props.record, asks],
 )
 /** take gives lists where forms hold them. */

@@ -30,7 +30,8 @@ const values = computed(() => (e.value.effect === 'undo' ? [] : e.value.changed 
   const field = fieldAt(props.kind, c.path)
   const [before, after] = [c.before, c.after].map((v) => (v ? textOf(field, v) : ''))
   if (c.path.startsWith('point/') || before === after || (!after && e.value.undone)) return []
-  return [{ path: c.path, title: c.title, text: after || t('talk.emptied'), before, value: c.after?.v ?? null, long: (field?.lines ?? 0) > 1 }]
+  const long = (field?.lines ?? 0) > 1
+  return [{ path: c.path, title: c.title, text: after || t('talk.emptied'), before, value: c.after?.v ?? null, long }]
 }))
 const said = computed(() => values.value.filter((v) => v.long))
 const set = computed(() => values.value.filter((v) => !v.long))

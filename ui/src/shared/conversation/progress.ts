@@ -44,6 +44,7 @@ export function stagesOf(kind: Kind, record: RecordView): Stage[] {
   if (sent.arrived_at || (record.urgency !== 'normal' && !record.closed && record.holder_name === sent.to))
     stages.splice(sign + 1, 0, { title: t('dispatch.arrived'), at: sent.arrived_at, by: sent.arrived_by })
   const seen = { title: t(sent.read_at ? 'dispatch.read' : 'dispatch.delivered'), at: sent.read_at || sent.delivered_at, by: sent.read_by }
-  if (seen.at || !stages[sign].at) stages.splice(sign, 0, seen)
+  const told = record.timeline.some((e) => e.step === 'told' && !e.undone && e.at >= sent.sent_at)
+  if (seen.at || (!stages[sign].at && !told)) stages.splice(sign, 0, seen)
   return stages
 }

@@ -212,6 +212,8 @@ const en: Record<keyof typeof zh, string> = {
     '{who} takes down your name, how to reach you and what you report, to handle it as the law says. Only those who handle ' +
     'it see this, and it is kept as long as the archive rules say. With the number of your matter you can ask to see, ' +
     'copy, correct or erase it.',
+  'form.danger': 'Somebody may be in danger now. Ask whether 110, 119 or 120 was called.',
+  'form.raise': 'Treat it as an emergency',
   'protect.ask': 'Is this restricted ({what}): {why}? Then only those who handle it see it.',
   'protect.set': 'Restrict',
   'record.erasing': 'Erased; its keys are being destroyed.',
