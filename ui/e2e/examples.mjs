@@ -43,6 +43,7 @@ export default async function ({ url, context, signIn, test }) {
       await write(mediator, 'step-note', '界址没有图纸，以哪年的丈量为准？')
     })
     await mediator.getByText('等待答复').waitFor()
+    await mediator.goto(`${url}/app/`) // On the open matter, the answer would count as read.
 
     const judge = await signIn(await context(), 'judge', '/app/')
     await judge.getByRole('link', { name: /以哪年的丈量为准/ }).click()
@@ -51,7 +52,6 @@ export default async function ({ url, context, signIn, test }) {
     await judge.keyboard.press('Control+Enter')
     await judge.locator('.timeline .bubble', { hasText: '确权登记' }).waitFor()
 
-    await mediator.goto(`${url}/app/`)
     await mediator.getByRole('link', { name: /演示法官/ }).filter({ hasText: '确权登记' }).waitFor()
   })
 
