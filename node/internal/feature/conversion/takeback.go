@@ -117,10 +117,11 @@ func cameWith(r *domain.Record, e domain.Entry) bool {
 	return e.Op.Origin == first.Origin && e.Op.Seq == first.Seq+uint64(len(before))
 }
 
-// canTakeIn reports whether the box can merge a successor into its source.
+// canTakeIn reports whether the box can merge a successor into its source. An accusation takes in nothing.
 func (s *service) canTakeIn(source, successor *domain.Record) bool {
 	def, known := s.app.Node.Policy().Definition(source.Definition)
-	return known && records.IsOpen(def, source) && !source.Suspended && source.Custodian == successor.Custodian
+	return known && records.IsOpen(def, source) && !source.Suspended && source.Custodian == successor.Custodian &&
+		!domain.Accuses(def, source)
 }
 
 // retire ends a successor whose source was taken back, unless somebody has worked on it.
