@@ -107,9 +107,7 @@ export default async function ({ url, window, context, signIn, test }) {
     await step(officer, petition.id, 'reply', { fields: { decision: 'support', reply: '差额已补发。', basis: '土地管理法', replied_on: today() } })
     await desk.getByText('已作为信访事项办理并答复。差额已补发。').first().waitFor()
     // That reply was written for the petitioner, so the desk reads it before the hotline gets it.
-    await desk.getByRole('button', { name: '答复结果' }).click()
-    await dialog.locator('.btn.main').click()
-    await dialog.waitFor({ state: 'hidden' })
+    await act(desk, '答复结果')
     await desk.getByRole('navigation').getByRole('link', { name: '12345 工单' }).click()
     await desk.getByRole('button', { name: '回传答复（1）' }).waitFor()
   })
