@@ -52,7 +52,7 @@ export default async function ({ url, context, signIn, test }) {
     await judge.keyboard.press('Control+Enter')
     await judge.locator('.timeline .bubble', { hasText: '确权登记' }).waitFor()
 
-    await mediator.getByRole('link', { name: /演示法官/ }).filter({ hasText: '确权登记' }).waitFor()
+    await mediator.getByRole('row').filter({ hasText: /答复征询：以确权登记/ }).waitFor()
   })
 
   await test('how a type of dispute was settled stands side by side, and becomes a draft of guidance', async () => {

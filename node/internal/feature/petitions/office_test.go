@@ -31,8 +31,8 @@ type office struct {
 }
 
 func newOffice(t *testing.T, level uint16) office {
-	o := office{newest: level == envelope.Level}
-	if o.newest {
+	o := office{newest: level >= domain.LevelFacts}
+	if level == envelope.Level {
 		o.Box = apptest.New(t)
 	} else {
 		spec := fixture.Township()
