@@ -21,10 +21,7 @@ func isKnown(f failure) bool {
 	return slices.ContainsFunc(knownFailures, func(k knownFailure) bool { return k.matches(f) })
 }
 
-const (
-	desk     = "the desk and the portal"
-	disputes = "disputes and petitions"
-)
+const disputes = "disputes and petitions"
 
 var knownFailures = []knownFailure{
 	{disputes, "5 the agreement of mediation changes",

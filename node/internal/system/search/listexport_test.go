@@ -93,7 +93,8 @@ func TestExportRefusesAListThatIsTooLong(t *testing.T) {
 		t.Errorf("a refused export is in the audit: %+v", log)
 	}
 	chosen := list(b, "duty", search.ListQuery{}).IDs[:1]
-	if _, cells := export(b, "duty", search.ListExportInput{Title: "清单", IDs: chosen}); strings.Count(cells, "路灯") != 1 {
+	_, cells := export(b, "duty", search.ListExportInput{Title: "清单", IDs: chosen})
+	if strings.Count(cells, "路灯") != 2 { // The title also stands for the complaint.
 		t.Errorf("one selected row gives %s", cells)
 	}
 }
