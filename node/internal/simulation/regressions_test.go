@@ -79,7 +79,9 @@ var regressions = map[string]string{
 		a.duty sign m1; a.duty take_back m1; a.duty dispatch m1 to=A.station; a.duty sign m1; a.duty arrive m1; a.duty resolve m1`,
 	"a card gets its answer": `a.duty event.register m1; a.duty dispatch m1 to=A.station; a.leader card m1; time pass 100h
 		a.station answer_card m1; office finish m1`,
-	"an inspector orders their own finding":  "a.station hazard.found m1; a.station order_own m1; office finish m1",
+	"an inspector orders their own finding": "a.station hazard.found m1; a.station order_own m1; office finish m1",
+	"a response follows its warning after a unit has left": `weather warn county colour=yellow; a.duty respond county
+		weather warn province; a.cadre assist_done county.incident; weather cancel province`,
 	"a project of the county is in an inbox": "c.leader project.plan m1; time pass 1h",
 }
 

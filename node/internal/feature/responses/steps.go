@@ -41,6 +41,9 @@ func (b *Responses) reaching(c policy.Caller, d *matter.Draft, r *domain.Record)
 	case domain.StepEnd:
 		return nil, b.ending(c, d, r)
 	}
+	if d.Step.Effect == domain.Restate && d.Open[domain.InRelation] != nil {
+		return nil, nil // The box only updates words or figures, and has no right to ask a unit.
+	}
 	after := matter.WithValues(r, d)
 	own, others := domain.Unasked(p, after)
 	// What the county was told by telephone it also gets in writing, once the line is up.
