@@ -260,6 +260,9 @@ func shown(t *testing.T, url string) map[string]seen {
 		for _, row := range page.Items {
 			var r api.Record
 			duty.Do(http.MethodGet, "/records/"+row.ID, nil, &r)
+			if r.Sight == "summary" && len(r.Timeline) > 0 && r.Timeline[0].Step == "take_from" {
+				r.Title = "" // Earlier releases do not give a successor the title of its source.
+			}
 			s := seen{
 				Kind:      r.Kind,
 				Number:    r.Number,

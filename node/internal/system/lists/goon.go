@@ -226,6 +226,8 @@ func (l *list) tellStanding(r *domain.Record, v map[string]any) {
 		v[columnHolder] = r.Holder
 	} else if unit := records.Unit(l.Def, r); unit != "" && unit != r.Custodian {
 		v[columnHolder] = unit
+	} else if v[columnState] != stageEnded {
+		v[columnHolder] = r.Holder
 	}
 }
 
