@@ -261,7 +261,12 @@ func shown(t *testing.T, url string) map[string]seen {
 			var r api.Record
 			duty.Do(http.MethodGet, "/records/"+row.ID, nil, &r)
 			if r.Sight == "summary" && len(r.Timeline) > 0 && r.Timeline[0].Step == "take_from" {
-				r.Title = "" // Earlier releases do not give a successor the title of its source.
+				// Earlier releases give such a successor no title. Any other than that of its source is still a difference.
+				var source api.Record
+				from, _ := r.Timeline[0].Inputs["record"].V.(string)
+				if duty.Do(http.MethodGet, "/records/"+from, nil, &source); r.Title == source.Title {
+					r.Title = ""
+				}
 			}
 			s := seen{
 				Kind:      r.Kind,
