@@ -281,7 +281,8 @@ func TestMergedAndAdded(t *testing.T) {
 			return ok && strings.Contains(page, words)
 		}
 	}
-	until(t, "a merged matter is said to be finished", reads(second, `aria-current="step">单位已收到`))
+	until(t, "the receipt does not tell of the merger", reads(second, "一并处理"))
+	until(t, "a merged matter is said to be further than its lead", reads(second, `aria-current="step">单位已收到`))
 	kept, err := box.Box.Record(kept.ID)
 	if err != nil {
 		t.Fatal(err)

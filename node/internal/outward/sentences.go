@@ -23,7 +23,7 @@ var outcomes = map[string]string{
 func Outcome(def *domain.Definition, state string) string { return outcomes[def.ID+"/"+state] }
 
 var sentences = map[string]domain.Text{
-	"merged":        {ZH: "这件事已在办理，您反映的情况一并处理", EN: "This is already in hand, and your report is handled with it"},
+	"merged":        {ZH: "这件事已有登记，您反映的情况一并处理", EN: "This is already on file, and your report is handled with it"},
 	"filed_only":    {ZH: "情况已记录留存，不再另行办理", EN: "It is on record, and no further action is taken"},
 	"verified":      {ZH: "我们已核对办理情况", EN: "We have checked what was done"},
 	"resolved":      {ZH: "承办单位已报告办完", EN: "The unit has reported the work done"},

@@ -30,10 +30,18 @@ func (b *Citizens) answerOf(r *domain.Record) (a wire.Answer, err error) {
 	if err != nil {
 		return a, err
 	}
+	unread := isUnread(def, r)
+	if r.Merged() {
+		lead, kind, err := b.reader().Find(r.Parent)
+		if err != nil {
+			return a, err
+		}
+		unread = lead != nil && !outward.IsRestricted(kind, lead) && isUnread(kind, lead)
+	}
 	a = wire.Answer{Matter: r.ID.String(), State: wire.StateWork, Phone: phoneOf(p.ByCode[r.Custodian])}
 	if told.Done() {
 		a.State = wire.StateDone
-	} else if isUnread(def, r) {
+	} else if unread {
 		a.State = wire.StateOffice
 	}
 	a.Rated, a.Rates = b.ratingOf(def, r, told)
