@@ -2,8 +2,8 @@
 # Thirteen places of the dossier; place 1 has two forms,
 # place 8 three: written, oral, or the notice that mediation has ended.
 id: mediation
-version: 7
-level: 3
+version: 8
+level: 4
 title: {zh: 调解案件, en: Mediation case}
 family: mediation
 number: {step: accept, also: [go_on_accepted, go_on_mediating, go_on_agreed_written, go_on_performing],

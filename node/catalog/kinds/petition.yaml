@@ -2,8 +2,8 @@
 # regulations of 2022 （信访工作条例）. The rules that hold for every version
 # of this kind are in node/internal/feature/petitions.
 id: petition
-version: 7
-level: 3
+version: 8
+level: 4
 title: {zh: 信访事项, en: Petition}
 family: petition
 number: {step: register,

@@ -69,7 +69,9 @@ const (
 )
 
 // renewed are the kinds whose open matters move to the version in force, once that has at least the given level.
-var renewed = map[string]uint16{records.KindPetition: 1, records.KindEvent: 4, "hazard": 4, "errand": 4, "legal_aid": 4}
+var renewed = map[string]uint16{
+	records.KindPetition: 1, records.KindEvent: 4, "hazard": 4, "errand": 4, "legal_aid": 4, records.KindMediation: 4,
+}
 
 func (b *Custody) KeepNewer(ctx context.Context) error {
 	if b.Organisation() == "" || b.Storage.Space.Take(0) != nil {
