@@ -7,16 +7,15 @@ import (
 	"strings"
 	"time"
 
-	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
-// The letters of a petition are not stored. Each follows from the step that issued it, so it cannot exist before
-// its facts and cannot change afterwards. That holds for every version of the kind, whatever its list of papers says.
+// A letter is any paper that was signed or issued. Letters are not stored. Each follows from the step that issued it, so it cannot
+// exist before its facts and cannot change afterwards. That holds for every version of a kind, whatever its list of papers says.
 
-// LetterType describes one of the letters of a petition.
+// LetterType describes one of the letters of a kind.
 type LetterType struct {
 	Paper    string // its id in addresses
 	Template string
@@ -29,31 +28,7 @@ type LetterType struct {
 	imported string // the field with which an imported petition has it too
 }
 
-var letterTypes = []LetterType{
-	{Paper: "mandate", Template: "petition_mandate", Title: domain.Text{ZH: "信访代理委托书", EN: "Mandate of the proxy"}, dated: "mandate_on"},
-	{Paper: "acceptance", Template: "petition_acceptance", Title: domain.Text{ZH: "受理告知书", EN: "Notice of acceptance"},
-		Served: true, step: "accept", dated: "accepted_on", imported: "accepted_on"},
-	{Paper: "rejection", Template: "petition_rejection", Title: domain.Text{ZH: "不予受理告知书", EN: "Notice of non-acceptance"},
-		Served: true, step: "not_accept"},
-	{Paper: "extension", Template: "petition_extension", Title: domain.Text{ZH: "延期办理告知书", EN: "Notice of extension"},
-		Served: true, step: "extend"},
-	{Paper: "hearing", Template: "petition_hearing", Title: domain.Text{ZH: "听证会通知书", EN: "Notice of the hearing"},
-		Served: true, step: "hear"},
-	{Paper: "minutes", Template: "hearing_minutes", Title: domain.Text{ZH: "听证笔录", EN: "Minutes of the hearing"}, step: "heard"},
-	{Paper: "heard", Template: "hearing_opinion", Title: domain.Text{ZH: "听证意见书", EN: "Opinion of the panel"}, step: "heard"},
-	{Paper: "opinion", Template: "petition_opinion", Title: domain.Text{ZH: "处理意见书", EN: "Opinion"},
-		Served: true, step: "reply", dated: "replied_on", imported: "reply"},
-	// Only the reviewing organ issues these two. A decision that the township records has no letter here.
-	{Paper: "review", Template: "petition_review", Title: domain.Text{ZH: "复查意见书", EN: "Review opinion"},
-		Served: true, step: "decide_review"},
-	{Paper: "rereview", Template: "petition_rereview", Title: domain.Text{ZH: "复核意见书", EN: "Re-review opinion"},
-		Served: true, step: "decide_rereview"},
-	{Paper: records.PaperForwarded, Template: records.PaperForwarded,
-		Title: domain.Text{ZH: "检举控告转送函", EN: "Letter to discipline inspection"}, step: records.StepForward},
-}
-
-// StatutoryClock is the period for handling a petition. The other clocks are the office's own.
-const StatutoryClock = "handle"
+var letterTypes = map[string][]LetterType{records.KindPetition: petitionLetters, records.KindMediation: mediationLetters}
 
 // Letter is a letter that was issued.
 type Letter struct {
@@ -62,7 +37,7 @@ type Letter struct {
 	N      int    // its number from 1 among several of its type, else 0
 	Newest bool   // of its type
 	Entry  domain.Entry
-	// Record is the petition as it stood when the letter was issued.
+	// Record is the matter as it stood when the letter was issued. Its number is the one that the letter bears.
 	Record *domain.Record
 	Organ  string
 	Day    string // YYYY-MM-DD
@@ -70,86 +45,43 @@ type Letter struct {
 	ServedOn, ServedHow string
 }
 
-// Awaits reports whether the letter still has to be served.
-func (l Letter) Awaits() bool {
-	return l.Served && l.Newest && l.ServedOn == "" && l.Entry.Effect != domain.Create
-}
-
-// IsLetter reports whether the id of a paper names a letter of a petition, issued or not.
+// IsLetter reports whether the id of a paper names a letter that only a step can issue, whether or not it has.
 func IsLetter(def *domain.Definition, id string) bool {
 	paper, _, _ := strings.Cut(id, ".")
-	return def.ID == records.KindPetition && slices.ContainsFunc(letterTypes, func(t LetterType) bool { return t.Paper == paper })
+	return slices.ContainsFunc(letterTypes[def.ID], func(t LetterType) bool { return t.Paper == paper })
 }
 
-// Letters returns the letters of a petition in the order in which they were issued.
-func Letters(p *policy.Policy, def *domain.Definition, r *domain.Record) (out []Letter) {
-	if def.ID != records.KindPetition || r.Erased {
+// Letters returns the letters of a matter in the order in which they were issued.
+func Letters(p *policy.Policy, def *domain.Definition, r *domain.Record) []Letter {
+	if r.Erased {
 		return nil
 	}
-	steps := records.StandingSteps(r)
-	issue := func(e domain.Entry, stood int) {
-		for _, t := range letterTypes {
-			if !t.mayFollow(e) {
-				continue
-			}
-			then := recordAfter(r, steps, stood)
-			if !t.hasFacts(e, then) {
-				continue
-			}
-			then.Custodian = p.TenantOf(r.AuthorOf(e).Organisation)
-			then.Holder = cmp.Or(then.Holder, then.Custodian)
-			day := time.UnixMilli(records.Happened(e)).In(records.Local).Format(time.DateOnly)
-			out = append(out, Letter{LetterType: t, ID: t.Paper, Entry: e, Record: then, Organ: p.Organ(then.Custodian),
-				Day: cmp.Or(then.Text(t.dated), day)})
-		}
+	h := history{policy: p, def: def, record: r, steps: records.StandingSteps(r)}
+	switch def.ID {
+	case records.KindPetition:
+		return h.ofPetition()
+	case records.KindMediation:
+		return h.ofMediation()
 	}
-	for i, e := range steps {
-		issue(e, i)
-	}
-	// A higher organ decides on the petition as it stood when the review was requested.
-	for _, e := range append(quotedDecisions(steps), r.Appended...) {
-		if asked, decides := strings.CutPrefix(e.Step, "decide_"); decides {
-			issue(e, max(0, slices.IndexFunc(steps, func(s domain.Entry) bool { return s.Step == "request_"+asked })))
-		}
-	}
-	numberLetters(out)
-	noteService(out, r, steps)
-	return out
+	return nil
 }
 
-// quotedDecisions returns the county's decisions that the township's box entered in its place, after the order had refused them.
-func quotedDecisions(steps []domain.Entry) (out []domain.Entry) {
-	for _, e := range steps {
-		if records.MarkOf(e) == records.MarkOverruled && e.Inputs["quote"] != nil {
-			at, _ := e.Inputs["start"].(int64)
-			out = append(out, domain.Entry{Op: e.Op, Step: records.Text(e.Inputs["document"]), Effect: domain.AssistDone, At: at, Sealed: e.Sealed,
-				Actor: envelope.Actor{Organisation: records.Text(e.Inputs["to"])}, Inputs: map[string]any{"decision": e.Inputs["reason"]}})
-		}
-	}
-	return out
+// history is what letters are read from.
+type history struct {
+	policy *policy.Policy
+	def    *domain.Definition
+	record *domain.Record
+	steps  []domain.Entry // those that were not taken back
 }
 
-// mayFollow reports whether an entry is of the sort that issues the letter.
-func (t LetterType) mayFollow(e domain.Entry) bool {
-	switch {
-	case t.Paper == "mandate":
-		return slices.Contains(e.Changed, "mandate_on") || slices.Contains(e.Changed, "proxy")
-	case e.Step == "import":
-		return t.imported != "" && slices.Contains(e.Changed, t.imported)
-	case t.Paper == "hearing" && e.Effect == domain.Amend: // A hearing that is moved needs a new notice.
-		return e.From == "hearing" && (slices.Contains(e.Changed, "hearing_at") || slices.Contains(e.Changed, "hearing_place"))
-	}
-	return e.Step == t.step
-}
-
-func (t LetterType) hasFacts(e domain.Entry, then *domain.Record) bool {
-	switch t.Paper {
-	case "mandate":
-		return then.Has("mandate_on")
-	case "extension":
-		return e.Inputs["clock"] == StatutoryClock
-	}
-	return e.Step != "import" || then.Has(t.imported) && then.Has(t.dated)
+// letter returns the letter that an entry issued about the matter as it stood after one of its steps.
+func (h history) letter(t LetterType, e domain.Entry, stood int) Letter {
+	then := recordAfter(h.record, h.steps, stood)
+	then.Custodian = h.policy.TenantOf(h.record.AuthorOf(e).Organisation)
+	then.Holder = cmp.Or(then.Holder, then.Custodian)
+	day := time.UnixMilli(records.Happened(e)).In(records.Local).Format(time.DateOnly)
+	return Letter{LetterType: t, ID: t.Paper, Entry: e, Record: then, Organ: h.policy.Organ(then.Custodian),
+		Day: cmp.Or(then.Text(t.dated), day)}
 }
 
 // numberLetters gives letters of the same type addresses of their own.
@@ -165,46 +97,4 @@ func numberLetters(letters []Letter) {
 			l.N, l.ID = seen[l.Paper], l.Paper+"."+strconv.Itoa(seen[l.Paper]-1)
 		}
 	}
-}
-
-// noteService gives each service to the newest letter of its type that had been issued by then.
-func noteService(letters []Letter, r *domain.Record, steps []domain.Entry) {
-	serve := func(paper, day string, e domain.Entry, issued func(Letter) bool) {
-		for i, l := range slices.Backward(letters) {
-			if l.Paper == paper && issued(l) {
-				letters[i].ServedOn, letters[i].ServedHow = day, records.Text(e.Inputs["how"])
-				return
-			}
-		}
-	}
-	for i, e := range steps {
-		if e.Step != policy.StepServe && e.Step != "import" {
-			continue
-		}
-		// The day may have been corrected until the next answer was served.
-		last := len(steps) - 1
-		if next := slices.IndexFunc(steps[i+1:], func(s domain.Entry) bool { return s.Step == policy.StepServe }); next >= 0 {
-			last = i + next
-		}
-		day := recordAfter(r, steps, last).Text(policy.FieldServed)
-		serve(ServedIn(e.From), day, e, func(l Letter) bool { return len(l.Record.Steps) <= i+1 })
-	}
-	for _, e := range records.AllEntries(r) {
-		if e.Step == StepServeLetter {
-			// The first of a type needs no comparison of times, which may come from the clocks of two boxes.
-			issued := func(l Letter) bool { return l.N <= 1 || l.Entry.At <= e.At }
-			serve(records.Text(e.Inputs["letter"]), records.Text(e.Inputs["day"]), e, issued)
-		}
-	}
-}
-
-// StepServeLetter enters the service of a letter from which no period counts.
-const StepServeLetter = "serve_letter"
-
-// ServedIn names the letter that the step "serve" is about in a state.
-func ServedIn(state string) string {
-	if state == "reviewed" {
-		return "review"
-	}
-	return "opinion"
 }
