@@ -121,6 +121,21 @@ fields:
   - {key: followed, title: {zh: 群众可查进度, en: Followed by a citizen}, type: bool}
   - {key: receipt, title: {zh: 查询凭证, en: Receipt}, type: text, sensitivity: secret, max: 200}
 
+tables: # The table of the catalogue is frozen without the code "absent".
+  - id: mediation_end_reason
+    title: {zh: 终止原因, en: Reason to end}
+    codes:
+      - {code: refuse, zh: 一方明确拒绝调解, en: A party clearly refuses}
+      - {code: absent, zh: 当事人经通知不到场, en: A party did not come}
+      - {code: unreachable, zh: 当事人无法联系, en: A party cannot be reached}
+      - {code: difference, zh: 分歧较大，无法达成协议, en: The parties are too far apart}
+      - {code: period, zh: 调解期限届满, en: The period is over}
+      - {code: unsigned, zh: 达成协议后拒绝签字, en: Refuses to sign}
+      - {code: impossible, zh: 调委会认为无法达成协议, en: The committee sees no agreement possible}
+      - {code: criminal, zh: 涉嫌犯罪或治安案件，移送公安, en: Offence; handed to the police}
+      - {code: not_mediable, zh: 依法不得调解, en: Mediation is not allowed by law}
+      - {code: other, zh: 其他, en: Other}
+
 states:
   - {id: registered, title: {zh: 待受理, en: Registered}, tone: active}
   - {id: accepted, title: {zh: 已受理, en: Accepted}, tone: active}
@@ -142,6 +157,8 @@ states:
   - {id: closed, title: {zh: 已结案待归档, en: "Closed, to be filed"}, tone: neutral}
   - {id: merged, title: {zh: 已归并, en: Merged}, closed: true, tone: neutral}
   - {id: archived, title: {zh: 已归档, en: Archived}, closed: true, tone: neutral}
+  - {id: sent_back, title: {zh: 已退回, en: Sent back}, closed: true, tone: neutral}
+  - {id: cancelled, title: {zh: 误登记，已撤销, en: Cancelled as a mistake}, closed: true, tone: neutral}
 
 clocks:
   - {id: accept, title: {zh: 受理决定, en: Decision to accept}, profile: mediation_accept, cards: true}
@@ -320,7 +337,7 @@ documents:
     fields:
       - {key: reason, title: {zh: 终止原因, en: Reason}, type: code, table: mediation_end_reason, required: true}
       - {key: remedies, title: {zh: 告知的其他途径, en: Remedies named}, type: codes, table: remedy, max: 4, required: true}
-      - {key: given_on, title: {zh: 送达日期, en: Date}, type: date, required: true}
+      - {key: given_on, title: {zh: 通知日期, en: Date}, type: date, required: true}
 
 gates:
   - id: accepting
@@ -406,18 +423,29 @@ gates:
       - {present: outcome, message: {zh: 缺少调解结果, en: The outcome is missing.}}
   - id: dossier
     rules:
-      - any: [{document: application}, {document: acceptance_form}]
+      - when: {not: {field: outcome, in: [withdrawn, rejected]}}
+        any: [{document: application}, {document: acceptance_form}]
         message: {zh: 缺第 1 项：申请书或受理登记表, en: "Missing no. 1: application or acceptance form."}
-      - when: {field: outcome, in: [written, failed, terminated]}
+      - when: {field: outcome, in: [written]}
         document: rights_notice
         message: {zh: 缺第 2 项：权利义务告知书, en: "Missing no. 2: notice of rights and duties."}
-      - when: {field: outcome, in: [written, failed, terminated]}
+      - when: {field: outcome, in: [written]}
         document: identity_proof
         message: {zh: 缺第 3 项：当事人身份证明, en: "Missing no. 3: proof of identity."}
-      - when: {items: parties, pass: {present: agent}}
+      - when: {all: [{field: outcome, in: [failed, terminated]}, {items: sessions, pass: {not: {field: result, in: [absent]}}}]}
+        any: [{all: [{document: rights_notice}, {document: identity_proof}]}, {document: dossier_note}]
+        message: {zh: 缺第 2、3 项：权利义务告知书、身份证明；当时没有办的，在第 12 项写明情况,
+          en: "Missing no. 2 or 3: notice of rights, proof of identity. If there was none, explain that in no. 12."}
+      - when:
+          all:
+            - {items: parties, pass: {present: agent}}
+            - any: [{present: agreed_on}, {items: sessions, pass: {not: {field: result, in: [absent]}}}]
         document: power_of_attorney
         message: {zh: 缺第 4 项：授权委托书（有代理人）, en: "Missing no. 4: power of attorney (there is an agent)."}
-      - when: {field: outcome, in: [written, failed, terminated]}
+      - when:
+          any:
+            - {field: outcome, in: [written]}
+            - all: [{field: outcome, in: [failed, terminated]}, {items: sessions, pass: {not: {field: result, in: [absent]}}}]
         document: mediation_record
         message: {zh: 缺第 7 项：调解记录, en: "Missing no. 7: mediation record."}
       - when: {field: outcome, in: [written]}
@@ -603,6 +631,25 @@ steps:
       - {key: reason, title: {zh: 原因, en: Reason}, type: code, table: withdraw_reason, required: true}
     stop: [accept, consent, mediate]
     note: optional
+  # These two end a case before its first meeting. It has no outcome and no dossier.
+  - id: send_back
+    title: {zh: 退回, en: Send back}
+    effect: move
+    from: [registered, accepted, assigned]
+    to: sent_back
+    roles: [mediator, justice_officer]
+    where: [assigned, committee, custodian]
+    stop: [accept, consent, mediate]
+    note: required
+  - id: cancel
+    title: {zh: 误登记，撤销, en: Cancel as a mistake}
+    effect: move
+    from: [registered, accepted, assigned]
+    to: cancelled
+    roles: [mediator, justice_officer]
+    where: [assigned, committee, custodian]
+    stop: [accept, consent, mediate]
+    note: required
   - id: escalate
     title: {zh: 激化风险报公安, en: Report the risk to the police}
     effect: move
@@ -746,7 +793,7 @@ steps:
   - id: rate
     title: {zh: 满意度评价, en: Rate}
     effect: rate
-    from: [performing, performed, breached, failed, terminated, closed]
+    from: [performing, performed, breached, failed, terminated, closed, archived]
     roles: [mediator, justice_officer, box]
     where: [assigned, custodian, box]
     fields: [{key: rating, required: true}]
