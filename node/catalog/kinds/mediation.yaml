@@ -946,8 +946,8 @@ steps:
   # The box opens it for an application at the portal, or in place of a matter of another kind.
   - {id: take_in, title: {zh: 群众窗口申请, en: Applied for at the portal}, effect: create, to: registered, roles: [box], holder: to,
       start: [accept, consent]}
-  - {id: take_from, title: {zh: 由事件转入, en: Converted from an event}, effect: create, to: registered, roles: [box], holder: to,
-      start: [accept, consent]}
+  - {id: take_from, title: {zh: 由其他事项转入, en: Converted from another matter}, effect: create, to: registered, roles: [box],
+      holder: to, start: [accept, consent]}
 
   # Whoever has a receipt reads the answers, and may add to the matter.
   - id: answer

@@ -99,9 +99,9 @@ func (c *Catalogue) Facts(m Matter) Facts {
 	}
 	m.results, _ = records.Results(m.Def, m.Record)
 	m.worker = records.Unit(m.Def, m.Record)
-	x := m.codes()
+	x, mistaken := m.codes(), records.Mistaken(m.Record)
 	for _, f := range c.All {
-		if !f.IsRate() && m.fits(f) {
+		if !f.IsRate() && m.fits(f) && (!mistaken || f.At == AtOpen) { // Until it is filed, a mistake is still in the lists of open work.
 			x.Marks = append(x.Marks, m.marks(f)...)
 		}
 	}

@@ -287,13 +287,14 @@ func (d *Deriver) figures() {
 	}
 	village := r.Text(domain.FieldVillage)
 	d.count("s", r.Custodian, kind, r.State)
-	if d.made > 0 {
+	counts := d.Def.Level < 4 || !records.Mistaken(r) // Earlier releases check the counters of the records that they know.
+	if d.made > 0 && counts {
 		d.reported(village)
 	}
 	if c := r.HighestCard(); c != "" && d.Open {
 		d.count("card", r.Custodian, r.Holder, c)
 	}
-	if closed := records.ClosedAt(d.Def, r); closed > 0 && !r.Merged() { // what it was merged into counts
+	if closed := records.ClosedAt(d.Def, r); closed > 0 && counts && !r.Merged() { // what it was merged into counts
 		d.count("x", r.Custodian, kind, records.DayOf(closed))
 		if o := r.Text(d.Def.Search.Outcome); o != "" {
 			d.count("xo", r.Custodian, kind, records.DayOf(closed), o)

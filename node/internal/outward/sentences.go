@@ -5,6 +5,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
 // outcomes are the endings that a fixed sentence tells in full, by kind and state.
@@ -14,6 +15,8 @@ var outcomes = map[string]string{
 	"mediation/failed":         "经调解，未能达成协议，已告知其他解决途径。",
 	"mediation/terminated":     "调解已终止，未能达成协议，已告知其他解决途径。",
 	"mediation/withdrawn":      "当事人已撤回调解申请。",
+	"mediation/sent_back":      "这件事不适合由调解委员会办理，已退回转来的单位。",
+	"mediation/cancelled":      "这件调解案件登记有误，已经撤销。",
 	"legal_aid/granted":        "已给予法律援助，援助律师会与申请人联系。",
 	"hazard/closed":            "经复查，隐患已整改合格。",
 	"hazard/referred":          "这项隐患已移送执法部门处理。",
@@ -53,6 +56,8 @@ func Progress(p *policy.Policy, def *domain.Definition, e domain.Entry) domain.T
 		return domain.Text{ZH: "已转到" + name + "继续办理", EN: "It is now handled by " + name}
 	case e.To == "" || e.To == e.From:
 		return domain.Text{}
+	case def.ID == records.KindMediation && records.SaysMistake(e):
+		return domain.Text{ZH: "登记有误，已撤销", EN: "It was registered by mistake, and is cancelled"}
 	}
 	return Sentence(def, e.To)
 }

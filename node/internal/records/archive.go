@@ -19,7 +19,7 @@ const ArchiveInUse = "active"
 // Filed reports whether a case is one for the archive.
 func Filed(def *domain.Definition, r *domain.Record) bool {
 	state, known := def.State(r.State)
-	return known && state.Closed && def.Family == domain.FamilyMediation && !r.Merged() && !r.Erased &&
+	return known && state.Closed && def.Family == domain.FamilyMediation && !r.Merged() && !r.Erased && (def.Level < 4 || !Void(r)) &&
 		!domain.Restricted(def, r) && !domain.Accuses(def, r)
 }
 

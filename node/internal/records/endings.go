@@ -33,10 +33,10 @@ func SaysMistake(e domain.Entry) bool {
 // WasMediated reports whether a meeting or an agreement of a case is on record. Such a case is no mistake, whatever its ending says.
 func WasMediated(r *domain.Record) bool { return r.Has("agreed_on") || len(r.Items("sessions")) > 0 }
 
-// Mistaken reports whether a mediation case or an application for legal aid should never have been opened. It counts nowhere.
+// Mistaken reports whether a case, a petition or an application for legal aid should never have been opened. It counts nowhere.
 func Mistaken(r *domain.Record) bool {
 	if r.Definition.ID != KindMediation && r.Definition.ID != "legal_aid" {
-		return false
+		return r.Definition.ID == KindPetition && r.State == StateCancelled
 	}
 	source, _ := Origin(r)
 	return r.Merged() && r.Parent == source || SaysMistake(ending(r)) && !WasMediated(r)
@@ -49,6 +49,11 @@ func Returned(r *domain.Record) (domain.Entry, bool) {
 	}
 	e := ending(r)
 	return e, e.To == StateSentBack || e.To == "rejected" || SaysMistake(e) && !WasMediated(r)
+}
+
+// Void reports whether a matter is a mistake or was sent back, so that it is no case for reports and archives.
+func Void(r *domain.Record) bool {
+	return r.Definition.ID == KindMediation && r.State == StateSentBack || Mistaken(r)
 }
 
 // Referrers returns the account and the office that registered a case for others to mediate. A converted case has its source instead.

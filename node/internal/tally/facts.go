@@ -75,7 +75,7 @@ func (t *Tally) addRounds(p *policy.Policy, m *figure.Matter, c *domain.Clock) e
 func (t *Tally) Case(r *domain.Record) (*report.Case, error) {
 	p := t.box.Policy.Load()
 	def, known := p.Definition(r.Definition)
-	if !known || def.ID != records.KindMediation {
+	if !known || def.ID != records.KindMediation || records.Void(r) {
 		return nil, nil
 	}
 	deadlines, err := t.box.Deadlines(p, def, r)

@@ -2,6 +2,7 @@ package view
 
 import (
 	"errors"
+	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
@@ -27,6 +28,16 @@ func (v *Viewer) titleOfSource(f lookup.Found) (string, error) {
 		return "", nil
 	}
 	return v.title(lookup.Found{Record: source, Def: def, Sight: sight})
+}
+
+// returnedToViewer reports whether an entry gave a case back to the viewer or their desk, who may then read why.
+func (v *Viewer) returnedToViewer(f lookup.Found, e domain.Entry) bool {
+	back, returned := records.Returned(f.Record)
+	if !returned || back.Op != e.Op || domain.Restricted(f.Def, f.Record) || len(records.Referrers(f.Record)) == 0 {
+		return false
+	}
+	by := f.Record.Author()
+	return slices.ContainsFunc(v.Caller.Grants, func(g domain.Grant) bool { return g.Role == by.Role && g.Organisation == by.Organisation })
 }
 
 // relationTitle says how two records are related.

@@ -1,7 +1,12 @@
 package view
 
+import "github.com/fengqiao/fengqiao/node/domain"
+
 // mediationLetters are the letters of a case that a step issues without filing a document.
-var mediationLetters = []LetterType{}
+var mediationLetters = []LetterType{
+	{Paper: "reject_notice", Template: "mediation_rejection", step: "reject",
+		Title: domain.Text{ZH: "不予受理通知书", EN: "Notice of non-acceptance"}},
+}
 
 // ofMediation returns the letters of a mediation case.
 func (h history) ofMediation() (out []Letter) {

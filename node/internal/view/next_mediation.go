@@ -37,6 +37,8 @@ func nextInMediation(def *domain.Definition, r *domain.Record) []string {
 			return []string{"notify_end", "close"}
 		}
 		return []string{"close"}
+	case "breached":
+		return []string{"mediate_again"}
 	case "withdrawn", "rejected":
 		return []string{"close"}
 	case "closed":

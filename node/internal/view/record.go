@@ -574,7 +574,7 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 			continue
 		}
 		own := !v.Caller.User.IsZero() && (e.Actor.User == v.Caller.User || adopter.User == v.Caller.User) // people read what they wrote
-		if f.Sight < domain.SightText && !own {
+		if f.Sight < domain.SightText && !own && !v.returnedToViewer(f, e) {
 			t.Note = &api.Value{Hidden: true}
 			continue
 		}

@@ -34,8 +34,8 @@ export function useSteps(record: Readonly<Ref<RecordView | null | undefined>>, d
     const kind = record.value && useReference().kind(record.value.kind)
     if (!kind || given?.review?.length || Object.keys(given?.values ?? {}).length) return false
     const shortcut = shortcutOf(record.value!, action)
-    if (shortcut.confirms) return action.allowed && canUndo(kind, record.value!, action)
     if (answerOf(record.value!, action, given?.first)) return false
+    if (shortcut.confirms) return action.allowed && canUndo(kind, record.value!, action)
     if (shortcut.asks && !deliver) return false
     return isOneClick(kind, record.value!, action, given?.inputs)
   }
@@ -80,7 +80,7 @@ export function useSteps(record: Readonly<Ref<RecordView | null | undefined>>, d
         firstTaken = first.title
         first = undefined
       }
-      if (await asks(action, given)) return open(action, rest())
+      if (await asks(action, given)) return open(action, { ...rest(), values: { ...shortcutOf(before, action).confirms, ...given?.values } })
       if (first) {
         const path = { id: before.id, step: first.step }
         before = (await api.post('/records/{id}/steps/{step}', { path, body: { seen: before.version } })) as RecordView

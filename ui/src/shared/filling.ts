@@ -29,6 +29,7 @@ export function written(kind: Kind, document: DocumentType, item: number, standi
   return Object.fromEntries(parts
     .map((f) => {
       const known = (entry && standing[entry + f.key]) ?? standing[f.key]
+      if (f.type === 'text' && f.max && [...String(known ?? '')].length > f.max) return [f.key, undefined] // The box would refuse it.
       return [f.key, empty(known) && f.type === 'date' && f.required && !f.future ? date(now()) : known]
     })
     .filter(([, v]) => !empty(v)))

@@ -113,6 +113,8 @@ func (s *service) byDefault(m *situation, d *matter.Draft, in matter.Input, occa
 		return "", nil
 	case input == "note", occasion == outward.Papers:
 		return strings.TrimSpace(in.Note), nil
+	case m.def.ID == records.KindMediation && in.Inputs["reason"] == records.ReasonMistake:
+		return outward.Outcome(m.def, records.StateCancelled), nil
 	case input == "":
 		return outward.Outcome(m.def, d.Step.To), nil
 	}

@@ -40,11 +40,11 @@ type DigestCorrection struct {
 }
 
 // reviewer returns the viewer with only the role in which they decide on the digest of a case, and false if they have none.
-// A case has a digest to review from its outcome on, so that a decision can be stored before the case is filed.
+// A case has a digest to review while it is open too, because one form can end it and file it.
 func reviewer(v *view.Viewer, def *domain.Definition, r *domain.Record) (policy.Caller, bool) {
 	c := v.Caller
 	if def.ID != records.KindMediation || r.Merged() || r.Erased || domain.Restricted(def, r) || domain.Accuses(def, r) ||
-		slices.Contains([]string{"registered", "accepted", "assigned", "mediating", "suspended"}, r.State) {
+		def.Level >= 4 && records.Void(r) {
 		return c, false
 	}
 	files, known := def.Step(records.StepArchive)

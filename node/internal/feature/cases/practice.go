@@ -95,7 +95,7 @@ func (b *Cases) count(ctx context.Context, p *policy.Policy, of *PracticeOf, typ
 // take counts a case that has an outcome.
 func (x *PracticeOf) take(def *domain.Definition, r *domain.Record) {
 	outcome := r.Text(def.Search.Outcome)
-	if outcome == "" {
+	if outcome == "" || records.Mistaken(r) {
 		return
 	}
 	x.Ended++

@@ -25,6 +25,8 @@ type news struct {
 	to []string
 	// takenFrom is the unit that lost the matter by this step.
 	takenFrom string
+	// returns is set if the step gave a case back to whoever referred it, who may see no more than its summary.
+	returns bool
 }
 
 // saysSomething reports whether an entry has words for colleagues, or changes what they have to do.
@@ -42,7 +44,7 @@ func saysSomething(def *domain.Definition, e domain.Entry) bool {
 		return !e.Actor.User.IsZero()
 	}
 	spoken := []string{"", records.MarkCalledAgain, records.MarkWarningState, records.MarkNotable, records.MarkHasOutcome,
-		records.MarkCardAnswered}
+		records.MarkCardAnswered, records.MarkTakenBack}
 	for _, field := range e.Sealed {
 		if field.Path == domain.InNote {
 			return slices.Contains(spoken, records.MarkOf(e))
@@ -95,7 +97,12 @@ func newsOn(p *policy.Policy, def *domain.Definition, r *domain.Record) (all []n
 	for _, w := range withdrawals {
 		all = append(all, news{Entry: w.Step, to: []string{w.Unit}, takenFrom: w.Unit})
 	}
+	back, returned := records.Returned(r)
 	for _, e := range standing {
+		if returned && e.Op == back.Op {
+			all = append(all, news{Entry: e, to: records.Referrers(r), returns: true})
+			continue
+		}
 		supervisedResult := e.Step == "resolve" && len(supervisors(r, e.At)) > 0
 		if !supervisedResult && !saysSomething(def, e) {
 			continue
@@ -121,6 +128,8 @@ func newsFor(v *view.Viewer, f lookup.Found) []news {
 			return true
 		case n.takenFrom != "":
 			return !slices.Contains(view.OwnOrganisations(v.Caller), n.takenFrom)
+		case n.returns:
+			return f.Sight == domain.SightNone
 		}
 		return f.Sight < domain.SightText || v.HidesDraft(f.Def, f.Record, n.Entry)
 	})

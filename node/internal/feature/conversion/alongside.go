@@ -122,7 +122,7 @@ func (s *service) liveAlongside(def *domain.Definition, r *domain.Record) (*doma
 func turnsAway(outcome *domain.Outcome) bool { return outcome != nil && outcome.Step == stepComeBack }
 
 // noteOutcome tells a source that stayed at work each new outcome of its successor. The successor's own words stay where they are,
-// because a unit reads the source.
+// because a unit reads the source. Only the reason for giving it back is written for them.
 func (s *service) noteOutcome(ctx context.Context, source, successor *domain.Record, kind *domain.Definition, o *domain.Outcome) error {
 	id, _ := records.Alongside(source)
 	const none = "none"
@@ -145,6 +145,11 @@ func (s *service) noteOutcome(ctx context.Context, source, successor *domain.Rec
 		}
 	}
 	if turnsAway(o) { // The unit may have finished, trusting that the successor would do the rest.
+		why, err := s.whyReturned(source, successor, kind)
+		if err != nil {
+			return err
+		}
+		text += why
 		alarm := matter.Alarm{Reason: reasonTurnedAway, Level: 3, Record: source.ID, Target: source.Custodian, For: source.Custodian,
 			Round: int64(len(records.Ties(source, records.MarkHasOutcome)))}
 		if err := s.app.Intake.RaiseOnce(ctx, alarm); err != nil {

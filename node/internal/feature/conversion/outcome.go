@@ -62,6 +62,9 @@ func (s *service) follow(ctx context.Context, source *domain.Record) error {
 
 // outcomeOf returns the newest outcome that a successor has reached, or nil.
 func outcomeOf(opening *domain.Opening, successor *domain.Record) *domain.Outcome {
+	if back := handedBack(opening, successor); back != nil {
+		return back
+	}
 	for _, e := range slices.Backward(records.StandingSteps(successor)) {
 		for i := range opening.Outcomes {
 			if slices.Contains(opening.Outcomes[i].States, e.To) {
@@ -122,7 +125,8 @@ func (s *service) inputOf(
 	text, failed := s.wordsOf(outcome, kind, successor, withholds(def, source, kind, successor))
 	step, _ := def.Step(outcome.Step)
 	if !step.Takes(fieldResult) {
-		return matter.Input{Note: shorten(text, matter.MaxNote)}, failed
+		why, err := s.whyReturned(source, successor, kind)
+		return matter.Input{Note: shorten(text+why, matter.MaxNote)}, errors.Join(failed, err)
 	}
 	result, _ := def.FieldAt(fieldResult)
 	in.Fields = map[string]any{fieldResult: shorten(text, int(result.Max))}

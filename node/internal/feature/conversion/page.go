@@ -133,6 +133,7 @@ func (s *service) offerTakingBack(v *view.Viewer, f lookup.Found, successor *dom
 	}
 	a := &out.Actions[at]
 	a.Title, a.Initials = v.Say("撤回转办", "Take the conversion back"), "chzb"
+	a.NoteTitle = v.Say("原因（那一件的承办人也可能看到）", "Reason (the handlers of the other matter may read it too)")
 	a.Asks = slices.DeleteFunc(a.Asks, func(ask api.Ask) bool { return ask.Key == "start" })
 	a.Hint = v.Say("本件按原来的时限办理。那一件不会结束，只会收到说明。", "This matter keeps its former deadline. The other one goes on, and gets a note.")
 	if origin, _ := records.Origin(successor); origin == f.Record.ID && untouched(successor) && s.canTakeIn(f.Record, successor) {

@@ -21,7 +21,7 @@ func (s *service) takeBack(d *matter.Draft, r *domain.Record) ([]*matter.Draft, 
 		}
 		d.Values.Open[domain.InStart] = start
 	}
-	return s.release(r)
+	return s.release(d, r)
 }
 
 // takeBackAlongside ends a conversion that left its source at work. If there is none, the usual step refuses the request.
@@ -34,18 +34,19 @@ func (s *service) takeBackAlongside(c policy.Caller, r *domain.Record, in matter
 	if err != nil {
 		return nil, err
 	}
-	others, err := s.release(r)
+	others, err := s.release(tie, r)
 	return append([]*matter.Draft{tie}, others...), err
 }
 
 // release drafts the notes that tell a successor that its source was taken back, and the matter that it was merged into.
-func (s *service) release(source *domain.Record) (drafts []*matter.Draft, err error) {
+func (s *service) release(d *matter.Draft, source *domain.Record) (drafts []*matter.Draft, err error) {
 	for id, _ := records.AnySuccessor(source); !id.IsZero(); {
 		successor, err := s.app.Records.Get(id)
 		if err != nil {
 			return drafts, ignoreMissing(err)
 		}
-		notes, err := s.tell(source, successor, "原件 "+source.Number+" 已由指挥室收回自办，本件的结果不再答复给它")
+		text := "原件 " + source.Number + " 已由指挥室收回自办，本件的结果不再答复给它。" + whyTakenBack(d, source, successor)
+		notes, err := s.tell(source, successor, text)
 		if err != nil {
 			return nil, err
 		}

@@ -38,10 +38,14 @@ func New(a *app.App, reg *app.Registry) {
 			"File the agreement for signing. With the input oral, record an oral agreement"),
 		s.form("closing", "closeMediation", (*plan).closing,
 			"Record a return visit and the performance. With the input close or archive, also close or archive the case"),
+		s.form(formEnding, "endMediation", (*plan).ending,
+			"End a case without an agreement and issue its notice. Inputs: step, reason, rights_told, identity_checked, archive"),
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/mediations/:id/clauses", ID: "listModelClauses",
 			Summary: "The model clauses that fit a case"}, route.About(s.clauses)),
 	)
 	reg.RecordSection(showCase)
+	reg.RecordSection(showEnding)
+	reg.StepHook(app.StepHook{Validate: guardEnding})
 	reg.StepHook(app.StepHook{Validate: guardConfirmation})
 }
 
@@ -49,17 +53,18 @@ func (s *service) form(name, id string, fill func(*plan), summary string) route.
 	take := func(c *route.Call, record envelope.RecordID, in api.StepInput) (api.Record, error) {
 		_, err := s.app.Commands.SubmitForm(c.Context, c.Caller, matter.Form{
 			Name: id, Record: record, Seen: in.Seen,
-			Input: matter.Input{Fields: route.Fields(in.Fields), Inputs: route.Fields(in.Inputs), Note: in.Note},
+			Input: matter.Input{Fields: route.Fields(in.Fields), Inputs: route.Fields(in.Inputs), Note: in.Note, Answer: in.Answer},
 			Plan: func(def *domain.Definition, r *domain.Record, in matter.Input) ([]matter.PlannedStep, error) {
 				v := s.app.Views.For(c.Caller)
 				if def.ID != records.KindMediation {
 					return nil, errs.ErrNotFound
 				}
-				if domain.SightOf(v.Policy, c.Caller.Subject, def, r) < domain.SightTeam { // The plan reads names in full.
+				if name != formEnding && domain.SightOf(v.Policy, c.Caller.Subject, def, r) < domain.SightTeam { // They read names in full.
 					return nil, errs.ErrForbidden
 				}
 				p := newPlan(s.app, v, def, r, in)
 				fill(p)
+				p.tell(in.Answer)
 				return p.finish()
 			},
 		})

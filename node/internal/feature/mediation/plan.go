@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/outward"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
@@ -50,6 +51,20 @@ func (p *plan) finish() ([]matter.PlannedStep, error) {
 		return nil, p.failed
 	}
 	return p.steps, p.wrong.OrNil()
+}
+
+// tell gives the form's text for the citizen to the first step that ends the mediation, or closes a case whose answer is owed.
+func (p *plan) tell(answer *string) {
+	for i, planned := range p.steps {
+		step, known := p.def.Step(planned.Step)
+		if known && (step.ID == "close" || outward.OccasionOf(p.def, step, p.record.State) == outward.End) {
+			p.steps[i].Input.Answer = answer
+			return
+		}
+	}
+	if answer != nil && *answer != "" {
+		p.wrong.Add("answer", "no_reader", "这张表单没有对外答复可发", "This form has no answer to send.")
+	}
 }
 
 // value returns what the form says at a path, or else what the case says.

@@ -132,7 +132,7 @@ func (v *viewer) endedCase(hit string) (f lookup.Found, id string, err error) {
 			f = own
 		}
 	}
-	if f.Record.Merged() || f.Record.Text(f.Def.Search.Outcome) == "" {
+	if f.Record.Merged() || records.Mistaken(f.Record) || f.Record.Text(f.Def.Search.Outcome) == "" {
 		return f, "", nil
 	}
 	return f, origin.String(), nil

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // The frame of the mediation forms. Its buttons stay in view while the form scrolls.
 import { computed, nextTick, onMounted, ref, watch } from 'vue'
+import StepAnswer from '../../forms/StepAnswer.vue'
 import StepNotes from '../../forms/StepNotes.vue'
 import { slots } from '../../forms/stepslots'
 import { useAcceptKey, useSubmitKey } from '../../forms/submitkey'
@@ -15,7 +16,7 @@ const props = defineProps<{
   form: CaseForm; record: RecordView; title: string; submit: string; lesser?: string; outcome?: string; closes?: boolean
 }>()
 const emit = defineEmits<{ done: [RecordView]; close: []; chosen: [whole: boolean] }>()
-const { step, action } = props.form
+const { step, action, declared, answer } = props.form
 const body = ref<HTMLElement>()
 let saveFirst: (() => Promise<boolean>) | undefined
 const before = (save: typeof saveFirst) => { saveFirst = save }
@@ -43,6 +44,7 @@ useAcceptKey(step.protect)
       <div ref="body" class="case-form pile">
         <p class="soft">{{ [record.number, record.title].filter(Boolean).join(' ') }}</p>
         <slot />
+        <StepAnswer v-if="declared" v-model="answer" :declared="declared" :error="step.errors.value.answer" />
         <FeatureSlot v-if="closes" at="closing" :slots="slots" :context="context" />
       </div>
     </el-form>

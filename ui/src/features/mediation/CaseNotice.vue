@@ -4,6 +4,7 @@ import { computed } from 'vue'
 import { dateTime } from '../../shared/format'
 import type { Given } from '../../shared/step'
 import type { Action, RecordView } from '../../shared/types'
+import { endNotice } from './case'
 import { t } from './words'
 
 const props = defineProps<{ record: RecordView }>()
@@ -12,6 +13,7 @@ const paper = (id: string) => `/api/v1/records/${props.record.id}/papers/${id}`
 const hasPaper = (id: string) => props.record.papers?.some((p) => p.id === id)
 const action = (step: string) => props.record.actions.find((a) => a.step === step)
 const signedOn = computed(() => props.record.fields['documents/agreement/0/signed_on']?.v as string)
+const notice = computed(() => endNotice(props.record))
 const revise = computed(() => action('draft_agreement') ?? action('file'))
 </script>
 
@@ -29,9 +31,13 @@ const revise = computed(() => action('draft_agreement') ?? action('file'))
       {{ t('printNotice') }}
     </a>
   </p>
-  <p v-else-if="record.dossier?.number" class="row note case-notice">
-    <span>{{ t('number') }} <b class="num">{{ record.dossier.number }}</b></span>
-    <span class="grow">{{ t('shelf') }} <b class="num">{{ record.dossier.shelf_mark }}</b></span>
+  <p v-else-if="record.dossier?.number || notice" class="row note case-notice">
+    <template v-if="record.dossier?.number">
+      <span>{{ t('number') }} <b class="num">{{ record.dossier.number }}</b></span>
+      <span class="grow">{{ t('shelf') }} <b class="num">{{ record.dossier.shelf_mark }}</b></span>
+    </template>
+    <span v-else class="grow">{{ t('handOver') }}</span>
+    <a v-if="notice" class="btn" :href="paper(notice.id)" target="_blank" rel="noopener">{{ t('print', { paper: notice.title }) }}</a>
     <a v-if="hasPaper('cover')" class="btn" :href="paper('all')" target="_blank" rel="noopener">{{ t('printAll') }}</a>
   </p>
 </template>

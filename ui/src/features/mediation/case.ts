@@ -9,6 +9,12 @@ export const offers = (record: RecordView, step: string) => record.actions.some(
 export const likelyPerformedOn = ({ fields }: RecordView) =>
   (fields.performance_kind?.v === 'immediate' && fields.agreed_on?.v) || date(now())
 
+/** The notice with which a case ended without an agreement. */
+export const endNotice = ({ fields, papers = [], state }: RecordView) =>
+  state !== 'mediating' && ['failed', 'terminated', 'rejected'].includes(fields.outcome?.v as string)
+    ? papers.filter((p) => /^(end_notice\.|reject_notice)/.test(p.id)).pop()
+    : undefined
+
 /** The number of the next document of a type. */
 export const nextItem = (record: RecordView, type: string) =>
   Math.max(0, ...(record.documents ?? []).filter((d) => d.type === type).map((d) => d.n + 1))

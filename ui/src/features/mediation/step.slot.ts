@@ -16,5 +16,6 @@ export const slots: StepSlot[] = [
   dialog(['draft_agreement'], later(() => import('./AgreementDialog.vue')), ({ record, action, given }) =>
     action.step === 'file' && record.state === 'mediating' &&
     (given?.inputs?.document ?? (record.next?.step === 'file' && 'agreement')) === 'agreement'),
+  dialog(['reject', 'withdraw', 'fail', 'terminate', 'notify_end', 'send_back', 'cancel'], later(() => import('./EndingDialog.vue'))),
   dialog(['follow_up', 'close', 'compile', 'archive'], later(() => import('./ClosingDialog.vue'))),
 ]

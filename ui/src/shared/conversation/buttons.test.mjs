@@ -5,6 +5,7 @@ import { expect, it } from 'vitest'
 import { arrange, givesFeedback } from './buttons'
 import { addable, correctable } from './corrections'
 import { requestsOf } from './requests'
+import { isCovered } from './tasks'
 
 const read = (path) => load(readFileSync(`../node/${path}`, 'utf8'))
 const generic = readdirSync('../node/catalog/generic').sort().map((name) => read(`catalog/generic/${name}`))
@@ -54,7 +55,7 @@ it('shows at most three buttons and seven entries, and loses no step, for every 
     if (menu.length + taken.entries > 7) fail(`${menu.length} entries`)
     // A response draws the steps of its tasks beside them.
     for (const task of menu) if (task.length > 7 && kind.id !== 'incident') fail(`one task has ${task}`)
-    for (const { step, allowed } of record.actions) {
+    for (const { step, allowed } of record.actions.filter((a) => !isCovered(kind, record.state, a.step))) {
       if (allowed && !inBoxOrValue.includes(step) && all.filter((id) => id === step).length !== 1) fail(`${step} has not one place`)
     }
   }
@@ -73,6 +74,15 @@ it('answers a request in its banner, and joins the conversions', () => {
   const leader = places(event, page(event, 'in_progress', 'leader', { ...sentOut, ...requested }))
   expect(leader.banners.slice(0, 2)).toEqual([['extend', 'refuse'], ['suspend', 'refuse']])
   expect(leader.menu).toContainEqual(['to_mediation', 'to_petition', 'to_legal_aid', 'to_errand'])
+})
+
+it('keeps the report to the police in the menu of a case, and has one entry for giving mediation up', () => {
+  const kind = kinds.find((k) => k.id === 'mediation')
+  const at = (state) => places(kind, page(kind, state, 'mediator', { mine: true }))
+  const shown = (state) => [...at(state).buttons, ...at(state).menu.flat()]
+  for (const state of ['breached', 'closed']) expect(at(state).menu.flat()).toContain('escalate')
+  expect(shown('mediating').filter((step) => ['fail', 'terminate'].includes(step))).toEqual(['terminate'])
+  expect(shown('agreed_written')).not.toContain('perform_part')
 })
 
 it('makes the result the main button for a unit that works by telephone', () => {

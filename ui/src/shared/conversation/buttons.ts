@@ -4,7 +4,7 @@ import type { Action, Kind, RecordView } from '../types'
 import { answerStep } from './answer'
 import { isMatterKind } from './corrections'
 import { requestsOf } from './requests'
-import { menuOf, taskOf, type MenuEntry } from './tasks'
+import { isCovered, menuOf, taskOf, type MenuEntry } from './tasks'
 import { t } from './words'
 
 export interface Buttons {
@@ -40,6 +40,7 @@ function unplaced(kind: Kind, record: RecordView, offered: Action[]): Action[] {
   const explains = (a: Action) => a.missing?.length || a.effect === 'unmerge_from' || (a.effect === 'erase' && record.closed) ||
     (a.effect === 'move' && !record.parent && taskOf(kind, a) === 'record') || a.step === 'heard'
   return offered
+    .filter((a) => !isCovered(kind, record.state, a.step))
     .filter((a) => !inBanner.includes(a.step) && (!inBox.includes(a.step) || a.step === record.next?.step))
     .filter((a) => !(a.effect === 'amend' && isMatterKind(kind)) && (a.allowed || explains(a)))
     .map((a) => (a.step === 'suspend' ? { ...a, title: t('task.pause') } : a)) // Nobody has asked, so there is nothing to approve.
