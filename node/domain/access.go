@@ -91,7 +91,7 @@ func OpensFiles(rules Rules, s Subject, def *Definition, r *Record) bool {
 func SightOf(rules Rules, s Subject, def *Definition, r *Record) Sight {
 	best := SightNone
 	for _, g := range s.Grants {
-		best = max(best, sightOf(rules, s.User, g, def, r))
+		best = max(best, sightOf(rules, s.User, g, def, r), sightOfAid(rules, g, def, r))
 	}
 	return best
 }
@@ -414,7 +414,8 @@ func MayStep(rules Rules, a envelope.Actor, def *Definition, step *Step, r *Reco
 	if a.Role == RoleBox || a.Role == RoleTechnician {
 		return true
 	}
-	if sightOf(rules, a.User, Grant{Role: a.Role, Organisation: a.Organisation}, def, r) == SightNone {
+	g := Grant{Role: a.Role, Organisation: a.Organisation}
+	if sightOf(rules, a.User, g, def, r) == SightNone && (def.Level < levelAid || sightOfAid(rules, g, def, r) == SightNone) {
 		return false
 	}
 	if r.protection != nil && !MayStep(rules, a, def, step, r.Bare()) { // The fold would refuse it.

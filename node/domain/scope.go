@@ -90,6 +90,7 @@ func ScopeTerms(def *Definition, r *Record) []string {
 		out = append(out, termOffered+r.Offer.To)
 	}
 	out = append(out, responseTerms(def)...)
+	out = append(out, aidTerms(def, r)...)
 	out = append(out, entryTerms(def, r)...)
 	slices.Sort(out)
 	return slices.Compact(out)
@@ -109,6 +110,7 @@ func ScopeOf(t Tree, s Subject, at Sight) Scope {
 		}
 		out = append(out, entryClauses(t, g, at)...)
 		a := newAsker(t, s.User, g)
+		out = append(out, aidClauses(t, a)...)
 		for _, family := range slices.Sorted(maps.Keys(sightRules)) {
 			for _, rule := range sightRules[family][g.Role] {
 				if rule.sight >= at {

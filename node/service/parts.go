@@ -24,6 +24,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/feature/figures"
 	"github.com/fengqiao/fengqiao/node/internal/feature/handoff"
 	"github.com/fengqiao/fengqiao/node/internal/feature/inbox"
+	"github.com/fengqiao/fengqiao/node/internal/feature/legalaid"
 	"github.com/fengqiao/fengqiao/node/internal/feature/mediation"
 	"github.com/fengqiao/fengqiao/node/internal/feature/notices"
 	"github.com/fengqiao/fengqiao/node/internal/feature/open311"
@@ -145,6 +146,7 @@ func newBox(o Options) *Box {
 	conversation.New(a, reg)
 	mediation.New(a, reg)
 	conversion.New(a, reg)
+	legalaid.New(a, reg)
 	covenants.New(a, reg)
 	personal.New(a, reg)
 	evacuation.New(a, reg)

@@ -540,6 +540,7 @@ steps:
       outcomes:
         - {states: [granted], step: settle, text: 已给予法律援助，援助律师会与申请人联系。}
         - {states: [refused], step: come_back, text: 不符合法律援助条件，请另行办理。}
+        - {states: [withdrawn], step: come_back, text: 法律援助申请已撤回，请办结或另行办理。}
   - id: to_errand
     title: {zh: 转为代办, en: Convert to an errand}
     effect: move
@@ -590,6 +591,11 @@ steps:
     to: referred
     roles: [box]
     start: [outer]
+  # The source has had its answer in both cases, so its deadline does not run.
+  - {id: overturned, title: {zh: 原答复被新的意见取代, en: The answer was superseded}, effect: move, from: [closed], to: referred,
+      roles: [box]}
+  - {id: outer_answered, title: {zh: 来源系统期限停止计时, en: The deadline of the source stops}, effect: move, from: [referred], roles: [box],
+      stop: [outer]}
   - id: come_back
     title: {zh: 收回自办, en: Take it back}
     effect: move

@@ -49,6 +49,7 @@ states:
   - {id: granted, title: {zh: 援助中, en: Being helped}, tone: good}
   - {id: suspended, title: {zh: 中止, en: Suspended}, tone: neutral}
   - {id: refused, title: {zh: 不符合条件, en: Not granted}, closed: true, tone: bad}
+  - {id: withdrawn, title: {zh: 已撤回, en: Withdrawn}, closed: true, tone: neutral}
   - {id: merged, title: {zh: 已归并, en: Merged}, closed: true, tone: neutral}
   - {id: closed, title: {zh: 已办结, en: Closed}, closed: true, tone: good}
 
@@ -119,6 +120,17 @@ steps:
     where: [holder, reporter, custodian]
     stop: [review, decide]
     note: required
+  - id: withdraw
+    title: {zh: 撤回或登记有误, en: "Withdrawn, or entered by mistake"}
+    effect: move
+    from: [applied, lacking, passed]
+    to: withdrawn
+    roles: [justice_officer, duty_officer]
+    where: [holder, reporter, custodian]
+    inputs:
+      - {key: reason, title: {zh: 原因, en: Reason}, type: code, table: withdraw_reason, required: true}
+    stop: [review, decide]
+    note: optional
   - id: finish
     title: {zh: 援助结束, en: Finished}
     effect: move
@@ -164,6 +176,21 @@ steps:
     effect: attach
     from: ["*"]
     roles: [duty_officer, leader, justice_officer, box]
+  - id: ask_extension
+    title: {zh: 申请延期, en: Ask for more time}
+    effect: ask_extension
+    roles: [duty_officer, justice_officer]
+    where: [holder, custodian]
+    inputs:
+      - {key: reason, title: {zh: 延期原因, en: Reason}, type: code, table: extend_reason, required: true}
+    note: optional
+  - id: resume
+    title: {zh: 恢复办理, en: Resume}
+    effect: resume
+    from: [suspended]
+    roles: [duty_officer, leader, justice_officer]
+    where: [custodian]
+    note: optional
   - id: refuse_request # This kind's own step "refuse" has taken the id of the generic one.
     title: {zh: 不同意申请, en: Refuse the request}
     effect: refuse

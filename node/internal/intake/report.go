@@ -71,7 +71,7 @@ func (in Intake) TakeIn(ctx context.Context, box policy.Caller, report Report) (
 func (in Intake) DraftSuccessor(source *domain.Record, def *domain.Definition, report Report) (drafts []*matter.Draft, err error) {
 	for _, e := range source.Appended {
 		if e.Step != StepSignal && e.Step != StepToldMore || records.MarkOf(e) == records.MarkReporter ||
-			records.MarkOf(e) == records.MarkHasOutcome {
+			records.MarkOf(e) == records.MarkHasOutcome || records.MarkOf(e) == records.MarkInterim {
 			continue
 		}
 		for _, sealed := range e.Sealed {

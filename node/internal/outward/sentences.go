@@ -18,6 +18,7 @@ var outcomes = map[string]string{
 	"mediation/sent_back":      "这件事不适合由调解委员会办理，已退回转来的单位。",
 	"mediation/cancelled":      "这件调解案件登记有误，已经撤销。",
 	"legal_aid/granted":        "已给予法律援助，援助律师会与申请人联系。",
+	"legal_aid/withdrawn":      "法律援助申请已撤回。",
 	"hazard/closed":            "经复查，隐患已整改合格。",
 	"hazard/referred":          "这项隐患已移送执法部门处理。",
 }

@@ -141,3 +141,13 @@ func (t *Told) add(text Text) {
 		t.Final = &text
 	}
 }
+
+// Interim returns the interim answer to a converted ticket, or nil.
+func Interim(r *domain.Record) *Text {
+	e := records.Interim(r)
+	if e == nil {
+		return nil
+	}
+	return &Text{AnswerMark: records.AnswerMark{State: records.AnswerSent}, Of: r, Entry: *e, Occasion: Move,
+		sealed: records.FullValue(e.Sealed, domain.InNote)}
+}

@@ -119,6 +119,9 @@ func NotifiedTenants(p *Policy, r *domain.Record) (tenants []string) {
 	for _, a := range r.Assists {
 		targets = append(targets, a.Organisation)
 	}
+	if records.AidAtCounty(r) && p.Members != nil {
+		targets = append(targets, p.Members.County)
+	}
 	// Who had it from another system, or converted it from another matter, answers that.
 	if _, relation := records.Origin(r); relation == records.RelationConvertedFrom ||
 		len(r.Steps) > 0 && r.Steps[0].Step == records.StepTakeIn {

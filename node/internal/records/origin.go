@@ -50,6 +50,9 @@ var LaterMarks = map[string]domain.Text{
 	MarkNotable:       {ZH: "乡贤意见", EN: "Opinion of a notable"},
 	MarkDigestRead:    {ZH: "审阅并共享摘要", EN: "Digest read and released"},
 
+	MarkDossierPassed: {ZH: "卷宗评查", EN: "Dossier checked"},
+	MarkInterim:       {ZH: "阶段性答复", EN: "Interim answer"},
+
 	MarkSplit:      {ZH: "拆分诉求", EN: "Demand split off"},
 	MarkAlongside:  {ZH: "转办，本件照常办理", EN: "Converted, and still at work"},
 	MarkSameAs:     {ZH: "另有一件反映同一件事", EN: "Another matter is about the same"},

@@ -310,6 +310,9 @@ func (m *matter) protection() (p protection) {
 			if p.team = append(p.team, parties(r)...); !r.Merged() {
 				p.team = append(p.team, r.Holder)
 			}
+			if part.kind.ID == records.KindLegalAid && oneOf(r.State, "passed", "granted") {
+				p.team = append(p.team, m.w.box("C").code) // It was sent to the county.
+			}
 			p.released = p.released || part.kind.Family == domain.FamilyMediation && r.Number != "" || // An accepted case knows its parties.
 				slices.ContainsFunc(r.Appended, func(e domain.Entry) bool { return records.MarkOf(e) == records.MarkReleased })
 		}

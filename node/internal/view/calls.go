@@ -25,7 +25,9 @@ func (v *Viewer) MayAddCall(def *domain.Definition, r *domain.Record) bool {
 func (v *Viewer) Addable(s api.Similar) (ids []string, err error) {
 	rows := slices.Clone(s.People)
 	for _, d := range s.Duplicates {
-		rows = append(rows, d.Row)
+		if !d.Row.Withheld {
+			rows = append(rows, d.Row)
+		}
 	}
 	for _, row := range rows {
 		id, err := envelope.ParseRecordID(row.ID)

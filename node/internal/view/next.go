@@ -79,7 +79,7 @@ func distance(def *domain.Definition, step *domain.Step, here int) (n int, ahead
 	if step.Effect == domain.TakeOver || step.Effect == domain.Resume && len(step.Fields) > 0 { // what it waited for came
 		return 0, true
 	}
-	if step.Effect != domain.Move || step.To == "" || here < 0 {
+	if step.Effect != domain.Move || step.To == "" || here < 0 || def.ID == records.KindLegalAid && step.To == "lacking" {
 		return 0, false
 	}
 	to := slices.IndexFunc(def.States, func(s domain.State) bool { return s.ID == step.To })

@@ -48,7 +48,8 @@ const lists = computed(() => [
     <h2>{{ list.title }}</h2>
     <ul>
       <li v-for="row in list.rows" :key="row.id">
-        <a :href="href(row.id)">{{ row.title || row.heading }}</a>
+        <b v-if="row.withheld">{{ row.heading }}</b>
+        <a v-else :href="href(row.id)">{{ row.title || row.heading }}</a>
         <p class="soft small">{{ dateTime(row.created_at) }} · {{ row.state_title }} · {{ row.unit_name ?? row.holder_name }}</p>
         <p v-if="reasons(row) && list.joins(row)" class="amber small">▲ {{ reasons(row) }}</p>
         <button v-if="addable.includes(row.id) && list.joins(row)" type="button" class="btn" :disabled="busy" @click="intake.join(row.id)">

@@ -57,7 +57,9 @@ func (b *Citizens) asApplication(report *intake.Report, a *arrival) error {
 			fields[key] = report.Fields[key]
 		}
 	}
-	report.Open[domain.InTo] = a.tenant
+	if report.Open[domain.InTo] = a.tenant; a.Wish == wire.WishLegalAid {
+		report.Open[domain.InTo] = p.JusticeOffice(a.tenant)
+	}
 	if a.Wish == wire.WishMediation {
 		committee := p.CommitteeFor(a.tenant, "") // That of the township, since the village may be the other party.
 		report.Open[domain.InTo] = p.Receiver(a.tenant, committee)

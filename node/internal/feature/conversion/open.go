@@ -70,10 +70,14 @@ func (s *service) open(c policy.Caller, d *matter.Draft, r *domain.Record) ([]*m
 	if err := lacking(def, func(key string) bool { return fields[key] == nil }); err != nil {
 		return nil, err
 	}
+	holder := p.Receiver(r.Custodian, records.Text(fields[o.Holder]))
+	if o.Kind == records.KindLegalAid {
+		holder = p.JusticeOffice(r.Custodian)
+	}
 	id := successorID(r, o.Kind)
 	d.Values.Open[domain.InRecord] = id.String()
 	report := intake.Report{ID: id, Kind: o.Kind, Step: o.Step, Fields: fields, Open: map[string]any{
-		domain.InRecord: r.ID.String(), domain.InRelation: o.Relation, domain.InTo: p.Receiver(r.Custodian, records.Text(fields[o.Holder]))}}
+		domain.InRecord: r.ID.String(), domain.InRelation: o.Relation, domain.InTo: holder}}
 	for _, text := range d.Values.Text {
 		if text.Path == domain.InNote {
 			report.Notes = append(report.Notes, "转办说明："+text.Value)

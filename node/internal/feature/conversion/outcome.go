@@ -46,10 +46,10 @@ func (s *service) follow(ctx context.Context, source *domain.Record) error {
 	case outcome != nil && source.State == domain.StateConverted:
 		var in matter.Input
 		if in, err = s.inputOf(outcome, def, source, kind, successor); err == nil {
-			_, err = s.app.Commands.Step(ctx, box, source.ID, outcome.Step, "", in)
+			_, err = s.app.Commands.StepWith(ctx, box, source.ID, outcome.Step, "", in, editionInput(successor))
 		}
-	case outcome == nil && source.State == "closed": // The step that gave the outcome was undone.
-		_, err = s.app.Commands.Step(ctx, box, source.ID, stepUnsettle, "", matter.Input{})
+	case source.State == "closed" && (outcome == nil || isOverturned(source, successor, outcome)): // The outcome no longer stands.
+		_, err = s.app.Commands.Step(ctx, box, source.ID, reopeningStep(def, successor), "", matter.Input{})
 	}
 	if errors.As(err, new(*errs.Refusal)) && source.Offer != nil {
 		err = nil // It is handled again when the offer has been answered.
@@ -64,6 +64,9 @@ func (s *service) follow(ctx context.Context, source *domain.Record) error {
 func outcomeOf(opening *domain.Opening, successor *domain.Record) *domain.Outcome {
 	if back := handedBack(opening, successor); back != nil {
 		return back
+	}
+	if successor.Definition.ID == records.KindPetition {
+		return outcomeOfPetition(opening, successor)
 	}
 	for _, e := range slices.Backward(records.StandingSteps(successor)) {
 		for i := range opening.Outcomes {

@@ -46,7 +46,7 @@ func (s *service) annotate(v *view.Viewer, f lookup.Found, out *api.Record) erro
 // sourceNote tells those who work on a successor where its outcome goes, and by when another system expects it.
 func sourceNote(v *view.Viewer, source *domain.Record) api.RecordNote {
 	zh, en := "本件有结果后，自动办结并答复 "+source.Number, "The outcome of this matter closes and answers "+source.Number
-	if due := source.Int("external_due"); due != 0 {
+	if due := source.Int("external_due"); due != 0 && records.Interim(source) == nil {
 		day := time.UnixMilli(due).In(records.Local).Format("2006-01-02 15:04")
 		zh, en = zh+"，来源系统要求 "+day+" 前答复", en+", for which its source expects an answer by "+day
 	}

@@ -123,10 +123,12 @@ func (a *analyst) sharedAims() error {
 	return err
 }
 
-// covers reports whether the reader's sight covers all matters of a kind in the place. A petition officer's covers the petitions.
+// covers reports whether the reader's sight covers all matters of a kind in the place. A petition officer's covers the petitions,
+// and a justice officer's mediation and legal aid.
 func (r *reading) covers(kind string) bool {
 	officer := slices.ContainsFunc(r.view.Caller.Actors(), func(a envelope.Actor) bool {
 		return a.Role == domain.RolePetitionOfficer && domain.IsOffice(r.view.Policy, a, r.of)
 	})
-	return r.whole || officer && slices.Contains(r.view.Policy.Petitions(), kind)
+	justice := (kind == records.KindMediation || kind == records.KindLegalAid) && r.view.Policy.IsJusticeOfficer(r.view.Caller, r.of)
+	return r.whole || justice || officer && slices.Contains(r.view.Policy.Petitions(), kind)
 }

@@ -45,7 +45,9 @@ func (b *Figures) analyse(c *route.Call, of AnalysisTask) (out Analysis, err err
 	err = b.read(c, of.Of, func(r *reading) error {
 		kind := cmp.Or(of.Kind, records.KindEvent)
 		if of.Kind == "" && !r.whole {
-			kind = records.KindPetition
+			if kind = records.KindPetition; !r.covers(kind) {
+				kind = records.KindMediation
+			}
 		}
 		if !r.covers(kind) {
 			return errs.ErrForbidden

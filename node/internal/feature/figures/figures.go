@@ -25,8 +25,9 @@ func New(a *app.App, reg *app.Registry) {
 
 var (
 	catalogues = route.Right{Permission: "figures", Who: append([]string{domain.RoleSystemAdmin}, route.Reports.Who...)}
-	analyses   = route.Right{Permission: "analysis", Who: append([]string{domain.RolePetitionOfficer}, route.Reports.Who...)}
-	digests    = route.Right{Permission: "digest", Who: append([]string{domain.RoleGridMember, domain.RoleVillageCadre}, route.Reports.Who...)}
+	analyses   = route.Right{Permission: "analysis",
+		Who: append([]string{domain.RolePetitionOfficer, domain.RoleJusticeOfficer}, route.Reports.Who...)}
+	digests = route.Right{Permission: "digest", Who: append([]string{domain.RoleGridMember, domain.RoleVillageCadre}, route.Reports.Who...)}
 )
 
 func texts(names ...string) (out []route.Param) {

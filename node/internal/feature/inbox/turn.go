@@ -228,6 +228,8 @@ func (m *reader) holds(f lookup.Found) bool {
 		return true
 	case f.Def.Family == domain.FamilyMediation && len(assigned) > 0:
 		return false
+	case m.view.Policy.JusticeHandles(f.Def, r):
+		return m.view.Policy.IsJusticeOfficer(m.view.Caller, r.Custodian)
 	case r.Holder != r.Custodian:
 		return m.view.Mine(r) || f.Def.Family == domain.FamilyMediation && m.has(domain.RoleJusticeOfficer)
 	case slices.Contains(m.specialties(), f.Def.ID):

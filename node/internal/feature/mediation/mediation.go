@@ -44,6 +44,7 @@ func New(a *app.App, reg *app.Registry) {
 			Summary: "The model clauses that fit a case"}, route.About(s.clauses)),
 	)
 	reg.RecordSection(showCase)
+	s.registerCheck(reg)
 	reg.RecordSection(showEnding)
 	reg.StepHook(app.StepHook{Validate: guardEnding})
 	reg.StepHook(app.StepHook{Validate: guardConfirmation})

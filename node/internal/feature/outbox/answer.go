@@ -18,6 +18,21 @@ func (b *Outbox) reader() outward.Reader {
 	return outward.NewReader(b.app, b.integrations.OtherSystems)
 }
 
+// answerTexts returns what a ticket's source is to be told now: the interim answer while the work goes on, and then the final one.
+func (b *Outbox) answerTexts(ticket *domain.Record) ([]*outward.Text, error) {
+	lead, err := b.integrations.Leading(ticket)
+	if err != nil {
+		return nil, err
+	}
+	if b.integrations.Done(lead) {
+		return b.finalTexts(ticket)
+	}
+	if interim := outward.Interim(lead); interim != nil {
+		return []*outward.Text{interim}, nil
+	}
+	return nil, nil
+}
+
 // finalTexts returns the answer to a ticket and to each demand that was split from it, or none while one of them is missing.
 func (b *Outbox) finalTexts(ticket *domain.Record) (texts []*outward.Text, err error) {
 	ids := append([]envelope.RecordID{ticket.ID}, records.Parts(ticket)...)

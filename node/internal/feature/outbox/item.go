@@ -95,7 +95,7 @@ func (b *Outbox) itemOf(s *integration.System, id envelope.RecordID) (*item, err
 	ended, _ := b.integrations.Ending(def, r) // an answer after a ticket was sent back is another one
 	sum := sha256.Sum256(fmt.Appendf(nil, "%q%d", it.cells, ended.At))
 	if s.Sends == integration.SendsAnswers { // verifying and filing change the state, not the answer
-		sum = sha256.Sum256(fmt.Appendf(nil, "%q%d", values["result"], ended.At))
+		sum = sha256.Sum256(fmt.Appendf(nil, "%q%d%s", values["result"], ended.At, values[keyInterim]))
 	}
 	if it.digest = hex.EncodeToString(sum[:8]); textsWait(s, def, r) {
 		it.digest = entryPrefix + it.digest
@@ -117,7 +117,7 @@ func (b *Outbox) itemOf(s *integration.System, id envelope.RecordID) (*item, err
 // older matter, such as cards, do not make it new work.
 func (b *Outbox) causeOf(s *integration.System, r *domain.Record) (cause envelope.OpID, err error) {
 	if answers(s) {
-		texts, err := b.finalTexts(r)
+		texts, err := b.answerTexts(r)
 		if len(texts) == 0 {
 			return cause, err
 		}
@@ -188,21 +188,27 @@ func (b *Outbox) matterFor(s *integration.System, def *domain.Definition, r *dom
 	return values, err
 }
 
-// answerFor is there when the work on a ticket of the system is over, and the office has written its answer.
-func (b *Outbox) answerFor(s *integration.System, def *domain.Definition, r *domain.Record) (map[string]string, error) {
+// ticketNumber returns the number under which a system brought a matter. found is false if it is not that system's ticket.
+func (b *Outbox) ticketNumber(s *integration.System, r *domain.Record) (number string, found bool, err error) {
 	if len(r.Steps) == 0 || r.Steps[0].Step != integration.StepTakeIn {
-		return nil, nil
+		return "", false, nil
 	}
-	number, err := b.outerNumber(r)
+	number, err = b.outerNumber(r)
 	first, relation := records.Origin(r)
 	if relation != records.RelationSameNumber {
 		first = r.ID
 	}
-	if err != nil || s.TicketID(number) != first {
+	return number, err == nil && s.TicketID(number) == first, err
+}
+
+// answerFor is there when a ticket of the system has an interim answer, or its work is over and the office has written the final one.
+func (b *Outbox) answerFor(s *integration.System, def *domain.Definition, r *domain.Record) (map[string]string, error) {
+	number, found, err := b.ticketNumber(s, r)
+	if !found {
 		return nil, err
 	}
 	lead, err := b.integrations.Leading(r)
-	if err != nil || !b.integrations.Done(lead) {
+	if err != nil {
 		return nil, err
 	}
 	leadDef, _ := b.app.Node.Policy().Definition(lead.Definition)
@@ -210,7 +216,7 @@ func (b *Outbox) answerFor(s *integration.System, def *domain.Definition, r *dom
 		return nil, nil // the source ended it, and waits for no answer
 	}
 	withheld := integration.Withheld(def, r) || integration.Withheld(leadDef, lead)
-	texts, err := b.finalTexts(r)
+	texts, err := b.answerTexts(r)
 	if err != nil {
 		return nil, err
 	}
@@ -232,6 +238,10 @@ func (b *Outbox) answerFor(s *integration.System, def *domain.Definition, r *dom
 		}
 	}
 	values["outer_number"], values["result"] = number, answer
+	if interim := records.Interim(lead); interim != nil {
+		values["state"], values["done_at"], values[keyInterim] = "办理中", "", "/"+records.Itoa(interim.At)
+		values["unit"] = cmp.Or(values["unit"], values["township"])
+	}
 	return values, nil
 }
 

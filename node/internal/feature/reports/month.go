@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"maps"
+	"math"
 	"slices"
 	"strconv"
 
@@ -159,7 +160,7 @@ func (m *monthly) over(now int64) bool { return m.month.To() <= now }
 
 // monthly counts a month, with its rows where these are wanted, and reads what was fixed of it.
 func (v *viewer) monthly(month string, rows bool) (*monthly, error) {
-	if !v.view.MayReport() {
+	if !v.mayRead() {
 		return nil, errs.ErrForbidden
 	}
 	m, ok := report.ParseMonth(month)
@@ -170,7 +171,7 @@ func (v *viewer) monthly(month string, rows bool) (*monthly, error) {
 		return nil, err
 	}
 	out := &monthly{org: v.app.Node.Organisation(), month: m}
-	r, def, err := v.app.Records.Visible(v.view.Policy, v.view.Caller.Subject, ReportID(out.org, m))
+	r, def, err := v.app.Records.Visible(v.view.Policy, v.subject(), ReportID(out.org, m))
 	if err == nil {
 		out.record, out.def = r, def
 	} else if !errors.Is(err, errs.ErrNotFound) {
@@ -247,7 +248,7 @@ func (v *viewer) frozenFigures(r *domain.Record) (*Frozen, string, error) {
 // or cases.
 func (b *Reports) Reports(ctx context.Context, c policy.Caller) (api.ReportList, error) {
 	v := b.viewer(c)
-	if !v.view.MayReport() {
+	if !v.mayRead() {
 		return api.ReportList{}, errs.ErrForbidden
 	}
 	running := report.MonthOf(v.view.Now)
@@ -259,18 +260,14 @@ func (b *Reports) Reports(ctx context.Context, c policy.Caller) (api.ReportList,
 	for _, m := range counted {
 		months[m.String()] = api.ReportMonth{Month: m.String(), State: StateDraft}
 	}
-	found, err := b.app.Records.QueryAll(
-		ctx,
-		c,
-		view.Query{Kinds: []string{records.KindReport}},
-		func(f lookup.Found) bool { return f.Record.Custodian == b.app.Node.Organisation() },
-	)
+	own := records.KeyOf("c", b.app.Node.Organisation(), records.KindReport)
+	err = b.app.Records.Each(own, 0, math.MaxInt64, func(r *domain.Record) error {
+		m := v.reportMonth(r)
+		months[m.Month] = m
+		return ctx.Err()
+	})
 	if err != nil {
 		return api.ReportList{}, err
-	}
-	for _, f := range found {
-		m := v.reportMonth(f.Record)
-		months[m.Month] = m
 	}
 	out := api.ReportList{Items: []api.ReportMonth{}}
 	for _, month := range slices.Backward(slices.Sorted(maps.Keys(months))) {
@@ -311,6 +308,9 @@ func (b *Reports) BeginReport(ctx context.Context, c policy.Caller, month string
 	if err != nil {
 		return api.Report{}, err
 	}
+	if !v.view.MayReport() {
+		return api.Report{}, errs.ErrForbidden
+	}
 	if !m.over(v.view.Now) {
 		return api.Report{}, errs.ErrState
 	}
@@ -347,7 +347,7 @@ func (v *viewer) report(m *monthly) (api.Report, error) {
 	out := api.Report{ReportMonth: api.ReportMonth{Month: m.month.String(), State: "running"}, Title: m.month.Title() + "矛盾纠纷分析报告",
 		Organisation: v.view.Policy.Name(m.org), Hash: m.hash}
 	if m.over(v.view.Now) {
-		out.State, out.MayBegin = StateDraft, m.record == nil
+		out.State, out.MayBegin = StateDraft, m.record == nil && v.view.MayReport()
 	}
 	shown := &m.now
 	if m.signed != nil {
@@ -390,7 +390,8 @@ func (v *viewer) report(m *monthly) (api.Report, error) {
 	out.Sources = show("sources", domain.Text{ZH: "按来源", EN: "By source"}, source)
 	written := map[string]any{}
 	if m.record != nil {
-		if domain.SightOf(v.view.Policy, v.view.Caller.Subject, m.def, m.record) >= domain.SightText {
+		forJustice := m.signed != nil && v.view.Policy.IsJusticeOfficer(v.view.Caller, m.org) // A draft stays with its authors.
+		if forJustice || domain.SightOf(v.view.Policy, v.view.Caller.Subject, m.def, m.record) >= domain.SightText {
 			var err error
 			if written, err = v.app.Records.Entry(m.record).Values("reasons", "shortcomings", "measures"); err != nil {
 				return out, err

@@ -21,6 +21,13 @@ func forReaders(r route.Route) route.Route {
 	return r
 }
 
+// withJustice also admits the justice office, which guides mediation. It reads the report and changes nothing.
+func withJustice(r route.Route) route.Route {
+	r = forReaders(r)
+	r.Who = append(r.Who, domain.RoleJusticeOfficer)
+	return r
+}
+
 // figures name what a figure of the report counts.
 var figures = []route.Param{
 	{Name: "table", Kind: route.Text, Max: 16, Required: true,
@@ -31,11 +38,11 @@ var figures = []route.Param{
 
 func (b *Reports) routes() []route.Route {
 	return []route.Route{
-		route.New(forReaders(route.Route{Method: get, Path: "/reports", ID: "listReports",
+		route.New(withJustice(route.Route{Method: get, Path: "/reports", ID: "listReports",
 			Summary: "Months that have a report"}), b.list),
-		route.New(forReaders(route.Route{Method: get, Path: "/reports/:month", ID: "getReport",
+		route.New(withJustice(route.Route{Method: get, Path: "/reports/:month", ID: "getReport",
 			Summary: "A month's tables and analysis, as signed or as counted now"}), b.month),
-		route.New(forReaders(route.Route{Method: get, Path: "/reports/:month/cases", ID: "listReportCases", Query: figures,
+		route.New(withJustice(route.Route{Method: get, Path: "/reports/:month/cases", ID: "listReportCases", Query: figures,
 			Summary: "The cases that a figure counts, at most 200"}), b.cases),
 		route.New(forReaders(route.Route{Method: post, Path: "/reports/:month", ID: "beginReport", Repeat: route.Harmless,
 			Summary: "Begin the report of a month that is over and has none"}), b.begin),
@@ -44,13 +51,13 @@ func (b *Reports) routes() []route.Route {
 		route.New(forReaders(route.Route{Method: post, Path: "/reports/:month/public", ID: "announceReport", Repeat: route.Answer,
 			Summary: "Draft what the public shall read of a signed month, for somebody else to approve"}), b.announce),
 		b.app.Audit.Export("monthly_report",
-			route.New(forReaders(route.Route{Method: get, Path: "/reports/:month/paper", ID: "getReportPaper", Answers: "text/html",
+			route.New(withJustice(route.Route{Method: get, Path: "/reports/:month/paper", ID: "getReportPaper", Answers: "text/html",
 				Summary: "The report to print on A4"}), b.paper)),
 		b.app.Audit.Export("monthly_report",
-			route.New(forReaders(route.Route{Method: get, Path: "/reports/:month/docx", ID: "getReportFile", Answers: route.MediaWord,
+			route.New(withJustice(route.Route{Method: get, Path: "/reports/:month/docx", ID: "getReportFile", Answers: route.MediaWord,
 				Summary: "The same as a word-processing document"}), b.word)),
 		b.app.Audit.Export("monthly_report",
-			route.New(forReaders(route.Route{Method: get, Path: "/reports/:month/sheet", ID: "getReportSheet", Answers: route.MediaExcel,
+			route.New(withJustice(route.Route{Method: get, Path: "/reports/:month/sheet", ID: "getReportSheet", Answers: route.MediaExcel,
 				Summary: "Its tables as a workbook"}), b.workbook)),
 	}
 }

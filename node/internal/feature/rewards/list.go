@@ -54,6 +54,9 @@ type RewardLine struct {
 	Amount int64  `json:"amount"`
 	Alike  bool   `json:"alike"`            // they reported the same type at that place within a week
 	Struck string `json:"struck,omitempty"` // why it is not paid
+	// Dossier says how the check of a case stands now, and DossierText says it in words. Neither is stored.
+	Dossier     string `json:"dossier,omitempty" enum:"unfiled,waits,changed,returned,passed"`
+	DossierText string `json:"dossier_text,omitempty"`
 }
 
 // list is a month as its attachment has it.
@@ -71,7 +74,7 @@ type RewardPerson struct {
 	Cases   int64        `json:"cases"`
 	Earned  int64        `json:"earned"`
 	Paid    int64        `json:"paid"`  // what the cap leaves of it
-	Lines   []RewardLine `json:"lines"` // for the centre and that person
+	Lines   []RewardLine `json:"lines"` // for the centre and that person; the justice office gets those of cases
 }
 
 func (l *list) people() (out []RewardPerson, total int64) {

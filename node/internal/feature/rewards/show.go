@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -41,7 +42,7 @@ func (m *month) show(route.None) (out RewardList, err error) {
 	out.People, out.Total = l.people()
 	for i := range out.People {
 		m.name(&out.People[i])
-		if err := m.addTitles(out.People[i].Lines); err != nil {
+		if err := errors.Join(m.addTitles(out.People[i].Lines), m.addChecks(out.People[i].Lines)); err != nil {
 			return out, err
 		}
 	}
@@ -62,7 +63,8 @@ func (m *month) name(p *RewardPerson) {
 		p.Unit = m.view.Policy.Name(m.account(p.Account).Home)
 	}
 	if !m.keeps && p.Account != m.view.Caller.User.String() {
-		p.Lines = []RewardLine{}
+		checks := m.view.Policy.IsJusticeOfficer(m.view.Caller, m.home)
+		p.Lines = slices.DeleteFunc(p.Lines, func(line RewardLine) bool { return !checks || !line.Case })
 	}
 }
 
@@ -79,6 +81,37 @@ func (m *month) addTitles(lines []RewardLine) error {
 		}
 	}
 	return nil
+}
+
+// addChecks says of each case whether its dossier was checked.
+func (m *month) addChecks(lines []RewardLine) error {
+	for i := range lines {
+		if !lines[i].Case {
+			continue
+		}
+		id, _ := envelope.ParseRecordID(lines[i].Matter) // What is none is not found.
+		switch r, err := m.app.Records.Get(id); {
+		case errors.Is(err, errs.ErrNotFound):
+			lines[i].Dossier = records.DossierUnfiled
+		case err != nil:
+			return err
+		default:
+			lines[i].Dossier, _ = records.DossierCheck(r)
+		}
+		lines[i].DossierText = records.DossierStates[lines[i].Dossier].In(m.view.Lang)
+	}
+	return nil
+}
+
+// checksOf names each case that a person is paid for, with the state of its check.
+func checksOf(p RewardPerson) string {
+	var cases []string
+	for _, line := range p.Lines {
+		if line.Case && line.Struck == "" {
+			cases = append(cases, line.Number+" "+records.DossierStates[line.Dossier].ZH)
+		}
+	}
+	return strings.Join(cases, "；")
 }
 
 func (m *month) account(text string) *policy.Account {
@@ -100,14 +133,15 @@ func (m *month) workbook(route.None) (f route.File, err error) {
 	var rows [][]sheet.Cell
 	for _, p := range l.People {
 		rows = append(rows, []sheet.Cell{{Text: p.Name}, {Text: p.Unit}, sheet.Figure(p.Reports, 0, sheet.Whole),
-			sheet.Figure(p.Cases, 0, sheet.Whole), yuan(p.Earned), yuan(p.Earned - p.Paid), yuan(p.Paid)})
+			sheet.Figure(p.Cases, 0, sheet.Whole), yuan(p.Earned), yuan(p.Earned - p.Paid), yuan(p.Paid), {}, {Text: checksOf(p)}})
 	}
 	title := m.view.Policy.Name(m.home) + m.title()
 	f.Name = title + ".xlsx"
 	f.Body, err = sheet.Book{
 		Sheet:  m.of.String(),
 		Above:  []string{title, fmt.Sprintf("造册：%s　审核：%s　公示至：%s", l.DrawnBy, l.ApprovedBy, records.ChineseDate(l.Until))},
-		Header: []string{"姓名", "单位", "核实的上报（件）", "调解成功（件）", "应得（元）", "封顶扣减（元）", "实发（元）", "签领"},
+		Header: []string{"姓名", "单位", "核实的上报（件）", "调解成功（件）", "应得（元）", "封顶扣减（元）", "实发（元）", "签领", "卷宗评查"},
+		Widths: append(slices.Repeat([]int{16}, 8), 60),
 	}.Bytes(append(rows, []sheet.Cell{{Text: "合计"}, {}, {}, {}, {}, {}, yuan(l.Total)}))
 	return f, err
 }

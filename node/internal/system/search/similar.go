@@ -63,9 +63,6 @@ func (b *Search) Similar(ctx context.Context, c policy.Caller, kind string, fiel
 	if err != nil {
 		return out, err
 	}
-	if err := view.NoteLookup(v.Viewer, numbersIn(def, fields), len(earlier) > 0); err != nil {
-		return out, err
-	}
 	same := map[envelope.RecordID]bool{}
 	for i, f := range earlier {
 		same[f.Record.ID] = true
@@ -79,6 +76,10 @@ func (b *Search) Similar(ctx context.Context, c policy.Caller, kind string, fiel
 		out.People = append(out.People, row)
 	}
 	if out.Duplicates, err = v.alike(ctx, def, fields, self, same); err != nil {
+		return out, err
+	}
+	hasTwin := slices.ContainsFunc(out.Duplicates, func(d api.Duplicate) bool { return d.Row.Withheld })
+	if err := view.NoteLookup(v.Viewer, numbersIn(def, fields), len(earlier) > 0 || hasTwin); err != nil {
 		return out, err
 	}
 	if out.Caller, err = v.knownCaller(fields, earlier); err != nil {
@@ -262,7 +263,8 @@ func (v *viewer) alike(
 		}
 		out = append(out, d.Duplicate)
 	}
-	return out, nil
+	twins, err := v.hiddenTwins(def, fields, s)
+	return append(out, twins...), err
 }
 
 // candidate is a possible duplicate whose row has only its id so far.

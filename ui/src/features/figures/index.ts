@@ -19,7 +19,8 @@ export const pages: Page[] = [
     at: ['figures'],
     order: 3,
     initials: 'fxyp',
-    may: (session) => session.has('duty_officer', 'leader', 'county_officer', 'grid_member', 'village_cadre', 'petition_officer'),
+    may: (session) =>
+      session.has('duty_officer', 'leader', 'county_officer', 'grid_member', 'village_cadre', 'petition_officer', 'justice_officer'),
     phone: true,
     manual: 'figures#analyses',
     view: () => import('./AnalysisView.vue'),

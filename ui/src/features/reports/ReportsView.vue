@@ -16,6 +16,7 @@ import { DraftKeeper, drafts } from '../../shared/drafts'
 import { dateTime } from '../../shared/format'
 import { useResource, useTask } from '../../shared/resource'
 import { useReference } from '../../shared/stores/reference'
+import { useSession } from '../../shared/stores/session'
 import type { ReportColumn, ReportRow, ReportTable, Row } from '../../shared/types'
 import { unused } from './figure'
 import FigureTable from './FigureTable.vue'
@@ -51,7 +52,8 @@ function typed() {
   keeper?.save(texts.value)
 }
 
-const announces = computed(() => reference.kind('notice')?.steps.some((s) => s.id === 'announce'))
+const centre = useSession().has('duty_officer', 'leader', 'county_officer')
+const announces = computed(() => centre && reference.kind('notice')?.steps.some((s) => s.id === 'announce'))
 const task = useTask()
 async function write() {
   if (!data.value?.record || !touched.value) return

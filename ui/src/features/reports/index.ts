@@ -9,7 +9,7 @@ export const pages: Page[] = [
     order: 4,
     initials: 'ydbg',
     also: '月报 报表',
-    may: (session) => session.has('duty_officer', 'leader', 'county_officer'),
+    may: (session) => session.has('duty_officer', 'leader', 'county_officer', 'justice_officer'),
     manual: 'report',
     view: () => import('./ReportsView.vue'),
   },

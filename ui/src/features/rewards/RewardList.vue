@@ -19,6 +19,8 @@ const emit = defineEmits<{ changed: [] }>()
 const path = { month: props.month }
 const { data, problem, load } = useResource(() => api.get('/rewards/{month}', { path }))
 const yuan = (fen: number) => `¥${(fen / 100).toLocaleString('zh-CN', { minimumFractionDigits: 2 })}`
+const unchecked = (lines: components['schemas']['RewardLine'][]) =>
+  lines.filter((l) => l.case && !l.struck && l.dossier !== 'passed').length
 
 const asked = ref<Step>()
 const { busy, problem: refused, run } = useTask()
@@ -68,11 +70,13 @@ const take = (step: Step) => run(async () => {
         <b>{{ p.name }}</b> <span class="soft small">{{ p.unit }} · {{ t('counts', { reports: p.reports, cases: p.cases }) }}</span>
         <span v-if="p.paid < p.earned" class="tag amber">{{ t('capped', { n: yuan(p.earned) }) }}</span>
         <span v-if="data.keeps && p.lines.some((l) => l.alike && !l.struck)" class="tag amber">{{ t('alike') }}</span>
+        <span v-if="unchecked(p.lines)" class="tag amber">{{ t('unchecked', { n: unchecked(p.lines) }) }}</span>
       </summary>
       <p v-if="!p.lines.length" class="soft line">{{ t('private') }}</p>
       <p v-for="l in p.lines" :key="l.matter" class="row line num">
         <a :href="href(`r/${l.matter}`)">{{ l.number }} {{ l.title }}</a>
         <span class="soft">{{ t(l.grade) }}</span>
+        <span v-if="l.dossier" class="tag" :class="l.dossier === 'passed' ? 'green' : 'amber'">{{ l.dossier_text }}</span>
         <span v-if="l.struck" class="red wrap">{{ l.struck }}</span>
         <span v-else-if="l.alike && data.keeps" class="tag amber">{{ t('alike') }}</span>
         <component :is="l.struck ? 's' : 'span'" class="amount">{{ yuan(l.amount) }}</component>

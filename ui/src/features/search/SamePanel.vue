@@ -4,8 +4,8 @@
 import { ref, toRef } from 'vue'
 import MergeDialog from './MergeDialog.vue'
 import { api } from '../../shared/api'
-import { useResource } from '../../shared/resource'
-import type { RecordView } from '../../shared/types'
+import { useResource, useTask } from '../../shared/resource'
+import type { RecordView, Row } from '../../shared/types'
 import { t } from './words'
 
 const props = defineProps<{ record: RecordView }>()
@@ -21,6 +21,17 @@ function merged() {
   emit('done')
   void load()
 }
+
+// The petition officer cannot open a twin from another channel, so the desk compares and joins the two.
+const { busy, problem, run } = useTask()
+const asked = ref<Record<string, string>>({})
+const askDesk = (twin: Row) => run(async () => {
+  const body = { note: t('twin.request', { twin: twin.heading ?? '' }), mentions: [twin.custodian] }
+  const { reached } = await api.post('/records/{id}/messages', { path: { id: props.record.id }, body })
+  asked.value[twin.id] = t(reached.length ? 'twin.asked' : 'twin.unreached')
+  emit('done')
+})
+const joinable = (twin: Row) => !props.record.restricted && ['reported', 'accepted', 'dispatched', 'in_progress'].includes(twin.state)
 </script>
 
 <template>
@@ -29,12 +40,16 @@ function merged() {
     <ul>
       <li v-for="d in data.items" :key="d.row.id">
         <div class="grow">
-          <RouterLink :to="`/r/${d.row.id}`">{{ d.row.title || d.row.heading }}</RouterLink>
+          <p v-if="d.row.withheld">{{ d.row.heading }} · {{ d.row.state_title }}</p>
+          <RouterLink v-else :to="`/r/${d.row.id}`">{{ d.row.title || d.row.heading }}</RouterLink>
           <p class="soft small">{{ [...(d.row.kind === record.kind ? [] : [d.row.kind_title]), ...d.reasons].join(' · ') }}</p>
         </div>
-        <button type="button" class="btn" @click="other = d.row.id">{{ t('merge.compare') }}</button>
+        <button v-if="!d.row.withheld" type="button" class="btn" @click="other = d.row.id">{{ t('merge.compare') }}</button>
+        <span v-else-if="asked[d.row.id]" class="soft small" role="status">{{ asked[d.row.id] }}</span>
+        <button v-else-if="joinable(d.row)" type="button" class="btn" :disabled="busy" @click="askDesk(d.row)">{{ t('twin.ask') }}</button>
       </li>
     </ul>
+    <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <MergeDialog v-if="other" :record="record" :other="other" @done="merged" @close="other = ''" />
   </section>
 </template>
