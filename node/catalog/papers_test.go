@@ -26,6 +26,10 @@ func TestPapersNameTheirFields(t *testing.T) {
 			used["forwarded"] = true
 			checkForm(t, c, k.Definition, nil, "forwarded")
 		}
+		if k.Definition.ID == "mediation" { // Its step reject issues this letter under every version.
+			used["mediation_rejection"] = true
+			checkForm(t, c, k.Definition, nil, "mediation_rejection")
+		}
 		for i := range k.Definition.Documents {
 			doc := &k.Definition.Documents[i]
 			if doc.Paper == "" { // only ever attached

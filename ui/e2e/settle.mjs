@@ -231,7 +231,63 @@ async function longWay({ url, context, signIn, test }) {
   })
 }
 
+async function endings({ url, context, signIn, test }) {
+  const [desk, mediator] = [await person(url, 'duty'), await person(url, 'mediator')]
+  const p = await signIn(await context({ viewport }), 'mediator', '/app/')
+  const shows = (state) => p.locator('.head .tag', { hasText: state }).waitFor()
+  /** Opens a case that the desk has converted from a call whose caller has a receipt. */
+  async function converted(title, accepted) {
+    const { body: call } = await desk('POST', '/records', { kind: 'event', step: 'register', fields: {
+      title, type: '02', scale: '01', content: '两家为通道争吵。', reporter_name: '郑某某', reporter_phone: '13800000011', 'people/0/name': '王某某',
+    } })
+    await desk('POST', `/records/${call.id}/receipt`)
+    await desk('POST', `/records/${call.id}/steps/to_mediation`, {})
+    const { id } = (await mediator('GET', '/records?queue=mine&kind=mediation&limit=100')).body.items.find((row) => row.title === title)
+    const assigned = [(await mediator('GET', '/session')).body.user.id]
+    const fields = { type: '0201', violence_check: 'none', assigned, 'parties/0/consent': 'given', 'parties/1/consent': 'given' }
+    if (accepted) await mediator('POST', `/mediations/${id}/acceptance`, { fields })
+    await p.goto(`${url}/app/r/${id}`)
+  }
+  async function end(step, name, answer, fill) {
+    await openMore(p, step)
+    await fill?.()
+    await p.fill('#step-note', '已电话向双方核实。')
+    holds(await p.inputValue('#step-answer'), answer)
+    await look(p, `settle-${name}`)
+    await accessible(p, `the form ${name}`)
+    await submit(p, step)
+  }
+  await test('one form ends a case whose party never came, after a meeting at its proposed time', async () => {
+    await converted('对方不来（测试）', true)
+    await next(p, '记录调解')
+    await p.fill('#f-sessions-0-place', '镇调解室')
+    await p.fill('#f-sessions-0-content', '被申请人未到。')
+    await choose(p, 'f-sessions-0-result', '当事人未到')
+    await submit(p, '记录调解')
+    await end('终止调解', 'terminate', '调解已终止', () => choose(p, 'f-end_reason', '当事人经通知不到场'))
+    await shows('已归档')
+    await look(p, 'settle-terminated')
+    holds(await print(p, '打印终止调解通知书', 'terminated'), '经通知不到场', '向人民法院起诉')
+  })
+  await test('one form ends a case that is refused, withdrawn, sent back or a mistake', async () => {
+    await converted('已经起诉（测试）')
+    await end('不予受理', 'reject', '原因是：已电话', () => choose(p, 'f-reason', '法院已受理或已裁判'))
+    holds(await print(p, '打印不予受理通知书', 'rejected'), '法院已受理或已裁判', '已电话向双方核实')
+    await converted('自行和好（测试）')
+    await end('当事人撤回', 'withdraw', '已撤回', () => choose(p, 'f-reason', '已自行解决'))
+    await shows('已归档')
+    for (const [step, name, state] of [['退回', 'back', '已退回'], ['误登记，撤销', 'cancel', '撤销']]) {
+      await converted(`路灯不亮（${name}）`)
+      await end(step, name, state)
+      await shows(state)
+    }
+    await look(p, 'settle-cancelled')
+  })
+  await p.context().close()
+}
+
 export default async function (kit) {
   await shortWay(kit)
   await longWay(kit)
+  await endings(kit)
 }

@@ -60,6 +60,10 @@ var regressions = map[string]string{
 		a.duty withdraw_offer m1`,
 	"a broken agreement stays in an inbox": `a.justice mediation.register m1; a.justice accept m1; a.justice draft_agreement m1
 		a.justice agree_written m1; a.justice breach m1; office finish m1`,
+	"a case ends as a mistake and its call comes back": `a.duty event.register m1; a.duty to_mediation m1; a.justice cancel m1.mediation
+		time pass 1m; a.duty dispatch m1; office finish m1`,
+	"a case ends by going back to its referrer": `a.duty mediation.register m1; a.justice accept m1; a.justice send_back m1
+		a.duty event.register m2; a.duty to_mediation m2; a.justice send_back m2.mediation; time pass 1m; a.duty dispatch m2; time pass 1h`,
 	"a recalled matter reaches the county's inbox":    "a.duty event.register m1; a.duty dispatch m1; c.officer recall m1; office finish m1",
 	"a hazard that fails its check stays in an inbox": "a.grid hazard.found_fixed m1; a.duty fail m1; time pass 1h",
 	"a recalled matter does not fall back to its village": `a.grid event.report_village m1; a.cadre self_resolve m1
