@@ -47,13 +47,14 @@ type PaperBlock struct {
 	Contents  bool       `yaml:"contents"`   // documents of the dossier
 	Copies    bool       `yaml:"copies"`     // who was told, and who has read it
 	Handed    bool       `yaml:"handed"`     // what a shift handed on
+	Parties   string     `yaml:"parties"`    // of a case, in one of the forms that papers/mediation.yaml lists
 }
 
 // kinds counts the contents of a block.
 func (b *PaperBlock) kinds() int {
 	n := 0
 	for _, used := range []bool{b.Text != "", b.Plain != "", b.Right != "", b.Heading != "" && b.Value == "", b.Value != "", b.Each != "",
-		len(b.Table) > 0, b.Group != "", b.Note != "",
+		len(b.Table) > 0, b.Group != "", b.Parties != "", b.Note != "",
 		len(b.Sign) > 0, b.SignGroup != "", b.Seal != "", b.Steps, b.Clocks, b.Cards, b.Contents, b.Copies, b.Handed} {
 		if used {
 			n++

@@ -6,6 +6,7 @@ package report
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -53,7 +54,7 @@ func CaseOf(r *domain.Record, due int64) (Case, bool) {
 		Village:    r.Text(domain.FieldVillage),
 		Type:       r.Text("type"),
 		Source:     r.Text("source"),
-		Scale:      r.Text("scale"),
+		Scale:      scaleOf(r),
 		Outcome:    r.Text("outcome"),
 		Due:        due,
 		Performed:  dateOf(r.Text("performed_on")),
@@ -91,6 +92,22 @@ func CaseOf(r *domain.Record, due int64) (Case, bool) {
 		return c, c.Accepted > 0 && c.Outcome != "" && c.Outcome != "rejected"
 	}
 	return c, c.Accepted > 0
+}
+
+// groupSize is the number of people on one side from which a dispute is that of a group.
+const groupSize = 5
+
+// scaleOf is at least that of an ordinary group if one side lists so many parties, or representatives speak for so many people.
+func scaleOf(r *domain.Record) string {
+	scale, sides := r.Text("scale"), map[string]int{}
+	for _, n := range r.Items("parties") {
+		party := "parties/" + strconv.Itoa(n) + "/"
+		role := r.Text(party + "role")
+		if sides[role]++; sides[role] >= groupSize || r.Open[party+"representative"] == true && r.Int("people_count") >= groupSize {
+			return max(scale, "02")
+		}
+	}
+	return scale
 }
 
 // fromRegister dates a case that was imported by what its register says. One

@@ -24,7 +24,7 @@ const allWalks = [
   'wall', 'look', 'desk', 'disputes', 'county', 'field', 'night', 'browsers', 'duty', 'outbox',
   'registers', 'admin', 'window', 'outside', 'door', 'traces', 'setup', 'examples', 'erase', 'exports', 'figures', 'report', 'film',
   'signin', 'inbox', 'menu', 'audit', 'list', 'conversation', 'dispatch', 'staff', 'tickets', 'manual',
-  'citizens', 'weather', 'conversion', 'settle', 'knowledge', 'papers', 'personal', 'dossiers', 'watched',
+  'citizens', 'weather', 'conversion', 'settle', 'workers', 'knowledge', 'papers', 'personal', 'dossiers', 'watched',
 ]
 // These work in real time and fail on a busy processor, so they run one by one after the others.
 const soloWalks = ['film']

@@ -52,6 +52,9 @@ fields:
       - {key: agent_phone, title: {zh: 代理人电话, en: Phone of the agent}, type: text, sensitivity: identity, mask: phone, max: 20}
       - {key: consent, title: {zh: 调解意愿, en: Consent}, type: code, table: consent, default: asked}
       - {key: signed, title: {zh: 已在协议上签字, en: Signed the agreement}, type: bool}
+      - {key: legal_rep, title: {zh: 法定代表人或负责人, en: Legal representative}, type: text, sensitivity: identity, mask: name, max: 40}
+      - {key: amount, title: {zh: 各人金额, en: Own sum}, type: money, min: 0, max: 100000000000000}
+      - {key: represented, title: {zh: 由代表人代签, en: The representatives sign for them}, type: bool}
   - key: sessions
     title: {zh: 调解经过, en: Sessions}
     type: group
@@ -119,6 +122,7 @@ fields:
   - {key: screened, title: {zh: 排查发现, en: Found by screening}, type: bool}
   - {key: meet_place, title: {zh: 调解地点, en: Place of the meeting}, type: text, sensitivity: team, max: 100}
   - {key: followed, title: {zh: 群众可查进度, en: Followed by a citizen}, type: bool}
+  - {key: authority_signed, title: {zh: 推选书已由全体推选人签名, en: All members signed the authority}, type: bool}
   - {key: receipt, title: {zh: 查询凭证, en: Receipt}, type: text, sensitivity: secret, max: 200}
 
 tables: # The table of the catalogue is frozen without the code "absent".
@@ -223,6 +227,15 @@ documents:
       - {key: agent, title: {zh: 受委托人, en: Agent}, type: text, sensitivity: identity, mask: name, max: 40, required: true}
       - {key: agent_phone, title: {zh: 受委托人电话, en: Phone}, type: text, sensitivity: identity, mask: phone, max: 20}
       - {key: scope, title: {zh: 委托事项和权限, en: Scope}, type: text, sensitivity: team, max: 500, lines: 3, required: true}
+      - {key: signed_on, title: {zh: 日期, en: Date}, type: date, required: true}
+  - id: authority
+    no: 4
+    title: {zh: 代表人推选书, en: Authority of the representatives}
+    paper: mediation_authority
+    many: true
+    scan: true
+    fields:
+      - {key: side, title: {zh: 推选的一方, en: Side}, type: code, table: party_role, required: true}
       - {key: signed_on, title: {zh: 日期, en: Date}, type: date, required: true}
   - id: investigation_record
     no: 5
@@ -369,7 +382,15 @@ gates:
   - id: written
     rules:
       - {document: agreement, message: {zh: 请先制作或上传调解协议书, en: Make or upload the agreement first.}}
-      - {every: parties, pass: {field: signed, in: ["true"]},
+      - when: {items: parties, pass: {all: [{field: represented, in: ["true"]}, {not: {field: signed, in: ["true"]}}]}}
+        all:
+          - {field: authority_signed, in: ["true"]}
+          - {document: authority}
+          - {items: parties, pass: {field: representative, in: ["true"]}}
+        message: {zh: 代表人代签的，须有全体推选人签名的推选书, en: Representatives sign only under an authority that all members have signed.}
+      - {every: parties,
+          pass: {when: {any: [{not: {field: represented, in: ["true"]}}, {field: representative, in: ["true"]}]},
+            field: signed, in: ["true"]},
           message: {zh: 还有当事人未在协议上签字、盖章或按指印, en: "A party has not signed, stamped or fingerprinted the agreement."}}
       - {field: mediator_signed, in: ["true"], message: {zh: 调解员尚未签名, en: The mediator has not signed.}}
       - {field: stamped, in: ["true"], message: {zh: 尚未加盖调解委员会印章, en: The committee's seal is missing.}}
@@ -582,7 +603,7 @@ steps:
     roles: [mediator, justice_officer]
     where: [assigned, custodian]
     fields: [{key: parties}, {key: mediator_signed}, {key: stamped}, {key: agreed_on}, {key: performance_kind},
-      {key: perform_by}, {key: instalments}, {key: agreed_amount}, {key: outcome, value: written}]
+      {key: perform_by}, {key: instalments}, {key: agreed_amount}, {key: authority_signed}, {key: outcome, value: written}]
     gate: written
     stop: [mediate]
     start: [confirmation, perform, visit]
@@ -986,7 +1007,7 @@ heading: [type, village, difficulty]
 search:
   type: type
   outcome: outcome
-  names: [parties/*/name, parties/*/agent]
+  names: [parties/*/name, parties/*/agent, parties/*/legal_rep]
   hashes: [parties/*/idcard, parties/*/phone]
   text: [title, facts, claims, place, entrustment, confirmation_number]
 restricted:

@@ -1,5 +1,13 @@
 # The forms of people's mediation follow the set that the justice ministry unified in 2010.
-# general.yaml explains the format.
+# general.yaml explains the format. The block `parties` has these forms:
+#
+#   particulars        a paragraph for each party; a group has its names and its representatives
+#   roster             the same, but a group has a table of its members and their sums
+#   identities         all details of everybody
+#   names              the names of each side
+#   shares             the sums of those who are in no group
+#   authority          a group's representatives, and a place to sign for every member
+#   told, principals   places to sign for those whom a notice of rights or a power of attorney names
 - id: mediation_cover
   title: {zh: 人民调解卷宗, en: Dossier cover}
   cover: true
@@ -14,8 +22,7 @@
   title: {zh: 人民调解申请书, en: Application for mediation}
   informs: true
   blocks:
-    - each: parties
-      item: "{role}：{name}，{sex}，{ethnicity}，{occupation}，身份证号{idcard}，电话{phone}，住址{address}，代理人{agent}"
+    - parties: particulars
     - value: doc.facts
     - value: doc.claims
     - text: 人民调解委员会已将申请人民调解的相关规定告知我，现自愿申请人民调解。
@@ -28,8 +35,7 @@
   informs: true
   blocks:
     - table: [[$number, source], [type, occurred_on], [village, place]]
-    - each: parties
-      item: "{role}：{name}，{sex}，{ethnicity}，{occupation}，身份证号{idcard}，电话{phone}，住址{address}，代理人{agent}"
+    - parties: particulars
     - value: doc.facts
     - sign: [当事人（签名、盖章或按指印）, 登记人]
     - seal: "{committee}"
@@ -65,15 +71,15 @@
     - text: （三）经调解达成的调解协议具有法律约束力，当事人应当按照约定履行；双方认为有必要的，可以自调解协议生效之日起三十日内共同向人民法院申请司法确认。
     - text: 以上内容已向本人告知，本人已经知悉。
     - table: [[doc.signed_by]]
-    - sign: [被告知人（签名、盖章或按指印）, 告知人]
+    - parties: told
+      also: [告知人]
     - right: "{doc.given_on}"
 - id: mediation_identity
   title: {zh: 当事人身份证明, en: Proof of identity}
   informs: true
   blocks:
     - table: [[doc.of, doc.checked_on]]
-    - group: parties
-      columns: [role, name, kind, sex, idcard, phone, address]
+    - parties: identities
     - text: 当事人身份证件复印件（或者营业执照、法定代表人身份证明）粘贴于后，经核对与原件一致。
     - sign: [当事人, 核对人]
 - id: mediation_power
@@ -83,7 +89,18 @@
     - table: [[doc.principal], [doc.agent, doc.agent_phone]]
     - text: 委托人{doc.principal}现委托{doc.agent}在“{title}”一案的人民调解活动中作为代理人，委托事项和权限如下：
     - value: doc.scope
-    - sign: [委托人（签名、盖章或按指印）, 受委托人（签名、盖章或按指印）]
+    - parties: principals
+      also: [受委托人（签名、盖章或按指印）]
+    - right: "{doc.signed_on}"
+- id: mediation_authority
+  title: {zh: 代表人推选书, en: Authority of the representatives}
+  informs: true
+  blocks:
+    - plain: "{committee}："
+    - text: 我们是“{title}”一案的{doc.side}，现共同推选下列代表人参加人民调解。
+    - text: 我们授权代表人共同代为陈述事实，接受权利义务告知，提出、承认、变更或者放弃请求，达成并签署调解协议，申请司法确认，签收有关文书。
+    - text: 代表人在上述权限内的行为对我们每一个人发生效力。本授权不包括代领款项。
+    - parties: authority
     - right: "{doc.signed_on}"
 - id: mediation_investigation
   title: {zh: 人民调解调查记录, en: Investigation record}
@@ -103,8 +120,7 @@
   title: {zh: 人民调解记录, en: Mediation record}
   blocks:
     - table: [[doc.held_at, doc.place], [doc.participants]]
-    - group: parties
-      columns: [role, name, agent]
+    - parties: names
     - value: doc.content
     - table: [[doc.result, doc.recorder]]
     - sign_group: parties
@@ -112,12 +128,12 @@
 - id: mediation_agreement
   title: {zh: 人民调解协议书, en: Mediation agreement}
   blocks:
-    - each: parties
-      item: "{role}：{name}，{sex}，{ethnicity}，{occupation}，身份证号{idcard}，电话{phone}，住址{address}，代理人{agent}"
+    - parties: roster
     - value: doc.facts
     - value: doc.responsibilities
     - text: 经人民调解委员会调解，双方当事人自愿达成如下协议：
     - value: doc.terms
+    - parties: shares
     - value: doc.manner
     - group: instalments
       columns: [due_on, amount, remark]
@@ -130,10 +146,10 @@
   title: {zh: 人民调解口头协议登记表, en: Oral agreement form}
   informs: true
   blocks:
-    - each: parties
-      item: "{role}：{name}，{sex}，{ethnicity}，{occupation}，身份证号{idcard}，电话{phone}，住址{address}，代理人{agent}"
+    - parties: roster
     - value: doc.facts
     - value: doc.terms
+    - parties: shares
     - table: [[performance_kind, doc.reached_on]]
     - sign: [人民调解员]
     - seal: "{committee}"
@@ -157,8 +173,8 @@
   title: {zh: 司法确认申请书, en: Application for judicial confirmation}
   letter: true
   blocks:
-    - each: parties
-      item: "申请人：{name}，{sex}，{ethnicity}，{occupation}，身份证号{idcard}，电话{phone}，住址{address}，代理人{agent}"
+    - parties: roster
+      item: 申请人
     - text: 申请人因“{title}”于{agreed_on}经{committee}主持调解，达成编号为{$number}的人民调解协议。现依照《中华人民共和国民事诉讼法》第二百零五条的规定，自协议生效之日起三十日内共同提出申请。
     - value: doc.request
     - text: 申请人承诺：达成协议出于自愿，没有恶意串通、规避法律的行为；协议内容不损害国家利益、社会公共利益和他人合法权益；协议不涉及身份关系，也不涉及物权、知识产权的确权。
@@ -185,7 +201,7 @@
   letter: true
   blocks:
     - plain: "{parties/name}："
-    - text: 你们之间的“{title}”（{$number}），经{committee}调解，现因“{doc.reason}”，依照《中华人民共和国人民调解法》第二十六条的规定终止调解。
+    - text: 你们之间的“{title}”（{$number}）已由{committee}受理，现因“{doc.reason}”，依照《中华人民共和国人民调解法》第二十六条的规定终止调解。
     - text: 你们可以依法通过下列途径维护自己的权利：{doc.remedies}。人民调解不阻碍当事人依法通过仲裁、行政、司法等途径维护权利；请注意法律规定的时效和期限。
     - sign_group: parties
       also: [人民调解员]

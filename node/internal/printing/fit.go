@@ -101,7 +101,7 @@ func onePairPerRow(blocks []Block) []Block {
 }
 
 const (
-	mostSigners = 12  // places to sign that are kept together with text
+	mostSigners = 24  // places to sign that are kept together with text
 	mostKept    = 300 // characters of text that move to the next sheet with the signatures
 	mostRows    = 4   // of a table that moves with them
 )

@@ -38,6 +38,17 @@ type Block struct {
 // Continues reports whether the block holds the last rows of the grid before it.
 func (b Block) Continues() bool { return b.whole != nil && len(b.Head) == 0 }
 
+// FewSigners is how many places to sign are set in two columns.
+const FewSigners = 12
+
+// SignColumns is the number of places to sign in a row. Many are set closer, so that they share a sheet with the text.
+func (b Block) SignColumns() int {
+	if len(b.Lines) > FewSigners {
+		return 4
+	}
+	return 2
+}
+
 // Bar is one of a chart, with its length in per cent of the longest.
 type Bar struct {
 	Name      string

@@ -90,7 +90,7 @@ func (s setter) block(b Block) []strip {
 	case "seal":
 		return s.seal(b)
 	case "sign":
-		return s.sign(b.Lines)
+		return s.sign(b.Lines, b.SignColumns())
 	case "small":
 		return append(gap(6), s.paragraph(b.Text, s.small, left)...)
 	case "trace":
@@ -149,12 +149,12 @@ func (s setter) seal(b Block) []strip {
 	return []strip{out}
 }
 
-// sign sets the places to sign in two columns, each with its label above a line.
-func (s setter) sign(labels []string) (out []strip) {
+// sign sets the places to sign in columns, each with its label above a line.
+func (s setter) sign(labels []string, columns int) (out []strip) {
 	const between, room = 4 * mm, 27
-	const width = (typeWidth - between) / 2
+	width := (typeWidth+between)/float64(columns) - between
 	in := style{size: 10.5, line: 15}
-	for pair := range slices.Chunk(labels, 2) {
+	for pair := range slices.Chunk(labels, columns) {
 		var row strip
 		for i, label := range pair {
 			y := 6.0

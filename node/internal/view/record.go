@@ -391,9 +391,9 @@ func (v *Viewer) Sealed(f lookup.Found, field *domain.Field, s envelope.SealedFi
 		return nil, err
 	}
 	if f.Sight < domain.FullSight(f.Def) {
-		text = domain.MaskText(text)
+		text, err = v.MaskParties(f.Record, s.Path, domain.MaskText(text))
 	}
-	return &api.Value{V: text}, nil
+	return &api.Value{V: text}, err
 }
 
 // maskedValue prefers the sealed masked form; older values are masked now.

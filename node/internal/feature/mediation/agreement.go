@@ -21,6 +21,9 @@ var blank = regexp.MustCompile(`【[^】]*】`)
 
 // agreement drafts or revises the agreement of a meeting that has been recorded.
 func (p *plan) agreement() {
+	p.parties("draft_agreement")
+	p.authorities(day(p.view.Now))
+	p.powers(day(p.view.Now))
 	p.noticeAndIdentity(day(p.view.Now), p.inputs["oral"] != true)
 	p.agreementOn(day(p.view.Now))
 }
@@ -30,6 +33,7 @@ func (p *plan) agreement() {
 func (p *plan) agreementOn(on string) {
 	p.require(pathTerms)
 	p.require("performance_kind")
+	p.checkShares()
 	facts := cmp.Or(p.text(pathFacts), p.text("facts"))
 	if open := blank.FindString(p.text(pathTerms)); open != "" {
 		p.wrong.Add(pathTerms, "blank", "协议内容里的"+open+"还没有填写", "The blank "+open+" in the terms is not filled in.")

@@ -46,6 +46,7 @@ func New(a *app.App, reg *app.Registry) {
 	reg.RecordSection(showCase)
 	s.registerCheck(reg)
 	reg.RecordSection(showEnding)
+	reg.StepHook(app.StepHook{Validate: guardAuthority})
 	reg.StepHook(app.StepHook{Validate: guardEnding})
 	reg.StepHook(app.StepHook{Validate: guardConfirmation})
 }

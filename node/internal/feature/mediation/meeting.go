@@ -18,6 +18,8 @@ const (
 // acceptance accepts the case, files the first paper of its dossier and arranges the meeting.
 func (p *plan) acceptance() {
 	p.require("facts")
+	p.require("type")
+	p.parties("accept")
 	if mapping, ok := p.app.Node.Catalog().Mapping(matter.MappingMOJ); ok && p.left["type"] != nil && p.left[matter.FieldMOJ] == nil {
 		p.left[matter.FieldMOJ] = mapping.Map(p.text("type"))
 	}
@@ -32,6 +34,7 @@ func (p *plan) acceptance() {
 	default:
 		p.file("file", "acceptance_form", 0, values{"facts": p.text("facts"), "registrar": p.me(), "registered_on": day(p.view.Now)})
 	}
+	p.authorities(day(p.view.Now))
 	p.arrange()
 }
 
@@ -68,7 +71,12 @@ func (p *plan) session() {
 		p.wrong.Add(at+"held_at", "in_future", "调解时间还没有到，请核对", "The meeting has not taken place yet. Check the time.")
 	}
 	agreed := p.text(at+"result") == "agreed"
+	p.parties("session")
 	p.take("session", nil)
+	p.authorities(day(heldAt))
+	if p.text(at+"result") != "absent" {
+		p.powers(day(heldAt))
+	}
 	p.noticeAndIdentity(day(heldAt), agreed && p.inputs["oral"] != true)
 	record := values{"recorder": p.me()}
 	for _, key := range []string{"held_at", "place", "participants", "content", "result"} {
@@ -101,18 +109,23 @@ func (p *plan) noticeAndIdentity(on string, needed bool) {
 	}
 }
 
-// partiesWithout returns the names of the parties whom no filed document of a type names.
+// partiesWithout returns the names of the parties whom no filed document of a type names. Many parties are named as one.
 func (p *plan) partiesWithout(document, key string) (names []string) {
 	var covered []string
+	all, shared := p.items("parties"), 0
 	for _, d := range p.record.Documents {
 		if d.Type == document && !d.Void {
-			covered = append(covered, strings.Split(p.text(documentPath(document, d.N)+key), "、")...)
+			named := p.text(documentPath(document, d.N) + key)
+			covered, shared = append(covered, strings.Split(named, "、")...), max(shared, records.CountOfAllParties(named))
 		}
 	}
-	for _, party := range p.items("parties") {
+	for _, party := range all[min(shared, len(all)):] {
 		if name := p.text(party + "name"); !slices.Contains(covered, name) {
 			names = append(names, name)
 		}
+	}
+	if len(names) >= manyParties {
+		return []string{records.AllParties(len(all))}
 	}
 	return names
 }

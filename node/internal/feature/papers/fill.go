@@ -190,6 +190,10 @@ func (p *filler) fill(b *catalog.PaperBlock) []printing.Block {
 		return p.group(b.Group, b.Columns)
 	case len(b.Sign) > 0:
 		return []printing.Block{{Kind: "sign", Lines: b.Sign}}
+	case b.Parties != "":
+		return p.parties(b)
+	case b.SignGroup == "parties":
+		return signBlock(p.partySigners(records.Parties(p.f.Record), b.Item), b.Also)
 	case b.SignGroup != "":
 		return []printing.Block{{Kind: "sign", Lines: append(p.signers(b.SignGroup, b.Item), b.Also...)}}
 	case b.Seal != "":

@@ -182,6 +182,9 @@ func (v *viewer) read(def *domain.Definition, r *domain.Record, sight domain.Sig
 		} else if err != nil {
 			return nil, nil, err
 		}
+		if p.Text, err = v.MaskParties(r, s.Path, p.Text); err != nil { // The team finds the names in their own fields.
+			return nil, nil, err
+		}
 		if isNumber {
 			numbers = append(numbers, domain.SoughtNumber(p.Text))
 			continue

@@ -158,7 +158,9 @@ func (v *viewer) fieldTexts(f lookup.Found) (fieldTexts, error) {
 		if err != nil && !ledger.Unreadable(err) {
 			return nil, err
 		}
-		out[s.Path] = domain.MaskText(text)
+		if out[s.Path], err = v.MaskParties(r, s.Path, domain.MaskText(text)); err != nil {
+			return nil, err
+		}
 	}
 	if f.Def.ID == records.KindMediation && len(out.at(termsPaths)) == 0 {
 		out["facts"], out["result"] = view.SplitSettlement(r, records.Text(out["facts"]))

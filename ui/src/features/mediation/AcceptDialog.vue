@@ -5,10 +5,11 @@ import FieldInput from '../../forms/FieldInput.vue'
 import { itemsOf } from '../../shared/group'
 import { useSession } from '../../shared/stores/session'
 import type { Action, RecordView } from '../../shared/types'
+import { aboutFacts } from './agreement'
 import CaseDialog from './CaseDialog.vue'
 import { ownField, useCaseForm } from './form'
 import MeetingFields from './MeetingFields.vue'
-import PartiesInput from './PartiesInput.vue'
+import PartiesInput from './parties/PartiesInput.vue'
 import { t } from './words'
 
 const props = defineProps<{ record: RecordView; action: Action }>()
@@ -24,16 +25,18 @@ function missingSides() {
   return Object.fromEntries(lacking.flatMap((role, i) =>
     Object.entries({ role, kind: 'person', consent: 'asked' }).map(([key, v]) => [`parties/${first + i}/${key}`, v])))
 }
+// A conversion brings the desk's note for the facts, and the type "other" if the desk chose none. The mediator decides on both.
+const converted = props.record.timeline.some((e) => e.step === 'take_from')
+const deskNote = converted ? fields.facts?.v : undefined
+const undecided = { ...(deskNote ? { facts: '' } : {}), ...(converted && fields.type?.v === '99' ? { type: '' } : {}) }
 const folded = ['difficulty', 'restricted', 'moj_type', 'former_mediators']
 const form = useCaseForm(props.record, props.action, {
   route: 'acceptance',
   fields: ['parties', 'type', 'facts', 'claims', 'violence_check', 'violence_reported', 'assigned', 'entrustment', ...folded],
-  values: { ...missingSides(), ...(!fields.assigned && session.has('mediator') ? { assigned: [session.session!.user.id] } : {}) },
+  values: { ...missingSides(), ...undecided, ...(!fields.assigned && session.has('mediator') ? { assigned: [session.session!.user.id] } : {}) },
 })
 const { step, field, input, value } = form
 const violent = computed(() => ['suspected', 'confirmed'].includes(value('violence_check') as string))
-const lacks = (key: string) => !fields[key] || (key === 'type' && fields.type.v === '99')
-const known = ['type', 'facts', 'claims'].filter((key) => !lacks(key))
 </script>
 
 <template>
@@ -41,11 +44,15 @@ const known = ['type', 'facts', 'claims'].filter((key) => !lacks(key))
     :form="form" :record="record" :title="action.title" :submit="step.inputs.value.meet_at ? t('acceptAndMeet') : action.title"
     :outcome="t('acceptFiles')" @done="emit('done', $event)" @close="emit('close')"
   >
-    <PartiesInput class="first" :form="form" :in-line="['name', 'role', 'phone', 'consent']" />
+    <PartiesInput class="first" :form="form" consent />
+    <p v-if="deskNote" class="note small">
+      {{ t('deskNote') }}{{ deskNote }}
+      <button v-if="!value('facts')" type="button" class="btn link small" @click="step.set('facts', deskNote)">{{ t('useNote') }}</button>
+    </p>
     <div class="fields">
-      <FieldInput v-if="lacks('facts')" v-bind="field('facts', true, { lines: 2 })" />
-      <FieldInput v-if="lacks('type')" v-bind="field('type', true)" />
-      <FieldInput v-if="lacks('claims')" class="double" v-bind="field('claims', false, { lines: 1 })" />
+      <FieldInput v-bind="field('facts', true, { lines: 2 })" :aside="aboutFacts(value('facts'))" />
+      <FieldInput v-bind="field('type', true)" />
+      <FieldInput class="double" v-bind="field('claims', false, { lines: fields.claims ? 2 : 1 })" />
       <FieldInput v-if="fields.source?.v === 'court'" v-bind="field('entrustment', true)" />
     </div>
     <div class="fields">
@@ -60,7 +67,7 @@ const known = ['type', 'facts', 'claims'].filter((key) => !lacks(key))
     <details class="rest">
       <summary>{{ t('acceptRest') }}</summary>
       <div class="fields">
-        <FieldInput v-for="key in [...known, ...folded]" :key="key" v-bind="field(key)" />
+        <FieldInput v-for="key in folded" :key="key" v-bind="field(key)" />
         <FieldInput v-bind="input(ownField('start', 'time', t('acceptedAt')))" />
         <el-form-item class="whole" :label="t('note')" label-for="step-note">
           <el-input id="step-note" v-model="step.note.value" type="textarea" :rows="2" maxlength="4000" />

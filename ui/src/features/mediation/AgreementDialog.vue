@@ -6,6 +6,7 @@ import AgreementFields from './AgreementFields.vue'
 import CaseDialog from './CaseDialog.vue'
 import DutyTicks from './DutyTicks.vue'
 import { useCaseForm, type CaseForm } from './form'
+import PartiesInput from './parties/PartiesInput.vue'
 import { t } from './words'
 
 const props = defineProps<{ record: RecordView; action: Action }>()
@@ -13,7 +14,7 @@ const emit = defineEmits<{ done: [RecordView]; close: [] }>()
 const drafted = [termsPath, 'documents/agreement/0/responsibilities'].filter((path) => props.record.fields[path])
 const form: CaseForm = useCaseForm(props.record, props.action, {
   route: 'agreement',
-  fields: agreementFields,
+  fields: ['parties', ...agreementFields],
   values: Object.fromEntries(drafted.map((path) => [path, props.record.fields[path].v])),
   shape: (body) => shapeAgreement(form, body),
 })
@@ -26,6 +27,9 @@ const form: CaseForm = useCaseForm(props.record, props.action, {
     @done="emit('done', $event)" @close="emit('close')"
   >
     <DutyTicks :form="form" :required="!isOral(form)" />
+    <h3>{{ t('parties') }}</h3>
+    <PartiesInput :form="form" />
+    <h3>{{ t('agreement') }}</h3>
     <AgreementFields :form="form" />
   </CaseDialog>
 </template>

@@ -1,11 +1,12 @@
 <script setup lang="ts">
 // The terms of an agreement, put together from model clauses. The sum and the deadline are typed once and flow into the text.
-import { computed, nextTick, watch } from 'vue'
+import { computed, nextTick, reactive, watch } from 'vue'
 import FieldInput from '../../forms/FieldInput.vue'
-import { isOral, termsPath } from './agreement'
+import { aboutFacts, isOral, termsPath } from './agreement'
 import ClausePicker from './ClausePicker.vue'
 import CodeButtons from './CodeButtons.vue'
 import { ownField, type CaseForm } from './form'
+import { useParties, withParties } from './parties/parties'
 import { addClause, firstBlank, inFiguresAndCapitals, reword, wordingOf } from './terms'
 import { t } from './words'
 
@@ -20,7 +21,6 @@ watch(wording, (now, before) => {
   if (text !== terms.value) step.set(termsPath, text)
 })
 const facts = 'documents/agreement/0/facts'
-const hasFacts = !!(record.fields.facts ?? record.fields[facts])
 const factsInput = computed(() => {
   const given = field(facts, true, { lines: 3 })
   return { ...given, values: { [facts]: value(facts) ?? value('facts') } }
@@ -30,8 +30,19 @@ const instalments = computed(() => {
   return { ...given, field: { ...given.field, fields: given.field.fields!.filter((f) => f.key !== 'paid_on') } }
 })
 
+const { all, side, total, named } = useParties(props.form)
+// The agreed amount follows the parties' own sums, until the mediator types another.
+watch(() => total(side('applicant')) || total(side('respondent')), (sum, before) => {
+  if (sum && (!amount.value || amount.value === before)) step.set('agreed_amount', sum)
+}, { immediate: true })
+
+const usual = { performs: 'respondent', receives: 'applicant' }
+type Part = keyof typeof usual
+const chosen = reactive<Partial<Record<Part, number[]>>>({})
+const who = (part: Part) => chosen[part] ?? side(usual[part])
+
 async function add(clause: string) {
-  step.set(termsPath, addClause(terms.value, clause, wording.value))
+  step.set(termsPath, addClause(terms.value, withParties(clause, named(who('performs')), named(who('receives'))), wording.value))
   await nextTick()
   const box = document.getElementById(`f-${termsPath.replace(/\//g, '-')}`) as HTMLTextAreaElement
   box.focus()
@@ -41,25 +52,29 @@ async function add(clause: string) {
 
 <template>
   <div class="fields">
+    <FieldInput v-bind="factsInput" :aside="aboutFacts(factsInput.values[facts])" />
     <CodeButtons v-bind="field('performance_kind', true)" />
     <FieldInput v-bind="field('agreed_amount')" />
     <FieldInput v-if="manner === 'dated'" v-bind="field('perform_by', true)" />
     <FieldInput v-if="manner === 'immediate'" class="oral" v-bind="input(ownField('oral', 'bool', t('oral')))" />
     <FieldInput v-if="manner === 'instalments'" v-bind="instalments" />
   </div>
+  <div class="fields">
+    <el-form-item v-for="(_, part) in usual" :key="part" class="double" :label="t(part)">
+      <el-select :id="`f-${part}`" :model-value="who(part)" multiple collapse-tags :max-collapse-tags="2" @change="chosen[part] = $event">
+        <el-option v-for="n in all" :key="n" :value="n" :label="named([n])" />
+      </el-select>
+    </el-form-item>
+  </div>
   <ClausePicker :record="record" @pick="add" />
   <div class="fields">
     <FieldInput v-bind="field(termsPath, true, { lines: 5 })" :aside="typeof amount === 'number' ? inFiguresAndCapitals(amount) : ''" />
-    <FieldInput v-if="!hasFacts" v-bind="factsInput" />
   </div>
-  <details class="rest">
+  <details v-if="!isOral(form)" class="rest">
     <summary>{{ t('agreementRest') }}</summary>
     <div class="fields">
-      <FieldInput v-if="hasFacts" v-bind="factsInput" />
-      <template v-if="!isOral(form)">
-        <FieldInput v-bind="field('documents/agreement/0/responsibilities')" />
-        <FieldInput v-bind="field('documents/agreement/0/signed_on')" :aside="t('signedOn')" />
-      </template>
+      <FieldInput v-bind="field('documents/agreement/0/responsibilities')" />
+      <FieldInput v-bind="field('documents/agreement/0/signed_on')" :aside="t('signedOn')" />
     </div>
   </details>
 </template>

@@ -3,14 +3,18 @@
 import FieldInput from '../../forms/FieldInput.vue'
 import { itemsOf } from '../../shared/group'
 import { ownField, type CaseForm } from './form'
-import { t } from './words'
+import { chinese, t } from './words'
 
 const props = defineProps<{ form: CaseForm; required: boolean }>()
 const { record, input } = props.form
 const filed = (type: string) => (record.documents ?? []).filter((d) => d.type === type && !d.void)
 const scanned = (type: string) => record.files.some((f) => f.document === type)
 // A party who came later has had neither.
-const everybodyTold = filed('rights_notice').length >= itemsOf('parties', Object.keys(record.fields)).length
+const told = filed('rights_notice').reduce((n, d) => {
+  const shared = chinese.allParties.exec(record.fields[`documents/rights_notice/${d.n}/signed_by`]?.full ?? '')
+  return shared ? Number(shared[1]) : n + 1
+}, 0)
+const everybodyTold = told >= itemsOf('parties', Object.keys(record.fields)).length
 const asks = (type: string) => !scanned(type) && (!filed(type).length || !everybodyTold)
 const needs = (type: string) => props.required && !filed(type).length
 </script>

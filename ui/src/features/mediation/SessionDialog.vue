@@ -12,7 +12,7 @@ import CodeButtons from './CodeButtons.vue'
 import DutyTicks from './DutyTicks.vue'
 import { only, useCaseForm, type CaseForm } from './form'
 import MeetingFields from './MeetingFields.vue'
-import PartiesInput from './PartiesInput.vue'
+import PartiesInput from './parties/PartiesInput.vue'
 import { chinese, t } from './words'
 
 const props = defineProps<{ record: RecordView; action: Action }>()
@@ -63,13 +63,16 @@ const submit = computed(() => (!agreed.value ? props.action.title : isOral(form)
     <DutyTicks :form="form" :required="agreed && !isOral(form)" />
     <details class="rest">
       <summary>{{ t('sessionRest') }}</summary>
-      <PartiesInput :form="form" :in-line="['name', 'idcard', 'address', 'phone']" />
       <div class="fields"><FieldInput v-bind="field(`${at}form`)" /></div>
     </details>
     <div class="fields">
       <CodeButtons v-bind="{ ...field(`${at}result`, true), onChange: setResult }" />
       <MeetingFields v-if="result && !agreed" :form="form" :when="t('meetAgain')" />
     </div>
+    <details class="rest" :open="agreed || !!step.inputs.value.identity_checked">
+      <summary>{{ t('parties') }}</summary>
+      <PartiesInput :form="form" />
+    </details>
     <template v-if="agreed">
       <h3>{{ t('agreement') }}</h3>
       <AgreementFields :form="form" />

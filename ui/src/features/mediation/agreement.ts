@@ -1,10 +1,14 @@
 // The part of a form that holds an agreement.
 import type { StepBody } from '../../shared/step'
 import { only, type CaseForm } from './form'
+import { chinese, t } from './words'
 
 export const termsPath = 'documents/agreement/0/terms'
 export const agreementFields = ['performance_kind', 'perform_by', 'instalments', 'agreed_amount']
 export const inAgreement = (path: string) => path.startsWith('documents/agreement/') || agreementFields.includes(path.split('/')[0])
+
+/** The remark beside the facts. It warns of words that only the desk would write. */
+export const aboutFacts = (facts: unknown) => (chinese.deskVoice.test(String(facts)) ? t('stillNote') : t('printed'))
 
 export const isOral = (form: CaseForm) => form.value('performance_kind') === 'immediate' && !!form.step.inputs.value.oral
 

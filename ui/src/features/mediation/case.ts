@@ -1,5 +1,6 @@
 // Reads a mediation case as its page has it.
 import { date } from '../../shared/format'
+import { itemsOf } from '../../shared/group'
 import { now } from '../../shared/live'
 import type { RecordView } from '../../shared/types'
 
@@ -18,3 +19,7 @@ export const endNotice = ({ fields, papers = [], state }: RecordView) =>
 /** The number of the next document of a type. */
 export const nextItem = (record: RecordView, type: string) =>
   Math.max(0, ...(record.documents ?? []).filter((d) => d.type === type).map((d) => d.n + 1))
+
+/** The parties for whom their representatives sign. */
+export const represented = ({ fields }: RecordView) =>
+  itemsOf('parties', Object.keys(fields)).filter((n) => fields[`parties/${n}/represented`]?.v && !fields[`parties/${n}/representative`]?.v)

@@ -7,7 +7,8 @@ import type { Action, Field, RecordView } from '../../shared/types'
 
 export type CaseForm = ReturnType<typeof useCaseForm>
 interface Options {
-  route: 'acceptance' | 'session' | 'agreement' | 'closing' | 'ending'
+  /** Without one, the form takes only the step of its action. */
+  route?: 'acceptance' | 'session' | 'agreement' | 'closing' | 'ending'
   /** The fields of the case that the form may change. They begin with their present values. */
   fields: string[]
   values?: Values
@@ -30,6 +31,7 @@ export function useCaseForm(record: RecordView, action: Action, { route, fields,
   const step: ReturnType<typeof useStep> = useStep(record, plain, { values }, ({ body, key }) => {
     const { seen, ...said } = body as unknown as StepBody & { seen: string }
     const shaped = shape({ ...said, inputs: only(said.inputs, (name) => name !== 'answer') })
+    if (!route) return api.post('/records/{id}/steps/{step}', { path: { id: record.id, step: action.step }, body: { seen, ...said }, key })
     return api.post(`/mediations/{id}/${route}`, { path: { id: record.id }, body: { seen, ...shaped, answer: answer.value }, key })
   })
 

@@ -2,7 +2,7 @@ import type { Shortcut } from '../../forms/shortcuts'
 import { itemsOf } from '../../shared/group'
 import { useSession } from '../../shared/stores/session'
 import type { Action, RecordView } from '../../shared/types'
-import { likelyPerformedOn, nextItem, offers } from './case'
+import { likelyPerformedOn, nextItem, offers, represented } from './case'
 
 export function shortcut(record: RecordView, action: Action): Shortcut | undefined {
   if (record.kind !== 'mediation') return
@@ -23,6 +23,7 @@ export function shortcut(record: RecordView, action: Action): Shortcut | undefin
   switch (action.step) {
     case 'agree_written': {
       const dated = known({ agreed_on: at('documents/agreement/0/signed_on') })
+      if (represented(record).length) return { known: dated, asks: true } // Their form also asks for the authority.
       // Only the versions of the kind that draft an agreement give this step a title that states the signatures.
       const ready = offers(record, 'draft_agreement') && record.next?.step === action.step && dated.agreed_on && at('performance_kind')
       const signed = Object.fromEntries(parties.map((n) => [`parties/${n}/signed`, true]))

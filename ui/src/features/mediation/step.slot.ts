@@ -1,6 +1,7 @@
 import { later } from '../../shared/later'
 import type { StepContext, StepSlot } from '../../shared/slots/step'
 import type { Given } from '../../shared/step'
+import { represented } from './case'
 
 function dialog(steps: string[], view: StepSlot['view'], also?: (c: StepContext & { given?: Given }) => unknown): StepSlot {
   return {
@@ -12,6 +13,8 @@ function dialog(steps: string[], view: StepSlot['view'], also?: (c: StepContext 
 export const slots: StepSlot[] = [
   dialog(['accept'], later(() => import('./AcceptDialog.vue'))),
   dialog(['session'], later(() => import('./SessionDialog.vue'))),
+  dialog([], later(() => import('./parties/SignDialog.vue')), ({ record, action }) =>
+    action.step === 'agree_written' && represented(record).length && record.fields.performance_kind),
   // Under older versions of the kind, the step that files any document drafts the agreement.
   dialog(['draft_agreement'], later(() => import('./AgreementDialog.vue')), ({ record, action, given }) =>
     action.step === 'file' && record.state === 'mediating' &&

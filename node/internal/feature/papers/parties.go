@@ -1,0 +1,278 @@
+package papers
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/fengqiao/fengqiao/node/catalog"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/printing"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+)
+
+// The parties of a mediation case on paper. Whatever is said of representatives and sums follows from fields that came with
+// version 8 of the kind, so an agreement that was signed before gains no statement.
+
+const (
+	howToSign = "（签名、盖章或按指印）"
+	longBlank = printing.Unfilled + printing.Unfilled
+)
+
+// parties fills a block about the parties. papers/mediation.yaml describes its forms.
+func (p *filler) parties(b *catalog.PaperBlock) []printing.Block {
+	all := records.Parties(p.f.Record)
+	switch b.Parties {
+	case "particulars", "roster":
+		return p.particulars(all, b.Item, b.Parties == "roster")
+	case "identities":
+		return p.identities(all)
+	case "names":
+		return p.namesBySide(all)
+	case "shares":
+		return p.shares(all)
+	case "authority":
+		return p.authority()
+	case "told":
+		if n := records.CountOfAllParties(p.value("doc.signed_by")); n > 0 {
+			return signBlock(p.partySigners(all[:min(n, len(all))], ""), b.Also)
+		}
+		return signBlock([]string{"被告知人" + howToSign}, b.Also)
+	case "principals":
+		var lines []string
+		for name := range strings.SplitSeq(p.value("doc.principal"), "、") {
+			lines = append(lines, strings.TrimSpace("委托人 "+name)+howToSign)
+		}
+		return signBlock(lines, b.Also)
+	}
+	p.keep(fmt.Errorf("papers: no form %q of the parties", b.Parties))
+	return nil
+}
+
+func signBlock(lines, also []string) []printing.Block {
+	return []printing.Block{{Kind: "sign", Lines: append(lines, also...)}}
+}
+
+func sentence(text string) printing.Block { return printing.Block{Kind: "text", Text: text + "。"} }
+
+// partyGroup returns those of a side who act through representatives, and the representatives among them.
+func (p *filler) partyGroup(role string) (members, elected []string) {
+	r := p.f.Record
+	for _, party := range records.Parties(r) {
+		switch {
+		case r.Text(party+"role") != role:
+		case r.Open[party+"representative"] == true:
+			members, elected = append(members, party), append(elected, party)
+		case records.IsRepresented(r, party):
+			members = append(members, party)
+		}
+	}
+	if len(elected) == 0 || len(elected) == len(members) {
+		return nil, nil
+	}
+	return members, elected
+}
+
+// groupOf returns nothing for a party who acts alone.
+func (p *filler) groupOf(party string) (members, elected []string) {
+	if members, elected = p.partyGroup(p.f.Record.Text(party + "role")); slices.Contains(members, party) {
+		return members, elected
+	}
+	return nil, nil
+}
+
+func (p *filler) partyNames(parties []string) string {
+	var names []string
+	for _, party := range parties {
+		names = append(names, p.at(party+"name"))
+	}
+	return strings.Join(names, "、")
+}
+
+// isFirm also knows a firm by its credit code, since a party is a person until somebody says otherwise.
+func (p *filler) isFirm(party string) bool {
+	number := p.at(party + "idcard")
+	return p.f.Record.Text(party+"kind") == "company" || domain.ValidCreditCode(number) && !domain.ValidIDCard(number)
+}
+
+// details describes a party. What identifies them is a blank to fill in by hand if it is missing, and the rest falls away.
+func (p *filler) details(party string) string {
+	var parts []string
+	add := func(label, key, blank string) {
+		if value := cmp.Or(p.at(party+key), blank); value != "" {
+			parts = append(parts, label+value)
+		}
+	}
+	add("", "name", printing.Unfilled)
+	if p.isFirm(party) {
+		if domain.ValidIDCard(p.at(party + "idcard")) { // A sole trader may go by the owner's card.
+			add("身份证号", "idcard", "")
+		} else {
+			add("统一社会信用代码", "idcard", longBlank)
+		}
+		add("住所", "address", longBlank)
+		add("法定代表人（负责人）", "legal_rep", printing.Unfilled)
+		add("", "occupation", "")
+		add("电话", "phone", printing.Unfilled)
+	} else {
+		for _, key := range []string{"sex", "ethnicity", "occupation"} {
+			add("", key, "")
+		}
+		add("身份证号", "idcard", longBlank)
+		add("电话", "phone", printing.Unfilled)
+		add("住址", "address", longBlank)
+	}
+	add("代理人", "agent", "")
+	return strings.Join(parts, "，")
+}
+
+// particulars gives a paragraph to each party and one to each group, whose members stand in a table if a roster is asked for.
+func (p *filler) particulars(all []string, label string, roster bool) (out []printing.Block) {
+	for _, party := range all {
+		role := cmp.Or(label, p.at(party+"role"))
+		switch members, elected := p.groupOf(party); {
+		case members == nil:
+			out = append(out, sentence(role+"："+p.details(party)))
+		case party != members[0]:
+		case roster:
+			out = append(out, sentence(fmt.Sprintf("%s：下表所列%d人（住址见《当事人身份证明》），由代表人%s依《代表人推选书》代为签署",
+				role, len(members), p.partyNames(elected))), p.partyTable(members, "name", "idcard", "phone"))
+		default:
+			out = append(out, sentence(fmt.Sprintf("%s：%s，共%d人", role, p.partyNames(members), len(members))))
+			for _, one := range elected {
+				out = append(out, sentence("代表人："+p.details(one)))
+			}
+		}
+	}
+	return out
+}
+
+// partyTable numbers parties of one side. If they have sums of their own, it adds these and their total.
+func (p *filler) partyTable(parties []string, keys ...string) printing.Block {
+	var total int64
+	for _, party := range parties {
+		total += p.f.Record.Int(party + "amount")
+	}
+	if total > 0 {
+		keys = append(keys, "amount")
+	}
+	titles := map[string]string{"name": p.at(parties[0] + "role"), "idcard": "身份证号", "phone": "电话", "amount": "协议金额中的份额"}
+	b := printing.Block{Kind: "grid", Head: []string{"序号"}}
+	for _, key := range keys {
+		b.Head = append(b.Head, titles[key])
+	}
+	for i, party := range parties {
+		row := []string{strconv.Itoa(i + 1)}
+		for _, key := range keys {
+			row = append(row, cmp.Or(p.at(party+key), map[string]string{"idcard": longBlank, "amount": "—"}[key]))
+		}
+		b.Rows = append(b.Rows, row)
+	}
+	if money, ok := p.f.Def.FieldAt("agreed_amount"); ok && total > 0 && len(parties) > 1 {
+		row := make([]string, len(b.Head))
+		row[0], row[len(row)-1] = "合计", p.v.view.ValueText(p.f.Def, money, total)+" 元"
+		b.Rows = append(b.Rows, row)
+	}
+	return b
+}
+
+// sides divides parties by their role, in the order in which the roles first appear.
+func (p *filler) sides(parties []string) (out [][]string) {
+	for _, party := range parties {
+		same := func(side []string) bool { return p.f.Record.Text(side[0]+"role") == p.f.Record.Text(party+"role") }
+		if at := slices.IndexFunc(out, same); at >= 0 {
+			out[at] = append(out[at], party)
+		} else {
+			out = append(out, []string{party})
+		}
+	}
+	return out
+}
+
+// shares lists the sums that no roster has shown.
+func (p *filler) shares(all []string) (out []printing.Block) {
+	for _, side := range p.sides(slices.DeleteFunc(all, func(party string) bool {
+		members, _ := p.groupOf(party)
+		return members != nil || p.f.Record.Int(party+"amount") == 0
+	})) {
+		out = append(out, p.partyTable(side, "name"))
+	}
+	return out
+}
+
+// identities runs the parties of one side into one paragraph, so that twenty addresses fit a sheet.
+func (p *filler) identities(all []string) (out []printing.Block) {
+	for _, side := range p.sides(all) {
+		var each []string
+		for i, party := range side {
+			if each = append(each, p.details(party)); len(side) > 1 {
+				each[i] = fmt.Sprintf("（%d）%s", i+1, each[i])
+			}
+		}
+		out = append(out, sentence(p.at(side[0]+"role")+"："+strings.Join(each, "；")))
+	}
+	return out
+}
+
+// namesBySide names the parties with those who speak for them.
+func (p *filler) namesBySide(all []string) []printing.Block {
+	b := printing.Block{Kind: "pairs"}
+	for _, side := range p.sides(all) {
+		var names []string
+		for _, party := range side {
+			name := p.at(party + "name")
+			if _, elected := p.groupOf(party); slices.Contains(elected, party) {
+				name += "（代表人）"
+			}
+			if agent := p.at(party + "agent"); agent != "" {
+				name += "（代理人" + agent + "）"
+			}
+			names = append(names, name)
+		}
+		b.Pairs = append(b.Pairs, []printing.Pair{{Title: p.at(side[0] + "role"), Value: strings.Join(names, "、")}})
+	}
+	return []printing.Block{b}
+}
+
+// authority names the representatives of a side, and gives each member a place to sign.
+func (p *filler) authority() []printing.Block {
+	members, elected := p.partyGroup(p.f.Record.Text(p.document + "side"))
+	if members == nil {
+		return append([]printing.Block{sentence("代表人：" + longBlank + longBlank)}, signBlock(slices.Repeat([]string{"推选人"}, 20), nil)...)
+	}
+	var out []printing.Block
+	var lines []string
+	for _, party := range members {
+		label := "推选人 "
+		if slices.Contains(elected, party) {
+			label, out = "代表人 ", append(out, sentence("代表人："+p.details(party)))
+		}
+		lines = append(lines, label+p.at(party+"name"))
+	}
+	out = append(out, sentence(fmt.Sprintf("以下共%d人，由本人签名或者按指印；代表人签名即表示接受推选", len(members))))
+	return append(out, signBlock(lines, nil)...)
+}
+
+// partySigners names a place for everybody who signs in person.
+func (p *filler) partySigners(parties []string, label string) (out []string) {
+	for _, party := range parties {
+		role, how := cmp.Or(label, p.at(party+"role")), howToSign
+		if members, elected := p.groupOf(party); slices.Contains(elected, party) {
+			role += "代表"
+		} else if members != nil {
+			continue
+		}
+		if p.isFirm(party) && p.f.Record.Has(party+"legal_rep") {
+			how = "（盖章，法定代表人或代理人签名）"
+		}
+		out = append(out, role+" "+p.at(party+"name")+how)
+	}
+	if len(out) > printing.FewSigners {
+		for i := range out {
+			out[i] = strings.TrimSuffix(out[i], howToSign)
+		}
+	}
+	return out
+}
