@@ -49,3 +49,68 @@ func TestCountysReviewWinsWhenItsOwnBoxWasCutOff(t *testing.T) {
 	}
 	c.converged()
 }
+
+// TestCountySendsAPetitionBackOverACutLine has the township do something else while the county's remand is on its way.
+func TestCountySendsAPetitionBackOverACutLine(t *testing.T) {
+	t.Parallel()
+	c, countyBox, a, _ := federation(t)
+	c.raise()
+	a.people["clerk"] = fixture.Hire(t, a.Box, fixture.Account("clerk", "信访员", domain.RolePetitionOfficer, township))
+	c.idle()
+	type values = map[string]any
+	letters := 0
+	for _, way := range []string{"waits", "upholds", "upholds, first", "remands", "remands, first", "remands and asks again, first"} {
+		r, err := a.Create(t.Context(), a.people["clerk"], "petition", "", matter.Input{Fields: values{"title": "补偿款少发",
+			"channel": "visit", "class": "claim", "legal_route": "petition", "content": "少发三千元", "petitioners/0/name": "楼金花"}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		take := func(step string, fields values) { r = a.step("clerk", r, step, matter.Input{Fields: fields}) }
+		today := time.UnixMilli(r.CreatedAt).In(records.Local).Format(time.DateOnly)
+		appeal := func() {
+			take("reply", values{"decision": "refuse", "reply": "没有少发", "basis": "土地管理法", "replied_on": today})
+			take("request_review", nil)
+		}
+		decide := func(decision string) {
+			take("refer_review", nil)
+			c.idle()
+			countyBox.step("officer", r, "decide_review", matter.Input{Inputs: values{"decision": decision}, Note: "面积有误"})
+		}
+		take("register", nil)
+		take("accept", values{"accepted_on": today})
+		appeal()
+		decide("remand")
+		if strings.HasPrefix(way, "upholds") {
+			take("review", values{"review_organ": "诸暨市人民政府", "review_decision": "refuse", "review_text": "维持"})
+			take("close", values{"close_reason": "performed"})
+		} else if way != "waits" {
+			take("review", values{"review_organ": "诸暨市人民政府", "review_decision": "remand", "review_text": "重办"})
+		}
+		if strings.Contains(way, "again") {
+			appeal()
+		}
+		if strings.HasSuffix(way, "first") {
+			c.live(a)
+		} else {
+			c.live(countyBox)
+		}
+		if c.idle(); !strings.Contains(way, "again") {
+			appeal()
+		}
+		decide("support")
+		c.idle()
+		if r, err = a.Record(r.ID); err != nil || r.State != "reviewed" || r.Text("review_decision") != "support" || records.Remands(r.Steps) != 1 {
+			t.Fatalf("%s: %s %v %v", way, r.State, r.Open, err)
+		}
+		for i, remedy := range []string{"重新出具处理意见书", "请求复核"} {
+			letters++
+			letter, err := a.Paper(a.people["clerk"], r.ID, fmt.Sprint("review.", i))
+			for _, want := range []string{remedy, r.Number, fmt.Sprintf("信复查〔%s〕%04d号", today[:4], letters)} {
+				if !strings.Contains(string(letter), want) {
+					t.Errorf("%s: letter %d lacks %s: %v", way, i, want, err)
+				}
+			}
+		}
+	}
+	c.converged()
+}

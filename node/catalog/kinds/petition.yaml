@@ -49,9 +49,9 @@ fields:
   - {key: replied_on, title: {zh: 答复日期, en: Replied on}, type: date}
   - {key: public_reply, title: {zh: 可公开答复, en: Reply may be public}, type: bool}
   - {key: implemented, title: {zh: 已落实, en: Carried out}, type: bool}
-  - {key: review_decision, title: {zh: 复查意见, en: Review opinion}, type: code, table: petition_decision}
+  - {key: review_decision, title: {zh: 复查意见, en: Review opinion}, type: code, table: petition_review_decision}
   - {key: review_text, title: {zh: 复查意见内容, en: Text of the review}, type: text, sensitivity: team, max: 8000, lines: 6}
-  - {key: rereview_decision, title: {zh: 复核意见, en: Re-review opinion}, type: code, table: petition_decision}
+  - {key: rereview_decision, title: {zh: 复核意见, en: Re-review opinion}, type: code, table: petition_review_decision}
   - {key: rereview_text, title: {zh: 复核意见内容, en: Text of the re-review}, type: text, sensitivity: team, max: 8000, lines: 6}
   - {key: close_reason, title: {zh: 办结情形, en: How it ended}, type: code, table: petition_close_reason}
   - {key: rating, title: {zh: 满意度, en: Satisfaction}, type: code, table: rating}
@@ -99,6 +99,8 @@ states:
   - {id: hearing, title: {zh: 待听证, en: Before the hearing}, tone: active}
   - {id: not_accepted, title: {zh: 不予受理, en: Not accepted}, closed: true, tone: bad}
   - {id: forwarded, title: {zh: 已转送纪检监察机关, en: Forwarded to discipline inspection}, closed: true, tone: neutral}
+  - {id: withdrawn, title: {zh: 信访人已撤回, en: Withdrawn}, closed: true, tone: neutral}
+  - {id: cancelled, title: {zh: 已注销, en: Cancelled}, closed: true, tone: neutral}
   - {id: merged, title: {zh: 已归并, en: Merged}, closed: true, tone: neutral}
   - {id: closed, title: {zh: 已办结, en: Closed}, closed: true, tone: good}
   - {id: archived, title: {zh: 已归档, en: Archived}, closed: true, tone: neutral}
@@ -123,8 +125,14 @@ clocks:
   - {id: hearing, title: {zh: 举行听证, en: Hearing}, profile: petition_hearing, until: hearing_at}
   - {id: outer, title: {zh: 来源系统期限, en: Deadline of the source}, profile: event_handle, until: external_due, cards: true,
       when: {present: external_due}}
+  - {id: rehandle, title: {zh: 重新办理, en: Handling after a remand}, profile: petition_rehandle, cards: true}
 
 profiles:
+  - id: petition_rehandle
+    title: {zh: 重新办理, en: Handling after a remand}
+    source: 县级运行规则（默认值）
+    rules:
+      default: {limit: 30d, warn: 70%, yellow: 90%, red: 100%}
   - id: petition_hearing
     title: {zh: 举行听证, en: Hearing}
     source: 县级运行规则（默认值）
@@ -162,6 +170,27 @@ tables:
       - {code: own, zh: 本级纪检监察机关, en: Of this level}
       - {code: above, zh: 上一级纪检监察机关, en: Of the level above}
 
+  - id: petition_review_decision
+    title: {zh: 复查复核意见, en: Decision of a review}
+    codes:
+      - {code: support, zh: 予以支持, en: Supported}
+      - {code: partly, zh: 部分支持, en: Partly supported}
+      - {code: explain, zh: 解释说明, en: Explained}
+      - {code: refuse, zh: 不予支持, en: Not supported}
+      - {code: settled, zh: 调解和解, en: Settled}
+      - {code: remand, zh: 撤销原意见，责令重新办理, en: Set aside and sent back}
+  - id: petition_consent
+    title: {zh: 信访人怎样表示, en: How the petitioner said so}
+    codes:
+      - {code: written, zh: 本人书面表示, en: In writing}
+      - {code: in_person, zh: 本人当面表示, en: In person}
+      - {code: phone, zh: 本人电话表示, en: By telephone}
+      - {code: online, zh: 本人网上表示, en: Online}
+  - id: petition_cancel_reason
+    title: {zh: 注销原因, en: Reason to cancel}
+    codes:
+      - {code: mistake, zh: 误登记, en: Registered by mistake}
+      - {code: sent_back, zh: 退回转来的单位, en: Sent back to where it came from}
   - id: petition_service
     title: {zh: 送达方式, en: How it was served}
     codes:
@@ -327,7 +356,7 @@ steps:
     needs: [{field: class, in: [accusation]}]
     fields: [{key: forwarded_to, required: true}]
     holder: custodian
-    stop: [register, object, inform, handle, settle, serve, ask_review, review, ask_rereview, rereview, outer]
+    stop: [register, object, inform, handle, settle, serve, ask_review, review, ask_rereview, rereview, outer, rehandle]
     note: required
   - id: transfer
     title: {zh: 转送交办, en: Transfer}
@@ -435,7 +464,7 @@ steps:
       {key: replied_on, required: true}, {key: public_reply}]
     gate: replying
     holder: custodian
-    stop: [handle, settle, outer]
+    stop: [handle, settle, outer, rehandle]
     start: [serve]
   - id: serve
     title: {zh: 登记送达, en: Served}
@@ -473,15 +502,14 @@ steps:
     stop: [serve, ask_review]
     start: [handle, settle]
     note: required
+  # Which request is open on a closed petition follows from its history, and the writer checks that.
   - id: request_review
     title: {zh: 登记复查申请, en: Review requested}
     effect: move
-    from: [replied, closed]
+    from: [replied, closed, withdrawn, forwarded, archived]
     to: review_requested
     roles: [petition_officer]
     where: [custodian]
-    needs: # what was closed since nobody asked in time, when somebody did
-      - any: [{state: [replied]}, {all: [{field: close_reason, in: [no_review]}, {absent: review_decision}]}]
     holder: custodian
     stop: [serve, ask_review]
     start: [review]
@@ -495,7 +523,8 @@ steps:
     roles: [county_officer, petition_officer, leader]
     where: [assist]
     inputs:
-      - {key: decision, title: {zh: 对诉求的复查意见, en: Review opinion on the request}, type: code, table: petition_decision, required: true}
+      - {key: decision, title: {zh: 对诉求的复查意见, en: Review opinion on the request}, type: code, table: petition_review_decision,
+          required: true}
     note: required
   - id: review_came
     title: {zh: 收到复查意见, en: Review opinion received}
@@ -520,12 +549,10 @@ steps:
   - id: request_rereview
     title: {zh: 登记复核申请, en: Re-review requested}
     effect: move
-    from: [reviewed, closed]
+    from: [reviewed, closed, withdrawn, archived]
     to: rereview_requested
     roles: [petition_officer]
     where: [custodian]
-    needs:
-      - any: [{state: [reviewed]}, {all: [{field: close_reason, in: [no_review]}, {present: review_decision}]}]
     holder: custodian
     stop: [serve, ask_rereview]
     start: [rereview]
@@ -537,7 +564,8 @@ steps:
     roles: [county_officer, petition_officer, leader]
     where: [assist]
     inputs:
-      - {key: decision, title: {zh: 对诉求的复核意见, en: Final opinion on the request}, type: code, table: petition_decision, required: true}
+      - {key: decision, title: {zh: 对诉求的复核意见, en: Final opinion on the request}, type: code, table: petition_review_decision,
+          required: true}
     note: required
   - id: rereview_came
     title: {zh: 收到复核意见, en: Re-review opinion received}
@@ -557,6 +585,66 @@ steps:
     where: [custodian]
     fields: [{key: rereview_organ}, {key: rereview_decision, required: true}, {key: rereview_text, required: true}]
     stop: [rereview]
+  - id: remanded # It clears its fields.
+    title: {zh: 按上级意见重新办理, en: Sent back by the reviewing organ}
+    effect: move
+    from: [review_requested, reviewed, rereview_requested, rereviewed, closed, withdrawn, archived]
+    to: handling
+    roles: [box]
+    where: [box]
+    fields: [{key: decision}, {key: reply}, {key: basis}, {key: replied_on}, {key: served_on}, {key: public_reply}, {key: implemented},
+      {key: review_organ}, {key: review_decision}, {key: review_text}, {key: rereview_organ}, {key: rereview_decision},
+      {key: rereview_text}, {key: close_reason}]
+    holder: custodian
+    stop: [serve, review, ask_rereview, rereview]
+    start: [rehandle]
+  - id: mediate # The box opens a case beside the petition, whose periods run on.
+    title: {zh: 转交调解, en: Refer to mediation}
+    effect: note
+    roles: [petition_officer, leader]
+    where: [custodian]
+    inputs:
+      - {key: consent, title: {zh: 信访人同意调解, en: How the petitioner said so}, type: code, table: petition_consent, required: true}
+      - {key: committee, title: {zh: 调解委员会, en: Committee}, type: org, required: true}
+      - {key: case, title: {zh: 案件名称, en: Case}, type: text, sensitivity: team, max: 60, required: true}
+      - {key: dispute, title: {zh: 纠纷类别, en: Dispute type}, type: code, table: dispute_type, required: true}
+      - {key: other, title: {zh: 对方当事人, en: The other party}, type: text, sensitivity: identity, mask: name, max: 60, required: true}
+    note: required
+  - id: withdraw
+    title: {zh: 信访人撤回, en: Withdrawn by the petitioner}
+    effect: move
+    to: withdrawn
+    roles: [petition_officer, leader]
+    where: [custodian]
+    fields: [{key: close_reason, value: withdrawn}]
+    inputs:
+      - {key: consent, title: {zh: 撤回方式, en: How the petitioner said so}, type: code, table: petition_consent, required: true}
+    holder: custodian
+    stop: [register, object, inform, handle, settle, serve, ask_review, review, ask_rereview, rereview, hearing, outer, rehandle]
+    note: required
+  - id: cancel
+    title: {zh: 误登记或退回, en: Cancel or send back}
+    effect: move
+    from: [received, registered, transferred]
+    to: cancelled
+    roles: [petition_officer, leader]
+    where: [custodian]
+    inputs:
+      - {key: reason, title: {zh: 注销原因, en: Reason}, type: code, table: petition_cancel_reason, required: true}
+    holder: custodian
+    stop: [register, object, inform, settle, outer]
+    note: required
+  - id: reinstate
+    title: {zh: 恢复办理, en: Reinstate}
+    effect: move
+    from: [withdrawn, cancelled, archived]
+    to: received
+    roles: [petition_officer, leader]
+    where: [custodian]
+    fields: [{key: close_reason}] # The box clears it.
+    holder: custodian
+    start: [register, outer]
+    note: required
   - id: implement
     title: {zh: 登记落实情况, en: Carried out}
     effect: move
@@ -603,7 +691,7 @@ steps:
   - id: archive
     title: {zh: 归档, en: Archive}
     effect: move
-    from: [closed, not_accepted, forwarded]
+    from: [closed, not_accepted, forwarded, withdrawn, cancelled]
     to: archived
     roles: [petition_officer]
     where: [custodian]
@@ -724,6 +812,8 @@ papers:
   - {id: opinion, title: {zh: 处理意见书, en: Opinion}, template: petition_opinion}
   - {id: review, title: {zh: 复查意见书, en: Review opinion}, template: petition_review}
   - {id: rereview, title: {zh: 复核意见书, en: Re-review opinion}, template: petition_rereview}
+  - {id: withdrawal, title: {zh: 撤回确认书, en: Confirmation of withdrawal}, template: petition_withdrawal}
+  - {id: proof, title: {zh: 送达回证, en: Proof of service}, template: petition_proof}
 
 columns: [number, title, channel, class, state, holder, created, due]
 heading: [class, channel, village]

@@ -6,6 +6,10 @@
 #   {$above}               the organ that reviews its decisions
 #   {$decision} {$words}   the decision of a review, and the text that was written with the issuing step
 #   {$why} {$until}        the reason for an extension, and the new last day
+#   {$petition}            the petition's number, in a letter that bears the number of a reviewing organ
+#   {$remedy}              what the petitioner can do after a review
+#   {$consent}             how the petitioner declared a withdrawal
+#   {$letter} {$blank}     in a proof of service, the title of the letter, and a line to write on
 - id: petition_registration
   title: {zh: 信访事项登记表, en: Petition registration}
   informs: true
@@ -133,10 +137,10 @@
   letter: true
   blocks:
     - plain: "{petitioners/name}："
-    - text: 你（们）对“{title}”信访事项（{$number}）的处理意见不服，请求复查。经复查，对你（们）的诉求，意见为：{$decision}。
+    - text: 你（们）对“{title}”信访事项（{$petition}）的处理意见不服，请求复查。经复查，对你（们）的诉求，意见为：{$decision}。
     - heading: 事实、理由和依据
       value: $words
-    - text: 如不服本复查意见，可以自收到本意见书之日起三十日内，向{$above}请求复核。
+    - text: "{$remedy}"
     - seal: "{$organ}"
       on: "{$issued}"
 - id: petition_rereview
@@ -145,12 +149,41 @@
   letter: true
   blocks:
     - plain: "{petitioners/name}："
-    - text: 你（们）对“{title}”信访事项（{$number}）的复查意见不服，请求复核。经复核，对你（们）的诉求，意见为：{$decision}。
+    - text: 你（们）对“{title}”信访事项（{$petition}）的复查意见不服，请求复核。经复核，对你（们）的诉求，意见为：{$decision}。
     - heading: 事实、理由和依据
       value: $words
-    - text: 本意见为信访终结意见。以同一事实和理由提出投诉请求的，各级机关、单位不再受理。
+    - text: "{$remedy}"
     - seal: "{$organ}"
       on: "{$issued}"
+- id: petition_withdrawal
+  title: {zh: 信访事项撤回确认书, en: Confirmation of withdrawal}
+  informs: true
+  letter: true
+  blocks:
+    - plain: 信访人：{petitioners/name}
+    - text: 信访人自愿撤回向{$organ}提出的“{title}”信访事项（{$consent}），于{$issued}登记。
+    - heading: 撤回的经过和理由
+      value: $words
+    - text: 撤回不是本人意愿的，可以要求继续办理。已经收到书面答复的，在法定期限内申请复查、复核的权利不受影响。
+    - sign_group: petitioners
+      item: 信访人
+      also: [经办人]
+- id: petition_proof # It leaves out the subject, because a neighbour or a witness may sign it.
+  title: {zh: 送达回证, en: Proof of service}
+  letter: true
+  blocks:
+    - plain: 送达文书：{$letter}
+    - plain: 文书编号：{$number}
+    - plain: 出具机关：{$organ}
+    - plain: 出具日期：{$issued}
+    - plain: 受送达人：{petitioners/name}
+    - plain: 送达方式：□当面　□邮寄　□代理员转交　□电子　□留置
+    - plain: 送达地点：{$blank}{$blank}{$blank}
+    - plain: 收到日期：{$blank}{$blank}{$blank}
+    - plain: 代收人与受送达人的关系：{$blank}{$blank}
+    - plain: 拒收事由：{$blank}{$blank}{$blank}
+    - text: 签收只表示收到文书，不表示同意其内容。拒绝签收的，由送达人写明事由，请见证人签名；邮寄的，附邮寄回执。
+    - sign: [受送达人, 代收人, 送达人, 见证人]
 
 - id: forwarded # what informs nobody of who is accused, nor of who wrote
   title: {zh: 检举控告转送函, en: Letter to discipline inspection}

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
@@ -10,6 +11,22 @@ import (
 func (r *Registry) PlanStep(plan matter.Planner) {
 	hooks := &r.open().StepHooks
 	hooks.Planners = append(hooks.Planners, plan)
+}
+
+// DraftInForce prepares a step of the kind's version in force, for a record that the same request restates first.
+// The writer checks the caller's right.
+func (c Commands) DraftInForce(caller policy.Caller, r *domain.Record, stepID string, in matter.Input) (*matter.Draft, error) {
+	p := c.core.Policy.Load()
+	def, ref, known := p.Kind(r.Definition.ID)
+	if !known {
+		return nil, errs.ErrUnknownKind
+	}
+	step, known := def.Step(stepID)
+	if !known {
+		return nil, errs.ErrNotFound
+	}
+	d := &matter.Draft{Caller: caller, Def: def, Ref: ref, Step: step, Record: r.ID}
+	return d, c.core.Fill(p, d, r, in)
 }
 
 // DraftAfter prepares a step on a record that is created in the same request. The writer checks the caller's right.

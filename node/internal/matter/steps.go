@@ -488,6 +488,16 @@ func (b *Matters) SubmitAll(ctx context.Context, drafts []*Draft) ([]*domain.Rec
 	return records, nil
 }
 
+// Precede has other steps on the same record written before a draft. All are refused if the record has changed since r.
+func Precede(d *Draft, r *domain.Record, before ...*Draft) {
+	if d.seen == nil {
+		d.seen = &r.LastA
+	}
+	for _, step := range before {
+		step.first, d.first = d.first, step
+	}
+}
+
 // precede takes the step that belongs before a draft, on the version that the
 // person saw.
 func (t *Turn) precede(d *Draft) error {
@@ -497,6 +507,9 @@ func (t *Turn) precede(d *Draft) error {
 	r, err := t.Record(d.Record)
 	if err == nil {
 		err = t.current(d, r)
+	}
+	if err == nil {
+		err = t.precede(d.first)
 	}
 	if err == nil {
 		_, err = t.Decide(d.first, "")

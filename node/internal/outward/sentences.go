@@ -55,7 +55,7 @@ func Progress(p *policy.Policy, def *domain.Definition, e domain.Entry) domain.T
 	case e.Effect == domain.TakeOver, e.Effect == domain.Recall:
 		name := p.Name(p.TenantOf(cmp.Or(e.Target, e.Actor.Organisation)))
 		return domain.Text{ZH: "已转到" + name + "继续办理", EN: "It is now handled by " + name}
-	case e.To == "" || e.To == e.From:
+	case e.To == "" || e.To == e.From || records.ReopensForReview(e):
 		return domain.Text{}
 	case def.ID == records.KindMediation && records.SaysMistake(e):
 		return domain.Text{ZH: "登记有误，已撤销", EN: "It was registered by mistake, and is cancelled"}

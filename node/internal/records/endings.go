@@ -36,7 +36,7 @@ func WasMediated(r *domain.Record) bool { return r.Has("agreed_on") || len(r.Ite
 // Mistaken reports whether a case, a petition or an application for legal aid should never have been opened. It counts nowhere.
 func Mistaken(r *domain.Record) bool {
 	if r.Definition.ID != KindMediation && r.Definition.ID != "legal_aid" {
-		return r.Definition.ID == KindPetition && r.State == StateCancelled
+		return r.Definition.ID == KindPetition && ending(r).To == StateCancelled
 	}
 	source, _ := Origin(r)
 	return r.Merged() && r.Parent == source || SaysMistake(ending(r)) && !WasMediated(r)

@@ -155,9 +155,9 @@ func Happened(e domain.Entry) int64 {
 // own they leave no gap in which the accused could read that there is one.
 const ApartMark = "密"
 
-// AllEntries merges both parts of the timeline by time, steps first.
+// AllEntries merges both parts of the timeline by time, steps first. It leaves out the steps that only made a request possible.
 func AllEntries(r *domain.Record) []domain.Entry {
-	all := append(slices.Clone(r.Steps), r.Appended...)
+	all := append(slices.DeleteFunc(slices.Clone(r.Steps), ReopensForReview), r.Appended...)
 	slices.SortStableFunc(all, func(a, b domain.Entry) int {
 		switch {
 		case a.At < b.At:

@@ -94,3 +94,8 @@ func RequestFor(steps []domain.Entry, decision domain.Entry) int {
 	}
 	return 0
 }
+
+// ReopensForReview reports whether the box took a step only so that a closed petition could take a request for a review.
+func ReopensForReview(e domain.Entry) bool {
+	return e.Actor.Role == domain.RoleBox && e.Inputs["relation"] == MarkReviewAgain
+}

@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -29,9 +30,15 @@ var petitionLetters = []LetterType{
 		Served: true, step: "decide_review"},
 	{Paper: "rereview", Template: "petition_rereview", Title: domain.Text{ZH: "复核意见书", EN: "Re-review opinion"},
 		Served: true, step: "decide_rereview"},
+	{Paper: "withdrawal", Template: "petition_withdrawal", Title: domain.Text{ZH: "撤回确认书", EN: "Confirmation of withdrawal"},
+		step: "withdraw"},
+	{Paper: PaperProof},
 	{Paper: records.PaperForwarded, Template: records.PaperForwarded,
 		Title: domain.Text{ZH: "检举控告转送函", EN: "Letter to discipline inspection"}, step: records.StepForward},
 }
+
+// PaperProof, followed by a dot and the id of a letter, is the address of its proof of service. No step issues it.
+const PaperProof = "proof"
 
 // StatutoryClock is the period for handling a petition. The other clocks are the office's own.
 const StatutoryClock = "handle"
@@ -39,6 +46,14 @@ const StatutoryClock = "handle"
 // Awaits reports whether the letter still has to be served.
 func (l Letter) Awaits() bool {
 	return l.Served && l.Newest && l.ServedOn == "" && l.Entry.Effect != domain.Create
+}
+
+// OwnNumber returns the number that a reviewing organ gave its letter, or "".
+func (l Letter) OwnNumber() string {
+	if l.Entry.Effect != domain.AssistDone {
+		return ""
+	}
+	return records.Text(l.Entry.Inputs["alias"])
 }
 
 // ofPetition returns the letters of a petition.
@@ -58,10 +73,11 @@ func (h history) ofPetition() (out []Letter) {
 	}
 	// A higher organ decides on the petition as it stood when the review was requested.
 	for _, e := range append(quotedDecisions(h.steps), h.record.Appended...) {
-		if asked, decides := strings.CutPrefix(e.Step, "decide_"); decides {
-			issue(e, max(0, slices.IndexFunc(h.steps, func(s domain.Entry) bool { return s.Step == "request_"+asked })))
+		if strings.HasPrefix(e.Step, "decide_") {
+			issue(e, records.RequestFor(h.steps, e))
 		}
 	}
+	slices.SortStableFunc(out, func(a, b Letter) int { return cmp.Compare(len(a.Record.Steps), len(b.Record.Steps)) })
 	numberLetters(out)
 	noteService(out, h.record, h.steps)
 	return out
@@ -73,7 +89,8 @@ func quotedDecisions(steps []domain.Entry) (out []domain.Entry) {
 		if records.MarkOf(e) == records.MarkOverruled && e.Inputs["quote"] != nil {
 			at, _ := e.Inputs["start"].(int64)
 			out = append(out, domain.Entry{Op: e.Op, Step: records.Text(e.Inputs["document"]), Effect: domain.AssistDone, At: at, Sealed: e.Sealed,
-				Actor: envelope.Actor{Organisation: records.Text(e.Inputs["to"])}, Inputs: map[string]any{"decision": e.Inputs["reason"]}})
+				Actor:  envelope.Actor{Organisation: records.Text(e.Inputs["to"])},
+				Inputs: map[string]any{"decision": e.Inputs["reason"], "round": e.Inputs["round"], "alias": e.Inputs["alias"]}})
 		}
 	}
 	return out
@@ -116,13 +133,16 @@ func noteService(letters []Letter, r *domain.Record, steps []domain.Entry) {
 		if e.Step != policy.StepServe && e.Step != "import" {
 			continue
 		}
-		// The day may have been corrected until the next answer was served.
+		// The day may have been corrected until the next answer was served, or the petition was sent back.
+		replaces := func(s domain.Entry) bool { return s.Step == policy.StepServe || s.Step == records.StepRemanded }
 		last := len(steps) - 1
-		if next := slices.IndexFunc(steps[i+1:], func(s domain.Entry) bool { return s.Step == policy.StepServe }); next >= 0 {
+		if next := slices.IndexFunc(steps[i+1:], replaces); next >= 0 {
 			last = i + next
 		}
 		day := recordAfter(r, steps, last).Text(policy.FieldServed)
-		serve(ServedIn(e.From), day, e, func(l Letter) bool { return len(l.Record.Steps) <= i+1 })
+		serve(ServedIn(e.From), day, e, func(l Letter) bool {
+			return len(l.Record.Steps) <= i+1 && records.Remands(l.Record.Steps) == records.Remands(steps[:i])
+		})
 	}
 	for _, e := range records.AllEntries(r) {
 		if e.Step == StepServeLetter {

@@ -565,7 +565,7 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 			t.HappenedAt = late.At
 		}
 	}
-	if v.HidesDraft(f.Def, f.Record, e) {
+	if v.HidesDraft(f.Def, f.Record, e) || e.Step == records.StepRemanded { // A remand only clears the forms for the next round.
 		return t, nil
 	}
 	t.Inputs = v.Inputs(f.Def, step, e)
@@ -636,6 +636,7 @@ func (v *Viewer) Inputs(def *domain.Definition, step *domain.Step, e domain.Entr
 	out := map[string]api.Value{}
 	for name, value := range e.Inputs {
 		if "_"+name == domain.InRecord && !v.sees(fmt.Sprint(value)) || slices.Contains(unsaid, "_"+name) ||
+			"_"+name == domain.InRound && e.Effect == domain.AssistDone ||
 			"_"+name == domain.InStep && e.Effect == domain.LinkTo || v.Box.ViewHooks.Digests.IsSum(def, "_"+name) {
 			continue
 		}

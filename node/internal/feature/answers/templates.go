@@ -38,6 +38,7 @@ var templates = map[string]template{
 	"rereviewed":   {"复核意见：", "rereview_text"},
 	"filed_only":   {text: "您反映的情况我们已经记录，暂不另行办理。如有新的情况，请再告诉我们。"},
 	"withdrawn":    {text: "这件事已撤回，不再办理。如仍需办理，请再告诉我们。"},
+	"cancelled":    {text: "这件事不再作为信访事项办理。如仍需办理，请再告诉我们。"},
 	"forwarded":    {text: "您反映的情况已转送有关机关办理。"},
 	"suspended":    {text: "这件事暂时无法继续办理，条件具备后我们会接着办。"},
 	"hearing":      {text: "这件事将举行听证，时间和地点另行通知。"},

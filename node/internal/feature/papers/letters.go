@@ -16,9 +16,10 @@ import (
 
 // letter fills a letter of a petition as it was issued. An id without a number means the newest of its type.
 func (v *viewer) letter(f lookup.Found, id string) ([]printing.Form, error) {
+	id, proof := strings.CutPrefix(id, view.PaperProof+".")
 	letters := view.Letters(v.view.Policy, f.Def, f.Record)
 	at := slices.IndexFunc(letters, func(l view.Letter) bool { return l.ID == id || l.Paper == id && l.Newest })
-	if at < 0 {
+	if at < 0 || proof && !letters[at].Served {
 		return nil, errs.ErrNotFound
 	}
 	l := letters[at]
@@ -31,6 +32,10 @@ func (v *viewer) letter(f lookup.Found, id string) ([]printing.Form, error) {
 	if filling.issued, err = v.wordsOfLetter(f, l); err != nil {
 		return nil, err
 	}
+	if proof {
+		l.Template = "petition_proof"
+	}
+	f.Record.Number = cmp.Or(l.OwnNumber(), f.Record.Number)
 	form, err := filling.form(f, l.Template, "", false)
 	return []printing.Form{form}, err
 }
@@ -46,6 +51,8 @@ func (v *viewer) wordsOfLetter(f lookup.Found, l view.Letter) (map[string]string
 	if above := v.view.Policy.AboveTenant(f.Record.Custodian); above != "" {
 		words["$above"] = v.view.Policy.Organ(above)
 	}
+	words["$petition"], words["$remedy"], words["$letter"] = f.Record.Number, remedyAfter(l, words["$above"]), l.Title.ZH
+	words["$blank"] = printing.Unfilled
 	source := l.Entry
 	if l.Paper == "extension" {
 		source = requestOf(f.Record)
@@ -58,10 +65,22 @@ func (v *viewer) wordsOfLetter(f lookup.Found, l view.Letter) (map[string]string
 	}
 	told, err := v.view.Entry(f, source)
 	words["$words"], words["$why"], words["$decision"] = records.NoteText(told), told.Inputs["reason"].Text, told.Inputs["decision"].Text
+	words["$consent"] = told.Inputs["consent"].Text
 	if l.Paper == "minutes" && err == nil {
 		words["$words"], err = v.minutes(f, l.Entry, words["$words"])
 	}
 	return words, err
+}
+
+// remedyAfter tells the petitioner what follows a review or a re-review.
+func remedyAfter(l view.Letter, above string) string {
+	switch {
+	case l.Entry.Inputs["decision"] == records.DecisionRemand:
+		return "原办理机关应当重新办理，并重新出具处理意见书。如不服重新作出的处理意见，可以自收到之日起三十日内请求复查。"
+	case l.Paper == "rereview":
+		return "本意见为信访终结意见。以同一事实和理由提出投诉请求的，各级机关、单位不再受理。"
+	}
+	return "如不服本复查意见，可以自收到本意见书之日起三十日内，向" + above + "请求复核。"
 }
 
 // requestOf returns the newest request to extend the statutory period.

@@ -1,7 +1,6 @@
 package petitions
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -10,26 +9,18 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
-	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
-	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
 // A township that is cut off may record a review while the county decides it. The county's own decision then replaces the
 // recorded one, and the petition officer is told.
-
-const (
-	bucketCrossed = "petitions_crossed" // the petitions for which crossedAnswer finds something
-	stepNoted     = "review_noted"
-)
 
 // followCounty enters what the county has decided on a petition of this box, and lists it if the township has to be told.
 func (b *petitions) followCounty(ctx context.Context, r *domain.Record) (err error) {
@@ -43,8 +34,11 @@ func (b *petitions) followCounty(ctx context.Context, r *domain.Record) (err err
 			}
 		}
 	}
+	if r, err = b.followRemand(ctx, r); err != nil {
+		return err
+	}
 	_, listed, err := b.app.KV.Get(bucketCrossed, r.ID[:])
-	switch crossed := crossedAnswer(b.app.Node.Policy(), r) != nil; {
+	switch crossed := openCheck(b.app.Node.Policy(), r) != nil; {
 	case err != nil || crossed == listed:
 		return err
 	case crossed:
@@ -53,32 +47,37 @@ func (b *petitions) followCounty(ctx context.Context, r *domain.Record) (err err
 	return b.app.KV.Delete(bucketCrossed, r.ID[:])
 }
 
-// overrules reports whether an entry replaced the recorded decision of the stage with the county's.
+// overrules reports whether an entry entered a decision of the county that came after the township had gone on.
 func (s stage) overrules(e domain.Entry) bool {
-	return records.MarkOf(e) == records.MarkOverruled && slices.Contains(e.Changed, s.id+"_text")
+	return records.MarkOf(e) == records.MarkOverruled && (slices.Contains(e.Changed, s.id+"_text") || e.Inputs["document"] == s.decide())
 }
 
-// pendingDecision returns the county's newest decision if it has not been entered.
+// pendingDecision returns the county's oldest decision that has not been entered.
 func pendingDecision(r *domain.Record, s stage) (decision domain.Entry, pending bool) {
-	waiting := 0
+	var decisions []domain.Entry
+	entered := 0
 	for _, e := range records.AllEntries(r) {
 		if e.Step == s.decide() {
-			decision, waiting = e, waiting+1
+			decisions = append(decisions, e)
 		} else if e.Step == s.came() || s.overrules(e) && e.Inputs["quote"] == nil {
-			waiting--
+			entered++
 		}
 	}
-	return decision, waiting > 0 && !r.Erased && !r.Merged()
+	if entered >= len(decisions) || r.Erased || r.Merged() {
+		return decision, false
+	}
+	return decisions[entered], true
 }
 
-// enterRefused enters the county's decisions that the order refused, because the township's record of the review came first.
+// enterRefused enters the county's decisions that the order refused, because the township's record of the review,
+// or a withdrawal, came first.
 func (b *petitions) enterRefused(ctx context.Context) error {
 	p := b.app.Node.Policy()
 	return b.app.Records.EachUnapplied(records.KindPetition, func(r *domain.Record, u ledger.Unapplied) error {
 		def, known := p.Definition(r.Definition)
 		at := slices.IndexFunc(stages, func(s stage) bool { return s.decide() == u.Step })
 		if !known || at < 0 || u.Reason != domain.ReasonState || r.Merged() || u.Tenant != p.AboveTenant(decider(p, r)) ||
-			lastIndex(records.StandingSteps(r), stages[at].id) < 0 {
+			lastIndex(records.StandingSteps(r), stages[at].id) < 0 && !hasReached(r, "withdrawn") {
 			return nil
 		}
 		_, err := b.enterDecision(ctx, r, stages[at], u.Entry(def), true)
@@ -102,7 +101,7 @@ func (b *petitions) enterDecision(
 	p, box := b.app.Node.Policy(), b.app.Commands.SystemCaller(r.Custodian)
 	in := matter.Input{Fields: map[string]any{s.organ(): p.Organ(p.TenantOf(r.AuthorOf(decision).Organisation)),
 		s.id + "_decision": decision.Inputs["decision"], s.id + "_text": text}}
-	if r.State == s.state() && !refused {
+	if r.State == s.state() && !refused && isCurrent(r, decision) {
 		return b.app.Commands.Step(ctx, box, r.ID, s.came(), "", in)
 	}
 	steps := records.StandingSteps(r)
@@ -111,10 +110,14 @@ func (b *petitions) enterDecision(
 		in.Fields[policy.FieldServed] = nil // The petitioner was served something else than the county's letter.
 	}
 	open := map[string]any{domain.InRelation: records.MarkOverruled}
+	if !isCurrent(r, decision) { // The opinion that it judges has been set aside meanwhile, so it changes no value.
+		in.Fields, open[domain.InDocument] = nil, decision.Step
+	}
 	if refused { // The record lacks the county's step, so this one carries what view.Letters needs for the letter.
 		in.Note = text
 		maps.Copy(open, map[string]any{domain.InQuote: domain.OpText(decision.Op), domain.InDocument: decision.Step,
-			domain.InReason: decision.Inputs["decision"], domain.InTo: decision.Actor.Organisation, domain.InStart: records.Happened(decision)})
+			domain.InReason: decision.Inputs["decision"], domain.InTo: decision.Actor.Organisation, domain.InStart: records.Happened(decision),
+			domain.InRound: records.RoundOf(decision), domain.InAlias: records.Text(decision.Inputs["alias"])})
 	}
 	return b.app.Commands.StepWith(ctx, box, r.ID, records.StepRestate, "", in, open)
 }
@@ -128,29 +131,30 @@ func quoteReferral(p *policy.Policy, d *matter.Draft, r *domain.Record) {
 	}
 }
 
-// crossing is an answer of the county that came after the township had gone on without it.
-type crossing struct {
-	op   envelope.OpID // The note that acknowledges it quotes this operation.
-	text domain.Text
+// crossing is the check of an answer of the county that came after the township had gone on without it.
+func crossing(e domain.Entry, text domain.Text) *check {
+	return &check{op: e.Op, text: text, brief: domain.Text{ZH: "上级另有意见，请核对", EN: "The county decided too"}, done: "已核对上级的意见。"}
 }
 
 // crossedAnswer returns a crossing that nobody has acknowledged, or nil.
-func crossedAnswer(p *policy.Policy, r *domain.Record) *crossing {
-	if r.Erased {
-		return nil
-	}
+func crossedAnswer(p *policy.Policy, r *domain.Record) *check {
 	for _, s := range stages {
 		for _, e := range r.Steps {
+			if s.overrules(e) && !r.Quotes(e.Op) && len(e.Changed) == 0 {
+				return crossing(e, domain.Text{
+					ZH: "重新办理之后才收到上级对原处理意见的" + s.title.ZH + "意见书。请核对，并送达信访人",
+					EN: "The county's " + s.title.EN + " of the former opinion came after the petition was sent back. Read its letter, and serve it."})
+			}
 			if s.overrules(e) && !r.Quotes(e.Op) {
-				return &crossing{e.Op, domain.Text{
+				return crossing(e, domain.Text{
 					ZH: "上级已另行作出" + s.title.ZH + "意见，本件已改按上级的意见记载。请核对，并把上级的意见书送达信访人",
 					EN: "The county made the " + s.title.EN + " itself, and its decision has replaced what was recorded here. " +
-						"Compare them, and serve the county's letter."}}
+						"Compare them, and serve the county's letter."})
 			}
 			if e.Step == s.id && !r.Quotes(e.Op) && isAnsweredInWords(p, r, e) {
-				return &crossing{e.Op, domain.Text{
+				return crossing(e, domain.Text{
 					ZH: "登记" + s.title.ZH + "意见之后才收到上级的答复，见“协办完成”。请核对，不一致的按上级的答复更正",
-					EN: "The county's answer, under Help given, came after the " + s.title.EN + " was recorded. If they differ, amend the record."}}
+					EN: "The county's answer, under Help given, came after the " + s.title.EN + " was recorded. If they differ, amend the record."})
 			}
 		}
 	}
@@ -163,63 +167,6 @@ func isAnsweredInWords(p *policy.Policy, r *domain.Record, recorded domain.Entry
 	county := p.AboveTenant(r.Custodian)
 	return slices.ContainsFunc(r.Assists, func(a domain.Assist) bool { return a.Done && recorded.Inputs["quote"] == domain.OpText(a.Op) }) &&
 		slices.ContainsFunc(r.Appended, func(e domain.Entry) bool { return e.Step == "assist_done" && e.Actor.Organisation == county })
-}
-
-// answersFor reports whether the caller is one of those who record the reviews of a petition.
-func answersFor(p *policy.Policy, c policy.Caller, def *domain.Definition, r *domain.Record) bool {
-	step, has := def.Step(review.id)
-	return has && def.ID == records.KindPetition && policy.MayTake(p, c, def, step, r)
-}
-
-// noteCrossing puts a crossing on the petition's page.
-func noteCrossing(v *view.Viewer, f lookup.Found, out *api.Record) {
-	crossed := crossedAnswer(v.Policy, f.Record)
-	if crossed == nil || f.Sight < domain.SightText {
-		return
-	}
-	note := api.RecordNote{ID: "review_crossed", Text: crossed.text.In(v.Lang), Urgent: true}
-	if answersFor(v.Policy, v.Caller, f.Def, f.Record) {
-		note.Button = &api.NextStep{Step: stepNoted, Title: v.Say("已核对", "I have compared them")}
-	}
-	out.Notes = append(out.Notes, note)
-}
-
-// acknowledge ends the notice of a crossing.
-func (b *petitions) acknowledge(ctx context.Context, c policy.Caller, id envelope.RecordID) (*domain.Record, error) {
-	p := b.app.Node.Policy()
-	r, def, err := b.app.Records.Visible(p, c.Subject, id)
-	if err != nil || !answersFor(p, c, def, r) {
-		return nil, cmp.Or(err, errs.ErrForbidden)
-	}
-	crossed := crossedAnswer(p, r)
-	if crossed == nil {
-		return r, nil
-	}
-	c.Key = "" // A repeated request finds nothing left to acknowledge.
-	return b.app.Commands.StepWith(ctx, c, id, "note", "", matter.Input{Note: "已核对上级的意见。"},
-		map[string]any{domain.InQuote: domain.OpText(crossed.op)})
-}
-
-// crossedRows keeps a crossing in the inbox until it is acknowledged, even if the petition is closed.
-func (b *petitions) crossedRows(_ context.Context, v *view.Viewer) (rows []view.InboxRow, err error) {
-	listed, err := b.app.KV.Scan(bucketCrossed, nil, math.MaxInt)
-	if err != nil {
-		return nil, err
-	}
-	for _, row := range listed {
-		r, def, err := b.app.Records.Visible(v.Policy, v.Caller.Subject, envelope.RecordID(row.Key))
-		if errors.Is(err, errs.ErrNotFound) {
-			continue
-		} else if err != nil {
-			return nil, err
-		}
-		if crossedAnswer(v.Policy, r) != nil && answersFor(v.Policy, v.Caller, def, r) {
-			f := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)}
-			rows = append(rows, view.InboxRow{Key: r.ID.String(), Matter: &f, Group: view.GroupConflict,
-				Progress: v.Say("上级另有意见，请核对", "The county decided too"), Action: view.InboxAction{Title: v.Say("查看", "Open")}})
-		}
-	}
-	return rows, nil
 }
 
 // decisionScope has a version, so that a box looks once more at the petitions whose decision an earlier release skipped.

@@ -2,10 +2,12 @@ package petitions
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
 	"github.com/fengqiao/fengqiao/node/internal/records"
@@ -91,9 +93,15 @@ func (b *petitions) fillPage(v *view.Viewer, f lookup.Found, out *api.Record) er
 		return err
 	}
 	out.Actions = slices.DeleteFunc(out.Actions, func(a api.Action) bool { return isHidden(v, f, turn, out.Papers, a.Step) })
+	offerWithdrawal(v, f, out)
 	for i := range out.Actions {
 		adapt(v, f, &out.Actions[i], out.Papers)
+		err = errors.Join(err, b.adaptEnding(v, f, &out.Actions[i]))
 	}
+	if err := errors.Join(err, b.offerRequest(v, f, out), b.noteMediation(v, f, out)); err != nil {
+		return err
+	}
+	noteRemand(v, f, out)
 	if out.Next != nil && out.Next.Step == policy.StepServe && !mayServe(v, f) {
 		out.Next = nil
 	}
@@ -103,7 +111,7 @@ func (b *petitions) fillPage(v *view.Viewer, f lookup.Found, out *api.Record) er
 	if why, early := notHeldYet(f.Record, v.Now); early {
 		out.Notes = append(out.Notes, api.RecordNote{ID: "hearing", Text: why.In(v.Lang)})
 	}
-	noteCrossing(v, f, out)
+	noteCheck(v, f, out)
 	if turn == nil {
 		return nil
 	}
@@ -123,6 +131,12 @@ func isHidden(v *view.Viewer, f lookup.Found, turn *turn, papers []api.PaperRef,
 		return !isNext(step)
 	case "assist_done":
 		return turn != nil && isNext(turn.decide())
+	case stepCancel:
+		return len(cancelReasons(f.Def, f.Record)) == 0
+	case stepReinstate:
+		return !mayReinstate(f.Record)
+	case records.StepMediate:
+		return domain.Accuses(f.Def, f.Record)
 	case stepCharge:
 		return slices.Contains(f.Record.List(domain.FieldResponsible), v.Caller.User.String())
 	case policy.StepServe:
@@ -165,6 +179,41 @@ func adapt(v *view.Viewer, f lookup.Found, a *api.Action, papers []api.PaperRef)
 	case stepCharge:
 		a.Fields = nil // The box enters the leader who presses it.
 	}
+}
+
+// adaptEnding fits the forms that end a petition, or bear on how it ends, to their guards.
+func (b *petitions) adaptEnding(v *view.Viewer, f lookup.Found, a *api.Action) error {
+	r := f.Record
+	if a.Effect == string(domain.Amend) && !wasClosedElsewhere(r) && !hasUntrueReason(r) {
+		a.Locked = append(a.Locked, fieldReason)
+	}
+	switch a.Step {
+	case stepClose:
+		return b.adaptClosing(v, f, a)
+	case records.StepMediate:
+		return b.adaptMediation(v, f, a)
+	case string(domain.MergeInto):
+		return block(v, a, func(wrong *errs.InputError) error { return b.guardMerge(v.Policy, f.Def, r, wrong) })
+	case stepReinstate:
+		a.Fields = nil
+	case stepWithdraw:
+		a.NoteTitle = v.Say("信访人何时、为何撤回", "When and why the petitioner withdrew")
+	case stepCancel:
+		a.Hint = v.Say("注销后由领导或另一名信访专员核对。不属本机关职权的，请用“不予受理”告知信访人。",
+			"A leader or another petition officer checks this. If your office is not competent, use Do not accept, which tells the petitioner.")
+		v.Narrow(f.Def, a, "reason", func(code string) bool { return slices.Contains(cancelReasons(f.Def, r), code) }, "")
+	}
+	return nil
+}
+
+// block disables an action that a guard refuses. The core asks the guards only about moves.
+func block(v *view.Viewer, a *api.Action, guard func(*errs.InputError) error) error {
+	var wrong errs.InputError
+	err := guard(&wrong)
+	if a.Allowed && len(wrong.Fields) > 0 {
+		a.Allowed, a.Why = false, wrong.Fields[0].Message.In(v.Lang)
+	}
+	return err
 }
 
 // reviewRows replaces the rows of petitions under review with ones that say where the review is.

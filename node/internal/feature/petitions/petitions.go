@@ -4,8 +4,11 @@
 package petitions
 
 import (
+	"errors"
 	"slices"
+	"time"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
@@ -16,12 +19,16 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
-type petitions struct{ app *app.App }
+type petitions struct {
+	app     *app.App
+	numbers letterNumbers
+}
 
 // New registers the feature.
 func New(a *app.App, reg *app.Registry) {
-	b := &petitions{app: a}
+	b := &petitions{app: a, numbers: letterNumbers{highest: map[string]int{}}}
 	reg.StepHook(app.StepHook{Companions: b.complete, Validate: b.guard})
+	reg.PlanStep(b.plan)
 	reg.Action(stepRefer, b.refer)
 	reg.Action(stepNoted, b.acknowledge)
 	reg.Consumer(jobs.Consumer{Name: "petitions.reviews", Kinds: []string{records.KindPetition},
@@ -33,8 +40,10 @@ func New(a *app.App, reg *app.Registry) {
 		Who: []string{domain.RolePetitionOfficer, domain.RoleCountyOfficer}, Read: b.reviewRows})
 	reg.Inbox(view.InboxSource{ID: "proxy", Title: domain.Text{ZH: "我代理的信访", EN: "Petitions by proxy"},
 		Who: proxyRoles, Read: b.proxyRows})
-	reg.Inbox(view.InboxSource{ID: "crossed_reviews", Title: domain.Text{ZH: "上级另有意见", EN: "Reviews decided twice"},
-		Who: []string{domain.RolePetitionOfficer, domain.RoleLeader}, Read: b.crossedRows})
+	reg.Inbox(view.InboxSource{ID: "crossed_reviews", Title: domain.Text{ZH: "待核对的信访", EN: "Petitions to check"},
+		Who: []string{domain.RolePetitionOfficer, domain.RoleLeader}, Read: b.checkRows})
+	reg.Inbox(view.InboxSource{ID: "mediated_petitions", Title: domain.Text{ZH: "调解结束的信访", EN: "Petitions after a mediation"},
+		Who: []string{domain.RolePetitionOfficer}, Read: b.mediatedRows})
 }
 
 const (
@@ -42,20 +51,56 @@ const (
 	stepCharge = "take_charge"
 )
 
+// plan drafts the requests that a petition's own version of the kind cannot take in one step.
+func (b *petitions) plan(c policy.Caller, id envelope.RecordID, step string, in matter.Input) ([]*matter.Draft, error) {
+	if step != review.request() && step != rereview.request() && step != stepWithdraw {
+		return nil, nil
+	}
+	r, def, err := b.app.Records.Visible(b.app.Node.Policy(), c.Subject, id)
+	if errors.Is(err, errs.ErrNotFound) {
+		return nil, nil // The step reports it.
+	} else if err != nil || def.ID != records.KindPetition {
+		return nil, err
+	}
+	if step != stepWithdraw {
+		return b.reopen(c, def, r, step, in)
+	}
+	if _, own := def.Step(step); own {
+		return nil, nil
+	}
+	return b.withdrawByClosing(c, r, in)
+}
+
 // complete adds to a step what the box knows, and returns the steps that go with it.
 func (b *petitions) complete(c policy.Caller, d *matter.Draft, r *domain.Record) ([]*matter.Draft, error) {
 	switch {
-	case d.Def.ID != records.KindPetition || c.User.IsZero():
+	case d.Def.ID != records.KindPetition || r == nil && c.User.IsZero():
 		return nil, nil
 	case r == nil:
 		nameProxy(c, d)
 		return nil, nil
+	case c.User.IsZero():
+		return b.remandWith(d, r)
+	case d.Step.ID == records.StepMediate:
+		return b.openCase(c, d, r)
+	case d.Step.ID == stepWithdraw && r.Suspended:
+		return nil, b.endPause(c, d, r)
+	case d.Step.ID == stepReinstate && (r.Has(fieldReason) || d.Values.Open[fieldReason] != nil):
+		d.Values.Open[fieldReason] = nil
+	case d.Step.ID == review.decide() || d.Step.ID == rereview.decide():
+		s, _ := stageOf(r)
+		return nil, b.readNumbers(b.app.Node.Policy(), b.seriesOf(b.app.Node.Policy(), c, s))
 	case d.Step.ID == stepCharge && d.Values.Open[domain.FieldResponsible] == nil:
 		return nil, addLeader(c, d, r)
 	case d.Step.ID == review.id || d.Step.ID == rereview.id:
 		quoteReferral(b.app.Node.Policy(), d, r)
 	}
-	return b.tellProxy(c, d, r)
+	remand, err := b.remandWith(d, r)
+	if err != nil {
+		return nil, err
+	}
+	told, err := b.tellProxy(c, d, r)
+	return append(remand, told...), err
 }
 
 // addLeader makes the caller one of the leaders in charge.
@@ -82,7 +127,18 @@ func (b *petitions) guard(t *matter.Turn, d *matter.Draft, r *domain.Record, wro
 	if d.Step.Effect == domain.Adopt {
 		step = records.Text(d.Values.Open[domain.InStep])
 	}
-	switch step {
+	var err error
+	switch p := t.Policy(); step {
+	case stepClose:
+		err = b.guardClosing(p, d, r, wrong)
+	case review.request(), rereview.request():
+		err = b.guardRequest(p, step, d, r, wrong)
+	case string(domain.MergeInto):
+		err = b.guardMerge(p, d.Def, r, wrong)
+	case records.StepMediate:
+		err = b.guardMediation(d.Def, r, wrong)
+	case stepWithdraw, stepCancel, stepReinstate, stepReject:
+		guardEnding(step, d, r, wrong)
 	case stepHeard:
 		now, _ := b.app.Node.Now()
 		if why, early := notHeldYet(r, now); early {
@@ -91,9 +147,28 @@ func (b *petitions) guard(t *matter.Turn, d *matter.Draft, r *domain.Record, wro
 	case policy.StepServe, view.StepServeLetter:
 		b.guardService(d, r, wrong)
 	default:
-		b.guardReview(t.Policy(), step, d, r, wrong)
+		if isCorrection(d) {
+			err = b.guardCorrection(p, d, r, wrong)
+		} else {
+			b.guardReview(p, step, d, r, wrong)
+		}
+	}
+	if err != nil {
+		b.unchecked(err, wrong)
 	}
 }
+
+// textOf returns a text that was typed for a step, or "".
+func textOf(d *matter.Draft, path string) string {
+	for _, text := range d.Values.Text {
+		if text.Path == path {
+			return text.Value
+		}
+	}
+	return ""
+}
+
+func isoDay(at int64) string { return time.UnixMilli(at).In(records.Local).Format(time.DateOnly) }
 
 // notHeldYet reports whether the hearing of a petition is still to come, and says so.
 func notHeldYet(r *domain.Record, now int64) (domain.Text, bool) {

@@ -63,16 +63,28 @@ func (b *petitions) guardService(d *matter.Draft, r *domain.Record, wrong *errs.
 	if d.Step.ID == view.StepServeLetter {
 		paper, path, day = records.Text(d.Values.Open["_letter"]), "day", records.Text(d.Values.Open["_day"])
 	}
-	letters := view.Letters(v.Policy, d.Def, r)
-	at := slices.IndexFunc(letters, func(l view.Letter) bool { return l.Paper == paper && l.Newest })
+	letter, issued := newestLetter(v.Policy, d.Def, r, paper)
 	switch other := d.Step.ID == view.StepServeLetter; {
-	case at < 0 && other:
+	case !issued && other:
 		wrong.Add("letter", "no_letter", "这件信访没有出具过这份文书", "No such letter was issued in this petition.")
 	case other && policy.Unserved(d.Def, r) && paper == view.ServedIn(r.State):
 		wrong.Add("letter", "starts_period", "申请期限从这份意见书送达起算，请用“登记送达”", "A period counts from this letter. Use the step Served.")
-	case at >= 0 && day != "" && day < letters[at].Day: // ISO dates sort as days.
-		wrong.Add(path, "too_early", "送达日期早于文书日期 "+letters[at].Day+"，请核对", "It is before "+letters[at].Day+", the date of the letter.")
+	case issued && day != "" && day < letter.Day: // ISO dates sort as days.
+		tooEarly(path, letter, wrong)
 	}
+}
+
+func tooEarly(path string, l view.Letter, wrong *errs.InputError) {
+	wrong.Add(path, "too_early", "送达日期早于文书日期 "+l.Day+"，请核对", "It is before "+l.Day+", the date of the letter.")
+}
+
+func newestLetter(p *policy.Policy, def *domain.Definition, r *domain.Record, paper string) (view.Letter, bool) {
+	for _, l := range view.Letters(p, def, r) {
+		if l.Paper == paper && l.Newest {
+			return l, true
+		}
+	}
+	return view.Letter{}, false
 }
 
 // answerShown is how long a proxy's inbox shows an answer that is not theirs to serve.

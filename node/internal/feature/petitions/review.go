@@ -128,6 +128,9 @@ func (b *petitions) referralOf(p *policy.Policy, def *domain.Definition, r *doma
 			out.answered = a.Done && slices.ContainsFunc(since, func(e domain.Entry) bool { return e.Op == a.Op })
 		}
 	}
+	if records.Remands(steps) > 0 { // A late decision on an earlier opinion also ends a referral, without answering it.
+		out.answered = slices.ContainsFunc(r.Appended, func(e domain.Entry) bool { return e.Step == s.decide() && isCurrent(r, e) })
+	}
 	return out, nil
 }
 
@@ -176,6 +179,8 @@ func (b *petitions) guardReview(p *policy.Policy, step string, d *matter.Draft, 
 		} else if !f.open || p.TenantOfCaller(d.Caller) != f.county {
 			wrong.Add("decision", "not_reviewer", "本单位不是这件信访的"+s.title.ZH+"机关，或者已经作出意见",
 				"Your organisation does not review this petition, or has decided already.")
+		} else {
+			b.stampDecision(p, s, d, r)
 		}
 	}
 }
@@ -186,12 +191,7 @@ func (b *petitions) guardOrgan(p *policy.Policy, s stage, d *matter.Draft, r *do
 	if !d.Step.Takes(path) {
 		path, shown = domain.InNote, "note"
 	}
-	var name string
-	for _, text := range d.Values.Text {
-		if text.Path == path {
-			name = text.Value
-		}
-	}
+	name := textOf(d, path)
 	if !isNamed(name) || utf8.RuneCountInString(name) > mostOrganName {
 		wrong.Add(shown, "organ_unnamed", "请写明作出"+s.title.ZH+"的上一级机关全称",
 			"The next higher organ makes the "+s.title.EN+". Give its full name.")
@@ -215,6 +215,6 @@ func (b *petitions) guardOrgan(p *policy.Policy, s stage, d *matter.Draft, r *do
 
 // unchecked refuses a step whose guard could not read what it needs.
 func (b *petitions) unchecked(err error, wrong *errs.InputError) {
-	b.app.Log.Error("the organ of a petition's review cannot be read", "error", err)
-	wrong.Add("step", "unreadable", "读不出复查机关，请稍后再试", "The reviewing organ cannot be read. Try again later.")
+	b.app.Log.Error("a step on a petition cannot be checked", "error", err)
+	wrong.Add("step", "unreadable", "读不出这件信访的办理经过，请稍后再试", "The history of the petition cannot be read. Try again later.")
 }

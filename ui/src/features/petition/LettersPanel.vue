@@ -10,6 +10,7 @@ import { t } from './words'
 const props = defineProps<{ record: RecordView }>()
 const emit = defineEmits<{ take: [Action, Given] }>()
 const letters = computed(() => (props.record.papers ?? []).flatMap(({ id, title, letter }) => (letter ? [{ id, title, ...letter }] : [])))
+const address = (paper: string) => `/api/v1/records/${props.record.id}/papers/${paper}`
 /** The decisions of other organs that were recorded here, and so have no letter of this system. */
 const recorded = computed(() => (['review', 'rereview'] as const)
   .filter((stage) => props.record.fields[`${stage}_decision`] && !letters.value.some((l) => l.id.split('.')[0] === stage))
@@ -27,7 +28,10 @@ function serve(letter: string) {
 <template>
   <ul class="letters">
     <li v-for="l in letters" :key="l.id">
-      <a :href="`/api/v1/records/${record.id}/papers/${l.id}`" target="_blank" rel="noopener">{{ l.title }}</a>
+      <span class="papers">
+        <a :href="address(l.id)" target="_blank" rel="noopener">{{ l.title }}</a>
+        <a v-if="l.awaits || l.served_on" :href="address(`proof.${l.id}`)" target="_blank" rel="noopener">{{ t('proof') }}</a>
+      </span>
       <span class="soft">{{ l.day }} {{ l.organ }}</span>
       <span v-if="l.served_on">✓ {{ t(l.served_how ? 'servedHow' : 'served', { day: l.served_on, how: l.served_how ?? '' }) }}</span>
       <button
@@ -48,6 +52,7 @@ function serve(letter: string) {
 
 <style scoped>
 ul { margin: 0; padding: 0; list-style: none; }
+.papers { display: flex; flex-wrap: wrap; gap: 2px 16px; }
 li {
   display: grid; grid-template-columns: repeat(auto-fill, minmax(15em, 1fr)); gap: 2px 12px; align-items: center; justify-items: start;
   min-height: 46px; padding: 4px 0; border-bottom: 1px solid var(--line);

@@ -16,6 +16,7 @@ const members: Partial<Record<Task, string[]>> = {
   papers: ['document', 'void', 'serve_letter', 'borrow', 'parties', 'opinion'],
   involve: ['offer', 'recall', 'assist', 'copy', 'ask_notable', 'escalate', 'take_back', 'assign', 'reassign'],
   time: ['urge', 'card', 'lift_card', 'instruct', 'take_charge', 'ask_extension', 'ask_suspension'],
+  convert: ['mediate'],
   relate: ['merge_into', 'unmerge_from', 'join_other', 'split', 'link', 'adopt'],
   end: ['erase', 'forward'],
 }
@@ -31,6 +32,7 @@ export function taskOf(kind: Kind, action: Action): Task {
   const step = kind.steps.find((s) => s.id === action.step)
   const known = action.step === 'suspend' ? 'time' : listed.get(action.step) ?? listed.get(action.effect)
   if (known) return known
+  if (!step && action.step === 'withdraw') return 'end'
   if (step && 'opens' in step && step.to === 'referred') return 'convert'
   if (action.holder === 'to') return 'involve'
   const to = kind.states.find((s) => s.id === step?.to)
