@@ -498,6 +498,10 @@ type PaperRef struct {
 	Title string `json:"title"`
 	// Letter is set for a paper that was issued and no longer changes.
 	Letter *Letter `json:"letter,omitempty"`
+	// FrozenOn is the day, as YYYY-MM-DD, since which a paper of a mediation case no longer changes.
+	FrozenOn string `json:"frozen_on,omitempty"`
+	// Standing says in words whether it is signed, in force or replaced.
+	Standing string `json:"standing,omitempty"`
 }
 
 // Letter says who issued a paper, and how it was served.
@@ -549,6 +553,7 @@ type Record struct {
 	Citizen           *Citizen         `json:"citizen,omitempty"`
 	Portal            *Portal          `json:"portal,omitempty"`
 	Dossier           *Dossier         `json:"dossier,omitempty"`
+	Settlement        *Settlement      `json:"settlement,omitempty"`
 	Assists           []Copy           `json:"assists,omitempty"`
 	Copies            []Copy           `json:"copies,omitempty"`
 	Cards             []Card           `json:"cards,omitempty"`

@@ -306,6 +306,9 @@ documents:
       - {key: kind, title: {zh: 凭证名称, en: Proof}, type: text, sensitivity: team, max: 60, required: true}
       - {key: amount, title: {zh: 金额, en: Amount}, type: money, min: 0, max: 100000000000000}
       - {key: performed_on, title: {zh: 履行日期, en: Date}, type: date, required: true}
+      - {key: payer, title: {zh: 付款人, en: Paid by}, type: text, sensitivity: identity, mask: name, max: 60}
+      - {key: payee, title: {zh: 收款人, en: Paid to}, type: text, sensitivity: identity, mask: name, max: 60}
+      - {key: remark, title: {zh: 备注, en: Remark}, type: text, sensitivity: team, max: 200}
   - id: follow_up
     no: 10
     title: {zh: 人民调解回访记录, en: Return visit record}
@@ -762,7 +765,7 @@ steps:
     start: [perform]
     note: optional
   - id: pay
-    title: {zh: 登记一期履行, en: An instalment performed}
+    title: {zh: 登记付款, en: Record a payment}
     effect: move
     from: [agreed_written, confirmed, confirmation_refused, performing, breached]
     to: performing

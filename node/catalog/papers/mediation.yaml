@@ -157,7 +157,7 @@
 - id: mediation_performance
   title: {zh: 履行凭证, en: Proof of performance}
   blocks:
-    - table: [[doc.kind, doc.amount], [doc.performed_on, performance_kind]]
+    - table: [[doc.kind, doc.amount], [doc.performed_on, performance_kind], [doc.payer, doc.payee], [doc.remark]]
     - text: 收条、汇款凭证等粘贴于后。
     - sign: [履行人, 接收人]
 - id: mediation_follow_up

@@ -19,6 +19,9 @@ func (b *Ledger) Deadlines(p *policy.Policy, def *domain.Definition, r *domain.R
 	var out []policy.Deadline
 	for i := range def.Clocks {
 		id := def.Clocks[i].ID
+		if id == "perform" && records.PerformedAtOnce(r) {
+			continue
+		}
 		events, err := policy.ClockEvents(records.WithDatedClocks(def, r), id)
 		if err != nil {
 			return nil, err

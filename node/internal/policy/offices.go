@@ -14,7 +14,7 @@ import (
 // Phone is the public one of an organisation, "" where none was entered.
 func (p *Policy) Phone(code string) string {
 	if o := p.ByCode[code]; o != nil {
-		return o.Phone
+		return p.valueThen(o, "phone", o.Phone)
 	}
 	return ""
 }

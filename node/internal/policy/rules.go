@@ -48,6 +48,7 @@ type Organisation struct {
 	Closed   bool
 
 	custodian string // of the record
+	renamings []domain.Entry
 }
 
 // Policy is the folded state of accounts, organisations, definitions and
@@ -70,6 +71,7 @@ type Policy struct {
 	held        map[envelope.RecordID]*domain.Record // what imports brought, in force or not
 	Members     *Membership                          // nil alone
 	Box         *PolicyBase
+	asOf        *domain.Entry // see AsOf
 }
 
 // PolicyBase is what never changes while the box runs.
@@ -321,7 +323,7 @@ func (p *Policy) leave(r *domain.Record) {
 func (p *Policy) absorbOrganisation(r *domain.Record) {
 	o := &Organisation{Organisation: domain.Organisation{Code: r.Text("code"), Parent: r.Text("parent"), Level: r.Text("level")},
 		Record: r.ID, Name: r.Text("name"), Abbr: r.Text("abbr"), Phone: r.Text("phone"), Lng: r.Int("point/lng"), Lat: r.Int("point/lat"),
-		Aliases: r.List("aliases"), Closed: r.State == organisationRetired, custodian: r.Custodian}
+		Aliases: r.List("aliases"), Closed: r.State == organisationRetired, custodian: r.Custodian, renamings: renamings(r)}
 	rivals := slices.DeleteFunc(slices.Clone(p.rivals[o.Code]), func(other *Organisation) bool { return other.Record == o.Record })
 	at, _ := slices.BinarySearchFunc(rivals, o, p.compareRivals)
 	p.rivals[o.Code] = slices.Insert(rivals, at, o)
@@ -510,7 +512,7 @@ func (p *Policy) Within(org string) []string {
 // Name gives an organisation's name, its code when unknown.
 func (p *Policy) Name(code string) string {
 	if o, ok := p.ByCode[code]; ok {
-		return o.Name
+		return p.valueThen(o, "name", o.Name)
 	}
 	return code
 }

@@ -21,12 +21,7 @@ func isKnown(f failure) bool {
 	return slices.ContainsFunc(knownFailures, func(k knownFailure) bool { return k.matches(f) })
 }
 
-const disputes = "disputes and petitions"
-
-var knownFailures = []knownFailure{
-	{disputes, "5 the agreement of mediation changes",
-		"a.justice mediation.register m1; a.justice accept m1; a.justice draft_agreement m1; a.justice agree_written m1; a.justice parties m1"},
-}
+var knownFailures []knownFailure
 
 // TestKnownFailuresStillFail keeps the table from excusing a fault that was fixed and may come back.
 func TestKnownFailuresStillFail(t *testing.T) {

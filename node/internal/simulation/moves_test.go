@@ -75,6 +75,9 @@ var buttons = []button{
 	{"retell", func(p *person, pg *page) bool {
 		return handles(p, pg) && !pg.Restricted && pg.Fields["outcome"].V != nil
 	}, (*form).retell},
+	{"sign_correction", maySignCorrection, (*form).decideCorrection},
+	{"drop_correction", mayDropCorrection, (*form).decideCorrection},
+	{"pay_part", mayPayPart, (*form).payPart},
 	{"correct_digest", func(_ *person, pg *page) bool { return pg.HeldDigest != nil }, (*form).decideDigest},
 	{"withhold_digest", mayWithhold, (*form).decideDigest},
 	{"release_digest", mayRelease, (*form).decideDigest},

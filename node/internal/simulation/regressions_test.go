@@ -39,6 +39,10 @@ var regressions = map[string]string{
 		office finish m1; citizen follow m1 cry=yes; time pass 4h`,
 	"a cry rings when merged or held": `citizen report m1; a.duty event.register m2; a.duty merge_into m1; citizen follow m1 cry=yes
 		citizen report m3 confidential=yes cry=yes; citizen follow m3 cry=yes; citizen report m4 wish=legal_aid cry=yes`,
+	"a signed agreement stays": `a.justice mediation.register m1; a.justice accept m1; a.justice draft_agreement m1 agreed_amount=any
+		a.justice agree_written m1; a.justice parties m1; a.justice pay_part m1; a.justice file m1 document=agreement
+		a.justice drop_correction m1; a.justice file m1 document=agreement; a.justice sign_correction m1; a.justice breach m1
+		a.justice mediate_again m1; a.justice draft_agreement m1; a.justice agree_written m1; office finish m1`,
 	"a self-check can be brought to an end": "a.leader self_check.check m1; office finish m1",
 	"a merge can be undone only while both matters are here": `a.duty event.register m1; a.duty event.register m2; a.duty merge_into m1
 		a.mayor unmerge_from m1; a.duty merge_into m1; c.officer recall m2; a.duty unmerge_from m1`,

@@ -257,14 +257,16 @@ func (w *world) papersStay(m *matter, verb string) {
 	}
 	printed := map[string]string{}
 	for _, paper := range p.open(m).Papers {
-		if paper.Letter == nil && !(strings.HasPrefix(paper.ID, "agreement") && m.record().Text("outcome") == "written") {
+		signed := strings.HasPrefix(paper.ID, "agreement.") && m.record().Text("outcome") == "written" && paper.Standing != "未签字"
+		if paper.Letter == nil && paper.FrozenOn == "" && !signed {
 			continue
 		}
 		html := p.call("GET", m.path("/papers/", paper.ID), nil, nil).Body.String()
 		printed[strings.Join(strings.Fields(tags.ReplaceAllString(html, " ")), " ")], _, _ = strings.Cut(paper.ID, ".")
 	}
 	for text, paper := range m.papers[p] {
-		if printed[text] == "" {
+		voided := slices.ContainsFunc(m.record().Documents, func(d domain.Document) bool { return d.Type == paper && d.Void })
+		if printed[text] == "" && (!voided || paper == "agreement" && m.record().Text("outcome") == "written") {
 			w.fail(fmt.Sprintf("5 the %s of %s changes", paper, m.kind.ID), "%s after %s:\n%s\n%v", m.name, verb, text, printed)
 		}
 	}

@@ -43,6 +43,9 @@ type Letter struct {
 	Day    string // YYYY-MM-DD
 
 	ServedOn, ServedHow string
+
+	Edition  *Edition    // of a document in a dossier
+	Standing domain.Text // among the editions of that document
 }
 
 // IsLetter reports whether the id of a paper names a letter that only a step can issue, whether or not it has.
@@ -80,7 +83,7 @@ func (h history) letter(t LetterType, e domain.Entry, stood int) Letter {
 	then.Custodian = h.policy.TenantOf(h.record.AuthorOf(e).Organisation)
 	then.Holder = cmp.Or(then.Holder, then.Custodian)
 	day := time.UnixMilli(records.Happened(e)).In(records.Local).Format(time.DateOnly)
-	return Letter{LetterType: t, ID: t.Paper, Entry: e, Record: then, Organ: h.policy.Organ(then.Custodian),
+	return Letter{LetterType: t, ID: t.Paper, Entry: e, Record: then, Organ: policy.AsOf(h.policy, e).Organ(then.Custodian),
 		Day: cmp.Or(then.Text(t.dated), day)}
 }
 

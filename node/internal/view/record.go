@@ -31,8 +31,9 @@ type Viewer struct {
 	Lang   string
 	Now    int64
 
-	conversation bool // the matter is opened for its page
-	inFull       bool // masked values come with their full ones
+	conversation bool          // the matter is opened for its page
+	inFull       bool          // masked values come with their full ones
+	asOf         *domain.Entry // see AsOf
 }
 
 func (b *Views) Viewer(c policy.Caller) *Viewer {
@@ -276,7 +277,12 @@ func (v *Viewer) Say(zh, en string) string { return domain.Text{ZH: zh, EN: en}.
 
 // AccountName gives a colleague's name: staff act in office, their names
 // are not masked to staff.
-func (v *Viewer) AccountName(id string) string { return lookup.AccountNameIn(v.Box.Lookup, id, v.Lang) }
+func (v *Viewer) AccountName(id string) string {
+	if name, changed := v.formerName(id); changed {
+		return name
+	}
+	return lookup.AccountNameIn(v.Box.Lookup, id, v.Lang)
+}
 
 // Mine reports whether it is the reader's turn. That of an entry in a register is
 // nobody's.
@@ -551,6 +557,8 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 		t.Title, e.Inputs = v.Say("无法协办", "Cannot help"), nil
 	} else if e.Inputs["relation"] == records.RelationQuestion {
 		e.Inputs = nil
+	} else if title, marked := records.AgreementMarks[records.Text(e.Inputs["relation"])]; marked && f.Def.ID == records.KindMediation {
+		t.Title, e.Inputs = title.In(v.Lang), nil
 	} else if matter.Restricts(e) {
 		t.Title = v.Say("随相关事项限制知悉", "Restricted as a matter that belongs to it")
 	}
@@ -898,7 +906,6 @@ func (v *Viewer) papers(f lookup.Found) []api.PaperRef {
 			out = append(out, api.PaperRef{ID: p.ID, Title: p.Title.In(v.Lang)})
 		}
 	}
-	out = append(out, v.letterRefs(f)...)
 	for i := range f.Def.Documents {
 		doc := &f.Def.Documents[i]
 		if doc.Paper == "" {
@@ -919,7 +926,10 @@ func (v *Viewer) papers(f lookup.Found) []api.PaperRef {
 			out = append(out, api.PaperRef{ID: doc.ID, Title: doc.Title.In(v.Lang) + v.Say("（空白表）", " (empty form)")})
 		}
 	}
-	return out
+	if f.Def.ID == records.KindMediation {
+		return v.withCaseLetters(out, Letters(v.Policy, f.Def, f.Record))
+	}
+	return append(out, v.letterRefs(f)...)
 }
 
 func (v *Viewer) dossier(f lookup.Found, out *api.Record) {

@@ -41,6 +41,9 @@ func (p *plan) agreementOn(on string) {
 	if !p.confirmed("oral") {
 		manner := p.manner()
 		step := p.stepOr("draft_agreement")
+		if !p.fits(step) && records.AgreementsOf(p.def, p.record).Last().Typed { // It is the draft of a correction.
+			step = "file"
+		}
 		p.supplement(step, "performance_kind", "perform_by", "instalments", "agreed_amount")
 		p.file(step, "agreement", 0, values{"facts": facts, "terms": p.text(pathTerms), "manner": manner,
 			"copies": int64(len(p.items("parties")) + 1), "signed_on": on})

@@ -12,6 +12,7 @@ import (
 // closing records what is left after the outcome: performance, return visit, closing and archiving, as far as the form goes.
 func (p *plan) closing() {
 	if p.left["performed_on"] != nil {
+		p.payRest()
 		p.take("perform", nil)
 	}
 	p.visit()

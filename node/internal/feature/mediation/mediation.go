@@ -36,6 +36,10 @@ func New(a *app.App, reg *app.Registry) {
 			"Record a meeting with its papers and any agreement. Inputs: rights_told, identity_checked, oral, meet_at"),
 		s.form("agreement", "draftMediationAgreement", (*plan).agreement,
 			"File the agreement for signing. With the input oral, record an oral agreement"),
+		s.form("correction", "decideMediationCorrection", (*plan).correction,
+			"With the input signed, record that the corrected agreement was signed. With the input drop, drop its draft"),
+		s.form("payment", "recordMediationPayment", (*plan).payment,
+			"Record a payment as the next proof of performance. The inputs payer and payee are items of the parties"),
 		s.form("closing", "closeMediation", (*plan).closing,
 			"Record a return visit and the performance. With the input close or archive, also close or archive the case"),
 		s.form(formEnding, "endMediation", (*plan).ending,
@@ -44,6 +48,8 @@ func New(a *app.App, reg *app.Registry) {
 			Summary: "The model clauses that fit a case"}, route.About(s.clauses)),
 	)
 	reg.RecordSection(showCase)
+	reg.RecordSection(showSettlement)
+	reg.StepHook(app.StepHook{Compute: s.numberAndSigners, Companions: s.followDocument, Validate: guardSigned})
 	s.registerCheck(reg)
 	reg.RecordSection(showEnding)
 	reg.StepHook(app.StepHook{Validate: guardAuthority})

@@ -34,7 +34,11 @@ func (p *plan) parties(next string) {
 	}
 	for some := range slices.Chunk(all, partiesPerStep) {
 		if fields := p.claim(func(at string) bool { return slices.Contains(some, path.Dir(at)+"/") }); len(fields) > 0 {
-			p.steps = append(p.steps, matter.PlannedStep{Step: "parties", Input: matter.Input{Fields: fields}})
+			step := matter.PlannedStep{Step: "parties", Input: matter.Input{Fields: fields}}
+			if !p.fits(step.Step) { // An agreement is corrected while it is being performed.
+				step.Step, step.Input.Inputs = "amend", values{"reason": "typo"}
+			}
+			p.steps = append(p.steps, step)
 		}
 	}
 }
@@ -105,7 +109,7 @@ func lastAuthority(r *domain.Record, role string) (a authority) {
 			break
 		}
 		a.current = a.current && !changesMembers(e.Changed, side)
-		a.used = a.used || e.Step == "agree_written" || e.Step == "agree_oral"
+		a.used = a.used || e.Step == "agree_written" || e.Step == "agree_oral" || e.Inputs["relation"] == records.MarkCorrectionSigned
 	}
 	return a
 }
@@ -119,7 +123,8 @@ func changesMembers(changed, side []string) bool {
 
 // guardAuthority refuses a representative's signature for somebody whose authority names other people.
 func guardAuthority(_ *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
-	if d.Def.ID != records.KindMediation || d.Step.ID != "agree_written" || r == nil {
+	signs := d.Step.ID == "agree_written" || d.Values.Open[domain.InRelation] == records.MarkCorrectionSigned
+	if d.Def.ID != records.KindMediation || !signs || r == nil {
 		return
 	}
 	changed := matter.SortedKeys(d.Values.Open)

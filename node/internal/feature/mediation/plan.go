@@ -198,6 +198,12 @@ func (p *plan) file(step, document string, item int64, known values) {
 	maps.Copy(in.Fields, p.claim(func(path string) bool { return strings.HasPrefix(path, at) }))
 }
 
+// fits reports whether the version of the kind has a step in the case's state.
+func (p *plan) fits(id string) bool {
+	step, known := p.def.Step(id)
+	return known && domain.StepFits(p.def, step, p.record)
+}
+
 // stepOr returns the step if the version of the kind has it, and otherwise the step that files any document.
 func (p *plan) stepOr(id string) string {
 	if _, ok := p.def.Step(id); ok {

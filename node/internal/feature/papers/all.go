@@ -25,13 +25,15 @@ func (v *viewer) all(f lookup.Found) (out []printing.Form, err error) {
 	case !records.IsOpen(f.Def, f.Record):
 		names = v.frontPapers(f.Def)
 	}
-	for _, doc := range inDossierOrder(f.Def) {
-		if hasPaper(f.Record, doc) {
-			names = append(names, doc.ID)
-		}
-	}
 	for _, name := range names {
 		forms, err := v.sheets(f, name)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, forms...)
+	}
+	for _, doc := range inDossierOrder(f.Def) {
+		forms, _, err := v.inDossier(f, doc)
 		if err != nil {
 			return nil, err
 		}
@@ -53,6 +55,9 @@ func (v *viewer) filePapers(f lookup.Found) (names []string) {
 		if i == 0 || len(f.Def.Documents) == 0 && slices.Contains(p.States, f.Record.State) {
 			names = append(names, p.ID)
 		}
+	}
+	if len(f.Def.Documents) > 0 {
+		return names
 	}
 	for _, l := range view.Letters(v.view.Policy, f.Def, f.Record) {
 		names = append(names, l.ID)

@@ -143,15 +143,12 @@ func (d *dossier) papers() error {
 }
 
 func (d *dossier) filed(doc domain.DocumentType) error {
-	if !hasPaper(d.Record, doc) {
-		return nil
-	}
-	forms, err := d.sheets(d.Found, doc.ID)
-	for _, form := range forms {
+	forms, titles, err := d.inDossier(d.Found, doc)
+	for i, form := range forms {
 		if form.Cover {
 			d.back = append(d.back, form)
 		} else {
-			d.add(form.Title, form.Set)
+			d.add(titles[i], form.Set)
 		}
 	}
 	return err

@@ -80,6 +80,9 @@ func (v *viewer) sheets(f lookup.Found, paper string) ([]printing.Form, error) {
 	if paper == allPapers {
 		return v.all(f)
 	}
+	if forms, err := v.ofCase(f, paper); len(forms) > 0 || err != nil {
+		return forms, err
+	}
 	if view.IsLetter(f.Def, paper) {
 		return v.letter(f, paper)
 	}
@@ -92,7 +95,7 @@ func (v *viewer) sheets(f lookup.Found, paper string) ([]printing.Form, error) {
 		return []printing.Form{s}, err
 	}
 	if at := slices.IndexFunc(f.Def.Papers, func(p domain.Paper) bool { return p.ID == paper }); at >= 0 {
-		s, err := v.form(f, f.Def.Papers[at].Template, "", records.IsOpen(f.Def, f.Record))
+		s, err := v.asArchived(f).form(f, f.Def.Papers[at].Template, "", records.IsOpen(f.Def, f.Record))
 		return []printing.Form{s}, err
 	}
 	name, number, one := strings.Cut(paper, ".")
@@ -635,9 +638,8 @@ func (p *filler) contents() []printing.Block {
 	slices.SortStableFunc(documents, func(a, b domain.DocumentType) int { return a.No - b.No })
 	for i := range documents {
 		doc := &documents[i]
-		n := r.Filed(doc.ID)
-		if n == 0 {
-			continue
+		for _, l := range p.v.noticesBefore(p.f, *doc) {
+			b.Rows = append(b.Rows, []string{records.Itoa(int64(len(b.Rows) + 1)), l.Title.ZH, "1", records.ChineseDate(l.Entry.At), ""})
 		}
 		made, scans := "", 0
 		for _, file := range r.Files {
@@ -650,9 +652,10 @@ func (p *filler) contents() []printing.Block {
 				made = records.ChineseDate(e.At)
 			}
 		}
-		remark := ""
-		if scans > 0 {
-			remark = "含扫描件 " + records.Itoa(int64(scans)) + " 份"
+		editions := p.v.editionsOf(p.f, doc.ID)
+		n, remark := max(r.Filed(doc.ID), len(editions)+scans), remarkOn(editions, scans)
+		if n == 0 {
+			continue
 		}
 		b.Rows = append(b.Rows, []string{records.Itoa(int64(len(b.Rows) + 1)), doc.Title.ZH, records.Itoa(int64(n)), made, remark})
 	}

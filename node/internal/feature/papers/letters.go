@@ -27,9 +27,9 @@ func (v *viewer) letter(f lookup.Found, id string) ([]printing.Form, error) {
 		f.Sight = domain.SightTeam
 	}
 	f.Record = l.Record
-	filling := *v
+	filling := v.asOf(l.Entry)
 	var err error
-	if filling.issued, err = v.wordsOfLetter(f, l); err != nil {
+	if filling.issued, err = filling.wordsOfLetter(f, l); err != nil {
 		return nil, err
 	}
 	if proof {

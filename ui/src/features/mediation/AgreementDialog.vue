@@ -22,10 +22,11 @@ const form: CaseForm = useCaseForm(props.record, props.action, {
 
 <template>
   <CaseDialog
-    :form="form" :record="record" :title="drafted.length ? t('revise') : t('draft')"
+    :form="form" :record="record" :title="record.settlement?.correctable ? t('correct') : drafted.length ? t('revise') : t('draft')"
     :submit="isOral(form) ? t('recordOral') : t('saveDraft')" :outcome="isOral(form) ? '' : t('signNext')"
     @done="emit('done', $event)" @close="emit('close')"
   >
+    <p v-if="record.settlement?.correctable" class="note">{{ t('correctMeans') }}</p>
     <DutyTicks :form="form" :required="!isOral(form)" />
     <h3>{{ t('parties') }}</h3>
     <PartiesInput :form="form" />

@@ -16,6 +16,8 @@ export const endNotice = ({ fields, papers = [], state }: RecordView) =>
     ? papers.filter((p) => /^(end_notice\.|reject_notice)/.test(p.id)).pop()
     : undefined
 
+export const yuan = (fen = 0) => (fen / 100).toLocaleString('en', { minimumFractionDigits: fen % 100 ? 2 : 0 })
+
 /** The number of the next document of a type. */
 export const nextItem = (record: RecordView, type: string) =>
   Math.max(0, ...(record.documents ?? []).filter((d) => d.type === type).map((d) => d.n + 1))

@@ -17,8 +17,11 @@ export const slots: StepSlot[] = [
     action.step === 'agree_written' && represented(record).length && record.fields.performance_kind),
   // Under older versions of the kind, the step that files any document drafts the agreement.
   dialog(['draft_agreement'], later(() => import('./AgreementDialog.vue')), ({ record, action, given }) =>
-    action.step === 'file' && record.state === 'mediating' &&
+    action.step === 'file' && (record.state === 'mediating' || record.settlement?.correctable) &&
     (given?.inputs?.document ?? (record.next?.step === 'file' && 'agreement')) === 'agreement'),
   dialog(['reject', 'withdraw', 'fail', 'terminate', 'notify_end', 'send_back', 'cancel'], later(() => import('./EndingDialog.vue'))),
+  dialog(['sign_correction', 'drop_correction'], later(() => import('./CorrectionDialog.vue'))),
+  // Instalments without amounts are ticked off in the step's own form.
+  dialog([], later(() => import('./PaymentDialog.vue')), ({ record, action }) => action.step === 'pay' && record.settlement?.owed),
   dialog(['follow_up', 'close', 'compile', 'archive'], later(() => import('./ClosingDialog.vue'))),
 ]

@@ -23,6 +23,11 @@ const scans = (d: DocumentType) => props.record.files.filter((f) => f.document =
 const missing = (d: DocumentType) => (props.record.dossier?.missing ?? []).some((m) => m.path === `documents/${d.id}`)
 const blank = (d: DocumentType) => props.record.papers?.find((p) => p.id === d.paper || p.id === d.id)
 const paper = (d: DocumentType, item: number) => props.record.papers?.find((p) => p.id === `${d.id}.${item}`)
+const otherEditions = (d: DocumentType) => (props.record.papers ?? []).filter((p) => p.id.startsWith(`${d.id}.`) && p.id.split('.')[2])
+/** The case holds only the newest draft of an agreement, so a signed one is read on its paper. */
+const isSigned = (d: DocumentType, item: number) => d.id === 'agreement' && !!paper(d, item)?.frozen_on
+const mayMake = (d: DocumentType) => props.mayFile &&
+  props.record.actions.some((a) => a.effect === 'document' && a.asks?.some((ask) => ask.choices?.some((c) => c.value === d.id)))
 const address = (paper: { id: string }) => `/api/v1/records/${props.record.id}/papers/${paper.id}`
 const nextItem = (d: DocumentType) => (d.many ? filed(d).length : 0)
 const ordered = computed(() => [...props.documents].sort((a, b) => a.no - b.no))
@@ -53,7 +58,7 @@ const taken = computed(() => new Set(props.documents.filter((d) => filed(d).some
             <span class="grow" />
             <a v-if="blank(d)" :href="address(blank(d)!)" target="_blank" rel="noopener">{{ t('record.printBlank') }}</a>
             <button
-              v-if="mayFile" type="button" class="btn small"
+              v-if="mayMake(d) && (d.many || !paper(d, 0)?.frozen_on)" type="button" class="btn small"
               :aria-label="`${t('record.make')} ${say(d.title)}`"
               @click="emit('file', d.id, nextItem(d))"
             >
@@ -65,13 +70,22 @@ const taken = computed(() => new Set(props.documents.filter((d) => filed(d).some
               <summary :class="x.void ? 'red' : 'green'">
                 {{ x.void ? `× ${t('record.void')}` : `✓ ${t('record.filed')}` }} <span v-if="d.many" class="num">{{ x.n + 1 }}</span>
                 <time class="soft filed">{{ x.filed_at ? date(x.filed_at) : '' }}</time>
+                <b class="filed">{{ paper(d, x.n)?.standing }}</b>
               </summary>
-              <FactList :facts="facts[`${d.id}/${x.n}`] ?? []" :revealed="revealed" @reveal="(p) => emit('reveal', p)" />
-              <p v-if="mayFile && !x.void">
-                <button type="button" class="btn link" @click="emit('file', d.id, x.n)">{{ t('record.revise') }}</button>
+              <FactList
+                v-if="!isSigned(d, x.n)" :facts="facts[`${d.id}/${x.n}`] ?? []" :revealed="revealed" @reveal="(p) => emit('reveal', p)"
+              />
+              <p v-if="mayMake(d) && !x.void">
+                <button type="button" class="btn link" @click="emit('file', d.id, x.n)">
+                  {{ t(paper(d, x.n)?.frozen_on ? 'record.correct' : 'record.revise') }}
+                </button>
               </p>
             </details>
             <a v-if="paper(d, x.n)" :href="address(paper(d, x.n)!)" target="_blank" rel="noopener">{{ t('record.print') }}</a>
+          </div>
+          <div v-for="p in otherEditions(d)" :key="p.id" class="copy">
+            <span class="grow soft">{{ p.title }} {{ p.frozen_on }} {{ p.standing }}</span>
+            <a :href="address(p)" target="_blank" rel="noopener">{{ t('record.print') }}</a>
           </div>
         </div>
       </li>

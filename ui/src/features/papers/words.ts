@@ -13,5 +13,6 @@ export const t = dictionary({
   'record.makeMore': { zh: '再添一份', en: 'Add one' },
   'record.printBlank': { zh: '打印空白表', en: 'Print the blank form' },
   'record.revise': { zh: '修改后重新归入', en: 'Revise and file again' },
+  'record.correct': { zh: '另出一份更正（这一份留在卷内）', en: 'Issue a correction (this one stays in the dossier)' },
   'record.scanned': { zh: '扫描件 {n}', en: '{n} scanned' },
 })

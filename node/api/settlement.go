@@ -1,0 +1,39 @@
+package api
+
+// Settlement is what the parties of a mediation case agreed, and what has been paid. Sums are in fen, and days are YYYY-MM-DD.
+type Settlement struct {
+	// Agreements are in the order in which they were concluded.
+	Agreements []Agreement `json:"agreements,omitempty"`
+	// Draft is the paper of a correction that nobody has signed.
+	Draft string `json:"draft,omitempty"`
+	// Altered is true if parties or sums were changed in the case after the last agreement was signed.
+	Altered     bool      `json:"altered,omitempty"`
+	Correctable bool      `json:"correctable,omitempty"`
+	Payments    []Payment `json:"payments,omitempty"`
+	// Total and the values after it concern the last agreement. They are missing if it names no sum.
+	Total      int64  `json:"total,omitempty"`
+	Paid       int64  `json:"paid,omitempty"`
+	Owed       int64  `json:"owed,omitempty"`
+	NextDue    string `json:"next_due,omitempty"`
+	NextAmount int64  `json:"next_amount,omitempty"`
+}
+
+// Agreement is one that the parties concluded.
+type Agreement struct {
+	Paper    string `json:"paper,omitempty"` // missing if there is only a scan
+	Number   string `json:"number"`
+	Day      string `json:"day"`
+	Standing string `json:"standing"` // in words
+	InForce  bool   `json:"in_force"`
+}
+
+// Payment is one payment under an agreement.
+type Payment struct {
+	Day    string `json:"day"`
+	Amount int64  `json:"amount"`
+	Payer  string `json:"payer,omitempty"`
+	Payee  string `json:"payee,omitempty"`
+	Remark string `json:"remark,omitempty"`
+	// Earlier is true if it was made under an agreement that another has followed.
+	Earlier bool `json:"earlier,omitempty"`
+}

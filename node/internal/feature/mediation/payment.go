@@ -1,0 +1,104 @@
+package mediation
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+)
+
+// payment files the proof of a payment, and brings the instalments and the deadline up to date.
+func (p *plan) payment() {
+	item := p.nextItem(docProof)
+	at, b := documentPath(docProof, item), balanceOf(p.def, p.record)
+	on, amount, owed := cmp.Or(p.text(at+"performed_on"), day(p.view.Now)), p.number(at+"amount"), b.total-b.paid()
+	switch {
+	case !p.fits("perform") && p.record.State != "confirmation_pending":
+		p.wrong.Add("step", "nothing_owed", "现在没有待履行的协议", "No agreement awaits performance.")
+	case amount <= 0:
+		p.wrong.Add(at+"amount", "required", "请填写这次付了多少", "Say how much was paid.")
+	case b.total > 0 && amount > owed:
+		rest := yuan(max(0, owed))
+		p.wrong.Add(at+"amount", "more_than_owed", "尚欠 "+rest+" 元，请核对金额", "Only "+rest+" yuan are owed. Check the amount.")
+	}
+	proof := values{"kind": cmp.Or(p.text(at+"kind"), "收条"), "performed_on": on}
+	delete(p.left, at+"kind")
+	p.nameInProof(proof, at, "payer", "付")
+	p.nameInProof(proof, at, "payee", "收")
+	b.add(payment{round: b.round, path: at, day: on, amount: amount, single: true})
+	due, open := b.next()
+	staysBroken := p.record.State == "breached" && open > 0 && due < day(p.view.Now)
+	switch updates := b.updates(); {
+	case !staysBroken && len(p.record.Items("instalments")) > 0 && p.fits("pay"):
+		p.steps = append(p.steps, matter.PlannedStep{Step: "pay", Input: matter.Input{Fields: updates, Inputs: marked(records.MarkBalance)}})
+	case len(updates) > 0:
+		p.steps = append(p.steps, matter.PlannedStep{Step: "amend", Input: amendment(records.MarkBalance, updates)})
+	case !staysBroken && p.fits("perform_part"):
+		p.take("perform_part", nil)
+	}
+	p.file("file", docProof, item, proof) // It comes last, so that nobody can take back half of the form.
+	maps.Copy(p.steps[len(p.steps)-1].Input.Inputs, marked(records.MarkPayment))
+}
+
+// payRest gives the open instalments the day on which the whole agreement was performed.
+func (p *plan) payRest() {
+	rest := values{}
+	for _, path := range domain.Expand(p.record, "instalments/*/paid_on") {
+		if !p.record.Has(path) {
+			rest[path] = p.left["performed_on"]
+		}
+	}
+	if len(rest) > 0 {
+		p.steps = append(p.steps, matter.PlannedStep{Step: "pay", Input: matter.Input{Fields: rest}})
+	}
+}
+
+// nameInProof enters the party whose item an input gives. Versions of the kind without a field for it get a masked name in the
+// title of the proof, which people outside the case team read too.
+func (p *plan) nameInProof(proof values, at, key, verb string) {
+	chosen := p.input(key)
+	if chosen == nil || chosen == "" {
+		return
+	}
+	name := p.text(fmt.Sprintf("parties/%v/name", chosen))
+	if _, hasField := p.def.FieldAt(at + key); name == "" {
+		p.wrong.Add(key, "unknown_party", "本案没有这位当事人", "The case has no such party.")
+	} else if hasField {
+		proof[key] = name
+	} else {
+		proof["kind"] = fmt.Sprintf("%s，%s%s", proof["kind"], domain.MaskValue(domain.MaskName, name), verb)
+	}
+}
+
+func marked(mark string) values { return values{"relation": mark} }
+
+func amendment(mark string, fields values) matter.Input {
+	return matter.Input{Fields: fields, Inputs: values{"relation": mark, "reason": "supplement"}}
+}
+
+// afterProof returns the updates that follow when a proof is filed, corrected or voided in the dossier.
+func afterProof(d *matter.Draft, r *domain.Record) values {
+	e, after := entryOf(d, r), r.Clone()
+	document, item := records.DocumentOf(d.Def, e)
+	if e.Inputs["relation"] != nil || records.AwaitsOutcome(r.State) || !records.IsOpen(d.Def, r) || r.Has("performed_on") ||
+		document != docProof && !records.ChangesUnder(e, "documents/"+docProof+"/") {
+		return nil
+	}
+	maps.Copy(after.Open, d.Values.Open)
+	after.Steps = append(after.Steps, e)
+	at := slices.IndexFunc(r.Documents, func(d domain.Document) bool { return d.Type == docProof && d.N == item && !d.Void })
+	if at >= 0 {
+		after.Documents[at].Void = e.Effect == domain.VoidDocument
+	} else if e.Effect == domain.FileDocument {
+		after.Documents = append(after.Documents, domain.Document{Type: docProof, N: item})
+	}
+	was, now := balanceOf(d.Def, r), balanceOf(d.Def, after)
+	if slices.EqualFunc(was.payments, now.payments, func(x, y payment) bool { return x.day == y.day && x.amount == y.amount }) {
+		return nil
+	}
+	return now.updates()
+}

@@ -1,0 +1,209 @@
+package mediation
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+)
+
+// No step can change a signed agreement, because it is printed from the history. This file makes the paper that follows one.
+
+const underAgreement = "documents/agreement/"
+
+// isTerm reports whether a path holds part of what the parties agree on.
+func isTerm(path string) bool {
+	return strings.HasPrefix(path, underAgreement) || path == "agreed_amount" || path == "performance_kind" ||
+		head(path) == "instalments" && !strings.HasSuffix(path, "/paid_on") || head(path) == "parties" && strings.HasSuffix(path, "/amount")
+}
+
+// whyFinal says why the signed agreement of a case cannot be corrected. It is empty if it can.
+func whyFinal(def *domain.Definition, r *domain.Record, last records.Agreement) domain.Text {
+	switch {
+	case last.BeforeCourt():
+		return domain.Text{ZH: "这份协议已交法院确认，不能再更正", EN: "This agreement went to the court, and cannot be corrected."}
+	case !records.IsOpen(def, r):
+		return domain.Text{ZH: "已签字的协议不能直接改。请先退回补卷，再更正协议并重新签字",
+			EN: "A signed agreement cannot be edited. Return the dossier for completion, then have a correction signed."}
+	case r.Text("outcome") != "written":
+		return domain.Text{ZH: "调解已经结束，原协议不能再更正", EN: "The mediation has ended, and its agreement cannot be corrected."}
+	}
+	return domain.Text{}
+}
+
+// correction records that the draft of a correction was signed, or drops it.
+func (p *plan) correction() {
+	all, b := records.AgreementsOf(p.def, p.record), balanceOf(p.def, p.record)
+	signs, drops := p.confirmed("signed"), p.confirmed("drop")
+	fields, mark := values{"mediator_signed": true, "stamped": true}, records.MarkCorrectionSigned
+	switch {
+	case signs == drops:
+		p.wrong.Add("signed", "required", "请确认已签字盖章，或者放弃更正稿", "Confirm the signatures and the seal, or drop the draft.")
+		return
+	case signs:
+		for _, party := range p.items("parties") {
+			if p.record.Open[party+"represented"] == true {
+				fields["authority_signed"] = true
+			} else {
+				fields[party+"signed"] = true
+			}
+		}
+		b.plan, b.total = nil, 0
+		b.readPlan(p.record)
+	default:
+		signed := view.RecordAt(p.record, all.Last().Step)
+		fields, mark = p.signedTerms(signed), records.MarkCorrectionDropped
+		b.record = p.record.Clone()
+		maps.Copy(b.record.Open, fields)
+	}
+	maps.Copy(fields, b.updates())
+	in := amendment(mark, fields)
+	in.Note = p.note
+	p.steps = append(p.steps, matter.PlannedStep{Step: "amend", Input: in})
+}
+
+// signedTerms returns the values that undo what was changed in the terms since they were signed.
+func (p *plan) signedTerms(signed *domain.Record) values {
+	var paths []string
+	for _, e := range records.StandingSteps(p.record)[len(signed.Steps):] {
+		for _, path := range e.Changed {
+			if isTerm(path) || path == "perform_by" && e.Effect == domain.Amend {
+				paths = append(paths, path)
+			}
+		}
+	}
+	stored, err := p.app.Records.Show(p.view, signed).Values(paths...)
+	p.failed = errors.Join(p.failed, err, p.app.Records.RequireKeys(signed, signed.Sealed...))
+	out := values{}
+	for _, path := range paths {
+		out[path] = stored[path]
+	}
+	return out
+}
+
+// entryOf returns as much of the entry that a draft will leave as the readers of a history look at.
+func entryOf(d *matter.Draft, r *domain.Record) domain.Entry {
+	e := domain.Entry{Step: d.Step.ID, Effect: d.Step.Effect, From: r.State, To: r.State, Inputs: values{}, Was: r.Open}
+	for path, value := range d.Values.Open {
+		if name, isInput := strings.CutPrefix(path, "_"); isInput {
+			e.Inputs[name] = value
+		} else {
+			e.Changed = append(e.Changed, path)
+		}
+	}
+	for _, text := range d.Values.Text {
+		e.Changed = append(e.Changed, text.Path)
+	}
+	slices.Sort(e.Changed)
+	return e
+}
+
+// keepsSigned reports whether voiding the agreement's document would hit a text that was signed.
+func keepsSigned(r *domain.Record, all records.Agreements) bool {
+	return all.Last().Typed && !(all.Drafted && records.AwaitsOutcome(r.State))
+}
+
+// guardSigned refuses what would make the case say something else than its signed agreement, with no way to a new signature.
+func guardSigned(_ *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
+	if d.Def.ID != records.KindMediation || r == nil {
+		return
+	}
+	e := entryOf(d, r)
+	document, _ := records.DocumentOf(d.Def, e)
+	signs, drops := e.Inputs["relation"] == records.MarkCorrectionSigned, e.Inputs["relation"] == records.MarkCorrectionDropped
+	writes := document == records.DocAgreement || records.ChangesUnder(e, underAgreement)
+	if !signs && !drops && !writes && e.Step != "agree_written" {
+		return
+	}
+	all := records.AgreementsOf(d.Def, r)
+	last := all.Last()
+	stands := last.Typed && !records.AwaitsOutcome(r.State)
+	switch why := whyFinal(d.Def, r, last); {
+	case (signs || drops) && !(stands && all.Drafted && e.Effect == domain.Amend):
+		wrong.Add("step", "no_draft", "没有待签字的更正稿", "No correction awaits signatures.")
+	case e.Step == "agree_written":
+		if len(all.Signed) > 0 && !all.Drafted && records.AwaitsOutcome(r.State) &&
+			!records.ScannedAgreement(r, records.StandingSteps(r)[last.Step].At, math.MaxInt64) {
+			wrong.Add("step", "no_draft", "请先拟写或上传新的协议书", "Draft or upload the new agreement first.")
+		}
+	case e.Effect == domain.VoidDocument && keepsSigned(r, all):
+		wrong.Add("document", "signed", "已签字的协议不能作废。写错了请“更正协议”，另订协议请“重新调解”",
+			"A signed agreement cannot be voided. Correct it, or mediate again.")
+	case stands && !drops && why.ZH != "":
+		wrong.Add("step", "signed", why.ZH, why.EN)
+	}
+}
+
+// numberAndSigners gives a further agreement its number, and takes the mark "signed" from a party who gets another name.
+func (s *service) numberAndSigners(_ context.Context, d *matter.Draft, r *domain.Record) (out values, err error) {
+	if d.Def.ID != records.KindMediation || r == nil {
+		return nil, nil
+	}
+	if d.Step.ID == "agree_written" || d.Step.ID == "agree_oral" || d.Values.Open[domain.InRelation] == records.MarkCorrectionSigned {
+		if number := records.AgreementsOf(d.Def, r).NextNumber(r); number != "" {
+			out = values{domain.InAlias: number}
+		}
+		return out, nil
+	}
+	for _, text := range d.Values.Text {
+		party, names := strings.CutSuffix(text.Path, "/name")
+		if !names || r.Open[party+"/signed"] != true {
+			continue
+		}
+		was, err := s.app.Records.Inspect(r).Values(text.Path)
+		if err != nil {
+			return nil, err
+		}
+		if was[text.Path] != text.Value {
+			if out == nil {
+				out = values{}
+			}
+			out[party+"/signed"] = false
+		}
+	}
+	return out, nil
+}
+
+// followDocument adds the amendment that belongs to a step on a document.
+func (s *service) followDocument(c policy.Caller, d *matter.Draft, r *domain.Record) ([]*matter.Draft, error) {
+	if d.Def.ID != records.KindMediation || r == nil {
+		return nil, nil
+	}
+	in := amendment(records.MarkBalance, afterProof(d, r))
+	if document, _ := records.DocumentOf(d.Def, entryOf(d, r)); document == records.DocAgreement && records.AwaitsOutcome(r.State) {
+		in = amendment(records.MarkSignAgain, leftOver(d.Def, r))
+	}
+	if len(in.Fields) == 0 {
+		return nil, nil
+	}
+	amend, err := s.app.Commands.DraftStep(c, r.ID, "amend", "", in)
+	return []*matter.Draft{amend}, err
+}
+
+// leftOver returns the values that keep a new draft from inheriting the signatures and payments of the agreement before it.
+func leftOver(def *domain.Definition, r *domain.Record) values {
+	out := values{}
+	if all := records.AgreementsOf(def, r); len(all.Signed) == 0 || all.Drafted {
+		return out
+	}
+	for _, path := range append(domain.Expand(r, "parties/*/signed"), "mediator_signed", "stamped", "authority_signed") {
+		if r.Open[path] == true {
+			out[path] = false
+		}
+	}
+	for _, path := range domain.Expand(r, "instalments/*/paid_on") {
+		if r.Has(path) {
+			out[path] = nil
+		}
+	}
+	return out
+}

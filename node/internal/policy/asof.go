@@ -1,0 +1,36 @@
+package policy
+
+import (
+	"slices"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+)
+
+// AsOf returns a policy in which organisations have the names and telephone numbers that they had when an entry was written.
+// Rights stay those of today.
+func AsOf(p *Policy, e domain.Entry) *Policy {
+	then := *p
+	then.asOf = &e
+	return &then
+}
+
+// renamings returns the steps that changed what papers print of an organisation.
+func renamings(r *domain.Record) (out []domain.Entry) {
+	for _, e := range r.Steps {
+		if e.Effect != domain.Create && (slices.Contains(e.Changed, "name") || slices.Contains(e.Changed, "phone")) {
+			out = append(out, e)
+		}
+	}
+	return out
+}
+
+// valueThen returns a value of an organisation at the policy's time.
+func (p *Policy) valueThen(o *Organisation, key, today string) string {
+	if p.asOf != nil {
+		if change, changed := records.FirstChangeAfter(o.renamings, key, *p.asOf); changed {
+			return records.Text(change.Was[key])
+		}
+	}
+	return today
+}

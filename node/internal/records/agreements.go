@@ -1,0 +1,145 @@
+package records
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+)
+
+// A case has one place for the text of an agreement, where each draft replaces the last. Which texts were signed follows from its
+// history. A correction is signed with the step "amend" and a mark, so it needs no rules level.
+
+// DocAgreement is the document that holds the text of a written agreement.
+const DocAgreement = "agreement"
+
+// The marks of steps that concern an agreement. They are stored in the input "relation".
+const (
+	MarkCorrectionSigned  = "correction_signed"
+	MarkCorrectionDropped = "correction_dropped"
+	MarkSignAgain         = "sign_again"
+	MarkPayment           = "payment"
+	MarkBalance           = "balance"
+)
+
+// AgreementMarks has their titles.
+var AgreementMarks = map[string]domain.Text{
+	MarkCorrectionSigned:  {ZH: "更正后的协议已签字盖章", EN: "Corrected agreement signed and sealed"},
+	MarkCorrectionDropped: {ZH: "放弃更正稿", EN: "Draft of the correction dropped"},
+	MarkSignAgain:         {ZH: "新协议待签字", EN: "The new agreement awaits signatures"},
+	MarkPayment:           {ZH: "登记付款", EN: "Payment recorded"},
+	MarkBalance:           {ZH: "按付款记录更新各期", EN: "Instalments follow the payments"},
+}
+
+// Agreement is one that the parties concluded.
+type Agreement struct {
+	Step int // its place among the standing steps
+	// Number is empty if it bears the number of the case, as the first does, and any that 35a668dc or an earlier release recorded.
+	Number   string
+	Oral     bool
+	Typed    bool // its text was in the case when it was signed, and not only on a scan
+	Corrects bool // the one before it
+	Void     bool
+	Court    string // the state in which its judicial confirmation left the case, if anybody applied
+}
+
+// BeforeCourt reports whether a court examines its text or has confirmed it.
+func (a Agreement) BeforeCourt() bool {
+	return a.Court == "confirmation_pending" || a.Court == "confirmed"
+}
+
+// Agreements are those of one case.
+type Agreements struct {
+	Signed []Agreement
+	// Drafted is true if the case holds a text that nobody has signed.
+	Drafted bool
+	// Transcripts are the steps that typed in an agreement which had been signed on paper.
+	Transcripts []int
+}
+
+// Last returns the newest agreement, or the zero value.
+func (all Agreements) Last() Agreement {
+	if len(all.Signed) == 0 {
+		return Agreement{}
+	}
+	return all.Signed[len(all.Signed)-1]
+}
+
+// NextNumber returns the number of a further agreement, formed as courts number a second ruling in one case.
+func (all Agreements) NextNumber(r *domain.Record) string {
+	switch n := len(all.Signed); {
+	case n == 0 || r.Number == "":
+		return ""
+	case n < 10:
+		return r.Number + "之" + string([]rune("一二三四五六七八九十")[n])
+	default:
+		return r.Number + "之" + Itoa(int64(n+1))
+	}
+}
+
+// AwaitsOutcome reports whether a case in a state has yet to be settled or given up.
+func AwaitsOutcome(state string) bool {
+	return slices.Contains([]string{"registered", "accepted", "assigned", "mediating", "suspended"}, state)
+}
+
+// DocumentOf returns the type and item of the document that an entry files or voids.
+func DocumentOf(def *domain.Definition, e domain.Entry) (document string, item int64) {
+	if e.Effect != domain.FileDocument && e.Effect != domain.VoidDocument {
+		return "", 0
+	}
+	if step, known := def.Step(e.Step); known {
+		document = step.Document
+	}
+	item, _ = e.Inputs["item"].(int64)
+	return cmp.Or(document, Text(e.Inputs["document"])), item
+}
+
+// ChangesUnder reports whether an entry set a value whose path has the prefix.
+func ChangesUnder(e domain.Entry, prefix string) bool {
+	return slices.ContainsFunc(e.Changed, func(path string) bool { return strings.HasPrefix(path, prefix) })
+}
+
+// AgreementsOf reads the agreements of a case from its history.
+func AgreementsOf(def *domain.Definition, r *domain.Record) (all Agreements) {
+	filed, signedAt := false, int64(0)
+	for i, e := range StandingSteps(r) {
+		document, _ := DocumentOf(def, e)
+		last, mark := len(all.Signed)-1, e.Inputs["relation"]
+		switch {
+		case e.Step == "agree_written", e.Step == "agree_oral", mark == MarkCorrectionSigned && all.Drafted && last >= 0:
+			a := Agreement{Step: i, Number: Text(e.Inputs["alias"]), Oral: e.Step == "agree_oral", Corrects: e.Effect == domain.Amend}
+			a.Typed = filed && !a.Oral && (all.Drafted || !ScannedAgreement(r, signedAt, e.At))
+			all.Signed, all.Drafted, signedAt = append(all.Signed, a), false, e.At
+		case mark == MarkCorrectionDropped:
+			all.Drafted = false
+		case document == DocAgreement && e.Effect == domain.VoidDocument:
+			if all.Last().Typed && !all.Drafted {
+				all.Signed[last].Void = true
+			}
+			filed, all.Drafted = false, false
+		case document == DocAgreement, filed && ChangesUnder(e, "documents/agreement/"):
+			if filed, all.Drafted = true, AwaitsOutcome(e.To) || all.Last().Typed; !all.Drafted {
+				all.Transcripts = append(all.Transcripts, i)
+			}
+		case last < 0 || e.From == e.To:
+		case strings.HasPrefix(e.To, "confirm"):
+			all.Signed[last].Court = e.To
+		case AwaitsOutcome(e.From) != AwaitsOutcome(e.To): // Mediation began again, or ended without a new agreement.
+			all.Drafted = false
+		}
+	}
+	return all
+}
+
+// ScannedAgreement reports whether the scan of an agreement was attached after one time and no later than another.
+func ScannedAgreement(r *domain.Record, after, until int64) bool {
+	return slices.ContainsFunc(r.Appended, func(e domain.Entry) bool {
+		return e.Effect == domain.Attach && e.Inputs["document"] == DocAgreement && e.At > after && e.At <= until
+	})
+}
+
+// PerformedAtOnce reports whether the agreement of a case leaves no period for performing it.
+func PerformedAtOnce(r *domain.Record) bool {
+	return r.Definition.ID == KindMediation && r.Text("performance_kind") == "immediate" && !r.Has("perform_by")
+}
