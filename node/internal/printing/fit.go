@@ -101,9 +101,9 @@ func onePairPerRow(blocks []Block) []Block {
 }
 
 const (
-	mostSigners = 24  // places to sign that are kept together with text
-	mostKept    = 300 // characters of text that move to the next sheet with the signatures
-	mostRows    = 4   // of a table that moves with them
+	signRows = 6   // rows of places to sign that are kept together with text
+	mostKept = 300 // characters of text that move to the next sheet with the signatures
+	mostRows = 4   // of a table that moves with them
 )
 
 func isSigned(b Block) bool { return b.Kind == "sign" || b.Kind == "seal" }
@@ -128,10 +128,10 @@ func partsOf(f Form, long bool) []Part {
 	parts := []Part{{Blocks: body}}
 	for _, b := range f.Blocks[closing:end] {
 		// Signatures that fill more than a sheet name their paper again, so that no sheet can be added to another paper.
-		for b.Kind == "sign" && len(b.Lines) > mostSigners {
-			parts = append(parts, Part{true, append(kept, Block{Kind: "sign", Lines: b.Lines[:mostSigners]})})
+		for most := signRows * b.SignColumns(); b.Kind == "sign" && len(b.Lines) > most; {
+			parts = append(parts, Part{true, append(kept, Block{Kind: "sign", Lines: b.Lines[:most]})})
 			kept = []Block{{Kind: "plain", Text: "《" + f.Title + "》" + f.Number + " 签名（续）："}}
-			b.Lines = b.Lines[mostSigners:]
+			b.Lines = b.Lines[most:]
 		}
 		kept = append(kept, b)
 	}

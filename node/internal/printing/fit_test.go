@@ -89,6 +89,16 @@ func TestNoSignatureStandsOnASheetWithoutTerms(t *testing.T) {
 	})
 }
 
+func TestTwentyShortNamesSignBelowTheTerms(t *testing.T) {
+	t.Parallel()
+	f := agreement([]string{strings.Repeat("款", 150)}, 21, 0)
+	f.Blocks[slices.IndexFunc(f.Blocks, isSigned)].Lines = append(slices.Repeat([]string{"申请人 钱乙二"}, 20), "被申请人 示例纺织有限公司", "人民调解员")
+	sheets := fit(f, inBrowser).sheets
+	if last := textOf(sheets[len(sheets)-1]); strings.Count(last, "钱乙二") != 20 || !strings.Contains(last, "款") {
+		t.Errorf("the last sheet: %s", last)
+	}
+}
+
 func TestWrapKeepsEveryCharacterWithinTheLine(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {

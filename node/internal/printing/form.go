@@ -41,9 +41,11 @@ func (b Block) Continues() bool { return b.whole != nil && len(b.Head) == 0 }
 // FewSigners is how many places to sign are set in two columns.
 const FewSigners = 12
 
-// SignColumns is the number of places to sign in a row. Many are set closer, so that they share a sheet with the text.
+// SignColumns is the number of places to sign in a row. Many short labels are set closer, so that they share a sheet with the text.
 func (b Block) SignColumns() int {
-	if len(b.Lines) > FewSigners {
+	const shortLabel, mostLong = 20, 2 // in Latin letters; labels, such as those of firms
+	long := slices.DeleteFunc(slices.Clone(b.Lines), func(label string) bool { return Breadth(label) <= shortLabel })
+	if len(b.Lines) > FewSigners && len(long) <= mostLong {
 		return 4
 	}
 	return 2

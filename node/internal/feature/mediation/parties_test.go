@@ -6,7 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
@@ -99,9 +98,8 @@ func TestAnAdviserReadsTheTermsWithoutNames(t *testing.T) {
 	d := register(apptest.New(t)).accept()
 	d.send("recordMediationSession", with(d.agreement(), values{terms: "被申请人钱阿木向申请人赵水根付清。",
 		"parties/1/kind": "company", "parties/1/legal_rep": "吴厂长"}), confirmed)
-	d.Hire("adviser", domain.RoleStationOfficer, fixture.Fengqiao)
-	d.take("consult", matter.Input{Inputs: values{"targets": []string{d.UserID("adviser")}}, Note: "请看条款"})
-	paper, err := d.Paper(d.People["adviser"], d.id, "agreement.0")
+	d.take("consult", matter.Input{Inputs: values{"targets": []string{d.UserID("station")}}, Note: "请看条款"})
+	paper, err := d.Paper(d.People["station"], d.id, "agreement.0")
 	if err != nil || !strings.Contains(string(paper), "被申请人钱**向申请人赵**付清") || strings.Contains(string(paper), "吴厂长") {
 		t.Errorf("%v %s", err, paper)
 	}

@@ -9,7 +9,7 @@ import { aboutFacts } from './agreement'
 import CaseDialog from './CaseDialog.vue'
 import { ownField, useCaseForm } from './form'
 import MeetingFields from './MeetingFields.vue'
-import PartiesInput from './parties/PartiesInput.vue'
+import PartiesInput from './PartiesInput.vue'
 import { t } from './words'
 
 const props = defineProps<{ record: RecordView; action: Action }>()

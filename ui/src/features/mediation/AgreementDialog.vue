@@ -6,7 +6,7 @@ import AgreementFields from './AgreementFields.vue'
 import CaseDialog from './CaseDialog.vue'
 import DutyTicks from './DutyTicks.vue'
 import { useCaseForm, type CaseForm } from './form'
-import PartiesInput from './parties/PartiesInput.vue'
+import PartiesInput from './PartiesInput.vue'
 import { t } from './words'
 
 const props = defineProps<{ record: RecordView; action: Action }>()

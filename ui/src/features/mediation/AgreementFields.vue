@@ -6,7 +6,7 @@ import { aboutFacts, isOral, termsPath } from './agreement'
 import ClausePicker from './ClausePicker.vue'
 import CodeButtons from './CodeButtons.vue'
 import { ownField, type CaseForm } from './form'
-import { useParties, withParties } from './parties/parties'
+import { useParties, withParties } from './parties'
 import { addClause, firstBlank, inFiguresAndCapitals, reword, wordingOf } from './terms'
 import { t } from './words'
 

@@ -12,7 +12,7 @@ import CodeButtons from './CodeButtons.vue'
 import DutyTicks from './DutyTicks.vue'
 import { only, useCaseForm, type CaseForm } from './form'
 import MeetingFields from './MeetingFields.vue'
-import PartiesInput from './parties/PartiesInput.vue'
+import PartiesInput from './PartiesInput.vue'
 import { chinese, t } from './words'
 
 const props = defineProps<{ record: RecordView; action: Action }>()

@@ -31,8 +31,9 @@ export function useCaseForm(record: RecordView, action: Action, { route, fields,
   const step: ReturnType<typeof useStep> = useStep(record, plain, { values }, ({ body, key }) => {
     const { seen, ...said } = body as unknown as StepBody & { seen: string }
     const shaped = shape({ ...said, inputs: only(said.inputs, (name) => name !== 'answer') })
-    if (!route) return api.post('/records/{id}/steps/{step}', { path: { id: record.id, step: action.step }, body: { seen, ...said }, key })
-    return api.post(`/mediations/{id}/${route}`, { path: { id: record.id }, body: { seen, ...shaped, answer: answer.value }, key })
+    const sent = { body: { seen, ...shaped, answer: answer.value }, key }
+    if (!route) return api.post('/records/{id}/steps/{step}', { path: { id: record.id, step: action.step }, ...sent })
+    return api.post(`/mediations/{id}/${route}`, { path: { id: record.id }, ...sent })
   })
 
   const telling = computed((): string => {

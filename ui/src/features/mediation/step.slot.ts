@@ -13,7 +13,7 @@ function dialog(steps: string[], view: StepSlot['view'], also?: (c: StepContext 
 export const slots: StepSlot[] = [
   dialog(['accept'], later(() => import('./AcceptDialog.vue'))),
   dialog(['session'], later(() => import('./SessionDialog.vue'))),
-  dialog([], later(() => import('./parties/SignDialog.vue')), ({ record, action }) =>
+  dialog([], later(() => import('./SignDialog.vue')), ({ record, action }) =>
     action.step === 'agree_written' && represented(record).length && record.fields.performance_kind),
   // Under older versions of the kind, the step that files any document drafts the agreement.
   dialog(['draft_agreement'], later(() => import('./AgreementDialog.vue')), ({ record, action, given }) =>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // Adds the people of a pasted table to one side. Somebody who is a party already is completed, not added again.
 import { computed, ref } from 'vue'
-import type { CaseForm } from '../form'
+import type { CaseForm } from './form'
 import { useParties } from './parties'
 import { t } from './words'
 import { isSame, readRoster } from './roster'

@@ -1,6 +1,6 @@
 // Reads a list of people as Excel and WPS put it on the clipboard. Whatever it does not take is named in a remark.
-import { read } from '../../../shared/typed'
-import { chinese } from './words'
+import { read } from '../../shared/typed'
+import { chinese } from './partywords'
 
 export type Person = Record<string, string | number | boolean>
 export interface Remark { what: 'unreadLine' | 'unreadColumn' | 'unreadCell' | 'rounded' | 'twice' | 'otherTotal'; line: number; text: string }

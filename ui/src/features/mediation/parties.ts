@@ -1,8 +1,9 @@
 // The parties of a case as a form has them: those that stand, with what was typed over and added.
 import { computed } from 'vue'
-import { itemsOf } from '../../../shared/group'
-import type { CaseForm } from '../form'
-import { chinese, t } from './words'
+import { itemsOf } from '../../shared/group'
+import type { CaseForm } from './form'
+import { chinese } from './partywords'
+import { t } from './words'
 
 export const roles = ['applicant', 'respondent', 'third'] as const
 /** From this many on, the people of one side stand in a table. */

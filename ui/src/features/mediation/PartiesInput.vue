@@ -1,10 +1,10 @@
 <script setup lang="ts">
 // The parties of a case with the details that its papers print. Many people of one side stand in a table.
 import { computed, ref } from 'vue'
-import FieldInput from '../../../forms/FieldInput.vue'
-import { say } from '../../../shared/i18n'
-import { written } from '../../../shared/typed'
-import type { CaseForm } from '../form'
+import FieldInput from '../../forms/FieldInput.vue'
+import { say } from '../../shared/i18n'
+import { written } from '../../shared/typed'
+import type { CaseForm } from './form'
 import { groupSize, roles, useParties } from './parties'
 import { t } from './words'
 import RosterPaste from './RosterPaste.vue'

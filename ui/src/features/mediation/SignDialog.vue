@@ -1,10 +1,10 @@
 <script setup lang="ts">
 // Records the signatures of an agreement in which representatives sign for others.
-import FieldInput from '../../../forms/FieldInput.vue'
-import type { Action, RecordView } from '../../../shared/types'
-import { represented } from '../case'
-import CaseDialog from '../CaseDialog.vue'
-import { useCaseForm } from '../form'
+import FieldInput from '../../forms/FieldInput.vue'
+import type { Action, RecordView } from '../../shared/types'
+import { represented } from './case'
+import CaseDialog from './CaseDialog.vue'
+import { useCaseForm } from './form'
 import { useParties } from './parties'
 import { t } from './words'
 
