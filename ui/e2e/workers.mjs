@@ -15,8 +15,8 @@ export default async function ({ url, context, signIn, test }) {
   await test('twenty workers are pasted from a table, and sign at most eight sheets through their representatives', async () => {
     const [desk, mediator] = [await person(url, 'duty'), await person(url, 'mediator')]
     const { grants } = (await mediator('GET', '/session')).body
-    const { body: call } = await desk('POST', '/records', { kind: 'event', step: 'register', fields: { title: '纺织厂欠薪（测试）', type: '02',
-      scale: '01', content: '来电人称厂里三个月没发工资，来电人情绪激动。', reporter_name: '赵试工' } })
+    const { body: call } = await desk('POST', '/records', { kind: 'event', step: 'register', fields: { title: '纺织厂欠薪（测试）',
+      type: '02', scale: '01', content: '来电人称厂里三个月没发工资，来电人情绪激动。', reporter_name: '赵试工' } })
     const { body: converted } = await desk('POST', `/records/${call.id}/steps/to_mediation`, { inputs: { to: grants[0].organisation } })
     assert(converted.links, JSON.stringify([call, converted]))
     const { id } = converted.links.find((link) => link.relation === 'converted_to')
@@ -47,7 +47,8 @@ export default async function ({ url, context, signIn, test }) {
     await press('把这 20 人加为申请人')
     await press('待答复的都已同意调解')
     await look(p, 'workers-table')
-    await p.fill('#f-facts', '申请人在被申请人的织造车间工作。被申请人因货款未收回，拖欠九月至十一月的工资。双方对欠薪数额没有异议，对支付时间有争议。')
+    await p.fill('#f-facts', '申请人在被申请人的织造车间工作。被申请人因货款未收回，拖欠九月至十一月的工资。' +
+      '双方对欠薪数额没有异议，对支付时间有争议。')
     await p.fill('#f-claims', '付清拖欠的工资。')
     await choose(p, 'f-type', '劳动合同')
     await choose(p, 'f-violence_check', '未发现')

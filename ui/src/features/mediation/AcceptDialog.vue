@@ -33,7 +33,9 @@ const folded = ['difficulty', 'restricted', 'moj_type', 'former_mediators']
 const form = useCaseForm(props.record, props.action, {
   route: 'acceptance',
   fields: ['parties', 'type', 'facts', 'claims', 'violence_check', 'violence_reported', 'assigned', 'entrustment', ...folded],
-  values: { ...missingSides(), ...undecided, ...(!fields.assigned && session.has('mediator') ? { assigned: [session.session!.user.id] } : {}) },
+  values: {
+    ...missingSides(), ...undecided, ...(!fields.assigned && session.has('mediator') ? { assigned: [session.session!.user.id] } : {}),
+  },
 })
 const { step, field, input, value } = form
 const violent = computed(() => ['suspected', 'confirmed'].includes(value('violence_check') as string))

@@ -20,7 +20,8 @@ const opened = ref<number[]>([])
 const isWrongElsewhere = (n: number) =>
   Object.keys(step.errors.value).some((path) => path.startsWith(`parties/${n}/`) && !columns.includes(path.split('/')[2]))
 const inTable = (n: number) => !isFirm(n) && !of(n, 'agent') && !opened.value.includes(n) && !isWrongElsewhere(n)
-const groups = computed(() => roles.filter((role) => side(role).length >= groupSize).map((role) => ({ role, rows: side(role).filter(inTable) })))
+const groups = computed(() =>
+  roles.filter((role) => side(role).length >= groupSize).map((role) => ({ role, rows: side(role).filter(inTable) })))
 const alone = computed(() => all.value.filter((n) => !groups.value.some(({ rows }) => rows.includes(n))))
 
 function shown(n: number): string[] {
@@ -30,8 +31,8 @@ function shown(n: number): string[] {
     legal_rep: isFirm(n), agent: true, agent_phone: of(n, 'agent'), represented: mayBeRepresented,
     amount: all.value.length > 2 || of(n, 'amount') !== undefined,
   }
-  return ['name', 'role', 'kind', ...consenting, 'idcard', 'phone', 'address', ...Object.entries(also).flatMap(([key, is]) => (is ? key : []))]
-    .filter(has)
+  const more = Object.entries(also).flatMap(([key, applies]) => (applies ? key : []))
+  return ['name', 'role', 'kind', ...consenting, 'idcard', 'phone', 'address', ...more].filter(has)
 }
 const rest = ['sex', 'ethnicity', 'occupation', 'representative']
 const unasked = (role: string) => side(role).filter((n) => (of(n, 'consent') ?? 'asked') === 'asked')
@@ -67,7 +68,9 @@ const unasked = (role: string) => side(role).filter((n) => (of(n, 'consent') ?? 
       </table>
     </section>
     <fieldset v-for="n in alone" :key="n" :aria-label="t('party', { n: n + 1 })">
-      <div class="fields"><FieldInput v-for="key in shown(n)" :key="key" v-bind="detail(n, key, key === 'name' || key === 'consent')" /></div>
+      <div class="fields">
+        <FieldInput v-for="key in shown(n)" :key="key" v-bind="detail(n, key, key === 'name' || key === 'consent')" />
+      </div>
       <details v-if="!isFirm(n)" class="rest" :open="rest.some((key) => of(n, key) !== undefined)">
         <summary class="small">{{ t('more') }}</summary>
         <div class="fields"><FieldInput v-for="key in rest" :key="key" v-bind="detail(n, key)" /></div>
@@ -83,7 +86,7 @@ const unasked = (role: string) => side(role).filter((n) => (of(n, 'consent') ?? 
 
 <style scoped>
 fieldset { position: relative; min-width: 0; margin: 0; padding: 0; border: 0; }
-* + fieldset { padding-top: 6px; border-top: 1px solid var(--line); }
+fieldset:not(:first-child) { padding-top: 6px; border-top: 1px solid var(--line); }
 .remove { position: absolute; top: 0; right: 0; }
 details { margin-top: -12px; }
 .parties, section { margin-bottom: 8px; }

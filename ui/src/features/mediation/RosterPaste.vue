@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // Adds the people of a pasted table to one side. Somebody who is a party already is completed, not added again.
 import { computed, ref } from 'vue'
-import type { CaseForm } from './form'
+import { only, type CaseForm } from './form'
 import { useParties } from './parties'
 import { t } from './words'
 import { isSame, readRoster } from './roster'
@@ -23,7 +23,7 @@ function take(role: string) {
   const max = props.form.field('parties').field.max!
   problem.value = n > max ? t('tooMany', { n, max }) : ''
   if (problem.value) return
-  list.value.people.forEach((person, i) => set(places[i] ?? add(role), Object.fromEntries(Object.entries(person).filter(([key]) => has(key)))))
+  list.value.people.forEach((person, i) => set(places[i] ?? add(role), only(person, has)))
   open.value = false
 }
 </script>

@@ -23,7 +23,9 @@ function signature(n: number) {
 </script>
 
 <template>
-  <CaseDialog :form="form" :record="record" :title="action.title" :submit="action.title" @done="emit('done', $event)" @close="emit('close')">
+  <CaseDialog
+    :form="form" :record="record" :title="action.title" :submit="action.title" @done="emit('done', $event)" @close="emit('close')"
+  >
     <p class="note">{{ t('signedFor', { n: others.length }) }}</p>
     <div class="fields">
       <FieldInput class="whole" v-bind="form.field('authority_signed', true)" />

@@ -52,5 +52,5 @@ export function useParties({ step, record, field }: CaseForm) {
 }
 
 /** Model clauses let the respondent perform to the applicant. This puts the chosen parties in their places. */
-export const withParties = (clause: string, performs: string, receives: string) =>
-  clause.replace(chinese.sides, (side) => (side === chinese.roles.respondent ? performs || chinese.nobody[0] : receives || chinese.nobody[1]))
+export const withParties = (clause: string, performs: string, receives: string) => clause.replace(chinese.sides, (side) =>
+  (side === chinese.roles.respondent ? performs || chinese.nobody[0] : receives || chinese.nobody[1]))

@@ -18,9 +18,11 @@ describe('a pasted list', () => {
       '6 otherTotal 16200.5', '7 unreadLine 制表:王五'])
   })
 
-  it.each([table(`1|张三|男|${card}|13800000001|8,200`), `张三，男，${card}，13800000001，8,200元`, `1. 张三 男 ${card} 13800000001 ８２００`])(
+  it.each([table(`1|张三|男|${card}|13800000001|8,200`), `张三，男，${card}，13800000001，8,200元`,
+    `1. 张三 男 ${card} 13800000001 ８２００`])(
     'needs no headings: %s', (text) => {
-      expect(readRoster(text)).toEqual({ people: [{ name: '张三', sex: '1', idcard: card, phone: '13800000001', amount: 820000 }], remarks: [] })
+      expect(readRoster(text))
+        .toEqual({ people: [{ name: '张三', sex: '1', idcard: card, phone: '13800000001', amount: 820000 }], remarks: [] })
     })
 
   it('takes the unit from the heading, and does not guess among sums', () => {

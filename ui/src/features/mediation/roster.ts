@@ -3,7 +3,11 @@ import { read } from '../../shared/typed'
 import { chinese } from './partywords'
 
 export type Person = Record<string, string | number | boolean>
-export interface Remark { what: 'unreadLine' | 'unreadColumn' | 'unreadCell' | 'rounded' | 'twice' | 'otherTotal'; line: number; text: string }
+export interface Remark {
+  what: 'unreadLine' | 'unreadColumn' | 'unreadCell' | 'rounded' | 'twice' | 'otherTotal'
+  line: number
+  text: string
+}
 type Column = keyof typeof chinese.headings | undefined
 
 const tight = (text: string) => text.replace(/\s/g, '')

@@ -15,7 +15,10 @@ export const t = dictionary({
   third: { zh: '第三人', en: 'Third parties' },
   people: { zh: '{side} {n} 人', en: '{side}: {n}' },
   total: { zh: '各人金额合计 {sum} 元', en: 'Their sums add up to {sum} yuan' },
-  elect: { zh: '勾选代表（至多 5 人）：大家只签一次推选书，其余由代表签。', en: 'Tick up to five representatives. The others sign only the authority.' },
+  elect: {
+    zh: '勾选代表（至多 5 人）：大家只签一次推选书，其余由代表签。',
+    en: 'Tick up to five representatives. The others sign only the authority.',
+  },
   allConsent: { zh: '待答复的都已同意调解', en: 'All who had not answered consent' },
   paste: { zh: '从表格粘贴名单', en: 'Paste a list from a table' },
   pasteHow: {
@@ -23,21 +26,33 @@ export const t = dictionary({
     en: 'Copy the rows with their headings in Excel or WPS, and paste them here: name, sex, ID card, phone, address, sum, representative.',
   },
   addAs: { zh: '把这 {n} 人加为{side}', en: 'Add these {n} to: {side}' },
-  tooMany: { zh: '一案至多 {max} 位当事人，加上名单共 {n} 位，没有加入。请分案办理。', en: 'Nobody was added: a case holds {max} parties, not {n}.' },
+  tooMany: {
+    zh: '一案至多 {max} 位当事人，加上名单共 {n} 位，没有加入。请分案办理。',
+    en: 'Nobody was added: a case holds {max} parties, not {n}.',
+  },
   withheld: {
     zh: '反映人的姓名受理后才显示。名单里可能有他，请受理后在“记录调解”里粘贴，以免重复。',
     en: 'The caller’s name is withheld until acceptance. Paste the list with the meeting, so that nobody stands twice.',
   },
   unreadLine: { zh: '第 {line} 行不是一位当事人，不加入：{text}', en: 'Line {line} is not a party and is left out: {text}' },
-  unreadColumn: { zh: '“{text}”这一列不加入。需要它的，请把表头改成上面的名称。', en: 'The column “{text}” is left out. Rename it if you need it.' },
-  unreadCell: { zh: '第 {line} 行的“{text}”没有看懂，请加入后手工填写。', en: 'Line {line}: “{text}” was not understood. Enter it by hand.' },
+  unreadColumn: {
+    zh: '“{text}”这一列不加入。需要它的，请把表头改成上面的名称。',
+    en: 'The column “{text}” is left out. Rename it if you need it.',
+  },
+  unreadCell: {
+    zh: '第 {line} 行的“{text}”没有看懂，请加入后手工填写。',
+    en: 'Line {line}: “{text}” was not understood. Enter it by hand.',
+  },
   rounded: {
     zh: '第 {line} 行的号码“{text}”被表格当成数字，已不完整，请照原件填写。',
     en: 'Line {line}: the spreadsheet has rounded the number “{text}”. Enter it from the original.',
   },
   twice: { zh: '第 {line} 行与前面的人重复，不加入：{text}', en: 'Line {line} repeats an earlier person and is left out: {text}' },
   otherTotal: { zh: '第 {line} 行的合计 {text} 与各人金额之和不符。', en: 'Line {line}: the total {text} is not the total of the sums.' },
-  sumsWait: { zh: '金额不加入：县里启用新规则后才能逐人登记，请写在协议内容里。', en: 'Sums are left out until the new rules are in force. Put them in the terms.' },
+  sumsWait: {
+    zh: '金额不加入：县里启用新规则后才能逐人登记，请写在协议内容里。',
+    en: 'Sums are left out until the new rules are in force. Put them in the terms.',
+  },
   signed: { zh: '{name}已在协议上签字或盖章', en: '{name} signed or sealed the agreement' },
   signedFor: {
     zh: '代表人代另外 {n} 人签字。有人没签推选书的，按“修改协议书”，在他的“详情”里取消“由代表人代签”，由他本人签。',
