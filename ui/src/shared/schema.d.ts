@@ -317,7 +317,7 @@ export interface paths {
         };
         /**
          * The routine and preventive analysis of a kind in a month
-         * @description The routine and preventive analysis of a kind in a month. For petition_officer, duty_officer, leader, county_officer.
+         * @description The routine and preventive analysis of a kind in a month. For petition_officer, justice_officer, duty_officer, leader, county_officer.
          */
         get: operations["getAnalysis"];
         put?: never;
@@ -337,7 +337,7 @@ export interface paths {
         };
         /**
          * The routine and preventive analysis of a kind in a month, as docx
-         * @description The routine and preventive analysis of a kind in a month, as docx. For petition_officer, duty_officer, leader, county_officer.
+         * @description The routine and preventive analysis of a kind in a month, as docx. For petition_officer, justice_officer, duty_officer, leader, county_officer.
          */
         get: operations["getAnalysisDocx"];
         put?: never;
@@ -357,7 +357,7 @@ export interface paths {
         };
         /**
          * The routine and preventive analysis of a kind in a month, as paper
-         * @description The routine and preventive analysis of a kind in a month, as paper. For petition_officer, duty_officer, leader, county_officer.
+         * @description The routine and preventive analysis of a kind in a month, as paper. For petition_officer, justice_officer, duty_officer, leader, county_officer.
          */
         get: operations["getAnalysisPaper"];
         put?: never;
@@ -377,7 +377,7 @@ export interface paths {
         };
         /**
          * The routine and preventive analysis of a kind in a month, as sheet
-         * @description The routine and preventive analysis of a kind in a month, as sheet. For petition_officer, duty_officer, leader, county_officer.
+         * @description The routine and preventive analysis of a kind in a month, as sheet. For petition_officer, justice_officer, duty_officer, leader, county_officer.
          */
         get: operations["getAnalysisSheet"];
         put?: never;
@@ -3356,6 +3356,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/mediations/{id}/correction": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * With the input signed, record that the corrected agreement was signed. With the input drop, drop its draft
+         * @description With the input signed, record that the corrected agreement was signed. With the input drop, drop its draft. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        post: operations["decideMediationCorrection"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/mediations/{id}/ending": {
         parameters: {
             query?: never;
@@ -3370,6 +3390,26 @@ export interface paths {
          * @description End a case without an agreement and issue its notice. Inputs: step, reason, rights_told, identity_checked, archive. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
          */
         post: operations["endMediation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/mediations/{id}/payment": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Record a payment as the next proof of performance. The inputs payer and payee are items of the parties
+         * @description Record a payment as the next proof of performance. The inputs payer and payee are items of the parties. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        post: operations["recordMediationPayment"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4477,7 +4517,7 @@ export interface paths {
         };
         /**
          * Months that have a report
-         * @description Months that have a report. For duty_officer, leader, county_officer.
+         * @description Months that have a report. For duty_officer, leader, county_officer, justice_officer.
          */
         get: operations["listReports"];
         put?: never;
@@ -4497,7 +4537,7 @@ export interface paths {
         };
         /**
          * A month's tables and analysis, as signed or as counted now
-         * @description A month's tables and analysis, as signed or as counted now. For duty_officer, leader, county_officer.
+         * @description A month's tables and analysis, as signed or as counted now. For duty_officer, leader, county_officer, justice_officer.
          */
         get: operations["getReport"];
         put?: never;
@@ -4521,7 +4561,7 @@ export interface paths {
         };
         /**
          * The cases that a figure counts, at most 200
-         * @description The cases that a figure counts, at most 200. For duty_officer, leader, county_officer.
+         * @description The cases that a figure counts, at most 200. For duty_officer, leader, county_officer, justice_officer.
          */
         get: operations["listReportCases"];
         put?: never;
@@ -4541,7 +4581,7 @@ export interface paths {
         };
         /**
          * The same as a word-processing document
-         * @description The same as a word-processing document. For duty_officer, leader, county_officer.
+         * @description The same as a word-processing document. For duty_officer, leader, county_officer, justice_officer.
          */
         get: operations["getReportFile"];
         put?: never;
@@ -4561,7 +4601,7 @@ export interface paths {
         };
         /**
          * The report to print on A4
-         * @description The report to print on A4. For duty_officer, leader, county_officer.
+         * @description The report to print on A4. For duty_officer, leader, county_officer, justice_officer.
          */
         get: operations["getReportPaper"];
         put?: never;
@@ -4601,7 +4641,7 @@ export interface paths {
         };
         /**
          * Its tables as a workbook
-         * @description Its tables as a workbook. For duty_officer, leader, county_officer.
+         * @description Its tables as a workbook. For duty_officer, leader, county_officer, justice_officer.
          */
         get: operations["getReportSheet"];
         put?: never;
@@ -6321,6 +6361,13 @@ export interface components {
             reason?: string;
             title: string;
         };
+        Agreement: {
+            day: string;
+            in_force: boolean;
+            number: string;
+            paper?: string;
+            standing: string;
+        };
         Alarm: {
             acknowledged_at?: number;
             acknowledged_by?: string;
@@ -6913,6 +6960,7 @@ export interface components {
             restricted?: boolean;
             returns?: number;
             scene?: components["schemas"]["Scene"];
+            settlement?: components["schemas"]["Settlement"];
             /** @enum {string} */
             sight: "summary" | "text" | "team";
             source?: string;
@@ -8623,8 +8671,10 @@ export interface components {
             token: string;
         };
         PaperRef: {
+            frozen_on?: string;
             id: string;
             letter?: components["schemas"]["Letter"];
+            standing?: string;
             title: string;
         };
         PasswordChange: {
@@ -8635,6 +8685,14 @@ export interface components {
             id: string;
             number?: string;
             title: string;
+        };
+        Payment: {
+            amount: number;
+            day: string;
+            earlier?: boolean;
+            payee?: string;
+            payer?: string;
+            remark?: string;
         };
         PeopleCount: {
             /** @enum {string} */
@@ -8897,6 +8955,7 @@ export interface components {
             restricted?: boolean;
             returns?: number;
             scene?: components["schemas"]["Scene"];
+            settlement?: components["schemas"]["Settlement"];
             /** @enum {string} */
             sight: "summary" | "text" | "team";
             source?: string;
@@ -9280,6 +9339,9 @@ export interface components {
             amount: number;
             case: boolean;
             /** @enum {string} */
+            dossier?: "unfiled" | "waits" | "changed" | "returned" | "passed";
+            dossier_text?: string;
+            /** @enum {string} */
             grade: "report" | "danger" | "important" | "simple" | "ordinary" | "difficult" | "major";
             matter: string;
             number: string;
@@ -9571,6 +9633,18 @@ export interface components {
             seal_tagged?: boolean;
             second_factor_due?: string;
             user: components["schemas"]["User"];
+        };
+        Settlement: {
+            agreements?: components["schemas"]["Agreement"][];
+            altered?: boolean;
+            correctable?: boolean;
+            draft?: string;
+            next_amount?: number;
+            next_due?: string;
+            owed?: number;
+            paid?: number;
+            payments?: components["schemas"]["Payment"][];
+            total?: number;
         };
         SetupAdmin: {
             name: string;
@@ -18126,7 +18200,101 @@ export interface operations {
             };
         };
     };
+    decideMediationCorrection: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StepInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Record"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     endMediation: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StepInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Record"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    recordMediationPayment: {
         parameters: {
             query?: never;
             header: {
