@@ -65,7 +65,11 @@ func TestCountySendsAPetitionBackOverACutLine(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		take := func(step string, fields values) { r = a.step("clerk", r, step, matter.Input{Fields: fields}) }
+		take := func(step string, fields values) {
+			if r, err = a.Step(t.Context(), a.people["clerk"], r.ID, step, "", matter.Input{Fields: fields}); err != nil {
+				t.Fatalf("%s: %s: %v", way, step, err)
+			}
+		}
 		today := time.UnixMilli(r.CreatedAt).In(records.Local).Format(time.DateOnly)
 		appeal := func() {
 			take("reply", values{"decision": "refuse", "reply": "没有少发", "basis": "土地管理法", "replied_on": today})
@@ -99,7 +103,8 @@ func TestCountySendsAPetitionBackOverACutLine(t *testing.T) {
 		}
 		decide("support")
 		c.idle()
-		if r, err = a.Record(r.ID); err != nil || r.State != "reviewed" || r.Text("review_decision") != "support" || records.Remands(r.Steps) != 1 {
+		r, err = a.Record(r.ID)
+		if err != nil || r.State != "reviewed" || r.Text("review_decision") != "support" || records.Remands(r.Steps) != 1 {
 			t.Fatalf("%s: %s %v %v", way, r.State, r.Open, err)
 		}
 		for i, remedy := range []string{"重新出具处理意见书", "请求复核"} {

@@ -24,7 +24,7 @@ export async function petitionTests({ county, township, lines, password, context
   const showLetters = (p) => p.locator('.tabbar').getByText('已出具的文书').click()
   async function prints(p, title, ...words) {
     await showLetters(p)
-    const href = await letter(p, title).getByRole('link').getAttribute('href')
+    const href = await letter(p, title).getByRole('link').first().getAttribute('href')
     const text = await (await p.request.get(new URL(href, p.url()).href)).text()
     for (const word of words) assert(text.includes(word), `${title} lacks ${word}`)
   }
@@ -52,6 +52,7 @@ export async function petitionTests({ county, township, lines, password, context
     await proxy.fill('#f-petitioners-0-phone', '13905850999')
     await proxy.fill('#f-people_count', '30')
     assert((await proxy.inputValue('#f-mandate_on')) === today(), 'the form does not ask for the mandate')
+    assert(!(await proxy.locator('#f-level').count()), 'the form asks for the level')
     await look(proxy, 'petition-intake')
     await proxy.keyboard.press('Control+Enter')
     await proxy.waitForURL(/\/app\/r\//)
@@ -144,7 +145,7 @@ export async function petitionTests({ county, township, lines, password, context
       await accessible(reviewer, 'the form of the review')
       await look(reviewer, 'petition-county-form')
     })
-    await prints(reviewer, '复查意见书', '诸暨市人民政府（印章）', '应当全额补发')
+    await prints(reviewer, '复查意见书', '诸暨市人民政府（印章）', '应当全额补发', '信复查〔')
     await counted.atMost('the review at the county', { forms: 1 })
     await reviewer.context().close()
   })
@@ -158,11 +159,12 @@ export async function petitionTests({ county, township, lines, password, context
       await choose(officer, 'f-rereview_decision', '予以支持')
       await officer.fill('#f-rereview_text', '维持复查意见。')
     })
-    await act(officer, '办结', () => choose(officer, 'f-close_reason', '复核终结'))
+    await act(officer, '办结')
+    await officer.getByText('复核终结').first().waitFor({ state: 'attached' })
     await act(officer, '归档', () => choose(officer, 'f-retention', '永久'))
-    await hands.atMost('from the request for a review to the archive', { forms: 5 })
+    await hands.atMost('from the request for a review to the archive', { forms: 4 })
     const titles = (await officer.locator('.letters a').allInnerTexts()).join(' ')
-    assert(titles === '信访代理委托书 受理告知书 处理意见书 复查意见书', `the file has ${titles}`)
+    assert(titles === '信访代理委托书 受理告知书 送达回证 处理意见书 送达回证 复查意见书 送达回证', `the file has ${titles}`)
     await accessible(officer, 'an archived petition')
     await picture(officer, 'petition')
     await look(officer, 'petition-archived')
@@ -176,5 +178,47 @@ export async function petitionTests({ county, township, lines, password, context
     await look(officer, 'petition-analysis')
     await bar.click()
     await officer.getByRole('dialog').getByText(subject).waitFor()
+  })
+
+  await test('a closed petition is reviewed, sent back, mediated and withdrawn, each in one form', async () => {
+    const clerk = await person(township, 'petition')
+    const fields = { title: '补偿款少发（虚构）', content: '少发八千元。', channel: 'visit', class: 'claim', legal_route: 'petition', type: '99' }
+    const { id } = (await clerk('POST', '/records', { kind: 'petition', fields: { ...fields, 'petitioners/0/name': '孙试三' } })).body
+    const reply = { decision: 'partly', reply: '补发一半。', basis: '补偿方案', replied_on: today() }
+    const steps = { register: {}, accept: { accepted_on: today() }, reply, serve: { served_on: today() } }
+    for (const [step, fields] of Object.entries(steps)) await clerk('POST', `/records/${id}/steps/${step}`, { fields })
+    await officer.goto(`${township}/app/r/${id}`)
+    await act(officer, '办结', async () => {
+      await officer.locator('.step').getByText('已落实', { exact: true }).click()
+      await look(officer, 'petition-closing')
+    })
+    await note(officer, '还可以申请复查')
+    await act(officer, '登记复查申请', () => officer.getByLabel('信访人何时、为何提出申请').fill('今天来访，认为面积算错。'))
+    await act(officer, '登记复查意见', async () => {
+      await officer.fill('#f-review_organ', '诸暨市自然资源局')
+      await choose(officer, 'f-review_decision', '撤销原意见，责令重新办理')
+      await officer.fill('#f-review_text', '面积认定不清。')
+    })
+    await note(officer, '上级已撤销原处理意见')
+    await look(officer, 'petition-remanded')
+    await act(officer, '转交调解', async () => {
+      await choose(officer, 'f-consent', '本人当面表示')
+      await officer.fill('#f-case', '补偿款分配纠纷')
+      await officer.fill('#f-other', '孙试四')
+      await officer.getByLabel('纠纷事实').fill('兄弟二人对分配有争议。')
+      await look(officer, 'petition-mediation')
+    })
+    await note(officer, '正在调解')
+    await act(officer, '信访人撤回', async () => {
+      await choose(officer, 'f-consent', '本人书面表示')
+      await officer.getByLabel('信访人何时、为何撤回').fill('今天来访，已自行和解。')
+    })
+    await note(officer, '待领导或另一名信访专员核对')
+    await look(officer, 'petition-withdrawn')
+    for (const paper of ['withdrawal', 'proof.opinion']) {
+      await officer.goto(`${township}/api/v1/records/${id}/papers/${paper}`)
+      await officer.getByText('孙试三').first().waitFor()
+      await look(officer, `petition-${paper}`)
+    }
   })
 }

@@ -137,11 +137,7 @@ func (m *member) addConversions(conflicts []domain.LateStep) {
 		step, known := m.def.Step(id)
 		return known && step.Converts()
 	}
-	for i := range r.Appended {
-		if e := &r.Appended[i]; e.Step == records.StepMediate && m.def.ID == records.KindPetition {
-			m.join(e.Inputs["record"])
-		}
-	}
+	m.joined = append(m.joined, records.CasesOf(r)...)
 	referred := false
 	for i := range r.Steps {
 		if e := &r.Steps[i]; e.To == domain.StateConverted {

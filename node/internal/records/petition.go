@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 )
 
@@ -98,4 +99,17 @@ func RequestFor(steps []domain.Entry, decision domain.Entry) int {
 // ReopensForReview reports whether the box took a step only so that a closed petition could take a request for a review.
 func ReopensForReview(e domain.Entry) bool {
 	return e.Actor.Role == domain.RoleBox && e.Inputs["relation"] == MarkReviewAgain
+}
+
+// CasesOf returns the mediation cases that were opened for a petition, the newest last.
+func CasesOf(r *domain.Record) (ids []envelope.RecordID) {
+	if r.Definition.ID != KindPetition || !slices.ContainsFunc(r.Appended, func(e domain.Entry) bool { return e.Step == StepMediate }) {
+		return nil
+	}
+	for _, e := range AllEntries(r) {
+		if id, err := envelope.ParseRecordID(Text(e.Inputs["record"])); e.Step == StepMediate && err == nil {
+			ids = append(ids, id)
+		}
+	}
+	return ids
 }

@@ -241,6 +241,9 @@ func (f *form) fillAction(a action) {
 	}
 	for _, field := range f.kind.Fields {
 		asked := first(a.Fields, func(s api.ActionField) bool { return s.Key == field.Key && s.Value == "" })
+		if asked.Required && field.Key == "implemented" {
+			field.Default = "true"
+		}
 		if asked.Key != "" || a.Effect == string(domain.Amend) {
 			f.offer(field, asked.Required)
 		}

@@ -217,6 +217,9 @@ func (w *world) discover() {
 			w.reached["erasure"] = w.reached["erasure"] || r.Erased
 			successor, _ := records.AnySuccessor(r)
 			links := append(slices.Clip(r.Links), domain.Link{Record: successor})
+			for _, id := range records.CasesOf(r) {
+				links = append(links, domain.Link{Record: id})
+			}
 			for _, part := range records.Parts(r) {
 				links = append(links, domain.Link{Record: part})
 			}

@@ -16,6 +16,11 @@ var regressions = map[string]string{
 		a.station reply m1; a.station resolve m1; a.duty verify m1`,
 	"the hotline gets only the checked answer": `hotline ticket m1; a.duty accept m1; a.duty dispatch m1 to=A.station; a.station sign m1
 		a.station resolve m1; a.duty verify m1`,
+	"a closed petition is reviewed and sent back": `a.petition petition.receive m1 class=suggestion; a.petition register m1
+		a.petition accept m1; a.petition reply m1; a.petition serve m1; a.petition close m1; a.petition request_review m1
+		a.petition refer_review m1; c.officer decide_review m1 _decision=remand; a.petition reply m1; a.petition request_review m1`,
+	"a petition is cancelled, mediated and withdrawn": `a.petition petition.receive m1 class=suggestion; a.petition register m1
+		a.petition cancel m1; a.petition reinstate m1; a.petition mediate m1; a.petition withdraw m1; time pass 1h`,
 	"a step that is taken again keeps its number": `a.duty event.register m1; a.duty to_petition m1; a.petition offer m1.petition to=C
 		line cut A; c.petition return_offer m1.petition; a.petition register m1.petition; line heal all
 		a.petition register m1.petition; time pass 1h`,

@@ -103,6 +103,18 @@ func (m *matter) awaitsReaders() bool {
 	})
 }
 
+// becameParty reports whether a name that was typed to refer a petition to mediation is found in the case, or was edited there.
+func (w *world) becameParty(k *marker) bool {
+	return k.path == "_other" && slices.ContainsFunc(k.m.complaint(), func(c *matter) bool {
+		return slices.ContainsFunc(domain.Expand(c.record(), "parties/*/name"), func(path string) bool {
+			edits := func(e domain.Entry) bool { return slices.Contains(e.Changed, path) }
+			return c.awaitsReaders() || slices.ContainsFunc(c.record().Steps[1:], edits) || slices.ContainsFunc(w.people, func(p *person) bool {
+				return strings.Contains(p.call("POST", c.path("/reveal"), object{"path": path, "reason": "verify"}, nil).Body.String(), k.word)
+			})
+		})
+	})
+}
+
 // nothingIsLost is rule 1.
 func (w *world) nothingIsLost(found map[*marker]bool) {
 	for _, k := range w.markers {
@@ -116,7 +128,7 @@ func (w *world) nothingIsLost(found map[*marker]bool) {
 		reveals := func(p *person) bool {
 			return strings.Contains(p.call("POST", k.m.path("/reveal"), object{"path": k.path, "reason": "verify"}, nil).Body.String(), k.word)
 		}
-		if !slices.ContainsFunc(w.people, reveals) {
+		if !slices.ContainsFunc(w.people, reveals) && !w.becameParty(k) {
 			w.fail(fmt.Sprintf("1 nobody finds the words of %s on %s", k.verb, k.m.kind.ID), "%s", k)
 			break
 		}

@@ -23,16 +23,6 @@ import (
 // A mediation runs beside its petition, which keeps its state and its statutory period. So no ending of the case can strand the petition.
 // The committee gets the petitioners and what the officer writes for it. The petition's own text and files may be about its members.
 
-// casesOf returns the mediation cases that were opened for a petition, the newest last.
-func casesOf(r *domain.Record) (ids []envelope.RecordID) {
-	for _, e := range records.AllEntries(r) {
-		if id, err := envelope.ParseRecordID(records.Text(e.Inputs["record"])); e.Step == records.StepMediate && err == nil {
-			ids = append(ids, id)
-		}
-	}
-	return ids
-}
-
 // mediation is how a petition's newest case stands.
 type mediation struct {
 	ended  int64 // 0 while it runs
@@ -41,7 +31,7 @@ type mediation struct {
 
 // mediationOf returns nil for a petition without a case.
 func (b *petitions) mediationOf(r *domain.Record) (*mediation, error) {
-	cases := casesOf(r)
+	cases := records.CasesOf(r)
 	if len(cases) == 0 {
 		return nil, nil
 	}
@@ -134,7 +124,7 @@ func (b *petitions) openCase(c policy.Caller, d *matter.Draft, r *domain.Record)
 		return nil, err
 	}
 	// The id is the same at every box, so that a step which is repeated after a seat has moved opens no second case.
-	sum := sha256.Sum256(fmt.Appendf(nil, "fengqiao/petition-mediation/1\x00%s/%d", r.ID, len(casesOf(r))))
+	sum := sha256.Sum256(fmt.Appendf(nil, "fengqiao/petition-mediation/1\x00%s/%d", r.ID, len(records.CasesOf(r))))
 	id, box := envelope.RecordID(sum[:16]), b.app.Commands.SystemCaller(r.Custodian)
 	opened, err := b.app.Commands.DraftCreate(box, id, records.KindMediation, "take_from", matter.Input{Fields: fields})
 	if err != nil {
@@ -221,7 +211,7 @@ func (b *petitions) noteMediation(v *view.Viewer, f lookup.Found, out *api.Recor
 	if m == nil || f.Sight < domain.SightText {
 		return err
 	}
-	for _, id := range casesOf(f.Record) {
+	for _, id := range records.CasesOf(f.Record) {
 		out.Links = append(out.Links, v.Link(id, records.RelationConvertedTo)...)
 	}
 	_, answered := records.AnswerInForce(f.Record)
@@ -235,7 +225,7 @@ func (b *petitions) noteMediation(v *view.Viewer, f lookup.Found, out *api.Recor
 func (b *petitions) mediatedRows(ctx context.Context, v *view.Viewer) (rows []view.InboxRow, err error) {
 	found, err := b.app.Records.QueryAll(ctx, v.Caller, view.Query{Kinds: []string{records.KindPetition}, Open: true},
 		func(f lookup.Found) bool {
-			return len(casesOf(f.Record)) > 0 && answersFor(v.Policy, v.Caller, f.Def, f.Record)
+			return len(records.CasesOf(f.Record)) > 0 && answersFor(v.Policy, v.Caller, f.Def, f.Record)
 		})
 	if err != nil {
 		return nil, err
