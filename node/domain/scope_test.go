@@ -48,6 +48,9 @@ func TestScopeIsSight(t *testing.T) {
 		if len(def.Shared) > 0 && rapid.Bool().Draw(rt, "shared") {
 			r.State = def.Shared[0]
 		}
+		if def.ID == "legal_aid" && rapid.Bool().Draw(rt, "passed") {
+			r.State = "passed"
+		}
 		terms := domain.ScopeTerms(def, r)
 		for range 60 {
 			s := domain.Subject{User: rapid.SampledFrom(users).Draw(rt, "user")}

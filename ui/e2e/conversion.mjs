@@ -6,8 +6,8 @@ import { formIsOldEnough, readReceipt } from './outsiders.mjs'
 import { look, picture } from './picture.mjs'
 
 export default async function ({ url, window, context, signIn, test }) {
-  const [duty, mediator, officer, admin, leader] = await Promise.all(
-    ['duty', 'mediator', 'petition', 'sysadmin', 'leader'].map((name) => person(url, name)))
+  const [duty, mediator, officer, admin, leader, justice] = await Promise.all(
+    ['duty', 'mediator', 'petition', 'sysadmin', 'leader', 'justice'].map((name) => person(url, name)))
   const desk = await signIn(await context({ viewport: { width: 1366, height: 768 } }), 'duty', '/app')
   const citizen = await (await context({ viewport: { width: 390, height: 844 }, javaScriptEnabled: false })).newPage()
   await until('the portal is connected', async () => (await admin('GET', '/window')).body.heard > 0)
@@ -92,6 +92,12 @@ export default async function ({ url, window, context, signIn, test }) {
     // The bar of new arrivals links to the petition under the same words.
     await desk.locator('tbody').getByRole('link', { name: '征地补偿款少发' }).click()
     await desk.getByText('信访事项 · 内容相近').waitFor()
+    const letters = await signIn(await context({ viewport: { width: 1366, height: 768 } }), 'petition', '/app')
+    await letters.goto(`${url}/app/r/${petition.id}`)
+    await letters.getByRole('button', { name: '请指挥室并案' }).click()
+    await letters.getByText('已提醒指挥室').waitFor()
+    await look(letters, 'twin')
+    await letters.context().close()
     const hands = await effort(desk)
     await hands.click(desk.getByRole('button', { name: '对比' }))
     const dialog = desk.getByRole('dialog')
@@ -114,7 +120,8 @@ export default async function ({ url, window, context, signIn, test }) {
 
   await test('an application at the portal arrives as its kind, and as no event', async () => {
     for (const [link, kind, type, who] of [
-      ['申请调解', 'mediation', '邻里纠纷', mediator], ['法律咨询和援助', 'legal_aid', '劳动报酬', duty], ['请人代办', 'errand', '社保医保', duty],
+      ['申请调解', 'mediation', '邻里纠纷', mediator], ['法律咨询和援助', 'legal_aid', '劳动报酬', justice],
+      ['请人代办', 'errand', '社保医保', duty],
     ]) {
       const text = `${link}的事（虚构）`
       await citizen.goto(window)
@@ -137,6 +144,18 @@ export default async function ({ url, window, context, signIn, test }) {
       await step(who, row.id, 'answer', { note: `收到${link}` })
       await reads(given, `收到${link}`)
     }
+  })
+
+  await test('the justice office finds legal aid from a call in its inbox, and passes it on', async () => {
+    const fields = { title: '请律师追索赡养费（虚构）', type: '06', reporter_name: '骆试六', reporter_phone: '13905850666' }
+    await step(duty, (await duty('POST', '/records', { kind: 'event', step: 'register', fields })).body.id, 'to_legal_aid')
+    const page = await signIn(await context({ viewport: { width: 1366, height: 768 } }), 'justice', '/app')
+    await page.getByRole('link', { name: fields.title }).first().click()
+    await page.getByText('骆试六').first().waitFor()
+    await act(page, '初审通过，转送')
+    await page.getByText('已转县法律援助中心').first().waitFor()
+    await look(page, 'legal-aid')
+    await page.context().close()
   })
 
   await test('the petition officer gives a receipt, as the letter of acceptance promises', async () => {

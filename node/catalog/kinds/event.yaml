@@ -517,6 +517,8 @@ steps:
         - {states: [replied], step: settle, values: {method: "07"}, text: "已作为信访事项办理并答复。{reply}"}
         - {states: [not_accepted], step: come_back, text: 信访不予受理，请另行办理。}
         - {states: [forwarded], step: settle, text: 已转送有关机关办理。}
+        - {states: [withdrawn], step: settle, text: 信访人已撤回信访事项。}
+        - {states: [cancelled], step: come_back, text: 信访登记已注销，请另行办理。}
   - id: to_legal_aid
     title: {zh: 转为法律援助, en: Convert to legal aid}
     effect: move

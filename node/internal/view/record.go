@@ -644,6 +644,7 @@ func (v *Viewer) Inputs(def *domain.Definition, step *domain.Step, e domain.Entr
 	out := map[string]api.Value{}
 	for name, value := range e.Inputs {
 		if "_"+name == domain.InRecord && !v.sees(fmt.Sprint(value)) || slices.Contains(unsaid, "_"+name) ||
+			"_"+name == domain.InRound && e.Effect == domain.Move && e.From == domain.StateConverted ||
 			"_"+name == domain.InRound && e.Effect == domain.AssistDone ||
 			"_"+name == domain.InStep && e.Effect == domain.LinkTo || v.Box.ViewHooks.Digests.IsSum(def, "_"+name) {
 			continue

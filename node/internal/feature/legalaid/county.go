@@ -54,8 +54,8 @@ func explainPassing(v *view.Viewer, f lookup.Found, out *api.Record) error {
 			"The application and its files go to the county's inbox. If the line is cut, they arrive when it is back.")
 	case isAtCounty(v) && awaitsCounty(v.Policy, f.Record):
 		out.Notes = append(out.Notes, api.RecordNote{ID: "aid_passed", Text: v.Say(
-			"请审查，把是否给予援助和指派的律师留言告知司法所。司法所登记结果后，本件从待办里消失。",
-			"Tell the justice office in a message whether aid is granted, and who the lawyer is. It leaves your inbox once they record that.")})
+			"请审查，把是否给予援助和指派的律师留言或电话告知司法所。司法所登记结果后，本件从待办里消失。",
+			"Tell the justice office whether aid is granted, and who the lawyer is. It leaves your inbox once they record that.")})
 	}
 	return nil
 }

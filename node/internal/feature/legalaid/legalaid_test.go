@@ -1,0 +1,139 @@
+package legalaid_test
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/apptest"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
+	"github.com/fengqiao/fengqiao/node/internal/feature/inbox"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
+	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+	"github.com/fengqiao/fengqiao/node/internal/view"
+)
+
+type fields = map[string]any
+
+func township(t *testing.T, level uint16, office string) *apptest.Box {
+	t.Parallel()
+	spec := fixture.Township()
+	spec.Level = level
+	b := apptest.NewFrom(t, time.Date(2026, 3, 2, 9, 0, 0, 0, records.Local), spec)
+	b.Hire("justice", domain.RoleJusticeOfficer, office)
+	b.Hire("petition", domain.RolePetitionOfficer, fixture.Fengqiao)
+	return b
+}
+
+// inboxRow returns the row with a key, or a zero one.
+func inboxRow(b *apptest.Box, who, key string) view.InboxRow {
+	b.T.Helper()
+	b.Advance(time.Second)
+	for _, group := range apptest.Call[inbox.Inbox](b, who, "getInbox", "", nil).Groups {
+		if at := slices.IndexFunc(group.Rows, func(row view.InboxRow) bool { return row.Key == key }); at >= 0 {
+			return group.Rows[at]
+		}
+	}
+	return view.InboxRow{}
+}
+
+func request(kind string) fields {
+	return fields{"title": "追索赡养费", "content": "子女不给赡养费", "type": kind, "reporter_name": "周试五", "reporter_phone": "13800000005"}
+}
+
+func fromCall(b *apptest.Box) (call, aid *domain.Record) {
+	call = b.Take("duty", b.MustCreate("duty", "event", "register", request("06")), "to_legal_aid", matter.Input{})
+	id, _ := records.Successor(call)
+	return call, b.MustRecord(id)
+}
+
+func TestJusticeOfficeWorksOnEveryApplication(t *testing.T) {
+	t.Parallel()
+	for _, level := range []uint16{3, 4} {
+		for _, office := range []string{fixture.Station, fixture.Fengqiao} {
+			t.Run(fmt.Sprint(level, " ", office), func(t *testing.T) {
+				b := township(t, level, office)
+				call, converted := fromCall(b)
+				if level == 3 && office == fixture.Fengqiao { // An application of an earlier release lies with the township too.
+					refer(b, converted)
+				}
+				for _, r := range []*domain.Record{converted, b.MustCreate("duty", "legal_aid", "apply", request("support"))} {
+					work(b, r)
+				}
+				if slices.Contains(b.Readers(call.ID), "justice") || slices.Contains(b.Readers(converted.ID), "petition") {
+					t.Error("somebody reads what is not their work")
+				}
+				b.Verify()
+			})
+		}
+	}
+}
+
+func refer(b *apptest.Box, r *domain.Record) {
+	_, err := b.Step(b.T.Context(), b.People["justice"], r.ID, "lack", "", matter.Input{Note: "身份证"})
+	if !errors.Is(err, errs.ErrForbidden) || inboxRow(b, "justice", r.ID.String()).Progress != "待指挥室交司法所" {
+		b.T.Errorf("a step that earlier releases refuse gives %v, or the office is not told why", err)
+	}
+	b.Take("duty", r, inboxRow(b, "duty", r.ID.String()).Action.Step, matter.Input{})
+}
+
+func work(b *apptest.Box, r *domain.Record) {
+	values := map[string]fields{"pass": {"sent_on": "2026-03-02"}, "grant": {"lawyer": "王试六"}, "finish": {"result": "已判决给付"}}
+	for _, step := range []string{"pass", "grant", "finish"} {
+		if own, desk := inboxRow(b, "justice", r.ID.String()), inboxRow(b, "duty", r.ID.String()); own.Action.Step != step || desk.Key != "" {
+			b.T.Fatalf("before %s the office has %+v and the desk %+v", step, own.Action, desk.Action)
+		}
+		b.Take("justice", b.MustRecord(r.ID), step, matter.Input{Fields: values[step]})
+	}
+}
+
+func TestAnApplicationWithoutAidGivesTheCallBack(t *testing.T) {
+	b := township(t, 0, fixture.Station)
+	for step, in := range map[string]matter.Input{"refuse": {Note: "不属于援助范围"}, "withdraw": {Inputs: fields{"reason": "request"}}} {
+		call, aid := fromCall(b)
+		b.Take("justice", aid, step, in)
+		if inboxRow(b, "duty", call.ID.String()).Key == "" || inboxRow(b, "justice", aid.ID.String()).Key != "" {
+			t.Errorf("after %s the call is %s", step, b.MustRecord(call.ID).State)
+		}
+	}
+}
+
+func TestJusticeOfficeReadsOnlyItsOwnFigures(t *testing.T) {
+	b := township(t, 3, fixture.Station)
+	b.NewDispute("排水纠纷")
+	for kind, want := range map[string]error{"": nil, "mediation": nil, "legal_aid": nil, "petition": errs.ErrForbidden,
+		"event": errs.ErrForbidden} {
+		if err := b.Try("justice", "getAnalysis", "kind="+kind, nil, nil); !errors.Is(err, want) {
+			t.Errorf("the analysis of %q gives %v", kind, err)
+		}
+	}
+	b.Advance(31 * records.Day)
+	const month, measures = "month=2026-03", "加强排查"
+	id, err := envelope.ParseRecordID(apptest.Call[api.Report](b, "duty", "beginReport", month, nil).Record)
+	if err != nil {
+		t.Fatal(err)
+	}
+	written := b.Take("duty", b.MustRecord(id), "write", matter.Input{Fields: fields{"measures": measures}})
+	expect := func(state string, withText bool) {
+		t.Helper()
+		r := apptest.Call[api.Report](b, "justice", "getReport", month, nil)
+		listed := apptest.Call[api.ReportList](b, "justice", "listReports", "", nil).Items[1].State
+		if r.State != state || listed != state || r.MayWrite || r.MaySign || strings.Contains(fmt.Sprint(r.Sections), measures) != withText {
+			t.Errorf("listed as %s: %+v", listed, r)
+		}
+	}
+	expect("draft", false)
+	apptest.Call[api.Report](b, "leader", "signReport", month, api.ReportSign{Version: lookup.Version(written)})
+	expect("signed", true)
+	if err := b.Try("justice", "beginReport", "month=2026-02", nil, nil); !errors.Is(err, errs.ErrForbidden) {
+		t.Errorf("beginning a report gives %v", err)
+	}
+}
