@@ -247,6 +247,7 @@ async function endings({ url, context, signIn, test }) {
     const fields = { type: '0201', violence_check: 'none', assigned, 'parties/0/consent': 'given', 'parties/1/consent': 'given' }
     if (accepted) await mediator('POST', `/mediations/${id}/acceptance`, { fields })
     await p.goto(`${url}/app/r/${id}`)
+    return id
   }
   async function end(step, name, answer, fill) {
     await openMore(p, step)
@@ -282,6 +283,26 @@ async function endings({ url, context, signIn, test }) {
       await shows(state)
     }
     await look(p, 'settle-cancelled')
+  })
+  await test('one form ends a case with an agreement, and shows what the citizen will read', async () => {
+    const draft = async (id) => {
+      const fields = { 'documents/agreement/0/terms': '清出通道。', performance_kind: 'immediate' }
+      await mediator('POST', `/mediations/${id}/session`, { inputs: { rights_told: true, identity_checked: true }, fields: {
+        ...fields, 'sessions/0/held_at': Date.now(), 'sessions/0/place': '调解室', 'sessions/0/content': '谈妥。', 'sessions/0/result': 'agreed',
+      } })
+      await p.reload()
+    }
+    await draft(await converted('书面谈妥（测试）', true))
+    await next(p, '确认已签字盖章')
+    holds(await p.inputValue('#step-answer'), '已达成协议')
+    await submit(p, '确认已签字盖章')
+    await shows('达成书面协议')
+    await draft(await converted('口头谈妥（测试）', true))
+    await button(p, '修改协议书').click()
+    await tick(p, '只订口头协议')
+    await p.fill('#step-answer', '双方已当场谈妥。')
+    await submit(p, '登记口头协议')
+    await p.locator('.answer', { hasText: '双方已当场谈妥。' }).waitFor()
   })
   await p.context().close()
 }

@@ -4,7 +4,7 @@
   informs: true
   letter: true
   blocks:
-    - plain: "{parties/name}："
+    - plain: "{parties[role=applicant]/name}："
     - text: 关于“{title}”，经本委员会审查，决定不予受理。
     - text: 原因：{$why}。{$words}
     - text: 当事人可以依法通过仲裁、行政、司法等途径维护自己的权利；请注意法律规定的时效和期限。

@@ -116,7 +116,7 @@ func TestDigests(t *testing.T) {
 	for seed, dispute := range []string{"0103", "0201", "0201"} {
 		o := run(t, fmt.Sprint("seed ", seed), everydayRoutes, func(w *world) {
 			rand.New(rand.NewPCG(uint64(seed), 0)).Shuffle(len(moves), func(i, j int) { moves[i], moves[j] = moves[j], moves[i] })
-			begin := parse(t, "a.mediator mediation.register m1 type="+dispute+"; a.mediator withdraw m1 reason=settled")
+			begin := parse(t, "a.mediator mediation.register m1 type="+dispute+"; a.mediator withdraw m1 _reason=settled")
 			for _, mv := range slices.Concat(begin, moves, parse(t, "office finish m1; a.justice release_digest m1")) {
 				w.play(mv)
 			}

@@ -305,7 +305,7 @@ func matches(q Query, tenants []string, def *domain.Definition, r *domain.Record
 		q.Urgency != "" && r.Text("urgency") != q.Urgency,
 		q.From > 0 && ledger.CameUp(r) < q.From,
 		q.To > 0 && ledger.CameUp(r) >= q.To,
-		q.Closed > 0 && (r.Merged() || records.ClosedAt(def, r) < q.Closed):
+		q.Closed > 0 && (r.Merged() || records.Mistaken(r) || records.ClosedAt(def, r) < q.Closed):
 		return false
 	}
 	return true

@@ -118,7 +118,7 @@ func (s *service) handle(ctx context.Context, r *domain.Record) error {
 	if def, known := s.app.Node.Policy().Definition(r.Definition); !known || !isCasework(def) {
 		return nil
 	}
-	if err := s.retire(ctx, r); err != nil || len(r.Steps) < 2 {
+	if err := errors.Join(s.retire(ctx, r), s.tellPetition(ctx, r)); err != nil || len(r.Steps) < 2 {
 		return err
 	}
 	return s.eachSource(r, func(source *domain.Record) error { return s.follow(ctx, source) })

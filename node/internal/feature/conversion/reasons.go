@@ -1,6 +1,7 @@
 package conversion
 
 import (
+	"context"
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -44,6 +45,27 @@ func (s *service) whyReturned(source, successor *domain.Record, kind *domain.Def
 		why += domain.MaskText(words)
 	}
 	return asReason(why), nil
+}
+
+// tellPetition notes once on a petition why its mediation case came back. The petition was not converted, so it gets no outcome.
+func (s *service) tellPetition(ctx context.Context, r *domain.Record) error {
+	id, relation := records.Origin(r)
+	if _, returned := records.Returned(r); !returned || r.Erased || relation != records.RelationConvertedFrom {
+		return nil
+	}
+	petition, err := s.app.Records.Get(id)
+	if err != nil || petition.Definition.ID != records.KindPetition || petition.Erased || petition.Refused ||
+		!s.app.Node.HoldsSeat(petition.Custodian) || slices.Contains(records.Tied(petition, records.MarkHasOutcome), r.ID) {
+		return ignoreMissing(err)
+	}
+	kind, _ := s.app.Node.Policy().Definition(r.Definition) // The caller has found it.
+	why, err := s.whyReturned(petition, r, kind)
+	if err != nil {
+		return err
+	}
+	_, err = s.app.Commands.StepWith(ctx, s.app.Commands.SystemCaller(petition.Custodian), id, records.StepSignal, "",
+		matter.Input{Note: "调委会没有调解，已退回。" + why}, records.Tie(records.MarkHasOutcome, r.ID))
+	return err
 }
 
 // whyTakenBack words the reason that a person gave for taking a source back, for the handlers of its successor.

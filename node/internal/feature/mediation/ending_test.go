@@ -79,9 +79,9 @@ func TestOneFormEndsACaseAndFilesOnlyWhatHappened(t *testing.T) {
 		return d
 	}
 	filed(register(b).end(endingForm("withdraw", "settled")), "back_cover")
-	filed(register(b).end(endingForm("reject", "reserved")), "back_cover").prints("all", "不予受理通知书", "依法由专门机关处理", whyEnded)
+	filed(register(b).end(endingForm("reject", "reserved")), "back_cover").prints("all", "不予受理通知书", "赵水根：", "依法由专门机关处理", whyEnded)
 	filed(register(b).accept().end(endingForm("terminate", "absent")), "application end_notice back_cover").
-		prints("end_notice.0", "经通知不到场", "向人民法院起诉")
+		prints("end_notice.0", "赵水根、钱阿木", "经通知不到场", "向人民法院起诉")
 	missed := register(b).accept()
 	missed.send("recordMediationSession", missed.meeting("0", "absent"), nil)
 	filed(missed.end(endingForm("terminate", "absent")), "application mediation_record end_notice back_cover")

@@ -113,6 +113,9 @@ func TestPetitionGoesOnAfterItsMediation(t *testing.T) {
 		if got := o.row("officer", r).Progress; got != "调解未成，信访继续办理" || !o.MustRecord(r.ID).ClockRunning("inform") {
 			t.Errorf("after %s the officer reads %q", step, got)
 		}
+		if news := o.row("officer", r).News; step == "reject" && (news == nil || !strings.Contains(news.Text, in.Note)) {
+			t.Errorf("the officer cannot read why the case came back: %+v", news)
+		}
 	}
 	o.Verify()
 }

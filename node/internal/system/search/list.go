@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/route"
 )
 
@@ -32,7 +33,7 @@ func (b *Search) list(c *route.Call, in ListQuery) (MatterList, error) {
 	counts := newListFacets()
 	out.IDs, out.More, err = s.ordered(c.Context, in, most, func(f lookup.Found) error {
 		counts.add(s, f)
-		if domain.Accuses(f.Def, f.Record) && !f.Withheld {
+		if domain.Accuses(f.Def, f.Record) && !f.Withheld || records.Mistaken(f.Record) && !records.IsOpen(f.Def, f.Record) {
 			out.Uncounted++
 		}
 		if !in.Places {

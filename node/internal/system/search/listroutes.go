@@ -56,7 +56,7 @@ type MatterList struct {
 	Places []ListPlace                 `json:"places,omitempty"`
 	AsOf   int64                       `json:"as_of"`
 	Search *ListSearch                 `json:"search,omitempty"`
-	// Uncounted is how many of the matters are accusations, which no figure counts.
+	// Uncounted is how many of the matters are accusations or ended as mistakes, which no figure counts.
 	Uncounted int `json:"uncounted,omitempty"`
 }
 
