@@ -19,7 +19,7 @@ func (b *Ledger) Deadlines(p *policy.Policy, def *domain.Definition, r *domain.R
 	var out []policy.Deadline
 	for i := range def.Clocks {
 		id := def.Clocks[i].ID
-		if id == "perform" && records.PerformedAtOnce(r) {
+		if def.Level > 3 && records.NeedsNoPeriod(r, id) { // Earlier releases check the stored due times of the versions that they know.
 			continue
 		}
 		events, err := policy.ClockEvents(records.WithDatedClocks(def, r), id)

@@ -29,7 +29,7 @@ var AgreementMarks = map[string]domain.Text{
 	MarkCorrectionDropped: {ZH: "放弃更正稿", EN: "Draft of the correction dropped"},
 	MarkSignAgain:         {ZH: "新协议待签字", EN: "The new agreement awaits signatures"},
 	MarkPayment:           {ZH: "登记付款", EN: "Payment recorded"},
-	MarkBalance:           {ZH: "按付款记录更新各期", EN: "Instalments follow the payments"},
+	MarkBalance:           {ZH: "更新履行进度", EN: "Performance updated"},
 }
 
 // Agreement is one that the parties concluded.
@@ -139,7 +139,7 @@ func ScannedAgreement(r *domain.Record, after, until int64) bool {
 	})
 }
 
-// PerformedAtOnce reports whether the agreement of a case leaves no period for performing it.
-func PerformedAtOnce(r *domain.Record) bool {
-	return r.Definition.ID == KindMediation && r.Text("performance_kind") == "immediate" && !r.Has("perform_by")
+// NeedsNoPeriod reports whether a clock times the performance of an agreement that was to be performed at once.
+func NeedsNoPeriod(r *domain.Record, clock string) bool {
+	return clock == "perform" && r.Definition.ID == KindMediation && r.Text("performance_kind") == "immediate" && !r.Has("perform_by")
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/domain/clock"
 	"github.com/fengqiao/fengqiao/node/internal/policy"
+	"github.com/fengqiao/fengqiao/node/internal/records"
 )
 
 // Clocks says how each clock stands for a reader. Nobody can work on an erased
@@ -21,6 +22,9 @@ func (v *Viewer) Clocks(def *domain.Definition, r *domain.Record) ([]api.Clock, 
 	}
 	out := make([]api.Clock, 0, len(deadlines))
 	for _, d := range deadlines {
+		if records.NeedsNoPeriod(r, d.Clock) {
+			continue
+		}
 		c, _ := def.Clock(d.Clock)
 		item := api.Clock{
 			ID:          d.Clock,

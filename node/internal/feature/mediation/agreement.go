@@ -32,6 +32,10 @@ func (p *plan) agreement() {
 // The form has the terms of both at the paths of the written one.
 func (p *plan) agreementOn(on string) {
 	p.require(pathTerms)
+	all := records.AgreementsOf(p.def, p.record)
+	if _, given := p.given[pathTerms]; !given && all.Last().Typed && !all.Drafted && records.AwaitsOutcome(p.record.State) {
+		p.wrong.Add(pathTerms, "required", "请填写新协议的内容", "Fill in the terms of the new agreement.")
+	}
 	p.require("performance_kind")
 	p.checkShares()
 	facts := cmp.Or(p.text(pathFacts), p.text("facts"))
@@ -41,8 +45,11 @@ func (p *plan) agreementOn(on string) {
 	if !p.confirmed("oral") {
 		manner := p.manner()
 		step := p.stepOr("draft_agreement")
-		if !p.fits(step) && records.AgreementsOf(p.def, p.record).Last().Typed { // It is the draft of a correction.
+		if !p.fits(step) && all.Last().Typed { // It is the draft of a correction.
 			step = "file"
+			if p.text("performance_kind") == "instalments" { // The payments say which is due next.
+				delete(p.left, "perform_by")
+			}
 		}
 		p.supplement(step, "performance_kind", "perform_by", "instalments", "agreed_amount")
 		p.file(step, "agreement", 0, values{"facts": facts, "terms": p.text(pathTerms), "manner": manner,

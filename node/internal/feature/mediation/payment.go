@@ -33,6 +33,7 @@ func (p *plan) payment() {
 	due, open := b.next()
 	staysBroken := p.record.State == "breached" && open > 0 && due < day(p.view.Now)
 	switch updates := b.updates(); {
+	case len(updates) == 0 && p.record.State == "performing":
 	case !staysBroken && len(p.record.Items("instalments")) > 0 && p.fits("pay"):
 		p.steps = append(p.steps, matter.PlannedStep{Step: "pay", Input: matter.Input{Fields: updates, Inputs: marked(records.MarkBalance)}})
 	case len(updates) > 0:

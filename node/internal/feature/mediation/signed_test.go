@@ -145,6 +145,9 @@ func TestACorrectionIsAnotherPaper(t *testing.T) {
 		}
 
 		d.send("draftMediationAgreement", repayment(40000), nil).owes(15000, 15000, "2026-05-01", 1)
+		if due := d.page.Fields["perform_by"].V; due != "2026-05-01" {
+			t.Errorf("an unsigned draft makes the instalment of %v due", due)
+		}
 		d.keeps("agreement", first)
 		draft := d.wording(d.page.Settlement.Draft)
 		d.send("decideMediationCorrection", nil, values{"signed": true}).hasAgreements("已更正", "之二现行")
@@ -165,6 +168,7 @@ func TestASecondAgreementKeepsTheFirstAndItsPayments(t *testing.T) {
 		d.take("pay", matter.Input{Fields: values{"instalments/0/paid_on": "2026-03-02"}})
 		d.take("breach", matter.Input{Note: "未付"}).take("mediate_again", matter.Input{Note: "愿意再谈"})
 		d.refusesStep("no_draft", "agree_written", signed)
+		d.refuses(terms, "recordMediationSession", d.meeting("1", "agreed"), nil)
 		d.send("recordMediationSession", with(d.meeting("1", "agreed"), repayment(12000)), nil).expect("mediating", "agree_written")
 		if _, err := d.Step(t.Context(), d.People["mediator"], d.id, "agree_written", "", matter.Input{}); err == nil {
 			t.Fatal("the signatures of the first agreement count for the second")

@@ -63,6 +63,23 @@ func TestNoLetterWithoutItsFacts(t *testing.T) {
 	})
 }
 
+func TestLettersKeepTheNamesOfTheirOrgans(t *testing.T) {
+	atEveryLevel(t, func(t *testing.T, o office) {
+		r := o.reply(o.accept(o.receive("officer", nil)), "补发一千元")
+		issued := o.expect("officer", r, "opinion", "诸暨市人民政府", "枫桥镇人民政府（印章）")
+		for code, name := range map[string]string{fixture.Fengqiao: "枫桥街道", fixture.County: "诸暨区"} {
+			in := matter.Input{Fields: values{"name": name}}
+			if _, err := o.Step(t.Context(), o.Technician(), o.Policy.Load().ByCode[code].Record, "amend", "", in); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if now := o.printed("officer", r, "opinion"); now != issued {
+			t.Errorf("the letter changed to %s", now)
+		}
+		o.expect("officer", o.accept(o.receive("officer", nil)), "acceptance", "枫桥街道办事处（印章）")
+	})
+}
+
 func TestLettersStayAsTheyWereIssued(t *testing.T) {
 	atEveryLevel(t, func(t *testing.T, o office) {
 		r := o.reply(o.accept(o.receive("officer", nil)), "写错了")

@@ -3,6 +3,7 @@
 import { computed, nextTick, reactive, watch } from 'vue'
 import FieldInput from '../../forms/FieldInput.vue'
 import { aboutFacts, isOral, termsPath } from './agreement'
+import { yuan } from './case'
 import ClausePicker from './ClausePicker.vue'
 import CodeButtons from './CodeButtons.vue'
 import { ownField, type CaseForm } from './form'
@@ -20,6 +21,9 @@ watch(wording, (now, before) => {
   const text = reword(terms.value, before, now)
   if (text !== terms.value) step.set(termsPath, text)
 })
+// A second agreement is about what is still owed.
+const earlier = record.state === 'mediating' && record.settlement?.paid ? record.settlement : undefined
+if (earlier?.owed && amount.value === earlier.total && record.next?.step !== 'agree_written') step.set('agreed_amount', earlier.owed)
 const facts = 'documents/agreement/0/facts'
 const factsInput = computed(() => {
   const given = field(facts, true, { lines: 3 })
@@ -51,12 +55,15 @@ async function add(clause: string) {
 </script>
 
 <template>
+  <p v-if="earlier" class="note">{{ t('paidBefore', { paid: yuan(earlier.paid), owed: yuan(earlier.owed) }) }}</p>
   <div class="fields">
     <FieldInput v-bind="factsInput" :aside="aboutFacts(factsInput.values[facts])" />
     <CodeButtons v-bind="field('performance_kind', true)" />
     <FieldInput v-bind="field('agreed_amount')" />
     <FieldInput v-if="manner === 'dated'" v-bind="field('perform_by', true)" />
-    <FieldInput v-if="manner === 'immediate'" class="oral" v-bind="input(ownField('oral', 'bool', t('oral')))" />
+    <FieldInput
+      v-if="manner === 'immediate' && !record.settlement?.correctable" class="oral" v-bind="input(ownField('oral', 'bool', t('oral')))"
+    />
     <FieldInput v-if="manner === 'instalments'" v-bind="instalments" />
   </div>
   <div class="fields">

@@ -56,6 +56,8 @@ const decide = (step: string, title: string) => emit('take', { ...file.value!, s
 
 <style scoped>
 .settlement > * + * { margin-top: 8px; }
+.note .row { gap: 0 12px; }
+.btn.link { padding: 0; }
 ol { list-style: none; padding: 0; }
 li { padding: 4px 0; border-top: 1px solid var(--line); }
 .tag { margin-left: 6px; }

@@ -152,6 +152,10 @@ export const t = dictionary({
   owed: { zh: '尚欠 {sum} 元', en: '{sum} yuan still owed' },
   paidUp: { zh: '已付清', en: 'Paid in full' },
   nextDue: { zh: '{day} 前应付 {sum} 元', en: '{sum} yuan due by {day}' },
+  paidBefore: {
+    zh: '按原协议已付 {paid} 元，尚欠 {owed} 元。新协议的金额和各期只填今后还要付的。',
+    en: '{paid} yuan were paid under the last agreement, and {owed} are owed. Enter only the sums that remain to be paid.',
+  },
   paidEarlier: { zh: '按此前的协议', en: 'Under an earlier agreement' },
   printAll: { zh: '打印全部文书', en: 'Print all papers' },
   meets: { zh: '约定调解：{when}', en: 'Meeting: {when}' },
