@@ -17,9 +17,9 @@ export default async function ({ url, context, signIn, test }) {
     const { grants } = (await mediator('GET', '/session')).body
     const { body: call } = await desk('POST', '/records', { kind: 'event', step: 'register', fields: { title: '纺织厂欠薪（测试）',
       type: '02', scale: '01', content: '来电人称厂里三个月没发工资，来电人情绪激动。', reporter_name: '赵试工' } })
-    const { body: converted } = await desk('POST', `/records/${call.id}/steps/to_mediation`, { inputs: { to: grants[0].organisation } })
-    assert(converted.links, JSON.stringify([call, converted]))
-    const { id } = converted.links.find((link) => link.relation === 'converted_to')
+    await desk('POST', `/records/${call.id}/steps/to_mediation`, { inputs: { to: grants[0].organisation } })
+    const cases = (await mediator('GET', '/records?queue=all&kind=mediation&limit=20')).body.items
+    const { id } = cases.find((row) => row.title?.startsWith('纺织厂欠薪'))
     const p = await signIn(await context({ viewport: { width: 1366, height: 768 } }), 'mediator', `/app/r/${id}`)
     const press = (name) => p.getByRole('button', { name, exact: true }).first().click()
     async function submit(name) {

@@ -3,10 +3,11 @@
 #
 #   particulars        a paragraph for each party; a group has its names and its representatives
 #   roster             the same, but a group has a table of its members and their sums
-#   identities         all details of everybody
+#   identities         everybody's number and address
 #   names              the names of each side
 #   shares             the sums of those who are in no group
 #   authority          a group's representatives, and a place to sign for every member
+#   applicants         places to sign for the applicants, or for their representatives
 #   told, principals   places to sign for those whom a notice of rights or a power of attorney names
 - id: mediation_cover
   title: {zh: 人民调解卷宗, en: Dossier cover}
@@ -28,7 +29,7 @@
     - text: 人民调解委员会已将申请人民调解的相关规定告知我，现自愿申请人民调解。
     - plain: 此致
     - plain: "{committee}"
-    - sign: [申请人（签名、盖章或按指印）]
+    - parties: applicants
     - right: "{doc.applied_on}"
 - id: mediation_acceptance
   title: {zh: 人民调解受理登记表, en: Acceptance form}
@@ -98,7 +99,7 @@
   blocks:
     - plain: "{committee}："
     - text: 我们是“{title}”一案的{doc.side}，现共同推选下列代表人参加人民调解。
-    - text: 我们授权代表人共同代为陈述事实，接受权利义务告知，提出、承认、变更或者放弃请求，达成并签署调解协议，申请司法确认，签收有关文书。
+    - text: 我们授权代表人共同代为申请调解，陈述事实，接受权利义务告知，提出、承认、变更或者放弃请求，达成并签署调解协议，申请司法确认，签收有关文书。
     - text: 代表人在上述权限内的行为对我们每一个人发生效力。本授权不包括代领款项。
     - parties: authority
     - right: "{doc.signed_on}"

@@ -9,7 +9,7 @@ export interface Shortcut {
   inputs?: Values
   /** Fields that the form leaves out, because another one asks the same. */
   omits?: string[]
-  /** What the step's title states, so that one click records it. */
+  /** What the step's title states, so that one click records it. The page must show the step's text for the citizen. */
   confirms?: Values
   /** The console opens a form although the step requires nothing. */
   asks?: boolean

@@ -34,8 +34,8 @@ export function useSteps(record: Readonly<Ref<RecordView | null | undefined>>, d
     const kind = record.value && useReference().kind(record.value.kind)
     if (!kind || given?.review?.length || Object.keys(given?.values ?? {}).length) return false
     const shortcut = shortcutOf(record.value!, action)
-    if (answerOf(record.value!, action, given?.first)) return false
     if (shortcut.confirms) return action.allowed && canUndo(kind, record.value!, action)
+    if (answerOf(record.value!, action, given?.first)) return false
     if (shortcut.asks && !deliver) return false
     return isOneClick(kind, record.value!, action, given?.inputs)
   }
@@ -88,8 +88,10 @@ export function useSteps(record: Readonly<Ref<RecordView | null | undefined>>, d
         first = undefined
         done(before)
       }
+      const fields = shortcutOf(before, action).confirms
+      const answer = fields && answerOf(before, action)?.text
       // A step that waits in a phone's outbox must not fail because the desk corrected something meanwhile.
-      const body = { seen: deliver ? undefined : before.version, inputs: given?.inputs, fields: shortcutOf(before, action).confirms }
+      const body = { seen: deliver ? undefined : before.version, inputs: given?.inputs, fields, answer }
       const after = (await (deliver
         ? deliver({ ...stepParcel(before, action), body })
         : api.post('/records/{id}/steps/{step}', { path: { id: before.id, step: action.step }, body }))) as RecordView | undefined

@@ -58,7 +58,7 @@ func (p *plan) markRepresented() {
 		for _, party := range side {
 			at := party + "represented"
 			switch may := hasElected && !elected(party) && p.text(party+"kind") != "company" && p.text(party+"agent") == ""; {
-			case may && p.value(at) == nil:
+			case may && p.value(at) == nil && records.AwaitsOutcome(p.record.State):
 				p.given[at], p.left[at] = true, true
 			case !may && p.value(at) == true:
 				p.given[at], p.left[at] = nil, nil
@@ -109,7 +109,7 @@ func lastAuthority(r *domain.Record, role string) (a authority) {
 			break
 		}
 		a.current = a.current && !changesMembers(e.Changed, side)
-		a.used = a.used || e.Step == "agree_written" || e.Step == "agree_oral" || e.Inputs["relation"] == records.MarkCorrectionSigned
+		a.used = a.used || e.Step == "agree_written" || e.Step == "agree_oral" || e.Inputs["relation"] == records.MarkCorrectionSigned || e.Inputs["relation"] == records.MarkCorrectionSigned
 	}
 	return a
 }
@@ -131,7 +131,7 @@ func guardAuthority(_ *matter.Turn, d *matter.Draft, r *domain.Record, wrong *er
 	for _, party := range records.Parties(r) {
 		is := func(key string) bool { return d.Values.Open[party+key] == true || r.Open[party+key] == true }
 		if is("represented") && !is("signed") && (!lastAuthority(r, r.Text(party+"role")).current || changesMembers(changed, []string{party})) {
-			wrong.Add("authority_signed", "outdated", "推选人或代表人有变动：请按“修改协议书”重新保存、打印，请大家签新的推选书",
+			wrong.Add("authority_signed", "outdated", "推选人或代表人有变动：请重新保存并打印协议书，请大家签新的推选书",
 				"The members or their representatives have changed. Save and print the agreement again, and have the new authority signed.")
 			return
 		}

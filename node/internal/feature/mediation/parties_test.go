@@ -75,6 +75,19 @@ func TestAnAuthorityCoversOnlyThoseWhomItNames(t *testing.T) {
 	d.take("agree_written", matter.Input{Fields: with(signedByElected, values{"parties/6/signed": true})})
 }
 
+func TestACorrectionChangesSharesDuringPerformance(t *testing.T) {
+	t.Parallel()
+	d := register(apptest.New(t))
+	d.send("acceptMediation", d.workers(6, true), nil)
+	d.send("recordMediationSession", with(d.agreement(), values{"agreed_amount": 4800000}), confirmed)
+	d.take("agree_written", matter.Input{Fields: signedByElected}).take("perform_part", matter.Input{})
+	d.send("draftMediationAgreement", values{"parties/4/amount": 700000, "parties/5/amount": 900000}, nil)
+	d.prints("agreement.0.2", "<td>7000.00 元")
+	if strings.Contains(d.prints("agreement.0"), "7000.00") {
+		t.Error("the signed agreement has the sums of the draft")
+	}
+}
+
 func TestAtLevel3AGroupIsCountedAndEverybodySigns(t *testing.T) {
 	t.Parallel()
 	spec := fixture.Township()

@@ -40,6 +40,12 @@ func (p *filler) parties(b *catalog.PaperBlock) []printing.Block {
 			return signBlock(p.partySigners(all[:min(n, len(all))], ""), b.Also)
 		}
 		return signBlock([]string{"被告知人" + howToSign}, b.Also)
+	case "applicants":
+		if members, _ := p.partyGroup("applicant"); members == nil {
+			return signBlock([]string{"申请人" + howToSign}, nil)
+		}
+		other := func(party string) bool { return p.f.Record.Text(party+"role") != "applicant" }
+		return signBlock(p.partySigners(slices.DeleteFunc(all, other), ""), nil)
 	case "principals":
 		var lines []string
 		for name := range strings.SplitSeq(p.value("doc.principal"), "、") {
@@ -138,7 +144,7 @@ func (p *filler) particulars(all []string, label string, roster bool) (out []pri
 		case party != members[0]:
 		case roster:
 			out = append(out, sentence(fmt.Sprintf("%s：下表所列%d人（住址见《当事人身份证明》），由代表人%s依《代表人推选书》代为签署",
-				role, len(members), p.partyNames(elected))), p.partyTable(members, "name", "idcard", "phone"))
+				role, len(members), p.partyNames(elected))), p.partyTable(members, "name", "sex", "idcard"))
 		default:
 			out = append(out, sentence(fmt.Sprintf("%s：%s，共%d人", role, p.partyNames(members), len(members))))
 			for _, one := range elected {
@@ -158,7 +164,7 @@ func (p *filler) partyTable(parties []string, keys ...string) printing.Block {
 	if total > 0 {
 		keys = append(keys, "amount")
 	}
-	titles := map[string]string{"name": p.at(parties[0] + "role"), "idcard": "身份证号", "phone": "电话", "amount": "协议金额中的份额"}
+	titles := map[string]string{"name": p.at(parties[0] + "role"), "idcard": "身份证号", "sex": "性别", "amount": "协议金额中的份额"}
 	b := printing.Block{Kind: "grid", Head: []string{"序号"}}
 	for _, key := range keys {
 		b.Head = append(b.Head, titles[key])
@@ -202,16 +208,25 @@ func (p *filler) shares(all []string) (out []printing.Block) {
 	return out
 }
 
-// identities runs the parties of one side into one paragraph, so that twenty addresses fit a sheet.
+// identities gives each member of a group one line of small print, so that twenty addresses fit a sheet.
 func (p *filler) identities(all []string) (out []printing.Block) {
-	for _, side := range p.sides(all) {
-		var each []string
-		for i, party := range side {
-			if each = append(each, p.details(party)); len(side) > 1 {
-				each[i] = fmt.Sprintf("（%d）%s", i+1, each[i])
-			}
+	for _, party := range all {
+		members, _ := p.groupOf(party)
+		if members == nil {
+			out = append(out, sentence(p.at(party+"role")+"："+p.details(party)))
 		}
-		out = append(out, sentence(p.at(side[0]+"role")+"："+strings.Join(each, "；")))
+		if members == nil || party != members[0] {
+			continue
+		}
+		out = append(out, printing.Block{Kind: "text", Text: fmt.Sprintf("%s%d人的姓名、身份证号和住址：", p.at(party+"role"), len(members))})
+		var lines []string
+		for i, m := range members {
+			lines = append(lines, fmt.Sprintf("%02d %s　%s　%s", i+1, p.at(m+"name"),
+				cmp.Or(p.at(m+"idcard"), longBlank), cmp.Or(p.at(m+"address"), longBlank+longBlank)))
+		}
+		for ten := range slices.Chunk(lines, 10) {
+			out = append(out, printing.Block{Kind: "small", Text: strings.Join(ten, "\n")})
+		}
 	}
 	return out
 }
@@ -257,7 +272,7 @@ func (p *filler) authority() []printing.Block {
 
 // partySigners names a place for everybody who signs in person.
 func (p *filler) partySigners(parties []string, label string) (out []string) {
-	for _, party := range parties {
+	for _, party := range slices.Concat(p.sides(parties)...) {
 		role, how := cmp.Or(label, p.at(party+"role")), howToSign
 		if members, elected := p.groupOf(party); slices.Contains(elected, party) {
 			role += "代表"

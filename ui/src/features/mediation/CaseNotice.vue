@@ -13,6 +13,7 @@ const paper = (id: string) => `/api/v1/records/${props.record.id}/papers/${id}`
 const hasPaper = (id: string) => props.record.papers?.some((p) => p.id === id)
 const action = (step: string) => props.record.actions.find((a) => a.step === step)
 const signedOn = computed(() => props.record.fields['documents/agreement/0/signed_on']?.v as string)
+const answer = computed(() => action('agree_written')?.answer ?? props.record.planned_answers?.agree_written)
 const notice = computed(() => endNotice(props.record))
 const revise = computed(() => action('draft_agreement') ?? action('file'))
 </script>
@@ -24,6 +25,7 @@ const revise = computed(() => action('draft_agreement') ?? action('file'))
     <button v-if="revise" type="button" class="btn" @click="emit('take', revise, { inputs: { document: 'agreement', item: 0 } })">
       {{ t('revise') }}
     </button>
+    <span v-if="answer" class="soft small">{{ t('citizenReads', { text: answer.text }) }}</span>
   </p>
   <p v-else-if="record.meet_at" class="row note case-notice">
     <span class="grow">{{ t('meets', { when: dateTime(record.meet_at) }) }} {{ record.fields.meet_place?.v }}</span>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The parties of a case with the details that its papers print. Many people of one side stand in a table.
-import { computed, ref } from 'vue'
+import { computed, nextTick, ref } from 'vue'
 import FieldInput from '../../forms/FieldInput.vue'
 import { say } from '../../shared/i18n'
 import { written } from '../../shared/typed'
@@ -17,6 +17,11 @@ const consenting = props.consent ? ['consent'] : []
 const columns = ['name', 'idcard', 'phone', 'address', 'amount', ...consenting, 'representative'].filter(has)
 
 const opened = ref<number[]>([])
+async function open(n: number) {
+  opened.value.push(n)
+  await nextTick()
+  document.getElementById(`f-parties-${n}-name`)?.focus()
+}
 const isWrongElsewhere = (n: number) =>
   Object.keys(step.errors.value).some((path) => path.startsWith(`parties/${n}/`) && !columns.includes(path.split('/')[2]))
 const inTable = (n: number) => !isFirm(n) && !of(n, 'agent') && !opened.value.includes(n) && !isWrongElsewhere(n)
@@ -62,7 +67,7 @@ const unasked = (role: string) => side(role).filter((n) => (of(n, 'consent') ?? 
         <tbody>
           <tr v-for="n in rows" :key="n">
             <td v-for="key in columns" :key="key"><FieldInput v-bind="detail(n, key)" /></td>
-            <td><button type="button" class="btn link small" @click="opened.push(n)">{{ t('details') }}</button></td>
+            <td><button type="button" class="btn link small" @click="open(n)">{{ t('details') }}</button></td>
           </tr>
         </tbody>
       </table>
@@ -79,7 +84,7 @@ const unasked = (role: string) => side(role).filter((n) => (of(n, 'consent') ?? 
     </fieldset>
     <p v-if="step.errors.value.parties" class="error">{{ step.errors.value.parties }}</p>
     <RosterPaste :form="form">
-      <button type="button" class="btn small" @click="opened.push(add('respondent'))">＋ {{ t('add') }}</button>
+      <button type="button" class="btn small" @click="open(add('respondent'))">＋ {{ t('add') }}</button>
     </RosterPaste>
   </div>
 </template>

@@ -32,7 +32,7 @@ function take(role: string) {
   <p class="row">
     <slot />
     <button type="button" class="btn small" :aria-expanded="open" @click="open = !open">{{ t('paste') }}</button>
-    <span class="soft small">{{ t('blanks') }}</span>
+    <span class="soft small">{{ t('leftBlank') }}</span>
   </p>
   <div v-if="open" class="pile paste">
     <label class="small" for="roster">{{ t('pasteHow') }}</label>

@@ -12,7 +12,7 @@ const props = defineProps<{ record: RecordView; action: Action }>()
 const emit = defineEmits<{ done: [RecordView]; close: [] }>()
 const form = useCaseForm(props.record, props.action, {
   fields: ['parties', 'authority_signed', 'mediator_signed', 'stamped', 'agreed_on'],
-  values: { agreed_on: props.record.fields['documents/agreement/0/signed_on']?.v },
+  values: { authority_signed: false, agreed_on: props.record.fields['documents/agreement/0/signed_on']?.v },
 })
 const { standing, named } = useParties(form)
 const others = represented(props.record)

@@ -27,7 +27,8 @@ export function shortcut(record: RecordView, action: Action): Shortcut | undefin
       // Only the versions of the kind that draft an agreement give this step a title that states the signatures.
       const ready = offers(record, 'draft_agreement') && record.next?.step === action.step && dated.agreed_on && at('performance_kind')
       const signed = Object.fromEntries(parties.map((n) => [`parties/${n}/signed`, true]))
-      return { known: dated, confirms: ready ? { ...dated, ...signed, mediator_signed: true, stamped: true } : undefined }
+      const confirms = ready ? { ...dated, ...signed, mediator_signed: true, stamped: true } : undefined
+      return { known: dated, confirms, omits: ['authority_signed'] }
     }
     case 'agree_oral':
       return { known: known({ agreed_on: at('documents/oral_agreement_form/0/reached_on') }) }
