@@ -187,9 +187,9 @@ export async function petitionTests({ county, township, lines, password, context
     const reply = { decision: 'partly', reply: '补发一半。', basis: '补偿方案', replied_on: today() }
     const steps = { register: {}, accept: { accepted_on: today() }, reply, serve: { served_on: today() } }
     for (const [step, fields] of Object.entries(steps)) await clerk('POST', `/records/${id}/steps/${step}`, { fields })
-    await officer.goto(`${township}/app/r/${id}`)
+    officer = await open(township, 'petition', `/app/r/${id}`)
     await act(officer, '办结', async () => {
-      await officer.locator('.step').getByText('已落实', { exact: true }).click()
+      await officer.locator('.step label', { hasText: '已落实' }).first().click()
       await look(officer, 'petition-closing')
     })
     await note(officer, '还可以申请复查')

@@ -61,6 +61,9 @@ func (v *Viewer) tellHistory(f lookup.Found, timeline []api.TimelineEntry) error
 		stands[e.Op] = true
 	}
 	for _, e := range r.Steps {
+		if records.ReopensForReview(e) { // The timeline lacks it, but the values that it replaced count.
+			at[domain.OpText(e.Op)] = &api.TimelineEntry{}
+		}
 		at[domain.OpText(e.Op)].Undone = !stands[e.Op] && e.Effect != domain.Undo
 	}
 	replacedBy := map[string]*domain.Record{}
