@@ -225,6 +225,7 @@ func TestEveryPaperPrints(t *testing.T) {
 		}
 	}
 	seen[records.PaperForwarded] = true // see TestOldAccusationsAreForThoseWhoKnowThem
+	seen["mediation_rejection"] = true  // It needs its step; feature/mediation prints it.
 	for _, p := range b.Kinds.Embedded.Papers() {
 		if !seen[p.ID] {
 			t.Errorf("%s was not printed", p.ID)

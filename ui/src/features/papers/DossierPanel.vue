@@ -69,7 +69,7 @@ const taken = computed(() => new Set(props.documents.filter((d) => filed(d).some
             <details class="grow">
               <summary :class="x.void ? 'red' : 'green'">
                 {{ x.void ? `× ${t('record.void')}` : `✓ ${t('record.filed')}` }} <span v-if="d.many" class="num">{{ x.n + 1 }}</span>
-                <time class="soft filed">{{ x.filed_at ? date(x.filed_at) : '' }}</time>
+                <time class="soft filed">{{ paper(d, x.n)?.frozen_on ?? (x.filed_at ? date(x.filed_at) : '') }}</time>
                 <b class="filed">{{ paper(d, x.n)?.standing }}</b>
               </summary>
               <FactList
