@@ -238,7 +238,8 @@ async function endings({ url, context, signIn, test }) {
   /** Opens a case that the desk has converted from a call whose caller has a receipt. */
   async function converted(title, accepted) {
     const { body: call } = await desk('POST', '/records', { kind: 'event', step: 'register', fields: {
-      title, type: '02', scale: '01', content: '两家为通道争吵。', reporter_name: '郑某某', reporter_phone: '13800000011', 'people/0/name': '王某某',
+      title, type: '02', scale: '01', content: '两家为通道争吵。',
+      reporter_name: '郑某某', reporter_phone: '13800000011', 'people/0/name': '王某某',
     } })
     await desk('POST', `/records/${call.id}/receipt`)
     await desk('POST', `/records/${call.id}/steps/to_mediation`, {})
@@ -288,7 +289,8 @@ async function endings({ url, context, signIn, test }) {
     const draft = async (id) => {
       const fields = { 'documents/agreement/0/terms': '清出通道。', performance_kind: 'immediate' }
       await mediator('POST', `/mediations/${id}/session`, { inputs: { rights_told: true, identity_checked: true }, fields: {
-        ...fields, 'sessions/0/held_at': Date.now(), 'sessions/0/place': '调解室', 'sessions/0/content': '谈妥。', 'sessions/0/result': 'agreed',
+        ...fields, 'sessions/0/held_at': Date.now(), 'sessions/0/place': '调解室',
+        'sessions/0/content': '谈妥。', 'sessions/0/result': 'agreed',
       } })
       await p.reload()
     }

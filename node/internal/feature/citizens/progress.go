@@ -165,7 +165,8 @@ func (b *Citizens) addTexts(texts []outward.Text, a *wire.Answer) error {
 		}
 		def, _ := p.Definition(text.Of.Definition) // The reader has found it.
 		l := wire.Line{At: text.Entry.At, What: outward.Progress(p, def, text.Entry), By: b.officeOf(text.Entry), Said: said}
-		if state, moves := def.State(text.Entry.To); text.Occasion == outward.End && (!moves || state.Tone != "bad") && !records.Void(text.Of) {
+		state, moves := def.State(text.Entry.To)
+		if text.Occasion == outward.End && (!moves || state.Tone != "bad") && !records.Void(text.Of) {
 			l.What = domain.Text{ZH: "办理结果", EN: "Result"}
 		}
 		l.What = cmp.Or(l.What, domain.Text{ZH: "答复", EN: "Answer"})

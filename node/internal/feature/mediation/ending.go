@@ -39,7 +39,8 @@ func (p *plan) ending() {
 
 // giveUp ends the mediation with its notice. A case that has ended already gets the notice alone.
 func (p *plan) giveUp(id string) {
-	if met := firstMeeting(p.record); met != 0 && domain.SightOf(p.view.Policy, p.view.Caller.Subject, p.def, p.record) == domain.SightTeam {
+	readsNames := domain.SightOf(p.view.Policy, p.view.Caller.Subject, p.def, p.record) == domain.SightTeam
+	if met := firstMeeting(p.record); met != 0 && readsNames {
 		p.noticeAndIdentity(day(met), false)
 	}
 	p.require("end_reason")
@@ -108,7 +109,8 @@ func guardEnding(_ *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.
 	switch {
 	case r == nil || d.Def.ID != records.KindMediation || d.Step.To != records.StateSentBack && d.Step.To != records.StateCancelled:
 	case records.WasMediated(r):
-		wrong.Add("step", "mediated", "已经调解过，请按终止调解或当事人撤回办理", "It has been mediated. Terminate it, or record a withdrawal.")
+		wrong.Add("step", "mediated", "已经调解过，请按终止调解或当事人撤回办理",
+			"It has been mediated. Terminate it, or record a withdrawal.")
 	case d.Step.To == records.StateSentBack && !hasReferrer(r):
 		wrong.Add("step", "no_referrer", "本案不是别人转来的，没有可退回的地方", "Nobody referred this case, so it cannot be sent back.")
 	}

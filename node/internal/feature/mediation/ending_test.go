@@ -79,7 +79,8 @@ func TestOneFormEndsACaseAndFilesOnlyWhatHappened(t *testing.T) {
 		return d
 	}
 	filed(register(b).end(endingForm("withdraw", "settled")), "back_cover")
-	filed(register(b).end(endingForm("reject", "reserved")), "back_cover").prints("all", "不予受理通知书", "赵水根：", "依法由专门机关处理", whyEnded)
+	filed(register(b).end(endingForm("reject", "reserved")), "back_cover").
+		prints("all", "不予受理通知书", "赵水根：", "依法由专门机关处理", whyEnded)
 	filed(register(b).accept().end(endingForm("terminate", "absent")), "application end_notice back_cover").
 		prints("end_notice.0", "赵水根、钱阿木", "经通知不到场", "向人民法院起诉")
 	missed := register(b).accept()
@@ -91,7 +92,8 @@ func TestOneFormEndsACaseAndFilesOnlyWhatHappened(t *testing.T) {
 	if !inboxHas(b, "mediator", met.id, "") {
 		t.Error("a case that lacks a paper is in no inbox")
 	}
-	met.take("file", matter.Input{Inputs: values{"document": "dossier_note"}, Fields: values{"documents/dossier_note/0/content": "对方拒签。"}})
+	met.take("file", matter.Input{Inputs: values{"document": "dossier_note"},
+		Fields: values{"documents/dossier_note/0/content": "对方拒签。"}})
 	met.send("closeMediation", nil, values{"archive": true}).expect("archived", "")
 
 	broken := register(b).settle().take("breach", matter.Input{Note: "未付"})

@@ -34,7 +34,7 @@ const form: CaseForm = useCaseForm(props.record, props.action, {
   fields: givesUp ? ['end_reason', 'remedies'] : [],
   values: {
     ...(hasDossier && { retention: fields.retention?.v ?? 'y5' }),
-    ...(givesUp && !fields.remedies && { remedies: ['lawsuit', 'arbitration', 'administrative'] }),
+    ...(givesUp && !fields.remedies ? { remedies: ['lawsuit', 'arbitration', 'administrative'] } : {}),
   },
   tells: () => (mistaken.value ? 'cancel' : taken()),
   shape: (body) => ({

@@ -111,11 +111,23 @@ export const t = dictionary({
   archive: { zh: '立卷归档', en: 'Archive' },
   archiveGives: { zh: '归档时自动编卷号和档号', en: 'The archive gives the dossier number and the shelf mark' },
   lacks: { zh: '还不能归档，请看“卷宗”：', en: 'It cannot be archived yet. See the dossier:' },
-  whyRejected: { zh: '理由（印在通知书上，转来的单位也能看到）', en: 'Grounds (printed on the notice; whoever referred it reads them too)' },
-  whyReturned: { zh: '原因（转来的单位能看到，限制知悉的案件除外）', en: 'Reason (whoever referred it reads it, unless the case is restricted)' },
-  noDossier: { zh: '不立卷，不计入调解案件数；转来的事回到原处', en: 'It gets no dossier and counts as no case. A referred matter goes back' },
+  whyRejected: {
+    zh: '理由（印在通知书上，转来的单位也能看到）',
+    en: 'Grounds (printed on the notice; whoever referred it reads them too)',
+  },
+  whyReturned: {
+    zh: '原因（转来的单位能看到，限制知悉的案件除外）',
+    en: 'Reason (whoever referred it reads it, unless the case is restricted)',
+  },
+  noDossier: {
+    zh: '不立卷，不计入调解案件数；转来的事回到原处',
+    en: 'It gets no dossier and counts as no case. A referred matter goes back',
+  },
   endingFiles: { zh: '材料齐全的，同时结案归档', en: 'Also closes and archives the case if nothing is missing' },
-  noticeAndFiles: { zh: '同时出具通知书；材料齐全的，同时结案归档', en: 'Also issues the notice, and archives the case if nothing is missing' },
+  noticeAndFiles: {
+    zh: '同时出具通知书；材料齐全的，同时结案归档',
+    en: 'Also issues the notice, and archives the case if nothing is missing',
+  },
   keepOpen: { zh: '终止，暂不结案', en: 'Terminate without closing' },
   handOver: { zh: '通知书已出具，请打印后送达当事人。', en: 'The notice is issued. Print it and serve it on the parties.' },
   print: { zh: '打印{paper}', en: 'Print: {paper}' },
