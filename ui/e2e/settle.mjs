@@ -295,9 +295,8 @@ async function endings({ url, context, signIn, test }) {
       await p.reload()
     }
     await draft(await converted('书面谈妥（测试）', true))
+    holds(await p.locator('.case-notice').innerText(), '双方已达成协议')
     await next(p, '确认已签字盖章')
-    holds(await p.inputValue('#step-answer'), '已达成协议')
-    await submit(p, '确认已签字盖章')
     await shows('达成书面协议')
     await draft(await converted('口头谈妥（测试）', true))
     await button(p, '修改协议书').click()

@@ -80,7 +80,7 @@ export function useSteps(record: Readonly<Ref<RecordView | null | undefined>>, d
         firstTaken = first.title
         first = undefined
       }
-      if (await asks(action, given)) return open(action, { ...rest(), values: { ...shortcutOf(before, action).confirms, ...given?.values } })
+      if (await asks(action, given)) return open(action, rest())
       if (first) {
         const path = { id: before.id, step: first.step }
         before = (await api.post('/records/{id}/steps/{step}', { path, body: { seen: before.version } })) as RecordView
