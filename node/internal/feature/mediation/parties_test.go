@@ -106,6 +106,23 @@ func TestAtLevel3AGroupIsCountedAndEverybodySigns(t *testing.T) {
 	}
 }
 
+func TestTheExportKeepsItsColumnsInPlace(t *testing.T) {
+	t.Parallel()
+	head := func(level uint16) string {
+		spec := fixture.Township()
+		spec.Level = level
+		table, err := apptest.NewFrom(t, time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC), spec).Export(t.Context(), "mediation")
+		if err != nil {
+			t.Fatal(err)
+		}
+		return strings.Trim(fmt.Sprint(table.Header), "[]")
+	}
+	before, now := head(3), head(4)
+	if added, kept := strings.CutPrefix(now, before); !kept || !strings.Contains(added, "各人金额") {
+		t.Errorf("the columns were\n%s\nand are\n%s", before, now)
+	}
+}
+
 func TestAnAdviserReadsTheTermsWithoutNames(t *testing.T) {
 	t.Parallel()
 	d := register(apptest.New(t)).accept()

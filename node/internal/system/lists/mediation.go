@@ -3,6 +3,7 @@ package lists
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -24,6 +25,8 @@ const (
 
 func isSettlement(key string) bool { return key == columnTerms || key == columnClosed }
 
+var laterColumn = regexp.MustCompile(`^(parties/\d+/(legal_rep|amount|represented)|authority_signed)$`)
+
 // ledgerColumns adapts the list of mediation cases to the ledgers that committees keep.
 func (l *list) ledgerColumns() {
 	l.field(domain.FieldTitle).Required = false
@@ -33,6 +36,16 @@ func (l *list) ledgerColumns() {
 				"协议要点", "协议事项", "协议内容及履行情况"}},
 		sheet.Field{Key: columnClosed, Title: domain.Text{ZH: "结案日期", EN: "Closed on"}, Type: sheet.TypeText, Whole: true,
 			Synonyms: []string{"结案时间", "办结日期", "办结时间", "调结日期", "调结时间", "调解结束日期", "调解结束时间"}})
+	// Programs know columns by their place, so those that came with version 8 of the kind stand last.
+	var earlier, later []sheet.Field
+	for _, f := range l.Fields {
+		if laterColumn.MatchString(f.Key) {
+			later = append(later, f)
+		} else {
+			earlier = append(earlier, f)
+		}
+	}
+	l.Fields = append(earlier, later...)
 }
 
 // completeCase gives a ledger's row a title if it has none, and moves its terms and closing date into the facts.

@@ -20,7 +20,7 @@ export const chinese = {
   owed: /欠|未[发付]/,
   tenThousand: '万',
   total: /^(合计|总计|小计|共计|总额|total)/i,
-  name: /^(?!制表|填表|备注|审核|说明)[\p{L}·•・. ()]{2,60}$/u,
+  name: /^(?!制表|填表|备注|审核|说明)[\p{L}\p{Co}][\p{L}\p{M}\p{Co}\d·•・.' ()-]{1,59}$/u,
   firm: /(公司|厂|合作社|委员会|商行|经营部|小组)$/,
   address: /[省市县区镇乡村路街号]/,
   sexes: { 男: '1', 女: '2', male: '1', female: '2' } as Record<string, string>,

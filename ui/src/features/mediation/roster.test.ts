@@ -31,6 +31,10 @@ describe('a pasted list', () => {
     expect(said(table('姓名|日工资|金额', '张三|300|82,5'))).toEqual(['2 unreadColumn 日工资', '2 unreadCell 82,5'])
   })
 
+  it('reads a numbered name, and a telephone that is formatted as a number', () => {
+    expect(readRoster(table('姓名|电话', '张伟2|13,800,000,001.00')).people).toEqual([{ name: '张伟2', phone: '13800000001' }])
+  })
+
   it('keeps namesakes and names a repeated row', () => {
     const text = table('姓名|身份证', `张三|${card}`, '张三|330681199001011234', `张三|${card}`)
     expect([readRoster(text).people.length, said(text)]).toEqual([2, [`4 twice 张三 ${card}`]])

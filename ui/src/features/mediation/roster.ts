@@ -55,8 +55,9 @@ function columnsOf(head: string[] | undefined, body: string[][]): Column[] {
 /** Returns undefined for a cell that does not fit its column. The box checks the digits of numbers when the form is sent. */
 function valueOf(key: Column, cell: string, title = ''): Person[string] | undefined {
   switch (key) {
-    case 'name': return /[a-z]/i.test(cell) ? cell : tight(cell)
-    case 'idcard': case 'phone': return rounded.test(cell) || !/\d{3}/.test(cell) ? undefined : tight(cell).toUpperCase()
+    case 'name': return /^[\p{sc=Han} ]+$/u.test(cell) ? tight(cell) : cell
+    case 'idcard': case 'phone': // A cell that is formatted as a number has separators and decimals.
+      return rounded.test(cell) || !/\d{3}/.test(cell) ? undefined : tight(cell).replace(/\.00?$|,/g, '').toUpperCase()
     case 'sex': return chinese.sexes[cell.toLowerCase()]
     case 'representative': return chinese.yes.test(cell) || (chinese.no.test(cell) ? false : undefined)
     case 'amount': {
