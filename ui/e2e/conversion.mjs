@@ -105,7 +105,7 @@ export default async function ({ url, window, context, signIn, test }) {
     await hands.click(dialog.locator('.reason'))
     await hands.click(desk.getByRole('option').first())
     await hands.click(dialog.locator('.btn.main'))
-    await desk.getByText('已转为信访事项').waitFor()
+    await desk.getByText('已转为信访事项，现在').waitFor()
     await hands.atMost('two channels are joined', { forms: 1, clicks: 4 })
 
     await step(officer, petition.id, 'register')

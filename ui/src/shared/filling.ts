@@ -11,11 +11,13 @@ const empty = (v: unknown) => v === undefined || v === ''
 /** tells: each item of such a group says when it was, and what came of it. */
 const tells = (f: Field) => !!f.fields?.some((part) => part.type === 'time' && part.required)
 
-/** entered gives a new entry of a group in which each step writes one. */
+/** entered gives a new entry of a group in which each step writes one, and today as the day on which a step sends something. */
 export function entered(fields: { field: Field; required: boolean }[], standing: Values): Values {
-  return Object.fromEntries(fields
+  const entries = Object.fromEntries(fields
     .filter((a) => a.required && a.field.type === 'group' && tells(a.field))
     .map(({ field }) => [`${field.key}/${itemsOf(field.key, Object.keys(standing)).length}/${field.fields![0].key}`, '']))
+  const sends = fields.some((a) => a.required && a.field.key === 'sent_on') && empty(standing.sent_on)
+  return sends ? { ...entries, sent_on: date(now()) } : entries
 }
 
 /** written gives the fields of a new document: what the matter has under the same

@@ -119,6 +119,25 @@ func TestTheDeskAnswersBeforeAcceptance(t *testing.T) {
 	})
 }
 
+func TestATypedTicketWaitsForTheDesksOwnAnswer(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	due := time.Date(2026, 3, 3, 8, 0, 0, 0, records.Local).UnixMilli()
+	ticket, dispute := convert(b, "duty", call(b, map[string]any{"source": "hotline", "external_due": due}), "to_mediation")
+	b.Take("mediator", dispute, "accept", matter.Input{Fields: map[string]any{"parties/0/consent": "given", "parties/1/consent": "given",
+		"violence_check": "none", "assigned": []any{b.UserID("mediator")}}})
+	expect := func(want int64) {
+		t.Helper()
+		desk, own := rowByKey(b, "duty", ticket.ID.String()), rowByKey(b, "mediator", dispute.ID.String())
+		if desk.DueAt != want || own.DueAt != want {
+			t.Errorf("the desk has the deadline %d and the mediator %d, want %d", desk.DueAt, own.DueAt, want)
+		}
+	}
+	expect(due)
+	b.Take("duty", ticket, "answer_interim", matter.Input{})
+	expect(0)
+}
+
 func (h hotline) reply(petition *domain.Record, words string) {
 	h.Take("petition", h.MustRecord(petition.ID), "reply",
 		matter.Input{Fields: map[string]any{"decision": "partly", "reply": words, "basis": "补偿方案", "replied_on": "2026-03-02"}})

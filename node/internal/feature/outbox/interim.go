@@ -212,7 +212,7 @@ func (b *Outbox) offerInterim(v *view.Viewer, f lookup.Found, out *api.Record) e
 			"The ticket is answered once the new matter is accepted. If its deadline is near, answer “"+words+"” now.")
 	}
 	out.Notes = append(out.Notes, api.RecordNote{ID: actionInterim, Text: text, Button: &api.NextStep{Step: actionInterim, Title: title}})
-	out.Actions = append(out.Actions, api.Action{Step: actionInterim, Effect: actionInterim, Title: title, Allowed: true})
+	out.Actions = append(out.Actions, api.Action{Step: actionInterim, Effect: actionInterim, Title: title, Hint: text, Allowed: true})
 	return errors.Join(err, failed)
 }
 
@@ -229,9 +229,12 @@ func (b *Outbox) interimRows(_ context.Context, v *view.Viewer) (rows []view.Inb
 			if _, unsent, err := b.delivery(r); err != nil || !unsent {
 				return err
 			}
-			row.Progress, row.DueAt = v.Say("阶段性答复还没送出", "The interim answer has not left"), r.Int("external_due")
+			row.Progress = v.Say("阶段性答复还没送出", "The interim answer has not left")
 		} else if !owesInterim(r) {
 			return nil
+		}
+		if !r.ClockRunning(clockOuter) {
+			row.DueAt = r.Int("external_due")
 		}
 		rows = append(rows, row)
 		return nil
@@ -247,9 +250,21 @@ func (b *Outbox) showSourceDeadline(v *view.Viewer, row *view.InboxRow) error {
 			return nil
 		}
 		clocks, err := v.Clocks(def, source)
-		if due, own := view.Nearest(clocks), row.Record.Clock; due != nil && (own == nil || own.DueAt == 0 || due.DueAt < own.DueAt) {
-			row.Record.Clock, row.Progress = due, cmp.Or(row.Progress, v.Say("来源工单等答复", "A ticket awaits its answer"))
+		due, own := source.Int("external_due"), row.DueAt // A ticket that the desk typed in has a date and no clock.
+		clock := view.Nearest(clocks)
+		if clock != nil {
+			due = clock.DueAt
 		}
+		if row.Record.Clock != nil {
+			own = cmp.Or(own, row.Record.Clock.DueAt)
+		}
+		if due == 0 || own != 0 && own <= due {
+			return err
+		}
+		if row.DueAt = due; clock != nil {
+			row.DueAt, row.Record.Clock = 0, clock
+		}
+		row.Progress = cmp.Or(row.Progress, v.Say("来源工单等答复", "A ticket awaits its answer"))
 		return err
 	})
 }

@@ -23,10 +23,11 @@ function merged() {
 }
 
 // The petition officer cannot open a twin from another channel, so the desk compares and joins the two.
+// The message does not name the twin, because a unit that reads both would learn who reported it.
 const { busy, problem, run } = useTask()
 const asked = ref<Record<string, string>>({})
 const askDesk = (twin: Row) => run(async () => {
-  const body = { note: t('twin.request', { twin: twin.heading ?? '' }), mentions: [twin.custodian] }
+  const body = { note: t('twin.request'), mentions: [twin.custodian] }
   const { reached } = await api.post('/records/{id}/messages', { path: { id: props.record.id }, body })
   asked.value[twin.id] = t(reached.length ? 'twin.asked' : 'twin.unreached')
   emit('done')

@@ -4,8 +4,8 @@ export type Key = Parameters<typeof t>[0]
 export const t = dictionary({
   'twin.ask': { zh: '请指挥室并案', en: 'Ask the desk' },
   'twin.request': {
-    zh: '{twin} 可能是同一件事。请在本页“可能重复”里对比，属实的并入本件，一并答复。',
-    en: '{twin} may be the same complaint. Compare it under “Possible duplicates”, and join it to this one if it is.',
+    zh: '别的渠道可能也有这件事。请在本页“可能重复”里对比，属实的并入本件，一并答复。',
+    en: 'Another channel may have this complaint too. Compare it under “Possible duplicates”, and join it to this one if it is.',
   },
   'twin.asked': { zh: '已提醒指挥室', en: 'The desk was alerted' },
   'twin.unreached': { zh: '没有提醒到，请打电话', en: 'Nobody was alerted. Telephone the desk.' },
