@@ -596,8 +596,8 @@ steps:
   # The source has had its answer in both cases, so its deadline does not run.
   - {id: overturned, title: {zh: 原答复被新的意见取代, en: The answer was superseded}, effect: move, from: [closed], to: referred,
       roles: [box]}
-  - {id: outer_answered, title: {zh: 来源系统期限停止计时, en: The deadline of the source stops}, effect: move, from: [referred], roles: [box],
-      stop: [outer]}
+  - {id: outer_answered, title: {zh: 来源系统期限停止计时, en: The deadline of the source stops}, effect: move, from: [referred],
+      roles: [box], stop: [outer]}
   - id: come_back
     title: {zh: 收回自办, en: Take it back}
     effect: move

@@ -39,8 +39,9 @@ func withHotline(t *testing.T, run func(t *testing.T, h hotline, level uint16)) 
 			b := apptest.NewFrom(t, time.Date(2026, 3, 2, 9, 0, 0, 0, records.Local), spec)
 			b.Hire("petition", domain.RolePetitionOfficer, fixture.Fengqiao)
 			b.People["admin"], b.People["hotline"] = b.Admin(domain.RoleSystemAdmin), policy.Caller{}
-			key := apptest.Call[systems.SystemKey](b, "admin", "createSystem", "", integration.SystemSettings{Name: "12345", Source: "hotline",
-				May: []string{integration.Tickets}, Until: "2027-01-01", Pace: 12000, Sends: integration.SendsAnswers})
+			key := apptest.Call[systems.SystemKey](b, "admin", "createSystem", "", integration.SystemSettings{Name: "12345",
+				Source: "hotline",
+				May:    []string{integration.Tickets}, Until: "2027-01-01", Pace: 12000, Sends: integration.SendsAnswers})
 			seen := apptest.Call[systems.SystemList](b, "leader", "listSystems", "", nil).Items[0].Version
 			apptest.Call[any](b, "leader", "approveSystem", "id="+key.ID, systems.SystemApproval{Agreed: true, Seen: seen})
 			run(t, hotline{b, key}, level)
@@ -88,7 +89,8 @@ func TestAcceptanceAnswersTheHotline(t *testing.T) {
 		ticket, petition := convert(h.Box, "duty", h.ticket("SX-1"), "to_petition")
 		expectRows := func(desk string, hurries bool) {
 			t.Helper()
-			got, clock := rowByKey(h.Box, "duty", ticket.ID.String()).Progress, rowByKey(h.Box, "petition", petition.ID.String()).Record.Clock
+			got, clock := rowByKey(h.Box, "duty", ticket.ID.String()).Progress,
+				rowByKey(h.Box, "petition", petition.ID.String()).Record.Clock
 			if got != desk || (clock.DueAt == ticket.Int("external_due")) != hurries {
 				t.Errorf("the desk reads %q, and the officer has the deadline %+v", got, clock)
 			}
@@ -113,7 +115,8 @@ func TestTheDeskAnswersBeforeAcceptance(t *testing.T) {
 		ticket, _ := convert(h.Box, "duty", h.ticket("SX-1"), "to_mediation")
 		h.Take("duty", ticket, "answer_interim", matter.Input{})
 		h.expectAnswer("办理中 已转为调解案件，办结后另行答复。")
-		if _, err := h.Step(t.Context(), h.People["duty"], ticket.ID, "answer_interim", "", matter.Input{}); !errors.Is(err, errs.ErrState) {
+		if _, err := h.Step(t.Context(), h.People["duty"], ticket.ID, "answer_interim", "",
+			matter.Input{}); !errors.Is(err, errs.ErrState) {
 			t.Errorf("a second answer gives %v", err)
 		}
 	})

@@ -46,7 +46,8 @@ func inboxRow(b *apptest.Box, who, key string) view.InboxRow {
 }
 
 func request(kind string) fields {
-	return fields{"title": "追索赡养费", "content": "子女不给赡养费", "type": kind, "reporter_name": "周试五", "reporter_phone": "13800000005"}
+	return fields{"title": "追索赡养费", "content": "子女不给赡养费", "type": kind,
+		"reporter_name": "周试五", "reporter_phone": "13800000005"}
 }
 
 func fromCall(b *apptest.Box) (call, aid *domain.Record) {
@@ -88,7 +89,8 @@ func refer(b *apptest.Box, r *domain.Record) {
 func work(b *apptest.Box, r *domain.Record) {
 	values := map[string]fields{"pass": {"sent_on": "2026-03-02"}, "grant": {"lawyer": "王试六"}, "finish": {"result": "已判决给付"}}
 	for _, step := range []string{"pass", "grant", "finish"} {
-		if own, desk := inboxRow(b, "justice", r.ID.String()), inboxRow(b, "duty", r.ID.String()); own.Action.Step != step || desk.Key != "" {
+		if own, desk := inboxRow(b, "justice", r.ID.String()), inboxRow(b, "duty", r.ID.String()); own.Action.Step != step ||
+			desk.Key != "" {
 			b.T.Fatalf("before %s the office has %+v and the desk %+v", step, own.Action, desk.Action)
 		}
 		b.Take("justice", b.MustRecord(r.ID), step, matter.Input{Fields: values[step]})
@@ -126,7 +128,8 @@ func TestJusticeOfficeReadsOnlyItsOwnFigures(t *testing.T) {
 		t.Helper()
 		r := apptest.Call[api.Report](b, "justice", "getReport", month, nil)
 		listed := apptest.Call[api.ReportList](b, "justice", "listReports", "", nil).Items[1].State
-		if r.State != state || listed != state || r.MayWrite || r.MaySign || strings.Contains(fmt.Sprint(r.Sections), measures) != withText {
+		if r.State != state || listed != state || r.MayWrite || r.MaySign ||
+			strings.Contains(fmt.Sprint(r.Sections), measures) != withText {
 			t.Errorf("listed as %s: %+v", listed, r)
 		}
 	}

@@ -83,7 +83,8 @@ func offerReferral(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	}
 	button := referButton(v, f)
 	out.Notes = append(out.Notes, api.RecordNote{ID: actionRefer, Button: button,
-		Text: v.Say("这件申请要由指挥室按“交司法所”，司法所才能办理。", "The justice office can act on this application once the desk has referred it.")})
+		Text: v.Say("这件申请要由指挥室按“交司法所”，司法所才能办理。",
+			"The justice office can act on this application once the desk has referred it.")})
 	if button != nil {
 		out.Actions = append(out.Actions, api.Action{Step: button.Step, Effect: button.Step, Title: button.Title, Allowed: true})
 	}

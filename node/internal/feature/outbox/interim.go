@@ -223,7 +223,8 @@ func (b *Outbox) interimRows(_ context.Context, v *view.Viewer) (rows []view.Inb
 		if !known || !isConverted(r) || records.Runs(def, r) || !answersSource(v.Policy, v.Caller, def, r) {
 			return nil // An emergency has a row already.
 		}
-		row := view.InboxRow{Key: r.ID.String(), Group: view.GroupVerify, Matter: &lookup.Found{Record: r, Def: def, Sight: domain.SightTeam},
+		row := view.InboxRow{Key: r.ID.String(), Group: view.GroupVerify,
+			Matter:   &lookup.Found{Record: r, Def: def, Sight: domain.SightTeam},
 			Progress: v.Say("已转办，工单还没答复", "Converted, and not answered yet")}
 		if records.Interim(r) != nil {
 			if _, unsent, err := b.delivery(r); err != nil || !unsent {

@@ -138,9 +138,10 @@ func (m *month) workbook(route.None) (f route.File, err error) {
 	title := m.view.Policy.Name(m.home) + m.title()
 	f.Name = title + ".xlsx"
 	f.Body, err = sheet.Book{
-		Sheet:  m.of.String(),
-		Above:  []string{title, fmt.Sprintf("造册：%s　审核：%s　公示至：%s", l.DrawnBy, l.ApprovedBy, records.ChineseDate(l.Until))},
-		Header: []string{"姓名", "单位", "核实的上报（件）", "调解成功（件）", "应得（元）", "封顶扣减（元）", "实发（元）", "签领", "卷宗评查"},
+		Sheet: m.of.String(),
+		Above: []string{title, fmt.Sprintf("造册：%s　审核：%s　公示至：%s", l.DrawnBy, l.ApprovedBy, records.ChineseDate(l.Until))},
+		Header: []string{"姓名", "单位", "核实的上报（件）", "调解成功（件）", "应得（元）", "封顶扣减（元）", "实发（元）",
+			"签领", "卷宗评查"},
 		Widths: append(slices.Repeat([]int{16}, 8), 60),
 	}.Bytes(append(rows, []sheet.Cell{{Text: "合计"}, {}, {}, {}, {}, {}, yuan(l.Total)}))
 	return f, err
