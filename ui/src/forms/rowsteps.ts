@@ -64,5 +64,6 @@ export async function takeFromRow({ id, step, inputs, state, review }: RowStep):
   if (!action.allowed) return refuse(action.why ?? '')
   // One click never takes a matter away from a unit that already has it.
   const away = action.holder === 'to' && matter.dispatch && matter.holder !== matter.custodian
-  return (away ? rowSteps.open : rowSteps.take)(action, { inputs, first, review })
+  // A row does not show the text that a citizen would get, so the form does.
+  return (away || action.answer ? rowSteps.open : rowSteps.take)(action, { inputs, first, review })
 }
