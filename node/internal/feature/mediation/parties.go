@@ -109,7 +109,7 @@ func lastAuthority(r *domain.Record, role string) (a authority) {
 			break
 		}
 		a.current = a.current && !changesMembers(e.Changed, side)
-		a.used = a.used || e.Step == "agree_written" || e.Step == "agree_oral" || e.Inputs["relation"] == records.MarkCorrectionSigned || e.Inputs["relation"] == records.MarkCorrectionSigned
+		a.used = a.used || e.Step == "agree_written" || e.Step == "agree_oral" || e.Inputs["relation"] == records.MarkCorrectionSigned
 	}
 	return a
 }
