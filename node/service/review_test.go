@@ -107,6 +107,10 @@ func TestCountySendsAPetitionBackOverACutLine(t *testing.T) {
 		if err != nil || r.State != "reviewed" || r.Text("review_decision") != "support" || records.Remands(r.Steps) != 1 {
 			t.Fatalf("%s: %s %v %v", way, r.State, r.Open, err)
 		}
+		void := matter.Input{Fields: values{"review_decision": "remand"}, Inputs: values{"reason": "typo"}}
+		if _, err := a.Step(t.Context(), a.people["clerk"], r.ID, "amend", "", void); !refusedAs(err, "not_reviewer") {
+			t.Errorf("%s: the township voids the county's decision: %v", way, err)
+		}
 		for i, remedy := range []string{"重新出具处理意见书", "请求复核"} {
 			letters++
 			letter, err := a.Paper(a.people["clerk"], r.ID, fmt.Sprint("review.", i))

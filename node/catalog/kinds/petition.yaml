@@ -99,10 +99,10 @@ states:
   - {id: hearing, title: {zh: 待听证, en: Before the hearing}, tone: active}
   - {id: not_accepted, title: {zh: 不予受理, en: Not accepted}, closed: true, tone: bad}
   - {id: forwarded, title: {zh: 已转送纪检监察机关, en: Forwarded to discipline inspection}, closed: true, tone: neutral}
-  - {id: withdrawn, title: {zh: 信访人已撤回, en: Withdrawn}, closed: true, tone: neutral}
-  - {id: cancelled, title: {zh: 已注销, en: Cancelled}, closed: true, tone: neutral}
   - {id: merged, title: {zh: 已归并, en: Merged}, closed: true, tone: neutral}
   - {id: closed, title: {zh: 已办结, en: Closed}, closed: true, tone: good}
+  - {id: withdrawn, title: {zh: 信访人已撤回, en: Withdrawn}, closed: true, tone: neutral}
+  - {id: cancelled, title: {zh: 已注销, en: Cancelled}, closed: true, tone: neutral}
   - {id: archived, title: {zh: 已归档, en: Archived}, closed: true, tone: neutral}
 
 clocks:

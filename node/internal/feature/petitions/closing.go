@@ -92,6 +92,7 @@ func (b *petitions) guardCorrection(p *policy.Policy, d *matter.Draft, r *domain
 			tooEarly(policy.FieldServed, l, wrong)
 		}
 	}
+	guardAmendedRemand(d, r, wrong)
 	value, given := d.Values.Open[fieldReason]
 	if !given || value == r.Open[fieldReason] {
 		return nil

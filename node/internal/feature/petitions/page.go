@@ -198,6 +198,9 @@ func (b *petitions) adaptEnding(v *view.Viewer, f lookup.Found, a *api.Action) e
 		a.Fields = nil
 	case stepWithdraw:
 		a.NoteTitle = v.Say("信访人何时、为何撤回", "When and why the petitioner withdrew")
+		if _, own := f.Def.Step(stepWithdraw); own {
+			a.Hint = v.Say("这里写的内容印在撤回确认书上，请信访人签字。", "These words are printed on the confirmation that the petitioner signs.")
+		}
 	case stepCancel:
 		a.Hint = v.Say("注销后由领导或另一名信访专员核对。不属本机关职权的，请用“不予受理”告知信访人。",
 			"A leader or another petition officer checks this. If your office is not competent, use Do not accept, which tells the petitioner.")

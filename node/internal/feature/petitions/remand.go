@@ -6,13 +6,14 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
 	"github.com/fengqiao/fengqiao/node/internal/records"
 	"github.com/fengqiao/fengqiao/node/internal/view"
 )
 
-// When a reviewing organ sets the opinion aside, the box starts the next round. No person of the township has a say in that.
+// When a reviewing organ sets the opinion aside, the box starts the next round.
 
 // emptyRound clears the values of the round that ended, so that no form proposes them. The history and the letters keep them.
 func emptyRound(step *domain.Step, r *domain.Record, more ...string) matter.Input {
@@ -49,6 +50,26 @@ func (b *petitions) followRemand(ctx context.Context, r *domain.Record) (*domain
 		return r, nil
 	}
 	return b.app.Commands.Step(ctx, b.app.Commands.SystemCaller(r.Custodian), r.ID, step.ID, "", emptyRound(step, r))
+}
+
+// guardAmendedRemand keeps a township from voiding the county's own decision by amending it into a remand. The exception is a decision
+// from before the petition moved to this version of the kind, when the county could order a remand only in words.
+func guardAmendedRemand(d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
+	answer, found := records.AnswerInForce(r)
+	if !found || d.Values.Open[answer.Decision] != records.DecisionRemand {
+		return
+	}
+	byCounty := false
+	for _, e := range records.StandingSteps(r)[answer.Step:] {
+		if e.Step == review.came() || e.Step == rereview.came() || records.MarkOf(e) == records.MarkOverruled {
+			byCounty = true
+		} else if e.Effect == domain.Restate && len(e.Inputs)+len(e.Changed) == 0 {
+			byCounty = false
+		}
+	}
+	if byCounty {
+		wrong.Add(answer.Decision, "not_reviewer", "这是上级自己作出的意见，不能改为重新办理", "The county made this decision. It cannot become a remand.")
+	}
 }
 
 // isCurrent reports whether a decision is about the opinion of the present round.

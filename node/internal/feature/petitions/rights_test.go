@@ -61,6 +61,9 @@ func TestReviewStaysOpenHoweverItWasClosed(t *testing.T) {
 					r = o.serve(r)
 				}
 			}
+			if next := o.row("officer", r).Action.Step; next != "close" {
+				t.Errorf("after the re-review the inbox proposes %s", next)
+			}
 			if r = o.step(r, "close", nil); r.Text("close_reason") != "final" || o.offers(r, "request_rereview") {
 				t.Errorf("%s: closed as %s", way, r.Text("close_reason"))
 			}
