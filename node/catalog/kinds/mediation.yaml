@@ -656,24 +656,12 @@ steps:
     stop: [accept, consent, mediate]
     note: optional
   # These two end a case before its first meeting. It has no outcome and no dossier.
-  - id: send_back
-    title: {zh: 退回, en: Send back}
-    effect: move
-    from: [registered, accepted, assigned]
-    to: sent_back
-    roles: [mediator, justice_officer]
-    where: [assigned, committee, custodian]
-    stop: [accept, consent, mediate]
-    note: required
-  - id: cancel
-    title: {zh: 误登记，撤销, en: Cancel as a mistake}
-    effect: move
-    from: [registered, accepted, assigned]
-    to: cancelled
-    roles: [mediator, justice_officer]
-    where: [assigned, committee, custodian]
-    stop: [accept, consent, mediate]
-    note: required
+  - {id: send_back, title: {zh: 退回, en: Send back}, effect: move,
+      from: [registered, accepted, assigned], to: sent_back, roles: [mediator, justice_officer],
+      where: [assigned, committee, custodian], stop: [accept, consent, mediate], note: required}
+  - {id: cancel, title: {zh: 误登记，撤销, en: Cancel as a mistake}, effect: move,
+      from: [registered, accepted, assigned], to: cancelled, roles: [mediator, justice_officer],
+      where: [assigned, committee, custodian], stop: [accept, consent, mediate], note: required}
   - id: escalate
     title: {zh: 激化风险报公安, en: Report the risk to the police}
     effect: move
@@ -830,20 +818,12 @@ steps:
       confirmed, confirmation_refused, performing, performed, breached, failed, terminated, withdrawn, rejected, closed]
     roles: [mediator, justice_officer]
     where: [assigned, committee, custodian]
-  - id: notify_end
-    title: {zh: 出具终止调解通知书, en: Issue the notice of termination}
-    effect: document
-    document: end_notice
-    from: [failed, terminated]
-    roles: [mediator, justice_officer]
-    where: [assigned, committee, custodian]
-  - id: compile
-    title: {zh: 立卷, en: Compile the dossier}
-    effect: document
-    document: back_cover
-    from: [closed]
-    roles: [mediator, justice_officer]
-    where: [assigned, committee, custodian]
+  - {id: notify_end, title: {zh: 出具终止调解通知书, en: Issue the notice of termination}, effect: document,
+      document: end_notice, from: [failed, terminated], roles: [mediator, justice_officer],
+      where: [assigned, committee, custodian]}
+  - {id: compile, title: {zh: 立卷, en: Compile the dossier}, effect: document,
+      document: back_cover, from: [closed], roles: [mediator, justice_officer],
+      where: [assigned, committee, custodian]}
   - id: void
     title: {zh: 文书作废, en: Void a document}
     effect: void_document
@@ -874,15 +854,9 @@ steps:
     fields: [{key: retention, required: true}]
     gate: dossier
     stop: [archive, visit, follow_up, enforcement]
-  - id: retrieve
-    title: {zh: 退回补卷, en: Return for completion}
-    effect: move
-    from: [archived]
-    to: closed
-    roles: [justice_officer]
-    where: [custodian]
-    start: [archive]
-    note: required
+  - {id: retrieve, title: {zh: 退回补卷, en: Return for completion}, effect: move,
+      from: [archived], to: closed, roles: [justice_officer],
+      where: [custodian], start: [archive], note: required}
 
   # A conversation on the case: whoever is asked reads it, and both are told.
   - id: consult

@@ -202,7 +202,7 @@
   letter: true
   blocks:
     - plain: "{parties/name}："
-    - text: 你们之间的“{title}”（{$number}）已由{committee}受理，现因“{doc.reason}”，依照《中华人民共和国人民调解法》第二十六条的规定终止调解。
+    - text: 你们之间的“{title}”（{$number}），经{committee}{$stage}，现因“{doc.reason}”，依照《中华人民共和国人民调解法》第二十六条的规定终止调解。
     - text: 你们可以依法通过下列途径维护自己的权利：{doc.remedies}。人民调解不阻碍当事人依法通过仲裁、行政、司法等途径维护权利；请注意法律规定的时效和期限。
     - sign_group: parties
       also: [人民调解员]

@@ -1,6 +1,7 @@
 package papers
 
 import (
+	"slices"
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -16,6 +17,11 @@ func mediationValue(r *domain.Record, name string) string {
 		}
 	case "$shelf_mark":
 		return records.ShelfMark(r)
+	case "$stage": // How far the case got before it ended.
+		if len(r.Items("sessions")) == 0 && !slices.ContainsFunc(r.Documents, isMeetingRecord) {
+			return "受理"
+		}
+		return "调解"
 	case "$meeting_time":
 		if at := records.Meeting(r); at != 0 {
 			return time.UnixMilli(at).In(records.Local).Format("2006年1月2日15时04分")
@@ -23,3 +29,5 @@ func mediationValue(r *domain.Record, name string) string {
 	}
 	return ""
 }
+
+func isMeetingRecord(d domain.Document) bool { return d.Type == "mediation_record" }
