@@ -78,6 +78,21 @@ export default async function ({ url, context, signIn, test }) {
     for (const who of ['推选书已由', '赵试工', '钱试工', '孙试工', '示例纺织', '调解员已签名', '已加盖']) await tick(p, who)
     await submit('sign')
     await until('the agreement stands', async () => (await p.locator('.head .tag').allInnerTexts()).join().includes('达成书面协议'))
+
+    // The firm pays one worker in part and stops. The second agreement is accepted with the sums that its form proposes.
+    const seen = (await mediator('GET', `/records/${id}`)).body.version
+    const fields = { 'documents/performance_proof/0/amount': 500000 }
+    await mediator('POST', `/mediations/${id}/payment`, { seen, fields, inputs: { payee: '0' } })
+    for (const step of ['breach', 'mediate_again']) await mediator('POST', `/records/${id}/steps/${step}`, { note: '只付了一笔' })
+    await p.reload()
+    await press('记录调解')
+    await p.fill('#f-sessions-1-content', '公司同意当场付清余款。')
+    await choose(p, 'f-sessions-1-result', '达成协议')
+    await choose(p, 'f-performance_kind', '即时履行')
+    await press('支付款项')
+    await submit('again')
+    const again = (await mediator('GET', `/records/${id}`)).body.fields
+    assert(again.agreed_amount.v === 15719000 && again['parties/0/amount'].v === 310000, 'the payment is not subtracted')
     await p.context().close()
   })
 }

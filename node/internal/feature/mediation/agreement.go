@@ -100,6 +100,9 @@ func (p *plan) checkInstalments() int {
 	var days []string
 	var sum int64
 	for _, item := range p.items("instalments") {
+		if p.value(item+"due_on") == nil && p.value(item+"amount") == nil && p.value(item+"remark") == nil { // The form removes it.
+			continue
+		}
 		p.require(item + "due_on")
 		days, sum = append(days, p.text(item+"due_on")), sum+p.number(item+"amount")
 	}

@@ -193,6 +193,19 @@ func TestASecondAgreementKeepsTheFirstAndItsPayments(t *testing.T) {
 	})
 }
 
+func TestAnInstalmentCanBeRemovedFromADraft(t *testing.T) {
+	withLoan(t, func(t *testing.T, d *dispute) {
+		d.take("breach", matter.Input{Note: "未付"}).take("mediate_again", matter.Input{Note: "愿意再谈"})
+		later := values{"instalments/0/due_on": nil, "instalments/0/amount": nil,
+			"instalments/2/due_on": "2026-06-01", "instalments/2/amount": 600000}
+		d.send("recordMediationSession", with(d.meeting("1", "agreed"), with(repayment(12000), later)), nil).take("agree_written", signed)
+		d.owes(12000, 6000, "2026-05-01", 0)
+		if strings.Contains(d.prints("agreement", "共2期"), "4月1日") {
+			t.Error("the removed instalment is printed")
+		}
+	})
+}
+
 func TestPaymentsAreAListOfTheirOwn(t *testing.T) {
 	withLoan(t, func(t *testing.T, d *dispute) {
 		d.pays(0, 10000).owes(20000, 5000, "2026-04-01", 1)

@@ -2,6 +2,7 @@
 // The terms of an agreement, put together from model clauses. The sum and the deadline are typed once and flow into the text.
 import { computed, nextTick, reactive, watch } from 'vue'
 import FieldInput from '../../forms/FieldInput.vue'
+import { proposeRest } from './again'
 import { aboutFacts, isOral, termsPath } from './agreement'
 import { yuan } from './case'
 import ClausePicker from './ClausePicker.vue'
@@ -21,9 +22,8 @@ watch(wording, (now, before) => {
   const text = reword(terms.value, before, now)
   if (text !== terms.value) step.set(termsPath, text)
 })
-// A second agreement is about what is still owed.
 const earlier = record.state === 'mediating' && record.settlement?.paid ? record.settlement : undefined
-if (earlier?.owed && amount.value === earlier.total && record.next?.step !== 'agree_written') step.set('agreed_amount', earlier.owed)
+proposeRest(props.form)
 const facts = 'documents/agreement/0/facts'
 const factsInput = computed(() => {
   const given = field(facts, true, { lines: 3 })
@@ -31,12 +31,14 @@ const factsInput = computed(() => {
 })
 const instalments = computed(() => {
   const given = field('instalments', true)
-  return { ...given, field: { ...given.field, fields: given.field.fields!.filter((f) => f.key !== 'paid_on') } }
+  // The form holds the whole plan, so any instalment can be removed.
+  return { ...given, standing: {}, field: { ...given.field, fields: given.field.fields!.filter((f) => f.key !== 'paid_on') } }
 })
 
 const { all, side, total, named } = useParties(props.form)
 // The agreed amount follows the parties' own sums, until the mediator types another.
-watch(() => total(side('applicant')) || total(side('respondent')), (sum, before) => {
+const shares = computed(() => total(side('applicant')) || total(side('respondent')))
+watch(shares, (sum, before) => {
   if (sum && (!amount.value || amount.value === before)) step.set('agreed_amount', sum)
 }, { immediate: true })
 
@@ -56,6 +58,7 @@ async function add(clause: string) {
 
 <template>
   <p v-if="earlier" class="note">{{ t('paidBefore', { paid: yuan(earlier.paid), owed: yuan(earlier.owed) }) }}</p>
+  <p v-if="earlier && shares > Number(amount)" class="note">{{ t('shareOut', { sum: yuan(shares - Number(amount)) }) }}</p>
   <div class="fields">
     <FieldInput v-bind="factsInput" :aside="aboutFacts(factsInput.values[facts])" />
     <CodeButtons v-bind="field('performance_kind', true)" />

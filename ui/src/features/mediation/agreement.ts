@@ -12,7 +12,7 @@ export const aboutFacts = (facts: unknown) => (chinese.deskVoice.test(String(fac
 
 export const isOral = (form: CaseForm) => form.value('performance_kind') === 'immediate' && !!form.step.inputs.value.oral
 
-/** Leaves out the values of a manner of performance that was chosen and given up again. */
+/** Leaves out the values of a manner of performance that was chosen and given up again, and clears instalments that were removed. */
 export function shapeAgreement(form: CaseForm, body: StepBody): StepBody {
   const manner = form.value('performance_kind')
   const oral = isOral(form)
@@ -20,5 +20,7 @@ export function shapeAgreement(form: CaseForm, body: StepBody): StepBody {
     !(path.endsWith('/signed_on') && !body.fields[path]) &&
     (path !== 'perform_by' || manner === 'dated') && (!path.startsWith('instalments/') || manner === 'instalments') &&
     !(oral && /\/(responsibilities|signed_on)$/.test(path))
-  return { ...body, fields: only(body.fields, applies), inputs: { ...body.inputs, oral } }
+  const removed = Object.keys(form.record.fields).filter((at) => at.startsWith('instalments/') && form.step.values.value[at] === undefined)
+  const fields = { ...body.fields, ...Object.fromEntries(removed.map((path) => [path, null])) }
+  return { ...body, fields: only(fields, applies), inputs: { ...body.inputs, oral } }
 }

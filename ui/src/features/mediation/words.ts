@@ -164,6 +164,10 @@ export const t = dictionary({
   owed: { zh: '尚欠 {sum} 元', en: '{sum} yuan still owed' },
   paidUp: { zh: '已付清', en: 'Paid in full' },
   nextDue: { zh: '{day} 前应付 {sum} 元', en: '{sum} yuan due by {day}' },
+  shareOut: {
+    zh: '各人金额合计还多出 {sum} 元。请在上面的当事人一栏，减去各人已经拿到的钱。',
+    en: 'The sums of the parties are {sum} yuan too high. Subtract above what each has received.',
+  },
   paidBefore: {
     zh: '按原协议已付 {paid} 元，尚欠 {owed} 元。新协议的金额和各期只填今后还要付的。',
     en: '{paid} yuan were paid under the last agreement, and {owed} are owed. Enter only the sums that remain to be paid.',
