@@ -299,6 +299,7 @@ func (c *crowd) answers(who service.Caller, q service.SearchQuery) (api.SearchRe
 		if err != nil {
 			c.t.Fatal(err)
 		}
+		same.Items = slices.DeleteFunc(same.Items, func(d api.Duplicate) bool { return c.isTwin(who, hit.Row, d.Row) })
 		parts = append(parts, cases, same)
 	}
 	raw, err := json.Marshal(parts)
@@ -306,6 +307,23 @@ func (c *crowd) answers(who service.Caller, q service.SearchQuery) (api.SearchRe
 		c.t.Fatal(err)
 	}
 	return out, remaining.ReplaceAllString(string(raw), "")
+}
+
+// isTwin reports whether a row is the one exception: a petition officer learns of a petitioner's unrestricted call, without its words.
+func (c *crowd) isTwin(who service.Caller, of, row api.RecordRow) bool {
+	isOfficer := slices.ContainsFunc(who.Grants, func(g domain.Grant) bool { return g.Role == domain.RolePetitionOfficer })
+	if !isOfficer || of.Kind != "petition" || row.Kind != "event" || !row.Withheld || row.Title != "" {
+		return false
+	}
+	id, err := envelope.ParseRecordID(row.ID)
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	r, err := c.node.Box.Record(id)
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	return !r.Has("restricted")
 }
 
 // remaining time of a clock is another one every minute.

@@ -59,7 +59,7 @@ func CaseOf(r *domain.Record, due int64) (Case, bool) {
 		Due:        due,
 		Performed:  dateOf(r.Text("performed_on")),
 		Confirmed:  dateOf(r.Text("confirmed_on")),
-		Amount:     r.Int("agreed_amount"),
+		Amount:     r.Int("agreed_amount") + paidEarlier(r),
 		Parties:    int64(len(r.Items("parties"))),
 		Prevented:  r.Open["prevented"] == true,
 		Statistics: r.Text("moj_type"),
@@ -92,6 +92,23 @@ func CaseOf(r *domain.Record, due int64) (Case, bool) {
 		return c, c.Accepted > 0 && c.Outcome != "" && c.Outcome != "rejected"
 	}
 	return c, c.Accepted > 0
+}
+
+// paidEarlier sums the receipts that were filed before a further agreement, whose amount is only what remained to be paid.
+// That holds for agreements with a number of their own, which is in the input "alias".
+func paidEarlier(r *domain.Record) (earlier int64) {
+	var paid int64
+	for _, e := range r.Steps {
+		if (e.Step == "agree_written" || e.Step == "agree_oral") && e.Inputs["alias"] != nil {
+			earlier = paid
+		}
+		for _, d := range r.Documents {
+			if d.Op == e.Op && d.Type == "performance_proof" && !d.Void {
+				paid += r.Int("documents/performance_proof/" + strconv.FormatInt(d.N, 10) + "/amount")
+			}
+		}
+	}
+	return earlier
 }
 
 // groupSize is the number of people on one side from which a dispute is that of a group.

@@ -323,6 +323,10 @@ func (b *reaching) look(m *placed, name string, listed bool) {
 		if !sees || view.Number == "" || view.StateTitle == "" || view.Heading == "" || !listed {
 			wrong("does not see how it goes: %v, in a list: %v", err, listed)
 		}
+	case name == "county" && m.def.ID == "legal_aid" && (m.State == "passed" || m.State == "granted"):
+		if !sees || view.Sight != "team" {
+			wrong("cannot read the application that was passed to them: %v (%s)", err, view.Sight)
+		}
 	case name == "above" || name == "county":
 		counted := m.def.Family == domain.FamilyEvent || m.def.Family == domain.FamilyMediation || m.def.Family == domain.FamilyPetition
 		if counted && sees == domain.Restricted(m.def, m.Record) || sees && view.Sight != "summary" {

@@ -93,6 +93,7 @@ export default async function ({ url, context, signIn, test }) {
     await submit('again')
     const again = (await mediator('GET', `/records/${id}`)).body.fields
     assert(again.agreed_amount.v === 15719000 && again['parties/0/amount'].v === 310000, 'the payment is not subtracted')
+    assert(again['documents/agreement/0/facts'].v.includes('已支付5,000元'), 'the second agreement omits what was paid')
     await p.context().close()
   })
 }

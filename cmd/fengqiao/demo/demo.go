@@ -104,6 +104,7 @@ func (s *seeder) seed(progress func(string)) {
 	s.floodWatch()
 	s.library()
 	s.supervision()
+	s.earlyEndings()
 	s.play()
 	s.assessments()
 }

@@ -8,6 +8,7 @@
 #   shares             the sums of those who are in no group
 #   authority          a group's representatives, and a place to sign for every member
 #   applicants         places to sign for the applicants, or for their representatives
+#   payees             places to sign a receipt; each member of a group signs for their own money
 #   told, principals   places to sign for those whom a notice of rights or a power of attorney names
 - id: mediation_cover
   title: {zh: 人民调解卷宗, en: Dossier cover}
@@ -160,7 +161,7 @@
   blocks:
     - table: [[doc.kind, doc.amount], [doc.performed_on, performance_kind], [doc.payer, doc.payee], [doc.remark]]
     - text: 收条、汇款凭证等粘贴于后。
-    - sign: [履行人, 接收人]
+    - parties: payees
 - id: mediation_follow_up
   title: {zh: 人民调解回访记录, en: Return visit record}
   informs: true

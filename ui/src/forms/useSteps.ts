@@ -34,8 +34,10 @@ export function useSteps(record: Readonly<Ref<RecordView | null | undefined>>, d
     const kind = record.value && useReference().kind(record.value.kind)
     if (!kind || given?.review?.length || Object.keys(given?.values ?? {}).length) return false
     const shortcut = shortcutOf(record.value!, action)
-    if (shortcut.confirms) return action.allowed && canUndo(kind, record.value!, action)
-    if (answerOf(record.value!, action, given?.first)) return false
+    const answers = answerOf(record.value!, action, given?.first)
+    // Only the console shows the answer beside the button that confirms.
+    if (shortcut.confirms) return !(answers && deliver) && action.allowed && canUndo(kind, record.value!, action)
+    if (answers) return false
     if (shortcut.asks && !deliver) return false
     return isOneClick(kind, record.value!, action, given?.inputs)
   }

@@ -43,6 +43,7 @@ const plans = [
   { group: 'instalments', done: 'paid_on', next: { perform_by: 'due_on' } },
   { group: 'milestones', done: 'done_on', next: { next_on: 'due_on', assigned: 'who' } },
 ]
+export const inPlan = (path: string) => plans.some((plan) => path.startsWith(`${plan.group}/`))
 /** nextDue follows such plans: the day of the first item that is open, and who has it. */
 export function nextDue(values: Values): Values {
   const out: Values = {}

@@ -8,7 +8,7 @@ import { fieldOf, proposed, setBy } from './asks'
 import { correctable, keyOf } from './conversation/corrections'
 import { stepParcel, type Deliver } from './deliver'
 import { DraftKeeper, drafts, type Draft } from './drafts'
-import { entered, nextDue, written } from './filling'
+import { entered, inPlan, nextDue, written } from './filling'
 import { notYet, ofEach, wanted } from './gates'
 import { say, t } from './i18n'
 import { now } from './live'
@@ -249,7 +249,7 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
   const set = (path: string, v: unknown) => {
     values.value = { ...values.value, [path]: v }
     delete errors.value[path]
-    if (path.includes('/')) follow()
+    if (inPlan(path)) follow()
     mark.look()
   }
   const setInput = (path: string, v: unknown) => {

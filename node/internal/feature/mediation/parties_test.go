@@ -56,6 +56,8 @@ func TestRepresentativesSignForTheirGroup(t *testing.T) {
 		if places, sums := strings.Count(paper, "<i></i>"), strings.Count(paper, "000.00 元</td>"); places != 5 || sums != n+1 {
 			t.Errorf("the agreement of %d workers has %d places to sign and %d sums", n, places, sums)
 		}
+		d.send("recordMediationPayment", values{"documents/performance_proof/0/amount": 100000}, nil)
+		d.prints("performance_proof.0", "本人签名或按指印", "周小一")
 		d.Verify()
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/report"
 )
 
 // withLoan runs a test at rules levels 3 and 4 on a signed agreement to repay 30,000 yuan in two instalments.
@@ -202,6 +203,16 @@ func TestAnInstalmentCanBeRemovedFromADraft(t *testing.T) {
 		d.owes(12000, 6000, "2026-05-01", 0)
 		if strings.Contains(d.prints("agreement", "共2期"), "4月1日") {
 			t.Error("the removed instalment is printed")
+		}
+	})
+}
+
+func TestTheReportCountsWhatWasPaidBeforeASecondAgreement(t *testing.T) {
+	withLoan(t, func(t *testing.T, d *dispute) {
+		d.pays(0, 10000).take("breach", matter.Input{Note: "未付"}).take("mediate_again", matter.Input{Note: "愿意再谈"})
+		d.send("recordMediationSession", with(d.meeting("1", "agreed"), repayment(20000)), nil).take("agree_written", signed).pays(1, 5000)
+		if c, _ := report.CaseOf(d.MustRecord(d.id), 0); c.Amount != 30000*100 {
+			t.Errorf("the case counts with %d fen", c.Amount)
 		}
 	})
 }

@@ -35,6 +35,8 @@ func (p *filler) parties(b *catalog.PaperBlock) []printing.Block {
 		return p.shares(all)
 	case "authority":
 		return p.authority()
+	case "payees":
+		return p.payees()
 	case "told":
 		if n := records.CountOfAllParties(p.value("doc.signed_by")); n > 0 {
 			return signBlock(p.partySigners(all[:min(n, len(all))], ""), b.Also)
@@ -268,6 +270,19 @@ func (p *filler) authority() []printing.Block {
 	}
 	out = append(out, sentence(fmt.Sprintf("以下共%d人，由本人签名或者按指印；代表人签名即表示接受推选", len(members))))
 	return append(out, signBlock(lines, nil)...)
+}
+
+// payees lets each member of a group sign for a payment that names no payee, since representatives may not collect money.
+func (p *filler) payees() []printing.Block {
+	members, _ := p.partyGroup("applicant")
+	if members == nil || p.f.Record.Has(p.document+"payee") {
+		return signBlock([]string{"履行人", "接收人"}, nil)
+	}
+	list := printing.Block{Kind: "grid", Head: []string{"序号", "收款人", "实收金额（元）", "本人签名或按指印"}}
+	for i, party := range members {
+		list.Rows = append(list.Rows, []string{strconv.Itoa(i + 1), p.at(party + "name"), "", ""})
+	}
+	return append([]printing.Block{list}, signBlock([]string{"履行人"}, nil)...)
 }
 
 // partySigners names a place for everybody who signs in person.

@@ -3,7 +3,7 @@
 import { computed, nextTick, reactive, watch } from 'vue'
 import FieldInput from '../../forms/FieldInput.vue'
 import { proposeRest } from './again'
-import { aboutFacts, isOral, termsPath } from './agreement'
+import { aboutFacts, factsPath as facts, isOral, termsPath } from './agreement'
 import { yuan } from './case'
 import ClausePicker from './ClausePicker.vue'
 import CodeButtons from './CodeButtons.vue'
@@ -24,7 +24,6 @@ watch(wording, (now, before) => {
 })
 const earlier = record.state === 'mediating' && record.settlement?.paid ? record.settlement : undefined
 proposeRest(props.form)
-const facts = 'documents/agreement/0/facts'
 const factsInput = computed(() => {
   const given = field(facts, true, { lines: 3 })
   return { ...given, values: { [facts]: value(facts) ?? value('facts') } }

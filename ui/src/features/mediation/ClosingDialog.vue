@@ -5,7 +5,7 @@ import FieldInput from '../../forms/FieldInput.vue'
 import { date } from '../../shared/format'
 import { now } from '../../shared/live'
 import type { Action, RecordView } from '../../shared/types'
-import { likelyPerformedOn, nextItem, offers } from './case'
+import { likelyPerformedOn, nextItem, offers, yuan } from './case'
 import CaseDialog from './CaseDialog.vue'
 import CodeButtons from './CodeButtons.vue'
 import { only, useCaseForm } from './form'
@@ -13,7 +13,7 @@ import { t } from './words'
 
 const props = defineProps<{ record: RecordView; action: Action }>()
 const emit = defineEmits<{ done: [RecordView]; close: [] }>()
-const { fields, state, dossier, definition_version: version } = props.record
+const { fields, state, dossier, settlement, definition_version: version } = props.record
 const visits = props.action.step === 'follow_up'
 const at = `documents/follow_up/${nextItem(props.record, 'follow_up')}/`
 const ticks = state === 'closed' ? [] : ['typical', 'prevented_crime', 'prevented_petition']
@@ -23,6 +23,8 @@ const countsPages = version < 7 && lacking.some((m) => m.path === 'documents/bac
 const missing = lacking.filter((m) => !['documents/back_cover', 'retention'].includes(m.path ?? ''))
 const mayPerform = offers(props.record, 'perform')
 const whole = ref(true)
+const rest = settlement?.paid ? settlement.owed : 0
+const restPaid = ref(false)
 
 const form = useCaseForm(props.record, props.action, {
   route: 'closing',
@@ -41,7 +43,7 @@ const form = useCaseForm(props.record, props.action, {
 })
 const { field, value } = form
 const kept = computed<boolean>(() => visits && value(`${at}result`) === 'performed')
-const performs = computed<boolean>(() => kept.value && mayPerform)
+const performs = computed<boolean>(() => kept.value && mayPerform && (!rest || restPaid.value))
 const ends = computed<boolean>(() => !visits || state === 'closed' || performs.value || (kept.value && state === 'performed'))
 const archives = computed<boolean>(() => ends.value && (!missing.length || (!visits && state === 'closed')))
 const buttons = computed(() => {
@@ -61,6 +63,10 @@ const buttons = computed(() => {
       <FieldInput v-bind="field(`${at}visited_on`, true)" />
       <FieldInput v-bind="field(`${at}rating`)" />
       <FieldInput class="first" v-bind="field(`${at}content`, true, { lines: 3 })" />
+      <div v-if="kept && mayPerform && rest" class="whole note">
+        <p>{{ t('restOpen', { sum: yuan(rest) }) }}</p>
+        <el-checkbox v-model="restPaid">{{ t('restPaid', { sum: yuan(rest) }) }}</el-checkbox>
+      </div>
       <FieldInput v-if="performs" v-bind="field('performed_on', true)" />
     </div>
     <template v-if="ends">

@@ -3,6 +3,7 @@ import type { StepBody } from '../../shared/step'
 import { only, type CaseForm } from './form'
 import { chinese, t } from './words'
 
+export const factsPath = 'documents/agreement/0/facts'
 export const termsPath = 'documents/agreement/0/terms'
 export const agreementFields = ['performance_kind', 'perform_by', 'instalments', 'agreed_amount']
 export const inAgreement = (path: string) => path.startsWith('documents/agreement/') || agreementFields.includes(path.split('/')[0])

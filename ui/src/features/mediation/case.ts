@@ -13,7 +13,7 @@ export const likelyPerformedOn = ({ fields }: RecordView) =>
 /** The notice with which a case ended without an agreement. */
 export const endNotice = ({ fields, papers = [], state }: RecordView) =>
   state !== 'mediating' && ['failed', 'terminated', 'rejected'].includes(fields.outcome?.v as string)
-    ? papers.filter((p) => /^(end_notice\.|reject_notice)/.test(p.id)).pop()
+    ? papers.filter((p) => /^(end_notice\.\d+$|reject_notice)/.test(p.id)).pop()
     : undefined
 
 export const yuan = (fen = 0) => (fen / 100).toLocaleString('en', { minimumFractionDigits: fen % 100 ? 2 : 0 })

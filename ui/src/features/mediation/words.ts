@@ -164,6 +164,11 @@ export const t = dictionary({
   owed: { zh: '尚欠 {sum} 元', en: '{sum} yuan still owed' },
   paidUp: { zh: '已付清', en: 'Paid in full' },
   nextDue: { zh: '{day} 前应付 {sum} 元', en: '{sum} yuan due by {day}' },
+  restPaid: { zh: '余款 {sum} 元也已付清', en: 'The remaining {sum} yuan were paid too' },
+  restOpen: {
+    zh: '按付款记录还欠 {sum} 元，付清后才能归档。对方放弃余款的，请先更正协议。',
+    en: 'By the recorded payments {sum} yuan are still owed, so the case stays open. If they were waived, correct the agreement first.',
+  },
   shareOut: {
     zh: '各人金额合计还多出 {sum} 元。请在上面的当事人一栏，减去各人已经拿到的钱。',
     en: 'The sums of the parties are {sum} yuan too high. Subtract above what each has received.',
@@ -200,6 +205,7 @@ export const chinese = {
   item: (n: number) => `${n < 100 ? numeral(n) : n}、`,
   numbered: /^[一二三四五六七八九十\d]+、/,
   allParties: /^本案全体(\d+)名当事人$/,
+  paidSoFar: (paid: string, owed: string) => `原协议签订后已支付${paid}元，尚欠${owed}元，本协议就尚欠部分重新约定。`,
   deskVoice: /来电人|来电反映|来电称|反映人|报警人|来访人/,
   participants: (mediators: string) => `各方当事人，调解员：${mediators}`,
 }
