@@ -70,7 +70,9 @@ var buttons = []button{
 		call := object{"record": f.m.id, "title": f.page.Title, "reason": "task", "people": []string{f.by.box.person("grid").id}}
 		return f.by.call("POST", "/callouts", call, nil).ok()
 	}},
-	{"hand_receipt", func(p *person, pg *page) bool { return !p.inUnit() && pg.Citizen != nil && !pg.Citizen.Reads }, (*form).handReceipt},
+	{"hand_receipt", func(p *person, pg *page) bool { // A page offers none for a part that is on the receipt of its call.
+		return !p.inUnit() && pg.Citizen != nil && !pg.Citizen.Reads && (pg.Portal == nil || !pg.Portal.HasReceipt)
+	}, (*form).handReceipt},
 	{"respond", atDesk, (*form).respond},
 	{"retell", func(p *person, pg *page) bool {
 		return handles(p, pg) && !pg.Restricted && pg.Fields["outcome"].V != nil
