@@ -238,3 +238,28 @@ func TestNoLetterIsPrintedWithoutItsKey(t *testing.T) {
 		return err == nil && strings.Contains(string(page), "没有少发")
 	})
 }
+
+func TestCountySeesAReviewRecordedInItsName(t *testing.T) {
+	t.Parallel()
+	for _, level := range []uint16{3, envelope.Level} {
+		a := newAppeal(t, level)
+		a.town.line.set(true)
+		a.step("review", map[string]any{"review_organ": "诸暨市人民政府", "review_decision": "refuse", "review_text": "维持"})
+		a.step("close", map[string]any{"close_reason": "performed"})
+		a.town.line.set(false)
+		inInbox := func() bool {
+			var inbox any
+			if err := a.county.Box.Call(t.Context(), a.reviewer, "getInbox", nil, nil, &inbox); err != nil {
+				t.Fatal(err)
+			}
+			return strings.Contains(fmt.Sprint(inbox), "乡镇登记了上级意见")
+		}
+		until(t, "the county cannot read and acknowledge the review", func() bool {
+			page, err := a.county.Box.View(a.reviewer, a.id)
+			return err == nil && page.State == "closed" && page.Fields["review_text"].V == "维持" && inInbox() && page.Unread
+		})
+		if _, err := a.county.Box.Step(t.Context(), a.reviewer, a.id, "receipt", "", service.Input{}); err != nil || inInbox() {
+			t.Errorf("the row stays after it was read: %v", err)
+		}
+	}
+}

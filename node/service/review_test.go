@@ -111,7 +111,7 @@ func TestCountySendsAPetitionBackOverACutLine(t *testing.T) {
 		if _, err := a.Step(t.Context(), a.people["clerk"], r.ID, "amend", "", void); !refusedAs(err, "not_reviewer") {
 			t.Errorf("%s: the township voids the county's decision: %v", way, err)
 		}
-		for i, remedy := range []string{"重新出具处理意见书", "请求复核"} {
+		for i, remedy := range []string{"枫桥镇人民政府应当自收到本意见书之日起30日内重新办理，并重新出具处理意见书", "请求复核"} {
 			letters++
 			letter, err := a.Paper(a.people["clerk"], r.ID, fmt.Sprint("review.", i))
 			for _, want := range []string{remedy, r.Number, fmt.Sprintf("信复查〔%s〕%04d号", today[:4], letters)} {
@@ -120,6 +120,23 @@ func TestCountySendsAPetitionBackOverACutLine(t *testing.T) {
 				}
 			}
 		}
+		awaits := func(want string, reminds bool) {
+			page, err := a.View(a.people["clerk"], r.ID)
+			got := ""
+			for _, p := range page.Papers {
+				if p.Letter != nil && p.Letter.Awaits == "review" {
+					got += p.ID
+				}
+			}
+			if err != nil || got != want || strings.Contains(fmt.Sprint(page.Notes), "还没有送达信访人") != reminds {
+				t.Errorf("%s: %q wait with the notes %v, want %q: %v", way, got, page.Notes, want, err)
+			}
+		}
+		awaits("review.0review.1", true)
+		a.step("clerk", r, "serve_letter", matter.Input{Inputs: values{"letter": "review", "day": today, "how": "post"}})
+		awaits("review.1", false)
+		take("serve", values{"served_on": today})
+		awaits("", false)
 	}
 	c.converged()
 }

@@ -6,7 +6,9 @@
 #   {$above}               the organ that reviews its decisions
 #   {$decision} {$words}   the decision of a review, and the text that was written with the issuing step
 #   {$why} {$until}        the reason for an extension, and the new last day
-#   {$petition}            the petition's number, in a letter that bears the number of a reviewing organ
+#   {$petition}            the petition's number, in a letter that bears a number of its own
+#   {$anew}                in an opinion after a remand, on whose order it is made and which one it replaces
+#   {$inquiry}             how the petitioner asks about the progress
 #   {$remedy}              what the petitioner can do after a review
 #   {$consent}             how the petitioner declared a withdrawal
 #   {$letter} {$blank}     in a proof of service, the title of the letter, and a line to write on
@@ -42,9 +44,9 @@
   letter: true
   blocks:
     - plain: "{petitioners/name}："
-    - text: "你（们）反映的“{title}”信访事项（{$number}）收悉。依照《信访工作条例》第二十三条的规定，决定于{accepted_on}予以受理，\
+    - text: "你（们）反映的“{title}”信访事项（{$petition}）收悉。依照《信访工作条例》第二十三条的规定，决定于{accepted_on}予以受理，\
         由{$holder}办理，自受理之日起六十日内办结；情况复杂需要延长的，延长期限不超过三十日，并告知延期理由。"
-    - text: 你（们）可以凭本告知书编号查询办理进展和结果，并对办理情况作出评价。
+    - text: 你（们）可以{$inquiry}查询办理进展和结果，并对办理情况作出评价。
     - seal: "{$organ}"
       on: "{$issued}"
 - id: petition_rejection
@@ -118,7 +120,8 @@
   letter: true
   blocks:
     - plain: "{petitioners/name}："
-    - text: 你（们）反映的“{title}”信访事项（{$number}），现答复如下。
+    - text: 你（们）反映的“{title}”信访事项（{$petition}），现答复如下。
+    - value: $anew
     - heading: 一、信访人的请求
       value: claims
       or: content # the law wants the request in this letter

@@ -74,7 +74,8 @@ func (rd Reader) read(def *domain.Definition, r *domain.Record, path []envelope.
 // addSuccessors adds the texts of the matters that were opened for r. One that existed before is somebody else's.
 func (rd Reader) addSuccessors(told *Told, r *domain.Record, path []envelope.RecordID) error {
 	present, _ := records.Successor(r)
-	for _, id := range successorsOf(r) {
+	cases := records.CasesOf(r)
+	for _, id := range append(successorsOf(r), cases...) {
 		successor, def, err := rd.Find(id)
 		if err != nil {
 			return err
@@ -89,7 +90,12 @@ func (rd Reader) addSuccessors(told *Told, r *domain.Record, path []envelope.Rec
 		if err != nil {
 			return err
 		}
-		told.Texts = append(told.Texts, other.Texts...)
+		for _, text := range other.Texts {
+			if isResult(text) && slices.Contains(cases, id) { // The end of its mediation is not the result of a petition.
+				text.Occasion = Move
+			}
+			told.Texts = append(told.Texts, text)
+		}
 		if id != present || told.Ending == nil || told.Final != nil {
 			continue
 		}

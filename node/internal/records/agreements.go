@@ -66,9 +66,12 @@ func (all Agreements) Last() Agreement {
 	return all.Signed[len(all.Signed)-1]
 }
 
-// NextNumber returns the number of a further agreement, formed as courts number a second ruling in one case.
-func (all Agreements) NextNumber(r *domain.Record) string {
-	switch n := len(all.Signed); {
+// NextNumber returns the number of a further agreement.
+func (all Agreements) NextNumber(r *domain.Record) string { return FurtherNumber(r, len(all.Signed)) }
+
+// FurtherNumber returns the number of a paper that follows n of its type, formed as courts number a second ruling in one case.
+func FurtherNumber(r *domain.Record, n int) string {
+	switch {
 	case n == 0 || r.Number == "":
 		return ""
 	case n < 10:

@@ -11,6 +11,7 @@ import (
 // Words of a petition's procedure that several packages read.
 const (
 	DecisionRemand  = "remand"   // A reviewing organ sets the opinion aside.
+	DecisionRefuse  = "refuse"   // The request is not supported.
 	StepRemanded    = "remanded" // The box then has the petition handled again.
 	StepMediate     = "mediate"  // It opens a mediation case beside the petition.
 	MarkReviewAgain = "review_reopened"

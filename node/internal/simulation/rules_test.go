@@ -297,7 +297,7 @@ func isForOutsiders(k *marker) bool {
 		k.m.kind.ID == "petition" && k.author.role == domain.RolePetitionOfficer)
 }
 
-var answerLine = regexp.MustCompile(`<b>(答复|办理结果)</b>[^<]*<p class="text">`)
+var answerLine = regexp.MustCompile(`<b>(答复|办理结果|原结果（已..）)</b>[^<]*<p class="text">`)
 
 // judgeReceipts is rule 6, and rules 2 and 5 at the portal.
 func (w *world) judgeReceipts() {

@@ -43,6 +43,7 @@ type Letter struct {
 	Day    string // YYYY-MM-DD
 
 	ServedOn, ServedHow string
+	Revoked             bool // It is an opinion that a reviewing organ has set aside.
 
 	Edition  *Edition    // of a document in a dossier
 	Standing domain.Text // among the editions of that document

@@ -45,12 +45,18 @@ const StatutoryClock = "handle"
 
 // Awaits reports whether the letter still has to be served.
 func (l Letter) Awaits() bool {
-	return l.Served && l.Newest && l.ServedOn == "" && l.Entry.Effect != domain.Create
+	return l.Served && (l.Newest || l.IsDecision()) && l.ServedOn == "" && l.Entry.Effect != domain.Create
 }
 
-// OwnNumber returns the number that a reviewing organ gave its letter, or "".
+// IsDecision reports whether a reviewing organ issued the letter. A later one does not replace it, since it judges another opinion.
+func (l Letter) IsDecision() bool { return l.Entry.Effect == domain.AssistDone }
+
+// Round counts the remands before the letter.
+func (l Letter) Round() int64 { return records.Remands(l.Record.Steps) }
+
+// OwnNumber returns the number that the issuing step gave the letter, or "".
 func (l Letter) OwnNumber() string {
-	if l.Entry.Effect != domain.AssistDone {
+	if !l.IsDecision() && l.Entry.Step != "accept" && l.Entry.Step != "reply" {
 		return ""
 	}
 	return records.Text(l.Entry.Inputs["alias"])
@@ -80,6 +86,12 @@ func (h history) ofPetition() (out []Letter) {
 	slices.SortStableFunc(out, func(a, b Letter) int { return cmp.Compare(len(a.Record.Steps), len(b.Record.Steps)) })
 	numberLetters(out)
 	noteService(out, h.record, h.steps)
+	round := records.Remands(h.steps)
+	for i, l := range slices.Backward(out) {
+		if l.Paper == "opinion" && l.Round() < round {
+			out[i].Revoked, round = true, l.Round()
+		}
+	}
 	return out
 }
 
@@ -120,6 +132,7 @@ func (t LetterType) hasFacts(e domain.Entry, then *domain.Record) bool {
 }
 
 // noteService gives each service to the newest letter of its type that had been issued by then.
+// "serve_letter" takes the decisions of reviewing organs in their order.
 func noteService(letters []Letter, r *domain.Record, steps []domain.Entry) {
 	serve := func(paper, day string, e domain.Entry, issued func(Letter) bool) {
 		for i, l := range slices.Backward(letters) {
@@ -141,14 +154,19 @@ func noteService(letters []Letter, r *domain.Record, steps []domain.Entry) {
 		}
 		day := recordAfter(r, steps, last).Text(policy.FieldServed)
 		serve(ServedIn(e.From), day, e, func(l Letter) bool {
-			return len(l.Record.Steps) <= i+1 && records.Remands(l.Record.Steps) == records.Remands(steps[:i])
+			return len(l.Record.Steps) <= i+1 && l.Round() == records.Remands(steps[:i])
 		})
 	}
 	for _, e := range records.AllEntries(r) {
 		if e.Step == StepServeLetter {
 			// The first of a type needs no comparison of times, which may come from the clocks of two boxes.
 			issued := func(l Letter) bool { return l.N <= 1 || l.Entry.At <= e.At }
-			serve(records.Text(e.Inputs["letter"]), records.Text(e.Inputs["day"]), e, issued)
+			paper := records.Text(e.Inputs["letter"])
+			waits := func(l Letter) bool { return l.Paper == paper && l.IsDecision() && l.Awaits() && issued(l) }
+			if at := slices.IndexFunc(letters, waits); at >= 0 {
+				issued = func(l Letter) bool { return l.ID == letters[at].ID }
+			}
+			serve(paper, records.Text(e.Inputs["day"]), e, issued)
 		}
 	}
 }

@@ -33,6 +33,9 @@ func (v *Viewer) letterRefs(f lookup.Found) (out []api.PaperRef) {
 		if l.N > 0 {
 			ref.Title += v.Say("（第 "+strconv.Itoa(l.N)+" 份）", " (no. "+strconv.Itoa(l.N)+")")
 		}
+		if l.Revoked {
+			ref.Title += v.Say("（已撤销）", " (set aside)")
+		}
 		if l.ServedHow != "" {
 			ref.Letter.ServedHow = v.codeText(f.Def, "petition_service", l.ServedHow)
 		}

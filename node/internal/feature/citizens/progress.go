@@ -84,7 +84,8 @@ func (b *Citizens) ratingOf(def *domain.Definition, r *domain.Record, told outwa
 	} else if !records.RatedEarlierResult(r) {
 		rated = r.Rating
 	}
-	return rated, rates && rated == "" && told.Done()
+	_, superseded := told.Last(outward.End).Superseded()
+	return rated, rates && rated == "" && told.Done() && !superseded
 }
 
 // addOwn adds what the citizen sent.
@@ -119,8 +120,22 @@ func (b *Citizens) officeOf(e domain.Entry) string {
 
 // addStates adds a sentence for each step since a time that has no text, and goes on with the matter in which the work is done.
 func (b *Citizens) addStates(def *domain.Definition, r *domain.Record, since int64, told outward.Told, a *wire.Answer) error {
-	mergedAt := since
+	mergedAt, reviews := since, outward.Reviews(r)
+	for _, e := range r.Appended {
+		if def.ID == records.KindPetition && e.Step == records.StepMediate && e.At >= since {
+			a.Lines = append(a.Lines, wire.Line{At: e.At, By: b.app.Node.Policy().Name(records.Text(e.Inputs["committee"])),
+				What: domain.Text{ZH: "已转交调解，信访照常办理", EN: "Referred to mediation, while the petition goes on"}})
+		}
+	}
 	for _, e := range records.StandingSteps(r) {
+		if at := slices.IndexFunc(reviews, func(x outward.Review) bool { return x.Entry.Op == e.Op }); at >= 0 && e.At >= since {
+			organ, err := b.reader().Open(reviews[at].Organ)
+			if err != nil {
+				return err
+			}
+			a.Lines = append(a.Lines, wire.Line{At: e.At, What: reviews[at].What, By: cmp.Or(organ, "上一级机关")})
+			continue
+		}
 		what := outward.Progress(b.app.Node.Policy(), def, e)
 		hasText := slices.ContainsFunc(told.Texts, func(t outward.Text) bool { return t.Entry.Op == e.Op })
 		unchecked := told.Checking && outward.Over(def, e.To)
@@ -169,7 +184,8 @@ func (b *Citizens) addTexts(texts []outward.Text, a *wire.Answer) error {
 		if text.Occasion == outward.End && (!moves || state.Tone != "bad") && !records.Void(text.Of) {
 			l.What = domain.Text{ZH: "办理结果", EN: "Result"}
 		}
-		l.What = cmp.Or(l.What, domain.Text{ZH: "答复", EN: "Answer"})
+		former, _ := text.Superseded()
+		l.What = cmp.Or(former, l.What, domain.Text{ZH: "答复", EN: "Answer"})
 		a.Lines = append(a.Lines, l)
 	}
 	return nil

@@ -19,6 +19,7 @@ import (
 
 // A receipt carries two promises. Both follow from how the matter began, so no later step moves them: neither a change of
 // urgency, nor an extension, nor a pause. An office that keeps its own deadlines without those keeps the promises too.
+// The acceptance of a petition alone brings the second one forward, to the day that its notice promises.
 
 // doneClocks names the clock of each kind within which the work is done. The kind's first clock is the time to take it up.
 var doneClocks = map[string]string{
@@ -76,11 +77,24 @@ func (b *Citizens) promisedTimes(def *domain.Definition, r *domain.Record) (answ
 		began = answerBy
 	}
 	doneBy = due(work, began, first.Urgency)
+	if accepted, has := acceptedAt(r); has {
+		doneBy = min(doneBy, due(work, accepted, first.Urgency))
+	}
 	given := slices.IndexFunc(r.Steps, func(e domain.Entry) bool { return slices.Contains(e.Changed, fieldReceipt) })
 	if given >= 0 && !records.FromOutside(r) && (given > 0 || automaticReceipt(r)) {
 		answerBy = min(due(takeUp, r.Steps[given].At, unhurried), doneBy)
 	}
 	return answerBy, doneBy, nil
+}
+
+// acceptedAt returns the day of a petition's first notice of acceptance.
+func acceptedAt(r *domain.Record) (int64, bool) {
+	at := slices.IndexFunc(records.StandingSteps(r), func(e domain.Entry) bool { return e.Step == "accept" })
+	if r.Definition.ID != records.KindPetition || at < 0 {
+		return 0, false
+	}
+	day, err := time.ParseInLocation(time.DateOnly, view.RecordAt(r, at).Text("accepted_on"), records.Local)
+	return day.UnixMilli(), err == nil
 }
 
 // unhurried is the row of the first deadline for somebody who has just spoken with the staff.

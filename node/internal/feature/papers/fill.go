@@ -325,8 +325,10 @@ func (p *filler) fixed(name string) string {
 	}
 	r := p.f.Record
 	switch name {
-	case "$number":
+	case "$number", "$petition":
 		return r.Number
+	case "$inquiry":
+		return "凭本告知书编号"
 	case "$organisation":
 		return p.v.view.Policy.Name(r.Custodian)
 	case "$holder":

@@ -32,6 +32,9 @@ func (v *viewer) letter(f lookup.Found, id string) ([]printing.Form, error) {
 	if filling.issued, err = filling.wordsOfLetter(f, l); err != nil {
 		return nil, err
 	}
+	if err := filling.addRemand(f, l, letters[:at]); err != nil {
+		return nil, err
+	}
 	if proof {
 		l.Template = "petition_proof"
 	}
@@ -53,6 +56,9 @@ func (v *viewer) wordsOfLetter(f lookup.Found, l view.Letter) (map[string]string
 	}
 	words["$petition"], words["$remedy"], words["$letter"] = f.Record.Number, remedyAfter(l, words["$above"]), l.Title.ZH
 	words["$blank"] = printing.Unfilled
+	if l.OwnNumber() != "" { // A notice of an earlier release has none, and keeps its sentence.
+		words["$inquiry"] = "持本告知书向本机关，或者凭另行领取的查询凭证（编号和四个词）在网上"
+	}
 	source := l.Entry
 	if l.Paper == "extension" {
 		source = requestOf(f.Record)
@@ -74,10 +80,7 @@ func (v *viewer) wordsOfLetter(f lookup.Found, l view.Letter) (map[string]string
 
 // remedyAfter tells the petitioner what follows a review or a re-review.
 func remedyAfter(l view.Letter, above string) string {
-	switch {
-	case l.Entry.Inputs["decision"] == records.DecisionRemand:
-		return "原办理机关应当重新办理，并重新出具处理意见书。如不服重新作出的处理意见，可以自收到之日起三十日内请求复查。"
-	case l.Paper == "rereview":
+	if l.Paper == "rereview" {
 		return "本意见为信访终结意见。以同一事实和理由提出投诉请求的，各级机关、单位不再受理。"
 	}
 	return "如不服本复查意见，可以自收到本意见书之日起三十日内，向" + above + "请求复核。"

@@ -115,6 +115,10 @@ func (b *petitions) adaptClosing(v *view.Viewer, f lookup.Found, a *api.Action) 
 	for i := range a.Fields {
 		a.Fields[i].Required = reason == "" && a.Fields[i].Key == fieldImplemented
 	}
+	if a.Allowed && reason == "" && grantsNothing(f.Record) {
+		a.Allowed, a.Why = false, v.Say("不予支持的没有要落实的事项，不用提前办结；期满没有申请复查复核的，自动办结",
+			"A refusal has nothing to carry out. The petition closes by itself if no review is requested in time.")
+	}
 	if reason == "" || reason == reasonPerformed {
 		a.Hint = v.Say("意见已落实的可以现在办结，信访人在期限内仍可申请复查复核。",
 			"It can be closed now if the answer was carried out. The petitioner can still request a review in time.")
@@ -122,6 +126,12 @@ func (b *petitions) adaptClosing(v *view.Viewer, f lookup.Found, a *api.Action) 
 		a.Hint = v.Say("办结情形：", "How it ended: ") + v.FieldText(f.Def, fieldReason, reason)
 	}
 	return err
+}
+
+// grantsNothing reports whether the opinion refuses the request, and no review has changed that.
+func grantsNothing(r *domain.Record) bool {
+	answer, found := records.AnswerInForce(r)
+	return found && r.Text("decision") == records.DecisionRefuse && r.Text(answer.Decision) == records.DecisionRefuse
 }
 
 // hasUntrueReason reports whether an earlier release let somebody close a petition as re-reviewed that was not.

@@ -87,7 +87,7 @@ func TestLettersStayAsTheyWereIssued(t *testing.T) {
 			t.Fatalf("a reply that was taken back has a letter: %v", err)
 		}
 		r = o.reply(o.MustRecord(r.ID), "补发一千元")
-		acceptance := o.expect("officer", r, "acceptance", "楼金花", "由枫桥镇办理", r.Number)
+		acceptance := o.expect("officer", r, "acceptance", "楼金花", "由枫桥镇办理", r.Number, "查询凭证")
 		first := o.expect("officer", r, "opinion", "补发一千元", "请求诸暨市人民政府复查", "枫桥镇人民政府（印章）2026年3月2日")
 		r = o.step(r, "serve", values{"served_on": o.today()})
 		o.Time.Add(3 * day)
@@ -104,7 +104,7 @@ func TestLettersStayAsTheyWereIssued(t *testing.T) {
 		if o.printed("officer", r, "acceptance.0") != acceptance || o.printed("officer", r, "opinion.0") != first {
 			t.Errorf("later steps changed a letter: %s", o.printed("officer", r, "opinion.0"))
 		}
-		o.expect("officer", r, "opinion", "补发三千元", "楼银花、楼大", "2026年3月5日")
+		o.expect("officer", r, "opinion", "补发三千元", "楼银花、楼大", "2026年3月5日", r.Number+"之二")
 		o.expect("officer", r, "all", "补发一千元", "补发三千元", "信访事项登记表")
 		if a, b := o.letter(r, "opinion.0"), o.letter(r, "opinion.1"); a.ServedOn != "2026-03-02" || b.ServedOn != "2026-03-05" {
 			t.Errorf("served: %+v, %+v", a, b)

@@ -1,12 +1,14 @@
 package petitions
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
@@ -25,8 +27,10 @@ import (
 
 // mediation is how a petition's newest case stands.
 type mediation struct {
-	ended  int64 // 0 while it runs
-	agreed bool
+	ended   int64 // 0 while it runs
+	agreed  bool
+	record  *domain.Record
+	failure domain.Entry // the step that ended it without an agreement
 }
 
 // mediationOf returns nil for a petition without a case.
@@ -52,19 +56,20 @@ func (b *petitions) mediationOf(r *domain.Record) (*mediation, error) {
 			m = mediation{}
 		case "agreed_written", "agreed_oral", "confirmation_pending", "confirmed", "performing", "performed":
 			if !m.agreed {
-				m = mediation{e.At, true}
+				m = mediation{ended: e.At, agreed: true}
 			}
 		case "confirmation_refused", stateClosed, stateArchived: // These leave the outcome as it is.
 			if m.ended == 0 {
 				m.ended = e.At
 			}
 		default:
-			m = mediation{ended: e.At}
+			m = mediation{ended: e.At, failure: e}
 		}
 	}
 	if m.ended == 0 && (c.Erased || c.Refused) {
 		m.ended = c.ChangedAt
 	}
+	m.record = c
 	return &m, nil
 }
 
@@ -76,6 +81,32 @@ func (m *mediation) describe(v *view.Viewer) string {
 		return v.Say("调解已达成协议，请答复或登记撤回", "The mediation reached an agreement. Answer the petition, or enter its withdrawal")
 	}
 	return v.Say("调解未成，信访继续办理", "The mediation did not settle it, so the petition goes on")
+}
+
+// details gives the case's number, and the day and coded reason of its ending. The officer may read none of the case's texts.
+func (m *mediation) details(v *view.Viewer) string {
+	c := m.record
+	parts := []string{v.Policy.Name(c.Text(domain.FieldCommittee)), c.Number}
+	if m.ended != 0 {
+		parts = append(parts, isoDay(m.ended))
+	}
+	if def, known := v.Policy.Definition(c.Definition); known && m.failure.To != "" && !domain.Restricted(def, c) {
+		parts = append(parts, cmp.Or(m.reason(v, def), v.StateTitle(def, m.failure.To)))
+	}
+	parts = slices.DeleteFunc(parts, func(s string) bool { return s == "" })
+	return v.Say("（"+strings.Join(parts, "，")+"）", " ("+strings.Join(parts, ", ")+")")
+}
+
+func (m *mediation) reason(v *view.Viewer, def *domain.Definition) string {
+	if step, known := def.Step(m.failure.Step); known && m.failure.Inputs["reason"] != nil {
+		if field := records.InputField(step, "reason"); field != nil {
+			return v.ValueText(def, field, m.failure.Inputs["reason"])
+		}
+	}
+	if !slices.Contains(m.failure.Changed, "end_reason") {
+		return ""
+	}
+	return v.FieldText(def, "end_reason", m.record.Text("end_reason"))
 }
 
 // committees returns those of a petition's tenant, its own first: a petition is often about the village.
@@ -216,7 +247,7 @@ func (b *petitions) noteMediation(v *view.Viewer, f lookup.Found, out *api.Recor
 	}
 	_, answered := records.AnswerInForce(f.Record)
 	if records.IsOpen(f.Def, f.Record) && (!answered || m.ended == 0 || m.awaitsOfficer(f.Record)) {
-		out.Notes = append(out.Notes, api.RecordNote{ID: "mediation", Text: m.describe(v)})
+		out.Notes = append(out.Notes, api.RecordNote{ID: "mediation", Text: m.describe(v) + m.details(v)})
 	}
 	return nil
 }

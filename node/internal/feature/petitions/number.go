@@ -74,3 +74,15 @@ func (b *petitions) stampDecision(p *policy.Policy, s stage, d *matter.Draft, r 
 		d.Values.Open[domain.InRound] = round
 	}
 }
+
+// stampLetter gives a notice of acceptance or an opinion its number: that of the petition, with 之二 and so on after the first.
+func stampLetter(p *policy.Policy, d *matter.Draft, r *domain.Record) {
+	paper, issues := map[string]string{"accept": "acceptance", "reply": "opinion"}[d.Step.ID]
+	if !issues || d.Trial || r.Number == "" {
+		return
+	}
+	d.Values.Open[domain.InAlias] = r.Number
+	if last, issued := newestLetter(p, d.Def, r, paper); issued {
+		d.Values.Open[domain.InAlias] = records.FurtherNumber(r, max(last.N, 1))
+	}
+}

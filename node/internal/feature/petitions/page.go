@@ -95,7 +95,7 @@ func (b *petitions) fillPage(v *view.Viewer, f lookup.Found, out *api.Record) er
 	out.Actions = slices.DeleteFunc(out.Actions, func(a api.Action) bool { return isHidden(v, f, turn, out.Papers, a.Step) })
 	offerWithdrawal(v, f, out)
 	for i := range out.Actions {
-		adapt(v, f, &out.Actions[i], out.Papers)
+		adapt(v, f, &out.Actions[i])
 		err = errors.Join(err, b.adaptEnding(v, f, &out.Actions[i]))
 	}
 	if err := errors.Join(err, b.offerRequest(v, f, out), b.noteMediation(v, f, out)); err != nil {
@@ -115,6 +115,7 @@ func (b *petitions) fillPage(v *view.Viewer, f lookup.Found, out *api.Record) er
 	if turn == nil {
 		return nil
 	}
+	turn.hintAtReferral(v, out.Actions)
 	out.Next, out.Helps = turn.next, out.Helps && !turn.open
 	out.Notes = append(out.Notes, api.RecordNote{ID: "review", Text: turn.text})
 	if turn.next != nil && turn.next.Step == stepRefer {
@@ -147,7 +148,7 @@ func isHidden(v *view.Viewer, f lookup.Found, turn *turn, papers []api.PaperRef,
 	return false
 }
 
-func adapt(v *view.Viewer, f lookup.Found, a *api.Action, papers []api.PaperRef) {
+func adapt(v *view.Viewer, f lookup.Found, a *api.Action) {
 	// ask requires a field, or the note in its place where this version of the kind has no such field.
 	ask := func(key, title string) {
 		if at := slices.IndexFunc(a.Fields, func(f api.ActionField) bool { return f.Key == key }); at >= 0 {
@@ -173,8 +174,8 @@ func adapt(v *view.Viewer, f lookup.Found, a *api.Action, papers []api.PaperRef)
 		}
 	case view.StepServeLetter:
 		v.Narrow(f.Def, a, "letter", func(code string) bool {
-			awaits := slices.ContainsFunc(papers, func(p api.PaperRef) bool { return p.Letter != nil && p.Letter.Awaits == code })
-			return awaits && (!policy.Unserved(f.Def, f.Record) || code != view.ServedIn(f.Record.State))
+			l, _ := letterToServe(v.Policy, f.Def, f.Record, code)
+			return l.Awaits() && !startsPeriod(f.Def, f.Record, l)
 		}, v.Say("没有其他待送达的文书", "No other letter waits to be served."))
 	case stepCharge:
 		a.Fields = nil // The box enters the leader who presses it.

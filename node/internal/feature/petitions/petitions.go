@@ -36,6 +36,8 @@ func New(a *app.App, reg *app.Registry) {
 	reg.OnArrival(b.enterRefused)
 	reg.RowSection(b.fillRow)
 	reg.RecordSection(b.fillPage)
+	reg.Inbox(view.InboxSource{ID: "recorded_reviews", Title: domain.Text{ZH: "乡镇登记的复查复核", EN: "Reviews that townships recorded"},
+		Who: []string{domain.RolePetitionOfficer, domain.RoleCountyOfficer}, Read: b.recordedRows})
 	reg.Inbox(view.InboxSource{ID: "reviews", Title: domain.Text{ZH: "复查复核", EN: "Reviews"},
 		Who: []string{domain.RolePetitionOfficer, domain.RoleCountyOfficer}, Read: b.reviewRows})
 	reg.Inbox(view.InboxSource{ID: "proxy", Title: domain.Text{ZH: "我代理的信访", EN: "Petitions by proxy"},
@@ -99,8 +101,12 @@ func (b *petitions) complete(c policy.Caller, d *matter.Draft, r *domain.Record)
 	if err != nil {
 		return nil, err
 	}
+	copied, err := b.tellCounty(c, d, r)
+	if err != nil {
+		return nil, err
+	}
 	told, err := b.tellProxy(c, d, r)
-	return append(remand, told...), err
+	return slices.Concat(remand, copied, told), err
 }
 
 // addLeader makes the caller one of the leaders in charge.
@@ -139,6 +145,8 @@ func (b *petitions) guard(t *matter.Turn, d *matter.Draft, r *domain.Record, wro
 		err = b.guardMediation(d.Def, r, wrong)
 	case stepWithdraw, stepCancel, stepReinstate, stepReject:
 		guardEnding(step, d, r, wrong)
+	case "accept", "reply":
+		stampLetter(p, d, r)
 	case stepHeard:
 		now, _ := b.app.Node.Now()
 		if why, early := notHeldYet(r, now); early {

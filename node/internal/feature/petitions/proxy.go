@@ -64,14 +64,33 @@ func (b *petitions) guardService(d *matter.Draft, r *domain.Record, wrong *errs.
 		paper, path, day = records.Text(d.Values.Open["_letter"]), "day", records.Text(d.Values.Open["_day"])
 	}
 	letter, issued := newestLetter(v.Policy, d.Def, r, paper)
-	switch other := d.Step.ID == view.StepServeLetter; {
+	other := d.Step.ID == view.StepServeLetter
+	if other {
+		letter, issued = letterToServe(v.Policy, d.Def, r, paper)
+	}
+	switch {
 	case !issued && other:
 		wrong.Add("letter", "no_letter", "这件信访没有出具过这份文书", "No such letter was issued in this petition.")
-	case other && policy.Unserved(d.Def, r) && paper == view.ServedIn(r.State):
+	case other && startsPeriod(d.Def, r, letter):
 		wrong.Add("letter", "starts_period", "申请期限从这份意见书送达起算，请用“登记送达”", "A period counts from this letter. Use the step Served.")
 	case issued && day != "" && day < letter.Day: // ISO dates sort as days.
 		tooEarly(path, letter, wrong)
 	}
+}
+
+// letterToServe returns the letter of a type that "serve_letter" is about: the oldest that waits, or else the newest.
+func letterToServe(p *policy.Policy, def *domain.Definition, r *domain.Record, paper string) (view.Letter, bool) {
+	for _, l := range view.Letters(p, def, r) {
+		if l.Paper == paper && (l.Awaits() || l.Newest) {
+			return l, true
+		}
+	}
+	return view.Letter{}, false
+}
+
+// startsPeriod reports whether the time to request a review will count from the service of a letter.
+func startsPeriod(def *domain.Definition, r *domain.Record, l view.Letter) bool {
+	return policy.Unserved(def, r) && l.Paper == view.ServedIn(r.State) && l.Round() == records.Remands(r.Steps)
 }
 
 func tooEarly(path string, l view.Letter, wrong *errs.InputError) {

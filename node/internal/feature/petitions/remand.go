@@ -82,5 +82,18 @@ func noteRemand(v *view.Viewer, f lookup.Found, out *api.Record) {
 		out.Notes = append(out.Notes, api.RecordNote{ID: "remanded", Text: v.Say(
 			"上级已撤销原处理意见，责令重新办理。请把上级的意见书送达信访人，并重新出具处理意见。",
 			"The higher organ has set the opinion aside. Serve its letter on the petitioner, and issue a new opinion.")})
+		return
+	}
+	round := records.Remands(f.Record.Steps)
+	if round == 0 || f.Sight < domain.SightText {
+		return
+	}
+	for _, l := range view.Letters(v.Policy, f.Def, f.Record) {
+		if l.IsDecision() && l.Awaits() && l.Round() < round {
+			out.Notes = append(out.Notes, api.RecordNote{ID: "remanded", Text: v.Say(
+				l.Organ+"的"+l.Title.ZH+"（"+l.OwnNumber()+"）还没有送达信访人。送达后请在“已出具的文书”里登记。",
+				"The letter "+l.OwnNumber()+" of "+l.Organ+" has not been served. Enter its service under Letters issued.")})
+			return
+		}
 	}
 }

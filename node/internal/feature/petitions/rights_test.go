@@ -137,6 +137,14 @@ func TestRemandStartsAnotherRound(t *testing.T) {
 	if o.printed("officer", r, "opinion.0") != first || o.letter(r, "opinion.0").ServedOn != "2026-03-02" || r.ClockRunning("rehandle") {
 		t.Errorf("the first opinion: %+v", o.letter(r, "opinion.0"))
 	}
+	o.expect("officer", r, "opinion.1", r.Number+"之二", "信访事项（"+r.Number+"）", "原处理意见书（"+r.Number+"）已被绍兴市人民政府撤销")
+	o.expect("officer", r, "opinion.2", r.Number+"之三", "之二）已被绍兴市人民政府撤销")
+	o.expect("officer", r, "proof.opinion.1", "文书编号："+r.Number+"之二")
+	for _, p := range o.page("officer", r).Papers {
+		if strings.Contains(p.Title, "已撤销") != (strings.HasPrefix(p.ID, "opinion") && p.ID != "opinion.3") {
+			t.Errorf("%s is listed as %s", p.ID, p.Title)
+		}
+	}
 	o.Verify()
 }
 
@@ -147,6 +155,19 @@ func TestEachServedLetterHasAProof(t *testing.T) {
 		text := o.expect("officer", r, "proof.opinion", "送达回证", "处理意见书", r.Number, "受送达人：楼金花", "见证人")
 		if strings.Contains(text, "补偿款") || o.printed("officer", r, "proof.review")+o.printed("officer", r, "proof") != "" {
 			t.Errorf("a proof names the subject, or exists without its letter: %s", text)
+		}
+	})
+}
+
+func TestNobodyIsAskedToCarryOutARefusal(t *testing.T) {
+	atEveryLevel(t, func(t *testing.T, o office) {
+		refusal := values{"decision": "refuse", "reply": "没有少发", "basis": "土地管理法", "replied_on": o.today()}
+		r := o.serve(o.step(o.accept(o.receive("officer", nil)), "reply", refusal))
+		if next := o.row("officer", r).Action.Step; o.offers(r, "close") || !o.offers(o.answered(), "close") || next == "close" {
+			t.Errorf("early closing must be offered only for an opinion that grants something; the inbox proposes %q", next)
+		}
+		if o.Time.Add(31 * day); !o.offers(r, "close") {
+			t.Error("it cannot be closed after the period")
 		}
 	})
 }

@@ -17,17 +17,21 @@ const recorded = computed(() => (['review', 'rereview'] as const)
   .map((stage) => ({ title: t(stage), organ: props.record.fields[`${stage}_organ`]?.v })))
 /** The letter from whose service the petitioner's period counts, by state. */
 const startsPeriod: Record<string, string> = { replied: 'opinion', reviewed: 'review' }
-const stepFor = (letter: string) =>
-  props.record.actions.find((a) => a.allowed && a.step === (startsPeriod[props.record.state] === letter ? 'serve' : 'serve_letter'))
-function serve(letter: string) {
-  const [action, day] = [stepFor(letter)!, date(now())]
+/** No period counts from a letter that a newer opinion follows. The box enters the service of such letters in their order. */
+function stepFor(letter: string, at: number) {
+  const starts = startsPeriod[props.record.state] === letter && !letters.value.slice(at + 1).some((l) => l.id.startsWith('opinion'))
+  if (!starts && letters.value.findIndex((l) => l.awaits === letter) < at) return undefined
+  return props.record.actions.find((a) => a.allowed && a.step === (starts ? 'serve' : 'serve_letter'))
+}
+function serve(letter: string, at: number) {
+  const [action, day] = [stepFor(letter, at)!, date(now())]
   emit('take', action, action.step === 'serve' ? { values: { served_on: day } } : { inputs: { letter, day } })
 }
 </script>
 
 <template>
   <ul class="letters">
-    <li v-for="l in letters" :key="l.id">
+    <li v-for="(l, at) in letters" :key="l.id">
       <span class="papers">
         <a :href="address(l.id)" target="_blank" rel="noopener">{{ l.title }}</a>
         <a v-if="l.awaits || l.served_on" :href="address(`proof.${l.id}`)" target="_blank" rel="noopener">{{ t('proof') }}</a>
@@ -35,8 +39,8 @@ function serve(letter: string) {
       <span class="soft">{{ l.day }} {{ l.organ }}</span>
       <span v-if="l.served_on">✓ {{ t(l.served_how ? 'servedHow' : 'served', { day: l.served_on, how: l.served_how ?? '' }) }}</span>
       <button
-        v-else-if="l.awaits && stepFor(l.awaits)" type="button" class="btn" :aria-label="t('serveLetter', { title: l.title })"
-        @click="serve(l.awaits)"
+        v-else-if="l.awaits && stepFor(l.awaits, at)" type="button" class="btn" :aria-label="t('serveLetter', { title: l.title })"
+        @click="serve(l.awaits, at)"
       >
         {{ t('serve') }}
       </button>

@@ -75,6 +75,7 @@ export function arrange(kind: Kind, record: RecordView, offered: Action[], taken
     if (a === next || (a.likely && !(sentOut && taskOf(kind, a) === 'convert')) || a.effect === 'amend' || a.step === 'come_back') return 0
     if (a.holder === 'to') return sentOut && !record.mine ? 3 : 1
     if (['name', 'send_answer'].includes(a.step)) return undefined
+    if (next?.step === 'refer_review' && ['review', 'rereview'].includes(a.step)) return undefined // The county decides.
     if (a.step === 'take_charge') return 1
     if (a.step === 'instruct') return record.closed ? undefined : 4
     if (a.step === 'hear' || (a.step === 'urge' && actions.length <= mostButtons)) return 5

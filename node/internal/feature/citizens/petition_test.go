@@ -1,0 +1,87 @@
+package citizens_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/apptest"
+	"github.com/fengqiao/fengqiao/node/internal/fixture"
+	"github.com/fengqiao/fengqiao/node/internal/matter"
+	"github.com/fengqiao/fengqiao/node/internal/records"
+)
+
+type values = map[string]any
+
+// petition returns an accepted petition, and a function that reads its receipt.
+func (w *linkedTown) petition() (*domain.Record, func() string) {
+	w.Hire("officer", domain.RolePetitionOfficer, fixture.Fengqiao)
+	r := w.MustCreate("officer", "petition", "", values{"title": "补偿款少发", "channel": "visit", "class": "claim",
+		"legal_route": "petition", "content": "少发三千元", "petitioners/0/name": "楼金花"})
+	link := apptest.Call[struct{ Link string }](w.Box, "officer", "giveReceipt", "id="+r.ID.String(), nil).Link
+	w.step(r, "register", nil)
+	w.step(r, "accept", values{"accepted_on": w.today()})
+	return r, func() string {
+		w.pass(time.Second)
+		return w.open(link)
+	}
+}
+
+func (w *linkedTown) today() string {
+	return time.UnixMilli(w.Time.Millis()).In(records.Local).Format(time.DateOnly)
+}
+
+func (w *linkedTown) step(r *domain.Record, step string, fields values) {
+	w.T.Helper()
+	w.Time.Add(time.Second)
+	w.Take("officer", w.MustRecord(r.ID), step, matter.Input{Fields: fields})
+}
+
+func TestReceiptSaysWhatAReviewDecided(t *testing.T) {
+	t.Parallel()
+	for decision, want := range map[string]struct{ says, has, lacks string }{
+		"remand":  {"撤销原意见，责令重新办理", "原结果（已撤销）", "您满意吗"},
+		"support": {"变更原意见，以上级的意见书为准", "原结果（已变更）", "您满意吗"},
+		"refuse":  {"维持原意见", "您满意吗", "原结果"},
+	} {
+		w := newLinkedTown(t)
+		r, receipt := w.petition()
+		w.step(r, "reply", values{"decision": "refuse", "reply": "没有少发", "basis": "土地管理法", "replied_on": w.today()})
+		w.step(r, "request_review", nil)
+		_, err := w.Step(t.Context(), w.BoxCaller(), r.ID, "review_came", "",
+			matter.Input{Fields: values{"review_organ": "诸暨市人民政府", "review_decision": decision, "review_text": "台账有出入"}})
+		w.must(err)
+		page := receipt()
+		w.expect(page, "复查意见："+want.says+"</b> 诸暨市人民政府", "已复查", "台账有出入")
+		if w.expect(page, want.has, want.lacks); decision == "support" {
+			w.Take("officer", w.MustRecord(r.ID), "send_answer", matter.Input{Answer: new("补发三千元。")})
+			w.expect(receipt(), "您满意吗")
+		}
+	}
+}
+
+func TestPetitionerAndOfficerLearnHowAMediationEnded(t *testing.T) {
+	t.Parallel()
+	w := newLinkedTown(t)
+	r, receipt := w.petition()
+	r = w.Take("officer", w.MustRecord(r.ID), "mediate", matter.Input{Note: "双方有争议",
+		Inputs: values{"consent": "written", "committee": fixture.Committee, "case": "分配纠纷", "dispute": "99", "other": "楼大"}})
+	w.expect(receipt(), "已转交调解", "双方有争议")
+	c := w.Take("mediator", w.MustRecord(records.CasesOf(r)[0]), "accept",
+		matter.Input{Fields: values{"violence_check": "none", "parties/1/consent": "given", "assigned": []string{w.UserID("mediator")}}})
+	c = w.Take("mediator", c, "fail", matter.Input{Fields: values{"end_reason": "difference", "remedies": []string{"lawsuit"}},
+		Note: "态度不好", Answer: new("没有谈成，可以起诉。")})
+	day := w.today()
+	w.expect(receipt(), "没有谈成，可以起诉。", "态度不好", "办理结果", "您满意吗")
+	w.expect(fmt.Sprint(w.page("officer", r).Notes), c.Number+"，"+day+"，分歧较大", "态度不好")
+}
+
+func TestReceiptPromisesTheDayOfTheNoticeOfAcceptance(t *testing.T) {
+	t.Parallel()
+	w := newLinkedTown(t)
+	r, _ := w.petition()
+	if page := w.page("officer", r); page.Citizen.Promises[1].By != page.Clock.DueAt {
+		t.Errorf("the promises are %+v, and the period is %+v", page.Citizen.Promises, page.Clock)
+	}
+}
