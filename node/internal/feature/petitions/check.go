@@ -91,7 +91,7 @@ func (b *petitions) checkRows(_ context.Context, v *view.Viewer) (rows []view.In
 		}
 		if open := openCheck(v.Policy, r); open != nil && open.author != v.Caller.User && answersFor(v.Policy, v.Caller, def, r) {
 			f := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)}
-			group := view.GroupVerify
+			group := view.GroupApprove
 			if open.author.IsZero() {
 				group = view.GroupConflict
 			}
