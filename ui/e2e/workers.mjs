@@ -1,6 +1,6 @@
 // Twenty workers claim their wages from a firm: from the desk's note to the agreement that their representatives sign.
 import { accessible } from './accessible.mjs'
-import { assert, choose, person, tick, until } from './kit.mjs'
+import { assert, choose, openMore, person, tick, until } from './kit.mjs'
 import { look, lookAtPrint } from './picture.mjs'
 
 function card(n) {
@@ -94,6 +94,33 @@ export default async function ({ url, context, signIn, test }) {
     const again = (await mediator('GET', `/records/${id}`)).body.fields
     assert(again.agreed_amount.v === 15719000 && again['parties/0/amount'].v === 310000, 'the payment is not subtracted')
     assert(again['documents/agreement/0/facts'].v.includes('已支付5,000元'), 'the second agreement omits what was paid')
+    await p.context().close()
+  })
+
+  await test('a part payment does not end a case unasked, and a new deadline replaces the instalments', async () => {
+    const mediator = await person(url, 'mediator')
+    const { id } = (await mediator('GET', '/records?queue=all&kind=mediation&state=performing')).body.items[0]
+    const p = await signIn(await context({ viewport: { width: 1366, height: 768 } }), 'mediator', `/app/r/${id}`)
+    await openMore(p, '回访')
+    await choose(p, 'f-documents-follow_up-0-result', '已履行')
+    await p.getByText('还欠 3,000 元').waitFor()
+    assert(!(await p.locator('#f-performed_on').count()), 'the agreement counts as performed')
+    await tick(p, '余款 3,000 元也已付清')
+    await p.locator('#f-performed_on').waitFor()
+
+    for (const step of ['breach', 'mediate_again']) await mediator('POST', `/records/${id}/steps/${step}`, { note: '只付了一期' })
+    await p.reload()
+    await openMore(p, '记录调解')
+    await p.fill('#f-sessions-1-content', '同意宽限。')
+    await choose(p, 'f-sessions-1-result', '达成协议')
+    await choose(p, 'f-performance_kind', '限期履行')
+    await p.fill('#f-perform_by', '2099-12-31')
+    await p.click('#f-agreed_amount')
+    await p.getByRole('button', { name: '支付款项', exact: true }).click()
+    await p.locator('.step .send').click()
+    await p.waitForSelector('.step', { state: 'detached' })
+    const { fields } = (await mediator('GET', `/records/${id}`)).body
+    assert(fields.perform_by.v === '2099-12-31' && !fields['instalments/1/due_on'], `it is due on ${fields.perform_by.v}`)
     await p.context().close()
   })
 }
