@@ -40,7 +40,6 @@ func (c *shiftedClock) Now() (int64, envelope.TimeQuality) {
 func serveBeforeErasure(ctx context.Context, o options) error {
 	runtime.GOMAXPROCS(max(4, runtime.GOMAXPROCS(0))) // These are the settings of cmd/fengqiao/serve.go.
 	debug.SetGCPercent(400)
-	debug.SetMemoryLimit(300 << 20)
 	clock := &shiftedClock{}
 	clock.by.Store(int64(lastMinutes - graceAfterStart))
 	n, err := node.New(node.Options{Dir: filepath.Join(o.dir, "box"), Clock: clock})

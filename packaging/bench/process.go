@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
 	"os"
 	"os/exec"
 	"strconv"
@@ -12,6 +13,9 @@ import (
 	"time"
 )
 
+// installedMemory is what packaging/systemd/fengqiao.service gives a box.
+const installedMemory = "GOMEMLIMIT=1500MiB"
+
 // process is a server under measurement.
 type process struct {
 	cmd  *exec.Cmd
@@ -19,9 +23,17 @@ type process struct {
 	data string // the data directory of a box
 }
 
-// start runs a server and waits until path answers.
+// start runs a server and waits until path answers. Its port must be free, or another server would be measured.
 func start(ctx context.Context, log, url, path string, name string, args ...string) (*process, error) {
+	probe, err := net.Listen("tcp", strings.TrimPrefix(url, "http://"))
+	if err != nil {
+		return nil, fmt.Errorf("choose another -port: %w", err)
+	}
+	if err := probe.Close(); err != nil {
+		return nil, err
+	}
 	p := &process{cmd: exec.Command(name, args...), url: url}
+	p.cmd.Env = append([]string{installedMemory}, os.Environ()...) // The caller's own setting wins.
 	out, err := os.Create(log)
 	if err != nil {
 		return nil, err
