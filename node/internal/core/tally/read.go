@@ -67,9 +67,13 @@ func (t *Tally) Read(ctx context.Context, heard map[string]int64, read func(*Rea
 	return err
 }
 
+// await returns when everything is counted, or at once during a long recount.
 func (t *Tally) await(ctx context.Context) error {
 	if t.box.Opts.Still {
 		return errs.ErrBehind
+	}
+	if t.lagging.Load() {
+		return nil
 	}
 	asks, read := t.asks, make(chan struct{})
 	for {

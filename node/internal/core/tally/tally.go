@@ -39,6 +39,7 @@ type Tally struct {
 	asks    chan chan struct{} // of readers; closed when they may read
 	damaged atomic.Bool
 	failing atomic.Bool
+	lagging atomic.Bool // More than awaited changes are left, so readers do not wait.
 
 	mu    sync.RWMutex // held to read shown, and to replace it
 	shown *book
@@ -73,9 +74,9 @@ func (t *Tally) follow(ctx context.Context) error {
 			return t.close()
 		case <-time.After(pause):
 			t.standBack(ctx, &seen)
-			left = t.round(0)
+			left = t.round(false)
 		case read := <-t.asks:
-			left = t.round(awaited)
+			left = t.round(true)
 			close(read)
 		}
 		if pause = followEvery; left > 0 {
@@ -103,18 +104,18 @@ func (t *Tally) standBack(ctx context.Context, last *look) {
 		case <-ctx.Done():
 			return
 		case read := <-t.asks:
-			t.round(awaited)
+			t.round(true)
 			close(read)
 		}
 	}
 }
 
-// round counts what has changed if that is no more than most, else a part of it, and
-// tells how much is left at most.
-func (t *Tally) round(most uint64) (left uint64) {
+// round counts one batch of changes, and returns how many are left at most.
+// For a reader it counts all of them, or none if they are too many to wait for.
+func (t *Tally) round(forReader bool) (left uint64) {
 	head, err := t.box.Store.Head()
-	for more := err == nil; more; more = err == nil && left > 0 && left <= most && !t.box.Stopping() {
-		left, err = t.step(head)
+	for more := err == nil; more; more = err == nil && left > 0 && forReader && left <= awaited && !t.box.Stopping() {
+		left, err = t.step(head, forReader)
 	}
 	failed := err != nil && !errors.Is(err, errs.ErrFull) && !t.box.Stopping() // a full disk is said already
 	if t.failing.Store(failed); failed {
@@ -123,7 +124,7 @@ func (t *Tally) round(most uint64) (left uint64) {
 	return left
 }
 
-func (t *Tally) step(head uint64) (left uint64, err error) {
+func (t *Tally) step(head uint64, forReader bool) (left uint64, err error) {
 	e, err := t.edition()
 	if err != nil {
 		return 0, err
@@ -132,18 +133,28 @@ func (t *Tally) step(head uint64) (left uint64, err error) {
 	if err != nil {
 		return 0, err
 	}
+	if left := t.noteBacklog(b, head); forReader && left > awaited {
+		return left, nil
+	}
 	if b.Change < head || b.Edition == "" {
 		if err := t.count(b, e, head); err != nil {
 			return 0, err
 		}
 	}
-	if b.Change < head {
-		return min(head-b.Change, uint64(t.box.Figures().Records)), nil
+	if left := t.noteBacklog(b, head); b.Change < head {
+		return left, nil
 	}
 	if b == t.next {
 		return 0, t.showNext()
 	}
 	return 0, nil
+}
+
+// noteBacklog returns how many changes a book lacks at most, and tells readers whether to wait for them.
+func (t *Tally) noteBacklog(b *book, head uint64) uint64 {
+	left := min(head-min(b.Change, head), uint64(t.box.Figures().Records))
+	t.lagging.Store(left > awaited)
+	return left
 }
 
 // count enters the next changes.
