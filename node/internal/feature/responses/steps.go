@@ -41,11 +41,14 @@ func (b *Responses) reaching(c policy.Caller, d *matter.Draft, r *domain.Record)
 	case domain.StepEnd:
 		return nil, b.ending(c, d, r)
 	}
-	if d.Step.Effect == domain.Restate && d.Open[domain.InRelation] != nil {
-		return nil, nil // The box only updates words or figures, and has no right to ask a unit.
-	}
 	after := matter.WithValues(r, d)
 	own, others := domain.Unasked(p, after)
+	if ask, ok := d.Def.Step("assist"); ok && !policy.MayTake(p, c, d.Def, ask, r) {
+		// A unit that left with an open task is asked again at the desk's next step. It must not block the steps of others.
+		left, leftElsewhere := domain.Unasked(p, r)
+		hadLeft := func(unit string) bool { return slices.Contains(left, unit) || slices.Contains(leftElsewhere, unit) }
+		own, others = slices.DeleteFunc(own, hadLeft), slices.DeleteFunc(others, hadLeft)
+	}
 	// What the county was told by telephone it also gets in writing, once the line is up.
 	reports := d.Step.ID == domain.StepReport || d.Step.ID == domain.StepPhoned
 	if above := p.AboveTenant(r.Custodian); reports && p.Members != nil && above != "" &&
