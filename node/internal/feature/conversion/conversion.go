@@ -113,6 +113,9 @@ func (s *service) rescan(_ context.Context, visit func(envelope.RecordID) error)
 
 // handle brings a changed source up to date, or the sources of a changed successor.
 func (s *service) handle(ctx context.Context, r *domain.Record) error {
+	if err := s.grantForReceipts(ctx, r); err != nil {
+		return err
+	}
 	if _, converted := records.AnySuccessor(r); converted {
 		return s.follow(ctx, r)
 	}

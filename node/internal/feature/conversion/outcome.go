@@ -36,7 +36,10 @@ func (s *service) follow(ctx context.Context, source *domain.Record) error {
 		return nil
 	}
 	if !s.app.Node.HoldsSeat(source.Custodian) {
-		return s.grantAnswer(ctx, source, successor, answerOf(outcomeOf(opening, successor), def, source, kind, successor))
+		if source.State != domain.StateConverted || len(answerOf(outcomeOf(opening, successor), def, source, kind, successor)) == 0 {
+			return nil
+		}
+		return s.grant(ctx, successor, source.Custodian, successor.LastA) // That tenant waits for the answer to close the source.
 	}
 	box := s.app.Commands.SystemCaller(source.Custodian)
 	_, alongside := records.Alongside(source)
@@ -98,21 +101,6 @@ func answerOf(
 		}
 	}
 	return values
-}
-
-// grantAnswer gives a successor's keys to a tenant that has taken over its source, and waits for the answer to close it.
-func (s *service) grantAnswer(ctx context.Context, source, successor *domain.Record, answer []envelope.SealedField) error {
-	if len(answer) == 0 || source.State != domain.StateConverted || !s.app.Node.HoldsSeat(successor.Custodian) ||
-		slices.Contains(policy.NotifiedTenants(s.app.Node.Policy(), successor), source.Custodian) {
-		return nil
-	}
-	if slices.ContainsFunc(successor.Appended, func(e domain.Entry) bool {
-		return e.Effect == domain.GrantContent && e.Target == source.Custodian && e.Op.Origin == s.app.Node.Origin() &&
-			(successor.LastA.Origin != e.Op.Origin || e.Op.Compare(successor.LastA) > 0)
-	}) {
-		return nil
-	}
-	return s.app.Commands.Tx(ctx, func(t *matter.Turn) error { return t.GrantContent(successor, source.Custodian) })
 }
 
 // inputOf fills in an outcome. It returns jobs.ErrNotYet until the key of the answer has reached this box.

@@ -199,6 +199,23 @@ func (rd Reader) Dependents(r *domain.Record) ([]envelope.RecordID, error) {
 	return ids[1:], nil
 }
 
+// EachMadeFrom visits the matters that were converted or split from r, and those that were made from them.
+func (rd Reader) EachMadeFrom(r *domain.Record, visit func(*domain.Definition, *domain.Record) error) (failed error) {
+	for queue := []*domain.Record{r}; len(queue) > 0; queue = queue[1:] {
+		source := queue[0]
+		for _, id := range slices.Concat(successorsOf(source), records.CasesOf(source), records.Parts(source)) {
+			made, def, err := rd.Find(id)
+			if failed = errors.Join(failed, err); made == nil || made.Erased || made.Refused || id == r.ID {
+				continue
+			}
+			if origin, _ := SourceOf(made); origin == source.ID {
+				queue, failed = append(queue, made), errors.Join(failed, visit(def, made))
+			}
+		}
+	}
+	return failed
+}
+
 // SourceOf returns the matter that r was converted or split from. Both have the same outsider.
 func SourceOf(r *domain.Record) (envelope.RecordID, bool) {
 	origin, relation := records.Origin(r)

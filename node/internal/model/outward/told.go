@@ -52,6 +52,16 @@ func (t Told) Last(occasions ...Occasion) *Text {
 	return nil
 }
 
+// LastSealed returns the newest text that needs a key to be read, or nil.
+func (t Told) LastSealed() *Text {
+	for _, text := range slices.Backward(t.Texts) {
+		if text.sealed != nil {
+			return &text
+		}
+	}
+	return nil
+}
+
 // Own returns what a matter's own history has told, without the matters that it was merged into or converted to.
 func Own(def *domain.Definition, r *domain.Record) (t Told) {
 	state := ""

@@ -103,6 +103,14 @@ var regressions = map[string]string{
 	"an inspector orders their own finding": "a.station hazard.found m1; a.station order_own m1; office finish m1",
 	"a response follows its warning after a unit has left": `weather warn county colour=yellow; a.duty respond county
 		weather warn province; a.cadre assist_done county.incident; weather cancel province`,
+	"a unit that leaves a response blocks nobody": `citizen report m1 cry=yes; a.duty respond m1
+		a.cadre assist_done m1.incident; a.cadre note m1.incident; a.cadre arrive m1.incident`,
+	"a recalled receipt keeps the answers of its errand": `citizen report m1; a.leader to_errand m1; a.duty lack m1.errand
+		c.officer recall m1; time pass 1h`,
+	"a recalled receipt keeps the answers of an errand alongside": `citizen report m1 cry=yes; a.leader to_errand m1
+		a.duty lack m1.errand; c.officer recall m1; time pass 1h`,
+	"a recalled receipt keeps the answers of its part": `citizen report m1; a.duty split m1; a.duty reply m1.event
+		c.officer recall m1; time pass 1h`,
 	"a project of the county is in an inbox": "c.leader project.plan m1; time pass 1h",
 }
 

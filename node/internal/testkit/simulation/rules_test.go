@@ -43,7 +43,8 @@ func (w *world) judgeMove(f *form) {
 		w.emergencyStays(m)
 		w.cardsAreDue(m)
 	}
-	if f.m != nil && f.m.receipt != nil && slices.ContainsFunc(f.markers, isAddressed) {
+	if f.m != nil && slices.ContainsFunc(f.markers, isAddressed) &&
+		slices.ContainsFunc(f.m.complaint(), func(m *matter) bool { return m.receipt != nil }) {
 		w.judgeReceipts()
 	}
 }
