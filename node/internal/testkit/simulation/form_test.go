@@ -156,6 +156,8 @@ func (f *form) value(path string, field domain.Field) any {
 		return "330681198001010117"
 	case field.Sealed() && field.Sensitivity == domain.SenseIdentity:
 		return f.mark(path, field.Mask)
+	case field.Sealed() && field.Mask != "": // After a comma the topic would be an address of its own, which no digest may contain.
+		return topic + f.mark(path, "")
 	case field.Sealed():
 		return f.text(path)
 	case oneOf(field.Type, domain.TypeLabel, domain.TypeLabels):

@@ -383,8 +383,12 @@ var addend = regexp.MustCompile(` (\d+)(/\d+)?$`)
 func (w *world) figuresEqualTheirLists() {
 	for _, b := range w.boxes[:2] {
 		for f, total := range b.figures(func(f *figure.Figure) bool { return !f.IsRate() }) {
-			var list figures.FigureRows
-			b.person("leader").must("GET", "/figures/rows?"+total.Rows, nil, &list)
+			list := figures.FigureRows{More: true}
+			for list.More {
+				var next figures.FigureRows
+				b.person("leader").must("GET", fmt.Sprint("/figures/rows?", total.Rows, "&skip=", len(list.Items)), nil, &next)
+				list.Items, list.Hidden, list.More = append(list.Items, next.Items...), list.Hidden+next.Hidden, next.More
+			}
 			sum, exact := int64(list.Hidden), list.Hidden == 0
 			for _, row := range list.Items {
 				n := int64(1)
