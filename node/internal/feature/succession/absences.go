@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/internal/core/facts"
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -176,6 +177,9 @@ func (s *service) followAbsences(ctx context.Context) error {
 		o, err := s.officeOf(tenant)
 		if err == nil && len(o.absences) > 0 {
 			err = o.sweep(ctx)
+			if now.day != s.swept.day {
+				s.refreshPages()
+			}
 		}
 		failed = errors.Join(failed, err)
 	}
@@ -185,6 +189,9 @@ func (s *service) followAbsences(ctx context.Context) error {
 	return failed
 }
 
+// refreshPages has open pages load again. An absence changes inboxes even if no matter moves.
+func (s *service) refreshPages() { s.app.Node.Publish([]ledger.Event{{Kind: records.KindCounty}}) }
+
 // saveAbsences stores the office's absences. The caller holds the lock.
 func (o *office) saveAbsences(ctx context.Context) error {
 	var entries []facts.Entry
@@ -192,6 +199,7 @@ func (o *office) saveAbsences(ctx context.Context) error {
 		entries = append(entries, facts.Entry{Key: a.key(), Value: a})
 	}
 	o.swept = moment{}
+	defer o.refreshPages()
 	return o.away.PutAll(ctx, o.tenant, entries)
 }
 

@@ -274,6 +274,29 @@ func TestAUnitsWorkReachesTheDeskWhileItsOnlyOfficerIsAway(t *testing.T) {
 	b.expectRow("leader", r.ID.String(), false)
 }
 
+func TestOpenPagesHearOfAnAbsenceThatMovesNothing(t *testing.T) {
+	b := newStaffRoom(t)
+	expectHeard := func(what string, change func()) {
+		t.Helper()
+		b.RunUntilIdle()
+		events, stop := b.Subscribe()
+		change()
+		stop()
+		for some := range events {
+			for _, e := range some {
+				if e.Kind == records.KindCounty {
+					return
+				}
+			}
+		}
+		t.Errorf("no page hears that it %s", what)
+	}
+	expectHeard("is entered", func() { b.hand("station", "station", "cadre", 1, 2) })
+	b.Advance(time.Minute)
+	expectHeard("begins", func() { b.Advance(records.Day) })
+	expectHeard("is called off", func() { b.back("station") })
+}
+
 func TestAGridMovesWithItsTelephone(t *testing.T) {
 	b := newStaffRoom(t)
 	next := fixture.Account("next01", "接手人", domain.RoleGridMember, fixture.Village)
