@@ -7,6 +7,7 @@ import { lang } from './i18n'
 import { backoff, calls, connected, edition, follow, lost, setServerTime, startClock, stopClock } from './live'
 import { Delay } from './pending'
 import { beginAnew, belongsTo, followPerson, isOwner } from './person'
+import { stale } from './resource'
 import { listenQuietly } from './rest'
 import { useReference } from './stores/reference'
 import { useSession } from './stores/session'
@@ -15,6 +16,7 @@ import { useWorkbench } from './stores/workbench'
 // Changes are taken together, so that a busy hour does not redraw the page
 // all the time.
 const together = 800
+const retryAfter = 10_000 // ms until a refresh that failed is repeated
 const stream = '/api/v1/events'
 
 /** renewed tells that the box runs another release than this page is of. */
@@ -121,6 +123,12 @@ export function useApp(refresh: () => unknown, opening: () => Promise<unknown> =
   })
   watch(connected, (is) => is && later()) // what changed between the first reading and the first word of the stream
   watch(edition, later)
+  // A stream can outlive a short break that fails a request, and then nothing else asks again.
+  watch(() => connected.value && [...stale.values()].some((failed) => !failed.refused), (waits, _, onCleanup) => {
+    if (!waits) return
+    const timer = window.setInterval(() => { if (!carried || !document.hidden) later() }, retryAfter)
+    onCleanup(() => clearInterval(timer))
+  })
   watch(lang, () => {
     if (ready.value) later() // what the server says is in the new language too
   })

@@ -12,6 +12,7 @@ import { connected, follow, heard, lost, now, setServerTime } from './live'
 import { ahead } from './offline/ahead'
 import { pinia } from './pinia'
 import { stale, useFurther, useResource } from './resource'
+import { useSignIn } from './signin'
 import { useStep } from './step'
 import { useBell } from './stores/bell'
 import { useReference } from './stores/reference'
@@ -143,6 +144,31 @@ describe('a stream', () => {
     page.unmount()
     load.mockRestore()
     session.signInNeeded = false
+  })
+  it.each([[503, 'new'], [404, 'old']])('that outlives a refresh with status %i leaves the page %s', async (status, shown) => {
+    vi.useFakeTimers()
+    vi.stubGlobal('EventSource', Stream)
+    useSession().session = { ...useSession().session, box: { server_time: 1 } } as Session
+    const load = vi.spyOn(useReference(), 'load').mockResolvedValue()
+    const answers = (next: () => Response) => vi.stubGlobal('fetch', async () => next())
+    answers(() => answer(200, 'old'))
+    const round = ref(0)
+    const { out, w: page } = within(() => {
+      useApp(() => round.value++)
+      return useResource(() => api.get('/workbench'), [round])
+    })
+    await vi.advanceTimersByTimeAsync(100)
+    sources.at(-1)!.say('hello', { server_time: 1 })
+    await vi.advanceTimersByTimeAsync(1000)
+    answers(() => refused('no', status))
+    sources.at(-1)!.say('change', { kind: 'event' })
+    await vi.advanceTimersByTimeAsync(9000)
+    expect([out.data.value, stale.size]).toEqual(['old', 1])
+    answers(() => answer(200, 'new'))
+    await vi.advanceTimersByTimeAsync(11_000)
+    expect(out.data.value).toBe(shown)
+    page.unmount()
+    load.mockRestore()
   })
   it('is not called lost while a page opens', async () => {
     vi.useFakeTimers()
@@ -378,6 +404,19 @@ describe('a step', () => {
 })
 
 describe('a page', () => {
+  it.each([
+    { grants: [{ role: 'duty_officer' }, { role: 'leader' }], reloads: 0 },
+    { grants: [{ role: 'audit_admin' }], reloads: 1 },
+    { grants: [{ role: 'duty_officer', organisation: 'elsewhere' }], reloads: 1 },
+  ])('begins anew if its person signs in again and has lost a role: %j', async ({ grants, reloads }) => {
+    const replace = vi.fn()
+    vi.stubGlobal('location', Object.assign(new URL(location.href), { replace }))
+    vi.stubGlobal('fetch', async () => answer(200, { ...useSession().session, grants }))
+    const { out, w } = within(() => useSignIn())
+    await out.submit()
+    expect([out.problem.value, replace.mock.calls.length]).toEqual(['', reloads])
+    w.unmount()
+  })
   it('whose data cannot be renewed keeps them and says of when they are', async () => {
     setServerTime(1_000_000)
     const tick = ref(0)

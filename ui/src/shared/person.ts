@@ -3,6 +3,7 @@
 import { api, ApiError } from './api'
 import { handIn } from './drafts'
 import { useSession } from './stores/session'
+import type { Session } from './types'
 
 const place = 'person' // whose browser it is, and since when: so the other pages hear of it
 /** keptDatabase has what a phone keeps of its person. Their outbox lies apart, sealed, and stays. */
@@ -13,6 +14,14 @@ const ownerOf = (noted: string | null) => (noted ?? '').split(' ')[0]
 
 /** beginAnew opens the first page, as if there had been none before. */
 export const beginAnew = () => location.replace(location.pathname.startsWith('/m') ? '/m' : '/app')
+
+/** mayKeepPage reports whether a new session may see all that the page has loaded: it is the same person, and they have lost no role. */
+export function mayKeepPage(next: Session): boolean {
+  const before = useSession().session
+  if (!before) return true
+  return before.user.id === next.user.id &&
+    before.grants.every((had) => next.grants.some((has) => has.role === had.role && has.organisation === had.organisation))
+}
 
 /** beforeForgetting lets go of what is kept, so that nothing of the next person is written where it is being deleted. */
 export const beforeForgetting: (() => void)[] = []
@@ -48,7 +57,10 @@ export function followPerson(): () => void {
   async function heard(e: StorageEvent) {
     const mine = session.session?.user.id
     if (e.key !== place || !mine) return
-    if (ownerOf(e.newValue) === mine) return session.signedIn(await api.get('/session', { anonymous: true }))
+    if (ownerOf(e.newValue) === mine) {
+      const next = await api.get('/session', { anonymous: true })
+      return mayKeepPage(next) ? session.signedIn(next) : beginAnew()
+    }
     forget()
     beginAnew()
   }

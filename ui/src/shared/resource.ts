@@ -6,7 +6,7 @@ import { now } from './live'
 
 /** stale are the parts of the page that could not be renewed: of when they
  *  are, and why. The frame of the page says so. */
-export const stale = shallowReactive(new Map<symbol, { since: number; why: string }>())
+export const stale = shallowReactive(new Map<symbol, { since: number; why: string; refused: boolean }>())
 /** unheard is what went wrong where no view says it itself. */
 export const unheard = ref('')
 
@@ -19,7 +19,8 @@ export function useFreshness() {
     forget()
   }
   function failed(e: unknown) {
-    if (since) stale.set(part, { since, why: sentence(e) })
+    const refused = e instanceof ApiError && [403, 404].includes(e.problem.status)
+    if (since) stale.set(part, { since, why: sentence(e), refused })
   }
   onScopeDispose(forget)
   return { renewed, failed }

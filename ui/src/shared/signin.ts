@@ -4,7 +4,7 @@
 import { computed, ref } from 'vue'
 import { api, ApiError } from './api'
 import { t } from './i18n'
-import { beginAnew, belongsTo } from './person'
+import { beginAnew, belongsTo, mayKeepPage } from './person'
 import { useTask } from './resource'
 import { useSession } from './stores/session'
 import type { Session } from './types'
@@ -40,16 +40,16 @@ export function useSignIn() {
     organisation.value = box.organisation_name + (box.trial ? t('mark.aside', { text: t('app.trial') }) : '')
     provider.value = box.provider
   }, () => undefined) // a name less, nothing worse
-  let another = false // than the person whose page this is
+  let anew = false // The page holds what the new session may not see.
 
   function enter(s: Session) {
     if (why) history.replaceState(history.state, '', location.pathname + location.hash) // The next sign-in begins afresh.
     belongsTo(s.user.id)
-    if (another) beginAnew()
+    if (anew) beginAnew()
     else store.signedIn(s)
   }
   function arrived(s: Session) {
-    another ||= !!store.session && store.session.user.id !== s.user.id
+    anew ||= !mayKeepPage(s)
     code.value = ''
     if (!s.must_change_password && !s.second_factor_due) return enter(s)
     store.session = s
