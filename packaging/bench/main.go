@@ -63,7 +63,7 @@ func run(ctx context.Context, args []string) error {
 	var o options
 	f := flag.NewFlagSet(args[0], flag.ContinueOnError)
 	f.StringVar(&o.binary, "binary", "../../bin/fengqiao", "released binary")
-	f.StringVar(&o.before, "before", "", "binary of an earlier release, measured beside it by create")
+	f.StringVar(&o.before, "before", "", "binary of an earlier release, measured beside it by create and lists")
 	f.StringVar(&o.dir, "dir", "../../tmp/bench", "scratch directory, on the disk to be measured")
 	f.IntVar(&o.port, "port", 24000, "first port on 127.0.0.1")
 	f.IntVar(&o.runs, "runs", 5, "interleaved runs per figure")
@@ -71,7 +71,7 @@ func run(ctx context.Context, args []string) error {
 	f.IntVar(&o.records, "records", 1_000_000, "records of the large box")
 	f.IntVar(&o.queries, "queries", 1000, "queries per list")
 	f.StringVar(&o.scans, "scans", "", "folder of scans that the box reads meanwhile")
-	f.StringVar(&o.only, "only", "", "run only the jobs whose name and size contain this, such as \"review at 10000.\"")
+	f.StringVar(&o.only, "only", "", "run only the rows whose name, with a job's size, contains this, such as \"review at 10000.\"")
 	if err := f.Parse(args[1:]); err != nil {
 		return err
 	}
