@@ -10,6 +10,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
@@ -136,10 +137,11 @@ func facetText(v *view.Viewer, facet int, code string, kinds map[string]int) str
 	return def.Title.In(v.Lang)
 }
 
-// FiledUnder is the time by which a record is filed under a year. A digest knows only the year of its case.
+// FiledUnder is the time by which a record is filed under a year. A digest knows only the year of its case,
+// and an imported record goes by its own date.
 func FiledUnder(def *domain.Definition, r *domain.Record) time.Time {
 	if year := r.Int("year"); def.ID == records.KindDigest && year > 0 {
 		return time.Date(int(year), time.July, 1, 0, 0, 0, 0, records.Local)
 	}
-	return time.UnixMilli(r.CreatedAt).In(records.Local)
+	return time.UnixMilli(cmp.Or(ledger.CameUp(r), r.CreatedAt)).In(records.Local)
 }
