@@ -12,6 +12,7 @@ import { creatable } from '../../shared/intake'
 import { Delay } from '../../shared/pending'
 import { useReference } from '../../shared/stores/reference'
 import { useSession } from '../../shared/stores/session'
+import { useWorkbench } from '../../shared/stores/workbench'
 import type { Row } from '../../shared/types'
 import { nextTheme } from '../theme'
 import { destinations, fitting, isNamed, type Command } from './commands'
@@ -25,6 +26,7 @@ const entered = defineModel<boolean>('entered', { required: true })
 const router = useRouter()
 const session = useSession()
 const reference = useReference()
+const workbench = useWorkbench()
 const contacts = useContacts()
 const list = ref<HTMLElement>()
 const found = shallowRef<Row[]>([])
@@ -74,13 +76,15 @@ const groups = computed<{ title: string; items: Command[] }[]>(() => {
 const flat = computed(() => groups.value.flatMap((group) => group.items))
 const at = computed(() => ((moved.value % flat.value.length) + flat.value.length) % flat.value.length)
 
-async function look(q: string) {
+/** Asks the box. After a live change it only renews or drops the hits that are shown, so that no new line slips under the cursor. */
+async function look(q: string, again = false) {
   try {
     const hits = await api.post('/search', { body: { q, limit: mostOfEach } })
     if (q !== words.value) return
-    found.value = hits.items.map((hit) => hit.row)
+    const rows = hits.items.map((hit) => hit.row)
+    found.value = again ? found.value.flatMap((shown) => rows.find((row) => row.id === shown.id) ?? []) : rows
     instead.value = hits.instead
-    if (hits.partial) problem.value = t('find.partial')
+    problem.value = hits.partial ? t('find.partial') : ''
   } catch (e) {
     if (q === words.value) problem.value = sentence(e)
   }
@@ -93,6 +97,7 @@ watch(words, (q) => {
   problem.value = ''
   if (!session.isAdmin && q.length > 1) looking.start(lookPause, () => look(q))
 }, { immediate: true })
+watch(() => workbench.tick, () => { if (found.value.length) looking.start(lookPause, () => look(words.value, true)) })
 onBeforeUnmount(() => looking.cancel())
 if (!session.isAdmin) void contacts.load()
 
