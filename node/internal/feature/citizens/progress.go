@@ -170,13 +170,17 @@ func (b *Citizens) addStates(def *domain.Definition, r *domain.Record, since int
 	return b.addStates(kind, next, since, told, a)
 }
 
-// addTexts adds what was written for the citizen.
+// addTexts adds what was written for the citizen. Where this box lacks the key, the citizen is told whom to ask.
 func (b *Citizens) addTexts(texts []outward.Text, a *wire.Answer) error {
 	p := b.app.Node.Policy()
 	for _, text := range texts {
 		said, err := b.reader().Open(&text)
 		if err != nil {
 			return err
+		}
+		if said == "" && text.Sealed() && !text.Of.Erased {
+			office := strings.TrimSpace(p.Name(text.Of.Custodian) + " " + phoneOf(p.ByCode[text.Of.Custodian]))
+			said = "这条答复的内容在这里无法显示，请联系" + office + "。"
 		}
 		def, _ := p.Definition(text.Of.Definition) // The reader has found it.
 		l := wire.Line{At: text.Entry.At, What: outward.Progress(p, def, text.Entry), By: b.officeOf(text.Entry), Said: said}

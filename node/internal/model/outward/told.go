@@ -22,6 +22,9 @@ type Text struct {
 	fixed  string
 }
 
+// Sealed reports whether the text needs a key to be read.
+func (t Text) Sealed() bool { return t.sealed != nil }
+
 // Told is how a matter stands for those who follow it.
 type Told struct {
 	Texts   []Text        // what has left the office, oldest first
@@ -55,7 +58,7 @@ func (t Told) Last(occasions ...Occasion) *Text {
 // LastSealed returns the newest text that needs a key to be read, or nil.
 func (t Told) LastSealed() *Text {
 	for _, text := range slices.Backward(t.Texts) {
-		if text.sealed != nil {
+		if text.Sealed() {
 			return &text
 		}
 	}

@@ -1,7 +1,10 @@
 package simulation
 
 import (
+	"slices"
 	"testing"
+
+	"github.com/fengqiao/fengqiao/node/domain"
 )
 
 // regressions are histories that once broke a rule.
@@ -120,5 +123,28 @@ func TestRegressions(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			expectNoFailure(t, text, append(routeSet{"listRegisterEntries"}, everydayRoutes...))
 		})
+	}
+}
+
+// TestARecalledReceiptGetsNoKeysOfARestrictedPart looks at the grants themselves, since no page shows which keys a box holds.
+func TestARecalledReceiptGetsNoKeysOfARestrictedPart(t *testing.T) {
+	t.Parallel()
+	for ending, want := range map[string]bool{
+		"a.duty reply m1.event": true,
+		"a.duty dispatch m1.event to=A.station; a.duty amend m1.event restricted=minor; a.station reply m1.event": false,
+	} {
+		moves := parse(t, "citizen report m1; a.duty split m1; c.officer recall m1; "+ending)
+		o := run(t, "keys", noRoutes, func(w *world) {
+			for _, m := range moves {
+				w.play(m)
+			}
+			isGrant := func(e domain.Entry) bool { return e.Effect == domain.GrantContent }
+			if got := slices.ContainsFunc(w.matter("m1.event").record().Appended, isGrant); got != want {
+				t.Errorf("%s: the keys were granted: %t, want %t", ending, got, want)
+			}
+		})
+		if len(o.skipped)+len(o.failures) > 0 {
+			t.Errorf("%s: %s%s%v", ending, o.skipped, o.refusal, o.failures)
+		}
 	}
 }

@@ -305,6 +305,8 @@ func isForOutsiders(k *marker) bool {
 		k.m.kind.ID == "petition" && k.author.role == domain.RolePetitionOfficer)
 }
 
+const referral = `<p class="text">这条答复的内容在这里无法显示，请联系`
+
 var answerLine = regexp.MustCompile(`<b>(答复|办理结果|原结果（已..）)</b>[^<]*<p class="text">`)
 
 // judgeReceipts is rule 6, and rules 2 and 5 at the portal.
@@ -323,8 +325,16 @@ func (w *world) judgeReceipts() {
 				w.fail("6 a receipt shows the office's own "+k.field(), "the receipt of %s shows %s", m.name, k)
 			}
 		}
+		// The keys of a restricted matter stay with its tenant. Only then may the receipt say whom to ask instead of the answer.
+		isReferred := func(other *matter) bool {
+			r := other.record()
+			return r.Custodian != m.record().Custodian && domain.Restricted(other.kind, r) && strings.Contains(html, referral)
+		}
+		if !slices.ContainsFunc(m.complaint(), isReferred) {
+			html = strings.ReplaceAll(html, referral, "")
+		}
 		for _, k := range m.answers {
-			if !slices.Contains(shown, k) && !m.erased() && !k.m.erased() && !k.replaced {
+			if !slices.Contains(shown, k) && !m.erased() && !k.m.erased() && !k.replaced && !isReferred(k.m) {
 				w.fail("5 a receipt loses the "+k.path+" that it showed", "%s", k)
 			}
 		}
