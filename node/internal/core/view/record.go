@@ -34,6 +34,18 @@ type Viewer struct {
 	conversation bool          // the matter is opened for its page
 	inFull       bool          // masked values come with their full ones
 	asOf         *domain.Entry // see AsOf
+	onErased     bool          // see on
+}
+
+// on returns the viewer for the page of a record. The page of an erased one shows no titles of other matters, since they may
+// repeat its words.
+func (v *Viewer) on(r *domain.Record) *Viewer {
+	if !r.Erased || v.onErased {
+		return v
+	}
+	copied := *v
+	copied.onErased = true
+	return &copied
 }
 
 func (b *Views) Viewer(c policy.Caller) *Viewer {
@@ -423,6 +435,7 @@ func (b *Views) View(c policy.Caller, id envelope.RecordID) (api.Record, error) 
 // Page composes the page of a record, without the audit entry for opening it.
 func (v *Viewer) Page(f lookup.Found) (out api.Record, err error) {
 	r, def := f.Record, f.Def
+	v = v.on(r)
 	if out.RecordRow, err = v.Row(f); err != nil {
 		return out, err
 	}
@@ -495,6 +508,7 @@ func (v *Viewer) Timeline(f lookup.Found, entries []domain.Entry) ([]api.Timelin
 }
 
 func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error) {
+	v = v.on(f.Record)
 	if by, ok := v.Policy.Behind(&e); ok {
 		e.Actor = by
 	}
@@ -859,10 +873,10 @@ func (v *Viewer) linked(def *domain.Definition, r *domain.Record) string {
 		return v.Heading(def, r)
 	}
 	title, err := v.title(lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)})
-	switch {
-	case err == nil && title != "" && r.Number == "":
+	switch titled := err == nil && title != "" && !v.onErased; {
+	case titled && r.Number == "":
 		return def.Title.In(v.Lang) + " · " + title
-	case err == nil && title != "":
+	case titled:
 		return title
 	case r.Number == "": // Nothing else would say what kind of matter it is.
 		return def.Title.In(v.Lang) + " · " + v.Heading(def, r)
