@@ -147,6 +147,10 @@ func (t *Turn) guardAccused(by envelope.Actor, before, after *domain.Record) err
 		c.wrong.Add(records.FieldRestricted, "no_reader", "“"+def.Title.ZH+"”不能指定知悉人员，按举报保密后就没有人能看了；请在原事件上办，或另行登记检举控告",
 			"This kind names no readers, so nobody could open it afterwards. Restrict its source event, or register an accusation.")
 	}
+	if !was && !by.User.IsZero() && c.strandsOffer() {
+		c.wrong.Add(records.FieldRestricted, "no_reader", "此件正在移交，按举报保密后就没有人能接收或撤回；请先让值班室撤回移交",
+			"This matter is being handed over, and nobody could take it over or withdraw the offer afterwards. Have the desk withdraw it first.")
+	}
 	c.people()
 	c.offices()
 	c.forwarded()
@@ -164,6 +168,20 @@ type handing struct {
 	before, after *domain.Record
 	accused       policy.Accused
 	wrong         errs.InputError
+}
+
+// strandsOffer reports whether the matter has an open offer that none of its readers may withdraw, and can get no other reader.
+func (c *handing) strandsOffer() bool {
+	name, _ := records.StepOf(c.def, domain.WithdrawOffer)
+	withdraw, exists := c.def.Step(name)
+	if !exists || c.after.Offer == nil || domain.AsksAccused(c.def) {
+		return false
+	}
+	return !slices.ContainsFunc(domain.Named(c.def, c.after), func(account string) bool {
+		id, err := envelope.ParseRecordID(account)
+		return err == nil && c.p.Works(account) &&
+			slices.ContainsFunc(withdraw.Roles, func(role string) bool { return policy.HasRole(c.p.Accounts[id].Grants, role) })
+	})
 }
 
 // people who are to know of it are not accused, and are named only once it is

@@ -114,6 +114,10 @@ var regressions = map[string]string{
 		a.duty lack m1.errand; c.officer recall m1; time pass 1h`,
 	"a recalled receipt keeps the answers of its part": `citizen report m1; a.duty split m1; a.duty reply m1.event
 		c.officer recall m1; time pass 1h`,
+	"an erased matter does not quote its successor": `hotline ticket m1; a.duty to_petition m1; a.petition withdraw m1.petition
+		a.leader erase m1; a.mayor agree_to_erase m1; time pass 192h`,
+	"the desk withdraws the offer of its own accusation": `a.duty legal_aid.apply m1; a.duty offer m1
+		a.duty amend m1 restricted=informer; office finish m1`,
 	"a project of the county is in an inbox": "c.leader project.plan m1; time pass 1h",
 }
 
@@ -123,6 +127,14 @@ func TestRegressions(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			expectNoFailure(t, text, append(routeSet{"listRegisterEntries"}, everydayRoutes...))
 		})
+	}
+}
+
+func TestAnAccusationStrandsNoOffer(t *testing.T) {
+	t.Parallel()
+	h := parse(t, "a.justice legal_aid.apply m1; a.duty offer m1; a.justice amend m1 restricted=informer; office finish m1")
+	if o := replay(t, h, everydayRoutes); len(o.failures) > 0 || o.skipped.String() != h[2:3].String() {
+		t.Errorf("only the restriction should be refused:\n%s%v", o.skipped, o.failures)
 	}
 }
 
