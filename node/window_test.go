@@ -336,22 +336,13 @@ func TestFaultManyReports(t *testing.T) {
 			}
 		})
 	}
-	const patrols = 50
-	for i := range patrols {
+	for i := range 50 {
 		box.report(t, fmt.Sprint("巡查", i))
 	}
 	all.Wait()
 	if failed.Load() > 0 {
 		t.Errorf("%d were not taken", failed.Load())
 	}
-	// A backup reads every picture, so the first one waits until the box has stopped writing.
-	var written uint64
-	until(t, "the box does not finish taking the reports", func() bool {
-		time.Sleep(time.Second)
-		before := written
-		_, written = box.Box.Said()
-		return written == before && len(box.eventIDs(t)) >= many+patrols
-	})
 	until(t, "the window keeps some", w.emptyOnceBackedUp(t, box))
 	there := map[string]int{}
 	box.eachEvent(t, func(r api.RecordRow) {

@@ -59,8 +59,7 @@ func TestDemoCountyRecoversAndIsHealthy(t *testing.T) {
 		}
 		for _, b := range status.Boxes {
 			for _, trouble := range b.Troubles {
-				// No browser shows a wall here, and the demo has no say in how full the machine's disk is.
-				if trouble.Name != "walls_off" && trouble.Name != "disk" {
+				if trouble.Name != "walls_off" { // No browser shows a wall here.
 					troubles = append(troubles, b.OrganisationName+" "+trouble.Title+" "+trouble.Text)
 				}
 			}
