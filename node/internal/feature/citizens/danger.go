@@ -53,8 +53,15 @@ func isHeavy(window ed25519.PublicKey, heads []wire.Signed) bool {
 }
 
 // criesFirst enters the words of the cries that wait behind films, or behind a message that cannot be entered.
-// Their pictures follow in their turn.
-func (b *Citizens) criesFirst(ctx context.Context, client *wire.Client, c *chain, window ed25519.PublicKey, after uint64) (failed error) {
+// Their pictures follow in their turn. It moves screened to the message up to which it has read all, so that the
+// next call lists only what came since.
+func (b *Citizens) criesFirst(
+	ctx context.Context, client *wire.Client, c *chain, window ed25519.PublicKey, after uint64, screened *position,
+) (failed error) {
+	if *screened, failed = screened.confirm(ctx, client); failed != nil {
+		return failed
+	}
+	after = max(after, screened.seq)
 	for {
 		heads, err := client.Lying(ctx, after)
 		if err != nil || len(heads) == 0 {
@@ -66,6 +73,9 @@ func (b *Citizens) criesFirst(ctx context.Context, client *wire.Client, c *chain
 				return errors.Join(failed, wire.ErrForged, err)
 			}
 			after, failed = head.Seq, errors.Join(failed, b.screen(ctx, client, c, head, signed.Hash()))
+			if failed == nil {
+				*screened = position{head.Seq, signed.Hash()}
+			}
 		}
 	}
 }
@@ -76,12 +86,8 @@ func (b *Citizens) screen(ctx context.Context, client *wire.Client, c *chain, he
 	if _, screened := c.screened.Load(hash); screened || entered || err != nil {
 		return err
 	}
-	body, err := client.Body(ctx, head.Seq)
-	if err != nil {
-		return err
-	}
-	a, _, err := b.unseal(c.tenant, head, client.Skew().Milliseconds(), body)
-	if err = errors.Join(err, body.Close()); err == nil && a.cries() {
+	a, _, err := b.unseal(c.tenant, head, client.Skew().Milliseconds(), client.BodyInParts(ctx, head))
+	if err == nil && a.cries() {
 		a.Files = nil
 		err = b.enter(ctx, a)
 	}

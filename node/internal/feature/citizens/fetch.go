@@ -68,7 +68,7 @@ func (b *Citizens) listen(ctx context.Context, tenant string, l *line) error {
 		return err
 	}
 	c, compared := b.chainOf(tenant, l.at), false
-	var last position
+	var last, screened position
 	for next := client.Lying; ctx.Err() == nil; next = client.Messages {
 		if last, err = last.confirm(ctx, client); err != nil {
 			return err
@@ -90,12 +90,12 @@ func (b *Citizens) listen(ctx context.Context, tenant string, l *line) error {
 			compared = true
 		}
 		if isHeavy(window, heads) {
-			if err := b.criesFirst(ctx, client, c, window, last.seq); err != nil {
+			if err := b.criesFirst(ctx, client, c, window, last.seq, &screened); err != nil {
 				b.app.Log.Warn("waiting messages were not searched for cries for help", "organisation", tenant, "err", err)
 			}
 		}
 		if last, err = b.bringAll(ctx, client, c, window, last, heads); err != nil {
-			return errors.Join(err, b.criesFirst(ctx, client, c, window, last.seq))
+			return errors.Join(err, b.criesFirst(ctx, client, c, window, last.seq, &screened))
 		}
 		if len(heads) == 0 {
 			c.screened.Clear()

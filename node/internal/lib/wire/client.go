@@ -76,6 +76,11 @@ func (c *Client) ask(ctx context.Context, method, path string, body any) (*http.
 	if err != nil {
 		return nil, err
 	}
+	return c.send(r)
+}
+
+// send returns the portal's answer to a request, or its refusal as an error.
+func (c *Client) send(r *http.Request) (*http.Response, error) {
 	r.Header.Set(HeaderTerm, strconv.FormatUint(c.Term, 10))
 	r.Header.Set(HeaderTenant, c.Tenant)
 	answer, err := c.http.Do(r)
@@ -99,7 +104,7 @@ func (c *Client) ask(ctx context.Context, method, path string, body any) (*http.
 	case http.StatusNotFound:
 		err = errors.Join(ErrNotOffered, err)
 	}
-	return nil, errors.Join(err, fmt.Errorf("wire: %s %s: %s %s", method, path, answer.Status, strings.TrimSpace(string(why))))
+	return nil, errors.Join(err, fmt.Errorf("wire: %s %s: %s %s", r.Method, r.URL.RequestURI(), answer.Status, strings.TrimSpace(string(why))))
 }
 
 // Most of what is asked is answered at once.
