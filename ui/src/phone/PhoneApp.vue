@@ -90,7 +90,7 @@ onBeforeUnmount(() => window.removeEventListener('hashchange', moved))
     <header class="bar">
       <a v-if="id || !(place in tabs)" href="#" @click.prevent="back">‹ {{ t('common.back') }}</a>
       <b class="grow">{{ session.session!.box.organisation_name }}</b>
-      <span v-if="lost" class="lost">▲ {{ t('line.short') }}</span>
+      <span v-if="lost && !session.signInNeeded" class="lost">▲ {{ t('line.short') }}</span>
       <button type="button" @click="otherLang">{{ lang === 'en' ? '中文' : 'EN' }}</button>
       <button type="button" @click="leave">{{ t('nav.out') }}</button>
     </header>

@@ -88,7 +88,7 @@ async function send(request: Request, retries = busyRetries): Promise<Response> 
   // Where somebody signed in or unlocked meanwhile, this refusal is out of date.
   if (store.session.csrf === sentIn && store.signIns === signIns) {
     store.session.locked = error.problem.code === 'session_locked'
-    await store.askAgain()
+    await store.askAgain(request.method !== 'GET')
   }
   return send(again)
 }
@@ -183,7 +183,7 @@ export async function uploadTo(path: string, file: File, progress: (percent: num
     const answer = await tracked('upload', transfer(base + path, file, key, progress))
     if (!(answer instanceof ApiError)) return answer
     if (!ended(answer.problem)) throw answer
-    await useSession().askAgain()
+    await useSession().askAgain(true)
   }
 }
 function transfer(url: string, file: File, key: string, progress: (percent: number) => void): Promise<ApiError | string> {

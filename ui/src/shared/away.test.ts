@@ -417,6 +417,21 @@ describe('a page', () => {
     expect([out.problem.value, replace.mock.calls.length]).toEqual(['', reloads])
     w.unmount()
   })
+  it.each([['post', 1], ['get', 0]] as const)('that begins anew says so if it drops a write: %s', async (method, warnings) => {
+    const alert = vi.fn()
+    vi.stubGlobal('alert', alert)
+    vi.stubGlobal('location', Object.assign(new URL(location.href), { replace: vi.fn() }))
+    vi.stubGlobal('fetch', async () => refused('session_expired', 401))
+    const waits = method === 'post' ? api.post('/session/password', { body: { old: 'a', new: 'b' } }) : api.get('/workbench')
+    await vi.waitFor(() => expect(useSession().signInNeeded).toBe(true))
+    vi.stubGlobal('fetch', async () => answer(200, { ...useSession().session, grants: [] }))
+    const { out, w } = within(() => useSignIn())
+    await out.submit()
+    expect(alert).toHaveBeenCalledTimes(warnings)
+    useSession().signedIn(useSession().session!)
+    await waits
+    w.unmount()
+  })
   it('whose data cannot be renewed keeps them and says of when they are', async () => {
     setServerTime(1_000_000)
     const tick = ref(0)

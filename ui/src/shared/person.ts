@@ -2,6 +2,7 @@
 // out, or another signs in, each begins anew and leaves nothing behind.
 import { api, ApiError } from './api'
 import { handIn } from './drafts'
+import { t } from './i18n'
 import { useSession } from './stores/session'
 import type { Session } from './types'
 
@@ -14,6 +15,12 @@ const ownerOf = (noted: string | null) => (noted ?? '').split(' ')[0]
 
 /** beginAnew opens the first page, as if there had been none before. */
 export const beginAnew = () => location.replace(location.pathname.startsWith('/m') ? '/m' : '/app')
+
+/** abandonPage begins anew, and first says so if that drops a write which waited for the sign-in. */
+export function abandonPage(): void {
+  if (useSession().unsent) alert(t('sign.unsent'))
+  beginAnew()
+}
 
 /** mayKeepPage reports whether a new session may see all that the page has loaded: it is the same person, and they have lost no role. */
 export function mayKeepPage(next: Session): boolean {
@@ -59,7 +66,7 @@ export function followPerson(): () => void {
     if (e.key !== place || !mine) return
     if (ownerOf(e.newValue) === mine) {
       const next = await api.get('/session', { anonymous: true })
-      return mayKeepPage(next) ? session.signedIn(next) : beginAnew()
+      return mayKeepPage(next) ? session.signedIn(next) : abandonPage()
     }
     forget()
     beginAnew()

@@ -4,7 +4,7 @@
 import { computed, ref } from 'vue'
 import { api, ApiError } from './api'
 import { t } from './i18n'
-import { beginAnew, belongsTo, mayKeepPage } from './person'
+import { abandonPage, belongsTo, mayKeepPage } from './person'
 import { useTask } from './resource'
 import { useSession } from './stores/session'
 import type { Session } from './types'
@@ -45,7 +45,7 @@ export function useSignIn() {
   function enter(s: Session) {
     if (why) history.replaceState(history.state, '', location.pathname + location.hash) // The next sign-in begins afresh.
     belongsTo(s.user.id)
-    if (anew) beginAnew()
+    if (anew) abandonPage()
     else store.signedIn(s)
   }
   function arrived(s: Session) {

@@ -102,6 +102,7 @@ const en: Record<keyof typeof zh, string> = {
   'sign.locked': 'The console of {name} is locked: nobody touched it for 15 minutes. All that was typed is still there.',
   'sign.waits': '{n} {n|matter is|matters are} new, late or to be decided',
   'sign.rings': '{n} urgent {n|alarm|alarms} to acknowledge',
+  'sign.unsent': 'The account or its roles have changed. What was sent after the session ended is not saved; please check it.',
   'sign.kept': 'Your session has ended. Everything you typed is still here; sign in to go on.',
   'clock.uncertain': 'The work calendar of that year is missing',
   'clock.noCalendar': '(holidays of that year are missing)',

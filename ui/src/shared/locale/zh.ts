@@ -94,6 +94,7 @@ export default {
   'sign.locked': '{name} 的工作台已锁定：15 分钟无人操作。您填写的内容都还在。',
   'sign.waits': '{n} 件事项新到、超期或断网冲突',
   'sign.rings': '{n} 条紧急告警待确认',
+  'sign.unsent': '账号或权限已变，登录过期后提交的内容没有保存，请核对。',
   'sign.kept': '登录已过期。您填写的内容都还在，登录后继续。',
   'clock.uncertain': '该年份工作日历尚未导入，时限仅供参考',
   'clock.noCalendar': '（该年节假日未导入）',

@@ -11,6 +11,8 @@ const define = defineStore('session', () => {
   const signInNeeded = ref(false)
   /** signIns counts sign-ins and unlocks, so that an answer from before the last one can be told apart. */
   const signIns = ref(0)
+  /** unsent is set while a write waits for the sign-in. */
+  const unsent = ref(false)
   let waiting: (() => void)[] = []
 
   const roles = computed(() => session.value?.grants.map((g) => g.role) ?? [])
@@ -21,16 +23,18 @@ const define = defineStore('session', () => {
   function signedIn(s: Session) {
     session.value = s
     signInNeeded.value = false
+    unsent.value = false
     signIns.value++
     const go = waiting
     waiting = []
     go.forEach((f) => f())
   }
   /** askAgain resolves when somebody has signed in again. */
-  function askAgain(): Promise<void> {
+  function askAgain(toWrite = false): Promise<void> {
+    unsent.value ||= toWrite
     signInNeeded.value = true
     return new Promise((r) => waiting.push(r))
   }
-  return { session, signInNeeded, signIns, roles, has, isAdmin, runsDesk, signedIn, askAgain }
+  return { session, signInNeeded, signIns, unsent, roles, has, isAdmin, runsDesk, signedIn, askAgain }
 })
 export const useSession = () => define(pinia)
