@@ -140,7 +140,8 @@ type Series struct {
 
 func (s Series) Number(n int64) string { return records.FormatNumber(s.Pattern, s.Abbr, s.Year, n) }
 
-// seriesFor is the row to which the number of an operation belongs.
+// seriesFor returns the series to which the number of an operation belongs. Each tenant counts by itself,
+// so one that numbers for another tenant's committee puts its own abbreviation before the committee's.
 func (t *Turn) seriesFor(def *domain.Definition, r *domain.Record, op *envelope.Operation, at int64) Series {
 	own := t.Box.ID.Organisation()
 	custodian := own
@@ -151,6 +152,9 @@ func (t *Turn) seriesFor(def *domain.Definition, r *domain.Record, op *envelope.
 	s := Series{Pattern: def.Number.Pattern, Abbr: t.Policy().Abbr(org), Year: time.UnixMilli(at).In(records.Local).Year()}
 	if s.name = records.SeriesOf(def, org, s.Year); custodian != own {
 		s.name += "|" + custodian
+	}
+	if t.Box.InCounty() && t.Policy().TenantOf(org) != custodian {
+		s.Abbr = t.Policy().Abbr(custodian) + s.Abbr
 	}
 	if given, counted := op.Open[domain.InNumber].(string); counted && strings.Contains(given, s.Abbr+records.ApartMark) ||
 		!counted && domain.AsksAccused(def) && domain.WouldAccuse(def, r, op) {

@@ -118,6 +118,8 @@ var regressions = map[string]string{
 		a.leader erase m1; a.mayor agree_to_erase m1; time pass 192h`,
 	"the desk withdraws the offer of its own accusation": `a.duty legal_aid.apply m1; a.duty offer m1
 		a.duty amend m1 restricted=informer; office finish m1`,
+	"the county numbers a recalled case of a township's committee": `a.station mediation.register m1; a.station mediation.register m2
+		c.officer recall m2; a.mediator accept m1; c.justice accept m2`,
 	"a project of the county is in an inbox": "c.leader project.plan m1; time pass 1h",
 }
 
