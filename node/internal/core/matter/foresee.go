@@ -147,6 +147,10 @@ func (b *Matters) CanMerge(p *policy.Policy, c policy.Caller, child *domain.Reco
 	if records.IsEmergency(child) && records.CallsOff(child, parent.Record) {
 		return false, nil
 	}
+	def, _ := p.Definition(child.Definition) // The caller has opened the matter.
+	if restriction, err := b.restrict(def, child, b.protection(parent.Def, parent.Record)); err != nil || shutsOut(p, c, restriction, child) {
+		return false, err
+	}
 	x := rehearse(b, p, c, parent.Def, step, parent.Record)
 	merged, grown := *child, *parent.Record
 	merged.Parent, grown.Children = grown.ID, append(slices.Clip(grown.Children), child.ID)

@@ -77,7 +77,8 @@ func (b *Matters) asUrgent(c policy.Caller, d *Draft, r *domain.Record) (*Draft,
 	if !ok || !records.Graver(r.Text("urgency"), parent.Text("urgency")) || !b.Sits(parent.Custodian) {
 		return nil, nil
 	}
-	if !Offers(p, c, def, amend, parent) {
+	restricts := domain.Restricted(d.Def, r) && !domain.Restricted(def, parent) // That may end the right to amend.
+	if restricts || !Offers(p, c, def, amend, parent) {
 		raise, err := b.DraftStep(b.BoxCallerFor(parent.Custodian), id, records.StepRestate, "",
 			Input{Fields: map[string]any{"urgency": r.Text("urgency")}})
 		if err == nil {

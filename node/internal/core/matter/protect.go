@@ -7,6 +7,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -95,6 +96,17 @@ func (b *Matters) protecting(d *Draft, r *domain.Record, other envelope.RecordID
 	}
 	others, err = b.restrict(def, o, b.protection(d.Def, WithValues(r, d)))
 	return own, others, err
+}
+
+// shutsOut reports whether the restriction that precedes a merge, if any, would end the caller's right to merge the matter.
+func shutsOut(p *policy.Policy, c policy.Caller, restriction *Draft, r *domain.Record) bool {
+	if restriction == nil {
+		return false
+	}
+	def := restriction.Def
+	id, _ := records.StepOf(def, domain.MergeInto)
+	step, known := def.Step(id)
+	return known && policy.MayTake(p, c, def, step, r) && !policy.MayTake(p, c, def, step, WithValues(r, restriction))
 }
 
 // restrict drafts the box's step that marks a record, nil where there is

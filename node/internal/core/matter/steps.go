@@ -296,6 +296,10 @@ func (b *Matters) besides(c policy.Caller, d *Draft, r *domain.Record) ([]*Draft
 	if err != nil {
 		return out, err
 	}
+	if shutsOut(b.Policy.Load(), c, own, r) && d.Step.Effect == domain.MergeInto {
+		return nil, errs.Wrong("record", "restricted", "那一件是保密事项，归并后这一件也要保密。这一件不由您承办，请交领导归并",
+			"That matter is restricted, and merging would restrict this one too. You do not handle this one, so ask a leader to merge it.")
+	}
 	urgent, err := b.asUrgent(c, d, r)
 	if urgent != nil {
 		out = append(out, urgent)
