@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strconv"
@@ -121,13 +122,43 @@ func (b *Ledger) BoxCallerFor(custodian string) policy.Caller {
 	return policy.Caller{Subject: domain.Subject{Grants: []domain.Grant{{Role: domain.RoleBox, Organisation: custodian}}}}
 }
 
+// NextNumber gives an operation its number. Committees with the same abbreviation count on together,
+// because their numbers look alike.
 func (t *Turn) NextNumber(def *domain.Definition, r *domain.Record, op *envelope.Operation, at int64) (string, error) {
-	s := t.seriesFor(def, r, op, at)
-	if err := t.skipLost(def, s); err != nil {
-		return "", err
+	own := t.seriesFor(def, r, op, at)
+	var highest int64
+	for _, s := range append(t.namesakeSeries(def, r, op, at), own) {
+		if err := t.skipLost(def, s); err != nil {
+			return "", err
+		}
+		last, err := t.last(s.name)
+		if err != nil {
+			return "", err
+		}
+		highest = max(highest, last)
 	}
-	n, err := t.next(s.name)
-	return s.Number(n), err
+	t.Own.series[own.name] = highest + 1
+	return own.Number(highest + 1), nil
+}
+
+// namesakeSeries returns the series of other units that print the same numbers as that of the operation.
+func (t *Turn) namesakeSeries(def *domain.Definition, r *domain.Record, op *envelope.Operation, at int64) (alike []Series) {
+	p := t.Policy()
+	org := numberingOrganisation(def.Number, r, op)
+	unit := p.ByCode[org]
+	if unit == nil || !strings.Contains(def.Number.Pattern, "{abbr}") {
+		return nil
+	}
+	abbr := t.seriesOf(org, def, r, op, at).Abbr
+	for code, other := range p.ByCode {
+		if code == org || other.Level != unit.Level || !strings.Contains(abbr, p.Abbr(code)) {
+			continue
+		}
+		if s := t.seriesOf(code, def, r, op, at); s.Abbr == abbr {
+			alike = append(alike, s)
+		}
+	}
+	return alike
 }
 
 // Series is one row of numbers for people.
@@ -140,15 +171,20 @@ type Series struct {
 
 func (s Series) Number(n int64) string { return records.FormatNumber(s.Pattern, s.Abbr, s.Year, n) }
 
-// seriesFor returns the series to which the number of an operation belongs. Each tenant counts by itself,
-// so one that numbers for another tenant's committee puts its own abbreviation before the committee's.
+// seriesFor returns the series to which the number of an operation belongs.
 func (t *Turn) seriesFor(def *domain.Definition, r *domain.Record, op *envelope.Operation, at int64) Series {
+	return t.seriesOf(numberingOrganisation(def.Number, r, op), def, r, op, at)
+}
+
+// seriesOf returns the series of a unit, or of the custodian if org is empty. Each tenant counts by itself,
+// so one that numbers for another tenant's committee puts its own abbreviation before the committee's.
+func (t *Turn) seriesOf(org string, def *domain.Definition, r *domain.Record, op *envelope.Operation, at int64) Series {
 	own := t.Box.ID.Organisation()
 	custodian := own
 	if t.Box.InCounty() {
 		custodian = t.Policy().TenantOf(op.Actor.Organisation)
 	}
-	org := numberingOrganisation(def.Number, r, op, custodian)
+	org = cmp.Or(org, custodian)
 	s := Series{Pattern: def.Number.Pattern, Abbr: t.Policy().Abbr(org), Year: time.UnixMilli(at).In(records.Local).Year()}
 	if s.name = records.SeriesOf(def, org, s.Year); custodian != own {
 		s.name += "|" + custodian
@@ -163,9 +199,8 @@ func (t *Turn) seriesFor(def *domain.Definition, r *domain.Record, op *envelope.
 	return s
 }
 
-// numberingOrganisation is the one that the series belongs to: the field
-// named in the rule, else the custodian.
-func numberingOrganisation(rule *domain.NumberRule, r *domain.Record, op *envelope.Operation, custodian string) string {
+// numberingOrganisation returns the unit in the field that the rule counts by, or "" if there is none.
+func numberingOrganisation(rule *domain.NumberRule, r *domain.Record, op *envelope.Operation) string {
 	for _, per := range rule.Per {
 		if per == "year" {
 			continue
@@ -177,7 +212,7 @@ func numberingOrganisation(rule *domain.NumberRule, r *domain.Record, op *envelo
 			return r.Text(per)
 		}
 	}
-	return custodian
+	return ""
 }
 
 // A box that went back to an older disk may take a report a second time before

@@ -156,7 +156,7 @@ func (t *Turn) followRestated(op *envelope.Operation, r *domain.Record) error {
 		return nil
 	}
 	def, known := t.Policy().Definition(r.Definition)
-	if !known || def.Number == nil || numberingOrganisation(def.Number, r, op, "") == "" {
+	if !known || def.Number == nil || numberingOrganisation(def.Number, r, op) == "" {
 		return nil
 	}
 	for _, e := range r.Steps {

@@ -275,6 +275,27 @@ func TestCoverKeepsTheNameOfItsDay(t *testing.T) {
 	})
 }
 
+func TestCommitteesWithOneAbbreviationRepeatNoNumber(t *testing.T) {
+	withTwoVillages(t, func(t *testing.T, b twoVillages) {
+		b.Hire("joint", domain.RoleMediator, newCommittee)
+		atOther := func() string {
+			r := b.MustCreate("joint", "mediation", "register", map[string]any{
+				"title": "用水纠纷", "type": "0201", "source": "application", "committee": newCommittee, "village": newVillage,
+				"parties/0/name": "丙某", "parties/0/role": "applicant", "parties/0/consent": "given",
+				"parties/1/name": "丁某", "parties/1/role": "respondent", "parties/1/consent": "given"})
+			fields := map[string]any{"violence_check": "none", "assigned": []any{b.People["joint"].User.String()}}
+			return b.Take("joint", r, "accept", matter.Input{Fields: fields}).Number
+		}
+		got := []string{b.NewDispute("宅基地纠纷").Number, b.NewDispute("排水纠纷").Number, atOther()}
+		b.Take("system", b.unit(newCommittee), "amend", matter.Input{Fields: map[string]any{"abbr": "枫"}})
+		got = append(got, atOther(), b.NewDispute("采光纠纷").Number)
+		want := []string{"枫人调〔2026〕0001号", "枫人调〔2026〕0002号", "联人调〔2026〕0001号", "枫人调〔2026〕0003号", "枫人调〔2026〕0004号"}
+		if !slices.Equal(got, want) {
+			t.Errorf("the numbers are %v, want %v", got, want)
+		}
+	})
+}
+
 func TestListsOfDivisionsKeepAMerger(t *testing.T) {
 	withTwoVillages(t, func(t *testing.T, b twoVillages) {
 		exported := func() string {
