@@ -148,6 +148,17 @@ func Corrects(e *domain.Entry) bool {
 	return e.Effect == domain.Restate && e.Inputs["targets"] != nil && e.Inputs["relation"] == nil
 }
 
+// answerable returns whom the guards judge for an operation. The box writes a correction, but a person asked for it.
+func answerable(p *policy.Policy, op *envelope.Operation, before, after *domain.Record) envelope.Actor {
+	if before != nil && len(after.Steps) > len(before.Steps) {
+		last := &after.Steps[len(after.Steps)-1]
+		if person, ok := p.Behind(last); ok && Corrects(last) {
+			return person
+		}
+	}
+	return op.Actor
+}
+
 // LastCorrection is when a closed matter was corrected last, 0 when it was not.
 func LastCorrection(r *domain.Record) int64 {
 	for i := range slices.Backward(r.Steps) {

@@ -91,6 +91,6 @@ func (b *Matters) guardSent(t *ledger.Turn, op *envelope.Operation, before, afte
 	if after.IsFact() {
 		return nil
 	}
-	mine := &Turn{t, b}
-	return errors.Join(mine.guardAccused(op.Actor, before, after), mine.guardReach(op.Actor, before, after, t.Policy().Staffed))
+	mine, by := &Turn{t, b}, answerable(t.Policy(), op, before, after)
+	return errors.Join(mine.guardAccused(by, before, after), mine.guardReach(by, before, after, t.Policy().Staffed))
 }

@@ -9,6 +9,8 @@ import (
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"a correction leaves a reader": `citizen report m1 wish=legal_aid; a.justice withdraw m1
+		a.justice correct m1 restricted=informer`,
 	"a receipt keeps its first result":   "citizen report m1; a.duty accept m1; a.duty resolve m1; a.duty reopen m1; a.duty resolve m1",
 	"a receipt hides the desk's summary": "a.duty event.register m1; a.duty hand_receipt m1",
 	"a silent merge keeps no promise": `citizen report m1; a.duty event.register m2; a.duty merge_into m1 silent=yes
