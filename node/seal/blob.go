@@ -107,12 +107,20 @@ func blobNonce(counter uint64, last bool) []byte {
 func OpenBlob(in io.Reader, content Key) (io.Reader, error) {
 	header := make([]byte, blobHeader)
 	if _, err := io.ReadFull(in, header); err != nil {
-		return nil, ErrUnreadable
+		return nil, unreadable(err)
 	}
 	if string(header[:4]) != blobMagic || header[4] != envelope.XChaCha20Poly1305 {
 		return nil, ErrUnreadable
 	}
 	return &blobReader{in: bufio.NewReaderSize(in, chunkSize+chacha20poly1305.Overhead), key: fileKey(content, header[5:])}, nil
+}
+
+// unreadable returns ErrUnreadable, with the cause if the source failed rather than ended.
+func unreadable(cause error) error {
+	if cause == nil || errors.Is(cause, io.EOF) || errors.Is(cause, io.ErrUnexpectedEOF) {
+		return ErrUnreadable
+	}
+	return errors.Join(ErrUnreadable, cause)
 }
 
 type blobReader struct {
@@ -141,13 +149,13 @@ func (r *blobReader) next() error {
 	sealed := make([]byte, chunkSize+chacha20poly1305.Overhead)
 	n, err := io.ReadFull(r.in, sealed)
 	if err != nil && !errors.Is(err, io.ErrUnexpectedEOF) {
-		return ErrUnreadable // the last chunk never came
+		return unreadable(err) // the last chunk never came
 	}
 	_, peek := r.in.Peek(1)
 	r.done = peek != nil
 	plain, err := aead(r.key).Open(nil, blobNonce(r.counter, r.done), sealed[:n], nil)
 	if err != nil {
-		return ErrUnreadable
+		return unreadable(peek)
 	}
 	r.counter++
 	r.chunk = plain

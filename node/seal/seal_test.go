@@ -5,8 +5,10 @@ import (
 	"crypto/ecdh"
 	"crypto/rand"
 	"encoding/hex"
+	"errors"
 	"io"
 	"testing"
+	"testing/iotest"
 
 	"pgregory.net/rapid"
 
@@ -122,6 +124,27 @@ func TestBlob(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestBlobNamesTheFailureOfItsSource(t *testing.T) {
+	key, broken := NewKey(), errors.New("the line broke")
+	var sealed bytes.Buffer
+	w, err := NewBlobWriter(&sealed, key)
+	if err == nil {
+		_, err = w.Write(make([]byte, 3*chunkSize))
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, n := range []int64{3, 100, SealedSize(chunkSize)} {
+		r, err := OpenBlob(io.MultiReader(bytes.NewReader(sealed.Bytes()[:n]), iotest.ErrReader(broken)), key)
+		if err == nil {
+			_, err = io.ReadAll(r)
+		}
+		if !errors.Is(err, broken) || !errors.Is(err, ErrUnreadable) {
+			t.Errorf("after %d bytes: %v", n, err)
+		}
+	}
 }
 
 // TestBytesAreFixed: what is on disk today opens in every later release.
