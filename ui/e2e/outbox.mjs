@@ -85,6 +85,9 @@ export default async function ({ url, test, skip }) {
         if (await phone.locator('.sign').isVisible()) await signInAt(phone, 'grid').then(() => settled(phone), () => undefined)
         return phone.locator('.phone:not(.closed) .camera').isVisible()
       })
+      /** The kept page is shown before the box has said that the session ended, so only the box can tell. */
+      const signedIn = () => until('the page stands', () => phone.evaluate(async () => (await fetch('/api/v1/session')).ok)
+        .then((ok) => ok || awake().then(() => false)))
       await switchOn()
       await awake()
       await kept(phone)
@@ -99,8 +102,7 @@ export default async function ({ url, test, skip }) {
         await phone.locator('.parcel', { hasText: `真机 ${n}-${i}` }).waitFor()
         line.set('up')
         await phone.reload()
-        await until('the page stands', () => phone.evaluate(async () => (await fetch('/api/v1/session')).ok)
-          .then((ok) => ok || awake().then(() => false)))
+        await signedIn()
         line.set(['up', 'deaf', 'cut'][Math.floor(random() * 3)])
         await timePasses(random() * 300)
         line.set('cut')
@@ -112,7 +114,7 @@ export default async function ({ url, test, skip }) {
       line.set('up')
       await until('all has gone', async () => {
         await phone.reload()
-        await awake()
+        await signedIn()
         await settled(phone)
         return (await phone.locator('nav').isVisible()) && !(await phone.locator('nav b').count())
       })

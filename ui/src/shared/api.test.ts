@@ -28,6 +28,20 @@ describe('requests', () => {
     expect(keys[0]).toBe(keys[1])
     expect(tokens).toEqual(['old', 'new'])
   })
+  it.each([
+    ['a new matter', true, () => api.post('/records', { body: { kind: 'event', fields: {} } })],
+    ['a search', false, () => api.post('/search', { body: { q: 'x' } })],
+  ])('count %s that waits for the sign-in as unsaved work: %s', async (_, unsent, ask) => {
+    const session = { csrf: 'old', user: { id: 'u', username: 'u', name: 'U' } } as Session
+    store.signedIn(session)
+    let n = 0
+    vi.stubGlobal('fetch', async () => n++ === 0 ? answer(401, { code: 'session_expired', detail: 'x', status: 401 }) : answer(200, {}))
+    const result = ask()
+    await vi.waitFor(() => expect(store.signInNeeded).toBe(true), { timeout: 30_000 })
+    expect(store.unsent).toBe(unsent)
+    store.signedIn(session)
+    await result
+  })
   it('are repeated with the same key while the box catches up, and then say that it is busy', async () => {
     const keys: (string | null)[] = []
     let refusals = 2

@@ -65,6 +65,9 @@ export async function readProblem(response: Response): Promise<ApiError> {
 }
 const ended = (p: Problem) => ['session_expired', 'session_locked', 'csrf'].includes(p.code)
 
+/** savesNothing matches the questions that are posted because their words must stay out of URLs, and the signs of life. */
+const savesNothing = /\/(search|similar|figures|preview|username|presence|beat|reveal|lists\/(counts|matters|rows))$/
+
 const busyRetries = 3 // How often a request is repeated when the box says that it is catching up.
 
 /** send delivers one request; with a session that ended, after a new sign-in. */
@@ -88,7 +91,7 @@ async function send(request: Request, retries = busyRetries): Promise<Response> 
   // Where somebody signed in or unlocked meanwhile, this refusal is out of date.
   if (store.session.csrf === sentIn && store.signIns === signIns) {
     store.session.locked = error.problem.code === 'session_locked'
-    await store.askAgain(request.method !== 'GET')
+    await store.askAgain(request.method !== 'GET' && !savesNothing.test(new URL(request.url).pathname))
   }
   return send(again)
 }

@@ -32,17 +32,32 @@ export function mayKeepPage(next: Session): boolean {
 
 /** beforeForgetting lets go of what is kept, so that nothing of the next person is written where it is being deleted. */
 export const beforeForgetting: (() => void)[] = []
+const forgetLocal = () => ['position:share', glimpsePlace].forEach((key) => localStorage.removeItem(key))
 function forget() {
   for (const letGo of beforeForgetting) letGo()
   sessionStorage.clear()
-  for (const key of ['position:share', glimpsePlace]) localStorage.removeItem(key)
+  forgetLocal()
   globalThis.indexedDB?.deleteDatabase(keptDatabase)
 }
 export const isOwner = (person: string) => ownerOf(localStorage.getItem(place)) === person
+
+/** ownerNote says who signed in or that somebody signed out, and when. */
+export const ownerNote = () => localStorage.getItem(place) ?? ''
+const timeOf = (noted: string) => Number(noted.split(' ')[1] ?? 0)
+/** Each note is later than the last, also where the clock was set back. */
+const noteOwner = (person: string) => localStorage.setItem(place, `${person} ${Math.max(Date.now(), timeOf(ownerNote()) + 1)}`)
+
+/** restoreOwner puts back a copy of the note if that is the later one. A browser that is killed loses its last writes to localStorage. */
+export function restoreOwner(copy = ''): void {
+  if (timeOf(copy) <= timeOf(ownerNote())) return
+  if (!isOwner(ownerOf(copy))) forgetLocal()
+  localStorage.setItem(place, copy)
+}
+
 /** belongsTo notes who signed in. */
 export function belongsTo(person: string) {
   if (!isOwner(person)) forget()
-  localStorage.setItem(place, `${person} ${Date.now()}`)
+  noteOwner(person)
 }
 
 /** signOut ends the session; what was typed goes to the box first. What it
@@ -53,7 +68,7 @@ export async function signOut() {
     if (!(e instanceof ApiError) || e.problem.status !== 401) throw e // else it has ended already
   })
   forget()
-  localStorage.setItem(place, '')
+  noteOwner('')
   beginAnew()
 }
 

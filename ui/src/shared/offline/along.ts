@@ -2,7 +2,7 @@
 import { watch } from 'vue'
 import { api, ApiError } from '../api'
 import { setServerTime } from '../live'
-import { isOwner } from '../person'
+import { isOwner, ownerNote, restoreOwner } from '../person'
 import { useReference } from '../stores/reference'
 import { useSession } from '../stores/session'
 import { useWorkbench } from '../stores/workbench'
@@ -26,6 +26,7 @@ export const keptMatters = {
 
 export async function takeOut() {
   await unpack()
+  restoreOwner(recall<string>('owner'))
   const [session, reference, workbench] = [useSession(), useReference(), useWorkbench()]
   const kept = recall<Session>('session')
   if (kept && isOwner(kept.user.id) && (reference.catalogue = recall('catalogue') ?? null)) {
@@ -39,6 +40,7 @@ export async function takeOut() {
   watch(() => session.session, (s) => {
     if (!s?.seal || s.must_change_password || s.second_factor_due) return
     heardTime(s.box.server_time)
+    void remember('owner', ownerNote())
     void remember('session', s)
   }, { flush: 'post' })
   for (const key of ['catalogue', 'organisations', 'people'] as const) watch(() => reference[key], (v) => remember(key, v))

@@ -8,7 +8,7 @@ import { useWorkbench } from '../stores/workbench'
 
 const week = 7 * 24 * 3600_000
 /** blank is what a person needs to write a report, and tells of nobody. */
-const blank = ['session', 'seal', 'skew', 'catalogue', 'organisations', 'outlines', 'report']
+const blank = ['owner', 'session', 'seal', 'skew', 'catalogue', 'organisations', 'outlines', 'report']
 
 /** pack has texts that are parsed when they are needed: most are not, for the first picture. */
 const pack = shallowReactive(new Map<string, string>())
