@@ -278,6 +278,9 @@ func (f *form) answer(step string, k api.Ask) {
 		values, choices := []string{}, map[string]api.AskChoice{}
 		for _, c := range k.Choices {
 			value := fmt.Sprint(c.Value)
+			if k.Key == "quote" { // The id of an operation differs from run to run.
+				value = cmp.Or(records.Text(c.With["step"]), "dismiss")
+			}
 			for slices.Contains(values, value) {
 				value += "+"
 			}

@@ -183,8 +183,9 @@ func (m *matter) concerned() []*box {
 
 // remember notes what a box has just acknowledged.
 func (w *world) remember(f *form) {
+	dismisses := f.inputs["quote"] != nil && f.inputs["step"] == ""
 	for _, k := range w.markers {
-		k.replaced = k.replaced || k.m == f.m && (f.fields[k.path] != nil || oneOf(f.verb, "undo", "decide", "void"))
+		k.replaced = k.replaced || k.m == f.m && (f.fields[k.path] != nil || dismisses || oneOf(f.verb, "undo", "decide", "void"))
 	}
 	if f.verb == "undo" {
 		clear(f.m.papers)

@@ -9,6 +9,8 @@ import (
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"late words are dismissed in the form of the step": `a.grid hazard.found m1; a.leader offer m1; line cut A; a.duty amend m1
+		b.leader take_over m1; c.officer recall m1; line heal all; a.duty adopt m1 quote=dismiss; time pass 1m`,
 	"a correction leaves a reader": `citizen report m1 wish=legal_aid; a.justice withdraw m1
 		a.justice correct m1 restricted=informer`,
 	"a receipt keeps its first result":   "citizen report m1; a.duty accept m1; a.duty resolve m1; a.duty reopen m1; a.duty resolve m1",
