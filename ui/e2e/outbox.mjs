@@ -96,7 +96,7 @@ export default async function ({ url, test, skip }) {
         line.set('cut') // or a session that has ended would be asked for in the middle of the form
         await phone.reload()
         await awake()
-        await phone.locator('.camera input').setInputFiles(picture)
+        await phone.locator('#app .camera input').setInputFiles(picture) // The kept copy of the page needs a real tap.
         await phone.getByLabel('说一句').fill(`真机 ${n}-${i}`)
         await phone.getByRole('button', { name: '发送', exact: true }).click()
         await phone.locator('.parcel', { hasText: `真机 ${n}-${i}` }).waitFor()
