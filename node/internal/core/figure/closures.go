@@ -30,6 +30,8 @@ func (m *Matter) keepPast(root *Figure, marks []Mark) []Mark {
 	if root.At == AtOpen || root.At == AtDue { // These say who has the matter today.
 		return marks
 	}
+	_, ofResult := m.resultUnit(root)
+	fromSteps := root.Who == whoReporter || ofResult && m.Text(domain.FieldCommittee) == "" // No merger changes these.
 	later := m.worker
 	for _, e := range slices.Backward(m.steps) {
 		tenant, unit, marked := records.BeforeClosure(e)
@@ -40,7 +42,7 @@ func (m *Matter) keepPast(root *Figure, marks []Mark) []Mark {
 		for i := range marks {
 			if mark := &marks[i]; mark.At <= e.At {
 				carried = Mark{Figure: mark.Figure, At: e.At + 1, N: carried.N + mark.N, Tenant: mark.Tenant, Unit: mark.Unit}
-				if mark.Tenant = tenant; root.Who != whoReporter && mark.Unit == later {
+				if mark.Tenant = tenant; !fromSteps && mark.Unit == later {
 					mark.Unit = unit
 				}
 			}

@@ -252,15 +252,25 @@ func (m *Matter) unit(f *Figure) string {
 		return m.Reporter
 	case f.At == AtDue:
 		return records.Turn(m.Record)
+	}
+	if unit, ok := m.resultUnit(f); ok {
+		return unit
+	}
+	return m.worker
+}
+
+// resultUnit returns the unit whose result a figure counts, if it counts one.
+func (m *Matter) resultUnit(f *Figure) (string, bool) {
+	switch {
 	case f.At == AtStep:
 		step := m.first(f.Steps, f.Second)
 		for _, result := range m.results {
 			if step != nil && result.Step.Op == step.Op {
-				return result.Unit
+				return result.Unit, true
 			}
 		}
 	case f.At == AtSettled && len(m.results) > 0 && m.worker != "":
-		return m.results[len(m.results)-1].Unit
+		return m.results[len(m.results)-1].Unit, true
 	}
-	return m.worker
+	return "", false
 }

@@ -62,7 +62,8 @@ func ResultOf(def *domain.Definition, r *domain.Record) (result Result, stands b
 
 // Results returns every result that a matter had, with those that were sent back, and reports whether the last one stands.
 func Results(def *domain.Definition, r *domain.Record) (all []Result, stands bool) {
-	centre, holder := r.Custodian, r.Custodian
+	centre := custodianBeforeMergers(r)
+	holder := centre
 	for _, e := range StandingSteps(r) {
 		switch {
 		case e.To == "" || e.To == e.From:
@@ -86,6 +87,16 @@ func Results(def *domain.Definition, r *domain.Record) (all []Result, stands boo
 		holder = cmp.Or(HandedTo(e), holder)
 	}
 	return all, stands
+}
+
+// custodianBeforeMergers returns who had a matter before it first passed to a successor, or else who has it.
+func custodianBeforeMergers(r *domain.Record) string {
+	for i := range r.Steps {
+		if tenant, _, marked := BeforeClosure(&r.Steps[i]); marked {
+			return tenant
+		}
+	}
+	return r.Custodian
 }
 
 // HandedTo returns the organisation that holds a matter through a step, or "" if the step did not move it.
