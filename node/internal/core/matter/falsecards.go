@@ -31,7 +31,7 @@ func (b *Matters) calendarScope() (scope string, active bool, err error) {
 	return fmt.Sprint(p.Calendars.Edition, p.SeatsOf(b.ID.Origin(), b.Organisation())), true, nil
 }
 
-// liftFalseCards lifts the box's own cards that only a wrong calendar made due, and ends their alarms.
+// liftFalseCards lifts the box's own cards that only a wrong calendar or a cut line made due, and ends their alarms.
 func (b *Matters) liftFalseCards(ctx context.Context, r *domain.Record) error {
 	p := b.Policy.Load()
 	def, known := p.Definition(r.Definition)
@@ -66,7 +66,8 @@ func (b *Matters) liftFalseCards(ctx context.Context, r *domain.Record) error {
 	return b.awaitCards(def, r)
 }
 
-// isFalse reports whether a card has never been due under today's calendar, but was under an earlier one.
+// isFalse reports whether a card has never been due under today's calendar, but was under an earlier one,
+// or came from a box that had not heard of a handover.
 // So a card stays if the deadline moved for another reason, such as an extension or a corrected date.
 func (b *Matters) isFalse(p *policy.Policy, def *domain.Definition, r *domain.Record, card domain.Card) (bool, error) {
 	profiles, err := b.ProfilesOf(def)
@@ -92,7 +93,22 @@ func (b *Matters) isFalse(p *policy.Policy, def *domain.Definition, r *domain.Re
 		}
 		return false
 	}
-	return !everDue(p.Calendar) && everDue(p.Calendars.Strictest), nil
+	stale := slices.ContainsFunc(r.IssuesOf(card), func(e domain.Entry) bool { return IssuedAfterHandover(r, domain.OpText(e.Op)) })
+	return !everDue(p.Calendar) && (stale || everDue(p.Calendars.Strictest)), nil
+}
+
+// IssuedAfterHandover reports whether an operation issued a card for a tenant from which the matter had already gone.
+func IssuedAfterHandover(r *domain.Record, op string) bool {
+	i := slices.IndexFunc(r.Appended, func(e domain.Entry) bool { return domain.OpText(e.Op) == op })
+	if i < 0 {
+		return false
+	}
+	for _, e := range slices.Backward(r.Steps) {
+		if (e.Effect == domain.TakeOver || e.Effect == domain.Recall) && e.At < r.Appended[i].At {
+			return e.Target != r.Appended[i].Actor.Organisation
+		}
+	}
+	return false
 }
 
 // wasIssued reports whether a card stands or a person has lifted it. In both cases the box does not issue it again.

@@ -578,7 +578,11 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 		t.Title, e.Inputs = v.Label("step_mark", mark), nil
 	} else if mark == domain.MarkCardNotDue {
 		card := cardTitles[records.Text(e.Inputs["colour"])]
-		t.Title, e.Inputs = v.Say("按放假安排重算时限，取消"+card.ZH, card.EN+" lifted: the holidays moved the deadline"), nil
+		t.Title = v.Say("按放假安排重算时限，取消"+card.ZH, card.EN+" lifted: the holidays moved the deadline")
+		if matter.IssuedAfterHandover(f.Record, records.Text(e.Inputs["quote"])) {
+			t.Title = v.Say("亮牌时此件已移交，取消"+card.ZH, card.EN+" lifted: the matter had been handed over by then")
+		}
+		e.Inputs = nil
 	} else if title, known := records.LaterMarks[mark]; known {
 		t.Title, e.Inputs = title.In(v.Lang), nil
 	}
