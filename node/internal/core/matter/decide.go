@@ -189,8 +189,14 @@ func (t *Turn) decision(d *Draft) (*envelope.Decision, error) {
 	maps.Copy(op.Open, d.Values.Open)
 	t.Place(op, r)
 	op.Seq, op.Prev, op.Continues = 0, envelope.Hash{}, nil
-	if _, v := domain.Fold(r, op, policy.Decided{Policy: t.Policy(), Author: op.Origin}); v.Code != envelope.Applied {
+	after, v := domain.Fold(r, op, policy.Decided{Policy: t.Policy(), Author: op.Origin})
+	if v.Code != envelope.Applied {
 		return nil, Explain(&errs.Refusal{Verdict: v, Record: r}, d, op)
+	}
+	if d.Step.Effect == domain.Recall && domain.Accuses(d.Def, r.Bare()) {
+		if err := t.guardAccused(actor, r, after); err != nil {
+			return nil, err
+		}
 	}
 	frames, err := t.Grants(op, r)
 	if err != nil {

@@ -81,7 +81,7 @@ func (b *Matters) prepare() {
 			Rescan: b.eachImport, Scope: b.countyScope},
 		jobs.Consumer{Name: "cards.lift", InTrial: true, Handle: b.liftFalseCards, Scope: b.calendarScope},
 		jobs.Consumer{Name: "complaints.announce", InTrial: true, Handle: b.announceProtection},
-		jobs.Consumer{Name: recalledJob, InTrial: true, Handle: b.grantLaterCustodian, Rescan: b.eachOpenElsewhere, Scope: b.countyScope},
+		jobs.Consumer{Name: recalledJob, InTrial: true, Handle: b.followRecall, Rescan: b.eachOpenElsewhere, Scope: b.countyScope},
 		jobs.Consumer{Name: numbersJob, InTrial: true, Handle: b.renumber, Rescan: b.eachSharedNumber, Scope: b.numberScope},
 	)
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
@@ -34,6 +35,16 @@ func owesLaterCustodian(p *policy.Policy, r *domain.Record, former string) bool 
 	return recalled && !slices.ContainsFunc(r.Appended, func(e domain.Entry) bool {
 		return e.Effect == domain.GrantContent && e.Target == r.Custodian && p.TenantOf(e.Actor.Organisation) == former
 	})
+}
+
+// followRecall does what a change of custodian leaves to this box. An accusation that came here may need a handler at once.
+func (b *Matters) followRecall(ctx context.Context, r *domain.Record) error {
+	if def, known := b.Policy.Load().Definition(r.Definition); known && r.Epoch > 1 && b.Sits(r.Custodian) {
+		if err := b.callForHandler(def, r); err != nil && !ledger.Unreadable(err) { // The grant of the keys brings it here again.
+			return err
+		}
+	}
+	return b.grantLaterCustodian(ctx, r)
 }
 
 func (b *Matters) grantLaterCustodian(ctx context.Context, r *domain.Record) error {

@@ -155,6 +155,9 @@ func (p *Policy) MissingHandler(def *domain.Definition, r *domain.Record, of Acc
 		if err != nil || !p.Works(account) || of.Involves(p, r, account) {
 			return false
 		}
+		if p.Apart(p.Accounts[id].Tenant, r.Custodian) { // Only the custodian's box takes such steps.
+			return false
+		}
 		theirs := r.Bare().Clone()
 		theirs.Open[domain.FieldAssigned] = []string{account}
 		return p.MovesOn(domain.Subject{User: id, Grants: p.Accounts[id].Grants}, def, theirs)
