@@ -99,6 +99,9 @@ func (m *matter) archiveHits() map[string]string {
 		var found api.SearchResult
 		p.must("POST", "/search", object{"q": topic, "kind": kind}, &found)
 		for _, hit := range found.Items {
+			if hit.Row.ID == m.id && len(hit.Snippets) == 1 && hit.Snippets[0].Field == "摘要" {
+				continue // The county may read the type and village of every case, and a type can be a synonym of the topic.
+			}
 			if hit.Row.ID == m.id && p.open(m).Sight == "summary" ||
 				slices.ContainsFunc(m.digestsAt(p.box), func(r *domain.Record) bool { return r.ID.String() == hit.Row.ID }) {
 				shown[who] += fmt.Sprint(hit.Snippets)

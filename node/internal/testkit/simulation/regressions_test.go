@@ -2,6 +2,7 @@ package simulation
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -11,6 +12,14 @@ import (
 var regressions = map[string]string{
 	"late words are dismissed in the form of the step": `a.grid hazard.found m1; a.leader offer m1; line cut A; a.duty amend m1
 		b.leader take_over m1; c.officer recall m1; line heal all; a.duty adopt m1 quote=dismiss; time pass 1m`,
+	"the type of a case is no wording of its digest": `a.petition petition.receive m1 class=suggestion; a.duty register m1 type=0904
+		a.petition mediate m1; a.mayor withhold_digest m1.mediation`,
+	"a card from behind a cut is lifted after a handover": `a.cadre event.register m1; a.duty dispatch m1; a.duty offer m1; line cut A
+		b.duty take_over m1; time pass 192h; line heal all`,
+	"a recall strands no accusation": `c.officer event.register m1 urgency=emergency; c.officer amend m1 restricted=informer
+		c.officer start m1; c.officer recall m1`,
+	"a result stays with its township when the matter returns by a merger": `a.grid event.report_village m1; a.duty accept m1
+		a.duty resolve m1; time pass 192h; a.duty offer m1; b.duty take_over m1; tree merge B`,
 	"a correction leaves a reader": `citizen report m1 wish=legal_aid; a.justice withdraw m1
 		a.justice correct m1 restricted=informer`,
 	"a receipt keeps its first result":   "citizen report m1; a.duty accept m1; a.duty resolve m1; a.duty reopen m1; a.duty resolve m1",
@@ -141,6 +150,31 @@ func TestAnAccusationStrandsNoOffer(t *testing.T) {
 	h := parse(t, "a.justice legal_aid.apply m1; a.duty offer m1; a.justice amend m1 restricted=informer; office finish m1")
 	if o := replay(t, h, everydayRoutes); len(o.failures) > 0 || o.skipped.String() != h[2:3].String() {
 		t.Errorf("only the restriction should be refused:\n%s%v", o.skipped, o.failures)
+	}
+}
+
+func TestRecallOfAnAccusation(t *testing.T) {
+	t.Parallel()
+	for accused, refused := range map[string]bool{"B": false, "A": true} {
+		o := run(t, accused, noRoutes, func(w *world) {
+			for _, m := range parse(t, "c.officer event.register m1; c.officer amend m1 restricted=informer") {
+				w.play(m)
+			}
+			m, officer := w.matter("m1"), w.person("c.officer")
+			fields := object{"accused": []string{w.box(accused).code}}
+			officer.must("POST", m.path("/steps/name"), object{"seen": officer.open(m).Version, "fields": fields}, nil)
+			w.settle()
+			body := object{"seen": officer.open(m).Version, "note": "属地办理", "inputs": object{"to": w.box("A").code, "reason": "other"}}
+			answer := officer.call("POST", m.path("/steps/recall"), body, nil).Body.String()
+			w.settle()
+			stays, handled := m.record().Custodian == w.box("C").code, w.person("a.duty").open(m).Sight == "team"
+			if stays != refused || handled == refused || refused && !strings.Contains(answer, `"code":"accused"`) {
+				t.Errorf("accusing %s: it stays: %t, the township's desk has it: %t\n%.500s", accused, stays, handled, answer)
+			}
+		})
+		if len(o.skipped)+len(o.failures) > 0 {
+			t.Errorf("accusing %s: %s%s%v", accused, o.skipped, o.refusal, o.failures)
+		}
 	}
 }
 
