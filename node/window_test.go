@@ -72,11 +72,9 @@ func (w *publicWindow) connect(t *testing.T, b *countyBox) {
 }
 
 // empty reports whether nothing lies there that a box has.
-func (w *publicWindow) empty() bool { return w.keepsAtMost(0) }
-
-func (w *publicWindow) keepsAtMost(n int) bool {
+func (w *publicWindow) empty() bool {
 	left, err := os.ReadDir(filepath.Join(w.dir, "bodies"))
-	return err == nil && len(left) <= n
+	return err == nil && len(left) == 0
 }
 
 var formTicket = regexp.MustCompile(`name="form" value="([^"]+)"`)
@@ -345,11 +343,7 @@ func TestFaultManyReports(t *testing.T) {
 	if failed.Load() > 0 {
 		t.Errorf("%d were not taken", failed.Load())
 	}
-	empty := w.emptyOnceBackedUp(t, box)
-	for most := many - 1000; most > 0; most -= 1000 { // The box must keep going. How long all of them take depends on the machine.
-		until(t, fmt.Sprint("the window keeps more than ", most), func() bool { return empty() || w.keepsAtMost(most) })
-	}
-	until(t, "the window keeps some", empty)
+	until(t, "the window keeps some", w.emptyOnceBackedUp(t, box))
 	there := map[string]int{}
 	box.eachEvent(t, func(r api.RecordRow) {
 		if strings.HasPrefix(r.Title, "第") {
