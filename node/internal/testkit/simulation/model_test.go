@@ -185,7 +185,10 @@ func (m *matter) concerned() []*box {
 func (w *world) remember(f *form) {
 	dismisses := f.inputs["quote"] != nil && f.inputs["step"] == ""
 	for _, k := range w.markers {
-		k.replaced = k.replaced || k.m == f.m && (f.fields[k.path] != nil || dismisses || oneOf(f.verb, "undo", "decide", "void"))
+		dismissed := dismisses && slices.ContainsFunc(f.m.at(f.by.box).Late, func(l domain.LateStep) bool {
+			return domain.OpText(l.Op) == f.inputs["quote"] && l.Step == k.verb
+		})
+		k.replaced = k.replaced || k.m == f.m && (f.fields[k.path] != nil || dismissed || oneOf(f.verb, "undo", "decide", "void"))
 	}
 	if f.verb == "undo" {
 		clear(f.m.papers)
