@@ -2,9 +2,11 @@
 package ports
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"net"
+	"sync"
 )
 
 // Systems take the ports of outgoing connections from 32768 on: one of those may
@@ -14,15 +16,28 @@ const (
 	many  = 7_000
 )
 
-// Free is an address of this machine on which nobody listens.
+// locks holds a UDP socket for each port that was given out, which keeps all test processes from giving it out again.
+var locks sync.Map
+
+// Free returns an address of this machine on which nobody listens. No other caller gets it while this process lives.
 func Free() (address string, err error) {
 	for range many {
-		l, taken := net.Listen("tcp", fmt.Sprintf("127.0.0.1:%d", first+rand.IntN(many)))
-		if taken != nil {
-			err = taken
-			continue
+		if address, err = reserve(first + rand.IntN(many)); err == nil {
+			break
 		}
-		return l.Addr().String(), l.Close()
 	}
-	return "", err
+	return address, err
+}
+
+func reserve(port int) (string, error) {
+	lock, err := net.ListenPacket("udp", fmt.Sprintf("127.0.0.1:%d", port+many)) // The caller may need the port itself for UDP.
+	if err != nil {
+		return "", err
+	}
+	l, err := net.Listen("tcp", fmt.Sprintf("127.0.0.1:%d", port))
+	if err != nil {
+		return "", errors.Join(err, lock.Close())
+	}
+	locks.Store(port, lock)
+	return l.Addr().String(), l.Close()
 }
