@@ -1,6 +1,9 @@
 package node_test
 
 import (
+	"context"
+	"io"
+	"net"
 	"strings"
 	"testing"
 	"time"
@@ -51,6 +54,69 @@ func TestCryOvertakesWaitingPictures(t *testing.T) {
 		}
 		return false
 	})
+}
+
+// stallingLine returns an address that leads to another. Each connection stalls after 2 MiB of answers, until stalled ends.
+func stallingLine(stalled context.Context, t *testing.T, to string) string {
+	t.Helper()
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	succeed(t, err)
+	t.Cleanup(func() { succeed(t, l.Close()) })
+	carry := func(near net.Conn) { // Either side ends a connection by closing it, so errors mean nothing here.
+		defer near.Close()
+		far, err := net.Dial("tcp", to)
+		if err != nil {
+			return
+		}
+		go func() {
+			defer far.Close()
+			_, _ = io.Copy(far, near)
+		}()
+		if _, err := io.CopyN(near, far, 2<<20); err == nil {
+			<-stalled.Done()
+			_, _ = io.Copy(near, far)
+		}
+	}
+	go func() {
+		for near, err := l.Accept(); err == nil; near, err = l.Accept() {
+			go carry(near)
+		}
+	}()
+	return l.Addr().String()
+}
+
+func TestCryOvertakesAPictureOnItsWay(t *testing.T) {
+	t.Parallel()
+	w, box := connectedWindow(t)
+	stalled, resume := context.WithCancel(t.Context())
+	defer resume()
+	w.boxes = stallingLine(stalled, t, w.boxes)
+	w.connect(t, box)
+	at, fields := "http://"+w.people+"/"+townA+"/send", map[string]string{"text": "路灯坏了"}
+	until(t, "the portal has no form", func() bool { fields["form"] = ticketOf(t, at); return fields["form"] != "" })
+	until(t, "the portal takes no form", func() bool { return sent(t, at, fields) })
+	send := func(text string, size int) {
+		fields["text"] = text
+		_, err := post(at, "10.0.0.1", fields, jpegOf(t, size))
+		succeed(t, err)
+	}
+	has := func(events, pictures int) bool {
+		ids := box.eventIDs(t)
+		for _, id := range ids {
+			pictures -= len(box.current(t, id).Files)
+		}
+		return len(ids) == events && pictures == 0
+	}
+	send("垃圾没人收", 5<<20)
+	until(t, "the words do not come before the picture", func() bool { return has(2, 0) })
+	send("路塌了，有人被埋", 10_000)
+	box.hearsOnlyCry(t, "路塌了，有人被埋")
+	if !has(3, 0) {
+		t.Fatal("the line did not stall")
+	}
+	resume()
+	until(t, "the pictures do not follow", func() bool { return has(3, 2) })
+	box.hearsOnlyCry(t, "路塌了，有人被埋")
 }
 
 func TestCryInAnOpinionBecomesAnEvent(t *testing.T) {

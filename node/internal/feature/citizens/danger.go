@@ -1,10 +1,13 @@
 package citizens
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"errors"
 	"strings"
+	"sync"
+	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -49,33 +52,88 @@ func isHeavy(window ed25519.PublicKey, heads []wire.Signed) bool {
 			size += head.Size
 		}
 	}
-	return len(heads) > 1 && size > heavyBacklog
+	return size > heavyBacklog
 }
 
-// criesFirst enters the words of the cries that wait behind films, or behind a message that cannot be entered.
-// Their pictures follow in their turn. It moves screened to the message up to which it has read all, so that the
-// next call lists only what came since.
-func (b *Citizens) criesFirst(
-	ctx context.Context, client *wire.Client, c *chain, window ed25519.PublicKey, after uint64, screened *position,
-) (failed error) {
-	if *screened, failed = screened.confirm(ctx, client); failed != nil {
+// screenEvery is how often new messages are searched for cries while a backlog is being entered.
+const screenEvery = time.Second
+
+// watchForCries enters the cries that wait behind a position. It then goes on searching new messages on a connection of its own,
+// beside the entering, until stop is called. So a cry does not wait for a film, and a flood does not keep the box from entering.
+func (b *Citizens) watchForCries(
+	ctx context.Context, at pairing, c *chain, window ed25519.PublicKey, screened position,
+) (stop func(), err error) {
+	client, err := b.dial(c.tenant, at)
+	if err != nil {
+		return nil, err
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	var logged sync.Once
+	search := func() {
+		err := b.app.Node.Guard("citizens.fetch", func() error { return b.criesFirst(ctx, client, c, window, &screened) })
+		if err != nil && ctx.Err() == nil {
+			logged.Do(func() {
+				b.app.Log.Warn("waiting messages were not searched for cries for help", "organisation", c.tenant, "err", err)
+			})
+		}
+	}
+	search()
+	var watching sync.WaitGroup
+	watching.Go(func() {
+		defer client.Close()
+		for {
+			select {
+			case <-ctx.Done():
+				return
+			case <-time.After(screenEvery):
+				search()
+			}
+		}
+	})
+	return func() { cancel(); watching.Wait() }, nil
+}
+
+// criesFirst enters the words of the cries that wait now. Their pictures follow in their turn. It moves screened to the message
+// up to which it has read all, so that the next call lists only what came since.
+func (b *Citizens) criesFirst(ctx context.Context, client *wire.Client, c *chain, window ed25519.PublicKey, screened *position) error {
+	from, failed := screened.confirm(ctx, client)
+	if failed != nil {
 		return failed
 	}
-	after = max(after, screened.seq)
-	for {
+	waiting, unlisted := listWaiting(ctx, client, window, from.seq)
+	for _, m := range waiting {
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		if failed = cmp.Or(failed, b.screen(ctx, client, c, m.Head, m.hash)); failed == nil {
+			*screened = position{m.Seq, m.hash}
+		}
+	}
+	return errors.Join(failed, unlisted)
+}
+
+// waitingMessage is the verified head of a message at the portal.
+type waitingMessage struct {
+	wire.Head
+	hash envelope.Hash
+}
+
+// listWaiting returns the messages after a number. With an error, it returns those that it listed before.
+func listWaiting(ctx context.Context, client *wire.Client, window ed25519.PublicKey, after uint64) (all []waitingMessage, err error) {
+	for page := 0; ; {
 		heads, err := client.Lying(ctx, after)
 		if err != nil || len(heads) == 0 {
-			return errors.Join(failed, err)
+			return all, err
 		}
 		for _, signed := range heads {
 			head, err := signed.Open(window)
 			if err != nil || head.Seq <= after {
-				return errors.Join(failed, wire.ErrForged, err)
+				return all, errors.Join(wire.ErrForged, err)
 			}
-			after, failed = head.Seq, errors.Join(failed, b.screen(ctx, client, c, head, signed.Hash()))
-			if failed == nil {
-				*screened = position{head.Seq, signed.Hash()}
-			}
+			after, all = head.Seq, append(all, waitingMessage{head, signed.Hash()})
+		}
+		if page = max(page, len(heads)); len(heads) < page { // A short page is the last. In a flood none is empty.
+			return all, nil
 		}
 	}
 }
@@ -88,6 +146,11 @@ func (b *Citizens) screen(ctx context.Context, client *wire.Client, c *chain, he
 	}
 	a, _, err := b.unseal(c.tenant, head, client.Skew().Milliseconds(), client.BodyInParts(ctx, head))
 	if err == nil && a.cries() {
+		c.turning.Lock()
+		defer c.turning.Unlock()
+		if c.inTurn == hash { // It is being entered, words first.
+			return nil
+		}
 		a.Files = nil
 		err = b.enter(ctx, a)
 	}
@@ -95,4 +158,11 @@ func (b *Citizens) screen(ctx context.Context, client *wire.Client, c *chain, he
 		c.screened.Store(hash, true)
 	}
 	return err
+}
+
+// turnTo notes which message is being entered in its turn, so that screen does not enter it at the same time.
+func (c *chain) turnTo(hash envelope.Hash) {
+	c.turning.Lock()
+	defer c.turning.Unlock()
+	c.inTurn = hash
 }

@@ -68,7 +68,15 @@ func (b *Citizens) listen(ctx context.Context, tenant string, l *line) error {
 		return err
 	}
 	c, compared := b.chainOf(tenant, l.at), false
-	var last, screened position
+	var last position
+	var stopWatching func() // nil while there is no backlog
+	endWatch := func() {
+		if stopWatching != nil {
+			stopWatching()
+			stopWatching = nil
+		}
+	}
+	defer endWatch()
 	for next := client.Lying; ctx.Err() == nil; next = client.Messages {
 		if last, err = last.confirm(ctx, client); err != nil {
 			return err
@@ -89,15 +97,16 @@ func (b *Citizens) listen(ctx context.Context, tenant string, l *line) error {
 			}
 			compared = true
 		}
-		if isHeavy(window, heads) {
-			if err := b.criesFirst(ctx, client, c, window, last.seq, &screened); err != nil {
-				b.app.Log.Warn("waiting messages were not searched for cries for help", "organisation", tenant, "err", err)
+		if stopWatching == nil && isHeavy(window, heads) {
+			if stopWatching, err = b.watchForCries(ctx, l.at, c, window, last); err != nil {
+				return err
 			}
 		}
 		if last, err = b.bringAll(ctx, client, c, window, last, heads); err != nil {
-			return errors.Join(err, b.criesFirst(ctx, client, c, window, last.seq, &screened))
+			return errors.Join(err, b.criesFirst(ctx, client, c, window, &last))
 		}
 		if len(heads) == 0 {
+			endWatch()
 			c.screened.Clear()
 		}
 	}
@@ -130,6 +139,7 @@ func (b *Citizens) bringAll(
 	if last.seq == 0 {
 		c.restart()
 	}
+	defer c.turnTo(envelope.Hash{})
 	for _, signed := range heads {
 		head, err := signed.Open(window)
 		if err != nil {
@@ -139,6 +149,7 @@ func (b *Citizens) bringAll(
 			return position{}, nil // The portal went back to an older disk meanwhile.
 		}
 		last = position{head.Seq, signed.Hash()}
+		c.turnTo(last.head)
 		fresh, err := b.take(ctx, c, head, last, client.Skew().Milliseconds(), func() (io.ReadCloser, error) {
 			return client.Body(ctx, head.Seq)
 		})

@@ -53,6 +53,9 @@ type chain struct {
 
 	checking sync.Mutex // guards keptMessage.ordered
 	screened sync.Map   // hashes of the waiting messages that criesFirst has read
+
+	turning sync.Mutex // guards inTurn, and is held while a cry is entered out of turn
+	inTurn  envelope.Hash
 }
 
 func (b *Citizens) chainOf(tenant string, at pairing) *chain {
