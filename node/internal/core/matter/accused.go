@@ -235,16 +235,16 @@ func (c *handing) offices() {
 	if c.after.Offer != nil && c.before.Offer == nil {
 		c.sent(c.after.Offer.To)
 	}
-	// After a recall the box names a handler there, but only if it knows who is accused.
-	if to := c.after.Custodian; c.recalledToTownship() && (len(c.accused) == 0 || c.accused.Reaches(c.p, to)) {
-		c.sent(to)
-	}
+	c.recalled()
 }
 
-// recalledToTownship reports whether a person gives the matter to a township to which it was not offered.
-func (c *handing) recalledToTownship() bool {
+// recalled refuses a recall to a township that is accused, or might be. In any other township the box names a handler.
+func (c *handing) recalled() {
 	to, offer := c.after.Custodian, c.before.Offer
-	return to != c.before.Custodian && (offer == nil || offer.To != to) && !c.by.User.IsZero() && c.p.AboveTenant(to) != ""
+	toTownship := to != c.before.Custodian && (offer == nil || offer.To != to) && !c.by.User.IsZero() && c.p.AboveTenant(to) != ""
+	if toTownship && (len(c.accused) == 0 || c.accused.Reaches(c.p, to)) {
+		c.sent(to)
+	}
 }
 
 func (c *handing) sent(to string) {

@@ -193,7 +193,7 @@ func (t *Turn) decision(d *Draft) (*envelope.Decision, error) {
 	if v.Code != envelope.Applied {
 		return nil, Explain(&errs.Refusal{Verdict: v, Record: r}, d, op)
 	}
-	if d.Step.Effect == domain.Recall && domain.Accuses(d.Def, r.Bare()) {
+	if d.Step.Effect == domain.Recall {
 		if err := t.guardAccused(actor, r, after); err != nil {
 			return nil, err
 		}

@@ -49,6 +49,10 @@ func (t *Turn) guardInherited(by envelope.Actor, before, after *domain.Record) e
 		len(after.Children) > len(before.Children), after.Merged() && !before.Merged():
 		return errs.Wrong("", "accused", "同一件事已登记为检举控告，本件不能抄告、协办、移交或归并，请在那一件上办理",
 			"The same complaint is an accusation, so this matter is not shared, handed over or merged. Work on the accusation.")
+	default:
+		c := handing{p: p, def: def, by: by, before: before, after: after, accused: accused}
+		c.recalled()
+		return c.wrong.OrNil()
 	}
 	return nil
 }

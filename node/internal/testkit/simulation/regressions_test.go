@@ -155,26 +155,54 @@ func TestAnAccusationStrandsNoOffer(t *testing.T) {
 
 func TestRecallOfAnAccusation(t *testing.T) {
 	t.Parallel()
-	for accused, refused := range map[string]bool{"B": false, "A": true} {
-		o := run(t, accused, noRoutes, func(w *world) {
-			for _, m := range parse(t, "c.officer event.register m1; c.officer amend m1 restricted=informer") {
-				w.play(m)
+	histories := map[string]string{ // by the record that accuses
+		"m1":       "c.officer event.register m1",
+		"m1.event": "c.officer event.register m1; c.officer split m1",
+	}
+	for accusation, history := range histories {
+		for accused, refusal := range map[string]string{"B": "", "A": "accused", "": "not_asked"} {
+			name := accusation + " accuses " + accused
+			o := run(t, name, noRoutes, func(w *world) {
+				for _, m := range parse(t, history) {
+					w.play(m)
+				}
+				m, officer := w.matter("m1"), w.person("c.officer")
+				a, fields := w.matter(accusation), object{"restricted": "informer"}
+				if accused != "" {
+					fields["accused"] = []string{w.box(accused).code}
+				}
+				officer.must("POST", a.path("/steps/amend"), object{"seen": officer.open(a).Version, "note": "系举报", "fields": fields,
+					"inputs": object{"reason": "supplement"}}, nil)
+				w.settle()
+				body := object{"seen": officer.open(m).Version, "note": "属地办理", "inputs": object{"to": w.box("A").code, "reason": "other"}}
+				answer := officer.call("POST", m.path("/steps/recall"), body, nil).Body.String()
+				w.settle()
+				stays, handled := m.record().Custodian == w.box("C").code, w.person("a.duty").open(m).Sight == "team"
+				if refused := refusal != ""; stays != refused || handled == refused || refused && !strings.Contains(answer, `"code":"`+refusal) {
+					t.Errorf("%s: it stays: %t, the township's desk has it: %t\n%.500s", name, stays, handled, answer)
+				}
+			})
+			if len(o.skipped)+len(o.failures) > 0 {
+				t.Errorf("%s: %s%s%v", name, o.skipped, o.refusal, o.failures)
 			}
-			m, officer := w.matter("m1"), w.person("c.officer")
-			fields := object{"accused": []string{w.box(accused).code}}
-			officer.must("POST", m.path("/steps/name"), object{"seen": officer.open(m).Version, "fields": fields}, nil)
-			w.settle()
-			body := object{"seen": officer.open(m).Version, "note": "属地办理", "inputs": object{"to": w.box("A").code, "reason": "other"}}
-			answer := officer.call("POST", m.path("/steps/recall"), body, nil).Body.String()
-			w.settle()
-			stays, handled := m.record().Custodian == w.box("C").code, w.person("a.duty").open(m).Sight == "team"
-			if stays != refused || handled == refused || refused && !strings.Contains(answer, `"code":"accused"`) {
-				t.Errorf("accusing %s: it stays: %t, the township's desk has it: %t\n%.500s", accused, stays, handled, answer)
-			}
-		})
-		if len(o.skipped)+len(o.failures) > 0 {
-			t.Errorf("accusing %s: %s%s%v", accused, o.skipped, o.refusal, o.failures)
 		}
+	}
+}
+
+func TestTheTimelineSaysWhyAStaleCardWasLifted(t *testing.T) {
+	t.Parallel()
+	o := run(t, "card", noRoutes, func(w *world) {
+		for _, m := range parse(t, regressions["a card from behind a cut is lifted after a handover"]) {
+			w.play(m)
+		}
+		w.settle()
+		page := w.person("b.duty").call("GET", w.matter("m1").path(""), nil, nil).Body.String()
+		if !strings.Contains(page, "亮牌时此件已移交") || strings.Contains(page, "放假") {
+			t.Error(page)
+		}
+	})
+	if len(o.skipped)+len(o.failures) > 0 {
+		t.Errorf("%s%s%v", o.skipped, o.refusal, o.failures)
 	}
 }
 
