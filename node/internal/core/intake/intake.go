@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
@@ -46,6 +47,8 @@ func Register(v *view.Views) {
 	v.Added.Lists = append(v.Added.Lists, ledger.Lists{Part: "intake", Version: 2, Of: index, Feeds: func(r *domain.Record) bool {
 		return r.Author().Role == domain.RoleBox && r.Definition.ID != records.KindAlarm
 	}})
+	v.Added.Jobs.AddConsumer(jobs.Consumer{Name: "intake.late_rises", Handle: in.ringLateRises, Rescan: in.eachOpenWithLateSteps,
+		Scope: in.SeatScope})
 	hooks := &v.StepHooks
 	hooks.Due = append(hooks.Due, in.followRoster, in.followCries)
 	hooks.Arrived = append(hooks.Arrived, in.applyEscalations, in.relayCries)
