@@ -158,7 +158,10 @@ func (m *Matter) fits(f *Figure) bool {
 func (m *Matter) first(names []string, second bool) *domain.Entry {
 	for _, e := range m.steps {
 		named := slices.Contains(names, e.Step) || slices.Contains(names, e.To) ||
-			e.Step == "file_only" && slices.Contains(names, "reply") && m.answeredFiling(e)
+			e.Step == "file_only" && slices.Contains(names, "reply") && m.answeredSince(e)
+		if e.Step == "reply" && records.AnswerOf(*e).State == records.AnswerWaits {
+			named = named && m.answeredSince(e)
+		}
 		if named && (!second || e.Actor.User != m.CreatedBy) && (e.Effect != domain.MergeInto || m.Merged()) {
 			return e
 		}
@@ -166,10 +169,11 @@ func (m *Matter) first(names []string, second bool) *domain.Entry {
 	return nil
 }
 
-// answeredFiling reports whether the citizen got a text with a filing or after it. The filing then counts as a reply.
-func (m *Matter) answeredFiling(filing *domain.Entry) bool {
-	sent := func(e domain.Entry) bool { return e.At >= filing.At && records.AnswerOf(e).State == records.AnswerSent }
-	return sent(*filing) || slices.ContainsFunc(m.Appended, sent)
+// answeredSince reports whether the citizen got a text with a step or after it. Only then does a filing, or a unit's draft
+// for the desk, count as a reply.
+func (m *Matter) answeredSince(step *domain.Entry) bool {
+	sent := func(e domain.Entry) bool { return e.At >= step.At && records.AnswerOf(e).State == records.AnswerSent }
+	return sent(*step) || slices.ContainsFunc(m.Appended, sent)
 }
 
 const whoReporter = "reporter"
