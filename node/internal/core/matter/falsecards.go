@@ -97,11 +97,19 @@ func (b *Matters) isFalse(p *policy.Policy, def *domain.Definition, r *domain.Re
 	return !everDue(p.Calendar) && (stale || everDue(p.Calendars.Strictest)), nil
 }
 
-// IssuedAfterHandover reports whether an operation issued a card for a tenant from which the matter had already gone.
+// IssuedAfterHandover reports whether an operation issued a card for a tenant from which the matter had already gone,
+// or on the strength of a step that a handover made late.
 func IssuedAfterHandover(r *domain.Record, op string) bool {
 	i := slices.IndexFunc(r.Appended, func(e domain.Entry) bool { return domain.OpText(e.Op) == op })
 	if i < 0 {
 		return false
+	}
+	card := r.Appended[i].Op
+	for _, late := range r.Late {
+		between := func(e domain.Entry) bool { return late.Op.Compare(e.Op) < 0 && e.Op.Compare(card) < 0 }
+		if late.Op.Origin == card.Origin && late.Op.Compare(card) < 0 && !slices.ContainsFunc(r.Steps, between) {
+			return true
+		}
 	}
 	for _, e := range slices.Backward(r.Steps) {
 		if (e.Effect == domain.TakeOver || e.Effect == domain.Recall) && e.At < r.Appended[i].At {

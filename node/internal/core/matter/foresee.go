@@ -158,6 +158,13 @@ func (b *Matters) CanMerge(p *policy.Policy, c policy.Caller, child *domain.Reco
 	return len(wrong) == 0, err
 }
 
+// CanUndo reports whether the guards would let somebody take back their last step.
+func (b *Matters) CanUndo(p *policy.Policy, by envelope.Actor, r *domain.Record) bool {
+	t := &Turn{b.IdleTurnUnder(p), b}
+	after, folds := t.preview(r, b.TrialOperation(p, &Draft{Ref: r.Definition, Step: &domain.Step{ID: domain.StepUndo}, Record: r.ID}, by))
+	return folds && t.guardResult(by, r, after, p.Staffed) == nil
+}
+
 // CanAdopt reports whether a late step could be taken now as it was written.
 func (b *Matters) CanAdopt(p *policy.Policy, c policy.Caller, def *domain.Definition, r *domain.Record, late domain.LateStep) bool {
 	step, _ := domain.AdoptStepAt(def, p.Box.Level(def))

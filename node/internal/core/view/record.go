@@ -480,7 +480,7 @@ func (v *Viewer) Page(f lookup.Found) (out api.Record, err error) {
 	}
 	out.Presence = v.Box.others(r.ID, v.Caller.User)
 	out.Next = v.next(def, r)
-	if last, _, until := v.Box.Undoable(v.Policy, v.Caller, def, r); until > 0 {
+	if last, by, until := v.Box.Undoable(v.Policy, v.Caller, def, r); until > 0 && v.Box.CanUndo(v.Policy, by, r) {
 		out.Undo = &api.Undoable{Title: v.StepTitle(def, last.Step), Until: until}
 	}
 	if out.Erasing, err = v.erasing(f, matter.ConsentOn(v.Policy, def, r)); err != nil {
@@ -580,7 +580,7 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 		card := cardTitles[records.Text(e.Inputs["colour"])]
 		t.Title = v.Say("按放假安排重算时限，取消"+card.ZH, card.EN+" lifted: the holidays moved the deadline")
 		if matter.IssuedAfterHandover(f.Record, records.Text(e.Inputs["quote"])) {
-			t.Title = v.Say("亮牌时此件已移交，取消"+card.ZH, card.EN+" lifted: the matter had been handed over by then")
+			t.Title = v.Say("断网期间此件已移交，取消"+card.ZH, card.EN+" lifted: the matter was handed over while the line was cut")
 		}
 		e.Inputs = nil
 	} else if title, known := records.LaterMarks[mark]; known {
