@@ -69,7 +69,7 @@ func (in Intake) TakeIn(ctx context.Context, box policy.Caller, report Report) (
 // DraftSuccessor drafts a matter that takes the place of another, with the notes that came to that one from outside.
 // People have read those, so nothing is held.
 func (in Intake) DraftSuccessor(source *domain.Record, def *domain.Definition, report Report) (drafts []*matter.Draft, err error) {
-	for _, e := range source.Appended {
+	for _, e := range records.AppendedInOrder(source) {
 		if e.Step != StepSignal && e.Step != StepToldMore || records.MarkOf(e) == records.MarkReporter ||
 			records.MarkOf(e) == records.MarkHasOutcome || records.MarkOf(e) == records.MarkInterim {
 			continue

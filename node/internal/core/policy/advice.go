@@ -15,8 +15,9 @@ func (p *Policy) Told(c Caller, def *domain.Definition, target string) bool {
 // AskedOf finds the question that the caller should answer on a matter: the newest
 // that waits, or else the newest, to which more can be said.
 func (p *Policy) AskedOf(c Caller, def *domain.Definition, r *domain.Record) (question *domain.Entry, waits bool) {
-	for i := range slices.Backward(r.Appended) {
-		e := &r.Appended[i]
+	entries := records.AppendedInOrder(r)
+	for i := range slices.Backward(entries) {
+		e := &entries[i]
 		if e.Step != records.StepConsult || e.Actor.User == c.User ||
 			!slices.ContainsFunc(records.SentTo(e), func(t string) bool { return p.Told(c, def, t) }) {
 			continue

@@ -50,7 +50,7 @@ func DossierCheck(r *domain.Record) (state string, by domain.Entry) {
 		return DossierUnfiled, by
 	}
 	state = DossierWaits
-	for _, e := range r.Appended {
+	for _, e := range AppendedInOrder(r) {
 		if words, _ := e.Inputs["clocks"].([]string); MarkOf(e) == MarkDossierPassed && len(words) == 1 {
 			if state, by = DossierChanged, e; words[0] == dossierEdition(r) {
 				return DossierPassed, e

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 )
 
@@ -161,6 +162,22 @@ func Happened(e domain.Entry) int64 {
 // ApartMark tells the numbers of matters that accuse somebody: in a row of their
 // own they leave no gap in which the accused could read that there is one.
 const ApartMark = "密"
+
+// AppendedInOrder returns the appended entries, which are stored box by box, in the order of their times. The entries of one box
+// keep their order even if its clock was set back. Use it wherever the last entry decides, and do not change the result.
+func AppendedInOrder(r *domain.Record) []domain.Entry {
+	all := r.Appended
+	if len(all) == 0 || all[0].Op.Origin == all[len(all)-1].Op.Origin {
+		return all
+	}
+	at := make(map[envelope.OpID]int64, len(all))
+	for i, e := range slices.Backward(all) {
+		if at[e.Op] = e.At; i+1 < len(all) && all[i+1].Op.Origin == e.Op.Origin {
+			at[e.Op] = min(e.At, at[all[i+1].Op])
+		}
+	}
+	return slices.SortedStableFunc(slices.Values(all), func(a, b domain.Entry) int { return cmp.Compare(at[a.Op], at[b.Op]) })
+}
 
 // AllEntries merges both parts of the timeline by time, steps first. It leaves out the steps that only made a request possible.
 func AllEntries(r *domain.Record) []domain.Entry {

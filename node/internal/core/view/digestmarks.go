@@ -23,7 +23,7 @@ func answersForArchive(role string) bool {
 
 // digestDecisions reads the marks of a case. An earlier release lets anybody mark a note, so the author's role is checked.
 func (v *Viewer) digestDecisions(r *domain.Record) (d digestDecisions, err error) {
-	for _, e := range r.Appended {
+	for _, e := range records.AppendedInOrder(r) {
 		mark, role := records.MarkOf(e), e.Actor.Role
 		if !records.IsDigestMark(mark) || len(e.Sealed) == 0 || role != domain.RoleMediator && !answersForArchive(role) {
 			continue

@@ -37,8 +37,9 @@ func (v *Viewer) answerFor(f lookup.Found) *domain.Entry {
 	if at < 0 || !records.Unread(r, r.Copies[at], v.Caller.User) {
 		return nil
 	}
-	for i := range slices.Backward(r.Appended) {
-		if e := &r.Appended[i]; e.Step == records.StepAdvise && slices.Contains(records.SentTo(e), me) {
+	entries := records.AppendedInOrder(r)
+	for i := range slices.Backward(entries) {
+		if e := &entries[i]; e.Step == records.StepAdvise && slices.Contains(records.SentTo(e), me) {
 			return e
 		}
 	}

@@ -102,9 +102,9 @@ func entryOf(p *policy.Policy, r *domain.Record, year int) *entry {
 	case c.Asked != nil:
 		e.state, e.asked = stateAsked, c.Asked
 	default:
-		for i, note := range r.Appended {
+		for _, note := range records.AppendedInOrder(r) {
 			if mark := records.MarkOf(note); yearOf(note.At) == year && (mark == records.MarkKept || mark == records.ErasingStopped) {
-				e.state, e.kept = stateKept, &r.Appended[i]
+				e.state, e.kept = stateKept, &note
 			}
 		}
 	}

@@ -43,8 +43,9 @@ func (b *Wall) outline() (*domain.Record, *domain.Entry, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	for i := range slices.Backward(r.Appended) {
-		if e := &r.Appended[i]; e.Effect == domain.Attach {
+	entries := records.AppendedInOrder(r)
+	for i := range slices.Backward(entries) {
+		if e := &entries[i]; e.Effect == domain.Attach {
 			return r, e, nil
 		}
 	}

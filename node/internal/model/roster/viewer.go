@@ -123,7 +123,7 @@ func (v *Viewer) swapAsked(r *domain.Record) *api.SwapRequest {
 		}
 	}
 	var out *api.SwapRequest
-	for _, e := range r.Appended {
+	for _, e := range records.AppendedInOrder(r) {
 		if with, ok := e.Inputs["with"].(string); ok && e.Step == "ask_swap" && e.At > decided {
 			out = &api.SwapRequest{By: v.view.ActorName(e.Actor), With: v.view.AccountName(with), WithID: with, At: e.At}
 		}
