@@ -47,6 +47,11 @@ func (f *form) decideDigest() bool {
 		return false
 	}
 	f.m.digest, f.w.reached[f.verb] = wish, true
+	var now page
+	f.by.must("GET", f.m.path(), nil, &now)
+	if f.verb == "correct_digest" && (now.HeldDigest == nil || !strings.Contains(now.HeldDigest.Facts, wish.correction)) {
+		f.w.fail("11 a correction has no effect", "%s", f.m.name)
+	}
 	return true
 }
 

@@ -301,18 +301,19 @@ func (m *matter) protection() (p protection) {
 		}
 		for _, r := range versions {
 			p.restricted = p.restricted || restricted(part.kind, r)
-			if restricted(part.kind, r) && accuses(r.Open) && part.kind.Family != domain.FamilyMediation {
+			accusing := accuses(r.Open) && part.kind.Family != domain.FamilyMediation // An informer's case is merely restricted.
+			if restricted(part.kind, r) && accusing {
 				p.accusation, p.accused = true, append(p.accused, m.w.accusedIn(r)...)
 			}
 			p.named = slices.Concat(p.named, r.List(domain.FieldAssigned), []string{r.CreatedBy.String()})
-			if !accuses(r.Open) && part.isOpen() {
+			if !accusing && part.isOpen() {
 				p.waitsAt = append(p.waitsAt, r.Holder, r.Custodian, r.Text(domain.FieldCommittee))
 			}
 			for _, late := range r.OpenLate() { // One office must decide on it, and the other is told what became of its work.
 				p.waitsAt, p.team = append(p.waitsAt, r.Custodian), append(p.team, m.w.box(late.Actor.Organisation).code)
 			}
 			for _, e := range slices.Concat(r.Steps, r.Appended) {
-				if !accuses(r.Open) && e.Actor.Organisation == r.Holder {
+				if !accusing && e.Actor.Organisation == r.Holder {
 					p.named = append(p.named, e.Actor.User.String()) // They handle this part personally.
 				}
 			}

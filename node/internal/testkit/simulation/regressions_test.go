@@ -10,6 +10,20 @@ import (
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"a warning that rose behind a cut rings after a recall": `weather warn county colour=blue; line cut A; weather warn county
+		c.officer recall county; line heal all`,
+	"an emergency from behind a cut rings after a recall": `a.duty event.register m1; line cut A; c.officer recall m1
+		a.duty amend m1 urgency=emergency; line heal all`,
+	"an informer's case is no accusation of its own": `a.duty petition.receive m1 class=claim; a.petition register m1; a.leader mediate m1
+		a.petition amend m1 class=accusation accused=a.duty; a.mediator amend m1.mediation restricted=informer`,
+	"an undo that would end an accusation is not offered": "citizen report m1; a.duty accept m1 restricted=informer; a.duty undo m1",
+	"a unit's draft is no reply": `citizen report m1; a.duty accept m1; a.duty dispatch m1 to=A.station; time pass 400h
+		a.station reply m1`,
+	// Notes are stored in the order of the boxes' keys, so it takes both directions to find the wrong order.
+	"the county's correction of a digest follows the township's": `a.mediator mediation.register m1; a.justice correct_digest m1
+		a.mayor offer m1 to=C; c.justice take_over m1; c.leader correct_digest m1`,
+	"a township's correction of a digest follows the county's": `a.mediator mediation.register m1; a.mayor offer m1 to=C
+		c.justice take_over m1; c.leader correct_digest m1; c.officer recall m1 to=A; a.justice correct_digest m1`,
 	"late words are dismissed in the form of the step": `a.grid hazard.found m1; a.leader offer m1; line cut A; a.duty amend m1
 		b.leader take_over m1; c.officer recall m1; line heal all; a.duty adopt m1 quote=dismiss; time pass 1m`,
 	"the type of a case is no wording of its digest": `a.petition petition.receive m1 class=suggestion; a.duty register m1 type=0904
@@ -197,7 +211,7 @@ func TestTheTimelineSaysWhyAStaleCardWasLifted(t *testing.T) {
 		}
 		w.settle()
 		page := w.person("b.duty").call("GET", w.matter("m1").path(""), nil, nil).Body.String()
-		if !strings.Contains(page, "亮牌时此件已移交") || strings.Contains(page, "放假") {
+		if !strings.Contains(page, "断网期间此件已移交") || strings.Contains(page, "放假") {
 			t.Error(page)
 		}
 	})

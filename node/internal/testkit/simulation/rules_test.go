@@ -41,11 +41,26 @@ func (w *world) judgeMove(f *form) {
 		w.somebodyHasIt(m)
 		w.papersStay(m, f.verb)
 		w.emergencyStays(m)
+		w.lateEmergencyRings(m)
 		w.cardsAreDue(m)
 	}
 	if f.m != nil && slices.ContainsFunc(f.markers, isAddressed) &&
 		slices.ContainsFunc(f.m.complaint(), func(m *matter) bool { return m.receipt != nil }) {
 		w.judgeReceipts()
+	}
+}
+
+// lateEmergencyRings is the part of rule 8 for a step that made a matter an emergency, but came after the matter had left its box.
+func (w *world) lateEmergencyRings(m *matter) {
+	r := m.record()
+	raises := func(l domain.LateStep) bool { return l.Open[records.FieldUrgency] == records.UrgencyEmergency }
+	if !m.isOpen() || r.Erased || r.Refused || records.IsEmergency(r) || !slices.ContainsFunc(r.Undecided(), raises) {
+		return
+	}
+	var list api.AlarmList
+	w.box(r.Custodian).person(domain.RoleLeader).must("GET", "/alarms", nil, &list)
+	if !m.protection().restricted && !slices.ContainsFunc(list.Items, func(a api.Alarm) bool { return a.Record == m.id && a.Level == 1 }) {
+		w.fail("8 a late emergency does not ring", "%s", m.name)
 	}
 }
 
