@@ -596,27 +596,41 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 		return t, nil
 	}
 	t.Inputs = v.Inputs(f.Def, step, e)
-	for _, s := range e.Sealed {
-		if s.Part != seal.Full || s.Path != domain.InNote {
-			continue
+	note, remark := records.FullValue(e.Sealed, domain.InNote), (*envelope.SealedField)(nil)
+	if adopted && note != nil { // A note of the adopter's is stored in place of the author's, which stays with the late step.
+		if first := records.FullValue(late.Sealed, domain.InNote); first != nil && !slices.Equal(first.Box, note.Box) {
+			note, remark = first, note
 		}
-		own := !v.Caller.User.IsZero() && (e.Actor.User == v.Caller.User || adopter.User == v.Caller.User) // people read what they wrote
-		if f.Sight < domain.SightText && !own && !v.returnedToViewer(f, e) {
-			t.Note = &api.Value{Hidden: true}
-			continue
-		}
-		text, err := v.OpenOrErased(f.Record, s)
-		if err != nil {
-			return t, err
-		}
-		if f.Sight < domain.SightTeam && !own {
-			text = domain.MaskText(text)
-		}
-		t.Note = &api.Value{V: text, Hidden: text == ""}
 	}
 	var err error
+	if t.Note, err = v.noteValue(f, e, note, e.Actor.User, adopter.User); err != nil {
+		return t, err
+	}
+	added, err := v.noteValue(f, e, remark, adopter.User)
+	if err != nil {
+		return t, err
+	}
+	if added != nil && !added.Hidden {
+		t.Note = &api.Value{V: records.NoteText(t) + v.Say("\n采纳时说明：", "\nOn adopting it: ") + records.Text(added.V)}
+	}
 	t.Changed, err = v.changed(f, e)
 	return t, err
+}
+
+// noteValue opens an entry's note as far as the viewer may read it, or returns nil for none. Its authors always read it.
+func (v *Viewer) noteValue(f lookup.Found, e domain.Entry, note *envelope.SealedField, authors ...envelope.RecordID) (*api.Value, error) {
+	if note == nil {
+		return nil, nil
+	}
+	own := !v.Caller.User.IsZero() && slices.Contains(authors, v.Caller.User)
+	if f.Sight < domain.SightText && !own && !v.returnedToViewer(f, e) {
+		return &api.Value{Hidden: true}, nil
+	}
+	text, err := v.OpenOrErased(f.Record, *note)
+	if f.Sight < domain.SightTeam && !own {
+		text = domain.MaskText(text)
+	}
+	return &api.Value{V: text, Hidden: text == ""}, err
 }
 
 func (v *Viewer) ActorName(a envelope.Actor) string {
