@@ -109,9 +109,9 @@ func (s *service) fieldsOfPart(def *domain.Definition, r *domain.Record, in matt
 	return fields, nil
 }
 
-// offerSplit adds the action to the page of a call.
+// offerSplit adds the action to the page of a call whose text this box can read.
 func (s *service) offerSplit(v *view.Viewer, f lookup.Found, out *api.Record) {
-	if !s.maySplit(v.Caller, f.Def, f.Record) {
+	if !s.maySplit(v.Caller, f.Def, f.Record) || s.app.Records.RequireKeys(f.Record, f.Record.Sealed...) != nil {
 		return
 	}
 	a := api.Action{Step: actionSplit, Effect: actionSplit, Title: v.Say("拆分诉求", "Split off a demand"), Initials: "cfsq", Allowed: true,

@@ -134,6 +134,11 @@ func (b *petitions) guardMediation(def *domain.Definition, r *domain.Record, wro
 		wrong.Add("step", "lacking", "请先登记信访人", "Enter the petitioner first.")
 	case m != nil && m.ended == 0:
 		wrong.Add("step", "mediating", "已经在调解", "It is being mediated already.")
+	case err == nil:
+		var awaited *errs.InputError
+		if err = b.app.Records.RequireKeys(r, r.Sealed...); errors.As(err, &awaited) {
+			wrong.Fields, err = append(wrong.Fields, awaited.Fields...), nil
+		}
 	}
 	return err
 }
@@ -180,9 +185,6 @@ func (b *petitions) openCase(c policy.Caller, d *matter.Draft, r *domain.Record)
 const mostApplicants = 49
 
 func (b *petitions) caseFields(d *matter.Draft, r *domain.Record) (map[string]any, error) {
-	if err := b.app.Records.RequireKeys(r, r.Sealed...); err != nil {
-		return nil, err
-	}
 	text := b.app.Records.Carry(r, app.SameComplaint)
 	fields, err := text.Values(domain.FieldVillage, "people_count", records.FieldRestricted)
 	if err != nil {
