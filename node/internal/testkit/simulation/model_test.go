@@ -311,6 +311,9 @@ func (m *matter) protection() (p protection) {
 			}
 			for _, late := range r.OpenLate() { // One office must decide on it, and the other is told what became of its work.
 				p.waitsAt, p.team = append(p.waitsAt, r.Custodian), append(p.team, m.w.box(late.Actor.Organisation).code)
+				if named, ok := late.Open[domain.FieldAssigned].([]string); ok && late.Step == "name" { // A cut-off box may add a reader itself.
+					p.named = append(p.named, named...)
+				}
 			}
 			for _, e := range slices.Concat(r.Steps, r.Appended) {
 				if !accusing && e.Actor.Organisation == r.Holder {

@@ -10,6 +10,14 @@ import (
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"an adopter's note leaves the author's": `a.cadre hazard.found_fixed m1; a.leader offer m1; line cut A; a.duty amend m1 note=yes
+		b.duty take_over m1; line heal all; b.duty adopt m1 note=yes`,
+	"a reader is added behind a cut": `weather measure gauge; time pass 192h; line cut A; c.officer recall gauge
+		a.duty amend gauge restricted=informer; weather warn province; line heal all`,
+	"no split is offered while the text is behind a cut": `a.grid event.report_village m1; line cut A; c.officer recall m1 to=B
+		b.duty split m1`,
+	"no mediation is offered while the text is behind a cut": `a.petition petition.receive m1 class=claim; a.petition register m1
+		line cut A; c.officer recall m1 to=B; b.petition mediate m1`,
 	"a warning that rose behind a cut rings after a recall": `weather warn county colour=blue; line cut A; weather warn county
 		c.officer recall county; line heal all`,
 	"an emergency from behind a cut rings after a recall": `a.duty event.register m1; line cut A; c.officer recall m1
