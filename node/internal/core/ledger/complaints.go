@@ -73,9 +73,9 @@ func (b complaintReader) Sources(id envelope.RecordID) (ids []envelope.RecordID,
 	return ids, err
 }
 
-// Conflicts also returns pending steps that have lost their effect and have no verdict yet. That happens when the county
-// returns an offer while the township works on.
-func (b complaintReader) Conflicts(r *domain.Record) (steps []domain.LateStep, err error) {
+// Conflicts returns the steps of people on a record that lost against another box's step. It includes pending steps that have
+// lost their effect and have no verdict yet. That happens when the county returns an offer while the township works on.
+func (b *Ledger) Conflicts(r *domain.Record) (steps []domain.LateStep, err error) {
 	returned := false
 	for i := range r.Steps {
 		returned = returned || r.Steps[i].Effect == domain.ReturnOffer

@@ -22,6 +22,8 @@ var regressions = map[string]string{
 		c.officer recall county; line heal all`,
 	"an emergency from behind a cut rings after a recall": `a.duty event.register m1; line cut A; c.officer recall m1
 		a.duty amend m1 urgency=emergency; line heal all`,
+	"an emergency that loses against a returned offer rings": `a.duty event.register m1; a.leader offer m1 to=C; line cut A
+		c.officer return_offer m1; a.duty amend m1 urgency=emergency; line heal all`,
 	"an informer's case is no accusation of its own": `a.duty petition.receive m1 class=claim; a.petition register m1; a.leader mediate m1
 		a.petition amend m1 class=accusation accused=a.duty; a.mediator amend m1.mediation restricted=informer`,
 	"an undo that would end an accusation is not offered": "citizen report m1; a.duty accept m1 restricted=informer; a.duty undo m1",

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/figure"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
+	"github.com/fengqiao/fengqiao/node/internal/inside"
 	"github.com/fengqiao/fengqiao/node/internal/feature/figures"
 	"github.com/fengqiao/fengqiao/node/internal/feature/inbox"
 )
@@ -50,11 +51,13 @@ func (w *world) judgeMove(f *form) {
 	}
 }
 
-// lateEmergencyRings is the part of rule 8 for a step that made a matter an emergency, but came after the matter had left its box.
+// lateEmergencyRings is the part of rule 8 for a step that made a matter an emergency, but came late or lost a conflict.
 func (w *world) lateEmergencyRings(m *matter) {
 	r := m.record()
 	raises := func(l domain.LateStep) bool { return l.Open[records.FieldUrgency] == records.UrgencyEmergency }
-	if !m.isOpen() || r.Erased || r.Refused || records.IsEmergency(r) || !slices.ContainsFunc(r.Undecided(), raises) {
+	lost, err := inside.Of(w.box(r.Custodian)).Custody.Conflicts(r)
+	w.check(err)
+	if !m.isOpen() || r.Erased || r.Refused || records.IsEmergency(r) || !slices.ContainsFunc(append(lost, r.Undecided()...), raises) {
 		return
 	}
 	var list api.AlarmList
