@@ -13,13 +13,15 @@ import (
 )
 
 // A tenant that is given a matter by a recall may pass it on before the keys have reached it, because the former custodian is
-// cut off. The former custodian therefore grants its keys to each later custodian too. Record.OwesContent covers the first.
+// cut off. The former custodian therefore grants its keys to each later custodian too. Record.OwesContent covers the first,
+// unless that tenant had a grant before.
 
 const recalledJob = "keys.recalled"
 
-// owesLaterCustodian reports whether a matter has moved on since it was recalled from a tenant, and lacks that tenant's grant.
-func owesLaterCustodian(p *policy.Policy, r *domain.Record, former string) bool {
-	if r.Epoch < 3 || r.Erased || r.Refused || r.Custodian == former || r.OwesContent(p, former) {
+// owesLaterCustodian reports whether a matter was recalled from this box's tenant, and its custodian lacks a current grant.
+func (b *Matters) owesLaterCustodian(p *policy.Policy, r *domain.Record) bool {
+	former := b.Organisation()
+	if r.Epoch < 2 || r.Erased || r.Refused || r.Custodian == former || r.OwesContent(p, former) {
 		return false
 	}
 	had, recalled := p.TenantOf(r.Reporter), false
@@ -33,8 +35,20 @@ func owesLaterCustodian(p *policy.Policy, r *domain.Record, former string) bool 
 		had = e.Target
 	}
 	return recalled && !slices.ContainsFunc(r.Appended, func(e domain.Entry) bool {
-		return e.Effect == domain.GrantContent && e.Target == r.Custodian && p.TenantOf(e.Actor.Organisation) == former
+		return e.Effect == domain.GrantContent && e.Target == r.Custodian && p.TenantOf(e.Actor.Organisation) == former &&
+			!b.workedSince(r, e.Op)
 	})
+}
+
+// workedSince reports whether this box may have drawn or received keys of a matter after a grant. Notes count only where the
+// matter may have been here again, since those on another tenant's matter are sealed for that tenant.
+func (b *Matters) workedSince(r *domain.Record, grant envelope.OpID) bool {
+	own := b.ID.Origin()
+	later := func(e domain.Entry) bool { // No grant from here can follow what a clone with a higher incarnation wrote.
+		return e.Op.Origin == own && e.Op.Incarnation <= b.ID.Incarnation() && (grant.Origin != own || e.Op.Compare(grant) > 0)
+	}
+	return slices.ContainsFunc(r.Steps, later) ||
+		r.Epoch > 2 && slices.ContainsFunc(r.Appended, func(e domain.Entry) bool { return len(e.Sealed) > 0 && later(e) })
 }
 
 // followRecall does what a change of custodian leaves to this box. An accusation that came here may need a handler at once.
@@ -49,7 +63,7 @@ func (b *Matters) followRecall(ctx context.Context, r *domain.Record) error {
 
 func (b *Matters) grantLaterCustodian(ctx context.Context, r *domain.Record) error {
 	p := b.Policy.Load()
-	if !owesLaterCustodian(p, r, b.Organisation()) || !slices.Contains(p.MemberTenants(), r.Custodian) {
+	if !b.owesLaterCustodian(p, r) || !slices.Contains(p.MemberTenants(), r.Custodian) {
 		return nil
 	}
 	if _, hasKey := b.Grantee(p, r.Custodian); !hasKey {
