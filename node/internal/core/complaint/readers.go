@@ -12,7 +12,7 @@ import (
 func (c *Complaint) readersOf(m *member) []string {
 	accused := func(account string) bool { return c.accused.Involves(c.policy, m.record, account) }
 	if m.accuses() {
-		return slices.DeleteFunc(slices.Clone(domain.Named(m.def, m.record)), accused)
+		return slices.DeleteFunc(c.namedFor(m), accused)
 	}
 	barred := func(account string) bool { return accused(account) || !c.readsBare(m, account) }
 	readers := slices.DeleteFunc(slices.Clone(c.named), barred)
@@ -29,6 +29,26 @@ func (c *Complaint) readersOf(m *member) []string {
 	}
 	slices.Sort(readers)
 	return slices.Compact(readers)
+}
+
+// namedFor returns the named readers of an accusation. Nobody can be named on a duplicate any more, so those of the accusation
+// that it was merged into read it too. If it does not say whom it accuses, they do so only when its own readers have left.
+func (c *Complaint) namedFor(m *member) []string {
+	named := slices.Clone(domain.Named(m.def, m.record))
+	if c.unreadable || !m.record.Has(domain.FieldAccused) && slices.ContainsFunc(named, c.policy.Works) {
+		return named
+	}
+	for range c.members { // Merges at two boxes can form a circle.
+		if m = c.byID[m.record.Parent]; m == nil || !m.accuses() {
+			break
+		}
+		for _, account := range domain.Named(m.def, m.record) {
+			if !slices.Contains(named, account) {
+				named = append(named, account)
+			}
+		}
+	}
+	return named
 }
 
 // readsBare reports whether an account reads all of a record by the record's own rules. Inheriting gives nobody more than that.
