@@ -27,10 +27,11 @@ func (v *Viewer) actions(def *domain.Definition, r *domain.Record) ([]api.Action
 		a, err := v.action(def, step, r, objects)
 		out, failed = append(out, a), errors.Join(failed, err)
 	}
-	asked := matter.ConsentOn(v.Policy, def, r).Asked != nil // see Erasing for what may be done then
+	_, takesNotes := records.StepOf(def, domain.Note)                       // A request to erase is stored as a note.
+	mayAsk := takesNotes && matter.ConsentOn(v.Policy, def, r).Asked == nil // See Erasing for what may be done after a request.
 	for i := range def.Steps {
 		step := &def.Steps[i]
-		if step.Effect == domain.Create || step.Effect == domain.Erase && asked || hiddenEffect(step.Effect) || !v.Offers(def, step, r) {
+		if step.Effect == domain.Create || step.Effect == domain.Erase && !mayAsk || hiddenEffect(step.Effect) || !v.Offers(def, step, r) {
 			continue
 		}
 		offer(def, step)
