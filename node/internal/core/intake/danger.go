@@ -79,7 +79,7 @@ func (in Intake) Ring(ctx context.Context, c Cry) error {
 }
 
 // ringForAddition rings for a cry that is added to r, on which people work as lead. If that is of a kind which the desk
-// does not read, such as a mediation case, the cry also becomes an event.
+// does not read, such as a mediation case, the cry also becomes an event, which is restricted if the matter is.
 func (in Intake) ringForAddition(ctx context.Context, box policy.Caller, r, lead *domain.Record, a Addition) error {
 	p := in.matters.Policy.Load()
 	desk := domain.Subject{Grants: []domain.Grant{{Role: domain.RoleDutyOfficer, Organisation: lead.Custodian}}}
@@ -105,8 +105,28 @@ func (in Intake) ringForAddition(ctx context.Context, box policy.Caller, r, lead
 	if r.Definition.ID != records.KindEvent {
 		a.Fields["source"] = "public"
 	}
+	if reason := in.matters.RestrictedFor(def, lead); reason == matter.Informed {
+		a.Confidential = true
+	} else if reason != "" {
+		a.Fields[records.FieldRestricted] = reason
+	}
 	_, err := in.keepApart(ctx, box, r.ID, r, a)
 	return err
+}
+
+// criesForRestrictedCase reports whether an event is a cry that was added to a restricted matter of another kind.
+// Lifting its hold would file it, and leave the cry where the desk cannot read it.
+func (in Intake) criesForRestrictedCase(r *domain.Record) (bool, error) {
+	origin, err := in.addedTo(r)
+	if origin == nil {
+		return false, err
+	}
+	lead, err := in.leading(origin)
+	if err != nil || lead.Definition.ID == records.KindEvent || !in.restricted(lead) {
+		return false, unlessMissing(err)
+	}
+	_, err = in.matters.Record(Cry{Key: r.ID.String(), Tenant: in.matters.Policy.Load().TenantOf(r.Reporter)}.id())
+	return err == nil, unlessMissing(err)
 }
 
 // alarmWith drafts the alarm for the words of some steps on one matter, so that both are written or neither.

@@ -20,10 +20,15 @@ const (
 	stepRelease = "release_reporter"
 )
 
-func (in Intake) mayLift(c policy.Caller, def *domain.Definition, r *domain.Record) bool {
+func (in Intake) mayLift(c policy.Caller, def *domain.Definition, r *domain.Record) (bool, error) {
 	p := in.matters.Policy.Load()
-	return records.Held(def, r) && in.matters.Sits(r.Custodian) && domain.SightOf(p, c.Subject, def, r) == domain.SightTeam &&
+	decides := records.Held(def, r) && in.matters.Sits(r.Custodian) && domain.SightOf(p, c.Subject, def, r) == domain.SightTeam &&
 		(domain.Accuses(def, r.Bare()) || policy.KeepsReporter(c, r))
+	if !decides {
+		return false, nil
+	}
+	stays, err := in.criesForRestrictedCase(r)
+	return !stays, err
 }
 
 // lift makes an ordinary matter of a held one, or passes a held addition on to its matter. An
@@ -35,7 +40,9 @@ func (in Intake) lift(ctx context.Context, c policy.Caller, id envelope.RecordID
 	if err != nil || WasLifted(r) {
 		return r, err
 	}
-	if !in.mayLift(c, def, r) {
+	if may, err := in.mayLift(c, def, r); err != nil {
+		return nil, err
+	} else if !may {
 		return nil, errs.ErrForbidden
 	}
 	fields, err := in.liftedFields(def, r)
@@ -85,7 +92,9 @@ func (in Intake) liftedFields(def *domain.Definition, r *domain.Record) (map[str
 // annotate says on a matter's page what is held or withheld, and offers the desk its steps.
 func (in Intake) annotate(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	r, def := f.Record, f.Def
-	if in.mayLift(v.Caller, def, r) {
+	if may, err := in.mayLift(v.Caller, def, r); err != nil {
+		return err
+	} else if may {
 		out.Notes = append(out.Notes, holdNote(v, def, r))
 	}
 	if _, alongside := records.Alongside(r); f.Sight == domain.SightTeam && (records.IsOpen(def, r) || alongside) {

@@ -50,7 +50,7 @@ func (b *Matters) ExcerptsOf(r *domain.Record) (Copy, []Excerpt, error) {
 		return Copy{}, []Excerpt{{From: origin}}, nil
 	}
 	if relation == records.RelationAddition {
-		return heldAddition, []Excerpt{{From: origin, Paths: []string{"reporter_name", "reporter_phone", "content"}}}, nil
+		return heldAddition, []Excerpt{{From: origin, Paths: []string{"reporter_name", "reporter_phone", "title", "content"}}}, nil
 	}
 	for i := range b.declaredCopies {
 		switch c := &b.declaredCopies[i]; {

@@ -148,7 +148,8 @@ func (b *Matters) CanMerge(p *policy.Policy, c policy.Caller, child *domain.Reco
 		return false, nil
 	}
 	def, _ := p.Definition(child.Definition) // The caller has opened the matter.
-	if restriction, err := b.restrict(def, child, b.protection(parent.Def, parent.Record)); err != nil || shutsOut(p, c, restriction, child) {
+	restriction, err := b.restrict(def, child, b.RestrictedFor(parent.Def, parent.Record))
+	if err != nil || shutsOut(p, c, restriction, child) {
 		return false, err
 	}
 	x := rehearse(b, p, c, parent.Def, step, parent.Record)

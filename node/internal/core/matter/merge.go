@@ -186,7 +186,7 @@ func (b *Matters) opening(c policy.Caller, d *Draft, r *domain.Record) ([]*Draft
 			in.Fields[key] = v
 		}
 	}
-	reason := b.protection(d.Def, from)
+	reason := b.RestrictedFor(d.Def, from)
 	if def, _, ok := b.Policy.Load().Kind(o.Kind); ok && MayRestrict(def, reason) && in.Fields[records.FieldRestricted] == nil {
 		in.Fields[records.FieldRestricted] = reason
 	}

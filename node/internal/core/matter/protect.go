@@ -19,10 +19,10 @@ const (
 // samePeople are the relations of matters that concern the same people.
 var samePeople = []string{"same", "repeat", "follows", "causes", "review", "rereview"}
 
-// protection is the reason for which a matter is restricted, "" where it is
+// RestrictedFor is the reason for which a matter is restricted, "" where it is
 // not. Some kinds are restricted by a field of their own; what that means
 // elsewhere is a mapping of the catalogue.
-func (b *Matters) protection(def *domain.Definition, r *domain.Record) string {
+func (b *Matters) RestrictedFor(def *domain.Definition, r *domain.Record) string {
 	if !domain.Restricted(def, r) {
 		return ""
 	}
@@ -91,10 +91,10 @@ func (b *Matters) protecting(d *Draft, r *domain.Record, other envelope.RecordID
 	if err != nil {
 		return nil, nil, err
 	}
-	if own, err = b.restrict(d.Def, r, b.protection(def, o)); err != nil {
+	if own, err = b.restrict(d.Def, r, b.RestrictedFor(def, o)); err != nil {
 		return nil, nil, err
 	}
-	others, err = b.restrict(def, o, b.protection(d.Def, WithValues(r, d)))
+	others, err = b.restrict(def, o, b.RestrictedFor(d.Def, WithValues(r, d)))
 	return own, others, err
 }
 
