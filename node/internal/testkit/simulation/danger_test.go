@@ -1,6 +1,7 @@
 package simulation
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -32,6 +33,25 @@ func (w *world) criesAt(b *box) []api.Alarm {
 	return filter(list.Items, func(a api.Alarm) bool { return a.Reason == records.ReasonDanger && a.Level == 1 && a.State == "raised" })
 }
 
+// becameEvent notes that a cry on a matter which the desk does not read got an event of its own. That event stays with the desk.
+func (f *form) becameEvent(event *domain.Record) {
+	if origin, relation := records.Origin(event); relation != records.RelationAddition || origin.String() != f.m.id {
+		return
+	}
+	if restricted(f.m.kind, f.m.record()) && !event.Has(records.FieldRestricted) {
+		f.w.fail("2 the event for a cry on a restricted matter is not restricted", "%s", f.matter)
+	}
+	at := f.w.box(event.Custodian)
+	desk := cmp.Or(at.person("duty"), at.person("officer"))
+	page := desk.call("GET", (&matter{id: event.ID.String()}).path(), nil, nil).Body.String()
+	if restricted(f.m.kind, f.m.record()) && !accuses(event.Open) && (!strings.Contains(page, "有人被困") || strings.Contains(page, "转入原件")) {
+		f.w.fail("10 the desk cannot read a cry, or is asked to put it out of its sight", "%s", f.matter)
+	}
+	for _, k := range f.markers {
+		k.event = event
+	}
+}
+
 // criesRing is rule 10: each cry raises an alarm of its own at once, even over a cut line, the alarm
 // rings until the desk calls it off, and the desk which has the matter hears it too.
 func (w *world) criesRing(f *form) {
@@ -50,6 +70,9 @@ func (w *world) criesRing(f *form) {
 	for _, b := range w.boxes {
 		for _, a := range w.criesAt(b) {
 			ringing[a.ID], desks = true, append(desks, b.code)
+			if cried && !w.cries.heard[a.ID] && a.Record != "" && f.m.kind.ID != records.KindEvent {
+				f.becameEvent((&matter{w: w, id: a.Record}).record())
+			}
 		}
 	}
 	for id := range w.cries.heard {
@@ -63,6 +86,9 @@ func (w *world) criesRing(f *form) {
 	w.cries.heard = ringing
 	for _, cry := range w.cries.sent {
 		r := cry.m.record()
+		if k := first(cry.markers, func(k *marker) bool { return k.event != nil }); k != nil {
+			r = k.event
+		}
 		if w.whole() && len(cry.m.complaint()) == 1 && r.Offer == nil && !r.Erased && !slices.Contains(desks, r.Custodian) {
 			w.fail("10 a cry does not reach the desk that has its matter", "%s", cry.matter)
 		}

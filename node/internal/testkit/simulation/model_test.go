@@ -47,7 +47,8 @@ type marker struct {
 	restricted       bool    // its matter was, when it was typed
 	author           *person // nil for an outsider
 	m                *matter
-	replaced         bool // somebody changed it, took it back or dismissed it
+	replaced         bool           // somebody changed it, took it back or dismissed it
+	event            *domain.Record // the one that it also became, as a cry for help
 }
 
 func (k *marker) String() string { return fmt.Sprintf("the %s of %q on %s", k.path, k.verb, k.m.name) }
@@ -344,6 +345,8 @@ func (p protection) excludes(who *person, k *marker) string {
 		return "an administrator"
 	case slices.Contains(p.accused, who.id):
 		return "the accused"
+	case k.event != nil && who.org == k.event.Custodian:
+		return ""
 	case p.accusation && !slices.Contains(p.named, who.id) && !slices.Contains(p.waitsAt, who.org):
 		return "somebody who is not named"
 	case p.restricted && !slices.ContainsFunc(p.team, who.worksAt) && !slices.Contains(p.team, who.id) && !slices.Contains(p.named, who.id):

@@ -24,6 +24,17 @@ var regressions = map[string]string{
 		a.duty amend m1 urgency=emergency; line heal all`,
 	"an emergency that loses against a returned offer rings": `a.duty event.register m1; a.leader offer m1 to=C; line cut A
 		c.officer return_offer m1; a.duty amend m1 urgency=emergency; line heal all`,
+	"a second recall brings the keys of the second stay": `a.grid errand.receive m1; c.officer recall m1; c.officer recall m1
+		a.duty offer m1; b.leader take_over m1; b.duty lack m1; c.officer recall m1`,
+	"a second recall brings the key of a note": `a.duty event.register m1; c.officer recall m1 to=B; c.officer recall m1 to=A
+		c.officer recall m1 to=B; b.duty note m1; c.officer recall m1 to=A`,
+	"a merged accusation outlasts its reader": `a.petition petition.receive m1 accused=a.justice
+		a.petition petition.receive m2 accused=a.justice; a.petition merge_into m2; staff leave a.petition by=nobody; time pass 1h`,
+	"a kind without notes offers no erasure": "a.justice clause.add m1; a.mediator close m1; a.leader erase m1",
+	"the event for a cry stays when its case moves": `a.duty mediation.register m1; a.justice hand_receipt m1; citizen follow m1 cry=yes
+		a.mayor offer m1; a.justice accept m1; b.leader take_over m1`,
+	"a cry on a restricted case is restricted": `a.duty mediation.register m1; a.justice hand_receipt m1; a.justice accept m1
+		citizen follow m1 cry=yes; time pass 1m`,
 	"an informer's case is no accusation of its own": `a.duty petition.receive m1 class=claim; a.petition register m1; a.leader mediate m1
 		a.petition amend m1 class=accusation accused=a.duty; a.mediator amend m1.mediation restricted=informer`,
 	"an undo that would end an accusation is not offered": "citizen report m1; a.duty accept m1 restricted=informer; a.duty undo m1",

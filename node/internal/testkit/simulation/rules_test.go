@@ -13,9 +13,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/figure"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
-	"github.com/fengqiao/fengqiao/node/internal/inside"
 	"github.com/fengqiao/fengqiao/node/internal/feature/figures"
 	"github.com/fengqiao/fengqiao/node/internal/feature/inbox"
+	"github.com/fengqiao/fengqiao/node/internal/inside"
 )
 
 // current leaves out the matters that a long run has shelved, so that a move costs no more in its last month than in its first.

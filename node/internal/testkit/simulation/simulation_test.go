@@ -120,7 +120,9 @@ func (s *summary) reportCoverage(t *testing.T) {
 	report("rare events", []string{"erasure", "text message", "correct_digest", "withhold_digest", "release_digest"})
 }
 
+// reportFailures shrinks each failure. One leak shows on many routes, so the last result for the same seed is tried first.
 func (s *summary) reportFailures(t *testing.T) {
+	shrunk := map[uint64]history{}
 	for _, name := range slices.Sorted(maps.Keys(s.shortest)) {
 		f, at := s.shortest[name], slices.Sorted(slices.Values(s.seeds[name]))
 		heading := fmt.Sprintf("rule %s (%d times, seeds %v)", name, len(at), at[:min(len(at), 3)])
@@ -129,7 +131,13 @@ func (s *summary) reportFailures(t *testing.T) {
 			continue
 		}
 		if regexp.MustCompile(*toShrink).MatchString(name) {
-			f = shrink(t, f)
+			known := replay(t, shrunk[at[0]], f.routes)
+			if again := known.failure(name); again.name != "" {
+				f = again
+			} else {
+				f = shrink(t, f)
+			}
+			shrunk[at[0]] = f.history
 		}
 		t.Errorf("%s\n%s\n%s", heading, f.detail, f.history)
 	}
