@@ -14,27 +14,31 @@ import (
 
 // A tenant that is given a matter by a recall may pass it on before the keys have reached it, because the former custodian is
 // cut off. The former custodian therefore grants its keys to each later custodian too. Record.OwesContent covers the first,
-// unless that tenant had a grant before.
+// unless that tenant had a grant before. An offer carries the keys itself, except those of a third tenant's note that crossed it.
 
 const recalledJob = "keys.recalled"
 
-// owesLaterCustodian reports whether a matter was recalled from this box's tenant, and its custodian lacks a current grant.
+// owesLaterCustodian reports whether a matter may have left this box's tenant without all keys, and lacks a current grant.
 func (b *Matters) owesLaterCustodian(p *policy.Policy, r *domain.Record) bool {
 	former := b.Organisation()
 	if r.Epoch < 2 || r.Erased || r.Refused || r.Custodian == former || r.OwesContent(p, former) {
 		return false
 	}
-	had, recalled := p.TenantOf(r.Reporter), false
+	mayHaveCrossed := slices.ContainsFunc(r.Appended, func(e domain.Entry) bool {
+		author := p.TenantOf(e.Actor.Organisation)
+		return len(e.Sealed) > 0 && author != former && author != r.Custodian
+	})
+	had, owes := p.TenantOf(r.Reporter), false
 	for _, e := range r.Steps {
 		if e.Effect != domain.TakeOver && e.Effect != domain.Recall {
 			continue
 		}
 		if had == former {
-			recalled = e.Effect == domain.Recall
+			owes = e.Effect == domain.Recall || mayHaveCrossed
 		}
 		had = e.Target
 	}
-	return recalled && !slices.ContainsFunc(r.Appended, func(e domain.Entry) bool {
+	return owes && !slices.ContainsFunc(r.Appended, func(e domain.Entry) bool {
 		return e.Effect == domain.GrantContent && e.Target == r.Custodian && p.TenantOf(e.Actor.Organisation) == former &&
 			!b.workedSince(r, e.Op)
 	})
