@@ -57,6 +57,9 @@ func (p *Policy) WorksAt(account, org string) bool {
 // stays, to be refused with a sentence.
 func (p *Policy) ToKnow(def *domain.Definition, r *domain.Record, of Accused, named, chosen []string) []string {
 	named = slices.DeleteFunc(named, func(id string) bool { return of.Involves(p, r, id) && !slices.Contains(chosen, id) })
+	if len(chosen) == 0 && r.Holder != r.Custodian {
+		named = append(named, p.missingKeeper(def, r, of, named)...)
+	}
 	if len(of) == 0 || slices.ContainsFunc(named, func(id string) bool { return p.WorksAt(id, r.Holder) }) {
 		return append(named, p.MissingHandler(def, r, of, named)...)
 	}
@@ -64,6 +67,21 @@ func (p *Policy) ToKnow(def *domain.Definition, r *domain.Record, of Accused, na
 		named,
 		p.ReadersAt(def.Family, r.Holder, func(id string) bool { return !of.Involves(p, r, id) && !slices.Contains(named, id) })...)
 	return named[:min(len(named), MostNamed)]
+}
+
+// missingKeeper returns one person of the desk for an accusation from outside whose reporter is withheld from all its readers.
+// Without them nobody could call the reporter back, or release them to the unit.
+func (p *Policy) missingKeeper(def *domain.Definition, r *domain.Record, of Accused, named []string) []string {
+	keeps := func(account string) bool {
+		id, err := envelope.ParseRecordID(account)
+		return err == nil && p.Works(account) && !of.Involves(p, r, account) &&
+			slices.ContainsFunc(p.Accounts[id].Grants, func(g domain.Grant) bool { return keepsReporters(g.Role, def.ID) })
+	}
+	if len(of) == 0 || len(named) >= MostNamed || !records.FromOutside(r) || slices.ContainsFunc(named, keeps) {
+		return nil
+	}
+	desk := p.ReadersAt(def.Family, r.Custodian, keeps)
+	return desk[:min(1, len(desk))]
 }
 
 // deskRoles handle such matters, those who do so first of all first.
@@ -145,9 +163,13 @@ func (p *Policy) Discipline(tenant, level string) string {
 }
 
 // MissingHandler returns one more person to name on an open accusation that none of its readers can move on, or nobody.
-// Nobody is added before it is known who is accused.
+// Nobody is added before it is known who is accused, or while it is offered to a tenant that has a reader.
 func (p *Policy) MissingHandler(def *domain.Definition, r *domain.Record, of Accused, named []string) []string {
-	if len(of) == 0 || len(named) >= MostNamed || !records.IsOpen(def, r) || r.Offer != nil {
+	addressed := func(account string) bool {
+		id, err := envelope.ParseRecordID(account)
+		return err == nil && p.Works(account) && p.Accounts[id].Tenant == r.Offer.To
+	}
+	if len(of) == 0 || len(named) >= MostNamed || !records.IsOpen(def, r) || r.Offer != nil && slices.ContainsFunc(named, addressed) {
 		return nil
 	}
 	could := func(account string) bool {
