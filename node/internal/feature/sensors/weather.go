@@ -113,10 +113,10 @@ func (b *storms) resolve(m *arrival) (repeat *knownWarning, err error) {
 		case earlier.sender != m.alert.Sender && m.alert.Type != "cancel": // Each issuer has a state of its own.
 		case known == nil:
 			m.missed = append(m.missed, key)
-		case known.Storm != "":
-			m.referred = append(m.referred, *known)
 		case m.Sent != 0 && m.Sent < known.Lifted:
 			return known, nil
+		case known.Storm != "":
+			m.referred = append(m.referred, *known)
 		default:
 			m.missed = append(m.missed, key)
 		}
@@ -133,6 +133,23 @@ func (b *storms) remember(ctx context.Context, m *arrival, out WarningOutcome, k
 	}
 	known.Digest = m.digest
 	return b.known.PutAll(ctx, m.tenant, append(entries, facts.Entry{Key: m.key, Value: known}))
+}
+
+// markLifted notes a cancellation on the messages that it names, when their bulletins ended long ago and are no longer kept.
+// An update that it overtook then does not bring the warning back.
+func (b *storms) markLifted(ctx context.Context, m *arrival) error {
+	for _, earlier := range m.alert.references() {
+		key := messageKey(earlier.sender, earlier.identifier)
+		known, err := b.lookUp(m.tenant, key)
+		if err == nil && known != nil && known.Storm != "" && known.Lifted < m.Sent {
+			known.Lifted = m.Sent
+			err = b.known.PutAll(ctx, m.tenant, []facts.Entry{{Key: key, Value: *known}})
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // update takes a message that puts a warning in force.
@@ -258,7 +275,7 @@ func (b *storms) withdraw(ctx context.Context, m *arrival) (out WarningOutcome, 
 		}
 	}
 	if m.lifts && out.ID == "" {
-		if err := b.reportStrayCancel(ctx, m); err != nil {
+		if err := errors.Join(b.markLifted(ctx, m), b.reportStrayCancel(ctx, m)); err != nil {
 			return out, err
 		}
 	}
