@@ -35,6 +35,16 @@ var regressions = map[string]string{
 		a.mayor offer m1; a.justice accept m1; b.leader take_over m1`,
 	"a cry on a restricted case is restricted": `a.duty mediation.register m1; a.justice hand_receipt m1; a.justice accept m1
 		citizen follow m1 cry=yes; time pass 1m`,
+	"an instruction that crossed an offer can be read": `citizen report m1; line cut A; c.officer instruct m1; a.duty offer m1
+		a.duty accept m1 restricted=sexual; line heal all; b.duty take_over m1`,
+	"a unit's accusation keeps somebody who knows the reporter": `citizen report m1; a.duty accept m1; a.duty dispatch m1 to=A.grid
+		a.grid amend m1 restricted=informer; time pass 1m`,
+	"a unit's accusation of the desk keeps somebody else": `citizen report m1; a.duty accept m1; a.duty dispatch m1 to=A.grid
+		a.grid amend m1 restricted=informer accused=a.duty; time pass 1m`,
+	"an offered accusation keeps a handler": `a.cadre petition.receive m1 class=suggestion; a.leader offer m1
+		a.petition register m1 class=any; a.petition accept m1 assigned=a.grid; time pass 1m`,
+	"an update that a cancellation overtook revives no old warning": `weather warn province; time pass 192h
+		weather warn province delayed=yes; weather warn county colour=blue; weather cancel province`,
 	"an informer's case is no accusation of its own": `a.duty petition.receive m1 class=claim; a.petition register m1; a.leader mediate m1
 		a.petition amend m1 class=accusation accused=a.duty; a.mediator amend m1.mediation restricted=informer`,
 	"an undo that would end an accusation is not offered": "citizen report m1; a.duty accept m1 restricted=informer; a.duty undo m1",
