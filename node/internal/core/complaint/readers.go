@@ -32,10 +32,10 @@ func (c *Complaint) readersOf(m *member) []string {
 }
 
 // namedFor returns the named readers of an accusation. Nobody can be named on a duplicate any more, so those of the accusation
-// that it was merged into read it too. If it does not say whom it accuses, they do so only when its own readers have left.
+// that it was merged into read it too. They do not if it is unknown whom it accuses, since it could be one of them.
 func (c *Complaint) namedFor(m *member) []string {
 	named := slices.Clone(domain.Named(m.def, m.record))
-	if c.unreadable || !m.record.Has(domain.FieldAccused) && slices.ContainsFunc(named, c.policy.Works) {
+	if c.unreadable || !m.record.Has(domain.FieldAccused) {
 		return named
 	}
 	for range c.members { // Merges at two boxes can form a circle.
