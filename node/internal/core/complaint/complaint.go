@@ -44,6 +44,8 @@ type member struct {
 	undecided []domain.LateStep
 	asMeant   *domain.Record
 	joined    []envelope.RecordID
+	// named are the readers of an accusation, before the accused are taken out.
+	named []string
 }
 
 // Of returns the complaint of a record. It is nil for a record that stands alone and has no undecided step, as most do.

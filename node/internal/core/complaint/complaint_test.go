@@ -210,6 +210,23 @@ func TestTheDuplicateOfAnErasedAccusationStaysClosedAndCanBeErased(t *testing.T)
 	}
 }
 
+func TestADuplicateThatNamesNoAccusedOutlastsItsReader(t *testing.T) {
+	o := newOffice(t)
+	fields := report()
+	fields["content"], fields["restricted"] = "测试mayor挪用了修路款", "informer"
+	first, duplicate := o.call(), o.MustCreate("duty", "event", "register", fields)
+	o.amend("duty", first, values{"restricted": "informer", "accused": []string{fixture.Village},
+		"assigned": []string{o.UserID("duty"), o.UserID("leader"), o.UserID("mayor")}})
+	o.merge(duplicate, first)
+	o.expectReaders(duplicate, "duty")
+
+	o.Hire("security", domain.RoleSecurityAdmin, fixture.Fengqiao)
+	o.Take("security", o.MustRecord(o.People["duty"].User), "disable", matter.Input{Note: "已调离"})
+	delete(o.People, "duty")
+	o.Advance(11 * time.Minute)
+	o.expectReaders(duplicate, "leader")
+}
+
 func TestAConversionKeepsWithholdingTheReporter(t *testing.T) {
 	o := newOffice(t)
 	inTextOnly := values{"title": "院墙", "type": "02", "scale": "01", "content": "我叫" + name + "，手机" + phone + "。隔壁天天吵架"}

@@ -38,6 +38,12 @@ func (c *Complaint) sumUp(box Box) error {
 	if c.accused = slices.Compact(c.accused); len(c.accused) > 1 {
 		c.accused = slices.DeleteFunc(c.accused, func(of string) bool { return of == domain.NobodyAccused })
 	}
+	for _, m := range c.accusing {
+		var err error
+		if m.named, err = c.namedFor(box, m); err != nil {
+			return err
+		}
+	}
 	return nil
 }
 

@@ -12,7 +12,7 @@ import (
 func (c *Complaint) readersOf(m *member) []string {
 	accused := func(account string) bool { return c.accused.Involves(c.policy, m.record, account) }
 	if m.accuses() {
-		return slices.DeleteFunc(c.namedFor(m), accused)
+		return slices.DeleteFunc(slices.Clone(m.named), accused)
 	}
 	barred := func(account string) bool { return accused(account) || !c.readsBare(m, account) }
 	readers := slices.DeleteFunc(slices.Clone(c.named), barred)
@@ -32,23 +32,34 @@ func (c *Complaint) readersOf(m *member) []string {
 }
 
 // namedFor returns the named readers of an accusation. Nobody can be named on a duplicate any more, so those of the accusation
-// that it was merged into read it too. They do not if it is unknown whom it accuses, since it could be one of them.
-func (c *Complaint) namedFor(m *member) []string {
-	named := slices.Clone(domain.Named(m.def, m.record))
-	if c.unreadable || !m.record.Has(domain.FieldAccused) {
-		return named
+// that it was merged into read it too. If it does not say whom it accuses, the rule for naming a next reader applies:
+// they read it only when none of its own readers is left, and only if it does not mention them.
+func (c *Complaint) namedFor(box Box, m *member) (named []string, err error) {
+	named = slices.Clone(domain.Named(m.def, m.record))
+	reads := func(account string) bool {
+		return c.policy.Works(account) && !c.accused.Involves(c.policy, m.record, account)
+	}
+	unasked := !m.record.Has(domain.FieldAccused)
+	if c.unreadable || !m.record.Merged() || unasked && slices.ContainsFunc(named, reads) {
+		return named, nil
+	}
+	mentions := func(string) bool { return false }
+	if unasked {
+		if mentions, err = MentionsOf(box, c.policy, m.def, m.record); err != nil {
+			return nil, err
+		}
 	}
 	for range c.members { // Merges at two boxes can form a circle.
 		if m = c.byID[m.record.Parent]; m == nil || !m.accuses() {
 			break
 		}
 		for _, account := range domain.Named(m.def, m.record) {
-			if !slices.Contains(named, account) {
+			if !slices.Contains(named, account) && !mentions(account) {
 				named = append(named, account)
 			}
 		}
 	}
-	return named
+	return named, nil
 }
 
 // readsBare reports whether an account reads all of a record by the record's own rules. Inheriting gives nobody more than that.

@@ -58,6 +58,16 @@ func (b *Ledger) Relatives(r *domain.Record) ([]*domain.Record, error) {
 	return others, nil
 }
 
+// Mentions returns a test of whether a text names an account's person, office or role at a tenant.
+func (b *Ledger) Mentions(tenant, text string) func(account string) bool {
+	return complaint.Mentions(complaintReader{b}, b.Policy.Load(), tenant, text)
+}
+
+// MentionsOf is Mentions for the words of a matter.
+func (b *Ledger) MentionsOf(def *domain.Definition, r *domain.Record) (func(account string) bool, error) {
+	return complaint.MentionsOf(complaintReader{b}, b.Policy.Load(), def, r)
+}
+
 // complaintReader implements complaint.Box.
 type complaintReader struct{ *Ledger }
 

@@ -416,8 +416,11 @@ func (b *Matters) callForHandler(def *domain.Definition, r *domain.Record) error
 func (b *Matters) nameNext(ctx context.Context, r *domain.Record) (bool, error) {
 	p := b.Policy.Load()
 	def, known := p.Definition(r.Definition)
-	if !known || r.Erased || r.Merged() {
+	if !known || r.Erased {
 		return true, nil
+	}
+	if r.Merged() { // A duplicate gets its next readers without a step, so the search index has to be told.
+		return true, b.announceReaders(ctx, r)
 	}
 	of, err := b.AccusedOf(r)
 	if err != nil {
@@ -440,7 +443,7 @@ func (b *Matters) nameNext(ctx context.Context, r *domain.Record) (bool, error) 
 		return true, nil
 	}
 	if why != "" {
-		mentions, err := b.mentions(p, def, r)
+		mentions, err := b.MentionsOf(def, r)
 		if err != nil {
 			return true, err
 		}
@@ -455,44 +458,6 @@ func (b *Matters) nameNext(ctx context.Context, r *domain.Record) (bool, error) 
 	_, err = b.StepWith(ctx, b.BoxCallerFor(r.Custodian), r.ID, StepName, "",
 		Input{Fields: map[string]any{domain.FieldAssigned: able}, Note: cmp.Or(why, "知悉人员调入被检举控告的单位，系统予以回避")}, nil)
 	return true, err
-}
-
-// mentions tells whether a matter names an account's person or office. Until
-// somebody has said who is accused, it goes to nobody of these.
-func (b *Matters) mentions(p *policy.Policy, def *domain.Definition, r *domain.Record) (func(account string) bool, error) {
-	values, err := b.PlainValues(r, slices.Concat(def.Search.Text, records.PathsOf(r, def.Search.Names))...)
-	if err != nil {
-		return nil, err
-	}
-	var said strings.Builder
-	for _, v := range values {
-		fmt.Fprintln(&said, v)
-	}
-	return b.Mentions(r.Custodian, said.String()), nil
-}
-
-// roleWords are how people speak of those who hold a role, without their names.
-var roleWords = map[string][]string{
-	domain.RoleLeader:      {"镇长", "乡长", "镇领导", "镇书记", "党委书记", "街道主任", "街道书记"},
-	domain.RoleDutyOfficer: {"值班员", "值班人员", "值班干部"},
-}
-
-// Mentions returns a test of whether a text names an account's person, office or role at a tenant.
-func (b *Matters) Mentions(tenant, text string) func(account string) bool {
-	p := b.Policy.Load()
-	has := func(name string) bool { return name != "" && strings.Contains(text, name) }
-	return func(account string) bool {
-		id, err := envelope.ParseRecordID(account)
-		acc := p.Accounts[id]
-		if err != nil || acc == nil {
-			return true
-		}
-		name, _ := b.PersonalName(id)
-		return has(name) || slices.ContainsFunc(acc.Grants, func(g domain.Grant) bool {
-			return p.TenantOf(g.Organisation) == tenant &&
-				(slices.ContainsFunc(roleWords[g.Role], has) || g.Organisation != tenant && has(p.Name(g.Organisation)))
-		})
-	}
 }
 
 // restateAccusations brings matters of earlier versions of their kind, which do
@@ -560,7 +525,7 @@ func (b *Matters) restateAccusation(ctx context.Context, p *policy.Policy, now *
 // workedOn are those who know an older matter: who registered it, who handles
 // it and who moved it, unless the matter mentions them.
 func (b *Matters) workedOn(p *policy.Policy, def *domain.Definition, r *domain.Record) ([]string, error) {
-	mentions, err := b.mentions(p, def, r)
+	mentions, err := b.MentionsOf(def, r)
 	if err != nil {
 		return nil, err
 	}

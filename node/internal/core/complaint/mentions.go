@@ -1,0 +1,71 @@
+package complaint
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
+	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/seal"
+)
+
+// roleWords are how people speak of those who hold a role, without their names.
+var roleWords = map[string][]string{
+	domain.RoleLeader:      {"镇长", "乡长", "镇领导", "镇书记", "党委书记", "街道主任", "街道书记"},
+	domain.RoleDutyOfficer: {"值班员", "值班人员", "值班干部"},
+}
+
+// MentionsOf is Mentions for the words of a matter. Until somebody has said who is accused, it goes to nobody whom it mentions.
+func MentionsOf(box Box, p *policy.Policy, def *domain.Definition, r *domain.Record) (func(account string) bool, error) {
+	var said strings.Builder
+	for _, path := range slices.Concat(def.Search.Text, records.PathsOf(r, def.Search.Names)) {
+		text, err := textAt(box, r, path)
+		if err != nil {
+			return nil, err
+		}
+		fmt.Fprintln(&said, text)
+	}
+	return Mentions(box, p, r.Custodian, said.String()), nil
+}
+
+// Mentions returns a test of whether a text names an account's person, office or role at a tenant.
+// An account that fails to load counts as mentioned, so that an error gives nobody access.
+func Mentions(box Box, p *policy.Policy, tenant, text string) func(account string) bool {
+	has := func(name string) bool { return name != "" && strings.Contains(text, name) }
+	return func(account string) bool {
+		id, err := envelope.ParseRecordID(account)
+		if err != nil || p.Accounts[id] == nil {
+			return true
+		}
+		r, err := box.Record(id)
+		if err != nil {
+			return true
+		}
+		name, err := textAt(box, r, "name")
+		return err != nil || has(name) || slices.ContainsFunc(p.Accounts[id].Grants, func(g domain.Grant) bool {
+			return p.TenantOf(g.Organisation) == tenant &&
+				(slices.ContainsFunc(roleWords[g.Role], has) || g.Organisation != tenant && has(p.Name(g.Organisation)))
+		})
+	}
+}
+
+// textAt returns a field as text. It is empty if the field is missing, erased or sealed to another tenant.
+func textAt(box Box, r *domain.Record, path string) (string, error) {
+	if value := r.Open[path]; value != nil {
+		return fmt.Sprint(value), nil
+	}
+	field, found := r.SealedAt(path, seal.Full)
+	if !found {
+		return "", nil
+	}
+	text, err := box.Open(r, field)
+	if errors.Is(err, errs.ErrErased) || errors.Is(err, errs.ErrNotGranted) {
+		return "", nil
+	}
+	return text, err
+}
