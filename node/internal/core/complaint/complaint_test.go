@@ -212,11 +212,16 @@ func TestTheDuplicateOfAnErasedAccusationStaysClosedAndCanBeErased(t *testing.T)
 
 func TestADuplicateThatNamesNoAccusedOutlastsItsReader(t *testing.T) {
 	o := newOffice(t)
+	o.Hire("deputy", domain.RoleLeader, fixture.Fengqiao)
 	fields := report()
 	fields["content"], fields["restricted"] = "测试mayor挪用了修路款", "informer"
 	first, duplicate := o.call(), o.MustCreate("duty", "event", "register", fields)
 	o.amend("duty", first, values{"restricted": "informer", "accused": []string{fixture.Village},
-		"assigned": []string{o.UserID("duty"), o.UserID("leader"), o.UserID("mayor")}})
+		"assigned": []string{o.UserID("duty"), o.UserID("leader"), o.UserID("mayor"), o.UserID("deputy")}})
+	addition := matter.Input{Note: "测试deputy也有份"}
+	if _, err := o.Step(t.Context(), o.BoxCallerFor(fixture.Fengqiao), duplicate.ID, records.StepSignal, "", addition); err != nil {
+		t.Fatal(err)
+	}
 	o.merge(duplicate, first)
 	o.expectReaders(duplicate, "duty")
 

@@ -30,6 +30,17 @@ func MentionsOf(box Box, p *policy.Policy, def *domain.Definition, r *domain.Rec
 		}
 		fmt.Fprintln(&said, text)
 	}
+	for _, e := range r.Appended { // The box enters what the reporter adds as its own notes.
+		for _, field := range e.Sealed {
+			if e.Actor.Role == domain.RoleBox && field.Path == domain.InNote && field.Part == seal.Full {
+				text, err := opened(box, r, field)
+				if err != nil {
+					return nil, err
+				}
+				fmt.Fprintln(&said, text)
+			}
+		}
+	}
 	return Mentions(box, p, r.Custodian, said.String()), nil
 }
 
@@ -54,7 +65,7 @@ func Mentions(box Box, p *policy.Policy, tenant, text string) func(account strin
 	}
 }
 
-// textAt returns a field as text. It is empty if the field is missing, erased or sealed to another tenant.
+// textAt returns a field as text. It is empty if the field is missing.
 func textAt(box Box, r *domain.Record, path string) (string, error) {
 	if value := r.Open[path]; value != nil {
 		return fmt.Sprint(value), nil
@@ -63,6 +74,11 @@ func textAt(box Box, r *domain.Record, path string) (string, error) {
 	if !found {
 		return "", nil
 	}
+	return opened(box, r, field)
+}
+
+// opened returns the text of a sealed field. It is empty if the field is erased or sealed to another tenant.
+func opened(box Box, r *domain.Record, field envelope.SealedField) (string, error) {
 	text, err := box.Open(r, field)
 	if errors.Is(err, errs.ErrErased) || errors.Is(err, errs.ErrNotGranted) {
 		return "", nil

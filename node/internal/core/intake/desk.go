@@ -20,15 +20,11 @@ const (
 	stepRelease = "release_reporter"
 )
 
-func (in Intake) mayLift(c policy.Caller, def *domain.Definition, r *domain.Record) (bool, error) {
+// decidesOnHold reports whether a matter is held and the caller is one of those who confirm or lift that.
+func (in Intake) decidesOnHold(c policy.Caller, def *domain.Definition, r *domain.Record) bool {
 	p := in.matters.Policy.Load()
-	decides := records.Held(def, r) && in.matters.Sits(r.Custodian) && domain.SightOf(p, c.Subject, def, r) == domain.SightTeam &&
+	return records.Held(def, r) && in.matters.Sits(r.Custodian) && domain.SightOf(p, c.Subject, def, r) == domain.SightTeam &&
 		(domain.Accuses(def, r.Bare()) || policy.KeepsReporter(c, r))
-	if !decides {
-		return false, nil
-	}
-	stays, err := in.criesForRestrictedCase(r)
-	return !stays, err
 }
 
 // lift makes an ordinary matter of a held one, or passes a held addition on to its matter. An
@@ -40,9 +36,9 @@ func (in Intake) lift(ctx context.Context, c policy.Caller, id envelope.RecordID
 	if err != nil || WasLifted(r) {
 		return r, err
 	}
-	if may, err := in.mayLift(c, def, r); err != nil {
+	if stays, err := in.criesForRestrictedCase(r); err != nil {
 		return nil, err
-	} else if !may {
+	} else if stays || !in.decidesOnHold(c, def, r) {
 		return nil, errs.ErrForbidden
 	}
 	fields, err := in.liftedFields(def, r)
@@ -92,10 +88,12 @@ func (in Intake) liftedFields(def *domain.Definition, r *domain.Record) (map[str
 // annotate says on a matter's page what is held or withheld, and offers the desk its steps.
 func (in Intake) annotate(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	r, def := f.Record, f.Def
-	if may, err := in.mayLift(v.Caller, def, r); err != nil {
-		return err
-	} else if may {
-		out.Notes = append(out.Notes, holdNote(v, def, r))
+	if in.decidesOnHold(v.Caller, def, r) {
+		stays, err := in.criesForRestrictedCase(r)
+		if err != nil {
+			return err
+		}
+		out.Notes = append(out.Notes, holdNote(v, def, r, stays))
 	}
 	if _, alongside := records.Alongside(r); f.Sight == domain.SightTeam && (records.IsOpen(def, r) || alongside) {
 		notes, err := in.reporterNotes(v, def, r)
@@ -118,7 +116,12 @@ func (in Intake) annotate(v *view.Viewer, f lookup.Found, out *api.Record) error
 	return err
 }
 
-func holdNote(v *view.Viewer, def *domain.Definition, r *domain.Record) api.RecordNote {
+// holdNote says why a matter is held. It offers to lift the hold, unless that has to stay.
+func holdNote(v *view.Viewer, def *domain.Definition, r *domain.Record, stays bool) api.RecordNote {
+	if stays {
+		return api.RecordNote{ID: "held", Urgent: true, Text: v.Say("这是当事人在保密事项上补充的求助，随原件限制知悉。请直接在本件上处置。",
+			"This cry for help was added to a restricted matter, so it is restricted too. Deal with it here.")}
+	}
 	note := api.RecordNote{ID: "held", Urgent: true, Button: &api.NextStep{Step: stepLift, Title: v.Say("解除保密", "Lift the hold")}}
 	if domain.Accuses(def, r.Bare()) {
 		note.Text = v.Say("来件要求保密，或可能是反映干部的，暂时只有当班人员能看。确需保密的，请办“回避和知悉人员”；不需要的，请解除。",

@@ -47,6 +47,9 @@ func (f *form) becameEvent(event *domain.Record) {
 	if restricted(f.m.kind, f.m.record()) && !accuses(event.Open) && (!strings.Contains(page, "有人被困") || strings.Contains(page, "转入原件")) {
 		f.w.fail("10 the desk cannot read a cry, or is asked to put it out of its sight", "%s", f.matter)
 	}
+	if restricted(f.m.kind, f.m.record()) && strings.Contains(page, "有人被困") && !strings.Contains(page, "随原件限制知悉") {
+		f.w.fail("10 the desk is not told why a cry is restricted", "%s", f.matter)
+	}
 	for _, k := range f.markers {
 		k.event = event
 	}

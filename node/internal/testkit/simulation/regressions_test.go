@@ -35,6 +35,10 @@ var regressions = map[string]string{
 		a.mayor offer m1; a.justice accept m1; b.leader take_over m1`,
 	"a cry on a restricted case is restricted": `a.duty mediation.register m1; a.justice hand_receipt m1; a.justice accept m1
 		citizen follow m1 cry=yes; time pass 1m`,
+	"a cry on an informer's case is restricted": `a.duty mediation.register m1; a.justice hand_receipt m1; a.justice accept m1
+		a.justice amend m1 restricted=informer; citizen follow m1 cry=yes; time pass 1m`,
+	"a cry on an accusation is restricted": `a.petition petition.receive m1; a.petition hand_receipt m1
+		a.petition register m1 class=accusation accused=a.mayor; citizen follow m1 cry=yes; time pass 1m`,
 	"an instruction that crossed an offer can be read": `citizen report m1; line cut A; c.officer instruct m1; a.duty offer m1
 		a.duty accept m1 restricted=sexual; line heal all; b.duty take_over m1`,
 	"a unit's accusation keeps somebody who knows the reporter": `citizen report m1; a.duty accept m1; a.duty dispatch m1 to=A.grid
