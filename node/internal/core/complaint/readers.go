@@ -88,22 +88,31 @@ func (c *Complaint) handlers(r *domain.Record) []string {
 var standInRoles = []string{domain.RolePetitionOfficer, domain.RoleJusticeOfficer, domain.RoleMediator, domain.RoleDutyOfficer,
 	domain.RoleStationOfficer, domain.RoleVillageCadre, domain.RoleCountyOfficer, domain.RoleLeader}
 
-// standIns returns who else must read a record that waits for work: the holders of the first role that can do it,
-// where the record lies or else at its custodian. There are none if one of them reads it already.
+// standIns returns who else must read a record that waits for work, where it lies or else at its custodian.
+// An open offer keeps a record from ending, so one that has no reader at its addressee also needs somebody to withdraw it.
 func (c *Complaint) standIns(m *member, readers []string, barred func(string) bool) []string {
-	r, effect := m.record, domain.Move
-	places := []string{r.Holder, r.Custodian}
+	r := m.record
 	switch {
 	case len(m.undecided) > 0:
-		effect, places = domain.Adopt, places[1:]
+		return c.firstAble(m, domain.Adopt, readers, barred, r.Custodian)
 	case r.Erased || !records.IsOpen(m.def, r):
 		return nil
 	}
+	added := c.firstAble(m, domain.Move, readers, barred, r.Holder, r.Custodian)
+	if r.Offer != nil && !c.policy.OfferReaches(r, readers) {
+		added = append(added, c.firstAble(m, domain.WithdrawOffer, slices.Concat(readers, added), barred, r.Custodian)...)
+	}
+	return added
+}
+
+// firstAble returns the holders of the first role that can take a step with an effect, at the first place that has any.
+// There are none if one of them reads the record already.
+func (c *Complaint) firstAble(m *member, effect domain.Effect, readers []string, barred func(string) bool, places ...string) []string {
 	reads := func(account string) bool { return slices.Contains(readers, account) }
 	for _, place := range slices.Compact(places) {
 		able := c.ableAt(m, place, effect)
-		// Any reader can decide on a late step or wait for an outcome. Other work needs those whose job it is.
-		anyRole := effect == domain.Adopt || r.State == domain.StateConverted
+		// Any reader can decide on a late step, withdraw an offer or wait for an outcome. Other work needs those whose job it is.
+		anyRole := effect != domain.Move || m.record.State == domain.StateConverted
 		for _, role := range standInRoles {
 			if anyRole && slices.ContainsFunc(able[role], reads) {
 				return nil

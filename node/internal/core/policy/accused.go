@@ -162,14 +162,18 @@ func (p *Policy) Discipline(tenant, level string) string {
 	return name + "纪委"
 }
 
+// OfferReaches reports whether a matter is on offer to a tenant where one of its readers works.
+func (p *Policy) OfferReaches(r *domain.Record, readers []string) bool {
+	return r.Offer != nil && slices.ContainsFunc(readers, func(account string) bool {
+		id, err := envelope.ParseRecordID(account)
+		return err == nil && p.Works(account) && p.Accounts[id].Tenant == r.Offer.To
+	})
+}
+
 // MissingHandler returns one more person to name on an open accusation that none of its readers can move on, or nobody.
 // Nobody is added before it is known who is accused, or while it is offered to a tenant that has a reader.
 func (p *Policy) MissingHandler(def *domain.Definition, r *domain.Record, of Accused, named []string) []string {
-	addressed := func(account string) bool {
-		id, err := envelope.ParseRecordID(account)
-		return err == nil && p.Works(account) && p.Accounts[id].Tenant == r.Offer.To
-	}
-	if len(of) == 0 || len(named) >= MostNamed || !records.IsOpen(def, r) || r.Offer != nil && slices.ContainsFunc(named, addressed) {
+	if len(of) == 0 || len(named) >= MostNamed || !records.IsOpen(def, r) || p.OfferReaches(r, named) {
 		return nil
 	}
 	could := func(account string) bool {

@@ -35,12 +35,17 @@ func (o *office) immovable(w work, at place) obstacle {
 	switch {
 	case w.Custodian != o.tenant || !o.app.Node.HoldsSeat(w.Custodian):
 		return keptElsewhere
-	case w.Offer != nil:
+	case o.awaitsAcceptance(w):
 		return underOffer
 	case at.path == fieldProxy:
 		return needsMandate
 	}
 	return nil
+}
+
+// awaitsAcceptance reports whether a matter is on offer to somebody who can read it.
+func (o *office) awaitsAcceptance(w work) bool {
+	return w.Offer != nil && (!domain.Accuses(w.def, w.Record) || o.p.OfferReaches(w.Record, domain.Named(w.def, w.Record)))
 }
 
 // able reports whether somebody's roles would let them do the work of a place.

@@ -30,7 +30,7 @@ type suspects struct {
 func (o *office) unattended(w work) (people []string, err error) {
 	for _, at := range w.places {
 		a := o.account(at.holder)
-		if a == nil || w.Offer != nil || w.Custodian != o.tenant || slices.Contains(people, at.holder) {
+		if a == nil || o.awaitsAcceptance(w) || w.Custodian != o.tenant || slices.Contains(people, at.holder) {
 			continue
 		}
 		left, err := o.hasLeft(w, at, a)
