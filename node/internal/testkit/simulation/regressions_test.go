@@ -24,6 +24,14 @@ var regressions = map[string]string{
 		a.duty amend m1 urgency=emergency; line heal all`,
 	"an emergency that loses against a returned offer rings": `a.duty event.register m1; a.leader offer m1 to=C; line cut A
 		c.officer return_offer m1; a.duty amend m1 urgency=emergency; line heal all`,
+	"an offered part of an accusation can end": `hotline ticket m1; a.mayor to_legal_aid m1; a.mayor offer m1
+		a.duty offer m1.legal_aid to=C; c.officer recall m1 to=B; b.duty split m1; b.mediator resolve m1.event
+		b.duty amend m1.event restricted=informer; office finish m1.legal_aid`,
+	"a moved receipt refers to the office of a restricted case": `citizen report m2; a.duty to_mediation m2
+		a.justice accept m2.mediation; a.mediator assign m2.mediation assigned=a.mediator; a.justice draft_agreement m2.mediation
+		a.mediator answer m2.mediation; a.leader offer m2; b.duty take_over m2`,
+	"an offered accusation goes to a stand-in": `weather warn county; weather measure gauge; a.mayor lift_card county
+		a.duty merge_into gauge; a.duty offer county; a.duty amend county restricted=informer; staff away a.duty`,
 	"a second recall brings the keys of the second stay": `a.grid errand.receive m1; c.officer recall m1; c.officer recall m1
 		a.duty offer m1; b.leader take_over m1; b.duty lack m1; c.officer recall m1`,
 	"a second recall brings the key of a note": `a.duty event.register m1; c.officer recall m1 to=B; c.officer recall m1 to=A

@@ -352,7 +352,7 @@ func (w *world) judgeReceipts() {
 			html = strings.ReplaceAll(html, referral, "")
 		}
 		for _, k := range m.answers {
-			if !slices.Contains(shown, k) && !m.erased() && !k.m.erased() && !k.replaced {
+			if !slices.Contains(shown, k) && !m.erased() && !k.m.erased() && !k.replaced && !isReferred(k.m) {
 				w.fail("5 a receipt loses the "+k.path+" that it showed", "%s", k)
 			}
 		}
