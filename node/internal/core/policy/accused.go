@@ -172,25 +172,36 @@ func (p *Policy) OfferReaches(r *domain.Record, readers []string) bool {
 
 // MissingHandler returns one more person to name on an open accusation that none of its readers can move on, or nobody.
 // Nobody is added before it is known who is accused, or while it is offered to a tenant that has a reader.
+// Any other offer keeps it from ending, so somebody must be able to withdraw that too.
 func (p *Policy) MissingHandler(def *domain.Definition, r *domain.Record, of Accused, named []string) []string {
 	if len(of) == 0 || len(named) >= MostNamed || !records.IsOpen(def, r) || p.OfferReaches(r, named) {
 		return nil
 	}
-	could := func(account string) bool {
-		id, err := envelope.ParseRecordID(account)
-		if err != nil || !p.Works(account) || of.Involves(p, r, account) {
-			return false
+	missing := func(able func(domain.Subject, *domain.Record) bool) []string {
+		could := func(account string) bool {
+			id, err := envelope.ParseRecordID(account)
+			if err != nil || !p.Works(account) || of.Involves(p, r, account) {
+				return false
+			}
+			if p.Apart(p.Accounts[id].Tenant, r.Custodian) { // Only the custodian's box takes such steps.
+				return false
+			}
+			theirs := r.Bare().Clone()
+			theirs.Open[domain.FieldAssigned] = []string{account}
+			return able(domain.Subject{User: id, Grants: p.Accounts[id].Grants}, theirs)
 		}
-		if p.Apart(p.Accounts[id].Tenant, r.Custodian) { // Only the custodian's box takes such steps.
-			return false
+		if slices.ContainsFunc(named, could) {
+			return nil
 		}
-		theirs := r.Bare().Clone()
-		theirs.Open[domain.FieldAssigned] = []string{account}
-		return p.MovesOn(domain.Subject{User: id, Grants: p.Accounts[id].Grants}, def, theirs)
+		next := p.ReadersAt(def.Family, r.Custodian, could)
+		return next[:min(1, len(next))]
 	}
-	if slices.ContainsFunc(named, could) {
-		return nil
+	next := missing(func(s domain.Subject, theirs *domain.Record) bool { return p.MovesOn(s, def, theirs) })
+	name, _ := records.StepOf(def, domain.WithdrawOffer)
+	if withdraw, exists := def.Step(name); exists && r.Offer != nil && len(next) == 0 {
+		return missing(func(s domain.Subject, theirs *domain.Record) bool {
+			return MayTake(p, Caller{Subject: s}, def, withdraw, theirs)
+		})
 	}
-	next := p.ReadersAt(def.Family, r.Custodian, could)
-	return next[:min(1, len(next))]
+	return next
 }

@@ -32,6 +32,11 @@ var regressions = map[string]string{
 		a.mediator answer m2.mediation; a.leader offer m2; b.duty take_over m2`,
 	"an offered accusation goes to a stand-in": `weather warn county; weather measure gauge; a.mayor lift_card county
 		a.duty merge_into gauge; a.duty offer county; a.duty amend county restricted=informer; staff away a.duty`,
+	"a late accusation closes a duplicate until it is decided": `b.station event.report m1; b.duty offer m1
+		c.petition event.report m2; c.officer recall m2 to=B; line cut A; a.leader take_over m1; a.duty amend m1 restricted=informer
+		b.leader merge_into m2; line heal all`,
+	"an offered accusation has somebody who can withdraw the offer": `a.grid petition.receive m1 class=claim; a.petition offer m1
+		a.duty register m1 class=any`,
 	"a second recall brings the keys of the second stay": `a.grid errand.receive m1; c.officer recall m1; c.officer recall m1
 		a.duty offer m1; b.leader take_over m1; b.duty lack m1; c.officer recall m1`,
 	"a second recall brings the key of a note": `a.duty event.register m1; c.officer recall m1 to=B; c.officer recall m1 to=A

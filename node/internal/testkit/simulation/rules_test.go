@@ -118,12 +118,16 @@ func (m *matter) isCopyOfHidden() bool {
 
 // awaitsReaders reports whether a part of an accusing complaint may rightly be closed to everybody. That is so while nobody
 // has said who is accused, at another tenant that has one of the accused, and for a part that has ended.
+// A late accusation closes a duplicate in the same way while nobody has decided on it.
 func (m *matter) awaitsReaders() bool {
 	own := m.record()
 	return !accuses(own.Open) && slices.ContainsFunc(m.complaint(), func(o *matter) bool {
 		r := o.record()
 		accused := m.w.accusedIn(r)
 		here := func(p *person) bool { return slices.Contains(accused, p.id) }
+		if own.Merged() && slices.ContainsFunc(r.OpenLate(), func(l domain.LateStep) bool { return accuses(l.Open) }) {
+			return true
+		}
 		return accuses(r.Open) && (len(accused) == 0 || !m.isOpen() ||
 			r.Custodian != own.Custodian && slices.ContainsFunc(m.w.staff(m.w.box(own.Custodian)), here))
 	})
