@@ -68,14 +68,14 @@ func New(a *app.App, reg *app.Registry) *Citizens {
 	reg.StepHook(app.StepHook{Compute: b.greenChannel})
 	b.asking = reg.Facts("notable_questions", nil)
 	reg.StepHook(app.StepHook{Validate: oneNotable})
-	reg.StepHook(app.StepHook{Companions: b.addReceipt})
+	reg.StepHook(app.StepHook{Companions: b.addReceipt, Validate: staysFollowed})
 	reg.RecordSection(b.addPortal)
 	reg.RecordSection(b.addCitizen)
 	reg.Inbox(view.InboxSource{ID: "citizens", Title: domain.Text{ZH: "答复群众", EN: "Answers to citizens"}, Who: route.Desk.Who,
 		Read: b.inboxRows})
 	reg.Copies(matter.Copy{Kinds: []string{kindNotice}, Outside: b.wasPublic})
 	b.portal = reg.Copies(matter.Copy{Outside: b.receiptStands})
-	reg.Index(ledger.Lists{Part: "citizens", Version: 1, Of: followed, Feeds: isFollowed})
+	reg.Index(ledger.Lists{Part: "citizens", Version: 2, Of: followed, Feeds: concernsPortal})
 	reg.Index(ledger.Lists{Part: "citizens.pending", Version: 2, Of: indexPending, Feeds: mayBePending})
 	reg.Receivers(b.receivers)
 	reg.OnCommit(b.changed)
@@ -105,11 +105,17 @@ func isFollowed(r *domain.Record) bool {
 	return on || r.Definition.ID == kindSite && r.Has(fieldReceipt)
 }
 
+// concernsPortal reports whether the portal must hear of a record's changes. It must hear of every erasure of a matter with a
+// receipt, since earlier releases let a program clear the mark while the page stayed.
+func concernsPortal(r *domain.Record) bool {
+	return isFollowed(r) || r.Erased && r.Definition.ID != kindSite && hadReceipt(r)
+}
+
 // followed lists such matters under their tenant, by their last change; enterprises
 // apart, since their notices change without them.
 func followed(d *ledger.Deriver, _ *policy.Policy, _ string) {
 	switch {
-	case !isFollowed(d.R):
+	case !concernsPortal(d.R):
 	case d.R.Definition.ID == kindSite:
 		d.Key(records.KeyOf("fs", d.R.Custodian), d.R.CreatedAt)
 	default:
@@ -135,7 +141,7 @@ func (b *Citizens) changed(rows []store.Row) {
 			b.stale[r.ID], some = struct{}{}, true
 		}
 		switch {
-		case isFollowed(r), r.Erased && r.Definition.ID == kindSite:
+		case concernsPortal(r), r.Erased && r.Definition.ID == kindSite:
 			b.stale[r.ID] = struct{}{}
 		case r.Definition.ID == rounds.KindPlan:
 			b.noticed.Store(true)

@@ -43,7 +43,7 @@ func (l *line) forget(ctx context.Context, client *wire.Client, erased []envelop
 
 // receiptStands says that the portal has not confirmed the deletion of an erased matter's receipt.
 func (b *Citizens) receiptStands(r *domain.Record) ([]domain.Text, error) {
-	if !r.Erased || !isFollowed(r) || b.now().Sub(time.UnixMilli(r.ChangedAt)) > keptFor {
+	if !r.Erased || !concernsPortal(r) || b.now().Sub(time.UnixMilli(r.ChangedAt)) > keptFor {
 		return nil, nil
 	}
 	at, paired, err := b.pairingOf(r.Custodian)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"crypto/rand"
 	"encoding/base64"
+	"slices"
 	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -142,4 +143,17 @@ func (b *Citizens) giveReceipt(c *route.Call, id envelope.RecordID, _ route.None
 		return out, cmp.Or(err, errs.ErrNotFound) // It was erased meanwhile.
 	}
 	return Receipt(*slip), nil
+}
+
+// staysFollowed refuses to clear the mark by which the box keeps a receipt's page up to date. The page would stay as it is.
+func staysFollowed(_ *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
+	if on, given := d.Values.Open[fieldFollowed]; given && on != true && r != nil && isFollowed(r) && hadReceipt(r) {
+		wrong.Add(fieldFollowed, "has_receipt", "群众已有查询凭证，不能关闭进度查询；要让原凭证失效，请换发一张",
+			"The citizen has a receipt, so the matter stays followed. To make that receipt invalid, issue a new one.")
+	}
+}
+
+// hadReceipt reports whether a matter was ever given a receipt. That can still be told after an erasure.
+func hadReceipt(r *domain.Record) bool {
+	return slices.ContainsFunc(r.Steps, func(e domain.Entry) bool { return slices.Contains(e.Changed, fieldReceipt) })
 }

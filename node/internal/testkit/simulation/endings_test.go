@@ -39,3 +39,35 @@ func TestCountyReleasesTheDuplicateOfAnErasedMatter(t *testing.T) {
 			a.duty file_only m1; a.leader erase m1 _reason=request`)
 	})
 }
+
+func TestAReceiptStaysFollowed(t *testing.T) {
+	t.Parallel()
+	o := replay(t, parse(t, "citizen report m1; a.duty amend m1 followed=false"), everydayRoutes)
+	if len(o.failures) > 0 || !strings.Contains(o.refusal, "has_receipt") {
+		t.Errorf("clearing the mark should be refused: %s%v", o.refusal, o.failures)
+	}
+}
+
+func TestErasureReachesAReceiptWhoseMarkWasCleared(t *testing.T) {
+	t.Parallel()
+	run(t, "cleared", everydayRoutes, func(w *world) {
+		shows := func() bool {
+			w.carry()
+			html, _ := w.visit("/receipt", w.matter("m1").receipt)
+			return len(w.markersIn(html)) > 0
+		}
+		w.playAll(t, "citizen report m1")
+		a := w.box("A")
+		guards := a.StepHooks.Steps
+		a.StepHooks.Steps = nil // Earlier releases accept this step.
+		w.playAll(t, "a.duty amend m1 followed=false")
+		a.StepHooks.Steps = guards
+		if !shows() || w.matter("m1").record().Open["followed"] == true {
+			t.Fatal("the mark should be cleared while the receipt shows the report")
+		}
+		w.playAll(t, "a.duty file_only m1; a.leader erase m1 _reason=request; a.mayor agree_to_erase m1; time pass 192h")
+		if shows() {
+			t.Error("the receipt still shows the erased report")
+		}
+	})
+}
