@@ -20,8 +20,11 @@ func (c *Complaint) readersOf(m *member) []string {
 	if late {
 		readers = slices.DeleteFunc(append(readers, domain.Named(m.def, m.asMeant)...), accused)
 	}
-	// While this box does not know who is accused, it could be any handler.
-	if !c.unasked && !c.unreadable && !m.record.Merged() {
+	switch {
+	case c.unasked || c.unreadable: // While this box does not know who is accused, it could be any handler.
+	case m.record.Merged():
+		readers = append(readers, c.readersOfDuplicate(m, readers, barred)...)
+	default:
 		if !late {
 			readers = append(readers, slices.DeleteFunc(c.handlers(m.record), barred)...)
 		}
@@ -29,6 +32,44 @@ func (c *Complaint) readersOf(m *member) []string {
 	}
 	slices.Sort(readers)
 	return slices.Compact(readers)
+}
+
+// readersOfDuplicate returns who reads a merged record that has no reader at its custodian: the readers of the one that it was
+// merged into. When that has ended and the duplicate's reporter still waits for an answer, somebody must be able to give one.
+func (c *Complaint) readersOfDuplicate(m *member, readers []string, barred func(string) bool) []string {
+	if slices.ContainsFunc(readers, func(account string) bool { return c.policy.WorksAt(account, m.record.Custodian) }) {
+		return nil
+	}
+	lead := m
+	for range c.members { // Merges at two boxes can form a circle.
+		if lead.record.Merged() && c.byID[lead.record.Parent] != nil {
+			lead = c.byID[lead.record.Parent]
+		}
+	}
+	if lead.record.Merged() {
+		return nil
+	}
+	added := slices.DeleteFunc(c.readersOf(lead), barred)
+	if !records.IsOpen(lead.def, lead.record) && awaitsAnswer(m.record, lead.def, lead.record) {
+		added = append(added, c.firstAble(m, domain.Note, slices.Concat(readers, added), barred, m.record.Custodian)...)
+	}
+	return added
+}
+
+// awaitsAnswer reports whether an outsider follows a duplicate, and has neither shared the result of its lead nor got an own one.
+func awaitsAnswer(duplicate *domain.Record, def *domain.Definition, lead *domain.Record) bool {
+	followed := duplicate.Open["followed"] == true || records.FromOutside(duplicate) && duplicate.Has("external_number")
+	decided := func(e domain.Entry) bool {
+		state := records.AnswerOf(e).State
+		return (state == records.AnswerSent || state == records.AnswerDeclined) &&
+			!slices.ContainsFunc(lead.Steps, func(s domain.Entry) bool { return s.Step == "reopen" && s.At > e.At })
+	}
+	shared := func(e domain.Entry) bool {
+		state, known := def.State(e.To)
+		return known && (state.Closed || e.To == "resolved") && records.AnswerOf(e).Shared && decided(e)
+	}
+	return followed && !duplicate.Erased && !lead.Erased &&
+		!slices.ContainsFunc(duplicate.Appended, decided) && !slices.ContainsFunc(lead.Steps, shared)
 }
 
 // namedFor returns the named readers of an accusation. Nobody can be named on a duplicate any more, so those of the accusation

@@ -96,8 +96,26 @@ func index(d *ledger.Deriver, _ *policy.Policy, _ string) {
 	}
 }
 
-// leading returns the matter that people work on in place of one that was merged or converted.
-func (in Intake) leading(r *domain.Record) (_ *domain.Record, err error) {
+// leading returns the matter that people work on in place of one that was merged or converted. For a part of an accusation
+// that has ended, and so may have no reader left, it is the accusation.
+func (in Intake) leading(r *domain.Record) (*domain.Record, error) {
+	lead, err := in.followLinks(r)
+	if err != nil {
+		return nil, err
+	}
+	inherited := domain.ProtectionOf(lead)
+	if !inherited.Accuses || inherited.Cause == nil || inherited.Late || inherited.Cause.Erased || !in.ended(lead) {
+		return lead, nil
+	}
+	accusation, err := in.matters.Record(inherited.Cause.ID)
+	if err != nil {
+		return nil, err
+	}
+	return in.followLinks(accusation)
+}
+
+// followLinks follows merges, and conversions whose source still waits for the outcome.
+func (in Intake) followLinks(r *domain.Record) (_ *domain.Record, err error) {
 	for err == nil {
 		next, converted := records.Successor(r)
 		switch {

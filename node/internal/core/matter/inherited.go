@@ -43,6 +43,9 @@ func (t *Turn) guardInherited(by envelope.Actor, before, after *domain.Record) e
 	case after.Holder != before.Holder && after.Holder != after.Custodian && accused.Reaches(p, after.Holder):
 		return errs.Wrong("to", "accused", "不得把检举控告转给被检举控告的单位或其下属（信访工作条例第三十条）",
 			"An accusation must not reach the accused office, nor what lies below it.")
+	case after.Holder != before.Holder && after.Holder != after.Custodian && onlyAccusedWork(p, def, after, accused):
+		return errs.Wrong("to", "accused", p.Name(after.Holder)+"能办此件的人都应当回避，请换一个单位",
+			"Everybody who could handle it there must not know of it. Choose another office.")
 	case slices.ContainsFunc(after.List(domain.FieldAssigned), named):
 		return errs.Wrong(domain.FieldAssigned, "accused", "所选人员中有应当回避的，请另选", "One of these people must not know of it. Choose others.")
 	case len(after.Copies) > len(before.Copies), len(after.Assists) > len(before.Assists), after.Offer != nil && before.Offer == nil,
@@ -55,6 +58,17 @@ func (t *Turn) guardInherited(by envelope.Actor, before, after *domain.Record) e
 		return c.wrong.OrNil()
 	}
 	return nil
+}
+
+// onlyAccusedWork reports whether those who could move a matter on at its holder are all accused.
+// The desk would then be asked to telephone them about it.
+func onlyAccusedWork(p *policy.Policy, def *domain.Definition, r *domain.Record, accused policy.Accused) bool {
+	works := func(involved bool) bool {
+		return p.Staffed(def.Family, r.Holder, func(s domain.Subject) bool {
+			return accused.Involves(p, r, s.User.String()) == involved && p.MovesOn(s, def, r.Bare())
+		})
+	}
+	return works(true) && !works(false)
 }
 
 // AwaitsReporter reports whether the caller may not accept a case yet, because accepting it would show them a withheld reporter.

@@ -39,7 +39,8 @@ func afterLead(text string) string {
 }
 
 // rate enters a rating and reports whether that was all of the message.
-// A remark that has to be held, is a cry for help, or does not fit the field, is left to the caller.
+// A remark that has to be held, is a cry for help, does not fit the field, or is for the handler of an accusation that is
+// another record, is left to the caller.
 func (b *Citizens) rate(ctx context.Context, caller policy.Caller, r *domain.Record, a *arrival) (complete bool, err error) {
 	in := b.app.Intake
 	held, err := in.Holds(r, b.additionOf(a))
@@ -49,6 +50,7 @@ func (b *Citizens) rate(ctx context.Context, caller policy.Caller, r *domain.Rec
 	control := strings.ContainsFunc(a.Text, func(r rune) bool { return r != '\n' && unicode.IsControl(r) })
 	def, _ := b.app.Node.Policy().Definition(r.Definition) // Holds has found it.
 	_, takesRemark := def.FieldAt(fieldRemark)
+	takesRemark = takesRemark && domain.Accuses(def, r) == domain.Accuses(def, r.Bare())
 	complete = !held && !a.cries() && !control && len([]rune(a.Text)) <= longestRemark && (takesRemark || a.Text == "")
 	for _, part := range []string{"rate", "rated"} {
 		if entered, err := b.hasKey(a.key(part)); entered || err != nil {

@@ -88,9 +88,10 @@ func (m *reader) keepsStray(r *domain.Record) bool {
 }
 
 // isOfficeWork is false for a matter that is paused, that another matter answers, or that has no single holder.
+// An open offer keeps a converted matter from ending, so somebody has to answer or withdraw it.
 func isOfficeWork(def *domain.Definition, r *domain.Record) bool {
 	return policy.IsMatter(def) && def.Family != domain.FamilyNotice && !domain.IsResponse(def) && !r.Erased &&
-		r.State != "suspended" && r.State != domain.StateConverted
+		r.State != "suspended" && (r.State != domain.StateConverted || r.Offer != nil)
 }
 
 // keepers returns those to whom a matter falls, or nobody if it is somebody's turn.

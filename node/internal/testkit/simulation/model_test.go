@@ -45,6 +45,7 @@ type marker struct {
 	word, path, verb string
 	identity         bool
 	restricted       bool    // its matter was, when it was typed
+	added            bool    // by the holder of a receipt, to a matter that was not open
 	author           *person // nil for an outsider
 	m                *matter
 	replaced         bool           // somebody changed it, took it back or dismissed it
@@ -80,7 +81,7 @@ func (f *form) mark(path string, mask domain.Mask) string {
 	}
 	f.markers = filter(f.markers, func(k *marker) bool { return k.path != path })
 	f.markers = append(f.markers, &marker{word: word, path: path, verb: f.verb, author: f.by, restricted: f.page != nil && f.page.Restricted,
-		identity: oneOf(mask, domain.MaskName, domain.MaskPhone)})
+		identity: oneOf(mask, domain.MaskName, domain.MaskPhone), added: f.verb == "follow" && !f.m.isOpen()})
 	return word
 }
 
@@ -292,6 +293,12 @@ type protection struct {
 	accused, named, team                   []string
 }
 
+// mayAwaitAnswer reports whether an outsider follows a duplicate.
+func (m *matter) mayAwaitAnswer() bool {
+	r := m.record()
+	return r.Merged() && (r.Open["followed"] == true || r.Has("external_number"))
+}
+
 func (m *matter) protection() (p protection) {
 	for _, part := range m.complaint() {
 		versions := []*domain.Record{part.record()}
@@ -307,7 +314,7 @@ func (m *matter) protection() (p protection) {
 				p.accusation, p.accused = true, append(p.accused, m.w.accusedIn(r)...)
 			}
 			p.named = slices.Concat(p.named, r.List(domain.FieldAssigned), []string{r.CreatedBy.String()})
-			if !accusing && part.isOpen() {
+			if !accusing && (part.isOpen() || part.mayAwaitAnswer()) {
 				p.waitsAt = append(p.waitsAt, r.Holder, r.Custodian, r.Text(domain.FieldCommittee))
 			}
 			for _, late := range r.OpenLate() { // One office must decide on it, and the other is told what became of its work.

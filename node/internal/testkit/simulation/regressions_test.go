@@ -37,6 +37,8 @@ var regressions = map[string]string{
 		b.leader merge_into m2; line heal all`,
 	"an offered accusation has somebody who can withdraw the offer": `a.grid petition.receive m1 class=claim; a.petition offer m1
 		a.duty register m1 class=any`,
+	"a note from before a receipt stays inside": `a.duty legal_aid.apply m1; a.duty amend m1 followed=false; a.duty refuse m1
+		a.justice hand_receipt m1`,
 	"a second recall brings the keys of the second stay": `a.grid errand.receive m1; c.officer recall m1; c.officer recall m1
 		a.duty offer m1; b.leader take_over m1; b.duty lack m1; c.officer recall m1`,
 	"a second recall brings the key of a note": `a.duty event.register m1; c.officer recall m1 to=B; c.officer recall m1 to=A

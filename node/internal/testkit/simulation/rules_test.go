@@ -119,7 +119,10 @@ func (m *matter) isCopyOfHidden() bool {
 // awaitsReaders reports whether a part of an accusing complaint may rightly be closed to everybody. That is so while nobody
 // has said who is accused, at another tenant that has one of the accused, and for a part that has ended.
 // A late accusation closes a duplicate in the same way while nobody has decided on it.
-func (m *matter) awaitsReaders() bool {
+func (m *matter) awaitsReaders() bool { return m.mayBeUnread(!m.isOpen()) }
+
+// mayBeUnread is awaitsReaders, where the caller says whether the part counts as ended.
+func (m *matter) mayBeUnread(ended bool) bool {
 	own := m.record()
 	return !accuses(own.Open) && slices.ContainsFunc(m.complaint(), func(o *matter) bool {
 		r := o.record()
@@ -128,7 +131,7 @@ func (m *matter) awaitsReaders() bool {
 		if own.Merged() && slices.ContainsFunc(r.OpenLate(), func(l domain.LateStep) bool { return accuses(l.Open) }) {
 			return true
 		}
-		return accuses(r.Open) && (len(accused) == 0 || !m.isOpen() ||
+		return accuses(r.Open) && (len(accused) == 0 || ended ||
 			r.Custodian != own.Custodian && slices.ContainsFunc(m.w.staff(m.w.box(own.Custodian)), here))
 	})
 }
@@ -148,7 +151,7 @@ func (w *world) becameParty(k *marker) bool {
 // nothingIsLost is rule 1.
 func (w *world) nothingIsLost(found map[*marker]bool) {
 	for _, k := range w.markers {
-		if found[k] || k.replaced || k.m.erased() || k.m.isCopyOfHidden() || k.m.awaitsReaders() ||
+		if found[k] || k.replaced || k.m.erased() || k.m.isCopyOfHidden() || k.m.mayBeUnread(!k.m.isOpen() && !k.added) ||
 			k.path == "file" && k.author.box != w.box(k.m.record().Custodian) {
 			continue // The model of the log does not carry files to other boxes.
 		}
