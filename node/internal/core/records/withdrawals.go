@@ -12,6 +12,12 @@ type Withdrawal struct {
 // because its unit may have set out.
 func Withdrawals(rules domain.Rules, def *domain.Definition, r *domain.Record) (out []Withdrawal) {
 	var sent *domain.Entry
+	standingMerge := -1 // Earlier merges were undone, and gave the matter back.
+	for i := range r.Steps {
+		if r.Merged() && r.Steps[i].Effect == domain.MergeInto {
+			standingMerge = i
+		}
+	}
 	for i, e := range r.Steps {
 		if e.Step == StepSucceed && sent != nil { // A merger takes nothing away. The dispatch holds for the successor.
 			passed := *sent
@@ -19,7 +25,7 @@ func Withdrawals(rules domain.Rules, def *domain.Definition, r *domain.Record) (
 			continue
 		}
 		moves := e.Target != "" && e.Effect != domain.AskAssist && e.Effect != domain.OfferTo
-		if sent != nil && (moves && e.Target != sent.Target || e.Effect == domain.MergeInto && r.Merged()) {
+		if sent != nil && (moves && e.Target != sent.Target || i == standingMerge) {
 			from, known := def.State(e.From)
 			hasAgain := r.Holder == sent.Target && IsOpen(def, r)
 			if (!known || !from.Closed) && !hasAgain && !domain.IsOffice(rules, e.Actor, sent.Target) {

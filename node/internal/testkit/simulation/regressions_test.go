@@ -39,6 +39,10 @@ var regressions = map[string]string{
 		a.duty register m1 class=any`,
 	"a note from before a receipt stays inside": `a.duty legal_aid.apply m1; a.duty amend m1 followed=false; a.duty refuse m1
 		a.justice hand_receipt m1`,
+	"a unit is told of a second merge": `a.grid event.report_village m1; a.duty split m1; a.duty merge_into m1.event
+		a.leader unmerge_from m1.event; a.duty merge_into m1.event`,
+	"a restricted part that was merged back stays with its own readers": `a.grid event.report m1 restricted=any; a.duty split m1
+		a.mayor merge_into m1.event; a.duty amend m1 restricted=informer`,
 	"a second recall brings the keys of the second stay": `a.grid errand.receive m1; c.officer recall m1; c.officer recall m1
 		a.duty offer m1; b.leader take_over m1; b.duty lack m1; c.officer recall m1`,
 	"a second recall brings the key of a note": `a.duty event.register m1; c.officer recall m1 to=B; c.officer recall m1 to=A

@@ -155,6 +155,12 @@ func (w *world) nothingIsLost(found map[*marker]bool) {
 			k.path == "file" && k.author.box != w.box(k.m.record().Custodian) {
 			continue // The model of the log does not carry files to other boxes.
 		}
+		if k.verb == "split" && slices.ContainsFunc(k.m.complaint(), func(part *matter) bool {
+			call, _ := records.PartOf(part.record())
+			return call.String() == k.m.id && part.awaitsReaders()
+		}) {
+			continue // The words of a split are on its part.
+		}
 		if field, ok := k.m.kind.FieldAt(k.path); ok && field.Mask != "" && len(k.m.record().OpenLate()) > 0 {
 			continue // The card of a conflict shows it masked.
 		}
