@@ -201,6 +201,9 @@ func (v *Viewer) structural(def *domain.Definition, step *domain.Step, r *domain
 	if r.Offer != nil && excludedByOffer(def, step) {
 		return v.Say("移交尚未答复，请先撤回移交", "An offer is open. Withdraw it first.")
 	}
+	if why := matter.PauseMeetsOffer(def, step, r); why.ZH != "" {
+		return why.In(v.Lang)
+	}
 	pause := slices.IndexFunc(r.Asked, func(a domain.Asked) bool { return a.Kind == domain.AskSuspension })
 	switch step.Effect {
 	case domain.UnmergeFrom:

@@ -79,7 +79,7 @@ func guardEnding(step string, d *matter.Draft, r *domain.Record, wrong *errs.Inp
 	case step == stepReject && hasReached(r, "replied"):
 		wrong.Add("step", "answered", "答复过的信访须重新出具处理意见，不能改为不予受理",
 			"A petition that was answered needs a new opinion. It cannot be turned away.")
-	case step == stepWithdraw && r.Suspended && d.Step.Effect == domain.Adopt:
+	case step == stepWithdraw && matter.Resumable(d.Def, r) && d.Step.Effect == domain.Adopt:
 		wrong.Add("step", "paused", "这件信访已暂停，请重新登记撤回", "The petition is paused by now. Enter the withdrawal again.")
 	}
 }

@@ -86,7 +86,7 @@ func (b *petitions) complete(c policy.Caller, d *matter.Draft, r *domain.Record)
 		return b.remandWith(d, r)
 	case d.Step.ID == records.StepMediate:
 		return b.openCase(c, d, r)
-	case d.Step.ID == stepWithdraw && r.Suspended:
+	case d.Step.ID == stepWithdraw && matter.Resumable(d.Def, r):
 		return nil, b.endPause(c, d, r)
 	case d.Step.ID == stepReinstate && (r.Has(fieldReason) || d.Values.Open[fieldReason] != nil):
 		d.Values.Open[fieldReason] = nil

@@ -1,0 +1,51 @@
+package simulation
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/service"
+)
+
+const acceptedPetition = "a.petition petition.receive m1 class=suggestion; a.petition register m1; a.petition accept m1"
+
+func TestPausesAndOffersExcludeEachOther(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ history, step string }{
+		{acceptedPetition + "; a.petition hear m1", "offer"},
+		{"a.duty event.register m1; a.leader suspend m1", "offer"},
+		{"a.duty event.register m1; a.duty offer m1", "suspend"},
+	} {
+		run(t, c.step, everydayRoutes, func(w *world) {
+			w.playAll(t, c.history)
+			leader, m := w.person("a.leader"), w.matter("m1")
+			if w.play(move{who: leader.name, verb: c.step, matter: m.name}) || len(w.failures) > 0 {
+				t.Errorf("after %s, the page offers %s: %v", c.history, c.step, w.failures)
+			}
+			inputs := map[string]object{"offer": {"to": w.box("B").code, "reason": "other"}, "suspend": {"reason": "expertise"}}[c.step]
+			r := leader.call("POST", m.path("/steps/", c.step), object{"seen": leader.open(m).Version, "inputs": inputs}, nil)
+			if !strings.Contains(r.Body.String(), "paused_offer") {
+				t.Errorf("after %s, %s is not refused: %.300s", c.history, c.step, r.Body)
+			}
+		})
+	}
+}
+
+func TestAPetitionThatWasTakenOverDuringItsHearingCanBeWithdrawn(t *testing.T) {
+	t.Parallel()
+	run(t, "earlier", everydayRoutes, func(w *world) {
+		w.playAll(t, acceptedPetition+"; a.petition hear m1")
+		a, m := w.box("A"), w.matter("m1")
+		offer := service.Input{Inputs: object{"to": w.box("C").code, "reason": "other"}} // Earlier releases let people make this offer.
+		_, err := a.Step(t.Context(), a.BoxCaller(), m.record().ID, "pass_on", "", offer)
+		w.check(err)
+		w.settle()
+		if w.playAll(t, "c.petition take_over m1"); !m.record().Suspended || m.record().Steps[len(m.record().Steps)-1].Effect != domain.TakeOver {
+			t.Fatal("it should have been taken over with its pause")
+		}
+		if w.playAll(t, "c.petition withdraw m1"); m.isOpen() {
+			t.Error("it is still open")
+		}
+	})
+}
