@@ -118,7 +118,8 @@ func (v *viewer) lateChoices(f lookup.Found, u ledger.Unapplied) []api.Choice {
 	choices := []api.Choice{}
 	quote := domain.OpText(u.Op)
 	step, own := domain.AdoptStepAt(f.Def, v.view.Policy.Box.Level(f.Def))
-	if u.Code == envelope.Late && f.Record.KeepsLate(u.Op) && (own || v.view.Policy.Box.Level(f.Def) >= domain.LevelWords) {
+	adoptable := !f.Record.Merged() && (own || v.view.Policy.Box.Level(f.Def) >= domain.LevelWords) // A merged matter takes only notes.
+	if u.Code == envelope.Late && f.Record.KeepsLate(u.Op) && adoptable {
 		if !policy.MayTake(v.view.Policy, v.view.Caller, f.Def, step, f.Record) {
 			return choices
 		}
