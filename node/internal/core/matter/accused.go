@@ -314,7 +314,8 @@ func (t *Turn) nameReaders(d *Draft, r *domain.Record, op *envelope.Operation) e
 	if late, adopts := d.Def.Step(records.Text(op.Open[domain.InStep])); adopts && step.Effect == domain.Adopt {
 		step = late
 	}
-	if r = r.Bare(); !domain.WouldAccuse(d.Def, r, op) || !domain.AsksAccused(d.Def) || !mayName(step) {
+	corrector := d.corrector()
+	if r = r.Bare(); !domain.WouldAccuse(d.Def, r, op) || !domain.AsksAccused(d.Def) || !mayName(step) && corrector == "" {
 		return nil
 	}
 	after, ok := t.preview(r, op)
@@ -338,7 +339,7 @@ func (t *Turn) nameReaders(d *Draft, r *domain.Record, op *envelope.Operation) e
 	if len(of) == 0 && after.Import == "" {
 		named, chosen = nil, nil // until somebody says who is accused it goes to nobody
 	}
-	if me := d.Caller.User.String(); first && !d.Caller.User.IsZero() && !slices.Contains(named, me) {
+	if me := cmp.Or(corrector, d.Caller.User.String()); first && (corrector != "" || !d.Caller.User.IsZero()) && !slices.Contains(named, me) {
 		named = append(named, me)
 	}
 	if named = t.Policy().ToKnow(d.Def, after, of, named, chosen); len(named) > 0 {

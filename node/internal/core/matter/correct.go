@@ -148,6 +148,14 @@ func Corrects(e *domain.Entry) bool {
 	return e.Effect == domain.Restate && e.Inputs["targets"] != nil && e.Inputs["relation"] == nil
 }
 
+// corrector returns the account that asked for a correction, or "" if the draft is none.
+func (d *Draft) corrector() string {
+	if by, _ := d.Open[domain.InTargets].([]string); d.Step.Effect == domain.Restate && len(by) == 2 && d.Open[domain.InRelation] == nil {
+		return by[0]
+	}
+	return ""
+}
+
 // answerable returns whom the guards judge for an operation. The box writes a correction, but a person asked for it.
 func answerable(p *policy.Policy, op *envelope.Operation, before, after *domain.Record) envelope.Actor {
 	if before != nil && len(after.Steps) > len(before.Steps) {

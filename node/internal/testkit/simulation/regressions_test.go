@@ -43,6 +43,11 @@ var regressions = map[string]string{
 		a.leader unmerge_from m1.event; a.duty merge_into m1.event`,
 	"a restricted part that was merged back stays with its own readers": `a.grid event.report m1 restricted=any; a.duty split m1
 		a.mayor merge_into m1.event; a.duty amend m1 restricted=informer`,
+	"whoever corrects a closed report into an accusation reads it": `citizen report m1; a.duty file_only m1
+		a.duty correct m1 restricted=informer`,
+	"a merged matter is not offered a late step": `a.cadre petition.receive m1 class=claim; line cut A; a.mayor offer m1
+		c.officer recall m1 to=B; a.petition petition.receive m2 class=suggestion; tree merge B; line heal all
+		a.petition merge_into m1; a.leader decide m1`,
 	"a second recall brings the keys of the second stay": `a.grid errand.receive m1; c.officer recall m1; c.officer recall m1
 		a.duty offer m1; b.leader take_over m1; b.duty lack m1; c.officer recall m1`,
 	"a second recall brings the key of a note": `a.duty event.register m1; c.officer recall m1 to=B; c.officer recall m1 to=A
