@@ -339,7 +339,8 @@ func (t *Turn) nameReaders(d *Draft, r *domain.Record, op *envelope.Operation) e
 	if len(of) == 0 && after.Import == "" {
 		named, chosen = nil, nil // until somebody says who is accused it goes to nobody
 	}
-	if me := cmp.Or(corrector, d.Caller.User.String()); first && (corrector != "" || !d.Caller.User.IsZero()) && !slices.Contains(named, me) {
+	byPerson := corrector != "" || !d.Caller.User.IsZero()
+	if me := cmp.Or(corrector, d.Caller.User.String()); first && byPerson && !slices.Contains(named, me) {
 		named = append(named, me)
 	}
 	if named = t.Policy().ToKnow(d.Def, after, of, named, chosen); len(named) > 0 {
