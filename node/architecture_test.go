@@ -71,7 +71,7 @@ var doors = map[string][]string{
 	"node/geo":             {"node/charset", "node/domain"},
 	"node/seal":            {"cluster/envelope"},
 	"node/identity":        {"cluster/envelope", "cluster/envelope/disk", "node/seal"},
-	"node/store":           {"cluster/envelope", "cluster/envelope/disk", "node/domain"},
+	"node/store":           {"cluster/envelope", "cluster/envelope/disk", "node/domain", "node/internal/lib/boltfile"},
 	"packaging/lossyfs":    {},                       // loses unsynced writes; tests alone mount it
 	"packaging/histories":  {"packaging/test/scale"}, // runs the simulations of tests
 	"packaging/licences":   {},                       // lists whose work a release holds
@@ -143,7 +143,7 @@ var owners = map[string][]string{
 	"github.com/blevesearch/bleve":  {"search"},
 	"github.com/hashicorp/raft":     {"cluster"},
 	"github.com/hashicorp/go-hclog": {"cluster"},
-	"go.etcd.io/bbolt":              {"node/store", "node/internal/host/window", "cluster"},
+	"go.etcd.io/bbolt":              {"node/store", "node/internal/host/window", "node/internal/lib/boltfile", "cluster"},
 	"github.com/fxamacker/cbor":     {"cluster/envelope"},
 	"github.com/shirou/gopsutil":    {"node/httpapi"},
 	"github.com/prometheus":         {"node/httpapi", "node/internal/host/window"},

@@ -47,7 +47,6 @@ type order struct {
 	After int           // so many groups
 	Stall time.Duration // instead of stallLimit
 	Small bool          // the disk is
-	Quiet bool          // background jobs do not run
 }
 
 var smallMarks = fixture.SmallDisk
@@ -112,7 +111,7 @@ type child struct {
 
 func newChild(o order) *child {
 	c := &child{out: json.NewEncoder(os.Stdout)}
-	opts := ledger.Options{Dir: o.Dir, Journals: testJournals{}, Stall: o.Stall, ManualJobs: o.Quiet}
+	opts := ledger.Options{Dir: o.Dir, Journals: testJournals{}, Stall: o.Stall}
 	if o.Gate != "" {
 		opts.Journals = testJournals{Files: &gateFS{FS: journal.OS, point: o.Gate, groups: o.After, child: c}}
 	}

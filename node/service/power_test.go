@@ -3,8 +3,10 @@
 package service
 
 import (
+	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"syscall"
@@ -18,6 +20,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/store"
 	"github.com/fengqiao/fengqiao/packaging/lossyfs"
 	"github.com/fengqiao/fengqiao/packaging/test/scale"
 )
@@ -93,9 +96,8 @@ func TestFaultPowerCut(t *testing.T) {
 	}
 }
 
-// TestFaultSyncFails: a failed sync of journal, store or audit ends the process
-// with nothing answered, one of drafts or an attachment is told to
-// the asker; what it lost was never acknowledged.
+// TestFaultSyncFails: a failed sync of the journal, the store, the audit log or local.db ends the process.
+// What it lost was never acknowledged.
 func TestFaultSyncFails(t *testing.T) {
 	t.Parallel()
 	if testing.Short() {
@@ -107,8 +109,7 @@ func TestFaultSyncFails(t *testing.T) {
 	b.close()
 	all := newAcks()
 	for _, suffix := range []string{".seg", "store.db", ".log", "local.db", ".seg"} {
-		// Jobs save their cursors in local.db and retry by themselves, so the failure must meet a draft.
-		c := startChild(t, order{Dir: b.dir, Small: true, Quiet: suffix == "local.db"}, all)
+		c := startChild(t, order{Dir: b.dir, Small: true}, all)
 		if !c.heard("ready") {
 			t.Fatalf("the child did not start: %s", c.stderr.String())
 		}
@@ -285,9 +286,14 @@ func TestFaultStoreWaitsForRoom(t *testing.T) {
 	t.Logf("%d taken on the full disk, the store waited: %v", len(kept), behind)
 }
 
-// A box whose audit takes no more entries refuses every sign-in, so it must end and be started again.
-func TestFaultAuditSyncEndsTheBox(t *testing.T) {
+// A box whose audit log or local.db takes no more writes refuses every sign-in, so it must end and be started again.
+func TestFaultSyncEndsTheBox(t *testing.T) {
 	t.Parallel()
+	syncEndsTheBox(t, ".log", func(b *Box) error { return b.Note(audit.Entry{Action: "sign_in", Result: "failed"}) })
+	syncEndsTheBox(t, "local.db", func(b *Box) error { return b.Local.Put("drafts", []byte("key"), nil, time.Time{}) })
+}
+
+func syncEndsTheBox(t *testing.T, file string, write func(*Box) error) {
 	disk := lossy(t)
 	b := newTestBoxIn(t, filepath.Join(disk.Dir, "box"))
 	b.close()
@@ -297,9 +303,9 @@ func TestFaultAuditSyncEndsTheBox(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	disk.FailSync(".log", 0)
-	if err := box.Note(audit.Entry{Action: "sign_in", Result: "failed"}); err == nil {
-		t.Error("an entry that was not synced counts as written")
+	disk.FailSync(file, 0)
+	if err := write(box); err == nil {
+		t.Errorf("%s: what was not synced counts as written", file)
 	}
 	select {
 	case err := <-ended:
@@ -307,13 +313,64 @@ func TestFaultAuditSyncEndsTheBox(t *testing.T) {
 			t.Errorf("the box ends with %v", err)
 		}
 	case <-time.After(time.Minute):
-		t.Error("the box goes on without its audit")
+		t.Errorf("the box goes on without its %s", file)
 	}
 	if err := box.Close(); err != nil {
 		t.Log(err) // The disk has failed.
 	}
 	b.open()
-	if err := b.Note(audit.Entry{Action: "sign_in", Result: "failed"}); err != nil {
+	if err := write(b.Box); err != nil {
 		t.Errorf("after a start: %v", err)
+	}
+}
+
+// bbolt goes on from a commit whose last sync failed, and so writes over the pages of the last state that the disk has.
+func TestFaultWriteAfterAFailedSync(t *testing.T) {
+	t.Parallel()
+	disk := lossy(t)
+	// A commit syncs its data and then its meta page. The first commit after a start has one more sync.
+	for n := range 2 * 3 * 2 {
+		first, second, restart := n%2, n/2%3, n >= 6
+		path := filepath.Join(disk.Dir, fmt.Sprint(n, "-local.db"))
+		open := func() *store.Local {
+			local, err := store.OpenLocal(path)
+			if err != nil {
+				t.Fatal(err)
+			}
+			t.Cleanup(func() { _ = local.Close() }) // The disk may be gone.
+			return local
+		}
+		put := func(local *store.Local, key string) error { // Each key has its own bucket, and so its own page.
+			return local.Put(key, []byte(key), bytes.Repeat([]byte(key), 2000), time.Time{})
+		}
+		local := open()
+		if err := errors.Join(put(local, "a"), put(local, "b"), put(local, "a"), put(local, "b")); err != nil {
+			t.Fatal(err)
+		}
+		disk.FailSync("local.db", first)
+		if put(local, "a") == nil {
+			t.Fatal("a write that was not synced counts as written")
+		}
+		if restart {
+			if err := local.Close(); err != nil {
+				t.Fatal(err)
+			}
+			local = open()
+		}
+		disk.FailSync("local.db", second)
+		acknowledged := []string{"a", "b"}
+		if put(local, "c") == nil {
+			acknowledged = append(acknowledged, "c")
+		}
+		if err := local.Close(); err != nil {
+			t.Fatal(err)
+		}
+		disk.Cut(int64(n))
+		local = open()
+		for _, key := range acknowledged {
+			if _, found, err := local.Get(key, []byte(key)); !found {
+				t.Errorf("syncs %d and %d failed (restart between them: %t), and %s is lost: %v", first, second, restart, key, err)
+			}
+		}
 	}
 }

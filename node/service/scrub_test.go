@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 func (b *testBox) healthLine(name string) (line api.Check) {
@@ -120,5 +121,29 @@ func TestStoredSampleOfARestore(t *testing.T) {
 	}
 	if line := b.healthLine("integrity"); !strings.Contains(line.Text, "Damage was found on 2026-12-27 02:00") {
 		t.Errorf("%+v", line)
+	}
+}
+
+func TestHealthSaysThatDamagedDraftsWereCleared(t *testing.T) {
+	t.Parallel()
+	b := newTestBox(t)
+	report := b.report("duty", "事项还在")
+	b.close()
+	path := filepath.Join(b.dir, "local.db")
+	fixture.Must(t, os.WriteFile(path, make([]byte, 1<<16), 0o600))
+	b.open()
+	if line := b.healthLine("integrity"); line.OK || !strings.Contains(line.Text, "drafts") {
+		t.Errorf("after the loss, Health says %+v", line)
+	}
+	if _, err := b.Record(report.ID); err != nil {
+		t.Error(err)
+	}
+	aside, err := filepath.Glob(path + ".damaged-*")
+	if err != nil || len(aside) != 1 {
+		t.Fatal(aside, err)
+	}
+	fixture.Must(t, os.Rename(aside[0], path+".damaged-"+time.Now().UTC().AddDate(0, 0, -8).Format("20060102T150405")))
+	if line := b.healthLine("integrity"); line.Text != "" {
+		t.Errorf("eight days later, Health says %+v", line)
 	}
 }

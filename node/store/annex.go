@@ -20,7 +20,7 @@ func OpenAnnex(path string) (*Annex, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Annex{db}, nil
+	return &Annex{db.DB}, nil // It goes on after a failed commit, since damage costs only a rebuild.
 }
 
 // Close waits for readers, and closes the file.

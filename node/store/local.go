@@ -6,6 +6,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync"
 	"time"
 
@@ -13,6 +14,7 @@ import (
 	bolterrors "go.etcd.io/bbolt/errors"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope/disk"
+	"github.com/fengqiao/fengqiao/node/internal/lib/boltfile"
 )
 
 // Local keeps what belongs to one box and reaches no other:
@@ -20,7 +22,8 @@ import (
 // would cost the whole file in a power cut. A value that was damaged reads
 // as gone.
 type Local struct {
-	db      *bbolt.DB
+	db      *boltfile.File
+	path    string
 	copying sync.RWMutex // Scrub waits for CopyTo, which may read for long.
 	// Ceiling begins the time that the disk has for one write, and gives what
 	// ends it; nil: no limit.
@@ -30,12 +33,15 @@ type Local struct {
 // LocalRow is one entry of a local bucket.
 type LocalRow struct{ Key, Value []byte }
 
+// A damaged file is renamed to its path, damagedSuffix and the time.
+const damagedSuffix, damagedTime = ".damaged-", "20060102T150405"
+
 // OpenLocal opens the file. A damaged one is set aside and a new one
-// begun: people sign in again, and no record is lost.
+// begun: people sign in again and lose their drafts, but no record is lost.
 func OpenLocal(path string) (*Local, error) {
 	db, err := openLocal(path)
 	if err != nil && !errors.Is(err, ErrInUse) {
-		if err := os.Rename(path, path+".damaged-"+time.Now().UTC().Format("20060102T150405")); err != nil {
+		if err := os.Rename(path, path+damagedSuffix+time.Now().UTC().Format(damagedTime)); err != nil {
 			return nil, err
 		}
 		db, err = openLocal(path)
@@ -43,12 +49,12 @@ func OpenLocal(path string) (*Local, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Local{db: db}, disk.SyncDir(filepath.Dir(path))
+	return &Local{db: db, path: path}, disk.SyncDir(filepath.Dir(path))
 }
 
-func openLocal(path string) (db *bbolt.DB, err error) {
+func openLocal(path string) (db *boltfile.File, err error) {
 	err = guarded(func() error {
-		db, err = bbolt.Open(path, 0o600, &bbolt.Options{Timeout: 2 * time.Second, FreelistType: bbolt.FreelistMapType})
+		db, err = boltfile.Open(path, &bbolt.Options{Timeout: 2 * time.Second, FreelistType: bbolt.FreelistMapType})
 		return err
 	})
 	if errors.Is(err, bolterrors.ErrTimeout) {
@@ -61,6 +67,23 @@ func openLocal(path string) (db *bbolt.DB, err error) {
 		return nil, errors.Join(err, db.Close())
 	}
 	return db, nil
+}
+
+// OnFailure sets the function that is called, in a goroutine of its own, when a commit has failed and the file takes no more writes.
+func (l *Local) OnFailure(notify func(error)) { l.db.OnFailure(notify) }
+
+// ReplacedAt returns when a damaged file was last set aside, by the system's clock. It is zero if none lies beside this one.
+func (l *Local) ReplacedAt() (last time.Time, err error) {
+	dir, name := filepath.Split(l.path)
+	entries, err := os.ReadDir(filepath.Clean(dir))
+	for _, entry := range entries { // They come sorted by name, and so by time.
+		if stamp, found := strings.CutPrefix(entry.Name(), name+damagedSuffix); found {
+			if at, err := time.Parse(damagedTime, stamp); err == nil {
+				last = at
+			}
+		}
+	}
+	return last, err
 }
 
 // Close closes the file.

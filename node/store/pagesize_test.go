@@ -20,7 +20,7 @@ func withPageSize(t *testing.T, source string, size int) string {
 		t.Fatal(err)
 	}
 	from := open(t, source)
-	if err := errors.Join(bbolt.Compact(to, from.db, 0), to.Close(), from.Close()); err != nil {
+	if err := errors.Join(bbolt.Compact(to, from.db.DB, 0), to.Close(), from.Close()); err != nil {
 		t.Fatal(err)
 	}
 	return path

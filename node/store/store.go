@@ -27,6 +27,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/cluster/envelope/disk"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/lib/boltfile"
 )
 
 // Buckets. Every value carries a CRC32C of its key and itself in front, but
@@ -177,7 +178,7 @@ type Options struct {
 
 // Store is an open store.
 type Store struct {
-	db      *bbolt.DB
+	db      *boltfile.File
 	writing sync.Mutex // a transaction that writes
 	mu      sync.Mutex // layers are replaced
 	layers  atomic.Pointer[[]*layer]
@@ -237,9 +238,8 @@ func openFile(path string, o Options) (s *Store, err error) {
 		o.MmapSize = 64 << 30
 	}
 	err = guarded(func() error {
-		db, err := bbolt.Open(
+		db, err := boltfile.Open(
 			path,
-			0o600,
 			&bbolt.Options{Timeout: 2 * time.Second, FreelistType: bbolt.FreelistMapType, InitialMmapSize: o.MmapSize},
 		)
 		s = &Store{db: db, decoded: newDecodedRecords(), recent: new(recentRecords)}
@@ -358,11 +358,9 @@ func unwrap(bucket, key, v []byte) ([]byte, error) {
 	return v[4:], nil
 }
 
-// full names a write that found no room. A sync that fails for want of
-// room is no such thing: what it left on disk is unknown.
+// full marks the error of a write that found no room as ErrFull.
 func full(err error) error {
-	var write *fs.PathError
-	if errors.As(err, &write) && errors.Is(err, syscall.ENOSPC) {
+	if boltfile.NoRoom(err) {
 		return fmt.Errorf("%w: %w", ErrFull, err)
 	}
 	return err

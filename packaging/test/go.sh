@@ -14,7 +14,8 @@ part=${1:?usage: go.sh plain|system|releases|race}
 system_packages=(./cmd/fengqiao ./node ./node/service ./node/internal/feature/handoff ./packaging/lossyfs ./search ./ui)
 system_tests=(
 	# Mounted disks that are small, fail, or lose what was not synced.
-	TestFaultPowerCut TestFaultSyncFails TestFaultHangingWrite TestFaultFullDisk TestFaultStoreWaitsForRoom TestFaultAuditSyncEndsTheBox
+	TestFaultPowerCut TestFaultSyncFails TestFaultHangingWrite TestFaultFullDisk TestFaultStoreWaitsForRoom TestFaultSyncEndsTheBox
+	TestFaultWriteAfterAFailedSync
 	TestWhatIsSyncedStaysAndTheRestMayGo TestUnsyncedNamesMayGo TestInjectedFaults TestSocketsWork
 	TestNightlyBackupToAStick TestPulledWhileWriting TestIndexOnAFullDisk TestFullDiskStillBacksUpTheRecords
 	# Other users, other programs, and the built pages.

@@ -140,6 +140,7 @@ func (b *Ledger) Load() (err error) {
 		return err
 	}
 	b.Local.Ceiling = func() func() { return b.Stalled("local").Stop }
+	b.Local.OnFailure(b.fatal)
 	b.KV = localdb.New(b.Local)
 	b.connectJobs()
 	if b.Storage.Audit, err = audit.Open(filepath.Join(b.Opts.Dir, "audit")); err != nil {

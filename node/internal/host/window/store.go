@@ -21,6 +21,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/cluster/envelope/disk"
+	"github.com/fengqiao/fengqiao/node/internal/lib/boltfile"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
 	"github.com/fengqiao/fengqiao/node/seal"
 )
@@ -37,7 +38,7 @@ var (
 // box has it.
 type store struct {
 	dir string
-	db  *bbolt.DB
+	db  *boltfile.File
 	key ed25519.PrivateKey
 	id  string
 }
@@ -69,7 +70,7 @@ func openStore(dir string) (*store, error) {
 	if err := disk.MkdirAll(filepath.Join(dir, bodiesDir)); err != nil {
 		return nil, err
 	}
-	db, err := bbolt.Open(filepath.Join(dir, "window.db"), 0o600, &bbolt.Options{Timeout: time.Second})
+	db, err := boltfile.Open(filepath.Join(dir, "window.db"), &bbolt.Options{Timeout: time.Second})
 	if errors.Is(err, bolterrors.ErrTimeout) {
 		return nil, ErrInUse
 	}

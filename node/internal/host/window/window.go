@@ -79,7 +79,8 @@ func ServeWithClock(ctx context.Context, o Options, now func() time.Time) error 
 		Certificates: []tls.Certificate{own},
 		ClientAuth:   tls.RequireAnyClientCert, // whose key it is, each request asks
 	})
-	ended := make(chan error, 2)
+	ended := make(chan error, 3)
+	s.db.OnFailure(func(err error) { ended <- err }) // Only a start lets the store take reports again.
 	go func() { ended <- people.Serve(o.People) }()
 	go func() { ended <- boxes.Serve(o.Boxes) }()
 	tidy := time.NewTicker(tidyEvery)
