@@ -440,7 +440,9 @@ func (t *orderTurn) rebase(j *judgement) error {
 		next.Foreign = without(shadow.Foreign, e.Op.ID())
 	}
 	next.Refused = stillRefused(next.Refused, e.Op, j.verdict)
-	t.oweNews(j)
+	if err := t.oweNews(j); err != nil {
+		return err
+	}
 	if base != nil && base.Erased { // nobody can read what was said any more
 		next.Refused = nil
 	}

@@ -51,18 +51,24 @@ func (t *orderTurn) astray(j *judgement) bool {
 }
 
 // oweNews notes the keys that an operation of this box brings to a record whose readers it did not know when it sealed them.
-// Either custody has changed since, or another tenant created the same record during a cut.
-func (t *orderTurn) oweNews(j *judgement) {
+// Custody has changed since, or another tenant created the same record during a cut. If the operation is a takeover that lost,
+// the same holds for everything that the box wrote afterwards, since it took the record for its own.
+func (t *orderTurn) oweNews(j *judgement) (err error) {
 	op, r := j.entry.Op, j.base
 	if j.entry.Author != t.Box.ID.Origin() || op.Class == envelope.ClassC || r == nil || r.Custodian == t.Box.Organisation() {
-		return
+		return nil
 	}
 	createdTwice := j.before != nil && t.effectOf(op) == domain.Create && t.base.TenantOf(op.Actor.Organisation) != r.Custodian
-	if op.Epoch >= r.Epoch && !createdTwice {
-		return
+	said := op.Sealed
+	if t.effectOf(op) == domain.TakeOver && j.verdict.Code != envelope.Applied {
+		if said, err = wordsBeside(j.shadow); err != nil {
+			return err
+		}
+	} else if op.Epoch >= r.Epoch && !createdTwice {
+		return nil
 	}
 	given := AllSealed(j.before)
-	if slices.ContainsFunc(op.Sealed, func(s envelope.SealedField) bool {
+	if slices.ContainsFunc(said, func(s envelope.SealedField) bool {
 		return !slices.ContainsFunc(given, func(g envelope.SealedField) bool { return g.Key == s.Key })
 	}) {
 		t.Box.County.Debts.Add(Debt{r.ID, r.Custodian})
@@ -70,6 +76,7 @@ func (t *orderTurn) oweNews(j *judgement) {
 			t.Box.County.Debts.Add(Debt{r.ID, r.Offer.To})
 		}
 	}
+	return nil
 }
 
 // wordsBeside lists what is sealed in operations beside a record.

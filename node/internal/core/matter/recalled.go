@@ -44,6 +44,28 @@ func (b *Matters) owesLaterCustodian(p *policy.Policy, r *domain.Record) bool {
 	})
 }
 
+// owesLateWords reports whether an undecided step of this box has words under a key that no standing step uses, and the custodian
+// has had no grant since. The box notes that debt when the step is ordered, but a restart forgets it, and 35a668dc overlooked
+// it after a takeover that lost.
+func (b *Matters) owesLateWords(r *domain.Record) bool {
+	if len(r.Late) == 0 || r.Erased || r.Refused || b.Sits(r.Custodian) {
+		return false
+	}
+	own, standing := b.ID.Origin(), *r
+	standing.Late = nil
+	given := ledger.AllSealed(&standing)
+	isNew := func(f envelope.SealedField) bool {
+		return !slices.ContainsFunc(given, func(g envelope.SealedField) bool { return g.Key == f.Key })
+	}
+	return slices.ContainsFunc(r.Undecided(), func(l domain.LateStep) bool {
+		granted := func(e domain.Entry) bool {
+			return e.Effect == domain.GrantContent && e.Target == r.Custodian && e.Op.Origin == own && e.Op.Compare(l.Op) > 0
+		}
+		return l.Op.Origin == own && l.Op.Incarnation <= b.ID.Incarnation() && slices.ContainsFunc(l.Sealed, isNew) &&
+			!slices.ContainsFunc(r.Appended, granted)
+	})
+}
+
 // workedSince reports whether this box may have drawn or received keys of a matter after a grant. Notes count only where the
 // matter may have been here again, since those on another tenant's matter are sealed for that tenant.
 func (b *Matters) workedSince(r *domain.Record, grant envelope.OpID) bool {
@@ -67,7 +89,7 @@ func (b *Matters) followRecall(ctx context.Context, r *domain.Record) error {
 
 func (b *Matters) grantLaterCustodian(ctx context.Context, r *domain.Record) error {
 	p := b.Policy.Load()
-	if !b.owesLaterCustodian(p, r) || !slices.Contains(p.MemberTenants(), r.Custodian) {
+	if !b.owesLaterCustodian(p, r) && !b.owesLateWords(r) || !slices.Contains(p.MemberTenants(), r.Custodian) {
 		return nil
 	}
 	if _, hasKey := b.Grantee(p, r.Custodian); !hasKey {

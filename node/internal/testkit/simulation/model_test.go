@@ -291,12 +291,25 @@ type protection struct {
 	waitsAt                                []string // offices that still have to work on another part of an accusation
 	restricted, accusation, late, released bool
 	accused, named, team                   []string
+	unanswered                             []*matter // duplicates that their custodian must read, to answer their reporters
 }
 
-// mayAwaitAnswer reports whether an outsider follows a duplicate.
-func (m *matter) mayAwaitAnswer() bool {
+// awaitsAnswer reports whether an outsider follows a duplicate whose lead has ended, and has had no answer of their own since.
+func (m *matter) awaitsAnswer() bool {
 	r := m.record()
-	return r.Merged() && (r.Open["followed"] == true || r.Has("external_number"))
+	if !r.Merged() || r.Open["followed"] != true && !r.Has("external_number") {
+		return false
+	}
+	lead := r
+	for range m.w.matters { // Merges at two boxes can form a circle.
+		if parent := first(m.w.matters, func(o *matter) bool { return o.id == lead.Parent.String() }); lead.Merged() && parent != nil {
+			lead = parent.record()
+		}
+	}
+	return !records.IsOpen(m.kind, lead) && !slices.ContainsFunc(r.Appended, func(e domain.Entry) bool {
+		reopened := slices.ContainsFunc(lead.Steps, func(s domain.Entry) bool { return s.Step == "reopen" && s.At > e.At })
+		return !reopened && oneOf(records.AnswerOf(e).State, records.AnswerSent, records.AnswerDeclined)
+	})
 }
 
 func (m *matter) protection() (p protection) {
@@ -314,8 +327,11 @@ func (m *matter) protection() (p protection) {
 				p.accusation, p.accused = true, append(p.accused, m.w.accusedIn(r)...)
 			}
 			p.named = slices.Concat(p.named, r.List(domain.FieldAssigned), []string{r.CreatedBy.String()})
-			if !accusing && (part.isOpen() || part.mayAwaitAnswer()) {
+			if !accusing && part.isOpen() {
 				p.waitsAt = append(p.waitsAt, r.Holder, r.Custodian, r.Text(domain.FieldCommittee))
+			}
+			if !accusing && part.awaitsAnswer() {
+				p.unanswered = append(p.unanswered, part)
 			}
 			for _, late := range r.OpenLate() { // One office must decide on it, and the other is told what became of its work.
 				p.waitsAt, p.team = append(p.waitsAt, r.Custodian), append(p.team, m.w.box(late.Actor.Organisation).code)
@@ -354,7 +370,8 @@ func (p protection) excludes(who *person, k *marker) string {
 		return "the accused"
 	case k.event != nil && who.org == k.event.Custodian:
 		return ""
-	case p.accusation && !slices.Contains(p.named, who.id) && !slices.Contains(p.waitsAt, who.org):
+	case p.accusation && !slices.Contains(p.named, who.id) && !slices.Contains(p.waitsAt, who.org) &&
+		(!slices.Contains(p.unanswered, k.m) || who.org != k.m.record().Custodian):
 		return "somebody who is not named"
 	case p.restricted && !slices.ContainsFunc(p.team, who.worksAt) && !slices.Contains(p.team, who.id) && !slices.Contains(p.named, who.id):
 		return "somebody outside the team"

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/inside"
 )
 
 // regressions are histories that once broke a rule.
@@ -32,7 +33,9 @@ var regressions = map[string]string{
 		a.mediator answer m2.mediation; a.leader offer m2; b.duty take_over m2`,
 	"an offered accusation goes to a stand-in": `weather warn county; weather measure gauge; a.mayor lift_card county
 		a.duty merge_into gauge; a.duty offer county; a.duty amend county restricted=informer; staff away a.duty`,
-	"a late accusation closes a duplicate until it is decided": `b.station event.report m1; b.duty offer m1
+	"a note after a takeover that lost reaches the custodian": `b.station event.report m1; b.duty offer m1; line cut A
+		a.leader take_over m1; a.duty note m1; c.officer recall m1; line heal all`,
+	"an accusation after a takeover that lost reaches the custodian": `b.station event.report m1; b.duty offer m1
 		c.petition event.report m2; c.officer recall m2 to=B; line cut A; a.leader take_over m1; a.duty amend m1 restricted=informer
 		b.leader merge_into m2; line heal all`,
 	"an offered accusation has somebody who can withdraw the offer": `a.grid petition.receive m1 class=claim; a.petition offer m1
@@ -299,5 +302,28 @@ func TestARecalledReceiptGetsNoKeysOfARestrictedPart(t *testing.T) {
 		if len(o.skipped)+len(o.failures) > 0 {
 			t.Errorf("%s: %s%s%v", ending, o.skipped, o.refusal, o.failures)
 		}
+	}
+}
+
+// A box that restarts forgets which keys it owes, and 35a668dc never noted these.
+func TestAForgottenKeyOfALateStepIsGranted(t *testing.T) {
+	t.Parallel()
+	o := run(t, "forgotten", everydayRoutes, func(w *world) {
+		w.playAll(t, `b.station event.report m1; b.duty offer m1; line cut A; a.leader take_over m1; a.duty amend m1 note=yes
+			c.officer recall m1`)
+		a := w.box("A")
+		a.cut = false
+		w.replicate()
+		debts := &inside.Of(a).County.Debts
+		if len(debts.List()) == 0 {
+			t.Fatal("there is no debt to forget")
+		}
+		for _, debt := range debts.List() {
+			debts.Settle(debt)
+		}
+		w.settle()
+	})
+	if len(o.failures) > 0 {
+		t.Error(o.failures)
 	}
 }

@@ -2,6 +2,7 @@ package simulation
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -11,11 +12,13 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/figure"
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/feature/figures"
 	"github.com/fengqiao/fengqiao/node/internal/feature/inbox"
 	"github.com/fengqiao/fengqiao/node/internal/inside"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
 // current leaves out the matters that a long run has shelved, so that a move costs no more in its last month than in its first.
@@ -118,7 +121,6 @@ func (m *matter) isCopyOfHidden() bool {
 
 // awaitsReaders reports whether a part of an accusing complaint may rightly be closed to everybody. That is so while nobody
 // has said who is accused, at another tenant that has one of the accused, and for a part that has ended.
-// A late accusation closes a duplicate in the same way while nobody has decided on it.
 func (m *matter) awaitsReaders() bool { return m.mayBeUnread(!m.isOpen()) }
 
 // mayBeUnread is awaitsReaders, where the caller says whether the part counts as ended.
@@ -128,12 +130,31 @@ func (m *matter) mayBeUnread(ended bool) bool {
 		r := o.record()
 		accused := m.w.accusedIn(r)
 		here := func(p *person) bool { return slices.Contains(accused, p.id) }
-		if own.Merged() && slices.ContainsFunc(r.OpenLate(), func(l domain.LateStep) bool { return accuses(l.Open) }) {
-			return true
-		}
 		return accuses(r.Open) && (len(accused) == 0 || ended ||
 			r.Custodian != own.Custodian && slices.ContainsFunc(m.w.staff(m.w.box(own.Custodian)), here))
 	})
+}
+
+// mayBeUnread reports whether the record that got a marker awaits readers. The content that a split asks for is on its part.
+func (k *marker) mayBeUnread() bool {
+	if k.verb == "split" && k.path == "_content" && slices.ContainsFunc(k.m.complaint(), func(part *matter) bool {
+		call, _ := records.PartOf(part.record())
+		return call.String() == k.m.id && part.awaitsReaders()
+	}) {
+		return true
+	}
+	return k.m.mayBeUnread(!k.m.isOpen() && !k.added)
+}
+
+// custodianHasKeys is the part of rule 1 for words that only their author's box can open.
+func (w *world) custodianHasKeys(m *matter) {
+	r := m.record()
+	for _, field := range ledger.AllSealed(r) {
+		if _, err := inside.Of(w.box(r.Custodian)).ContentKey(r.ID, field.Key); errors.Is(err, errs.ErrNotGranted) && !r.Erased && !r.Refused {
+			w.fail("1 the custodian of "+m.kind.ID+" lacks a key", "to the %s of %s", field.Path, m.name)
+			return
+		}
+	}
 }
 
 // becameParty reports whether a name that was typed to refer a petition to mediation is found in the case, or was edited there.
@@ -151,15 +172,9 @@ func (w *world) becameParty(k *marker) bool {
 // nothingIsLost is rule 1.
 func (w *world) nothingIsLost(found map[*marker]bool) {
 	for _, k := range w.markers {
-		if found[k] || k.replaced || k.m.erased() || k.m.isCopyOfHidden() || k.m.mayBeUnread(!k.m.isOpen() && !k.added) ||
+		if found[k] || k.replaced || k.m.erased() || k.m.isCopyOfHidden() || k.mayBeUnread() ||
 			k.path == "file" && k.author.box != w.box(k.m.record().Custodian) {
 			continue // The model of the log does not carry files to other boxes.
-		}
-		if k.verb == "split" && slices.ContainsFunc(k.m.complaint(), func(part *matter) bool {
-			call, _ := records.PartOf(part.record())
-			return call.String() == k.m.id && part.awaitsReaders()
-		}) {
-			continue // The words of a split are on its part.
 		}
 		if field, ok := k.m.kind.FieldAt(k.path); ok && field.Mask != "" && len(k.m.record().OpenLate()) > 0 {
 			continue // The card of a conflict shows it masked.
@@ -185,6 +200,7 @@ func (w *world) nothingIsLost(found map[*marker]bool) {
 			w.fail("1 a number of "+m.kind.ID+" is given twice", "%s and %s have %s", other.name, m.name, r.Number)
 		}
 		owners[r.Number] = m
+		w.custodianHasKeys(m)
 		if p := m.reader(); p != nil {
 			w.notesStandOnce(p.open(m))
 		}
