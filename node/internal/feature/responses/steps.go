@@ -43,7 +43,9 @@ func (b *Responses) reaching(c policy.Caller, d *matter.Draft, r *domain.Record)
 	}
 	after := matter.WithValues(r, d)
 	own, others := domain.Unasked(p, after)
-	if ask, ok := d.Def.Step("assist"); ok && !policy.MayTake(p, c, d.Def, ask, r) {
+	if ask, ok := d.Def.Step("assist"); ok && d.Step.Effect != domain.Create && !domain.StepFits(d.Def, ask, r) {
+		own, others = nil, nil // The response has ended, and its open tasks were left to somebody by name.
+	} else if ok && !policy.MayTake(p, c, d.Def, ask, r) {
 		// A unit that left with an open task is asked again at the desk's next step. It must not block the steps of others.
 		left, leftElsewhere := domain.Unasked(p, r)
 		hadLeft := func(unit string) bool { return slices.Contains(left, unit) || slices.Contains(leftElsewhere, unit) }
