@@ -112,7 +112,9 @@ gates:
   - id: closing
     rules:
       - {rule: nothing_asked/1, message: {zh: 还有未答复的延期或中止申请，请先答复, en: A request for more time or a pause is open. Decide it first.}}
-      - {rule: no_open_assist/1, message: {zh: 协办单位尚未反馈，请先催办或等待, en: A helping unit has not answered. Urge it or wait.}}
+      - when: {not: {field: restricted, in: [informer]}} # A helper no longer reads an accusation, and so cannot answer.
+        rule: no_open_assist/1
+        message: {zh: 协办单位尚未反馈，请先催办或等待, en: A helping unit has not answered. Urge it or wait.}
       - {rule: no_open_offer/1, message: {zh: 移交尚未答复，请先撤回移交, en: An offer is open. Withdraw it first.}}
       - {present: result, message: {zh: 缺少办理结果, en: The result is missing.}}
   - id: archiving

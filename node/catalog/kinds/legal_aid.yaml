@@ -86,7 +86,7 @@ steps:
     effect: move
     from: [applied, lacking]
     to: passed
-    roles: [justice_officer, duty_officer]
+    roles: [justice_officer, duty_officer, county_officer]
     where: [holder, reporter, custodian]
     fields: [{key: sent_on, required: true}]
     stop: [review]
@@ -97,7 +97,7 @@ steps:
     effect: move
     from: [applied]
     to: lacking
-    roles: [justice_officer, duty_officer]
+    roles: [justice_officer, duty_officer, county_officer]
     where: [holder, reporter, custodian]
     stop: [review]
     note: required
@@ -106,7 +106,7 @@ steps:
     effect: move
     from: [passed]
     to: granted
-    roles: [justice_officer, duty_officer]
+    roles: [justice_officer, duty_officer, county_officer]
     where: [holder, reporter, custodian]
     fields: [{key: lawyer, required: true}, {key: lawyer_phone}]
     stop: [decide]
@@ -116,7 +116,7 @@ steps:
     effect: move
     from: [applied, lacking, passed]
     to: refused
-    roles: [justice_officer, duty_officer]
+    roles: [justice_officer, duty_officer, county_officer]
     where: [holder, reporter, custodian]
     stop: [review, decide]
     note: required
@@ -125,7 +125,7 @@ steps:
     effect: move
     from: [applied, lacking, passed]
     to: withdrawn
-    roles: [justice_officer, duty_officer]
+    roles: [justice_officer, duty_officer, county_officer]
     where: [holder, reporter, custodian]
     inputs:
       - {key: reason, title: {zh: 原因, en: Reason}, type: code, table: withdraw_reason, required: true}
@@ -136,7 +136,7 @@ steps:
     effect: move
     from: [granted]
     to: closed
-    roles: [justice_officer, duty_officer]
+    roles: [justice_officer, duty_officer, county_officer]
     where: [holder, reporter, custodian]
     fields: [{key: result, required: true}, {key: rating}]
     note: optional
@@ -153,7 +153,7 @@ steps:
     title: {zh: 答复群众, en: Answer the citizen}
     effect: move
     from: ["*"]
-    roles: [justice_officer, duty_officer]
+    roles: [justice_officer, duty_officer, county_officer]
     where: [holder, reporter, custodian]
     needs: [{field: followed, in: ["true"]}]
     note: required

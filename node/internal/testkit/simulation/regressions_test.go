@@ -11,6 +11,14 @@ import (
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"an ended response is reported although a unit left its task": `b.duty event.register m1; b.duty respond m1
+		b.cadre assist_done m1.incident; office finish m1.incident; b.duty report m1.incident; b.duty note m1.incident`,
+	"an accusation is closed without the helper that it shut out": `a.cadre event.register m1; a.duty resolve m1; a.leader assist m1
+		a.duty amend m1 accused=a.mayor restricted=informer; a.duty verify m1; a.duty close m1; a.duty note m1`,
+	"the county's desk works on legal aid when its justice officer is accused": `c.petition event.report m1; c.leader to_legal_aid m1
+		c.officer amend m1 accused=c.justice restricted=informer; office finish m1.legal_aid`,
+	"a unit protects the informer of an overdue matter": `hotline ticket m1 twice=yes; a.duty take_over m1.twin; time pass 192h
+		a.mayor dispatch m1.twin to=A.station; a.station amend m1.twin restricted=informer`,
 	"an adopter's note leaves the author's": `a.cadre hazard.found_fixed m1; a.leader offer m1; line cut A; a.duty amend m1 note=yes
 		b.duty take_over m1; line heal all; b.duty adopt m1 note=yes`,
 	"a reader is added behind a cut": `weather measure gauge; time pass 192h; line cut A; c.officer recall gauge

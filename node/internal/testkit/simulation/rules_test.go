@@ -464,6 +464,7 @@ func (w *world) figuresEqualTheirLists() {
 
 // watchFigures is the second half of rule 7. If a unit is about to do something other than work on a matter,
 // the function that it returns checks that no figure has improved and no deadline has moved away.
+// A step that makes the matter an accusation may change the figures, because the accused reads them and they never count one.
 func (w *world) watchFigures(f *form) (judge func()) {
 	if f.by == nil || f.m == nil || !f.by.inUnit() || f.by.open(f.m).Holder != f.by.org {
 		return func() {}
@@ -473,11 +474,13 @@ func (w *world) watchFigures(f *form) (judge func()) {
 	}
 	assessed := func(f *figure.Figure) bool { return f.Better != "" }
 	totals, clocks := f.by.box.figures(assessed), f.by.open(f.m).Clocks
+	wasAccusation := accuses(f.m.at(f.by.box).Open)
 	return func() {
+		uncounted := !wasAccusation && accuses(f.m.at(f.by.box).Open)
 		for fig, now := range f.by.box.figures(assessed) {
 			was := totals[fig]
 			gain := now.N**cmp.Or(was.Of, new(int64(1))) - was.N**cmp.Or(now.Of, new(int64(1)))
-			if gain != 0 && gain > 0 == (fig.Better == figure.More) {
+			if !uncounted && gain != 0 && gain > 0 == (fig.Better == figure.More) {
 				w.fail("7 a unit improves a figure by "+f.verb, "%s went from %s to %s", fig.ID, was.Text, now.Text)
 			}
 		}
