@@ -1,7 +1,7 @@
 # 事件: what grid members, villages, the public and sensors report, and how
 # a township deals with it.
 id: event
-version: 7
+version: 8
 level: 4
 title: {zh: 事件, en: Event}
 family: event

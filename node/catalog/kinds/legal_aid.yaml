@@ -1,7 +1,7 @@
 # 法律援助: the justice office looks at an application first, and passes it to the
 # county's legal aid centre. Some go through a green channel.
 id: legal_aid
-version: 3
+version: 4
 level: 4
 title: {zh: 法律援助, en: Legal aid}
 family: event
