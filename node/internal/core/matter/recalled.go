@@ -84,12 +84,18 @@ func (b *Matters) followRecall(ctx context.Context, r *domain.Record) error {
 			return err
 		}
 	}
+	if b.owesLateWords(r) {
+		b.County.Debts.Add(ledger.Debt{Record: r.ID, Tenant: r.Custodian})
+		if err := b.GrantOwed(ctx); err != nil {
+			return err
+		}
+	}
 	return b.grantLaterCustodian(ctx, r)
 }
 
 func (b *Matters) grantLaterCustodian(ctx context.Context, r *domain.Record) error {
 	p := b.Policy.Load()
-	if !b.owesLaterCustodian(p, r) && !b.owesLateWords(r) || !slices.Contains(p.MemberTenants(), r.Custodian) {
+	if !b.owesLaterCustodian(p, r) || !slices.Contains(p.MemberTenants(), r.Custodian) {
 		return nil
 	}
 	if _, hasKey := b.Grantee(p, r.Custodian); !hasKey {
