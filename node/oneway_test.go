@@ -34,6 +34,7 @@ var ownGoroutines = map[string]string{
 	"node/service.start":         "A panic in the writer or the store must end the process.",
 	"node/audit.AppendUnsynced":  "It finishes a write under the log's lock, and a panic there must end the process.",
 	"node/audit.fail":            "It ends the process.",
+	"lib/boltfile.Update":        "It ends the process.",
 	"core/ledger.Stalled":        "It ends the process when the disk hangs.",
 	"node.New":                   "Leaving closes the box, which waits for the scheduler.",
 	"node/store.add":             "The store knows no box, and its timer only empties a cache.",
