@@ -16,7 +16,10 @@ import (
 
 // guard refuses what two records or two persons forbid together.
 func (t *Turn) guard(d *Draft, r *domain.Record) error {
-	if err := errors.Join(t.guardErasing(d, r), t.guardServed(d, r), t.guardAdoption(d, r), guardPause(d, r)); err != nil {
+	if err := errors.Join(t.guardErasing(d, r), t.guardServed(d, r), t.guardAdoption(d, r)); err != nil {
+		return err
+	}
+	if err := cmp.Or(guardPause(d, r), guardAcceptance(d, r)); err != nil {
 		return err
 	}
 	if err := cmp.Or(guardMeasured(t.Policy(), d, r), guardClosed(t.Policy(), d, r), guardTownship(t.Policy(), d, r)); err != nil {

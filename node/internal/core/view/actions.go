@@ -204,6 +204,9 @@ func (v *Viewer) structural(def *domain.Definition, step *domain.Step, r *domain
 	if why := matter.PauseMeetsOffer(def, step, r); why.ZH != "" {
 		return why.In(v.Lang)
 	}
+	if why := matter.SkipsAcceptance(def, step, r); why.ZH != "" {
+		return why.In(v.Lang)
+	}
 	pause := slices.IndexFunc(r.Asked, func(a domain.Asked) bool { return a.Kind == domain.AskSuspension })
 	switch step.Effect {
 	case domain.UnmergeFrom:

@@ -47,10 +47,20 @@ func (w *world) judgeMove(f *form) {
 		w.emergencyStays(m)
 		w.lateEmergencyRings(m)
 		w.cardsAreDue(m)
+		w.caseWasAccepted(m)
 	}
 	if f.m != nil && slices.ContainsFunc(f.markers, isAddressed) &&
 		slices.ContainsFunc(f.m.complaint(), func(m *matter) bool { return m.receipt != nil }) {
 		w.judgeReceipts()
+	}
+}
+
+// caseWasAccepted is rule 14. Only the step that accepts a case checks it for domestic violence.
+func (w *world) caseWasAccepted(m *matter) {
+	if r := m.record(); m.kind.ID == records.KindMediation && oneOf(r.State, "accepted", "assigned", "mediating") &&
+		!slices.ContainsFunc(r.Steps, func(e domain.Entry) bool { return e.Step == "accept" || e.Inputs["step"] == "accept" }) &&
+		!r.Has("violence_check") {
+		w.fail("14 a case is "+r.State+" without its check", "%s", m.name)
 	}
 }
 

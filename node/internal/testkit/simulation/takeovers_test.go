@@ -49,3 +49,43 @@ func TestAPetitionThatWasTakenOverDuringItsHearingCanBeWithdrawn(t *testing.T) {
 		}
 	})
 }
+
+func TestACaseIsAcceptedBeforeItChangesHands(t *testing.T) {
+	t.Parallel()
+	o := run(t, "unaccepted", everydayRoutes, func(w *world) {
+		w.playAll(t, "citizen report m1; a.duty to_mediation m1")
+		justice, m := w.person("a.justice"), w.matter("m1.mediation")
+		if w.play(move{who: justice.name, verb: "offer", matter: m.name}) {
+			t.Error("the page offers to hand it over")
+		}
+		inputs := object{"to": w.box("B").code, "reason": "other"}
+		r := justice.call("POST", m.path("/steps/offer"), object{"seen": justice.open(m).Version, "inputs": inputs}, nil)
+		if !strings.Contains(r.Body.String(), "not_accepted") {
+			t.Errorf("the offer is not refused: %.300s", r.Body)
+		}
+		w.skipped = nil
+		w.playAll(t, `a.justice accept m1.mediation; a.justice offer m1.mediation; b.justice take_over m1.mediation
+			a.mediator mediation.register m2; c.officer recall m2 to=B; b.justice accept m2`)
+		if m.record().Number == "" || w.matter("m2").record().Number == "" {
+			t.Error("a case that changed hands has no number")
+		}
+	})
+	if len(o.failures) > 0 {
+		t.Error(o.failures)
+	}
+}
+
+func TestAPetitionThatIsTakenOverBeforeItsRegistrationGetsANumber(t *testing.T) {
+	t.Parallel()
+	o := run(t, "unnumbered", everydayRoutes, func(w *world) {
+		w.playAll(t, `b.petition petition.receive m1 class=claim; b.petition register m1
+			a.petition petition.receive m2 class=claim; a.petition offer m2 to=B; b.petition take_over m2`)
+		own, taken := w.matter("m1").record().Number, w.matter("m2").record().Number
+		if own == "" || taken != strings.Replace(own, "0001", "0002", 1) {
+			t.Errorf("after %q comes %q", own, taken)
+		}
+	})
+	if len(o.failures) > 0 {
+		t.Error(o.failures)
+	}
+}

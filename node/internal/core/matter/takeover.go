@@ -1,0 +1,78 @@
+package matter
+
+import (
+	"context"
+	"slices"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+)
+
+// A takeover puts a matter into a fixed state, even if it has not taken the step that leads there.
+
+// SkipsAcceptance says why a case cannot change hands yet. It is the zero text if it can. A takeover makes a case an accepted
+// one, which would skip the check for domestic violence, the parties' consent and the number. A recall keeps the state.
+func SkipsAcceptance(def *domain.Definition, step *domain.Step, r *domain.Record) domain.Text {
+	if def.ID != records.KindMediation || r.State != "registered" {
+		return domain.Text{}
+	}
+	switch step.Effect {
+	case domain.OfferTo:
+		return domain.Text{ZH: "案件还没有受理，请先受理再移交，或请县级收回后转交",
+			EN: "The case is not accepted yet. Accept it first, or ask the county to recall it."}
+	case domain.TakeOver:
+		return domain.Text{ZH: "对方还没有受理这个案件，请退回，或请县级收回后转交",
+			EN: "The sender has not accepted this case. Return it, or ask the county to recall it."}
+	}
+	return domain.Text{}
+}
+
+func guardAcceptance(d *Draft, r *domain.Record) error {
+	if r == nil {
+		return nil
+	}
+	if why := SkipsAcceptance(d.Def, d.Step, r); why.ZH != "" {
+		return errs.Wrong("step", "not_accepted", why.ZH, why.EN)
+	}
+	return nil
+}
+
+const reasonMoved = "moved" // a code of the table renumber_reason
+
+// lacksNumber reports whether a takeover has carried a matter past the step that numbers it. One that has gone on since is left
+// alone, because its letters would print differently. One on offer waits, because a step would void the answer to the offer.
+func lacksNumber(r *domain.Record) bool {
+	return r.Number == "" && r.Offer == nil && !r.Erased && !r.Refused &&
+		slices.ContainsFunc(r.Steps, func(e domain.Entry) bool { return e.Effect == domain.TakeOver && e.To == r.State })
+}
+
+// numberTakenOver gives such a matter the next number of the tenant that has it.
+func (b *Matters) numberTakenOver(ctx context.Context, changed *domain.Record) error {
+	if !lacksNumber(changed) || !b.Sits(changed.Custodian) {
+		return nil
+	}
+	return b.Do(ctx, func(t *Turn) error {
+		r, err := t.Record(changed.ID)
+		if err != nil || !lacksNumber(r) || r.Custodian != changed.Custodian {
+			return err
+		}
+		def, known := t.Policy().Definition(r.Definition)
+		if !known {
+			return errs.ErrUnknownKind
+		}
+		step, can := records.StepOf(def, domain.Renumber)
+		if !can || def.Number == nil {
+			return nil
+		}
+		now, _ := b.Clock.Now()
+		op := &envelope.Operation{Record: r.ID, Class: envelope.ClassA, Step: step, Definition: r.Definition,
+			Actor: envelope.Actor{Organisation: r.Custodian, Role: domain.RoleBox}, Open: map[string]any{domain.InReason: reasonMoved}}
+		if op.Open[domain.InNumber], err = t.NextNumber(def, r, op, now); err != nil {
+			return err
+		}
+		_, err = t.Stage(op, nil)
+		return err
+	})
+}
