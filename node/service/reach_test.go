@@ -463,6 +463,11 @@ func TestNeighboursOpenWhatIsSentToThem(t *testing.T) {
 					if how == domain.OfferTo {
 						in = offerTo(other)
 					}
+					if how == domain.OfferTo && def.ID == records.KindMediation {
+						r = a.step("justice", r, "accept", matter.Input{Fields: map[string]any{"violence_check": "none",
+							"parties/0/role": "applicant", "parties/0/name": "内情", "parties/0/consent": "given",
+							"parties/1/role": "respondent", "parties/1/name": "内情", "parties/1/consent": "given"}})
+					}
 					if s.r, ok = a.sends(r, step, in); ok {
 						all = append(all, s)
 					}
@@ -550,7 +555,7 @@ func TestNeighboursOpenItInEveryState(t *testing.T) {
 			step, _ := def.Step(id)
 			for _, state := range def.States {
 				m := here.matter(def, p.Current[def.ID], state.ID, township, false)
-				if !domain.StepFits(def, step, m.Record) {
+				if !domain.StepFits(def, step, m.Record) || matter.SkipsAcceptance(def, step, m.Record).ZH != "" {
 					continue // not from there
 				}
 				in := matter.Input{Inputs: map[string]any{"targets": []string{other}}}

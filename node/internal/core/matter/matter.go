@@ -83,8 +83,7 @@ func (b *Matters) prepare() {
 		jobs.Consumer{Name: "complaints.announce", InTrial: true, Handle: b.announceProtection},
 		jobs.Consumer{Name: recalledJob, InTrial: true, Handle: b.followRecall, Rescan: b.eachOpenElsewhere, Scope: b.countyScope},
 		jobs.Consumer{Name: numbersJob, InTrial: true, Handle: b.renumber, Rescan: b.eachSharedNumber, Scope: b.numberScope},
-		jobs.Consumer{Name: "numbers.taken_over", InTrial: true, Kinds: []string{records.KindPetition, records.KindMediation},
-			Handle: b.numberTakenOver, Scope: b.numberScope},
+		jobs.Consumer{Name: "numbers.taken_over", InTrial: true, Handle: b.numberTakenOver, Scope: b.numberScope},
 	)
 }
 

@@ -12,21 +12,23 @@ import (
 
 // A takeover puts a matter into a fixed state, even if it has not taken the step that leads there.
 
-// SkipsAcceptance says why a case cannot change hands yet. It is the zero text if it can. A takeover makes a case an accepted
-// one, which would skip the check for domestic violence, the parties' consent and the number. A recall keeps the state.
+// SkipsAcceptance says why a matter cannot change hands yet, or returns the zero text. A takeover must not skip the gate of the
+// step that numbers it, which for a case holds the check for domestic violence and the parties' consent. A recall keeps the state.
 func SkipsAcceptance(def *domain.Definition, step *domain.Step, r *domain.Record) domain.Text {
-	if def.ID != records.KindMediation || r.State != "registered" {
+	if step.Effect != domain.OfferTo && step.Effect != domain.TakeOver || def.Number == nil {
 		return domain.Text{}
 	}
-	switch step.Effect {
-	case domain.OfferTo:
+	accept, known := def.Step(def.Number.Step)
+	if !known || accept.Gate == "" || !slices.Contains(accept.From, r.State) ||
+		!slices.ContainsFunc(def.Steps, func(s domain.Step) bool { return s.Effect == domain.TakeOver && s.To == accept.To }) {
+		return domain.Text{}
+	}
+	if step.Effect == domain.OfferTo {
 		return domain.Text{ZH: "案件还没有受理，请先受理再移交，或请县级收回后转交",
 			EN: "The case is not accepted yet. Accept it first, or ask the county to recall it."}
-	case domain.TakeOver:
-		return domain.Text{ZH: "对方还没有受理这个案件，请退回，或请县级收回后转交",
-			EN: "The sender has not accepted this case. Return it, or ask the county to recall it."}
 	}
-	return domain.Text{}
+	return domain.Text{ZH: "对方还没有受理这个案件，请退回，或请县级收回后转交",
+		EN: "The sender has not accepted this case. Return it, or ask the county to recall it."}
 }
 
 func guardAcceptance(d *Draft, r *domain.Record) error {
@@ -50,7 +52,7 @@ func lacksNumber(r *domain.Record) bool {
 
 // numberTakenOver gives such a matter the next number of the tenant that has it.
 func (b *Matters) numberTakenOver(ctx context.Context, changed *domain.Record) error {
-	if !lacksNumber(changed) || !b.Sits(changed.Custodian) {
+	if !lacksNumber(changed) || !b.Sits(changed.Custodian) || !b.Policy.Load().IsCasework(changed.Definition.ID) {
 		return nil
 	}
 	return b.Do(ctx, func(t *Turn) error {

@@ -67,7 +67,7 @@ var regressions = map[string]string{
 		a.petition petition.receive m2 accused=a.justice; a.petition merge_into m2; staff leave a.petition by=nobody; time pass 1h`,
 	"a kind without notes offers no erasure": "a.justice clause.add m1; a.mediator close m1; a.leader erase m1",
 	"the event for a cry stays when its case moves": `a.duty mediation.register m1; a.justice hand_receipt m1; citizen follow m1 cry=yes
-		a.mayor offer m1; a.justice accept m1; b.leader take_over m1`,
+		a.justice accept m1; a.mayor offer m1; b.leader take_over m1`,
 	"a cry on a restricted case is restricted": `a.duty mediation.register m1; a.justice hand_receipt m1; a.justice accept m1
 		citizen follow m1 cry=yes; time pass 1m`,
 	"a cry on an informer's case is restricted": `a.duty mediation.register m1; a.justice hand_receipt m1; a.justice accept m1
@@ -91,9 +91,10 @@ var regressions = map[string]string{
 		a.station reply m1`,
 	// Notes are stored in the order of the boxes' keys, so it takes both directions to find the wrong order.
 	"the county's correction of a digest follows the township's": `a.mediator mediation.register m1; a.justice correct_digest m1
-		a.mayor offer m1 to=C; c.justice take_over m1; c.leader correct_digest m1`,
-	"a township's correction of a digest follows the county's": `a.mediator mediation.register m1; a.mayor offer m1 to=C
-		c.justice take_over m1; c.leader correct_digest m1; c.officer recall m1 to=A; a.justice correct_digest m1`,
+		a.justice accept m1 violence_check=none; a.mayor offer m1 to=C; c.justice take_over m1; c.leader correct_digest m1; time pass 1m`,
+	"a township's correction of a digest follows the county's": `a.mediator mediation.register m1
+		a.justice accept m1 violence_check=none; a.mayor offer m1 to=C; c.justice take_over m1; c.leader correct_digest m1
+		c.officer recall m1 to=A; a.justice correct_digest m1`,
 	"late words are dismissed in the form of the step": `a.grid hazard.found m1; a.leader offer m1; line cut A; a.duty amend m1
 		b.leader take_over m1; c.officer recall m1; line heal all; a.duty adopt m1 quote=dismiss; time pass 1m`,
 	"the type of a case is no wording of its digest": `a.petition petition.receive m1 class=suggestion; a.duty register m1 type=0904
@@ -124,8 +125,8 @@ var regressions = map[string]string{
 	"a step that is taken again keeps its number": `a.duty event.register m1; a.duty to_petition m1; a.petition offer m1.petition to=C
 		line cut A; c.petition return_offer m1.petition; a.petition register m1.petition; line heal all
 		a.petition register m1.petition; time pass 1h`,
-	"authors read the names in a step that lost": `a.duty mediation.register m1; a.justice offer m1 to=C; line cut A
-		c.officer return_offer m1; a.justice file m1 document=investigation_record; line heal all`,
+	"authors read the names in a step that lost": `a.duty mediation.register m1; a.justice accept m1; a.justice offer m1 to=C
+		line cut A; c.officer return_offer m1; a.justice file m1 document=investigation_record; line heal all`,
 	"a restriction leaves a reader where the matter is": `c.justice legal_aid.apply m1; c.justice pass m1; c.officer recall m1 to=B
 		b.duty grant m1; b.duty amend m1 restricted=informer`,
 	"a converted emergency stays in sight": `a.duty event.register m1 urgency=emergency; a.duty to_mediation m1
