@@ -11,6 +11,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/blevesearch/bleve/v2/index/scorch"
+
+	"github.com/fengqiao/fengqiao/search/internal/synonyms"
 )
 
 // Scope is a filter over the scope terms of documents: it takes one that
@@ -108,6 +110,14 @@ func (s *search) late() bool {
 	return s.cut
 }
 
+// loadTables builds the word tables that are made on first use.
+func loadTables() {
+	synonyms.Words()
+	homophones()
+	official()
+	spoken()
+}
+
 // read asks a snapshot of the index. After a panic Follow begins a new
 // index, after an error it checks the segments.
 func (x *Index) read(ctx context.Context, ask func(*search) error) (err error) {
@@ -132,7 +142,8 @@ func (x *Index) read(ctx context.Context, ask func(*search) error) (err error) {
 		if err != nil {
 			return err
 		}
-		// The first query of a segment has just loaded its columns, which must not use up the time for searching.
+		// The first query loads the word tables, and the first of a segment its columns. Neither may use up the time for searching.
+		loadTables()
 		limited, cancel := context.WithTimeout(ctx, maxTime)
 		defer cancel()
 		if err = ask(&search{ctx: limited, parts: parts}); err == nil {
