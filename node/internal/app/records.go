@@ -42,6 +42,11 @@ func (r Records) Accused(record *domain.Record) (policy.Accused, error) {
 	return r.core.AccusedOf(record)
 }
 
+// Relatives returns the other records of a record's complaint.
+func (r Records) Relatives(record *domain.Record) ([]*domain.Record, error) {
+	return r.core.Relatives(record)
+}
+
 // RequireKeys returns a refusal for people while the key of one of a record's values has not reached this box.
 func (r Records) RequireKeys(record *domain.Record, values ...envelope.SealedField) error {
 	return r.core.RequireKeys(record.ID, values)

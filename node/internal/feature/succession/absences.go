@@ -116,11 +116,11 @@ func (o *office) settle(ctx context.Context, by policy.Caller, w work) (work, er
 		if err := o.pass(ctx, by, w, next, said); err != nil {
 			return w, err
 		}
-		r, err := o.app.Records.Get(w.ID)
+		after, err := o.unfinished(w.ID)
 		if err != nil {
 			return w, err
 		}
-		w = o.unfinished(r)
+		w = after
 	}
 	return w, nil
 }

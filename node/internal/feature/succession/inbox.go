@@ -86,15 +86,14 @@ func (s *service) leaverRows(ctx context.Context, v *view.Viewer) (rows []view.I
 	ids, leavers, failed := s.suspects.of(ctx, o)
 	counts := map[string]int{}
 	for _, id := range ids {
-		r, err := s.app.Records.Get(id)
+		w, err := o.unfinished(id)
 		if err != nil {
 			return nil, err
 		}
-		w := o.unfinished(r)
 		people, err := o.unattended(w)
 		failed = errors.Join(failed, err)
 		for _, person := range people {
-			if o.oversees(v.Caller, o.account(person)) && !isSecret(v, w.def, r) {
+			if o.oversees(v.Caller, o.account(person)) && !isSecret(v, w.def, w.Record) {
 				counts[person]++
 			}
 		}

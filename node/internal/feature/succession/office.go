@@ -93,40 +93,84 @@ func (o *office) mayHandOver(c policy.Caller, a *policy.Account) bool {
 	return c.User == a.ID || o.oversees(c, a) || policy.HasRole(c.Grants, domain.RoleSecurityAdmin)
 }
 
-// unfinished returns a record as work. It has no places if it is over.
-func (o *office) unfinished(r *domain.Record) work {
+// unfinished reads a record as work. It has no places if it is over.
+func (o *office) unfinished(id envelope.RecordID) (work, error) {
+	r, err := o.app.Records.Get(id)
+	if err != nil {
+		return work{}, err
+	}
 	def, known := o.p.Definition(r.Definition)
-	if !known || !records.IsOpen(def, r) || r.Erased || r.Merged() ||
-		def.ID == records.KindShift && (r.State != "on" && r.State != "planned" || r.Int("end") <= o.now) {
-		return work{Record: r, def: def}
+	switch {
+	case !known || r.Erased || r.Merged() || def.ID == records.KindShift && (r.State != "on" && r.State != "planned" || r.Int("end") <= o.now):
+	case records.IsOpen(def, r):
+		return workOf(def, r), nil
+	case domain.Accuses(def, r.Bare()):
+		return o.endedAccusation(def, r)
 	}
-	return workOf(def, r)
+	return work{Record: r, def: def}, nil
 }
 
-// allWork returns the tenant's open matters, shifts and grids that name anybody.
+// endedAccusation keeps the places of an accusation's readers while another record of its complaint is open, because they read that too.
+func (o *office) endedAccusation(def *domain.Definition, r *domain.Record) (work, error) {
+	others, err := o.app.Records.Relatives(r)
+	w, goesOn := workOf(def, r), slices.ContainsFunc(others, o.isOpen)
+	w.places = slices.DeleteFunc(w.places, func(at place) bool { return !goesOn || at.path != domain.FieldAssigned })
+	return w, err
+}
+
+func (o *office) isOpen(r *domain.Record) bool {
+	def, known := o.p.Definition(r.Definition)
+	return known && records.IsOpen(def, r)
+}
+
+// allWork returns the tenant's open matters, shifts and grids that name anybody, and the ended accusations behind its open matters.
 func (o *office) allWork() (all []work, err error) {
+	var indexes [][]byte
 	for _, kind := range append(o.p.MatterKinds(), records.KindShift, kindGridTeam) {
-		some, err := o.workIn(records.KeyOf("o", o.tenant, kind))
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, some...)
+		indexes = append(indexes, records.KeyOf("o", o.tenant, kind))
 	}
-	return all, nil
+	return o.workIn(indexes...)
 }
 
-func (o *office) workIn(index []byte) (all []work, err error) {
-	hits, err := o.app.Records.Scan(index, nil, false, math.MaxInt)
-	for _, hit := range hits {
-		r, err := o.app.Records.Get(hit.ID)
+// workIn returns the work that some indexes list, and the tenant's ended accusations that belong to it.
+func (o *office) workIn(indexes ...[]byte) (all []work, err error) {
+	var ids []envelope.RecordID
+	for _, index := range indexes {
+		hits, err := o.app.Records.Scan(index, nil, false, math.MaxInt)
 		if err != nil {
 			return nil, err
 		}
-		if w := o.unfinished(r); len(w.places) > 0 {
+		for _, hit := range hits {
+			ids = append(ids, hit.ID)
+		}
+	}
+	read := map[envelope.RecordID]bool{}
+	for i := 0; i < len(ids); i++ {
+		if read[ids[i]] {
+			continue
+		}
+		read[ids[i]] = true
+		w, err := o.unfinished(ids[i])
+		if err != nil {
+			return nil, err
+		}
+		if len(w.places) > 0 {
 			all = append(all, w)
 		}
+		if !domain.ProtectionOf(w.Record).Accuses || !o.isOpen(w.Record) {
+			continue
+		}
+		others, err := o.app.Records.Relatives(w.Record)
+		if err != nil {
+			return nil, err
+		}
+		for _, r := range others {
+			if r.Custodian == o.tenant && !o.isOpen(r) {
+				ids = append(ids, r.ID)
+			}
+		}
 	}
-	return all, err
+	return all, nil
 }
 
 // pass writes the difference between two states of a piece of work. A grid gets the telephone of its next member.

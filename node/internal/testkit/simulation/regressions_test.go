@@ -9,8 +9,14 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/inside"
 )
 
+// endedAccusation leaves an open errand that only the reader of a closed accusation can finish.
+const endedAccusation = `a.cadre event.register m1; a.duty to_errand m1; a.cadre carry m1.errand; a.cadre self_resolve m1
+	a.duty verify m1; a.duty amend m1 accused=a.justice restricted=informer; a.duty close m1; a.cadre finish m1.errand
+	staff leave a.cadre; tree merge A.village`
+
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"the reader of an ended accusation is away while its errand is open": endedAccusation + "; staff away a.duty; time pass 26h",
 	"an ended response is reported although a unit left its task": `b.duty event.register m1; b.duty respond m1
 		b.cadre assist_done m1.incident; office finish m1.incident; b.duty report m1.incident; b.duty note m1.incident`,
 	"an accusation is closed without the helper that it shut out": `a.cadre event.register m1; a.duty resolve m1; a.leader assist m1
@@ -228,6 +234,21 @@ func TestRegressions(t *testing.T) {
 			expectNoFailure(t, text, append(routeSet{"listRegisterEntries"}, everydayRoutes...))
 		})
 	}
+}
+
+func TestAnEndedAccusationIsLentAndComesBack(t *testing.T) {
+	t.Parallel()
+	run(t, "lent", everydayRoutes, func(w *world) {
+		w.playAll(t, endedAccusation)
+		readers := func() []string { return w.matter("m1").record().List(domain.FieldAssigned) }
+		own := readers()
+		if w.playAll(t, "staff away a.duty; time pass 26h"); slices.Equal(readers(), own) {
+			t.Error("nobody stands in")
+		}
+		if w.playAll(t, "time pass 192h; time pass 192h"); !slices.Equal(readers(), own) || !w.matter("m1.errand").isOpen() {
+			t.Error("it has not come back while its errand is open")
+		}
+	})
 }
 
 func TestAnAccusationStrandsNoOffer(t *testing.T) {
