@@ -51,6 +51,7 @@ func New(a *app.App, reg *app.Registry) {
 	reg.Kind(records.KindMediation, view.KindRules{Next: nextSteps, MarkTitles: agreements.MarkTitles})
 	reg.RecordSection(s.showConflicts)
 	reg.RecordSection(showCase)
+	reg.RecordSection(showSkippedAcceptance)
 	reg.RecordSection(showSettlement)
 	reg.StepHook(app.StepHook{Compute: s.numberAndSigners, Companions: s.followDocument, Validate: guardSigned})
 	s.registerCheck(reg)

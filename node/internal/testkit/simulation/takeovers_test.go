@@ -1,10 +1,15 @@
 package simulation
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	matters "github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/inside"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -73,6 +78,54 @@ func TestACaseIsAcceptedBeforeItChangesHands(t *testing.T) {
 	if len(o.failures) > 0 {
 		t.Error(o.failures)
 	}
+}
+
+// unguarded writes a step as an earlier release did, which had none of today's guards.
+func (w *world) unguarded(who, step string, m *matter, open object) {
+	p, r := w.person(who), m.record()
+	user, err := envelope.ParseRecordID(p.id)
+	w.check(err)
+	op := &envelope.Operation{Record: r.ID, Class: envelope.ClassA, Step: step, Definition: r.Definition,
+		Actor: envelope.Actor{User: user, Organisation: p.org, Role: p.role}, Open: open}
+	w.check(inside.Of(p.box).Matters.Do(w.t.Context(), func(t *matters.Turn) error {
+		grants, err := t.Grants(op, r)
+		if err == nil {
+			_, err = t.Stage(op, grants)
+		}
+		return err
+	}))
+	w.settle()
+}
+
+func TestACaseThatSkippedItsAcceptanceAsksForTheCheck(t *testing.T) {
+	t.Parallel()
+	run(t, "skipped", everydayRoutes, func(w *world) {
+		w.playAll(t, "citizen report m1; a.duty to_mediation m1")
+		justice, m := w.person("b.justice"), w.matter("m1.mediation")
+		w.unguarded("a.justice", "offer", m, object{domain.InTo: w.box("B").code, domain.InReason: "other"})
+		w.unguarded("b.justice", "take_over", m, object{domain.InOffer: domain.OpText(m.record().Offer.Op)})
+		if w.caseWasAccepted(m); len(w.failures) != 1 || m.record().Number == "" {
+			t.Fatalf("rule 14 should notice it, and the box should number it: %v %q", w.failures, m.record().Number)
+		}
+		var page api.Record
+		asks := func(words string) bool {
+			page = api.Record{}
+			justice.must("GET", m.path(""), nil, &page)
+			return slices.ContainsFunc(page.Notes, func(n api.RecordNote) bool { return n.Urgent && strings.Contains(n.Text, words) })
+		}
+		for _, c := range []struct {
+			words  string
+			answer object
+		}{{"家庭暴力核查", object{"violence_check": "suspected"}}, {"求助途径", object{"violence_reported": true}}} {
+			if !asks(c.words) {
+				t.Errorf("the page does not ask for %s", c.words)
+			}
+			amend := object{"seen": page.Version, "fields": c.answer, "inputs": object{"reason": "supplement"}}
+			if justice.must("POST", m.path("/steps/amend"), amend, nil); asks(c.words) {
+				t.Errorf("the page still asks for %s", c.words)
+			}
+		}
+	})
 }
 
 func TestAPetitionThatIsTakenOverBeforeItsRegistrationGetsANumber(t *testing.T) {
