@@ -19,16 +19,28 @@ func SkipsAcceptance(def *domain.Definition, step *domain.Step, r *domain.Record
 		return domain.Text{}
 	}
 	accept, known := def.Step(def.Number.Step)
-	if !known || accept.Gate == "" || !slices.Contains(accept.From, r.State) ||
+	if !known || accept.Gate == "" || !awaitedAcceptance(accept, r) ||
 		!slices.ContainsFunc(def.Steps, func(s domain.Step) bool { return s.Effect == domain.TakeOver && s.To == accept.To }) {
 		return domain.Text{}
 	}
-	if step.Effect == domain.OfferTo {
+	switch {
+	case !slices.Contains(accept.From, r.State):
+		return domain.Text{ZH: "案件没有受理就已结束，不能移交，请结案；需要调解的，请对方另行登记",
+			EN: "The case ended without being accepted, so it cannot change hands. Close it. The other office can register a new one."}
+	case step.Effect == domain.OfferTo:
 		return domain.Text{ZH: "案件还没有受理，请先受理再移交，或请县级收回后转交",
 			EN: "The case is not accepted yet. Accept it first, or ask the county to recall it."}
 	}
 	return domain.Text{ZH: "对方还没有受理这个案件，请退回，或请县级收回后转交",
 		EN: "The sender has not accepted this case. Return it, or ask the county to recall it."}
+}
+
+// awaitedAcceptance reports whether a matter has stood before a step and never behind it. It may have been rejected or withdrawn since.
+func awaitedAcceptance(accept *domain.Step, r *domain.Record) bool {
+	stoodIn := func(states ...string) bool {
+		return slices.ContainsFunc(records.StandingSteps(r), func(e domain.Entry) bool { return slices.Contains(states, e.To) })
+	}
+	return slices.Contains(accept.From, r.State) || stoodIn(accept.From...) && !stoodIn(accept.To)
 }
 
 func guardAcceptance(d *Draft, r *domain.Record) error {

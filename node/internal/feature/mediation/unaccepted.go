@@ -13,8 +13,9 @@ import (
 // skippedAcceptance reports whether a takeover carried a case past its acceptance, as earlier releases allowed.
 func skippedAcceptance(r *domain.Record) bool {
 	steps := records.StandingSteps(r)
-	first := slices.IndexFunc(steps, func(e domain.Entry) bool { return e.To != "" && e.To != "registered" })
-	return first >= 0 && steps[first].Effect == domain.TakeOver
+	first := slices.IndexFunc(steps, func(e domain.Entry) bool { return e.To == "accepted" })
+	return first >= 0 && steps[first].Effect == domain.TakeOver &&
+		slices.ContainsFunc(steps[:first], func(e domain.Entry) bool { return e.To == "registered" })
 }
 
 // showSkippedAcceptance tells the team of such a case which conditions of an acceptance it still fails, such as the check for

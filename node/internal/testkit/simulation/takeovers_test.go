@@ -80,6 +80,21 @@ func TestACaseIsAcceptedBeforeItChangesHands(t *testing.T) {
 	}
 }
 
+func TestACaseThatEndedUnacceptedStaysWhereItIs(t *testing.T) {
+	t.Parallel()
+	for _, ending := range []string{"reject", "withdraw"} {
+		run(t, ending, everydayRoutes, func(w *world) {
+			w.playAll(t, "a.mediator mediation.register m1; a.justice "+ending+" m1")
+			if w.play(move{who: "a.justice", verb: "offer", matter: "m1"}) {
+				t.Errorf("it can be offered after the step %s, and the takeover would accept it", ending)
+			}
+			if !w.play(move{who: "office", verb: "finish", matter: "m1"}) || w.matter("m1").isOpen() || len(w.failures) > 0 {
+				t.Errorf("it cannot be closed after the step %s: %v", ending, w.failures)
+			}
+		})
+	}
+}
+
 // unguarded writes a step as an earlier release did, which had none of today's guards.
 func (w *world) unguarded(who, step string, m *matter, open object) {
 	p, r := w.person(who), m.record()
