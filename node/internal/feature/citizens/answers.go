@@ -92,19 +92,19 @@ func (b *Citizens) everySite(tenant string) error {
 // answer puts what changed. What a window did not take is put again.
 func (b *Citizens) answer(ctx context.Context, client *wire.Client, tenant string, l *line) error {
 	for {
-		ids, answers, erased, err := b.untold(tenant)
-		if err == nil && len(answers)+len(erased) == 0 {
-			return nil
-		}
+		ids, answers, err := b.untold(tenant)
 		if err == nil && len(answers) > 0 {
 			err = client.Answer(ctx, answers)
 		}
 		if err == nil {
-			err = l.forget(ctx, client, erased)
+			err = l.forget(ctx, client)
 		}
 		if err != nil {
-			b.again(append(ids, erased...))
+			b.again(ids)
 			return err
+		}
+		if len(answers) == 0 {
+			return nil
 		}
 	}
 }
@@ -117,8 +117,8 @@ func (b *Citizens) again(ids []envelope.RecordID) {
 	}
 }
 
-// untold takes some matters of a tenant whose answers are to be put.
-func (b *Citizens) untold(tenant string) (ids []envelope.RecordID, answers []wire.Sealed, erased []envelope.RecordID, failed error) {
+// untold takes some matters of a tenant whose answers are to be put. It passes erased ones to their lines.
+func (b *Citizens) untold(tenant string) (ids []envelope.RecordID, answers []wire.Sealed, failed error) {
 	b.mu.Lock()
 	waiting := make([]envelope.RecordID, 0, len(b.stale))
 	for id := range b.stale {
@@ -128,12 +128,12 @@ func (b *Citizens) untold(tenant string) (ids []envelope.RecordID, answers []wir
 	for _, id := range waiting {
 		r, err := b.app.Records.Get(id)
 		if err != nil && !errors.Is(err, errs.ErrNotFound) {
-			return ids, answers, erased, err
+			return ids, answers, err
 		}
-		if err == nil && r.Custodian != tenant {
+		if err == nil && !r.Erased && r.Custodian != tenant {
 			speaks, err := b.speaksFor(tenant, r)
 			if err != nil {
-				return ids, answers, erased, err
+				return ids, answers, err
 			}
 			if !speaks {
 				continue // another of this box's organisations, or another box, tells it
@@ -146,7 +146,7 @@ func (b *Citizens) untold(tenant string) (ids []envelope.RecordID, answers []wir
 			continue
 		}
 		if r.Erased {
-			erased = append(erased, id)
+			b.noteErased(r)
 			continue
 		}
 		if call, isPart := records.PartOf(r); isPart { // It may be here for a change of the matter that it went into.
@@ -154,7 +154,7 @@ func (b *Citizens) untold(tenant string) (ids []envelope.RecordID, answers []wir
 		}
 		sealed, err := b.sealedPages(r)
 		if err != nil {
-			return ids, answers, erased, err
+			return ids, answers, err
 		}
 		if len(sealed) > 0 {
 			ids, answers = append(ids, id), append(answers, sealed...)
@@ -163,7 +163,7 @@ func (b *Citizens) untold(tenant string) (ids []envelope.RecordID, answers []wir
 			break
 		}
 	}
-	return ids, answers, erased, nil
+	return ids, answers, nil
 }
 
 // speaksFor reports whether a tenant tells how another's matter goes: it had the matter

@@ -111,13 +111,17 @@ func concernsPortal(r *domain.Record) bool {
 	return isFollowed(r) || r.Erased && r.Definition.ID != kindSite && hadReceipt(r)
 }
 
-// followed lists such matters under their tenant, by their last change; enterprises
-// apart, since their notices change without them.
-func followed(d *ledger.Deriver, _ *policy.Policy, _ string) {
+// followed lists such matters under their tenant, by their last change. An erased one is listed under all who may have its page.
+// Enterprises have a list of their own, since their notices change without them.
+func followed(d *ledger.Deriver, p *policy.Policy, _ string) {
 	switch {
 	case !concernsPortal(d.R):
 	case d.R.Definition.ID == kindSite:
 		d.Key(records.KeyOf("fs", d.R.Custodian), d.R.CreatedAt)
+	case d.R.Erased:
+		for _, tenant := range publishersOf(p, d.R) {
+			d.Key(records.KeyOf("fw", tenant), d.R.ChangedAt)
+		}
 	default:
 		d.Key(records.KeyOf("fw", d.R.Custodian), d.R.ChangedAt)
 	}
@@ -187,6 +191,7 @@ type line struct {
 
 	start     string                     // of the window, as it last said
 	retell    bool                       // it started anew, perhaps from an older disk
+	erased    []envelope.RecordID        // matters whose receipts it still has to delete
 	forgotten map[envelope.RecordID]bool // erased matters whose receipts it has deleted
 }
 

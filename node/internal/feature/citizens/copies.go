@@ -8,6 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
@@ -15,9 +16,39 @@ import (
 
 // This file takes a restricted or erased matter off the portal, and says what is still there.
 
+// publishersOf returns the tenants that may have put a matter's page on the portal. A receipt belongs to the last who did,
+// and only that tenant can delete it. That need not be the custodian, if the matter changed hands during a cut.
+func publishersOf(p *policy.Policy, r *domain.Record) []string {
+	tenants := []string{r.Custodian}
+	for _, e := range r.Steps {
+		if tenants = append(tenants, p.TenantOf(e.Actor.Organisation)); e.Effect == domain.Recall {
+			tenants = append(tenants, e.Target)
+		}
+	}
+	slices.Sort(tenants)
+	return slices.DeleteFunc(slices.Compact(tenants), func(tenant string) bool { return tenant == "" })
+}
+
+// noteErased passes an erased matter to the line of each of its publishers at this box.
+func (b *Citizens) noteErased(r *domain.Record) {
+	for _, tenant := range publishersOf(b.app.Node.Policy(), r) {
+		b.mu.Lock()
+		l := b.lines[tenant]
+		b.mu.Unlock()
+		if l != nil {
+			l.mu.Lock()
+			l.erased = append(l.erased, r.ID)
+			l.mu.Unlock()
+		}
+	}
+}
+
 // forget has the window delete the receipts of erased matters. One of an earlier release cannot,
 // and the matter's page goes on saying so.
-func (l *line) forget(ctx context.Context, client *wire.Client, erased []envelope.RecordID) error {
+func (l *line) forget(ctx context.Context, client *wire.Client) error {
+	l.mu.Lock()
+	erased := l.erased
+	l.mu.Unlock()
 	if len(erased) == 0 {
 		return nil
 	}
@@ -25,13 +56,15 @@ func (l *line) forget(ctx context.Context, client *wire.Client, erased []envelop
 	for i, id := range erased {
 		ids[i] = id.String()
 	}
-	if err := client.Forget(ctx, ids); errors.Is(err, wire.ErrNotOffered) {
-		return nil
-	} else if err != nil {
+	err := client.Forget(ctx, ids)
+	if err != nil && !errors.Is(err, wire.ErrNotOffered) {
 		return err
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	if l.erased = l.erased[len(erased):]; err != nil {
+		return nil
+	}
 	if l.forgotten == nil {
 		l.forgotten = map[envelope.RecordID]bool{}
 	}

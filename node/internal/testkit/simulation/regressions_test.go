@@ -16,6 +16,11 @@ const endedAccusation = `a.cadre event.register m1; a.duty to_errand m1; a.cadre
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"a finished errand is handed back after its unread offer": `a.duty event.register m1; a.duty to_errand m1; a.duty offer m1.errand
+		a.duty amend m1 accused=a.leader restricted=informer; a.cadre carry m1.errand; a.duty finish m1.errand
+		a.duty withdraw_offer m1.errand; a.cadre hand_back m1.errand; a.duty note m1`,
+	"an erasure reaches the receipt that a former custodian published": `citizen report m1 town=B; line cut B; tree merge B
+		a.duty reject m1; a.leader erase m1; a.mayor agree_to_erase m1; time pass 192h; line heal all`,
 	"the reader of an ended accusation is away while its errand is open": endedAccusation + "; staff away a.duty; time pass 26h",
 	"an ended response is reported although a unit left its task": `b.duty event.register m1; b.duty respond m1
 		b.cadre assist_done m1.incident; office finish m1.incident; b.duty report m1.incident; b.duty note m1.incident`,

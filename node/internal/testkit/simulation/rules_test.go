@@ -311,7 +311,8 @@ func (w *world) somebodyHasIt(m *matter) {
 	m.judged = facts
 	canAct := func(p *person, part *matter, _ view.InboxRow) bool {
 		return slices.ContainsFunc(p.offers(part), func(a action) bool {
-			return oneOf(domain.Effect(a.Effect), domain.Move, domain.FileDocument, domain.TakeOver, domain.AssistDone, domain.Resume)
+			return oneOf(domain.Effect(a.Effect), domain.Move, domain.FileDocument, domain.TakeOver, domain.AssistDone, domain.Resume) ||
+				domain.Effect(a.Effect) == domain.WithdrawOffer && part.offerIsUnread()
 		})
 	}
 	if m.awaitsReaders() || w.inInbox(m, canAct) {
@@ -321,6 +322,12 @@ func (w *world) somebodyHasIt(m *matter) {
 	if w.settle(); !w.inInbox(m, canAct) {
 		w.fail("3 nobody has "+m.situation(), "%s is in the inbox of nobody who can act on it", m.name)
 	}
+}
+
+// offerIsUnread reports whether nobody at the addressee can open an offered matter. Withdrawing the offer is then the way on.
+func (m *matter) offerIsUnread() bool {
+	offer := m.record().Offer
+	return offer != nil && !slices.ContainsFunc(m.w.staff(m.w.box(offer.To)), func(p *person) bool { return p.open(m).ID != "" })
 }
 
 // papersStay is rule 5 for letters that were issued and agreements that were signed.
