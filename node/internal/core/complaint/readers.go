@@ -131,6 +131,7 @@ var standInRoles = []string{domain.RolePetitionOfficer, domain.RoleJusticeOffice
 
 // standIns returns who else must read a record that waits for work, where it lies or else at its custodian.
 // An open offer keeps a record from ending, so one that has no reader at its addressee also needs somebody to withdraw it.
+// So does an open request for help, which needs somebody to answer it.
 func (c *Complaint) standIns(m *member, readers []string, barred func(string) bool) []string {
 	r := m.record
 	switch {
@@ -143,6 +144,11 @@ func (c *Complaint) standIns(m *member, readers []string, barred func(string) bo
 	if r.Offer != nil && !c.policy.OfferReaches(r, readers) {
 		added = append(added, c.firstAble(m, domain.WithdrawOffer, slices.Concat(readers, added), barred, r.Custodian)...)
 	}
+	for _, help := range r.Assists {
+		if !help.Done {
+			added = append(added, c.firstAble(m, domain.AssistDone, slices.Concat(readers, added), barred, help.Organisation)...)
+		}
+	}
 	return added
 }
 
@@ -152,7 +158,7 @@ func (c *Complaint) firstAble(m *member, effect domain.Effect, readers []string,
 	reads := func(account string) bool { return slices.Contains(readers, account) }
 	for _, place := range slices.Compact(places) {
 		able := c.ableAt(m, place, effect)
-		// Any reader can decide on a late step, withdraw an offer or wait for an outcome. Other work needs those whose job it is.
+		// Moving a matter on needs those whose job it is. Any reader who is able can do the rest, such as deciding on a late step.
 		anyRole := effect != domain.Move || m.record.State == domain.StateConverted
 		for _, role := range standInRoles {
 			if anyRole && slices.ContainsFunc(able[role], reads) {

@@ -16,6 +16,9 @@ const endedAccusation = `a.cadre event.register m1; a.duty to_errand m1; a.cadre
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"a helper answers on an event that inherits an accusation": `a.duty event.register m1; a.duty assist m1; a.duty to_petition m1
+		a.petition amend m1.petition accused=a.mayor class=accusation; a.mediator assist_done m1; a.duty resolve m1; a.duty verify m1
+		a.duty close m1; a.duty note m1`,
 	"a finished errand is handed back after its unread offer": `a.duty event.register m1; a.duty to_errand m1; a.duty offer m1.errand
 		a.duty amend m1 accused=a.leader restricted=informer; a.cadre carry m1.errand; a.duty finish m1.errand
 		a.duty withdraw_offer m1.errand; a.cadre hand_back m1.errand; a.duty note m1`,
