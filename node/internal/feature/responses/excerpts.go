@@ -55,7 +55,14 @@ func (b *Responses) startedFor(event *domain.Record) (responses []*domain.Record
 	return responses, nil
 }
 
-// needsPlace leaves the place of a running response to its people, who must find it.
-func needsPlace(c policy.Caller, response *domain.Record, path string) bool {
-	return path == "place" && response.State == "active" && !c.User.IsZero()
+// needsPlace leaves the place of a running response to its people, who must find it. Those who only got its report need not.
+func (b *Responses) needsPlace(c policy.Caller, response *domain.Record, path string) bool {
+	p := b.app.Node.Policy()
+	def, known := p.Definition(response.Definition)
+	if !known || path != "place" || response.State != "active" || c.User.IsZero() {
+		return false
+	}
+	unreported := response.Clone()
+	unreported.Copies = nil
+	return domain.SightOf(p, c.Subject, def, unreported) >= domain.SightText
 }

@@ -32,7 +32,7 @@ func incidents(r *domain.Record) bool { return r.Definition.ID == records.KindIn
 
 func (b *Responses) register(reg *app.Registry) {
 	b.responses = reg.Copies(matter.Copy{Kinds: []string{records.KindIncident}, Excerpts: excerptsOf, Holders: b.startedFor,
-		Reads: needsPlace})
+		Reads: b.needsPlace})
 	reg.Index(ledger.Lists{Part: "responses", Version: 3, Of: listsOfResponse, Feeds: incidents})
 	reg.StepHook(app.StepHook{Companions: b.reaching})
 	reg.RecordSection(declareInputs)

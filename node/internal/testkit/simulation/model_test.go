@@ -357,6 +357,18 @@ func (m *matter) protection() (p protection) {
 	return p
 }
 
+// respondsTo reports whether a person works on a running response to an event, and so must find its place.
+func (p *person) respondsTo(event *matter) bool {
+	response := event.w.matter(event.name + ".incident")
+	if response == nil || response.record().State != "active" {
+		return false
+	}
+	r, rules := response.record(), p.box.Policy.Load()
+	return p.worksAt(r.Custodian) || slices.ContainsFunc(r.Assists, func(a domain.Assist) bool {
+		return p.worksAt(a.Organisation) || domain.Within(rules, p.org, a.Organisation) && a.Organisation != rules.TenantOf(a.Organisation)
+	})
+}
+
 // excludes says why a person must not read a marker, or returns "".
 func (p protection) excludes(who *person, k *marker) string {
 	switch {
@@ -368,6 +380,8 @@ func (p protection) excludes(who *person, k *marker) string {
 		return "an administrator"
 	case slices.Contains(p.accused, who.id):
 		return "the accused"
+	case k.path == "place" && who.respondsTo(k.m):
+		return ""
 	case k.event != nil && who.org == k.event.Custodian:
 		return ""
 	case p.accusation && !slices.Contains(p.named, who.id) && !slices.Contains(p.waitsAt, who.org) &&

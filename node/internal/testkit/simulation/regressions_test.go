@@ -259,6 +259,23 @@ func TestAnEndedAccusationIsLentAndComesBack(t *testing.T) {
 	})
 }
 
+func TestThePlaceOfARestrictedEventIsForThoseWhoRespond(t *testing.T) {
+	t.Parallel()
+	o := run(t, "place", everydayRoutes, func(w *world) {
+		w.playAll(t, "citizen report m1; a.duty amend m1 place=any; a.duty respond m1; a.duty amend m1 restricted=any")
+		w.playAll(t, "a.leader phoned m1.incident")
+		for who, want := range map[string]bool{"a.duty": true, "a.cadre": true, "a.grid": true, "c.officer": false, "c.petition": false} {
+			page := w.person(who).must("GET", w.matter("m1.incident").path(""), nil, nil).Body.String()
+			if got := slices.ContainsFunc(w.markersIn(page), func(k *marker) bool { return k.path == "place" }); got != want {
+				t.Errorf("%s reads the place: %v", who, got)
+			}
+		}
+	})
+	if len(o.failures) > 0 {
+		t.Error(o.failures)
+	}
+}
+
 func TestAnAccusationStrandsNoOffer(t *testing.T) {
 	t.Parallel()
 	h := parse(t, "a.justice legal_aid.apply m1; a.duty offer m1; a.justice amend m1 restricted=informer; office finish m1")
