@@ -276,6 +276,12 @@ func TestThePlaceOfARestrictedEventIsForThoseWhoRespond(t *testing.T) {
 	}
 }
 
+func TestAnOfficeIsToldOfItsLostStepAfterARestriction(t *testing.T) {
+	t.Parallel()
+	expectNoFailure(t, `b.grid event.report_village m2; b.grid self_resolve m2; b.duty offer m2; line cut A
+		b.duty amend m2 restricted=sexual; a.duty return_offer m2; b.duty withdraw_offer m2; line heal all`, routeSet{"listDecisions"})
+}
+
 func TestAnAccusationStrandsNoOffer(t *testing.T) {
 	t.Parallel()
 	h := parse(t, "a.justice legal_aid.apply m1; a.duty offer m1; a.justice amend m1 restricted=informer; office finish m1")

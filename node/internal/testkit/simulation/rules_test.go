@@ -241,12 +241,24 @@ func (w *world) wordsKeepTheirReaders(s sighting, p protection) {
 	if p.late {
 		where += " after a late restriction"
 	}
-	if who := p.excludes(s.by, s.marker); who != "" {
+	if who := p.excludes(s.by, s.marker); who != "" && (p.accusation || !w.isOwnLostNote(s)) {
 		w.fail("2 "+who+" reads "+where, "%s shows %s to %s", s.route, s.marker, s.by.name)
 	}
 	if s.m.record().Erased && (s.on == s.m || s.field() == s.path && !s.m.namesWhatStays()) {
 		w.fail("2 erased words stay in "+where, "%s shows %s to %s", s.route, s.marker, s.by.name)
 	}
+}
+
+// isOwnLostNote reports whether a desk or leader is shown their own office's note on a step that lost a conflict.
+// As with a late step, the office is told what became of its work.
+func (w *world) isOwnLostNote(s sighting) bool {
+	if s.route != "listDecisions" || s.path != "note" || s.author == nil || s.author.box != s.by.box ||
+		!oneOf(s.by.role, domain.RoleDutyOfficer, domain.RoleLeader) {
+		return false
+	}
+	lost, err := inside.Of(s.by.box).Custody.Conflicts(s.m.at(s.by.box))
+	w.check(err)
+	return slices.ContainsFunc(lost, func(l domain.LateStep) bool { return l.Step == s.verb && l.Actor.User.String() == s.author.id })
 }
 
 func (m *matter) namesWhatStays() bool {
