@@ -24,7 +24,7 @@ func SkipsAcceptance(def *domain.Definition, step *domain.Step, r *domain.Record
 		return domain.Text{}
 	}
 	switch {
-	case !slices.Contains(accept.From, r.State):
+	case step.Effect == domain.OfferTo && !slices.Contains(accept.From, r.State):
 		return domain.Text{ZH: "案件没有受理就已结束，不能移交，请结案；需要调解的，请对方另行登记",
 			EN: "The case ended without being accepted, so it cannot change hands. Close it. The other office can register a new one."}
 	case step.Effect == domain.OfferTo:
