@@ -1,12 +1,15 @@
 package node_test
 
 import (
+	"fmt"
 	"os"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/inside"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -69,4 +72,59 @@ func TestErasingReachesPortal(t *testing.T) {
 	leader := domain.Grant{Role: domain.RoleLeader, Organisation: townA}
 	eraseNow(t, box.Box, [2]service.Caller{box.person(t, "leader01", leader), box.person(t, "leader02", leader)}, r.ID, &box.clock)
 	until(t, "the portal still shows an erased report", func() bool { return !shown() })
+}
+
+// Only the township that published a page can delete it. Until it has, the township that erased the matter says so.
+func TestErasingWaitsForTheFormerPublisher(t *testing.T) {
+	t.Parallel()
+	w, a := connectedWindow(t)
+	county, b := newCountyBox(t, countyCode), newCountyBox(t, townB)
+	federate(t, county, a, b)
+	converge(t, time.Minute, county, a, b)
+	until(t, "a box does not go by the new rules", func() bool { return atNewestLevel(a, b) })
+	receipt := w.report(t, townA, "我有糖尿病，想申请救助")
+	until(t, "the report does not arrive", func() bool { return len(a.events(t)) == 1 })
+	r, err := a.Box.Record(a.eventIDs(t)[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	shown := func() bool {
+		page, _ := answered(t, "http://"+w.people+"/receipt", receipt)
+		return strings.Contains(page, "糖尿病")
+	}
+	left := func() string {
+		erased, err := b.Box.Record(r.ID)
+		if err != nil {
+			t.Fatal(err)
+		}
+		texts, err := inside.Of(b.Box).CopiesOutside(erased)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return fmt.Sprint(texts)
+	}
+	r = take(t, a, r, "offer", service.Input{Inputs: map[string]any{"to": townB, "reason": "place"}})
+	converge(t, time.Minute, county, a, b)
+	r = take(t, b, r, "take_over", service.Input{Inputs: map[string]any{"offer": domain.OpText(r.Offer.Op)}})
+	converge(t, time.Minute, county, a, b)
+	a.line.set(true)
+	take(t, b, r, "file_only", service.Input{})
+	leader := domain.Grant{Role: domain.RoleLeader, Organisation: townB}
+	eraseNow(t, b.Box, [2]service.Caller{b.person(t, "leader01", leader), b.person(t, "leader02", leader)}, r.ID, &b.clock)
+	const another = "also worked on it"
+	if !shown() || !strings.Contains(left(), another) {
+		t.Fatalf("without a portal of its own, it says %s", left())
+	}
+
+	w.connect(t, b)
+	until(t, "the portal does not answer", func() bool { return !strings.Contains(left(), "has not confirmed") })
+	if !shown() || !strings.Contains(left(), another) {
+		t.Fatalf("the page stands, and it says %s", left())
+	}
+
+	a.line.set(false)
+	until(t, "the portal still shows an erased report", func() bool { return !shown() })
+	b.clock.ahead.Add(time.Minute.Milliseconds())
+	b.runJobs(t, "portal.publish")
+	until(t, "it goes on naming the page", func() bool { return !strings.Contains(left(), "portal") })
 }

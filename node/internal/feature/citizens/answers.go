@@ -97,7 +97,7 @@ func (b *Citizens) answer(ctx context.Context, client *wire.Client, tenant strin
 			err = client.Answer(ctx, answers)
 		}
 		if err == nil {
-			err = l.forget(ctx, client)
+			err = l.forget(ctx, client, b.now())
 		}
 		if err != nil {
 			b.again(ids)

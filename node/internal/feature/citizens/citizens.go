@@ -189,10 +189,11 @@ type line struct {
 	day    string        // on which enterprises were last told
 	older  atomic.Bool   // the portal opens no links
 
-	start     string                     // of the window, as it last said
-	retell    bool                       // it started anew, perhaps from an older disk
-	erased    []envelope.RecordID        // matters whose receipts it still has to delete
-	forgotten map[envelope.RecordID]bool // erased matters whose receipts it has deleted
+	start      string                     // of the window, as it last said
+	retell     bool                       // it started anew, perhaps from an older disk
+	erased     []envelope.RecordID        // matters whose receipts it still has to delete
+	forgotten  map[envelope.RecordID]bool // by erased matter: its receipts are gone, or else another tenant has one
+	askedAgain time.Time                  // about those that are not gone
 }
 
 // startedAnew notes the start that a window names, and reports whether it is another than before.

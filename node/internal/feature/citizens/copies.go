@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -43,12 +44,29 @@ func (b *Citizens) noteErased(r *domain.Record) {
 	}
 }
 
-// forget has the window delete the receipts of erased matters. One of an earlier release cannot,
-// and the matter's page goes on saying so.
-func (l *line) forget(ctx context.Context, client *wire.Client) error {
+// askAgainEvery limits how often the portal is asked about a receipt that another tenant has to delete. It reads all receipts each time.
+const askAgainEvery = time.Minute
+
+// toForget returns the erased matters to ask the portal about, and how many of them were waiting in the line's queue.
+func (l *line) toForget(now time.Time) (matters []envelope.RecordID, queued int) {
 	l.mu.Lock()
-	erased := l.erased
-	l.mu.Unlock()
+	defer l.mu.Unlock()
+	matters = slices.Clone(l.erased)
+	if now.Sub(l.askedAgain).Abs() >= askAgainEvery {
+		l.askedAgain = now
+		for id, gone := range l.forgotten {
+			if !gone {
+				matters = append(matters, id)
+			}
+		}
+	}
+	return matters, len(l.erased)
+}
+
+// forget has the window delete the receipts of erased matters, and notes which are gone. One of an earlier release cannot,
+// and the matter's page goes on saying so.
+func (l *line) forget(ctx context.Context, client *wire.Client, now time.Time) error {
+	erased, queued := l.toForget(now)
 	if len(erased) == 0 {
 		return nil
 	}
@@ -56,20 +74,22 @@ func (l *line) forget(ctx context.Context, client *wire.Client) error {
 	for i, id := range erased {
 		ids[i] = id.String()
 	}
-	err := client.Forget(ctx, ids)
+	kept, err := client.Forget(ctx, ids)
 	if err != nil && !errors.Is(err, wire.ErrNotOffered) {
 		return err
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.erased = l.erased[len(erased):]; err != nil {
+	if l.erased = l.erased[queued:]; err != nil {
 		return nil
 	}
 	if l.forgotten == nil {
 		l.forgotten = map[envelope.RecordID]bool{}
 	}
-	for _, id := range erased {
-		l.forgotten[id] = true
+	slices.Sort(kept)
+	for i, id := range erased {
+		_, stands := slices.BinarySearch(kept, ids[i])
+		l.forgotten[id] = !stands
 	}
 	return nil
 }
@@ -80,26 +100,60 @@ func (b *Citizens) receiptStands(r *domain.Record) ([]domain.Text, error) {
 		return nil, nil
 	}
 	at, paired, err := b.pairingOf(r.Custodian)
-	if err != nil || !paired {
+	if err != nil {
 		return nil, err
 	}
-	if at.address == byStick {
-		return []domain.Text{{ZH: "群众窗口上的进度页，要等清除之后的答复用 U 盘带去才删除",
-			EN: "Its page at the portal is deleted when answers taken after the erasure get there on a stick."}}, nil
+	others, err := b.otherPublishers(r)
+	if err != nil {
+		return nil, err
 	}
+	gone, kept := b.deletionOf(r)
+	var texts []domain.Text
+	switch {
+	case !paired || gone || kept && others != "":
+	case at.address == byStick:
+		texts = append(texts, domain.Text{ZH: "群众窗口上的进度页，要等清除之后的答复用 U 盘带去才删除",
+			EN: "Its page at the portal is deleted when answers taken after the erasure get there on a stick."})
+	default:
+		return []domain.Text{{ZH: "群众窗口还没有确认删除进度页；连上后自动删除，旧版本的窗口要先升级",
+			EN: "The portal has not confirmed that its page is deleted. That happens once it is reached; " +
+				"an older portal needs an upgrade first."}}, nil
+	}
+	if others != "" && (!gone || b.portalIsOlder(r.Custodian)) { // An older portal does not say what it keeps.
+		texts = append(texts, domain.Text{ZH: others + "也办过本件；由那里发布的进度页，要等那里的机器连上县里和群众窗口才删除",
+			EN: others + " also worked on it. A page published from there is deleted once that box reaches the county and the portal."})
+	}
+	return texts, nil
+}
+
+// otherPublishers names the tenants beside its custodian that may have put a matter's page on a portal.
+func (b *Citizens) otherPublishers(r *domain.Record) (string, error) {
+	p := b.app.Node.Policy()
+	var names []string
+	for _, tenant := range publishersOf(p, r) {
+		_, paired, err := b.pairingOf(tenant)
+		if err != nil {
+			return "", err
+		}
+		if paired && tenant != r.Custodian {
+			names = append(names, p.Name(tenant))
+		}
+	}
+	return strings.Join(names, "、"), nil
+}
+
+// deletionOf returns what the portal last told the custodian of an erased matter: that it has no receipt of it, or another tenant's.
+func (b *Citizens) deletionOf(r *domain.Record) (gone, kept bool) {
 	b.mu.Lock()
 	l := b.lines[r.Custodian]
 	b.mu.Unlock()
-	if l != nil {
-		l.mu.Lock()
-		defer l.mu.Unlock()
-		if l.forgotten[r.ID] {
-			return nil, nil
-		}
+	if l == nil {
+		return false, false
 	}
-	return []domain.Text{{ZH: "群众窗口还没有确认删除进度页；连上后自动删除，旧版本的窗口要先升级",
-		EN: "The portal has not confirmed that its page is deleted. That happens once it is reached; " +
-			"an older portal needs an upgrade first."}}, nil
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	gone, answered := l.forgotten[r.ID]
+	return gone, answered && !gone
 }
 
 // wasPublic says that a notice about a matter was public before the matter was restricted or erased.

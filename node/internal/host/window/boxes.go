@@ -247,13 +247,18 @@ func (w *Window) answers(out http.ResponseWriter, r *http.Request, code string) 
 	return nil
 }
 
+// forget deletes the receipts of erased matters. It answers with the matters that keep one, or without content if there are none.
 func (w *Window) forget(out http.ResponseWriter, r *http.Request, code string) error {
 	var matters []string
 	if err := json.NewDecoder(r.Body).Decode(&matters); err != nil {
 		return err
 	}
-	if err := w.store.forgetMatters(code, matters); err != nil {
+	kept, err := w.store.forgetMatters(code, matters)
+	if err != nil {
 		return err
+	}
+	if len(kept) > 0 {
+		return json.NewEncoder(out).Encode(kept)
 	}
 	out.WriteHeader(http.StatusNoContent)
 	return nil

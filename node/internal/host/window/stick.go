@@ -85,9 +85,9 @@ func (w *Window) follow(in *wire.Return, key ed25519.PublicKey) error {
 	case in.At <= t.Told:
 		return nil // it was here before, or a newer one was
 	}
-	err = errors.Join(w.store.answer(in.Tenant, in.Answers), w.store.forgetMatters(in.Tenant, in.Forget),
-		w.store.fetched(in.Tenant, in.Fetched, in.Head))
-	if err != nil {
+	unanswered := w.store.answer(in.Tenant, in.Answers)
+	_, err = w.store.forgetMatters(in.Tenant, in.Forget) // A box that uses a stick never takes a deletion as confirmed.
+	if err = errors.Join(unanswered, err, w.store.fetched(in.Tenant, in.Fetched, in.Head)); err != nil {
 		return err
 	}
 	return w.store.change(in.Tenant, func(t *tenant) error {

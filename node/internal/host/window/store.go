@@ -359,22 +359,27 @@ func (s *store) answer(tenant string, all []wire.Sealed) error {
 	})
 }
 
-// forgetMatters deletes the receipts of a tenant's erased matters.
-func (s *store) forgetMatters(tenant string, matters []string) error {
+// forgetMatters deletes the receipts of a tenant's erased matters. It returns the matters that keep one, because it is another tenant's.
+func (s *store) forgetMatters(tenant string, matters []string) (kept []string, err error) {
 	if len(matters) == 0 {
-		return nil
+		return nil, nil
 	}
 	erased := map[string]bool{}
 	for _, id := range matters {
 		erased[id] = true
 	}
-	return s.db.Update(func(tx *bbolt.Tx) error {
+	err = s.db.Update(func(tx *bbolt.Tx) error {
 		return sweep(tx.Bucket(bucketReceipts), func(number, raw []byte) (bool, error) {
 			var r receipt
 			err := json.Unmarshal(raw, &r)
-			return r.Tenant == tenant && erased[cmp.Or(r.Matter, wire.RecordID(s.id, string(number)).String())], err
+			matter := cmp.Or(r.Matter, wire.RecordID(s.id, string(number)).String())
+			if erased[matter] && r.Tenant != tenant {
+				kept = append(kept, matter)
+			}
+			return erased[matter] && r.Tenant == tenant, err
 		})
 	})
+	return kept, err
 }
 
 // forget removes what has had its time: receipts after their end, and forms that

@@ -182,11 +182,19 @@ func (c *Client) Released(ctx context.Context) (released *Released, err error) {
 	return released, err
 }
 
-// Forget has the window delete the receipts of erased matters.
-func (c *Client) Forget(ctx context.Context, matters []string) error {
+// Forget has the window delete the receipts of erased matters. It returns those that keep one, because another tenant published it.
+// A window of release 35a668dc names none.
+func (c *Client) Forget(ctx context.Context, matters []string) (kept []string, err error) {
 	ctx, cancel := context.WithTimeout(ctx, soon)
 	defer cancel()
-	return c.do(ctx, http.MethodPost, PathForget, matters, nil)
+	answer, err := c.ask(ctx, http.MethodPost, PathForget, matters)
+	if err != nil {
+		return nil, err
+	}
+	if answer.StatusCode != http.StatusNoContent {
+		err = json.NewDecoder(answer.Body).Decode(&kept)
+	}
+	return kept, errors.Join(err, answer.Body.Close())
 }
 
 // Show puts what the organisation shows.
