@@ -206,32 +206,38 @@ func (b *Matters) numberAnew(ctx context.Context, first, second *domain.Record, 
 	}
 	err := b.telling(ctx, tell, func(t *Turn) error {
 		r, err := t.Record(second.ID)
-		if err != nil || r.Number != second.Number {
+		if err != nil || r.Number != second.Number || r.Erased {
 			return err
 		}
-		def, _ := t.Policy().Definition(r.Definition)
-		step, ok := records.StepOf(def, domain.Renumber)
-		if !ok || def.Number == nil || r.Erased {
-			return nil
-		}
-		op := &envelope.Operation{Record: r.ID, Class: envelope.ClassA, Step: step, Definition: r.Definition,
-			Actor: envelope.Actor{Organisation: r.Custodian, Role: domain.RoleBox},
-			Open: map[string]any{
-				domain.InReason: records.ReasonTwice,
-				domain.InRecord: first.ID.String(),
-				domain.InQuote:  domain.OpText(numberedBy(first)),
-			}}
-		number, err := t.NextNumber(def, r, op, now)
-		if err != nil {
-			return err
-		}
-		op.Open[domain.InNumber] = number
-		_, err = t.Stage(op, nil)
-		return err
+		return t.Renumber(r, "", now, map[string]any{domain.InReason: records.ReasonTwice,
+			domain.InRecord: first.ID.String(), domain.InQuote: domain.OpText(numberedBy(first))})
 	})
 	var refusal *errs.Refusal
 	if errors.As(err, &refusal) && refusal.Verdict.Reason == domain.ReasonMerged {
 		return nil // by the rules of level 1 it keeps the number as long as it is merged
 	}
+	return err
+}
+
+// Renumber stages the box's step that gives a record a number, or the next of its series if that is empty. The inputs say why.
+// It does nothing for a kind without that step, or without a series to take the number from.
+func (t *Turn) Renumber(r *domain.Record, number string, now int64, inputs map[string]any) (err error) {
+	def, known := t.Policy().Definition(r.Definition)
+	if !known {
+		return errs.ErrUnknownKind
+	}
+	step, can := records.StepOf(def, domain.Renumber)
+	if !can || number == "" && def.Number == nil {
+		return nil
+	}
+	op := &envelope.Operation{Record: r.ID, Class: envelope.ClassA, Step: step, Definition: r.Definition,
+		Actor: envelope.Actor{Organisation: r.Custodian, Role: domain.RoleBox}, Open: inputs}
+	if number == "" {
+		if number, err = t.NextNumber(def, r, op, now); err != nil {
+			return err
+		}
+	}
+	op.Open[domain.InNumber] = number
+	_, err = t.Stage(op, nil)
 	return err
 }

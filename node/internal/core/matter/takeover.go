@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -12,15 +11,24 @@ import (
 
 // A takeover puts a matter into a fixed state, even if it has not taken the step that leads there.
 
+// acceptingStep returns the step that numbers a matter, if it has a gate and a takeover leads to the same state.
+func acceptingStep(def *domain.Definition) (*domain.Step, bool) {
+	if def.Number == nil {
+		return nil, false
+	}
+	accept, known := def.Step(def.Number.Step)
+	return accept, known && accept.Gate != "" &&
+		slices.ContainsFunc(def.Steps, func(s domain.Step) bool { return s.Effect == domain.TakeOver && s.To == accept.To })
+}
+
 // SkipsAcceptance says why a matter cannot change hands yet, or returns the zero text. A takeover must not skip the gate of the
 // step that numbers it, which for a case holds the check for domestic violence and the parties' consent. A recall keeps the state.
 func SkipsAcceptance(def *domain.Definition, step *domain.Step, r *domain.Record) domain.Text {
-	if step.Effect != domain.OfferTo && step.Effect != domain.TakeOver || def.Number == nil {
+	if step.Effect != domain.OfferTo && step.Effect != domain.TakeOver {
 		return domain.Text{}
 	}
-	accept, known := def.Step(def.Number.Step)
-	if !known || accept.Gate == "" || !awaitedAcceptance(accept, r) ||
-		!slices.ContainsFunc(def.Steps, func(s domain.Step) bool { return s.Effect == domain.TakeOver && s.To == accept.To }) {
+	accept, has := acceptingStep(def)
+	if !has || !awaitsAcceptance(accept, r) {
 		return domain.Text{}
 	}
 	switch {
@@ -35,12 +43,35 @@ func SkipsAcceptance(def *domain.Definition, step *domain.Step, r *domain.Record
 		EN: "The sender has not accepted this case. Return it, or ask the county to recall it."}
 }
 
-// awaitedAcceptance reports whether a matter has stood before a step and never behind it. It may have been rejected or withdrawn since.
-func awaitedAcceptance(accept *domain.Step, r *domain.Record) bool {
-	stoodIn := func(states ...string) bool {
-		return slices.ContainsFunc(records.StandingSteps(r), func(e domain.Entry) bool { return slices.Contains(states, e.To) })
+// acceptanceOf reads a matter's history up to the first step that put it where accept leads. It returns that step's effect,
+// which is empty if there is none, and whether the matter waited for accept before. It may have been rejected or withdrawn since.
+func acceptanceOf(accept *domain.Step, r *domain.Record) (waited bool, by domain.Effect) {
+	for _, e := range records.StandingSteps(r) {
+		if e.To == accept.To {
+			return waited, e.Effect
+		}
+		waited = waited || slices.Contains(accept.From, e.To)
 	}
-	return slices.Contains(accept.From, r.State) || stoodIn(accept.From...) && !stoodIn(accept.To)
+	return waited, ""
+}
+
+func awaitsAcceptance(accept *domain.Step, r *domain.Record) bool {
+	waited, by := acceptanceOf(accept, r)
+	return slices.Contains(accept.From, r.State) || waited && by == ""
+}
+
+// SkippedConditions returns the conditions of an acceptance that a matter still fails, if a takeover carried it past that step.
+// Earlier releases allowed that.
+func SkippedConditions(def *domain.Definition, r *domain.Record) []domain.Failed {
+	accept, has := acceptingStep(def)
+	if !has {
+		return nil
+	}
+	gate, known := def.Gate(accept.Gate)
+	if waited, by := acceptanceOf(accept, r); !known || !waited || by != domain.TakeOver {
+		return nil
+	}
+	return domain.CheckAll(gate.Rules, r)
 }
 
 func guardAcceptance(d *Draft, r *domain.Record) error {
@@ -72,21 +103,7 @@ func (b *Matters) numberTakenOver(ctx context.Context, changed *domain.Record) e
 		if err != nil || !lacksNumber(r) || r.Custodian != changed.Custodian {
 			return err
 		}
-		def, known := t.Policy().Definition(r.Definition)
-		if !known {
-			return errs.ErrUnknownKind
-		}
-		step, can := records.StepOf(def, domain.Renumber)
-		if !can || def.Number == nil {
-			return nil
-		}
 		now, _ := b.Clock.Now()
-		op := &envelope.Operation{Record: r.ID, Class: envelope.ClassA, Step: step, Definition: r.Definition,
-			Actor: envelope.Actor{Organisation: r.Custodian, Role: domain.RoleBox}, Open: map[string]any{domain.InReason: reasonMoved}}
-		if op.Open[domain.InNumber], err = t.NextNumber(def, r, op, now); err != nil {
-			return err
-		}
-		_, err = t.Stage(op, nil)
-		return err
+		return t.Renumber(r, "", now, map[string]any{domain.InReason: reasonMoved})
 	})
 }

@@ -2,39 +2,55 @@ package mediation
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
-// skippedAcceptance reports whether a takeover carried a case past its acceptance, as earlier releases allowed.
-func skippedAcceptance(r *domain.Record) bool {
-	steps := records.StandingSteps(r)
-	first := slices.IndexFunc(steps, func(e domain.Entry) bool { return e.To == "accepted" })
-	return first >= 0 && steps[first].Effect == domain.TakeOver &&
-		slices.ContainsFunc(steps[:first], func(e domain.Entry) bool { return e.To == "registered" })
+// Earlier releases let a takeover carry a case past its acceptance. Such a case looks accepted, so nothing else would ask for
+// the conditions of that step.
+
+// facingSteps bring the parties together or bind them. They wait for the check for domestic violence. An ending never does.
+var facingSteps = []string{"arrange", "session", "draft_agreement", "agree_written", "agree_oral", "mediate_again"}
+
+var checkFirst = domain.Text{ZH: "此案未经受理就移交了过来，请先用“更正”完成家庭暴力核查",
+	EN: "This case changed hands before it was accepted. Use Amend to complete the domestic violence check first."}
+
+func lacksViolenceCheck(skipped []domain.Failed) bool {
+	return slices.ContainsFunc(skipped, func(f domain.Failed) bool { return strings.HasPrefix(f.Path, "violence_") })
 }
 
-// showSkippedAcceptance tells the team of such a case which conditions of an acceptance it still fails, such as the check for
-// domestic violence. The case looks accepted, so nothing else would ask for them.
+func guardSkippedAcceptance(_ *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
+	if r != nil && d.Def.ID == records.KindMediation && slices.Contains(facingSteps, d.Step.ID) &&
+		lacksViolenceCheck(matter.SkippedConditions(d.Def, r)) {
+		wrong.Add("step", "not_accepted", checkFirst.ZH, checkFirst.EN)
+	}
+}
+
+// showSkippedAcceptance tells the team of such a case which conditions it still fails, and marks the steps that wait for them.
 func showSkippedAcceptance(v *view.Viewer, f lookup.Found, out *api.Record) error {
-	if f.Def.ID != records.KindMediation || f.Sight < domain.SightTeam || !records.IsOpen(f.Def, f.Record) || !skippedAcceptance(f.Record) {
+	if f.Def.ID != records.KindMediation || f.Sight < domain.SightTeam || !records.IsOpen(f.Def, f.Record) {
 		return nil
 	}
-	gate, known := f.Def.Gate("accepting")
-	if !known {
+	skipped := matter.SkippedConditions(f.Def, f.Record)
+	if len(skipped) == 0 {
 		return nil
 	}
-	missing := ""
-	for _, failed := range domain.CheckAll(gate.Rules, f.Record) {
-		missing += v.Say(failed.Condition.Message.ZH+"。", " "+failed.Condition.Message.EN)
+	text := v.Say("此案未经受理就移交了过来，请用“更正”补齐：", "This case changed hands before it was accepted. Use Amend to complete it.")
+	for _, failed := range skipped {
+		text += v.Say(failed.Condition.Message.ZH+"。", " "+failed.Condition.Message.EN)
 	}
-	if missing != "" {
-		text := v.Say("此案未经受理就移交了过来，请用“更正”补齐：", "This case changed hands before it was accepted. Use Amend to complete it.")
-		out.Notes = append(out.Notes, api.RecordNote{ID: "skipped_acceptance", Text: text + missing, Urgent: true})
+	out.Notes = append(out.Notes, api.RecordNote{ID: "skipped_acceptance", Text: text, Urgent: true})
+	for i := range out.Actions {
+		if a := &out.Actions[i]; slices.Contains(facingSteps, a.Step) && lacksViolenceCheck(skipped) {
+			a.Allowed, a.Why, a.Missing = false, checkFirst.In(v.Lang), nil
+		}
 	}
 	return nil
 }

@@ -141,25 +141,15 @@ func (b *Upkeep) date(ctx context.Context, id envelope.RecordID) error {
 		}
 		now, quality := b.Clock.Now()
 		def, _ := t.Policy().Definition(r.Definition)
-		step, can := records.StepOf(def, domain.Renumber)
 		wrong, misdated := b.wrongStep(r, now)
-		if !can || records.Unsure(quality) || !owesNumber(def, r) && (!misdated || r.Number == "") {
+		if records.Unsure(quality) || !owesNumber(def, r) && (!misdated || r.Number == "") {
 			return nil
 		}
-		op := &envelope.Operation{Record: id, Class: envelope.ClassA, Step: step, Definition: r.Definition,
-			Actor: envelope.Actor{Organisation: r.Custodian, Role: domain.RoleBox}, Open: map[string]any{domain.InReason: records.ReasonLate}}
+		inputs := map[string]any{domain.InReason: records.ReasonLate}
 		if misdated {
-			op.Open[domain.InQuote] = domain.OpText(wrong)
+			inputs[domain.InQuote] = domain.OpText(wrong)
 		}
-		number := r.Number
-		if number == "" {
-			if number, err = t.NextNumber(def, r, op, now); err != nil {
-				return err
-			}
-		}
-		op.Open[domain.InNumber] = number
-		_, err = t.Stage(op, nil)
-		return err
+		return t.Renumber(r, r.Number, now, inputs)
 	})
 	var refusal *errs.Refusal
 	if errors.As(err, &refusal) && refusal.Verdict.Reason == domain.ReasonMerged {

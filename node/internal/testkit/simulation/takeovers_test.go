@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
@@ -128,6 +129,8 @@ func TestACaseThatSkippedItsAcceptanceAsksForTheCheck(t *testing.T) {
 			justice.must("GET", m.path(""), nil, &page)
 			return slices.ContainsFunc(page.Notes, func(n api.RecordNote) bool { return n.Urgent && strings.Contains(n.Text, words) })
 		}
+		meeting := move{who: justice.name, verb: "arrange", matter: m.name}
+		w.failures = nil
 		for _, c := range []struct {
 			words  string
 			answer object
@@ -135,10 +138,36 @@ func TestACaseThatSkippedItsAcceptanceAsksForTheCheck(t *testing.T) {
 			if !asks(c.words) {
 				t.Errorf("the page does not ask for %s", c.words)
 			}
+			if slices.ContainsFunc(page.Actions, func(a api.Action) bool { return a.Step == meeting.verb && a.Allowed }) {
+				t.Errorf("the page offers a meeting without %s", c.words)
+			}
+			arrange := object{"seen": page.Version, "inputs": object{"meet_at": w.now().Add(time.Hour).UnixMilli()}}
+			if r := justice.call("POST", m.path("/steps/arrange"), arrange, nil); !strings.Contains(r.Body.String(), "not_accepted") {
+				t.Errorf("a meeting is arranged without %s: %.300s", c.words, r.Body)
+			}
 			amend := object{"seen": page.Version, "fields": c.answer, "inputs": object{"reason": "supplement"}}
 			if justice.must("POST", m.path("/steps/amend"), amend, nil); asks(c.words) {
 				t.Errorf("the page still asks for %s", c.words)
 			}
+		}
+		if w.settle(); !w.play(meeting) || len(w.failures) > 0 {
+			t.Errorf("no meeting can be arranged after the check: %v", w.failures)
+		}
+	})
+}
+
+func TestTheAddresseeOfARejectedCaseIsToldToReturnIt(t *testing.T) {
+	t.Parallel()
+	run(t, "rejected", everydayRoutes, func(w *world) {
+		w.playAll(t, "a.mediator mediation.register m1; a.justice reject m1")
+		m := w.matter("m1")
+		w.unguarded("a.justice", "offer", m, object{domain.InTo: w.box("B").code, domain.InReason: "other"})
+		takeOver := first(w.person("b.justice").open(m).Actions, func(a action) bool { return a.Step == "take_over" })
+		if takeOver.Allowed || !strings.Contains(takeOver.Why, "请退回") {
+			t.Errorf("the takeover is shown as %+v", takeOver.Action)
+		}
+		if w.playAll(t, "b.justice return_offer m1"); m.record().Offer != nil {
+			t.Error("the offer was not returned")
 		}
 	})
 }
