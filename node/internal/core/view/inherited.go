@@ -18,7 +18,7 @@ func annotateProtection(v *Viewer, f lookup.Found, out *api.Record) error {
 		return nil
 	}
 	if inherited := domain.ProtectionOf(f.Record); inherited.Cause != nil {
-		out.Notes = append(out.Notes, v.inheritedNote(f.Record, inherited))
+		out.Notes = append(append(out.Notes, v.inheritedNote(f.Record, inherited)), v.shutOutHelpers(f, inherited)...)
 		return nil
 	}
 	relatives, err := v.Box.Relatives(f.Record)
@@ -58,6 +58,28 @@ func (v *Viewer) inheritedNote(r *domain.Record, inherited domain.Protection) ap
 		text += v.Say("取消归并后不再随它限制。", " Undoing the merge ends that.")
 	}
 	return api.RecordNote{ID: "inherited", Text: text}
+}
+
+// shutOutHelpers names the units whose help a matter waits for, although the accusation that it inherits lets nobody there read it.
+// A gate sees only the matter's own fields, so it goes on waiting for them until the matter itself says that it is an accusation.
+func (v *Viewer) shutOutHelpers(f lookup.Found, inherited domain.Protection) []api.RecordNote {
+	if !inherited.Accuses || domain.Accuses(f.Def, f.Record.Bare()) || !records.IsOpen(f.Def, f.Record) {
+		return nil
+	}
+	var units []string
+	for _, help := range f.Record.Assists {
+		reads := func(account string) bool { return v.Policy.WorksAt(account, help.Organisation) }
+		if !help.Done && !slices.ContainsFunc(inherited.Readers, reads) {
+			units = append(units, help.Organisation)
+		}
+	}
+	if len(units) == 0 {
+		return nil
+	}
+	return []api.RecordNote{{ID: "helper_shut_out", Text: v.Say(
+		"协办的"+v.targets(units)+"已看不到本件，不会再反馈，请勿催办。因此不能办结的，请用“更正”把限制知悉设为“涉及举报人”（需第 4 级规则）。",
+		v.targets(units)+" can no longer read this matter and will not answer, so do not urge them. "+
+			"If that keeps it open, use Amend to restrict it as “Concerns an informer” (rules level 4).")}}
 }
 
 // reachNote says who still reads an open record of the same complaint.

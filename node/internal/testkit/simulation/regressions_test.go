@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/inside"
 )
@@ -280,6 +281,47 @@ func TestAnOfficeIsToldOfItsLostStepAfterARestriction(t *testing.T) {
 	t.Parallel()
 	expectNoFailure(t, `b.grid event.report_village m2; b.grid self_resolve m2; b.duty offer m2; line cut A
 		b.duty amend m2 restricted=sexual; a.duty return_offer m2; b.duty withdraw_offer m2; line heal all`, routeSet{"listDecisions"})
+}
+
+func TestAnEndedAccusationIsHandedOverForGood(t *testing.T) {
+	t.Parallel()
+	o := run(t, "handed over", everydayRoutes, func(w *world) {
+		w.playAll(t, endedAccusation+"; staff leave a.duty by=self")
+		if readers := w.matter("m1").record().List(domain.FieldAssigned); !slices.Equal(readers, []string{w.person("a.duty").id}) {
+			t.Errorf("its readers are %v", readers)
+		}
+		if w.playAll(t, "office finish m1.errand"); w.matter("m1.errand").isOpen() {
+			t.Error("the successor cannot finish the errand")
+		}
+	})
+	if len(o.failures) > 0 {
+		t.Error(o.failures)
+	}
+}
+
+func TestAnEventSaysHowToCloseItWithoutItsAccusedHelper(t *testing.T) {
+	t.Parallel()
+	for accused, shutOut := range map[string]bool{"a.mediator": true, "a.mayor": false} {
+		run(t, accused, everydayRoutes, func(w *world) {
+			w.playAll(t, `a.duty event.register m1; a.duty assist m1; a.duty to_petition m1
+				a.petition amend m1.petition class=accusation accused=`+accused+"; a.duty resolve m1; a.duty verify m1")
+			m := w.matter("m1")
+			says := func() bool {
+				var page api.Record
+				w.person("a.duty").must("GET", m.path(), nil, &page)
+				return slices.ContainsFunc(page.Notes, func(n api.RecordNote) bool { return n.ID == "helper_shut_out" })
+			}
+			if says() != shutOut {
+				t.Errorf("with %s accused, the page says that the helper is shut out: %v", accused, !shutOut)
+			}
+			if w.playAll(t, "a.duty amend m1 restricted=informer accused="+accused); says() {
+				t.Error("the page still asks for the amendment")
+			}
+			if w.playAll(t, "a.duty close m1"); m.isOpen() || len(w.failures) > 0 {
+				t.Errorf("it does not close: %v", w.failures)
+			}
+		})
+	}
 }
 
 func TestAnAccusationStrandsNoOffer(t *testing.T) {
