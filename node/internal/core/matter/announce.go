@@ -88,15 +88,20 @@ func (b *Matters) announce(ctx context.Context, affected []*domain.Record) error
 }
 
 // grantAccusation gives the keys of an accusation to the tenants that have another record of its complaint, unless it accuses
-// somebody there. Their boxes must read who is accused before they let their own handlers go on.
+// somebody there. Their boxes must read who is accused before they let their own handlers go on. That also holds while the
+// accusation rests on a step that came late or lost a conflict.
 func (b *Matters) grantAccusation(ctx context.Context, r *domain.Record, complaint []*domain.Record) error {
 	p := b.Policy.Load()
 	def, known := p.Definition(r.Definition)
 	accused := domain.ProtectionOf(r).Accused
-	if !known || !domain.Accuses(def, r.Bare()) || len(accused) == 0 || !r.Has(domain.FieldAccused) || !b.Sits(r.Custodian) {
+	if !known || len(accused) == 0 || !b.Sits(r.Custodian) {
 		return nil
 	}
-	done := b.grantedSinceAccusing(r)
+	accusing, err := b.undecidedAccusing(def, r.Bare())
+	if err != nil || len(accusing) == 0 && (!domain.Accuses(def, r.Bare()) || !r.Has(domain.FieldAccused)) {
+		return err
+	}
+	done := b.grantedSinceAccusing(r, accusing)
 	for _, of := range accused {
 		if id, err := envelope.ParseRecordID(of); err == nil && p.Accounts[id] != nil {
 			done[p.Accounts[id].Tenant] = true
@@ -117,13 +122,35 @@ func (b *Matters) grantAccusation(ctx context.Context, r *domain.Record, complai
 	return nil
 }
 
-// grantedSinceAccusing returns the tenants to which this box has granted a record since it last wrote who is accused.
-func (b *Matters) grantedSinceAccusing(r *domain.Record) map[string]bool {
+// undecidedAccusing returns the undecided steps that say who is accused, if the record is an accusation or they would make it one.
+func (b *Matters) undecidedAccusing(def *domain.Definition, r *domain.Record) (ops []envelope.OpID, err error) {
+	lost, err := b.Conflicts(r)
+	accuses := domain.Accuses(def, r)
+	for _, l := range append(lost, r.Undecided()...) {
+		accuses = accuses || domain.WouldAccuse(def, r, &envelope.Operation{Open: l.Open})
+		if slices.ContainsFunc(l.Sealed, func(f envelope.SealedField) bool { return f.Path == domain.FieldAccused }) {
+			ops = append(ops, l.Op)
+		}
+	}
+	if !accuses {
+		return nil, err
+	}
+	return ops, err
+}
+
+// grantedSinceAccusing returns the tenants to which this box has granted a record since it last wrote who is accused,
+// in a step that stands or in an undecided one.
+func (b *Matters) grantedSinceAccusing(r *domain.Record, undecided []envelope.OpID) map[string]bool {
 	own := b.ID.Origin()
 	since, granted := envelope.OpID{Origin: own}, map[string]bool{}
 	for _, e := range r.Steps {
 		if e.Op.Origin == own && slices.Contains(e.Changed, domain.FieldAccused) {
 			since = e.Op
+		}
+	}
+	for _, op := range undecided {
+		if op.Origin == own && op.Compare(since) > 0 {
+			since = op
 		}
 	}
 	for _, e := range r.Appended {
