@@ -131,7 +131,7 @@ var standInRoles = []string{domain.RolePetitionOfficer, domain.RoleJusticeOffice
 
 // standIns returns who else must read a record that waits for work, where it lies or else at its custodian.
 // An open offer keeps a record from ending, so one that has no reader at its addressee also needs somebody to withdraw it.
-// So does an open request for help, which needs somebody to answer it.
+// So does an open request for help, more time or a pause, which needs somebody to answer it.
 func (c *Complaint) standIns(m *member, readers []string, barred func(string) bool) []string {
 	r := m.record
 	switch {
@@ -143,6 +143,9 @@ func (c *Complaint) standIns(m *member, readers []string, barred func(string) bo
 	added := c.firstAble(m, domain.Move, readers, barred, r.Holder, r.Custodian)
 	if r.Offer != nil && !c.policy.OfferReaches(r, readers) {
 		added = append(added, c.firstAble(m, domain.WithdrawOffer, slices.Concat(readers, added), barred, r.Custodian)...)
+	}
+	if len(r.Asked) > 0 {
+		added = append(added, c.firstAble(m, domain.Refuse, slices.Concat(readers, added), barred, r.Custodian)...)
 	}
 	for _, help := range r.Assists {
 		if !help.Done {

@@ -172,7 +172,7 @@ func (p *Policy) OfferReaches(r *domain.Record, readers []string) bool {
 
 // MissingHandler returns one more person to name on an open accusation that none of its readers can move on, or nobody.
 // Nobody is added before it is known who is accused, or while it is offered to a tenant that has a reader.
-// Any other offer keeps it from ending, so somebody must be able to withdraw that too.
+// Any other offer keeps it from ending, and so does a request for more time or a pause. Somebody must be able to end those too.
 func (p *Policy) MissingHandler(def *domain.Definition, r *domain.Record, of Accused, named []string) []string {
 	if len(of) == 0 || len(named) >= MostNamed || !records.IsOpen(def, r) || p.OfferReaches(r, named) {
 		return nil
@@ -197,11 +197,16 @@ func (p *Policy) MissingHandler(def *domain.Definition, r *domain.Record, of Acc
 		return next[:min(1, len(next))]
 	}
 	next := missing(func(s domain.Subject, theirs *domain.Record) bool { return p.MovesOn(s, def, theirs) })
-	name, _ := records.StepOf(def, domain.WithdrawOffer)
-	if withdraw, exists := def.Step(name); exists && r.Offer != nil && len(next) == 0 {
-		return missing(func(s domain.Subject, theirs *domain.Record) bool {
-			return MayTake(p, Caller{Subject: s}, def, withdraw, theirs)
-		})
+	toTake := func(effect domain.Effect) []string {
+		name, _ := records.StepOf(def, effect)
+		step, exists := def.Step(name)
+		return missing(func(s domain.Subject, theirs *domain.Record) bool { return exists && MayTake(p, Caller{Subject: s}, def, step, theirs) })
+	}
+	if len(next) == 0 && r.Offer != nil {
+		next = toTake(domain.WithdrawOffer)
+	}
+	if len(next) == 0 && len(r.Asked) > 0 {
+		next = toTake(domain.Refuse)
 	}
 	return next
 }

@@ -17,6 +17,16 @@ const endedAccusation = `a.cadre event.register m1; a.duty to_errand m1; a.cadre
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"the desk decides on a request of an event that inherits an accusation": `a.duty event.register m1; a.duty dispatch m1
+		a.mediator sign m1; a.mediator ask_extension m1; a.duty to_petition m1
+		a.petition amend m1.petition class=accusation accused=a.mayor; a.duty extend m1; a.mediator note m1`,
+	"somebody decides on the request of an accusation's only reader": `a.grid petition.receive m1; a.petition register m1
+		a.petition transfer m1; a.petition accept m1 assigned=a.mediator; a.mediator ask_extension m1; office finish m1`,
+	"a request for a pause outlasts the reader who made it": `a.grid petition.receive m1; a.petition ask_suspension m1
+		a.petition register m1; a.petition transfer m1; a.petition accept m1 assigned=a.mediator; office finish m1`,
+	"the county reads its emergency although an accusation lost with its merge": `weather warn county colour=blue; weather measure gauge
+		line cut A; a.duty merge_into gauge; a.duty amend county; c.officer recall gauge; a.duty amend county restricted=informer
+		line heal all; c.officer accept gauge`,
 	"a helper answers on an event that inherits an accusation": `a.duty event.register m1; a.duty assist m1; a.duty to_petition m1
 		a.petition amend m1.petition accused=a.mayor class=accusation; a.mediator assist_done m1; a.duty resolve m1; a.duty verify m1
 		a.duty close m1; a.duty note m1`,

@@ -73,8 +73,13 @@ func (w *world) lateEmergencyRings(m *matter) {
 	if !m.isOpen() || r.Erased || r.Refused || records.IsEmergency(r) || !slices.ContainsFunc(append(lost, r.Undecided()...), raises) {
 		return
 	}
+	b := w.box(r.Custodian)
+	hearer := b.person(domain.RoleLeader)
+	if hearer.open(m).ID == "" { // A step that lost has made it an accusation, and only its readers see which matter rings.
+		hearer = cmp.Or(first(w.staff(b), func(p *person) bool { return p.role == domain.RoleDutyOfficer && p.open(m).ID != "" }), hearer)
+	}
 	var list api.AlarmList
-	w.box(r.Custodian).person(domain.RoleLeader).must("GET", "/alarms", nil, &list)
+	hearer.must("GET", "/alarms", nil, &list)
 	if !m.protection().restricted && !slices.ContainsFunc(list.Items, func(a api.Alarm) bool { return a.Record == m.id && a.Level == 1 }) {
 		w.fail("8 a late emergency does not ring", "%s", m.name)
 	}
