@@ -117,12 +117,20 @@ const SourceSensor = "iot"
 func FromOutside(r *domain.Record) bool {
 	kind := r.Definition.ID
 	return (kind == KindEvent || kind == KindPetition) && r.Import == "" && len(r.Steps) > 0 &&
-		r.Author().Role == domain.RoleBox && r.Text("source") != SourceSensor
+		r.Author().Role == domain.RoleBox && !bySensor(r)
+}
+
+// bySensor reports whether a matter's source has always been a sensor. Correcting the source does not release a reporter.
+func bySensor(r *domain.Record) bool {
+	return r.Text("source") == SourceSensor && !slices.ContainsFunc(r.Steps[1:], func(e domain.Entry) bool {
+		return slices.Contains(e.Changed, "source") && e.Was["source"] != SourceSensor
+	})
 }
 
 // Held reports whether the box restricted a matter on arrival and the desk has not decided yet.
 func Held(def *domain.Definition, r *domain.Record) bool {
-	if r = r.Bare(); !FromOutside(r) || !domain.Restricted(def, r) || !IsOpen(def, r) || r.Erased {
+	// A stored index lists held matters, so the source counts as it stands, which is how 35a668dc reads it.
+	if r = r.Bare(); !FromOutside(r) || r.Text("source") == SourceSensor || !domain.Restricted(def, r) || !IsOpen(def, r) || r.Erased {
 		return false
 	}
 	decided := slices.ContainsFunc(r.Steps[1:], func(e domain.Entry) bool {
