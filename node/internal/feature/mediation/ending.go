@@ -3,6 +3,7 @@ package mediation
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -113,6 +114,22 @@ func guardEnding(_ *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.
 			"It has been mediated. Terminate it, or record a withdrawal.")
 	case d.Step.To == records.StateSentBack && !hasReferrer(r):
 		wrong.Add("step", "no_referrer", "本案不是别人转来的，没有可退回的地方", "Nobody referred this case, so it cannot be sent back.")
+	}
+}
+
+// guardMistake refuses to add a meeting or an agreement to a case that ended as a mistake. The case would count in the figures again.
+func guardMistake(_ *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
+	if r == nil || d.Def.ID != records.KindMediation || r.Merged() || !records.Mistaken(r) {
+		return
+	}
+	meeting := func(path string) bool { return strings.HasPrefix(path, "sessions/") }
+	adds := slices.ContainsFunc(d.Values.Text, func(text matter.TextValue) bool { return meeting(text.Path) })
+	for path, value := range d.Values.Open {
+		adds = adds || value != nil && (meeting(path) || path == "agreed_on")
+	}
+	if adds {
+		wrong.Add("step", "mistaken", "本案已按误登记撤销，不能补记调解或协议；确实调解过的，请另行登记",
+			"This case was cancelled as a mistake, so it takes no meeting or agreement. If there was one, register a new case.")
 	}
 }
 

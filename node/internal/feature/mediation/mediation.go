@@ -58,6 +58,7 @@ func New(a *app.App, reg *app.Registry) {
 	reg.RecordSection(showEnding)
 	reg.StepHook(app.StepHook{Validate: guardAuthority})
 	reg.StepHook(app.StepHook{Validate: guardEnding})
+	reg.StepHook(app.StepHook{Validate: guardMistake})
 	reg.StepHook(app.StepHook{Validate: guardSkippedAcceptance})
 	reg.StepHook(app.StepHook{Validate: guardConfirmation})
 }
