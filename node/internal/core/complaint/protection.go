@@ -114,7 +114,7 @@ func (c *Complaint) Protect(r *domain.Record) *domain.Record {
 		p.Late = p.Cause != causes[0].record
 	}
 	if len(c.accusing) > 0 {
-		p.Accuses, p.Accused, p.Readers = true, c.accused, c.readersOf(m)
+		p.Accuses, p.Accused, p.Readers, p.Unhandled = true, c.accused, c.readersOf(m), c.unhandled(m)
 	}
 	return r.Protected(p)
 }

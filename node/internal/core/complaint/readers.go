@@ -5,6 +5,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
 
@@ -141,6 +142,9 @@ func (c *Complaint) standIns(m *member, readers []string, barred func(string) bo
 		return nil
 	}
 	added := c.firstAble(m, domain.Move, readers, barred, r.Holder, r.Custodian)
+	if len(added) == 0 && c.unhandled(m) { // Only a leader can find somebody else.
+		added = slices.DeleteFunc(c.leadersAt(r.Custodian), barred)
+	}
 	if r.Offer != nil && !c.policy.OfferReaches(r, readers) {
 		added = append(added, c.firstAble(m, domain.WithdrawOffer, slices.Concat(readers, added), barred, r.Custodian)...)
 	}
@@ -153,6 +157,33 @@ func (c *Complaint) standIns(m *member, readers []string, barred func(string) bo
 		}
 	}
 	return added
+}
+
+// unhandled reports whether an open record of an accusing complaint has people who could move it on, and all of them are accused.
+func (c *Complaint) unhandled(m *member) bool {
+	r := m.record
+	if m.accuses() || r.Erased || r.Merged() || !records.IsOpen(m.def, r) {
+		return false
+	}
+	anybody := false
+	for _, office := range slices.Compact([]string{r.Holder, r.Custodian}) {
+		for _, accounts := range c.ableAt(m, office, domain.Move) {
+			if anybody = true; slices.ContainsFunc(accounts, func(account string) bool { return !c.accused.Involves(c.policy, r, account) }) {
+				return false
+			}
+		}
+	}
+	return anybody
+}
+
+func (c *Complaint) leadersAt(tenant string) (leaders []string) {
+	for id, account := range c.policy.Accounts {
+		if policy.HasRole(account.Grants, domain.RoleLeader) && account.Username != records.BreakGlassUser &&
+			c.policy.WorksAt(id.String(), tenant) {
+			leaders = append(leaders, id.String())
+		}
+	}
+	return leaders
 }
 
 // firstAble returns the holders of the first role that can take a step with an effect, at the first place that has any.

@@ -19,6 +19,9 @@ func annotateProtection(v *Viewer, f lookup.Found, out *api.Record) error {
 	}
 	if inherited := domain.ProtectionOf(f.Record); inherited.Cause != nil {
 		out.Notes = append(append(out.Notes, v.inheritedNote(f.Record, inherited)), v.shutOutHelpers(f, inherited)...)
+		if inherited.Unhandled {
+			out.Notes = append(out.Notes, api.RecordNote{ID: "no_handler", Urgent: true, Text: noHandler.In(v.Lang)})
+		}
 		return nil
 	}
 	relatives, err := v.Box.Relatives(f.Record)
@@ -82,6 +85,9 @@ func (v *Viewer) shutOutHelpers(f lookup.Found, inherited domain.Protection) []a
 			"If that keeps it open, use Amend to restrict it as “Concerns an informer” (rules level 4).")}}
 }
 
+var noHandler = domain.Text{ZH: "能办它的人都应当回避，现在没有人能办。请报告领导，由安全管理员把相应角色授予另一人。",
+	EN: "All who could work on it must not know of it. Tell a leader, so that the security administrator gives somebody else their role."}
+
 // reachNote says who still reads an open record of the same complaint.
 func (v *Viewer) reachNote(def *domain.Definition, r *domain.Record) api.RecordNote {
 	name, holder := v.kindAndNumber(r), v.Policy.Name(r.Holder)
@@ -95,6 +101,9 @@ func (v *Viewer) reachNote(def *domain.Definition, r *domain.Record) api.RecordN
 		note.Text += v.Say("。", ".")
 	case !domain.Accuses(def, r):
 		note.Text += v.Say("；承办的"+holder+"仍能看到，不宜由其办理的请改派。", ". "+holder+" handles it and still reads it. Reassign it if they should not.")
+	case domain.ProtectionOf(r).Unhandled:
+		note.Urgent = true
+		note.Text += v.Say("。", ". ") + noHandler.In(v.Lang)
 	case slices.ContainsFunc(readers, handles):
 		note.Text += v.Say("，能看的只有："+v.targets(readers)+"。", ". Its only readers are "+v.targets(readers)+".")
 	default:

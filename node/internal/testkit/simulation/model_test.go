@@ -188,7 +188,7 @@ func (w *world) remember(f *form) {
 	dismisses := f.inputs["quote"] != nil && f.inputs["step"] == ""
 	for _, k := range w.markers {
 		dismissed := dismisses && slices.ContainsFunc(f.m.at(f.by.box).Late, func(l domain.LateStep) bool {
-			return domain.OpText(l.Op) == f.inputs["quote"] && l.Step == k.verb
+			return domain.OpText(l.Op) == f.inputs["quote"] && (l.Step == k.verb || l.Step == "restate" && k.verb == "correct")
 		})
 		k.replaced = k.replaced || k.m == f.m && (f.fields[k.path] != nil || dismissed || oneOf(f.verb, "undo", "decide", "void"))
 	}

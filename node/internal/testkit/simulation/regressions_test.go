@@ -17,6 +17,8 @@ const endedAccusation = `a.cadre event.register m1; a.duty to_errand m1; a.cadre
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"a late correction is dismissed": `a.grid event.report m1; line cut A; a.duty accept m1; a.duty file_only m1; a.duty correct m1
+		c.officer recall m1; line heal all; c.officer adopt m1 quote=dismiss++`,
 	"the desk decides on a request of an event that inherits an accusation": `a.duty event.register m1; a.duty dispatch m1
 		a.mediator sign m1; a.mediator ask_extension m1; a.duty to_petition m1
 		a.petition amend m1.petition class=accusation accused=a.mayor; a.duty extend m1; a.mediator note m1`,
@@ -331,6 +333,45 @@ func TestAnEventSaysHowToCloseItWithoutItsAccusedHelper(t *testing.T) {
 				t.Errorf("it does not close: %v", w.failures)
 			}
 		})
+	}
+}
+
+func TestCorrectingTheSourceReleasesNoReporter(t *testing.T) {
+	t.Parallel()
+	expectNoFailure(t, "hotline ticket m1; a.duty to_errand m1; a.duty amend m1 source=iot",
+		append(routeSet{"getPaperFile", "search"}, everydayRoutes...))
+}
+
+func TestACancelledCaseTakesNoMeeting(t *testing.T) {
+	t.Parallel()
+	const cancelled = "a.mediator mediation.register m1; a.justice cancel m1; "
+	if o := replay(t, parse(t, cancelled+"a.justice correct m1 sessions=any"), everydayRoutes); !strings.Contains(o.refusal, "mistaken") {
+		t.Errorf("the meeting should be refused: %s%v", o.refusal, o.failures)
+	}
+	expectNoFailure(t, cancelled+"a.justice correct m1", everydayRoutes)
+}
+
+func TestLeadersReadACaseWhoseOnlyHandlerIsAccused(t *testing.T) {
+	t.Parallel()
+	o := run(t, "accused", everydayRoutes, func(w *world) {
+		w.playAll(t, `a.justice mediation.register m1; c.officer recall m1; c.justice accept m1; c.justice offer m1 to=B
+			b.leader take_over m1; b.cadre event.register m2; b.cadre to_mediation m2; b.cadre resolve m2
+			b.justice merge_into m2.mediation; b.duty amend m2 accused=b.justice restricted=informer`)
+		asks := func(who, name string) bool {
+			var page api.Record
+			w.person(who).must("GET", w.matter(name).path(), nil, &page)
+			return slices.ContainsFunc(page.Notes, func(n api.RecordNote) bool { return n.Urgent && strings.Contains(n.Text, "都应当回避") })
+		}
+		if !asks("b.leader", "m1") || !asks("b.duty", "m2") {
+			t.Error("the pages do not ask for another handler")
+		}
+		next := w.person("b.justice").hireLike("b.justice2")
+		if w.settle(); len(next.offers(w.matter("m1"))) == 0 || w.person("b.leader").open(w.matter("m1")).ID != "" || asks("b.duty", "m2") {
+			t.Error("the case has not gone from the leaders to the second justice officer")
+		}
+	})
+	if len(o.failures) > 0 {
+		t.Error(o.failures)
 	}
 }
 
