@@ -200,7 +200,9 @@ func (p *Policy) MissingHandler(def *domain.Definition, r *domain.Record, of Acc
 	toTake := func(effect domain.Effect) []string {
 		name, _ := records.StepOf(def, effect)
 		step, exists := def.Step(name)
-		return missing(func(s domain.Subject, theirs *domain.Record) bool { return exists && MayTake(p, Caller{Subject: s}, def, step, theirs) })
+		return missing(func(s domain.Subject, theirs *domain.Record) bool {
+			return exists && MayTake(p, Caller{Subject: s}, def, step, theirs)
+		})
 	}
 	if len(next) == 0 && r.Offer != nil {
 		next = toTake(domain.WithdrawOffer)

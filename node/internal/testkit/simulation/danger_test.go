@@ -35,7 +35,8 @@ func (w *world) criesAt(b *box) []api.Alarm {
 
 // becameEvent notes that a cry on a matter which the desk does not read got an event of its own. That event stays with the desk.
 func (f *form) becameEvent(event *domain.Record) {
-	if origin, relation := records.Origin(event); relation != records.RelationAddition || origin.String() != f.m.id {
+	origin, relation := records.Origin(event) // A cry on a matter that was converted goes to its successor.
+	if relation != records.RelationAddition || !slices.ContainsFunc(f.m.complaint(), func(m *matter) bool { return m.id == origin.String() }) {
 		return
 	}
 	if restricted(f.m.kind, f.m.record()) && !event.Has(records.FieldRestricted) {
@@ -73,7 +74,7 @@ func (w *world) criesRing(f *form) {
 	for _, b := range w.boxes {
 		for _, a := range w.criesAt(b) {
 			ringing[a.ID], desks = true, append(desks, b.code)
-			if cried && !w.cries.heard[a.ID] && a.Record != "" && f.m.kind.ID != records.KindEvent {
+			if cried && !w.cries.heard[a.ID] && a.Record != "" && (f.m.kind.ID != records.KindEvent || f.m.record().State == domain.StateConverted) {
 				f.becameEvent((&matter{w: w, id: a.Record}).record())
 			}
 		}

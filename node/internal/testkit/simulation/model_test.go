@@ -329,6 +329,9 @@ func (m *matter) protection() (p protection) {
 			p.named = slices.Concat(p.named, r.List(domain.FieldAssigned), []string{r.CreatedBy.String()})
 			if !accusing && part.isOpen() {
 				p.waitsAt = append(p.waitsAt, r.Holder, r.Custodian, r.Text(domain.FieldCommittee))
+				for _, help := range filter(r.Assists, func(help domain.Assist) bool { return !help.Done }) {
+					p.waitsAt = append(p.waitsAt, help.Organisation)
+				}
 			}
 			if !accusing && part.awaitsAnswer() {
 				p.unanswered = append(p.unanswered, part)

@@ -17,6 +17,11 @@ const endedAccusation = `a.cadre event.register m1; a.duty to_errand m1; a.cadre
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"a helper reads the call of a part that becomes an accusation": `a.grid event.report_village m1; a.duty assist m1
+		a.duty split m1 to=A.grid; a.grid amend m1.event restricted=informer`,
+	"a cry on a converted report stays with the desk": `citizen report m1 town=B; b.leader to_petition m1
+		b.petition amend m1.petition restricted=any; citizen follow m1 cry=yes; b.petition offer m1.petition to=C
+		c.petition take_over m1.petition; b.duty amend m1 restricted=informer`,
 	"a late correction is dismissed": `a.grid event.report m1; line cut A; a.duty accept m1; a.duty file_only m1; a.duty correct m1
 		c.officer recall m1; line heal all; c.officer adopt m1 quote=dismiss++`,
 	"the desk decides on a request of an event that inherits an accusation": `a.duty event.register m1; a.duty dispatch m1
