@@ -42,6 +42,9 @@ func (r Records) Accused(record *domain.Record) (policy.Accused, error) {
 	return r.core.AccusedOf(record)
 }
 
+// NoteAbsences tells the box who is away today and who stands in for each. It decides by them who reads an accusation's complaint.
+func (r Records) NoteAbsences(standIns map[string]string) { r.core.NoteAbsences(standIns) }
+
 // Relatives returns the other records of a record's complaint.
 func (r Records) Relatives(record *domain.Record) ([]*domain.Record, error) {
 	return r.core.Relatives(record)

@@ -21,6 +21,8 @@ type Box interface {
 	// Conflicts returns the steps on a record that lost against another box's step.
 	Conflicts(*domain.Record) ([]domain.LateStep, error)
 	Open(*domain.Record, envelope.SealedField) (string, error)
+	// StandIns maps the accounts of those who are away today to their stand-ins.
+	StandIns() map[string]string
 }
 
 // Complaint is a set of records that conversions and merges have joined.
@@ -28,6 +30,8 @@ type Complaint struct {
 	policy  *policy.Policy
 	members []*member
 	byID    map[envelope.RecordID]*member
+	// away maps those who are away to their stand-ins.
+	away map[string]string
 
 	// restricted and accusing hold the members that are so by their own steps, or by undecided ones.
 	restricted, accusing []*member
@@ -58,7 +62,7 @@ func Of(box Box, p *policy.Policy, r *domain.Record) (*Complaint, error) {
 }
 
 func gather(box Box, p *policy.Policy, first member) (*Complaint, error) {
-	c := &Complaint{policy: p, members: []*member{&first}, byID: map[envelope.RecordID]*member{first.record.ID: &first}}
+	c := &Complaint{policy: p, away: box.StandIns(), members: []*member{&first}, byID: map[envelope.RecordID]*member{first.record.ID: &first}}
 	for i := 0; i < len(c.members); i++ {
 		for _, id := range c.members[i].joined {
 			if c.byID[id] != nil {

@@ -187,28 +187,49 @@ func (c *Complaint) leadersAt(tenant string) (leaders []string) {
 }
 
 // firstAble returns the holders of the first role that can take a step with an effect, at the first place that has any.
-// There are none if one of them reads the record already.
+// There are none if one of them reads the record already. People who are away count only if nobody else is able.
 func (c *Complaint) firstAble(m *member, effect domain.Effect, readers []string, barred func(string) bool, places ...string) []string {
-	reads := func(account string) bool { return slices.Contains(readers, account) }
-	for _, place := range slices.Compact(places) {
-		able := c.ableAt(m, place, effect)
-		// Moving a matter on needs those whose job it is. Any reader who is able can do the rest, such as deciding on a late step.
-		anyRole := effect != domain.Move || m.record.State == domain.StateConverted
-		for _, role := range standInRoles {
-			if anyRole && slices.ContainsFunc(able[role], reads) {
-				return nil
+	// Moving a matter on needs those whose job it is. Any reader who is able can do the rest, such as deciding on a late step.
+	anyRole := effect != domain.Move || m.record.State == domain.StateConverted
+	places = slices.Compact(places)
+	for _, presentOnly := range slices.Compact([]bool{len(c.away) > 0, false}) {
+		for _, place := range places {
+			able := c.ableAt(m, place, effect)
+			for role, accounts := range able {
+				able[role] = slices.DeleteFunc(accounts, func(account string) bool { return presentOnly && c.away[account] != "" })
 			}
-		}
-		for _, role := range standInRoles {
-			if slices.ContainsFunc(able[role], reads) {
-				return nil
-			}
-			if accounts := slices.DeleteFunc(able[role], barred); len(accounts) > 0 {
-				return accounts
+			if added, served := c.firstRole(able, anyRole, readers, barred); served {
+				return added
 			}
 		}
 	}
 	return nil
+}
+
+// firstRole picks among the able people of one place, and reports whether the place has anybody for the work.
+// The stand-in of a reader comes before the other holders of a role.
+func (c *Complaint) firstRole(able map[string][]string, anyRole bool, readers []string, barred func(string) bool) ([]string, bool) {
+	reads := func(account string) bool { return slices.Contains(readers, account) }
+	for _, role := range standInRoles {
+		if anyRole && slices.ContainsFunc(able[role], reads) {
+			return nil, true
+		}
+	}
+	for _, role := range standInRoles {
+		if slices.ContainsFunc(able[role], reads) {
+			return nil, true
+		}
+		accounts := slices.DeleteFunc(able[role], barred)
+		for _, reader := range readers {
+			if standIn := c.away[reader]; slices.Contains(accounts, standIn) {
+				return []string{standIn}, true
+			}
+		}
+		if len(accounts) > 0 {
+			return accounts, true
+		}
+	}
+	return nil, false
 }
 
 // ableAt returns, by role, the active accounts of an office that may take a step with an effect on a record.

@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"maps"
 	"math"
 	"slices"
 	"sync/atomic"
@@ -16,6 +17,7 @@ import (
 type lastComplaint struct {
 	changes  atomic.Uint64
 	gathered atomic.Pointer[gathered]
+	standIns atomic.Pointer[map[string]string]
 }
 
 type gathered struct {
@@ -43,6 +45,17 @@ func (b *Ledger) Protect(r *domain.Record) (*domain.Record, error) {
 		}
 	}
 	return c.Protect(r), nil
+}
+
+// SetStandIns replaces the map from those who are away today to their stand-ins, and reports whether that changed it.
+func (b *Ledger) SetStandIns(standIns map[string]string) bool {
+	if maps.Equal(complaintReader{b}.StandIns(), standIns) {
+		return false
+	}
+	last := &b.Flow.Overlay.complaint
+	last.standIns.Store(&standIns)
+	last.changes.Add(1)
+	return true
 }
 
 // Relatives returns the other records of a record's complaint.
@@ -73,6 +86,13 @@ type complaintReader struct{ *Ledger }
 
 func (b complaintReader) Record(id envelope.RecordID) (*domain.Record, error) {
 	return b.bareRecord(id)
+}
+
+func (b complaintReader) StandIns() map[string]string {
+	if standIns := b.Flow.Overlay.complaint.standIns.Load(); standIns != nil {
+		return *standIns
+	}
+	return nil
 }
 
 func (b complaintReader) Sources(id envelope.RecordID) (ids []envelope.RecordID, err error) {

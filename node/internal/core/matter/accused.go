@@ -256,7 +256,7 @@ func (c *handing) sent(to string) {
 			"This matter is held for the desk. Lift the hold, or say who is accused.")
 	case len(c.accused) == 0:
 		c.wrong.Add("to", "not_asked", "还没有登记是否涉及本地单位和人员，请先办“回避和知悉人员”", "Nobody has said yet who is accused. Say that first.")
-	case c.accused.Reaches(c.p, to):
+	case c.accused.Bars(c.p, c.before, to):
 		c.wrong.Add(
 			"to",
 			"accused",
@@ -389,7 +389,8 @@ func (b *Matters) KeepNamed(ctx context.Context) error {
 			if !named {
 				orphans++
 			}
-			failed = errors.Join(failed, err) // one that fails keeps nobody from the others
+			// The other records of its complaint get their next readers without a step, so the search index has to be told.
+			failed = errors.Join(failed, err, b.announceComplaintOf(ctx, r.ID)) // one that fails keeps nobody from the others
 			return ctx.Err()
 		})
 		failed = errors.Join(failed, err)
@@ -405,12 +406,23 @@ func (b *Matters) callForHandler(def *domain.Definition, r *domain.Record) error
 	}
 	of, err := b.AccusedOf(r)
 	if len(b.Policy.Load().MissingHandler(def, r, of, domain.Named(def, r))) > 0 {
-		select {
-		case b.unhandled <- struct{}{}:
-		default:
-		}
+		b.wakeKeepNamed()
 	}
 	return err
+}
+
+func (b *Matters) wakeKeepNamed() {
+	select {
+	case b.unhandled <- struct{}{}:
+	default:
+	}
+}
+
+// NoteAbsences takes the stand-in of everybody who is away today. That can change the readers of a complaint that accuses somebody.
+func (b *Matters) NoteAbsences(standIns map[string]string) {
+	if b.SetStandIns(standIns) {
+		b.wakeKeepNamed()
+	}
 }
 
 // nameNext names one more person where a matter needs one; false when there is
@@ -418,11 +430,8 @@ func (b *Matters) callForHandler(def *domain.Definition, r *domain.Record) error
 func (b *Matters) nameNext(ctx context.Context, r *domain.Record) (bool, error) {
 	p := b.Policy.Load()
 	def, known := p.Definition(r.Definition)
-	if !known || r.Erased {
+	if !known || r.Erased || r.Merged() {
 		return true, nil
-	}
-	if r.Merged() { // A duplicate gets its next readers without a step, so the search index has to be told.
-		return true, b.announceReaders(ctx, r)
 	}
 	of, err := b.AccusedOf(r)
 	if err != nil {

@@ -37,6 +37,15 @@ func (b *Matters) announceProtection(ctx context.Context, changed *domain.Record
 	return nil
 }
 
+// announceComplaintOf is announceProtection for the newest state of a record.
+func (b *Matters) announceComplaintOf(ctx context.Context, id envelope.RecordID) error {
+	r, err := b.Record(id)
+	if err != nil {
+		return err
+	}
+	return b.announceProtection(ctx, r)
+}
+
 func (b *Matters) announceReaders(ctx context.Context, r *domain.Record) error {
 	def, known := b.Policy.Load().Definition(r.Definition)
 	var now []byte

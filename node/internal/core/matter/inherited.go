@@ -40,7 +40,7 @@ func (t *Turn) guardInherited(by envelope.Actor, before, after *domain.Record) e
 	}
 	switch {
 	case domain.Accuses(def, after): // guardAccused judges it.
-	case after.Holder != before.Holder && after.Holder != after.Custodian && accused.Reaches(p, after.Holder):
+	case after.Holder != before.Holder && after.Holder != after.Custodian && accused.Bars(p, before, after.Holder):
 		return errs.Wrong("to", "accused", "不得把检举控告转给被检举控告的单位或其下属（信访工作条例第三十条）",
 			"An accusation must not reach the accused office, nor what lies below it.")
 	case after.Holder != before.Holder && after.Holder != after.Custodian && onlyAccusedWork(p, def, after, accused):

@@ -20,17 +20,37 @@ func (a Accused) Somebody() bool { return len(a) > 0 && !slices.Contains(a, doma
 // The successor of an accused unit counts as accused, because it takes on that unit's people.
 // So does that of the accused's township, where they get new accounts that the matter does not name.
 func (a Accused) Reaches(p *Policy, org string) bool {
+	return a.reaches(p, org, func(string) bool { return false })
+}
+
+// Bars is Reaches for a matter that is to go to an organisation. One that already lies at the successor of the accused's
+// township may go to that successor's units, because nobody else has it. Involves says who there may read it.
+func (a Accused) Bars(p *Policy, r *domain.Record, org string) bool {
+	return a.reaches(p, org, func(closed string) bool { return liesAtSuccessor(p, r, closed) && p.TenantOf(org) == r.Custodian })
+}
+
+// liesAtSuccessor reports whether a matter came to the successor of a closed township, or was there before the merger.
+// One that is registered there afterwards has its author, who sends it on to the county.
+func liesAtSuccessor(p *Policy, r *domain.Record, closed string) bool {
+	return r.Custodian == Successor(p, closed) && (r.Epoch > 1 || r.CreatedAt < ClosedAt(p, closed))
+}
+
+// reaches is Reaches, except for the successors of those closed townships that spared accepts.
+func (a Accused) reaches(p *Policy, org string, spared func(closed string) bool) bool {
 	return slices.ContainsFunc(a, func(of string) bool {
 		tenant := p.TenantOf(of)
 		if id, err := envelope.ParseRecordID(of); err == nil && p.Accounts[id] != nil {
 			tenant = p.Accounts[id].Tenant
 		}
-		return domain.Within(p, org, of) || domain.Within(p, org, Successor(p, of)) || domain.Within(p, org, Successor(p, tenant))
+		succeeds := domain.Within(p, org, Successor(p, of)) || domain.Within(p, org, Successor(p, tenant))
+		return domain.Within(p, org, of) || succeeds && !spared(tenant)
 	})
 }
 
 // Involves reports whether an account is accused, or works for an office that
 // is. Where the whole tenant is, who took the matter down still sends it on.
+// A matter that lies at the successor of the accused's township stays open to the accounts that are older than both the matter
+// and the merger. Those were not made for that township's people.
 func (a Accused) Involves(p *Policy, r *domain.Record, account string) bool {
 	if slices.Contains(a, account) {
 		return true
@@ -40,7 +60,10 @@ func (a Accused) Involves(p *Policy, r *domain.Record, account string) bool {
 	if err != nil || acc == nil || id == r.CreatedBy && a.Reaches(p, r.Custodian) {
 		return false
 	}
-	return slices.ContainsFunc(acc.Grants, func(g domain.Grant) bool { return a.Reaches(p, g.Organisation) })
+	wasThere := func(closed string) bool {
+		return liesAtSuccessor(p, r, closed) && acc.Tenant == r.Custodian && acc.created < min(r.CreatedAt, ClosedAt(p, closed))
+	}
+	return slices.ContainsFunc(acc.Grants, func(g domain.Grant) bool { return a.reaches(p, g.Organisation, wasThere) })
 }
 
 // WorksAt reports whether an account can act for an organisation.

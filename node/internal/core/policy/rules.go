@@ -28,6 +28,8 @@ type Account struct {
 	Home     string // organisation of the first grant
 	Tenant   string // custodian: whose box knows the account
 	Late     bool   // steps of other boxes stand beside it, see saidApart
+
+	created int64
 }
 
 // Active accounts may sign in and act.
@@ -399,6 +401,7 @@ func (p *Policy) absorbAccount(r *domain.Record) {
 		Status:   r.State,
 		Grants:   GrantsOf(r.List("grants")),
 		Tenant:   r.Custodian,
+		created:  r.CreatedAt,
 		Late:     len(r.Late) > 0,
 	}
 	if len(a.Grants) > 0 {

@@ -101,7 +101,7 @@ func (m *reader) keepers(def *domain.Definition, r *domain.Record) []envelope.Re
 	if r.Offer != nil {
 		places = append(places, r.Offer.To)
 	}
-	var people []*reader
+	var people, absent []*reader
 	var standIns []envelope.RecordID
 	for _, place := range places {
 		if place != p.TenantOf(place) && policy.IsClosed(p, place) { // Nobody relies on the people of a closed unit.
@@ -123,6 +123,7 @@ func (m *reader) keepers(def *domain.Definition, r *domain.Record) []envelope.Re
 						standIns = append(standIns, next.User)
 					}
 				}
+				absent = append(absent, other)
 				continue
 			}
 			if other.ownTurn(f).Group != "" && domain.SightOf(p, person, def, r) > domain.SightNone {
@@ -134,7 +135,16 @@ func (m *reader) keepers(def *domain.Definition, r *domain.Record) []envelope.Re
 	if len(standIns) > 0 {
 		return standIns
 	}
-	for _, isNear := range nearness(f, m.strays.liesAtEmptyDesk(r)) {
+	tests := nearness(f, m.strays.liesAtEmptyDesk(r))
+	if keepers := nearest(people, tests); len(keepers) > 0 {
+		return keepers
+	}
+	return nearest(absent, tests) // Only they may read a restricted matter.
+}
+
+// nearest returns the people who pass the first test that any of them passes.
+func nearest(people []*reader, tests []func(*reader) bool) []envelope.RecordID {
+	for _, isNear := range tests {
 		var keepers []envelope.RecordID
 		for _, other := range people {
 			if isNear(other) {

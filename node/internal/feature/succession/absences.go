@@ -3,6 +3,7 @@ package succession
 import (
 	"context"
 	"errors"
+	"maps"
 	"slices"
 	"time"
 
@@ -173,6 +174,7 @@ func (s *service) followAbsences(ctx context.Context) error {
 	if failed != nil || now == s.swept || s.app.Node.Organisation() == "" {
 		return failed
 	}
+	failed = s.noteAbsences()
 	for _, tenant := range now.policy.SeatsOf(s.app.Node.Origin(), s.app.Node.Organisation()) {
 		o, err := s.officeOf(tenant)
 		if err == nil && len(o.absences) > 0 {
@@ -200,7 +202,22 @@ func (o *office) saveAbsences(ctx context.Context) error {
 	}
 	o.swept = moment{}
 	defer o.refreshPages()
-	return o.away.PutAll(ctx, o.tenant, entries)
+	return errors.Join(o.away.PutAll(ctx, o.tenant, entries), o.noteAbsences())
+}
+
+// noteAbsences gives the box today's stand-ins at all of its tenants. The caller holds the lock.
+func (s *service) noteAbsences() error {
+	now, _ := s.app.Node.Now()
+	all := map[string]string{}
+	for _, tenant := range s.app.Node.Policy().SeatsOf(s.app.Node.Origin(), s.app.Node.Organisation()) {
+		standIns, err := s.standIns(tenant, now)
+		if err != nil {
+			return err
+		}
+		maps.Copy(all, standIns)
+	}
+	s.app.Records.NoteAbsences(all)
+	return nil
 }
 
 // enter adds an absence. One of the same person that began earlier ends the day before, and one that begins during it is called off.

@@ -177,3 +177,19 @@ func TestTownshipMergedBehindACut(t *testing.T) {
 		t.Errorf("failures: %v\nskipped: %v %s", o.failures, o.skipped, o.refusal)
 	}
 }
+
+func TestAnAccusationAtTheSuccessorIsKeptFromItsNewAccounts(t *testing.T) {
+	t.Parallel()
+	run(t, "new accounts", everydayRoutes, func(w *world) {
+		w.playAll(t, "b.duty event.register m1; time pass 1h")
+		ahead := w.person("a.duty").hireLike("a.ahead")
+		w.playAll(t, "line cut B; b.duty amend m1 restricted=informer; c.officer recall m1 to=A; tree merge B; line heal all; time pass 1h")
+		after, m := w.person("a.duty").hireLike("a.after"), w.matter("m1")
+		if w.settle(); ahead.open(m).ID != "" || after.open(m).ID != "" {
+			t.Error("an account that may be the accused's reads the accusation")
+		}
+		if w.playAll(t, "a.duty adopt m1; office finish m1"); len(w.failures) > 0 {
+			t.Error(w.failures)
+		}
+	})
+}

@@ -15,8 +15,17 @@ const endedAccusation = `a.cadre event.register m1; a.duty to_errand m1; a.cadre
 	a.duty verify m1; a.duty amend m1 accused=a.justice restricted=informer; a.duty close m1; a.cadre finish m1.errand
 	staff leave a.cadre; tree merge A.village`
 
+// acceptedUnderAccusation leaves a case that only its mediator can move on, because its source has become an accusation.
+const acceptedUnderAccusation = `a.duty event.register m1; a.duty to_mediation m1; a.duty amend m1 restricted=informer
+	a.mediator accept m1.mediation; `
+
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"the only mediator who reads a case is away": acceptedUnderAccusation + `staff away a.mediator
+		a.mediator assign m1.mediation assigned=a.petition`,
+	"a late accusation meets its case at the successor of the accused's township": `a.duty event.register m1; a.mayor offer m1
+		b.leader take_over m1; b.duty to_mediation m1; line cut B; b.duty amend m1 restricted=informer
+		c.officer recall m1.mediation to=A; tree merge B; line heal all`,
 	"a helper reads the call of a part that becomes an accusation": `a.grid event.report_village m1; a.duty assist m1
 		a.duty split m1 to=A.grid; a.grid amend m1.event restricted=informer`,
 	"a cry on a converted report stays with the desk": `citizen report m1 town=B; b.leader to_petition m1
@@ -273,6 +282,24 @@ func TestAnEndedAccusationIsLentAndComesBack(t *testing.T) {
 		}
 		if w.playAll(t, "time pass 192h; time pass 192h"); !slices.Equal(readers(), own) || !w.matter("m1.errand").isOpen() {
 			t.Error("it has not come back while its errand is open")
+		}
+	})
+}
+
+func TestAStandInReadsAnInheritedAccusationOnlyDuringTheAbsence(t *testing.T) {
+	t.Parallel()
+	run(t, "stand-in", everydayRoutes, func(w *world) {
+		w.playAll(t, acceptedUnderAccusation)
+		colleague, m := w.person("a.mediator").hireLike("a.colleague"), w.matter("m1.mediation")
+		for _, ending := range []string{"staff back a.mediator", "time pass 192h"} {
+			w.playAll(t, "staff away a.mediator days=3")
+			standIn := w.person("a.mediator2")
+			if standIn.open(m).ID == "" || colleague.open(m).ID != "" || w.person("a.justice").open(m).ID != "" {
+				t.Error("the stand-in does not read the case, or others do too")
+			}
+			if w.playAll(t, ending); standIn.open(m).ID != "" {
+				t.Errorf("the stand-in still reads the case after %q", ending)
+			}
 		}
 	})
 }
