@@ -208,7 +208,9 @@ func (w *world) remember(f *form) {
 	switch {
 	case f.verb == "decide":
 		w.reached[f.m.kind.ID+".adopt"] = true
-		clear(f.m.behindCut)
+		if w.box(r.Custodian) == f.by.box { // The author of a late step only puts it aside, and its restriction goes on.
+			clear(f.m.behindCut)
+		}
 	case f.by.box.cut && (f.m.behindCut[f.by.box] != nil || restricted(f.m.kind, r) && !f.page.Restricted):
 		f.m.behindCut[f.by.box] = r
 	}
@@ -289,6 +291,7 @@ func (w *world) accusedIn(r *domain.Record) []string {
 // protection is the model's view of who may read a complaint. Where it is in doubt, it lets people read.
 type protection struct {
 	waitsAt                                []string // offices that still have to work on another part of an accusation
+	helpers                                []string // units whose help such a part waits for
 	restricted, accusation, late, released bool
 	accused, named, team                   []string
 	unanswered                             []*matter // duplicates that their custodian must read, to answer their reporters
@@ -330,7 +333,7 @@ func (m *matter) protection() (p protection) {
 			if !accusing && part.isOpen() {
 				p.waitsAt = append(p.waitsAt, r.Holder, r.Custodian, r.Text(domain.FieldCommittee))
 				for _, help := range filter(r.Assists, func(help domain.Assist) bool { return !help.Done }) {
-					p.waitsAt = append(p.waitsAt, help.Organisation)
+					p.helpers = append(p.helpers, help.Organisation)
 				}
 			}
 			if !accusing && part.awaitsAnswer() {
@@ -387,7 +390,7 @@ func (p protection) excludes(who *person, k *marker) string {
 		return ""
 	case k.event != nil && who.org == k.event.Custodian:
 		return ""
-	case p.accusation && !slices.Contains(p.named, who.id) && !slices.Contains(p.waitsAt, who.org) &&
+	case p.accusation && !slices.Contains(p.named, who.id) && !slices.Contains(slices.Concat(p.waitsAt, p.helpers), who.org) &&
 		(!slices.Contains(p.unanswered, k.m) || who.org != k.m.record().Custodian):
 		return "somebody who is not named"
 	case p.restricted && !slices.ContainsFunc(p.team, who.worksAt) && !slices.Contains(p.team, who.id) && !slices.Contains(p.named, who.id):

@@ -21,6 +21,8 @@ const acceptedUnderAccusation = `a.duty event.register m1; a.duty to_mediation m
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"a late emergency that is an accusation rings at the county": `citizen report m1 cry=yes; line cut A
+		a.duty accept m1 restricted=informer; c.officer recall m1; line heal all; a.duty decide m1`,
 	"the only mediator who reads a case is away": acceptedUnderAccusation + `staff away a.mediator
 		a.mediator assign m1.mediation assigned=a.petition`,
 	"a late accusation meets its case at the successor of the accused's township": `a.duty event.register m1; a.mayor offer m1

@@ -76,11 +76,13 @@ func (w *world) lateEmergencyRings(m *matter) {
 	b := w.box(r.Custodian)
 	hearer := b.person(domain.RoleLeader)
 	if hearer.open(m).ID == "" { // A step that lost has made it an accusation, and only its readers see which matter rings.
-		hearer = cmp.Or(first(w.staff(b), func(p *person) bool { return p.role == domain.RoleDutyOfficer && p.open(m).ID != "" }), hearer)
+		atDesk := func(p *person) bool { return oneOf(p.role, domain.RoleDutyOfficer, domain.RoleCountyOfficer) && p.open(m).ID != "" }
+		hearer = cmp.Or(first(w.staff(b), atDesk), hearer)
 	}
 	var list api.AlarmList
 	hearer.must("GET", "/alarms", nil, &list)
-	if !m.protection().restricted && !slices.ContainsFunc(list.Items, func(a api.Alarm) bool { return a.Record == m.id && a.Level == 1 }) {
+	names := hearer.open(m).ID != "" // Anybody else hears an alarm that names no matter.
+	if !slices.ContainsFunc(list.Items, func(a api.Alarm) bool { return (a.Record == m.id || !names && a.Record == "") && a.Level == 1 }) {
 		w.fail("8 a late emergency does not ring", "%s", m.name)
 	}
 }
@@ -241,6 +243,9 @@ func (w *world) wordsKeepTheirReaders(s sighting, p protection) {
 		where = s.on.kind.ID
 		if state := s.on.record().State; oneOf(state, "merged", domain.StateConverted) {
 			where = state + " " + where
+		}
+		if accuses(s.on.record().Open) && s.on.kind.Family != domain.FamilyMediation {
+			p.helpers = nil // They read the part that they help with, and never the accusation itself.
 		}
 	}
 	if p.late {
