@@ -9,7 +9,7 @@ BIN     := bin/fengqiao
 LDFLAGS := -s -w -X main.version=$(VERSION)
 FOLDERS := cmd node cluster ui search backup packaging
 SOURCES := $(shell find $(FOLDERS) \( -name node_modules -o -name dist \) -prune -o -type f ! -name '.*' -print)
-UISRC   := $(filter-out ui/manual/% ui/e2e/% ui/pages.zip %.go %.md,$(filter ui/%,$(SOURCES)))
+UISRC   := $(filter-out ui/manual/% ui/e2e/% ui/pages.zip %.new %.go %.md,$(filter ui/%,$(SOURCES)))
 DEMO    ?= tmp/demo
 
 # The binary, the tests and the linters use one build setting, so that they share Go's build cache.
