@@ -62,11 +62,21 @@ func (b *Responses) reaching(c policy.Caller, d *matter.Draft, r *domain.Record)
 		effect  domain.Effect
 		targets []string
 	}{{domain.AskAssist, p.WithGrids(own)}, {domain.CopyTo, others}} {
+		if d.Step.Effect == ask.effect { // A companion that adds nobody would be refused, and the step with it.
+			ask.targets = slices.DeleteFunc(ask.targets, func(unit string) bool { return reachedBy(d, r, unit) })
+		}
 		if step, ok := records.StepOf(d.Def, ask.effect); ok && len(ask.targets) > 0 {
 			out = append(out, b.beside(c, d, step, map[string]any{domain.InTargets: ask.targets}))
 		}
 	}
 	return out, nil
+}
+
+// reachedBy reports whether a unit is asked or told once a step that asks or tells units is taken.
+func reachedBy(d *matter.Draft, r *domain.Record, unit string) bool {
+	given, _ := d.Values.Open[domain.InTargets].([]string)
+	return slices.Contains(given, unit) ||
+		slices.ContainsFunc(r.Assists, func(a domain.Assist) bool { return a.Organisation == unit && !a.Done })
 }
 
 // beside drafts a step on the same record, which may not stand yet, with
