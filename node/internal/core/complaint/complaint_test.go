@@ -174,6 +174,17 @@ func TestHandlersKeepTheirHalfUnlessAccused(t *testing.T) {
 	o.expectReaders(errand, "duty", "leader")
 }
 
+func TestSearchFollowsAReaderWhoComesWithoutAStep(t *testing.T) {
+	o := newOffice(t)
+	source := o.call()
+	petition := o.convert(source, "to_petition")
+	o.accuse(source, o.UserID("mayor"))
+	o.expectReaders(petition, "duty", "leader", "officer")
+	o.Hire("second", domain.RolePetitionOfficer, fixture.Fengqiao)
+	o.Advance(11 * time.Minute)
+	o.expectReaders(petition, "duty", "leader", "officer", "second")
+}
+
 func TestARestrictionComesAndGoesForTheWholeComplaint(t *testing.T) {
 	o := newOffice(t)
 	source, duplicate := o.call(), o.call()

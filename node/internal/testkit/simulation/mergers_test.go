@@ -188,8 +188,13 @@ func TestAnAccusationAtTheSuccessorIsKeptFromItsNewAccounts(t *testing.T) {
 		if w.settle(); ahead.open(m).ID != "" || after.open(m).ID != "" {
 			t.Error("an account that may be the accused's reads the accusation")
 		}
-		if w.playAll(t, "a.duty adopt m1; office finish m1"); len(w.failures) > 0 {
-			t.Error(w.failures)
+		w.playAll(t, "a.duty adopt m1")
+		desk, unit := w.person("a.duty"), w.person("a.station")
+		desk.must("POST", m.path("/steps/name"), object{"fields": object{"assigned": []string{desk.id, unit.id}}}, nil)
+		desk.must("POST", m.path("/steps/dispatch"), object{"inputs": object{"to": unit.org}}, nil)
+		w.settle()
+		if w.playAll(t, "office finish m1"); len(w.failures) > 0 || m.isOpen() {
+			t.Errorf("the successor cannot finish it: %v", w.failures)
 		}
 	})
 }

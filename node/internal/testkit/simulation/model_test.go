@@ -205,13 +205,14 @@ func (w *world) remember(f *form) {
 	if r.Number != "" && !slices.Contains(f.m.numbers, r.Number) {
 		f.m.numbers = append(f.m.numbers, r.Number)
 	}
+	madeAccusation := accuses(r.Open) && (f.fields[records.FieldRestricted] != nil || f.fields["class"] != nil)
 	switch {
 	case f.verb == "decide":
 		w.reached[f.m.kind.ID+".adopt"] = true
 		if w.box(r.Custodian) == f.by.box { // The author of a late step only puts it aside, and its restriction goes on.
 			clear(f.m.behindCut)
 		}
-	case f.by.box.cut && (f.m.behindCut[f.by.box] != nil || restricted(f.m.kind, r) && !f.page.Restricted):
+	case f.by.box.cut && (f.m.behindCut[f.by.box] != nil || restricted(f.m.kind, r) && (!f.page.Restricted || madeAccusation)):
 		f.m.behindCut[f.by.box] = r
 	}
 }

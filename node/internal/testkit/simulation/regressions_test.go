@@ -21,6 +21,11 @@ const acceptedUnderAccusation = `a.duty event.register m1; a.duty to_mediation m
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"a restricted event becomes an accusation during a cut": `a.cadre event.register m1; a.duty to_mediation m1; a.cadre dispatch_down m1
+		line cut A; a.justice amend m1.mediation violence_check=suspected; c.officer recall m1; a.grid amend m1 restricted=informer
+		line heal all`,
+	"the desk asks a unit again that left a response with an open task": `a.station event.record m1; a.duty respond m1
+		a.cadre assist_done m1.incident; a.duty assist m1.incident targets=A.village`,
 	"a late emergency that is an accusation rings at the county": `citizen report m1 cry=yes; line cut A
 		a.duty accept m1 restricted=informer; c.officer recall m1; line heal all; a.duty decide m1`,
 	"the only mediator who reads a case is away": acceptedUnderAccusation + `staff away a.mediator

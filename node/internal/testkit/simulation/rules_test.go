@@ -76,7 +76,9 @@ func (w *world) lateEmergencyRings(m *matter) {
 	b := w.box(r.Custodian)
 	hearer := b.person(domain.RoleLeader)
 	if hearer.open(m).ID == "" { // A step that lost has made it an accusation, and only its readers see which matter rings.
-		atDesk := func(p *person) bool { return oneOf(p.role, domain.RoleDutyOfficer, domain.RoleCountyOfficer) && p.open(m).ID != "" }
+		atDesk := func(p *person) bool {
+			return oneOf(p.role, domain.RoleDutyOfficer, domain.RoleCountyOfficer) && p.open(m).ID != ""
+		}
 		hearer = cmp.Or(first(w.staff(b), atDesk), hearer)
 	}
 	var list api.AlarmList
