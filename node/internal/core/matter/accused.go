@@ -382,7 +382,7 @@ func (b *Matters) KeepNamed(ctx context.Context) error {
 	if err := b.Listed(); err != nil {
 		return err
 	}
-	failed, orphans := b.restateAccusations(ctx), int64(0)
+	failed, orphans, announced := b.restateAccusations(ctx), int64(0), map[envelope.RecordID]bool{}
 	for _, custodian := range b.Policy.Load().SeatsOf(b.ID.Origin(), b.Organisation()) {
 		err := b.EachBetween(records.KeyOf("g", custodian), 0, math.MaxInt64, func(r *domain.Record) error {
 			named, err := b.nameNext(ctx, r)
@@ -390,7 +390,7 @@ func (b *Matters) KeepNamed(ctx context.Context) error {
 				orphans++
 			}
 			// The other records of its complaint get their next readers without a step, so the search index has to be told.
-			failed = errors.Join(failed, err, b.announceComplaintOf(ctx, r.ID)) // one that fails keeps nobody from the others
+			failed = errors.Join(failed, err, b.announceOnce(ctx, r.ID, announced)) // one that fails keeps nobody from the others
 			return ctx.Err()
 		})
 		failed = errors.Join(failed, err)

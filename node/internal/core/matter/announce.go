@@ -28,7 +28,10 @@ func (b *Matters) announceProtection(ctx context.Context, changed *domain.Record
 	if err != nil {
 		return err
 	}
-	complaint := append(relatives, changed)
+	return b.announceComplaint(ctx, append(relatives, changed))
+}
+
+func (b *Matters) announceComplaint(ctx context.Context, complaint []*domain.Record) error {
 	for _, r := range complaint {
 		if err := errors.Join(b.announceReaders(ctx, r), b.grantAccusation(ctx, r, complaint)); err != nil {
 			return err
@@ -37,13 +40,24 @@ func (b *Matters) announceProtection(ctx context.Context, changed *domain.Record
 	return nil
 }
 
-// announceComplaintOf is announceProtection for the newest state of a record.
-func (b *Matters) announceComplaintOf(ctx context.Context, id envelope.RecordID) error {
+// announceOnce announces the complaint of a record and adds its records to done. It skips a record that is there already,
+// so that a walk over many duplicates gathers their complaint once.
+func (b *Matters) announceOnce(ctx context.Context, id envelope.RecordID, done map[envelope.RecordID]bool) error {
+	if done[id] {
+		return nil
+	}
 	r, err := b.Record(id)
+	if err != nil || !b.Policy.Load().IsCasework(r.Definition.ID) {
+		return err
+	}
+	relatives, err := b.Relatives(r)
 	if err != nil {
 		return err
 	}
-	return b.announceProtection(ctx, r)
+	for _, other := range relatives {
+		done[other.ID] = true
+	}
+	return b.announceComplaint(ctx, append(relatives, r))
 }
 
 func (b *Matters) announceReaders(ctx context.Context, r *domain.Record) error {
