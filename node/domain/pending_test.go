@@ -1,4 +1,4 @@
-package domain
+package domain_test
 
 import (
 	"math/rand/v2"
@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
 )
 
 // TestPendingOrder: any arrival order gives one order, in which nothing
@@ -31,9 +32,9 @@ func TestPendingOrder(t *testing.T) {
 			}
 			ops = append(ops, op)
 		}
-		want := PendingOrder(own, ops)
+		want := domain.PendingOrder(own, ops)
 		r.Shuffle(len(ops), func(i, j int) { ops[i], ops[j] = ops[j], ops[i] })
-		if got := PendingOrder(own, ops); !slices.Equal(got, want) {
+		if got := domain.PendingOrder(own, ops); !slices.Equal(got, want) {
 			t.Fatalf("seed %d: %v, %v", seed, got, want)
 		}
 		checkPending(t, seed, own, want, len(ops))

@@ -1,10 +1,14 @@
-package matter
+package matter_test
 
 import (
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 // TestStepThatChangesNothing: what is published is not to be published again, while how a
@@ -15,6 +19,7 @@ func TestStepThatChangesNothing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	rules := apptest.New(t).Policy.Load()
 	for _, x := range []struct {
 		kind, step, state string
 		nothing           bool
@@ -24,12 +29,13 @@ func TestStepThatChangesNothing(t *testing.T) {
 		if !ok {
 			t.Fatalf("%s has no step %s", x.kind, x.step)
 		}
-		r := &domain.Record{State: x.state, Open: map[string]any{}}
+		r := &domain.Record{Definition: k.Ref, Custodian: fixture.Fengqiao, Holder: fixture.Fengqiao, State: x.state, Open: map[string]any{}}
 		for _, f := range step.Fields {
 			r.Open[f.Key] = f.Value
 		}
-		if got := changesNothing(step, r); got != x.nothing {
-			t.Errorf("%s %s in state %s: %v", x.kind, x.step, x.state, got)
+		officer := policy.Caller{Subject: domain.Subject{Grants: []domain.Grant{{Role: step.Roles[0], Organisation: fixture.Fengqiao}}}}
+		if offered := matter.Offers(rules, officer, k.Definition, step, r); offered == x.nothing {
+			t.Errorf("%s %s in state %s is offered: %v", x.kind, x.step, x.state, offered)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/http/cookiejar"
 	"net/http/httptest"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -90,6 +91,12 @@ func (d *desk) open(i int) {
 	d.ask("GET", path+"/duplicates", "")
 }
 
+// trace switches the audit of openings and searches on or off. The product must export no such switch,
+// and a test file inside the package would have Go compile every feature a second time.
+func trace(b *view.Views, on bool) {
+	*(*bool)(reflect.ValueOf(b).Elem().FieldByName("untraced").Addr().UnsafePointer()) = !on
+}
+
 // BenchmarkAuditCost loads each page with and without the audit by turns, so that a busy machine slows both alike.
 // It reports the medians of a fixed number of rounds.
 func BenchmarkAuditCost(b *testing.B) {
@@ -111,7 +118,7 @@ func BenchmarkAuditCost(b *testing.B) {
 			took, before := map[bool][]float64{}, d.box.Storage.Audit.Head().Seq
 			for i := range rounds {
 				for _, traced := range []bool{i%2 == 0, i%2 != 0} {
-					view.Trace(d.box.Viewer(service.Caller{}).Box, traced)
+					trace(d.box.Viewer(service.Caller{}).Box, traced)
 					began := time.Now()
 					page.load(i)
 					took[traced] = append(took[traced], time.Since(began).Seconds()*1000)
