@@ -117,17 +117,20 @@ func guardEnding(_ *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.
 	}
 }
 
+// entersMediation reports whether a step fills in an empty field of a meeting, or the missing day of an agreement.
+func entersMediation(d *matter.Draft, r *domain.Record) bool {
+	isNew := func(path string) bool { return (strings.HasPrefix(path, "sessions/") || path == "agreed_on") && !r.Has(path) }
+	for path, value := range d.Values.Open {
+		if value != nil && isNew(path) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(d.Values.Text, func(text matter.TextValue) bool { return isNew(text.Path) })
+}
+
 // guardMistake refuses to add a meeting or an agreement to a case that ended as a mistake. The case would count in the figures again.
 func guardMistake(_ *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
-	if r == nil || d.Def.ID != records.KindMediation || r.Merged() || !records.Mistaken(r) {
-		return
-	}
-	meeting := func(path string) bool { return strings.HasPrefix(path, "sessions/") }
-	adds := slices.ContainsFunc(d.Values.Text, func(text matter.TextValue) bool { return meeting(text.Path) })
-	for path, value := range d.Values.Open {
-		adds = adds || value != nil && (meeting(path) || path == "agreed_on")
-	}
-	if adds {
+	if r != nil && d.Def.ID == records.KindMediation && !r.Merged() && records.Mistaken(r) && entersMediation(d, r) {
 		wrong.Add("step", "mistaken", "本案已按误登记撤销，不能补记调解或协议；确实调解过的，请另行登记",
 			"This case was cancelled as a mistake, so it takes no meeting or agreement. If there was one, register a new case.")
 	}

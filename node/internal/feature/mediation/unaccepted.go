@@ -1,6 +1,7 @@
 package mediation
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -26,9 +27,18 @@ func lacksViolenceCheck(skipped []domain.Failed) bool {
 	return slices.ContainsFunc(skipped, func(f domain.Failed) bool { return strings.HasPrefix(f.Path, "violence_") })
 }
 
+// guardSkippedAcceptance also covers an amendment that enters a meeting or an agreement, unless it completes the check too.
 func guardSkippedAcceptance(_ *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
-	if r != nil && d.Def.ID == records.KindMediation && slices.Contains(facingSteps, d.Step.ID) &&
-		lacksViolenceCheck(matter.SkippedConditions(d.Def, r)) {
+	if r == nil || d.Def.ID != records.KindMediation {
+		return
+	}
+	if d.Step.Effect == domain.Amend && entersMediation(d, r) {
+		r = r.Clone()
+		maps.Copy(r.Open, d.Values.Open)
+	} else if !slices.Contains(facingSteps, d.Step.ID) {
+		return
+	}
+	if lacksViolenceCheck(matter.SkippedConditions(d.Def, r)) {
 		wrong.Add("step", "not_accepted", checkFirst.ZH, checkFirst.EN)
 	}
 }

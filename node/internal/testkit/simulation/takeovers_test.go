@@ -145,6 +145,13 @@ func TestACaseThatSkippedItsAcceptanceAsksForTheCheck(t *testing.T) {
 			if r := justice.call("POST", m.path("/steps/arrange"), arrange, nil); !strings.Contains(r.Body.String(), "not_accepted") {
 				t.Errorf("a meeting is arranged without %s: %.300s", c.words, r.Body)
 			}
+			session := object{"sessions/0/held_at": w.now().UnixMilli(), "sessions/0/result": "none"}
+			for _, fields := range []object{{"agreed_on": w.now().Format(time.DateOnly)}, session} {
+				amend := object{"seen": page.Version, "fields": fields, "inputs": object{"reason": "supplement"}}
+				if r := justice.call("POST", m.path("/steps/amend"), amend, nil); !strings.Contains(r.Body.String(), "not_accepted") {
+					t.Errorf("Amend enters %v without %s: %.500s", fields, c.words, r.Body)
+				}
+			}
 			amend := object{"seen": page.Version, "fields": c.answer, "inputs": object{"reason": "supplement"}}
 			if justice.must("POST", m.path("/steps/amend"), amend, nil); asks(c.words) {
 				t.Errorf("the page still asks for %s", c.words)
