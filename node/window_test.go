@@ -77,6 +77,14 @@ func (w *publicWindow) empty() bool {
 	return err == nil && len(left) == 0
 }
 
+// kept counts the messages that the portal still holds.
+func (w *publicWindow) kept(t *testing.T) int {
+	t.Helper()
+	left, err := os.ReadDir(filepath.Join(w.dir, "bodies"))
+	succeed(t, err)
+	return len(left)
+}
+
 var formTicket = regexp.MustCompile(`name="form" value="([^"]+)"`)
 
 // report sends a form as a person does, again and again until the page says that it
@@ -343,7 +351,12 @@ func TestFaultManyReports(t *testing.T) {
 	if failed.Load() > 0 {
 		t.Errorf("%d were not taken", failed.Load())
 	}
-	until(t, "the window keeps some", w.emptyOnceBackedUp(t, box))
+	// The time for the whole backlog depends on the machine, so the test fails when the backlog stops shrinking.
+	sentAt, empty := time.Now(), w.emptyOnceBackedUp(t, box)
+	for left := w.kept(t); left > 0; left = w.kept(t) {
+		until(t, fmt.Sprintf("the window keeps %d", left), func() bool { return empty() || w.kept(t) < left })
+	}
+	t.Logf("all were entered, backed up and released %s after the last was sent", time.Since(sentAt).Round(time.Second))
 	there := map[string]int{}
 	box.eachEvent(t, func(r api.RecordRow) {
 		if strings.HasPrefix(r.Title, "第") {
