@@ -35,7 +35,7 @@ func rehearse(b *Matters, p *policy.Policy, c policy.Caller, def *domain.Definit
 // guardResult asks the guards that judge what a person's step makes of a record. They get bare records, as in the writer.
 func (t *Turn) guardResult(by envelope.Actor, before, after *domain.Record, staffed staffTest) error {
 	before, after = before.Bare(), after.Bare()
-	return cmp.Or(t.guardAccused(by, before, after), t.guardReach(by, before, after, staffed))
+	return cmp.Or(t.guardAccused(by, before, after), t.guardReach(by, before, after, staffed), t.guardHold(before, after))
 }
 
 // refusals separates what a guard has against a step from a failure to read.

@@ -87,11 +87,11 @@ func (b *Matters) prepare() {
 	)
 }
 
-// guardSent refuses to send a matter to those whom it accuses, or who cannot read it.
+// guardSent refuses to send a matter to those whom it accuses or who cannot read it, and to take it out of the hold undecided.
 func (b *Matters) guardSent(t *ledger.Turn, op *envelope.Operation, before, after *domain.Record) error {
 	if after.IsFact() {
 		return nil
 	}
 	mine, by := &Turn{t, b}, answerable(t.Policy(), op, before, after)
-	return errors.Join(mine.guardAccused(by, before, after), mine.guardReach(by, before, after, t.Policy().Staffed))
+	return errors.Join(mine.guardAccused(by, before, after), mine.guardReach(by, before, after, t.Policy().Staffed), mine.guardHold(before, after))
 }

@@ -130,7 +130,12 @@ func bySensor(r *domain.Record) bool {
 // Held reports whether the box restricted a matter on arrival and the desk has not decided yet.
 func Held(def *domain.Definition, r *domain.Record) bool {
 	// A stored index lists held matters, so the source counts as it stands, which is how 35a668dc reads it.
-	if r = r.Bare(); !FromOutside(r) || r.Text("source") == SourceSensor || !domain.Restricted(def, r) || !IsOpen(def, r) || r.Erased {
+	return r.Text("source") != SourceSensor && AwaitsDesk(def, r)
+}
+
+// AwaitsDesk is Held, also for a matter whose source was corrected to a sensor.
+func AwaitsDesk(def *domain.Definition, r *domain.Record) bool {
+	if r = r.Bare(); !FromOutside(r) || !domain.Restricted(def, r) || !IsOpen(def, r) || r.Erased {
 		return false
 	}
 	decided := slices.ContainsFunc(r.Steps[1:], func(e domain.Entry) bool {

@@ -138,7 +138,11 @@ func sayMove(at, due place) records.Succession {
 
 // sweep settles all work, and forgets the absences that are over once nothing is lent for them.
 func (o *office) sweep(ctx context.Context) error {
-	all, failed := o.allWork()
+	var further [][]byte
+	if slices.ContainsFunc(o.absences, func(a absence) bool { return a.Last < o.today() }) {
+		further = append(further, records.KeyOf("g", o.tenant)) // No open matter leads to a lent accusation whose complaint has ended.
+	}
+	all, failed := o.allWork(further...)
 	owed := map[string]bool{}
 	for _, w := range all {
 		w, err := o.settle(ctx, policy.Caller{}, w)

@@ -111,10 +111,11 @@ func (o *office) unfinished(id envelope.RecordID) (work, error) {
 }
 
 // endedAccusation keeps the places of an accusation's readers while another record of its complaint is open, because they read that too.
+// A place that is lent stays until it has come back.
 func (o *office) endedAccusation(def *domain.Definition, r *domain.Record) (work, error) {
 	others, err := o.app.Records.Relatives(r)
 	w, goesOn := workOf(def, r), slices.ContainsFunc(others, o.isOpen)
-	w.places = slices.DeleteFunc(w.places, func(at place) bool { return !goesOn || at.path != domain.FieldAssigned })
+	w.places = slices.DeleteFunc(w.places, func(at place) bool { return !goesOn && !at.lent() || at.path != domain.FieldAssigned })
 	return w, err
 }
 
@@ -124,8 +125,8 @@ func (o *office) isOpen(r *domain.Record) bool {
 }
 
 // allWork returns the tenant's open matters, shifts and grids that name anybody, and the ended accusations behind its open matters.
-func (o *office) allWork() (all []work, err error) {
-	var indexes [][]byte
+// It adds the work that further indexes list.
+func (o *office) allWork(indexes ...[]byte) (all []work, err error) {
 	for _, kind := range append(o.p.MatterKinds(), records.KindShift, kindGridTeam) {
 		indexes = append(indexes, records.KeyOf("o", o.tenant, kind))
 	}

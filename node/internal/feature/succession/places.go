@@ -63,6 +63,10 @@ func peopleIn(value any) []string {
 
 // loansOf reads the lent places from the history. A loan ends when the record does, or when another step takes its holder off.
 func loansOf(def *domain.Definition, r *domain.Record) (loans []place) {
+	closed := func(id string) bool {
+		state, known := def.State(id)
+		return known && state.Closed
+	}
 	for _, e := range records.StandingSteps(r) {
 		if said, is := records.SuccessionOf(e); is && isAccountID(said.From) {
 			loans = nil
@@ -74,8 +78,7 @@ func loansOf(def *domain.Definition, r *domain.Record) (loans []place) {
 			continue
 		}
 		loans = slices.DeleteFunc(loans, func(p place) bool {
-			state, known := def.State(e.To)
-			return known && state.Closed || slices.Contains(e.Changed, p.path) && !slices.Contains(peopleIn(e.Was[p.path]), p.holder)
+			return closed(e.To) && !closed(e.From) || slices.Contains(e.Changed, p.path) && !slices.Contains(peopleIn(e.Was[p.path]), p.holder)
 		})
 	}
 	return loans

@@ -293,6 +293,22 @@ func TestAnEndedAccusationIsLentAndComesBack(t *testing.T) {
 	})
 }
 
+func TestALentAccusationComesBackAfterItsComplaintHasEnded(t *testing.T) {
+	t.Parallel()
+	for _, ending := range []string{"staff back a.duty; time pass 1m", "a.duty2 correct m1; time pass 192h; time pass 192h"} {
+		run(t, "lent", everydayRoutes, func(w *world) {
+			w.playAll(t, endedAccusation+"; staff away a.duty days=14; time pass 1m; office finish m1.errand; time pass 1m")
+			m, owner, standIn := w.matter("m1"), w.person("a.duty"), w.person("a.duty2")
+			if w.matter("m1.errand").isOpen() || standIn.open(m).ID == "" {
+				t.Fatal("the errand should have ended while the stand-in reads the accusation")
+			}
+			if w.playAll(t, ending); standIn.open(m).ID != "" || owner.open(m).ID == "" {
+				t.Errorf("it has not come back after %q", ending)
+			}
+		})
+	}
+}
+
 func TestAStandInReadsAnInheritedAccusationOnlyDuringTheAbsence(t *testing.T) {
 	t.Parallel()
 	run(t, "stand-in", everydayRoutes, func(w *world) {
@@ -379,6 +395,16 @@ func TestCorrectingTheSourceReleasesNoReporter(t *testing.T) {
 	t.Parallel()
 	expectNoFailure(t, "hotline ticket m1; a.duty to_errand m1; a.duty amend m1 source=iot",
 		append(routeSet{"getPaperFile", "search"}, everydayRoutes...))
+}
+
+func TestCorrectingTheSourceEndsNoHold(t *testing.T) {
+	t.Parallel()
+	const held = "citizen report m1 confidential=yes; "
+	o := replay(t, parse(t, held+"a.duty amend m1 source=iot"), everydayRoutes)
+	if len(o.failures) > 0 || !strings.Contains(o.refusal, "still_held") {
+		t.Errorf("the correction should be refused: %s%v", o.refusal, o.failures)
+	}
+	expectNoFailure(t, held+"a.duty amend m1 restricted=informer accused=a.cadre source=iot; time pass 1m", everydayRoutes)
 }
 
 func TestACancelledCaseTakesNoMeeting(t *testing.T) {
