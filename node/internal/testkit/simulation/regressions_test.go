@@ -273,6 +273,7 @@ func TestRegressions(t *testing.T) {
 	t.Parallel()
 	for name, text := range regressions {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			expectNoFailure(t, text, append(routeSet{"listRegisterEntries"}, everydayRoutes...))
 		})
 	}
