@@ -93,5 +93,6 @@ func (b *Matters) guardSent(t *ledger.Turn, op *envelope.Operation, before, afte
 		return nil
 	}
 	mine, by := &Turn{t, b}, answerable(t.Policy(), op, before, after)
-	return errors.Join(mine.guardAccused(by, before, after), mine.guardReach(by, before, after, t.Policy().Staffed), mine.guardHold(before, after))
+	return errors.Join(mine.guardAccused(by, before, after), mine.guardReach(by, before, after, t.Policy().Staffed),
+		mine.guardHold(before, after))
 }

@@ -119,7 +119,9 @@ func guardEnding(_ *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.
 
 // entersMediation reports whether a step fills in an empty field of a meeting, or the missing day of an agreement.
 func entersMediation(d *matter.Draft, r *domain.Record) bool {
-	isNew := func(path string) bool { return (strings.HasPrefix(path, "sessions/") || path == "agreed_on") && !r.Has(path) }
+	isNew := func(path string) bool {
+		return (strings.HasPrefix(path, "sessions/") || path == "agreed_on") && !r.Has(path)
+	}
 	for path, value := range d.Values.Open {
 		if value != nil && isNew(path) {
 			return true
