@@ -146,6 +146,13 @@ func (b *Views) enters(
 	return open, sealed, nil
 }
 
+// repeatsUnapplied reports whether an entry quotes a step that had no effect. Its note then holds somebody else's words.
+func repeatsUnapplied(r *domain.Record, e domain.Entry) bool {
+	op, quotes := domain.ParseOpText(records.Text(e.Inputs["quote"]))
+	quoted := func(other domain.Entry) bool { return other.Op == op }
+	return quotes && !slices.ContainsFunc(r.Steps, quoted) && !slices.ContainsFunc(r.Appended, quoted)
+}
+
 // author says who wrote words, and when.
 func (v *Viewer) author(u ledger.Unapplied) string {
 	return v.Say(v.Policy.Name(u.Actor.Organisation)+" "+v.ActorName(u.Actor)+"（"+records.ClockTime(u.At)+"）：",

@@ -597,13 +597,18 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 	}
 	t.Inputs = v.Inputs(f.Def, step, e)
 	note, remark := records.FullValue(e.Sealed, domain.InNote), (*envelope.SealedField)(nil)
+	authors := []envelope.RecordID{e.Actor.User}
 	if adopted && note != nil { // A note of the adopter's is stored in place of the author's, which stays with the late step.
-		if first := records.FullValue(late.Sealed, domain.InNote); first != nil && !slices.Equal(first.Box, note.Box) {
+		if first := records.FullValue(late.Sealed, domain.InNote); first == nil {
+			authors = append(authors, adopter.User)
+		} else if !slices.Equal(first.Box, note.Box) {
 			note, remark = first, note
 		}
+	} else if f.Sight < domain.SightTeam && repeatsUnapplied(f.Record, e) {
+		authors = nil
 	}
 	var err error
-	if t.Note, err = v.noteValue(f, e, note, e.Actor.User, adopter.User); err != nil {
+	if t.Note, err = v.noteValue(f, e, note, authors...); err != nil {
 		return t, err
 	}
 	added, err := v.noteValue(f, e, remark, adopter.User)
