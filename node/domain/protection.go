@@ -12,8 +12,10 @@ type Protection struct {
 	Readers []string
 	// Accused holds whom the complaint accuses, as far as this box can read it.
 	Accused []string
-	// Unhandled is set if the record waits for work, and all who could do it are accused.
+	// Unhandled is set if the record waits for work, and all who could do it are accused or away.
 	Unhandled bool
+	// Began is when the first of the records that this one was made from was registered. It is 0 unless an accusation is inherited.
+	Began int64
 	// MovedOn is set if the work has gone to another record, so that the units which had this one are not its team any more.
 	MovedOn bool
 	// Source is the matter from outside that was converted into this record. Its reporter is withheld here too.

@@ -45,6 +45,11 @@ func (r Records) Accused(record *domain.Record) (policy.Accused, error) {
 // NoteAbsences tells the box who is away today and who stands in for each. It decides by them who reads an accusation's complaint.
 func (r Records) NoteAbsences(standIns map[string]string) { r.core.NoteAbsences(standIns) }
 
+// AddPresentReader has the box name one more reader of an accusation whose readers are all away. It passes over some accounts.
+func (r Records) AddPresentReader(ctx context.Context, record *domain.Record, unavailable []string) error {
+	return r.core.AddPresentReader(ctx, record, unavailable)
+}
+
 // Relatives returns the other records of a record's complaint.
 func (r Records) Relatives(record *domain.Record) ([]*domain.Record, error) {
 	return r.core.Relatives(record)

@@ -115,6 +115,7 @@ func (c *Complaint) Protect(r *domain.Record) *domain.Record {
 	}
 	if len(c.accusing) > 0 {
 		p.Accuses, p.Accused, p.Readers, p.Unhandled = true, c.accused, c.readersOf(m), c.unhandled(m)
+		p.Began = c.began(m)
 	}
 	return r.Protected(p)
 }

@@ -11,7 +11,7 @@ import (
 
 // readersOf returns the accounts that may read one record of a complaint that accuses somebody.
 func (c *Complaint) readersOf(m *member) []string {
-	accused := func(account string) bool { return c.accused.Involves(c.policy, m.record, account) }
+	accused := c.accusedFor(m)
 	if m.accuses() {
 		return slices.DeleteFunc(slices.Clone(m.named), accused)
 	}
@@ -33,6 +33,27 @@ func (c *Complaint) readersOf(m *member) []string {
 	}
 	slices.Sort(readers)
 	return slices.Compact(readers)
+}
+
+// accusedFor returns the test of whether an account counts as accused for one record.
+func (c *Complaint) accusedFor(m *member) func(account string) bool {
+	dated := m.record.Protected(&domain.Protection{Began: c.began(m)})
+	return func(account string) bool { return c.accused.Involves(c.policy, dated, account) }
+}
+
+// began returns domain.Protection.Began for one record.
+func (c *Complaint) began(m *member) int64 {
+	if m.accuses() {
+		return 0
+	}
+	for range c.members {
+		source, _ := records.Origin(m.record)
+		if c.byID[source] == nil {
+			break
+		}
+		m = c.byID[source]
+	}
+	return m.record.CreatedAt
 }
 
 // readersOfDuplicate returns who reads a merged record that has no reader at its custodian: the readers of the one that it was
@@ -142,8 +163,8 @@ func (c *Complaint) standIns(m *member, readers []string, barred func(string) bo
 		return nil
 	}
 	added := c.firstAble(m, domain.Move, readers, barred, r.Holder, r.Custodian)
-	if len(added) == 0 && c.unhandled(m) { // Only a leader can find somebody else.
-		added = slices.DeleteFunc(c.leadersAt(r.Custodian), barred)
+	if c.unhandled(m) { // Only a leader can find somebody else.
+		added = append(added, slices.DeleteFunc(c.leadersAt(r.Custodian), barred)...)
 	}
 	if r.Offer != nil && !c.policy.OfferReaches(r, readers) {
 		added = append(added, c.firstAble(m, domain.WithdrawOffer, slices.Concat(readers, added), barred, r.Custodian)...)
@@ -159,16 +180,16 @@ func (c *Complaint) standIns(m *member, readers []string, barred func(string) bo
 	return added
 }
 
-// unhandled reports whether an open record of an accusing complaint has people who could move it on, and all of them are accused.
+// unhandled reports whether an open record of an accusing complaint has people who could move it on, and all are accused or away.
 func (c *Complaint) unhandled(m *member) bool {
 	r := m.record
 	if m.accuses() || r.Erased || r.Merged() || !records.IsOpen(m.def, r) {
 		return false
 	}
-	anybody := false
+	anybody, accused := false, c.accusedFor(m)
 	for _, office := range slices.Compact([]string{r.Holder, r.Custodian}) {
 		for _, accounts := range c.ableAt(m, office, domain.Move) {
-			if anybody = true; slices.ContainsFunc(accounts, func(account string) bool { return !c.accused.Involves(c.policy, r, account) }) {
+			if anybody = true; slices.ContainsFunc(accounts, func(account string) bool { return !accused(account) && c.away[account] == "" }) {
 				return false
 			}
 		}

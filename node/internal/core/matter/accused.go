@@ -385,7 +385,7 @@ func (b *Matters) KeepNamed(ctx context.Context) error {
 	failed, orphans, announced := b.restateAccusations(ctx), int64(0), map[envelope.RecordID]bool{}
 	for _, custodian := range b.Policy.Load().SeatsOf(b.ID.Origin(), b.Organisation()) {
 		err := b.EachBetween(records.KeyOf("g", custodian), 0, math.MaxInt64, func(r *domain.Record) error {
-			named, err := b.nameNext(ctx, r)
+			named, err := b.nameNext(ctx, r, nil)
 			if !named {
 				orphans++
 			}
@@ -425,9 +425,16 @@ func (b *Matters) NoteAbsences(standIns map[string]string) {
 	}
 }
 
-// nameNext names one more person where a matter needs one; false when there is
-// nobody who may know of it.
-func (b *Matters) nameNext(ctx context.Context, r *domain.Record) (bool, error) {
+// AddPresentReader names one more reader of an accusation whose readers are all away, once it says who is accused.
+// It passes over the unavailable accounts, which must include those readers.
+func (b *Matters) AddPresentReader(ctx context.Context, r *domain.Record, unavailable []string) error {
+	_, err := b.nameNext(ctx, r, unavailable)
+	return err
+}
+
+// nameNext names one more person where a matter needs one. It reports whether the matter has a reader afterwards.
+// Accounts are given as unavailable only if all of its readers are away.
+func (b *Matters) nameNext(ctx context.Context, r *domain.Record, unavailable []string) (bool, error) {
 	p := b.Policy.Load()
 	def, known := p.Definition(r.Definition)
 	if !known || r.Erased || r.Merged() {
@@ -446,6 +453,8 @@ func (b *Matters) nameNext(ctx context.Context, r *domain.Record) (bool, error) 
 		why = "原知悉人员已不在岗，系统指定下一人"
 	case records.Held(def, r): // its readers follow the roster
 		return true, nil
+	case len(unavailable) > 0 && len(of) > 0 && len(able) < policy.MostNamed:
+		why, handler = "知悉人员都已外出，系统增加一人", nil
 	case len(handler) > 0:
 		why = "现有知悉人员都不能办理下一步，系统增加一人"
 	case len(able) == 1 && late:
@@ -459,7 +468,8 @@ func (b *Matters) nameNext(ctx context.Context, r *domain.Record) (bool, error) 
 			return true, err
 		}
 		next := p.ReadersAt(def.Family, r.Custodian, func(account string) bool {
-			return !accused(account) && !slices.Contains(able, account) && (len(of) > 0 || !mentions(account))
+			return !accused(account) && !slices.Contains(able, account) && (len(of) > 0 || !mentions(account)) &&
+				!slices.Contains(unavailable, account)
 		})
 		if next = append(handler, next...); len(next) == 0 {
 			return len(able) > 0, nil

@@ -34,16 +34,16 @@ func (t *Turn) guardInherited(by envelope.Actor, before, after *domain.Record) e
 	if !inherited.Accuses {
 		return nil
 	}
-	accused := policy.Accused(inherited.Accused)
+	accused, dated := policy.Accused(inherited.Accused), after.Protected(&domain.Protection{Began: inherited.Began})
 	named := func(account string) bool {
-		return !slices.Contains(before.List(domain.FieldAssigned), account) && accused.Involves(p, after, account)
+		return !slices.Contains(before.List(domain.FieldAssigned), account) && accused.Involves(p, dated, account)
 	}
 	switch {
 	case domain.Accuses(def, after): // guardAccused judges it.
 	case after.Holder != before.Holder && after.Holder != after.Custodian && accused.Bars(p, before, after.Holder):
 		return errs.Wrong("to", "accused", "不得把检举控告转给被检举控告的单位或其下属（信访工作条例第三十条）",
 			"An accusation must not reach the accused office, nor what lies below it.")
-	case after.Holder != before.Holder && after.Holder != after.Custodian && onlyAccusedWork(p, def, after, accused):
+	case after.Holder != before.Holder && after.Holder != after.Custodian && onlyAccusedWork(p, def, dated, accused):
 		return errs.Wrong("to", "accused", p.Name(after.Holder)+"能办此件的人都应当回避，请换一个单位",
 			"Everybody who could handle it there must not know of it. Choose another office.")
 	case slices.ContainsFunc(after.List(domain.FieldAssigned), named):

@@ -1,6 +1,7 @@
 package policy
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -32,8 +33,11 @@ func (a Accused) Bars(p *Policy, r *domain.Record, org string) bool {
 // liesAtSuccessor reports whether a matter came to the successor of a closed township, or was there before the merger.
 // One that is registered there afterwards has its author, who sends it on to the county.
 func liesAtSuccessor(p *Policy, r *domain.Record, closed string) bool {
-	return r.Custodian == Successor(p, closed) && (r.Epoch > 1 || r.CreatedAt < ClosedAt(p, closed))
+	return r.Custodian == Successor(p, closed) && (r.Epoch > 1 || began(r) < ClosedAt(p, closed))
 }
+
+// began returns when a matter was registered. One that inherits an accusation is as old as the matter that it was made from.
+func began(r *domain.Record) int64 { return cmp.Or(domain.ProtectionOf(r).Began, r.CreatedAt) }
 
 // reaches is Reaches, except for the successors of those closed townships that spared accepts.
 func (a Accused) reaches(p *Policy, org string, spared func(closed string) bool) bool {
@@ -61,7 +65,7 @@ func (a Accused) Involves(p *Policy, r *domain.Record, account string) bool {
 		return false
 	}
 	wasThere := func(closed string) bool {
-		return liesAtSuccessor(p, r, closed) && acc.Tenant == r.Custodian && acc.created < min(r.CreatedAt, ClosedAt(p, closed))
+		return liesAtSuccessor(p, r, closed) && acc.Tenant == r.Custodian && acc.created < min(began(r), ClosedAt(p, closed))
 	}
 	return slices.ContainsFunc(acc.Grants, func(g domain.Grant) bool { return a.reaches(p, g.Organisation, wasThere) })
 }

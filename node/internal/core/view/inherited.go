@@ -85,8 +85,9 @@ func (v *Viewer) shutOutHelpers(f lookup.Found, inherited domain.Protection) []a
 			"If that keeps it open, use Amend to restrict it as “Concerns an informer” (rules level 4).")}}
 }
 
-var noHandler = domain.Text{ZH: "能办它的人都应当回避，现在没有人能办。请报告领导，由安全管理员把相应角色授予另一人。",
-	EN: "All who could work on it must not know of it. Tell a leader, so that the security administrator gives somebody else their role."}
+var noHandler = domain.Text{ZH: "能办它的人都应当回避或已外出，现在没有人能办。请报告领导，由安全管理员把相应角色授予另一人。",
+	EN: "All who could work on it are away or must not know of it. " +
+		"Tell a leader, so that the security administrator gives somebody else their role."}
 
 // reachNote says who still reads an open record of the same complaint.
 func (v *Viewer) reachNote(def *domain.Definition, r *domain.Record) api.RecordNote {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/facts"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
@@ -138,14 +139,13 @@ func sayMove(at, due place) records.Succession {
 
 // sweep settles all work, and forgets the absences that are over once nothing is lent for them.
 func (o *office) sweep(ctx context.Context) error {
-	var further [][]byte
-	if slices.ContainsFunc(o.absences, func(a absence) bool { return a.Last < o.today() }) {
-		further = append(further, records.KeyOf("g", o.tenant)) // No open matter leads to a lent accusation whose complaint has ended.
-	}
-	all, failed := o.allWork(further...)
+	all, failed := o.allWork(slices.ContainsFunc(o.absences, func(a absence) bool { return a.Last < o.today() }))
 	owed := map[string]bool{}
 	for _, w := range all {
 		w, err := o.settle(ctx, policy.Caller{}, w)
+		if err == nil && o.readersAreAway(w) {
+			err = o.app.Records.AddPresentReader(ctx, w.Record, o.unavailable(w))
+		}
 		if _, changed := errors.AsType[*errs.Changed](err); !changed { // That change brings on the next sweep.
 			failed = errors.Join(failed, err)
 		}
@@ -159,6 +159,35 @@ func (o *office) sweep(ctx context.Context) error {
 		}
 	}
 	return failed
+}
+
+// readersAreAway reports whether an open accusation has stayed with absent people, and has no reader here who is present.
+// No superior can be reminded of it, because they may not know that it exists.
+func (o *office) readersAreAway(w work) (away bool) {
+	if !domain.Accuses(w.def, w.Bare()) || !domain.AsksAccused(w.def) || !o.isOpen(w.Record) || o.immovable(w, place{}) != nil {
+		return false
+	}
+	for _, reader := range w.List(domain.FieldAssigned) {
+		_, absent := o.absenceOn(reader, o.today())
+		if away = away || absent; !absent && doesCasework(o.subject(reader).Grants) {
+			return false
+		}
+	}
+	return away
+}
+
+// unavailable lists who is away today, and who entered the absence of a record's reader. Nobody may open an accusation to
+// themselves by sending its reader away.
+func (o *office) unavailable(w work) (people []string) {
+	for _, a := range o.absences {
+		if !a.covers(o.today()) {
+			continue
+		}
+		if people = append(people, a.Person); w.names(domain.FieldAssigned, a.Person) {
+			people = append(people, a.By)
+		}
+	}
+	return people
 }
 
 // moment tells whether anything has happened that could change who should have what.

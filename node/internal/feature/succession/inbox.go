@@ -52,7 +52,7 @@ func (s *suspects) of(ctx context.Context, o *office) ([]envelope.RecordID, []*p
 		last.now <= o.now && o.now < last.now+suspectsLife.Milliseconds() {
 		return s.records, s.leavers, nil
 	}
-	all, failed := o.allWork()
+	all, failed := o.allWork(false)
 	var ids []envelope.RecordID
 	for _, w := range all {
 		people, err := o.unattended(w)

@@ -91,6 +91,9 @@ func (h *handing) successors() (all []SuccessionParty, proposed string, err erro
 }
 
 func (h *handing) list(out *Succession, w work, why obstacle) error {
+	if isSecret(h.v, w.def, w.Record) {
+		return nil
+	}
 	item, err := h.item(w.def, w.Record, why)
 	switch {
 	case w.isShift():

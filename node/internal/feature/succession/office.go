@@ -125,8 +125,12 @@ func (o *office) isOpen(r *domain.Record) bool {
 }
 
 // allWork returns the tenant's open matters, shifts and grids that name anybody, and the ended accusations behind its open matters.
-// It adds the work that further indexes list.
-func (o *office) allWork(indexes ...[]byte) (all []work, err error) {
+// When somebody returns it reads all accusations, because no open matter leads to a lent one whose complaint has ended.
+func (o *office) allWork(somebodyReturns bool) (all []work, err error) {
+	var indexes [][]byte
+	if somebodyReturns {
+		indexes = append(indexes, records.KeyOf("g", o.tenant))
+	}
 	for _, kind := range append(o.p.MatterKinds(), records.KindShift, kindGridTeam) {
 		indexes = append(indexes, records.KeyOf("o", o.tenant, kind))
 	}

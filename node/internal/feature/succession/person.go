@@ -23,7 +23,7 @@ type handing struct {
 	v    *view.Viewer
 	in   SuccessionInput
 	from *policy.Account
-	// work is what the person has, without the restricted matters of which the caller may not know.
+	// work is what the person has, without the restricted matters of which the caller may not know, unless they take them back.
 	work []work
 }
 
@@ -101,12 +101,13 @@ func (s *service) beginHanding(c *route.Call, in SuccessionInput) (*handing, err
 	case in.LastDay == "" && !in.Back && in.FirstDay != o.today():
 		return nil, errs.Wrong("last_day", "required", "请填写最后一天", "Give the last day.")
 	}
-	here, err := o.allWork()
+	here, err := o.allWork(in.Back)
 	assigned, unread := o.workIn(records.KeyOf("a", in.From))
 	elsewhere := slices.DeleteFunc(assigned, func(w work) bool { return w.Custodian == o.tenant })
+	takesBack := in.Back && c.Caller.User == h.from.ID // They cannot read a lent accusation until it is back.
 	h.work = slices.DeleteFunc(append(here, elsewhere...), func(w work) bool {
 		day := w.dayOf(in.FirstDay)
-		return !slices.ContainsFunc(w.places, h.concerns) || isSecret(v, w.def, w.Record) ||
+		return !slices.ContainsFunc(w.places, h.concerns) || isSecret(v, w.def, w.Record) && !takesBack ||
 			in.LastDay != "" && (day < in.FirstDay || day > in.LastDay)
 	})
 	return h, errors.Join(err, unread)
@@ -178,6 +179,9 @@ func (h *handing) carryOut(out *Succession, w work) error {
 		why = nil
 		if next, err = h.settle(h.ctx, h.v.Caller, w); err == nil && slices.Equal(next.places, w.places) {
 			return nil
+		}
+		if isSecret(h.v, w.def, w.Record) {
+			w = next
 		}
 	case h.in.LastDay != "":
 		_, err = h.settle(h.ctx, h.v.Caller, w)

@@ -166,15 +166,19 @@ func TestAnAccusationIsNotBetrayedNorGivenToTheAccused(t *testing.T) {
 		t.Errorf("the preview changed from %s to %s", before, after)
 	}
 	b.hand("leader", "duty", "night")
-	b.hand("leader", "duty", "night", 0, 1)
 	b.Advance(time.Minute)
 	b.expect(r, "duty")
 	b.expectCount(b.hand("duty", "duty", "accused", 0, 1), "matters", 0, 1)
 	b.hand("duty", "duty", "night", 0, 1)
 	b.expect(r, "night")
 	b.back("duty")
-	b.Advance(time.Minute)
 	b.expect(r, "duty")
+	b.Hire("late", domain.RoleDutyOfficer, fixture.Fengqiao)
+	desk := []string{"night", "late"}
+	slices.SortFunc(desk, func(x, y string) int { return strings.Compare(b.UserID(x), b.UserID(y)) })
+	b.expectCount(b.hand("leader", "duty", desk[1], 0, 1), "matters", 0, 0)
+	b.Advance(time.Minute)
+	b.expect(r, "duty", desk[0]) // The box picks by its own order, whoever the leader chose.
 }
 
 func TestWorkComesBackUnlessItWasEndedOrReassigned(t *testing.T) {

@@ -62,6 +62,7 @@ func peopleIn(value any) []string {
 }
 
 // loansOf reads the lent places from the history. A loan ends when the record does, or when another step takes its holder off.
+// The place of an accusation's reader outlasts the record's end, since its owner could otherwise never open it again.
 func loansOf(def *domain.Definition, r *domain.Record) (loans []place) {
 	closed := func(id string) bool {
 		state, known := def.State(id)
@@ -78,7 +79,8 @@ func loansOf(def *domain.Definition, r *domain.Record) (loans []place) {
 			continue
 		}
 		loans = slices.DeleteFunc(loans, func(p place) bool {
-			return closed(e.To) && !closed(e.From) || slices.Contains(e.Changed, p.path) && !slices.Contains(peopleIn(e.Was[p.path]), p.holder)
+			ends := closed(e.To) && !closed(e.From) && (p.path != domain.FieldAssigned || !domain.Accuses(def, r.Bare()))
+			return ends || slices.Contains(e.Changed, p.path) && !slices.Contains(peopleIn(e.Was[p.path]), p.holder)
 		})
 	}
 	return loans
