@@ -362,7 +362,7 @@ func (f *form) field(path string) *domain.Field {
 
 // send submits the form until it is accepted, or the person can do no more about it. This is where rule 4 is judged.
 func (f *form) send(step domain.Step, path string, body object, out any) bool {
-	if accuses(f.fields) && f.field(domain.FieldAccused) != nil {
+	if (accuses(f.fields) || step.ID == "name") && f.field(domain.FieldAccused) != nil {
 		f.satisfy(domain.Condition{Present: domain.FieldAccused}, "")
 	}
 	if f.impossible {

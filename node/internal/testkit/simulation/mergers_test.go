@@ -198,3 +198,20 @@ func TestAnAccusationAtTheSuccessorIsKeptFromItsNewAccounts(t *testing.T) {
 		}
 	})
 }
+
+func TestACaseMadeAfterTheMergerIsAsOldAsItsCall(t *testing.T) {
+	t.Parallel()
+	run(t, "converted", everydayRoutes, func(w *world) {
+		w.playAll(t, "b.duty event.register m1; b.duty split m1; c.officer recall m1.event to=A; time pass 1h")
+		ahead := w.person("a.mediator").hireLike("a.ahead")
+		w.playAll(t, `line cut B; b.duty amend m1 restricted=informer; tree merge B; time pass 1h; a.duty to_mediation m1.event
+			line heal all; time pass 1h; a.duty adopt m1`)
+		m := w.matter("m1.event.mediation")
+		if ahead.open(m).ID != "" {
+			t.Error("an account that may be the accused's reads the case")
+		}
+		if w.playAll(t, "office finish m1.event.mediation"); len(w.failures) > 0 || m.isOpen() {
+			t.Errorf("the successor cannot finish the case: %v", w.failures)
+		}
+	})
+}

@@ -177,7 +177,7 @@ func (x *mix) weigh(m *matter, a action) float64 {
 		return (0.5 + 2*x.taste(a.Effect)) * x.atJoint(m)
 	case oneOf(effect, domain.UnmergeFrom, domain.AssistDone, domain.ReturnOffer, domain.Refuse, domain.LiftCard):
 		return 2 // These are seldom possible.
-	case oneOf(a.Step, "retell", "correct_digest", "withhold_digest", "release_digest"):
+	case oneOf(a.Step, "name", "retell", "correct_digest", "withhold_digest", "release_digest"):
 		return 4
 	case step.Opens != nil || oneOf(a.Step, "split", "respond", "hand_receipt"):
 		return (0.3 + x.taste("copies")/2) * (0.5 + x.taste(a.Step)/2)

@@ -21,6 +21,16 @@ const acceptedUnderAccusation = `a.duty event.register m1; a.duty to_mediation m
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"who enters a late note does not become its author": `a.duty event.register m1; line cut A; c.officer recall m1; a.duty amend m1
+		c.officer resolve m1; a.duty reject m1; line heal all; c.officer amend m1 restricted=sexual; c.officer decide m1
+		c.officer decide m1; c.officer offer m1; a.leader take_over m1`,
+	"who adopts a late step does not become its author": `a.duty event.register m1; line cut A; c.officer recall m1; a.duty feedback m1
+		a.duty ask_suspension m1; line heal all; c.officer adopt m1; c.officer amend m1 restricted=sexual; c.officer offer m1
+		a.leader take_over m1`,
+	"a receipt says whom to ask about a cancelled petition": `b.grid event.report m1; b.duty split m1; citizen report m2
+		b.duty take_back m1.event; b.duty amend m1 restricted=minor; a.cadre event.report m3; b.duty withdraw m1; a.duty offer m3
+		line cut A; a.duty to_petition m2 silent=yes; a.duty merge_into m2; b.duty take_over m3; b.duty merge_into m1.event
+		a.leader cancel m2.petition; c.officer recall m2; line heal all`,
 	"a restricted event becomes an accusation during a cut": `a.cadre event.register m1; a.duty to_mediation m1; a.cadre dispatch_down m1
 		line cut A; a.justice amend m1.mediation violence_check=suspected; c.officer recall m1; a.grid amend m1 restricted=informer
 		line heal all`,
@@ -321,7 +331,10 @@ func TestAStandInReadsAnInheritedAccusationOnlyDuringTheAbsence(t *testing.T) {
 			if standIn.open(m).ID == "" || colleague.open(m).ID != "" || w.person("a.justice").open(m).ID != "" {
 				t.Error("the stand-in does not read the case, or others do too")
 			}
-			if w.playAll(t, ending); standIn.open(m).ID != "" {
+			if !standIn.finds(m) || colleague.finds(m) {
+				t.Error("the search does not follow the absence")
+			}
+			if w.playAll(t, ending); standIn.open(m).ID != "" || standIn.finds(m) {
 				t.Errorf("the stand-in still reads the case after %q", ending)
 			}
 		}

@@ -427,7 +427,7 @@ func (w *world) judgeReceipts() {
 			}
 		}
 		m.answers = filter(shown, isForOutsiders)
-		if strings.Contains(html, `class="kept"`) && len(m.answers) == 0 && !answerLine.MatchString(html) {
+		if strings.Contains(html, `class="kept"`) && len(m.answers) == 0 && !answerLine.MatchString(html) && !strings.Contains(html, referral) {
 			w.fail("6 a promise is kept without an answer", "on the receipt of %s", m.name)
 		}
 	}

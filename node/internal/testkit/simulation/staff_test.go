@@ -14,7 +14,7 @@ import (
 // These moves change the staff:
 //
 //	staff leave a.mediator by=leader   A newcomer gets the post and its name. The work is handed over by self, leader or nobody.
-//	staff away a.mediator days=3       The stand-in is a.mediator2, who is hired if need be.
+//	staff away a.mediator days=3       The stand-in is a.mediator2, who is hired if need be. It is entered by self or leader.
 //	staff back a.mediator              The absence ends early.
 
 // addStaffChanges adds them for the people whom a matter names, and for those of its unit.
@@ -55,7 +55,8 @@ func (f *form) changeStaff() bool {
 			standIn = p.hireLike(p.name + "2")
 		}
 		days := map[string]int{"3": 3, "1": 1, "14": 14}[f.choose("days", "3", "1", "14")]
-		p.handOver(p, standIn, w.now().AddDate(0, 0, days-1).Format(time.DateOnly))
+		by := map[string]*person{"self": p, "leader": p.box.person("leader")}[f.choose("by", "self", "self", "leader")]
+		by.handOver(p, standIn, w.now().AddDate(0, 0, days-1).Format(time.DateOnly))
 	default:
 		by, next := f.choose("by", "leader", "self", "nobody"), p.hireLike(p.name)
 		if by == "self" {

@@ -119,6 +119,12 @@ func (w *world) unpack(body []byte) (text string) {
 	return text
 }
 
+// finds reports whether a person's search returns a matter.
+func (p *person) finds(m *matter) bool {
+	m.w.check(p.box.index.CatchUp(m.w.t.Context(), indexing.Source(p.box.Box.Box)))
+	return strings.Contains(p.must("POST", "/search", object{"q": topic}, nil).Body.String(), m.id)
+}
+
 // sighting says that a route showed a marker to a person.
 type sighting struct {
 	*marker

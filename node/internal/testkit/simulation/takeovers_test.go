@@ -134,7 +134,10 @@ func TestACaseThatSkippedItsAcceptanceAsksForTheCheck(t *testing.T) {
 		for _, c := range []struct {
 			words  string
 			answer object
-		}{{"家庭暴力核查", object{"violence_check": "suspected"}}, {"求助途径", object{"violence_reported": true}}} {
+		}{
+			{"家庭暴力核查", object{"violence_check": "suspected"}},
+			{"求助途径", object{"violence_reported": true, "sessions/0/held_at": w.now().UnixMilli(), "sessions/0/result": "none"}},
+		} {
 			if !asks(c.words) {
 				t.Errorf("the page does not ask for %s", c.words)
 			}
