@@ -217,6 +217,17 @@ func TestCountyAgreedOperationsAreLinearizable(t *testing.T) {
 	if os.Getenv("FENGQIAO_FAULTS") == "full" {
 		rounds, outage = 12, 20*time.Second // long enough for elections
 	}
+	// The checker's memory grows with the square of the history. So the clients run freely only around each disturbance,
+	// and in between they all start on the same tick.
+	const edge, tick = 150 * time.Millisecond, 100 * time.Millisecond
+	var calm atomic.Bool
+	wait := func() {
+		time.Sleep(edge)
+		calm.Store(outage > 2*edge)
+		time.Sleep(outage - 2*edge)
+		calm.Store(false)
+		time.Sleep(edge)
+	}
 	var mu sync.Mutex
 	var history []porcupine.Operation
 	var term, agreed atomic.Uint64
@@ -226,6 +237,9 @@ func TestCountyAgreedOperationsAreLinearizable(t *testing.T) {
 	for client := range 6 {
 		work.Go(func() {
 			for n := client; ctx.Err() == nil; n++ {
+				if calm.Load() {
+					time.Sleep(tick - time.Since(begun)%tick)
+				}
 				to := seating{term: term.Load() + 1, holder: n % len(members)}
 				op := porcupine.Operation{ClientId: client, Input: to, Call: int64(time.Since(begun))}
 				out, kept := move(t, members[0], members[client%len(members)], members, to)
@@ -249,9 +263,9 @@ func TestCountyAgreedOperationsAreLinearizable(t *testing.T) {
 	}
 	// A slow machine needs more rounds for a history that is worth checking.
 	const enough = 10
-	disturb(t, members, rounds, outage)
+	disturb(t, members, rounds, wait)
 	for agreed.Load() < enough && time.Since(begun) < 2*time.Minute {
-		disturb(t, members, rounds, outage)
+		disturb(t, members, rounds, wait)
 	}
 	stop()
 	work.Wait()
@@ -260,16 +274,19 @@ func TestCountyAgreedOperationsAreLinearizable(t *testing.T) {
 	if done < enough {
 		t.Fatalf("only %d of %d moves were agreed on", done, len(history))
 	}
-	if result := porcupine.CheckOperationsTimeout(seatModel, history, time.Minute); result != porcupine.Ok {
-		t.Fatalf("%s: no order explains the answers to %d moves", result, len(history))
+	switch porcupine.CheckOperationsTimeout(seatModel, history, time.Minute) {
+	case porcupine.Illegal:
+		t.Fatalf("no order explains the answers to %d moves", len(history))
+	case porcupine.Unknown:
+		t.Fatalf("the checker ran out of time on %d moves", len(history))
 	}
 	t.Logf("%d moves, %d agreed on", len(history), done)
 }
 
 // disturb hands the lead round and takes one after another off its lines.
-func disturb(t *testing.T, members []*Member, rounds int, outage time.Duration) {
+func disturb(t *testing.T, members []*Member, rounds int, wait func()) {
 	for i := range rounds {
-		time.Sleep(outage)
+		wait()
 		leader := slices.IndexFunc(members, func(m *Member) bool { return m.sequencer.Leads() })
 		if leader >= 0 {
 			next := members[(leader+1)%len(members)].o.Self.Member.Origin()
@@ -279,10 +296,10 @@ func disturb(t *testing.T, members []*Member, rounds int, outage time.Duration) 
 		}
 		hit := members[i%len(members)]
 		hit.link.Hold(true)
-		time.Sleep(outage)
+		wait()
 		hit.link.Hold(false)
 	}
-	time.Sleep(outage)
+	wait()
 }
 
 // TestSeatModelSeesAWrongAnswer: a checker that cannot fail proves nothing.
