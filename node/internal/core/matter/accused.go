@@ -400,15 +400,24 @@ func (b *Matters) KeepNamed(ctx context.Context) error {
 }
 
 // callForHandler runs KeepNamed at once if none of an accusation's readers can take its next step.
+// It also looks at the other accusations of the complaint, whose readers this one may accuse.
 func (b *Matters) callForHandler(def *domain.Definition, r *domain.Record) error {
 	if !domain.Accuses(def, r.Bare()) {
 		return nil
 	}
+	p := b.Policy.Load()
 	of, err := b.AccusedOf(r)
-	if len(b.Policy.Load().MissingHandler(def, r, of, domain.Named(def, r))) > 0 {
-		b.wakeKeepNamed()
+	relatives, unread := b.Relatives(r)
+	for _, each := range append(relatives, r) {
+		kind, known := p.Definition(each.Definition)
+		if !known || !domain.Accuses(kind, each.Bare()) {
+			continue
+		}
+		if named := domain.Named(kind, each); each != r && len(named) == 0 || len(p.MissingHandler(kind, each, of, named)) > 0 {
+			b.wakeKeepNamed()
+		}
 	}
-	return err
+	return errors.Join(err, unread)
 }
 
 func (b *Matters) wakeKeepNamed() {
