@@ -21,6 +21,10 @@ const acceptedUnderAccusation = `a.duty event.register m1; a.duty to_mediation m
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"one accusation accuses the only reader of another": `a.duty event.register m1; a.duty split m1; a.duty amend m1 restricted=informer
+		a.duty to_petition m1.event; a.petition amend m1.event.petition class=any; a.petition name m1.event.petition accused=a.duty`,
+	"a late file is opened from its card": `a.duty event.register m1; line cut A; a.duty amend m1 restricted=informer
+		c.officer recall m1 to=B; a.duty name m1 assigned=a.grid; tree merge B; a.grid attach m1; line heal all`,
 	"who enters a late note does not become its author": `a.duty event.register m1; line cut A; c.officer recall m1; a.duty amend m1
 		c.officer resolve m1; a.duty reject m1; line heal all; c.officer amend m1 restricted=sexual; c.officer decide m1
 		c.officer decide m1; c.officer offer m1; a.leader take_over m1`,

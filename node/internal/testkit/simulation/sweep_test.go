@@ -15,7 +15,9 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/host/indexing"
+	"github.com/fengqiao/fengqiao/node/internal/inside"
 )
 
 // reading is a route that shows something.
@@ -91,12 +93,29 @@ func (w *world) addresses(path string, m *matter) (all []string) {
 		for _, file := range m.record().Files {
 			values["hash"] = append(values["hash"], fmt.Sprintf("%x", file.Hash[:]))
 		}
+		values["hash"] = append(values["hash"], m.filesOnCards()...)
 		values["paper"] = m.printable
 	}
 	for _, value := range values[found[1]] {
 		all = append(all, w.addresses(strings.Replace(path, found[0], value, 1), m)...)
 	}
 	return all
+}
+
+// filesOnCards returns the hashes of the attachments that had no effect. The cards that ask for a decision link them.
+func (m *matter) filesOnCards() (hashes []string) {
+	r := m.record()
+	b := m.w.box(r.Custodian)
+	shadow, err := inside.Of(b).Shadow(r.ID)
+	m.w.check(err)
+	theirs, ours, err := inside.Of(b).UnappliedOn(b.Policy.Load(), r, shadow)
+	m.w.check(err)
+	for _, step := range append(theirs, ours...) {
+		if hash, attaches := step.Open[domain.InFile].(string); attaches {
+			hashes = append(hashes, hash)
+		}
+	}
+	return hashes
 }
 
 // tags matches markup, and the footer that says who printed a paper.
