@@ -66,7 +66,7 @@ type disk struct {
 type faults struct {
 	syncs  int    // this many syncs from now succeed, then one fails; -1 never
 	suffix string // of the files whose syncs count
-	short  bool   // writes take half
+	short  bool   // writes take about half
 }
 
 const rootID = 1
@@ -127,8 +127,9 @@ func rename(from *node, old string, to *node, name string) {
 }
 
 func (d *disk) write(n *node, at int64, b []byte) (int, syscall.Errno) {
-	if d.faults.short && len(b) > 1 {
-		b = b[:len(b)/2]
+	if d.faults.short { // A local file system stops between pages, so never inside a sector.
+		end := ((at+int64(len(b)/2))/sector + 1) * sector
+		b = b[:min(end-at, int64(len(b)))]
 	}
 	var fresh []int64
 	for p := at / page; p <= (at+int64(len(b))-1)/page; p++ {

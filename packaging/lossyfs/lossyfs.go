@@ -169,7 +169,7 @@ func (f *FS) Cut(seed int64) { f.command("cut", seed, "") }
 // its data be lost.
 func (f *FS) FailSync(suffix string, after int) { f.command("sync", int64(after), suffix) }
 
-// ShortWrites lets writes take half of what they are given.
+// ShortWrites lets writes take half of what they are given, and the rest of that sector.
 func (f *FS) ShortWrites(on bool) {
 	n := int64(0)
 	if on {
