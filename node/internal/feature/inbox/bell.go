@@ -25,6 +25,7 @@ var ringingSources = []string{"matters", "mentions", "conflicts", "citizens", "c
 	"reviews", "supervision"}
 
 // bell returns the signals of the rows that are shown, the newest first.
+// They stand on every page, where visitors can read them, so an accusation gives only its number unless somebody must go at once.
 func bell(v *view.Viewer, groups []InboxGroup) []InboxSignal {
 	all, seen := []InboxSignal{}, map[string]bool{}
 	for _, g := range groups {
@@ -35,6 +36,8 @@ func bell(v *view.Viewer, groups []InboxGroup) []InboxSignal {
 			for _, s := range signals(v, row) {
 				if v.Caller.Away {
 					s.Text = ""
+				} else if f := row.Matter; f != nil && s.Why != "emergency" && domain.Accuses(f.Def, f.Record) {
+					s.Text = cmp.Or(f.Record.Number, f.Def.Title.In(v.Lang))
 				}
 				if !seen[s.Key] {
 					seen[s.Key], all = true, append(all, s)

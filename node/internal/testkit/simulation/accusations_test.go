@@ -91,3 +91,19 @@ func TestAComplaintDoesNotGoWhereOnlyTheAccusedWorks(t *testing.T) {
 		w.playAll(t, "a.duty dispatch m1 to=A.village")
 	})
 }
+
+func TestTheBellNamesAnAccusationByItsNumber(t *testing.T) {
+	t.Parallel()
+	run(t, "bell", noRoutes, func(w *world) {
+		w.playAll(t, "citizen report m1 confidential=yes; time pass 1m; citizen follow m1")
+		var waiting struct{ Bell []struct{ Text string } }
+		if w.person("a.duty").must("GET", "/inbox", nil, &waiting); len(waiting.Bell) == 0 {
+			t.Error("nothing rings")
+		}
+		for _, signal := range waiting.Bell {
+			if signal.Text != w.matter("m1").record().Number {
+				t.Errorf("every page shows %q", signal.Text)
+			}
+		}
+	})
+}
