@@ -21,6 +21,8 @@ const acceptedUnderAccusation = `a.duty event.register m1; a.duty to_mediation m
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"a unit's reply on a restricted matter counts": `citizen report m1; a.duty amend m1 restricted=sexual; time pass 192h; time pass 192h
+		a.duty split m1 to=A.village; a.cadre reply m1.event; time pass 1m`,
 	"one accusation accuses the only reader of another": `a.duty event.register m1; a.duty split m1; a.duty amend m1 restricted=informer
 		a.duty to_petition m1.event; a.petition amend m1.event.petition class=any; a.petition name m1.event.petition accused=a.duty`,
 	"a late file is opened from its card": `a.duty event.register m1; line cut A; a.duty amend m1 restricted=informer

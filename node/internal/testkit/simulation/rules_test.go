@@ -518,10 +518,12 @@ func (w *world) watchFigures(f *form) (judge func()) {
 	wasAccusation := accuses(f.m.at(f.by.box).Open)
 	return func() {
 		uncounted := !wasAccusation && accuses(f.m.at(f.by.box).Open)
+		answered := f.verb == "reply" && slices.ContainsFunc(f.markers, isForOutsiders) // No desk checks it on a restricted matter.
 		for fig, now := range f.by.box.figures(assessed) {
 			was := totals[fig]
 			gain := now.N**cmp.Or(was.Of, new(int64(1))) - was.N**cmp.Or(now.Of, new(int64(1)))
-			if !uncounted && gain != 0 && gain > 0 == (fig.Better == figure.More) {
+			earned := answered && fig.ID == "reply_rate"
+			if !uncounted && !earned && gain != 0 && gain > 0 == (fig.Better == figure.More) {
 				w.fail("7 a unit improves a figure by "+f.verb, "%s went from %s to %s", fig.ID, was.Text, now.Text)
 			}
 		}
