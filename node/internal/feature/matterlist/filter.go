@@ -184,7 +184,7 @@ func (s *selection) takes(f lookup.Found) (bool, error) {
 		lacks(want.Outcome, values[facets.Outcome]...),
 		lacks(want.Mediator, values[facets.Mediator]...),
 		lacks(want.Typical, values[facets.Typical]...),
-		want.Holder != "" && !slices.Contains(s.unitsOf(f), want.Holder),
+		want.Holder != "" && !slices.Contains(s.unitsOf(records.Unit(def, r), records.Turn(r)), want.Holder),
 		want.Kind != "" && !slices.Contains(parts(want.Kind), def.ID),
 		want.State != "" && !slices.Contains(parts(want.State), r.State),
 		want.Open == "false" && records.IsOpen(def, r),
@@ -200,10 +200,9 @@ func (s *selection) takes(f lookup.Found) (bool, error) {
 
 // unitsOf returns the units under which a matter is filtered and counted. As in an assessment, the work of a grid is also
 // that of its village. A list of deadlines goes by who answers for them, as the figure of overdue matters does.
-func (s *selection) unitsOf(f lookup.Found) []string {
-	unit := records.Unit(f.Def, f.Record)
+func (s *selection) unitsOf(unit, turn string) []string {
 	if s.filter.Clock != "" {
-		unit = records.Turn(f.Record)
+		unit = turn
 	}
 	p := s.view.Policy
 	units, tenant := []string{unit}, p.TenantOf(unit)

@@ -30,9 +30,9 @@ func (b *lists) list(c *route.Call, in ListQuery) (MatterList, error) {
 		most = quickEffort
 	}
 	out := MatterList{AsOf: s.view.Now}
-	counts := newListFacets()
+	counts := newListFacets(b.traits.For(s.view))
 	out.IDs, out.More, err = s.ordered(c.Context, in, most, func(f lookup.Found) error {
-		counts.add(s, f)
+		counts.add(f)
 		if domain.Accuses(f.Def, f.Record) && !f.Withheld || records.Mistaken(f.Record) && !records.IsOpen(f.Def, f.Record) {
 			out.Uncounted++
 		}
@@ -46,7 +46,7 @@ func (b *lists) list(c *route.Call, in ListQuery) (MatterList, error) {
 	if err != nil {
 		return out, err
 	}
-	if out.Facets = counts.named(s.viewer); s.search != nil {
+	if out.Facets = counts.named(s); s.search != nil {
 		if out.Search, err = s.explain(c.Context, out.IDs); err != nil {
 			return out, err
 		}

@@ -4,6 +4,7 @@ package matterlist
 
 import (
 	"sync"
+	"unique"
 
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
@@ -14,6 +15,7 @@ type lists struct {
 	app *app.App
 	// exporting is held while a request for full values is read and changed.
 	exporting sync.Mutex
+	traits    view.Memo[unique.Handle[traits]]
 }
 
 // New registers the feature.
