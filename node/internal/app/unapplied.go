@@ -2,6 +2,7 @@ package app
 
 import (
 	"errors"
+	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -37,6 +38,23 @@ func (r Records) eachUnappliedOn(id envelope.RecordID, kind string, visit func(*
 		err = visit(record, steps[i])
 	}
 	return err
+}
+
+// WithoutEffect returns the steps on a record that came late or lost a conflict, decided or not. A step may be listed twice.
+func (r Records) WithoutEffect(record *domain.Record) ([]domain.LateStep, error) {
+	steps := slices.Clone(record.Late)
+	shadow, err := r.core.Shadow(record.ID)
+	if err != nil || shadow == nil {
+		return steps, err
+	}
+	for _, refused := range shadow.Refused {
+		op, err := envelope.Decode(refused.Bytes)
+		if err != nil {
+			return nil, err
+		}
+		steps = append(steps, domain.Said(op, refused.Verdict))
+	}
+	return steps, nil
 }
 
 // EachConflict visits the records with steps that await a decision, until visit returns false. Theirs are the steps of others on

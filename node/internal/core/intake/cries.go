@@ -26,6 +26,8 @@ type openCry struct {
 	alarm *domain.Record
 	about *domain.Record     // the matter that people work on now, or nil
 	def   *domain.Definition // of about, or nil
+	// passedTo is the matter that got the words of an addition which came before it, or nil.
+	passedTo *domain.Record
 }
 
 // eachCry visits the open alarms of danger at a tenant's desk. One that fails hides no other.
@@ -37,6 +39,9 @@ func (in Intake) eachCry(tenant string, visit func(openCry) error) (failed error
 				seen[alarm.ID] = true
 				about, err := in.subjectOf(alarm)
 				c := openCry{alarm: alarm, about: about}
+				if about != nil && err == nil {
+					c.passedTo, err = in.passedTo(about)
+				}
 				if about != nil {
 					c.def, _ = in.matters.Policy.Load().Definition(about.Definition)
 				}
@@ -65,6 +70,17 @@ func (in Intake) subjectOf(alarm *domain.Record) (*domain.Record, error) {
 	return cmp.Or(lead, r), err
 }
 
+func (in Intake) passedTo(addition *domain.Record) (*domain.Record, error) {
+	if !Joined(addition) {
+		return nil, nil
+	}
+	origin, err := in.addedTo(addition)
+	if origin == nil {
+		return nil, err
+	}
+	return in.leading(origin)
+}
+
 // handled reports whether the alarm is acknowledged and judged. One that was meant for another desk waits for that desk.
 func (c openCry) handled() bool {
 	_, elsewhere := c.relayed()
@@ -76,7 +92,11 @@ func (c openCry) relayed() (Cry, bool) {
 	if c.about == nil {
 		return Cry{}, false
 	}
-	return Cry{Key: c.alarm.ID.String(), Tenant: deskOf(c.about), About: c.about}, deskOf(c.about) != c.alarm.Custodian
+	about := c.about
+	if c.passedTo != nil && deskOf(about) == c.alarm.Custodian {
+		about = c.passedTo
+	}
+	return Cry{Key: c.alarm.ID.String(), Tenant: deskOf(about), About: about}, deskOf(about) != c.alarm.Custodian
 }
 
 // relayCries rings here for what another desk heard about a matter of this one.

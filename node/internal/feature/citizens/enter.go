@@ -12,12 +12,14 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/files"
 	"github.com/fengqiao/fengqiao/node/internal/core/intake"
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
+	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 // wishes tells what each is as an event: its type and its line of business.
@@ -247,12 +249,40 @@ func (b *Citizens) checkReceipt(r *domain.Record, a *arrival) error {
 	switch i := slices.IndexFunc(replaced, func(old replacedReceipt) bool { return old.Number == a.Number }); {
 	case err != nil:
 		return err
-	case i < 0: // A restored box may lack the receipt, or know an earlier one.
-		return errNotYet
+	case i < 0:
+		return b.checkLateReceipt(holder, a)
 	case a.at > replaced[i].at:
 		return errReplaced
 	}
 	return nil
+}
+
+// checkLateReceipt is checkReceipt for one that was handed out behind a cut line, by a step that had no effect.
+// It counts until the office dismisses that step or gives another receipt.
+func (b *Citizens) checkLateReceipt(r *domain.Record, a *arrival) error {
+	steps, err := b.app.Records.WithoutEffect(r)
+	if err != nil {
+		return err
+	}
+	for _, late := range steps {
+		i := slices.IndexFunc(late.Sealed, func(f envelope.SealedField) bool { return f.Path == fieldReceipt && f.Part == seal.Full })
+		if late.Step != stepGive || i < 0 {
+			continue
+		}
+		secret, err := b.app.Records.Inspect(r).Field(late.Sealed[i])
+		if err != nil && !ledger.Unreadable(err) {
+			return err
+		}
+		if number, _, ok := readSecret(secret); !ok || number != a.Number {
+			continue
+		}
+		replaces := func(e domain.Entry) bool { return givesReceipt(e) && late.At < e.At && e.At < a.at }
+		if r.Quotes(late.Op) || slices.ContainsFunc(r.Steps, replaces) {
+			return errReplaced
+		}
+		return nil
+	}
+	return errNotYet // A restored box may lack the receipt, or know an earlier one.
 }
 
 // keepFromReplaced enters what a portal took before it knew of the replacement. The desk reads it, and no receipt shows it.

@@ -98,7 +98,7 @@ type replacedReceipt struct {
 func (b *Citizens) replacedReceipts(r *domain.Record) (all []replacedReceipt, err error) {
 	for _, e := range r.Steps {
 		for _, was := range e.WasSealed {
-			if e.Step != stepGive || was.Path != fieldReceipt || was.Part != seal.Full {
+			if !givesReceipt(e) || was.Path != fieldReceipt || was.Part != seal.Full {
 				continue
 			}
 			secret, err := b.app.Records.Carry(r, b.portal).Field(was)

@@ -23,6 +23,9 @@ import (
 
 const stepGive = "give_receipt"
 
+// givesReceipt reports whether a step gave a receipt, or adopted a late one that did.
+func givesReceipt(e domain.Entry) bool { return e.Step == stepGive || e.Inputs["step"] == stepGive }
+
 // secretOf is how a receipt lies in the matter: the window, its number, and the key
 // under which answers are sealed.
 func secretOf(window, number string, key []byte) string {

@@ -56,6 +56,13 @@ func (f *form) becameEvent(event *domain.Record) {
 	}
 }
 
+// keepsCriesApart reports whether a cry that is added to a matter may become an event of its own. That is so where the desk
+// does not read the matter, and after it has dismissed a late receipt.
+func (m *matter) keepsCriesApart() bool {
+	r := m.record()
+	return m.kind.ID != records.KindEvent || r.State == domain.StateConverted || m.receiptDismissed
+}
+
 // criesRing is rule 10: each cry raises an alarm of its own at once, even over a cut line, the alarm
 // rings until the desk calls it off, and the desk which has the matter hears it too.
 func (w *world) criesRing(f *form) {
@@ -74,7 +81,7 @@ func (w *world) criesRing(f *form) {
 	for _, b := range w.boxes {
 		for _, a := range w.criesAt(b) {
 			ringing[a.ID], desks = true, append(desks, b.code)
-			if cried && !w.cries.heard[a.ID] && a.Record != "" && (f.m.kind.ID != records.KindEvent || f.m.record().State == domain.StateConverted) {
+			if cried && !w.cries.heard[a.ID] && a.Record != "" && f.m.keepsCriesApart() {
 				f.becameEvent((&matter{w: w, id: a.Record}).record())
 			}
 		}

@@ -25,6 +25,8 @@ type model struct {
 
 type matter struct {
 	shelved bool // It has ended, and is judged only once a month until somebody touches it.
+	// receiptDismissed is set once somebody has decided against a receipt that was handed out during a cut.
+	receiptDismissed bool
 
 	w            *world
 	name, id     string

@@ -237,6 +237,9 @@ func (f *form) decide() bool {
 		choice = choices[len(choices)-1]
 	}
 	body := object{"seen": card.Version, "inputs": choice.Inputs, "note": "已核对"}
+	if late.Said.Step == "give_receipt" && choice.Step != "put_aside" && choice.Inputs["step"] == "" {
+		f.m.receiptDismissed = true
+	}
 	return f.send(domain.Step{ID: choice.Step + " of " + late.Said.Step}, f.m.path("/steps/", choice.Step), body, nil)
 }
 

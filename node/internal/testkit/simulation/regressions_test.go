@@ -21,6 +21,10 @@ const acceptedUnderAccusation = `a.duty event.register m1; a.duty to_mediation m
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"a cry comes with a late receipt": lateReceipt + `citizen follow m1 cry=yes; b.duty decide m1; citizen follow m1 cry=yes`,
+	"a cry comes with a receipt that lost a conflict": `a.station event.record m1; a.mayor offer m1; line cut A; b.leader return_offer m1
+		a.duty hand_receipt m1; a.duty card m1 note=yes; c.officer recall m1; citizen follow m1; line heal all; citizen follow m1 cry=yes`,
+	"a cry comes with a dismissed receipt": lateReceipt + `b.duty decide m1 choice=last; citizen follow m1 cry=yes; time pass 1m`,
 	"a unit's reply on a restricted matter counts": `citizen report m1; a.duty amend m1 restricted=sexual; time pass 192h; time pass 192h
 		a.duty split m1 to=A.village; a.cadre reply m1.event; time pass 1m`,
 	"one accusation accuses the only reader of another": `a.duty event.register m1; a.duty split m1; a.duty amend m1 restricted=informer
