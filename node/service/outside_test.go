@@ -18,6 +18,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 const (
@@ -123,6 +124,29 @@ func TestOrdinaryComplaintsAreNotHeld(t *testing.T) {
 	for _, text := range linesOf(t, "complaints.txt", 50) {
 		if r := b.fromOutside(text, false, nil); !slices.Equal(b.whoSees(r.ID), b.whoSees(b.fromOutside("路灯坏了", false, nil).ID)) {
 			t.Errorf("%s is read only by %v", text, b.whoSees(r.ID))
+		}
+	}
+}
+
+func TestAnAccusationMayGiveOnlyAColleaguesName(t *testing.T) {
+	t.Parallel()
+	b := newDesk(t)
+	fixture.Hire(t, b.Box, fixture.Account("fang", "方国栋", domain.RoleLeader, township))
+	for text, accuses := range map[string]bool{
+		"举报方国栋收受砂场老板贿赂":    true,
+		"方国栋收了两万元好处费":      true,
+		"方国栋把低保名额给了自己亲戚":   true,
+		"问上次反映方国栋拿钱的事办得怎样": true,
+		"方国栋反映有人冒领补贴":      false,
+		"请方国栋来看看漏水的水管":     false,
+		"邻居赵四收了两万元好处费":     false,
+	} {
+		out, err := b.Similar(t.Context(), b.people["night"], "event", map[string]any{"title": text}, "")
+		if proposed := out.Protect != nil && out.Protect.Value == matter.Informed; err != nil || proposed != accuses {
+			t.Errorf("%s: the desk is offered %+v, %v", text, out.Protect, err)
+		}
+		if held := b.fromOutside(text, false, nil).Text(records.FieldRestricted) == matter.Informed; held != accuses {
+			t.Errorf("%s: held when it comes from outside: %t", text, held)
 		}
 	}
 }

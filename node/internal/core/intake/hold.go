@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
@@ -43,19 +42,12 @@ func cuesIn(text string) (informer bool, other string, err error) {
 // reasonToHold returns why a text is to be restricted, or "". A text that is restricted for
 // another reason would still be read by every officer, so one that names an officer is an informer's.
 func (in Intake) reasonToHold(tenant, text string, confidential bool) (string, error) {
-	informer, other, err := cuesIn(text)
-	if informer || confidential || (other != "" || strings.Contains(text, "举报")) && in.namesColleague(tenant, text) {
+	ofOfficials := in.matters.AsOfficials(tenant, text)
+	informer, other, err := cuesIn(text + "\n" + ofOfficials)
+	if informer || confidential || (other != "" || strings.Contains(text, "举报")) && ofOfficials != "" {
 		return matter.Informed, err
 	}
 	return other, err
-}
-
-// namesColleague reports whether a text holds the full name of somebody who has an account here.
-func (in Intake) namesColleague(tenant, text string) bool {
-	return slices.ContainsFunc(in.matters.Policy.Load().People(tenant), func(id envelope.RecordID) bool {
-		name, known := in.matters.PersonalName(id)
-		return known && len([]rune(name)) > 1 && strings.Contains(text, name)
-	})
 }
 
 // hold restricts a report if it asks for that, and names its first readers.

@@ -84,6 +84,10 @@ func (v *Viewer) Protect(def *domain.Definition, fields map[string]any) (*api.Pr
 			}
 		}
 	}
+	ofOfficials := v.Box.AsOfficials(v.Policy.TenantOfCaller(v.Caller), said.String())
+	if slices.ContainsFunc(cues, func(c catalog.Cue) bool { return c.Reason == matter.Informed && c.Told(ofOfficials) != "" }) {
+		return propose(matter.Informed, v.Say("像是反映本单位工作人员的问题", "it seems to accuse somebody who works here")), nil
+	}
 	return nil, nil
 }
 
