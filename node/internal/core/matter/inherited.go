@@ -35,8 +35,10 @@ func (t *Turn) guardInherited(by envelope.Actor, before, after *domain.Record) e
 		return nil
 	}
 	accused, dated := policy.Accused(inherited.Accused), after.Protected(&domain.Protection{Began: inherited.Began})
-	named := func(account string) bool {
-		return !slices.Contains(before.List(domain.FieldAssigned), account) && accused.Involves(p, dated, account)
+	namesAccused := func(path string) bool {
+		return slices.ContainsFunc(after.List(path), func(account string) bool {
+			return !slices.Contains(before.List(path), account) && accused.Involves(p, dated, account)
+		})
 	}
 	switch {
 	case domain.Accuses(def, after): // guardAccused judges it.
@@ -46,8 +48,10 @@ func (t *Turn) guardInherited(by envelope.Actor, before, after *domain.Record) e
 	case after.Holder != before.Holder && after.Holder != after.Custodian && onlyAccusedWork(p, def, dated, accused):
 		return errs.Wrong("to", "accused", p.Name(after.Holder)+"能办此件的人都应当回避，请换一个单位",
 			"Everybody who could handle it there must not know of it. Choose another office.")
-	case slices.ContainsFunc(after.List(domain.FieldAssigned), named):
-		return errs.Wrong(domain.FieldAssigned, "accused", "所选人员中有应当回避的，请另选", "One of these people must not know of it. Choose others.")
+	case namesAccused(domain.FieldAssigned):
+		return mustNotKnow(domain.FieldAssigned)
+	case namesAccused(domain.FieldResponsible):
+		return mustNotKnow(domain.FieldResponsible)
 	case len(after.Copies) > len(before.Copies), len(after.Assists) > len(before.Assists), after.Offer != nil && before.Offer == nil,
 		len(after.Children) > len(before.Children), after.Merged() && !before.Merged():
 		return errs.Wrong("", "accused", "同一件事已登记为检举控告，本件不能抄告、协办、移交或归并，请在那一件上办理",
@@ -58,6 +62,10 @@ func (t *Turn) guardInherited(by envelope.Actor, before, after *domain.Record) e
 		return c.wrong.OrNil()
 	}
 	return nil
+}
+
+func mustNotKnow(path string) error {
+	return errs.Wrong(path, "accused", "所选人员中有应当回避的，请另选", "One of these people must not know of it. Choose others.")
 }
 
 // onlyAccusedWork reports whether those who could move a matter on at its holder are all accused.

@@ -74,6 +74,9 @@ func (s *service) obstacle(p *policy.Policy, d *matter.Draft, r *domain.Record, 
 		}
 		return nil
 	}
+	if err := s.refuseAccusation(p, r); err != nil {
+		return err
+	}
 	if p.WithholdsReporter(d.Caller, r) {
 		return errs.Wrong("", "reporter_withheld", "反映人的姓名和电话由指挥室保管，请指挥室转办，或先提供给您",
 			"The desk keeps the reporter's name and telephone. Ask the desk to convert the matter, or to release them first.")
@@ -89,6 +92,24 @@ func (s *service) obstacle(p *policy.Policy, d *matter.Draft, r *domain.Record, 
 		sources, carried := d.Step.Opens.Carry[key]
 		return carried && d.Step.Opens.Values[key] == "" && !slices.ContainsFunc(strings.Split(sources, "|"), r.Has)
 	})
+}
+
+// refuseAccusation refuses a matter whose words have become an accusation by an earlier conversion. Another conversion would
+// bring them to further readers. The parts of a call have words of their own, and may still be converted.
+func (s *service) refuseAccusation(p *policy.Policy, r *domain.Record) error {
+	if !domain.ProtectionOf(r).Accuses {
+		return nil
+	}
+	relatives, err := s.app.Records.Relatives(r)
+	for _, other := range relatives {
+		origin, relation := records.Origin(other)
+		def, known := p.Definition(other.Definition)
+		if known && origin == r.ID && relation == records.RelationConvertedFrom && domain.Accuses(def, other.Bare()) {
+			return errs.Wrong("", "accused", "同一件事已登记为检举控告，本件不能再转办，请在那一件上办理",
+				"The same complaint is an accusation, so this matter is not converted again. Work on the accusation.")
+		}
+	}
+	return err
 }
 
 // findsNobody reports whether a step converts a matter to a kind on which nobody at its tenant works.

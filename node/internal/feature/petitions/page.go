@@ -178,6 +178,8 @@ func adapt(v *view.Viewer, f lookup.Found, a *api.Action) {
 			l, _ := letterToServe(v.Policy, f.Def, f.Record, code)
 			return l.Awaits() && !startsPeriod(f.Def, f.Record, l)
 		}, v.Say("没有其他待送达的文书", "No other letter waits to be served."))
+	case records.StepForward:
+		a.NoteTitle = v.Say("转送说明（印在转送函上）", "Note (printed on the covering letter)")
 	case stepCharge:
 		a.Fields = nil // The box enters the leader who presses it.
 	}

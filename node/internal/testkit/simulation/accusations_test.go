@@ -107,3 +107,39 @@ func TestTheBellNamesAnAccusationByItsNumber(t *testing.T) {
 		}
 	})
 }
+
+func TestTheSourceOfAnAccusationIsNotSpread(t *testing.T) {
+	t.Parallel()
+	o := run(t, "source", everydayRoutes, func(w *world) {
+		w.playAll(t, `a.duty event.register m1; a.duty to_petition m1; a.petition register m1.petition class=accusation accused=a.leader
+			a.duty come_back m1`)
+		if w.play(move{who: "a.duty", verb: "to_mediation", matter: "m1"}) {
+			t.Error("it became a mediation case")
+		}
+		dispatch := func(leader string) response {
+			in := object{"fields": object{"responsible": []string{w.person(leader).id}}, "inputs": object{"to": w.person("a.station").org}}
+			return w.person("a.duty").call("POST", w.matter("m1").path("/steps/dispatch"), in, nil)
+		}
+		if got := dispatch("a.leader"); got.ok() || !strings.Contains(got.Body.String(), "应当回避") {
+			t.Errorf("with the accused as its responsible leader: %s", got.Body)
+		}
+		if got := dispatch("a.mayor"); !got.ok() {
+			t.Errorf("with another responsible leader: %s", got.Body)
+		}
+		w.settle()
+	})
+	if len(o.failures) > 0 {
+		t.Error(o.failures)
+	}
+}
+
+func TestTheFormSaysThatAForwardingNoteIsPrinted(t *testing.T) {
+	t.Parallel()
+	run(t, "note", noRoutes, func(w *world) {
+		w.playAll(t, accusedConverter)
+		forward := first(w.person("a.petition").offers(w.matter("m1.petition")), func(a action) bool { return a.Step == "forward" })
+		if !strings.Contains(forward.NoteTitle, "转送函") {
+			t.Errorf("its note is labelled %q", forward.NoteTitle)
+		}
+	})
+}
