@@ -102,7 +102,7 @@ export const t = dictionary({
     zh: '清单没有列完：排序、地图和打印只含这 {n} 件。请加日期或其他条件。',
     en: 'The list is incomplete: order, map and print cover these {n}. Add dates or filters.',
   },
-  uncounted: { zh: '其中 {n} 件不计入统计', en: '{n} of them not counted in the figures' },
+  uncounted: { zh: '，其中 {n} 件不计入统计', en: ', {n} of them not counted in the figures' },
   menu: { zh: '更多操作', en: 'More actions' },
   views: { zh: '视图', en: 'Views' },
   noView: { zh: '您没有这个视图，请在“视图”里另选一个', en: 'You do not have this view. Choose another under Views.' },

@@ -2,7 +2,6 @@ package matterlist
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -80,33 +79,65 @@ func (l *listFacets) byCode() facets.Counts {
 
 // named lists each facet's values, the most frequent first.
 func (l *listFacets) named(s *selection) map[string][]api.FacetCount {
-	holders, sources := tally{}, tally{}
+	v := s.view
+	holders, sources, states := tally{}, tally{}, tally{}
 	for handle, n := range l.shown {
 		t := handle.Value()
 		for _, unit := range s.unitsOf(t.unit, t.turn) {
-			holders.add(unit, n, s.view.Policy.Name)
+			holders.add(unit, n, v.Policy.Name(unit), "")
 		}
-		sources.add(t.source, n, func(code string) string { return s.view.FieldText(t.def, view.SourceField(t.def), code) })
+		sources.add(t.source, n, v.FieldText(t.def, view.SourceField(t.def), t.source), t.def.Title.In(v.Lang))
 	}
-	out := facets.Named(s.view, l.byCode())
-	out["holder"], out["source"] = holders.sorted(), sources.sorted()
+	for _, matters := range []map[unique.Handle[traits]]int{l.shown, l.withheld} {
+		for handle, n := range matters {
+			t := handle.Value()
+			states.add(t.codes[facets.State], n, v.StateTitle(t.def, t.codes[facets.State]), t.def.Title.In(v.Lang))
+		}
+	}
+	out := facets.Named(v, l.byCode())
+	out["holder"], out["source"], out["state"] = holders.sorted(v), sources.sorted(v), states.sorted(v)
 	return out
 }
 
-// tally counts the values of one facet by their codes.
-type tally map[string]api.FacetCount
+// tally counts the values of one facet by their codes. Kinds may name one code differently, or use one word for different codes.
+type tally map[string]tallied
 
-// add counts n matters. Where two kinds name one code differently, the text that sorts first stands.
-func (t tally) add(code string, n int, text func(code string) string) {
+type tallied struct {
+	count        int64
+	texts, kinds []string
+}
+
+// add counts n matters of a kind. The kind is empty for a value that all kinds share.
+func (t tally) add(code string, n int, text, kind string) {
 	if code == "" {
 		return
 	}
-	before, name := t[code], text(code)
-	t[code] = api.FacetCount{Code: code, Text: min(name, cmp.Or(before.Text, name)), Count: before.Count + int64(n)}
+	with := func(sorted []string, s string) []string {
+		if at, found := slices.BinarySearch(sorted, s); !found && s != "" {
+			return slices.Insert(sorted, at, s)
+		}
+		return sorted
+	}
+	before := t[code]
+	t[code] = tallied{count: before.count + int64(n), texts: with(before.texts, text), kinds: with(before.kinds, kind)}
 }
 
-func (t tally) sorted() []api.FacetCount {
-	list := slices.AppendSeq([]api.FacetCount{}, maps.Values(t))
+// sorted names each value by every word that its rows show. One that shares a word with another value also names its kinds.
+func (t tally) sorted(v *view.Viewer) []api.FacetCount {
+	uses := map[string]int{}
+	for _, value := range t {
+		for _, text := range value.texts {
+			uses[text]++
+		}
+	}
+	list := []api.FacetCount{}
+	for code, value := range t {
+		text := strings.Join(value.texts, " / ")
+		if len(value.kinds) > 0 && slices.ContainsFunc(value.texts, func(text string) bool { return uses[text] > 1 }) {
+			text += v.Say("（"+strings.Join(value.kinds, "、")+"）", " ("+strings.Join(value.kinds, ", ")+")")
+		}
+		list = append(list, api.FacetCount{Code: code, Text: text, Count: value.count})
+	}
 	slices.SortFunc(list, func(a, b api.FacetCount) int {
 		return cmp.Or(cmp.Compare(b.Count, a.Count), strings.Compare(a.Code, b.Code))
 	})

@@ -46,3 +46,26 @@ func TestFacetsFollowEachChange(t *testing.T) {
 		compare("after its dispatch")
 	}
 }
+
+func TestStatesAreNamedAsTheirRowsNameThem(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	expect := func(want map[string]string) {
+		t.Helper()
+		got := map[string]string{}
+		for _, value := range list(b, "leader", matterlist.ListQuery{}).Facets["state"] {
+			got[value.Code] = value.Text
+		}
+		if !maps.Equal(got, want) {
+			t.Errorf("got %v, want %v", got, want)
+		}
+	}
+	b.MustCreate("duty", "event", "report", map[string]any{"title": "路灯不亮", "type": "01", "source": "phone"})
+	expect(map[string]string{"reported": "待受理"})
+	b.NewCase(nil)
+	expect(map[string]string{"reported": "待受理（事件）", "registered": "待受理（调解案件）"})
+	petition := map[string]any{"title": "欠薪", "channel": "visit", "class": "claim", "legal_route": "petition", "content": "欠薪",
+		"petitioners/0/name": "楼金花"}
+	b.Take("duty", b.MustCreate("duty", "petition", "", petition), "register", matter.Input{})
+	expect(map[string]string{"reported": "待受理（事件）", "registered": "已登记 / 待受理（信访事项、调解案件）"})
+}
