@@ -2,8 +2,16 @@
 # outside they hold it for the desk. A person decides either way. Of each
 # sentence the expressions in `but` are left out first; then one of `words`
 # gives the reason, with one of `near` in the same sentence where the cue has
-# any. Informer outranks the other reasons, of which the first that fits counts.
-# All are regular expressions, in which ~ stands for any of `near`.
+# any. A form proposes the first reason that fits. In what comes from outside,
+# informer outranks the others. All are regular expressions, in which ~ stands
+# for any of `near`. A colleague's full name is read as 干部.
+#
+# An official is said to be the offender. The other reasons would leave the matter open to them.
+- reason: informer
+  words: ['~[^，,]{0,8}(性侵|强奸|猥亵|性骚扰|家暴|家庭暴力)']
+  near: [干部, 支书, 书记, 村主任, 社区主任, 村长, 镇长, 乡长, 所长, 站长, 网格员, 民警, 协警, 值班员]
+  but: ['~[^，,]{0,6}(反映|来电|报告|上报|报称|发现|核实|核查|了解|得知|听|看到|接到|收到|接报|接警|怀疑|说|称|告知|制止|处理|处置|调解|调处|劝|走访|回访|排查|调查|询问|介入|到场|宣传|讲|开展|组织|参加|[反防]|对[^，,]{0,3}家)',
+    '(向|找|请|求|告诉|通知|联系)~']
 - reason: sexual
   words: [性侵, 强奸, 猥亵, 性骚扰, 性虐待, 偷拍女, 裸照, '摸.{0,6}(下身|胸部|屁股|私处)']
   but: [防性侵, 防范性侵, 预防性侵, 性侵防范, 性侵预防, 性侵宣传, 防性骚扰, 预防性骚扰]

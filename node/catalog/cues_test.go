@@ -95,6 +95,16 @@ func TestCues(t *testing.T) {
 		"孩子打碎了玻璃":           "",
 		"学生打架":              "",
 		"请村主任给自家门口的路灯报修":    "",
+
+		"村支书多次性骚扰她":     "informer",
+		"去年被网格员猥亵":      "informer",
+		"镇干部长期对妻子实施家暴":  "informer",
+		"网格员反映有女孩被猥亵":   "sexual",
+		"民警到场处置一起家暴":    "domestic_violence",
+		"村干部上门调解家暴纠纷":   "domestic_violence",
+		"民警对李某家暴行为发告诫书": "domestic_violence",
+		"她告诉书记丈夫家暴":     "domestic_violence",
+		"村干部开展反家暴宣传":    "",
 	} {
 		got := ""
 		for i := range cues {

@@ -137,6 +137,7 @@ func TestAnAccusationMayGiveOnlyAColleaguesName(t *testing.T) {
 		"方国栋收了两万元好处费":      true,
 		"方国栋把低保名额给了自己亲戚":   true,
 		"问上次反映方国栋拿钱的事办得怎样": true,
+		"方国栋多次性骚扰她":        true,
 		"方国栋反映有人冒领补贴":      false,
 		"请方国栋来看看漏水的水管":     false,
 		"邻居赵四收了两万元好处费":     false,

@@ -37,6 +37,12 @@ func (r Records) WithoutReporter(record *domain.Record, text string) (string, er
 	return lookup.HideNumbers(text), err
 }
 
+// HasCue reports whether a text of a record reads as if it should be restricted.
+func (r Records) HasCue(record *domain.Record, text string) (bool, error) {
+	cues, err := r.core.CuesIn(record.Custodian, text)
+	return len(cues.Found) > 0, err
+}
+
 // Accused returns the people whom a record accuses.
 func (r Records) Accused(record *domain.Record) (policy.Accused, error) {
 	return r.core.AccusedOf(record)

@@ -78,8 +78,8 @@ func (in Intake) liftedFields(def *domain.Definition, r *domain.Record) (map[str
 	if err != nil {
 		return nil, err
 	}
-	_, other, err := cuesIn(text)
-	if other != "" {
+	cues, err := in.matters.CuesIn(r.Custodian, text)
+	if other := cues.OtherReason(); other != "" {
 		fields[records.FieldRestricted] = other
 	}
 	return fields, err

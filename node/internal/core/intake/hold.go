@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
@@ -24,27 +23,12 @@ const (
 	classAccusation = "accusation"
 )
 
-// cuesIn reports whether a text has a cue for an informer, and returns its first other reason.
-func cuesIn(text string) (informer bool, other string, err error) {
-	cues, err := catalog.Cues()
-	for i := range cues {
-		switch {
-		case cues[i].Told(text) == "":
-		case cues[i].Reason == matter.Informed:
-			informer = true
-		case other == "":
-			other = cues[i].Reason
-		}
-	}
-	return informer, other, err
-}
-
 // reasonToHold returns why a text is to be restricted, or "". A text that is restricted for
 // another reason would still be read by every officer, so one that names an officer is an informer's.
 func (in Intake) reasonToHold(tenant, text string, confidential bool) (string, error) {
-	ofOfficials := in.matters.AsOfficials(tenant, text)
-	informer, other, err := cuesIn(text + "\n" + ofOfficials)
-	if informer || confidential || (other != "" || strings.Contains(text, "举报")) && ofOfficials != "" {
+	cues, err := in.matters.CuesIn(tenant, text)
+	other := cues.OtherReason()
+	if cues.Accuse() || confidential || (other != "" || strings.Contains(text, "举报")) && cues.NamesColleague {
 		return matter.Informed, err
 	}
 	return other, err

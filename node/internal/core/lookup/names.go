@@ -1,9 +1,6 @@
 package lookup
 
 import (
-	"strings"
-	"unicode/utf8"
-
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
@@ -115,21 +112,6 @@ func (b *Lookup) PersonalName(id envelope.RecordID) (string, bool) {
 		b.Names.Delete(id)
 	}
 	return name, true
-}
-
-// AsOfficials returns a text with the word for an official in place of the full name of anybody who has an account at a tenant.
-// The cues for an accusation know offices and titles, and people often give only the name. It is "" if the text names nobody.
-func (b *Lookup) AsOfficials(tenant, text string) string {
-	replaced := text
-	for _, id := range b.Policy.Load().People(tenant) {
-		if name, known := b.PersonalName(id); known && utf8.RuneCountInString(name) > 1 {
-			replaced = strings.ReplaceAll(replaced, name, "干部")
-		}
-	}
-	if replaced == text {
-		return ""
-	}
-	return replaced
 }
 
 // forgetChangedNames drops the remembered names of accounts that were written, here or at another box.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -79,7 +80,7 @@ func joins(d *Draft) (other envelope.RecordID, ok bool) {
 
 // Informed is the reason of what an informer brought: who may know of that is
 // named one by one, so it travels only to what the matter itself opens.
-const Informed = "informer"
+const Informed = lookup.Informed
 
 // protecting drafts the steps that restrict either of two matters as the other
 // is. What another box writes is left to that.

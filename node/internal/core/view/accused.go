@@ -8,7 +8,6 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
@@ -73,20 +72,18 @@ func (v *Viewer) Protect(def *domain.Definition, fields map[string]any) (*api.Pr
 			fmt.Fprintln(&said, text)
 		}
 	}
-	cues, err := catalog.Cues()
+	cues, err := v.Box.CuesIn(v.Policy.TenantOfCaller(v.Caller), said.String())
 	if err != nil {
 		return nil, err
 	}
-	for i := range cues {
-		if word := cues[i].Told(said.String()); word != "" {
-			if p := propose(cues[i].Reason, v.Say("写到“"+word+"”", "it says “"+word+"”")); p != nil {
-				return p, nil
-			}
+	for _, cue := range cues.Found {
+		why := v.Say("像是反映本单位工作人员的问题", "it seems to accuse somebody who works here")
+		if cue.Words != "" {
+			why = v.Say("写到“"+cue.Words+"”", "it says “"+cue.Words+"”")
 		}
-	}
-	ofOfficials := v.Box.AsOfficials(v.Policy.TenantOfCaller(v.Caller), said.String())
-	if slices.ContainsFunc(cues, func(c catalog.Cue) bool { return c.Reason == matter.Informed && c.Told(ofOfficials) != "" }) {
-		return propose(matter.Informed, v.Say("像是反映本单位工作人员的问题", "it seems to accuse somebody who works here")), nil
+		if p := propose(cue.Reason, why); p != nil {
+			return p, nil
+		}
 	}
 	return nil, nil
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
@@ -92,16 +91,15 @@ func (b *Citizens) isSensitive(r *domain.Record) (bool, error) {
 	if b.isRestricted(r) || r.Text("urgency") == "emergency" {
 		return true, nil
 	}
-	cues, err := catalog.Cues()
+	values, err := b.app.Records.Carry(r, b.portal).Values(domain.FieldTitle, fieldContent, "facts")
 	if err != nil {
 		return false, err
 	}
-	values, err := b.app.Records.Carry(r, b.portal).Values(domain.FieldTitle, fieldContent, "facts")
 	for _, value := range values {
 		text := records.Text(value)
-		if danger.In(text) || slices.ContainsFunc(cues, func(c catalog.Cue) bool { return c.Told(text) != "" }) {
+		if cued, err := b.app.Records.HasCue(r, text); err != nil || cued || danger.In(text) {
 			return true, err
 		}
 	}
-	return false, err
+	return false, nil
 }

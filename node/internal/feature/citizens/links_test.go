@@ -171,6 +171,8 @@ func TestCallerGetsAReceiptAndOnlyASafeOneIsTexted(t *testing.T) {
 	lamp, slip := w.call("路灯不亮")
 	late, _ := w.call("家里的事")
 	w.call("被老公打了")
+	fixture.Hire(t, w.Box.Box, fixture.Account("fang", "方国栋", domain.RoleLeader, w.Organisation()))
+	w.call("方国栋收了两万元好处费")
 	knife, _ := w.call("有人持刀伤人")
 	early := w.pass(time.Minute)
 	restrict := matter.Input{Fields: map[string]any{"restricted": "domestic_violence"}, Inputs: map[string]any{"reason": "supplement"}}

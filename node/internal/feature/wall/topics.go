@@ -1,11 +1,8 @@
 package wall
 
 import (
-	"slices"
-
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/topic"
@@ -62,8 +59,7 @@ func (v *wallView) topicOf(id envelope.RecordID) (none topic.Topic, err error) {
 		return none, err
 	}
 	title, content := records.Text(values[domain.FieldTitle]), records.Text(values["content"])
-	cues, err := catalog.Cues()
-	if err != nil || slices.ContainsFunc(cues, func(c catalog.Cue) bool { return c.Told(title+"\n"+content) != "" }) {
+	if cued, err := v.app.Records.HasCue(r, title+"\n"+content); err != nil || cued {
 		return none, err
 	}
 	return topic.Of(title, content), nil

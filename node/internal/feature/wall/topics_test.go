@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
@@ -14,6 +15,7 @@ import (
 func TestOnlyOrdinaryEventsHaveATopic(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
+	fixture.Hire(t, b.Box, fixture.Account("fang", "方国栋", domain.RoleLeader, b.Organisation()))
 	topics := map[string]string{}
 	for _, c := range []struct {
 		fields map[string]any
@@ -21,6 +23,7 @@ func TestOnlyOrdinaryEventsHaveATopic(t *testing.T) {
 	}{
 		{map[string]any{"type": "04"}, ""},
 		{map[string]any{"content": "她说在那里被人猥亵"}, ""},
+		{map[string]any{"content": "方国栋收了施工队的好处费"}, ""},
 		{map[string]any{"content": "他患有抑郁症"}, ""},
 		{map[string]any{"urgency": "emergency"}, ""},
 		{map[string]any{"urgency": "emergency", "title": "仓库起火"}, "火情"},
