@@ -215,3 +215,21 @@ func TestACaseMadeAfterTheMergerIsAsOldAsItsCall(t *testing.T) {
 		}
 	})
 }
+
+// A cadre keeps the role at a merged village while a task of a response is open, and so works on what still lies there.
+func TestAMergedUnitKeepsItsPartOfAnAccusation(t *testing.T) {
+	t.Parallel()
+	o := run(t, "kept", everydayRoutes, func(w *world) {
+		w.playAll(t, `a.duty event.register m1; a.duty to_petition m1; a.petition register m1.petition class=accusation accused=a.mayor
+			a.duty come_back m1; a.duty respond m1; a.duty dispatch m1 to=A.village; tree merge A.village`)
+		cadre := w.person("a.cadre")
+		if holder := w.matter("m1").record().Holder; !slices.Contains(cadre.formerly, holder) {
+			t.Errorf("it is with %s, and the cadre worked at %v", holder, cadre.formerly)
+		}
+		w.playAll(t, "a.cadre sign m1; a.cadre resolve m1")
+		w.settle()
+	})
+	if len(o.failures) > 0 {
+		t.Error(o.failures)
+	}
+}
