@@ -48,3 +48,29 @@ func TestCallFormWarnsOfDanger(t *testing.T) {
 		}
 	}
 }
+
+func TestARestrictedCallIsNotAddedToAnOpenMatter(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	for _, c := range []struct {
+		matter, call values
+		added        bool
+	}{
+		{values{}, values{"restricted": "domestic_violence"}, false},
+		{values{}, values{"restricted": "informer"}, false},
+		{values{}, values{"class": "accusation"}, false},
+		{values{"restricted": "minor"}, values{"restricted": "informer"}, false},
+		{values{"restricted": "minor"}, values{"restricted": "domestic_violence"}, true},
+		{values{"restricted": "informer"}, values{"restricted": "informer"}, true},
+		{values{}, values{"restricted": ""}, true},
+	} {
+		c.matter["title"], c.matter["type"], c.call["title"], c.call["reporter_phone"] = "楼上吵架", "01", "又吵了", "13905750004"
+		r := b.MustCreate("duty", "event", "register", c.matter)
+		err := b.AddCall(t.Context(), b.People["duty"], r.ID, c.call)
+		after := b.MustRecord(r.ID)
+		changed := len(after.Appended) > len(r.Appended) || after.Has("people/0/phone")
+		if changed != c.added || (err == nil) != c.added {
+			t.Errorf("%v into %v: changed %t, %v", c.call, c.matter, changed, err)
+		}
+	}
+}
