@@ -20,6 +20,8 @@ type Cue struct {
 	Words  []string `yaml:"words"`
 	Near   []string `yaml:"near"`
 	But    []string `yaml:"but"`
+	// Violent is set for a cue that tells of violence or the threat of it.
+	Violent bool `yaml:"violent"`
 
 	words, near, but *regexp.Regexp // nil where the cue has none
 	inWords, inNear  literals

@@ -105,6 +105,23 @@ func TestCues(t *testing.T) {
 		"民警对李某家暴行为发告诫书": "domestic_violence",
 		"她告诉书记丈夫家暴":     "domestic_violence",
 		"村干部开展反家暴宣传":    "",
+		"网格员小宣的老公家暴她":   "domestic_violence",
+		"网格员小宣被老公家暴":    "domestic_violence",
+		"女干部老公长期家暴":     "domestic_violence",
+		"网格员入户时遭到猥亵":    "sexual",
+
+		"前夫天天跟踪她，半夜砸门":     "domestic_violence",
+		"被前男友发短信威胁":        "domestic_violence",
+		"老公收到威胁短信":         "",
+		"丈夫总接到骚扰电话":        "",
+		"投诉网格员上班时间打牌":      "informer",
+		"投诉派出所民警出警时骂人":     "informer",
+		"执法队队长包庇亲戚的违建":     "informer",
+		"反映镇长公车私用":         "informer",
+		"社区书记把集体的钱挪去自己用了":  "informer",
+		"投诉物业不修电梯，请社区书记协调": "",
+		"投诉噪音扰民网格员已上门":     "",
+		"投诉城管不管占道经营":       "",
 	} {
 		got := ""
 		for i := range cues {

@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -51,6 +52,14 @@ func conflictIn(m matched) (violence, quarrel string) {
 	return violence, firstOf(quarrelWords, m.text)
 }
 
+// setText enters the words of a matter, and notes whether they tell of abuse in a family, of a child, or of a sexual kind.
+func (m *matched) setText(text string) error {
+	cues, err := catalog.Cues()
+	m.text = text
+	m.abuse = m.def.ID == records.KindEvent && slices.ContainsFunc(cues, func(c catalog.Cue) bool { return c.Violent && c.Told(text) != "" })
+	return err
+}
+
 // firstOf returns the one of some words that stands first in a text, or "".
 func firstOf(words []string, text string) (first string) {
 	place := len(text)
@@ -75,6 +84,8 @@ func withConflictUnits(viewer *view.Viewer, m matched, items []Proposal) []Propo
 	switch {
 	case violence != "":
 		items = append(named("派出所", mentions(viewer, violence)), items...)
+	case m.abuse:
+		items = append(named("派出所", viewer.Say("涉及暴力或威胁", "it tells of violence or threats")), items...)
 	case quarrel != "" && urgent:
 		items = append(named("派出所", viewer.Say("情况紧急，", "urgent, and ")+mentions(viewer, quarrel)), items...)
 	}
@@ -172,12 +183,16 @@ func (b *Registers) draftProposals(c *route.Call, in api.SimilarInput) (DraftPro
 			draft.Open[f.Key] = code
 		}
 	}
+	said := ""
 	for _, key := range def.Search.Text {
 		text, _ := in.Fields[key].(string)
-		m.text += text + "\n"
+		said += text + "\n"
+	}
+	err := m.setText(said)
+	if err != nil {
+		return out, err
 	}
 	viewer := b.app.Views.For(c.Caller)
-	var err error
 	if m.learned, err = b.past.ForDraft(viewer, def, draft, in.Fields); err != nil {
 		return out, err
 	}
@@ -206,7 +221,7 @@ func (b *Registers) likelyType(c *route.Call, m matched) (string, error) {
 	switch violence, quarrel := conflictIn(m); {
 	case quarrel != "":
 		return typeDispute, nil
-	case violence != "":
+	case violence != "" || m.abuse:
 		return typePublicOrder, nil
 	}
 	listed, err := b.listedType(c, m)

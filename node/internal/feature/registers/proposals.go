@@ -77,7 +77,11 @@ func (b *Registers) match(
 	viewer *view.Viewer, def *domain.Definition, r *domain.Record, asked []string, types bool,
 ) (m matched, err error) {
 	m = matched{def: def, record: r, wanted: b.fitsOf(def, r)}
-	if m.text, err = b.textOf(def, r); err == nil && slices.Contains(asked, askedUnit) {
+	text, err := b.textOf(def, r)
+	if err != nil {
+		return m, err
+	}
+	if err = m.setText(text); err == nil && slices.Contains(asked, askedUnit) {
 		m.learned, err = b.past.ForMatter(viewer, def, r, types)
 	}
 	return m, err
@@ -165,6 +169,7 @@ type matched struct {
 	wanted  []string       // as table:code
 	text    string
 	learned *precedent.Learned // nil with too little history
+	abuse   bool               // See setText.
 }
 
 // textOf is what people wrote in a matter, for words that tell what it is about.
