@@ -98,6 +98,8 @@ func TestCues(t *testing.T) {
 
 		"村支书多次性骚扰她":     "informer",
 		"去年被网格员猥亵":      "informer",
+		"社区主任对她动手动脚":    "informer",
+		"房东对她动手动脚":      "sexual",
 		"镇干部长期对妻子实施家暴":  "informer",
 		"网格员反映有女孩被猥亵":   "sexual",
 		"民警到场处置一起家暴":    "domestic_violence",
