@@ -55,8 +55,8 @@ func conflictIn(m matched) (violence, quarrel string) {
 // setText enters the words of a matter, and notes whether they tell of abuse in a family, of a child, or of a sexual kind.
 func (m *matched) setText(text string) error {
 	cues, err := catalog.Cues()
-	m.text = text
-	m.abuse = m.def.ID == records.KindEvent && slices.ContainsFunc(cues, func(c catalog.Cue) bool { return c.Violent && c.Told(text) != "" })
+	violent := func(c catalog.Cue) bool { return c.Violent && c.Told(text) != "" }
+	m.text, m.abuse = text, m.def.ID == records.KindEvent && slices.ContainsFunc(cues, violent)
 	return err
 }
 
