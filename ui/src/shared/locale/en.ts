@@ -218,7 +218,7 @@ const en: Record<keyof typeof zh, string> = {
     'copy, correct or erase it.',
   'form.danger': 'Somebody may be in danger now. Ask whether police (110), fire (119) or ambulance (120) were called.',
   'form.raise': 'Treat it as an emergency',
-  'protect.ask': 'Restrict this matter, so that only its handlers and the leaders see it? {what}: {why}. An accusation is seen only by those who are named.',
+  'protect.ask': 'Restrict this matter to its handlers and the leaders, or an accusation to its named readers? {what}: {why}.',
   'protect.set': 'Restrict',
   'record.erasing': 'Erased; its keys are being destroyed.',
   'record.erased': 'Erased; its keys were destroyed on {at}.',
