@@ -63,6 +63,11 @@ func (f *form) changeTree() bool {
 
 func (p *person) worksAt(unit string) bool { return unit == p.org || slices.Contains(p.formerly, unit) }
 
+// hasRoleAt is worksAt for today: a former unit counts only while the person has kept their role there.
+func (p *person) hasRoleAt(unit string) bool {
+	return unit == p.org || slices.Contains(p.formerly, unit) && p.box.Policy.Load().WorksAt(p.id, unit)
+}
+
 // heardTownships tells the county's box that it has heard from every township just now.
 type heardTownships struct {
 	ledger.CountyReach

@@ -393,7 +393,7 @@ func (p protection) excludes(who *person, k *marker) string {
 		return ""
 	case k.event != nil && who.org == k.event.Custodian:
 		return ""
-	case p.accusation && !slices.Contains(p.named, who.id) && !slices.ContainsFunc(slices.Concat(p.waitsAt, p.helpers), who.worksAt) &&
+	case p.accusation && !slices.Contains(p.named, who.id) && !slices.ContainsFunc(slices.Concat(p.waitsAt, p.helpers), who.hasRoleAt) &&
 		(!slices.Contains(p.unanswered, k.m) || who.org != k.m.record().Custodian):
 		return "somebody who is not named"
 	case p.restricted && !slices.ContainsFunc(p.team, who.worksAt) && !slices.Contains(p.team, who.id) && !slices.Contains(p.named, who.id):
