@@ -48,6 +48,11 @@ func (r Records) Accused(record *domain.Record) (policy.Accused, error) {
 	return r.core.AccusedOf(record)
 }
 
+// KeptFrom reports whether an accusation is kept from everybody whom a form names as accused.
+func (r Records) KeptFrom(record *domain.Record, named any) (bool, error) {
+	return r.core.KeptFrom(record, named)
+}
+
 // NoteAbsences tells the box who is away today and who stands in for each. It decides by them who reads an accusation's complaint.
 func (r Records) NoteAbsences(standIns map[string]string) { r.core.NoteAbsences(standIns) }
 

@@ -49,9 +49,10 @@ func TestCallFormWarnsOfDanger(t *testing.T) {
 	}
 }
 
-func TestARestrictedCallIsNotAddedToAnOpenMatter(t *testing.T) {
+func TestARestrictedCallIsNotAddedToAMatterThatOthersRead(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
+	accusing := func(of ...string) values { return values{"restricted": "informer", "accused": of} }
 	for _, c := range []struct {
 		matter, call values
 		added        bool
@@ -61,7 +62,15 @@ func TestARestrictedCallIsNotAddedToAnOpenMatter(t *testing.T) {
 		{values{}, values{"class": "accusation"}, false},
 		{values{"restricted": "minor"}, values{"restricted": "informer"}, false},
 		{values{"restricted": "minor"}, values{"restricted": "domestic_violence"}, true},
-		{values{"restricted": "informer"}, values{"restricted": "informer"}, true},
+		{accusing(fixture.Station), values{"restricted": "informer"}, false},
+		{accusing(fixture.Station), accusing(fixture.Village), false},
+		{accusing(fixture.Station), accusing(fixture.Station, fixture.Village), false},
+		{accusing(fixture.Station), accusing("没有这个人"), false},
+		{accusing("none"), accusing(fixture.Station), false},
+		{values{"restricted": "informer"}, accusing(fixture.Station), false},
+		{accusing(fixture.Station), accusing(fixture.Station), true},
+		{accusing(fixture.Station, fixture.Village), accusing("枫源村"), true},
+		{accusing(fixture.Station), accusing("none"), true},
 		{values{}, values{"restricted": ""}, true},
 	} {
 		c.matter["title"], c.matter["type"], c.call["title"], c.call["reporter_phone"] = "楼上吵架", "01", "又吵了", "13905750004"

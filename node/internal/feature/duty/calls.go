@@ -65,7 +65,7 @@ func (b *Duty) AddCall(ctx context.Context, c policy.Caller, id envelope.RecordI
 		wrong.Add("title", "required", "请写明来电内容", "Say what the caller told.")
 		return &wrong
 	}
-	if err := refuseExposure(def, r, fields); err != nil {
+	if err := b.refuseExposure(def, r, fields); err != nil {
 		return err
 	}
 	known, err := b.knows(def, r, said.phone)
@@ -102,12 +102,20 @@ func (b *Duty) AddCall(ctx context.Context, c policy.Caller, id envelope.RecordI
 }
 
 // refuseExposure refuses a call that the officer has restricted, if the matter is open to more people than the call would be.
-func refuseExposure(def *domain.Definition, r *domain.Record, fields map[string]any) error {
+func (b *Duty) refuseExposure(def *domain.Definition, r *domain.Record, fields map[string]any) error {
 	reason := records.Text(fields[records.FieldRestricted])
+	accuses := reason == matter.Informed || fields["class"] == "accusation"
 	switch {
-	case (reason == matter.Informed || fields["class"] == "accusation") && !domain.Accuses(def, r):
+	case accuses && !domain.Accuses(def, r):
 		return errs.Wrong("", "restricted", "这次来电是检举控告，记入那一件会让别人看到，没有记入。请单独登记",
 			"This call is an accusation, and others would read it in that matter. It was not added. Register it on its own.")
+	case accuses:
+		if kept, err := b.app.Records.KeptFrom(r, fields[domain.FieldAccused]); kept || err != nil {
+			return err
+		}
+		return errs.Wrong("", "restricted", "被检举控告的人可能看到那一件，没有记入。请先选好被检举控告的单位和人员；与那一件不同的，请单独登记",
+			"The call was not added, because those whom it accuses might read that matter. "+
+				"Say who is accused. If that matter accuses others, register the call on its own.")
 	case reason != "" && !domain.Restricted(def, r):
 		return errs.Wrong("", "restricted", "这次来电要限制知悉，而那一件没有限制，没有记入。请单独登记，或先限制那一件",
 			"This call is restricted and that matter is not, so it was not added. Register it on its own, or restrict that matter first.")
