@@ -21,6 +21,10 @@ export const t = dictionary({
   chineseOnly: { zh: '只能按中文内容推荐单位，请自行选择', en: 'Proposals work on Chinese text only. Choose a unit yourself' },
   noneProposed: { zh: '没有推荐的单位，请在下面选择', en: 'No unit is proposed. Choose one below' },
   accusedUnits: { zh: '检举控告请先登记，再交给指定的人', en: 'Register an accusation first, then dispatch it to named people' },
+  seemsAccusation: {
+    zh: '像是检举控告，不推荐单位。请先按提示限制知悉；不是的，请自行选择单位',
+    en: 'This reads like an accusation, so no unit is proposed. Restrict it as suggested, or choose a unit yourself if it is none',
+  },
   sendTo: { zh: '交{unit}', en: 'Dispatch to {unit}' },
   registerTo: { zh: '登记并交{unit}', en: 'Register, send to {unit}' },
   otherUnit: { zh: '交其他单位', en: 'Another unit' },

@@ -36,9 +36,12 @@ const {
 } = intake
 const href = (id: string) => `#r/${id}`
 const others = computed(() => kinds.value.filter((k) => !everyday().includes(k.id)))
-const context = computed(() => ({
-  intake, href, noUnits: t(accusing.value ? 'accusedUnits' : lacksChinese(intake.values.value.title) ? 'chineseOnly' : 'noUnits'),
-}))
+function whyNoUnits() {
+  if (accusing.value) return 'accusedUnits'
+  if (intake.seemsToAccuse.value) return 'seemsAccusation'
+  return lacksChinese(values.value.title) ? 'chineseOnly' : 'noUnits'
+}
+const context = computed(() => ({ intake, href, noUnits: t(whyNoUnits()) }))
 
 onMounted(async () => {
   if (!props.refused) return

@@ -168,7 +168,8 @@ func shortName(tenant, unit string) string {
 	return unit
 }
 
-// draftProposals proposes a type and units for a matter that is not saved yet. Nobody is proposed where somebody is accused.
+// draftProposals proposes a type and units for a matter that is not saved yet. Nobody is proposed where somebody is accused,
+// or where the form asks whether somebody is: the likeliest unit is often the accused's own.
 func (b *Registers) draftProposals(c *route.Call, in api.SimilarInput) (DraftProposals, error) {
 	out := DraftProposals{Units: []Proposal{}}
 	p := b.app.Node.Policy()
@@ -207,7 +208,12 @@ func (b *Registers) draftProposals(c *route.Call, in api.SimilarInput) (DraftPro
 			draft.Open[path] = code
 		}
 	}
-	if domain.Accuses(def, draft) {
+	asked, err := viewer.Protect(def, in.Fields)
+	if err != nil {
+		return out, err
+	}
+	if domain.Accuses(def, draft) || asked != nil && domain.Accuses(def, &domain.Record{Open: map[string]any{asked.Path: asked.Value}}) {
+		out.Learned = nil
 		return out, nil
 	}
 	m.wanted = b.fitsOf(def, draft)

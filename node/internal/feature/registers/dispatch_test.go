@@ -91,7 +91,12 @@ func TestDispatchProposals(t *testing.T) {
 			t.Errorf("%s, saved: %q, %v", c.title, names(saved.Items), err)
 		}
 	}
-	if got := draft(map[string]any{"title": "村干部动手打人", "restricted": "informer"}); len(got.Units) > 0 {
-		t.Errorf("units are proposed for an accusation: %q", names(got.Units))
+	for _, accusation := range []map[string]any{
+		{"title": "村干部动手打人", "restricted": "informer"},
+		{"title": "举报执法队的人修路灯吃回扣"}, // The officer has not answered the form's question yet.
+	} {
+		if got := draft(accusation); len(got.Units) > 0 {
+			t.Errorf("%v: units are proposed for an accusation: %q", accusation, names(got.Units))
+		}
 	}
 }

@@ -55,7 +55,7 @@ const whyNoUnits = (subject: unknown) => (lacksChinese(subject) ? 'chineseOnly' 
 const context = computed(() => ({
   intake,
   href,
-  noUnits: t(accusing.value ? 'accusedUnits' : whyNoUnits(values.value.title)),
+  noUnits: t(accusing.value ? 'accusedUnits' : intake.seemsToAccuse.value ? 'seemsAccusation' : whyNoUnits(values.value.title)),
 }))
 
 /** A unit that was chosen from the whole list. */
