@@ -53,6 +53,7 @@ func TestPortalWithOlderDiskLosesNothing(t *testing.T) {
 	until(t, "the portal keeps what is backed up", w.emptyOnceBackedUp(t, box))
 }
 
+// An erasure is told again to a portal that went back to an older disk, also if the clock that dated it is ahead of this machine's.
 func TestErasingReachesPortal(t *testing.T) {
 	t.Parallel()
 	w, box := connectedWindow(t)
@@ -63,15 +64,25 @@ func TestErasingReachesPortal(t *testing.T) {
 		t.Fatal(err)
 	}
 	shown := func() bool {
+		read(t, "http://"+w.people+"/livez") // Unlike a form, this is repeated if a restart has closed the connection.
 		page, _ := answered(t, "http://"+w.people+"/receipt", receipt)
 		return strings.Contains(page, "糖尿病")
 	}
 	if take(t, box, r, "file_only", service.Input{}); !shown() {
 		t.Fatal("the receipt does not show the report")
 	}
+	w.stop()
+	image := t.TempDir()
+	succeed(t, os.CopyFS(image, os.DirFS(w.dir)))
+	w.start(t)
 	leader := domain.Grant{Role: domain.RoleLeader, Organisation: townA}
 	eraseNow(t, box.Box, [2]service.Caller{box.person(t, "leader01", leader), box.person(t, "leader02", leader)}, r.ID, &box.clock)
 	until(t, "the portal still shows an erased report", func() bool { return !shown() })
+
+	w.stop()
+	w.dir = image
+	w.start(t)
+	until(t, "the older disk still shows an erased report", func() bool { return !shown() })
 }
 
 // Only the township that published a page can delete it. Until it has, the township that erased the matter says so.
@@ -117,9 +128,10 @@ func TestErasingWaitsForTheFormerPublisher(t *testing.T) {
 	}
 
 	w.connect(t, b)
-	until(t, "the portal does not answer", func() bool { return !strings.Contains(left(), "has not confirmed") })
-	if !shown() || !strings.Contains(left(), another) {
-		t.Fatalf("the page stands, and it says %s", left())
+	var says string // It is read once, since the box asks again when it learns of the portal's start.
+	until(t, "the portal does not answer", func() bool { says = left(); return !strings.Contains(says, "has not confirmed") })
+	if !shown() || !strings.Contains(says, another) {
+		t.Fatalf("the page stands, and it says %s", says)
 	}
 
 	a.line.set(false)

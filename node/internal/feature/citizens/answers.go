@@ -63,7 +63,7 @@ func (b *Citizens) tellOne(ctx context.Context, tenant string, l *line) error {
 	return b.answer(ctx, client, tenant, l)
 }
 
-// all notes every matter of an organisation that somebody follows.
+// all notes every matter of an organisation that somebody follows. A change may be dated in the future, by a clock that was ahead.
 func (b *Citizens) all(tenant string) error {
 	if err := b.app.Records.Refresh(); err != nil {
 		return err
@@ -71,12 +71,12 @@ func (b *Citizens) all(tenant string) error {
 	if err := b.everySite(tenant); err != nil {
 		return err
 	}
-	since := time.Now().Add(-keptFor).UnixMilli()
+	since := b.now().Add(-keptFor).UnixMilli()
 	note := func(r *domain.Record) error {
 		b.again([]envelope.RecordID{r.ID})
 		return nil
 	}
-	return errors.Join(b.eachAsking(tenant, note), b.app.Records.Each(records.KeyOf("fw", tenant), since, time.Now().UnixMilli(), note))
+	return errors.Join(b.eachAsking(tenant, note), b.app.Records.Each(records.KeyOf("fw", tenant), since, math.MaxInt64, note))
 }
 
 // everySite notes all enterprises that have a receipt.
