@@ -3,6 +3,7 @@ package node_test
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -104,7 +105,13 @@ func TestWindowByStick(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(stick, "fengqiao-window-"+townA+".answers"), late, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	exchange()
+	e, err := node.WindowStick(ctx, w.dir, w.boxes, stick)
+	succeed(t, err)
+	var told *service.InputError
+	if why := e.Refused["fengqiao-window-"+townA+".answers"]; len(e.In) > 0 || !errors.As(why, &told) ||
+		!strings.Contains(fmt.Sprint(*told), "newer answers") {
+		t.Errorf("nobody is told that an older file is left unread: %+v", e)
+	}
 	if !reads(`aria-current="step">办理中`) {
 		t.Error("an older stick takes the place of a newer one")
 	}

@@ -108,6 +108,8 @@ func (w *Window) refuse(out http.ResponseWriter, err error) {
 		status = http.StatusForbidden
 	case errors.Is(err, errOlderSeat):
 		status = http.StatusConflict
+	case errors.Is(err, errLate):
+		status = http.StatusPreconditionFailed
 	default:
 		w.log.Error("a box was not served", "err", err)
 	}

@@ -12,6 +12,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope/disk"
 	"github.com/fengqiao/fengqiao/node/internal/lib/dial"
@@ -70,8 +71,29 @@ func (w *Window) returned(out http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
-// follow takes over what a box says. That it came is noted last: one that was broken off
-// counts when it comes again.
+var errLate = errors.New("window: a later file of answers was read before")
+
+// clockTolerance is how far ahead of the portal's clock a file may be dated before the date counts as wrong.
+const clockTolerance = time.Hour
+
+// noteFile records the date of a file of answers, or returns errLate if the file is older than one that was read.
+// A date in the future gives way to a plausible one, or a clock that was wrong once would shut out every later file.
+// Only a file written after the misdated one was read is surely the newer of the two.
+func (t *tenant) noteFile(in *wire.Return, now time.Time) error {
+	latest := now.Add(clockTolerance).UnixMilli()
+	switch {
+	case in.Term > t.Term: // The dates of another box say nothing about this one's.
+		t.Misdated = 0
+	case t.Told > latest && t.Seen < in.At && in.At <= latest:
+		t.Misdated = t.Told
+	case in.At < t.Told, latest < in.At && in.At <= t.Misdated:
+		return errLate
+	}
+	t.Term, t.Told = in.Term, in.At
+	return nil
+}
+
+// follow applies a file of answers. The file is recorded last, so one that was interrupted counts when it comes again.
 func (w *Window) follow(in *wire.Return, key ed25519.PublicKey) error {
 	all, err := w.store.tenants()
 	t := all[in.Tenant]
@@ -82,16 +104,20 @@ func (w *Window) follow(in *wire.Return, key ed25519.PublicKey) error {
 		return errUnknown
 	case in.Term < t.Term:
 		return errOlderSeat
-	case in.At <= t.Told:
-		return nil // it was here before, or a newer one was
+	case in.Term == t.Term && in.At == t.Told:
+		return nil // It was read before.
+	}
+	if err := t.noteFile(in, w.now()); err != nil {
+		return err
 	}
 	unanswered := w.store.answer(in.Tenant, in.Answers)
 	_, err = w.store.forgetMatters(in.Tenant, in.Forget) // A box that uses a stick never takes a deletion as confirmed.
 	if err = errors.Join(unanswered, err, w.store.fetched(in.Tenant, in.Fetched, in.Head)); err != nil {
 		return err
 	}
-	return w.store.change(in.Tenant, func(t *tenant) error {
-		t.Term, t.Told, t.Seen, t.Site = in.Term, in.At, w.now().UnixMilli(), in.Site
+	return w.store.change(in.Tenant, func(stored *tenant) error {
+		stored.Term, stored.Told, stored.Misdated = t.Term, t.Told, t.Misdated
+		stored.Seen, stored.Site = w.now().UnixMilli(), in.Site
 		return nil
 	})
 }
@@ -183,6 +209,9 @@ func whyNot(err error) error {
 			"The window does not know this organisation, or its invitation was used or is over. Make another.")
 	case errors.Is(err, wire.ErrReplaced):
 		return said("另一台主机已接替这个单位，请用那台主机取出的答复", "Another box has this organisation's seat. Take the answers from that one.")
+	case errors.Is(err, wire.ErrLate):
+		return said("窗口已读入过更新的答复。如果这份是刚取出的，请先校准主机的时间，再重新取出",
+			"The window has read newer answers. If this file is the newest, correct the box's clock and take the answers again.")
 	}
 	return said("文件损坏或没有拷完，请重新取出答复", "The file is damaged or not complete. Take the answers again.")
 }

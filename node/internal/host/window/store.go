@@ -53,6 +53,8 @@ type tenant struct {
 	Site wire.Site     `json:"site"`
 	Seen int64         `json:"seen"` // when a box last came, Unix ms
 	Told int64         `json:"told"` // when what came last on a stick was written, Unix ms
+
+	Misdated int64 `json:"misdated,omitempty"` // an earlier Told that lay in the future and was set aside
 }
 
 // receipt is what the window knows of a message that it may not read.

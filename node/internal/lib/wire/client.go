@@ -31,6 +31,9 @@ type Client struct {
 // ErrReplaced: another box has the seat of the organisation.
 var ErrReplaced = errors.New("wire: the window knows a newer box of this organisation")
 
+// ErrLate means that the window has read a later file of answers.
+var ErrLate = errors.New("wire: the window has read later answers")
+
 // ErrUnknown: the window does not know the organisation, or not by this key.
 var ErrUnknown = errors.New("wire: the window does not know this organisation")
 
@@ -101,6 +104,8 @@ func (c *Client) send(r *http.Request) (*http.Response, error) {
 		err = errors.Join(ErrUnknown, err)
 	case http.StatusConflict:
 		err = errors.Join(ErrReplaced, err)
+	case http.StatusPreconditionFailed:
+		err = errors.Join(ErrLate, err)
 	case http.StatusNotFound:
 		err = errors.Join(ErrNotOffered, err)
 	}
