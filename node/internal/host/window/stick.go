@@ -78,13 +78,13 @@ const clockTolerance = time.Hour
 
 // noteFile records the date of a file of answers, or returns errLate if the file is older than one that was read.
 // A date in the future gives way to a plausible one, or a clock that was wrong once would shut out every later file.
-// Only a file written after the misdated one was read is surely the newer of the two.
+// That file must be written after the misdated one was read, unless the portal's clock was ahead too and cannot tell.
 func (t *tenant) noteFile(in *wire.Return, now time.Time) error {
 	latest := now.Add(clockTolerance).UnixMilli()
 	switch {
 	case in.Term > t.Term: // The dates of another box say nothing about this one's.
 		t.Misdated = 0
-	case t.Told > latest && t.Seen < in.At && in.At <= latest:
+	case t.Told > latest && in.At <= latest && (t.Seen < in.At || t.Seen > latest):
 		t.Misdated = t.Told
 	case in.At < t.Told, latest < in.At && in.At <= t.Misdated:
 		return errLate

@@ -60,3 +60,16 @@ func TestWhichFileOfAnswersCounts(t *testing.T) {
 		})
 	}
 }
+
+func TestAnswersCountAfterBothClocksAreCorrected(t *testing.T) {
+	t.Parallel()
+	now := time.Date(2026, 3, 2, 9, 0, 0, 0, beijing)
+	wrong := now.AddDate(1, 0, 0).UnixMilli()
+	stored := tenant{Told: wrong, Seen: wrong}
+	if err := stored.noteFile(&wire.Return{At: now.UnixMilli()}, now); err != nil {
+		t.Fatalf("a file with the right date is answered with %v", err)
+	}
+	if err := stored.noteFile(&wire.Return{At: wrong}, now); !errors.Is(err, errLate) {
+		t.Errorf("the misdated file is answered with %v", err)
+	}
+}
