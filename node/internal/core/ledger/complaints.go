@@ -128,8 +128,9 @@ func (b *Ledger) Conflicts(r *domain.Record) (steps []domain.LateStep, err error
 		}
 		id := op.ID()
 		stands := slices.ContainsFunc(r.Steps, func(e domain.Entry) bool { return e.Op == id })
-		if op.Class == envelope.ClassA && !op.Actor.User.IsZero() && !stands && !r.KeepsLate(id) && !r.Quotes(id) {
-			steps = append(steps, domain.Said(op, envelope.Verdict{}))
+		step := domain.Said(op, envelope.Verdict{})
+		if op.Class == envelope.ClassA && !b.Policy.Load().Author(step).User.IsZero() && !stands && !r.KeepsLate(id) && !r.Quotes(id) {
+			steps = append(steps, step)
 		}
 	}
 	return steps, nil

@@ -33,7 +33,9 @@ func (t *orderTurn) astray(j *judgement) bool {
 		(op.Definition.ID == records.KindEvent || op.Definition.ID == records.KindPetition)
 	box, _ := t.base.Members.Box(op.Origin)
 	alone := op.Incarnation < box.Incarnation
-	if !known || r != nil && r.Erased || j.entry.Revoked || op.Class == envelope.ClassC || op.Actor.User.IsZero() && !tookIn ||
+	said := domain.Said(op, j.verdict)
+	author := t.base.Author(said)
+	if !known || r != nil && r.Erased || j.entry.Revoked || op.Class == envelope.ClassC || author.User.IsZero() && !tookIn ||
 		j.verdict.Code == envelope.Waiting || alone || !domain.Carries(op) || !t.base.Authority(op) && !t.base.Lent(op) {
 		return false
 	}
@@ -43,8 +45,10 @@ func (t *orderTurn) astray(j *judgement) bool {
 		return false
 	case r == nil: // else it stands on nothing that anybody could look at
 		return step.Effect == domain.Create
+	case author != op.Actor: // The kind's rules say nothing about a correction. Its own box has checked the right.
+		return true
 	}
-	if !domain.Adoptable(def, domain.Said(op, j.verdict)) && len(op.Sealed) == 0 {
+	if !domain.Adoptable(def, said) && len(op.Sealed) == 0 {
 		return false // an answer to an offer, say, of which nobody else can make anything
 	}
 	return j.verdict.Code == envelope.Late || domain.MightStep(t.base, op, def, step, r)

@@ -99,6 +99,7 @@ func (b *Matters) UnappliedOn(p *policy.Policy, r *domain.Record, s *store.Shado
 			if l.Reason == domain.ReasonPermission {
 				l.Reason = domain.ReasonEpoch // they were permitted when they wrote it
 			}
+			l.Actor = p.Author(l)
 			theirs = append(theirs, ledger.Unapplied{LateStep: l, Code: envelope.Late, Tenant: p.TenantOf(l.Actor.Organisation)})
 		}
 	}
@@ -116,7 +117,7 @@ func (b *Matters) UnappliedOn(p *policy.Policy, r *domain.Record, s *store.Shado
 			Epoch:    op.Epoch,
 			Tenant:   p.TenantOf(op.Actor.Organisation),
 		}
-		if u.Reason == domain.ReasonPermission && op.Epoch < r.Epoch {
+		if u.Actor = p.Author(u.LateStep); u.Reason == domain.ReasonPermission && op.Epoch < r.Epoch {
 			u.Reason = domain.ReasonEpoch // they were permitted
 		}
 		if repeats, err := b.repeatsCreate(p, r, op, x.Verdict); err != nil {

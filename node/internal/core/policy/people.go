@@ -280,6 +280,18 @@ func (p *Policy) Behind(e *domain.Entry) (a envelope.Actor, ok bool) {
 	return a, err == nil
 }
 
+// Author returns who typed the values of a step without effect. The box writes a correction and the lifting of a hold, but
+// their values are a person's. Its other restatements stay its own, because the person behind them may read nothing.
+func (p *Policy) Author(l domain.LateStep) envelope.Actor {
+	if mark := l.Open[domain.InRelation]; l.Step != records.StepRestate || mark != nil && mark != records.MarkHoldLifted {
+		return l.Actor
+	}
+	if person, ok := p.Behind(&domain.Entry{Effect: domain.Restate, Inputs: map[string]any{"targets": l.Open[domain.InTargets]}}); ok {
+		return person
+	}
+	return l.Actor
+}
+
 // Leads reports whether an account has the role that erases a matter, whether it
 // sees it or not.
 func (p *Policy) Leads(id envelope.RecordID, def *domain.Definition, r *domain.Record) bool {

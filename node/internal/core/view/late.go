@@ -368,7 +368,7 @@ func (v *Viewer) appended(said lookup.Found, l domain.LateStep) ([]api.Differenc
 			out[0].File, _ = l.Open[domain.InFile].(string)
 		}
 	}
-	if list, ok := l.Open[domain.InTargets].([]string); ok {
+	if list, ok := l.Open[domain.InTargets].([]string); ok && l.Step != records.StepRestate { // Those name its author.
 		add(v.Say("对象", "To"), v.targets(list))
 	}
 	if other, ok := l.Open[domain.InRecord].(string); ok {

@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/inside"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/seal"
@@ -246,13 +247,27 @@ func (w *world) discover() {
 }
 
 // complaint returns the matters that conversions, splits and standing merges join with this one, including itself.
-func (m *matter) complaint() []*matter {
-	joins := func(a, b *matter) bool {
-		origin, relation := records.Origin(a.record())
-		successor, _ := records.AnySuccessor(a.record())
-		return oneOf(b.id, a.record().Parent.String(), successor.String()) ||
-			oneOf(relation, records.RelationConvertedFrom, records.RelationSplitFrom) && origin.String() == b.id
-	}
+func (m *matter) complaint() []*matter { return m.connected(isJoined) }
+
+func isJoined(a, b *matter) bool {
+	origin, relation := records.Origin(a.record())
+	successor, _ := records.AnySuccessor(a.record())
+	return oneOf(b.id, a.record().Parent.String(), successor.String()) ||
+		oneOf(relation, records.RelationConvertedFrom, records.RelationSplitFrom) && origin.String() == b.id
+}
+
+// mayBeJoined also counts a merge that came late or lost a conflict, until somebody has decided on it.
+func mayBeJoined(a, b *matter) bool {
+	r := a.record()
+	lost, err := inside.Of(a.w.box(r.Custodian)).Custody.Conflicts(r)
+	a.w.check(err)
+	return isJoined(a, b) || slices.ContainsFunc(append(lost, r.Undecided()...), func(l domain.LateStep) bool {
+		return oneOf(a.step(l.Step).Effect, domain.MergeInto, domain.MergeFrom) && l.Open[domain.InRecord] == b.id
+	})
+}
+
+// connected returns the matters that a relation joins with this one, directly or not, including itself.
+func (m *matter) connected(joins func(a, b *matter) bool) []*matter {
 	all := []*matter{m}
 	for i := 0; i < len(all); i++ {
 		for _, other := range m.w.matters {

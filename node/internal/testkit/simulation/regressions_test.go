@@ -19,6 +19,10 @@ const endedAccusation = `a.cadre event.register m1; a.duty to_errand m1; a.cadre
 const acceptedUnderAccusation = `a.duty event.register m1; a.duty to_mediation m1; a.duty amend m1 restricted=informer
 	a.mediator accept m1.mediation; `
 
+// lostTakeover has A close an event during a cut, although the county has taken it back from the township that offered it.
+const lostTakeover = `b.duty event.register m1; b.duty offer m1 to=A; line cut A; c.officer recall m1; a.duty take_over m1
+	a.duty file_only m1; `
+
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
 	"a cry comes with a late receipt": lateReceipt + `citizen follow m1 cry=yes; b.duty decide m1; citizen follow m1 cry=yes`,
@@ -60,6 +64,7 @@ var regressions = map[string]string{
 		c.petition take_over m1.petition; b.duty amend m1 restricted=informer`,
 	"a late correction is dismissed": `a.grid event.report m1; line cut A; a.duty accept m1; a.duty file_only m1; a.duty correct m1
 		c.officer recall m1; line heal all; c.officer adopt m1 quote=dismiss++`,
+	"a correction follows a takeover that lost": lostTakeover + `a.duty correct m1; line heal all`,
 	"the desk decides on a request of an event that inherits an accusation": `a.duty event.register m1; a.duty dispatch m1
 		a.mediator sign m1; a.mediator ask_extension m1; a.duty to_petition m1
 		a.petition amend m1.petition class=accusation accused=a.mayor; a.duty extend m1; a.mediator note m1`,
@@ -565,6 +570,44 @@ func TestAForgottenKeyOfALateStepIsGranted(t *testing.T) {
 			debts.Settle(debt)
 		}
 		w.settle()
+	})
+	if len(o.failures) > 0 {
+		t.Error(o.failures)
+	}
+}
+
+func TestALostCorrectionReachesTheCustodianAndProtects(t *testing.T) {
+	t.Parallel()
+	o := run(t, "lost", everydayRoutes, func(w *world) {
+		w.playAll(t, lostTakeover+"a.duty correct m1 restricted=informer accused=c.leader; line heal all")
+		m := w.matter("m1")
+		for _, name := range []string{"a.duty", "c.officer"} {
+			cards := w.person(name).must("GET", "/decisions", nil, nil).Body.String()
+			if !strings.Contains(cards, "办结后更正") {
+				t.Errorf("%s is not shown the correction", name)
+			}
+		}
+		if w.person("c.leader").open(m).ID != "" {
+			t.Error("the accused reads the matter")
+		}
+	})
+	if len(o.failures) > 0 {
+		t.Error(o.failures)
+	}
+}
+
+func TestADuplicateOpensAgainWhenALateMergeIsDecided(t *testing.T) {
+	t.Parallel()
+	o := run(t, "duplicate", everydayRoutes, func(w *world) {
+		w.playAll(t, `a.duty event.register m2; a.cadre event.record m3; a.duty reopen m3; a.duty merge_into m3; hotline ticket m5
+			line cut A; a.duty merge_into m5; c.officer recall m2; a.duty unmerge_from m5; a.duty to_petition m5
+			a.petition amend m5.petition class=any; line heal all`)
+		if w.matter("m3").reader() != nil {
+			t.Error("the duplicate is read while it may belong to an accusation")
+		}
+		if w.playAll(t, "c.officer decide m2; c.officer decide m2"); w.matter("m3").reader() == nil {
+			t.Error("nobody reads the duplicate after the decision")
+		}
 	})
 	if len(o.failures) > 0 {
 		t.Error(o.failures)

@@ -145,7 +145,11 @@ func (m *matter) awaitsReaders() bool { return m.mayBeUnread(!m.isOpen()) }
 // mayBeUnread is awaitsReaders, where the caller says whether the part counts as ended.
 func (m *matter) mayBeUnread(ended bool) bool {
 	own := m.record()
-	return !accuses(own.Open) && slices.ContainsFunc(m.complaint(), func(o *matter) bool {
+	parts := m.complaint()
+	if ended { // No work waits on it, so it may also be closed while a merge with an accusation is undecided.
+		parts = m.connected(mayBeJoined)
+	}
+	return !accuses(own.Open) && slices.ContainsFunc(parts, func(o *matter) bool {
 		r := o.record()
 		accused := m.w.accusedIn(r)
 		here := func(p *person) bool { return slices.Contains(accused, p.id) }
