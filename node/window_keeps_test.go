@@ -72,8 +72,9 @@ func TestErasingReachesPortal(t *testing.T) {
 		t.Fatal("the receipt does not show the report")
 	}
 	w.stop()
-	image := t.TempDir()
+	image, second := t.TempDir(), t.TempDir()
 	succeed(t, os.CopyFS(image, os.DirFS(w.dir)))
+	succeed(t, os.CopyFS(second, os.DirFS(w.dir)))
 	w.start(t)
 	leader := domain.Grant{Role: domain.RoleLeader, Organisation: townA}
 	eraseNow(t, box.Box, [2]service.Caller{box.person(t, "leader01", leader), box.person(t, "leader02", leader)}, r.ID, &box.clock)
@@ -83,6 +84,21 @@ func TestErasingReachesPortal(t *testing.T) {
 	w.dir = image
 	w.start(t)
 	until(t, "the older disk still shows an erased report", func() bool { return !shown() })
+
+	// A box whose clock is far ahead takes the erasure for an old one. It tells it once the clock is corrected.
+	const wrongBy = 200 * 24 * time.Hour
+	w.stop()
+	box.clock.ahead.Add(wrongBy.Milliseconds())
+	w.dir = second
+	w.start(t)
+	shown() // It renews the connection.
+	next := w.report(t, townA, "路灯不亮")
+	until(t, "the box tells the portal nothing", func() bool {
+		page, _ := answered(t, "http://"+w.people+"/receipt", next)
+		return strings.Count(page, "单位已收到") > 1 // The list of stages names it once.
+	})
+	box.clock.ahead.Add(-wrongBy.Milliseconds())
+	until(t, "the report stays after the clock is corrected", func() bool { return !shown() })
 }
 
 // Only the township that published a page can delete it. Until it has, the township that erased the matter says so.

@@ -49,7 +49,10 @@ func (b *Citizens) tellOne(ctx context.Context, tenant string, l *line) error {
 	if err := b.show(ctx, client, tenant, l); err != nil {
 		return err
 	}
-	newDay := b.newDay(l)
+	newDay, back := b.newDay(l)
+	if back { // While the clock was ahead, recent changes looked too old to tell.
+		l.opened = false
+	}
 	if !l.opened {
 		if err := b.all(tenant); err != nil {
 			return err

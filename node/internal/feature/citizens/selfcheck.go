@@ -45,10 +45,10 @@ func (b *Citizens) selfChecked(ctx context.Context, box policy.Caller, site *dom
 	return refusedAsNotYet(planned.EnterSelfCheck(ctx, box, asked[i], at, string(said[:min(len(said), mostSaid)])))
 }
 
-// newDay reports whether a period may have begun since the window was last told.
-func (b *Citizens) newDay(l *line) bool {
+// newDay reports whether a period may have begun since the window was last told, and whether the date has gone back.
+func (b *Citizens) newDay(l *line) (changed, back bool) {
 	now, _ := b.app.Node.Now()
 	was := l.day
 	l.day = rounds.Day(now)
-	return was != l.day
+	return was != l.day, l.day < was
 }
