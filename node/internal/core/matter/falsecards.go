@@ -67,7 +67,7 @@ func (b *Matters) liftFalseCards(ctx context.Context, r *domain.Record) error {
 }
 
 // isFalse reports whether a card has never been due under today's calendar, but was under an earlier one,
-// or came from a box that had not heard of a handover.
+// or came from a box that wrongly took the matter for its own.
 // So a card stays if the deadline moved for another reason, such as an extension or a corrected date.
 func (b *Matters) isFalse(p *policy.Policy, def *domain.Definition, r *domain.Record, card domain.Card) (bool, error) {
 	profiles, err := b.ProfilesOf(def)
@@ -93,13 +93,13 @@ func (b *Matters) isFalse(p *policy.Policy, def *domain.Definition, r *domain.Re
 		}
 		return false
 	}
-	stale := slices.ContainsFunc(r.IssuesOf(card), func(e domain.Entry) bool { return IssuedAfterHandover(r, domain.OpText(e.Op)) })
+	stale := slices.ContainsFunc(r.IssuesOf(card), func(e domain.Entry) bool { return IssuedWithoutCustody(p, r, domain.OpText(e.Op)) })
 	return !everDue(p.Calendar) && (stale || everDue(p.Calendars.Strictest)), nil
 }
 
-// IssuedAfterHandover reports whether an operation issued a card for a tenant from which the matter had already gone,
-// or on the strength of a step that a handover made late.
-func IssuedAfterHandover(r *domain.Record, op string) bool {
+// IssuedWithoutCustody reports whether an operation issued a card for a tenant that did not have the matter, because it had
+// already gone or the takeover lost. So it does for a card that rests on a step that a handover made late.
+func IssuedWithoutCustody(p *policy.Policy, r *domain.Record, op string) bool {
 	i := slices.IndexFunc(r.Appended, func(e domain.Entry) bool { return domain.OpText(e.Op) == op })
 	if i < 0 {
 		return false
@@ -111,12 +111,16 @@ func IssuedAfterHandover(r *domain.Record, op string) bool {
 			return true
 		}
 	}
-	for _, e := range slices.Backward(r.Steps) {
+	custodian := r.Custodian
+	if r.Epoch > 1 {
+		custodian = domain.CustodianOf(p, r.Reporter)
+	}
+	for _, e := range r.Steps {
 		if (e.Effect == domain.TakeOver || e.Effect == domain.Recall) && e.At < r.Appended[i].At {
-			return e.Target != r.Appended[i].Actor.Organisation
+			custodian = e.Target
 		}
 	}
-	return false
+	return custodian != p.TenantOf(r.Appended[i].Actor.Organisation)
 }
 
 // wasIssued reports whether a card stands or a person has lifted it. In both cases the box does not issue it again.

@@ -2,6 +2,7 @@ package records
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -42,6 +43,18 @@ func FormatNumber(pattern, abbr string, year int, n int64) string {
 		}
 		pattern = after
 	}
+}
+
+// OtherNumbers returns the numbers that a matter has had beside its own. They include those that a late step gave it,
+// whatever became of that step, because somebody may have been told them.
+func OtherNumbers(r *domain.Record) []string {
+	numbers := slices.Clip(r.Aliases)
+	for _, l := range r.Late {
+		if n := Text(l.Open[domain.InNumber]); n != "" && n != r.Number && !slices.Contains(numbers, n) {
+			numbers = append(numbers, n)
+		}
+	}
+	return numbers
 }
 
 // FoldNumber is the form in which case numbers are found: any bracket

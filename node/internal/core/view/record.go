@@ -446,7 +446,7 @@ func (v *Viewer) Page(f lookup.Found) (out api.Record, err error) {
 	out.Reporter, out.ReporterName = r.Reporter, v.Policy.Name(r.Reporter)
 	out.Sight = [...]string{"", "summary", "text", "team"}[f.Sight]
 	out.Version = lookup.Version(r)
-	out.Suspended, out.Aliases = r.Suspended, r.Aliases
+	out.Suspended, out.Aliases = r.Suspended, records.OtherNumbers(r)
 	if out.Fields, err = v.fields(f); err != nil {
 		return out, err
 	}
@@ -579,8 +579,8 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 	} else if mark == domain.MarkCardNotDue {
 		card := cardTitles[records.Text(e.Inputs["colour"])]
 		t.Title = v.Say("按放假安排重算时限，取消"+card.ZH, card.EN+" lifted: the holidays moved the deadline")
-		if matter.IssuedAfterHandover(f.Record, records.Text(e.Inputs["quote"])) {
-			t.Title = v.Say("断网期间此件已移交，取消"+card.ZH, card.EN+" lifted: the matter was handed over while the line was cut")
+		if matter.IssuedWithoutCustody(v.Policy, f.Record, records.Text(e.Inputs["quote"])) {
+			t.Title = v.Say("断网期间此件不归发牌单位办理，取消"+card.ZH, card.EN+" lifted: another office had the matter while the line was cut")
 		}
 		e.Inputs = nil
 	} else if title, known := records.LaterMarks[mark]; known {

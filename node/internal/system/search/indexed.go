@@ -97,7 +97,7 @@ func (v *viewer) searchText(r *domain.Record) (SearchText, error) {
 	if isDigest(def) {
 		out.Scope = []string{records.DigestTerm(r.Custodian)}
 	}
-	for _, n := range append([]string{r.Number}, r.Aliases...) {
+	for _, n := range append([]string{r.Number}, records.OtherNumbers(r)...) {
 		if n != "" {
 			out.Numbers = append(out.Numbers, n)
 		}
@@ -154,7 +154,7 @@ func (v *viewer) read(def *domain.Definition, r *domain.Record, sight domain.Sig
 		c := v.Caller
 		c.Lang = lang
 		in := v.Box.viewer(c)
-		text := strings.Join(slices.Concat([]string{r.Number}, r.Aliases, []string{in.Heading(def, r)}, v.FormerNames(def, r)), " ")
+		text := strings.Join(slices.Concat([]string{r.Number}, records.OtherNumbers(r), []string{in.Heading(def, r)}, v.FormerNames(def, r)), " ")
 		out = append(out, view.Passage{Class: domain.SightSummary, Title: title, Text: strings.TrimSpace(text)})
 	}
 	if sight < domain.SightText {

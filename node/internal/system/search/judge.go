@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/search/fold"
@@ -132,7 +133,7 @@ func (s *searching) contains(text, word string) bool {
 // however the brackets are written: 枫人调0012 of 枫人调〔2026〕0012号.
 func (s *searching) isNumber(r *domain.Record, word string) bool {
 	parts := numberParts.FindAllString(fold.Compact(word), -1)
-	return slices.ContainsFunc(append([]string{r.Number}, r.Aliases...), func(n string) bool {
+	return slices.ContainsFunc(append([]string{r.Number}, records.OtherNumbers(r)...), func(n string) bool {
 		rest := fold.Compact(n)
 		for _, part := range parts {
 			at := strings.Index(rest, part)

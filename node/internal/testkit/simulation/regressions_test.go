@@ -7,6 +7,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/host/indexing"
 	"github.com/fengqiao/fengqiao/node/internal/inside"
 )
 
@@ -64,6 +65,8 @@ var regressions = map[string]string{
 		c.petition take_over m1.petition; b.duty amend m1 restricted=informer`,
 	"a late correction is dismissed": `a.grid event.report m1; line cut A; a.duty accept m1; a.duty file_only m1; a.duty correct m1
 		c.officer recall m1; line heal all; c.officer adopt m1 quote=dismiss++`,
+	"a card rests on a takeover that lost": `b.cadre event.register m1 urgency=emergency; b.duty offer m1; b.cadre self_resolve m1
+		line cut A; b.duty verify m1; a.mayor take_over m1; time pass 4h; line heal all; a.leader take_over m1`,
 	"a correction follows a takeover that lost": lostTakeover + `a.duty correct m1; line heal all`,
 	"the desk decides on a request of an event that inherits an accusation": `a.duty event.register m1; a.duty dispatch m1
 		a.mediator sign m1; a.mediator ask_extension m1; a.duty to_petition m1
@@ -521,7 +524,7 @@ func TestTheTimelineSaysWhyAStaleCardWasLifted(t *testing.T) {
 		}
 		w.settle()
 		page := w.person("b.duty").call("GET", w.matter("m1").path(""), nil, nil).Body.String()
-		if !strings.Contains(page, "断网期间此件已移交") || strings.Contains(page, "放假") {
+		if !strings.Contains(page, "断网期间此件不归发牌单位办理") || strings.Contains(page, "放假") {
 			t.Error(page)
 		}
 	})
@@ -607,6 +610,22 @@ func TestADuplicateOpensAgainWhenALateMergeIsDecided(t *testing.T) {
 		}
 		if w.playAll(t, "c.officer decide m2; c.officer decide m2"); w.matter("m3").reader() == nil {
 			t.Error("nobody reads the duplicate after the decision")
+		}
+	})
+	if len(o.failures) > 0 {
+		t.Error(o.failures)
+	}
+}
+
+func TestTheNumberOfADismissedStepFindsItsMatter(t *testing.T) {
+	t.Parallel()
+	o := run(t, "number", everydayRoutes, func(w *world) {
+		w.playAll(t, `a.duty mediation.register m1; line cut A; c.officer recall m1 to=B; a.justice file m1; a.mediator accept m1
+			line heal all; b.justice adopt m1; b.leader adopt m1 quote=dismiss`)
+		m, p := w.matter("m1"), w.person("b.justice")
+		w.check(p.box.index.CatchUp(t.Context(), indexing.Source(p.box.Box.Box)))
+		if !strings.Contains(p.must("POST", "/search", object{"q": m.numbers[0]}, nil).Body.String(), m.id) {
+			t.Errorf("a search for %s does not find the case", m.numbers[0])
 		}
 	})
 	if len(o.failures) > 0 {

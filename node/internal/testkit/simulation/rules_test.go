@@ -215,7 +215,7 @@ func (w *world) nothingIsLost(found map[*marker]bool) {
 		r := m.record()
 		awaitsNumber := r.Number == "" && w.box(r.Custodian).County.Undecided.Has(r.ID) // It returns when the step is taken again.
 		for _, number := range m.numbers {
-			if number != r.Number && !slices.Contains(r.Aliases, number) && len(r.OpenLate()) == 0 && !awaitsNumber {
+			if number != r.Number && !slices.Contains(records.OtherNumbers(r), number) && len(r.OpenLate()) == 0 && !awaitsNumber {
 				w.fail("1 a number of "+m.kind.ID+" is lost", "%s had %s and has %q", m.name, number, r.Number)
 			}
 		}
