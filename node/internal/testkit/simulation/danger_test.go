@@ -2,12 +2,14 @@ package simulation
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/lib/danger"
 )
 
 // cries are the cries for help of one history.
@@ -18,6 +20,9 @@ type cries struct {
 
 // mayCry now and then makes a cry for help of an outsider's text.
 func (f *form) mayCry(text string) string {
+	if danger.In(text) { // The rules would not know that it is a cry.
+		f.w.check(fmt.Errorf("the made-up text %q sounds like danger", text))
+	}
 	// It draws nothing from the mix, so a seed makes the same moves with and without cries.
 	if mix := f.w.mix; f.wanted["cry"] == "" && (mix == nil || (mix.seed+uint64(len(f.w.history)))%4 != 0) {
 		return text

@@ -69,9 +69,10 @@ func (k *marker) field() string {
 const topic = "水渠"
 
 // A marker in a text consists of everyday words, because de-identification takes unknown ones for names.
+// None may sound like danger, as clothes beside a canal do.
 const markerStart = "还有"
 
-var nouns = strings.Fields("桌子 椅子 杯子 筷子 电视 冰箱 窗户 玻璃 衣服 鞋子 帽子 蔬菜 苹果 鸡蛋 饮料 玩具")
+var nouns = strings.Fields("桌子 椅子 杯子 筷子 电视 铅笔 牙刷 玻璃 香蕉 西瓜 帽子 蔬菜 苹果 鸡蛋 饮料 玩具")
 
 func (f *form) mark(path string, mask domain.Mask) string {
 	f.w.drawn++

@@ -134,8 +134,10 @@ func (s *summary) reportFailures(t *testing.T) {
 			known := replay(t, shrunk[at[0]], f.routes)
 			if again := known.failure(name); again.name != "" {
 				f = again
-			} else {
+			} else if whole := replay(t, f.history, f.routes); whole.failure(name).name != "" {
 				f = shrink(t, f)
+			} else {
+				heading += ", which only its seed shows"
 			}
 			shrunk[at[0]] = f.history
 		}
