@@ -37,15 +37,21 @@ type ErasedKey struct {
 // putErasing begins an erasure for each record that is erased for the first
 // time. A store that is made again begins it anew: which frames the journal
 // still holds is not known.
+//
+// A record returns when its erasure loses in the county's order. Its rows go,
+// so that its new keys are kept now and destroyed by a later erasure.
 func putErasing(tx *bbolt.Tx, b Batch) error {
 	erasing, erased := tx.Bucket(bucketErasing), tx.Bucket(bucketErased)
 	for _, r := range b.Rows {
 		id := r.Record.ID[:]
-		if !r.Record.Erased || erasing.Get(id) != nil || erased.Get(id) != nil {
-			continue
+		var err error
+		switch begun := erasing.Get(id) != nil || erased.Get(id) != nil; {
+		case r.Record.Erased && !begun:
+			err = putErasingRow(erasing, Erasing{Record: r.Record.ID, Incarnation: b.Position.Incarnation, Seq: b.Position.Seq})
+		case !r.Record.Erased && begun:
+			err = errors.Join(erasing.Delete(id), erased.Delete(id))
 		}
-		if err := putErasingRow(erasing, Erasing{Record: r.Record.ID, Incarnation: b.Position.Incarnation,
-			Seq: b.Position.Seq}); err != nil {
+		if err != nil {
 			return err
 		}
 	}
@@ -152,6 +158,9 @@ func (s *Store) FinishErasing(record envelope.RecordID, at int64) error {
 // FinishErasings is FinishErasing for several erasures in one transaction.
 func (s *Store) FinishErasings(some []Erasing, at int64) error {
 	return s.updateEach(some, func(tx *bbolt.Tx, record envelope.RecordID) error {
+		if tx.Bucket(bucketErasing).Get(record[:]) == nil { // The erasure has lost meanwhile.
+			return nil
+		}
 		return errors.Join(
 			tx.Bucket(bucketErasing).Delete(record[:]),
 			tx.Bucket(bucketErased).Put(record[:], wrap(record[:], intBytes(at))),

@@ -339,6 +339,29 @@ func TestDamagedValueIsFound(t *testing.T) {
 
 var errSkip = errors.New("nothing to damage")
 
+func TestAnErasureThatLosesLeavesNoRows(t *testing.T) {
+	for _, finishedBefore := range []bool{false, true} {
+		s := open(t, filepath.Join(t.TempDir(), "s"))
+		put := func(erased bool) error {
+			r := row(0, "x", 1)
+			r.Record.Erased = erased
+			return commit(s, Batch{Rows: []Row{r}})
+		}
+		err := put(true)
+		if finishedBefore {
+			err = errors.Join(err, s.FinishErasing(recordID(0), 7), put(false))
+		} else {
+			err = errors.Join(err, put(false), s.FinishErasing(recordID(0), 7))
+		}
+		report, checkErr := s.Check(context.Background(), derive, nil)
+		err = errors.Join(err, checkErr, put(true))
+		again, listErr := s.Erasings()
+		if err := errors.Join(err, listErr, s.Close()); err != nil || len(report.Problems) > 0 || len(again) != 1 {
+			t.Errorf("finished before: %v; problems %v, erasures under way %v, %v", finishedBefore, report.Problems, again, err)
+		}
+	}
+}
+
 func TestErasedKeysAreGone(t *testing.T) {
 	s := open(t, filepath.Join(t.TempDir(), "s"))
 	defer s.Close()

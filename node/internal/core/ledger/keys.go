@@ -94,10 +94,18 @@ func (b *Ledger) noKey(record envelope.RecordID) error {
 }
 
 // RequireKeys refuses to adopt or print values whose keys have not reached this box, because they would be taken for empty.
+// It does not wait for keys that a lost erasure may have destroyed. The matter's page says so.
 func (b *Ledger) RequireKeys(record envelope.RecordID, values []envelope.SealedField) error {
 	for _, f := range values {
 		switch _, err := b.ContentKey(record, f.Key); {
 		case errors.Is(err, errs.ErrNotGranted):
+			r, err := b.bareRecord(record)
+			if err != nil {
+				return err
+			}
+			if _, lost, err := b.LostErasure(r); lost || err != nil {
+				return err
+			}
 			return errs.Wrong("", "key_awaited", "有些内容还没有送到本机，对方系统连线后自动送到，请届时再办",
 				"Some of the text has not reached this box. It comes by itself when the other box is on line; try again then.")
 		case err != nil && !errors.Is(err, errs.ErrErased):

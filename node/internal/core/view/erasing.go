@@ -29,6 +29,19 @@ func (v *Viewer) erasingTitle(what string) string {
 	return v.Say("停止清除", "Stop erasing")
 }
 
+// annotateLostErasure explains why a matter that is not erased may lack its text.
+func annotateLostErasure(v *Viewer, f lookup.Found, out *api.Record) error {
+	step, found, err := v.Box.LostErasure(f.Record)
+	if found {
+		by := v.Policy.Name(v.Policy.TenantOf(step.Actor.Organisation))
+		out.Notes = append(out.Notes, api.RecordNote{ID: "erasure_lost", Text: v.Say(
+			by+"在断网期间清除了此件，只存在那里的文字和附件可能已经销毁。其他地方的内容没有清除；仍需清除的，请在办结后重新提请。",
+			by+" erased this matter while its line was cut, so text and files that only it had may be gone for good. "+
+				"Nothing was erased elsewhere. If that is still wanted, ask again once the matter is closed.")})
+	}
+	return err
+}
+
 // erasing says what the erasing of a record waits for, nil where nobody wants
 // it.
 func (v *Viewer) erasing(f lookup.Found, c records.Consent) (*api.Erasing, error) {

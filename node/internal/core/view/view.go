@@ -66,6 +66,6 @@ func (b *Views) prepare() {
 	b.asides = facts.New(b.Ledger, "asides", &facts.Legacy{Bucket: records.BucketBox, Prefix: records.AsidePrefix,
 		Tenant: func(string) (string, error) { return b.Organisation(), nil }})
 	b.StepHooks.Arrived = append(b.StepHooks.Arrived, b.ringPressed)
-	b.Annotate = append(b.Annotate, annotateProtection, annotateExposure, annotateExcerpts)
+	b.Annotate = append(b.Annotate, annotateProtection, annotateExposure, annotateExcerpts, annotateLostErasure)
 	b.Added.Jobs.Add(jobs.Job{Name: "events.heartbeat", InTrial: true, Every: pulseEvery, Run: b.beat})
 }

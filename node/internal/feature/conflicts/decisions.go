@@ -131,8 +131,13 @@ func (v *viewer) lateChoices(f lookup.Found, u ledger.Unapplied) []api.Choice {
 					"The step is taken as it was written. It keeps its author and says that you adopted it. You are told if it cannot be taken."),
 				Inputs: map[string]string{"quote": quote, "step": u.Step}})
 		}
-		return append(choices, api.Choice{Step: step.ID, Title: v.view.Say("不采纳", "Do not apply"),
-			Help: v.view.Say("这一步不生效，留在记录里备查", "The step has no effect and stays on the record."), Inputs: map[string]string{"quote": quote}})
+		leave := api.Choice{Step: step.ID, Title: v.view.Say("不采纳", "Do not apply"),
+			Help: v.view.Say("这一步不生效，留在记录里备查", "The step has no effect and stays on the record."), Inputs: map[string]string{"quote": quote}}
+		if u.Entry(f.Def).Effect == domain.Erase {
+			leave.Title, leave.Help = v.view.Say("知道了", "Dismiss"), v.view.Say("对方已销毁的内容无法恢复，这里的内容没有清除；仍需清除的，请在办结后重新提请",
+				"What they destroyed does not return, and nothing was erased here. If that is still wanted, ask again once the matter is closed.")
+		}
+		return append(choices, leave)
 	}
 	if f.Record.Refused && !f.Record.KeepsLate(u.Op) {
 		return append(

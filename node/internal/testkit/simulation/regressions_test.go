@@ -24,6 +24,10 @@ const acceptedUnderAccusation = `a.duty event.register m1; a.duty to_mediation m
 const lostTakeover = `b.duty event.register m1; b.duty offer m1 to=A; line cut A; c.officer recall m1; a.duty take_over m1
 	a.duty file_only m1; `
 
+// lateErasure has A destroy its keys to a case during a cut, although the county has taken the case back.
+const lateErasure = `a.mediator mediation.register m1; line cut A; a.mediator cancel m1; a.leader erase m1; a.justice agree_to_erase m1
+	c.officer recall m1; time pass 192h; line heal all; `
+
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
 	"a cry comes with a late receipt": lateReceipt + `citizen follow m1 cry=yes; b.duty decide m1; citizen follow m1 cry=yes`,
@@ -67,6 +71,8 @@ var regressions = map[string]string{
 		c.officer recall m1; line heal all; c.officer adopt m1 quote=dismiss++`,
 	"a card rests on a takeover that lost": `b.cadre event.register m1 urgency=emergency; b.duty offer m1; b.cadre self_resolve m1
 		line cut A; b.duty verify m1; a.mayor take_over m1; time pass 4h; line heal all; a.leader take_over m1`,
+	"a petition becomes an accusation after its case has ended": `a.grid petition.receive m1 class=claim; a.petition mediate m1
+		a.justice cancel m1.mediation; a.petition amend m1 class=any`,
 	"a correction follows a takeover that lost": lostTakeover + `a.duty correct m1; line heal all`,
 	"the desk decides on a request of an event that inherits an accusation": `a.duty event.register m1; a.duty dispatch m1
 		a.mediator sign m1; a.mediator ask_extension m1; a.duty to_petition m1
@@ -626,6 +632,30 @@ func TestTheNumberOfADismissedStepFindsItsMatter(t *testing.T) {
 		w.check(p.box.index.CatchUp(t.Context(), indexing.Source(p.box.Box.Box)))
 		if !strings.Contains(p.must("POST", "/search", object{"q": m.numbers[0]}, nil).Body.String(), m.id) {
 			t.Errorf("a search for %s does not find the case", m.numbers[0])
+		}
+	})
+	if len(o.failures) > 0 {
+		t.Error(o.failures)
+	}
+}
+
+func TestACaseThatWasErasedLateCanBeWorkedOnAndErasedAgain(t *testing.T) {
+	t.Parallel()
+	o := run(t, "erased", everydayRoutes, func(w *world) {
+		w.playAll(t, lateErasure)
+		m, a := w.matter("m1"), w.person("a.leader").box
+		w.storesAreWhole()
+		w.custodianHasKeys(m)
+		if cards := w.person("c.justice").must("GET", "/decisions", nil, nil).Body.String(); !strings.Contains(cards, "无法恢复") {
+			t.Error("the card does not say that the erasure had an effect")
+		}
+		if r := m.record(); inside.Of(w.box(r.Custodian)).RequireKeys(r.ID, r.Sealed) != nil {
+			t.Error("the county waits for keys that are destroyed")
+		}
+		w.playAll(t, "c.justice adopt m1; c.justice adopt m1; c.leader erase m1; c.justice agree_to_erase m1; time pass 192h")
+		erasedAt := m.record().Steps[len(m.record().Steps)-1].At
+		if at, done, err := inside.Of(a).Store.Erased(m.record().ID); !m.at(a).Erased || !done || at < erasedAt {
+			t.Errorf("the township did not destroy its keys again: %v", err)
 		}
 	})
 	if len(o.failures) > 0 {

@@ -112,9 +112,22 @@ func (w *world) judgeHistory(routes routeSet) {
 	w.judgeReceipts()
 	w.judgeOutbox()
 	w.twinsAreNoticed()
+	w.storesAreWhole()
 	if w.reading = (routeSet{"getFigure"}); routes.has("getFigure") {
 		w.figuresEqualTheirLists()
 		w.pagesAgree()
+	}
+}
+
+// storesAreWhole is the part of rule 0 that the command check judges on a real box.
+func (w *world) storesAreWhole() {
+	for _, b := range w.boxes {
+		core := inside.Of(b)
+		w.check(errors.Join(core.FollowDeadlines(w.t.Context()), core.CarriedIn(w.t.Context())))
+		report, err := core.Store.Check(w.t.Context(), core.Derive, nil)
+		if w.check(err); len(report.Problems) > 0 {
+			w.fail("0 a store is damaged", "%s", report.Problems)
+		}
 	}
 }
 
@@ -124,7 +137,12 @@ func (m *matter) reader() *person {
 }
 
 func (m *matter) erased() bool {
-	return slices.ContainsFunc(m.complaint(), func(o *matter) bool { return o.record().Erased })
+	return slices.ContainsFunc(m.complaint(), func(o *matter) bool { return o.record().Erased || o.erasedLate() })
+}
+
+// erasedLate reports whether a township erased a matter during a cut, when it no longer had it.
+func (m *matter) erasedLate() bool {
+	return slices.ContainsFunc(m.record().Late, func(l domain.LateStep) bool { return m.step(l.Step).Effect == domain.Erase })
 }
 
 // isCopyOfHidden reports whether a record is a notice, response or typical case about a matter that is restricted or erased.
@@ -158,11 +176,12 @@ func (m *matter) mayBeUnread(ended bool) bool {
 	})
 }
 
-// mayBeUnread reports whether the record that got a marker awaits readers. The content that a split asks for is on its part.
+// mayBeUnread reports whether the record that got a marker awaits readers. The content that a split asks for is on its part,
+// and the title that a referral to mediation asks for is on its case.
 func (k *marker) mayBeUnread() bool {
-	if k.verb == "split" && k.path == "_content" && slices.ContainsFunc(k.m.complaint(), func(part *matter) bool {
-		call, _ := records.PartOf(part.record())
-		return call.String() == k.m.id && part.awaitsReaders()
+	if oneOf(k.verb+" "+k.path, "split _content", "mediate _case") && slices.ContainsFunc(k.m.complaint(), func(part *matter) bool {
+		origin, _ := records.Origin(part.record())
+		return origin.String() == k.m.id && part.awaitsReaders()
 	}) {
 		return true
 	}
@@ -172,6 +191,13 @@ func (k *marker) mayBeUnread() bool {
 // custodianHasKeys is the part of rule 1 for words that only their author's box can open.
 func (w *world) custodianHasKeys(m *matter) {
 	r := m.record()
+	if m.erasedLate() && !r.Erased {
+		explains := func(n api.RecordNote) bool { return n.ID == "erasure_lost" }
+		if p := m.reader(); p != nil && !slices.ContainsFunc(p.open(m).Notes, explains) {
+			w.fail("1 the page of "+m.kind.ID+" does not say why its words are gone", "%s", m.name)
+		}
+		return
+	}
 	for _, field := range ledger.AllSealed(r) {
 		if _, err := inside.Of(w.box(r.Custodian)).ContentKey(r.ID, field.Key); errors.Is(err, errs.ErrNotGranted) && !r.Erased && !r.Refused {
 			w.fail("1 the custodian of "+m.kind.ID+" lacks a key", "to the %s of %s", field.Path, m.name)
