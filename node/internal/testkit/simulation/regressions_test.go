@@ -46,7 +46,7 @@ var regressions = map[string]string{
 	"who adopts a late step does not become its author": `a.duty event.register m1; line cut A; c.officer recall m1; a.duty feedback m1
 		a.duty ask_suspension m1; line heal all; c.officer adopt m1; c.officer amend m1 restricted=sexual; c.officer offer m1
 		a.leader take_over m1`,
-	"a receipt says whom to ask about a cancelled petition": `b.grid event.report m1; b.duty split m1; citizen report m2
+	"a receipt says whom to ask about a cancelled petition": `b.grid event.report m1; b.duty split m1; citizen report m2 cry=yes
 		b.duty take_back m1.event; b.duty amend m1 restricted=minor; a.cadre event.report m3; b.duty withdraw m1; a.duty offer m3
 		line cut A; a.duty to_petition m2 silent=yes; a.duty merge_into m2; b.duty take_over m3; b.duty merge_into m1.event
 		a.leader cancel m2.petition; c.officer recall m2; line heal all`,
