@@ -99,12 +99,12 @@ func (b *Ledger) RequireKeys(record envelope.RecordID, values []envelope.SealedF
 	for _, f := range values {
 		switch _, err := b.ContentKey(record, f.Key); {
 		case errors.Is(err, errs.ErrNotGranted):
-			r, err := b.bareRecord(record)
+			gone, err := b.predatesLostErasure(record, f)
 			if err != nil {
 				return err
 			}
-			if _, lost, err := b.LostErasure(r); lost || err != nil {
-				return err
+			if gone {
+				continue
 			}
 			return errs.Wrong("", "key_awaited", "有些内容还没有送到本机，对方系统连线后自动送到，请届时再办",
 				"Some of the text has not reached this box. It comes by itself when the other box is on line; try again then.")

@@ -39,6 +39,27 @@ func (b *Ledger) LostErasure(r *domain.Record) (step domain.LateStep, found bool
 	return step, false, err
 }
 
+// predatesLostErasure reports whether a record has a lost erasure, and a value was written before it.
+func (b *Ledger) predatesLostErasure(record envelope.RecordID, f envelope.SealedField) (bool, error) {
+	r, err := b.bareRecord(record)
+	if err != nil {
+		return false, err
+	}
+	erasure, found, err := b.LostErasure(r)
+	if !found || err != nil {
+		return false, err
+	}
+	hasKey := func(s envelope.SealedField) bool { return s.Key == f.Key }
+	for _, l := range r.Late {
+		if l.At > erasure.At && slices.ContainsFunc(l.Sealed, hasKey) {
+			return false, nil
+		}
+	}
+	return !slices.ContainsFunc(records.AllEntries(r), func(e domain.Entry) bool {
+		return e.At > erasure.At && (slices.ContainsFunc(e.Sealed, hasKey) || slices.Contains(e.Changed, f.Path))
+	}), nil
+}
+
 // astray keeps what another box said and the order did not apply. What carries
 // nothing asks nothing of anybody.
 func (t *orderTurn) astray(j *judgement) bool {

@@ -652,6 +652,12 @@ func TestACaseThatWasErasedLateCanBeWorkedOnAndErasedAgain(t *testing.T) {
 		if r := m.record(); inside.Of(w.box(r.Custodian)).RequireKeys(r.ID, r.Sealed) != nil {
 			t.Error("the county waits for keys that are destroyed")
 		}
+		w.playAll(t, "c.justice note m1")
+		r, stranger := m.record(), inside.Of(w.person("b.duty").box)
+		note := first(r.Appended, func(e domain.Entry) bool { return e.Step == "note" && e.Actor.Organisation == r.Custodian }).Sealed
+		if stranger.RequireKeys(r.ID, slices.Concat(r.Sealed, note)) == nil {
+			t.Error("a box without the key to a later note takes it for destroyed")
+		}
 		w.playAll(t, "c.justice adopt m1; c.justice adopt m1; c.leader erase m1; c.justice agree_to_erase m1; time pass 192h")
 		erasedAt := m.record().Steps[len(m.record().Steps)-1].At
 		if at, done, err := inside.Of(a).Store.Erased(m.record().ID); !m.at(a).Erased || !done || at < erasedAt {
