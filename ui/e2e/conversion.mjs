@@ -69,8 +69,9 @@ export default async function ({ url, window, context, signIn, test }) {
     const me = (await mediator('GET', '/session')).body.user.id
     await step(mediator, id, 'accept', { fields: { ...consent, violence_check: 'none', assigned: [me] } })
     await step(mediator, id, 'fail', { fields: { end_reason: 'refuse', remedies: ['lawsuit'] } })
-    await reads(given, '未能达成协议，已告知其他解决途径')
-    await citizen.getByText('您满意吗').waitFor()
+    // The end of the case shows first. The rating is offered once the box has closed the call, and the page does not reload itself.
+    await reads(given, '您满意吗')
+    await citizen.getByText('未能达成协议，已告知其他解决途径').first().waitFor()
     await desk.getByText('已结案').first().waitFor()
     await page.context().close()
   })
