@@ -15,18 +15,17 @@ import (
 	"github.com/fengqiao/fengqiao/node/seal"
 )
 
-// showSettlement adds the agreements and the payments to the page of a case.
+// showSettlement adds the agreements and the payments to the page of a case, and withdraws the actions that they rule out.
+// A colleague who sees only the summary can take steps too, so the actions are withdrawn for every viewer.
 func showSettlement(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	r := f.Record
-	if f.Def.ID != records.KindMediation || f.Sight < domain.SightText || r.Erased || !r.Has("outcome") {
+	if f.Def.ID != records.KindMediation || r.Erased || !r.Has("outcome") {
 		return nil
 	}
 	all, b, s := agreements.Of(f.Def, r), balanceOf(f.Def, r), &api.Settlement{}
 	if len(all.Signed)+len(b.payments) == 0 && (b.total == 0 || !records.IsOpen(f.Def, r)) {
 		return nil
 	}
-	out.Settlement = s
-	listAgreements(v, f, all, s)
 	stands := all.Last().Typed && !records.AwaitsOutcome(r.State)
 	s.Correctable = stands && whyFinal(f.Def, r, all.Last()).ZH == ""
 	s.Altered = stands && slices.ContainsFunc(sinceSigning(r, all.Last()), isOnPaper)
@@ -47,6 +46,11 @@ func showSettlement(v *view.Viewer, f lookup.Found, out *api.Record) error {
 			a.Allowed, a.Why = false, v.Say("没有待付的款项", "Nothing remains to be paid.")
 		}
 	}
+	if f.Sight < domain.SightText {
+		return nil
+	}
+	out.Settlement = s
+	listAgreements(v, f, all, s)
 	for _, p := range b.payments {
 		shown, err := showPayment(v, f, p, out.Fields)
 		if err != nil {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -300,6 +301,22 @@ func TestPerformanceAtOnceHasNoDeadline(t *testing.T) {
 		performs := func(c api.Clock) bool { return c.ID == "perform" }
 		if slices.ContainsFunc(d.take("agree_written", signed).page.Clocks, performs) || !slices.ContainsFunc(loan.page.Clocks, performs) {
 			t.Errorf("at once: %+v, in instalments: %+v", d.page.Clocks, loan.page.Clocks)
+		}
+	})
+}
+
+func TestAColleagueWhoSeesOnlyTheSummaryIsNotOfferedToVoidTheAgreement(t *testing.T) {
+	withLoan(t, func(t *testing.T, d *dispute) {
+		d.Hire("colleague", domain.RoleMediator, fixture.Committee)
+		page, err := d.View(d.People["colleague"], d.id)
+		at := slices.IndexFunc(page.Actions, func(a api.Action) bool { return a.Step == "void" })
+		if err != nil || page.Sight != "summary" || page.Settlement != nil || at < 0 {
+			t.Fatalf("the sight is %q, the settlement %+v, the action at %d: %v", page.Sight, page.Settlement, at, err)
+		}
+		for _, ask := range page.Actions[at].Asks {
+			if slices.ContainsFunc(ask.Choices, func(c api.AskChoice) bool { return c.Value == "agreement" }) {
+				t.Error("the page offers what the box refuses")
+			}
 		}
 	})
 }
