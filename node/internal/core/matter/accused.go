@@ -411,8 +411,8 @@ func (b *Matters) KeepNamed(ctx context.Context) error {
 	return failed
 }
 
-// callForHandler runs KeepNamed at once if none of an accusation's readers can take its next step.
-// It also looks at the other accusations of the complaint, whose readers this one may accuse.
+// callForHandler runs KeepNamed at once if none of an accusation's readers can take its next step. The accusations of one
+// complaint may accuse each other's readers, so it looks at all of them. Refusing such a reader would reveal whom the other accuses.
 func (b *Matters) callForHandler(def *domain.Definition, r *domain.Record) error {
 	if !domain.Accuses(def, r.Bare()) {
 		return nil
@@ -425,7 +425,9 @@ func (b *Matters) callForHandler(def *domain.Definition, r *domain.Record) error
 		if !known || !domain.Accuses(kind, each.Bare()) {
 			continue
 		}
-		if named := domain.Named(kind, each); each != r && len(named) == 0 || len(p.MissingHandler(kind, each, of, named)) > 0 {
+		named := domain.Named(kind, each)
+		lostReaders := len(named) == 0 && (each != r || len(domain.Named(kind, each.Bare())) > 0)
+		if lostReaders || len(p.MissingHandler(kind, each, of, named)) > 0 {
 			b.wakeKeepNamed()
 		}
 	}
@@ -471,7 +473,7 @@ func (b *Matters) nameNext(ctx context.Context, r *domain.Record, unavailable []
 	why, handler := "", p.MissingHandler(def, r, of, able)
 	switch late := records.IsOpen(def, r) && r.HighestCard() != ""; {
 	case len(able) == 0:
-		why = "原知悉人员已不在岗，系统指定下一人"
+		why = "原知悉人员已不在岗或需要回避，系统指定下一人"
 	case records.Held(def, r): // its readers follow the roster
 		return true, nil
 	case len(unavailable) > 0 && len(of) > 0 && len(able) < policy.MostNamed:

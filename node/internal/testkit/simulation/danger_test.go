@@ -50,7 +50,7 @@ func (f *form) becameEvent(event *domain.Record) {
 	at := f.w.box(event.Custodian)
 	desk := cmp.Or(at.person("duty"), at.person("officer"))
 	page := desk.call("GET", (&matter{id: event.ID.String()}).path(), nil, nil).Body.String()
-	if restricted(f.m.kind, f.m.record()) && !accuses(event.Open) && (!strings.Contains(page, "有人被困") || strings.Contains(page, "转入原件")) {
+	if restricted(f.m.kind, f.m.record()) && (!strings.Contains(page, "有人被困") || strings.Contains(page, "转入原件")) {
 		f.w.fail("10 the desk cannot read a cry, or is asked to put it out of its sight", "%s", f.matter)
 	}
 	if restricted(f.m.kind, f.m.record()) && strings.Contains(page, "有人被困") && !strings.Contains(page, "随原件限制知悉") {
@@ -86,8 +86,12 @@ func (w *world) criesRing(f *form) {
 	for _, b := range w.boxes {
 		for _, a := range w.criesAt(b) {
 			ringing[a.ID], desks = true, append(desks, b.code)
-			if cried && !w.cries.heard[a.ID] && a.Record != "" && f.m.keepsCriesApart() {
-				f.becameEvent((&matter{w: w, id: a.Record}).record())
+			if !cried || w.cries.heard[a.ID] || !f.m.keepsCriesApart() {
+				continue
+			}
+			// The leader's list does not name a confidential event, so the stored alarm says which one rings.
+			if about := (&matter{w: w, id: a.ID}).at(b).Text("source"); about != "" {
+				f.becameEvent((&matter{w: w, id: about}).record())
 			}
 		}
 	}
