@@ -23,43 +23,6 @@ type Unapplied struct {
 	Tenant string // whose person took it
 }
 
-// LostErasure returns an erasure of a record that came late or lost a conflict. The box that took the step did not wait for the
-// county's order, so it may have destroyed the only keys to some of the record's text.
-func (b *Ledger) LostErasure(r *domain.Record) (step domain.LateStep, found bool, err error) {
-	def, known := b.Policy.Load().Definition(r.Definition)
-	if !known || r.Erased {
-		return step, false, nil
-	}
-	lost, err := b.Conflicts(r)
-	for _, l := range slices.Concat(r.Late, lost) {
-		if taken, ok := def.Step(l.Step); ok && taken.Effect == domain.Erase {
-			return l, true, err
-		}
-	}
-	return step, false, err
-}
-
-// predatesLostErasure reports whether a record has a lost erasure, and a value was written before it.
-func (b *Ledger) predatesLostErasure(record envelope.RecordID, f envelope.SealedField) (bool, error) {
-	r, err := b.bareRecord(record)
-	if err != nil {
-		return false, err
-	}
-	erasure, found, err := b.LostErasure(r)
-	if !found || err != nil {
-		return false, err
-	}
-	hasKey := func(s envelope.SealedField) bool { return s.Key == f.Key }
-	for _, l := range r.Late {
-		if l.At > erasure.At && slices.ContainsFunc(l.Sealed, hasKey) {
-			return false, nil
-		}
-	}
-	return !slices.ContainsFunc(records.AllEntries(r), func(e domain.Entry) bool {
-		return e.At > erasure.At && (slices.ContainsFunc(e.Sealed, hasKey) || slices.Contains(e.Changed, f.Path))
-	}), nil
-}
-
 // astray keeps what another box said and the order did not apply. What carries
 // nothing asks nothing of anybody.
 func (t *orderTurn) astray(j *judgement) bool {

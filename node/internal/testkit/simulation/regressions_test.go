@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -30,6 +31,11 @@ const lateErasure = `a.mediator mediation.register m1; line cut A; a.mediator ca
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"a cry on an informer's case stays with the desk": `a.mediator mediation.register m1 restricted=informer; a.justice accept m1
+		a.justice hand_receipt m1; citizen follow m1 cry=yes; a.justice offer m1; b.leader take_over m1`,
+	"an ended accusation is given to somebody whom another accuses": `c.petition event.report m1; c.officer to_petition m1
+		c.officer amend m1 accused=c.leader restricted=informer; c.petition amend m1.petition accused=c.justice class=any
+		c.petition withdraw m1.petition; c.officer name m1 accused=c.leader assigned=c.justice`,
 	"a cry comes with a late receipt": lateReceipt + `citizen follow m1 cry=yes; b.duty decide m1; citizen follow m1 cry=yes`,
 	"a cry comes with a receipt that lost a conflict": `a.station event.record m1; a.mayor offer m1; line cut A; b.leader return_offer m1
 		a.duty hand_receipt m1; a.duty card m1 note=yes; c.officer recall m1; citizen follow m1; line heal all; citizen follow m1 cry=yes`,
@@ -636,6 +642,29 @@ func TestTheNumberOfADismissedStepFindsItsMatter(t *testing.T) {
 	})
 	if len(o.failures) > 0 {
 		t.Error(o.failures)
+	}
+}
+
+func TestAWrongClockDoesNotDecideWhichTextALateErasureDestroyed(t *testing.T) {
+	t.Parallel()
+	for _, ahead := range []string{"A", "C"} {
+		o := run(t, ahead, noRoutes, func(w *world) {
+			w.playAll(t, "a.mediator mediation.register m1; line cut A")
+			w.box(ahead).Time.Add(time.Hour)
+			w.playAll(t, `a.mediator note m1; a.mediator cancel m1; a.leader erase m1; a.justice agree_to_erase m1; c.officer recall m1
+				c.justice note m1; time pass 192h; line heal all`)
+			r, stranger := w.matter("m1").record(), inside.Of(w.box("B"))
+			notes := filter(r.Appended, func(e domain.Entry) bool { return e.Step == "note" && e.Actor.Organisation == r.Custodian })
+			if stranger.RequireKeys(r.ID, r.Sealed) != nil {
+				t.Errorf("with the clock of %s ahead, a box waits for keys that are destroyed", ahead)
+			}
+			if stranger.RequireKeys(r.ID, notes[len(notes)-1].Sealed) == nil {
+				t.Errorf("with the clock of %s ahead, a box takes a later note for destroyed", ahead)
+			}
+		})
+		if len(o.failures) > 0 {
+			t.Error(o.failures)
+		}
 	}
 }
 
