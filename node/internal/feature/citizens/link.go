@@ -76,8 +76,14 @@ func (b *Citizens) isRestricted(r *domain.Record) bool {
 	return !known || domain.Restricted(def, r) || domain.Accuses(def, r)
 }
 
-// splitOff returns the matters that were split from a call and share its receipt.
-func (b *Citizens) splitOff(r *domain.Record) (parts []*domain.Record, err error) {
+// splitOff returns the matters that were split from a call and stand beside it on its receipt.
+func (b *Citizens) splitOff(r *domain.Record) ([]*domain.Record, error) {
+	parts, err := b.partsOnReceipt(r)
+	return slices.DeleteFunc(parts, func(part *domain.Record) bool { return part.Parent == r.ID }), err
+}
+
+// partsOnReceipt returns the matters that were split from a call and share its receipt, also those that were merged back into it.
+func (b *Citizens) partsOnReceipt(r *domain.Record) (parts []*domain.Record, err error) {
 	for _, id := range records.Parts(r) {
 		part, err := b.app.Records.Get(id)
 		if errors.Is(err, errs.ErrNotFound) {
@@ -86,7 +92,7 @@ func (b *Citizens) splitOff(r *domain.Record) (parts []*domain.Record, err error
 		if err != nil {
 			return nil, err
 		}
-		if call, _ := records.PartOf(part); call == r.ID && part.Parent != r.ID && !part.Erased && !part.Refused && !part.Has(fieldReceipt) {
+		if call, _ := records.PartOf(part); call == r.ID && !part.Erased && !part.Refused && !part.Has(fieldReceipt) {
 			parts = append(parts, part)
 		}
 	}

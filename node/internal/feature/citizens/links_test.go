@@ -244,6 +244,18 @@ func TestSplitCallHasOneReceipt(t *testing.T) {
 	w.expect(page, "下午清运", "另一件事")
 	w.send(slip.Link, page, "act", "more", "part", part.ID.String(), "text", "桶也破了")
 	w.await("the addition is on the part", func() bool { return w.hasNote(part, "桶也破了") })
+
+	w.Take("duty", w.MustRecord(part.ID), "merge_into",
+		matter.Input{Inputs: map[string]any{"record": r.ID.String(), "reason": "same_matter"}})
+	w.Take("duty", w.MustRecord(r.ID), "reply", matter.Input{Note: "明天一起处理"})
+	w.pass(time.Second)
+	page = w.open(slip.Link)
+	w.expect(page, "明天一起处理", "您反映的 2 件事")
+	for _, words := range []string{"下午清运", "桶也破了", "明天一起处理"} {
+		if n := strings.Count(page, words); n != 1 {
+			t.Errorf("after the part is merged back, the receipt has %q %d times", words, n)
+		}
+	}
 }
 
 func TestNotableReadsOnlyTheQuestionAndAnswers(t *testing.T) {

@@ -58,7 +58,8 @@ func (b *Citizens) answerOf(r *domain.Record) (a wire.Answer, err error) {
 	if papers := told.Last(outward.Papers); papers != nil && papers.Of.State == papers.Entry.To {
 		a.Todo, err = b.reader().Open(papers)
 	}
-	err = errors.Join(err, b.addOwn(r, &a), b.addStates(def, r, 0, told, &a), b.addTexts(told.Texts, &a), b.addHeld(r, &a))
+	err = errors.Join(err, b.addOwn(r, &a), b.addStates(def, r, 0, told, &a), b.addTexts(told.Texts, &a), b.addHeld(r, &a),
+		b.addMergedParts(r, told, &a))
 	slices.SortStableFunc(a.Lines, func(x, y wire.Line) int { return cmp.Compare(x.At, y.At) })
 	return a, err
 }
@@ -210,6 +211,25 @@ func (b *Citizens) addHeld(r *domain.Record, a *wire.Answer) error {
 		unannounced := func(t outward.Text) bool { return t.State == "" && t.Occasion != outward.Reply }
 		return errors.Join(err, b.addTexts(slices.DeleteFunc(outward.Own(def, held).Texts, unannounced), a))
 	})
+}
+
+// addMergedParts adds what the citizen wrote and was told on parts that were merged back into their call, and so have left the receipt.
+func (b *Citizens) addMergedParts(r *domain.Record, told outward.Told, a *wire.Answer) error {
+	isShown := func(t outward.Text) bool {
+		return slices.ContainsFunc(told.Texts, func(shown outward.Text) bool { return shown.Entry.Op == t.Entry.Op })
+	}
+	parts, err := b.partsOnReceipt(r)
+	for _, part := range parts {
+		def, known := b.app.Node.Policy().Definition(part.Definition)
+		if !known || part.Parent != r.ID {
+			continue
+		}
+		var had wire.Answer
+		own, failed := b.reader().Read(def, part)
+		err = errors.Join(err, failed, b.addOwn(part, &had), b.addTexts(slices.DeleteFunc(own.Texts, isShown), &had), b.addHeld(part, &had))
+		a.Lines = append(a.Lines, slices.DeleteFunc(had.Lines, func(l wire.Line) bool { return l.Said == "" })...)
+	}
+	return err
 }
 
 func storyField(r *domain.Record) string {

@@ -31,6 +31,8 @@ const lateErasure = `a.mediator mediation.register m1; line cut A; a.mediator ca
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"an answered part is merged back into its call": `b.station event.report m1; b.duty hand_receipt m1; b.duty split m1
+		b.duty resolve m1.event; b.duty reopen m1.event; b.duty merge_into m1.event`,
 	"a cry on an informer's case stays with the desk": `a.mediator mediation.register m1 restricted=informer; a.justice accept m1
 		a.justice hand_receipt m1; citizen follow m1 cry=yes; a.justice offer m1; b.leader take_over m1`,
 	"an ended accusation is given to somebody whom another accuses": `c.petition event.report m1; c.officer to_petition m1
