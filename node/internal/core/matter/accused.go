@@ -384,7 +384,7 @@ func mayName(s *domain.Step) bool {
 const namedEvery = 10 * time.Minute
 
 // StepName is the step that says who is accused and who may know.
-const StepName = "name"
+const StepName = records.StepName
 
 // KeepNamed sees to it that every such matter of the box's tenants has somebody.
 func (b *Matters) KeepNamed(ctx context.Context) error {
@@ -478,6 +478,8 @@ func (b *Matters) nameNext(ctx context.Context, r *domain.Record, unavailable []
 		return true, nil
 	case len(unavailable) > 0 && len(of) > 0 && len(able) < policy.MostNamed:
 		why, handler = "知悉人员都已外出，系统增加一人", nil
+	case len(handler) > 0 && !records.IsOpen(def, r):
+		why = "现有知悉人员都无法联系反映人，系统增加一人"
 	case len(handler) > 0:
 		why = "现有知悉人员都不能办理下一步，系统增加一人"
 	case len(able) == 1 && late:

@@ -67,7 +67,7 @@ func archiving(def *domain.Definition) (files *domain.Step) {
 	return files
 }
 
-// correct takes the step for a person.
+// correct takes the step for a person. Like any other step, it may leave an accusation in need of another reader.
 func (b *Matters) correct(
 	ctx context.Context,
 	c policy.Caller,
@@ -104,7 +104,12 @@ func (b *Matters) correct(
 	if r, err = b.submitFor(ctx, d, ledger.RequestKey(c)); err != nil {
 		return nil, err
 	}
-	return r, b.NoteFor(c.User, audit.Entry{Action: StepCorrect, ObjectKind: def.ID, Object: id.String(), Result: "ok"})
+	err = b.NoteFor(c.User, audit.Entry{Action: StepCorrect, ObjectKind: def.ID, Object: id.String(), Result: "ok"})
+	protected, failed := b.Protect(r)
+	if failed == nil {
+		failed = b.callForHandler(def, protected)
+	}
+	return r, errors.Join(err, failed)
 }
 
 // lacksOf names what a correction has to say, which the fold asks of the kind's

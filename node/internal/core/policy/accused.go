@@ -200,8 +200,10 @@ func (p *Policy) OfferReaches(r *domain.Record, readers []string) bool {
 // MissingHandler returns one more person to name on an open accusation that none of its readers can move on, or nobody.
 // Nobody is added before it is known who is accused, or while it is offered to a tenant that has a reader.
 // Any other offer keeps it from ending, and so does a request for more time or a pause. Somebody must be able to end those too.
+// One from outside that has ended needs a reader who knows its reporter, or who can name one.
 func (p *Policy) MissingHandler(def *domain.Definition, r *domain.Record, of Accused, named []string) []string {
-	if len(of) == 0 || len(named) >= MostNamed || !records.IsOpen(def, r) || p.OfferReaches(r, named) {
+	ended := !records.IsOpen(def, r)
+	if len(of) == 0 || len(named) >= MostNamed || ended && !records.FromOutside(r) || p.OfferReaches(r, named) {
 		return nil
 	}
 	missing := func(able func(domain.Subject, *domain.Record) bool) []string {
@@ -222,6 +224,12 @@ func (p *Policy) MissingHandler(def *domain.Definition, r *domain.Record, of Acc
 		}
 		next := p.ReadersAt(def.Family, r.Custodian, could)
 		return next[:min(1, len(next))]
+	}
+	if ended {
+		name, exists := def.Step(records.StepName)
+		return missing(func(s domain.Subject, theirs *domain.Record) bool {
+			return !p.WithholdsReporter(Caller{Subject: s}, r) || exists && MayTake(p, Caller{Subject: s}, def, name, theirs)
+		})
 	}
 	next := missing(func(s domain.Subject, theirs *domain.Record) bool { return p.MovesOn(s, def, theirs) })
 	toTake := func(effect domain.Effect) []string {

@@ -95,6 +95,9 @@ func Origin(r *domain.Record) (envelope.RecordID, string) {
 // StepSignal is the step by which the box adds a note from a device, another system or another matter.
 const StepSignal = "signal"
 
+// StepName is the step that says who is accused and who may know.
+const StepName = "name"
+
 // HasMark reports whether one of some entries bears a mark.
 func HasMark(entries []domain.Entry, mark string) bool {
 	return slices.ContainsFunc(entries, func(e domain.Entry) bool { return MarkOf(e) == mark })

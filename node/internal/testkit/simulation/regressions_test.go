@@ -31,6 +31,10 @@ const lateErasure = `a.mediator mediation.register m1; line cut A; a.mediator ca
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"the desk leaves an ended accusation to a unit": `citizen report m1 confidential=yes; a.duty name m1; a.duty withdraw m1
+		a.duty correct m1 assigned=a.station`,
+	"an ended accusation is left to a reader who cannot reach its reporter": `citizen report m1 confidential=yes; a.duty name m1
+		a.duty withdraw m1; a.duty correct m1 assigned=a.justice`,
 	"an answered part is merged back into its call": `b.station event.report m1; b.duty hand_receipt m1; b.duty split m1
 		b.duty resolve m1.event; b.duty reopen m1.event; b.duty merge_into m1.event`,
 	"a cry on an informer's case stays with the desk": `a.mediator mediation.register m1 restricted=informer; a.justice accept m1

@@ -218,6 +218,14 @@ func (w *world) becameParty(k *marker) bool {
 	})
 }
 
+// readerCanNameTheDesk reports whether a marker identifies an outsider who accuses somebody, and a unit that reads the accusation
+// can name more readers. The reporter is withheld from the unit, and the desk that gave the matter up may thus get it back.
+func (w *world) readerCanNameTheDesk(k *marker) bool {
+	return k.identity && k.author == nil && accuses(k.m.record().Open) && slices.ContainsFunc(w.people, func(p *person) bool {
+		return p.inUnit() && slices.ContainsFunc(p.offers(k.m), func(a action) bool { return a.Step == "name" })
+	})
+}
+
 // nothingIsLost is rule 1.
 func (w *world) nothingIsLost(found map[*marker]bool) {
 	for _, k := range w.markers {
@@ -231,7 +239,7 @@ func (w *world) nothingIsLost(found map[*marker]bool) {
 		reveals := func(p *person) bool {
 			return strings.Contains(p.call("POST", k.m.path("/reveal"), object{"path": k.path, "reason": "verify"}, nil).Body.String(), k.word)
 		}
-		if !slices.ContainsFunc(w.people, reveals) && !w.becameParty(k) {
+		if !slices.ContainsFunc(w.people, reveals) && !w.becameParty(k) && !w.readerCanNameTheDesk(k) {
 			w.fail(fmt.Sprintf("1 nobody finds the words of %s on %s", k.verb, k.m.kind.ID), "%s", k)
 			break
 		}
