@@ -118,6 +118,9 @@ func memberOf(box Box, p *policy.Policy, r *domain.Record) (member, error) {
 	if err := m.addMerges(box); err != nil {
 		return member{}, err
 	}
+	if err := m.addUndoneMerges(box); err != nil {
+		return member{}, err
+	}
 	// Joining a matter of another kind leaves a note on that matter. Looking for the note spares most records the index.
 	if def.ID != records.KindEvent && slices.ContainsFunc(r.Appended, func(e domain.Entry) bool { return e.Step == records.StepSignal }) {
 		sources, err := box.Sources(r.ID)

@@ -129,14 +129,14 @@ func (in Intake) write(ctx context.Context, box policy.Caller, r *domain.Record,
 		private := map[string]any{domain.InRelation: records.MarkReporter}
 		note(r.ID, StepSignal, fmt.Sprintf("%s/private %d", a.Key, i), chunks(text, longestPart)[0], private)
 	}
-	former, takesFiles := "归并件 ", lead
+	takesFiles := lead
 	if lead.Definition.ID != r.Definition.ID { // The files of a converted matter are copied to its successor.
-		former, takesFiles = "原件 ", r
+		takesFiles = r
 	}
 	for i, text := range parts {
 		key := a.Key + strings.TrimSuffix(fmt.Sprint("/", i), "/0")
 		if lead.ID != r.ID { // as a signal, since the leading matter's reporter reads only their own additions
-			note(lead.ID, StepSignal, key+"/merged", former+r.Number+" 的补充："+text, nil)
+			note(lead.ID, StepSignal, key+"/merged", records.CopiedAddition(r, lead, text), nil)
 		}
 		note(r.ID, a.Step, key, text, a.Open)
 	}

@@ -254,7 +254,20 @@ func isJoined(a, b *matter) bool {
 	origin, relation := records.Origin(a.record())
 	successor, _ := records.AnySuccessor(a.record())
 	return oneOf(b.id, a.record().Parent.String(), successor.String()) ||
-		oneOf(relation, records.RelationConvertedFrom, records.RelationSplitFrom) && origin.String() == b.id
+		oneOf(relation, records.RelationConvertedFrom, records.RelationSplitFrom) && origin.String() == b.id || a.keepsAdditionOf(b)
+}
+
+// keepsAdditionOf reports whether a matter has a copy of words that were added to another one while that was merged into it.
+func (m *matter) keepsAdditionOf(other *matter) bool {
+	r := m.record()
+	merges := func(e domain.Entry) bool { return e.Effect == domain.MergeFrom && e.Inputs["record"] == other.id }
+	return slices.ContainsFunc(r.Steps, merges) && slices.ContainsFunc(r.Appended, func(e domain.Entry) bool {
+		note := records.FullValue(e.Sealed, domain.InNote)
+		return e.Step == records.StepSignal && note != nil && slices.ContainsFunc(m.w.boxes, func(b *box) bool {
+			text, err := b.Open(r, *note)
+			return err == nil && slices.ContainsFunc(m.w.markersIn(text), func(k *marker) bool { return k.m == other && k.author == nil })
+		})
+	})
 }
 
 // mayBeJoined also counts a merge that came late or lost a conflict, until somebody has decided on it.

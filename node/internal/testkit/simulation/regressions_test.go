@@ -31,6 +31,9 @@ const lateErasure = `a.mediator mediation.register m1; line cut A; a.mediator ca
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"a duplicate that got an addition is detached and becomes an accusation": `a.duty event.register m1; a.duty event.register m2
+		a.duty hand_receipt m2; a.duty merge_into m2; citizen follow m2; a.mayor unmerge_from m2
+		a.duty amend m2 accused=a.leader restricted=informer`,
 	"the desk leaves an ended accusation to a unit": `citizen report m1 confidential=yes; a.duty name m1; a.duty withdraw m1
 		a.duty correct m1 assigned=a.station`,
 	"an ended accusation is left to a reader who cannot reach its reporter": `citizen report m1 confidential=yes; a.duty name m1
