@@ -187,11 +187,11 @@ faults-possible:
 	@$(CAN_CUT) || { echo "make faults: loss of unsynced writes needs /dev/fuse and root; without them nothing is proved" >&2; exit 1; }
 
 faults-box: faults-possible $(BIN)-testclock setup ## the part of `faults` that runs as Go and browser tests
-	$(GO) test -count=1 -timeout 10m ./cluster/... ./node/audit ./node/identity ./packaging/lossyfs
-	FENGQIAO_FAULTS=full $(GO) test -count=1 -timeout 30m ./cluster/order ./cluster/history ./cluster/raftstore ./node/domain
-	FENGQIAO_FAULTS=full $(GO) test -count=1 -timeout 30m -run 'Linearizable|AttachmentOverAThinLine' ./cluster ./cluster/link
-	FENGQIAO_FAULTS=full $(GO) test -count=1 -timeout 60m -v -run 'Fault|OnlyVoter' ./node/store ./node/service ./node
-	CGO_ENABLED=1 $(GO) test -count=1 -race -short -timeout 60m ./node/service ./node/internal/{core,model,system,feature,host}/...
+	$(GO) test -count=1 -timeout 10m ./cluster/... ./node/internal/core/audit ./node/unstable/identity ./packaging/lossyfs
+	FENGQIAO_FAULTS=full $(GO) test -count=1 -timeout 30m ./cluster/internal/order ./cluster/history ./cluster/internal/raftstore ./node/domain
+	FENGQIAO_FAULTS=full $(GO) test -count=1 -timeout 30m -run 'Linearizable|AttachmentOverAThinLine' ./cluster ./cluster/internal/link
+	FENGQIAO_FAULTS=full $(GO) test -count=1 -timeout 60m -v -run 'Fault|OnlyVoter' ./node/internal/core/store ./node/internal/assembly ./node
+	CGO_ENABLED=1 $(GO) test -count=1 -race -short -timeout 60m ./node/internal/assembly ./node/internal/{core,model,system,feature,host}/...
 	FENGQIAO_SEARCH_CASES=600 $(GO) test -count=1 -timeout 30m -run 'Damage' ./search
 	FENGQIAO_SEARCH_CASES=200 $(GO) test -count=1 -timeout 30m -run 'Kill' ./search
 	cd ui && FENGQIAO_FAULTS=full WALKS=night,outbox,county npm run e2e
@@ -326,7 +326,7 @@ pictures: $(BIN)-testclock setup ## have the browser tests take the pictures of 
 	cd ui && MANUAL_PICTURES=1 npm run e2e
 
 api: ui/node_modules/.installed ## write the OpenAPI document and the TypeScript types from the routes
-	$(GO) test ./node/httpapi -run TestOpenAPI -update
+	$(GO) test ./node/internal/host/httpapi -run TestOpenAPI -update
 	cd ui && npm run api
 
 deb: build ## a Debian package in dist/

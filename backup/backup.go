@@ -504,3 +504,13 @@ func Normalise(secret string) string {
 	}
 	return s
 }
+
+// NameByHeader gives an archive the name under which the box remembers it. The planned name can be a few seconds older.
+func NameByHeader(path string) (string, error) {
+	h, err := ReadHeader(path)
+	if err != nil {
+		return "", err
+	}
+	named := filepath.Join(filepath.Dir(path), Name(h))
+	return named, os.Rename(path, named)
+}

@@ -8,8 +8,8 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/cluster/order"
-	"github.com/fengqiao/fengqiao/cluster/pki"
+	"github.com/fengqiao/fengqiao/cluster/internal/order"
+	"github.com/fengqiao/fengqiao/cluster/internal/pki"
 )
 
 // Move says where others can dial this box from now on. It holds when the

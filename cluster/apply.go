@@ -12,7 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/engine"
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/cluster/history"
-	"github.com/fengqiao/fengqiao/cluster/order"
+	"github.com/fengqiao/fengqiao/cluster/internal/order"
 )
 
 // ErrDiverged means that this box came to another base than the leader. It

@@ -14,13 +14,13 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/fengqiao/fengqiao/cluster/blobs"
 	"github.com/fengqiao/fengqiao/cluster/engine"
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/cluster/history"
-	"github.com/fengqiao/fengqiao/cluster/link"
-	"github.com/fengqiao/fengqiao/cluster/order"
-	"github.com/fengqiao/fengqiao/cluster/pki"
+	"github.com/fengqiao/fengqiao/cluster/internal/blobs"
+	"github.com/fengqiao/fengqiao/cluster/internal/link"
+	"github.com/fengqiao/fengqiao/cluster/internal/order"
+	"github.com/fengqiao/fengqiao/cluster/internal/pki"
 )
 
 // StateMachine is what a box makes of the county's order.

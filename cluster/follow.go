@@ -12,7 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/engine"
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/cluster/history"
-	"github.com/fengqiao/fengqiao/cluster/pki"
+	"github.com/fengqiao/fengqiao/cluster/internal/pki"
 )
 
 // A snapshot of the county is a position in its history, in one chunk. The

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/cluster/order"
+	"github.com/fengqiao/fengqiao/cluster/internal/order"
 )
 
 // Forget has what was made of the county's order thrown away before the box

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/cluster/order"
+	"github.com/fengqiao/fengqiao/cluster/internal/order"
 )
 
 // A box that was restored, or that has a double, does not know all that the

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/fengqiao/fengqiao/cluster/relay"
+	"github.com/fengqiao/fengqiao/cluster/internal/relay"
 )
 
 // TestHearing: a box waits for what it forgot as long as it hears more of the

@@ -9,8 +9,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/cluster/history"
-	"github.com/fengqiao/fengqiao/cluster/pki"
-	"github.com/fengqiao/fengqiao/cluster/relay"
+	"github.com/fengqiao/fengqiao/cluster/internal/pki"
+	"github.com/fengqiao/fengqiao/cluster/internal/relay"
 )
 
 // message is a message as it is on the line.

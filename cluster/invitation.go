@@ -3,8 +3,8 @@ package cluster
 import (
 	"context"
 
-	"github.com/fengqiao/fengqiao/cluster/order"
-	"github.com/fengqiao/fengqiao/cluster/pki"
+	"github.com/fengqiao/fengqiao/cluster/internal/order"
+	"github.com/fengqiao/fengqiao/cluster/internal/pki"
 )
 
 // TryToken asks the county whether a new box could join with a token, and returns the rules level in force there.

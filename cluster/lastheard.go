@@ -14,7 +14,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/cluster/envelope/disk"
-	"github.com/fengqiao/fengqiao/cluster/link"
+	"github.com/fengqiao/fengqiao/cluster/internal/link"
 )
 
 // What was last heard of each box outlasts a restart, so that a dead box does not look as if it had just gone.

@@ -21,7 +21,7 @@ import (
 	"github.com/anishathalye/porcupine"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/cluster/order"
+	"github.com/fengqiao/fengqiao/cluster/internal/order"
 )
 
 // rowMachine keeps the order's rows and knows no operations.

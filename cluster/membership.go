@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/cluster/order"
+	"github.com/fengqiao/fengqiao/cluster/internal/order"
 )
 
 // Control makes the command of a control, signed by this box. Its nonce makes

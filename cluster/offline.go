@@ -8,7 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/cluster/history"
-	"github.com/fengqiao/fengqiao/cluster/order"
+	"github.com/fengqiao/fengqiao/cluster/internal/order"
 )
 
 // What the county agreed on travels to a box without a line as pieces of the

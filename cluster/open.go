@@ -6,11 +6,11 @@ import (
 	"net"
 	"time"
 
-	"github.com/fengqiao/fengqiao/cluster/blobs"
 	"github.com/fengqiao/fengqiao/cluster/engine"
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/cluster/link"
-	"github.com/fengqiao/fengqiao/cluster/pki"
+	"github.com/fengqiao/fengqiao/cluster/internal/blobs"
+	"github.com/fengqiao/fengqiao/cluster/internal/link"
+	"github.com/fengqiao/fengqiao/cluster/internal/pki"
 )
 
 // Open starts a box as the member that it is; ErrAlone when it is in no

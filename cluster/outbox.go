@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/cluster/order"
-	"github.com/fengqiao/fengqiao/cluster/relay"
+	"github.com/fengqiao/fengqiao/cluster/internal/order"
+	"github.com/fengqiao/fengqiao/cluster/internal/relay"
 )
 
 // outbox brings what the box said into the county's order: ranges that end

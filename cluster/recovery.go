@@ -17,8 +17,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/cluster/envelope/disk"
-	"github.com/fengqiao/fengqiao/cluster/order"
-	"github.com/fengqiao/fengqiao/cluster/pki"
+	"github.com/fengqiao/fengqiao/cluster/internal/order"
+	"github.com/fengqiao/fengqiao/cluster/internal/pki"
 )
 
 // serviceSurvey asks a box how far it has the order, serviceRecover has it

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/cluster/order"
+	"github.com/fengqiao/fengqiao/cluster/internal/order"
 )
 
 // Where a tenant stands in for another, a new box of that one ends it: once the

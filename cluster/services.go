@@ -2,11 +2,10 @@ package cluster
 
 import (
 	"context"
-	"errors"
 	"net"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/cluster/pki"
+	"github.com/fengqiao/fengqiao/cluster/internal/pki"
 )
 
 // Service answers a stream that another member opened. The line has proved who
@@ -39,6 +38,5 @@ func (m *Member) Call(ctx context.Context, box envelope.Hash, service string, ta
 	return err
 }
 
-// NotServed reports whether a Call failed because the other box has no such
-// service: it runs an earlier release, or is still starting.
-func NotServed(err error) bool { return errors.Is(err, pki.NoService) }
+// ErrNotServed says that the other box does not offer a service.
+var ErrNotServed error = pki.NoService

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/cluster/link"
-	"github.com/fengqiao/fengqiao/cluster/pki"
+	"github.com/fengqiao/fengqiao/cluster/internal/link"
+	"github.com/fengqiao/fengqiao/cluster/internal/pki"
 )
 
 // What a box says of itself to whoever shows the county. Nothing depends on

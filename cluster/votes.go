@@ -8,7 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/engine"
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/cluster/link"
+	"github.com/fengqiao/fengqiao/cluster/internal/link"
 )
 
 // A voter whose disk was put back to an older state has forgotten votes that

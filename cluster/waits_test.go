@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/cluster/relay"
+	"github.com/fengqiao/fengqiao/cluster/internal/relay"
 )
 
 // muted is a journal of a box that still has to say something again.

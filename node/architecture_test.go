@@ -24,88 +24,55 @@ var folders = []string{"cmd", "node", "cluster", "ui", "search", "backup", "pack
 // ones know nothing of the upper ones.
 var doors = map[string][]string{
 	"cluster": {
-		"cluster/blobs",
+		"cluster/internal/blobs",
 		"cluster/engine",
 		"cluster/envelope",
 		"cluster/envelope/disk",
 		"cluster/history",
-		"cluster/link",
-		"cluster/order",
-		"cluster/pki",
-		"cluster/relay",
+		"cluster/internal/link",
+		"cluster/internal/order",
+		"cluster/internal/pki",
+		"cluster/internal/relay",
 	},
-	"cluster/blobs":          {"cluster/envelope", "cluster/envelope/disk", "cluster/pki"},
-	"cluster/envelope":       {"cluster/envelope/frame"},
-	"cluster/journal":        {"cluster/envelope", "cluster/envelope/disk", "cluster/envelope/frame"},
-	"cluster/link":           {"cluster/envelope", "cluster/pki"},
-	"cluster/pki":            {"cluster/envelope", "cluster/envelope/disk"},
-	"cluster/order":          {"cluster/envelope"},
-	"cluster/relay":          {"cluster/envelope", "cluster/envelope/disk", "cluster/order"},
-	"cluster/raftstore":      {"cluster/envelope/disk", "cluster/envelope/frame"},
-	"cluster/engine":         {"cluster/envelope/disk", "cluster/raftstore"},
-	"cluster/history":        {"cluster/envelope", "cluster/envelope/disk", "cluster/envelope/frame"},
-	"cluster/envelope/disk":  {},
-	"cluster/envelope/frame": {},
-	"search":                 {"search/fold", "search/internal/numbers", "search/internal/synonyms"},
-	"search/fold":            {"search/internal/synonyms"},
-	"search/passages":        {},
-	"backup":                 {},
-	"ui":                     {},
-	"ui/manual":              {"search/passages"},
+	"cluster/internal/blobs":     {"cluster/envelope", "cluster/envelope/disk", "cluster/internal/pki"},
+	"cluster/envelope":           {"cluster/envelope/frame"},
+	"cluster/journal":            {"cluster/envelope", "cluster/envelope/disk", "cluster/envelope/frame"},
+	"cluster/internal/link":      {"cluster/envelope", "cluster/internal/pki"},
+	"cluster/internal/pki":       {"cluster/envelope", "cluster/envelope/disk"},
+	"cluster/internal/order":     {"cluster/envelope"},
+	"cluster/internal/relay":     {"cluster/envelope", "cluster/envelope/disk", "cluster/internal/order"},
+	"cluster/internal/raftstore": {"cluster/envelope/disk", "cluster/envelope/frame"},
+	"cluster/engine":             {"cluster/envelope/disk", "cluster/internal/raftstore"},
+	"cluster/history":            {"cluster/envelope", "cluster/envelope/disk", "cluster/envelope/frame"},
+	"cluster/envelope/disk":      {},
+	"cluster/envelope/frame":     {},
+	"search":                     {"search/fold", "search/internal/numbers", "search/internal/synonyms"},
+	"search/fold":                {"search/internal/synonyms"},
+	"search/passages":            {},
+	"backup":                     {},
+	"ui":                         {},
+	"ui/manual":                  {"search/passages"},
 
 	"search/internal/numbers":  {},
 	"search/internal/synonyms": {},
 
-	"node/api":             {},
-	"node/domain":          {"cluster/envelope"},
-	"node/domain/clock":    {},
-	"node/domain/screen":   {},
-	"node/catalog":         {"cluster/envelope", "node/domain", "node/domain/clock"},
-	"node/charset":         {},
-	"node/chart":           {},
-	"node/sheet":           {"node/charset", "node/chart", "node/domain", "node/geo", "node/internal/lib/xmltoken"},
-	"node/docx":            {"node/chart"},
-	"node/extract":         {"node/charset", "node/internal/lib/office"},
-	"node/photo":           {},
-	"node/report":          {"node/domain"},
-	"node/geo":             {"node/charset", "node/domain"},
-	"node/seal":            {"cluster/envelope"},
-	"node/identity":        {"cluster/envelope", "cluster/envelope/disk", "node/seal"},
-	"node/store":           {"cluster/envelope", "cluster/envelope/disk", "node/domain", "node/internal/lib/boltfile"},
+	"node/api":     {},
+	"node/certs":   {},
+	"node/domain":  {"cluster/envelope"},
+	"node/service": {"cluster/envelope", "node/api", "node/domain"},
+	"node":         {"backup", "search", "node/certs", "node/unstable/control", "node/service"},
+
+	"node/unstable/control":  {"cluster/envelope", "node/api", "node/domain", "node/unstable/identity"},
+	"node/unstable/demo":     {"backup", "cluster/envelope", "node", "node/api", "node/domain", "node/service"},
+	"node/unstable/harness":  {"cluster/envelope", "node/api", "node/domain", "node/service"},
+	"node/unstable/identity": {"cluster/envelope", "cluster/envelope/disk", "node/internal/lib/seal"},
+	"node/unstable/upgrade":  {"cluster/envelope/disk", "node/domain"},
+
 	"packaging/lossyfs":    {},                       // loses unsynced writes; tests alone mount it
 	"packaging/histories":  {"packaging/test/scale"}, // runs the simulations of tests
 	"packaging/licences":   {},                       // lists whose work a release holds
 	"packaging/test/ports": {},                       // where tests may listen
 	"packaging/test/scale": {},                       // sizes and seeds of tests
-	"node/audit":           {"cluster/envelope", "cluster/envelope/disk", "cluster/envelope/frame"},
-	"node/certs":           {},
-	"node/upgrade":         {"cluster/envelope/disk", "node/domain"},
-	"node/service": {
-		"cluster/envelope",
-		"cluster/envelope/disk",
-		"node/api",
-		"node/audit",
-		"node/catalog",
-		"node/certs",
-		"node/charset",
-		"node/domain",
-		"node/domain/clock",
-		"node/docx",
-		"node/domain/screen",
-		"node/extract",
-		"node/geo",
-		"node/identity",
-		"node/photo",
-		"node/report",
-		"node/seal",
-		"node/sheet",
-		"node/store",
-	},
-	"node/httpapi": {"cluster/envelope", "node/api", "node/domain", "node/domain/screen", "node/internal/core/route", "node/service",
-		"node/internal/host/rollout", "node/internal/lib/ratelimit", "node/upgrade", "ui/manual"},
-	"node/control": {"cluster/envelope", "node/api", "node/audit", "node/domain", "node/service", "node/sheet", "node/store",
-		"node/identity", "node/internal/host/rollout"},
-	"node": {"backup", "search", "node/certs", "node/control", "node/httpapi", "node/internal/core/jobs", "node/service"},
 
 	"packaging/internal/testclock": {},                               // shifts the clock of programs under test
 	"packaging/internal/at":        {"packaging/internal/testclock"}, // runs a command at another date
@@ -113,45 +80,41 @@ var doors = map[string][]string{
 
 	"packaging/released": {"packaging/internal/testclock"}, // finds the releases; tests hold today's code against them
 
-	"packaging/released/program": {"packaging/released"},                                 // builds a release
-	"packaging/released/surface": {"packaging/released", "packaging/internal/testclock"}, // writes down what a release exports
+	"packaging/released/program": {"packaging/released"}, // builds a release
 
 	"cmd/fengqiao": {"*"},
 	"packaging/faults": {
 		"cluster/envelope",
 		"node",
 		"node/api",
-		"node/catalog",
-		"node/control",
+		"node/unstable/control",
 		"node/domain",
 		"node/service",
-		"node/store",
-		"node/upgrade",
+		"node/unstable/harness",
+		"node/unstable/upgrade",
 		"packaging/lossyfs",
 		"packaging/released",
 	}, // harms counties from outside
 	"cmd/fengqiao/internal/tour": {"node/api", "node/domain"}, // reaches the boxes only over HTTP
-
-	"cmd/fengqiao/demo": {"cluster/envelope", "node", "node/api", "node/domain", "node/service"},
 }
 
 // owners are the packages that alone may touch a library, so that they can be
 // replaced there.
 var owners = map[string][]string{
-	"github.com/gin-gonic/gin":      {"node/httpapi"},
+	"github.com/gin-gonic/gin":      {"node/internal/host/httpapi"},
 	"github.com/spf13/cobra":        {"cmd/fengqiao"},
 	"github.com/blevesearch/bleve":  {"search"},
 	"github.com/hashicorp/raft":     {"cluster"},
 	"github.com/hashicorp/go-hclog": {"cluster"},
-	"go.etcd.io/bbolt":              {"node/store", "node/internal/host/window", "node/internal/lib/boltfile", "cluster"},
+	"go.etcd.io/bbolt":              {"node/internal/core/store", "node/internal/host/window", "node/internal/lib/boltfile", "cluster"},
 	"github.com/fxamacker/cbor":     {"cluster/envelope"},
-	"github.com/shirou/gopsutil":    {"node/httpapi"},
-	"github.com/prometheus":         {"node/httpapi", "node/internal/host/window"},
-	"github.com/swaggest":           {"node/httpapi"},
-	"github.com/santhosh-tekuri":    {"node/httpapi"},
-	"github.com/goccy/go-yaml":      {"node/catalog", "cmd/fengqiao/demo"},
+	"github.com/shirou/gopsutil":    {"node/internal/host/httpapi"},
+	"github.com/prometheus":         {"node/internal/host/httpapi", "node/internal/host/window"},
+	"github.com/swaggest":           {"node/internal/host/httpapi"},
+	"github.com/santhosh-tekuri":    {"node/internal/host/httpapi"},
+	"github.com/goccy/go-yaml":      {"node/internal/core/catalog", "node/unstable/demo"},
 	"golang.org/x/crypto/argon2":    {"node/internal/lib/passwords"},
-	"github.com/klauspost/compress": {"backup", "cluster/link"},
+	"github.com/klauspost/compress": {"backup", "cluster/internal/link"},
 	"github.com/beevik/ntp":         {"node/internal/core/timesource"},
 	"github.com/boombuler/barcode":  {"node"},
 	"github.com/emiago/sipgo":       {"node/internal/feature/telephone"},
@@ -160,16 +123,16 @@ var owners = map[string][]string{
 	"github.com/pquerna/otp":        {"node/internal/system/people"},
 	"github.com/go-ldap":            {"node/internal/system/people"},
 	"github.com/yuin/goldmark":      {"ui/manual"},
-	"github.com/klippa-app":         {"node/extract"},
-	"github.com/tetratelabs/wazero": {"node/extract"},
+	"github.com/klippa-app":         {"node/internal/lib/extract"},
+	"github.com/tetratelabs/wazero": {"node/internal/lib/extract"},
 }
 
 // purePackages give the same on every machine; each with what it may import
 // besides pure.
 var purePackages = map[string][]string{
-	"node/domain":       nil,
-	"node/domain/clock": nil,
-	"cluster/order":     {"crypto/ed25519", "encoding/binary", "errors", "sync"},
+	"node/domain":             nil,
+	"node/internal/lib/clock": nil,
+	"cluster/internal/order":  {"crypto/ed25519", "encoding/binary", "errors", "sync"},
 }
 
 // pure is what the rules may import: nothing that reads a clock, a file, a

@@ -5,6 +5,7 @@ import (
 	"io"
 
 	"github.com/fengqiao/fengqiao/backup"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/internal/host/backups"
 	"github.com/fengqiao/fengqiao/node/internal/host/copies"
 	"github.com/fengqiao/fengqiao/node/internal/host/membership"
@@ -13,8 +14,8 @@ import (
 )
 
 // connectBackups lets a running box make archives, restore one on its first-run page, and exchange them with its county.
-func connectBackups(box *service.Box, county *membership.County, o Options) {
-	box.ConnectArchivist(struct {
+func connectBackups(box *assembly.Box, county *membership.County, o Options) {
+	box.System.Upkeep.ConnectArchivist(struct {
 		backups.Archivist
 		restore.FirstRun
 		*copies.Keeper
@@ -23,7 +24,7 @@ func connectBackups(box *service.Box, county *membership.County, o Options) {
 
 // Archive writes an archive of a box, which works on meanwhile.
 func Archive(ctx context.Context, box *service.Box, version string, w io.Writer) error {
-	return backups.New(box, version).Archive(ctx, w)
+	return backups.New(assembly.Of(box), version).Archive(ctx, w)
 }
 
 // Restore unpacks an archive into a directory that is empty, or holds a stopped box that was never set up. It begins

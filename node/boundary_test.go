@@ -27,13 +27,13 @@ var (
 	// they import, export and search records of every type.
 	core = []string{"app", "core"}
 	// wholeBox adds the system services and the package that assembles all of them.
-	wholeBox = slices.Concat(core, outsideCore, []string{"system", "service"})
+	wholeBox = slices.Concat(core, outsideCore, []string{"system", "assembly", "service"})
 	// coreTypes give access to the whole box.
 	coreTypes = []string{
 		"ledger.Ledger", "ledger.Writer", "lookup.Lookup", "custody.Custody", "files.Files", "matter.Matters", "view.Views",
 		"store.Store", "store.Local", "identity.Identity",
 	}
-	// featureKindsInCatalog belong to features, although their YAML ships in node/catalog.
+	// featureKindsInCatalog belong to features, although their YAML ships in node/internal/core/catalog.
 	// The monthly "report" cannot be checked, because a step has the same name.
 	featureKindsInCatalog = []string{"incident", "plan", "shift", "duty_log", "outline", "mediation", "petition", "notice"}
 )

@@ -10,8 +10,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
-	"github.com/fengqiao/fengqiao/node/internal/inside"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -121,7 +121,7 @@ func TestAnAnswerGivenBehindACutReachesTheCountyThatTookOver(t *testing.T) {
 		}
 		sendKey()
 		for _, l := range late.OpenLate() {
-			until(t, "the key does not come", func() bool { return inside.Of(county.Box).RequireKeys(late.ID, l.Sealed) == nil })
+			until(t, "the key does not come", func() bool { return county.Box.RequireKeys(late.ID, l.Sealed) == nil })
 			must(adopt(late.ID, l))
 		}
 		until(t, "the event is not closed", func() bool { return must(county.Box.Record(event)).State == "closed" })

@@ -12,8 +12,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/backup"
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/core/custody"
 	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
-	"github.com/fengqiao/fengqiao/node/service"
 )
 
 func TestTownshipArchiveGoesToTheCounty(t *testing.T) {
@@ -31,12 +31,12 @@ func TestTownshipArchiveGoesToTheCounty(t *testing.T) {
 	stick, shelf := t.TempDir(), filepath.Join(county.dir, "township-backups")
 	night := func() (name string, whole []byte) {
 		t.Helper()
-		before := town.Box.Nightly("en")
+		before := town.Box.System.Upkeep.Nightly("en")
 		until(t, "archives are named by the second", func() bool { return time.Now().Unix() > before.MadeAt/1000 })
-		if _, err := town.Box.SetNightly(town.Box.Technician(), api.NightlyInput{Dir: stick, Keep: 5, OwnDisk: true}); err != nil {
+		if _, err := town.Box.System.Upkeep.SetNightly(town.Box.Technician(), api.NightlyInput{Dir: stick, Keep: 5, OwnDisk: true}); err != nil {
 			t.Fatal(err)
 		}
-		until(t, "no archive is made", func() bool { name = town.Box.Nightly("en").Name; return name != before.Name })
+		until(t, "no archive is made", func() bool { name = town.Box.System.Upkeep.Nightly("en").Name; return name != before.Name })
 		if whole, err = os.ReadFile(filepath.Join(stick, name)); err != nil {
 			t.Fatal(err)
 		}
@@ -85,7 +85,7 @@ func TestTownshipArchiveGoesToTheCounty(t *testing.T) {
 		return len(list.(upkeep.StoredBackups).Items)
 	}
 	town.stop(t)
-	county.clock.ahead.Add((service.ArchiveLife - time.Hour).Milliseconds())
+	county.clock.ahead.Add((custody.ArchiveLife - time.Hour).Milliseconds())
 	if kept() != 1 {
 		t.Error("the copy is not kept for its life")
 	}

@@ -200,7 +200,7 @@ func TestCountySignInAndTimeServer(t *testing.T) {
 	s.town.stop(t)
 	s.town.start(t)
 	s.town.runJobs(t, "clock.check")
-	if now := s.town.Box.ClockState("en"); now.Server != server || now.Measured == nil {
+	if now := s.town.Box.System.Upkeep.ClockState("en"); now.Server != server || now.Measured == nil {
 		t.Errorf("restarted with its line cut: %+v", now)
 	}
 	s.do(s.town, "setClock", api.ClockInput{Source: "ntp", Server: server, Compared: true})
@@ -209,7 +209,8 @@ func TestCountySignInAndTimeServer(t *testing.T) {
 	}
 	s.do(s.town, "setClock", api.ClockInput{Source: "own"})
 	s.town.runJobs(t, settingJobs...)
-	if now, state := s.town.Box.ClockState("en"), s.state(s.town, "Clock"); now.Source != "own" || state.Applies || state.Follows {
+	if now, state := s.town.Box.System.Upkeep.ClockState("en"), s.state(s.town, "Clock"); now.Source != "own" || state.Applies ||
+		state.Follows {
 		t.Errorf("with its own clock: %+v, %+v", now, state)
 	}
 }
@@ -234,15 +235,15 @@ func TestCountyBaseMapAndWindow(t *testing.T) {
 	t.Parallel()
 	s := newSharing(t)
 	shows := func(want []byte) bool {
-		f, err := s.town.Box.OpenBaseMap()
+		f, err := s.town.Box.Features.Wall.OpenBaseMap()
 		succeed(t, err)
 		defer f.Close()
 		got, err := io.ReadAll(f)
 		return err == nil && bytes.Equal(got, want)
 	}
 	own, countys := baseMap(50), baseMap(1<<20)
-	succeed(t, second(s.town.Box.SetBaseMap(s.admin[s.town], bytes.NewReader(own))))
-	succeed(t, second(s.county.Box.SetBaseMap(s.admin[s.county], bytes.NewReader(countys))))
+	succeed(t, second(s.town.Box.Features.Wall.SetBaseMap(s.admin[s.town], bytes.NewReader(own))))
+	succeed(t, second(s.county.Box.Features.Wall.SetBaseMap(s.admin[s.county], bytes.NewReader(countys))))
 	s.offer("BaseMap")
 	s.town.runJobs(t, settingJobs...)
 	if !shows(own) {
@@ -259,7 +260,7 @@ func TestCountyBaseMapAndWindow(t *testing.T) {
 	s.town.line.set(false)
 	converge(t, time.Minute, s.county, s.town)
 	countys = baseMap(1<<20 + 1) // A new revision is fetched without the pause after failures.
-	succeed(t, second(s.county.Box.SetBaseMap(s.admin[s.county], bytes.NewReader(countys))))
+	succeed(t, second(s.county.Box.Features.Wall.SetBaseMap(s.admin[s.county], bytes.NewReader(countys))))
 	s.await("the county's map does not arrive", func() bool { return shows(countys) })
 	s.do(s.town, "switchCountyBaseMap", object{"on": false})
 	if _, err := os.Stat(filepath.Join(s.town.dir, "wall", "county-basemap.pmtiles")); !shows(own) || err == nil {
@@ -276,14 +277,14 @@ func TestCountyBaseMapAndWindow(t *testing.T) {
 	until(t, "the report does not reach the township", func() bool { return strings.Contains(strings.Join(s.town.events(t), ""), "路灯") })
 	s.do(s.town, "endWindow", nil)
 	s.town.runJobs(t, settingJobs...)
-	if address, err := s.town.Box.WindowAddress(); err != nil || address != "" {
+	if address, err := s.town.Box.Features.Citizens.WindowAddress(); err != nil || address != "" {
 		t.Errorf("a window that the township ended is back: %q, %v", address, err)
 	}
 	s.do(s.town, "switchCountyWindow", object{"on": true})
 	s.awaitApplies("Window", true)
 	s.do(s.county, "switchCountyWindow", object{"on": false})
 	s.awaitApplies("Window", false)
-	if address, err := s.town.Box.WindowAddress(); err != nil || address != w.boxes {
+	if address, err := s.town.Box.Features.Citizens.WindowAddress(); err != nil || address != w.boxes {
 		t.Errorf("withdrawing the offer disconnected the township: %q, %v", address, err)
 	}
 }

@@ -17,7 +17,7 @@ import (
 
 // A program runs a box of its own: it founds it, makes an account, reports a
 // matter for that person and serves the pages. Which fields and steps a kind
-// has stands in node/catalog/kinds.
+// has stands in node/internal/core/catalog/kinds.
 func Example() {
 	dir, err := os.MkdirTemp("", "box")
 	must(err)

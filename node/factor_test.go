@@ -20,7 +20,7 @@ import (
 
 func signInWithCode(t *testing.T, b *countyBox, user, code string) (*service.Session, error) {
 	in := api.Credentials{Username: user, Password: fixture.Password, Code: code}
-	return b.Box.SignInWithCode(t.Context(), in, service.Origin{Address: "10.0.0.8"})
+	return b.Box.System.People.SignInWithCode(t.Context(), in, service.Origin{Address: "10.0.0.8"})
 }
 
 func inSession(t *testing.T, b *countyBox, s *service.Session, id, body string) any {
@@ -116,7 +116,7 @@ func TestSecondFactorAfterARestore(t *testing.T) {
 
 	second := api.Credentials{Username: domain.RoleSecurityAdmin, Password: fixture.Password}
 	countersign := func() error {
-		return b.Box.Countersign(t.Context(), b.duty, second, service.Origin{}, "county_code", "")
+		return b.Box.System.People.Countersign(t.Context(), b.duty, second, service.Origin{}, "county_code", "")
 	}
 	if countersign() == nil {
 		t.Error("a second person confirms with the password alone")
@@ -127,7 +127,7 @@ func TestSecondFactorAfterARestore(t *testing.T) {
 	}
 
 	// The only security administrator has lost phone and codes.
-	if err := b.Box.ResetSecondFactor(t.Context(), b.Box.Technician(), s.User); err != nil {
+	if err := b.Box.System.People.ResetSecondFactor(t.Context(), b.Box.Technician(), s.User); err != nil {
 		t.Fatal(err)
 	}
 	if s, err = signInWithCode(t, b, domain.RoleSecurityAdmin, ""); err != nil || s.FactorDue != "enrol" {

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/system/lists"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 )
@@ -22,7 +23,7 @@ func importRows(t *testing.T, b *countyBox, dry bool, rows ...string) api.Divisi
 	caller := b.Box.Technician()
 	caller.Lang = "en"
 	table := "code,name,level,parent\n" + strings.Join(rows, "\n")
-	counts, err := b.Box.ReadDivisionList(t.Context(), caller, "d.csv", []byte(table), service.DivisionReading{Dry: dry})
+	counts, err := b.Box.System.Lists.ReadDivisionList(t.Context(), caller, "d.csv", []byte(table), lists.DivisionReading{Dry: dry})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -88,7 +89,7 @@ func TestTownshipJoinsWithATokenAlone(t *testing.T) {
 	t.Parallel()
 	for _, level := range []uint16{2, envelope.Level} {
 		ctx, county := t.Context(), newCountyBoxAt(t, countyCode, level)
-		if err := county.Box.AdoptHolidays(ctx, county.Box.Technician()); err != nil {
+		if err := county.Box.Features.Calendar.AdoptHolidays(ctx, county.Box.Technician()); err != nil {
 			t.Fatal(err)
 		}
 		federate(t, county)
@@ -129,10 +130,10 @@ func TestTownshipJoinsWithATokenAlone(t *testing.T) {
 			until(t, "the level is not raised", func() bool { return county.County().RaiseLevel(ctx, envelope.Level, false) == nil })
 		}
 		awaitName(t, town, townA+"201", "先进村")
-		until(t, "the township lacks the county's holidays", func() bool { return len(town.Box.CalendarYears().Items) >= 2 })
+		until(t, "the township lacks the county's holidays", func() bool { return len(town.Box.Features.Calendar.CalendarYears().Items) >= 2 })
 		own := `{"year":2026,"papers":[],"days":[{"name":"三月三","date":"2026-04-20","isOffDay":true}]}`
 		refused(t, "calendar_elsewhere", town.Box.ImportCalendar(ctx, town.Box.Technician(), []byte(own)))
-		refused(t, "calendar_elsewhere", town.Box.AdoptHolidays(ctx, town.Box.Technician()))
+		refused(t, "calendar_elsewhere", town.Box.Features.Calendar.AdoptHolidays(ctx, town.Box.Technician()))
 	}
 }
 
@@ -169,7 +170,7 @@ func TestUpgradedCountyBringsNewHolidaysToItsTownships(t *testing.T) {
 	federate(t, county, town)
 	converge(t, time.Minute, county, town)
 	for _, b := range []*countyBox{town, county} {
-		if years := b.Box.CalendarYears().Items; len(years) > 0 {
+		if years := b.Box.Features.Calendar.CalendarYears().Items; len(years) > 0 {
 			t.Fatalf("before the county's upgrade there are holidays: %+v", years)
 		}
 		asEarlierRelease := b.Box.ID.SetExtra(map[string]string{"holidays_until": ""})
@@ -178,7 +179,7 @@ func TestUpgradedCountyBringsNewHolidaysToItsTownships(t *testing.T) {
 		}
 		converge(t, time.Minute, county, town)
 	}
-	if years := town.Box.CalendarYears().Items; len(years) == 0 || years[0].Year != 2027 {
+	if years := town.Box.Features.Calendar.CalendarYears().Items; len(years) == 0 || years[0].Year != 2027 {
 		t.Errorf("the township has %+v", years)
 	}
 }

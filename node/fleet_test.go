@@ -18,8 +18,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
-	"github.com/fengqiao/fengqiao/node/service"
 )
 
 // troubleOf is what one box shows of an organisation's box under a name.
@@ -44,14 +44,15 @@ func TestUnpluggedBackupDriveShowsAtTheCounty(t *testing.T) {
 	if _, err := a.Box.NewSheet(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := a.Box.SetNightly(a.Box.Technician(), api.NightlyInput{Dir: drive, Hour: 2, Keep: 2, OwnDisk: true}); err != nil {
+	if _, err := a.Box.System.Upkeep.SetNightly(a.Box.Technician(),
+		api.NightlyInput{Dir: drive, Hour: 2, Keep: 2, OwnDisk: true}); err != nil {
 		t.Fatal(err)
 	}
-	until(t, "no backup is made", func() bool { n := a.Box.Nightly("zh"); return n.MadeAt > 0 && !n.Running })
+	until(t, "no backup is made", func() bool { n := a.Box.System.Upkeep.Nightly("zh"); return n.MadeAt > 0 && !n.Running })
 	if err := os.RemoveAll(drive); err != nil {
 		t.Fatal(err)
 	}
-	a.Box.NightlyTurn(t.Context())
+	a.Box.System.Upkeep.NightlyTurn(t.Context())
 	until(t, "the county does not see it", func() bool { return strings.Contains(troubleOf(t, county, townA, "backup").Text, "没有接上") })
 	if got := troubleOf(t, county, townA, "backup"); !got.Grave || !strings.Contains(got.Advice, "备份盘") {
 		t.Errorf("%+v", got)
@@ -117,7 +118,7 @@ func TestSupportBundleHasNoNamesOrSecrets(t *testing.T) {
 	if err := os.Mkdir(drive, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := a.Box.SetNightly(admin, api.NightlyInput{Dir: drive, Hour: 2, Keep: 2, OwnDisk: true}); err != nil {
+	if _, err := a.Box.System.Upkeep.SetNightly(admin, api.NightlyInput{Dir: drive, Hour: 2, Keep: 2, OwnDisk: true}); err != nil {
 		t.Fatal(err)
 	}
 	until(t, "no failing check has the name", func() bool { return strings.Contains(fmt.Sprint(a.Box.FailingChecks()), name) })
@@ -147,7 +148,7 @@ func TestSupportBundleHasNoNamesOrSecrets(t *testing.T) {
 		t.Errorf("the township's audit has %+v, %v", page.Items, err)
 	}
 
-	var refused *service.CountyError
+	var refused *policy.CountyError
 	until(t, "the other township does not learn of the box", func() bool {
 		_, err := b.bundleOf(t, townA)
 		return !errors.As(err, &refused) || refused.Code != "which_box"

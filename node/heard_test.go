@@ -118,7 +118,7 @@ func TestWindowThroughTheCounty(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		return town.Box.ConnectWindow(t.Context(), town.Box.Technician(), text) == nil
+		return town.Box.Features.Citizens.ConnectWindow(t.Context(), town.Box.Technician(), text) == nil
 	})
 	w.report(t, townA, "路灯坏了")
 	until(t, "the report does not arrive", func() bool { return slices.Equal(town.events(t), []string{"路灯坏了"}) })

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/service"
 	"github.com/fengqiao/fengqiao/packaging/test/scale"
 )
@@ -291,11 +292,11 @@ func (c *crowd) answers(who service.Caller, q service.SearchQuery) (api.SearchRe
 		if err != nil {
 			c.t.Fatal(err)
 		}
-		cases, err := c.node.Box.SimilarCases(c.t.Context(), who, id)
+		cases, err := assembly.Of(c.node.Box).System.Search.SimilarCases(c.t.Context(), who, id)
 		if err != nil {
 			c.t.Fatal(err)
 		}
-		same, err := c.node.Box.Duplicates(c.t.Context(), who, id)
+		same, err := assembly.Of(c.node.Box).System.Search.Duplicates(c.t.Context(), who, id)
 		if err != nil {
 			c.t.Fatal(err)
 		}
@@ -319,7 +320,7 @@ func (c *crowd) isTwin(who service.Caller, of, row api.RecordRow) bool {
 	if err != nil {
 		c.t.Fatal(err)
 	}
-	r, err := c.node.Box.Record(id)
+	r, err := assembly.Of(c.node.Box).Record(id)
 	if err != nil {
 		c.t.Fatal(err)
 	}

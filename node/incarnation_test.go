@@ -104,7 +104,7 @@ func TestI16RestoredFromABackup(t *testing.T) {
 	records := []*domain.Record{a.report(t, "备份之前")}
 	converge(t, time.Minute, county, a)
 	archive := filepath.Join(t.TempDir(), "a.fqb")
-	if err := backup.Save(archive, func(w io.Writer) error { return node.Archive(ctx, a.Box, "1", w) }); err != nil {
+	if err := backup.Save(archive, func(w io.Writer) error { return node.Archive(ctx, a.Box.Box, "1", w) }); err != nil {
 		t.Fatal(err)
 	}
 	records = append(records, a.report(t, "备份之后"))
@@ -138,7 +138,7 @@ func TestI16RepeatedAfterABackupWasRestored(t *testing.T) {
 	converge(t, time.Minute, county, a)
 	until(t, "the township does not go by the new rules", func() bool { return atNewestLevel(a) }) // or people make two reports one
 	archive := filepath.Join(t.TempDir(), "a.fqb")
-	if err := backup.Save(archive, func(w io.Writer) error { return node.Archive(ctx, a.Box, "1", w) }); err != nil {
+	if err := backup.Save(archive, func(w io.Writer) error { return node.Archive(ctx, a.Box.Box, "1", w) }); err != nil {
 		t.Fatal(err)
 	}
 	steps := func(b *countyBox) *domain.Record {
@@ -189,7 +189,7 @@ func TestI16RepeatedAfterABackupWasRestored(t *testing.T) {
 			t.Errorf("%s: %s after %d steps, %d words, undecided %v, %v",
 				b.Box.Organisation(), now.State, len(now.Steps), len(now.Appended), now.Undecided(), err)
 		}
-		if err := b.Box.CheckOrder(ctx); err != nil {
+		if err := b.Box.System.Upkeep.CheckOrder(ctx); err != nil {
 			t.Errorf("%s: %v", b.Box.Organisation(), err)
 		}
 	}

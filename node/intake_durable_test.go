@@ -106,15 +106,15 @@ func TestDisplaysComeBackWithAReplacedBox(t *testing.T) {
 	federate(t, county, town)
 	code := printed(t, county)
 	until(t, "the township is not ready", func() bool { return town.Box.Level() >= domain.LevelFacts && town.Box.Escrowed() })
-	hall, err := town.Box.CreateDisplay(town.duty, api.DisplayInput{Name: "大厅"})
+	hall, err := town.Box.Features.Wall.CreateDisplay(town.duty, api.DisplayInput{Name: "大厅"})
 	succeed(t, err)
-	stolen, err := town.Box.CreateDisplay(town.duty, api.DisplayInput{Name: "丢了的"})
+	stolen, err := town.Box.Features.Wall.CreateDisplay(town.duty, api.DisplayInput{Name: "丢了的"})
 	succeed(t, err)
-	succeed(t, town.Box.SwitchDisplay(town.duty, hall.ID, "visitor"))
-	succeed(t, town.Box.DeleteDisplay(town.duty, stolen.ID))
-	layouts := town.Box.Layouts()
+	succeed(t, town.Box.Features.Wall.SwitchDisplay(town.duty, hall.ID, "visitor"))
+	succeed(t, town.Box.Features.Wall.DeleteDisplay(town.duty, stolen.ID))
+	layouts := town.Box.Features.Wall.Layouts()
 	layouts.Layouts[0].Seconds = 77
-	succeed(t, second(town.Box.SetLayouts(town.duty, layouts)))
+	succeed(t, second(town.Box.Features.Wall.SetLayouts(town.duty, layouts)))
 	converge(t, time.Minute, county, town)
 	town.stop(t)
 
@@ -126,12 +126,13 @@ func TestDisplaysComeBackWithAReplacedBox(t *testing.T) {
 	fresh.start(t)
 	t.Cleanup(func() { fresh.stop(t) })
 	succeed(t, fresh.County().Replace(ctx, token.Token, code, "", nil))
-	until(t, "the layouts do not come back", func() bool { return fresh.Box.Layouts().Layouts[0].Seconds == 77 })
+	until(t, "the layouts do not come back", func() bool { return fresh.Box.Features.Wall.Layouts().Layouts[0].Seconds == 77 })
 	tokenOf := func(d api.Display) string { return strings.TrimPrefix(d.URL, "/wall?token=") }
-	if !fresh.Box.AdmitsDisplay(tokenOf(hall), "10.0.0.9") || fresh.Box.Screen(tokenOf(hall), "").Layout != "visitor" {
-		t.Errorf("the display is not as it was: %+v", fresh.Box.Displays())
+	if !fresh.Box.Features.Wall.AdmitsDisplay(tokenOf(hall), "10.0.0.9") ||
+		fresh.Box.Features.Wall.Screen(tokenOf(hall), "").Layout != "visitor" {
+		t.Errorf("the display is not as it was: %+v", fresh.Box.Features.Wall.Displays())
 	}
-	if fresh.Box.AdmitsDisplay(tokenOf(stolen), "10.0.0.9") {
+	if fresh.Box.Features.Wall.AdmitsDisplay(tokenOf(stolen), "10.0.0.9") {
 		t.Error("a display that was deleted came back")
 	}
 }

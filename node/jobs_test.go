@@ -7,7 +7,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/control"
+	"github.com/fengqiao/fengqiao/node/unstable/control"
 )
 
 func TestLoopsOfTheNodeAreJobs(t *testing.T) {

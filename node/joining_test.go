@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 )
@@ -65,7 +66,7 @@ func TestRefusedTokenIsNotKept(t *testing.T) {
 	}
 	err = town.County().Join(t.Context(), neighbours.Token, "", nil)
 	refused(t, "token_organisation", err)
-	if said := new(service.CountyError); !errors.As(err, &said) || !strings.Contains(said.Text.ZH, townB+"，本机是 "+townA) {
+	if said := new(policy.CountyError); !errors.As(err, &said) || !strings.Contains(said.Text.ZH, townB+"，本机是 "+townA) {
 		t.Errorf("the refusal does not name both codes: %s", said.Text.ZH)
 	}
 	if check := town.Box.CountyCheck(); !check.OK {

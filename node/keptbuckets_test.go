@@ -15,8 +15,8 @@ import (
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/feature/inbox"
-	"github.com/fengqiao/fengqiao/node/service"
 )
 
 // TestBucketsAreUsedThroughTheirDeclaration closes the way around package localdb that the released store.Local leaves open.
@@ -71,7 +71,7 @@ func TestRestoreBringsBackPeoplesWorkButNoApproval(t *testing.T) {
 	leader := old.person(t, "zhenzhang", domain.Grant{Role: domain.RoleLeader, Organisation: townA})
 	old.report(t, "路灯不亮")
 	old.invoke(t, old.duty, "saveView", "v", object{"name": "我的热线", "query": object{}}, nil)
-	succeed(t, old.Box.SaveDraft(old.duty, "draft1", "event", "写到一半"))
+	succeed(t, old.Box.Features.Account.SaveDraft(old.duty, "draft1", "event", "写到一半"))
 	asked := old.importQuestions(t, nil)[0]
 	old.importQuestions(t, map[string]map[string]string{asked.Field: {asked.Value: asked.Choices[0].Value}})
 	var waits inbox.Inbox
@@ -96,7 +96,7 @@ func TestRestoreBringsBackPeoplesWorkButNoApproval(t *testing.T) {
 	for way, restore := range map[string]restoreFunc{"empty": node.Restore, "trial": node.RestoreTrial, "blank": restoreOverBlank(t)} {
 		b := comeBack(t, restore, old, archive, key)
 		b.stop(t)
-		succeed(t, service.DropStore(b.dir)) // A rebuild loses nothing either.
+		succeed(t, ledger.DropStore(b.dir)) // A rebuild loses nothing either.
 		b.start(t)
 		for operation, want := range map[string]string{"listSavedViews": "我的热线", "getInbox": `"id":"put_off"`,
 			"getFullExport": `"state":"waiting"`} {
@@ -105,7 +105,7 @@ func TestRestoreBringsBackPeoplesWorkButNoApproval(t *testing.T) {
 				t.Errorf("%s: %s lacks %s: %s", way, operation, want, got)
 			}
 		}
-		if drafts, err := b.Box.Drafts(b.duty); err != nil || len(drafts.Items) != 1 {
+		if drafts, err := b.Box.Features.Account.Drafts(b.duty); err != nil || len(drafts.Items) != 1 {
 			t.Errorf("%s: the drafts are %+v, %v", way, drafts, err)
 		}
 		if again := b.importQuestions(t, nil); len(again) > 0 {

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/whole"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -25,7 +27,7 @@ func (c *laterClock) Now() (int64, envelope.TimeQuality) {
 
 // eraseNow has two people want a matter erased, and lets the week go by on all
 // clocks.
-func eraseNow(t *testing.T, box *service.Box, two [2]service.Caller, id envelope.RecordID, clocks ...*laterClock) {
+func eraseNow(t *testing.T, box *whole.Box, two [2]service.Caller, id envelope.RecordID, clocks ...*laterClock) {
 	t.Helper()
 	for _, c := range two {
 		in := service.Input{Inputs: map[string]any{"reason": "request"}, Note: "本人申请"}

@@ -13,34 +13,36 @@ type group struct {
 }
 
 var (
-	// publicLibraries are the released packages that know no box.
-	publicLibraries = []string{
-		"cluster/envelope", "cluster/envelope/disk", "node/charset", "node/chart", "node/docx", "node/domain", "node/domain/clock",
-		"node/domain/screen", "node/extract", "node/geo", "node/photo", "node/report", "node/seal", "node/sheet", "search/fold",
-	}
-	// belowCore are all released packages on which the core is built.
-	belowCore = slices.Concat(publicLibraries,
-		[]string{"node/api", "node/audit", "node/catalog", "node/certs", "node/identity", "node/store", "node/upgrade"})
-	// aroundBox adds the assembled box and what a node connects it with.
+	// forLibraries are the packages outside node/internal that know no box.
+	forLibraries = []string{"cluster/envelope", "cluster/envelope/disk", "node/domain", "search/fold"}
+	// belowCore adds those on which the core is built.
+	belowCore = slices.Concat(forLibraries,
+		[]string{"cluster/envelope/frame", "node/api", "node/certs", "node/unstable/identity", "node/unstable/upgrade"})
+	// aroundBox adds what a node connects the assembled box with.
 	aroundBox = slices.Concat(belowCore,
-		[]string{"node/service", "node/control", "backup", "search", "cluster", "cluster/history", "cluster/journal"})
+		[]string{"node/unstable/control", "backup", "search", "cluster", "cluster/history", "cluster/journal", "ui/manual"})
 
 	groups = map[string]group{
-		"lib":     {[]string{"lib"}, publicLibraries},
-		"core":    {[]string{"lib", "core"}, belowCore},
-		"app":     {[]string{"lib", "core"}, belowCore},
-		"model":   {[]string{"lib", "core", "app", "model"}, belowCore},
-		"feature": {[]string{"lib", "core", "app", "model"}, belowCore},
-		"system":  {[]string{"lib", "core", "app", "model"}, belowCore},
-		"inside":  {[]string{"core", "system"}, nil},
-		"host":    {[]string{"lib", "core", "inside", "host"}, aroundBox},
-		"testkit": {[]string{"lib", "core", "app", "model", "system", "inside", "host", "testkit"}, aroundBox},
+		"lib":      {[]string{"lib"}, forLibraries},
+		"core":     {[]string{"lib", "core"}, belowCore},
+		"app":      {[]string{"lib", "core"}, belowCore},
+		"model":    {[]string{"lib", "core", "app", "model"}, belowCore},
+		"feature":  {[]string{"lib", "core", "app", "model"}, belowCore},
+		"system":   {[]string{"lib", "core", "app", "model"}, belowCore},
+		"assembly": {[]string{"lib", "core", "app", "model", "feature", "system"}, belowCore},
+		"host":     {[]string{"lib", "core", "system", "assembly", "host"}, aroundBox},
+		"testkit": {
+			[]string{"lib", "core", "app", "model", "system", "assembly", "host", "testkit"}, slices.Concat(aroundBox, []string{"node/service"}),
+		},
 	}
 
-	// assemblers are the released packages that may import whole groups.
+	// assemblers are the packages outside node/internal that may import whole groups.
 	assemblers = map[string][]string{
-		"node/service": {"lib", "core", "app", "model", "feature", "system", "inside"},
-		"node":         {"inside", "host"},
+		"node":                  {"core", "assembly", "host"},
+		"node/service":          {"lib", "core", "model", "system", "assembly", "host"},
+		"node/unstable/control": {"lib", "core", "model", "system", "assembly", "host"},
+		"node/unstable/demo":    {"assembly"},
+		"node/unstable/harness": {"core", "assembly"},
 	}
 )
 
@@ -75,7 +77,7 @@ func TestFoldersDecideImports(t *testing.T) {
 		"host/a host/b":       true,
 		"feature/a feature/b": false,
 		"feature/a system/b":  false,
-		"feature/a inside":    false,
+		"feature/a assembly":  false,
 		"system/a feature/b":  false,
 		"system/a system/b":   false,
 		"model/a feature/b":   false,
@@ -91,7 +93,7 @@ func TestFoldersDecideImports(t *testing.T) {
 			t.Errorf("may %s import %s? got %t", pkg, other, got)
 		}
 	}
-	if mayEnter("node/internal/lib/a", "node/store") {
+	if mayEnter("node/internal/lib/a", "node/internal/core/store") {
 		t.Error("a library may import the store")
 	}
 }

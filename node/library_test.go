@@ -70,7 +70,7 @@ func TestKnowledgeStandsBesideTheCase(t *testing.T) {
 	eaves := create(town, leader, "mediation", "import", map[string]any{"title": "屋檐滴水纠纷", "type": "0201", "source": "application",
 		"committee": townA, "facts": "雨水冲坏墙面，要求赔偿修墙的损失。"})
 	until(t, "the manual of its type and the case about eaves do not stand alone beside the case", func() bool {
-		beside, err := town.Box.SimilarCases(ctx, leader, eaves.ID)
+		beside, err := town.Box.System.Search.SimilarCases(ctx, leader, eaves.ID)
 		var ids []string
 		for _, c := range beside.Items {
 			ids = append(ids, c.Row.ID)

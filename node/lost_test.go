@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/httpapi"
+	"github.com/fengqiao/fengqiao/node/internal/host/httpapi"
 )
 
 // TestLapsedDecisionIsShown: what the county's box decided last about the

@@ -58,21 +58,21 @@ func TestNightlyBackupToAStick(t *testing.T) {
 	}
 	now := func(what string, done func(api.Nightly) bool) {
 		t.Helper()
-		before := b.Box.Nightly("zh")
+		before := b.Box.System.Upkeep.Nightly("zh")
 		until(t, "archives are named by the second", func() bool { return time.Now().Unix() > before.MadeAt/1000 })
-		if err := b.Box.HurryNightly(); err != nil {
+		if err := b.Box.System.Upkeep.HurryNightly(); err != nil {
 			t.Fatal(err)
 		}
 		until(t, what, func() bool {
-			n := b.Box.Nightly("zh")
+			n := b.Box.System.Upkeep.Nightly("zh")
 			return !n.Running && done(n) && (n.MadeAt > before.MadeAt || n.Text != before.Text)
 		})
 	}
 	made := func(n api.Nightly) bool { return n.OK && n.MadeAt > 0 }
-	if _, err := b.Box.SetNightly(b.Box.Technician(), api.NightlyInput{Dir: s.dir, Hour: 2, Keep: 2}); err != nil {
+	if _, err := b.Box.System.Upkeep.SetNightly(b.Box.Technician(), api.NightlyInput{Dir: s.dir, Hour: 2, Keep: 2}); err != nil {
 		t.Fatal(err)
 	}
-	until(t, "the first is not made at once", func() bool { return made(b.Box.Nightly("zh")) })
+	until(t, "the first is not made at once", func() bool { return made(b.Box.System.Upkeep.Nightly("zh")) })
 	first := s.archives()[0]
 	if _, err := backup.Verify(context.Background(), first.Path, strings.Join(sheet.Secret, ""), nil); err != nil {
 		t.Error(err)

@@ -1,6 +1,8 @@
-// Package node puts one running box together: storage and use cases, the
-// search index that follows them, and the HTTP interface. It is for the
-// command line, for tests, and for whoever embeds a box.
+// Package node runs a box inside a Go program: its storage, its search index and its HTTP interface.
+//
+// What the example shows keeps working with the next release: [Init], [New] with its [Options], [OpenBox], the [Node], and the
+// [service.Box] with the types that it needs from the packages api, certs and domain, and from cluster/envelope.
+// The other functions here, and the packages below node/unstable, serve the fengqiao command and may change in any release.
 package node
 
 import (
@@ -15,9 +17,11 @@ import (
 	"path/filepath"
 
 	"github.com/fengqiao/fengqiao/node/certs"
-	"github.com/fengqiao/fengqiao/node/control"
-	"github.com/fengqiao/fengqiao/node/httpapi"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/timesource"
 	"github.com/fengqiao/fengqiao/node/internal/host/backups"
+	"github.com/fengqiao/fengqiao/node/internal/host/httpapi"
 	"github.com/fengqiao/fengqiao/node/internal/host/httpserve"
 	"github.com/fengqiao/fengqiao/node/internal/host/indexing"
 	"github.com/fengqiao/fengqiao/node/internal/host/membership"
@@ -26,6 +30,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/host/support"
 	"github.com/fengqiao/fengqiao/node/internal/host/upgrades"
 	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/unstable/control"
 	"github.com/fengqiao/fengqiao/search"
 )
 
@@ -68,20 +73,21 @@ type TLS struct {
 }
 
 // connect tells the box under which certificate it serves.
-func (t *TLS) connect(box *service.Box) {
+func (t *TLS) connect(box *assembly.Box) {
 	switch {
 	case t.Own != nil:
 		t.Config = t.Own.Config()
-		box.ConnectAuthority(t.Own)
+		box.System.Upkeep.ConnectAuthority(t.Own)
 	case t.Given != nil:
 		t.Config = t.Given.Config()
-		box.ConnectGiven(t.Given)
+		box.System.Upkeep.ConnectGiven(t.Given)
 	}
 }
 
 // Node is a running box.
 type Node struct {
 	Box     *service.Box
+	core    *assembly.Box
 	handler http.Handler
 	index   *search.Index
 	county  *county
@@ -90,7 +96,7 @@ type Node struct {
 }
 
 // Init makes a new box in dir.
-func Init(dir string) error { return service.Init(dir) }
+func Init(dir string) error { return ledger.Init(dir) }
 
 // New opens the box and starts following it.
 func New(o Options) (*Node, error) {
@@ -102,16 +108,17 @@ func New(o Options) (*Node, error) {
 	}
 	log, recent := support.KeepRecent(o.Log)
 	o.Log = log
-	box, err := OpenBox(
+	public, err := OpenBox(
 		service.Options{Dir: o.Dir, Log: o.Log, Clock: o.Clock, Version: o.Version, Fatal: o.Fatal, Mirror: o.Mirror, Progress: o.Progress},
 	)
 	if err != nil {
 		return nil, err
 	}
+	box := assembly.Of(public)
 	if err := restore.DropUpload(o.Dir); err != nil {
 		return nil, errors.Join(err, box.Close())
 	}
-	index, err := search.Open(box.IndexDir())
+	index, err := search.Open(box.System.Search.IndexDir())
 	if err != nil {
 		return nil, errors.Join(err, box.Close())
 	}
@@ -147,7 +154,7 @@ func New(o Options) (*Node, error) {
 	if err != nil {
 		return nil, errors.Join(err, index.Close(), box.Close())
 	}
-	n := &Node{Box: box, handler: server.Handler(), index: index, county: part, tls: o.TLS}
+	n := &Node{Box: public, core: box, handler: server.Handler(), index: index, county: part, tls: o.TLS}
 	part.upgrades = upgrades.NewAgent(box, part.membership, n.handler,
 		rollout.Options{Data: o.Dir, Programs: o.Programs, Version: o.Version, Log: log})
 	if err := part.membership.Open(); err != nil {
@@ -158,7 +165,7 @@ func New(o Options) (*Node, error) {
 }
 
 // door is the technician's way to a box. county is nil for a box that does not run.
-func door(box *service.Box, version string, county control.County) http.Handler {
+func door(box *assembly.Box, version string, county control.County) http.Handler {
 	archivist := backups.New(box, version)
 	return control.Handler(control.Options{Box: box, County: county, Plan: archivist.Plan, Archive: archivist.Archive})
 }
@@ -178,6 +185,12 @@ func (n *Node) Serve(ctx context.Context, l net.Listener) error {
 		return errors.New("node: Options.TLS has no certificate")
 	}
 	return httpserve.LAN(ctx, l, n.handler, n.tls.Config)
+}
+
+// Ping fails if the store does not answer.
+func (n *Node) Ping() error {
+	_, err := n.core.Head()
+	return err
 }
 
 // Close stops following and closes the box.

@@ -22,7 +22,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/certs"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/whole"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -41,7 +43,7 @@ func founded(t testing.TB, dir string) (*node.Node, service.Caller, string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	people := fixture.Found(t, n.Box, fixture.Spec{Organisation: township, Name: "枫桥镇", Recipient: key.Recipient().String(),
+	people := fixture.Found(t, whole.Of(n.Box), fixture.Spec{Organisation: township, Name: "枫桥镇", Recipient: key.Recipient().String(),
 		Accounts: map[string]service.NewAccount{"duty": fixture.Account("duty", "值班", domain.RoleDutyOfficer, township)}})
 	return n, people["duty"], key.String()
 }
@@ -62,7 +64,7 @@ func TestRestoreWithSheetAndStickAlone(t *testing.T) {
 		service.Upload{Name: "证据.txt", Media: "text/plain", Body: strings.NewReader("照片说明")}); err != nil {
 		t.Fatal(err)
 	}
-	wall, err := n.Box.CreateDisplay(duty, api.DisplayInput{Name: "大厅"})
+	wall, err := assembly.Of(n.Box).Features.Wall.CreateDisplay(duty, api.DisplayInput{Name: "大厅"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -75,7 +77,7 @@ func TestRestoreWithSheetAndStickAlone(t *testing.T) {
 	}
 	installed := root(dir)
 	archive := filepath.Join(stick, "a.fqb")
-	stopWriting := write(t, n.Box, duty, in)
+	stopWriting := write(t, whole.Of(n.Box), duty, in)
 	err = backup.Save(archive, func(w io.Writer) error { return node.Archive(t.Context(), n.Box, "1", w) })
 	stopWriting()
 	if err != nil {
@@ -113,7 +115,7 @@ func TestRestoreWithSheetAndStickAlone(t *testing.T) {
 	if err != nil || view.Title != "封存也能读" || view.Number != r.Number {
 		t.Fatalf("%q %q %v", view.Title, view.Number, err)
 	}
-	if !m.Box.AdmitsDisplay(wall.URL[len("/wall?token="):], "") {
+	if !assembly.Of(m.Box).Features.Wall.AdmitsDisplay(wall.URL[len("/wall?token="):], "") {
 		t.Error("the wall of the old box is none here")
 	}
 	next, err := m.Box.Create(t.Context(), duty, "event", "", in)
@@ -127,7 +129,7 @@ func TestRestoreWithSheetAndStickAlone(t *testing.T) {
 }
 
 // write reports matters until it is stopped.
-func write(t *testing.T, b *service.Box, c service.Caller, in service.Input) (stop func()) {
+func write(t *testing.T, b *whole.Box, c service.Caller, in service.Input) (stop func()) {
 	ctx, cancel := context.WithCancel(t.Context())
 	var work sync.WaitGroup
 	for range 4 {

@@ -24,20 +24,20 @@ var ownConnections = map[string]string{
 	"system/people.provider":     "The library is given the dialler's client.",
 	"lib/wire":                   "It speaks HTTP under the portal's own keys, over connections from its caller's dialler.",
 	"host/window.Exchange":       "The portal's machine has no box.",
-	"node/control":               "Its Unix socket lies in the data directory.",
+	"node/unstable/control":      "Its Unix socket lies in the data directory.",
 }
 
 // ownGoroutines are the packages and functions that start goroutines or timers without the scheduler, each with its reason.
 // A function that waits for its own WaitGroup needs no entry.
 var ownGoroutines = map[string]string{
 	"core/jobs":                  "It is the scheduler.",
-	"node/service.start":         "A panic in the writer or the store must end the process.",
-	"node/audit.AppendUnsynced":  "It finishes a write under the log's lock, and a panic there must end the process.",
-	"node/audit.fail":            "It ends the process.",
+	"assembly.start":             "A panic in the writer or the store must end the process.",
+	"core/audit.AppendUnsynced":  "It finishes a write under the log's lock, and a panic there must end the process.",
+	"core/audit.fail":            "It ends the process.",
 	"lib/boltfile.Update":        "It ends the process.",
 	"core/ledger.Stalled":        "It ends the process when the disk hangs.",
 	"node.New":                   "Leaving closes the box, which waits for the scheduler.",
-	"node/store.add":             "The store knows no box, and its timer only empties a cache.",
+	"core/store.add":             "The store knows no box, and its timer only empties a cache.",
 	"core/ledger.replay":         "It awaits its goroutine.",
 	"lib/syslog.deliver":         "Its reader ends with the connection, which Send closes.",
 	"lib/scan":                   "They belong to the child process, or end that.",

@@ -49,7 +49,7 @@ func TestTownshipComparesItsClockWithTheCounty(t *testing.T) {
 	until(t, "nobody is told", func() bool { return deskIsTold() && troubleOf(t, county, townA, "clock").Grave })
 	town.clock.ahead.Store(0)
 	until(t, "the warning stays", func() bool { return !deskIsTold() && troubleOf(t, county, townA, "clock").Name == "" })
-	if s := town.Box.ClockState("en"); !s.OK || !strings.Contains(s.Text, "compared with the county") {
+	if s := town.Box.System.Upkeep.ClockState("en"); !s.OK || !strings.Contains(s.Text, "compared with the county") {
 		t.Errorf("%+v", s)
 	}
 }

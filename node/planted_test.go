@@ -23,8 +23,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/feature/personal"
+	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 	"github.com/fengqiao/fengqiao/node/service"
-	"github.com/fengqiao/fengqiao/node/sheet"
 )
 
 const plantedName, plantedID, plantedPhone = "闻人秋棠", "330681198001011232", "13705750001"

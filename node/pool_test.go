@@ -296,7 +296,7 @@ func TestDirectoryIsSharedWhenTheLevelRises(t *testing.T) {
 		t.Errorf("proposed %+v", proposed.Items)
 	}
 
-	people := p.other.Box.People("").Items
+	people := p.other.Box.Features.MasterData.People("").Items
 	stranger := slices.IndexFunc(people, func(x api.Person) bool { return !strings.HasPrefix(x.Organisation, townB) })
 	if slices.ContainsFunc(people[stranger:], func(x api.Person) bool { return strings.HasPrefix(x.Organisation, townB) }) {
 		t.Errorf("the own township does not come first: %+v", people)

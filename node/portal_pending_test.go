@@ -39,10 +39,10 @@ func (w *publicWindow) emptyOnceBackedUp(t *testing.T, b *countyBox) func() bool
 
 func (b *countyBox) backUpAndKeep(t *testing.T) {
 	t.Helper()
-	if b.Box.Recipient() == "age1test" { // The fixture's key is a placeholder.
+	if b.Box.System.Upkeep.Recipient() == "age1test" { // The fixture's key is a placeholder.
 		succeed(t, second(b.Box.NewSheet(t.Context())))
 	}
-	succeed(t, node.Archive(t.Context(), b.Box, "1", io.Discard))
+	succeed(t, node.Archive(t.Context(), b.Box.Box, "1", io.Discard))
 }
 
 // diskImage returns a copy of a box's directory, and leaves the box running.

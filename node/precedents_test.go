@@ -7,6 +7,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -60,7 +61,7 @@ func TestOnlyFittingArticlesAreOffered(t *testing.T) {
 	bite := w.report("mediator", "mediation", map[string]any{"title": "赔偿纠纷", "type": "0599", "source": "application", "committee": panel,
 		"facts": facts, "parties/0/name": "测试", "parties/0/role": "applicant"})
 	w.search("mediator", service.SearchQuery{Text: "疫苗"}) // It waits for the index.
-	beside, err := w.node.Box.SimilarCases(t.Context(), w.people["mediator"], bite.ID)
+	beside, err := assembly.Of(w.node.Box).System.Search.SimilarCases(t.Context(), w.people["mediator"], bite.ID)
 	var got []string
 	for _, row := range beside.Library {
 		got = append(got, row.Title)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -42,7 +43,7 @@ func TestRareCharacters(t *testing.T) {
 		}
 	}
 	var order []string
-	for _, p := range box.People("duty_officer").Items {
+	for _, p := range assembly.Of(box).Features.MasterData.People("duty_officer").Items {
 		if slices.Contains(names, p.Name) {
 			order = append(order, p.Name)
 		}

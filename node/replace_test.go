@@ -11,9 +11,9 @@ import (
 
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/control"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/unstable/control"
 )
 
 // TestDeadBoxIsReplaced: a township's box burns. A new one out of its carton
@@ -147,7 +147,7 @@ func TestDeadBoxIsReplaced(t *testing.T) {
 		t.Errorf("%q, %q", said, fresh.Box.Notice().ZH)
 	}
 	until(t, "nobody at the new box is asked about the old one's work", func() bool {
-		list, err := fresh.Box.Decisions(fresh.duty)
+		list, err := fresh.Box.Features.Conflicts.Decisions(fresh.duty)
 		return err == nil && slices.ContainsFunc(list.Items, func(d api.Decision) bool {
 			return d.Record.ID == late.ID.String() && len(d.Steps) > 0 && len(d.Steps[0].Choices) > 0
 		})

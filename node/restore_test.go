@@ -33,7 +33,7 @@ func archiveOf(t *testing.T, b *countyBox) (path, key string) {
 		t.Fatal(err)
 	}
 	path = filepath.Join(t.TempDir(), "a.fqb")
-	if err := backup.Save(path, func(w io.Writer) error { return node.Archive(t.Context(), b.Box, "1", w) }); err != nil {
+	if err := backup.Save(path, func(w io.Writer) error { return node.Archive(t.Context(), b.Box.Box, "1", w) }); err != nil {
 		t.Fatal(err)
 	}
 	return path, strings.Join(sheet.Secret, " ")
@@ -79,7 +79,7 @@ func TestRestoredBoxSaysWhatIsMissing(t *testing.T) {
 	t.Parallel()
 	old := newCountyBox(t, townA)
 	old.report(t, "备份之前")
-	if _, err := old.Box.CreateDisplay(old.duty, api.DisplayInput{Name: "大厅"}); err != nil {
+	if _, err := old.Box.Features.Wall.CreateDisplay(old.duty, api.DisplayInput{Name: "大厅"}); err != nil {
 		t.Fatal(err)
 	}
 	archive, key := archiveOf(t, old)
@@ -154,7 +154,7 @@ func TestTrialCopyContactsNobody(t *testing.T) {
 	if r := trial.report(t, "练习"); r.Number == "" || status(t, trial).Joined {
 		t.Errorf("number %q, joined %v", r.Number, status(t, trial).Joined)
 	}
-	if !strings.Contains(trial.Box.NoticeFor(service.Caller{}).EN, "trial copy") || !trial.Box.Describe("en").Trial {
+	if !strings.Contains(trial.Box.NoticeFor(service.Caller{}).EN, "trial copy") || !trial.Box.System.Upkeep.Describe("en").Trial {
 		t.Error("its pages do not say that it is a trial copy")
 	}
 	for _, name := range []string{"search.follow", "erasing.destroy", "wall.figures", "answers.owed", "legalaid.grant", "mediation.checks"} {
@@ -171,9 +171,10 @@ func TestTrialCopyContactsNobody(t *testing.T) {
 	}
 	refused := map[string]error{
 		"join":   trial.County().Join(t.Context(), token.Token, "", nil),
-		"backup": node.Archive(t.Context(), trial.Box, "1", io.Discard),
+		"backup": node.Archive(t.Context(), trial.Box.Box, "1", io.Discard),
 	}
-	_, refused["nightly"] = trial.Box.SetNightly(trial.Box.Technician(), api.NightlyInput{Dir: t.TempDir(), Keep: 1, OwnDisk: true})
+	_, refused["nightly"] = trial.Box.System.Upkeep.SetNightly(trial.Box.Technician(),
+		api.NightlyInput{Dir: t.TempDir(), Keep: 1, OwnDisk: true})
 	_, refused["clock"] = takeRoute(t, trial, "setClock", `{"source":"ntp","server":"`+outside.Listener.Addr().String()+`"}`)
 	_, refused["gateway"] = takeRoute(t, trial, "tryGateway", `{"way":"sms","phone":"13800000000"}`)
 	for what, err := range refused {
@@ -189,7 +190,7 @@ func TestTrialCopyContactsNobody(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := trial.Box.ConnectWindow(t.Context(), trial.Box.Technician(), invitation); err == nil || calls.Load() > 0 {
+	if err := trial.Box.Features.Citizens.ConnectWindow(t.Context(), trial.Box.Technician(), invitation); err == nil || calls.Load() > 0 {
 		t.Errorf("the window: %v, %d calls", err, calls.Load())
 	}
 }

@@ -20,18 +20,19 @@ import (
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/internal/core/files"
 	"github.com/fengqiao/fengqiao/node/internal/feature/scans"
 	"github.com/fengqiao/fengqiao/node/internal/host/journals"
-	"github.com/fengqiao/fengqiao/node/internal/inside"
 	"github.com/fengqiao/fengqiao/node/internal/lib/ocr"
 	"github.com/fengqiao/fengqiao/node/internal/lib/pdf"
 	"github.com/fengqiao/fengqiao/node/internal/lib/sample"
 	"github.com/fengqiao/fengqiao/node/internal/lib/scan"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/whole"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
-func attachScan(t *testing.T, b *service.Box, c service.Caller, id envelope.RecordID, name string, file []byte) domain.File {
+func attachScan(t *testing.T, b *whole.Box, c service.Caller, id envelope.RecordID, name string, file []byte) domain.File {
 	t.Helper()
 	r, err := b.Attach(t.Context(), c, id, service.Upload{Name: name, Body: bytes.NewReader(file)})
 	if err != nil {
@@ -40,7 +41,7 @@ func attachScan(t *testing.T, b *service.Box, c service.Caller, id envelope.Reco
 	return r.Files[slices.IndexFunc(r.Files, func(f domain.File) bool { return f.Size == int64(len(file)) })]
 }
 
-func scanProgress(t *testing.T, b *service.Box, c service.Caller) (p scans.ScanProgress) {
+func scanProgress(t *testing.T, b *whole.Box, c service.Caller) (p scans.ScanProgress) {
 	t.Helper()
 	if err := b.Call(t.Context(), c, "getScanProgress", nil, nil, &p); err != nil {
 		t.Fatal(err)
@@ -76,7 +77,7 @@ func TestScansAreSearched(t *testing.T) {
 	t.Parallel()
 	file := scannedPDF(t, "双方同意由南宫小雨见证，电话"+phone+"。")
 	w := newTown(t)
-	box, duty := w.node.Box, w.people["duty"]
+	box, duty := whole.Of(w.node.Box), w.people["duty"]
 	r := w.report("cadre", "event", map[string]any{"title": "路灯", "type": "01", "village": villageA})
 	attachScan(t, box, duty, r.ID, "坏的.jpg", []byte("\xff\xd8\xff\xe0 and nothing else"))
 	f := attachScan(t, box, duty, r.ID, "协议.pdf", file)
@@ -184,7 +185,7 @@ func attachAsRead(t *testing.T, b *countyBox, c service.Caller, id envelope.Reco
 	until(t, "the owner does not look at it", func() bool { return scanProgress(t, b.Box, c).Done == 1 })
 	r, err := b.Box.Record(id)
 	if err == nil {
-		err = inside.Of(b.Box).KeepReading(r, f, madeUp(1, text))
+		err = b.Box.KeepReading(r, f, madeUp(1, text))
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -203,13 +204,13 @@ func TestReadingGoesOn(t *testing.T) {
 		out := w.search("duty", service.SearchQuery{Text: words})
 		return out.Total == 1 && !out.Alike
 	}
-	idle, err := service.Open(service.Options{Dir: w.dir, Journals: journals.OnDisk{}, Clock: &w.clock, ManualJobs: true})
+	idle, err := service.Open(service.Options{Dir: w.dir, Clock: &w.clock, ManualJobs: true})
 	if err != nil {
 		t.Fatal(err)
 	}
-	f := attachScan(t, idle, w.people["duty"], r.ID, "协议.pdf", file) // No job notices it, as under an earlier release.
-	if r, err = idle.Record(r.ID); err == nil {
-		err = errors.Join(inside.Of(idle).KeepReading(r, f, madeUp(2, "早先读过")), idle.Close())
+	f := attachScan(t, whole.Of(idle), w.people["duty"], r.ID, "协议.pdf", file) // No job notices it, as under an earlier release.
+	if r, err = assembly.Of(idle).Record(r.ID); err == nil {
+		err = errors.Join(assembly.Of(idle).KeepReading(r, f, madeUp(2, "早先读过")), idle.Close())
 	}
 	if err == nil {
 		w.node, err = node.New(node.Options{Dir: w.dir, Clock: &w.clock})
@@ -217,9 +218,9 @@ func TestReadingGoesOn(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	until(t, "the reading does not end", func() bool { return scanProgress(t, w.node.Box, w.people["duty"]).Done == 1 })
+	until(t, "the reading does not end", func() bool { return scanProgress(t, whole.Of(w.node.Box), w.people["duty"]).Done == 1 })
 	until(t, "the second page is not added to the first", func() bool { return finds("早先读过 握手言和") })
-	if err := os.Truncate(w.node.Box.TextPath(f.Hash)+".scan", 100); err != nil {
+	if err := os.Truncate(assembly.Of(w.node.Box).TextPath(f.Hash)+".scan", 100); err != nil {
 		t.Fatal(err)
 	}
 	until(t, "a damaged text is not read again", func() bool { return finds("握手言和") && !finds("早先读过") })

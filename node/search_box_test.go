@@ -9,6 +9,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/whole"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -24,7 +25,7 @@ func kindsOfHits(hits []api.SearchHit) string {
 func TestOneSearchCoversTheCounty(t *testing.T) {
 	t.Parallel()
 	county, a, b := newCountyBox(t, countyCode), newCountyBox(t, townA), newCountyBox(t, townB)
-	people := map[*service.Box]service.Caller{
+	people := map[*whole.Box]service.Caller{
 		county.Box: county.person(t, "xianji", domain.Grant{Role: domain.RoleCountyOfficer, Organisation: countyCode}),
 		a.Box:      a.person(t, "sifa", domain.Grant{Role: domain.RoleJusticeOfficer, Organisation: townA}),
 		b.Box:      b.person(t, "sifa", domain.Grant{Role: domain.RoleJusticeOfficer, Organisation: townB}),
@@ -44,7 +45,7 @@ func TestOneSearchCoversTheCounty(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	search := func(box *service.Box, who service.Caller, words, kind string) api.SearchResult {
+	search := func(box *whole.Box, who service.Caller, words, kind string) api.SearchResult {
 		out, err := box.Search(t.Context(), who, service.SearchQuery{Text: words, Only: service.Facets{service.FacetKind: kind}})
 		if err != nil {
 			t.Fatal(err)
@@ -60,7 +61,7 @@ func TestOneSearchCoversTheCounty(t *testing.T) {
 		})
 	}
 	for _, c := range []struct {
-		box                        *service.Box
+		box                        *whole.Box
 		words, hits, near, instead string
 	}{
 		{a.Box, "茶厂 车祸", "[mediation]", "[mediation]", ""},

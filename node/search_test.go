@@ -16,9 +16,11 @@ import (
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
+	"github.com/fengqiao/fengqiao/node/internal/core/store"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/whole"
 	"github.com/fengqiao/fengqiao/node/service"
-	"github.com/fengqiao/fengqiao/node/store"
 )
 
 const (
@@ -345,7 +347,7 @@ func TestSearchFollows(t *testing.T) {
 func (w *town) erase(id envelope.RecordID) {
 	w.t.Helper()
 	w.step("duty", id, "file_only", service.Input{})
-	eraseNow(w.t, w.node.Box, [2]service.Caller{w.people["leader"], w.people["deputy"]}, id, &w.clock)
+	eraseNow(w.t, whole.Of(w.node.Box), [2]service.Caller{w.people["leader"], w.people["deputy"]}, id, &w.clock)
 }
 
 func (w *town) step(who string, id envelope.RecordID, step string, in service.Input) {
@@ -503,7 +505,7 @@ func TestSimilarCases(t *testing.T) {
 	mine := w.report("mediator", "mediation", about("隔壁翻建楼房后，窗户没有采光，树枝也伸过来"))
 	w.search("mediator", service.SearchQuery{Text: "翻建"}) // the index has all
 	for who, n := range map[string]int{"mediator": 2, "grid": 0, "station": 0} {
-		like, err := w.node.Box.SimilarCases(t.Context(), w.people[who], mine.ID)
+		like, err := assembly.Of(w.node.Box).System.Search.SimilarCases(t.Context(), w.people[who], mine.ID)
 		if errors.Is(err, service.ErrNotFound) && n == 0 {
 			continue
 		}
@@ -666,7 +668,7 @@ func TestSearchRebuilds(t *testing.T) {
 		}
 	}
 	whole("at first")
-	if err := w.node.Box.RebuildIndex(w.people["duty"]); err != nil {
+	if err := assembly.Of(w.node.Box).System.Search.RebuildIndex(w.people["duty"]); err != nil {
 		t.Fatal(err)
 	}
 	time.Sleep(600 * time.Millisecond) // Follow looks twice a second
@@ -770,7 +772,7 @@ func TestSimilar(t *testing.T) {
 		map[string]any{"title": "村口路灯不亮", "type": "01", "village": villageB, "people/0/name": "王小明", "people/0/phone": phone},
 	)
 	for who, want := range map[string]int{"duty": 2, "cadre": 0} { // the same person's, also of another village
-		list, err := w.node.Box.Duplicates(t.Context(), w.people[who], first.ID)
+		list, err := assembly.Of(w.node.Box).System.Search.Duplicates(t.Context(), w.people[who], first.ID)
 		if err != nil || len(list.Items) != want ||
 			want > 0 && !slices.ContainsFunc(list.Items, func(d api.Duplicate) bool { return d.Row.ID == elsewhere.ID.String() }) {
 			t.Errorf("%s compares with %+v %v", who, list.Items, err)
@@ -827,13 +829,13 @@ func TestSameInOtherWords(t *testing.T) {
 	who := w.people["duty"]
 	who.Key = "call-one-0001"
 	for range 2 { // asked again it is one call
-		if err := w.node.Box.AddCall(t.Context(), who, bridge.ID,
+		if err := assembly.Of(w.node.Box).Features.Duty.AddCall(t.Context(), who, bridge.ID,
 			map[string]any{"title": "大桥上有人被冲走", "urgency": "emergency", "reporter_phone": phone}); err != nil {
 			t.Fatal(err)
 		}
 	}
 	again := map[string]any{"title": "还在喊", "reporter_phone": phone}
-	if err := w.node.Box.AddCall(t.Context(), w.people["duty"], bridge.ID, again); err != nil {
+	if err := assembly.Of(w.node.Box).Features.Duty.AddCall(t.Context(), w.people["duty"], bridge.ID, again); err != nil {
 		t.Fatal(err)
 	}
 	r, err := w.node.Box.View(w.people["duty"], bridge.ID)
@@ -841,7 +843,8 @@ func TestSameInOtherWords(t *testing.T) {
 		len(r.Timeline) != 4 {
 		t.Errorf("%+v %v", r, err)
 	}
-	if err := w.node.Box.AddCall(t.Context(), w.people["other cadre"], bridge.ID, map[string]any{"title": "x"}); !errors.Is(
+	if err := assembly.Of(w.node.Box).Features.Duty.AddCall(t.Context(), w.people["other cadre"], bridge.ID,
+		map[string]any{"title": "x"}); !errors.Is(
 		err,
 		service.ErrNotFound,
 	) {
@@ -940,7 +943,7 @@ func TestDuplicateThatWasJustAmended(t *testing.T) {
 	again := report("村口路灯不亮")
 	w.search("duty", service.SearchQuery{Text: "路灯"}) // It waits for the index.
 	w.step("duty", old.ID, "amend", service.Input{Inputs: map[string]any{"reason": "typo"}, Fields: map[string]any{"title": "村口路灯不亮"}})
-	list, err := w.node.Box.Duplicates(t.Context(), w.people["duty"], again.ID)
+	list, err := assembly.Of(w.node.Box).System.Search.Duplicates(t.Context(), w.people["duty"], again.ID)
 	if err != nil || len(list.Items) != 1 || list.Items[0].Row.ID != old.ID.String() {
 		t.Errorf("%+v, %v", list.Items, err)
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/backup"
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 )
@@ -128,7 +129,7 @@ func (b *countyBox) backUp(t *testing.T) (restore func()) {
 		t.Fatal(err)
 	}
 	archive := filepath.Join(t.TempDir(), "box.fqb")
-	if err := backup.Save(archive, func(w io.Writer) error { return node.Archive(t.Context(), b.Box, "1", w) }); err != nil {
+	if err := backup.Save(archive, func(w io.Writer) error { return node.Archive(t.Context(), b.Box.Box, "1", w) }); err != nil {
 		t.Fatal(err)
 	}
 	return func() {
@@ -314,7 +315,7 @@ func TestRestoredBoxHearsTheCountyBeforeItSends(t *testing.T) {
 	until(t, "the new number does not go out", func() bool { return platform.count("恢复之后") == 2 })
 	converge(t, time.Minute, county, b)
 	for _, box := range []*countyBox{county, b} {
-		until(t, "a gate stays closed", func() bool { return !strings.Contains(box.Box.ID.Extra(service.ExtraSendGate), "held_after") })
+		until(t, "a gate stays closed", func() bool { return !strings.Contains(box.Box.ID.Extra(ledger.ExtraSendGate), "held_after") })
 	}
 	b.runJobs(t, "callouts.advance", "callouts.send")
 	if s := b.outbox(t, system); s.Held != 0 || platform.count("备份之") != 2 || gateway.count("") != 1 {

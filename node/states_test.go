@@ -9,8 +9,9 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node"
-	"github.com/fengqiao/fengqiao/node/control"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/unstable/control"
 )
 
 // TestCommandsInEveryState: what a box cannot do in the state that it is in is
@@ -109,7 +110,7 @@ func TestCommandsInEveryState(t *testing.T) {
 				want = state.usual
 			}
 			err := c.run(state.box.County())
-			var known *service.CountyError
+			var known *policy.CountyError
 			switch {
 			case errors.Is(err, service.ErrNotSetUp) && want == "not_set_up", err == nil && want == done:
 			case !errors.As(err, &known) || known.Code != want || known.Text.ZH == "" || known.Text.EN == "":

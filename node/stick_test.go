@@ -36,7 +36,7 @@ func TestWindowByStick(t *testing.T) {
 	}
 	answer := func() {
 		t.Helper()
-		file, err := box.Box.ToWindowStick()
+		file, err := box.Box.Features.Citizens.ToWindowStick()
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -51,7 +51,7 @@ func TestWindowByStick(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := box.Box.ConnectWindowByStick(ctx, box.Box.Technician(), text); err != nil {
+	if err := box.Box.Features.Citizens.ConnectWindowByStick(ctx, box.Box.Technician(), text); err != nil {
 		t.Fatal(err)
 	}
 	answer()
@@ -70,7 +70,7 @@ func TestWindowByStick(t *testing.T) {
 	changed[len(changed)-5] ^= 1
 	for _, file := range [][]byte{changed, messages[:len(messages)-40], messages[:60], nil, []byte("图片")} {
 		var told *service.InputError
-		if _, err := box.Box.FromWindowStick(ctx, bytes.NewReader(file)); !errors.As(err, &told) {
+		if _, err := box.Box.Features.Citizens.FromWindowStick(ctx, bytes.NewReader(file)); !errors.As(err, &told) {
 			t.Errorf("a damaged file is taken as whole, or nobody is told what is wrong with it: %v", err)
 		}
 	}
@@ -78,7 +78,7 @@ func TestWindowByStick(t *testing.T) {
 		t.Errorf("what stands before the damage: %v", got)
 	}
 	for range 2 {
-		if _, err := box.Box.FromWindowStick(ctx, bytes.NewReader(messages)); err != nil {
+		if _, err := box.Box.Features.Citizens.FromWindowStick(ctx, bytes.NewReader(messages)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -86,7 +86,7 @@ func TestWindowByStick(t *testing.T) {
 		t.Errorf("%d reports arrived", got)
 	}
 
-	late, err := box.Box.ToWindowStick()
+	late, err := box.Box.Features.Citizens.ToWindowStick()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,7 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/host/rollout"
-	"github.com/fengqiao/fengqiao/node/upgrade"
+	"github.com/fengqiao/fengqiao/node/unstable/upgrade"
 )
 
 // TestUpgradeTravelsToATownship: over the line that the township dialled, up to the request that root's installer waits for.

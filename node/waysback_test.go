@@ -20,10 +20,10 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/control"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
+	"github.com/fengqiao/fengqiao/node/unstable/control"
 )
 
 // browser is somebody at the pages of a box.
@@ -150,7 +150,7 @@ func TestOnlyVoterIsRestored(t *testing.T) {
 	}
 	converge(t, time.Minute, county, a)
 	archive := filepath.Join(t.TempDir(), "county.fqb")
-	if err := backup.Save(archive, func(w io.Writer) error { return node.Archive(ctx, county.Box, "1", w) }); err != nil {
+	if err := backup.Save(archive, func(w io.Writer) error { return node.Archive(ctx, county.Box.Box, "1", w) }); err != nil {
 		t.Fatal(err)
 	}
 	records := []*domain.Record{a.report(t, "备份之后")}

@@ -26,6 +26,14 @@ func InviteToWindow(dir, organisation, boxes, public string) (string, error) {
 	return i.String(), err
 }
 
+// WindowAddress returns where the box dials its window, or "" if it has none.
+func (n *Node) WindowAddress() (string, error) { return n.core.Features.Citizens.WindowAddress() }
+
+// ConnectWindow pairs the box with the window that gave the invitation.
+func (n *Node) ConnectWindow(ctx context.Context, invitation string) error {
+	return n.core.Features.Citizens.ConnectWindow(ctx, n.core.Technician(), invitation)
+}
+
 // WindowExchange is what went over a stick.
 type WindowExchange = window.Exchanged
 

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/inside"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -124,7 +124,7 @@ func TestErasingWaitsForTheFormerPublisher(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		texts, err := inside.Of(b.Box).CopiesOutside(erased)
+		texts, err := b.Box.CopiesOutside(erased)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -66,7 +66,7 @@ func (w *publicWindow) connect(t *testing.T, b *countyBox) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := b.Box.ConnectWindow(t.Context(), b.Box.Technician(), text); err != nil {
+	if err := b.Box.Features.Citizens.ConnectWindow(t.Context(), b.Box.Technician(), text); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -14,7 +14,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/fengqiao/fengqiao/cluster/raftstore"
+	"github.com/fengqiao/fengqiao/cluster/internal/raftstore"
 )
 
 // The defects of hashicorp/raft v1.8.0, each with a test that fails without

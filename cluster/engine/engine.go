@@ -18,7 +18,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/fengqiao/fengqiao/cluster/raftstore"
+	"github.com/fengqiao/fengqiao/cluster/internal/raftstore"
 )
 
 // Names of raft that appear in the surface.

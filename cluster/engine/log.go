@@ -11,7 +11,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/fengqiao/fengqiao/cluster/raftstore"
+	"github.com/fengqiao/fengqiao/cluster/internal/raftstore"
 )
 
 // store is what raftstore.Store gives.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/fengqiao/fengqiao/cluster/raftstore"
+	"github.com/fengqiao/fengqiao/cluster/internal/raftstore"
 )
 
 // Found makes the state of a group whose one member is this server, before

@@ -16,7 +16,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/fengqiao/fengqiao/cluster/raftstore"
+	"github.com/fengqiao/fengqiao/cluster/internal/raftstore"
 )
 
 // The rules of durable state machines, R1 to R13.

@@ -15,8 +15,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/backup"
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/control"
 	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/unstable/control"
 )
 
 func backupCommand() *cobra.Command {
@@ -46,7 +46,7 @@ func backupCreate() *cobra.Command {
 				})
 				statusLine("")
 				if err == nil {
-					path, err = nameByHeader(path)
+					path, err = backup.NameByHeader(path)
 				}
 				if err != nil {
 					return err
@@ -62,16 +62,6 @@ func backupCreate() *cobra.Command {
 		panic(err)
 	}
 	return c
-}
-
-// nameByHeader gives an archive the name under which the box remembers it. The planned name can be a few seconds older.
-func nameByHeader(path string) (string, error) {
-	h, err := backup.ReadHeader(path)
-	if err != nil {
-		return "", err
-	}
-	named := filepath.Join(filepath.Dir(path), backup.Name(h))
-	return named, os.Rename(path, named)
 }
 
 // backupSchedule has the box make archives by itself, or says how that goes.
@@ -207,7 +197,7 @@ func backupExpire() *cobra.Command {
 		},
 	}
 	dataFlag(c, &dir)
-	c.Flags().IntVar(&days, "days", int(service.ArchiveLife/(24*time.Hour)), "多少天以前的备份要清除 / age in days at which backups expire")
+	c.Flags().IntVar(&days, "days", int(control.ArchiveLife/(24*time.Hour)), "多少天以前的备份要清除 / age in days at which backups expire")
 	c.Flags().BoolVar(&dry, "dry-run", false, "只列出，不清除 / list them without removing them")
 	return c
 }
@@ -216,7 +206,7 @@ func backupExpire() *cobra.Command {
 func noteGone(c *cobra.Command, door *control.Client, box control.Archives, old []backup.Found) error {
 	var gone control.Gone
 	for _, a := range old {
-		if slices.ContainsFunc(box.Known, func(k service.Archive) bool { return k.Name == filepath.Base(a.Path) }) {
+		if slices.ContainsFunc(box.Known, func(k control.Archive) bool { return k.Name == filepath.Base(a.Path) }) {
 			gone.Names = append(gone.Names, filepath.Base(a.Path))
 		}
 	}

@@ -24,8 +24,9 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/control"
+	"github.com/fengqiao/fengqiao/node/certs"
 	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/unstable/control"
 	"github.com/fengqiao/fengqiao/packaging/test/scale"
 )
 
@@ -585,7 +586,7 @@ func TestProgramAsAService(t *testing.T) {
 	if out, code := tool(t, "certificate", "switch", "--data", dir); code != 1 || !strings.Contains(out, "certificate renew") {
 		t.Errorf("switched to nothing: %d %s", code, out)
 	}
-	before := service.Fingerprint(body)
+	before := certs.Fingerprint(body)
 	if out := mustTool(t, "certificate", "renew", "--data", dir); strings.Contains(out, before) ||
 		!strings.Contains(out, "certificate switch") {
 		t.Error(out)

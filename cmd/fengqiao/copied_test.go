@@ -17,7 +17,7 @@ import (
 
 	"github.com/blevesearch/bleve/v2"
 
-	"github.com/fengqiao/fengqiao/node/identity"
+	"github.com/fengqiao/fengqiao/node/unstable/identity"
 )
 
 func values(files map[string][]byte) [][]byte { return slices.Collect(maps.Values(files)) }

@@ -13,8 +13,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/fengqiao/fengqiao/cmd/fengqiao/demo"
 	"github.com/fengqiao/fengqiao/node"
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/unstable/demo"
 )
 
 // trickleEvery is how often something new happens in the demo township.
@@ -44,7 +46,7 @@ func demoCommand() *cobra.Command {
 				return errors.Join(err, n.Close())
 			}
 			url := "http://" + l.Addr().String()
-			public := demoWindow(c.Context(), dir, listen, n.Box)
+			public := demoWindow(c.Context(), dir, listen, n)
 			wall, err := demo.Wall(n.Box)
 			if err == nil && every > 0 {
 				err = makeDemoSheet(c.Context(), n.Box, dir)
@@ -59,7 +61,7 @@ func demoCommand() *cobra.Command {
 				}
 			}
 			if every > 0 {
-				go caretaker{box: n.Box, dir: dir, calendar: true}.run(c.Context())
+				go lookAfter(c.Context(), n.Box, dir, true)
 				go demo.Trickle(c.Context(), n.Box, every, demoFailed)
 			}
 			return run(c.Context(), n, l)
@@ -133,3 +135,22 @@ func welcome(out io.Writer, url, wall, box, public string, logins []demo.Login) 
 	}
 	fmt.Fprintln(out)
 }
+
+// What an office would print or keep on a drive lies in the demo's directory, beside the box.
+const (
+	demoSheet        = "emergency-sheet.json"
+	demoRecoveryCode = "recovery-code.json"
+	demoBackups      = "backups"
+)
+
+func makeDemoSheet(ctx context.Context, box *service.Box, dir string) error {
+	return demo.NewSheet(ctx, box, func(sheet api.Sheet) error { return writeJSON(filepath.Join(dir, demoSheet), sheet) })
+}
+
+// lookAfter makes a demo box's backups until ctx ends. With calendar it also enters the holidays.
+func lookAfter(ctx context.Context, box *service.Box, dir string, calendar bool) {
+	demo.Caretaker{Box: box, Backups: filepath.Join(dir, demoBackups), Version: version, Calendar: calendar}.Run(ctx, demoFailed)
+}
+
+// demoFailed reports an error of what a demo does by itself.
+func demoFailed(err error) { fmt.Fprintln(os.Stderr, "fengqiao: demo:", sentence(err)) }

@@ -17,9 +17,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/fengqiao/fengqiao/cmd/fengqiao/demo"
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/unstable/demo"
 	"github.com/fengqiao/fengqiao/ui"
 )
 
@@ -172,12 +172,12 @@ func (d *demoCounty) start(ctx context.Context, listen string) error {
 	if err := d.federate(ctx); err != nil {
 		return err
 	}
-	boxes := make([]*service.Box, len(d.boxes))
+	nodes := make([]*node.Node, len(d.boxes))
 	for i, b := range d.boxes {
-		boxes[i] = b.node.Box
+		nodes[i] = b.node
 		d.enliven(ctx, b)
 	}
-	d.url = demoWindow(ctx, d.dir, listen, boxes...)
+	d.url = demoWindow(ctx, d.dir, listen, nodes...)
 	d.reach(true, "各台机器还在互传历史记录，全县的数字和检索结果还会增加。",
 		"The boxes are still exchanging their history, so the county's figures and search results will grow.")
 	d.work.Go(func() {
@@ -280,7 +280,7 @@ func (d *demoCounty) enliven(ctx context.Context, b *demoBox) {
 	if d.every <= 0 {
 		return
 	}
-	d.work.Go(func() { caretaker{box: b.node.Box, dir: b.dir, calendar: b.Code == demo.Township}.run(ctx) })
+	d.work.Go(func() { lookAfter(ctx, b.node.Box, b.dir, b.Code == demo.Township) })
 	if b.Code == demo.Township {
 		d.work.Go(func() { demo.Trickle(ctx, b.node.Box, d.every, demoFailed) })
 	} else if b.reporter != nil {

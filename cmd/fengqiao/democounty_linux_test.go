@@ -141,7 +141,11 @@ func pageAt(t *testing.T, url string) string {
 // complaintsOf lists the checks that fail, and what waits for the administrators.
 func complaintsOf(t *testing.T, box *service.Box) (complaints []string) {
 	t.Helper()
-	for _, check := range box.Readiness("en") {
+	health, err := box.Health("en")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, check := range health.Checks {
 		if !check.OK {
 			complaints = append(complaints, check.Name+": "+check.Text)
 		}

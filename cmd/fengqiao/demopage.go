@@ -11,15 +11,14 @@ import (
 	"net"
 	"net/http"
 	"net/url"
-	"slices"
 	"strconv"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/cmd/fengqiao/demo"
 	"github.com/fengqiao/fengqiao/cmd/fengqiao/internal/tour"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/unstable/demo"
 )
 
 //go:embed startpage
@@ -49,7 +48,7 @@ func (d *demoCounty) states(ctx context.Context) []boxState {
 	var first []byte
 	out := make([]boxState, len(d.boxes))
 	for i, b := range d.boxes {
-		s := boxState{demoBox: b, Cut: b.line.isCut(), Line: b.node.Box.Line()}
+		s := boxState{demoBox: b, Cut: b.line.isCut(), Line: demo.Line(b.node.Box)}
 		base, err := b.state(&s)
 		if i == 0 {
 			first = base
@@ -72,16 +71,8 @@ func (b *demoBox) state(s *boxState) ([]byte, error) {
 		return nil, err
 	}
 	s.Waits = status.WaitsOut + status.WaitsIn
-	if duty, ok := b.node.Box.CallerByName("duty"); ok {
-		list, err := b.node.Box.Decisions(duty)
-		if err != nil {
-			return nil, err
-		}
-		for _, x := range list.Items {
-			if slices.ContainsFunc(x.Steps, func(s api.DecidedStep) bool { return len(s.Choices) > 0 }) {
-				s.ToDecide++
-			}
-		}
+	if s.ToDecide, err = demo.ToDecide(b.node.Box); err != nil {
+		return nil, err
 	}
 	return fmt.Appendf(nil, "%d %s", status.BaseAt, status.Base), nil
 }
@@ -206,7 +197,7 @@ func (d *demoCounty) bringScans(ctx context.Context) error {
 	if d.every > 0 || !known {
 		return nil
 	}
-	return service.AddInventedDossiers(ctx, box, justice, demo.Township+"-C01")
+	return demo.AddScans(ctx, box, justice, demo.Township+"-C01")
 }
 
 // at does something at the township that a request names.

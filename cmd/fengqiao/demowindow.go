@@ -20,7 +20,7 @@ const windowPorts = 5
 
 // demoWindow opens one portal for all boxes of a demo, on the host of listen, and returns its URL.
 // If that fails, it says why and the demo goes on without. A demo on port 0 has no portal.
-func demoWindow(ctx context.Context, dir, listen string, boxes ...*service.Box) string {
+func demoWindow(ctx context.Context, dir, listen string, nodes ...*node.Node) string {
 	closed := func(err error) {
 		fmt.Fprintln(os.Stderr, "fengqiao: demo: 群众窗口没有打开 / the window for the public is not open:", sentence(err))
 	}
@@ -42,8 +42,8 @@ func demoWindow(ctx context.Context, dir, listen string, boxes ...*service.Box) 
 		}
 	}()
 	f := windowFlags{dir: o.Dir, people: reachable(o.People.Addr().String()), boxes: o.Boxes.Addr().String()}
-	for _, box := range boxes {
-		go f.connect(ctx, o.Log, box)
+	for _, n := range nodes {
+		go f.connect(ctx, o.Log, n)
 	}
 	return "http://" + f.people
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/fengqiao/fengqiao/node"
-	"github.com/fengqiao/fengqiao/node/control"
+	"github.com/fengqiao/fengqiao/node/unstable/control"
 )
 
 // throughDoor uses the running box in dir; when none runs it is opened for

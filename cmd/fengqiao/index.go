@@ -9,8 +9,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/control"
 	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/unstable/control"
 )
 
 func indexCommand() *cobra.Command {
@@ -22,7 +22,7 @@ func indexCommand() *cobra.Command {
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return throughDoor(c, dir, func(door *control.Client) error {
-				var s service.FinderStatus
+				var s control.IndexStatus
 				if err := door.Call(c.Context(), "index-status", struct{}{}, nil, &s); err != nil {
 					return err
 				}

@@ -17,9 +17,9 @@ import (
 
 	"github.com/fengqiao/fengqiao/backup"
 	"github.com/fengqiao/fengqiao/node"
-	"github.com/fengqiao/fengqiao/node/control"
-	"github.com/fengqiao/fengqiao/node/identity"
-	"github.com/fengqiao/fengqiao/node/store"
+	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/unstable/control"
+	"github.com/fengqiao/fengqiao/node/unstable/identity"
 )
 
 func keyCommand() *cobra.Command {
@@ -153,7 +153,7 @@ func recoverKey(c *cobra.Command, dir, place string) error {
 	// The same move once more writes the audit entry. A service that waited for the key may be opening the box just now.
 	for tries := 1; ; tries++ {
 		err = callMove(c, dir, control.KeyMove{To: to, WithSheet: true})
-		if !errors.Is(err, store.ErrInUse) || tries == 60 {
+		if !errors.Is(err, service.ErrInUse) || tries == 60 {
 			break
 		}
 		time.Sleep(time.Second)

@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/fengqiao/fengqiao/node/identity"
+	"github.com/fengqiao/fengqiao/node/unstable/identity"
 )
 
 func must(t *testing.T, errs ...error) {

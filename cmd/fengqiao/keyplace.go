@@ -16,7 +16,7 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope/disk"
-	"github.com/fengqiao/fengqiao/node/identity"
+	"github.com/fengqiao/fengqiao/node/unstable/identity"
 )
 
 // The places that a command takes for the storage key, besides a directory.

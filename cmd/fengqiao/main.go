@@ -18,8 +18,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/fengqiao/fengqiao/backup"
-	"github.com/fengqiao/fengqiao/node/control"
-	"github.com/fengqiao/fengqiao/node/identity"
+	"github.com/fengqiao/fengqiao/node/unstable/control"
+	"github.com/fengqiao/fengqiao/node/unstable/identity"
 )
 
 // version is set when a release is built.

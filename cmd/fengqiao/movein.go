@@ -11,8 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/control"
-	"github.com/fengqiao/fengqiao/node/sheet"
+	"github.com/fengqiao/fengqiao/node/unstable/control"
 )
 
 // moveInCommand tries, and then brings, everything that another system exported.
@@ -177,7 +176,7 @@ func reportTotals(out io.Writer, t *api.ImportTotals) {
 		}
 	}
 	for _, s := range t.Sums {
-		fmt.Fprintf(out, "  %s 合计 / sum：%s 元\n", s.Title, sheet.Decimal(s.Sum, 2))
+		fmt.Fprintf(out, "  %s 合计 / sum：%s 元\n", s.Title, control.Yuan(s.Sum))
 	}
 }
 

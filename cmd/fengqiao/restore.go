@@ -11,7 +11,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/backup"
 	"github.com/fengqiao/fengqiao/node"
-	"github.com/fengqiao/fengqiao/node/identity"
+	"github.com/fengqiao/fengqiao/node/unstable/identity"
 )
 
 func backupRestore() *cobra.Command {

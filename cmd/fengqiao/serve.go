@@ -18,8 +18,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/certs"
-	"github.com/fengqiao/fengqiao/node/identity"
 	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/unstable/identity"
 	"github.com/fengqiao/fengqiao/ui"
 )
 
@@ -102,7 +102,7 @@ func serveCommand() *cobra.Command {
 			func(n *node.Node, at net.Addr) {
 				greet(c.OutOrStdout(), n, secure, at)
 				if window != "" {
-					go beside.connect(c.Context(), log, n.Box)
+					go beside.connect(c.Context(), log, n)
 				}
 			},
 		)
@@ -148,8 +148,8 @@ func greet(out io.Writer, n *node.Node, secure *node.TLS, at net.Addr) {
 	if tcp, ok := at.(*net.TCPAddr); ok && secure == nil && !tcp.IP.IsLoopback() {
 		fmt.Fprintln(out, "  注意：口令和个人信息在局域网里明文传输，请加上 --tls / passwords and personal data cross the LAN unencrypted: add --tls")
 	}
-	if root := n.Box.RootCertificate(); root != nil {
-		fmt.Fprintf(out, "  根证书 / root certificate: %s/ca.crt   SHA-256 %s\n", url, service.Fingerprint(root))
+	if secure != nil && secure.Own != nil {
+		fmt.Fprintf(out, "  根证书 / root certificate: %s/ca.crt   SHA-256 %s\n", url, certs.Fingerprint(secure.Own.Root()))
 	}
 	if n.Box.SetupNeeded() {
 		fmt.Fprintf(out, "  首次设置 / first run: %s/setup   设置码 / setup code: %s  (30 min)\n", url, n.Box.SetupCode())

@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/fengqiao/fengqiao/node/control"
+	"github.com/fengqiao/fengqiao/node/unstable/control"
 )
 
 // awaitServing waits until a seat's new box serves the organisation, and then prints done. Where waiting cannot help, it prints why.

@@ -76,7 +76,7 @@ func watchdog(n *node.Node, stop <-chan struct{}) {
 	for {
 		select {
 		case <-tick.C:
-			if _, err := n.Box.Head(); err == nil {
+			if n.Ping() == nil {
 				notify("WATCHDOG=1")
 			}
 		case <-stop:

@@ -16,9 +16,9 @@ import (
 	"github.com/fengqiao/fengqiao/backup"
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/control"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/unstable/control"
 )
 
 // importLists are the commands below import and the lists that they bring.

@@ -17,8 +17,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/backup"
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/control"
-	"github.com/fengqiao/fengqiao/node/upgrade"
+	"github.com/fengqiao/fengqiao/node/unstable/control"
+	"github.com/fengqiao/fengqiao/node/unstable/upgrade"
 )
 
 // Where the package puts its program, and where the installer puts those from upgrade files. Tests name other places.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/fengqiao/fengqiao/node/upgrade"
+	"github.com/fengqiao/fengqiao/node/unstable/upgrade"
 )
 
 func TestPublisherSignsARelease(t *testing.T) {

@@ -189,15 +189,15 @@ func (f *windowFlags) child(ctx context.Context, log *slog.Logger) {
 }
 
 // connect pairs a box with the window beside it, as soon as the box has an organisation.
-func (f *windowFlags) connect(ctx context.Context, log *slog.Logger, box *service.Box) {
+func (f *windowFlags) connect(ctx context.Context, log *slog.Logger, n *node.Node) {
 	for ctx.Err() == nil {
-		if at, err := box.WindowAddress(); box.Organisation() != "" && err == nil {
+		if at, err := n.WindowAddress(); n.Box.Organisation() != "" && err == nil {
 			if at == f.boxes || at != "" && !strings.HasPrefix(at, "127.") {
 				return // with this one, or with one elsewhere that people chose
 			}
-			text, err := node.InviteToWindow(f.dir, box.Organisation(), f.boxes, "http://"+f.people)
+			text, err := node.InviteToWindow(f.dir, n.Box.Organisation(), f.boxes, "http://"+f.people)
 			if err == nil {
-				err = box.ConnectWindow(ctx, box.Technician(), text)
+				err = n.ConnectWindow(ctx, text)
 			}
 			if err == nil {
 				return

@@ -73,7 +73,7 @@ func TestEveryGenericStep(t *testing.T) {
 	}
 	k.do("erase", actor(domain.RoleLeader, county), open{"_reason": "request"}, "_note")
 
-	template, err := os.ReadFile("../catalog/generic/1.yaml")
+	template, err := os.ReadFile("../internal/core/catalog/generic/1.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

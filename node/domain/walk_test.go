@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 )
 
 func newEvent(t testing.TB, w *world) *walker {
@@ -585,7 +585,7 @@ func TestWalks(t *testing.T) {
 
 // TestKindByYAMLAlone: a county adds a kind without code and walks it.
 func TestKindByYAMLAlone(t *testing.T) {
-	data, err := os.ReadFile("../catalog/testdata/bench.yaml")
+	data, err := os.ReadFile("../internal/core/catalog/testdata/bench.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

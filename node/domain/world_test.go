@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 	_ "github.com/fengqiao/fengqiao/node/service" // brings the kinds of all abilities
 )
 

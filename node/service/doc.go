@@ -1,10 +1,9 @@
-// Package service assembles one running box from the core and the features in
-// node/internal. A program gets its [Box] from node.New or node.OpenBox; the
-// example of package node shows a whole program.
+// Package service is the Go API of one running box. A program gets its [Box]
+// from node.New or node.OpenBox; the example of package node shows a whole program.
 //
-// # Supported methods
+// # Methods
 //
-// New programs should use these methods of [Box]:
+// These are all methods of [Box]:
 //
 //   - Setting up: SetupNeeded, SetupCode, Found, ImportDivisions, ImportCalendar, CreateOrganisation
 //   - Acting as somebody: ActAs, CallerByName, Technician, SignIn, Session, SignOut
@@ -17,13 +16,9 @@
 //   - Operating the box: Organisation, Dir, Level, Health, Check, Close
 //   - Features without a method of their own, by OpenAPI operation: Call
 //
-// # Other methods and fields
+// # What is promised
 //
-// Box also has several hundred methods that its internal parts use among
-// themselves. Their list is frozen. Every method of a released version stays
-// callable with the same arguments, and so does every field whose type has a
-// public name. They may skip the checks of rights that the supported methods make.
-//
-// Types under node/internal that have no alias in this package are not part of
-// the API. Their methods, and fields of such a type, may change in any release.
+// A program that uses these methods, and the types that they take and return,
+// keeps working with the next release. Where such a type has methods or fields
+// that name a package below node/internal, those may change in any release.
 package service

@@ -12,10 +12,11 @@ import (
 	"sync"
 	"time"
 
-	"github.com/fengqiao/fengqiao/cmd/fengqiao/demo"
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/unstable/demo"
+	"github.com/fengqiao/fengqiao/node/unstable/harness"
 )
 
 const (
@@ -101,7 +102,7 @@ func hireStaff(ctx context.Context, dir string) (roles []string, err error) {
 			account, _, err := box.CreateAccount(ctx, box.Technician(), service.NewAccount{Username: staffName(len(roles)), Name: "测量用账号",
 				Password: demo.Password, Grants: []domain.Grant{{Role: group.role, Organisation: unit}}})
 			if err == nil {
-				err = box.KeepPassword(ctx, account.ID)
+				err = harness.KeepPassword(ctx, box, account.ID)
 			}
 			if err != nil {
 				return nil, err

@@ -13,7 +13,7 @@ import (
 	"path/filepath"
 	"sync/atomic"
 
-	"github.com/fengqiao/fengqiao/cmd/fengqiao/demo"
+	"github.com/fengqiao/fengqiao/node/unstable/demo"
 )
 
 // fengqiao is a box under measurement and a duty officer, signed in at as

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/fengqiao/fengqiao/cmd/fengqiao/demo"
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/unstable/demo"
 )
 
 // The county's box lies in a seeded directory itself, and its township's in this folder there.

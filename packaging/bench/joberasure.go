@@ -19,6 +19,7 @@ import (
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/unstable/harness"
 )
 
 // A box erases nothing in the eight hours after its start, and the released program has no switch for that. So this program
@@ -51,11 +52,8 @@ func serveBeforeErasure(ctx context.Context, o options) error {
 	routes.Handle("/", n.Handler())
 	routes.HandleFunc(duePath, func(w http.ResponseWriter, _ *http.Request) {
 		clock.by.Store(int64(lastMinutes))
-		destroyed := func() (bool, error) {
-			err := n.Box.Added.Jobs.RunNow(ctx, "erasing.destroy") // It waits for the run that the erasures have begun.
-			return len(n.Box.ErasingCheck()) == 0, err
-		}
-		if err := errors.Join(n.Box.Supervise(ctx), n.Box.Settled(ctx), until(ctx, 200*time.Millisecond, destroyed)); err != nil {
+		destroyed := func() (bool, error) { return harness.DestroyErased(ctx, n.Box) }
+		if err := errors.Join(harness.RunDue(ctx, n.Box), until(ctx, 200*time.Millisecond, destroyed)); err != nil {
 			http.Error(w, err.Error(), http.StatusInternalServerError)
 		}
 	})

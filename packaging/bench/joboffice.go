@@ -13,8 +13,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/fengqiao/fengqiao/cmd/fengqiao/demo"
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/unstable/demo"
 )
 
 // longestJob ends a measurement that would wait for ever.

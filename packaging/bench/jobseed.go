@@ -14,9 +14,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/fengqiao/fengqiao/cmd/fengqiao/demo"
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/unstable/demo"
 )
 
 // One in so many records of a box gives a job its work.
@@ -118,11 +118,11 @@ func together(ctx context.Context, count int, write func(n int) error) error {
 }
 
 func (s *seeding) jobEvents(ctx context.Context, seed *jobSeed) error {
-	from, known := s.box.AccountByName(leaver)
+	from, known := s.box.CallerByName(leaver)
 	if !known {
 		return errors.New("no account " + leaver)
 	}
-	seed.Leaver, seed.Successor = from.String(), s.duty.User.String()
+	seed.Leaver, seed.Successor = from.User.String(), s.duty.User.String()
 	size, now, closing := seed.Records, time.Now(), s.walk(1)
 	january := func(year int) time.Time { return time.Date(year, time.January, 1, 0, 0, 0, 0, china) }
 	filing := append(closing, step{&s.duty, "archive", service.Input{Fields: map[string]any{"retention": "y5"}}})

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/fengqiao/fengqiao/cmd/fengqiao/demo"
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/unstable/demo"
 )
 
 // These functions send what the pages send for a job, without a person's pauses.

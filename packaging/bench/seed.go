@@ -16,10 +16,11 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/cmd/fengqiao/demo"
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/unstable/demo"
+	"github.com/fengqiao/fengqiao/node/unstable/harness"
 )
 
 const (
@@ -99,7 +100,7 @@ func (s *seeding) fill(ctx context.Context, upTo int) error {
 	if err := s.people(); err != nil {
 		return err
 	}
-	s.next.Store(s.box.Figures().Records)
+	s.next.Store(harness.RecordCount(s.box))
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	var work sync.WaitGroup
@@ -127,13 +128,13 @@ func (s *seeding) people() error {
 		"duty":    {&s.duty, domain.Grant{Role: domain.RoleDutyOfficer, Organisation: demo.Township}},
 		"station": {&s.station, domain.Grant{Role: domain.RoleStationOfficer, Organisation: demo.Township + "-S01"}},
 	} {
-		id, ok := s.box.AccountByName(name)
+		who, ok := s.box.CallerByName(name)
 		if !ok {
 			return fmt.Errorf("no account %s", name)
 		}
-		p.caller.User, p.caller.Grants = id, []domain.Grant{p.grant}
+		p.caller.User, p.caller.Grants = who.User, []domain.Grant{p.grant}
 	}
-	for _, org := range s.box.Organisations().Items {
+	for _, org := range harness.Organisations(s.box) {
 		if org.Level == domain.LevelVillage && org.Parent == demo.Township {
 			s.villages = append(s.villages, org.Code)
 		}

@@ -219,7 +219,7 @@ func (d *desk) readAll(id string) error {
 // nextVersion brings a kind of this source tree into force once more, one
 // version on.
 func (d *desk) nextVersion(kind string) error {
-	source, err := os.ReadFile(filepath.Join("node", "catalog", "kinds", kind+".yaml"))
+	source, err := os.ReadFile(filepath.Join("node", "internal", "core", "catalog", "kinds", kind+".yaml"))
 	if err != nil {
 		return err
 	}

@@ -17,7 +17,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/control"
+	"github.com/fengqiao/fengqiao/node/unstable/control"
 	"github.com/fengqiao/fengqiao/packaging/lossyfs"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/store"
+	"github.com/fengqiao/fengqiao/node/unstable/harness"
 )
 
 // convergeLimit is how long a county may need after its last fault.
@@ -225,33 +225,12 @@ func keptOf(r *domain.Record, want kept, renews bool) kept {
 }
 
 // matters reads all events of a stopped box, and the acknowledged records of other kinds.
-func (b *box) matters(want map[string]kept, renews bool) (out map[string]kept, err error) {
-	s, err := store.Open(filepath.Join(b.dir, "store.db"), store.Options{})
-	if err != nil {
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, s.Close()) }()
-	err = s.Shadows(func(id envelope.RecordID, shadow *store.Shadow) error {
-		if len(shadow.Pending) > 0 {
-			return fmt.Errorf("record %s waits for its place", id)
+func (b *box) matters(want map[string]kept, renews bool) (map[string]kept, error) {
+	out := map[string]kept{}
+	return out, harness.EachRecord(b.dir, func(r *domain.Record) error {
+		if k, acknowledged := want[r.ID.String()]; acknowledged || r.Definition.ID == "event" {
+			out[r.ID.String()] = keptOf(r, k, renews)
 		}
 		return nil
 	})
-	if err != nil {
-		return nil, err
-	}
-	out = map[string]kept{}
-	var from envelope.RecordID
-	for more := true; more; {
-		from, more, err = s.EachRecord(from, 1000, func(r *domain.Record) error {
-			if k, acknowledged := want[r.ID.String()]; acknowledged || r.Definition.ID == "event" {
-				out[r.ID.String()] = keptOf(r, k, renews)
-			}
-			return nil
-		})
-		if err != nil {
-			return nil, err
-		}
-	}
-	return out, nil
 }

@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/catalog"
+	"github.com/fengqiao/fengqiao/node/unstable/harness"
 )
 
 // Matters go from hand to hand in every scenario, whatever else is done to the
@@ -420,7 +420,7 @@ func (w *world) checkFigures(d *desk) error {
 
 // countOpen counts a township's open casework in the lists.
 func (d *desk) countOpen(town string) (n int64, err error) {
-	kinds, err := catalog.Embedded()
+	kinds, err := harness.Kinds()
 	if err != nil {
 		return 0, err
 	}

@@ -14,7 +14,7 @@ import (
 	"syscall"
 	"time"
 
-	upgrades "github.com/fengqiao/fengqiao/node/upgrade"
+	upgrades "github.com/fengqiao/fengqiao/node/unstable/upgrade"
 )
 
 // An upgrade file works only where the package is installed. Such a box has its own /usr/bin and /opt in a mount namespace,

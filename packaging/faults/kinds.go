@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/unstable/harness"
 )
 
 // The kinds are those that the released box lists, and a step is new if only the catalogue of this source tree has it.
@@ -47,7 +47,7 @@ var typedIn = map[string]map[string]any{
 type office struct {
 	town   *box
 	people map[string]*desk // by role
-	kinds  *catalog.Catalogue
+	kinds  *harness.Catalogue
 }
 
 // openMatter was opened under the release.
@@ -61,7 +61,7 @@ type openMatter struct {
 
 func (w *world) staff(b *box) (o *office, err error) {
 	o = &office{town: b, people: map[string]*desk{}}
-	o.kinds, err = catalog.Embedded()
+	o.kinds, err = harness.Kinds()
 	err = errors.Join(err,
 		b.importList("stations", fmt.Sprintf("代码,名称,上级\n%s%s,示例中队,%[1]s\n", b.organisation, stationSuffix)),
 		b.importList("committees", fmt.Sprintf("代码,名称,上级,简称\n%s%s,示例调委会,%[1]s,调%[3]s\n",

@@ -6,7 +6,7 @@ here=$(pwd)
 to=$here/$1
 mkdir -p "$to"
 rules=cluster/envelope/operation.go
-kind=node/catalog/kinds/event.yaml
+kind=node/internal/core/catalog/kinds/event.yaml
 
 awk '/^\tLevel  = [0-9]+$/ {$0 = "\tLevel  = " $3 + 1; n++} {print} END {exit n != 1}' "$rules" >"$to/operation.newer"
 level=$(awk '/^\tLevel  = [0-9]+$/ {print $3}' "$to/operation.newer")
@@ -17,7 +17,7 @@ cat >"$to/overlay.json" <<JSON
 {"Replace": {
   "$here/$rules": "$to/operation.newer",
   "$here/$kind": "$to/event.yaml",
-  "$here/node/catalog/kinds/shipped/event@$version.yaml": "$here/$kind"
+  "$here/node/internal/core/catalog/kinds/shipped/event@$version.yaml": "$here/$kind"
 }}
 JSON
 echo "$to/overlay.json"

@@ -84,12 +84,12 @@ func (w *world) fill(b *box, n int) error {
 	if err != nil {
 		return err
 	}
-	user, ok := inside.AccountByName(officer)
+	user, ok := inside.CallerByName(officer)
 	if !ok {
 		return errors.Join(fmt.Errorf("no account %s", officer), inside.Close())
 	}
 	who := service.Caller{
-		Subject: domain.Subject{User: user, Grants: []domain.Grant{{Role: domain.RoleDutyOfficer, Organisation: b.organisation}}},
+		Subject: domain.Subject{User: user.User, Grants: []domain.Grant{{Role: domain.RoleDutyOfficer, Organisation: b.organisation}}},
 	}
 	ctx, cancel := context.WithCancelCause(w.ctx)
 	defer cancel(nil)

@@ -22,6 +22,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/unstable/harness"
 	"github.com/fengqiao/fengqiao/packaging/lossyfs"
 )
 
@@ -185,7 +186,7 @@ func (w *world) settle(b *box, joining bool) (err error) {
 	}
 	setup := setupOf(organisation, n.Box.SetupCode())
 	setup.Joining, setup.OlderCounty = joining && b != w.county(), w.level < envelope.Level
-	if _, err := n.Box.FoundFrom(ctx, setup); err != nil {
+	if err := harness.SetUp(ctx, n.Box, setup); err != nil {
 		return err
 	}
 	role := officerRole(organisation)
@@ -201,7 +202,7 @@ func (w *world) settle(b *box, joining bool) (err error) {
 			},
 		)
 		if err == nil {
-			err = n.Box.KeepPassword(ctx, r.ID)
+			err = harness.KeepPassword(ctx, n.Box, r.ID)
 		}
 		if err != nil {
 			return err

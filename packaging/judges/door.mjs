@@ -67,7 +67,8 @@ async function searchIsSetUpInABrowser(search) {
 
 const judges = {
   async 'spectral finds nothing in the OpenAPI document'() {
-    await run('npx', ['spectral', 'lint', '-F', 'warn', '-r', 'spectral.yaml', '../../node/httpapi/openapi.json'], { cwd: here })
+    const document = '../../node/internal/host/httpapi/openapi.json'
+    await run('npx', ['spectral', 'lint', '-F', 'warn', '-r', 'spectral.yaml', document], { cwd: here })
   },
 
   async 'the validator of SeeClickFix passes Open311, but for its two rules that refuse a charset'() {

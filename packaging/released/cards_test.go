@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/unstable/harness"
 	"github.com/fengqiao/fengqiao/packaging/released"
 )
 
@@ -23,10 +24,7 @@ func TestSameCardsAfterAnUpgrade(t *testing.T) {
 
 		n := open(t, filepath.Join(dir, "lone"), then{later, time.Now()}, nil)
 		defer closed(t, n)
-		if err := n.Box.RenewLists(t.Context()); err != nil {
-			t.Fatal(err)
-		}
-		if err := n.Box.Supervise(t.Context()); err != nil {
+		if err := harness.RunDue(t.Context(), n.Box); err != nil {
 			t.Fatal(err)
 		}
 		server := httptest.NewServer(n.Handler())

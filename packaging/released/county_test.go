@@ -11,7 +11,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/control"
+	"github.com/fengqiao/fengqiao/node/unstable/control"
 	"github.com/fengqiao/fengqiao/packaging/released"
 	"github.com/fengqiao/fengqiao/packaging/test/ports"
 )

@@ -18,7 +18,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/control"
+	"github.com/fengqiao/fengqiao/node/unstable/control"
 	"github.com/fengqiao/fengqiao/packaging/released"
 )
 

@@ -12,7 +12,7 @@ done <<'TARGETS'
 node/internal/host/window FuzzForms
 node/internal/feature/tickets FuzzTickets
 node/internal/feature/sensors FuzzSignals
-node/photo FuzzPlain
+node/internal/lib/photo FuzzPlain
 node/internal/lib/thumbnail FuzzThumbnail
 node/internal/lib/scan FuzzTIFFPages
 node/internal/lib/scan FuzzFilledFax
@@ -26,7 +26,7 @@ node/internal/lib/office FuzzXLS
 node/internal/lib/office FuzzZippedXML
 node/internal/lib/office FuzzMarkup
 node/internal/lib/office FuzzContainers
-node/service FuzzStick
+node/internal/assembly FuzzStick
 node/internal/lib/wire FuzzTransferFiles
 TARGETS
 if ((${#failed[@]})); then

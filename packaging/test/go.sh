@@ -11,7 +11,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 part=${1:?usage: go.sh plain|system|releases|race}
 
-system_packages=(./cmd/fengqiao ./node ./node/service ./node/internal/feature/handoff ./packaging/lossyfs ./search ./ui)
+system_packages=(./cmd/fengqiao ./node ./node/internal/assembly ./node/internal/feature/handoff ./packaging/lossyfs ./search ./ui)
 system_tests=(
 	# Mounted disks that are small, fail, or lose what was not synced.
 	TestFaultPowerCut TestFaultSyncFails TestFaultHangingWrite TestFaultFullDisk TestFaultStoreWaitsForRoom TestFaultSyncEndsTheBox
@@ -23,9 +23,10 @@ system_tests=(
 )
 
 # The detector slows a test about tenfold, so it runs only where goroutines share state. All tests of these packages do.
-race_whole=(./cluster ./cluster/{blobs,engine,link,raftstore} ./node/{audit,store} ./node/internal/host/window ./search)
+race_whole=(./cluster ./cluster/engine ./cluster/internal/{blobs,link,raftstore} ./node/internal/core/{audit,store}
+	./node/internal/host/window ./search)
 # In the large packages, add a test here if it has several goroutines use one box.
-race_packages=(./node ./node/service ./node/httpapi ./node/internal/feature/wall ./node/internal/system/people)
+race_packages=(./node ./node/internal/assembly ./node/internal/host/httpapi ./node/internal/feature/wall ./node/internal/system/people)
 race_tests=(
 	# The writer, the committer and the change feed.
 	TestRefusalWaitsForItsCause TestCarrierForgetsNothingNewer TestListsShowWhatIsAnswered TestStartServesWhatTheStoreLacks
@@ -74,7 +75,7 @@ without_history=$(go list ./... | grep -v /packaging/released)
 
 case $part in
 plain)
-	run -skip "$system" ./node ./node/service $without_history # The longest start first, so that neither runs alone at the end.
+	run -skip "$system" ./node ./node/internal/assembly $without_history # The longest start first, so that neither runs alone at the end.
 	echo "The slowest Go tests:"
 	"$gotestsum" tool slowest --num 10 --jsonfile "$events"
 	;;
@@ -84,7 +85,7 @@ race)
 	# Tests that skip under -short (real processes, kills, power cuts) always run without the detector.
 	export CGO_ENABLED=1
 	if [ "${FENGQIAO_SIZE:-}" = full ]; then
-		run -race -short $(grep -v node/extract <<<"$without_history") # The PDF reader is too slow under it.
+		run -race -short $(grep -v node/internal/lib/extract <<<"$without_history") # The PDF reader is too slow under it.
 		exit
 	fi
 	chosen=$(pattern "${race_packages[*]}" "${race_tests[@]}")

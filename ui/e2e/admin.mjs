@@ -17,7 +17,7 @@ const holidays = (year) => JSON.stringify({
     { name: '春节', date: `${year}-02-${26 - new Date(`${year}-02-20`).getUTCDay()}`, isOffDay: false },
   ],
 })
-const kind = readFileSync(new URL('../../node/catalog/testdata/bench.yaml', import.meta.url), 'utf8')
+const kind = readFileSync(new URL('../../node/internal/core/catalog/testdata/bench.yaml', import.meta.url), 'utf8')
 
 export default async function ({ url, context, signIn, test }) {
   let admin

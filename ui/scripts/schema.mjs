@@ -4,7 +4,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import openapiTS, { astToString, COMMENT_HEADER } from 'openapi-typescript'
 
-const source = new URL('../../node/httpapi/openapi.json', import.meta.url)
+const source = new URL('../../node/internal/host/httpapi/openapi.json', import.meta.url)
 const target = new URL('../src/shared/schema.d.ts', import.meta.url)
 const document = JSON.parse(readFileSync(source, 'utf8').replaceAll('"x-extensible-enum":', '"enum":'))
 const types = COMMENT_HEADER + astToString(await openapiTS(document))

@@ -10,8 +10,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/store"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
-	"github.com/fengqiao/fengqiao/node/store"
 )
 
 // Records reads records and indexes. Only Visible, Query and QueryAll check rights.

@@ -8,7 +8,7 @@ import (
 )
 
 func emptyBox() (*App, *Registry) {
-	core := &view.Views{Released: view.Released{ViewHooks: view.Hooks{Slots: map[any]any{}, Kinds: map[string]view.KindRules{}}}}
+	core := &view.Views{ViewHooks: view.Hooks{Slots: map[any]any{}, Kinds: map[string]view.KindRules{}}}
 	return &App{Views: Views{core}}, NewRegistry(core)
 }
 

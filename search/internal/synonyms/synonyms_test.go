@@ -19,7 +19,7 @@ func TestEveryDisputeTypeHasWords(t *testing.T) {
 			covered[typ]++
 		}
 	}
-	table, err := os.ReadFile("../../../node/catalog/tables/dispute.yaml")
+	table, err := os.ReadFile("../../../node/internal/core/catalog/tables/dispute.yaml")
 	codes := regexp.MustCompile(`code: "(\d{4})"`).FindAllSubmatch(table, -1)
 	if err != nil || len(codes) == 0 {
 		t.Fatal("the table of dispute types is not there: ", err)

@@ -9,12 +9,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/intake"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
-	"github.com/fengqiao/fengqiao/node/internal/inside"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
@@ -50,7 +49,7 @@ func (o *office) call() *domain.Record { return o.MustCreate("duty", "event", "r
 
 func (o *office) ticket(fields values) *domain.Record {
 	o.T.Helper()
-	r, err := o.TakeIn(o.T.Context(), o.BoxCallerFor(fixture.Fengqiao), matter.NewRecordID(), "event", "take_in", fields, nil)
+	r, err := o.TakeIn(o.BoxCallerFor(fixture.Fengqiao), fields)
 	if err != nil {
 		o.T.Fatal(err)
 	}
@@ -87,7 +86,7 @@ func (o *office) accuse(r *domain.Record, accused ...string) {
 func (o *office) index() {
 	o.T.Helper()
 	o.Advance(time.Second)
-	texts, cursor, err := o.SearchChanges(o.T.Context(), o.cursor, 10_000, 1<<30)
+	texts, cursor, err := o.System.Search.SearchChanges(o.T.Context(), o.cursor, 10_000, 1<<30)
 	if o.cursor = cursor; err != nil {
 		o.T.Fatal(err)
 	}
@@ -211,7 +210,7 @@ func TestTheDuplicateOfAnErasedAccusationStaysClosedAndCanBeErased(t *testing.T)
 	o.merge(second, first)
 	o.accuse(first, o.UserID("mayor"))
 	erased := o.EraseNow(o.step("duty", first, "file_only", nil, nil))
-	if left, err := inside.Of(o).CopiesOutside(erased); err != nil || !strings.Contains(fmt.Sprint(left), second.Number) {
+	if left, err := o.CopiesOutside(erased); err != nil || !strings.Contains(fmt.Sprint(left), second.Number) {
 		t.Errorf("the erasure names %v, %v", left, err)
 	}
 	o.Take("duty", o.MustRecord(second.ID), "unmerge_from", matter.Input{Note: "一并清除"})
@@ -293,7 +292,7 @@ func TestAResponseLosesOnlyWhatItTookFromItsEvent(t *testing.T) {
 	o.expectOnPage("cadre", response, true, "沿岸搜寻", "后山水库")
 	o.expectOnPage("duty", response, true, "修路款的事", "原事项已限制知悉")
 
-	left, err := inside.Of(o).CopiesOutside(o.EraseNow(o.step("duty", event, "file_only", nil, nil)))
+	left, err := o.CopiesOutside(o.EraseNow(o.step("duty", event, "file_only", nil, nil)))
 	if o.expectOnPage("duty", response, false, "修路款的事"); err != nil || !strings.Contains(fmt.Sprint(left), response.Number) {
 		t.Errorf("the erasure names %v, %v", left, err)
 	}

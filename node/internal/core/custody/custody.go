@@ -12,17 +12,13 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
-	"github.com/fengqiao/fengqiao/node/store"
+	"github.com/fengqiao/fengqiao/node/internal/core/store"
 )
 
 // Custody is the box's duty towards its tenants.
 type Custody struct {
 	*lookup.Lookup
-	Released
-}
 
-// Released holds the fields that are also fields of service.Box. A new field belongs in Custody.
-type Released struct {
 	Followed atomic.Uint32 // level whose kinds were adopted
 	Adopting sync.Mutex    // one after the other
 }

@@ -9,10 +9,10 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
-	"github.com/fengqiao/fengqiao/node/report"
+	"github.com/fengqiao/fengqiao/node/internal/lib/report"
 )
 
 const (

@@ -1,8 +1,8 @@
 package figure
 
 import (
-	"github.com/fengqiao/fengqiao/node/domain/clock"
-	"github.com/fengqiao/fengqiao/node/report"
+	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
+	"github.com/fengqiao/fengqiao/node/internal/lib/report"
 )
 
 // Day is the smallest period of a figure.

@@ -7,9 +7,9 @@ import (
 	"strconv"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/domain/clock"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
-	"github.com/fengqiao/fengqiao/node/report"
+	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
+	"github.com/fengqiao/fengqiao/node/internal/lib/report"
 )
 
 // Facts are what one matter adds to the figures: codes and times, nothing of a citizen.

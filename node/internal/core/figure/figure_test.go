@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 )
 
 func shippedFigures(t *testing.T) (*Catalogue, *catalog.Catalogue, Kinds) {

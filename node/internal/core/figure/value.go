@@ -6,7 +6,7 @@ import (
 	"math"
 	"strconv"
 
-	"github.com/fengqiao/fengqiao/node/report"
+	"github.com/fengqiao/fengqiao/node/internal/lib/report"
 )
 
 // Value is a count, or the two sides of a rate.

@@ -13,8 +13,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/media"
-	"github.com/fengqiao/fengqiao/node/photo"
-	"github.com/fengqiao/fengqiao/node/seal"
+	"github.com/fengqiao/fengqiao/node/internal/lib/photo"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
 // Download is an attachment as it leaves the box, for a folder that others

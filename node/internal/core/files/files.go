@@ -17,23 +17,19 @@ import (
 // Files are the attachments of the box.
 type Files struct {
 	*custody.Custody
-	Released
 
-	homeGone int64 // since when the county's box is not in reach; of watchHome alone
-	carriage atomic.Pointer[Carriage]
-	duties   Duties
-	fetching Fetching
-	tending  chan struct{} // one for each record whose attachments are tended now
-}
-
-// Released holds the fields that are also fields of service.Box. A new field belongs in Files.
-type Released struct {
 	Away    atomic.Pointer[Away]
 	Unread  chan struct{} // the text of attachments is wanted
 	Queue   *Queue        // of attachments
 	Lone    Lone
 	Patrols chan struct{} // all attachments are to be looked at
 	Storing sync.Mutex    // attachments come and go
+
+	homeGone int64 // since when the county's box is not in reach; of watchHome alone
+	carriage atomic.Pointer[Carriage]
+	duties   Duties
+	fetching Fetching
+	tending  chan struct{} // one for each record whose attachments are tended now
 }
 
 // New wraps the custody layer and registers the jobs and the health check for attachments.

@@ -11,7 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/localdb"
-	"github.com/fengqiao/fengqiao/node/store"
+	"github.com/fengqiao/fengqiao/node/internal/core/store"
 )
 
 // world is a change feed, a local.db and a manual scheduler with one consumer of the kind "event".

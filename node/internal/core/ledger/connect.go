@@ -9,7 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/countylink"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
-	"github.com/fengqiao/fengqiao/node/store"
+	"github.com/fengqiao/fengqiao/node/internal/core/store"
 )
 
 // CountyReach is what the box knows of how far operations got.

@@ -15,9 +15,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/store"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
-	"github.com/fengqiao/fengqiao/node/seal"
-	"github.com/fengqiao/fengqiao/node/store"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
 // AlarmsOf begins the list of a custodian's alarms of one level in a state.

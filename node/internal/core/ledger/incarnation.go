@@ -9,10 +9,10 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/identity"
 	"github.com/fengqiao/fengqiao/node/internal/core/diskspace"
+	"github.com/fengqiao/fengqiao/node/internal/core/store"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
-	"github.com/fengqiao/fengqiao/node/store"
+	"github.com/fengqiao/fengqiao/node/unstable/identity"
 )
 
 // QuoteLate gives the adoption of a late step what that step said; what the

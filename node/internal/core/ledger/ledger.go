@@ -11,30 +11,23 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/audit"
-	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/domain/clock"
-	"github.com/fengqiao/fengqiao/node/identity"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
+	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 	"github.com/fengqiao/fengqiao/node/internal/core/countylink"
 	"github.com/fengqiao/fengqiao/node/internal/core/diskspace"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/localdb"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
+	"github.com/fengqiao/fengqiao/node/internal/core/store"
 	"github.com/fengqiao/fengqiao/node/internal/core/timesource"
-	"github.com/fengqiao/fengqiao/node/seal"
-	"github.com/fengqiao/fengqiao/node/store"
+	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
+	"github.com/fengqiao/fengqiao/node/unstable/identity"
 )
 
 // Ledger is the box's work on disk. Every layer above embeds the one below.
 type Ledger struct {
-	Released
-
-	KV localdb.DB // the buckets of Local
-}
-
-// Released holds the fields that are also fields of service.Box. A new field belongs in Ledger.
-type Released struct {
 	Opts      Options
 	Log       *slog.Logger
 	ID        *identity.Identity
@@ -50,6 +43,8 @@ type Released struct {
 	Writer    *Writer
 	Store     *store.Store
 	Local     *store.Local
+
+	KV localdb.DB // the buckets of Local
 }
 
 // New prepares a ledger; Load reads what the disk has.

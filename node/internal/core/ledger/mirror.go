@@ -9,7 +9,7 @@ import (
 	"syscall"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/audit"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 )
 
 // MirrorOff, in place of a directory, ends the use of a second disk.

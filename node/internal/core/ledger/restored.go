@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/identity"
 	"github.com/fengqiao/fengqiao/node/internal/core/diskspace"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/timesource"
 	"github.com/fengqiao/fengqiao/node/internal/lib/dial"
+	"github.com/fengqiao/fengqiao/node/unstable/identity"
 )
 
 // What box.json keeps of the last restore.

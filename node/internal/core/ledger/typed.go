@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/fengqiao/fengqiao/node/audit"
-	"github.com/fengqiao/fengqiao/node/seal"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
 // The audit log is never erased, and it is copied to the county and to a syslog server. A reason that somebody types may name

@@ -7,8 +7,8 @@ package localdb
 import (
 	"time"
 
-	"github.com/fengqiao/fengqiao/node/seal"
-	"github.com/fengqiao/fengqiao/node/store"
+	"github.com/fengqiao/fengqiao/node/internal/core/store"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
 // Bucket is a declared bucket. Nothing can be stored in the zero value.

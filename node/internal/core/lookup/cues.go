@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/fengqiao/fengqiao/node/catalog"
+	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 )
 
 // Informed is the reason for which an accusation is restricted.

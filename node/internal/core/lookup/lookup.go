@@ -12,15 +12,11 @@ import (
 // Lookup reads what the ledger has.
 type Lookup struct {
 	*ledger.Ledger
-	Released
+
+	Names sync.Map // account → name, until the account changes
 
 	accountChanges atomic.Uint64
 	renewing       sync.Mutex // held by RenewLists, so that a second call waits for the result of the first
-}
-
-// Released holds the fields that are also fields of service.Box. A new field belongs in Lookup.
-type Released struct {
-	Names sync.Map // account → name, until the account changes
 }
 
 // New wraps the ledger and registers the job that rebuilds outdated indexes.

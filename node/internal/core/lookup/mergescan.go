@@ -4,7 +4,7 @@ import (
 	"bytes"
 
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
-	"github.com/fengqiao/fengqiao/node/store"
+	"github.com/fengqiao/fengqiao/node/internal/core/store"
 )
 
 // PlaceSize is the end of every index key: a time and a record. Lists of one

@@ -8,7 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/localdb"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
-	"github.com/fengqiao/fengqiao/node/seal"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
 var bucketAnswers = localdb.Cache("answers")

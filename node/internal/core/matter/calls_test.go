@@ -16,7 +16,7 @@ func TestCallAfterTheCheckWaitsForAPerson(t *testing.T) {
 	b := apptest.New(t)
 	r := b.Take("duty", b.Take("station", dispatched(b, fixture.Station, values{}), "resolve", repaired), "verify", matter.Input{})
 	b.Advance(time.Hour)
-	if err := b.AddCall(t.Context(), b.People["duty"], r.ID, values{"title": "根本没来"}); err != nil {
+	if err := b.Features.Duty.AddCall(t.Context(), b.People["duty"], r.ID, values{"title": "根本没来"}); err != nil {
 		t.Fatal(err)
 	}
 	b.Advance(30 * 24 * time.Hour)
@@ -31,7 +31,8 @@ func TestSecondCallerIsWithheldLikeTheReporter(t *testing.T) {
 	b.People["box"] = b.BoxCaller()
 	r := b.MustCreate("box", "event", "take_in", values{"title": "垃圾没人清", "type": "01", "source": "hotline"})
 	b.Take("duty", b.Take("duty", r, "accept", matter.Input{}), "dispatch", to(fixture.Station))
-	if err := b.AddCall(t.Context(), b.People["duty"], r.ID, values{"title": "很臭", "reporter_phone": "13905750004"}); err != nil {
+	if err := b.Features.Duty.AddCall(t.Context(), b.People["duty"], r.ID,
+		values{"title": "很臭", "reporter_phone": "13905750004"}); err != nil {
 		t.Fatal(err)
 	}
 	if path := "people/0/phone"; !pageOf(b, "station", r).Fields[path].Hidden || pageOf(b, "duty", r).Fields[path].V == nil {
@@ -75,7 +76,7 @@ func TestARestrictedCallIsNotAddedToAMatterThatOthersRead(t *testing.T) {
 	} {
 		c.matter["title"], c.matter["type"], c.call["title"], c.call["reporter_phone"] = "楼上吵架", "01", "又吵了", "13905750004"
 		r := b.MustCreate("duty", "event", "register", c.matter)
-		err := b.AddCall(t.Context(), b.People["duty"], r.ID, c.call)
+		err := b.Features.Duty.AddCall(t.Context(), b.People["duty"], r.ID, c.call)
 		after := b.MustRecord(r.ID)
 		changed := len(after.Appended) > len(r.Appended) || after.Has("people/0/phone")
 		if changed != c.added || (err == nil) != c.added {

@@ -19,7 +19,14 @@ import (
 // Matters are what people work on.
 type Matters struct {
 	*files.Files
-	Released
+
+	Orphans   atomic.Int64 // accusations that nobody may handle
+	StepHooks Hooks
+	Late      LateWords
+	SetupMu   sync.Mutex
+	Setup     Setup
+	FoundMu   sync.Mutex
+	Notified  atomic.Uint32 // incarnation of which people were told
 
 	declaredCopies []Copy
 
@@ -31,17 +38,6 @@ type Matters struct {
 
 	// erasingDue is held while due records are erased. Their destruction reads the whole journal and store, so it waits for the last.
 	erasingDue sync.Mutex
-}
-
-// Released holds the fields that are also fields of service.Box. A new field belongs in Matters.
-type Released struct {
-	Orphans   atomic.Int64 // accusations that nobody may handle
-	StepHooks Hooks
-	Late      LateWords
-	SetupMu   sync.Mutex
-	Setup     Setup
-	FoundMu   sync.Mutex
-	Notified  atomic.Uint32 // incarnation of which people were told
 }
 
 // Names of the jobs that public methods run on demand.

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/domain/clock"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 )
 
 // closure says when an organisation was closed and which one carries on its work. It is zero for an open one.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/domain/clock"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 )
 
 // Deadlines run into a year before its holidays are known. The State Council

@@ -3,7 +3,7 @@ package policy
 import (
 	"strconv"
 
-	"github.com/fengqiao/fengqiao/node/catalog"
+	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 )
 
 // ProposeUsername spells a person's name in pinyin, and adds a number until the user name is valid and free.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/domain/clock"
+	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 )
 
 // MarkCardAnswered marks the note that answers a card (督办).

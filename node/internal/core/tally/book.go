@@ -8,10 +8,10 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/domain/clock"
 	"github.com/fengqiao/fengqiao/node/internal/core/figure"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
-	"github.com/fengqiao/fengqiao/node/store"
+	"github.com/fengqiao/fengqiao/node/internal/core/store"
+	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 )
 
 // book is the file of one edition. Its rows:

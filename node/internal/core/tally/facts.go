@@ -6,13 +6,13 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/domain/clock"
 	"github.com/fengqiao/fengqiao/node/internal/core/figure"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
-	"github.com/fengqiao/fengqiao/node/report"
+	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
+	"github.com/fengqiao/fengqiao/node/internal/lib/report"
 )
 
 // Facts are what a record adds to the figures. An accusation adds nothing: the accused

@@ -8,9 +8,9 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/domain/clock"
 	"github.com/fengqiao/fengqiao/node/internal/core/figure"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 )
 
 // Row is a matter behind a figure, with the marks that the query counts of it.

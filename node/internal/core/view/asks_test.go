@@ -89,7 +89,7 @@ func TestActionsWorkAsProposedOrAreBlocked(t *testing.T) {
 func TestTheChoicesAreTheAddresseesThatTheWriterAccepts(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
-	for _, org := range b.Box.Organisations().Items {
+	for _, org := range b.Box.Features.MasterData.Organisations().Items {
 		r := b.MustCreate("duty", "errand", "", map[string]any{"title": "代办老年证", "type": "other", "reporter_name": "王小溪"})
 		listed := slices.Contains(choicesOf(b, "duty", r, "dispatch", "to"), org.Code)
 		_, err := b.Box.Step(t.Context(), b.People["duty"], r.ID, "dispatch", "", matter.Input{Inputs: map[string]any{"to": org.Code}})

@@ -18,13 +18,14 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/whole"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
 // desk is a duty officer who is signed in over HTTP, at a box with open matters.
 type desk struct {
 	*testing.B
-	box       *service.Box
+	box       *whole.Box
 	client    *http.Client
 	url, csrf string
 	matters   []string
@@ -44,14 +45,14 @@ func newDesk(b *testing.B, matters int) *desk {
 	succeed(b, err)
 	server := httptest.NewServer(n.Handler())
 	b.Cleanup(func() { server.Close(); succeed(b, n.Close()) })
-	fixture.Found(b, n.Box, fixture.Township())
+	fixture.Found(b, whole.Of(n.Box), fixture.Township())
 	account := fixture.Account("desk", "值班员", domain.RoleDutyOfficer, fixture.Fengqiao)
 	account.Password = fixture.Password
-	officer := fixture.Hire(b, n.Box, account)
-	succeed(b, n.Box.KeepPassword(b.Context(), officer.User))
+	officer := fixture.Hire(b, whole.Of(n.Box), account)
+	succeed(b, whole.Of(n.Box).System.People.KeepPassword(b.Context(), officer.User))
 	jar, err := cookiejar.New(nil)
 	succeed(b, err)
-	d := &desk{B: b, box: n.Box, client: &http.Client{Jar: jar}, url: server.URL + "/api/v1"}
+	d := &desk{B: b, box: whole.Of(n.Box), client: &http.Client{Jar: jar}, url: server.URL + "/api/v1"}
 	for i := range matters {
 		r, err := n.Box.Create(b.Context(), officer, "event", "", service.Input{Fields: map[string]any{"title": fmt.Sprintf("路灯不亮第%d处", i),
 			"type": "01", "village": fixture.Village, "people/0/name": "张建国", "people/0/phone": fmt.Sprintf("138%08d", i)}})

@@ -14,7 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/deidentify"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
-	"github.com/fengqiao/fengqiao/node/seal"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
 // MaskPeople masks in some texts what the matters know of their people, and the names by which people introduce themselves.

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/audit"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 )
 
 // Anybody who reaches the box can be refused without end, so only the first refusals of each hour are audited.

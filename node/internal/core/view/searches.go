@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
-	"github.com/fengqiao/fengqiao/node/seal"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
 // A name cannot be told from another word, so every search with words is audited. The entry has a keyed hash of each word.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/seal"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
 // MaskParties masks the present and former names of a case's parties in the terms of its agreement, whose clauses say who pays whom.

@@ -20,7 +20,16 @@ import (
 // Views are what the box shows.
 type Views struct {
 	*matter.Matters
-	Released
+
+	WordsOf   func(text string) []string                  // as the index has them; nil without one
+	Gauges    func(tenant string) ([]api.WallMark, error) // what sensors of water and rain said last
+	HeardOf   atomic.Pointer[HeardOf]
+	Listeners sessions.Listeners
+	Sessions  sessions.Store
+	ViewHooks Hooks
+	Annotate  []func(*Viewer, lookup.Found, *api.Record) error // what abilities add to the page of a matter
+	Tally     *tally.Tally
+	Shared    *countywide.Settings // what a county may set for its townships
 
 	shown    Badges
 	pulse    Pulse // of beat alone
@@ -32,22 +41,9 @@ type Views struct {
 	shortlists shortlists
 }
 
-// Released holds the fields that are also fields of service.Box. A new field belongs in Views.
-type Released struct {
-	WordsOf   func(text string) []string                  // as the index has them; nil without one
-	Gauges    func(tenant string) ([]api.WallMark, error) // what sensors of water and rain said last
-	HeardOf   atomic.Pointer[HeardOf]
-	Listeners sessions.Listeners
-	Sessions  sessions.Store
-	ViewHooks Hooks
-	Annotate  []func(*Viewer, lookup.Found, *api.Record) error // what abilities add to the page of a matter
-	Tally     *tally.Tally
-	Shared    *countywide.Settings // what a county may set for its townships
-}
-
 // New stands on the layer below, and adds its work there.
 func New(below *matter.Matters) *Views {
-	b := &Views{Matters: below, Released: Released{Tally: tally.New(below), Shared: countywide.New(below.Ledger)}}
+	b := &Views{Matters: below, Tally: tally.New(below), Shared: countywide.New(below.Ledger)}
 	b.ViewHooks.Kinds = map[string]KindRules{}
 	b.ViewHooks.Slots = map[any]any{}
 	b.prepare()

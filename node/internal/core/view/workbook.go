@@ -10,7 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
-	"github.com/fengqiao/fengqiao/node/sheet"
+	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 )
 
 // Workbook makes the file of an exported list. The lines above the table name the list, who exported it and when, and give a note

@@ -11,7 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
-	"github.com/fengqiao/fengqiao/node/seal"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
 // DraftKey is the user and the id that the form chose.

@@ -16,7 +16,7 @@ func TestADraftDoesNotOutliveItsMatter(t *testing.T) {
 	b := apptest.New(t)
 	c := b.People["duty"]
 	for _, id := range []string{"sent", "typed"} {
-		if err := b.SaveDraft(c, id, "intake", id); err != nil {
+		if err := b.Features.Account.SaveDraft(c, id, "intake", id); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -25,8 +25,8 @@ func TestADraftDoesNotOutliveItsMatter(t *testing.T) {
 		matter.Input{Fields: map[string]any{"title": "井盖", "type": "01", "village": fixture.Village}}); err != nil {
 		t.Fatal(err)
 	}
-	late := b.SaveDraft(c, "sent", "intake", "又到一次")
-	drafts, err := b.Drafts(c)
+	late := b.Features.Account.SaveDraft(c, "sent", "intake", "又到一次")
+	drafts, err := b.Features.Account.Drafts(c)
 	if late != nil || err != nil || len(drafts.Items) != 1 || drafts.Items[0].ID != "typed" {
 		t.Errorf("%+v, %v, %v", drafts, late, err)
 	}

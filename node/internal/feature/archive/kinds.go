@@ -3,7 +3,7 @@ package archive
 import (
 	"embed"
 
-	"github.com/fengqiao/fengqiao/node/catalog"
+	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 )
 
 //go:embed kinds

@@ -7,7 +7,6 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/domain/clock"
 	"github.com/fengqiao/fengqiao/node/internal/core/figure"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
@@ -15,7 +14,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/core/tally"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
-	"github.com/fengqiao/fengqiao/node/sheet"
+	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
+	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 )
 
 // AssessmentResult is the scores at one time. Freezing keeps it as it is.

@@ -22,13 +22,13 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/store"
 	"github.com/fengqiao/fengqiao/node/internal/feature/assessment"
 	"github.com/fengqiao/fengqiao/node/internal/feature/figures"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/system/lists"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
-	"github.com/fengqiao/fengqiao/node/store"
 )
 
 // inventedCounty is the box of a county of 31 townships whose matters are put into its
@@ -210,7 +210,8 @@ func TestAMonthKnownBeforehand(t *testing.T) {
 		check(got.Places.Rows[k], int64(k+1))
 	}
 	check(got.Sources.Total, 120)
-	if behind, err := c.ReportCases(c.People["leader"], "2026-11", "statistics", "02", "carried"); err != nil || len(behind.Items) != 4 {
+	if behind, err := c.Features.Reports.ReportCases(c.People["leader"], "2026-11", "statistics", "02", "carried"); err != nil ||
+		len(behind.Items) != 4 {
 		t.Errorf("%d rows, %v", len(behind.Items), err)
 	}
 }

@@ -15,11 +15,11 @@ func TestShippedHolidaysLeaveAnOwnYear(t *testing.T) {
 	admin := b.Admin(domain.RoleSystemAdmin)
 	own := `{"year":2026,"papers":[],"days":[{"name":"三月三","date":"2026-04-20","isOffDay":true}]}`
 	fixture.Must(t, b.ImportCalendar(ctx, admin, []byte(own)))
-	if shipped := b.CalendarYears().Shipped; !slices.Contains(shipped, 2025) || slices.Contains(shipped, 2026) {
+	if shipped := b.Features.Calendar.CalendarYears().Shipped; !slices.Contains(shipped, 2025) || slices.Contains(shipped, 2026) {
 		t.Errorf("offered: %v", shipped)
 	}
-	fixture.Must(t, b.AdoptHolidays(ctx, admin))
-	if list := b.CalendarYears(); len(list.Shipped) > 0 || list.Items[0].Off != 28 || list.Items[1].Off != 1 {
+	fixture.Must(t, b.Features.Calendar.AdoptHolidays(ctx, admin))
+	if list := b.Features.Calendar.CalendarYears(); len(list.Shipped) > 0 || list.Items[0].Off != 28 || list.Items[1].Off != 1 {
 		t.Errorf("%+v", list)
 	}
 }
@@ -45,7 +45,7 @@ func TestUpgradeBringsNewHolidays(t *testing.T) {
 			}
 			fixture.Must(t, b.Added.Jobs.RunNow(ctx, "calendar.extend"))
 			daysOff := map[int]int{}
-			for _, year := range b.CalendarYears().Items {
+			for _, year := range b.Features.Calendar.CalendarYears().Items {
 				daysOff[year.Year] = year.Off
 			}
 			if daysOff[2027] != c.daysOff || daysOff[2026] != 0 {

@@ -15,9 +15,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/danger"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
 	"github.com/fengqiao/fengqiao/node/internal/model/muster"
-	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 // ReplyText is what somebody wrote back, word for word.

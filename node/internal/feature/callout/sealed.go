@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/internal/core/localdb"
-	"github.com/fengqiao/fengqiao/node/seal"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
 // putSealed keeps a row that holds a telephone number in local.db.

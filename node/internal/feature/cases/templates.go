@@ -5,7 +5,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/fengqiao/fengqiao/node/catalog"
+	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 )
 

@@ -55,7 +55,7 @@ func newLinkedTown(t *testing.T) *linkedTown {
 	}
 	now := func() time.Time { return time.Now().Add(time.Duration(w.ahead.Load())) }
 	running.Go(func() { report(window.ServeWithClock(t.Context(), o, now)) })
-	w.must(w.ConnectWindow(t.Context(), w.Technician(), invitation.String()))
+	w.must(w.Features.Citizens.ConnectWindow(t.Context(), w.Technician(), invitation.String()))
 	running.Go(func() { report(w.Added.Jobs.RunNow(t.Context(), "portal.fetch")) })
 	gateway := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 		text, err := io.ReadAll(r.Body)

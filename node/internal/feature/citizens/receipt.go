@@ -17,8 +17,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/passwords"
 	"github.com/fengqiao/fengqiao/node/internal/lib/printing"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
-	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 const stepGive = "give_receipt"

@@ -14,7 +14,7 @@ import (
 func TestLapsedDecisionWaitsForThoseWhoRunTheTownship(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
-	b.ConnectLost(func(string) ([]api.LostDecision, error) {
+	b.Features.Conflicts.ConnectLost(func(string) ([]api.LostDecision, error) {
 		return []api.LostDecision{{ID: "7", Title: "代管店口镇"}}, nil
 	})
 	for who, want := range map[string]bool{"leader": true, "duty": true, "grid": false, "station": false} {

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/feature/conversation"
@@ -79,8 +79,8 @@ func TestAReporterFromOutsideWaitsForTheDesk(t *testing.T) {
 	b := apptest.New(t)
 	register(b, nil) // an earlier matter of the same number
 	b.Time.Add(time.Second)
-	r, err := b.TakeIn(context.Background(), b.BoxCaller(), matter.NewRecordID(), "event", "take_in",
-		map[string]any{"title": "路灯不亮", "type": "01", "content": "我是赵建国", "reporter_name": "赵建国", "reporter_phone": callerPhone}, nil)
+	r, err := b.TakeIn(b.BoxCaller(),
+		map[string]any{"title": "路灯不亮", "type": "01", "content": "我是赵建国", "reporter_name": "赵建国", "reporter_phone": callerPhone})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -16,9 +16,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/localdb"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/store"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
-	"github.com/fengqiao/fengqiao/node/store"
 )
 
 // bucketMarks holds, for each account and matter, the operations that the person has read, separated by spaces.

@@ -47,7 +47,7 @@ func send(b *apptest.Box, r *domain.Record) *domain.Record {
 
 func ticket(b *apptest.Box, more values) *domain.Record {
 	b.T.Helper()
-	r, err := b.TakeIn(b.T.Context(), b.BoxCallerFor(fixture.Fengqiao), matter.NewRecordID(), "event", "take_in", quarrel(more), nil)
+	r, err := b.TakeIn(b.BoxCallerFor(fixture.Fengqiao), quarrel(more))
 	if err != nil {
 		b.T.Fatal(err)
 	}
@@ -259,7 +259,7 @@ func TestASplitMakesOnePartWithTheCaller(t *testing.T) {
 		if hidden := page(b, "station", part).Fields["reporter_name"].Hidden; hidden != records.FromOutside(r) {
 			t.Errorf("the reporter is withheld: %v", hidden)
 		}
-		twins, err := b.Duplicates(t.Context(), b.People["duty"], part.ID)
+		twins, err := b.System.Search.Duplicates(t.Context(), b.People["duty"], part.ID)
 		if err != nil || slices.ContainsFunc(twins.Items, func(d api.Duplicate) bool { return d.Row.ID == r.ID.String() }) {
 			t.Errorf("the part duplicates its call: %v", err)
 		}

@@ -10,12 +10,11 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 	"github.com/fengqiao/fengqiao/node/internal/core/files"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
-	"github.com/fengqiao/fengqiao/node/internal/inside"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
@@ -230,7 +229,7 @@ func TestAConversionProtectsWhatItsSourceProtects(t *testing.T) {
 	_, mediation := convert(b, "duty", call(b, map[string]any{"restricted": "domestic_violence"}), "to_mediation")
 	expectValues(b, mediation, map[string]any{"restricted": "domestic_violence"})
 
-	ticket, err := b.TakeIn(t.Context(), b.BoxCallerFor(fixture.Fengqiao), matter.NewRecordID(), "event", "take_in", quarrel(nil), nil)
+	ticket, err := b.TakeIn(b.BoxCallerFor(fixture.Fengqiao), quarrel(nil))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -249,7 +248,7 @@ func TestTheSameComplaintFromTwoChannelsGetsOneAnswer(t *testing.T) {
 		"content": "两家为围墙占地吵起来了，要求处理", "petitioners/0/name": "赵建国", "petitioners/0/phone": callerPhone})
 	twins := func(r *domain.Record) (ids []string) {
 		b.Advance(time.Second)
-		list, err := b.Duplicates(t.Context(), b.People["duty"], r.ID)
+		list, err := b.System.Search.Duplicates(t.Context(), b.People["duty"], r.ID)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -299,7 +298,7 @@ func TestTheOtherHalfIsNamedWhenOneIsErased(t *testing.T) {
 	source, mediation := convert(b, "duty", call(b, nil), "to_mediation")
 	withdraw(b, mediation)
 	expectState(b, source, "closed")
-	outside, err := inside.Of(b).CopiesOutside(b.EraseNow(b.MustRecord(source.ID)))
+	outside, err := b.CopiesOutside(b.EraseNow(b.MustRecord(source.ID)))
 	if err != nil || len(outside) != 1 || !strings.Contains(outside[0].ZH, "调解案件") {
 		t.Errorf("after the event's erasure the box says %v, %v", outside, err)
 	}

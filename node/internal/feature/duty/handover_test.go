@@ -107,11 +107,11 @@ func TestHandoverIsMeasuredAndSignedByAnother(t *testing.T) {
 	if err != nil || on.Shift == nil || on.Shift.ID != next.ID.String() || on.Shift.State != "on" || on.Next != nil {
 		t.Errorf("who took over early is not on duty: %+v %v", on, err)
 	}
-	near, err := b.Near(b.People["duty"], urgent.ID)
+	near, err := b.Features.Duty.Near(b.People["duty"], urgent.ID)
 	if err != nil || !slices.ContainsFunc(near.Items, func(p api.NearPerson) bool { return p.OnDuty }) {
 		t.Errorf("who took over early cannot be sent: %+v %v", near, err)
 	}
-	if roster, err := b.Roster(b.People["duty"], 0, 0); err != nil || len(roster.Items) != 2 {
+	if roster, err := b.Features.Duty.Roster(b.People["duty"], 0, 0); err != nil || len(roster.Items) != 2 {
 		t.Errorf("the roster forgot who was on duty: %+v %v", roster, err)
 	}
 }

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/feature/duty"
@@ -86,7 +86,7 @@ func TestHandoverBeginsWithWhatRuns(t *testing.T) {
 	if err := b.Settled(ctx); err != nil {
 		t.Fatal(err)
 	}
-	h, err := b.Handover(ctx, b.People["leader"], shift.ID)
+	h, err := b.Features.Duty.Handover(ctx, b.People["leader"], shift.ID)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -116,7 +116,7 @@ func TestHandoverBeginsWithWhatRuns(t *testing.T) {
 	b.Take("leader", shift, records.StepTakeOver, matter.Input{Inputs: map[string]any{"equipment_ok": true, "items": h.ToTake}})
 	b.Advance(time.Hour)
 	next := b.StartShift("leader")
-	if h, err = b.Handover(ctx, b.People["leader"], next.ID); err != nil || h.Words == nil || h.Words.Text != "枫源村进水，船已派出" {
+	if h, err = b.Features.Duty.Handover(ctx, b.People["leader"], next.ID); err != nil || h.Words == nil || h.Words.Text != "枫源村进水，船已派出" {
 		t.Errorf("who took over cannot read again what the other left: %+v %v", h.Words, err)
 	}
 }
@@ -178,7 +178,7 @@ func TestSceneHasEveryCaller(t *testing.T) {
 	first, second := call("桥边进水", "13800001234"), call("母子被困屋顶", "13800005678")
 	b.Take("duty", second, "merge_into", matter.Input{Inputs: map[string]any{"record": first.ID.String(), "reason": "same_matter"}})
 	another := map[string]any{"title": "又涨水", "reporter_phone": "13800009999"}
-	if err := b.AddCall(context.Background(), b.People["duty"], first.ID, another); err != nil {
+	if err := b.Features.Duty.AddCall(context.Background(), b.People["duty"], first.ID, another); err != nil {
 		t.Fatal(err)
 	}
 	seen, err := b.View(b.People["duty"], first.ID)
@@ -239,7 +239,7 @@ func TestSituation(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	response, crew, waiting, _ := aNight(b)
-	s, err := b.Situation(context.Background(), b.People["duty"])
+	s, err := b.Features.Duty.Situation(context.Background(), b.People["duty"])
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -281,7 +281,7 @@ func TestToldAfterwards(t *testing.T) {
 	if err := b.Settled(context.Background()); err != nil {
 		t.Fatal(err)
 	}
-	night, err := b.Timeline(context.Background(), b.People["duty"], called-records.HourMilli, typed+60_000)
+	night, err := b.Features.Duty.Timeline(context.Background(), b.People["duty"], called-records.HourMilli, typed+60_000)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -318,7 +318,7 @@ func TestOutageSheetHasEverything(t *testing.T) {
 	if due() != response.CreatedAt {
 		t.Error("not offered when a response begins")
 	}
-	page, err := b.OutageSheet(context.Background(), b.People["duty"])
+	page, err := b.Features.Papers.OutageSheet(context.Background(), b.People["duty"])
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -334,7 +334,8 @@ func TestOutageSheetHasEverything(t *testing.T) {
 		t.Error("not offered again after an hour")
 	}
 	b.Take("duty", crew, "amend", matter.Input{Fields: map[string]any{"restricted": "minor"}, Inputs: map[string]any{"reason": "typo"}})
-	if page, err = b.OutageSheet(context.Background(), b.People["duty"]); err != nil || strings.Contains(string(page), "母子被困") {
+	if page, err = b.Features.Papers.OutageSheet(context.Background(), b.People["duty"]); err != nil ||
+		strings.Contains(string(page), "母子被困") {
 		t.Errorf("paper names what not everybody may know: %v", err)
 	}
 }
@@ -363,7 +364,7 @@ func TestWhoSetOutForAResponse(t *testing.T) {
 	r := b.NewResponse()
 	out := func() []api.Errand {
 		t.Helper()
-		s, err := b.Situation(ctx, b.People["duty"])
+		s, err := b.Features.Duty.Situation(ctx, b.People["duty"])
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -383,7 +384,7 @@ func TestWhoSetOutForAResponse(t *testing.T) {
 		got[0].ArrivedAt != 0 || got[0].Row.ID != r.ID.String() || got[0].Scene == nil {
 		t.Fatalf("%+v", got)
 	}
-	page, err := b.OutageSheet(ctx, b.People["duty"])
+	page, err := b.Features.Papers.OutageSheet(ctx, b.People["duty"])
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -433,7 +434,7 @@ func TestWhoKnewWhat(t *testing.T) {
 	if err := b.Settled(ctx); err != nil {
 		t.Fatal(err)
 	}
-	knew, err := b.Knew(ctx, b.People["duty"], before)
+	knew, err := b.Features.Duty.Knew(ctx, b.People["duty"], before)
 	if err != nil || len(knew.Matters) != 1 {
 		t.Fatalf("%+v %v", knew, err)
 	}
@@ -448,11 +449,11 @@ func TestWhoKnewWhat(t *testing.T) {
 	if _, told := who["told "+fixture.Station]; !told || *m.People[0].N != 40 || m.State != "响应中" {
 		t.Errorf("the station, which had not looked, and 40 who were out: %+v", m)
 	}
-	later, err := b.Knew(ctx, b.People["duty"], after)
+	later, err := b.Features.Duty.Knew(ctx, b.People["duty"], after)
 	if err != nil || !slices.ContainsFunc(later.Matters[0].Who, func(k api.Knower) bool { return k.Name == "测试leader" && k.How == "opened" }) {
 		t.Errorf("who opened it and decided later knew by opening it: %+v %v", later, err)
 	}
-	night, err := b.Inquire(ctx, b.People["duty"], duty.Hours{From: r.CreatedAt, To: after, Grave: true, Record: r.ID.String()})
+	night, err := b.Features.Duty.Inquire(ctx, b.People["duty"], duty.Hours{From: r.CreatedAt, To: after, Grave: true, Record: r.ID.String()})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -474,13 +475,13 @@ func TestWhoKnewWhat(t *testing.T) {
 	if !strings.Contains(asked.Title, b.Policy.Load().Name(fixture.Station)) || !strings.Contains(asked.Title, "枫源村") {
 		t.Errorf("told: %s", asked.Title)
 	}
-	paper, err := b.NightPaper(ctx, b.People["duty"], duty.Hours{From: r.CreatedAt, To: after})
+	paper, err := b.Features.Duty.NightPaper(ctx, b.People["duty"], duty.Hours{From: r.CreatedAt, To: after})
 	if err != nil || !strings.Contains(string(paper), records.ShortClock(counted)+" 的情况，已转移 90") {
 		t.Errorf("the paper does not say on which picture: %v", err)
 	}
 	quiet := at(1)
 	look("duty")
-	idle, err := b.Inquire(ctx, b.People["duty"], duty.Hours{From: quiet, To: at(1)})
+	idle, err := b.Features.Duty.Inquire(ctx, b.People["duty"], duty.Hours{From: quiet, To: at(1)})
 	if err != nil || !slices.ContainsFunc(idle.Items, func(m api.Moment) bool { return m.Opened && m.By == "测试duty" }) {
 		t.Errorf("who opened it while nothing changed is not told: %+v %v", idle.Items, err)
 	}

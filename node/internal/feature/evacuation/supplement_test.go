@@ -69,10 +69,10 @@ func TestWhoIsNotAtHomeIsShownAndHoldsUpNoEnding(t *testing.T) {
 	if row := apptest.Call[api.Situation](n.Box, "leader", "getSituation", "", nil).Running[0]; !strings.Contains(row.Underway, away) {
 		t.Errorf("the situation says %q", row.Underway)
 	}
-	if sheet, err := n.OutageSheet(t.Context(), n.People["duty"]); !strings.Contains(string(sheet), away) {
+	if sheet, err := n.Features.Papers.OutageSheet(t.Context(), n.People["duty"]); !strings.Contains(string(sheet), away) {
 		t.Errorf("the sheet for a power cut omits them: %v", err)
 	}
-	if wall, err := n.Wall("zh", ""); err != nil || !strings.Contains(wall.Incident.Households, away) {
+	if wall, err := n.Features.Wall.Wall("zh", ""); err != nil || !strings.Contains(wall.Incident.Households, away) {
 		t.Errorf("the wall shows %+v: %v", wall.Incident, err)
 	}
 	n.Take("leader", n.MustRecord(n.response.ID), "end", matter.Input{Fields: map[string]any{"result": "水退。", "tasks/0/left_to": "村主任"}})

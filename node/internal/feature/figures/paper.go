@@ -3,12 +3,12 @@ package figures
 import (
 	"strings"
 
-	"github.com/fengqiao/fengqiao/node/chart"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
+	"github.com/fengqiao/fengqiao/node/internal/lib/chart"
 	"github.com/fengqiao/fengqiao/node/internal/lib/printing"
-	"github.com/fengqiao/fengqiao/node/sheet"
+	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 )
 
 // printed offers an analysis as data, to print, and as the files of an office.

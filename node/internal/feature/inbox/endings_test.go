@@ -10,7 +10,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
-	"github.com/fengqiao/fengqiao/node/internal/inside"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
@@ -69,7 +68,7 @@ func TestTheCalendarRunsOut(t *testing.T) {
 func TestKeysAndCertificatesRunOut(t *testing.T) {
 	t.Parallel()
 	b := withAdmin(t)
-	inside.Of(b).Upkeep.ConnectLineCertificate(func() time.Time { return dayOf(b, "2026-06-01") })
+	b.System.Upkeep.ConnectLineCertificate(func() time.Time { return dayOf(b, "2026-06-01") })
 	apptest.Call[map[string]any](b, "admin", "createSystem", "", map[string]any{"name": "县平台", "may": []string{"calendars"},
 		"pace": 600, "until": "2026-05-31"})
 	expectEnding(b, "2026-04-30", "admin", "2026-05-31", "")
@@ -85,7 +84,7 @@ func TestTheRootRunsOut(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	b.ConnectAuthority(root)
+	b.System.Upkeep.ConnectAuthority(root)
 	day := func(after int) string { return root.State().Ends.AddDate(0, 0, after).Format(time.DateOnly) }
 	expectEnding(b, day(-33), "admin", "根证书", "")
 	expectEnding(b, day(-29), "admin", "根证书", "即将到期 admin/health")

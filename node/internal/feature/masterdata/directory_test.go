@@ -21,7 +21,10 @@ func TestOnlyTheAdministratorAddsAnOrganisation(t *testing.T) {
 		t.Errorf("the desk adds one: %v", err)
 	}
 	made := apptest.Call[api.Organisation](b, "admin", "createOrganisation", "", in)
-	if !slices.ContainsFunc(b.Organisations().Items, func(o api.Organisation) bool { return o.Code == made.Code && o.Name == in.Name }) {
+	if !slices.ContainsFunc(b.Features.MasterData.Organisations().Items, func(o api.Organisation) bool {
+		return o.Code == made.Code &&
+			o.Name == in.Name
+	}) {
 		t.Errorf("%+v is not listed", made)
 	}
 }

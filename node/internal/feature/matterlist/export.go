@@ -8,17 +8,17 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
+	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 	"github.com/fengqiao/fengqiao/node/internal/model/facets"
-	"github.com/fengqiao/fengqiao/node/seal"
-	"github.com/fengqiao/fengqiao/node/sheet"
 )
 
 // exportColumns are in the order of exportRow's cells.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/fengqiao/fengqiao/node/audit"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/feature/matterlist"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"

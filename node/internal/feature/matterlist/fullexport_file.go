@@ -16,8 +16,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
-	"github.com/fengqiao/fengqiao/node/seal"
-	"github.com/fengqiao/fengqiao/node/sheet"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
+	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 )
 
 // fullColumns are those of the masked list, and three more.

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/feature/matterlist"
@@ -153,15 +153,15 @@ func TestTechniciansExportCountsAccusations(t *testing.T) {
 	b := apptest.New(t)
 	b.NewEvent("duty", "路灯不亮")
 	accuse(b, "cadre")
-	whole, err := b.ExportFor(context.Background(), "event", "迁移")
+	whole, err := b.System.Lists.ExportFor(context.Background(), "event", "迁移")
 	if log := exports(b); err != nil || len(whole.Rows) != 2 || log[0].Details["accusations"] != "1" {
 		t.Errorf("%d rows, %+v, %v", len(whole.Rows), log, err)
 	}
-	part, err := b.ExportWithoutAccusations(context.Background(), "event", "移交")
+	part, err := b.System.Lists.ExportWithoutAccusations(context.Background(), "event", "移交")
 	if err != nil || len(part.Rows) != 1 || strings.Contains(fmt.Sprint(part.Rows), "黄小芳") {
 		t.Errorf("%v, %v", part.Rows, err)
 	}
-	if n, err := b.CountAccusations("event"); n != 1 || err != nil {
+	if n, err := b.System.Lists.CountAccusations("event"); n != 1 || err != nil {
 		t.Errorf("%d accusations, %v", n, err)
 	}
 }

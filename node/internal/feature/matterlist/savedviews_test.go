@@ -8,8 +8,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/feature/matterlist"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
-	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 func savedViews(b *apptest.Box, who string) []matterlist.SavedView {

@@ -10,9 +10,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/model/agreements"
 	"github.com/fengqiao/fengqiao/node/internal/model/letters"
-	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 // showSettlement adds the agreements and the payments to the page of a case, and withdraws the actions that they rule out.

@@ -15,9 +15,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lib/report"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
-	"github.com/fengqiao/fengqiao/node/report"
 )
 
 // withLoan runs a test at rules levels 3 and 4 on a signed agreement to repay 30,000 yuan in two instalments.

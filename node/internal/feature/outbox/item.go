@@ -11,9 +11,9 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
 	"github.com/fengqiao/fengqiao/node/internal/model/outward"
-	"github.com/fengqiao/fengqiao/node/sheet"
 )
 
 // item is a matter in the columns of a system.

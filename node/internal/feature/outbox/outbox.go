@@ -25,9 +25,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/dial"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/lib/tlstrust"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
-	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 // Outbox of a box.

@@ -12,17 +12,17 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/extract"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lib/extract"
 	"github.com/fengqiao/fengqiao/node/internal/lib/pdf"
+	"github.com/fengqiao/fengqiao/node/internal/lib/photo"
 	"github.com/fengqiao/fengqiao/node/internal/lib/printing"
-	"github.com/fengqiao/fengqiao/node/photo"
 )
 
 const (

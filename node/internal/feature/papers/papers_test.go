@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -207,7 +207,7 @@ func TestEveryPaperPrints(t *testing.T) {
 			if !strings.Contains(page, "<h1>"+form.Title.ZH+"</h1>") || strings.Contains(page, "{") || strings.Contains(page, "脱敏件") {
 				t.Errorf("%s %s is not whole:\n%s", kind, paper, page)
 			}
-			if title, file, err := b.PaperFile(b.People[who], r.ID, paper); err != nil || title != form.Title.ZH ||
+			if title, file, err := b.Features.Papers.PaperFile(b.People[who], r.ID, paper); err != nil || title != form.Title.ZH ||
 				!bytes.HasPrefix(file, []byte("PK")) {
 				t.Errorf("%s %s as a document: %q, %d bytes, %v", kind, paper, title, len(file), err)
 			}

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/fengqiao/fengqiao/node/domain/clock"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 	"github.com/fengqiao/fengqiao/node/internal/model/letters"
 )
 

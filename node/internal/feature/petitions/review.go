@@ -13,8 +13,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/model/letters"
-	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 // A petition stays in the township's custody during a review, so the township can work on it with its line cut.

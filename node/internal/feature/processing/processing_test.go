@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"

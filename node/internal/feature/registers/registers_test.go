@@ -396,7 +396,7 @@ func TestAVolunteerFromConsentToErasure(t *testing.T) {
 		t.Errorf("a response is offered %+v", offered)
 	}
 	named := func() (exported, indexed bool) {
-		text, err := b.SearchText(policy.Caller{}, b.MustRecord(activities[0].ID))
+		text, err := b.System.Search.SearchText(policy.Caller{}, b.MustRecord(activities[0].ID))
 		if err != nil {
 			t.Fatal(err)
 		}

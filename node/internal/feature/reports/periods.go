@@ -17,7 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
-	"github.com/fengqiao/fengqiao/node/report"
+	"github.com/fengqiao/fengqiao/node/internal/lib/report"
 )
 
 // ReportID makes the report of a period one record, however often it is begun.

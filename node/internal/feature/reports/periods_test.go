@@ -13,9 +13,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/feature/reports"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lib/report"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
-	"github.com/fengqiao/fengqiao/node/report"
 )
 
 const day = 24 * time.Hour
@@ -28,7 +28,7 @@ func expectTotals(t *testing.T, b *apptest.Box, period string, totals map[string
 		t.Fatal(err)
 	}
 	for column, want := range totals {
-		behind, err := b.ReportCases(b.People["duty"], period, "places", "total", column)
+		behind, err := b.Features.Reports.ReportCases(b.People["duty"], period, "places", "total", column)
 		if n := figure(t, r.Places.Total, column); err != nil || n != want || len(behind.Items) != int(want) {
 			t.Errorf("%s of %s is %d with %d cases, want %d: %v", column, period, n, len(behind.Items), want, err)
 		}
@@ -72,10 +72,10 @@ func TestAnnualReport(t *testing.T) {
 		t.Fatal(err)
 	}
 	r = b.Take("duty", r, "write", matter.Input{Fields: map[string]any{"measures": "走访。"}})
-	if _, err := b.SignReport(t.Context(), leader, "2026", lookup.Version(r)); err != nil {
+	if _, err := b.Features.Reports.SignReport(t.Context(), leader, "2026", lookup.Version(r)); err != nil {
 		t.Fatal(err)
 	}
-	paper, err := b.ReportPaper(leader, "2026")
+	paper, err := b.Features.Reports.ReportPaper(leader, "2026")
 	if err != nil || strings.Contains(string(paper), "本月") || strings.Contains(string(paper), "环比") {
 		t.Errorf("the year is printed as a month: %v\n%s", err, paper)
 	}
@@ -103,13 +103,13 @@ func TestLongerReportsAreOnlyReadBelowLevel4(t *testing.T) {
 		t.Errorf("%+v", r)
 	}
 	var refusal *errs.InputError
-	if _, err := b.BeginReport(t.Context(), b.People["duty"], "2026-Q4"); !errors.As(err, &refusal) {
+	if _, err := b.Features.Reports.BeginReport(t.Context(), b.People["duty"], "2026-Q4"); !errors.As(err, &refusal) {
 		t.Errorf("begun at level 3: %v", err)
 	}
 	if err := b.RaiseLevel(t.Context(), 4); err != nil {
 		t.Fatal(err)
 	}
-	if r, err := b.BeginReport(t.Context(), b.People["duty"], "2026-Q4"); err != nil || !r.MayWrite {
+	if r, err := b.Features.Reports.BeginReport(t.Context(), b.People["duty"], "2026-Q4"); err != nil || !r.MayWrite {
 		t.Errorf("at level 4: %+v %v", r, err)
 	}
 }

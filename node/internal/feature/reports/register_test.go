@@ -14,10 +14,10 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/feature/reports"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lib/report"
+	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
-	"github.com/fengqiao/fengqiao/node/report"
-	"github.com/fengqiao/fengqiao/node/sheet"
 )
 
 // oldRegister is one as justice offices keep it, in the words of the ministry.
@@ -68,7 +68,7 @@ func TestRegisterCountsInItsMonth(t *testing.T) {
 		t.Errorf("%+v %v", december.Places.Total, err)
 	}
 	for range 2 { // sent again
-		if november, err = b.BeginReport(ctx, duty, "2025-11"); err != nil || !november.MayWrite || november.MayBegin {
+		if november, err = b.Features.Reports.BeginReport(ctx, duty, "2025-11"); err != nil || !november.MayWrite || november.MayBegin {
 			t.Fatalf("%+v %v", november, err)
 		}
 	}
@@ -77,11 +77,12 @@ func TestRegisterCountsInItsMonth(t *testing.T) {
 		t.Fatal(err)
 	}
 	r = b.Take("duty", r, "write", matter.Input{Fields: map[string]any{"measures": "走访。"}})
-	if signed, err := b.SignReport(ctx, leader, "2025-11", lookup.Version(r)); err != nil || signed.State != reports.StateSigned ||
+	if signed, err := b.Features.Reports.SignReport(ctx, leader, "2025-11", lookup.Version(r)); err != nil ||
+		signed.State != reports.StateSigned ||
 		signed.Drift != 0 {
 		t.Errorf("%+v %v", signed, err)
 	}
-	if _, err := b.BeginReport(ctx, duty, "2026-03"); !errors.Is(err, errs.ErrState) {
+	if _, err := b.Features.Reports.BeginReport(ctx, duty, "2026-03"); !errors.Is(err, errs.ErrState) {
 		t.Errorf("begun while the month runs: %v", err)
 	}
 	addsUp(b, "2025-12", "协议金额（万元）", "0.12005")
@@ -92,7 +93,7 @@ func TestRegisterCountsInItsMonth(t *testing.T) {
 func addsUp(b *apptest.Box, month, column, want string) {
 	b.T.Helper()
 	var file bytes.Buffer
-	if err := b.ReportSheet(&file, b.People["duty"], month); err != nil {
+	if err := b.Features.Reports.ReportSheet(&file, b.People["duty"], month); err != nil {
 		b.T.Fatal(err)
 	}
 	table, err := sheet.Read(bytes.NewReader(file.Bytes()), int64(file.Len()), sheet.Options{})
@@ -138,7 +139,7 @@ func TestRegisterSaysWhatItMeans(t *testing.T) {
 func TestNoDateIsTakenForAnother(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
-	l, err := b.ListOf(b.Policy.Load(), records.KindMediation, nil)
+	l, err := b.System.Lists.ListOf(b.Policy.Load(), records.KindMediation, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

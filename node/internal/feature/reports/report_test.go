@@ -11,9 +11,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/feature/reports"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lib/report"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
-	"github.com/fengqiao/fengqiao/node/report"
 )
 
 func figure(t *testing.T, r api.ReportRow, column string) int64 {
@@ -54,16 +54,16 @@ func TestMonthlyReport(t *testing.T) {
 		figure(t, march.Types.Rows[0], "open") != 1 {
 		t.Errorf("%d new, %+v", n, march.Places)
 	}
-	behind, err := b.ReportCases(duty, "2026-03", "places", fixture.Village, "open")
+	behind, err := b.Features.Reports.ReportCases(duty, "2026-03", "places", fixture.Village, "open")
 	if err != nil || len(behind.Items) != 1 || behind.Items[0].ID != open.ID.String() {
 		t.Errorf("behind the open ones: %+v %v", behind, err)
 	}
 
-	if _, err := b.SignReport(ctx, duty, "2026-03", march.Version); !errors.Is(err, errs.ErrForbidden) {
+	if _, err := b.Features.Reports.SignReport(ctx, duty, "2026-03", march.Version); !errors.Is(err, errs.ErrForbidden) {
 		t.Errorf("signed by a duty officer: %v", err)
 	}
 	var wrong *errs.InputError
-	if _, err := b.SignReport(ctx, leader, "2026-03", march.Version); !errors.As(err, &wrong) {
+	if _, err := b.Features.Reports.SignReport(ctx, leader, "2026-03", march.Version); !errors.As(err, &wrong) {
 		t.Errorf("signed without measures: %v", err)
 	}
 	r, err := b.Record(reports.ReportID(fixture.Fengqiao, report.MonthOf(b.Time.Millis()).Add(-1)))
@@ -71,7 +71,7 @@ func TestMonthlyReport(t *testing.T) {
 		t.Fatal(err)
 	}
 	written := b.Take("duty", r, "write", matter.Input{Fields: map[string]any{"measures": "逐村走访排水沟渠。"}})
-	signed, err := b.SignReport(ctx, leader, "2026-03", lookup.Version(written))
+	signed, err := b.Features.Reports.SignReport(ctx, leader, "2026-03", lookup.Version(written))
 	if err != nil || signed.State != reports.StateSigned || len(signed.Hash) != 64 || signed.Drift != 0 || signed.SignedBy != "测试leader" ||
 		signed.Sections[6].Text != "逐村走访排水沟渠。" {
 		t.Fatalf("%+v %v", signed, err)

@@ -6,12 +6,12 @@ import (
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/docx"
 	"github.com/fengqiao/fengqiao/node/internal/feature/reports"
+	"github.com/fengqiao/fengqiao/node/internal/lib/docx"
 	"github.com/fengqiao/fengqiao/node/internal/lib/printing"
+	"github.com/fengqiao/fengqiao/node/internal/lib/report"
+	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
-	"github.com/fengqiao/fengqiao/node/report"
-	"github.com/fengqiao/fengqiao/node/sheet"
 )
 
 // TestFigures: paper rounds a figure, the workbook keeps it, and both show a
@@ -63,7 +63,7 @@ func TestPaperNamesWhatIsZero(t *testing.T) {
 	if idle < 0 || !reports.Empty(r.Statistics.Rows[idle]) || reports.Empty(r.Places.Rows[0]) {
 		t.Fatalf("%+v", r.Statistics.Rows)
 	}
-	paper, err := b.ReportPaper(duty, "2026-03")
+	paper, err := b.Features.Reports.ReportPaper(duty, "2026-03")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,8 +8,9 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
+	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/model/incident"
@@ -23,7 +24,7 @@ func TestOwnPlans(t *testing.T) {
 	b := apptest.New(t)
 	flood := func() catalog.Plan {
 		t.Helper()
-		plans, err := b.Plans()
+		plans, err := incident.Of(app.New(b.Views)).Plans()
 		if err != nil || len(plans) < 2 {
 			t.Fatalf("%+v %v", plans, err)
 		}

@@ -10,8 +10,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/catalog"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -191,7 +191,7 @@ func TestRunningResponsesAreRenewed(t *testing.T) {
 	if err != nil || r.Definition.Version != 1 {
 		t.Fatalf("%+v %v", r, err)
 	}
-	if err := b.RenewResponses(ctx); err != nil {
+	if err := b.Features.Responses.RenewResponses(ctx); err != nil {
 		t.Fatal(err)
 	}
 	r = b.MustRecord(r.ID)

@@ -23,8 +23,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/store"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
-	"github.com/fengqiao/fengqiao/node/store"
 )
 
 // What has become of a matter in a year's proposal, in the order in which they are shown.

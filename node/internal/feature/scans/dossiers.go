@@ -23,7 +23,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/localdb"
 	"github.com/fengqiao/fengqiao/node/internal/lib/dossier"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
-	"github.com/fengqiao/fengqiao/node/seal"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
 // Scanned mediation dossiers can be imported without a table. They wait on the box while their first pages are read and a person

@@ -13,7 +13,7 @@ import (
 
 // snapshot begins a backup. The returned function ends it, and writes its files into a new directory.
 func (c clerk) snapshot() (unpack func() string) {
-	parts, release, err := c.box.Snapshot()
+	parts, release, err := c.box.System.Upkeep.Snapshot()
 	if err != nil {
 		c.Fatal(err)
 	}

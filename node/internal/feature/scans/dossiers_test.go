@@ -19,19 +19,18 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/feature/scans"
-	"github.com/fengqiao/fengqiao/node/internal/inside"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/ocr"
 	"github.com/fengqiao/fengqiao/node/internal/lib/pdf"
 	"github.com/fengqiao/fengqiao/node/internal/lib/sample"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
-	"github.com/fengqiao/fengqiao/node/seal"
-	"github.com/fengqiao/fengqiao/node/service"
 )
 
 // clerk works at a box as its duty officer.
@@ -416,7 +415,7 @@ func TestTheFirstPagesAreReadOnceAndProposed(t *testing.T) {
 	c.confirm(rows[1], rows[1].Values)
 	c.bringConfirmed()
 	r := c.numbered(d.Number) // No job has run since the import.
-	if summary, err := inside.Of(c.box).SummaryOf(r, r.Files[0]); err != nil || len(summary.Printed()) != 2 {
+	if summary, err := c.box.SummaryOf(r, r.Files[0]); err != nil || len(summary.Printed()) != 2 {
 		t.Errorf("the case has the reading %+v: %v", summary, err)
 	}
 }
@@ -446,7 +445,7 @@ func TestTheDemoGetsItsDossiersOnce(t *testing.T) {
 	scanner(t)
 	c := newClerk(t)
 	for range 2 {
-		if err := service.AddInventedDossiers(t.Context(), c.box.Box, c.who, fixture.Committee); err != nil {
+		if err := assembly.AddInventedDossiers(t.Context(), c.box.Inside(), c.who, fixture.Committee); err != nil {
 			t.Fatal(err)
 		}
 		if rest := c.bringConfirmed(); len(rest) != 2 || len(c.numbered(sample.New(880).Number).Files) == 0 {

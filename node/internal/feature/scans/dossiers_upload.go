@@ -22,19 +22,19 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/audit"
-	"github.com/fengqiao/fengqiao/node/charset"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/diskspace"
 	"github.com/fengqiao/fengqiao/node/internal/core/files"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/lib/charset"
 	"github.com/fengqiao/fengqiao/node/internal/lib/dossier"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/media"
 	"github.com/fengqiao/fengqiao/node/internal/lib/scan"
-	"github.com/fengqiao/fengqiao/node/seal"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
 const (

@@ -8,8 +8,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/internal/core/localdb"
+	"github.com/fengqiao/fengqiao/node/internal/core/store"
 	"github.com/fengqiao/fengqiao/node/internal/lib/scan"
-	"github.com/fengqiao/fengqiao/node/store"
 )
 
 func openQueue(t *testing.T) (*store.Local, func() *scanQueue) {

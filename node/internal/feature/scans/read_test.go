@@ -12,7 +12,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/feature/scans"
-	"github.com/fengqiao/fengqiao/node/internal/inside"
 	"github.com/fengqiao/fengqiao/node/internal/lib/ocr"
 	"github.com/fengqiao/fengqiao/node/internal/lib/pdf"
 	"github.com/fengqiao/fengqiao/node/internal/lib/sample"
@@ -67,7 +66,7 @@ func TestAFileBeyondTheTextOfOneRecordIsNamed(t *testing.T) {
 	c := newClerk(t)
 	r := c.attach(tiny("a.png", 1), sample.File{Path: "b.txt", Data: []byte("握手言和")})
 	long := scan.Reading{Version: scan.Version, Total: 1, Pages: []scan.Page{{Exact: strings.Repeat("a", view.MaxAttached+1)}}}
-	if err := inside.Of(c.box).KeepReading(r, records.FilesAsAttached(r)[0], long); err != nil {
+	if err := c.box.KeepReading(r, records.FilesAsAttached(r)[0], long); err != nil {
 		t.Fatal(err)
 	}
 	c.box.RunUntilIdle()
@@ -95,11 +94,11 @@ func upgradeThreePages(t *testing.T, recognised int) {
 	for i := range recognised {
 		former.Pages[i].Lines, want[i] = []ocr.Line{{Text: "早先读过"}}, "早先读过"
 	}
-	if err := inside.Of(c.box).KeepReading(r, r.Files[0], former); err != nil {
+	if err := c.box.KeepReading(r, r.Files[0], former); err != nil {
 		t.Fatal(err)
 	}
 	c.box.RunUntilIdle()
-	got, err := inside.Of(c.box).SummaryOf(r, r.Files[0])
+	got, err := c.box.SummaryOf(r, r.Files[0])
 	text := strings.Fields(strings.Join(got.Texts, " "))
 	if err != nil || got.Outdated() || got.State() != scan.StateRead ||
 		!slices.Equal(text, want) || got.Total != 3 || got.Plain[0] || got.Plain[1] != (recognised == 1) {

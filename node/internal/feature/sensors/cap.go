@@ -12,8 +12,8 @@ import (
 
 	"golang.org/x/text/encoding/htmlindex"
 
-	"github.com/fengqiao/fengqiao/node/charset"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/lib/charset"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/warning"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"

@@ -11,11 +11,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/fengqiao/fengqiao/node/charset"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/intake"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/lib/charset"
 	"github.com/fengqiao/fengqiao/node/internal/lib/warning"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
 )

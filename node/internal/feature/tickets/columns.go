@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
-	"github.com/fengqiao/fengqiao/node/sheet"
 )
 
 // This file says which column of a source holds what.

@@ -14,9 +14,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/danger"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
-	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 // This file handles a ticket whose number the box knows already.

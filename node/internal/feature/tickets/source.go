@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
-	"github.com/fengqiao/fengqiao/node/sheet"
 )
 
 // This file turns files and requests into tables.

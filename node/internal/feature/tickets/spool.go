@@ -7,7 +7,7 @@ import (
 	"os"
 
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
-	"github.com/fengqiao/fengqiao/node/seal"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
 var (

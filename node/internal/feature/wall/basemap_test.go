@@ -33,18 +33,19 @@ func TestBaseMap(t *testing.T) {
 	b := apptest.New(t)
 	admin := b.People["duty"]
 	var wrong *errs.InputError
-	if _, err := b.SetBaseMap(admin, bytes.NewReader([]byte("a picture"))); !errors.As(err, &wrong) || wrong.Fields[0].Code != "not_tiles" {
+	if _, err := b.Features.Wall.SetBaseMap(admin, bytes.NewReader([]byte("a picture"))); !errors.As(err, &wrong) ||
+		wrong.Fields[0].Code != "not_tiles" {
 		t.Errorf("no map: %v", err)
 	}
-	if m, err := b.BaseMap(); err != nil || m.Version != "" || snapshot(b).BaseMap != "" {
+	if m, err := b.Features.Wall.BaseMap(); err != nil || m.Version != "" || snapshot(b).BaseMap != "" {
 		t.Errorf("after a refusal: %+v %v", m, err)
 	}
 	body := tiles(119, 29, 121, 30)
-	m, err := b.SetBaseMap(admin, bytes.NewReader(body))
+	m, err := b.Features.Wall.SetBaseMap(admin, bytes.NewReader(body))
 	if err != nil || m.Size != int64(len(body)) || snapshot(b).BaseMap != m.Version {
 		t.Fatalf("%+v %v", m, err)
 	}
-	f, err := b.OpenBaseMap()
+	f, err := b.Features.Wall.OpenBaseMap()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -52,7 +53,7 @@ func TestBaseMap(t *testing.T) {
 	if err = errors.Join(err, f.Close()); err != nil || !bytes.Equal(got, body) {
 		t.Errorf("%d bytes, %v", len(got), err)
 	}
-	parts, release, err := b.Snapshot()
+	parts, release, err := b.System.Upkeep.Snapshot()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -61,10 +62,11 @@ func TestBaseMap(t *testing.T) {
 			t.Errorf("backups lack %s", name)
 		}
 	}
-	if err := errors.Join(release(), b.RemoveBaseMap(admin)); err != nil {
+	if err := errors.Join(release(), b.Features.Wall.RemoveBaseMap(admin)); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := b.OpenBaseMap(); !errors.Is(err, errs.ErrNotFound) || !errors.Is(b.RemoveBaseMap(admin), errs.ErrNotFound) {
+	if _, err := b.Features.Wall.OpenBaseMap(); !errors.Is(err, errs.ErrNotFound) ||
+		!errors.Is(b.Features.Wall.RemoveBaseMap(admin), errs.ErrNotFound) {
 		t.Errorf("removed: %v", err)
 	}
 }

@@ -21,7 +21,7 @@ func TestOutlinesByShortNames(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	file := strings.NewReplacer("枫源村", "枫源", `"name"`, `"NAME"`).Replace(outlines)
-	if got, err := b.ImportOutlines(t.Context(), b.Admin(domain.RoleSystemAdmin), []byte(file)); err != nil || got.Areas != 1 {
+	if got, err := b.Features.Wall.ImportOutlines(t.Context(), b.Admin(domain.RoleSystemAdmin), []byte(file)); err != nil || got.Areas != 1 {
 		t.Errorf("%+v %v", got, err)
 	}
 }
@@ -77,7 +77,7 @@ func TestCountyWall(t *testing.T) {
 		len(below.Live) != 3 {
 		t.Errorf("the township seen from the county: %+v", below)
 	}
-	if _, err := a.Wall("zh", fixture.Diankou); !errors.Is(err, errs.ErrNotFound) {
+	if _, err := a.Features.Wall.Wall("zh", fixture.Diankou); !errors.Is(err, errs.ErrNotFound) {
 		t.Errorf("a township looks at its neighbour: %v", err)
 	}
 }

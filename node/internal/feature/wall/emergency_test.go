@@ -59,7 +59,7 @@ func TestFiveNumbersAreRead(t *testing.T) {
 	b.Time.Add(time.Minute)
 	b.Take("duty", r, "people", matter.Input{Fields: map[string]any{"moved": int64(120), "missing": int64(1), "counted_by": "村支书老王"}})
 	entered := b.MustRecord(r.ID).ChangedAt
-	s, err := b.Situation(context.Background(), b.People["duty"])
+	s, err := b.Features.Duty.Situation(context.Background(), b.People["duty"])
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -43,7 +43,7 @@ func TestFloodOfAlarms(t *testing.T) {
 	}
 	shown := func(when string, raised int64) (api.WallSnapshot, api.AlarmList) {
 		t.Helper()
-		w, err := b.Wall("zh", "")
+		w, err := b.Features.Wall.Wall("zh", "")
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -12,7 +12,7 @@ import (
 // FuzzLayouts: what a wall shows is a document that people edit.
 func FuzzLayouts(f *testing.F) {
 	b := apptest.New(f)
-	seed, err := json.Marshal(b.Layouts())
+	seed, err := json.Marshal(b.Features.Wall.Layouts())
 	if err != nil {
 		f.Fatal(err)
 	}
@@ -22,6 +22,6 @@ func FuzzLayouts(f *testing.F) {
 		if json.Unmarshal(data, &in) != nil {
 			return
 		}
-		fixture.WantSentence(t, b.CheckLayouts(in, 0))
+		fixture.WantSentence(t, b.Features.Wall.CheckLayouts(in, 0))
 	})
 }

@@ -19,17 +19,18 @@ func TestLayouts(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	admin := b.People["duty"]
-	own := b.Layouts()
+	own := b.Features.Wall.Layouts()
 	if own.Version != 0 || len(own.Layouts) != 4 {
 		t.Fatalf("%+v", own)
 	}
 	refused := func(code string, change func(l *api.WallLayouts)) {
 		t.Helper()
-		in := b.Layouts()
+		in := b.Features.Wall.Layouts()
 		in.Layouts = slices.Clone(in.Layouts) // what is in force stands
 		change(&in)
 		var wrong *errs.InputError
-		if _, err := b.SetLayouts(admin, in); !errors.As(err, &wrong) || wrong.Fields[0].Code != code || wrong.Fields[0].Message.ZH == "" {
+		if _, err := b.Features.Wall.SetLayouts(admin, in); !errors.As(err, &wrong) || wrong.Fields[0].Code != code ||
+			wrong.Fields[0].Message.ZH == "" {
 			t.Errorf("%s: %v", code, err)
 		}
 	}
@@ -38,14 +39,14 @@ func TestLayouts(t *testing.T) {
 	refused("page", func(l *api.WallLayouts) { l.Layouts[0].Pages[0].ID = "account" })
 	own.Layouts = slices.Clone(own.Layouts)
 	own.Layouts[0].Seconds = 45
-	own, err := b.SetLayouts(admin, own)
+	own, err := b.Features.Wall.SetLayouts(admin, own)
 	if err != nil || own.Version != 1 {
 		t.Fatalf("%+v %v", own, err)
 	}
 	refused("version", func(l *api.WallLayouts) { l.Version = 0 })
 	b.Stop()
 	b.Start()
-	if s := b.Screen("", ""); s.Layout != "normal" || s.Seconds != 45 || len(s.Pages) == 0 {
+	if s := b.Features.Wall.Screen("", ""); s.Layout != "normal" || s.Seconds != 45 || len(s.Pages) == 0 {
 		t.Errorf("after a restart: %+v", s)
 	}
 }
@@ -56,60 +57,61 @@ func TestDisplays(t *testing.T) {
 	b := apptest.New(t)
 	admin := b.People["duty"]
 	wide := api.Geometry{Columns: 3, Rows: 1, Bezel: 3500, Pitch: 900, Seat: 800}
-	d, err := b.CreateDisplay(admin, api.DisplayInput{Name: " 大厅 ", Geometry: wide})
+	d, err := b.Features.Wall.CreateDisplay(admin, api.DisplayInput{Name: " 大厅 ", Geometry: wide})
 	if err != nil || d.Name != "大厅" || d.Layout != "normal" {
 		t.Fatalf("%+v %v", d, err)
 	}
 	token := d.URL[len("/wall?token="):]
-	if err := b.SwitchDisplay(admin, d.ID, "visitor"); err != nil {
+	if err := b.Features.Wall.SwitchDisplay(admin, d.ID, "visitor"); err != nil {
 		t.Fatal(err)
 	}
-	if s := b.Screen(token, "normal"); s.Layout != "visitor" || s.Geometry != wide {
+	if s := b.Features.Wall.Screen(token, "normal"); s.Layout != "visitor" || s.Geometry != wide {
 		t.Errorf("%+v", s)
 	}
-	if d, err = b.ChangeDisplay(admin, d.ID, api.DisplayInput{Name: "大厅"}); err != nil || d.Layout != "visitor" ||
+	if d, err = b.Features.Wall.ChangeDisplay(admin, d.ID, api.DisplayInput{Name: "大厅"}); err != nil || d.Layout != "visitor" ||
 		d.Geometry != (api.Geometry{}) {
 		t.Errorf("%+v %v", d, err)
 	}
-	if err := b.MuteDisplay(admin, d.ID, 30); err != nil {
+	if err := b.Features.Wall.MuteDisplay(admin, d.ID, 30); err != nil {
 		t.Fatal(err)
 	}
 	now, _ := b.Time.Now()
-	if m := b.Screen(token, "").Mute; m == nil || m.Until-now > 30*60_000 || !strings.HasSuffix(m.By, "*") {
+	if m := b.Features.Wall.Screen(token, "").Mute; m == nil || m.Until-now > 30*60_000 || !strings.HasSuffix(m.By, "*") {
 		t.Errorf("muted: %+v", m)
 	}
-	if err := b.MuteDisplay(admin, d.ID, 0); err != nil || b.Screen(token, "").Mute != nil {
+	if err := b.Features.Wall.MuteDisplay(admin, d.ID, 0); err != nil || b.Features.Wall.Screen(token, "").Mute != nil {
 		t.Errorf("it keeps quiet though it may be heard: %v", err)
 	}
-	if d, err = b.TryDisplay(admin, d.ID); err != nil || b.Screen(token, "").Tried != d.Tried {
+	if d, err = b.Features.Wall.TryDisplay(admin, d.ID); err != nil || b.Features.Wall.Screen(token, "").Tried != d.Tried {
 		t.Errorf("%+v %v", d, err)
 	}
-	b.WallBeat(token, "10.0.0.9", api.WallBeat{Audio: "blocked", Tried: d.Tried})
-	if w := b.Displays().Items[0].Wall; w == nil || w.Tried != d.Tried || w.Audio != "blocked" {
+	b.Features.Wall.WallBeat(token, "10.0.0.9", api.WallBeat{Audio: "blocked", Tried: d.Tried})
+	if w := b.Features.Wall.Displays().Items[0].Wall; w == nil || w.Tried != d.Tried || w.Audio != "blocked" {
 		t.Errorf("it answered %+v", w)
 	}
-	if check := b.WallCheck(); len(check) != 1 || check[0].OK || !strings.Contains(check[0].Text.ZH, "大厅 10.0.0.9") {
+	if check := b.Features.Wall.WallCheck(); len(check) != 1 || check[0].OK || !strings.Contains(check[0].Text.ZH, "大厅 10.0.0.9") {
 		t.Errorf("nobody hears of a wall without sound: %+v", check)
 	}
 	var wrong *errs.InputError
-	if _, err := b.ChangeDisplay(admin, d.ID, api.DisplayInput{Name: "大厅", Address: "大厅"}); !errors.As(err, &wrong) {
+	if _, err := b.Features.Wall.ChangeDisplay(admin, d.ID, api.DisplayInput{Name: "大厅", Address: "大厅"}); !errors.As(err, &wrong) {
 		t.Errorf("bound to no address: %v", err)
 	}
-	if d, err = b.ChangeDisplay(admin, d.ID, api.DisplayInput{Name: "大厅", Address: "10.0.0.9"}); err != nil ||
-		!b.AdmitsDisplay(token, "10.0.0.9") ||
-		b.Displays().Items[0].Refused != nil {
+	if d, err = b.Features.Wall.ChangeDisplay(admin, d.ID, api.DisplayInput{Name: "大厅", Address: "10.0.0.9"}); err != nil ||
+		!b.Features.Wall.AdmitsDisplay(token, "10.0.0.9") ||
+		b.Features.Wall.Displays().Items[0].Refused != nil {
 		t.Errorf("refused where it hangs: %+v %v", d, err)
 	}
-	if b.AdmitsDisplay(token, "10.0.0.8") || b.Displays().Items[0].Refused == nil || b.Displays().Items[0].Refused.Address != "10.0.0.8" {
-		t.Errorf("called from elsewhere: %+v", b.Displays().Items[0])
+	if b.Features.Wall.AdmitsDisplay(token, "10.0.0.8") || b.Features.Wall.Displays().Items[0].Refused == nil ||
+		b.Features.Wall.Displays().Items[0].Refused.Address != "10.0.0.8" {
+		t.Errorf("called from elsewhere: %+v", b.Features.Wall.Displays().Items[0])
 	}
-	if err := b.SwitchDisplay(admin, "nobody", "normal"); !errors.Is(err, errs.ErrNotFound) {
+	if err := b.Features.Wall.SwitchDisplay(admin, "nobody", "normal"); !errors.Is(err, errs.ErrNotFound) {
 		t.Errorf("a display that is not there: %v", err)
 	}
-	if err := b.DeleteDisplay(admin, d.ID); err != nil {
+	if err := b.Features.Wall.DeleteDisplay(admin, d.ID); err != nil {
 		t.Fatal(err)
 	}
-	if b.AdmitsDisplay(token, "10.0.0.9") {
+	if b.Features.Wall.AdmitsDisplay(token, "10.0.0.9") {
 		t.Error("it still has its right")
 	}
 }
@@ -138,7 +140,7 @@ func TestVisitors(t *testing.T) {
 				{Kind: records.KindIncident, Title: inside},
 			},
 		}
-		b.Fit(&w, "", layout)
+		b.Features.Wall.Fit(&w, "", layout)
 		body, err := json.Marshal(w)
 		if err != nil {
 			t.Fatal(err)

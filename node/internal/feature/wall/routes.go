@@ -7,8 +7,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/domain/screen"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/lib/screen"
 )
 
 var (

@@ -11,7 +11,6 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/domain/screen"
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
@@ -19,6 +18,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lib/screen"
 	"github.com/fengqiao/fengqiao/node/internal/model/incident"
 	"github.com/fengqiao/fengqiao/node/internal/model/roster"
 )

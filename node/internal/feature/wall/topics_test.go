@@ -41,7 +41,7 @@ func TestOnlyOrdinaryEventsHaveATopic(t *testing.T) {
 			t.Errorf("%v: got %+v, want the topic %q", fields, row, c.want)
 		}
 	}
-	if w, err := b.Wall("en", ""); err != nil || w.Live[0].Topic != "Street lights" {
+	if w, err := b.Features.Wall.Wall("en", ""); err != nil || w.Live[0].Topic != "Street lights" {
 		t.Errorf("in English: %+v, %v", w.Live, err)
 	}
 	b.Advance(40 * 24 * time.Hour)

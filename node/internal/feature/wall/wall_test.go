@@ -30,7 +30,7 @@ func snapshot(b *apptest.Box) testWall { return wallOf(b, "") }
 
 func wallOf(b *apptest.Box, organisation string) testWall {
 	b.T.Helper()
-	w, err := b.Wall("zh", organisation)
+	w, err := b.Features.Wall.Wall("zh", organisation)
 	if err != nil {
 		b.T.Fatal(err)
 	}
@@ -159,40 +159,40 @@ func TestOutlines(t *testing.T) {
 		Lang:    "zh",
 		Key:     "one-key-for-all",
 	}
-	admin.User, _ = b.AccountByName(domain.RoleSystemAdmin)
-	if _, err := b.WallOutlines(); !errors.Is(err, errs.ErrNotFound) || snapshot(b).Outline != "" {
+	admin.User, _ = b.System.People.AccountByName(domain.RoleSystemAdmin)
+	if _, err := b.Features.Wall.WallOutlines(); !errors.Is(err, errs.ErrNotFound) || snapshot(b).Outline != "" {
 		t.Fatalf("outlines of nobody: %v", err)
 	}
 	var wrong *errs.InputError
-	if _, err := b.ImportOutlines(ctx, admin, []byte(strings.ReplaceAll(outlines, "枫源村", "店口镇"))); !errors.As(err, &wrong) ||
+	if _, err := b.Features.Wall.ImportOutlines(ctx, admin, []byte(strings.ReplaceAll(outlines, "枫源村", "店口镇"))); !errors.As(err, &wrong) ||
 		wrong.Fields[0].Code != "unknown_area" {
 		t.Fatalf("another township's outline: %v", err)
 	}
-	if _, err := b.ImportOutlines(ctx, b.People["duty"], []byte(outlines)); !errors.Is(err, errs.ErrForbidden) {
+	if _, err := b.Features.Wall.ImportOutlines(ctx, b.People["duty"], []byte(outlines)); !errors.Is(err, errs.ErrForbidden) {
 		t.Fatalf("a duty officer imported: %v", err)
 	}
-	first, err := b.ImportOutlines(ctx, admin, []byte(outlines))
+	first, err := b.Features.Wall.ImportOutlines(ctx, admin, []byte(outlines))
 	if err != nil || first.Areas != 1 || len(first.Missing) != 0 || first.ImportedBy != "管理员" || first.Version == "" {
 		t.Fatalf("%+v %v", first, err)
 	}
-	again, err := b.ImportOutlines(ctx, admin, []byte(strings.ReplaceAll(outlines, "120.41", "120.42")))
+	again, err := b.Features.Wall.ImportOutlines(ctx, admin, []byte(strings.ReplaceAll(outlines, "120.41", "120.42")))
 	if err != nil || again.Version == first.Version || snapshot(b).Outline != again.Version {
 		t.Fatalf("%+v %v", again, err)
 	}
 	b.Stop()
 	b.Start()
-	body, err := b.WallOutlines()
+	body, err := b.Features.Wall.WallOutlines()
 	if err != nil || !strings.Contains(string(body), "120.42") || !strings.Contains(string(body), fixture.Village) ||
 		strings.Contains(string(body), "张建国") {
 		t.Fatalf("after a restart: %s %v", body, err)
 	}
-	if err := b.RemoveOutlines(ctx, admin); err != nil {
+	if err := b.Features.Wall.RemoveOutlines(ctx, admin); err != nil {
 		t.Fatal(err)
 	}
-	if err := b.RemoveOutlines(ctx, admin); !errors.Is(err, errs.ErrNotFound) || snapshot(b).Outline != "" {
+	if err := b.Features.Wall.RemoveOutlines(ctx, admin); !errors.Is(err, errs.ErrNotFound) || snapshot(b).Outline != "" {
 		t.Fatalf("removed twice: %v", err)
 	}
-	if back, err := b.ImportOutlines(ctx, admin, []byte(outlines)); err != nil || snapshot(b).Outline != back.Version {
+	if back, err := b.Features.Wall.ImportOutlines(ctx, admin, []byte(outlines)); err != nil || snapshot(b).Outline != back.Version {
 		t.Fatalf("imported after removing: %v", err)
 	}
 	b.Verify()

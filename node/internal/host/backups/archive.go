@@ -9,23 +9,24 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/backup"
-	"github.com/fengqiao/fengqiao/node/control"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
+	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
+	"github.com/fengqiao/fengqiao/node/unstable/control"
 )
 
 // Archivist writes the archives of one box. It implements service.Archivist.
 type Archivist struct {
-	box     *service.Box
+	box     *assembly.Box
 	version string
 }
 
 // New returns the archivist of a box that runs the given release.
-func New(box *service.Box, version string) Archivist { return Archivist{box, version} }
+func New(box *assembly.Box, version string) Archivist { return Archivist{box, version} }
 
 // Plan returns the name and the size of the archive that Archive would write.
 func (a Archivist) Plan() (control.ArchivePlan, error) {
-	parts, release, err := a.box.Snapshot()
+	parts, release, err := a.box.System.Upkeep.Snapshot()
 	if err != nil {
 		return control.ArchivePlan{}, err
 	}
@@ -36,7 +37,7 @@ func (a Archivist) Plan() (control.ArchivePlan, error) {
 // Archive writes an archive of a box, which works on meanwhile.
 func (a Archivist) Archive(ctx context.Context, w io.Writer) (err error) {
 	complete := a.box.BeginBackup()
-	parts, release, err := a.box.Snapshot()
+	parts, release, err := a.box.System.Upkeep.Snapshot()
 	if err != nil {
 		return err
 	}
@@ -60,7 +61,7 @@ var errNoRecipient = &control.Problem{
 	},
 }
 
-func members(parts []service.Part) []backup.Member {
+func members(parts []upkeep.Part) []backup.Member {
 	out := make([]backup.Member, len(parts))
 	for i, p := range parts {
 		out[i] = backup.Member{Name: p.Name, Size: p.Size, Open: p.Open}
@@ -71,12 +72,12 @@ func members(parts []service.Part) []backup.Member {
 // overhead of the archive's own frames, per file and in all.
 const overhead = 1 << 10
 
-func header(box *service.Box, parts []service.Part, version string) (backup.Header, error) {
+func header(box *assembly.Box, parts []upkeep.Part, version string) (backup.Header, error) {
 	h := backup.Header{
 		Box:          box.Origin(),
 		Organisation: box.Organisation(),
 		Created:      time.Now().UTC().Truncate(time.Second),
-		Recipient:    box.Recipient(),
+		Recipient:    box.System.Upkeep.Recipient(),
 		Version:      version,
 		Bytes:        overhead * int64(len(parts)+64),
 	}
@@ -88,11 +89,11 @@ func header(box *service.Box, parts []service.Part, version string) (backup.Head
 
 // recipientOf refuses where nobody could open an archive: a box without an
 // emergency sheet, or a demo's.
-func recipientOf(box *service.Box) error {
+func recipientOf(box *assembly.Box) error {
 	if err := box.RefuseTrial(); err != nil { // Its archives would pass for those of the real box.
 		return control.Explain(err)
 	}
-	if !strings.HasPrefix(box.Recipient(), "age1") {
+	if !strings.HasPrefix(box.System.Upkeep.Recipient(), "age1") {
 		return errNoRecipient
 	}
 	return nil

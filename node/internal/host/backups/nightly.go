@@ -14,9 +14,10 @@ import (
 
 	"github.com/fengqiao/fengqiao/backup"
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/control"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/internal/core/custody"
+	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
+	"github.com/fengqiao/fengqiao/node/unstable/control"
 )
 
 // mark is the file by which a target is known again. Where a stick lost its
@@ -66,7 +67,7 @@ func (a Archivist) Make(ctx context.Context, dir string, keep int) (string, int6
 
 // write makes an archive that has its name only once it was read back.
 func (a Archivist) write(ctx context.Context, dir string) (path string, err error) {
-	parts, release, err := a.box.Snapshot()
+	parts, release, err := a.box.System.Upkeep.Snapshot()
 	if err != nil {
 		return "", err
 	}
@@ -119,7 +120,7 @@ func (a Archivist) tidy(dir string, keep int, last string) error {
 	}
 	var gone []string
 	for _, f := range old {
-		if name := filepath.Base(f.Path); slices.ContainsFunc(known, func(k service.Archive) bool { return k.Name == name }) {
+		if name := filepath.Base(f.Path); slices.ContainsFunc(known, func(k custody.Archive) bool { return k.Name == name }) {
 			gone = append(gone, name)
 		}
 	}
@@ -135,36 +136,36 @@ func (a Archivist) expired(all []backup.Found) []backup.Found {
 		return nil
 	}
 	from := min(now, own[len(own)-2].Header.Created.AddDate(0, 0, 1).UnixMilli())
-	return backup.Expired(all, a.box.Origin(), time.UnixMilli(from).Add(-service.ArchiveLife))
+	return backup.Expired(all, a.box.Origin(), time.UnixMilli(from).Add(-custody.ArchiveLife))
 }
 
 func unmarked(dir string) error {
-	return &service.TargetError{Text: domain.Text{
+	return &upkeep.TargetError{Text: domain.Text{
 		ZH: dir + " 不是设置时的那个目录：U 盘没有接上或没有挂载，或者换了一个。没有备份；要用现在这一个，请重新保存设置",
 		EN: dir + " is not the one that was named: the stick is not in, not mounted, or another one. " +
 			"Nothing was made; to use this one, save the setting again"}}
 }
 
 func untidy(dir string, err error) error {
-	return &service.TargetError{Cause: err, Text: domain.Text{
+	return &upkeep.TargetError{Cause: err, Text: domain.Text{
 		ZH: fmt.Sprintf("备份已完成，但 %s 中的旧备份没有清理：%v", dir, err),
 		EN: fmt.Sprintf("the archive was made, but old ones in %s stay: %v", dir, err)}}
 }
 
 // targetError says for people what is wrong with a target.
 func targetError(dir string, err error) error {
-	var known *service.TargetError
+	var known *upkeep.TargetError
 	var room *backup.RoomError
 	var damage *backup.DamageError
 	var spoken *control.Problem
 	text := func(zh, en string) error {
-		return &service.TargetError{Cause: err, Text: domain.Text{ZH: dir + " " + zh, EN: dir + " " + en}}
+		return &upkeep.TargetError{Cause: err, Text: domain.Text{ZH: dir + " " + zh, EN: dir + " " + en}}
 	}
 	switch {
 	case err == nil, errors.As(err, &known):
 		return err
 	case errors.As(err, &spoken):
-		return &service.TargetError{Cause: err, Text: spoken.Text}
+		return &upkeep.TargetError{Cause: err, Text: spoken.Text}
 	case errors.As(err, &room):
 		return text(fmt.Sprintf("空间不足：需要 %d MiB，可用 %d MiB。没有备份，也没有删除旧备份", room.Need>>20, room.Free>>20),
 			fmt.Sprintf("is full: %d MiB are needed, %d are free. Nothing was made and nothing removed", room.Need>>20, room.Free>>20))

@@ -31,7 +31,7 @@ func TestNightlyArchivesGoByAge(t *testing.T) {
 		if err := backup.Save(filepath.Join(dir, name), write); err != nil {
 			t.Fatal(err)
 		}
-		if err := New(b.Box, "").tidy(dir, 14, name); err != nil {
+		if err := New(b.Inside(), "").tidy(dir, 14, name); err != nil {
 			t.Fatal(err)
 		}
 		if all, err := backup.List(dir); err != nil || len(all) != night.left {
@@ -45,7 +45,7 @@ func TestBoxWithoutAnyBackupIsNotWell(t *testing.T) {
 	b := apptest.New(t)
 	b.Time.Add(640 * 24 * time.Hour)
 	for _, justStarted := range []bool{true, false} {
-		if err := b.WatchNightly(t.Context()); err != nil {
+		if err := b.System.Upkeep.WatchNightly(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 		if line, well := b.Standing(); well != justStarted || strings.Contains(line.ZH, "备份异常") == justStarted {

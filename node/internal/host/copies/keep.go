@@ -21,9 +21,10 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/cluster/envelope/disk"
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
+	"github.com/fengqiao/fengqiao/node/internal/core/custody"
 	"github.com/fengqiao/fengqiao/node/internal/host/membership"
 	"github.com/fengqiao/fengqiao/node/internal/host/words"
-	"github.com/fengqiao/fengqiao/node/service"
 )
 
 const (
@@ -38,14 +39,14 @@ var copyName = regexp.MustCompile(`^fengqiao-(\d+)-(\d{8}T\d{6}Z)\.fqb$`)
 
 // Keeper sends and keeps copies. It implements upkeep.Copier.
 type Keeper struct {
-	box      *service.Box
+	box      *assembly.Box
 	county   *membership.County
 	dir      string
 	arriving sync.Map // origins of the boxes that are sending one
 }
 
 // New returns the keeper of the box in dir, and lets other members send to it.
-func New(box *service.Box, county *membership.County, dir string) *Keeper {
+func New(box *assembly.Box, county *membership.County, dir string) *Keeper {
 	k := &Keeper{box: box, county: county, dir: filepath.Join(dir, copiesDir)}
 	county.Handle(serviceCopies, k.serve)
 	return k
@@ -88,7 +89,7 @@ func (k *Keeper) take(from envelope.Hash, organisation string, conn net.Conn) (e
 	if of != organisation || made.IsZero() || offer.Size <= 0 {
 		return answer(copyAnswer{Refused: refusedInvalid})
 	}
-	if time.UnixMilli(now).Sub(made) > service.ArchiveLife {
+	if time.UnixMilli(now).Sub(made) > custody.ArchiveLife {
 		return answer(copyAnswer{Refused: refusedOld})
 	}
 	path := filepath.Join(k.dir, offer.Name)

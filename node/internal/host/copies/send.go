@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
 )
 
 // A township sends its newest archive to the county's box on a stream of the line that it dialled. It writes a
@@ -119,7 +119,7 @@ func offerCopy(conn net.Conn, f *os.File) error {
 		}
 	}
 	if text, known := copyRefusals[answer.Refused]; known {
-		return &service.TargetError{Text: text}
+		return &upkeep.TargetError{Text: text}
 	}
 	if !answer.Whole {
 		return fmt.Errorf("node: the county refuses the copy: %q", answer.Refused)

@@ -3,25 +3,26 @@ package countyclock
 
 import (
 	"context"
+	"errors"
 	"net"
 	"sync"
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster"
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/internal/host/membership"
-	"github.com/fengqiao/fengqiao/node/service"
 )
 
 // Comparer asks for the county's time, and tells its own.
 type Comparer struct {
-	box     *service.Box
+	box     *assembly.Box
 	county  *membership.County
 	offsets sync.Map // clockOffset by origin, from the last comparison
 }
 
 // New returns the comparer of a box, and lets other members ask it.
-func New(box *service.Box, county *membership.County) *Comparer {
+func New(box *assembly.Box, county *membership.County) *Comparer {
 	c := &Comparer{box: box, county: county}
 	county.Handle(serviceClock, c.tellTime)
 	return c
@@ -94,7 +95,7 @@ func (c *Comparer) askTime(ctx context.Context, m *cluster.Member) (answered boo
 	before, _ := c.box.Clock.Now()
 	if err := membership.Ask(ctx, m, seat, serviceClock, toldTime{Now: before}, &theirs); err != nil {
 		c.box.Log.Debug("the county does not tell its time", "err", err)
-		return cluster.NotServed(err)
+		return errors.Is(err, cluster.ErrNotServed)
 	}
 	now, _ := c.box.Clock.Now()
 	offset := time.UnixMilli(theirs.Now).Add(time.Since(began) / 2).Sub(time.UnixMilli(now))

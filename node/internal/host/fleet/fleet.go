@@ -9,15 +9,15 @@ import (
 	"github.com/fengqiao/fengqiao/cluster"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/internal/host/membership"
 	"github.com/fengqiao/fengqiao/node/internal/host/seats"
-	"github.com/fengqiao/fengqiao/node/service"
 )
 
 // Sources are what the other parts of a node contribute to a report.
 type Sources struct {
 	JoinState        func() domain.Text // empty unless the box has begun to join
-	UnservedSeats    func() []service.FailingCheck
+	UnservedSeats    func() []assembly.FailingCheck
 	ClockOffset      func(cluster.BoxStatus) (ms int64)
 	RecoveryProblems func(*cluster.Member) ([]domain.Text, error)
 	EarlierCodes     func(*cluster.Member) ([]api.CountyKept, error)
@@ -25,13 +25,13 @@ type Sources struct {
 
 // Reporter implements membership.Reporter.
 type Reporter struct {
-	box    *service.Box
+	box    *assembly.Box
 	county *membership.County
 	from   Sources
 }
 
 // New returns the reporter of a box, and has its member report with it.
-func New(box *service.Box, county *membership.County, from Sources) *Reporter {
+func New(box *assembly.Box, county *membership.County, from Sources) *Reporter {
 	r := &Reporter{box: box, county: county, from: from}
 	county.ReportWith(r)
 	return r
@@ -40,7 +40,7 @@ func New(box *service.Box, county *membership.County, from Sources) *Reporter {
 // Upkeep is what the county's administrators see of the box.
 func (r *Reporter) Upkeep() (cluster.Upkeep, error) {
 	backup, err := r.box.LastBackup()
-	walls, lit := r.box.DisplaysHeard()
+	walls, lit := r.box.Features.Wall.DisplaysHeard()
 	files, spare := r.box.Keeps()
 	return cluster.Upkeep{Backup: backup, Walls: uint16(walls), Lit: uint16(lit), Files: files, Spare: spare}, err
 }
@@ -66,7 +66,7 @@ func shortened(s string) string {
 }
 
 // reported reads the failing checks of a report. Only the county's box is told their texts.
-func (r *Reporter) reported(h cluster.Health) (failing []service.FailingCheck) {
+func (r *Reporter) reported(h cluster.Health) (failing []assembly.FailingCheck) {
 	if json.Unmarshal([]byte(h.Details), &failing) != nil {
 		failing = nil
 		for _, name := range strings.Fields(h.Failing) {
@@ -74,7 +74,7 @@ func (r *Reporter) reported(h cluster.Health) (failing []service.FailingCheck) {
 			if name == "seat" {
 				title = seats.CheckTitle
 			}
-			failing = append(failing, service.FailingCheck{Name: name, Title: title})
+			failing = append(failing, assembly.FailingCheck{Name: name, Title: title})
 		}
 	}
 	return failing[:min(len(failing), mostChecks)]

@@ -8,9 +8,9 @@ import (
 	"github.com/fengqiao/fengqiao/cluster"
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/core/countylink"
 	"github.com/fengqiao/fengqiao/node/internal/host/membership"
 	"github.com/fengqiao/fengqiao/node/internal/host/words"
-	"github.com/fengqiao/fengqiao/node/service"
 )
 
 // Status tells how the county stands, with what is wrong in a language, ""
@@ -54,7 +54,7 @@ func (r *Reporter) Status(lang string) (api.County, error) {
 	}
 	r.say(&out, lang)
 	out.Problem, out.Halted = words.Describe(s.Problem, lang), words.Describe(s.Halted, lang)
-	if l, _ := r.box.CountyLink(); s.Problem == nil && l.Condition(time.Now()) == service.LineApart {
+	if l, _ := r.box.CountyLink(); s.Problem == nil && l.Condition(time.Now()) == countylink.Apart {
 		out.Problem = words.In(words.Refusal("apart").Text, lang)
 	}
 	problems, err := r.from.RecoveryProblems(m)
@@ -84,7 +84,7 @@ func (r *Reporter) Status(lang string) (api.County, error) {
 
 // alone is what there is to say of a box in no county.
 func (r *Reporter) alone(lang string) api.County {
-	out := api.County{State: words.In(service.CountyAlone, lang), Boxes: []api.CountyBox{}, Level: r.box.Level()}
+	out := api.County{State: words.In(countylink.CountyAlone, lang), Boxes: []api.CountyBox{}, Level: r.box.Level()}
 	if state := r.from.JoinState(); state.ZH != "" {
 		out.Problem = words.In(state, lang)
 	}

@@ -8,8 +8,8 @@ import (
 	"github.com/fengqiao/fengqiao/cluster"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/internal/host/words"
-	"github.com/fengqiao/fengqiao/node/service"
 )
 
 // The county's page and "county status" both show what this file finds wrong with each box.
@@ -41,12 +41,12 @@ type trouble struct {
 // troublesOf judges a box by its line, its figures and the checks that it reports. What is not known
 // is a trouble too, so that no box looks well by saying nothing. governs tells that the judge is the county's
 // box, to which every line leads.
-func troublesOf(b api.CountyBox, failing []service.FailingCheck, checked, governs bool, now time.Time) (all []trouble) {
+func troublesOf(b api.CountyBox, failing []assembly.FailingCheck, checked, governs bool, now time.Time) (all []trouble) {
 	if b.Standing != "active" {
 		return nil
 	}
 	add := func(name string, grave bool, title, text domain.Text) {
-		if !slices.ContainsFunc(failing, func(f service.FailingCheck) bool { return f.Name == name }) { // the box says it better
+		if !slices.ContainsFunc(failing, func(f assembly.FailingCheck) bool { return f.Name == name }) { // the box says it better
 			all = append(all, trouble{name, grave, title, text})
 		}
 	}
@@ -165,7 +165,7 @@ func (r *Reporter) judged(s cluster.Status, governs bool, lang string) []api.Cou
 	return boxes
 }
 
-func isCalendar(f service.FailingCheck) bool { return f.Name == "calendar" }
+func isCalendar(f assembly.FailingCheck) bool { return f.Name == "calendar" }
 
 // wellRank ends the ranks of a box, so that one with a further trouble comes before it.
 const wellRank = 1 << 16

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
 )
 
 // TestTroublesOfABox: grave ones are marked with "!", and come first.
@@ -15,7 +15,7 @@ func TestTroublesOfABox(t *testing.T) {
 	ago := func(d time.Duration) int64 { return now.Add(-d).UnixMilli() }
 	for name, c := range map[string]struct {
 		change              func(*api.CountyBox)
-		failing             []service.FailingCheck
+		failing             []assembly.FailingCheck
 		unchecked, township bool
 		want                string
 	}{
@@ -31,16 +31,16 @@ func TestTroublesOfABox(t *testing.T) {
 		"removed":          {change: func(b *api.CountyBox) { b.Standing, b.Vitals = "removed", nil }},
 		"an old backup":    {change: func(b *api.CountyBox) { b.Vitals.LastBackup = ago(27 * time.Hour) }, want: "backup!"},
 		"a drifting clock": {change: func(b *api.CountyBox) { b.ClockOffset = 20000 }},
-		"an expired root":  {failing: []service.FailingCheck{{Name: "certificate", Grave: true}}, want: "certificate!"},
+		"an expired root":  {failing: []assembly.FailingCheck{{Name: "certificate", Grave: true}}, want: "certificate!"},
 		"said once": {
-			change: func(b *api.CountyBox) { b.Vitals.LastBackup = 0 }, failing: []service.FailingCheck{{Name: "backup"}}, want: "backup!",
+			change: func(b *api.CountyBox) { b.Vitals.LastBackup = 0 }, failing: []assembly.FailingCheck{{Name: "backup"}}, want: "backup!",
 		},
 		"everything": {
 			change: func(b *api.CountyBox) {
 				b.ClockOffset, b.Certificate, b.SecondInstance = -61000, ago(-time.Hour), ago(0)
 				b.Vitals.DiskFree, b.Vitals.OldestOut, b.Vitals.Walls = 2, ago(time.Hour), 1
 			},
-			failing: []service.FailingCheck{{Name: "of_a_later_release"}, {Name: "journal"}},
+			failing: []assembly.FailingCheck{{Name: "of_a_later_release"}, {Name: "journal"}},
 			want:    "journal! twice! disk! clock! line_certificate! waiting walls_off of_a_later_release",
 		},
 	} {

@@ -9,19 +9,21 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/host/membership"
 	"github.com/fengqiao/fengqiao/node/internal/host/words"
-	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
 // Governor gives those commands in the name of one box.
 type Governor struct {
-	box    *service.Box
+	box    *assembly.Box
 	county *membership.County
 }
 
 // New returns the governor of a box.
-func New(box *service.Box, county *membership.County) *Governor {
+func New(box *assembly.Box, county *membership.County) *Governor {
 	return &Governor{box: box, county: county}
 }
 
@@ -32,9 +34,9 @@ func (g *Governor) Remove(ctx context.Context, box string, revoked bool) error {
 		return err
 	}
 	err = words.Explain(m.Remove(ctx, envelope.Remove{Origin: origin, Revoked: revoked}, g.county.Actor()))
-	if known := new(service.CountyError); errors.As(err, &known) && known.Code == "refused_seat_held" {
+	if known := new(policy.CountyError); errors.As(err, &known) && known.Code == "refused_seat_held" {
 		county, _ := m.Order().County()
-		return &service.CountyError{Code: known.Code, Text: words.Format(
+		return &policy.CountyError{Code: known.Code, Text: words.Format(
 			"这一台持有县席位，不能移出：先在接替它的一台上执行 fengqiao county seat take %s，再移出这一台",
 			"this box has the county's seat and cannot be taken out: "+
 				"first run \"fengqiao county seat take %s\" on the box that takes its place",
@@ -67,7 +69,7 @@ func (g *Governor) Transfer(ctx context.Context, box string) error {
 func (g *Governor) RaiseLevel(ctx context.Context, level uint16, insist bool) error {
 	if g.county.Standalone() {
 		if g.box.SetupNeeded() { // its founder says whether it will join an older county
-			return service.ErrNotSetUp
+			return errs.ErrNotSetUp
 		}
 		return words.Explain(g.box.RaiseLevel(ctx, level))
 	}

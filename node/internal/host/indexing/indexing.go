@@ -4,26 +4,27 @@ package indexing
 import (
 	"context"
 
-	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
+	searching "github.com/fengqiao/fengqiao/node/internal/system/search"
 	"github.com/fengqiao/fengqiao/search"
 )
 
 // Source returns the changes of a box, for an index to follow.
-func Source(box *service.Box) search.Source { return source{box} }
+func Source(box *assembly.Box) search.Source { return source{box} }
 
 // Connect has a box answer searches from an index.
-func Connect(box *service.Box, index *search.Index) { box.Connect(finder{index}) }
+func Connect(box *assembly.Box, index *search.Index) { box.System.Search.Connect(finder{index}) }
 
 // source gives the index the box's changes in its own words.
-type source struct{ box *service.Box }
+type source struct{ box *assembly.Box }
 
-func (s source) Generation() (string, error) { return s.box.Generation() }
+func (s source) Generation() (string, error) { return s.box.System.Search.Generation() }
 func (s source) Head() (uint64, error)       { return s.box.Head() }
-func (s source) Total() (int64, error)       { return s.box.SearchTotal() }
+func (s source) Total() (int64, error)       { return s.box.System.Search.SearchTotal() }
 func (s source) Quiet(ctx context.Context)   { s.box.Quiet(ctx) }
 
 func (s source) Changes(ctx context.Context, after uint64, limit, size int) ([]search.Document, uint64, error) {
-	texts, last, err := s.box.SearchChanges(ctx, after, limit, size)
+	texts, last, err := s.box.System.Search.SearchChanges(ctx, after, limit, size)
 	docs := make([]search.Document, len(texts))
 	for i, t := range texts {
 		docs[i] = search.Document{ID: t.ID, Texts: t.Texts, Names: t.Names, Hashes: t.Hashes, Numbers: folded(t.Numbers), Scope: t.Scope,
@@ -43,7 +44,7 @@ func folded(numbers []string) []string {
 // finder gives the service the index in the service's words.
 type finder struct{ *search.Index }
 
-func queryOf(q service.FinderQuery) search.Query {
+func queryOf(q searching.FinderQuery) search.Query {
 	in := search.Query{
 		Only:   search.Only(q.Only),
 		From:   q.From,
@@ -63,14 +64,14 @@ func queryOf(q service.FinderQuery) search.Query {
 	return in
 }
 
-func (f finder) Corrections(ctx context.Context, q service.FinderQuery) ([]string, error) {
+func (f finder) Corrections(ctx context.Context, q searching.FinderQuery) ([]string, error) {
 	return f.Index.Corrections(ctx, queryOf(q))
 }
 
-func (f finder) Find(ctx context.Context, q service.FinderQuery) (service.FinderHits, error) {
+func (f finder) Find(ctx context.Context, q searching.FinderQuery) (searching.FinderHits, error) {
 	in := queryOf(q)
 	hits, err := f.Index.Find(ctx, in)
-	return service.FinderHits{
+	return searching.FinderHits{
 		IDs:     hits.IDs,
 		Total:   int64(hits.Total),
 		Exact:   hits.Exact,
@@ -81,7 +82,7 @@ func (f finder) Find(ctx context.Context, q service.FinderQuery) (service.Finder
 	}, err
 }
 
-func (f finder) Like(ctx context.Context, q service.FinderLike) ([]string, func(a, b string) []string, error) {
+func (f finder) Like(ctx context.Context, q searching.FinderLike) ([]string, func(a, b string) []string, error) {
 	found, err := f.Index.Like(
 		ctx,
 		search.Like{
@@ -109,4 +110,4 @@ func (f finder) SameName(name, word string, alike bool) bool {
 	return search.SameName(name, word, alike)
 }
 
-func (f finder) Status() service.FinderStatus { return service.FinderStatus(f.Index.Status()) }
+func (f finder) Status() searching.FinderStatus { return searching.FinderStatus(f.Index.Status()) }

@@ -7,9 +7,10 @@ import (
 	"github.com/fengqiao/fengqiao/cluster"
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/host/words"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/printing"
-	"github.com/fengqiao/fengqiao/node/service"
 )
 
 // Token makes a token for one box of an organisation.
@@ -34,7 +35,7 @@ func (j *Joiner) Token(organisation string, life time.Duration) (api.CountyToken
 // would refuse is found out here, before the box is founded for the wrong township or level.
 func (j *Joiner) TryToken(ctx context.Context, in api.SetupToken) (api.SetupInvitation, error) {
 	if !j.box.SetupNeeded() {
-		return api.SetupInvitation{}, service.ErrState
+		return api.SetupInvitation{}, errs.ErrState
 	}
 	if err := j.box.CheckSetupCode(in.Code); err != nil { // Only somebody at the box can make it dial.
 		return api.SetupInvitation{}, err
@@ -48,7 +49,7 @@ func (j *Joiner) TryToken(ctx context.Context, in api.SetupToken) (api.SetupInvi
 		return api.SetupInvitation{}, words.Explain(err)
 	}
 	if level > envelope.Level {
-		return api.SetupInvitation{}, &service.CountyError{Code: "newer_county", Text: words.Format(
+		return api.SetupInvitation{}, &policy.CountyError{Code: "newer_county", Text: words.Format(
 			"县里已启用第 %d 级规则，本机的版本还不认识。请先安装县中心所用的版本，再用同一个入网码加入",
 			"the county has rules level %d in force, which this release does not know. "+
 				"Install the county's release first, then use the same token",
@@ -65,7 +66,7 @@ func (j *Joiner) checkListed(organisation string) error {
 	if _, listed := p.ByCode[organisation]; listed && p.TenantOf(organisation) == organisation {
 		return nil
 	}
-	return &service.CountyError{Code: "not_listed", Text: words.Format(
+	return &policy.CountyError{Code: "not_listed", Text: words.Format(
 		"县里的组织机构中没有代码为 %s 的乡镇。请核对代码，或先在县中心的“县级联网”页添加这个乡镇",
 		"the county has no township with the code %s. Check the code, or first add the township on the page County of the county's box",
 		organisation,

@@ -9,14 +9,15 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/host/membership"
 	"github.com/fengqiao/fengqiao/node/internal/host/words"
-	"github.com/fengqiao/fengqiao/node/service"
 )
 
 // Joiner brings a box into its county.
 type Joiner struct {
-	box    *service.Box
+	box    *assembly.Box
 	county *membership.County
 	path   string // of the kept request
 
@@ -28,7 +29,7 @@ type Joiner struct {
 }
 
 // New returns the joiner of the box in dir, with any request from before a restart.
-func New(box *service.Box, county *membership.County, dir string) (*Joiner, error) {
+func New(box *assembly.Box, county *membership.County, dir string) (*Joiner, error) {
 	j := &Joiner{box: box, county: county, path: filepath.Join(dir, joinFile), wake: make(chan struct{}, 1)}
 	state := j.State
 	box.County.Joining.Store(&state)
@@ -40,7 +41,7 @@ func New(box *service.Box, county *membership.County, dir string) (*Joiner, erro
 // box would lose sight of its own matters.
 func (j *Joiner) Found(ctx context.Context, listen string, addresses []string) error {
 	if own := j.box.Organisation(); own != "" && j.county.Member() == nil && !j.box.IsCounty(own) {
-		return &service.CountyError{Code: "not_the_county", Text: words.Format(
+		return &policy.CountyError{Code: "not_the_county", Text: words.Format(
 			"县级联网要由县中心的机器建立，本机属于“%s”，没有做任何改动。请在县中心的机器上（首次设置时选县）执行 county create，再用 county token --for %s 给本机开入网码，在本机 join；现有事项会一并带入",
 			"a county is made on the county's own box; this one belongs to %s and nothing was changed. "+
 				"Run \"county create\" on a box that was set up for the county, "+
@@ -56,7 +57,7 @@ func (j *Joiner) Found(ctx context.Context, listen string, addresses []string) e
 		return words.Explain(cluster.ErrMember)
 	}
 	return j.county.Enter(func(config cluster.Config) (*cluster.Member, error) {
-		if err := j.box.PublishVillages(ctx); err != nil {
+		if err := j.box.System.Lists.PublishVillages(ctx); err != nil {
 			return nil, err
 		}
 		// A county begins at the level of its founder, even if nothing has needed that level yet.

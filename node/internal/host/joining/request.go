@@ -15,8 +15,9 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope/disk"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/host/words"
-	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
 const (
@@ -108,21 +109,21 @@ func (j *Joiner) joinFirst(ctx context.Context, request *joinRequest) error {
 		return err
 	}
 	if j.box.Organisation() == "" {
-		return service.ErrNotSetUp
+		return errs.ErrNotSetUp
 	}
 	before := j.kept.Load()
 	if err := j.keepJoin(request); err != nil {
 		return err
 	}
 	err := j.tryJoin(ctx, request)
-	var said *service.CountyError
+	var said *policy.CountyError
 	switch {
 	case !errors.As(err, &said):
 		return err
 	case isFinal(said.Code):
 		return errors.Join(err, j.keepJoin(before))
 	}
-	return &service.CountyError{Code: said.Code, Text: *j.problem.Load()}
+	return &policy.CountyError{Code: said.Code, Text: *j.problem.Load()}
 }
 
 // isFinal reports whether a refusal needs a person.
@@ -146,14 +147,14 @@ func (j *Joiner) tryJoin(ctx context.Context, request *joinRequest) error {
 			return cluster.Join(ctx, config, t, request.Listen, request.Addresses)
 		})
 	}
-	if errors.Is(err, &service.CountyError{Code: "token_organisation"}) {
+	if errors.Is(err, &policy.CountyError{Code: "token_organisation"}) {
 		err = words.OtherOrganisation(t, j.box.Organisation())
 	}
 	if err == nil {
 		return j.keepJoin(nil)
 	}
 	problem := joinRetries
-	switch said := new(service.CountyError); {
+	switch said := new(policy.CountyError); {
 	case !errors.As(err, &said): // Anybody may read the problem, so the error itself goes to the log.
 		j.box.Log.Warn("joining the county failed", "err", err)
 	case isFinal(said.Code):

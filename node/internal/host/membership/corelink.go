@@ -7,9 +7,10 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster"
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/internal/core/diskspace"
+	"github.com/fengqiao/fengqiao/node/internal/core/files"
 	"github.com/fengqiao/fengqiao/node/internal/host/words"
-	"github.com/fengqiao/fengqiao/node/internal/inside"
-	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
 // serviceCountyWide is where a township fetches what the county set for all.
@@ -22,24 +23,24 @@ const serviceAudit = "audit"
 type coreLink struct{ *County }
 
 // The core finds this interface by a type assertion.
-var _ service.Steward = coreLink{}
+var _ files.Steward = coreLink{}
 
 func (c coreLink) connect() {
 	c.Handle(serviceCountyWide, c.box.Shared.Serve)
 	c.box.Shared.Connect(func(ctx context.Context, box envelope.Hash, talk func(net.Conn) error) error {
 		return c.Call(ctx, box, serviceCountyWide, talk)
 	})
-	c.Handle(serviceAudit, c.box.ServeAuditCopy)
-	c.box.ConnectAuditCopy(func(ctx context.Context, box envelope.Hash, talk func(net.Conn) error) error {
+	c.Handle(serviceAudit, c.box.System.Upkeep.ServeAuditCopy)
+	c.box.System.Upkeep.ConnectAuditCopy(func(ctx context.Context, box envelope.Hash, talk func(net.Conn) error) error {
 		return c.CallOptional(ctx, box, serviceAudit, talk)
 	})
-	c.box.ConnectRoad(c.road)
+	c.box.Features.Citizens.ConnectRoad(c.road)
 	c.box.ConnectCounty(c.Line)
 	c.box.ConnectLog(c)
 	c.box.ConnectReach(c)
 	c.box.ConnectCarriage(c)
 	c.box.ConnectLevel(c.Level)
-	inside.Of(c.box).Upkeep.ConnectLineCertificate(c.certificateEnds)
+	c.box.System.Upkeep.ConnectLineCertificate(c.certificateEnds)
 }
 
 // certificateEnds returns when the box's certificate in the county ends, or the zero time on a lone box.
@@ -90,14 +91,14 @@ func (c coreLink) Ask() {
 func (c coreLink) Agree(ctx context.Context, command []byte) error {
 	m := c.member.Load()
 	if m == nil {
-		return service.ErrNoCounty
+		return errs.ErrNoCounty
 	}
 	_, err := m.Agree(ctx, command)
 	switch cluster.Code(err) {
 	case "no_quorum", "not_leader":
-		return service.ErrNoQuorum
+		return errs.ErrNoQuorum
 	case "unknown_outcome":
-		return service.ErrUnknownOutcome
+		return errs.ErrUnknownOutcome
 	}
 	return words.Explain(err)
 }
@@ -165,7 +166,7 @@ func (c coreLink) Takes(box envelope.Hash, size int64) (takes, known bool) {
 		return false, false
 	}
 	v, known := m.Vitals(box, roomKnown)
-	return known && v.Takes(size, service.SpareRoom), known
+	return known && v.Takes(size, diskspace.SpareRoom), known
 }
 
 // Entrust implements service.Steward.

@@ -6,8 +6,9 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster"
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/host/words"
-	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
 // Open goes on as the member that the box is; a lone box is none.
@@ -43,7 +44,7 @@ func (c *County) Enter(how func(cluster.Config) (*cluster.Member, error)) error 
 		return err
 	}
 	if c.config.Organisation = c.box.Organisation(); c.config.Organisation == "" {
-		return service.ErrNotSetUp
+		return errs.ErrNotSetUp
 	}
 	if former := c.member.Load(); former != nil {
 		return c.enterAgain(former, how)
@@ -143,5 +144,5 @@ func (c *County) again(forget bool) {
 
 // Forget throws away what belongs to a generation of the county that is over.
 func Forget(dir string) error {
-	return cluster.Forget(filepath.Join(dir, Dir), historyOf(dir), func() error { return service.DropStore(dir) })
+	return cluster.Forget(filepath.Join(dir, Dir), historyOf(dir), func() error { return ledger.DropStore(dir) })
 }

@@ -9,8 +9,10 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/countylink"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/host/words"
-	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
 // Member returns the member without waiting. It is nil on a standalone box, and for a moment while the member reopens.
@@ -40,7 +42,7 @@ const turnLimit = 5 * time.Second
 // Joined returns the member, and waits for one that is reopening.
 func (c *County) Joined() (*cluster.Member, error) {
 	if c.box.Organisation() == "" {
-		return nil, service.ErrNotSetUp
+		return nil, errs.ErrNotSetUp
 	}
 	for end := time.Now().Add(turnLimit); ; time.Sleep(turnLimit / 100) {
 		m, before := c.Present()
@@ -82,7 +84,7 @@ func (c *County) FindBox(box string) (m *cluster.Member, origin envelope.Hash, e
 		found++
 	}
 	if found != 1 {
-		return nil, origin, &service.CountyError{Code: "which_box", Text: domain.Text{ZH: fmt.Sprintf("找到 %d 台“%s”，请写出箱号的前几位", found, box),
+		return nil, origin, &policy.CountyError{Code: "which_box", Text: domain.Text{ZH: fmt.Sprintf("找到 %d 台“%s”，请写出箱号的前几位", found, box),
 			EN: fmt.Sprintf("%d boxes are called %q, give the beginning of the box's number", found, box)}}
 	}
 	return m, origin, nil
@@ -109,16 +111,16 @@ func (c *County) Level() uint16 {
 const TwinFresh = 2 * time.Minute
 
 // Line is how the box stands to its county, for the desk.
-func (c *County) Line() (service.CountyLine, bool) {
+func (c *County) Line() (countylink.CountyLink, bool) {
 	m, before := c.Present()
 	if m == nil {
 		if before == nil {
-			return service.CountyLine{}, false
+			return countylink.CountyLink{}, false
 		}
-		return service.CountyLine{CutOff: time.Now(), Out: before.WaitsOut, In: before.WaitsIn}, true
+		return countylink.CountyLink{CutOff: time.Now(), Out: before.WaitsOut, In: before.WaitsIn}, true
 	}
 	b, err := m.Brief()
-	return service.CountyLine{
+	return countylink.CountyLink{
 		CutOff:  b.CutOff,
 		Failing: b.Failing,
 		Halted:  b.Halted != nil || err != nil,
@@ -137,7 +139,7 @@ func (c *County) Line() (service.CountyLine, bool) {
 }
 
 // Houses tells, by organisation, how the box with its seat is reached.
-func (c *County) Houses() map[string]service.HouseLine {
+func (c *County) Houses() map[string]countylink.TenantLink {
 	m := c.member.Load()
 	if m == nil {
 		return nil
@@ -146,9 +148,9 @@ func (c *County) Houses() map[string]service.HouseLine {
 	if err != nil {
 		return nil
 	}
-	out := map[string]service.HouseLine{}
+	out := map[string]countylink.TenantLink{}
 	for _, b := range s.Boxes {
-		line := service.HouseLine{Live: b.InReach(), Heard: words.Millis(b.Line.Heard), Waits: b.Vitals.Out}
+		line := countylink.TenantLink{Live: b.InReach(), Heard: words.Millis(b.Line.Heard), Waits: b.Vitals.Out}
 		for _, custodian := range b.Seats {
 			out[custodian] = line
 		}

@@ -13,8 +13,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster"
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/internal/inside"
-	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
+	"github.com/fengqiao/fengqiao/node/internal/core/timesource"
 )
 
 // Dir is the folder of the data directory that holds the member's certificate and log.
@@ -28,7 +28,7 @@ type Options struct {
 	Dir        string // the data directory
 	Version    string
 	Log        *slog.Logger
-	Clock      service.Clock // nil is the system's
+	Clock      timesource.Clock // nil is the system's
 	Dial       func(ctx context.Context, address string) (net.Conn, error)
 	LogEntries uint64          // see cluster.Config
 	Restart    func(why error) // closes the node and starts it again; it returns at once
@@ -36,7 +36,7 @@ type Options struct {
 
 // County is the box's membership of its county. A standalone box has one too, without a member.
 type County struct {
-	box     *service.Box
+	box     *assembly.Box
 	own     ownJournal
 	config  cluster.Config
 	restart func(why error)
@@ -49,7 +49,7 @@ type County struct {
 }
 
 // New connects a box to its membership. Handle and ReportWith come next, and then Open.
-func New(box *service.Box, o Options) *County {
+func New(box *assembly.Box, o Options) *County {
 	c := &County{box: box, own: ownJournal{box: box, dir: o.Dir}, restart: o.Restart}
 	c.config = cluster.Config{
 		Dir:         filepath.Join(o.Dir, Dir),
@@ -67,13 +67,13 @@ func New(box *service.Box, o Options) *County {
 		SayAgain:    box.Reissue,
 		Repeats:     box.RepeatsDone,
 		Again:       c.again,
-		Dial:        inside.Of(box).Dialer().County(o.Dial),
+		Dial:        box.Dialer().County(o.Dial),
 		Disk:        box.Disk,
 		Services:    map[string]cluster.Service{},
 		Needs:       box.NeededLevel,
-		Expect:      inside.Of(box).ExpectLevel,
+		Expect:      box.ExpectLevel,
 		LogEntries:  o.LogEntries,
-		Window:      box.JoinWindow,
+		Window:      box.Features.Citizens.JoinWindow,
 	}
 	if o.Clock != nil {
 		c.config.Clock = cluster.Clock{Now: func() time.Time { ms, _ := o.Clock.Now(); return time.UnixMilli(ms) }}

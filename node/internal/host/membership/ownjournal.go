@@ -7,12 +7,12 @@ import (
 	"github.com/fengqiao/fengqiao/cluster"
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/cluster/journal"
-	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
 )
 
 // ownJournal is what the box itself said, as the county reads it.
 type ownJournal struct {
-	box *service.Box
+	box *assembly.Box
 	dir string
 
 	mu      sync.Mutex

@@ -37,7 +37,7 @@ func (c *County) CallOptional(ctx context.Context, box envelope.Hash, service st
 // asUnsupported turns the refusal of a service into errors.ErrUnsupported if the other box runs another release.
 // A box of this release refuses too while it is starting, and no upgrade would help.
 func (c *County) asUnsupported(err error, build string, level uint16) error {
-	if cluster.NotServed(err) && (build != c.config.Build || level < envelope.Level) {
+	if errors.Is(err, cluster.ErrNotServed) && (build != c.config.Build || level < envelope.Level) {
 		return errors.ErrUnsupported
 	}
 	return err

@@ -10,14 +10,14 @@ import (
 	"github.com/fengqiao/fengqiao/cluster"
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/internal/host/membership"
 	"github.com/fengqiao/fengqiao/node/internal/host/words"
-	"github.com/fengqiao/fengqiao/node/service"
 )
 
 // Recoverer prepares and carries out recoveries from one box.
 type Recoverer struct {
-	box    *service.Box
+	box    *assembly.Box
 	county *membership.County
 
 	held        atomic.Pointer[[]string] // sheets of the first recovery code, until they are shown
@@ -25,10 +25,10 @@ type Recoverer struct {
 }
 
 // New returns the recoverer of a box, and connects it to the box's health and inbox.
-func New(box *service.Box, county *membership.County) *Recoverer {
+func New(box *assembly.Box, county *membership.County) *Recoverer {
 	r := &Recoverer{box: box, county: county}
-	box.ConnectRecovery(r.health)
-	box.ConnectLost(r.Lost)
+	box.System.Upkeep.ConnectRecovery(r.health)
+	box.Features.Conflicts.ConnectLost(r.Lost)
 	return r
 }
 

@@ -13,8 +13,9 @@ import (
 	"github.com/fengqiao/fengqiao/backup"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/internal/host/words"
-	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
 // uploadFile is an archive that came through the first-run page. It stays until the next start.
@@ -22,13 +23,13 @@ const uploadFile = "first-run-upload" + backup.Suffix
 
 // FirstRun restores on the first-run page of a running box. It implements upkeep.Restorer.
 type FirstRun struct {
-	box     *service.Box
+	box     *assembly.Box
 	dir     string
 	restart func(why error)
 }
 
 // NewFirstRun returns the restorer of the box in dir. After a restore it calls restart, which must return at once.
-func NewFirstRun(box *service.Box, dir string, restart func(why error)) FirstRun {
+func NewFirstRun(box *assembly.Box, dir string, restart func(why error)) FirstRun {
 	return FirstRun{box, dir, restart}
 }
 
@@ -123,7 +124,7 @@ func (r FirstRun) Restore(ctx context.Context, path, key string) error {
 }
 
 func wrong(field, code string, text domain.Text) error {
-	var e service.InputError
+	var e errs.InputError
 	e.Add(field, code, text.ZH, text.EN)
 	return &e
 }

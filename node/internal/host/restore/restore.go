@@ -12,11 +12,11 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/cluster/envelope/disk"
 	"github.com/fengqiao/fengqiao/cluster/journal"
-	"github.com/fengqiao/fengqiao/node/control"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/identity"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/internal/host/membership"
-	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/unstable/control"
+	"github.com/fengqiao/fengqiao/node/unstable/identity"
 )
 
 var errBlankRuns = &control.Problem{Text: domain.Text{
@@ -71,7 +71,7 @@ func unpack(
 		if err != nil {
 			return err
 		}
-		return service.MarkRestored(id, h.Created, trial)
+		return assembly.MarkRestored(id, h.Created, trial)
 	})
 }
 

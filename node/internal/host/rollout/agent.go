@@ -1,5 +1,5 @@
 // Package rollout is the service's side of an upgrade. It stages a signed file, has a backup made, asks root's installer
-// to take over, and on the county's box leads the other boxes through the same. See ../../../upgrade/DESIGN.md.
+// to take over, and on the county's box leads the other boxes through the same. See ../../../unstable/upgrade/DESIGN.md.
 package rollout
 
 import (
@@ -21,7 +21,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
-	"github.com/fengqiao/fengqiao/node/upgrade"
+	"github.com/fengqiao/fengqiao/node/unstable/upgrade"
 )
 
 // Box is what the agent needs of the box that it runs in.

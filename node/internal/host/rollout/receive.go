@@ -16,7 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/cluster/envelope/disk"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/upgrade"
+	"github.com/fengqiao/fengqiao/node/unstable/upgrade"
 )
 
 // The county's box opens a stream for each offer, and the other box answers it with a report. Both are JSON, so that releases may add

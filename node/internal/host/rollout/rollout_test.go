@@ -24,7 +24,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
-	"github.com/fengqiao/fengqiao/node/upgrade"
+	"github.com/fengqiao/fengqiao/node/unstable/upgrade"
 )
 
 // These tests run real agents and real installers on the clock of synctest. The boxes, their lines and systemd are stand-ins.

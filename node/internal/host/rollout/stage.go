@@ -16,7 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/diskspace"
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
-	"github.com/fengqiao/fengqiao/node/upgrade"
+	"github.com/fengqiao/fengqiao/node/unstable/upgrade"
 )
 
 // A program has its own name only once it is whole and checked. Before that it has one of these endings.

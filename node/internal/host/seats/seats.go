@@ -12,20 +12,20 @@ import (
 	"github.com/fengqiao/fengqiao/cluster"
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/internal/host/membership"
 	"github.com/fengqiao/fengqiao/node/internal/host/words"
-	"github.com/fengqiao/fengqiao/node/service"
 )
 
 // Keeper moves seats, and answers for those of one box.
 type Keeper struct {
-	box        *service.Box
+	box        *assembly.Box
 	county     *membership.County
 	restarting atomic.Bool // The box is about to rebuild its store.
 }
 
 // New returns the keeper of a box, and lets other members ask it.
-func New(box *service.Box, county *membership.County) *Keeper {
+func New(box *assembly.Box, county *membership.County) *Keeper {
 	k := &Keeper{box: box, county: county}
 	county.Handle(serviceSeat, k.tellServing)
 	return k
@@ -92,7 +92,7 @@ func (k *Keeper) servingAt(ctx context.Context, m *cluster.Member, box envelope.
 		return away
 	}
 	switch err := membership.Ask(ctx, m, box, serviceSeat, organisation, &s); {
-	case cluster.NotServed(err):
+	case errors.Is(err, cluster.ErrNotServed):
 		return serving{Why: words.Format("那台机器是旧版本或正在启动，不知道它是否已接手，请在那里登录试一试",
 			"that box runs an earlier release or is starting, and does not say whether it serves; try to sign in there")}
 	case err != nil:
@@ -140,10 +140,10 @@ func (k *Keeper) lackOfKeys(organisation string) domain.Text {
 }
 
 // Unserved reports each seat that this box holds without the keys.
-func (k *Keeper) Unserved() (failing []service.FailingCheck) {
+func (k *Keeper) Unserved() (failing []assembly.FailingCheck) {
 	for _, organisation := range k.box.Policy.Load().SeatsOf(k.box.ID.Origin(), k.box.Organisation()) {
 		if why := k.lackOfKeys(organisation); why.ZH != "" {
-			failing = append(failing, service.FailingCheck{Name: "seat", Title: CheckTitle, Text: why})
+			failing = append(failing, assembly.FailingCheck{Name: "seat", Title: CheckTitle, Text: why})
 		}
 	}
 	return failing

@@ -12,19 +12,21 @@ import (
 	"github.com/fengqiao/fengqiao/cluster"
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/internal/host/membership"
 	"github.com/fengqiao/fengqiao/node/internal/host/words"
-	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
 )
 
 // Carrier writes and reads those files on one box.
 type Carrier struct {
-	box    *service.Box
+	box    *assembly.Box
 	county *membership.County
 }
 
 // New returns the carrier of a box.
-func New(box *service.Box, county *membership.County) *Carrier {
+func New(box *assembly.Box, county *membership.County) *Carrier {
 	return &Carrier{box: box, county: county}
 }
 
@@ -34,7 +36,7 @@ func New(box *service.Box, county *membership.County) *Carrier {
 // CarryOut writes what the county has not ordered yet, for a box that has a
 // line.
 func (c *Carrier) CarryOut(ctx context.Context, out io.Writer) error {
-	return c.carry(out, service.StickUnsent, func(m *cluster.Member, write func([]byte) error) error {
+	return c.carry(out, upkeep.StickUnsent, func(m *cluster.Member, write func([]byte) error) error {
 		return m.Carry(ctx, func(_ envelope.Hash, _ int, command []byte) error { return write(command) })
 	})
 }
@@ -42,17 +44,17 @@ func (c *Carrier) CarryOut(ctx context.Context, out io.Writer) error {
 // CarryBack writes what the county agreed on from an entry on, for boxes that
 // have no line.
 func (c *Carrier) CarryBack(ctx context.Context, from uint64, out io.Writer) error {
-	return c.carry(out, service.StickAgreed, func(m *cluster.Member, write func([]byte) error) error {
+	return c.carry(out, upkeep.StickAgreed, func(m *cluster.Member, write func([]byte) error) error {
 		return words.Explain(m.HandOn(ctx, from, write))
 	})
 }
 
-func (c *Carrier) carry(out io.Writer, what service.Stick, items func(m *cluster.Member, write func([]byte) error) error) error {
+func (c *Carrier) carry(out io.Writer, what upkeep.Stick, items func(m *cluster.Member, write func([]byte) error) error) error {
 	m, err := c.county.Joined()
 	if err != nil {
 		return err
 	}
-	sealed, err := c.box.SealForCounty(out, what)
+	sealed, err := c.box.System.Upkeep.SealForCounty(out, what)
 	if err != nil {
 		return err
 	}
@@ -73,12 +75,12 @@ func (c *Carrier) BringIn(ctx context.Context, in io.Reader) (api.Carried, error
 	if err != nil {
 		return api.Carried{}, err
 	}
-	plain, what, err := c.box.OpenFromCounty(in)
+	plain, what, err := c.box.System.Upkeep.OpenFromCounty(in)
 	if err != nil {
-		return api.Carried{}, service.StickError(err)
+		return api.Carried{}, upkeep.StickError(err)
 	}
 	out := api.Carried{From: []string{}}
-	if what == service.StickAgreed {
+	if what == upkeep.StickAgreed {
 		err = eachItem(plain, cluster.MaxHanded, func(piece []byte) error {
 			news, err := m.TakeOver(ctx, piece)
 			out.Agreed += news
@@ -87,23 +89,23 @@ func (c *Carrier) BringIn(ctx context.Context, in io.Reader) (api.Carried, error
 		if out.Agreed > 0 {
 			c.county.Reopen() // its engine goes on from there
 		}
-		return out, service.StickError(err)
+		return out, upkeep.StickError(err)
 	}
 	err = eachItem(plain, envelope.MaxCommandBytes, func(command []byte) error { return c.bring(ctx, m, command, &out) })
-	return out, service.StickError(err)
+	return out, upkeep.StickError(err)
 }
 
 // bring takes one range; what is refused is counted, and the rest goes on.
 func (c *Carrier) bring(ctx context.Context, m *cluster.Member, command []byte, out *api.Carried) error {
 	cmd, err := envelope.DecodeCommand(command)
 	if err != nil || cmd.Range == nil {
-		return service.ErrNoStick
+		return upkeep.ErrNoStick
 	}
 	ops := len(cmd.Range.Ops)
 	out.Operations += ops
 	news, err := m.Bring(ctx, command)
 	switch {
-	case ctx.Err() != nil || errors.Is(err, service.ErrFull) || errors.Is(err, service.ErrStopping):
+	case ctx.Err() != nil || errors.Is(err, errs.ErrFull) || errors.Is(err, errs.ErrStopping):
 		return err
 	case err != nil:
 		c.box.Log.Warn("what was carried here is not taken", "origin", cmd.Range.Origin, "first", cmd.Range.First, "err", err)
@@ -129,11 +131,11 @@ func eachItem(in io.Reader, limit uint32, take func([]byte) error) error {
 		}
 		n := binary.BigEndian.Uint32(head[:])
 		if n > limit {
-			return service.ErrNoStick
+			return upkeep.ErrNoStick
 		}
 		item := make([]byte, n)
 		if _, err := io.ReadFull(body, item); err != nil {
-			return service.ErrNoStick
+			return upkeep.ErrNoStick
 		}
 		if err := take(item); err != nil {
 			return err

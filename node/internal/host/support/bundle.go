@@ -16,11 +16,12 @@ import (
 	"github.com/fengqiao/fengqiao/cluster"
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/host/membership"
 	"github.com/fengqiao/fengqiao/node/internal/host/words"
-	"github.com/fengqiao/fengqiao/node/service"
 )
 
 // Sources are what a bundle holds besides the box's own figures.
@@ -32,13 +33,13 @@ type Sources struct {
 
 // Bundler makes and fetches bundles.
 type Bundler struct {
-	box    *service.Box
+	box    *assembly.Box
 	county *membership.County
 	from   Sources
 }
 
 // New returns the bundler of a box, and lets the county's box ask it.
-func New(box *service.Box, county *membership.County, from Sources) *Bundler {
+func New(box *assembly.Box, county *membership.County, from Sources) *Bundler {
 	b := &Bundler{box: box, county: county, from: from}
 	county.Handle(serviceSupport, b.serveSupport)
 	return b
@@ -150,12 +151,12 @@ func (b *Bundler) ownBundle() ([]byte, error) {
 }
 
 var (
-	errNotCountys = &service.CountyError{Code: "not_the_county", Text: words.Format(
+	errNotCountys = &policy.CountyError{Code: "not_the_county", Text: words.Format(
 		"只有县中心的机器能取回别的机器的诊断包", "Only the county's box fetches the support bundle of another box.")}
-	errNoBundles = &service.CountyError{Code: "earlier_release", Text: words.Format(
+	errNoBundles = &policy.CountyError{Code: "earlier_release", Text: words.Format(
 		"这台机器还是旧版本，没有诊断包，请先升级；刚启动的请稍后再试",
 		"That box runs an earlier release, which makes no support bundle. Upgrade it first; if it has just started, try again.")}
-	errNoBundle = &service.CountyError{Code: "no_bundle", Text: words.Format(
+	errNoBundle = &policy.CountyError{Code: "no_bundle", Text: words.Format(
 		"没有取到诊断包。线路不通时，请该单位的系统管理员在“运行状态”下载",
 		"The support bundle did not arrive. While the line is down, its system administrator can download it under Health.")}
 )
@@ -188,7 +189,7 @@ func (b *Bundler) SupportBundle(ctx context.Context, box string) (name string, b
 		}
 		return err
 	})
-	if cluster.NotServed(err) {
+	if errors.Is(err, cluster.ErrNotServed) {
 		return "", nil, errNoBundles
 	}
 	if err != nil {

@@ -10,9 +10,10 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster"
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/internal/host/membership"
 	"github.com/fengqiao/fengqiao/node/internal/host/rollout"
-	"github.com/fengqiao/fengqiao/node/service"
 )
 
 // serviceUpgrade is paced as bulk data by the link.
@@ -20,7 +21,7 @@ const serviceUpgrade = "upgrade"
 
 // NewAgent returns the agent of a box, and lets the county's box reach it. It fills in o.Box and o.Jobs.
 // The agent asks web whether the box is ready.
-func NewAgent(box *service.Box, county *membership.County, web http.Handler, o rollout.Options) *rollout.Agent {
+func NewAgent(box *assembly.Box, county *membership.County, web http.Handler, o rollout.Options) *rollout.Agent {
 	o.Box, o.Jobs = upgradedBox{box, county, web}, &box.Added.Jobs
 	agent := rollout.New(o)
 	county.Handle(serviceUpgrade, agent.Serve)
@@ -29,7 +30,7 @@ func NewAgent(box *service.Box, county *membership.County, web http.Handler, o r
 
 // upgradedBox is the box and its county as the agent for upgrades sees them.
 type upgradedBox struct {
-	*service.Box
+	*assembly.Box
 	county *membership.County
 	web    http.Handler
 }
@@ -93,8 +94,12 @@ func (b upgradedBox) Members() (out []rollout.Member) {
 
 func (b upgradedBox) Call(ctx context.Context, box envelope.Hash, talk func(net.Conn) error) error {
 	err := b.county.Call(ctx, box, serviceUpgrade, talk)
-	if cluster.NotServed(err) {
+	if errors.Is(err, cluster.ErrNotServed) {
 		return errors.ErrUnsupported
 	}
 	return err
 }
+
+func (b upgradedBox) HurryNightly() error { return b.System.Upkeep.HurryNightly() }
+
+func (b upgradedBox) Nightly(lang string) api.Nightly { return b.System.Upkeep.Nightly(lang) }

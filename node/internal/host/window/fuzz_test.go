@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/internal/core/diskspace"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
-	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 // formBody writes a multipart form with the boundary "b" from names and values.

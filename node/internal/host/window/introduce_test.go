@@ -6,8 +6,8 @@ import (
 	"net"
 	"testing"
 
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
-	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 func TestOnlyItsCountyIntroducesATownship(t *testing.T) {

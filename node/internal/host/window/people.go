@@ -16,8 +16,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/lib/passwords"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
-	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 //go:embed pages

@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
-	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 var makeSample = flag.Bool("make", false, "store a sample of today's formats")

@@ -23,9 +23,9 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope/disk"
 	"github.com/fengqiao/fengqiao/node/internal/lib/media"
+	"github.com/fengqiao/fengqiao/node/internal/lib/photo"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
-	"github.com/fengqiao/fengqiao/node/photo"
-	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 // What one message may have.

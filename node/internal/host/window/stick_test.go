@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
-	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 // The newest file of answers counts, and a clock that was wrong once does not shut out the files after it.

@@ -11,7 +11,8 @@ import (
 	"github.com/fengqiao/fengqiao/cluster"
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
 // Format fills the same values into a text in both languages.
@@ -46,18 +47,18 @@ func Explain(err error) error {
 		}, true
 	}
 	if ok {
-		return &service.CountyError{Code: code, Text: text}
+		return &policy.CountyError{Code: code, Text: text}
 	}
 	return err
 }
 
 // Describe says an error in a language, or in both for "". It is empty for nil.
 func Describe(err error, lang string) string {
-	var known *service.CountyError
+	var known *policy.CountyError
 	switch {
 	case err == nil:
 		return ""
-	case errors.Is(err, service.ErrFull):
+	case errors.Is(err, errs.ErrFull):
 		return In(diskFull, lang)
 	case errors.As(Explain(err), &known):
 		return In(known.Text, lang)
@@ -66,13 +67,13 @@ func Describe(err error, lang string) string {
 }
 
 // Refusal returns the error of a code that has a sentence.
-func Refusal(code string) *service.CountyError {
-	return &service.CountyError{Code: code, Text: sentences[code]}
+func Refusal(code string) *policy.CountyError {
+	return &policy.CountyError{Code: code, Text: sentences[code]}
 }
 
 // OtherOrganisation refuses a token and names both codes, since either may have been mistyped.
 func OtherOrganisation(t cluster.Token, own string) error {
-	return &service.CountyError{Code: "token_organisation", Text: Format(
+	return &policy.CountyError{Code: "token_organisation", Text: Format(
 		"这个入网码是给别的单位的：它的代码是 %[1]s，本机是 %[2]s。请核对代码，为本单位另开一个（在县里执行 fengqiao county token --for %[2]s）",
 		"the token is for another organisation: its code is %[1]s, and this box has %[2]s. "+
 			"Check the codes, and make one for this box (at the county: fengqiao county token --for %[2]s)",

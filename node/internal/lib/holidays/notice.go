@@ -11,7 +11,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"github.com/fengqiao/fengqiao/node/domain/clock"
+	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 )
 
 // Notice is what a pasted text says about a year.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/6tail/lunar-go/calendar"
 
-	"github.com/fengqiao/fengqiao/node/domain/clock"
+	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 )
 
 // The present list of holidays (全国年节及纪念日放假办法) applies from firstYear. A calendar record holds no year after lastYear.

@@ -8,7 +8,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/fengqiao/fengqiao/node/charset"
+	"github.com/fengqiao/fengqiao/node/internal/lib/charset"
 )
 
 // withoutNULs drops the zero bytes that pad a text or stray into it, and keeps those of UTF-16 and of binary files.

@@ -8,7 +8,7 @@ import (
 	"path"
 	"strings"
 
-	"github.com/fengqiao/fengqiao/node/charset"
+	"github.com/fengqiao/fengqiao/node/internal/lib/charset"
 )
 
 // archive is an open ZIP file. Documents refer to its members without regard to case.

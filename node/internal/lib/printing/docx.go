@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/fengqiao/fengqiao/node/docx"
+	"github.com/fengqiao/fengqiao/node/internal/lib/docx"
 )
 
 func (p Printout) Word() ([]byte, error) {

@@ -3,7 +3,7 @@ package printing
 import (
 	"slices"
 
-	"github.com/fengqiao/fengqiao/node/chart"
+	"github.com/fengqiao/fengqiao/node/internal/lib/chart"
 )
 
 // Printout is one print: a form, or every document of one type.

@@ -4,7 +4,7 @@ import (
 	"image"
 	"strings"
 
-	"github.com/fengqiao/fengqiao/node/extract"
+	"github.com/fengqiao/fengqiao/node/internal/lib/extract"
 	"github.com/fengqiao/fengqiao/node/internal/lib/ocr"
 )
 

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"github.com/fengqiao/fengqiao/node/extract"
+	"github.com/fengqiao/fengqiao/node/internal/lib/extract"
 )
 
 func FuzzFilledFax(f *testing.F) {

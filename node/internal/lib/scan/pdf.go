@@ -7,7 +7,7 @@ import (
 	"io"
 	"path"
 
-	"github.com/fengqiao/fengqiao/node/extract"
+	"github.com/fengqiao/fengqiao/node/internal/lib/extract"
 )
 
 // deepestPDF is how many containers may lie around a PDF.

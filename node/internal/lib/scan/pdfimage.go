@@ -13,7 +13,7 @@ import (
 
 	"golang.org/x/image/ccitt"
 
-	"github.com/fengqiao/fengqiao/node/extract"
+	"github.com/fengqiao/fengqiao/node/internal/lib/extract"
 )
 
 // tiffPredictor is a way to store an image that cannot be told from plain pixels by their number.

@@ -9,7 +9,7 @@ import (
 
 	_ "golang.org/x/image/webp" // for image.Decode
 
-	"github.com/fengqiao/fengqiao/node/photo"
+	"github.com/fengqiao/fengqiao/node/internal/lib/photo"
 )
 
 const (

@@ -10,7 +10,7 @@ import (
 	"golang.org/x/image/bmp"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/extract"
+	"github.com/fengqiao/fengqiao/node/internal/lib/extract"
 	"github.com/fengqiao/fengqiao/node/internal/lib/office"
 )
 

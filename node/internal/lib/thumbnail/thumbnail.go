@@ -17,7 +17,7 @@ import (
 	_ "golang.org/x/image/webp"
 
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
-	"github.com/fengqiao/fengqiao/node/photo"
+	"github.com/fengqiao/fengqiao/node/internal/lib/photo"
 )
 
 const mostPixels = 52_000_000 // of what a phone takes

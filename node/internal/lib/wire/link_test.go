@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/fengqiao/fengqiao/node/seal"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
 func TestLinksThatPeopleKeptStillOpen(t *testing.T) {

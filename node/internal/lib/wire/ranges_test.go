@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/fengqiao/fengqiao/node/seal"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
 func TestWordsAreFetchedWithoutTheirFilm(t *testing.T) {

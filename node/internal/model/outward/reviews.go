@@ -5,8 +5,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/model/letters"
-	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 // Review is the decision of a higher organ on a petition, in fixed sentences.

@@ -83,7 +83,7 @@ func beginWith(b *apptest.Box, who, list string, archive []byte) (api.Import, er
 		b.T.Fatal(err)
 	}
 	if archive != nil {
-		after, err := b.PutBundle(b.People[who], job.ID, bytes.NewReader(archive))
+		after, err := b.System.Lists.PutBundle(b.People[who], job.ID, bytes.NewReader(archive))
 		if err != nil {
 			return job, err
 		}
@@ -97,7 +97,7 @@ func commit1(b *apptest.Box, id string) api.Import {
 	job, err := b.CommitImport(context.Background(), b.People["duty"], id)
 	for err == nil && job.State == "running" {
 		time.Sleep(10 * time.Millisecond)
-		job, err = b.ImportJob(b.People["duty"], id)
+		job, err = b.System.Lists.ImportJob(b.People["duty"], id)
 	}
 	if err != nil {
 		b.T.Fatal(err)
@@ -246,7 +246,7 @@ func TestBadArchives(t *testing.T) {
 		if left := spooled(t, b.Dir); len(left) > 0 {
 			t.Errorf("%s: left %v", name, left)
 		}
-		if after, err := b.ImportJob(b.People["duty"], job.ID); err != nil || after.Files != nil || after.State != "mapping" {
+		if after, err := b.System.Lists.ImportJob(b.People["duty"], job.ID); err != nil || after.Files != nil || after.State != "mapping" {
 			t.Errorf("%s: the job has %+v (%v)", name, after.Files, err)
 		}
 	}
@@ -289,12 +289,12 @@ func TestWrongNamesOfScans(t *testing.T) {
 		[]byte("案号,案件名称,纠纷类别,调解委员会,申请人,被申请人,附件\n旧1,采光,0201,枫桥镇人民调解委员会,甲某,乙某,甲\n"),
 	)
 	if err == nil {
-		job, err = b.PutBundle(b.People["duty"], job.ID, bytes.NewReader(two))
+		job, err = b.System.Lists.PutBundle(b.People["duty"], job.ID, bytes.NewReader(two))
 	}
 	if err != nil || job.State != "checked" || job.Files.Used != 1 {
 		t.Errorf("%+v %v", job.Errors, err)
 	}
-	if _, err := b.PutBundle(b.People["leader"], job.ID, bytes.NewReader(two)); !errors.Is(err, errs.ErrNotFound) {
+	if _, err := b.System.Lists.PutBundle(b.People["leader"], job.ID, bytes.NewReader(two)); !errors.Is(err, errs.ErrNotFound) {
 		t.Errorf("another's job: %v", err)
 	}
 	roster, err := b.BeginImport(b.People["duty"], lists.ListRosters, "r.csv", []byte("日期,班次\n2026-03-05,白班\n"))
@@ -302,7 +302,7 @@ func TestWrongNamesOfScans(t *testing.T) {
 		t.Fatal(err)
 	}
 	var wrong *errs.InputError
-	if _, err := b.PutBundle(b.People["duty"], roster.ID, bytes.NewReader(two)); !errors.As(err, &wrong) ||
+	if _, err := b.System.Lists.PutBundle(b.People["duty"], roster.ID, bytes.NewReader(two)); !errors.As(err, &wrong) ||
 		wrong.Fields[0].Code != "no_files" {
 		t.Errorf("a roster with attachments: %v", err)
 	}
@@ -323,7 +323,7 @@ func TestLostArchiveUndoesTheImport(t *testing.T) {
 	if err != nil || job.State != "checked" {
 		t.Fatal(job.Errors, err)
 	}
-	j, err := b.Job(b.People["duty"], job.ID)
+	j, err := b.System.Lists.Job(b.People["duty"], job.ID)
 	if err != nil {
 		t.Fatal(err)
 	}

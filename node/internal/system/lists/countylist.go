@@ -13,7 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
-	"github.com/fengqiao/fengqiao/node/store"
+	"github.com/fengqiao/fengqiao/node/internal/core/store"
 )
 
 // In a county, only a township's own box may write its villages. The county therefore publishes

@@ -20,7 +20,7 @@ func TestDivisionsAreShownFirst(t *testing.T) {
 	how := lists.DivisionReading{Dry: true}
 	read := func(changed int) {
 		t.Helper()
-		counts, err := b.ReadDivisionList(ctx, admin, "区划.csv", table, how)
+		counts, err := b.System.Lists.ReadDivisionList(ctx, admin, "区划.csv", table, how)
 		if err != nil || counts.New != changed {
 			t.Fatalf("%+v %+v %v", counts, counts.Read, err)
 		}

@@ -14,7 +14,7 @@ func TestImportsForgetTheirCells(t *testing.T) {
 	c := newClerk(t)
 	const table = "名称,村社,households\n后山," + fixture.Village + ",闻人秋棠，3\n"
 	quotes := func(job api.Import) bool {
-		page, err := c.box.ImportJob(c.who, job.ID)
+		page, err := c.box.System.Lists.ImportJob(c.who, job.ID)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -94,7 +94,7 @@ func TestEveryStageIsReached(t *testing.T) {
 		records.KindMediation: "案件名称,纠纷类别,调解委员会\n界址,邻里," + fixture.Fengqiao + "-C01",
 	}
 	for kind, head := range heads {
-		l, err := b.ListOf(b.Policy.Load(), kind, nil)
+		l, err := b.System.Lists.ListOf(b.Policy.Load(), kind, nil)
 		if err != nil || len(l.Stages) < 4 {
 			t.Fatalf("%s: %d stages, %v", kind, len(l.Stages), err)
 		}

@@ -28,7 +28,7 @@ func tried(b *apptest.Box, who, list, table string) (*lists.ImportJob, api.Impor
 	if err != nil {
 		b.T.Fatalf("%s: %v", table, err)
 	}
-	j, err := b.Job(c, job.ID)
+	j, err := b.System.Lists.Job(c, job.ID)
 	if err != nil {
 		b.T.Fatal(err)
 	}
@@ -195,7 +195,7 @@ func TestOneAnswerForAWord(t *testing.T) {
 		t.Fatalf("%+v %+v", job.Questions, job.Errors)
 	}
 	q := job.Questions[0]
-	job, err := b.CheckImport(duty, job.ID, api.MappingInput{Answers: map[string]map[string]string{q.Field: {q.Value: "01"}}})
+	job, err := b.System.Lists.CheckImport(duty, job.ID, api.MappingInput{Answers: map[string]map[string]string{q.Field: {q.Value: "01"}}})
 	if err != nil || job.State != "checked" || len(job.Questions) != 0 {
 		t.Fatalf("%+v %v", job.Errors, err)
 	}
@@ -218,7 +218,8 @@ func TestOneValueForATable(t *testing.T) {
 	if err == nil || len(job.Questions) != 1 || job.Questions[0].Field != "committee" || job.Questions[0].Value != "" {
 		t.Fatalf("%+v %v", job.Questions, err)
 	}
-	job, err = b.CheckImport(duty, job.ID, api.MappingInput{Answers: map[string]map[string]string{"committee": {"": fixture.Committee}}})
+	job, err = b.System.Lists.CheckImport(duty, job.ID,
+		api.MappingInput{Answers: map[string]map[string]string{"committee": {"": fixture.Committee}}})
 	if err != nil || job.State != "checked" {
 		t.Fatalf("%+v %v", job.Errors, err)
 	}
@@ -250,11 +251,12 @@ func TestRetiredMediators(t *testing.T) {
 	if len(job.Questions) != 1 || job.Questions[0].Choices[0].Value != lists.KeptName {
 		t.Fatalf("%+v", job.Questions)
 	}
-	job, err := b.CheckImport(duty, job.ID, api.MappingInput{Answers: map[string]map[string]string{"assigned": {"王老根": lists.KeptName}}})
+	job, err := b.System.Lists.CheckImport(duty, job.ID,
+		api.MappingInput{Answers: map[string]map[string]string{"assigned": {"王老根": lists.KeptName}}})
 	if err != nil || job.State != "checked" {
 		t.Fatalf("%+v %v", job.Errors, err)
 	}
-	j, err := b.Job(duty, job.ID)
+	j, err := b.System.Lists.Job(duty, job.ID)
 	if err != nil || j.Rows[0].In.Fields[lists.FieldFormer] != "王老根" ||
 		fmt.Sprint(j.Rows[0].In.Fields["assigned"]) != fmt.Sprint([]string{duty.User.String()}) {
 		t.Errorf("%+v %v", j.Rows[0].In.Fields, err)
@@ -281,7 +283,8 @@ func TestAnswersFindTheirWord(t *testing.T) {
 		if !known {
 			caller = b.Admin(c.who)
 		}
-		job, err := b.CheckImport(caller, job.ID, api.MappingInput{Answers: map[string]map[string]string{c.field: {c.word: c.meaning}}})
+		job, err := b.System.Lists.CheckImport(caller, job.ID,
+			api.MappingInput{Answers: map[string]map[string]string{c.field: {c.word: c.meaning}}})
 		if err != nil || job.State != "checked" {
 			t.Errorf("%s: %+v %v", c.table, job.Errors, err)
 		}

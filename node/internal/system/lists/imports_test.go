@@ -14,10 +14,10 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 	"github.com/fengqiao/fengqiao/node/internal/system/lists"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
-	"github.com/fengqiao/fengqiao/node/sheet"
 )
 
 func listed(b *apptest.Box) int {
@@ -82,11 +82,11 @@ func TestRunningImportIsNotUndone(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	b.Lifecycle.Unsettled.Store(true)
-	b.ImportJobs.Running.Lock()
+	b.System.Lists.ImportJobs.Running.Lock()
 	if err := b.Added.Jobs.RunNow(t.Context(), "disk.reserve"); err != nil || !b.Lifecycle.Unsettled.Load() {
 		t.Errorf("settled under a running import, %v", err)
 	}
-	b.ImportJobs.Running.Unlock()
+	b.System.Lists.ImportJobs.Running.Unlock()
 	if err := b.Added.Jobs.RunNow(t.Context(), "disk.reserve"); err != nil || b.Lifecycle.Unsettled.Load() {
 		t.Errorf("not settled after it, %v", err)
 	}
@@ -104,7 +104,7 @@ func TestImportCutByACrash(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	j, err := b.Job(duty, job.ID)
+	j, err := b.System.Lists.Job(duty, job.ID)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -118,7 +118,7 @@ func TestImportCutByACrash(t *testing.T) {
 		nil,
 	)
 	if err == nil {
-		err = b.WriteRows(context.Background(), duty, j)
+		err = b.System.Lists.WriteRows(context.Background(), duty, j)
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -214,7 +214,8 @@ func TestUndoneListsComeAgain(t *testing.T) {
 func TestOwnKindIsExported(t *testing.T) {
 	t.Parallel()
 	b, ctx := apptest.New(t), context.Background()
-	if out, err := b.PutDefinition(ctx, b.Admin(domain.RoleSystemAdmin), api.DefinitionInput{YAML: fixture.ManualKind(t)}); err != nil ||
+	if out, err := b.Features.MasterData.PutDefinition(ctx, b.Admin(domain.RoleSystemAdmin),
+		api.DefinitionInput{YAML: fixture.ManualKind(t)}); err != nil ||
 		!out.Adopted {
 		t.Fatalf("%+v %v", out, err)
 	}

@@ -8,9 +8,9 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 	"github.com/fengqiao/fengqiao/node/internal/system/lists"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
-	"github.com/fengqiao/fengqiao/node/sheet"
 )
 
 // TestMistakesComeBackMended: the workbook with marked cells holds all that gives
@@ -61,7 +61,7 @@ func TestMistakesComeBackMended(t *testing.T) {
 		t.Fatalf("%+v", job.Errors)
 	}
 	var marked bytes.Buffer
-	if err := b.ImportMistakes(&marked, leader, job.ID); err != nil {
+	if err := b.System.Lists.ImportMistakes(&marked, leader, job.ID); err != nil {
 		t.Fatal(err)
 	}
 	again := begin("待改正.xlsx", marked.Bytes())
@@ -70,7 +70,7 @@ func TestMistakesComeBackMended(t *testing.T) {
 		t.Fatalf("unmended: %+v %+v %+v", again.Errors, last, again.Notes)
 	}
 	var twice bytes.Buffer
-	if err := b.ImportMistakes(&twice, leader, again.ID); err != nil {
+	if err := b.System.Lists.ImportMistakes(&twice, leader, again.ID); err != nil {
 		t.Fatal(err)
 	}
 	if third := begin("待改正.xlsx", twice.Bytes()); third.ErrorCount != 2 || len(third.Columns) != len(again.Columns) {
@@ -138,7 +138,7 @@ func TestTemplatesFilledIn(t *testing.T) {
 			}
 			who.Lang = lang
 			var file bytes.Buffer
-			if err := b.ImportTemplate(&file, who, c.list); err != nil {
+			if err := b.System.Lists.ImportTemplate(&file, who, c.list); err != nil {
 				t.Fatalf("%s: %v", c.list, err)
 			}
 			book := sheet.Book{Sheet: "a", Header: headerOf(t, file.Bytes())}

@@ -105,7 +105,7 @@ func TestTemplatesAreToldApart(t *testing.T) {
 	b := apptest.New(t)
 	seen := map[string]bool{}
 	for _, id := range []string{lists.ListPeople, lists.ListStations, lists.ListRosters, records.KindEvent, records.KindMediation} {
-		name := b.TemplateName(b.People["duty"], id)
+		name := b.System.Lists.TemplateName(b.People["duty"], id)
 		if seen[name] || len(name) <= len("导入模板.xlsx") {
 			t.Errorf("%s: %s", id, name)
 		}

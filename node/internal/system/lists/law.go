@@ -10,16 +10,16 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/fengqiao/fengqiao/node/charset"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/extract"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/lib/charset"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lib/extract"
+	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 	"github.com/fengqiao/fengqiao/node/internal/lib/statute"
-	"github.com/fengqiao/fengqiao/node/sheet"
 	characters "github.com/fengqiao/fengqiao/search/fold"
 )
 

@@ -10,15 +10,11 @@ import (
 // Lists are the tables that the box takes and gives.
 type Lists struct {
 	*view.Views
-	Released
+
+	ImportJobs ImportJobs
 
 	moving     MoveIn
 	countyList *facts.Set
-}
-
-// Released holds the fields that are also fields of service.Box. A new field belongs in Lists.
-type Released struct {
-	ImportJobs ImportJobs
 }
 
 // New stands on the layer below, and adds its work there.

@@ -17,12 +17,12 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/store"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/system/lists"
 	"github.com/fengqiao/fengqiao/node/internal/system/people"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
-	"github.com/fengqiao/fengqiao/node/store"
 )
 
 const (
@@ -48,7 +48,7 @@ func bring(b *apptest.Box, c policy.Caller, id, name, data string) api.Import {
 	}
 	for job.State == "running" {
 		time.Sleep(10 * time.Millisecond)
-		if job, err = b.ImportJob(c, job.ID); err != nil {
+		if job, err = b.System.Lists.ImportJob(c, job.ID); err != nil {
 			b.T.Fatal(err)
 		}
 	}
@@ -78,7 +78,7 @@ func TestListsOfMasterData(t *testing.T) {
 	if len(first) != 3 || first[0].Username != "yang01" || first[0].Name != "杨光照" {
 		t.Fatalf("first passwords: %+v", first)
 	}
-	if again, err := b.ImportJob(b.Admin(domain.RoleSecurityAdmin), jobs[2].ID); err != nil || len(again.FirstPasswords) > 0 {
+	if again, err := b.System.Lists.ImportJob(b.Admin(domain.RoleSecurityAdmin), jobs[2].ID); err != nil || len(again.FirstPasswords) > 0 {
 		t.Fatalf("first passwords are shown twice: %+v %v", again, err)
 	}
 	s, err := b.SignIn(context.Background(), "yang01", first[0].Password, people.Origin{Address: "10.0.0.5"})
@@ -93,7 +93,7 @@ func TestListsOfMasterData(t *testing.T) {
 	if len(c.Grants) != 2 || c.Grants[0] != want[0] || c.Grants[1] != want[1] {
 		t.Fatalf("%v", c.Grants)
 	}
-	roster, err := b.Roster(b.People["duty"], 0, 0)
+	roster, err := b.Features.Duty.Roster(b.People["duty"], 0, 0)
 	if err != nil || len(roster.Items) != 2 || roster.Items[0].Leader.Name != "测试leader" || len(roster.Items[1].Staff) != 2 {
 		t.Fatalf("%+v %v", roster.Items, err)
 	}
@@ -145,7 +145,7 @@ func TestCommitteeMembersAreAList(t *testing.T) {
 	) {
 		t.Errorf("a member meets another committee's case: %v", err)
 	}
-	sheet, err := b.ExportFor(ctx, lists.ListPeople, "换届核对")
+	sheet, err := b.System.Lists.ExportFor(ctx, lists.ListPeople, "换届核对")
 	if err != nil || !strings.Contains(fmt.Sprint(sheet.Rows), "老杨调解室") && !strings.Contains(fmt.Sprint(sheet.Rows), fixture.Fengqiao+"-C11") {
 		t.Errorf("%v %v", sheet.Rows, err)
 	}
@@ -165,7 +165,7 @@ func TestUndoOfPeople(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := b.ChangePassword(ctx, s, policy.Caller{Subject: domain.Subject{User: s.User}}, jobs[2].FirstPasswords[0].Password,
+	if err := b.System.People.ChangePassword(ctx, s, policy.Caller{Subject: domain.Subject{User: s.User}}, jobs[2].FirstPasswords[0].Password,
 		"another-9-word"); err != nil {
 		t.Fatal(err)
 	}
@@ -385,11 +385,11 @@ func TestImportTakesWhatItsStepNames(t *testing.T) {
 			"    fields: [{key: title}, {key: damage, value: leg}]\n",
 		1,
 	)
-	out, err := b.PutDefinition(context.Background(), b.Admin(domain.RoleSystemAdmin), api.DefinitionInput{YAML: kind})
+	out, err := b.Features.MasterData.PutDefinition(context.Background(), b.Admin(domain.RoleSystemAdmin), api.DefinitionInput{YAML: kind})
 	if err != nil || !out.Adopted {
 		t.Fatalf("%+v %v", out, err)
 	}
-	l, err := b.ListOf(b.Policy.Load(), fixture.Fengqiao+"/bench", nil)
+	l, err := b.System.Lists.ListOf(b.Policy.Load(), fixture.Fengqiao+"/bench", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -433,7 +433,7 @@ func bringEverything(t *testing.T, files, want map[string][]byte) {
 		c := b.Technician()
 		switch id {
 		case lists.ListDivisions:
-			if _, err := b.ImportDivisionList(context.Background(), b.Technician(), "divisions", files[id]); err != nil {
+			if _, err := b.System.Lists.ImportDivisionList(context.Background(), b.Technician(), "divisions", files[id]); err != nil {
 				t.Fatal(err)
 			}
 			continue

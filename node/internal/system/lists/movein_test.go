@@ -61,13 +61,13 @@ func listOfMove(b *apptest.Box, m api.MoveIn, kind string) api.MoveInList {
 // brought has callers bring the move, and waits for its end.
 func brought(b *apptest.Box, callers ...policy.Caller) api.MoveIn {
 	b.T.Helper()
-	if _, err := b.BringMove(callers...); err != nil {
+	if _, err := b.System.Lists.BringMove(callers...); err != nil {
 		b.T.Fatal(err)
 	}
-	if err := b.WaitMove(b.T.Context()); err != nil {
+	if err := b.System.Lists.WaitMove(b.T.Context()); err != nil {
 		b.T.Fatal(err)
 	}
-	return b.MoveIn(callers[0])
+	return b.System.Lists.MoveIn(callers[0])
 }
 
 // TestMoveIn: all lists of a system are tried together, nothing is written before
@@ -77,9 +77,9 @@ func TestMoveIn(t *testing.T) {
 	b := apptest.New(t)
 	duty, security, system := b.People["duty"], b.Admin(domain.RoleSecurityAdmin), b.Admin(domain.RoleSystemAdmin)
 	before := written(b)
-	m, err := b.AddToMove(duty, "导出.zip", packed(t, oldSystem))
+	m, err := b.System.Lists.AddToMove(duty, "导出.zip", packed(t, oldSystem))
 	if err == nil {
-		m, err = b.CheckMove(duty)
+		m, err = b.System.Lists.CheckMove(duty)
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -118,7 +118,7 @@ func TestMoveIn(t *testing.T) {
 	if m = brought(b, security); listOfMove(b, m, lists.ListPeople).State != records.ImportDone || m.Problem != "" {
 		t.Fatalf("%+v", m)
 	}
-	people, err := b.ImportJob(security, listOfMove(b, m, lists.ListPeople).ID)
+	people, err := b.System.Lists.ImportJob(security, listOfMove(b, m, lists.ListPeople).ID)
 	if err != nil || len(people.FirstPasswords) != 3 {
 		t.Errorf("%+v %v", people.FirstPasswords, err)
 	}
@@ -132,7 +132,7 @@ func TestMoveIn(t *testing.T) {
 	// The same files again bring nothing twice, also after a restart.
 	b.Stop()
 	b.Start()
-	if m, err = b.AddToMove(duty, "导出.zip", packed(t, oldSystem)); err != nil {
+	if m, err = b.System.Lists.AddToMove(duty, "导出.zip", packed(t, oldSystem)); err != nil {
 		t.Fatal(err)
 	}
 	for _, l := range m.Lists {
@@ -159,11 +159,11 @@ func TestExportsMoveIn(t *testing.T) {
 	b := apptest.New(t)
 	bring(b, b.People["duty"], records.KindEvent, "事件.csv", movedEvents)
 	for i, id := range b.Exports() {
-		m, err := b.AddToMove(b.People["duty"], fmt.Sprintf("%02d-%s.csv", i+1, id), b.ExportCSV(id))
+		m, err := b.System.Lists.AddToMove(b.People["duty"], fmt.Sprintf("%02d-%s.csv", i+1, id), b.ExportCSV(id))
 		if err != nil {
 			t.Fatal(err)
 		}
-		_, brings := b.ListOf(b.Policy.Load(), id, nil)
+		_, brings := b.System.Lists.ListOf(b.Policy.Load(), id, nil)
 		at := slices.IndexFunc(m.Kinds, func(k api.ImportKind) bool { return k.ID == id })
 		if brings == nil && !slices.ContainsFunc(m.Lists, func(l api.MoveInList) bool { return l.Kind == id && l.Sure }) &&
 			!strings.HasPrefix(m.Strange[len(m.Strange)-1].Why, "“"+m.Kinds[at].Title+"”表中没有数据") {
@@ -183,11 +183,11 @@ func TestMoveStopsWhereItIsWrong(t *testing.T) {
 	root, duty := b.Technician(), b.People["duty"]
 	wrong := "编号,事件名称,事件大类,状态\n旧-1,路灯,其他,谁知道呢\n"
 	for name, body := range map[string]string{"调委会.csv": committeesCSV, "事件.csv": wrong} {
-		if _, err := b.AddToMove(duty, name, []byte(body)); err != nil {
+		if _, err := b.System.Lists.AddToMove(duty, name, []byte(body)); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if _, err := b.CheckMove(duty); err != nil {
+	if _, err := b.System.Lists.CheckMove(duty); err != nil {
 		t.Fatal(err)
 	}
 	m := brought(b, duty, root)
@@ -195,10 +195,10 @@ func TestMoveStopsWhereItIsWrong(t *testing.T) {
 		!strings.Contains(m.Problem, "事件") {
 		t.Fatalf("%+v", m)
 	}
-	if _, err := b.AddToMove(duty, "事件.csv", []byte(strings.Replace(wrong, "谁知道呢", "办理中", 1))); err != nil {
+	if _, err := b.System.Lists.AddToMove(duty, "事件.csv", []byte(strings.Replace(wrong, "谁知道呢", "办理中", 1))); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := b.CheckMove(duty); err != nil {
+	if _, err := b.System.Lists.CheckMove(duty); err != nil {
 		t.Fatal(err)
 	}
 	if m = brought(b, duty, root); listOfMove(b, m, records.KindEvent).State != records.ImportDone || m.Problem != "" || len(m.Lists) != 2 {
@@ -214,9 +214,9 @@ func TestMoveByOneAdministrator(t *testing.T) {
 	files := maps.Clone(oldSystem)
 	files["空表.csv"] = "事件名称,事件大类,状态\n"
 	system := b.Admin(domain.RoleSystemAdmin)
-	m, err := b.AddToMove(system, "导出.zip", packed(t, files))
+	m, err := b.System.Lists.AddToMove(system, "导出.zip", packed(t, files))
 	if err == nil {
-		m, err = b.CheckMove(system)
+		m, err = b.System.Lists.CheckMove(system)
 	}
 	if err != nil || len(m.Lists) != 6 || len(m.Strange) != 2 {
 		t.Fatalf("%+v %v", m, err)

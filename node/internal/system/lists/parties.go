@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
-	"github.com/fengqiao/fengqiao/node/sheet"
+	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 )
 
 // Registers write several people of a matter into one cell, or on rows of

@@ -6,7 +6,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
-	"github.com/fengqiao/fengqiao/node/sheet"
+	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 )
 
 // Pictures of a workbook come along as attachments of the row where they

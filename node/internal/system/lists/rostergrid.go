@@ -9,7 +9,7 @@ import (
 	"golang.org/x/text/width"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/sheet"
+	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 )
 
 // A roster may have a column for each day. Its rows are then people with 白 or 夜 in their cells, or shifts with names in theirs.

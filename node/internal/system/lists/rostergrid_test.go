@@ -36,7 +36,8 @@ func TestRosterWithAColumnForEachDay(t *testing.T) {
 		t.Fatalf("nobody is asked who leads: %+v", job.Questions)
 	}
 	answers := map[string]map[string]string{"leader": {"": "a_leader"}, "slot": {"中": "night"}}
-	if job, err = c.box.CheckImport(c.who, job.ID, api.MappingInput{Answers: answers}); err != nil || c.commit(job).State != "done" {
+	if job, err = c.box.System.Lists.CheckImport(c.who, job.ID, api.MappingInput{Answers: answers}); err != nil ||
+		c.commit(job).State != "done" {
 		t.Fatal(job.Errors, err)
 	}
 	c.holds("rosters", columns, names.Replace("2031-03-01 丙 甲 | 2031-03-02 丙 甲"))

@@ -41,7 +41,8 @@ func TestEachTrialAsksBeforeRecentRowsBecomeHistory(t *testing.T) {
 			if len(job.Questions) != 1 || job.Questions[0].Rows != 1 {
 				t.Fatalf("%s: asked %+v: %v", heading, job.Questions, job.Errors)
 			}
-			job, err := c.box.CheckImport(c.who, job.ID, api.MappingInput{Answers: map[string]map[string]string{"state": {"≤60": answer}}})
+			job, err := c.box.System.Lists.CheckImport(c.who, job.ID,
+				api.MappingInput{Answers: map[string]map[string]string{"state": {"≤60": answer}}})
 			if err != nil || len(job.Questions) != 0 || job.Totals.Open != open || c.commit(job).State != "done" {
 				t.Fatalf("%s: %+v: %v", answer, job, err)
 			}

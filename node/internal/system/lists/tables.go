@@ -16,8 +16,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 	"github.com/fengqiao/fengqiao/node/internal/model/roster"
-	"github.com/fengqiao/fengqiao/node/sheet"
 )
 
 // List is a table that the box takes and gives: old matters of a kind,

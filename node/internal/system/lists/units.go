@@ -8,7 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
-	"github.com/fengqiao/fengqiao/node/sheet"
+	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 )
 
 // organisationRow turns a row of stations, grids or committees into the input that creates the unit.

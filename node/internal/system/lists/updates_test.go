@@ -169,13 +169,13 @@ func TestRegisterComesAgainNextYear(t *testing.T) {
 func TestUpdatesOfAnUnfinishedImportAreTakenBack(t *testing.T) {
 	c := newClerk(t)
 	c.bring("shelter", thisYear)
-	j, err := c.box.Job(c.who, c.try("shelter", nextYear).ID)
+	j, err := c.box.System.Lists.Job(c.who, c.try("shelter", nextYear).ID)
 	if err != nil {
 		t.Fatal(err)
 	}
 	begun := matter.Input{Fields: map[string]any{"kind": "shelter", "hash": "x", "mapping": []string{"title"}, "rows": int64(3)}}
 	if _, err = c.box.CreateWith(t.Context(), c.who, j.Record, records.KindImport, "", begun, nil); err == nil {
-		err = c.box.WriteRows(t.Context(), c.who, j)
+		err = c.box.System.Lists.WriteRows(t.Context(), c.who, j)
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -10,8 +10,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
@@ -28,9 +28,9 @@ func TestBreakGlass(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	ctx := context.Background()
-	id, _ := b.AccountByName(records.BreakGlassUser)
+	id, _ := b.System.People.AccountByName(records.BreakGlassUser)
 	codes := []string{"AAAABBBBCCCC", "DDDDEEEEFFFF"}
-	if err := b.SetPassword(ctx, id, "x", false); err != nil { // replaced below by hashes of known codes
+	if err := b.System.People.SetPassword(ctx, id, "x", false); err != nil { // replaced below by hashes of known codes
 		t.Fatal(err)
 	}
 	stored := passwords.HashPassword(codes[0]) + "\n" + passwords.HashPassword(codes[1])
@@ -40,24 +40,25 @@ func TestBreakGlass(t *testing.T) {
 	}
 	// A flood from elsewhere leaves the door open.
 	for range people.FailuresPerPlace {
-		if _, err := b.BreakGlass(ctx, "WRONGWRONG", "nobody", people.Origin{Address: "10.9.9.9"}); !errors.Is(err, errs.ErrCredentials) {
+		if _, err := b.System.People.BreakGlass(ctx, "WRONGWRONG", "nobody", people.Origin{Address: "10.9.9.9"}); !errors.Is(err,
+			errs.ErrCredentials) {
 			t.Fatalf("a wrong code: %v", err)
 		}
 	}
 	for i := range people.FailuresPerName {
-		b.Guard.Fail(b.Visit(records.BreakGlassUser, people.Origin{Address: fmt.Sprintf("10.8.%d.1", i)}), time.Now())
+		b.System.People.Guard.Fail(b.System.People.Visit(records.BreakGlassUser, people.Origin{Address: fmt.Sprintf("10.8.%d.1", i)}), time.Now())
 	}
-	if _, err := b.BreakGlass(ctx, codes[0], "张值班", people.Origin{Address: "10.9.9.9"}); !errors.Is(err, errs.ErrLocked) {
+	if _, err := b.System.People.BreakGlass(ctx, codes[0], "张值班", people.Origin{Address: "10.9.9.9"}); !errors.Is(err, errs.ErrLocked) {
 		t.Fatalf("the attacker's place is open: %v", err)
 	}
-	s, err := b.BreakGlass(ctx, "aaaa-bbbb-cccc", "张值班", people.Origin{Address: "10.0.0.1"})
+	s, err := b.System.People.BreakGlass(ctx, "aaaa-bbbb-cccc", "张值班", people.Origin{Address: "10.0.0.1"})
 	if err != nil {
 		t.Fatalf("locked out at 3 a.m.: %v", err)
 	}
-	if _, err := b.BreakGlass(ctx, codes[0], "张值班", people.Origin{Address: "10.0.0.1"}); !errors.Is(err, errs.ErrCredentials) {
+	if _, err := b.System.People.BreakGlass(ctx, codes[0], "张值班", people.Origin{Address: "10.0.0.1"}); !errors.Is(err, errs.ErrCredentials) {
 		t.Fatalf("a code works twice: %v", err)
 	}
-	b.Guard.Forgive(records.BreakGlassUser)
+	b.System.People.Guard.Forgive(records.BreakGlassUser)
 	// The last code is no password of an ordinary sign-in, which would not ring.
 	if _, err := b.SignIn(ctx, records.BreakGlassUser, codes[1], people.Origin{Address: "10.0.0.1"}); !errors.Is(err, errs.ErrCredentials) {
 		t.Fatalf("a code signs in without an alarm: %v", err)
@@ -66,7 +67,7 @@ func TestBreakGlass(t *testing.T) {
 	if err != nil || !policy.HasRole(c.Grants, domain.RoleDutyOfficer) {
 		t.Fatalf("%+v %v", c, err)
 	}
-	if err := b.ChangePassword(ctx, s, c, codes[1], "another-pass-1"); !errors.Is(err, errs.ErrForbidden) {
+	if err := b.System.People.ChangePassword(ctx, s, c, codes[1], "another-pass-1"); !errors.Is(err, errs.ErrForbidden) {
 		t.Fatalf("an emergency session changes the codes: %v", err)
 	}
 	if life := s.Expires - s.Created; life != people.BreakGlassLife.Milliseconds() {
@@ -103,7 +104,7 @@ func separationOfDuties(t *testing.T, b *apptest.Box) {
 	self := security.User
 	duty := b.People["duty"].User
 	auditor := b.Admin(domain.RoleAuditAdmin).User
-	emergency, _ := b.AccountByName(records.BreakGlassUser)
+	emergency, _ := b.System.People.AccountByName(records.BreakGlassUser)
 	grant := func(texts ...string) matter.Input { return matter.Input{Fields: map[string]any{"grants": texts}} }
 	at := func(role string) string { return role + "@" + fixture.Fengqiao }
 	for name, c := range map[string]struct {

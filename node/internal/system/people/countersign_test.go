@@ -33,7 +33,7 @@ func TestCountersign(t *testing.T) {
 	system, own := person("system02", domain.RoleSystemAdmin)
 	security, second := person("security02", domain.RoleSecurityAdmin)
 	sign := func(c policy.Caller, in api.Credentials) error {
-		return b.Countersign(ctx, c, in, people.Origin{Address: "10.0.0.1"}, "county_remove", "abc")
+		return b.System.People.Countersign(ctx, c, in, people.Origin{Address: "10.0.0.1"}, "county_remove", "abc")
 	}
 	for name, err := range map[string]error{
 		"of no security administrator": sign(system, own),

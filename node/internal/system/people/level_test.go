@@ -15,7 +15,7 @@ func TestSearchAndTaggedSealWaitForLevel3(t *testing.T) {
 	t.Parallel()
 	tagged := func(b *apptest.Box) bool {
 		duty := b.People["duty"]
-		return b.Box.DescribeSession(&people.Session{User: duty.User}, duty).SealTagged
+		return b.Box.System.People.DescribeSession(&people.Session{User: duty.User}, duty).SealTagged
 	}
 	spec := fixture.Township()
 	spec.Level = 2

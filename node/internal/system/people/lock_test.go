@@ -25,7 +25,7 @@ func TestLock(t *testing.T) {
 	}
 	set := func(in api.LockInput, want error) {
 		t.Helper()
-		if err := b.SetLock(ctx, s, in); !errors.Is(err, want) {
+		if err := b.System.People.SetLock(ctx, s, in); !errors.Is(err, want) {
 			t.Fatalf("%+v: %v, not %v", in, err, want)
 		}
 		if kept, _, err := b.Session(s.Token); err != nil || kept.Locked != (in.Locked || want != nil) {

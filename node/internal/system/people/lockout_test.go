@@ -45,7 +45,7 @@ func TestNobodyLocksOutTheDutyOfficer(t *testing.T) {
 	}
 	// From many addresses: the name closes for places that it never used.
 	for i := range people.FailuresPerName {
-		b.Guard.Fail(b.Visit("duty01", people.Origin{Address: fmt.Sprintf("10.8.%d.1", i)}), time.Now())
+		b.System.People.Guard.Fail(b.System.People.Visit("duty01", people.Origin{Address: fmt.Sprintf("10.8.%d.1", i)}), time.Now())
 	}
 	if _, err := b.SignIn(ctx, "duty01", password, people.Origin{Address: "10.7.7.7"}); !errors.Is(err, errs.ErrLocked) {
 		t.Fatalf("a strange place is open: %v", err)
@@ -60,7 +60,7 @@ func TestNobodyLocksOutTheDutyOfficer(t *testing.T) {
 	if _, err := b.SignIn(ctx, "duty01", password, desk); err != nil {
 		t.Fatalf("the desk is locked out from its own address: %v", err)
 	}
-	id, _ := b.AccountByName("duty01")
+	id, _ := b.System.People.AccountByName("duty01")
 	if err := b.Unlock(b.Admin(domain.RoleSecurityAdmin), id); err != nil {
 		t.Fatal(err)
 	}

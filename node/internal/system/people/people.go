@@ -15,18 +15,14 @@ import (
 // People are those who may sign in.
 type People struct {
 	*view.Views
-	Released
+
+	Guard *Guard
 
 	countySignIn *countywide.Setting
 
 	directoryTrouble atomic.Pointer[directoryTrouble] // nil since it last judged a password
 
 	factors sync.Mutex // orders the uses and changes of second factors, so that no code counts twice
-}
-
-// Released holds the fields that are also fields of service.Box. A new field belongs in People.
-type Released struct {
-	Guard *Guard
 }
 
 // New stands on the layer below, and adds its work there.

@@ -36,12 +36,12 @@ func TestSearchSaysWhatFails(t *testing.T) {
 		t.Errorf("without an index: %v", err)
 	}
 	var wrong *errs.InputError
-	b.Connect(failingFinder{err: fmt.Errorf("slow: %w", context.DeadlineExceeded)})
+	b.System.Search.Connect(failingFinder{err: fmt.Errorf("slow: %w", context.DeadlineExceeded)})
 	if _, err := b.Search(t.Context(), b.People["duty"], search.SearchQuery{Text: "路灯"}); !errors.As(err, &wrong) ||
 		wrong.Fields[0].Code != "too_broad" {
 		t.Errorf("too broad: %v", err)
 	}
-	b.Connect(failingFinder{err: errors.New("damaged")})
+	b.System.Search.Connect(failingFinder{err: errors.New("damaged")})
 	out, err := b.Search(t.Context(), b.People["duty"], search.SearchQuery{Text: "路灯"})
 	if !errors.Is(err, errs.ErrIndex) || !out.Rebuilding || out.Percent != 43 {
 		t.Errorf("damaged: %+v %v", out, err)

@@ -12,8 +12,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/model/facets"
-	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 // What the index knows of a record: texts by class of sensitivity, and the

@@ -16,9 +16,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/deidentify"
 	"github.com/fengqiao/fengqiao/node/internal/lib/likeness"
+	"github.com/fengqiao/fengqiao/node/internal/lib/report"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/model/facets"
-	"github.com/fengqiao/fengqiao/node/report"
-	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 const (

@@ -9,11 +9,7 @@ import (
 // Search is what asks the index.
 type Search struct {
 	*view.Views
-	Released
-}
 
-// Released holds the fields that are also fields of service.Box. A new field belongs in Search.
-type Released struct {
 	Finder Finder
 }
 

@@ -34,7 +34,7 @@ func TestDuplicatesAreTheBestOfThoseWhoseWordsAgree(t *testing.T) {
 		register("5" + text) // Its text is the most alike, but it names another staircase.
 		want = append(want, register("3"+text+"abcdefghijklmnopqrstuvwxyz"[:4+2*n]).ID.String())
 	}
-	found, err := b.Duplicates(t.Context(), b.People["duty"], register("3"+text).ID)
+	found, err := b.System.Search.Duplicates(t.Context(), b.People["duty"], register("3"+text).ID)
 	if err != nil || !slices.EqualFunc(found.Items, want[:5], func(d api.Duplicate, id string) bool { return d.Row.ID == id }) {
 		t.Errorf("%+v, %v", found.Items, err)
 	}

@@ -4,9 +4,9 @@ import (
 	"os"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/identity"
 	"github.com/fengqiao/fengqiao/node/internal/core/diskspace"
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
+	"github.com/fengqiao/fengqiao/node/unstable/identity"
 )
 
 // atRestLines say what protects a copied disk. That is the site's choice, so a line fails

@@ -9,9 +9,8 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/inside"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 )
@@ -147,7 +146,7 @@ func TestTypedReasonsAreSealed(t *testing.T) {
 		if err != nil || page.Items[0].Reason != e.Reason || !maps.Equal(page.Items[0].Details, e.Details) {
 			t.Errorf("the auditor reads %+v, %v", page, err)
 		}
-		if sent, _ := inside.Of(b).SplitTyped(e); strings.Contains(fmt.Sprint(sent), typed) {
+		if sent, _ := b.SplitTyped(e); strings.Contains(fmt.Sprint(sent), typed) {
 			t.Errorf("syslog gets the text of an earlier release's entry: %+v", sent)
 		}
 	}

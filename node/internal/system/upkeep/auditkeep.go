@@ -14,8 +14,8 @@ import (
 	"sync"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/countywide"
 	"github.com/fengqiao/fengqiao/node/internal/core/diskspace"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"

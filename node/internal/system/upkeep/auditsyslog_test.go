@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/fengqiao/fengqiao/node/audit"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 )

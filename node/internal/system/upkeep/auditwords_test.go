@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/fengqiao/fengqiao/node/catalog"
+	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 )
 
 // site is an expression of the box's source, with the function that it stands in.

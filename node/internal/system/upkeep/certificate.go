@@ -1,17 +1,14 @@
 package upkeep
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
-	"encoding/pem"
 	"errors"
 	"strings"
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/audit"
 	"github.com/fengqiao/fengqiao/node/certs"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
@@ -54,13 +51,6 @@ func (b *Upkeep) RootCertificate() []byte {
 	return b.certificate.own.Root()
 }
 
-// Fingerprint is what people compare before they install a root.
-func Fingerprint(root []byte) string {
-	block, _ := pem.Decode(root)
-	sum := sha256.Sum256(block.Bytes)
-	return strings.ToUpper(hex.EncodeToString(sum[:]))
-}
-
 // PrepareRoot makes another root, for people to install before SwitchRoot.
 func (b *Upkeep) PrepareRoot() error { return b.changeRoot("prepare_root", (*certs.Authority).Prepare) }
 
@@ -79,7 +69,7 @@ func (b *Upkeep) changeRoot(action string, change func(*certs.Authority) error) 
 	}
 	return b.NoteFor(
 		envelope.RecordID{},
-		audit.Entry{Action: action, Result: "ok", Details: map[string]string{"sha256": Fingerprint(a.Root())}},
+		audit.Entry{Action: action, Result: "ok", Details: map[string]string{"sha256": certs.Fingerprint(a.Root())}},
 	)
 }
 

@@ -16,7 +16,7 @@ func TestBackupGoesOnWithoutKeptBucketsAndSaysSo(t *testing.T) {
 	b := apptest.New(t)
 	backUp := func(whole bool) {
 		t.Helper()
-		parts, release, err := b.Snapshot()
+		parts, release, err := b.System.Upkeep.Snapshot()
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -26,7 +26,7 @@ func TestBackupGoesOnWithoutKeptBucketsAndSaysSo(t *testing.T) {
 		if err := release(); err != nil || !has("journal/") || has("local.db") != whole {
 			t.Errorf("journal %t, local.db %t: %v", has("journal/"), has("local.db"), err)
 		}
-		if text := b.NightlyCheck().Text.EN; strings.Contains(text, "lacks saved views") == whole {
+		if text := b.System.Upkeep.NightlyCheck().Text.EN; strings.Contains(text, "lacks saved views") == whole {
 			t.Errorf("health says %q", text)
 		}
 	}

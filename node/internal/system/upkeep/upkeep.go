@@ -16,7 +16,8 @@ import (
 // Upkeep looks after the box.
 type Upkeep struct {
 	*view.Views
-	Released
+
+	Night Nightly
 
 	certificate Certificates
 	lineEnds    atomic.Pointer[func() time.Time]
@@ -27,11 +28,6 @@ type Upkeep struct {
 	syslog      syslogSender
 	sure        sure // read at the start, and by rounds of Supervise
 	recovery    atomic.Pointer[func() ([]domain.Text, error)]
-}
-
-// Released holds the fields that are also fields of service.Box. A new field belongs in Upkeep.
-type Released struct {
-	Night Nightly
 }
 
 // New stands on the layer below, and adds its work there.

@@ -15,11 +15,16 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/intake"
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/host/journals"
 	"github.com/fengqiao/fengqiao/node/internal/lib/passwords"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/whole"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -50,7 +55,7 @@ func (c *Clock) Add(d time.Duration) { c.millis.Add(d.Milliseconds()) }
 
 // Box is an open box, with methods that act as its people.
 type Box struct {
-	*service.Box
+	*whole.Box
 	fixture.Staff
 	Dir  string
 	Time *Clock
@@ -83,7 +88,7 @@ func clone(t testing.TB, name string, spec fixture.Spec) *Box {
 func NewEmpty(t testing.TB) *Box {
 	t.Helper()
 	dir := t.TempDir()
-	fixture.Must(t, service.Init(dir))
+	fixture.Must(t, ledger.Init(dir))
 	return Open(t, dir, monday, fixture.People{})
 }
 
@@ -96,7 +101,7 @@ func NewFrom(t testing.TB, now time.Time, spec fixture.Spec) *Box {
 // Found sets up a box in a directory of the caller's choice.
 func Found(t testing.TB, dir string, now time.Time, spec fixture.Spec) *Box {
 	t.Helper()
-	if err := service.Init(dir); err != nil {
+	if err := ledger.Init(dir); err != nil {
 		t.Fatal(err)
 	}
 	b := Open(t, dir, now, nil)
@@ -118,12 +123,13 @@ func Open(t testing.TB, dir string, now time.Time, people fixture.People) *Box {
 // Start opens the box again after Stop, and runs every job once, as a start does.
 func (b *Box) Start() {
 	b.T.Helper()
-	box, err := service.Open(service.Options{Dir: b.Dir, Journals: journals.OnDisk{}, Clock: b.Time, Marks: &fixture.SmallDisk,
+	box, err := service.Open(service.Options{Dir: b.Dir, Clock: b.Time, Marks: &fixture.SmallDisk,
 		ManualJobs: true, Fatal: func(err error) { b.T.Error(err) }})
 	if err != nil {
 		b.T.Fatal(err)
 	}
-	b.Box, b.Staff.Box = box, box
+	b.Box = whole.Of(box)
+	b.Staff.Box = b.Box
 	b.running, b.stop = context.WithCancel(context.Background())
 	b.RunUntilIdle()
 }
@@ -155,6 +161,12 @@ func (b *Box) RunUntilIdle() {
 	}
 }
 
+// TakeIn enters an event as if it came from the portal or another system.
+func (b *Box) TakeIn(c service.Caller, fields map[string]any) (*domain.Record, error) {
+	report := intake.Report{ID: matter.NewRecordID(), Kind: "event", Step: "take_in", Fields: fields}
+	return intake.Of(b.Matters).TakeIn(b.T.Context(), c, report)
+}
+
 // Verify checks that the store's indexes and counters fit its records, and that every operation has its place.
 func (b *Box) Verify() {
 	b.T.Helper()
@@ -165,7 +177,7 @@ func (b *Box) Verify() {
 		b.T.Fatal(err)
 	}
 	report, err := b.Store.Check(ctx, b.Derive, nil)
-	if err := errors.Join(err, b.CheckOrder(ctx)); err != nil || len(report.Problems) > 0 {
+	if err := errors.Join(err, b.System.Upkeep.CheckOrder(ctx)); err != nil || len(report.Problems) > 0 {
 		b.T.Fatalf("the store is inconsistent: %v %v", err, report.Problems)
 	}
 }

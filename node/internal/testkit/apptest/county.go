@@ -7,7 +7,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/custody"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
-	"github.com/fengqiao/fengqiao/node/internal/inside"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
@@ -33,14 +32,14 @@ func (c *County) join(organisation, level string) *Box {
 	spec := fixture.CountyMember(organisation)
 	spec.Accounts = fixture.MemberAccounts(organisation, level)
 	b := clone(c.t, "apptest "+organisation, spec)
-	c.Join(c.members(), inside.Of(b).Custody)
+	c.Join(c.members(), b.Custody)
 	c.boxes = append(c.boxes, b)
 	return b
 }
 
 func (c *County) members() (all []*custody.Custody) {
 	for _, b := range c.boxes {
-		all = append(all, inside.Of(b).Custody)
+		all = append(all, b.Custody)
 	}
 	return all
 }
@@ -55,7 +54,7 @@ func (c *County) RaiseLevel() {
 // Send puts all that one box wrote as a member into the log. No box applies it yet.
 func (c *County) Send(b *Box) {
 	c.t.Helper()
-	for c.Propose(inside.Of(b).Custody, b.ID.Incarnation(), 50) > 0 {
+	for c.Propose(b.Custody, b.ID.Incarnation(), 50) > 0 {
 	}
 }
 

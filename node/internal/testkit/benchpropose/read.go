@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/fengqiao/fengqiao/node/charset"
+	"github.com/fengqiao/fengqiao/node/internal/lib/charset"
 	"github.com/fengqiao/fengqiao/node/internal/lib/classify"
 )
 

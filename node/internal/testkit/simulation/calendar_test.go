@@ -9,9 +9,9 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/domain/clock"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 )
 
 // correctCalendar plays "calendar off 5": the county enters that the last five days of this year, today included, were off.
@@ -19,7 +19,7 @@ func (f *form) correctCalendar() bool {
 	n, err := strconv.Atoi(f.matter)
 	f.w.check(err)
 	county, year, today := f.w.box("C"), f.w.now().Year(), clock.DayOf(f.w.now().UnixMilli())
-	list := county.CalendarYears()
+	list := county.Features.Calendar.CalendarYears()
 	off := map[string]bool{}
 	for _, line := range first(slices.Concat(list.Items, list.Assumed), func(y api.CalendarYear) bool { return y.Year == year }).Days {
 		off[line[:10]] = strings.Fields(line)[1] == "off"

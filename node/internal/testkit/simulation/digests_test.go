@@ -100,7 +100,7 @@ func (m *matter) archiveHits() map[string]string {
 	shown := map[string]string{}
 	for who, kind := range map[string]string{"b.mediator": records.KindDigest, "c.officer": records.KindMediation} {
 		p := m.w.person(who)
-		m.w.check(p.box.index.CatchUp(m.w.t.Context(), indexing.Source(p.box.Box.Box)))
+		m.w.check(p.box.index.CatchUp(m.w.t.Context(), indexing.Source(p.box.Inside())))
 		var found api.SearchResult
 		p.must("POST", "/search", object{"q": topic, "kind": kind}, &found)
 		for _, hit := range found.Items {

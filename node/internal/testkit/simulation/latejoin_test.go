@@ -7,7 +7,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
-	"github.com/fengqiao/fengqiao/node/internal/inside"
 	"github.com/fengqiao/fengqiao/node/internal/system/lists"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
@@ -51,7 +50,7 @@ func (w *world) pilot() bool {
 	for _, post := range posts {
 		if strings.Contains(post.at, "B") {
 			account := fixture.Account(post.name, "D"+post.name, post.role, typedCode(post.unit))
-			w.check(b.SetPassword(w.t.Context(), fixture.Hire(w.t, b.Box.Box, account).User, fixture.Password, false))
+			w.check(b.System.People.SetPassword(w.t.Context(), fixture.Hire(w.t, b.Box.Box, account).User, fixture.Password, false))
 			b.signIn(post.name)
 		}
 	}
@@ -77,7 +76,7 @@ func (w *world) joinLate() bool {
 	_, err := w.box("C").ImportDivisions(w.t.Context(), []lists.Division{latecomer})
 	w.check(err)
 	w.settle()
-	w.log.Join(w.connected(), inside.Of(b).Custody)
+	w.log.Join(w.connected(), b.Custody)
 	w.log.Exchange(w.connected())
 	for suffix, typed := range typedCodes {
 		symbol := w.symbols[typed]

@@ -10,10 +10,9 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
-	"github.com/fengqiao/fengqiao/node/internal/inside"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
-	"github.com/fengqiao/fengqiao/node/seal"
 )
 
 // model is what the simulation knows. It takes plain facts from the stored records, such as a state or who is named.
@@ -273,7 +272,7 @@ func (m *matter) keepsAdditionOf(other *matter) bool {
 // mayBeJoined also counts a merge that came late or lost a conflict, until somebody has decided on it.
 func mayBeJoined(a, b *matter) bool {
 	r := a.record()
-	lost, err := inside.Of(a.w.box(r.Custodian)).Custody.Conflicts(r)
+	lost, err := a.w.box(r.Custodian).Custody.Conflicts(r)
 	a.w.check(err)
 	return isJoined(a, b) || slices.ContainsFunc(append(lost, r.Undecided()...), func(l domain.LateStep) bool {
 		return oneOf(a.step(l.Step).Effect, domain.MergeInto, domain.MergeFrom) && l.Open[domain.InRecord] == b.id

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/report"
+	"github.com/fengqiao/fengqiao/node/internal/lib/report"
 )
 
 var reportFile = flag.String("report", "", "write the county's annual report to this HTML file")

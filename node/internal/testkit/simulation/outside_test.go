@@ -72,7 +72,7 @@ func (w *world) pair(p *portal, b *box) {
 	invitation, err := window.Invite(p.dir, b.code, p.boxes, p.pages)
 	w.check(err)
 	p.id = fmt.Sprintf("%.8x", sha256.Sum256(invitation.Key))
-	w.check(b.ConnectWindowByStick(w.t.Context(), b.Technician(), invitation.String()))
+	w.check(b.Features.Citizens.ConnectWindowByStick(w.t.Context(), b.Technician(), invitation.String()))
 	b.person(domain.RoleSystemAdmin).must("PUT", "/gateway", object{"sms": object{"address": p.gateway}, "voice": object{}}, nil)
 }
 
@@ -82,7 +82,7 @@ func (w *world) carry() {
 		return filepath.Join(w.portal.stick, wire.StickPrefix+b.code+ending)
 	}
 	for _, b := range w.boxes {
-		answers, err := b.ToWindowStick()
+		answers, err := b.Features.Citizens.ToWindowStick()
 		w.check(errors.Join(err, os.WriteFile(file(b, wire.AnswersEnding), answers, 0o600)))
 	}
 	exchanged, err := window.Exchange(w.t.Context(), w.portal.dir, w.portal.boxes, w.portal.stick)
@@ -92,7 +92,7 @@ func (w *world) carry() {
 		if exchanged.Out[b.code] > 0 {
 			messages, err := os.ReadFile(file(b, wire.MessagesEnding))
 			w.check(err)
-			if _, err = b.FromWindowStick(w.t.Context(), bytes.NewReader(messages)); err != nil {
+			if _, err = b.Features.Citizens.FromWindowStick(w.t.Context(), bytes.NewReader(messages)); err != nil {
 				w.fail("1 a message from the portal is not entered", "at %s: %v", b.name, err)
 			}
 		}

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node/internal/core/intake"
-	"github.com/fengqiao/fengqiao/node/internal/inside"
 )
 
 // lateReceipt leaves a citizen with a receipt from A, which has a page at the portal, for a matter that B has by then.
@@ -60,7 +59,7 @@ func TestACryThatIsPassedOnRingsWhereItsMatterIs(t *testing.T) {
 	run(t, "passed on", noRoutes, func(w *world) {
 		w.playAll(t, "a.duty event.register m1; c.officer recall m1 to=B")
 		a, origin := w.box("A"), w.matter("m1").record()
-		core := inside.Of(a).Matters
+		core := a.Matters
 		in := intake.Of(core)
 		apart, err := in.AddToUnknown(t.Context(), core.BoxCallerFor(a.code), origin.ID,
 			intake.Addition{Key: "early", Step: intake.StepSignal, Texts: []string{"救命，有人被困"}, Fields: object{"source": "public"}})

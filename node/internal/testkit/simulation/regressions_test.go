@@ -9,7 +9,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/host/indexing"
-	"github.com/fengqiao/fengqiao/node/internal/inside"
 )
 
 // endedAccusation leaves an open errand that only the reader of a closed accusation can finish.
@@ -586,7 +585,7 @@ func TestAForgottenKeyOfALateStepIsGranted(t *testing.T) {
 		a := w.box("A")
 		a.cut = false
 		w.replicate()
-		debts := &inside.Of(a).County.Debts
+		debts := &a.County.Debts
 		if len(debts.List()) == 0 {
 			t.Fatal("there is no debt to forget")
 		}
@@ -644,7 +643,7 @@ func TestTheNumberOfADismissedStepFindsItsMatter(t *testing.T) {
 		w.playAll(t, `a.duty mediation.register m1; line cut A; c.officer recall m1 to=B; a.justice file m1; a.mediator accept m1
 			line heal all; b.justice adopt m1; b.leader adopt m1 quote=dismiss`)
 		m, p := w.matter("m1"), w.person("b.justice")
-		w.check(p.box.index.CatchUp(t.Context(), indexing.Source(p.box.Box.Box)))
+		w.check(p.box.index.CatchUp(t.Context(), indexing.Source(p.box.Inside())))
 		if !strings.Contains(p.must("POST", "/search", object{"q": m.numbers[0]}, nil).Body.String(), m.id) {
 			t.Errorf("a search for %s does not find the case", m.numbers[0])
 		}
@@ -662,7 +661,7 @@ func TestAWrongClockDoesNotDecideWhichTextALateErasureDestroyed(t *testing.T) {
 			w.box(ahead).Time.Add(time.Hour)
 			w.playAll(t, `a.mediator note m1; a.mediator cancel m1; a.leader erase m1; a.justice agree_to_erase m1; c.officer recall m1
 				c.justice note m1; time pass 192h; line heal all`)
-			r, stranger := w.matter("m1").record(), inside.Of(w.box("B"))
+			r, stranger := w.matter("m1").record(), w.box("B")
 			notes := filter(r.Appended, func(e domain.Entry) bool { return e.Step == "note" && e.Actor.Organisation == r.Custodian })
 			if stranger.RequireKeys(r.ID, r.Sealed) != nil {
 				t.Errorf("with the clock of %s ahead, a box waits for keys that are destroyed", ahead)
@@ -687,18 +686,18 @@ func TestACaseThatWasErasedLateCanBeWorkedOnAndErasedAgain(t *testing.T) {
 		if cards := w.person("c.justice").must("GET", "/decisions", nil, nil).Body.String(); !strings.Contains(cards, "无法恢复") {
 			t.Error("the card does not say that the erasure had an effect")
 		}
-		if r := m.record(); inside.Of(w.box(r.Custodian)).RequireKeys(r.ID, r.Sealed) != nil {
+		if r := m.record(); w.box(r.Custodian).RequireKeys(r.ID, r.Sealed) != nil {
 			t.Error("the county waits for keys that are destroyed")
 		}
 		w.playAll(t, "c.justice note m1")
-		r, stranger := m.record(), inside.Of(w.person("b.duty").box)
+		r, stranger := m.record(), w.person("b.duty").box
 		note := first(r.Appended, func(e domain.Entry) bool { return e.Step == "note" && e.Actor.Organisation == r.Custodian }).Sealed
 		if stranger.RequireKeys(r.ID, slices.Concat(r.Sealed, note)) == nil {
 			t.Error("a box without the key to a later note takes it for destroyed")
 		}
 		w.playAll(t, "c.justice adopt m1; c.justice adopt m1; c.leader erase m1; c.justice agree_to_erase m1; time pass 192h")
 		erasedAt := m.record().Steps[len(m.record().Steps)-1].At
-		if at, done, err := inside.Of(a).Store.Erased(m.record().ID); !m.at(a).Erased || !done || at < erasedAt {
+		if at, done, err := a.Store.Erased(m.record().ID); !m.at(a).Erased || !done || at < erasedAt {
 			t.Errorf("the township did not destroy its keys again: %v", err)
 		}
 	})

@@ -17,7 +17,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/feature/figures"
 	"github.com/fengqiao/fengqiao/node/internal/feature/inbox"
-	"github.com/fengqiao/fengqiao/node/internal/inside"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -68,7 +67,7 @@ func (w *world) caseWasAccepted(m *matter) {
 func (w *world) lateEmergencyRings(m *matter) {
 	r := m.record()
 	raises := func(l domain.LateStep) bool { return l.Open[records.FieldUrgency] == records.UrgencyEmergency }
-	lost, err := inside.Of(w.box(r.Custodian)).Custody.Conflicts(r)
+	lost, err := w.box(r.Custodian).Custody.Conflicts(r)
 	w.check(err)
 	if !m.isOpen() || r.Erased || r.Refused || records.IsEmergency(r) || !slices.ContainsFunc(append(lost, r.Undecided()...), raises) {
 		return
@@ -122,7 +121,7 @@ func (w *world) judgeHistory(routes routeSet) {
 // storesAreWhole is the part of rule 0 that the command check judges on a real box.
 func (w *world) storesAreWhole() {
 	for _, b := range w.boxes {
-		core := inside.Of(b)
+		core := b
 		w.check(errors.Join(core.FollowDeadlines(w.t.Context()), core.CarriedIn(w.t.Context())))
 		report, err := core.Store.Check(w.t.Context(), core.Derive, nil)
 		if w.check(err); len(report.Problems) > 0 {
@@ -199,7 +198,7 @@ func (w *world) custodianHasKeys(m *matter) {
 		return
 	}
 	for _, field := range ledger.AllSealed(r) {
-		if _, err := inside.Of(w.box(r.Custodian)).ContentKey(r.ID, field.Key); errors.Is(err, errs.ErrNotGranted) && !r.Erased && !r.Refused {
+		if _, err := w.box(r.Custodian).ContentKey(r.ID, field.Key); errors.Is(err, errs.ErrNotGranted) && !r.Erased && !r.Refused {
 			w.fail("1 the custodian of "+m.kind.ID+" lacks a key", "to the %s of %s", field.Path, m.name)
 			return
 		}
@@ -306,7 +305,7 @@ func (w *world) isOwnLostNote(s sighting) bool {
 		!oneOf(s.by.role, domain.RoleDutyOfficer, domain.RoleLeader) {
 		return false
 	}
-	lost, err := inside.Of(s.by.box).Custody.Conflicts(s.m.at(s.by.box))
+	lost, err := s.by.box.Custody.Conflicts(s.m.at(s.by.box))
 	w.check(err)
 	return slices.ContainsFunc(lost, func(l domain.LateStep) bool { return l.Step == s.verb && l.Actor.User.String() == s.author.id })
 }

@@ -35,7 +35,7 @@ func (p *person) hireLike(name string) *person {
 	n := len(b.Policy.Load().People(b.code))
 	account := fixture.Account(fmt.Sprint("new", n), fmt.Sprint(b.name, "new", n), p.role, p.org)
 	account.Phone = fmt.Sprintf("1370000%d%03d", slices.Index(w.boxes, b), n)
-	w.check(b.SetPassword(w.t.Context(), fixture.Hire(w.t, b.Box.Box, account).User, fixture.Password, false))
+	w.check(b.System.People.SetPassword(w.t.Context(), fixture.Hire(w.t, b.Box.Box, account).User, fixture.Password, false))
 	b.signIn(account.Username)
 	hired := w.people[len(w.people)-1]
 	hired.name, w.symbols[hired.id] = name, name

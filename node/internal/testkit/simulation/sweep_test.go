@@ -17,7 +17,6 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/host/indexing"
-	"github.com/fengqiao/fengqiao/node/internal/inside"
 )
 
 // reading is a route that shows something.
@@ -51,7 +50,7 @@ var readings = sync.OnceValues(func() (all []reading, err error) {
 			}
 		}
 	}
-	text, err := os.ReadFile("../../../httpapi/openapi.json")
+	text, err := os.ReadFile("../../host/httpapi/openapi.json")
 	if err = errors.Join(err, json.Unmarshal(text, &document)); err != nil {
 		return nil, err
 	}
@@ -106,9 +105,9 @@ func (w *world) addresses(path string, m *matter) (all []string) {
 func (m *matter) filesOnCards() (hashes []string) {
 	r := m.record()
 	b := m.w.box(r.Custodian)
-	shadow, err := inside.Of(b).Shadow(r.ID)
+	shadow, err := b.Shadow(r.ID)
 	m.w.check(err)
-	theirs, ours, err := inside.Of(b).UnappliedOn(b.Policy.Load(), r, shadow)
+	theirs, ours, err := b.UnappliedOn(b.Policy.Load(), r, shadow)
 	m.w.check(err)
 	for _, step := range append(theirs, ours...) {
 		if hash, attaches := step.Open[domain.InFile].(string); attaches {
@@ -140,7 +139,7 @@ func (w *world) unpack(body []byte) (text string) {
 
 // finds reports whether a person's search returns a matter.
 func (p *person) finds(m *matter) bool {
-	m.w.check(p.box.index.CatchUp(m.w.t.Context(), indexing.Source(p.box.Box.Box)))
+	m.w.check(p.box.index.CatchUp(m.w.t.Context(), indexing.Source(p.box.Inside())))
 	return strings.Contains(p.must("POST", "/search", object{"q": topic}, nil).Body.String(), m.id)
 }
 
@@ -158,7 +157,7 @@ func (w *world) sweep(set routeSet, saw func(sighting)) {
 	routes, err := readings()
 	w.check(err)
 	for _, b := range w.boxes {
-		w.check(b.index.CatchUp(w.t.Context(), indexing.Source(b.Box.Box)))
+		w.check(b.index.CatchUp(w.t.Context(), indexing.Source(b.Inside())))
 	}
 	for _, r := range filter(routes, func(r reading) bool { return set.has(r.id) }) {
 		w.reading = routeSet{r.id}

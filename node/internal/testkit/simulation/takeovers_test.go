@@ -10,7 +10,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	matters "github.com/fengqiao/fengqiao/node/internal/core/matter"
-	"github.com/fengqiao/fengqiao/node/internal/inside"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -103,7 +102,7 @@ func (w *world) unguarded(who, step string, m *matter, open object) {
 	w.check(err)
 	op := &envelope.Operation{Record: r.ID, Class: envelope.ClassA, Step: step, Definition: r.Definition,
 		Actor: envelope.Actor{User: user, Organisation: p.org, Role: p.role}, Open: open}
-	w.check(inside.Of(p.box).Matters.Do(w.t.Context(), func(t *matters.Turn) error {
+	w.check(p.box.Matters.Do(w.t.Context(), func(t *matters.Turn) error {
 		grants, err := t.Grants(op, r)
 		if err == nil {
 			_, err = t.Stage(op, grants)

@@ -188,9 +188,9 @@ func (w *world) shownIsInForce() {
 	b := w.box("A")
 	var phone api.Workbench
 	b.person("grid").must("GET", "/workbench", nil, &phone)
-	wall, err := b.Wall("zh", "")
+	wall, err := b.Features.Wall.Wall("zh", "")
 	w.check(err)
-	news, err := b.PublishedNews(b.code)
+	news, err := b.Features.Citizens.PublishedNews(b.code)
 	w.check(err)
 	for subject := range subjects {
 		colour, advice := w.gravest(subject)

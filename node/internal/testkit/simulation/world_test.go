@@ -19,11 +19,10 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/httpapi"
 	"github.com/fengqiao/fengqiao/node/internal/core/custody"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/host/httpapi"
 	"github.com/fengqiao/fengqiao/node/internal/host/indexing"
-	"github.com/fengqiao/fengqiao/node/internal/inside"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/system/lists"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
@@ -136,10 +135,10 @@ func foundCounty(t *testing.T, dir string) {
 			if strings.Contains(post.at, tenant.name) {
 				account := fixture.Account(post.name, tenant.name+post.name, post.role, tenant.code+post.unit)
 				account.Phone = fmt.Sprintf("13900000%d%02d", len(w.boxes), i)
-				w.check(b.SetPassword(t.Context(), fixture.Hire(t, b.Box, account).User, fixture.Password, false))
+				w.check(b.System.People.SetPassword(t.Context(), fixture.Hire(t, b.Box, account).User, fixture.Password, false))
 			}
 		}
-		w.log.Join(w.connected(), inside.Of(b).Custody)
+		w.log.Join(w.connected(), b.Custody)
 		w.connect(b, tenant.name)
 	}
 	w.log.Exchange(w.connected())
@@ -172,12 +171,12 @@ func (w *world) connect(opened *apptest.Box, name string) *box {
 }
 
 func (b *box) serve() {
-	index, err := search.Open(b.IndexDir())
+	index, err := search.Open(b.System.Search.IndexDir())
 	b.w.check(err)
 	b.w.t.Cleanup(func() { b.w.check(index.Close()) })
-	indexing.Connect(b.Box.Box, index)
+	indexing.Connect(b.Inside(), index)
 	log := slog.New(slog.NewTextHandler(b.w.t.Output(), &slog.HandlerOptions{Level: slog.LevelError}))
-	server, err := httpapi.New(httpapi.Options{Box: b.Box.Box, Log: log, County: steadyCounty{}})
+	server, err := httpapi.New(httpapi.Options{Box: b.Inside(), Log: log, County: steadyCounty{}})
 	b.w.check(err)
 	b.index, b.handler = index, server.Handler()
 }
@@ -203,14 +202,14 @@ func (b *box) order(enter func()) error {
 		return errs.ErrNoQuorum
 	}
 	enter()
-	b.w.log.Apply(inside.Of(b).Custody, len(b.w.log.Batches))
+	b.w.log.Apply(b.Custody, len(b.w.log.Batches))
 	return nil
 }
 
 func (w *world) connected() (all []*custody.Custody) {
 	for _, b := range w.boxes {
 		if !b.cut && b.InCounty() {
-			all = append(all, inside.Of(b).Custody)
+			all = append(all, b.Custody)
 		}
 	}
 	return all

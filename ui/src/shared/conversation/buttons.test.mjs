@@ -8,7 +8,7 @@ import { requestsOf } from './requests'
 import { isCovered } from './tasks'
 
 const read = (path) => load(readFileSync(`../node/${path}`, 'utf8'))
-const generic = readdirSync('../node/catalog/generic').sort().map((name) => read(`catalog/generic/${name}`))
+const generic = readdirSync('../node/internal/core/catalog/generic').sort().map((name) => read(`internal/core/catalog/generic/${name}`))
 function expanded(kind) {
   const { version = 0, steps: wanted, except = [], roles, start } = kind.generic ?? {}
   const added = generic.slice(0, version).flat().filter((s) => (wanted?.includes(s.id) ?? true) && !except.includes(s.id))

@@ -1,0 +1,109 @@
+// Package assembly builds one box from the core, the system services and the features, and starts it.
+package assembly
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/fengqiao/fengqiao/node/internal/app"
+	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/view"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+)
+
+// Box is the core of one running box, with its system services and features.
+type Box struct {
+	*view.Views
+
+	System   System
+	Features Features
+	app      *app.App
+}
+
+// Handle leads to the inside of a box. service.Box embeds it, and gains no exported name by that.
+type Handle interface{ inside() *Box }
+
+func (b *Box) inside() *Box { return b }
+
+// Of returns the inside of a service.Box.
+func Of(box Handle) *Box { return box.inside() }
+
+// newBox assembles a box without touching its directory.
+func newBox(o ledger.Options) *Box {
+	b := &Box{Views: newCore(o)}
+	ofLayers := b.Added.Jobs.Len()
+	b.addParts()
+	if o.Offline { // the layers keep the box's own files; whatever reaches outside is an ability's
+		b.Added.Jobs.Truncate(ofLayers)
+	}
+	b.Added.Health = append(b.Added.Health, b.jobsCheck)
+	b.Added.Jobs.Add(
+		jobs.Job{Name: "disk.reserve", InTrial: true, Every: ledger.TendEvery, Run: b.tend},
+		jobs.Job{Name: "journal.archive", InTrial: true, Every: time.Hour, Run: b.housekeep},
+		jobs.Job{Name: "storage.check", Every: scrubLook, Run: b.scrubWhenDue, Unchecked: true},
+	)
+	return b
+}
+
+// Open loads a box, carries journal groups that the store does not have
+// yet, and starts its writer.
+func Open(o ledger.Options) (*Box, error) { return start(newBox(o)) }
+
+func start(b *Box) (*Box, error) {
+	if err := b.Load(); err != nil {
+		return nil, errors.Join(err, b.CloseFiles())
+	}
+	if err := b.TellClock(); err != nil {
+		return nil, errors.Join(err, b.CloseFiles())
+	}
+	b.System.Upkeep.JudgeClock()
+	b.Lifecycle.Started = time.Now()
+	go b.Writer.Run()
+	go b.Carry()
+	if b.Opts.Still {
+		return b, nil
+	}
+	if err := b.settle(context.Background()); err != nil {
+		return nil, errors.Join(err, b.Close())
+	}
+	b.Added.Jobs.Start(b.Lifecycle.Closing)
+	return b, nil
+}
+
+// settle writes what a start owes. On a full disk the box reads on, and
+// does it later.
+func (b *Box) settle(ctx context.Context) error {
+	err := b.Between(ctx, (*ledger.Writer).ReissueLost)
+	if err == nil {
+		err = b.AdoptDefinitions(ctx)
+	}
+	if err == nil && b.InCounty() {
+		err = b.RestatePolicy(ctx)
+	}
+	if err == nil {
+		err = b.System.Lists.SettleImports(ctx)
+	}
+	b.Lifecycle.Unsettled.Store(err != nil)
+	if errors.Is(err, errs.ErrFull) || errors.Is(err, errs.ErrBehind) {
+		b.Log.Warn("the disk is full, the start is finished later", "err", err)
+		return nil
+	}
+	return err
+}
+
+// tend keeps the ballast and finishes a start that found no room.
+func (b *Box) tend(ctx context.Context) error {
+	if err := b.Storage.Space.Tend(); err != nil || b.Storage.Space.Take(0) != nil {
+		return err
+	}
+	if !b.Lifecycle.Unsettled.Load() {
+		return b.FollowLevel(ctx)
+	}
+	if !b.System.Lists.ImportJobs.Running.TryLock() {
+		return nil // it would be taken for one that a crash cut off, and undone
+	}
+	defer b.System.Lists.ImportJobs.Running.Unlock()
+	return b.settle(ctx)
+}

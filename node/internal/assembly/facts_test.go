@@ -1,0 +1,166 @@
+package assembly
+
+import (
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"reflect"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/facts"
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/localdb"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
+)
+
+var bucketOld = localdb.Kept("old")
+
+// factsOf lists a tenant's facts as key=value.
+func factsOf(t *testing.T, set *facts.Set, tenant, prefix string) string {
+	t.Helper()
+	rows, err := set.Scan(tenant, prefix)
+	fixture.Must(t, err)
+	var out []string
+	for _, row := range rows {
+		out = append(out, fmt.Sprintf("%s=%s", row.Key, row.Value))
+	}
+	return strings.Join(out, " ")
+}
+
+func TestFactsMoveIntoTheJournalWithTheLevel(t *testing.T) {
+	t.Parallel()
+	b, ctx := newTestBoxAt(t, 2), t.Context()
+	set := facts.New(b.Ledger, "test", nil)
+	old := facts.New(b.Ledger, "old", &facts.Legacy{Bucket: bucketOld, Prefix: "p/", Tenant: func(key string) (string, error) {
+		return map[string]string{"sent": township}[key], nil
+	}})
+	_, before := b.Said()
+	fixture.Must(t, set.PutAll(ctx, township, []facts.Entry{{Key: "a1", Value: 1}, {Key: "a2", Value: 2}, {Key: "a3", Value: 3}}))
+	fixture.Must(t, errors.Join(old.Put(ctx, township, "sent", 7), b.Local.Put("old", []byte("p/queue"), []byte("8"), time.Time{})))
+	fixture.Must(t, errors.Join(set.Move(ctx), old.Move(ctx)))
+	if raw, _, err := b.Local.Get("old", []byte("p/sent")); string(raw) != "7" || err != nil {
+		t.Errorf("the earlier release reads %q, %v", raw, err)
+	}
+	if _, after := b.Said(); after != before || b.NeededLevel() != 2 {
+		t.Fatalf("%d operations were written at level 2, and level %d is needed", after-before, b.NeededLevel())
+	}
+
+	fixture.Must(t, b.RaiseLevel(ctx, domain.LevelFacts))
+	fixture.Must(t, errors.Join(set.Put(ctx, township, "a1", 10), set.Delete(ctx, township, "a2"), set.Put(ctx, township, "b", true)))
+	const want = "a1=10 a3=3"
+	if got := factsOf(t, set, township, "a"); got != want {
+		t.Errorf("before the move: %s", got)
+	}
+	fixture.Must(t, errors.Join(set.Move(ctx), old.Move(ctx)))
+	if rows, err := b.Local.Scan("old", nil, 9); len(rows) != 1 || string(rows[0].Key) != "p/queue" || err != nil {
+		t.Errorf("local.db still has %q, %v", rows, err)
+	}
+	b.close()
+	fixture.Must(t, ledger.DropStore(b.dir))
+	b.open()
+	set = facts.New(b.Ledger, "test", nil)
+	if got := factsOf(t, set, township, "a"); got != want || b.NeededLevel() != domain.LevelFacts {
+		t.Errorf("from the journal: %s, level %d is needed", got, b.NeededLevel())
+	}
+	var sent int
+	if found, err := facts.New(b.Ledger, "old", nil).Get(township, "sent", &sent); !found || sent != 7 || err != nil {
+		t.Errorf("the legacy row: %t, %d, %v", found, sent, err)
+	}
+	b.check()
+}
+
+func TestFactsAreHiddenFromPeople(t *testing.T) {
+	t.Parallel()
+	b, ctx := newTestBox(t), t.Context()
+	set := facts.New(b.Ledger, "test", nil)
+	fixture.Must(t, set.Put(ctx, township, "k", 1))
+	_, before := b.Said()
+	fixture.Must(t, set.Put(ctx, township, "k", 1))
+	if _, after := b.Said(); after != before {
+		t.Error("an unchanged value was written again")
+	}
+	id := domain.FactID(township, "test", "k")
+	for who, c := range b.people {
+		if _, _, err := b.Visible(b.Policy.Load(), c.Subject, id); !errors.Is(err, errs.ErrNotFound) {
+			t.Errorf("%s: %v", who, err)
+		}
+	}
+	r, err := b.Record(id)
+	fixture.Must(t, err)
+	if feeds, err := b.Derive(r); len(feeds.Index) != 1 || len(feeds.Counters) > 0 || err != nil {
+		t.Errorf("it feeds %v, %v", feeds, err)
+	}
+	if text, err := b.System.Search.SearchText(b.people["leader"], r); !text.Gone || err != nil {
+		t.Errorf("search has %v, %v", text, err)
+	}
+	writes, err := b.System.Upkeep.Writes(ctx, b.Technician(), "")
+	if err != nil || writes.Items[0].Object != id.String() || writes.Items[0].KindTitle != "系统记录" {
+		t.Errorf("the audit, which numbers every write, has %+v, %v", writes.Items, err)
+	}
+}
+
+// TestFactsConverge: a township and its stand-in write the same facts without seeing each other,
+// and the township brings one from its time alone.
+func TestFactsConverge(t *testing.T) {
+	t.Parallel()
+	c, top, a, b := newTestCounty(t)
+	ctx := t.Context()
+	here := facts.New(a.Ledger, "test", nil)
+	standIn, neighbour := facts.New(top.Ledger, "test", nil), facts.New(b.Ledger, "test", nil)
+	fixture.Must(t, here.PutAll(ctx, township, []facts.Entry{{Key: "alone", Value: 1}, {Key: "kept", Value: 1}, {Key: "kept", Value: 2}}))
+	for _, box := range []*testBox{top, a, b} {
+		c.join(box)
+	}
+	c.raise()
+	fixture.Must(t, here.Put(ctx, township, "alone", 2))
+	c.heal()
+	if err := neighbour.Put(ctx, township, "alone", 9); err == nil {
+		t.Error("a neighbour wrote a fact of the township")
+	}
+
+	c.seat(township, top, 2)
+	c.apply(top, len(c.Batches))
+	fixture.Must(t, here.PutAll(ctx, township, []facts.Entry{{Key: "both", Value: "town"}, {Key: "same", Value: 1}}))
+	top.clock.advance(time.Hour)
+	fixture.Must(t, standIn.PutAll(ctx, township, []facts.Entry{{Key: "both", Value: "county"}, {Key: "same", Value: 1}}))
+	c.seat(township, a, 3) // The stand-in's writes reach the order after its seat has gone.
+	c.heal()
+	c.converged()
+	for i, set := range []*facts.Set{standIn, here, neighbour} {
+		if got := factsOf(t, set, township, ""); got != `alone=2 both="county" kept=2 same=1` {
+			t.Errorf("box %d has %s", i, got)
+		}
+		if cards := c.boxes[i].County.Undecided.List(); len(cards) > 0 {
+			t.Errorf("box %d asks people about %v", i, cards)
+		}
+	}
+}
+
+func TestStoredSampleOfFacts(t *testing.T) {
+	t.Parallel()
+	b := newTestBoxAt(t, 2)
+	fixture.Must(t, b.Local.Put("facts", []byte("sample\x00"+township+"\x00k"), []byte(`{"at":1}`), time.Time{}))
+	if got := factsOf(t, facts.New(b.Ledger, "sample", nil), township, ""); got != `k={"at":1}` {
+		t.Errorf("local.db: %s", got)
+	}
+	raw, err := hex.DecodeString(storedFact)
+	fixture.Must(t, err)
+	op, err := envelope.Decode(raw)
+	fixture.Must(t, err)
+	r, verdict := domain.Fold(nil, op, b.Policy.Load())
+	want := domain.Fact{Set: "sample", Key: "k", Value: []byte(`{"at":1}`), Version: 5}
+	if verdict.Code != envelope.Applied || r.Custodian != township || !reflect.DeepEqual(r.Fact(), want) {
+		t.Errorf("journal: %v, %v", verdict, r)
+	}
+}
+
+// storedFact is an operation as it is stored in the journal.
+const storedFact = "b20101020303582101e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855040105010640085051d328aaad27" +
+	"0fbb53f25deac5fc69d609020a000b010d83500000000000000000000000000000000000000f63707574108368626f782f666163740140" +
+	"118350000000000000000000000000000000006933333036383131303963626f7812001400150016a4636b657962366263736574667361" +
+	"6d706c656576616c7565816c65794a68644349364d58303d6776657273696f6e05"

@@ -1,0 +1,224 @@
+package assembly
+
+import (
+	"context"
+	"crypto/rand"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
+	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
+	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/timesource"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lib/passwords"
+	"github.com/fengqiao/fengqiao/node/internal/system/lists"
+	"github.com/fengqiao/fengqiao/node/internal/system/people"
+)
+
+const (
+	breakGlassKeys = 8
+)
+
+// SetupCode makes the code that founding asks for.
+func (b *Box) SetupCode() string {
+	b.SetupMu.Lock()
+	defer b.SetupMu.Unlock()
+	b.Setup = matter.Setup{Code: rand.Text()[:8], Until: time.Now().Add(matter.SetupCodeLife)}
+	return b.Setup.Code
+}
+
+// Found settles the box: organisation, kinds, the three administrators and
+// the break-glass account. It returns the break-glass codes, shown once.
+// What a crash left half way is taken up by the next call; nobody can sign
+// in before the end.
+func (b *Box) Found(ctx context.Context, f policy.Founding) ([]string, error) {
+	return b.found(ctx, f, false)
+}
+
+// found is Found, which with holidays also stores the years that ship with the release.
+func (b *Box) found(ctx context.Context, f policy.Founding, holidays bool) ([]string, error) {
+	b.FoundMu.Lock()
+	defer b.FoundMu.Unlock()
+	if !b.SetupNeeded() {
+		return nil, errs.ErrState
+	}
+	if err := b.checkFounding(f); err != nil {
+		return nil, err
+	}
+	if err := b.CheckSetupCode(f.Code); err != nil {
+		return nil, err
+	}
+	if f.Clock.Source != "" {
+		if err := b.System.Upkeep.FoundClock(ctx, f.Clock); err != nil {
+			return nil, err
+		}
+	}
+	if err := b.Features.Calendar.NoteShippedHolidays(); err != nil {
+		return nil, err
+	}
+	if err := b.foundOrganisations(ctx, f); err != nil {
+		return nil, err
+	}
+	if err := b.takeSeat(f); err != nil {
+		return nil, err
+	}
+	if !f.OlderCounty {
+		if err := b.KeepLevel(envelope.Level); err != nil {
+			return nil, err
+		}
+	}
+	if err := b.AdoptDefinitions(ctx); err != nil {
+		return nil, err
+	}
+	if holidays {
+		if err := b.Features.Calendar.AdoptHolidays(ctx, b.Technician()); err != nil {
+			return nil, err
+		}
+	}
+	if err := b.System.People.FoundRules(f.SecondFactor); err != nil {
+		return nil, err
+	}
+	codes, err := b.foundAccounts(ctx, f.Admins)
+	if err != nil {
+		return nil, err
+	}
+	return codes, b.Note(audit.Entry{Action: "found", Result: "ok", Organisation: f.Organisation})
+}
+
+// takeSeat gives the box its keys, or another sheet to an earlier attempt.
+func (b *Box) takeSeat(f policy.Founding) error {
+	if b.Organisation() == "" {
+		return b.ID.Settle(f.Organisation, f.Recipient)
+	}
+	return b.ID.SetRecipient(f.Recipient)
+}
+
+// foundAccounts writes the administrators and the break-glass account as
+// one.
+func (b *Box) foundAccounts(ctx context.Context, admins []policy.NewAccount) ([]string, error) {
+	codes, hashes := newCodes()
+	inputs := []matter.Input{{Fields: map[string]any{"username": records.BreakGlassUser, "name": "应急登录", records.FieldPassword: hashes,
+		"grants": []string{policy.GrantText(domain.Grant{Role: domain.RoleDutyOfficer, Organisation: b.Organisation()})}}}}
+	for _, a := range admins {
+		in, _, err := b.System.People.AccountInput(a, false)
+		if err != nil {
+			return nil, err
+		}
+		inputs = append(inputs, in)
+	}
+	var drafts []*matter.Draft
+	for _, in := range inputs {
+		d, err := b.DraftCreate(b.Technician(), matter.NewRecordID(), records.KindAccount, "", in)
+		if err != nil {
+			return nil, err
+		}
+		drafts = append(drafts, d)
+	}
+	_, err := b.SubmitAll(ctx, drafts)
+	return codes, err
+}
+
+// checkFounding wants one administrator of each of the three kinds.
+func (b *Box) checkFounding(f policy.Founding) error {
+	var wrong errs.InputError
+	if f.Clock.Source != "" {
+		timesource.CheckSource(&wrong, f.Clock.Source, f.Clock.Server)
+	}
+	if len(f.Organisation) != 9 && len(f.Organisation) != 6 || !policy.Digits(f.Organisation) {
+		wrong.Add("organisation", "bad_code", "单位代码：乡镇 9 位数字，县 6 位", "A township's code has 9 digits, and a county's has 6.")
+	}
+	if _, known := b.Policy.Load().ByCode[f.Organisation]; !known && strings.TrimSpace(f.Name) == "" {
+		wrong.Add("name", "required", "请填写单位名称", "Give the organisation's name.")
+	}
+	if begun := b.Organisation(); begun != "" && begun != f.Organisation {
+		wrong.Add(
+			"organisation",
+			"begun",
+			"本机的首次设置已为“"+b.Policy.Load().Name(begun)+"”开始，请继续为它设置",
+			"The set-up was begun for "+begun+". Go on with it.",
+		)
+	}
+	if _, quality := b.Clock.Now(); quality == envelope.TimeUnknown {
+		wrong.Add(
+			"time_checked",
+			"clock_unset",
+			"本机时钟没有设置或电池失效，请先设好系统时间",
+			"The clock was never set or its battery is dead. Set the system time first.",
+		)
+	}
+	places := people.PlaceWords(f.Name, f.CountyName, b.Policy.Load().Name(f.Organisation))
+	have, names := map[string]int{}, map[string]bool{records.BreakGlassUser: true}
+	for i, a := range f.Admins {
+		path := fmt.Sprintf("admins/%d", i)
+		if names[a.Username] {
+			wrong.Add(path+"/username", "taken", "用户名重复，请换一个", "The user name is taken. Choose another.")
+		}
+		names[a.Username] = true
+		if strings.TrimSpace(a.Name) == "" {
+			wrong.Add(path+"/name", "required", "请填写姓名", "Give the person's name.")
+		}
+		for _, g := range a.Grants {
+			have[g.Role]++
+		}
+		if !passwords.GoodPassword(a.Password, a.Username, places...) {
+			wrong.Add(path+"/password", "weak_password", passwords.RuleZH, passwords.RuleEN)
+		}
+		policy.CheckUsername(&wrong, path+"/username", a.Username)
+	}
+	for _, role := range []string{domain.RoleSystemAdmin, domain.RoleSecurityAdmin, domain.RoleAuditAdmin} {
+		if have[role] != 1 || len(f.Admins) != 3 {
+			wrong.Add(
+				"admins",
+				"three_admins",
+				"系统、安全、审计三名管理员各设一人，不能兼任",
+				"Name exactly one system, one security and one audit administrator.",
+			)
+			break
+		}
+	}
+	return wrong.OrNil()
+}
+
+// foundOrganisations makes the township and its county where no list of
+// divisions was imported before.
+func (b *Box) foundOrganisations(ctx context.Context, f policy.Founding) error {
+	level := domain.LevelTownship
+	if len(f.Organisation) == 6 {
+		level = domain.LevelCounty
+	}
+	p := b.Policy.Load()
+	var rows []lists.Division
+	county := f.Organisation[:6]
+	if _, ok := p.ByCode[county]; !ok && level == domain.LevelTownship {
+		name := f.CountyName
+		if name == "" {
+			name = county
+		}
+		rows = append(rows, lists.Division{Code: county, Name: name, Level: domain.LevelCounty})
+	}
+	if _, ok := p.ByCode[f.Organisation]; !ok {
+		row := lists.Division{Code: f.Organisation, Name: f.Name, Level: level}
+		if level == domain.LevelTownship {
+			row.Parent = county
+		}
+		rows = append(rows, row)
+	}
+	_, err := b.System.Lists.ImportDivisions(ctx, rows)
+	return err
+}
+
+// newCodes draws break-glass codes and what is kept of them.
+func newCodes() (codes []string, hashes string) {
+	kept := make([]string, breakGlassKeys)
+	codes = make([]string, breakGlassKeys)
+	for i := range codes {
+		codes[i] = rand.Text()[:12]
+		kept[i] = passwords.HashPassword(codes[i])
+	}
+	return codes, strings.Join(kept, "\n")
+}

@@ -1,0 +1,157 @@
+package assembly
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"filippo.io/age"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
+	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
+	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/timesource"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+)
+
+const countyDigits = 6 // of a county's code
+
+// SetupState is what the first-run wizard shows.
+func (b *Box) SetupState(lang string) api.SetupState {
+	now, quality := b.Clock.Now()
+	out := api.SetupState{Needed: b.SetupNeeded(), ServerTime: now, ClockOK: quality == envelope.TimeSet || quality == envelope.TimeSynced,
+		ClockText: timesource.ClockText(quality).In(lang), Organisations: []api.Organisation{}}
+	if !out.Needed {
+		out.Join = b.joinProgress(lang)
+		return out
+	}
+	begun := b.Organisation() // by an attempt that was cut off
+	for _, o := range b.Features.MasterData.Organisations().Items {
+		if begun != "" && o.Code != begun {
+			continue
+		}
+		if o.Level == domain.LevelTownship || o.Level == domain.LevelCounty {
+			out.Organisations = append(out.Organisations, o)
+		}
+	}
+	return out
+}
+
+func (b *Box) joinProgress(lang string) *api.SetupJoin {
+	p, own, unfinished := b.Policy.Load(), b.Organisation(), b.Joining().In(lang)
+	if unfinished == "" && !b.InCounty() {
+		return nil
+	}
+	return &api.SetupJoin{Done: unfinished == "" && p.Members != nil, Text: unfinished, Name: p.Name(own),
+		Villages: len(p.UnitsAt(own, domain.LevelVillage))}
+}
+
+// FoundFrom founds the box as the wizard asks and gives the emergency
+// sheet. The private half of its key exists on that paper alone.
+func (b *Box) FoundFrom(ctx context.Context, in api.SetupInput) (api.Sheet, error) {
+	key, err := age.GenerateX25519Identity()
+	if err != nil {
+		return api.Sheet{}, err
+	}
+	f := policy.Founding{
+		Code:         in.Code,
+		Organisation: in.Organisation,
+		Name:         in.Name,
+		CountyName:   in.CountyName,
+		Recipient:    key.Recipient().String(),
+		OlderCounty:  in.OlderCounty,
+		SecondFactor: in.SecondFactor,
+	}
+	if !in.TimeChecked && !in.Joining { // A box that joins compares its clock with the county's.
+		return api.Sheet{}, &errs.InputError{
+			Fields: []errs.FieldError{
+				{Path: "time_checked", Code: "required", Message: domain.Text{ZH: "请先核对本机时间", EN: "Check the clock first."}},
+			},
+		}
+	}
+	f.Clock = api.ClockInput{
+		Source: cmp.Or(in.TimeSource, "own"), Server: in.TimeServer, Compared: in.TimeChecked, BrowserTime: in.BrowserTime,
+	}
+	for _, a := range in.Admins {
+		f.Admins = append(
+			f.Admins,
+			policy.NewAccount{
+				Username: a.Username,
+				Name:     a.Name,
+				Password: a.Password,
+				Grants:   []domain.Grant{{Role: a.Role, Organisation: in.Organisation}},
+			},
+		)
+	}
+	// The box that stores a year first maintains it for the whole county, so a township leaves that to a county that exists.
+	codes, err := b.found(ctx, f, len(in.Organisation) == countyDigits || !in.Joining && !in.OlderCounty)
+	if err != nil {
+		return api.Sheet{}, err
+	}
+	return b.sheet(key, codes), nil
+}
+
+func (b *Box) sheet(key *age.X25519Identity, codes []string) api.Sheet {
+	box := b.System.Upkeep.Describe("zh")
+	now, _ := b.Clock.Now()
+	shown := make([]string, len(codes))
+	for i, c := range codes {
+		shown[i] = c[:4] + "-" + c[4:8] + "-" + c[8:]
+	}
+	return api.Sheet{
+		BoxID:        box.ID,
+		Organisation: box.Organisation,
+		Name:         box.OrganisationName,
+		CreatedAt:    now,
+		Recipient:    key.Recipient().String(),
+		Secret:       grouped(key.String()),
+		Codes:        shown,
+	}
+}
+
+// NewSheet replaces the emergency sheet: when it was lost or seen, when its
+// codes are used up, or when the answer of the set-up never reached paper.
+// Archives made before still need the old one.
+func (b *Box) NewSheet(ctx context.Context) (api.Sheet, error) {
+	b.FoundMu.Lock()
+	defer b.FoundMu.Unlock()
+	if b.SetupNeeded() {
+		return api.Sheet{}, errs.ErrNotSetUp
+	}
+	key, err := age.GenerateX25519Identity()
+	if err != nil {
+		return api.Sheet{}, err
+	}
+	codes, hashes := newCodes()
+	id := b.Policy.Load().Usernames[records.BreakGlassUser]
+	if _, err := b.Step(ctx, b.BoxCaller(), id, "set_password", "",
+		matter.Input{Fields: map[string]any{records.FieldPassword: hashes}}); err != nil {
+		return api.Sheet{}, err
+	}
+	if err := b.ID.SetRecipient(key.Recipient().String()); err != nil {
+		return api.Sheet{}, err
+	}
+	return b.sheet(key, codes), b.NoteFor(envelope.RecordID{}, audit.Entry{Action: "new_sheet", Result: "ok"})
+}
+
+// ConfirmClock is called when a person has compared the clock with a true
+// one; numbers and cards are given again.
+func (b *Box) ConfirmClock() error {
+	if err := b.Clock.Compare(b.ID.SetExtra); err != nil {
+		return err
+	}
+	return b.NoteFor(envelope.RecordID{}, audit.Entry{Action: "confirm_clock", Result: "ok"})
+}
+
+// grouped writes a key in groups of five for reading from paper.
+func grouped(s string) []string {
+	var out []string
+	for part := range slices.Chunk([]byte(s), 5) {
+		out = append(out, string(part))
+	}
+	return out
+}

@@ -1,0 +1,180 @@
+package httpapi
+
+import (
+	"context"
+	"strconv"
+	"time"
+
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/view"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+)
+
+func streamRoutes(g *registry) {
+	raw(g, Route{Method: get, Path: "/events", ID: "streamEvents", Permission: PermAlarms, Status: 200,
+		Query: []Param{{Name: "quiet", Kind: boolean}}, Answers: "text/event-stream", Locked: true,
+		Summary: "Changes as they happen (SSE); quiet, for a phone in a pocket, has only what calls its person"},
+		func(c *call) error { return c.events(false) })
+	raw(g, Route{Method: get, Path: "/wall/events", ID: "streamWall", Permission: PermWall, Status: 200,
+		Answers: "text/event-stream", Summary: "Changes for the wall (SSE)"},
+		func(c *call) error { return c.events(true) })
+}
+
+// liveEvent is one change on a stream: which record, never what.
+type liveEvent struct {
+	N    uint64 `json:"n"`
+	ID   string `json:"id,omitempty"`
+	Kind string `json:"kind"`
+	New  bool   `json:"new,omitempty"`
+}
+
+const (
+	pingEvery   = 15 * time.Second
+	quietPing   = 5 * time.Minute
+	resumeLimit = 1000
+)
+
+// events streams changes. A listener hears of what they may see; the wall
+// hears of what moves it, without ids.
+func (c *call) events(wall bool) error {
+	box := c.server.box
+	leave, err := c.server.streams.enter(c.listener())
+	if err != nil {
+		return err
+	}
+	defer leave()
+	quiet, pause := !wall && c.Query("quiet") == "true", pingEvery
+	if quiet {
+		pause = quietPing
+	} else if !wall {
+		defer box.Listeners.Add(c.caller.User)()
+	}
+	ch, cancel := box.Subscribe()
+	defer cancel()
+	head, err := box.Head()
+	if err != nil {
+		return err
+	}
+	// now is what every page shows, in both languages: a stream does not
+	// follow the page's.
+	now := func() map[string]any {
+		line, well := box.Standing()
+		notice := box.NoticeFor(c.caller)
+		said := map[string]any{
+			"server_time": time.Now().UnixMilli(),
+			"line":        map[string]string{"zh": line.ZH, "en": line.EN},
+			"line_bad":    !well,
+			"catalogue":   strconv.FormatUint(box.Policy.Load().Version, 10), // its version; of organisations and people too
+		}
+		if notice.ZH != "" {
+			said["notice"] = map[string]string{"zh": notice.ZH, "en": notice.EN}
+		}
+		return said
+	}
+	ping := func(send func(string, string, any) error) error { return send("", "ping", now()) }
+	one := func(send func(string, string, any) error, e ledger.Event) error {
+		if quiet && !box.Rouses(c.caller, e) {
+			return nil
+		}
+		if e.IsLine() {
+			return ping(send)
+		}
+		if e.Kind == view.KindPresence {
+			others, looks := box.Others(c.caller, e.Record)
+			if wall || !looks {
+				return nil
+			}
+			return send("", "presence", map[string]any{"id": e.Record.String(), "others": others})
+		}
+		if wall && !box.OnWall(e) || !wall && !box.MayHear(c.caller, e) {
+			return nil
+		}
+		out := liveEvent{N: e.N, Kind: e.Kind, New: e.New}
+		if !wall && !e.Record.IsZero() {
+			out.ID = e.Record.String()
+		}
+		if e.N == 0 { // no change of the store, as a call: a stream does not resume there
+			return send("", "change", out)
+		}
+		name := "change"
+		if e.Alarm {
+			name = "alarm"
+		}
+		return send(strconv.FormatUint(e.N, 10), name, out)
+	}
+	start := func(send func(string, string, any) error) error {
+		hello := now()
+		hello["head"], hello["boot"] = head, box.System.Upkeep.Boot()
+		if err := send(strconv.FormatUint(head, 10), "hello", hello); err != nil {
+			return err
+		}
+		last, err := strconv.ParseUint(c.GetHeader("Last-Event-ID"), 10, 64)
+		if err != nil {
+			return nil
+		}
+		missed, ok, err := box.EventsAfter(last, resumeLimit)
+		if err != nil || !ok || len(missed) == resumeLimit {
+			return send("", "reset", map[string]any{})
+		}
+		for _, e := range missed {
+			if err := one(send, e); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	tick := time.NewTicker(pause)
+	defer tick.Stop()
+	return c.stream(start, func(ctx context.Context, send func(string, string, any) error) error {
+		for {
+			select {
+			case <-ctx.Done():
+				return ctx.Err()
+			case <-tick.C:
+				if err := c.stillAllowed(); err != nil {
+					return err
+				}
+				if err := ping(send); err != nil {
+					return err
+				}
+			case events, ok := <-ch:
+				if !ok {
+					return send("", "reset", map[string]any{})
+				}
+				if err := c.stillAllowed(); err != nil {
+					return err
+				}
+				for _, e := range events {
+					if err := one(send, e); err != nil {
+						return err
+					}
+				}
+			}
+		}
+	})
+}
+
+// listener names the session or display whose streams and writes are counted.
+func (c *call) listener() string {
+	if c.session != nil {
+		return c.session.Token
+	}
+	return c.Display() // admitted by it
+}
+
+// stillAllowed ends a stream whose session ended, and takes rights as they
+// stand now.
+func (c *call) stillAllowed() (err error) {
+	if c.session == nil {
+		if c.Display() == "" {
+			return errs.ErrSession
+		}
+		return nil
+	}
+	lang := c.caller.Lang
+	if c.caller, err = c.server.box.System.People.StillSignedIn(c.session.Token); err != nil {
+		return err
+	}
+	c.caller.Lang = lang
+	return c.permitted()
+}
