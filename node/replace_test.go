@@ -181,7 +181,7 @@ func TestRecoveredCountyTakesNewBoxes(t *testing.T) {
 	refused(t, "no_own_address", second(a.County().Token(townB, time.Hour)))
 
 	address := freeAddress(t)
-	if _, err := a.County().(control.Addressed).SetAddress(ctx, address, []string{address}, true); err != nil {
+	if _, err := a.County().SetAddress(ctx, address, []string{address}, true); err != nil {
 		t.Fatal(err)
 	}
 	token, err := a.County().Token(townB, time.Hour)

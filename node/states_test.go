@@ -63,7 +63,7 @@ func TestCommandsInEveryState(t *testing.T) {
 		{"level", func(c control.County) error { return c.RaiseLevel(ctx, 1, false) }},
 		{"recover", func(c control.County) error { return second(c.Recover(ctx, "", false)) }},
 		{"address", func(c control.County) error {
-			return second(c.(control.Addressed).SetAddress(ctx, "nowhere", nil, false))
+			return second(c.SetAddress(ctx, "nowhere", nil, false))
 		}},
 		{"drill", func(c control.County) error { return second(c.Drill(ctx, townB, time.Second, nil)) }},
 		{"drill end", func(c control.County) error { return c.EndDrill() }},

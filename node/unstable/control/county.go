@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/host/rollout"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -40,12 +41,11 @@ type County interface {
 	CarryOut(ctx context.Context, out io.Writer) error
 	CarryBack(ctx context.Context, from uint64, out io.Writer) error
 	BringIn(ctx context.Context, in io.Reader) (api.Carried, error)
-}
-
-// Addressed is a County whose box can be told afterwards where others dial it.
-// It gives what holds then; with unless a box that has addresses keeps them.
-type Addressed interface {
+	// SetAddress says where others dial this box, and returns what holds then. With unless, a box that has addresses keeps them.
 	SetAddress(ctx context.Context, listen string, addresses []string, unless bool) ([]string, error)
+	Serves(ctx context.Context, organisation, box string) (why string, soon bool, err error)
+	SupportBundle(ctx context.Context, box string) (name string, bundle []byte, err error)
+	Upgrades() *rollout.Agent
 }
 
 // Address is where other boxes can dial this one.
@@ -135,11 +135,7 @@ func (t tools) county() map[string]func(*call) (any, error) {
 			return done("county_join", "", o.Join(c.ctx, in.Token, in.Listen, in.Addresses))
 		}),
 		"county-address": with(t, func(c *call, o County, in Address) (any, error) {
-			box, ok := o.(Addressed)
-			if !ok {
-				return nil, errs.ErrState
-			}
-			now, err := box.SetAddress(c.ctx, in.Listen, in.Addresses, in.Unless)
+			now, err := o.SetAddress(c.ctx, in.Listen, in.Addresses, in.Unless)
 			_, err = done("county_address", strings.Join(now, " "), err)
 			return now, err
 		}),
@@ -202,13 +198,7 @@ func (t tools) county() map[string]func(*call) (any, error) {
 			return done("county_seat", in.Custodian, err)
 		}),
 		"county-serves": with(t, func(c *call, o County, in Standing) (any, error) {
-			box, ok := o.(interface {
-				Serves(ctx context.Context, organisation, box string) (why string, soon bool, err error)
-			})
-			if !ok {
-				return nil, errs.ErrState
-			}
-			why, soon, err := box.Serves(c.ctx, in.Custodian, in.Box)
+			why, soon, err := o.Serves(c.ctx, in.Custodian, in.Box)
 			return map[string]any{"Why": why, "Soon": soon}, err
 		}),
 		"county-standby": with(t, func(c *call, o County, in Standing) (any, error) {

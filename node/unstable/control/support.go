@@ -1,7 +1,6 @@
 package control
 
 import (
-	"context"
 	"encoding/json"
 	"io"
 
@@ -10,17 +9,14 @@ import (
 
 // supportBundle writes the bundle of the box that a Standing names, or of this one.
 func (t tools) supportBundle(c *call, w io.Writer) error {
-	county, running := t.o.County.(interface {
-		SupportBundle(ctx context.Context, box string) (name string, bundle []byte, err error)
-	})
-	if !running {
+	if t.o.County == nil {
 		return errNotRunning
 	}
 	var in Standing
 	if err := json.Unmarshal(c.args, &in); err != nil {
 		return err
 	}
-	_, bundle, err := county.SupportBundle(c.ctx, in.Box)
+	_, bundle, err := t.o.County.SupportBundle(c.ctx, in.Box)
 	if err := t.o.Box.NoteCounty(envelope.RecordID{}, "support_bundle", in.Box, err); err != nil {
 		return err
 	}

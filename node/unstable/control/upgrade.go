@@ -9,12 +9,11 @@ import (
 // upgrading makes a tool of something that the box's agent for upgrades does. It answers how things stand afterwards.
 func (t tools) upgrading(action string, do func(*rollout.Agent, *call) (version string, err error)) func(*call) (any, error) {
 	return func(c *call) (any, error) {
-		county, running := t.o.County.(interface{ Upgrades() *rollout.Agent })
-		if !running {
+		if t.o.County == nil {
 			return nil, &Problem{Text: domain.Text{
 				ZH: "本机没有在运行：请先执行 systemctl start fengqiao", EN: "the box is not running: first run systemctl start fengqiao"}}
 		}
-		agent := county.Upgrades()
+		agent := t.o.County.Upgrades()
 		if do != nil {
 			version, err := do(agent, c)
 			if err := t.o.Box.NoteCounty(envelope.RecordID{}, action, version, err); err != nil {

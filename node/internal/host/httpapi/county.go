@@ -1,7 +1,6 @@
 package httpapi
 
 import (
-	"context"
 	"net"
 	"net/http"
 	"strconv"
@@ -42,8 +41,8 @@ func countyRoutes(g *registry) {
 				return none{}, err
 			}
 			err = c.server.o.County.Found(c.ctx(), listen, []string{in.Address})
-			if county, can := c.server.o.County.(codePrinter); can && err == nil {
-				if err := county.HoldCode(c.ctx()); err != nil { // the county stands, and says in red that it has no code
+			if err == nil {
+				if err := c.server.o.County.HoldCode(c.ctx()); err != nil { // the county stands, and says in red that it has no code
 					c.server.log.Warn("the county's first recovery code was not made", "err", err)
 				}
 			}
@@ -116,10 +115,7 @@ func countyRoutes(g *registry) {
 			Repeat:     RepeatHarmless,
 		},
 		func(c *call, in api.LevelRaise) (none, error) {
-			err := error(errs.ErrNotFound)
-			if county, can := c.server.o.County.(levelRaiser); can {
-				err = county.RaiseLevel(c.ctx(), in.Level, false)
-			}
+			err := c.server.o.County.RaiseLevel(c.ctx(), in.Level, false)
 			return c.agreed("county_level", strconv.Itoa(int(in.Level)), err)
 		},
 	)
@@ -195,23 +191,8 @@ func countyRoutes(g *registry) {
 	)
 }
 
-// levelRaiser is a County that also brings newer rules into force.
-type levelRaiser interface {
-	RaiseLevel(ctx context.Context, level uint16, insist bool) error
-}
-
-// codePrinter is a County that also makes recovery codes.
-type codePrinter interface {
-	HoldCode(ctx context.Context) error
-	PrintCode(ctx context.Context) (api.CountyCode, error)
-}
-
 // printCode makes a recovery code. One that ends the sheets which three people keep takes a second person.
 func (c *call) printCode(in api.CountyCodeRequest) (api.CountyCode, error) {
-	county, can := c.server.o.County.(codePrinter)
-	if !can {
-		return api.CountyCode{}, errs.ErrNotFound
-	}
 	now, err := c.server.o.County.Status(c.lang())
 	switch {
 	case err != nil || now.CodeVersion == 0:
@@ -223,7 +204,7 @@ func (c *call) printCode(in api.CountyCodeRequest) (api.CountyCode, error) {
 	if err != nil {
 		return api.CountyCode{}, err
 	}
-	return county.PrintCode(c.ctx())
+	return c.server.o.County.PrintCode(c.ctx())
 }
 
 const longestBox = 64 // hex digits of a box's number

@@ -27,6 +27,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/core/sessions"
+	"github.com/fengqiao/fengqiao/node/internal/host/rollout"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/system/people"
 )
@@ -53,6 +54,17 @@ type County interface {
 	// more since a recovery; Settle strikes one off that people looked at.
 	Lost(lang string) ([]api.LostDecision, error)
 	Settle(id string) error
+	RaiseLevel(ctx context.Context, level uint16, insist bool) error
+	HoldCode(ctx context.Context) error
+	PrintCode(ctx context.Context) (api.CountyCode, error)
+	// TryToken asks the county before the box is founded. SetUp founds the box, which then joins by itself.
+	TryToken(context.Context, api.SetupToken) (api.SetupInvitation, error)
+	SetUp(context.Context, api.SetupInput) (api.Sheet, error)
+	CarryOut(ctx context.Context, out io.Writer) error
+	BringIn(ctx context.Context, in io.Reader) (api.Carried, error)
+	// SupportBundle takes "" for this box.
+	SupportBundle(ctx context.Context, box string) (name string, bundle []byte, err error)
+	Upgrades() *rollout.Agent
 }
 
 // Options of a server.

@@ -1,7 +1,6 @@
 package httpapi
 
 import (
-	"context"
 	"errors"
 	"io"
 	"net/http"
@@ -15,12 +14,6 @@ import (
 // When the line is down at night, nobody in the room has the technician's
 // terminal: the desk itself takes what the county lacks onto a stick, and the
 // desk of any box with a line takes it in.
-
-// carrier is a County whose work also travels on a stick.
-type carrier interface {
-	CarryOut(ctx context.Context, out io.Writer) error
-	BringIn(ctx context.Context, in io.Reader) (api.Carried, error)
-}
 
 // maxStick is what a file may hold that comes over the console; the terminal
 // takes any.
@@ -60,16 +53,12 @@ func stickRoutes(g *registry) {
 // getStick writes the file down before it sends it, so that one which cannot be
 // made is refused with a sentence and never arrives in part.
 func getStick(c *call) error {
-	county, can := c.server.o.County.(carrier)
-	if !can {
-		return errs.ErrNoCounty
-	}
 	f, err := os.CreateTemp("", "fengqiao-*.relay")
 	if err != nil {
 		return err
 	}
 	defer func() { _ = errors.Join(f.Close(), os.Remove(f.Name())) }() // nobody else knows its name, and it is sealed
-	if err := c.server.box.NoteCounty(c.caller.User, "relay_export", "", county.CarryOut(c.ctx(), f)); err != nil {
+	if err := c.server.box.NoteCounty(c.caller.User, "relay_export", "", c.server.o.County.CarryOut(c.ctx(), f)); err != nil {
 		return err
 	}
 	size, err := f.Seek(0, io.SeekCurrent)
@@ -86,11 +75,7 @@ func getStick(c *call) error {
 }
 
 func putStick(c *call) error {
-	county, can := c.server.o.County.(carrier)
-	if !can {
-		return errs.ErrNoCounty
-	}
-	got, err := county.BringIn(c.ctx(), http.MaxBytesReader(c.Writer, c.Request.Body, maxStick))
+	got, err := c.server.o.County.BringIn(c.ctx(), http.MaxBytesReader(c.Writer, c.Request.Body, maxStick))
 	if err := c.server.box.NoteCounty(c.caller.User, "relay_import", "", err); err != nil {
 		return err
 	}

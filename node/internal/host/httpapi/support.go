@@ -1,18 +1,12 @@
 package httpapi
 
 import (
-	"context"
 	"net/http"
 	"unicode/utf8"
 
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
-
-// supporter is a County that also makes support bundles; "" names this box.
-type supporter interface {
-	SupportBundle(ctx context.Context, box string) (name string, bundle []byte, err error)
-}
 
 func supportRoutes(g *registry) {
 	raw(g, Route{Method: get, Path: "/support-bundle", ID: "getSupportBundle", Permission: PermSystem, Status: 200, Answers: "application/zip",
@@ -24,11 +18,10 @@ func supportRoutes(g *registry) {
 }
 
 func (c *call) sendBundle(box string) error {
-	county, can := c.server.o.County.(supporter)
-	if !can || len(box) > longestBox || !utf8.ValidString(box) {
+	if len(box) > longestBox || !utf8.ValidString(box) {
 		return errs.ErrNotFound
 	}
-	name, bundle, err := county.SupportBundle(c.ctx(), box)
+	name, bundle, err := c.server.o.County.SupportBundle(c.ctx(), box)
 	if err := c.server.box.NoteCounty(c.caller.User, "support_bundle", box, err); err != nil {
 		return err
 	}

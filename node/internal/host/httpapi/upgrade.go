@@ -51,11 +51,7 @@ func upgradeRoutes(g *registry) {
 
 // upgrading does something with the box's agent, audits it under the action if one is named, and says how things stand afterwards.
 func (c *call) upgrading(action string, do func(*rollout.Agent) (version string, err error)) (api.Upgrade, error) {
-	county, can := c.server.o.County.(interface{ Upgrades() *rollout.Agent })
-	if !can {
-		return api.Upgrade{}, errs.ErrNotFound
-	}
-	version, err := do(county.Upgrades())
+	version, err := do(c.server.o.County.Upgrades())
 	if action != "" {
 		err = c.server.box.NoteCounty(c.caller.User, action, version, err)
 	}
@@ -65,5 +61,5 @@ func (c *call) upgrading(action string, do func(*rollout.Agent) (version string,
 	if err != nil {
 		return api.Upgrade{}, err
 	}
-	return county.Upgrades().Status(c.lang())
+	return c.server.o.County.Upgrades().Status(c.lang())
 }

@@ -14,7 +14,7 @@ const leadLimit = 20 * time.Second
 
 var errSame = errors.New("node: nothing is to be changed")
 
-// SetAddress implements control.Addressed.
+// SetAddress implements control.County.
 func (j *Joiner) SetAddress(ctx context.Context, listen string, addresses []string, unless bool) ([]string, error) {
 	err := j.county.Reconfigure(func(m *cluster.Member) error {
 		if had := m.Addresses(); unless && len(had) > 0 {

@@ -37,7 +37,7 @@ var (
 func (s routeSet) has(id string) bool { return slices.Contains(s, "*") || slices.Contains(s, id) }
 
 // unread are the routes that the sweep cannot call: streams never end, and the others need a real cluster.
-var unread = []string{"streamEvents", "streamWall", "getCounty", "getStick", "getSupportBundle", "getCountySupportBundle"}
+var unread = []string{"streamEvents", "streamWall", "getCounty", "getStick", "getSupportBundle", "getCountySupportBundle", "getUpgrade"}
 
 // readings returns every GET route of the registry, and the routes that read by POST. TestOpenAPI keeps the document current.
 var readings = sync.OnceValues(func() (all []reading, err error) {
