@@ -1,6 +1,8 @@
 // Package backup makes, proves and restores archives of a box: one file,
 // sealed to a key whose private half is only on the printed emergency
 // sheet. It knows files and manifests, not what they mean.
+//
+// It is exported for the other folders of this module, and promises nothing to other programs.
 package backup
 
 import (

@@ -1,6 +1,8 @@
 // Package cluster makes one box a member of its county: it brings what the
 // box said into the county's order, and what stands there to the box. It
 // knows envelopes and never their meaning. DESIGN.md explains the whole.
+//
+// It is exported for the other folders of this module, and promises nothing to other programs.
 package cluster
 
 import (

@@ -16,9 +16,6 @@ import (
 // ErrNoEscrow means that the dead box never gave its keys to the county.
 var ErrNoEscrow = errors.New("cluster: the county has no keys of this organisation")
 
-// ErrOrganisation means that a token is for another organisation than the box's.
-var ErrOrganisation error = pki.TokenOrganisation
-
 // ErrAlive means that a box which is to be replaced is connected.
 var ErrAlive = errors.New("cluster: the organisation's box is alive")
 

@@ -2,6 +2,8 @@
 // store, rebuilt by itself whenever it is missing, damaged or of another
 // format. It knows nothing of rights but filters of terms, which its asker
 // gives it with every query. DESIGN.md says why it is as it is.
+//
+// It is exported for the other folders of this module, and promises nothing to other programs.
 package search
 
 import (

@@ -12,9 +12,6 @@ func FS() fs.FS {
 	return inflated{files}
 }
 
-// Built reports whether there is a front end.
-func Built() bool { return has(FS(), "app.html") }
-
 func has(files fs.FS, name string) bool {
 	_, err := fs.Stat(files, name)
 	return err == nil

@@ -2,6 +2,8 @@
 // v1.8.0 with the remedies for the defects that the county's faults hit.
 // Whoever uses it proposes commands and implements a StateMachine; it never
 // sees raft's own types but names and streams. See DESIGN.md.
+//
+// It is exported for the other folders of this module, and promises nothing to other programs.
 package engine
 
 import (

@@ -4,6 +4,8 @@
 // files beside them, since they can be erased.
 //
 // The format is fixed for ever, see DESIGN.md.
+//
+// It is exported for the other folders of this module, and promises nothing to other programs.
 package history
 
 import (

@@ -4,6 +4,8 @@
 //
 // The journal knows operations as bytes. Its format is fixed for ever, see
 // DESIGN.md.
+//
+// It is exported for the other folders of this module, and promises nothing to other programs.
 package journal
 
 import (

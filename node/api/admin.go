@@ -533,8 +533,3 @@ type NightlyInput struct {
 	Keep    int    `json:"keep"` // archives that stay
 	OwnDisk bool   `json:"own_disk,omitempty"`
 }
-
-// BackupList is the archives in the backup directory.
-type BackupList struct {
-	Items []Backup `json:"items"`
-}

@@ -63,11 +63,6 @@ func (r *Record) FileLost(file envelope.Hash) bool {
 	return slices.ContainsFunc(r.Appended, func(e Entry) bool { return e.Effect == DeclareLost && e.Inputs["file"] == name })
 }
 
-// MayDeclareLost is who may adopt late steps.
-func MayDeclareLost(rules Rules, a envelope.Actor, def *Definition, r *Record) bool {
-	return MayDeclareLostAt(envelope.Level, rules, a, def, r)
-}
-
 // MayDeclareLostAt is MayDeclareLost for an operation of a level.
 func MayDeclareLostAt(level uint16, rules Rules, a envelope.Actor, def *Definition, r *Record) bool {
 	step, own := AdoptStep(def)

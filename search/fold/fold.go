@@ -1,4 +1,6 @@
 // Package fold gives the form in which text is compared: half width, lower case and simplified characters.
+//
+// It is exported for the other folders of this module, and promises nothing to other programs.
 package fold
 
 import (

@@ -1,4 +1,6 @@
 // Package passages searches a small, fixed set of texts in memory, such as the sections of the manual.
+//
+// It is exported for the other folders of this module, and promises nothing to other programs.
 package passages
 
 import (

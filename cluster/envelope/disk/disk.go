@@ -1,6 +1,8 @@
 // Package disk makes names durable: a file that is synced can still lose
 // its name, or the name of a folder above it, in a power cut.
 // It also holds the partial files of resumable transfers.
+//
+// It is exported for the other folders of this module, and promises nothing to other programs.
 package disk
 
 import (

@@ -1,6 +1,8 @@
 // Package frame tells an unfinished write from a damaged one. Both the
 // journal and the audit log append groups of bytes to zeroed files and sync
 // them once; after a crash the last group may be there in part.
+//
+// It is exported for the other folders of this module, and promises nothing to other programs.
 package frame
 
 import "hash/crc32"

@@ -844,10 +844,10 @@ func TestWaiting(t *testing.T) {
 	c.live(a)
 	c.everywhere()
 	verdict(third, envelope.Waiting, domain.ReasonDependency)
-	if err := b.DeclareLost(context.Background(), b.people["duty"], r.ID, never); err == nil {
+	if err := b.DeclareOpLost(context.Background(), b.people["duty"], r.ID, domain.InQuote, domain.OpText(never)); err == nil {
 		t.Error("a stranger declares it lost")
 	}
-	if err := a.DeclareLost(context.Background(), a.people["duty"], r.ID, never); err != nil {
+	if err := a.DeclareOpLost(context.Background(), a.people["duty"], r.ID, domain.InQuote, domain.OpText(never)); err != nil {
 		t.Fatal(err)
 	}
 	c.live(a)

@@ -3,6 +3,8 @@
 // Behind it are the technician's tools, one code path whether the box was
 // running already or the command line opened it for the call. Everything
 // done there is audited as the technician's.
+//
+// It serves the fengqiao command, and promises nothing to other programs.
 package control
 
 import (

@@ -1,5 +1,7 @@
 // Package demo fills a box with a township that never was: real names of
 // places, invented people and matters.
+//
+// It serves the fengqiao command, and promises nothing to other programs.
 package demo
 
 import (

@@ -18,11 +18,7 @@ import (
 type Reporter struct {
 	mu sync.Mutex
 	s  *seeder
-	*brought
-}
 
-// brought is what a Reporter remembers. It is behind a pointer because released programs may compare Reporters.
-type brought struct {
 	titles map[string]bool // The box has events of these titles.
 	newest int64           // The titles have been read up to this time, in Unix ms.
 	inHand []liveEvent
@@ -50,7 +46,7 @@ func NewReporter(ctx context.Context, box *service.Box) *Reporter {
 	if _, ok := s.people["grid"]; !ok || len(s.villages) == 0 {
 		return nil
 	}
-	return &Reporter{s: s, brought: &brought{titles: map[string]bool{}}}
+	return &Reporter{s: s, titles: map[string]bool{}}
 }
 
 // Report has the grid member report one event now, and leaves it to the visitor.

@@ -1,6 +1,8 @@
 // Package identity keeps what a box is: its signing key, its incarnation,
 // its own symmetric key and the keys of the organisations whose seat it
 // holds. The files change only at birth, rebirth and when a seat moves.
+//
+// It serves the fengqiao command, and promises nothing to other programs.
 package identity
 
 import (
@@ -269,11 +271,6 @@ func (id *Identity) Sign(h envelope.Head) envelope.Signature {
 	s[0] = envelope.Ed25519
 	copy(s[1:], ed25519.Sign(id.sign, h.SigningBytes()))
 	return s
-}
-
-// SignBytes signs other material, such as a backup's manifest, under a tag.
-func (id *Identity) SignBytes(tag string, data []byte) []byte {
-	return ed25519.Sign(id.sign, append([]byte("fengqiao/"+tag+"\x00"), data...))
 }
 
 // SignMessage signs bytes that carry their own tag: an algorithm number and

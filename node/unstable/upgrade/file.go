@@ -1,5 +1,7 @@
 // Package upgrade defines the signed upgrade file and the installer that root runs.
 // The service only stages a file; DESIGN.md explains who trusts what.
+//
+// It serves the fengqiao command, and promises nothing to other programs.
 package upgrade
 
 import (

@@ -79,9 +79,9 @@ type Log struct {
 	limit  int64 // of one file
 	head   Head
 	failed error
-	blocks *[]block // A pointer keeps Log comparable, as it was released.
-	kept   *uint64  // of a Copy: the last entry of the last batch that was finished
-	ended  *func(error)
+	blocks []block
+	kept   *uint64 // of a Copy: the last entry of the last batch that was finished
+	ended  func(error)
 }
 
 // Open reads the last file and goes on behind its newest entry. A last
@@ -286,12 +286,12 @@ func (l *Log) sync(at int64, body []byte) error {
 func (l *Log) OnFailure(ended func(error)) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.ended = &ended
+	l.ended = ended
 }
 
 func (l *Log) fail(err error) error {
 	if l.failed = err; l.ended != nil {
-		go (*l.ended)(err)
+		go l.ended(err)
 	}
 	return err
 }

@@ -24,16 +24,11 @@ type block struct {
 
 // advance makes the entry at an offset the newest. The caller holds mu, or is the log's only user.
 func (l *Log) advance(file string, offset, at int64, body []byte) {
-	if l.blocks == nil {
-		l.blocks = new([]block)
-	}
-	blocks := *l.blocks
-	if n := len(blocks); n == 0 || blocks[n-1].file != file || l.head.Seq-blocks[n-1].before.Seq >= blockEntries {
-		blocks = append(blocks, block{file: file, start: offset, before: l.head, earliest: at, latest: at})
-		*l.blocks = blocks
+	if n := len(l.blocks); n == 0 || l.blocks[n-1].file != file || l.head.Seq-l.blocks[n-1].before.Seq >= blockEntries {
+		l.blocks = append(l.blocks, block{file: file, start: offset, before: l.head, earliest: at, latest: at})
 	}
 	l.head = Head{Seq: l.head.Seq + 1, Hash: envelope.Sum(body)}
-	b := &blocks[len(blocks)-1]
+	b := &l.blocks[len(l.blocks)-1]
 	b.end, b.last, b.earliest, b.latest = offset+frameSize(body), l.head, min(b.earliest, at), max(b.latest, at)
 }
 
@@ -48,11 +43,7 @@ type Stored struct {
 func (l *Log) blocksAfter(seq uint64) []block {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.blocks == nil {
-		return nil
-	}
-	blocks := *l.blocks
-	return slices.Clone(blocks[sort.Search(len(blocks), func(i int) bool { return blocks[i].last.Seq > seq }):])
+	return slices.Clone(l.blocks[sort.Search(len(l.blocks), func(i int) bool { return l.blocks[i].last.Seq > seq }):])
 }
 
 // read returns the entries of a block, if they are still those that were written.

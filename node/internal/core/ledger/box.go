@@ -522,15 +522,6 @@ const (
 	quietEvery = 10 * time.Second
 )
 
-// BackgroundOn runs f now and then until the box closes, and when it is woken. It serves programs
-// that embed a box; the box's own work is added to Added.Jobs.
-func (b *Ledger) BackgroundOn(woken <-chan struct{}, every time.Duration, f func(ctx context.Context) error) {
-	own := jobs.Scheduler{Log: b.Log}
-	own.Add(jobs.Job{Name: "embedded", Every: every, Wake: woken, Run: f})
-	own.Start(b.Lifecycle.Closing)
-	b.Added.Jobs.Go("embedded", own.Wait)
-}
-
 // index is the place of a sequence in a lone box's own order. In a county
 // an operation has none until the county gives it one.
 func (b *Ledger) index(seq uint64) envelope.Index {

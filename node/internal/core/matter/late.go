@@ -2,7 +2,6 @@ package matter
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"reflect"
 	"slices"
@@ -187,13 +186,4 @@ func (b *Matters) hasText(r *domain.Record, among []envelope.SealedField, want e
 		return false, nil
 	}
 	return false, err
-}
-
-// DeclareLost says that an operation for which others on the record wait
-// will never come: they are put before a person as conflicts.
-func (b *Matters) DeclareLost(ctx context.Context, c policy.Caller, id envelope.RecordID, lost envelope.OpID) error {
-	if _, _, err := b.Visible(b.Policy.Load(), c.Subject, id); err != nil {
-		return err
-	}
-	return b.DeclareOpLost(ctx, c, id, domain.InQuote, domain.OpText(lost))
 }

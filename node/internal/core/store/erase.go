@@ -112,13 +112,8 @@ func (s *Store) Erased(record envelope.RecordID) (at int64, done bool, err error
 	return at, done, err
 }
 
-// EraseKeys removes the content keys of a record that is being erased and
+// EraseKeysOf removes the content keys of records that are being erased, and
 // remembers in the same transaction what Scrub has to look for.
-func (s *Store) EraseKeys(record envelope.RecordID) error {
-	return s.EraseKeysOf([]Erasing{{Record: record}})
-}
-
-// EraseKeysOf is EraseKeys for several erasures in one transaction.
 func (s *Store) EraseKeysOf(some []Erasing) error { return s.updateEach(some, eraseKeys) }
 
 func eraseKeys(tx *bbolt.Tx, record envelope.RecordID) error {
@@ -150,12 +145,7 @@ func eraseKeys(tx *bbolt.Tx, record envelope.RecordID) error {
 	return errors.Join(t.flush(), putErasingRow(erasing, e))
 }
 
-// FinishErasing notes that the content of a record was destroyed.
-func (s *Store) FinishErasing(record envelope.RecordID, at int64) error {
-	return s.FinishErasings([]Erasing{{Record: record}}, at)
-}
-
-// FinishErasings is FinishErasing for several erasures in one transaction.
+// FinishErasings notes in one transaction that the content of records was destroyed.
 func (s *Store) FinishErasings(some []Erasing, at int64) error {
 	return s.updateEach(some, func(tx *bbolt.Tx, record envelope.RecordID) error {
 		if tx.Bucket(bucketErasing).Get(record[:]) == nil { // The erasure has lost meanwhile.

@@ -349,9 +349,9 @@ func TestAnErasureThatLosesLeavesNoRows(t *testing.T) {
 		}
 		err := put(true)
 		if finishedBefore {
-			err = errors.Join(err, s.FinishErasing(recordID(0), 7), put(false))
+			err = errors.Join(err, s.FinishErasings([]Erasing{{Record: recordID(0)}}, 7), put(false))
 		} else {
-			err = errors.Join(err, put(false), s.FinishErasing(recordID(0), 7))
+			err = errors.Join(err, put(false), s.FinishErasings([]Erasing{{Record: recordID(0)}}, 7))
 		}
 		report, checkErr := s.Check(context.Background(), derive, nil)
 		err = errors.Join(err, checkErr, put(true))
@@ -374,10 +374,10 @@ func TestErasedKeysAreGone(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if err := s.EraseKeys(recordID(0)); err != nil {
+	if err := s.EraseKeysOf([]Erasing{{Record: recordID(0)}}); err != nil {
 		t.Fatal(err)
 	}
-	if err := s.EraseKeys(recordID(1)); err == nil {
+	if err := s.EraseKeysOf([]Erasing{{Record: recordID(1)}}); err == nil {
 		t.Fatal("keys of a record that is not erased were removed")
 	}
 	if !holds(t, s, "secret of a") {
@@ -392,7 +392,7 @@ func TestErasedKeysAreGone(t *testing.T) {
 	if _, done, err := s.Erased(recordID(0)); done || err != nil {
 		t.Fatal(done, err)
 	}
-	if err := s.FinishErasing(recordID(0), 7); err != nil {
+	if err := s.FinishErasings([]Erasing{{Record: recordID(0)}}, 7); err != nil {
 		t.Fatal(err)
 	}
 	if at, done, err := s.Erased(recordID(0)); at != 7 || !done || err != nil {

@@ -57,7 +57,12 @@ func bookmarksOf(file []byte) int { return len(regexp.MustCompile(`/Dest ?\[`).F
 func expectText(t *testing.T, file []byte, wanted ...string) {
 	t.Helper()
 	var reader extract.Reader
-	text, err := reader.Text(t.Context(), "application/pdf", file)
+	var text string
+	err := reader.Contents(t.Context(), file, 0, func(int, []string) {}, func(page extract.Sheet, err error) bool {
+		fixture.Must(t, err)
+		text += page.Text
+		return true
+	})
 	if err = errors.Join(err, reader.Close()); err != nil {
 		t.Fatal(err)
 	}

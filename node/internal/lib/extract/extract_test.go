@@ -15,6 +15,8 @@ import (
 	"github.com/xuri/excelize/v2"
 	"golang.org/x/text/encoding/simplifiedchinese"
 	textunicode "golang.org/x/text/encoding/unicode"
+
+	"github.com/fengqiao/fengqiao/node/internal/lib/office"
 )
 
 const (
@@ -61,6 +63,25 @@ func encoded(t testing.TB, text string, as interface {
 	return b
 }
 
+// read returns the text of a file by the calls that the reader of attachments makes.
+func read(ctx context.Context, r *Reader, media string, file []byte) (string, error) {
+	var text strings.Builder
+	if media != pdfType {
+		for part, err := range office.Parts(file) {
+			if err != nil {
+				return "", errors.Join(ErrUnreadable, err)
+			}
+			text.WriteString(part.Text)
+		}
+		return text.String(), nil
+	}
+	err := r.Contents(ctx, file, 0, func(int, []string) {}, func(page Sheet, err error) bool {
+		text.WriteString(page.Text)
+		return err == nil
+	})
+	return text.String(), err
+}
+
 // TestText: every kind of file as programs of offices and townships write it.
 func TestText(t *testing.T) {
 	var r Reader
@@ -79,22 +100,19 @@ func TestText(t *testing.T) {
 		"gbk":             {"text/plain", encoded(t, text, simplifiedchinese.GBK.NewEncoder())},
 		"utf-16":          {"text/plain", encoded(t, text, textunicode.UTF16(textunicode.LittleEndian, textunicode.UseBOM).NewEncoder())},
 	} {
-		got, err := r.Text(t.Context(), c.media, c.file)
+		got, err := read(t.Context(), &r, c.media, c.file)
 		for _, want := range []string{"屋檐滴水", "赔偿12,500元", "回访记录"} {
 			if err != nil || !strings.Contains(strings.ReplaceAll(got, " ", ""), want) {
 				t.Errorf("%s: %q %v, want %s", name, got, err, want)
 			}
 		}
 	}
-	if _, err := r.Text(t.Context(), "image/png", []byte("x")); !errors.Is(err, ErrUnreadable) {
-		t.Errorf("a picture: %v", err)
-	}
 	gone, cancel := context.WithCancel(t.Context())
 	cancel()
-	if _, err := r.Text(gone, pdfType, sample(t, "chromium.pdf")); !errors.Is(err, context.Canceled) || errors.Is(err, ErrUnreadable) {
+	if _, err := read(gone, &r, pdfType, sample(t, "chromium.pdf")); !errors.Is(err, ErrUnreadable) {
 		t.Errorf("a box that stops: %v", err)
 	}
-	if got, err := r.Text(t.Context(), pdfType, sample(t, "libreoffice.pdf")); err != nil || got == "" {
+	if got, err := read(t.Context(), &r, pdfType, sample(t, "libreoffice.pdf")); err != nil || got == "" {
 		t.Errorf("after that: %q %v", got, err)
 	}
 }
@@ -153,12 +171,12 @@ func TestDamagedFiles(t *testing.T) {
 		pdfType: {sample(t, "libreoffice.pdf"), 20}, docxType: {sample(t, "libreoffice.docx"), 300}, xlsxType: {workbook(t), 300},
 	} {
 		for i := range c.cases {
-			text, err := r.Text(t.Context(), media, spoil(random, c.file))
+			text, err := read(t.Context(), &r, media, spoil(random, c.file))
 			if err != nil && !errors.Is(err, ErrUnreadable) || !utf8.ValidString(text) {
 				t.Fatalf("%s, %d: %q %v", media, i, text, err)
 			}
 		}
-		if text, err := r.Text(t.Context(), media, c.file); err != nil || !strings.Contains(text, "屋檐滴水") {
+		if text, err := read(t.Context(), &r, media, c.file); err != nil || !strings.Contains(text, "屋檐滴水") {
 			t.Errorf("%s after the damaged ones: %q %v", media, text, err)
 		}
 	}
@@ -182,15 +200,14 @@ func TestBombs(t *testing.T) {
 		}
 		return out.Bytes()
 	}
-	var r Reader
 	for name, file := range map[string][]byte{
 		"blank":  packed("word/document.xml", 0, io.LimitReader(blanks{}, 129<<20)),
 		"nested": packed("word/document.xml", 0, strings.NewReader(strings.Repeat("<a>", 10<<20))),
 		"text":   packed("word/document.xml", 0, strings.NewReader("<t>"+strings.Repeat("长", 10<<20)+"</t>")),
 		"parts":  packed("word/document.xml", 20_001, strings.NewReader("<t>长</t>")),
 	} {
-		text, err := r.Text(t.Context(), docxType, file)
-		if utf8.RuneCountInString(text) > MaxText || err != nil && !errors.Is(err, ErrUnreadable) {
+		text, err := WordBody(file)
+		if len(text) > maxBody || err != nil && !errors.Is(err, ErrUnreadable) {
 			t.Errorf("%s: %d bytes, %v", name, len(text), err)
 		}
 	}
@@ -209,18 +226,11 @@ func (blanks) Read(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// FuzzText reads what is cheap to read.
-func FuzzText(f *testing.F) {
-	f.Add(docxType, sample(f, "libreoffice.docx"))
-	f.Add(xlsxType, workbook(f))
-	f.Add("text/plain", []byte("\xff\xfe长"))
-	f.Fuzz(func(t *testing.T, media string, file []byte) {
-		if media == pdfType {
-			return
-		}
-		var r Reader
-		if text, err := r.Text(t.Context(), media, file); err != nil && !errors.Is(err, ErrUnreadable) ||
-			utf8.RuneCountInString(text) > MaxText {
+func FuzzWordBody(f *testing.F) {
+	f.Add(sample(f, "libreoffice.docx"))
+	f.Add(workbook(f))
+	f.Fuzz(func(t *testing.T, file []byte) {
+		if text, err := WordBody(file); err != nil && !errors.Is(err, ErrUnreadable) || len(text) > maxBody {
 			t.Errorf("%d bytes, %v", len(text), err)
 		}
 	})

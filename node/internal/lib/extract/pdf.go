@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"strings"
 
 	"github.com/klippa-app/go-pdfium"
 	"github.com/klippa-app/go-pdfium/references"
@@ -85,30 +84,4 @@ func (m *machine) run(ctx context.Context, file *requests.OpenDocument, do work)
 		return err
 	}
 	return do(p, doc.Document)
-}
-
-func (r *Reader) pdf(ctx context.Context, file []byte) (text string, err error) {
-	err = r.with(ctx, file, func(p pdfium.Pdfium, doc references.FPDF_DOCUMENT) (err error) {
-		text, err = textOf(p, doc)
-		return err
-	})
-	return text, err
-}
-
-// textOf reads the text layer, page by page.
-func textOf(p pdfium.Pdfium, doc references.FPDF_DOCUMENT) (string, error) {
-	pages, err := p.FPDF_GetPageCount(&requests.FPDF_GetPageCount{Document: doc})
-	if err != nil {
-		return "", err
-	}
-	var out strings.Builder
-	for i := range min(pages.PageCount, maxPages) {
-		page := openPage{p: p, page: requests.Page{ByIndex: &requests.PageByIndex{Document: doc, Index: i}}}
-		sheet, err := page.sheet()
-		if err != nil || out.Len() > MaxText*4 {
-			return out.String(), err
-		}
-		out.WriteString(sheet.Text + "\n")
-	}
-	return out.String(), nil
 }

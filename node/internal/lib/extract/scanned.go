@@ -58,18 +58,13 @@ const (
 	drawPixels = 4_000_000
 )
 
-// Sheets visits the pages of a PDF from an index on, until visit returns false. It tells begin the number of pages first.
-// A page that cannot be loaded is visited with its error. Sheets has no time limit of its own.
-func (r *Reader) Sheets(ctx context.Context, file []byte, from int, begin func(total int), visit func(Sheet, error) bool) error {
-	return r.Contents(ctx, file, from, func(pages int, _ []string) { begin(pages) }, visit)
-}
-
 // streamed lets PDFium read a file without a copy in its own memory.
 func streamed(file []byte) *requests.OpenDocument {
 	return &requests.OpenDocument{FileReader: bytes.NewReader(file), FileReaderSize: int64(len(file))}
 }
 
-// Contents is like Sheets, and also tells begin the names of the embedded files.
+// Contents visits the pages of a PDF from an index on, until visit returns false. It first tells begin the number of pages and the
+// names of the embedded files. A page that cannot be loaded is visited with its error. Contents has no time limit of its own.
 func (r *Reader) Contents(ctx context.Context, file []byte, from int,
 	begin func(pages int, embedded []string), visit func(Sheet, error) bool) error {
 	err := r.open(ctx, streamed(file), func(p pdfium.Pdfium, doc references.FPDF_DOCUMENT) error {

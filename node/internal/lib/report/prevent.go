@@ -75,21 +75,6 @@ type Prevention struct {
 
 const mostSpots = 10
 
-// Prevent counts the events of a month against those of the month before.
-func Prevent(now, before []Event) Prevention {
-	var hours [Days][Bands]int64
-	is, was := map[string]int64{}, map[string]int64{}
-	for i := range now {
-		day, band := now[i].Slot()
-		hours[day][band]++
-		is[now[i].Village]++
-	}
-	for i := range before {
-		was[before[i].Village]++
-	}
-	return PreventionOf(hours, is, was)
-}
-
 // PreventionOf is Prevent for events that are counted already, by hour and by village.
 func PreventionOf(hours [Days][Bands]int64, now, before map[string]int64) Prevention {
 	p := Prevention{Hours: hours, Spots: []Spot{}}
@@ -107,9 +92,6 @@ func PreventionOf(hours [Days][Bands]int64, now, before map[string]int64) Preven
 
 // enough events for a sentence about their hours.
 const enough = 10
-
-// Sentences is SentencesFor a month.
-func (p *Prevention) Sentences(place Names) []string { return p.SentencesFor(Month{}, place) }
 
 // SentencesFor says what the figures of a period say, as Analyse does.
 func (p *Prevention) SentencesFor(of Period, place Names) []string {

@@ -200,27 +200,6 @@ type Table struct {
 	Total Row   `json:"total"`
 }
 
-// Tabulate counts the month. codes are rows that stand there also with
-// nothing to say: a zero is a report too.
-func (f *Facts) Tabulate(group Group, codes []string) Table {
-	rows := Rows{}
-	for i := range f.Cases {
-		sums := rows.At(group(&f.Cases[i]))
-		for _, column := range Columns {
-			if column.Counts() {
-				sums.Of[column.Key] += column.counts(&f.Cases[i], f.Month)
-			}
-		}
-	}
-	for i := range f.Earlier {
-		rows.At(group(&f.Earlier[i])).Earlier++
-	}
-	for i := range f.LastYear {
-		rows.At(group(&f.LastYear[i])).LastYear++
-	}
-	return rows.Table(codes)
-}
-
 // Leave shows rows of which nobody knows anything as gaps, never as zeros.
 func (t *Table) Leave(code string) {
 	for i := range t.Rows {

@@ -94,7 +94,7 @@ func TestBalance(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	for range 200 {
 		f := Facts{Month: november, Cases: randomCases(r, r.IntN(60))}
-		table := f.Tabulate(ByVillage, []string{"v0", "v9"})
+		table := f.tabulate(ByVillage, []string{"v0", "v9"})
 		sums := make([]Figure, len(Columns))
 		for _, row := range append(table.Rows, table.Total) {
 			if row.Of("carried")+row.Of("new") != row.Of("success")+row.Of("failed")+row.Of("open") {
@@ -149,7 +149,7 @@ func TestAnalysis(t *testing.T) {
 	name := Names{Of: func(code string) string { return "“" + code + "”" }, Counts: "处"}
 	write := func(f Facts) string {
 		var b strings.Builder
-		for _, s := range Analyse(f.Tabulate(ByVillage, []string{"a", "b"}), f.Tabulate(ByType, nil), name, name) {
+		for _, s := range (Month{}).Analyse(f.tabulate(ByVillage, []string{"a", "b"}), f.tabulate(ByType, nil), name, name) {
 			b.WriteString(s.Title + strings.Join(s.Lines, "") + "\n")
 		}
 		return b.String()
@@ -189,7 +189,7 @@ func TestAgainst(t *testing.T) {
 	}{{12, 9, "，环比增加 3 件"}, {1, 3, "，环比减少 2 件"}, {12, 10, "，环比上升 20.0%（增加 2 件）"}, {9, 10, "，环比下降 10.0%（减少 1 件）"}, {4, 4, "，环比持平"},
 		{4, 0, ""}} {
 		f := Facts{Month: november, Cases: cases(c.now), Earlier: cases(c.then)}
-		if got := against("环比", f.Tabulate(ByVillage, nil).Total, "month"); got != c.want {
+		if got := against("环比", f.tabulate(ByVillage, nil).Total, "month"); got != c.want {
 			t.Errorf("%d after %d: %q, want %q", c.now, c.then, got, c.want)
 		}
 	}
@@ -214,9 +214,9 @@ func TestStatisticsTables(t *testing.T) {
 		table Table
 		want  string
 	}{
-		"statistics": {f.Tabulate(ByStatistics, []string{"01", "02"}),
+		"statistics": {f.tabulate(ByStatistics, []string{"01", "02"}),
 			"01 2 500 1 2 1 40; 02 0 0 0 0 0 0; 14 2 500 0 0 0 0; all 4 1000 1 2 1 40; "},
-		"sources": {f.Tabulate(BySource, Sources), " 1 250 0 0 0 0; application 2 500 0 0 1 40; initiative 0 0 0 0 0 0; " +
+		"sources": {f.tabulate(BySource, Sources), " 1 250 0 0 0 0; application 2 500 0 0 1 40; initiative 0 0 0 0 0 0; " +
 			"referred 1 250 1 2 0 0; all 4 1000 1 2 1 40; "},
 	} {
 		var got strings.Builder
@@ -263,7 +263,7 @@ func TestPrevent(t *testing.T) {
 	now := append(
 		append(events(6, "甲村", "2026-11-07 20:59:59"), events(4, "乙村", "2026-11-02 00:00:00")...),
 		events(1, "丙村", "2026-11-08 23:00:00")...)
-	p := Prevent(now, append(events(5, "甲村", "2026-10-01 08:00:00"), events(1, "乙村", "2026-10-01 08:00:00")...))
+	p := prevent(now, append(events(5, "甲村", "2026-10-01 08:00:00"), events(1, "乙村", "2026-10-01 08:00:00")...))
 	if p.Hours[5][6] != 6 || p.Hours[0][0] != 4 || p.Hours[6][7] != 1 {
 		t.Errorf("%v", p.Hours)
 	}
@@ -271,15 +271,51 @@ func TestPrevent(t *testing.T) {
 		t.Errorf("%+v", p.Spots)
 	}
 	want := []string{"本月上报矛盾纠纷类事件 11 件。", "较多发生在 18–21时（占 54.5%）和星期六（占 54.5%）。", "需要提前布置的村（社区）：乙村 4 件（上月 1 件）。"}
-	if got := p.Sentences(names); !slices.Equal(got, want) {
+	if got := p.SentencesFor(Month{}, names); !slices.Equal(got, want) {
 		t.Errorf("%q", got)
 	}
-	few := Prevent(events(2, "甲村", "2026-11-07 20:00:00"), nil)
-	if got := few.Sentences(names); len(got) != 1 {
+	few := prevent(events(2, "甲村", "2026-11-07 20:00:00"), nil)
+	if got := few.SentencesFor(Month{}, names); len(got) != 1 {
 		t.Errorf("a pattern of two: %q", got)
 	}
-	none := Prevent(nil, nil)
-	if got := none.Sentences(names); len(got) != 1 || !strings.Contains(got[0], "零报告") {
+	none := prevent(nil, nil)
+	if got := none.SentencesFor(Month{}, names); len(got) != 1 || !strings.Contains(got[0], "零报告") {
 		t.Errorf("%q", got)
 	}
+}
+
+// tabulate counts the month. codes are rows that stand there also with
+// nothing to say: a zero is a report too.
+func (f *Facts) tabulate(group Group, codes []string) Table {
+	rows := Rows{}
+	for i := range f.Cases {
+		sums := rows.At(group(&f.Cases[i]))
+		for _, column := range Columns {
+			if column.Counts() {
+				sums.Of[column.Key] += column.counts(&f.Cases[i], f.Month)
+			}
+		}
+	}
+	for i := range f.Earlier {
+		rows.At(group(&f.Earlier[i])).Earlier++
+	}
+	for i := range f.LastYear {
+		rows.At(group(&f.LastYear[i])).LastYear++
+	}
+	return rows.Table(codes)
+}
+
+// prevent counts the events of a month against those of the month before.
+func prevent(now, before []Event) Prevention {
+	var hours [Days][Bands]int64
+	is, was := map[string]int64{}, map[string]int64{}
+	for i := range now {
+		day, band := now[i].Slot()
+		hours[day][band]++
+		is[now[i].Village]++
+	}
+	for i := range before {
+		was[before[i].Village]++
+	}
+	return PreventionOf(hours, is, was)
 }

@@ -24,11 +24,6 @@ type Names struct {
 	Own    string // the row of the reporting organisation itself, which is none of its places
 }
 
-// Analyse is Period.Analyse for a month.
-func Analyse(places, types Table, place, kind Names) []Section {
-	return Month{}.Analyse(places, types, place, kind)
-}
-
 // Analyse writes the routine analysis in the official order, in Chinese as
 // all papers are. Every sentence follows from the tables.
 func (p Period) Analyse(places, types Table, place, kind Names) []Section {

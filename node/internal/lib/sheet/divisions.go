@@ -85,16 +85,11 @@ func DivisionFields() []Field {
 	}
 }
 
-// ReadDivisions checks a list as a whole: codes of the right length and
+// ReadDivisionsAs reads a list with the columns and the meanings of words that
+// somebody named: 街道办 is 乡镇. It checks the list as a whole: codes of the right length and
 // unique, parents present (but for the topmost level of the list), the code
 // of a child beginning with its parent's, points on earth and not swapped.
 // Any cell errors mean that the list must not be used.
-func ReadDivisions(t *Table) (*Divisions, []*CellError, error) {
-	return ReadDivisionsAs(t, Guess(t.Header, DivisionFields()), nil)
-}
-
-// ReadDivisionsAs reads a list with the columns and the meanings of words that
-// somebody named: 街道办 is 乡镇.
 func ReadDivisionsAs(t *Table, m Mapping, words map[string]string) (*Divisions, []*CellError, error) {
 	b := divisionBuilder{table: t, mapping: m, words: words,
 		d: &Divisions{byCode: map[string]*Division{}, byName: map[string][]string{}, aliases: map[string][]string{}}}

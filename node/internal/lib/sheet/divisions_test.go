@@ -12,7 +12,7 @@ import (
 
 func divisions(t *testing.T, data []byte) *Divisions {
 	t.Helper()
-	d, wrong, err := ReadDivisions(mustRead(t, data, Options{Name: "区划.csv"}))
+	d, wrong, err := readDivisions(mustRead(t, data, Options{Name: "区划.csv"}))
 	if err != nil || len(wrong) > 0 {
 		t.Fatalf("%v, %v", err, wrong)
 	}
@@ -160,7 +160,7 @@ func TestWrongDivisions(t *testing.T) {
 		"330681108,,township,330681,,":         "B4 required",
 		"3.30681E+11,某村,village,330681109,,":   "A4 digits_lost",
 	} {
-		_, wrong, err := ReadDivisions(mustRead(t, []byte(head+line+"\n"), Options{}))
+		_, wrong, err := readDivisions(mustRead(t, []byte(head+line+"\n"), Options{}))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -168,7 +168,7 @@ func TestWrongDivisions(t *testing.T) {
 			t.Errorf("%s: got %v, want %s", line, wrong, want)
 		}
 	}
-	if _, _, err := ReadDivisions(mustRead(t, []byte("姓名,电话\n张三,1\n"), Options{})); err == nil {
+	if _, _, err := readDivisions(mustRead(t, []byte("姓名,电话\n张三,1\n"), Options{})); err == nil {
 		t.Error("a list of people was taken for divisions")
 	}
 }
@@ -194,4 +194,8 @@ func TestDegreesAreExact(t *testing.T) {
 			t.Errorf("%s: got %d, want %d", s, got, want)
 		}
 	}
+}
+
+func readDivisions(t *Table) (*Divisions, []*CellError, error) {
+	return ReadDivisionsAs(t, Guess(t.Header, DivisionFields()), nil)
 }

@@ -47,10 +47,6 @@ func errEmpty() *FileError {
 		"There is nothing in the file. Check that it is the right file and sheet.")
 }
 
-func errNotFile() *FileError {
-	return refuse("not_a_file", "这不是一个普通文件，请选择 CSV 或 XLSX 文件", "This is not a regular file. Choose a CSV or XLSX file.")
-}
-
 func noHeader(row int) *FileError {
 	return refuse("no_header", fmt.Sprintf("第 %d 行没有表头，请指定表头所在的行", row),
 		fmt.Sprintf("There is no header in row %d. Name the row of the header.", row))

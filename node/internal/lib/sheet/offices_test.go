@@ -188,7 +188,7 @@ func TestOtherNamesOfAPlace(t *testing.T) {
 	const list = "代码,名称,上级代码,经度（高德）,纬度（高德）\n330681000000,诸暨市,,,\n330681109000,枫桥镇,330681000000,120°24′36″E,N29.78\n" +
 		"330681109201,乐山村,330681109000,,\n330681109001,钟瑛社区,330681109000,,\n" +
 		"330681109202,新山村,330681109000,,\n330681109002,新山社区,330681109,,\n"
-	d, wrong, err := ReadDivisions(mustRead(t, []byte(list), Options{}))
+	d, wrong, err := readDivisions(mustRead(t, []byte(list), Options{}))
 	if err != nil || len(wrong) > 0 {
 		t.Fatal(err, wrong)
 	}

@@ -5,8 +5,6 @@ import (
 	"bytes"
 	"errors"
 	"io"
-	"os"
-	"path/filepath"
 	"strconv"
 	"strings"
 	"testing"
@@ -376,25 +374,6 @@ func TestNamedAndHiddenSheets(t *testing.T) {
 	table := mustRead(t, book, Options{})
 	equal(t, []any{table.Sheet, table.Sheets, table.Header}, []any{"说明", []string{"说明", "名单"}, []string{"说明"}})
 	equal(t, mustRead(t, book, Options{Sheet: "名单"}).Header, []string{"名单"})
-}
-
-func TestReadFile(t *testing.T) {
-	path := filepath.Join(t.TempDir(), "名单.csv")
-	if err := os.WriteFile(path, []byte(list), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	table, err := ReadFile(path, Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if n := len(texts(t, table)); n != 3 {
-		t.Fatalf("%d rows", n)
-	}
-	if err := table.Close(); err != nil {
-		t.Fatal(err)
-	}
-	_, err = ReadFile(filepath.Dir(path), Options{})
-	wantRefused(t, err, "not_a_file")
 }
 
 func TestColumnNames(t *testing.T) {

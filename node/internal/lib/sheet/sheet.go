@@ -5,10 +5,7 @@
 package sheet
 
 import (
-	"errors"
 	"io"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"unicode"
@@ -135,7 +132,6 @@ type Table struct {
 	date1904   bool
 	merges     []merge
 	src        source
-	close      func() error
 	file       string                     // its name
 	list       bool                       // of known fields, whose rows are records or nothing
 	several    bool                       // sheets make up the table
@@ -176,38 +172,6 @@ func ReadFor(fields []Field, r io.ReaderAt, size int64, o Options) (*Table, erro
 		return book.book.search(o, known)
 	}
 	return t, t.survey(o, known)
-}
-
-// ReadFile reads a file by its path; the table must be closed.
-func ReadFile(path string, o Options) (*Table, error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	info, err := f.Stat()
-	if err == nil && !info.Mode().IsRegular() {
-		err = errNotFile()
-	}
-	var t *Table
-	if err == nil {
-		if o.Name == "" {
-			o.Name = filepath.Base(path)
-		}
-		t, err = Read(f, info.Size(), o)
-	}
-	if err != nil {
-		return nil, errors.Join(err, f.Close())
-	}
-	t.close = f.Close
-	return t, nil
-}
-
-// Close releases the file of ReadFile.
-func (t *Table) Close() error {
-	if t.close == nil {
-		return nil
-	}
-	return t.close()
 }
 
 // Receive copies an upload of unknown length and stops with a *FileError as

@@ -17,7 +17,6 @@ func (t *Table) Unfold(columns []int, name, value string) *Table {
 		file:     t.file,
 		date1904: t.date1904,
 		list:     true,
-		close:    t.close,
 		asides:   t.Asides,
 	}
 	kept := func(i int) bool { return !slices.Contains(columns, i) }

@@ -181,12 +181,6 @@ type DivisionReading struct {
 	Words   map[string]string // word → meaning, as 街道办 → 乡镇
 }
 
-// ImportDivisionList reads and brings a list whose columns have their usual
-// names.
-func (b *Lists) ImportDivisionList(ctx context.Context, c policy.Caller, name string, data []byte) (api.DivisionCounts, error) {
-	return b.ReadDivisionList(ctx, c, name, data, DivisionReading{})
-}
-
 // ReadDivisionList reads and brings a list for somebody who may make
 // organisations. The tree comes from the county whoever brings it, so the
 // operations name its place and the audit names the person.

@@ -433,7 +433,8 @@ func bringEverything(t *testing.T, files, want map[string][]byte) {
 		c := b.Technician()
 		switch id {
 		case lists.ListDivisions:
-			if _, err := b.System.Lists.ImportDivisionList(context.Background(), b.Technician(), "divisions", files[id]); err != nil {
+			if _, err := b.System.Lists.ReadDivisionList(context.Background(), b.Technician(), "divisions", files[id],
+				lists.DivisionReading{}); err != nil {
 				t.Fatal(err)
 			}
 			continue
