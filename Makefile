@@ -1,5 +1,5 @@
 # Fengqiao: two commands matter. `make run` starts a demo county, and `make test` runs the tests that anybody can run.
-# Neither needs root or git. `make check` runs the rest.
+# Neither needs root or git. `make check` and `make release-check` run the rest.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
 
@@ -26,8 +26,9 @@ export XDG_DATA_DIRS := $(or $(XDG_DATA_DIRS),/usr/local/share:/usr/share):$(CUR
 TAGS := nomsgpack,builtpages
 
 .PHONY: help run dev build ui weights pages pictures api deb release clean vuln setup font lint has-node
-.PHONY: test test-vet test-go test-ui test-full test-dates
-.PHONY: check check-possible check-lint check-ui check-system check-releases check-race check-e2e check-deb
+.PHONY: test test-vet test-go test-long test-ui test-full test-dates
+.PHONY: check check-possible check-lint check-go check-samples check-race check-e2e
+.PHONY: release-check has-baseline check-baseline check-deb check-macos check-modules check-ui
 # Go knows best whether these are out of date.
 .PHONY: $(BIN) $(BIN)-testclock bin/faults bin/newer bin/bench bin/countylog bin/benchpropose bin/benchsearch
 .PHONY: faults faults-possible faults-box faults-county-1 faults-county-2 judges fuzz simulate
@@ -85,30 +86,35 @@ AS_IF := $(GO) run ./packaging/internal/at
 $(BIN)-testclock: ui weights
 	$(LESS_GC) $(AS_IF) +0d $(GO) build -tags $(TAGS) -ldflags '$(LDFLAGS)' -o $@ ./cmd/fengqiao
 
-# $(call parts,TARGETS) makes them in order, and then prints how long each took with what it had to build.
+# $(call parts,PARTS) makes them in order, and then prints how long each took with what it had to build.
+# A part such as a+b makes two targets side by side, so that one computes while the other waits.
 parts = @mkdir -p tmp; for part in $(1); do \
-		SECONDS=0; $(MAKE) --no-print-directory $$part || exit 1; \
+		SECONDS=0; $(MAKE) --no-print-directory -j2 $${part//+/ } || exit 1; \
 		printf '%s took %d:%02d\n' $$part $$((SECONDS / 60)) $$((SECONDS % 60)) > tmp/took-$$part; \
 	done; echo; cat $(addprefix tmp/took-,$(1))
 
 test: has-node ## format, vet, the Go tests, and the UI's types and unit tests; needs Go and Node, but neither root nor git
-	$(call parts,test-vet test-ui test-go)
-	@echo "make test passed. Left to make check, which needs root on Debian and the git history:"
-	@echo "the other linters, the race detector, browsers, earlier releases, lossy disks and the package."
+	$(call parts,test-vet+test-ui test-go)
+	@echo "make test passed. Left to make check, which needs root on Debian: the other linters, long county and kill tests,"
+	@echo "lossy disks, the stored samples, the race detector and browsers."
 
-check: check-possible setup ## what `test` leaves out; installs system packages, and installs and removes the product
-	$(call parts,check-lint check-ui check-system check-releases check-race check-e2e check-deb)
+check: check-possible ## the linters, long tests, lossy disks, stored samples, race detector and browsers; installs system packages
+	$(call parts,setup+ui check-go+check-lint check-samples check-race check-e2e)
 	@echo "make check passed."
 
-test-full: ## `test` and `check` at full sizes, with new seeds and the race detector on every package, then `test-dates`
-	FENGQIAO_SIZE=full RAPID_SEED=0 $(MAKE) test check
+release-check: has-baseline check-possible ## the last release, the package and macOS; installs and removes the product
+	$(call parts,setup+ui check-baseline check-deb check-macos check-modules check-ui)
+	@echo "make release-check passed."
+
+test-full: ## all three at full sizes, with new seeds and the race detector on every package, then `test-dates`
+	FENGQIAO_SIZE=full RAPID_SEED=0 $(MAKE) test check release-check
 	$(MAKE) test-dates
 
 # New Year's Eve, 03:00, a shift change, and a year whose holidays are unknown
 DATES ?= 2026-12-31T23:40:00+08:00 2026-09-17T03:00:00+08:00 2026-09-16T17:00:00+08:00 2043-09-16T10:00:00+08:00
 
 test-dates: $(BIN)-testclock setup ## the Go and browser tests at each of DATES
-	for date in $(DATES); do $(LESS_GC) $(AS_IF) $$date packaging/test/go.sh plain && (cd ui && AT=$$date npm run e2e) || exit 1; done
+	for date in $(DATES); do $(AS_IF) $$date $(MAKE) test-go test-long && (cd ui && AT=$$date npm run e2e) || exit 1; done
 
 # whether this machine lets the tests mount a file system of their own
 CAN_CUT := [ "$$(id -u)" = 0 ] && (exec 3<>/dev/fuse) 2>/dev/null
@@ -117,7 +123,7 @@ CAN_CUT := [ "$$(id -u)" = 0 ] && (exec 3<>/dev/fuse) 2>/dev/null
 # change that made it; RAPID_SEED=0 looks for new ones.
 export RAPID_SEED ?= 1
 
-MODULES  := . $(dir $(filter %/go.mod,$(SOURCES)))
+MODULES  := $(dir $(filter %/go.mod,$(SOURCES)))
 RELEASES  = $(shell sed -n 's/.*{Commit: "\([0-9a-f]*\)", Level.*/\1/p' packaging/released/released.go)
 tool      = $$($(GO) tool -C packaging/lint -n $(1))
 
@@ -129,35 +135,32 @@ test-vet: weights ## format and vet of Go
 test-ui: ui/node_modules/.installed ## the UI's types and unit tests
 	cd ui && npm run types && npm test
 
-test-go: weights font ## the Go tests that need neither root nor the git history
+test-go: weights font ## the Go tests that have no mark
 	$(LESS_GC) packaging/test/go.sh plain
 
+test-long: weights font ## the long county and kill tests, which need no root
+	$(LESS_GC) packaging/test/go.sh long
+
 check-possible: has-node
-	@$(CAN_CUT) || { echo "make check needs root and /dev/fuse. make test does not." >&2; exit 1; }
-	@for release in $(or $(RELEASES),$(error released.go names no release)); do git cat-file -e $$release 2>/dev/null || \
-		{ echo "make check needs release $$release from the git history: clone it in full." >&2; exit 1; }; done
+	@$(CAN_CUT) || { echo "This needs root and /dev/fuse. make test does not." >&2; exit 1; }
 
 setup: ## install the Debian packages that `check` needs
 	@packaging/test/install.sh
 
-# Vet reads only the types of what it compiles, and no test shares the build for macOS.
-TYPES_ONLY := -gcflags='all=-N -l -dwarf=false'
+# They give way to the tests that run beside them in `check`.
+check-lint: weights ui/node_modules/.installed ## the other linters, and the conventions of sources and pages
+	nice $(GO) mod tidy -diff
+	$(LESS_GC) nice packaging/test/go.sh lint
+	$(LESS_GC) nice $(call tool,lint) ./...
+	cd ui && nice npm run lint
 
-check-lint: weights ui/node_modules/.installed ## the other linters, and vet for macOS; every Go module is tidy and compiles
-	for module in $(MODULES); do $(GO) -C $$module mod tidy -diff && $(GO) -C $$module list -export all >/dev/null || exit 1; done
-	$(GO) -C packaging/bench vet ./...
-	$(LESS_GC) GOOS=darwin $(GO) vet $(TYPES_ONLY) ./...
-	$(call tool,staticcheck) ./...
-	$(LESS_GC) $(GO) vet -vettool=$(call tool,go-errorlint) ./...
-	cd ui && npm run lint
+check-go: ui setup font ## the long Go tests, and those that need root, system packages or the built pages
+	$(LESS_GC) packaging/test/go.sh check
 
-check-ui: ui ## two builds of the UI are equal
-	cd ui && node scripts/twice.mjs
-
-check-system: ui setup ## the Go tests that need root, system packages or the built pages
-check-releases: ## today's code against the earlier releases
+check-samples: ## what each release stored opens whole
 check-race: font ## the race detector, on what packaging/test/go.sh selects
-check-system check-releases check-race: check-%: weights
+check-baseline: has-baseline font ## today's program beside the last release, which it builds
+check-samples check-race check-baseline: check-%: weights
 	$(LESS_GC) packaging/test/go.sh $*
 
 check-e2e: $(BIN)-testclock setup ## browsers, end to end against real boxes
@@ -166,6 +169,21 @@ check-e2e: $(BIN)-testclock setup ## browsers, end to end against real boxes
 check-deb: build setup ## the package: install, upgrade from each release, remove, data kept
 	packaging/test/version.sh
 	packaging/test/deb.sh $(RELEASES)
+
+has-baseline:
+	@git cat-file -e $(lastword $(or $(RELEASES),$(error released.go names no release))) 2>/dev/null || \
+		{ echo "This needs release $(lastword $(RELEASES)) from the git history: clone it in full." >&2; exit 1; }
+
+# Vet reads only the types of what it compiles, and no test shares the build for macOS.
+check-macos: weights ## vet for macOS
+	$(LESS_GC) GOOS=darwin $(GO) vet -gcflags='all=-N -l -dwarf=false' ./...
+
+check-modules: weights ## the modules of tools and benchmarks are tidy and compile
+	for module in $(MODULES); do $(GO) -C $$module mod tidy -diff && $(GO) -C $$module list -export all >/dev/null || exit 1; done
+	$(GO) -C packaging/bench vet ./...
+
+check-ui: ui ## two builds of the UI are equal
+	cd ui && node scripts/twice.mjs
 
 bin/faults: $(BIN)
 	$(GO) build -o $@ ./packaging/faults
@@ -188,7 +206,7 @@ faults-possible:
 
 faults-box: faults-possible $(BIN)-testclock setup ## the part of `faults` that runs as Go and browser tests
 	$(GO) test -count=1 -timeout 10m ./cluster/... ./node/internal/core/audit ./node/unstable/identity ./packaging/lossyfs
-	FENGQIAO_FAULTS=full $(GO) test -count=1 -timeout 30m ./cluster/internal/order ./cluster/history ./cluster/internal/raftstore ./node/domain
+	FENGQIAO_FAULTS=full $(GO) test -count=1 -timeout 30m ./cluster/internal/{order,raftstore} ./cluster/history ./node/domain
 	FENGQIAO_FAULTS=full $(GO) test -count=1 -timeout 30m -run 'Linearizable|AttachmentOverAThinLine' ./cluster ./cluster/internal/link
 	FENGQIAO_FAULTS=full $(GO) test -count=1 -timeout 60m -v -run 'Fault|OnlyVoter' ./node/internal/core/store ./node/internal/assembly ./node
 	CGO_ENABLED=1 $(GO) test -count=1 -race -short -timeout 60m ./node/internal/assembly ./node/internal/{core,model,system,feature,host}/...

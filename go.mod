@@ -2,6 +2,11 @@ module github.com/fengqiao/fengqiao
 
 go 1.26.0
 
+ignore (
+	./tmp
+	./ui/node_modules
+)
+
 require (
 	codeberg.org/go-pdf/fpdf v0.12.0
 	filippo.io/age v1.3.2

@@ -13,6 +13,8 @@ import (
 
 // TestPeopleTalkOnACase: a question stands with whoever is asked until they answer,
 // the answer with whoever asked until they have read it, also between boxes.
+//
+//test:long
 func TestPeopleTalkOnACase(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()

@@ -18,6 +18,8 @@ import (
 // TestCountyReadsWhatTownshipsFiled: once the county opens its archive, filed cases
 // are found there by their words and read by whoever says why, which the township
 // sees. Restricted ones stay at home, and what is erased there is gone here.
+//
+//test:long
 func TestCountyReadsWhatTownshipsFiled(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
@@ -165,6 +167,8 @@ func TestFaultLargeArchive(t *testing.T) {
 
 // TestTwoTownshipsAddTheSame: of what both put into the shared library apart, each is
 // offered its own, and a third the older one.
+//
+//test:long
 func TestTwoTownshipsAddTheSame(t *testing.T) {
 	t.Parallel()
 	county, a, b := newCountyBox(t, countyCode), newCountyBox(t, townA), newCountyBox(t, townB)

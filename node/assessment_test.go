@@ -14,6 +14,8 @@ import (
 
 // TestATownshipObjectsWhileItIsCutOff: the county's scheme and figures reach a township,
 // its objection waits for the line, and both read the same frozen result.
+//
+//test:long
 func TestATownshipObjectsWhileItIsCutOff(t *testing.T) {
 	t.Parallel()
 	county, a := newCountyBox(t, countyCode), newCountyBox(t, townA)

@@ -17,6 +17,9 @@ import (
 // TestScanComesWithTheMatter: a township attaches a scan while its line is
 // cut, hands the matter over, and the other township reads it: it came over
 // the line by itself, as its content key did.
+//
+//test:race
+//test:long
 func TestScanComesWithTheMatter(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()

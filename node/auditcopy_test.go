@@ -72,6 +72,7 @@ func (c copiedAudit) arrives(town *countyBox, want string) {
 	}
 }
 
+//test:long
 func TestAuditReachesTheCountyOnce(t *testing.T) {
 	t.Parallel()
 	county, town := newCountyBoxAt(t, countyCode, 2), newCountyBoxAt(t, townA, 2)
@@ -112,6 +113,7 @@ func TestAuditReachesTheCountyOnce(t *testing.T) {
 	c.arrives(town, "alone cut1 cut2 cut3 restored again")
 }
 
+//test:long
 func TestAuditOutlivesItsBox(t *testing.T) {
 	t.Parallel()
 	county, town := newCountyBox(t, countyCode), newCountyBox(t, townA)

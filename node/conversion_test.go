@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
+//test:long
 func TestAnOutcomeReturnsFromAnotherBoxOverACutLine(t *testing.T) {
 	t.Parallel()
 	county, town := newCountyBoxAt(t, countyCode, envelope.Level), newCountyBoxAt(t, townA, envelope.Level)
@@ -63,6 +64,7 @@ func TestAnOutcomeReturnsFromAnotherBoxOverACutLine(t *testing.T) {
 	converge(t, time.Minute, county, town)
 }
 
+//test:long
 func TestAnAnswerGivenBehindACutReachesTheCountyThatTookOver(t *testing.T) {
 	t.Parallel()
 	county, town := newCountyBoxAt(t, countyCode, envelope.Level), newCountyBoxAt(t, townA, envelope.Level)

@@ -16,6 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
 )
 
+//test:long
 func TestTownshipArchiveGoesToTheCounty(t *testing.T) {
 	t.Parallel()
 	county, town := newCountyBox(t, countyCode), newCountyBox(t, townA)

@@ -77,6 +77,7 @@ func (s sharing) awaitApplies(id string, applies bool) {
 	s.await("the wrong "+id+" applies", func() bool { return s.state(s.town, id).Applies == applies })
 }
 
+//test:long
 func TestCountyGateway(t *testing.T) {
 	t.Parallel()
 	s := newSharing(t)
@@ -146,6 +147,7 @@ func TestCountyGateway(t *testing.T) {
 	expect("after the county withdrew it", "/own own-secret")
 }
 
+//test:long
 func TestCountySignInAndTimeServer(t *testing.T) {
 	t.Parallel()
 	s := newSharing(t)
@@ -231,6 +233,7 @@ func baseMap(images int) []byte {
 	return file
 }
 
+//test:long
 func TestCountyBaseMapAndWindow(t *testing.T) {
 	t.Parallel()
 	s := newSharing(t)

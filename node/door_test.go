@@ -14,6 +14,8 @@ import (
 
 // TestTicketGoesOnByOffer: what the hotline brings to the county for a township is offered
 // there, what it adds later follows, and the township's answer goes back under its number.
+//
+//test:long
 func TestTicketGoesOnByOffer(t *testing.T) {
 	t.Parallel()
 	county, a := newCountyBox(t, countyCode), newCountyBox(t, townA)
@@ -79,6 +81,8 @@ func TestTicketGoesOnByOffer(t *testing.T) {
 }
 
 // TestRedWaterAfterHandover expects a red event at both desks: the one that has the river's event, and the gauge's own.
+//
+//test:long
 func TestRedWaterAfterHandover(t *testing.T) {
 	t.Parallel()
 	county, town := newCountyBoxAt(t, countyCode, 2), newCountyBoxAt(t, townA, 2)

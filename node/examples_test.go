@@ -17,6 +17,8 @@ import (
 
 // TestTypicalCaseReachesTheCounty: what one township learnt is read by mediators
 // of all others once a second person issued it, also where they came in later.
+//
+//test:long
 func TestTypicalCaseReachesTheCounty(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()

@@ -54,6 +54,7 @@ func requireFactor(t *testing.T, b *countyBox) []string {
 	return inSession(t, b, s, "confirmSecondFactor", `{"code":"`+code+`"}`).(people.RecoveryCodes).Codes
 }
 
+//test:long
 func TestSecondFactorWithTheLineCutAndAtAStandIn(t *testing.T) {
 	t.Parallel()
 	county, a := newCountyBoxAt(t, countyCode, 2), newCountyBoxAt(t, townA, 2)

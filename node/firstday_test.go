@@ -38,6 +38,8 @@ func awaitName(t *testing.T, b *countyBox, code, name string) {
 }
 
 // The county's list adds to a township that joins, and changes one that is inside. A township imports only its own villages.
+//
+//test:long
 func TestDivisionsInACounty(t *testing.T) {
 	t.Parallel()
 	county, town := newCountyBox(t, countyCode), newCountyBox(t, townA)
@@ -85,6 +87,8 @@ func TestDivisionsInACounty(t *testing.T) {
 }
 
 // A box that was never set up needs only its token, whichever rules the county has in force.
+//
+//test:long
 func TestTownshipJoinsWithATokenAlone(t *testing.T) {
 	t.Parallel()
 	for _, level := range []uint16{2, envelope.Level} {
@@ -142,6 +146,8 @@ type tokenTrier interface {
 }
 
 // A calendar that the county imports moves the due times in a township's lists too.
+//
+//test:long
 func TestCountysCalendarIsFollowed(t *testing.T) {
 	t.Parallel()
 	ctx, county, town := t.Context(), newCountyBox(t, countyCode), newCountyBox(t, townA)
@@ -164,6 +170,7 @@ func TestCountysCalendarIsFollowed(t *testing.T) {
 	})
 }
 
+//test:long
 func TestUpgradedCountyBringsNewHolidaysToItsTownships(t *testing.T) {
 	t.Parallel()
 	county, town := newCountyBox(t, countyCode), newCountyBox(t, townA)

@@ -6,11 +6,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"go/ast"
 	"io"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -36,6 +34,8 @@ func troubleOf(t *testing.T, at *countyBox, organisation, name string) api.Count
 }
 
 // TestUnpluggedBackupDriveShowsAtTheCounty, though the township's last backup is seconds old.
+//
+//test:long
 func TestUnpluggedBackupDriveShowsAtTheCounty(t *testing.T) {
 	t.Parallel()
 	county, a, b := newCountyBox(t, countyCode), newCountyBox(t, townA), newCountyBox(t, townB)
@@ -95,6 +95,8 @@ func (b *countyBox) bundleOf(t *testing.T, box string) (text string, err error) 
 }
 
 // TestSupportBundleHasNoNamesOrSecrets plants them in a matter, an account, the gateway, a failing check and the log.
+//
+//test:long
 func TestSupportBundleHasNoNamesOrSecrets(t *testing.T) {
 	t.Parallel()
 	county, a, b := newCountyBox(t, countyCode), newCountyBox(t, townA), newCountyBox(t, townB)
@@ -160,37 +162,4 @@ func TestSupportBundleHasNoNamesOrSecrets(t *testing.T) {
 	if _, err := county.bundleOf(t, townA); !errors.As(err, &refused) || refused.Code != "no_bundle" {
 		t.Errorf("with the line cut: %v", err)
 	}
-}
-
-// TestLogMessagesAreConstants: the support bundle keeps a message whole, so values belong in attributes.
-func TestLogMessagesAreConstants(t *testing.T) {
-	for _, s := range sources(t) {
-		if !under(s.pkg, []string{"node", "cluster", "search", "backup"}) || s.pkg == "node/internal/testkit/apptest" {
-			continue
-		}
-		for n := range ast.Preorder(s.ast) {
-			call, ok := n.(*ast.CallExpr)
-			if !ok || len(call.Args) == 0 {
-				continue
-			}
-			method, ok := call.Fun.(*ast.SelectorExpr)
-			if !ok || !slices.Contains([]string{"Info", "Warn", "Error"}, method.Sel.Name) {
-				continue
-			}
-			if pkg, ok := method.X.(*ast.Ident); ok && pkg.Name == "http" {
-				continue
-			}
-			if !literal(call.Args[0]) {
-				t.Errorf("%s: the message of a call of %s is not a literal", s.file, method.Sel.Name)
-			}
-		}
-	}
-}
-
-func literal(e ast.Expr) bool {
-	if sum, ok := e.(*ast.BinaryExpr); ok {
-		return literal(sum.X) && literal(sum.Y)
-	}
-	_, ok := e.(*ast.BasicLit)
-	return ok
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
+//test:long
 func TestFullExportIsATownshipsOwnAndWorksWithItsLineCut(t *testing.T) {
 	t.Parallel()
 	county, town := newCountyBoxAt(t, countyCode, 2), newCountyBoxAt(t, townA, 2)

@@ -12,6 +12,8 @@ import (
 
 // TestHandedOverMatterIsFollowed: who handed a matter to a neighbour follows how it
 // goes and may urge; whether the result is right says who has the matter.
+//
+//test:long
 func TestHandedOverMatterIsFollowed(t *testing.T) {
 	t.Parallel()
 	county, a, b := newCountyBox(t, countyCode), newCountyBox(t, townA), newCountyBox(t, townB)
@@ -39,6 +41,8 @@ func TestHandedOverMatterIsFollowed(t *testing.T) {
 
 // TestNeighbourHelps: a township asks another for help with a matter that stays its
 // own. The neighbour reads it, and says what it did.
+//
+//test:long
 func TestNeighbourHelps(t *testing.T) {
 	t.Parallel()
 	county, a, b := newCountyBox(t, countyCode), newCountyBox(t, townA), newCountyBox(t, townB)

@@ -17,6 +17,8 @@ import (
 // TestPublicIsHeard: what the office asks is answered at the window, and what came of
 // it is read there once a second person agrees; whoever has the trouble of a published
 // matter follows that one.
+//
+//test:long
 func TestPublicIsHeard(t *testing.T) {
 	t.Parallel()
 	ctx := t.Context()
@@ -101,6 +103,8 @@ func TestPublicIsHeard(t *testing.T) {
 
 // TestWindowThroughTheCounty: a township whose box cannot reach the window gets there
 // through the county's, which opens nothing.
+//
+//test:long
 func TestWindowThroughTheCounty(t *testing.T) {
 	t.Parallel()
 	w := &publicWindow{dir: t.TempDir()}
@@ -127,6 +131,8 @@ func TestWindowThroughTheCounty(t *testing.T) {
 
 // TestHeardAfterHandover: another township has the matter and no window. What the
 // citizen adds reaches it, and the citizen reads on.
+//
+//test:long
 func TestHeardAfterHandover(t *testing.T) {
 	t.Parallel()
 	w := &publicWindow{dir: t.TempDir()}

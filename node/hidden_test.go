@@ -345,6 +345,8 @@ func difference(a, b string) string {
 // all that was written and done since is hidden from them, every answer is
 // what it was, to the letter: hits, their order, counts, facets, what may
 // have been meant, similar matters and why.
+//
+//test:long
 func TestWhatIsHiddenDoesNotExist(t *testing.T) {
 	t.Parallel()
 	if testing.Short() {

@@ -50,6 +50,8 @@ func place(t *testing.T, b *countyBox) uint64 {
 
 // TestBoxBehindTheLog was away for longer than the county's log reaches: it
 // follows the history, while its own people work on.
+//
+//test:long
 func TestBoxBehindTheLog(t *testing.T) {
 	t.Parallel()
 	county, a, b := shortCounty(t)
@@ -70,6 +72,8 @@ func TestBoxBehindTheLog(t *testing.T) {
 
 // TestCountyBoxThatLostItsStore has nobody who could give it anything: it is
 // the one that votes, and its log does not reach back.
+//
+//test:long
 func TestCountyBoxThatLostItsStore(t *testing.T) {
 	t.Parallel()
 	county, a, b := shortCounty(t)
@@ -91,6 +95,8 @@ func TestCountyBoxThatLostItsStore(t *testing.T) {
 
 // TestBoxThatDiffered makes everything again that it may have otherwise than
 // the county; what it said itself is there all the while.
+//
+//test:long
 func TestBoxThatDiffered(t *testing.T) {
 	t.Parallel()
 	county, a := newCountyBox(t, countyCode), newCountyBox(t, townA)
@@ -120,6 +126,8 @@ func TestBoxThatDiffered(t *testing.T) {
 
 // TestEscalationGoesBeforeHistory: a township with much work of its own joins
 // over a thin line; what it says now does not wait for what it said then.
+//
+//test:long
 func TestEscalationGoesBeforeHistory(t *testing.T) {
 	t.Parallel()
 	county, a := newCountyBox(t, countyCode), newCountyBox(t, townA)
@@ -153,6 +161,8 @@ func TestEscalationGoesBeforeHistory(t *testing.T) {
 }
 
 // TestErasingReachesTheHistory of every box; check follows it.
+//
+//test:long
 func TestErasingReachesTheHistory(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()

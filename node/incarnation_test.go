@@ -39,6 +39,8 @@ func (b *countyBox) double(t *testing.T) *countyBox {
 
 // TestI16ClonedBox: a box has a double. The county hears one of them at a
 // time; what both said under the same numbers comes in, from either.
+//
+//test:long
 func TestI16ClonedBox(t *testing.T) {
 	t.Parallel()
 	county, a := newCountyBox(t, countyCode), newCountyBox(t, townA)
@@ -92,6 +94,8 @@ func everybodyKnows(t *testing.T, records []*domain.Record, boxes ...*countyBox)
 // TestI16RestoredFromABackup: a township's disk is dead, and its backup of
 // this morning is restored to another. It is the same member again, gets back
 // what it had forgotten, and goes on.
+//
+//test:long
 func TestI16RestoredFromABackup(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
@@ -125,6 +129,8 @@ func TestI16RestoredFromABackup(t *testing.T) {
 // TestI16RepeatedAfterABackupWasRestored: the answers to a note and a step got
 // lost with the disk, and a report's too; all are done again under their keys at
 // the restored box, whose line is down. Each counts once, and what was done since stands.
+//
+//test:long
 func TestI16RepeatedAfterABackupWasRestored(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
@@ -213,6 +219,8 @@ func (b *countyBox) server(t *testing.T) string {
 // disk. The image does not know whom the box voted for since, nor which entries
 // it said it had: it never votes under the old name, and its people notice
 // nothing. A restart alone costs nobody a name, and a new name nobody the vote.
+//
+//test:long
 func TestI16VoterFromAnOlderImage(t *testing.T) {
 	t.Parallel()
 	county, a, b := newCountyBox(t, countyCode), newCountyBox(t, townA), newCountyBox(t, townB)

@@ -77,6 +77,7 @@ func TestSensorLevelSurvivesRestart(t *testing.T) {
 	}
 }
 
+//test:long
 func TestTicketAtTwoBoxesGivesAHint(t *testing.T) {
 	t.Parallel()
 	county, town := newCountyBox(t, countyCode), newCountyBox(t, townA)
@@ -99,6 +100,7 @@ func TestTicketAtTwoBoxesGivesAHint(t *testing.T) {
 	}
 }
 
+//test:long
 func TestDisplaysComeBackWithAReplacedBox(t *testing.T) {
 	t.Parallel()
 	ctx := t.Context()

@@ -17,6 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
+//test:long
 func TestBoxFinishesJoiningByItself(t *testing.T) {
 	t.Parallel()
 	county, town := newCountyBox(t, countyCode), &countyBox{dir: t.TempDir()}

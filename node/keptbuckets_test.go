@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -18,30 +17,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/feature/inbox"
 )
-
-// TestBucketsAreUsedThroughTheirDeclaration closes the way around package localdb that the released store.Local leaves open.
-func TestBucketsAreUsedThroughTheirDeclaration(t *testing.T) {
-	t.Parallel()
-	direct := regexp.MustCompile(`\.Local\.(Get|Put|Delete|DeleteAll|Scan)\b|\bstore\.(Open)?Local\b|:= [\w.]+\.Local\n`)
-	allowed := map[string]string{ // They open or hold the file.
-		"internal/core/ledger/box.go": "store.OpenLocal", "internal/core/ledger/ledger.go": "store.Local",
-		"internal/core/localdb/localdb.go": "store.Local",
-	}
-	err := filepath.WalkDir(".", func(path string, _ os.DirEntry, err error) error {
-		if err != nil || filepath.Ext(path) != ".go" || strings.HasSuffix(path, "_test.go") {
-			return err
-		}
-		source, err := os.ReadFile(path)
-		for _, use := range direct.FindAllString(string(source), -1) {
-			released := filepath.Dir(path) == "service" && use == "store.Local"
-			if use != allowed[path] && !released && !strings.Contains(use, "records.Local") {
-				t.Errorf("%s has %q: declare the bucket with package localdb, and use KV", path, use)
-			}
-		}
-		return err
-	})
-	succeed(t, err)
-}
 
 // importQuestions uploads a table with an unknown type of dispute, and returns what the box still asks after the answers.
 func (b *countyBox) importQuestions(t *testing.T, answers map[string]map[string]string) []api.ImportQuestion {

@@ -22,6 +22,8 @@ func atNewestLevel(boxes ...*countyBox) bool { return atLevel(envelope.Level, bo
 
 // TestLevelComesIntoForceInACounty: it is proposed where the county's box is,
 // once every box knows it, and reaches all of them.
+//
+//test:long
 func TestLevelComesIntoForceInACounty(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
@@ -55,6 +57,8 @@ func TestLevelComesIntoForceInACounty(t *testing.T) {
 }
 
 // TestOpenMattersFollowTheCountysLevelAtOnce: no box waits for the next round of its job.
+//
+//test:long
 func TestOpenMattersFollowTheCountysLevelAtOnce(t *testing.T) {
 	t.Parallel()
 	county, a := newCountyBoxAt(t, countyCode, 3), newCountyBoxAt(t, townA, 3)
@@ -72,6 +76,8 @@ func TestOpenMattersFollowTheCountysLevelAtOnce(t *testing.T) {
 
 // TestCountyStaysAtLevelTwo: boxes that were set up at the level of de1ca4a5 keep it
 // when they form a county and restart, whichever level today's code knows.
+//
+//test:long
 func TestCountyStaysAtLevelTwo(t *testing.T) {
 	t.Parallel()
 	county, a := newCountyBoxAt(t, countyCode, 2), newCountyBoxAt(t, townA, 2)

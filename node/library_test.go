@@ -10,6 +10,8 @@ import (
 )
 
 // TestKnowledgeStandsBesideTheCase: what the county puts into the library is found in a township, and stands beside a case of its type.
+//
+//test:long
 func TestKnowledgeStandsBesideTheCase(t *testing.T) {
 	t.Parallel()
 	ctx := t.Context()

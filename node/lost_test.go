@@ -13,6 +13,8 @@ import (
 // TestLapsedDecisionIsShown: what the county's box decided last about the
 // county is lost with it, and another box takes its seat. When it is back the
 // county does not take that again, and its people are told.
+//
+//test:long
 func TestLapsedDecisionIsShown(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()

@@ -49,6 +49,8 @@ func (s *stick) archives() []backup.Found {
 // TestNightlyBackupToAStick: archives open with the emergency sheet and old
 // ones go behind newer ones. A full stick loses nothing; a pulled one keeps no
 // half archive, and its empty folder is not taken for it.
+//
+//test:system
 func TestNightlyBackupToAStick(t *testing.T) {
 	t.Parallel()
 	b, s := newCountyBox(t, townA), newStick(t)
@@ -102,6 +104,8 @@ func TestNightlyBackupToAStick(t *testing.T) {
 
 // TestPulledWhileWriting: neither the stick nor its folder has a file that
 // passes for an archive.
+//
+//test:system
 func TestPulledWhileWriting(t *testing.T) {
 	t.Parallel()
 	s := newStick(t)
@@ -122,6 +126,7 @@ func TestPulledWhileWriting(t *testing.T) {
 	}
 }
 
+//test:system
 func TestFullDiskStillBacksUpTheRecords(t *testing.T) {
 	t.Parallel()
 	full := newStick(t)

@@ -51,6 +51,8 @@ func founded(t testing.TB, dir string) (*node.Node, service.Caller, string) {
 // TestRestoreWithSheetAndStickAlone: an equal box under a new incarnation,
 // every sealed value and attachment readable, and it goes on working. The
 // archive is made while people write.
+//
+//test:race
 func TestRestoreWithSheetAndStickAlone(t *testing.T) {
 	t.Parallel()
 	dir, stick := filepath.Join(t.TempDir(), "box"), t.TempDir()

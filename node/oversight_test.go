@@ -16,6 +16,7 @@ func boxOf(t *testing.T, at *countyBox, organisation string) api.CountyBox {
 	return boxes[slices.IndexFunc(boxes, func(b api.CountyBox) bool { return b.Organisation == organisation })]
 }
 
+//test:long
 func TestCountyRemembersASilentBox(t *testing.T) {
 	t.Parallel()
 	county, town := newCountyBox(t, countyCode), newCountyBox(t, townA)
@@ -35,6 +36,7 @@ func TestCountyRemembersASilentBox(t *testing.T) {
 	}
 }
 
+//test:long
 func TestTownshipComparesItsClockWithTheCounty(t *testing.T) {
 	t.Parallel()
 	county, town := newCountyBox(t, countyCode), newCountyBox(t, townA)
@@ -54,6 +56,7 @@ func TestTownshipComparesItsClockWithTheCounty(t *testing.T) {
 	}
 }
 
+//test:long
 func TestMovedSeatSaysWhetherItIsServed(t *testing.T) {
 	t.Parallel()
 	county, town := newCountyBox(t, countyCode), newCountyBox(t, townA)
@@ -87,6 +90,7 @@ func TestMovedSeatSaysWhetherItIsServed(t *testing.T) {
 	}
 }
 
+//test:long
 func TestMissingCalendarIsShownOnce(t *testing.T) {
 	t.Parallel()
 	county, town := newCountyBox(t, countyCode), newCountyBox(t, townA)

@@ -88,6 +88,7 @@ func (a *appeal) printed(b *countyBox, c service.Caller, paper string, words ...
 	}
 }
 
+//test:long
 func TestCountyReviewsAPetitionOverACutLine(t *testing.T) {
 	t.Parallel()
 	a := newAppeal(t, envelope.Level)
@@ -129,6 +130,7 @@ func TestCountyReviewsAPetitionOverACutLine(t *testing.T) {
 	a.printed(a.town, a.officer, "all", "没有少发", "应当补发", "诸暨市人民政府（印章）")
 }
 
+//test:long
 func TestCountyMakesTheFinalReviewAfterOneOfItsDepartments(t *testing.T) {
 	t.Parallel()
 	a := newAppeal(t, envelope.Level)
@@ -143,6 +145,7 @@ func TestCountyMakesTheFinalReviewAfterOneOfItsDepartments(t *testing.T) {
 	a.printed(a.town, a.officer, "rereview", "应当补发", "信访终结意见", "诸暨市人民政府（印章）")
 }
 
+//test:long
 func TestCountyAtLevelTwoReadsThePetitionAndAnswers(t *testing.T) {
 	t.Parallel()
 	a := newAppeal(t, 2)
@@ -176,6 +179,7 @@ func (a *appeal) isTold(words string) {
 	}
 }
 
+//test:long
 func TestCountysReviewReplacesOneRecordedDuringACut(t *testing.T) {
 	t.Parallel()
 	for _, state := range []string{"reviewed", "closed"} {
@@ -203,6 +207,7 @@ func TestCountysReviewReplacesOneRecordedDuringACut(t *testing.T) {
 	}
 }
 
+//test:long
 func TestTownshipAtLevelTwoIsToldOfAnAnswerThatCrossedItsOwn(t *testing.T) {
 	t.Parallel()
 	a := newAppeal(t, 2)
@@ -219,6 +224,7 @@ func TestTownshipAtLevelTwoIsToldOfAnAnswerThatCrossedItsOwn(t *testing.T) {
 	a.isTold("之后才收到上级的答复")
 }
 
+//test:long
 func TestNoLetterIsPrintedWithoutItsKey(t *testing.T) {
 	t.Parallel()
 	a := newAppeal(t, envelope.Level)
@@ -239,6 +245,7 @@ func TestNoLetterIsPrintedWithoutItsKey(t *testing.T) {
 	})
 }
 
+//test:long
 func TestCountySeesAReviewRecordedInItsName(t *testing.T) {
 	t.Parallel()
 	for _, level := range []uint16{3, envelope.Level} {

@@ -224,6 +224,8 @@ func expectLeft(t *testing.T, search func() map[string][]string, want map[string
 
 // A person is in ten matters of two townships at rules level 2, and asks both to see and then to erase their data.
 // The manual's section "What is left" states the result of this test.
+//
+//test:long
 func TestPlantedPerson(t *testing.T) {
 	t.Parallel()
 	portal, county, first := countyWithPortal(t)

@@ -25,6 +25,7 @@ func (p *sharedPool) waitingDigests() view.InboxRow {
 	return view.InboxRow{}
 }
 
+//test:long
 func TestImportedLedgerReachesTheArchive(t *testing.T) {
 	t.Parallel()
 	p := newSharedPool(t, envelope.Level)

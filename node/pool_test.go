@@ -125,6 +125,7 @@ func (p *sharedPool) namesNobody(what string, v any) {
 
 const eaves = "陈水根的滴水檐越界，雨水冲坏骆建国的墙，电话13800001234。"
 
+//test:long
 func TestMediatorBorrowsAnotherTownshipsFile(t *testing.T) {
 	t.Parallel()
 	p := newSharedPool(t, envelope.Level)
@@ -194,6 +195,7 @@ func TestMediatorBorrowsAnotherTownshipsFile(t *testing.T) {
 	}
 }
 
+//test:long
 func TestDigestsAndLoansFollowTheirCase(t *testing.T) {
 	t.Parallel()
 	p := newSharedPool(t, envelope.Level)
@@ -234,6 +236,8 @@ func TestDigestsAndLoansFollowTheirCase(t *testing.T) {
 }
 
 // TestCountySearchNamesNobody holds at rules level 2, which has no digests.
+//
+//test:long
 func TestCountySearchNamesNobody(t *testing.T) {
 	t.Parallel()
 	p := newSharedPool(t, 2)
@@ -255,6 +259,7 @@ func TestCountySearchNamesNobody(t *testing.T) {
 	}
 }
 
+//test:long
 func TestDirectoryIsSharedWhenTheLevelRises(t *testing.T) {
 	t.Parallel()
 	p := newSharedPool(t, 2)
@@ -307,6 +312,7 @@ func TestDirectoryIsSharedWhenTheLevelRises(t *testing.T) {
 	}
 }
 
+//test:long
 func TestPrivateDigestWaitsForItsRelease(t *testing.T) {
 	t.Parallel()
 	for _, level := range []uint16{2, envelope.Level} {

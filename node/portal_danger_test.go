@@ -27,6 +27,7 @@ func (b *countyBox) hearsOnlyCry(t *testing.T, title string) {
 	})
 }
 
+//test:long
 func TestCryOvertakesWaitingPictures(t *testing.T) {
 	t.Parallel()
 	w, box := connectedWindow(t)
@@ -85,6 +86,7 @@ func stallingLine(stalled context.Context, t *testing.T, to string) string {
 	return l.Addr().String()
 }
 
+//test:long
 func TestCryOvertakesAPictureOnItsWay(t *testing.T) {
 	t.Parallel()
 	w, box := connectedWindow(t)

@@ -106,6 +106,8 @@ func countSteps(entries []domain.Entry, step string) int {
 }
 
 // The county's box is off while the rating arrives, so its alarm cannot depend on anything in its memory.
+//
+//test:long
 func TestRatingCountsAfterHandover(t *testing.T) {
 	t.Parallel()
 	w, county, town := countyWithPortal(t)
@@ -133,6 +135,7 @@ func TestRatingCountsAfterHandover(t *testing.T) {
 	}
 }
 
+//test:long
 func TestAdditionJoinsItsMatterAfterRestore(t *testing.T) {
 	t.Parallel()
 	w, county, town := countyWithPortal(t)
@@ -165,6 +168,7 @@ func TestAdditionJoinsItsMatterAfterRestore(t *testing.T) {
 	})
 }
 
+//test:long
 func TestReportThatOnlyALostBoxHadIsFetchedAgain(t *testing.T) {
 	t.Parallel()
 	w, county, town := countyWithPortal(t)
@@ -189,6 +193,7 @@ func TestReportThatOnlyALostBoxHadIsFetchedAgain(t *testing.T) {
 	}
 }
 
+//test:long
 func TestBoxAloneReleasesAfterBackupOrThirtyDays(t *testing.T) {
 	t.Parallel()
 	w, box := connectedWindow(t)

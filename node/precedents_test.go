@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
+//test:long
 func TestSimilarCasesOfTheWholeCounty(t *testing.T) {
 	t.Parallel()
 	p := newSharedPool(t, envelope.Level)

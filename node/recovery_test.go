@@ -37,6 +37,8 @@ func (b *countyBox) again(t *testing.T) {
 // a township that never voted, everybody moves over, and what the order lost
 // comes in again. The old voter comes back, alone with a generation that is
 // over, and nothing that it knew is lost either.
+//
+//test:long
 func TestI22MajorityIsLostForGood(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
@@ -104,6 +106,8 @@ func second[T any](_ T, err error) error { return err }
 
 // TestI22TwoOperatorsRecoverAtOnce: each side of a cut begins the same
 // generation. When they meet one of them counts, and the work of both.
+//
+//test:long
 func TestI22TwoOperatorsRecoverAtOnce(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()

@@ -13,6 +13,8 @@ import (
 // TestNeighboursSpeakForOneAnother: without the county's box two townships
 // see what each other did; one of them is gone when the county comes back,
 // and the other brings what it said.
+//
+//test:long
 func TestNeighboursSpeakForOneAnother(t *testing.T) {
 	t.Parallel()
 	county, a, b := newCountyBox(t, countyCode), newCountyBox(t, townA), newCountyBox(t, townB)
@@ -53,6 +55,8 @@ func TestNeighboursSpeakForOneAnother(t *testing.T) {
 
 // TestWorkIsCarriedOnAStick: a township without a line writes what it said
 // into a file; any box of the county takes it, once, and the county has it.
+//
+//test:long
 func TestWorkIsCarriedOnAStick(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
@@ -91,6 +95,8 @@ func TestWorkIsCarriedOnAStick(t *testing.T) {
 // TestAgreedIsCarriedBack: what the county agreed on reaches a township
 // without a line on a stick: verified, in order, once; its own work has its
 // place then, and the line goes on from there.
+//
+//test:long
 func TestAgreedIsCarriedBack(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()

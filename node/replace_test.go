@@ -19,6 +19,8 @@ import (
 // TestDeadBoxIsReplaced: a township's box burns. A new one out of its carton
 // takes its place with the county's recovery code: the people sign in with
 // their passwords, read what they could read, and go on.
+//
+//test:long
 func TestDeadBoxIsReplaced(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
@@ -166,6 +168,8 @@ func (b *countyBox) sits(t *testing.T, custodian string) bool {
 // TestRecoveredCountyTakesNewBoxes: the county's box burns, and nobody can dial
 // any township. One of them takes its seat and gets an address; the other finds
 // it with a token; and a new machine becomes the county's.
+//
+//test:long
 func TestRecoveredCountyTakesNewBoxes(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()

@@ -134,6 +134,7 @@ func TestRestoredBoxSaysWhatIsMissing(t *testing.T) {
 	}
 }
 
+//test:long
 func TestTrialCopyContactsNobody(t *testing.T) {
 	t.Parallel()
 	var calls atomic.Int32

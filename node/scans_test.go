@@ -194,6 +194,8 @@ func attachAsRead(t *testing.T, b *countyBox, c service.Caller, id envelope.Reco
 }
 
 // TestReadingGoesOn: a start continues after the pages that were kept. A text that is lost or damaged is read again.
+//
+//test:long
 func TestReadingGoesOn(t *testing.T) {
 	t.Parallel()
 	file := scannedPDF(t, "双方在老樟树旁握手言和")
@@ -227,6 +229,8 @@ func TestReadingGoesOn(t *testing.T) {
 }
 
 // TestTheTextOfAScanTravels: the box that takes a matter over gets the text from the one that read it.
+//
+//test:long
 func TestTheTextOfAScanTravels(t *testing.T) {
 	t.Parallel()
 	county, a, b := newCountyBox(t, countyCode), newCountyBox(t, townA), newCountyBox(t, townB)

@@ -22,6 +22,8 @@ func kindsOfHits(hits []api.SearchHit) string {
 }
 
 // TestOneSearchCoversTheCounty asks the same words at two townships and at the county, through the search and through the list.
+//
+//test:long
 func TestOneSearchCoversTheCounty(t *testing.T) {
 	t.Parallel()
 	county, a, b := newCountyBox(t, countyCode), newCountyBox(t, townA), newCountyBox(t, townB)

@@ -279,6 +279,8 @@ func TestLoneBoxHoldsOlderSendsUntilAPersonResumes(t *testing.T) {
 
 // TestRestoredBoxHearsTheCountyBeforeItSends: after the backup, a call-out ended and a waiting matter went out.
 // The restored box gives that backup's next number again, and has to correct it.
+//
+//test:long
 func TestRestoredBoxHearsTheCountyBeforeItSends(t *testing.T) {
 	t.Parallel()
 	county, b, gateway, platform := newCountyBox(t, countyCode), newCountyBox(t, townA), newReceiver(t), newReceiver(t)
@@ -323,6 +325,7 @@ func TestRestoredBoxHearsTheCountyBeforeItSends(t *testing.T) {
 	}
 }
 
+//test:long
 func TestStandInSendsNothingTwice(t *testing.T) {
 	t.Parallel()
 	county, b, platform := newCountyBox(t, countyCode), newCountyBox(t, townA), newReceiver(t)
@@ -352,6 +355,8 @@ func TestStandInSendsNothingTwice(t *testing.T) {
 }
 
 // TestTaskCallsANeighboursVillage also has the neighbour's gateway fail more often than the three tries of earlier releases.
+//
+//test:long
 func TestTaskCallsANeighboursVillage(t *testing.T) {
 	t.Parallel()
 	county, a, b, gateway := newCountyBoxAt(t, countyCode, 2), newCountyBoxAt(t, townA, 2), newCountyBoxAt(t, townB, 2), newReceiver(t)

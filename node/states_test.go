@@ -17,6 +17,8 @@ import (
 // TestCommandsInEveryState: what a box cannot do in the state that it is in is
 // refused in words that a person understands, with the next step, and changes
 // nothing.
+//
+//test:long
 func TestCommandsInEveryState(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()

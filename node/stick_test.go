@@ -17,6 +17,8 @@ import (
 
 // TestWindowByStick: where networks are apart, reports and answers go on a stick. It may
 // be damaged, come twice or come late.
+//
+//test:long
 func TestWindowByStick(t *testing.T) {
 	t.Parallel()
 	ctx := t.Context()

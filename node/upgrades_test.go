@@ -19,6 +19,8 @@ import (
 )
 
 // TestUpgradeTravelsToATownship: over the line that the township dialled, up to the request that root's installer waits for.
+//
+//test:long
 func TestUpgradeTravelsToATownship(t *testing.T) {
 	t.Parallel()
 	check := func(err error) {

@@ -55,6 +55,8 @@ func (b *countyBox) watched(t *testing.T, wrong string, right func(api.County) b
 
 // TestLineIsWellOnceTheCountyLeads: a county's box that starts anew is in reach
 // some seconds before it takes anything.
+//
+//test:long
 func TestLineIsWellOnceTheCountyLeads(t *testing.T) {
 	t.Parallel()
 	county, a := newCountyBox(t, countyCode), newCountyBox(t, townA)

@@ -80,6 +80,8 @@ func (b *countyBox) warns(t *testing.T, words string) bool {
 }
 
 // TestCountyWithoutRecoveryCode: it is told so, gets its sheets on the page, and hears whom they do not cover.
+//
+//test:long
 func TestCountyWithoutRecoveryCode(t *testing.T) {
 	t.Parallel()
 	county, a := newCountyBoxAt(t, countyCode, 2), newCountyBoxAt(t, townA, 2)
@@ -114,6 +116,8 @@ func TestCountyWithoutRecoveryCode(t *testing.T) {
 
 // TestSheetsArePrintedAfterALoss: a county founded on the page keeps its townships' keys from the start, and
 // is told in red until somebody has the sheets.
+//
+//test:long
 func TestSheetsArePrintedAfterALoss(t *testing.T) {
 	t.Parallel()
 	county, a := newCountyBoxAt(t, countyCode, 2), newCountyBoxAt(t, townA, 2)
@@ -139,6 +143,8 @@ func TestSheetsArePrintedAfterALoss(t *testing.T) {
 }
 
 // TestOnlyVoterIsRestored: it names the command, which works though the county never made a code.
+//
+//test:long
 func TestOnlyVoterIsRestored(t *testing.T) {
 	t.Parallel()
 	ctx := t.Context()
@@ -202,6 +208,8 @@ func TestOnlyVoterIsRestored(t *testing.T) {
 }
 
 // TestGuestsDoNotGovernTheHost walks all routes with a guest who has every role that opens one of the host's.
+//
+//test:long
 func TestGuestsDoNotGovernTheHost(t *testing.T) {
 	t.Parallel()
 	county, a := newCountyBox(t, countyCode), newCountyBox(t, townA)

@@ -25,6 +25,8 @@ func connectedWindow(t *testing.T) (*publicWindow, *countyBox) {
 }
 
 // A portal on an older disk numbers its messages again from where that disk ended.
+//
+//test:long
 func TestPortalWithOlderDiskLosesNothing(t *testing.T) {
 	t.Parallel()
 	w, box := connectedWindow(t)
@@ -54,6 +56,8 @@ func TestPortalWithOlderDiskLosesNothing(t *testing.T) {
 }
 
 // An erasure is told again to a portal that went back to an older disk, also if the clock that dated it is ahead of this machine's.
+//
+//test:long
 func TestErasingReachesPortal(t *testing.T) {
 	t.Parallel()
 	w, box := connectedWindow(t)
@@ -102,6 +106,8 @@ func TestErasingReachesPortal(t *testing.T) {
 }
 
 // Only the township that published a page can delete it. Until it has, the township that erased the matter says so.
+//
+//test:long
 func TestErasingWaitsForTheFormerPublisher(t *testing.T) {
 	t.Parallel()
 	w, a := connectedWindow(t)

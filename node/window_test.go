@@ -170,6 +170,9 @@ func (b *countyBox) events(t *testing.T) (titles []string) {
 
 // TestWindowThroughABadDay: line, window and box go down in turn, and the box comes
 // back from an old image. Each report arrives once, and what cannot is named.
+//
+//test:race
+//test:long
 func TestWindowThroughABadDay(t *testing.T) {
 	t.Parallel()
 	w := &publicWindow{dir: t.TempDir()}
@@ -230,6 +233,8 @@ func healthOf(t *testing.T, b *countyBox) (text string) {
 
 // TestVillageIsItsTownships: where the county has pages too, the code of a village leads
 // to its township.
+//
+//test:long
 func TestVillageIsItsTownships(t *testing.T) {
 	t.Parallel()
 	w := &publicWindow{dir: t.TempDir()}
@@ -259,6 +264,8 @@ func TestVillageIsItsTownships(t *testing.T) {
 
 // TestMergedAndAdded: who reported what another reported too follows the one matter, and
 // what somebody adds is read at once.
+//
+//test:long
 func TestMergedAndAdded(t *testing.T) {
 	t.Parallel()
 	w := &publicWindow{dir: t.TempDir()}
@@ -312,6 +319,8 @@ func TestMergedAndAdded(t *testing.T) {
 
 // TestFaultManyReports: a whole county reports at once, with pictures and from lines
 // that send some forms twice. None is lost, none is doubled, and officers work on.
+//
+//test:long
 func TestFaultManyReports(t *testing.T) {
 	t.Parallel()
 	many, picture := 40, jpegOf(t, 20<<10)

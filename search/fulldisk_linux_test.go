@@ -51,6 +51,8 @@ func smallDisk(t *testing.T) (dir string, fill func() (free func())) {
 // TestIndexOnAFullDisk: on a disk that is really full the box has no index, says so,
 // and makes one when there is room; an index whose disk fills up goes on
 // where it stood.
+//
+//test:system
 func TestIndexOnAFullDisk(t *testing.T) {
 	dir, fill := smallDisk(t)
 	free := fill()

@@ -21,6 +21,8 @@ var twin = regexp.MustCompile(`\.(gz|br)$|^\.built$`)
 func TestPages(t *testing.T) { whole(t, FS()) }
 
 // TestKeptPagesAreCurrent compares pages.zip with what `make ui` has built.
+//
+//test:system
 func TestKeptPagesAreCurrent(t *testing.T) {
 	built := inflated{os.DirFS("dist")}
 	if !has(built, "app.html") {

@@ -473,6 +473,8 @@ func restored(t *testing.T, stick string, sheet api.Sheet, before string) {
 
 // TestProgramKilledInAnImport: kill -9 while the rows are written leaves
 // all of them or none, and the next import brings them.
+//
+//test:long
 func TestProgramKilledInAnImport(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes minutes with the race detector")

@@ -36,6 +36,8 @@ func typed(t *testing.T, input string, args ...string) (string, error) {
 // TestStandInFromTheTerminal: the county's box takes a dead township's seat. The
 // command says that it is done, shows no secret, and the box, which begins anew
 // for it, is there again without a service manager.
+//
+//test:long
 func TestStandInFromTheTerminal(t *testing.T) {
 	const town = "330681109"
 	divisions := file(t, "d.csv", divisionsCSV)
@@ -88,6 +90,8 @@ func TestStandInFromTheTerminal(t *testing.T) {
 }
 
 // TestRootHandsOver: what root makes belongs to whoever owns the place.
+//
+//test:system
 func TestRootHandsOver(t *testing.T) {
 	const nobody = 65534
 	place := t.TempDir()

@@ -21,6 +21,8 @@ import (
 )
 
 // TestDemoCountyRecoversAndIsHealthy interrupts the first start at each stage, and then looks at the county that visitors get.
+//
+//test:long
 func TestDemoCountyRecoversAndIsHealthy(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it seeds a year for five boxes")

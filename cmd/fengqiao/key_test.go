@@ -212,6 +212,8 @@ func softwareTPM(t *testing.T, state string) (switchOff func()) {
 }
 
 // TestCredentialOfSystemd uses the real systemd-creds, with a host key and a TPM of the test's own.
+//
+//test:system
 func TestCredentialOfSystemd(t *testing.T) {
 	for kind, needs := range map[string][]string{identity.InHost: {"systemd-creds"}, identity.InTPM: {"systemd-creds", "swtpm"}} {
 		t.Run(kind, func(t *testing.T) {

@@ -4,10 +4,9 @@ module github.com/fengqiao/fengqiao/packaging/lint
 go 1.26.0
 
 tool (
-	github.com/polyfloyd/go-errorlint
+	github.com/fengqiao/fengqiao/packaging/lint
 	golang.org/x/vuln/cmd/govulncheck
 	gotest.tools/gotestsum
-	honnef.co/go/tools/cmd/staticcheck
 )
 
 require (

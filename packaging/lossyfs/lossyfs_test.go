@@ -43,6 +43,8 @@ func syncDir(dir string) error {
 
 // TestWhatIsSyncedStaysAndTheRestMayGo: data needs the file's sync, a name
 // the folder's.
+//
+//test:system
 func TestWhatIsSyncedStaysAndTheRestMayGo(t *testing.T) {
 	f := start(t)
 	lost, torn := 0, 0
@@ -81,6 +83,7 @@ func TestWhatIsSyncedStaysAndTheRestMayGo(t *testing.T) {
 	}
 }
 
+//test:system
 func TestUnsyncedNamesMayGo(t *testing.T) {
 	f := start(t)
 	gone := 0
@@ -98,6 +101,7 @@ func TestUnsyncedNamesMayGo(t *testing.T) {
 	}
 }
 
+//test:system
 func TestInjectedFaults(t *testing.T) {
 	f := start(t)
 	path := filepath.Join(f.Dir, "a")
@@ -129,6 +133,8 @@ func TestInjectedFaults(t *testing.T) {
 }
 
 // TestSocketsWork: a box's door is one.
+//
+//test:system
 func TestSocketsWork(t *testing.T) {
 	f := start(t)
 	path := filepath.Join(f.Dir, "door")

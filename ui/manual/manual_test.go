@@ -92,6 +92,8 @@ func TestContents(t *testing.T) {
 
 // TestLinks: every link of every page in the repository leads somewhere, and
 // the manual asks nobody outside of the box.
+//
+//test:lint
 func TestLinks(t *testing.T) {
 	anchor := regexp.MustCompile(`\]\(([^)\s]+)\)`)
 	err := filepath.WalkDir("../..", func(file string, e fs.DirEntry, err error) error {
@@ -119,6 +121,8 @@ func TestLinks(t *testing.T) {
 }
 
 // TestNamedSources: a source that a design or a guide names is there.
+//
+//test:lint
 func TestNamedSources(t *testing.T) {
 	var all, pages []string
 	err := filepath.WalkDir("../..", func(file string, e fs.DirEntry, err error) error {
@@ -150,6 +154,8 @@ func TestNamedSources(t *testing.T) {
 
 // TestShort limits READMEs and design pages by words. It also limits their lines, since each
 // paragraph is one line.
+//
+//test:lint
 func TestShort(t *testing.T) {
 	const readmeWords, designWords, lineLength = 600, 3000, 700
 	limits := map[string]int{"../../README.md": readmeWords, "../../README.zh-CN.md": readmeWords}

@@ -20,6 +20,7 @@ var (
 	linkTarget = regexp.MustCompile(`\]\([^)]*\)`)
 )
 
+//test:lint
 func TestRulesLevelsAreOnTheUpgradePageAlone(t *testing.T) {
 	t.Parallel()
 	var want []string
@@ -42,6 +43,7 @@ func TestRulesLevelsAreOnTheUpgradePageAlone(t *testing.T) {
 	}
 }
 
+//test:lint
 func TestWhatWasNeverTestedIsInOneTable(t *testing.T) {
 	t.Parallel()
 	for _, lang := range Languages {

@@ -17,6 +17,7 @@ var retiredWords = map[string]string{
 	"事实回应": "舆情回应", "轮到我办": "待办", "命令面板": "搜索",
 }
 
+//test:lint
 func TestPagesAndManualUseOneWordForEachThing(t *testing.T) {
 	checked := 0
 	for _, dir := range []string{"../src", "zh-CN"} {
@@ -39,6 +40,7 @@ func TestPagesAndManualUseOneWordForEachThing(t *testing.T) {
 	}
 }
 
+//test:lint
 func TestBoxAndPagesRewordTheSameTitles(t *testing.T) {
 	pairs := func(file string) (out []string) {
 		text, err := os.ReadFile(file)

@@ -12,35 +12,53 @@ import (
 
 // Every operation that any box or relay still has is in the order once, or
 // kept as a fork; never both.
+//
+//test:long
 func TestI02NothingIsLost(t *testing.T) { report(t, "I02") }
 
 // No operation and no decision is taken twice.
+//
+//test:long
 func TestI03NothingIsDoubled(t *testing.T) { report(t, "I03") }
 
 // The operations of an incarnation stand in the order as it said them,
 // without a gap.
+//
+//test:long
 func TestI04OrderOfEachOrigin(t *testing.T) { report(t, "I04") }
 
 // Replicas that applied the same log have the same rows, whatever their
 // batches and deaths were.
+//
+//test:long
 func TestI05Convergence(t *testing.T) { report(t, "I05") }
 
 // A replica that begins again from the first entry has the same rows and
 // gave the same answers.
+//
+//test:long
 func TestI06Determinism(t *testing.T) { report(t, "I06") }
 
 // What is acknowledged of a box never goes back, but by a recovery.
+//
+//test:long
 func TestI15AcknowledgedNeverGoesBack(t *testing.T) { report(t, "I15") }
 
 // What a restored or cloned box said after that comes in.
+//
+//test:long
 func TestI16NothingSaidAfterARestoreIsLost(t *testing.T) { report(t, "I16") }
 
 // Nothing stands in the order that a member did not say, and what a removal
 // for cause cut off is marked.
+//
+//test:long
 func TestI19OnlyMembersAreHeard(t *testing.T) { report(t, "I19") }
 
 // A recovery, also one that burnt the end of the log, loses and doubles
 // nothing, and all replicas are equal after it.
+//
+//test:long
 func TestI22RecoveryLosesNothing(t *testing.T) { report(t, "I22") }
 
 // check looks at a history that has settled.

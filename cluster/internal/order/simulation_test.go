@@ -686,6 +686,8 @@ func (r *results) add(seed uint64, w *world) {
 
 // TestSimulationMeetsWhatItIsFor: invariants that hold because nothing
 // happened are worth nothing.
+//
+//test:long
 func TestSimulationMeetsWhatItIsFor(t *testing.T) {
 	r := all()
 	t.Logf("%d histories: %v", r.n, r.met)

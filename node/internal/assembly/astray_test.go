@@ -357,6 +357,8 @@ func TestKeysGoWhileTheStoreIsBehind(t *testing.T) {
 // TestSeatGoesHomeWhilePeopleWrite: what people of a township wrote at the box
 // that stood in for it, before that heard that the seat is at home again, stands
 // there: to be adopted, or at the first level to be read and entered.
+//
+//test:race
 func TestSeatGoesHomeWhilePeopleWrite(t *testing.T) {
 	t.Parallel()
 	for _, level := range []uint16{1, 2} {

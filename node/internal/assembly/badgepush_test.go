@@ -36,6 +36,8 @@ func (b *testBox) heardUntil(events <-chan []ledger.Event, wanted func(ledger.Ev
 // TestStreamsTellHowFarThingsGot: whoever has a matter on the screen hears
 // when its badge becomes another, and when the line does, though nobody did
 // anything about the matter.
+//
+//test:race
 func TestStreamsTellHowFarThingsGot(t *testing.T) {
 	t.Parallel()
 	c, _, a, _ := federation(t)

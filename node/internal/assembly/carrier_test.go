@@ -138,6 +138,8 @@ func (b *testBox) work(before []*domain.Record) {
 // reason to wait. Lists, counters and wall are whole from the first moment,
 // stay so with every transaction of the carrier, and after a kill between
 // any two of them.
+//
+//test:race
 func TestStartServesWhatTheStoreLacks(t *testing.T) {
 	t.Parallel()
 	b := newTestBox(t)
@@ -203,6 +205,8 @@ func TestStartServesWhatTheStoreLacks(t *testing.T) {
 
 // TestListsShowWhatIsAnswered, though the store's file lags behind for as
 // long as it likes.
+//
+//test:race
 func TestListsShowWhatIsAnswered(t *testing.T) {
 	t.Parallel()
 	b := newTestBox(t)
@@ -235,6 +239,8 @@ func TestListsShowWhatIsAnswered(t *testing.T) {
 // TestCarrierForgetsNothingNewer: of a record that changed while an earlier
 // state was carried in, the newer one is read; when all is carried in,
 // memory holds none of it.
+//
+//test:race
 func TestCarrierForgetsNothingNewer(t *testing.T) {
 	t.Parallel()
 	b := newTestBox(t)

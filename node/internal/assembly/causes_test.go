@@ -88,6 +88,8 @@ func TestAlarmEndsWithItsCause(t *testing.T) {
 }
 
 // TestAcceptedEmergencyStaysInView, whoever else looks after its alarm in that moment.
+//
+//test:race
 func TestAcceptedEmergencyStaysInView(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()

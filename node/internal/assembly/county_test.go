@@ -158,6 +158,8 @@ func newTestCounty(t testing.TB) (c *county, countyBox, a, b *testBox) {
 
 // TestBoxesThatWorkedAloneConverge: three boxes with work of their own
 // come together, go on, and have equal bases.
+//
+//test:race
 func TestBoxesThatWorkedAloneConverge(t *testing.T) {
 	t.Parallel()
 	c, countyBox, a, b := newTestCounty(t)

@@ -195,6 +195,8 @@ func (b *eraseBox) whole(kept oneMatter) {
 
 // TestErasingDestroysKeys: a stop before any stage ends, with the next
 // start, where none would have.
+//
+//test:race
 func TestErasingDestroysKeys(t *testing.T) {
 	t.Parallel()
 	b := newEraseBox(t)

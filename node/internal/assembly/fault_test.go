@@ -395,6 +395,8 @@ func memoryDir(t *testing.T) string {
 // TestFaultKill: no acknowledged operation is lost, none is half applied,
 // and counters equal a recount, whenever the process is killed. Every
 // second time it is killed inside an open group.
+//
+//test:long
 func TestFaultKill(t *testing.T) {
 	t.Parallel()
 	if testing.Short() {
@@ -563,6 +565,8 @@ func (b *testBox) verifyJournal() {
 // TestFaultFlippedByte: one flipped byte anywhere in journal, history,
 // store, audit, identity or an attachment is found by opening or by check,
 // or changes nothing: then the box is equal by content.
+//
+//test:long
 func TestFaultFlippedByte(t *testing.T) {
 	t.Parallel()
 	if testing.Short() {

@@ -203,6 +203,8 @@ func TestDeadlineCheckMissesNoAcceptance(t *testing.T) {
 }
 
 // TestAllJobsRunWhilePeopleWork is for the race detector: every job runs all the time, beside people and a county.
+//
+//test:race
 func TestAllJobsRunWhilePeopleWork(t *testing.T) {
 	t.Parallel()
 	c, _, a, b := federation(t)

@@ -206,6 +206,8 @@ func TestErasingReachesTheSecondDisk(t *testing.T) {
 // TestFaultKillWithTwoDisks: what was acknowledged survives kills inside an
 // open group, and after each the newest segment lost or changed on one of
 // the disks.
+//
+//test:long
 func TestFaultKillWithTwoDisks(t *testing.T) {
 	t.Parallel()
 	if testing.Short() {

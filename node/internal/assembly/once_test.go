@@ -323,6 +323,8 @@ func (l *behind) Agree(ctx context.Context, command []byte) error {
 
 // TestRecallWaitsForItsMatter: a neighbour brought a matter that the county has
 // not ordered. A recall waits for that, or is refused and changes nothing.
+//
+//test:race
 func TestRecallWaitsForItsMatter(t *testing.T) {
 	t.Parallel()
 	c, countyBox, a, _ := federation(t)

@@ -46,6 +46,8 @@ func lossy(t *testing.T) *lossyfs.FS {
 // leaves, every acknowledged operation, attachment, draft and audit entry
 // is there, nothing is half applied, and counters equal a recount. A third
 // of the cuts fall inside an open group, a third into the start.
+//
+//test:system
 func TestFaultPowerCut(t *testing.T) {
 	t.Parallel()
 	if testing.Short() {
@@ -98,6 +100,8 @@ func TestFaultPowerCut(t *testing.T) {
 
 // TestFaultSyncFails: a failed sync of the journal, the store, the audit log or local.db ends the process.
 // What it lost was never acknowledged.
+//
+//test:system
 func TestFaultSyncFails(t *testing.T) {
 	t.Parallel()
 	if testing.Short() {
@@ -129,6 +133,8 @@ func TestFaultSyncFails(t *testing.T) {
 
 // TestFaultHangingWrite: a disk that does not answer ends the process at
 // the ceiling, not when the disk comes back.
+//
+//test:system
 func TestFaultHangingWrite(t *testing.T) {
 	t.Parallel()
 	if testing.Short() {
@@ -157,6 +163,8 @@ func TestFaultHangingWrite(t *testing.T) {
 
 // TestFaultFullDisk: a disk that fills up refuses writes with a sentence,
 // goes on reading, also after a restart, and takes writes again by itself.
+//
+//test:system
 func TestFaultFullDisk(t *testing.T) {
 	t.Parallel()
 	if testing.Short() {
@@ -233,6 +241,8 @@ func TestFaultFullDisk(t *testing.T) {
 // TestFaultStoreWaitsForRoom: where others take all room between look and
 // write, the journal refuses, the store waits with what was answered, and
 // the process lives.
+//
+//test:system
 func TestFaultStoreWaitsForRoom(t *testing.T) {
 	t.Parallel()
 	if testing.Short() {
@@ -287,6 +297,8 @@ func TestFaultStoreWaitsForRoom(t *testing.T) {
 }
 
 // A box whose audit log or local.db takes no more writes refuses every sign-in, so it must end and be started again.
+//
+//test:system
 func TestFaultSyncEndsTheBox(t *testing.T) {
 	t.Parallel()
 	syncEndsTheBox(t, ".log", func(b *Box) error { return b.Note(audit.Entry{Action: "sign_in", Result: "failed"}) })
@@ -325,6 +337,8 @@ func syncEndsTheBox(t *testing.T, file string, write func(*Box) error) {
 }
 
 // bbolt goes on from a commit whose last sync failed, and so writes over the pages of the last state that the disk has.
+//
+//test:system
 func TestFaultWriteAfterAFailedSync(t *testing.T) {
 	t.Parallel()
 	disk := lossy(t)

@@ -165,6 +165,8 @@ func offices(def *domain.Definition) []string {
 // Not walked here: kinds that are no matters (accounts, shifts, alarms, settings; see
 // TestSight), accusations (TestAccusationsAreForThoseNamed), what was merged, imported
 // or erased, people with several roles, and other boxes (TestNeighboursOpenIt…).
+//
+//test:long
 func TestWhoeverIsNamedCanOpenIt(t *testing.T) {
 	t.Parallel()
 	b := newReaching(t)

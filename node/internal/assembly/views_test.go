@@ -19,6 +19,8 @@ import (
 
 // TestI11OwnWordStaysVisible: what a box answered is in every later read,
 // whatever of it and of others comes to its place meanwhile.
+//
+//test:race
 func TestI11OwnWordStaysVisible(t *testing.T) {
 	t.Parallel()
 	c, countyBox, a, _ := federation(t)

@@ -13,6 +13,8 @@ import (
 
 // TestRefusalWaitsForItsCause: of two who accept one matter in one moment the second
 // is not told that it is accepted, when the disk does not take the first one's step.
+//
+//test:race
 func TestRefusalWaitsForItsCause(t *testing.T) {
 	t.Parallel()
 	ctx, b, disk := context.Background(), newTestBox(t), new(scarce)

@@ -75,6 +75,7 @@ func TestEncryptedPackageFollowsItsFormat(t *testing.T) {
 	}
 }
 
+//test:system
 func TestRealProgramsOpenAnEncryptedPackage(t *testing.T) {
 	t.Parallel()
 	path := filepath.Join(t.TempDir(), "package.zip")

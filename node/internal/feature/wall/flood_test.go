@@ -15,6 +15,8 @@ import (
 
 // TestFloodOfAlarms: among thousands of alarms the emergency comes first, then
 // the newest; all are counted, and taken on at once but for the emergency.
+//
+//test:race
 func TestFloodOfAlarms(t *testing.T) {
 	t.Parallel()
 	many := scale.Pick[int64](2_000, 10_000)

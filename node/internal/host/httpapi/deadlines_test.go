@@ -63,6 +63,8 @@ func TestSlowUpload(t *testing.T) {
 }
 
 // TestSilentUpload: who sends nothing more does not keep a place.
+//
+//test:race
 func TestSilentUpload(t *testing.T) {
 	for _, http2 := range []bool{false, true} {
 		read := make(chan error, 1)

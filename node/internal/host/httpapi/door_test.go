@@ -33,6 +33,8 @@ type doorway struct {
 }
 
 // TestDoor has one box for all that comes and goes by the door for machines.
+//
+//test:race
 func TestDoor(t *testing.T) {
 	t.Parallel()
 	onOneBox(t, []doorPart{

@@ -365,6 +365,8 @@ func TestSetupOnce(t *testing.T) {
 
 // TestTwoOfficers on one record: the second is told what the first did, and
 // repeats on what stands now.
+//
+//test:race
 func TestTwoOfficers(t *testing.T) {
 	w := theWorld(t)
 	id := w.create(cadre, "event", "report", map[string]any{"title": "两人同时办", "type": "01", "village": village})

@@ -71,6 +71,8 @@ func TestNobodyLocksOutTheDutyOfficer(t *testing.T) {
 
 // TestFloodOfStrangersLeavesTheDeskASlot: one password of an unknown
 // browser is checked at a time, and those that wait are few.
+//
+//test:race
 func TestFloodOfStrangersLeavesTheDeskASlot(t *testing.T) {
 	t.Parallel()
 	g := people.NewGuard()

@@ -23,6 +23,7 @@ type doorstep struct {
 // zoneSizes are the people of each household. The line after the last one is that of the unlisted.
 var zoneSizes = []int64{4, 2, 3, 1}
 
+//test:long
 func TestEvacuations(t *testing.T) {
 	t.Parallel()
 	from, nights := max(*firstSeed, 1), uint64(4)

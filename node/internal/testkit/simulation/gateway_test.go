@@ -125,6 +125,7 @@ func (w *world) callThroughFailingGateway(random *rand.Rand) {
 	}
 }
 
+//test:long
 func TestSimulationOfAFailingGateway(t *testing.T) {
 	t.Parallel()
 	if *toReplay != "" {

@@ -45,6 +45,8 @@ type longRun struct {
 }
 
 // TestFourteenMonths plays the office's changes with one dispute a month. With -simulate or -seed it adds more, and random work.
+//
+//test:long
 func TestFourteenMonths(t *testing.T) {
 	t.Parallel()
 	seed, routes := *firstSeed, append(routeSet{"getFigure"}, everydayRoutes...)

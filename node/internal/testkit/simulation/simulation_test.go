@@ -52,6 +52,7 @@ func (s *summary) add(seed uint64, o outcome) {
 	}
 }
 
+//test:long
 func TestSimulation(t *testing.T) {
 	t.Parallel()
 	if *toReplay != "" {
@@ -157,6 +158,7 @@ func expectNoFailure(t *testing.T, text string, routes routeSet) {
 	}
 }
 
+//test:long
 func TestSeedsAndHistoriesRepeat(t *testing.T) {
 	t.Parallel()
 	want := explore(t, 3, noRoutes).history.String()

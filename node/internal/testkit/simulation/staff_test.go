@@ -96,6 +96,7 @@ func (p *person) handOver(from, to *person, lastDay string) {
 	}
 }
 
+//test:long
 func TestLeaversAndAbsences(t *testing.T) {
 	t.Parallel()
 	const dispute = "a.mediator mediation.register m1 assigned=a.mediator; a.mediator accept m1; "

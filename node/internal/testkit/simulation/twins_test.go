@@ -40,6 +40,7 @@ func (w *world) twinsAreNoticed() {
 	}
 }
 
+//test:long
 func TestTicketAtTwoBoxes(t *testing.T) {
 	t.Parallel()
 	const (

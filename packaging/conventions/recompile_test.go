@@ -1,4 +1,4 @@
-package node_test
+package conventions
 
 import (
 	"os/exec"
@@ -11,7 +11,7 @@ import (
 func TestNoPackageHasTheProductCompiledAgain(t *testing.T) {
 	t.Parallel()
 	const most = 12
-	list := exec.CommandContext(t.Context(), "go", "list", "-buildvcs=false", "-test", "-deps", "-f", "{{.ForTest}}", "../...")
+	list := exec.CommandContext(t.Context(), "go", "list", "-buildvcs=false", "-test", "-deps", "-f", "{{.ForTest}}", root+"/...")
 	list.Stderr = t.Output()
 	out, err := list.Output()
 	copies := map[string]int{}

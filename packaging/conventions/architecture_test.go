@@ -1,4 +1,4 @@
-package node_test
+package conventions
 
 import (
 	"go/ast"
@@ -6,6 +6,7 @@ import (
 	"go/token"
 	"io/fs"
 	"os"
+	"os/exec"
 	"path"
 	"path/filepath"
 	"slices"
@@ -14,7 +15,10 @@ import (
 	"testing"
 )
 
-const module = "github.com/fengqiao/fengqiao"
+const (
+	module = "github.com/fengqiao/fengqiao"
+	root   = "../.." // of the repository
+)
 
 // folders are the only top-level folders.
 var folders = []string{"cmd", "node", "cluster", "ui", "search", "backup", "packaging"}
@@ -68,11 +72,12 @@ var doors = map[string][]string{
 	"node/unstable/identity": {"cluster/envelope", "cluster/envelope/disk", "node/internal/lib/seal"},
 	"node/unstable/upgrade":  {"cluster/envelope/disk", "node/domain"},
 
-	"packaging/lossyfs":    {},                       // loses unsynced writes; tests alone mount it
-	"packaging/histories":  {"packaging/test/scale"}, // runs the simulations of tests
-	"packaging/licences":   {},                       // lists whose work a release holds
-	"packaging/test/ports": {},                       // where tests may listen
-	"packaging/test/scale": {},                       // sizes and seeds of tests
+	"packaging/conventions": {},                       // these checks
+	"packaging/lossyfs":     {},                       // loses unsynced writes; tests alone mount it
+	"packaging/histories":   {"packaging/test/scale"}, // runs the simulations of tests
+	"packaging/licences":    {},                       // lists whose work a release holds
+	"packaging/test/ports":  {},                       // where tests may listen
+	"packaging/test/scale":  {},                       // sizes and seeds of tests
 
 	"packaging/internal/testclock": {},                               // shifts the clock of programs under test
 	"packaging/internal/at":        {"packaging/internal/testclock"}, // runs a command at another date
@@ -178,7 +183,6 @@ func (s source) imports() []string {
 
 // sources parses the module, whatever system a file is built for.
 func sources(t *testing.T) []source {
-	const root = ".."
 	var out []source
 	fset := token.NewFileSet()
 	err := filepath.WalkDir(root, func(p string, e fs.DirEntry, err error) error {
@@ -187,7 +191,8 @@ func sources(t *testing.T) []source {
 		}
 		if e.IsDir() {
 			_, nested := os.Stat(filepath.Join(p, "go.mod"))
-			if p != root && (nested == nil || strings.HasPrefix(e.Name(), ".") || e.Name() == "testdata" || e.Name() == "node_modules") {
+			scratch := filepath.Dir(p) == root && !slices.Contains(folders, e.Name())
+			if p != root && (nested == nil || scratch || e.Name() == "testdata" || e.Name() == "node_modules") {
 				return fs.SkipDir
 			}
 			return nil
@@ -269,23 +274,18 @@ func checkPure(t *testing.T, s source, more []string) {
 	})
 }
 
-// TestFolders: the top level stays as it is; what builds make is ignored.
+// TestFolders keeps the top level as it is. A folder that git does not track is a developer's own business.
 func TestFolders(t *testing.T) {
-	ignore, err := os.ReadFile("../.gitignore")
+	if _, err := os.Stat(filepath.Join(root, ".git")); err != nil {
+		t.Skipf("only a clone knows which folders are tracked: %v", err)
+	}
+	tracked, err := exec.CommandContext(t.Context(), "git", "-C", root, "ls-files", "-z").Output()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("git ls-files: %v", err)
 	}
-	var made []string
-	for line := range strings.Lines(string(ignore)) {
-		made = append(made, strings.Trim(strings.TrimSpace(line), "/"))
-	}
-	entries, err := os.ReadDir("..")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, e := range entries {
-		if e.IsDir() && !strings.HasPrefix(e.Name(), ".") && !slices.Contains(folders, e.Name()) && !slices.Contains(made, e.Name()) {
-			t.Errorf("%s/ is not one of the folders %v", e.Name(), folders)
+	for file := range strings.SplitSeq(string(tracked), "\x00") {
+		if top, _, nested := strings.Cut(file, "/"); nested && !strings.HasPrefix(top, ".") && !slices.Contains(folders, top) {
+			t.Errorf("%s is not in one of the folders %v", file, folders)
 		}
 	}
 }

@@ -1,4 +1,4 @@
-package node_test
+package conventions
 
 import (
 	"encoding/json"
@@ -52,7 +52,7 @@ func (p typedPackage) fileOf(node ast.Node) string {
 }
 
 var typeCheck = sync.OnceValues(func() (all []typedPackage, err error) {
-	listing, err := exec.Command("go", "list", "-deps", "-export", "-json=ImportPath,Dir,GoFiles,Export", "./service").Output()
+	listing, err := exec.Command("go", "list", "-deps", "-export", "-json=ImportPath,Dir,GoFiles,Export", module+"/node/service").Output()
 	if err != nil {
 		return nil, err
 	}
@@ -185,7 +185,7 @@ func TestCoreNamesNoKindOfAFeature(t *testing.T) {
 	t.Parallel()
 	kinds := map[string]bool{}
 	for _, folder := range []string{"feature/*", "model/*"} {
-		pattern := "internal/" + folder + "/kinds/*.yaml"
+		pattern := root + "/node/internal/" + folder + "/kinds/*.yaml"
 		files, err := filepath.Glob(pattern)
 		if err != nil || len(files) == 0 {
 			t.Fatalf("nothing matches %s: %v", pattern, err)
