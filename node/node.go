@@ -19,7 +19,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/certs"
 	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
-	"github.com/fengqiao/fengqiao/node/internal/core/timesource"
 	"github.com/fengqiao/fengqiao/node/internal/host/backups"
 	"github.com/fengqiao/fengqiao/node/internal/host/httpapi"
 	"github.com/fengqiao/fengqiao/node/internal/host/httpserve"

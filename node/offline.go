@@ -6,7 +6,6 @@ import (
 	"log/slog"
 
 	"github.com/fengqiao/fengqiao/node/internal/assembly"
-	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/host/backups"
 	"github.com/fengqiao/fengqiao/node/internal/host/indexing"
 	"github.com/fengqiao/fengqiao/node/internal/host/journals"

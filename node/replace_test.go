@@ -13,7 +13,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/service"
-	"github.com/fengqiao/fengqiao/node/unstable/control"
 )
 
 // TestDeadBoxIsReplaced: a township's box burns. A new one out of its carton

@@ -23,7 +23,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/internal/core/files"
 	"github.com/fengqiao/fengqiao/node/internal/feature/scans"
-	"github.com/fengqiao/fengqiao/node/internal/host/journals"
 	"github.com/fengqiao/fengqiao/node/internal/lib/ocr"
 	"github.com/fengqiao/fengqiao/node/internal/lib/pdf"
 	"github.com/fengqiao/fengqiao/node/internal/lib/sample"

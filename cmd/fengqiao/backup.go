@@ -15,7 +15,6 @@ import (
 
 	"github.com/fengqiao/fengqiao/backup"
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/service"
 	"github.com/fengqiao/fengqiao/node/unstable/control"
 )
 

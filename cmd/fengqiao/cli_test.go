@@ -25,7 +25,6 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/certs"
-	"github.com/fengqiao/fengqiao/node/service"
 	"github.com/fengqiao/fengqiao/node/unstable/control"
 	"github.com/fengqiao/fengqiao/packaging/test/scale"
 )

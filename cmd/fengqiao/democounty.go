@@ -18,7 +18,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/fengqiao/fengqiao/node"
-	"github.com/fengqiao/fengqiao/node/service"
 	"github.com/fengqiao/fengqiao/node/unstable/demo"
 	"github.com/fengqiao/fengqiao/ui"
 )

@@ -11,7 +11,6 @@ import (
 	"syscall"
 
 	"github.com/fengqiao/fengqiao/node"
-	"github.com/fengqiao/fengqiao/node/service"
 )
 
 // windowPorts is how far behind the port of its first box the window of a

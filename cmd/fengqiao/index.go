@@ -9,7 +9,6 @@ import (
 
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/service"
 	"github.com/fengqiao/fengqiao/node/unstable/control"
 )
 

@@ -18,7 +18,6 @@ import (
 
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/certs"
-	"github.com/fengqiao/fengqiao/node/service"
 	"github.com/fengqiao/fengqiao/node/unstable/identity"
 	"github.com/fengqiao/fengqiao/ui"
 )

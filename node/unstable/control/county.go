@@ -12,7 +12,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/host/rollout"
-	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
 // County is the running box's part in its county. Boxes are named by their

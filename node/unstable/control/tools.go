@@ -19,7 +19,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 	"github.com/fengqiao/fengqiao/node/internal/system/lists"
 	"github.com/fengqiao/fengqiao/node/internal/system/search"
-	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
 )
 
 // tools are the technician's use cases.

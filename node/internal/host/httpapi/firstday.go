@@ -2,7 +2,6 @@ package httpapi
 
 import (
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
 func (c *call) setUp(in api.SetupInput) (api.Sheet, error) {

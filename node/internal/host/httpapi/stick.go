@@ -6,9 +6,6 @@ import (
 	"net/http"
 	"os"
 	"time"
-
-	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
 // When the line is down at night, nobody in the room has the technician's
