@@ -166,9 +166,9 @@ check-samples check-race check-baseline: check-%: weights
 check-e2e: $(BIN)-testclock setup ## browsers, end to end against real boxes
 	cd ui && npm run e2e
 
-check-deb: build setup ## the package: install, upgrade from each release, remove, data kept
+check-deb: build setup ## the package: install, upgrade from the baseline, remove, data kept
 	packaging/test/version.sh
-	packaging/test/deb.sh $(RELEASES)
+	packaging/test/deb.sh
 
 has-baseline:
 	@git cat-file -e $(lastword $(or $(RELEASES),$(error released.go names no release))) 2>/dev/null || \

@@ -85,7 +85,10 @@ var doors = map[string][]string{
 
 	"packaging/released": {"packaging/internal/testclock"}, // finds the releases; tests hold today's code against them
 
-	"packaging/released/program": {"packaging/released"}, // builds a release
+	"packaging/released/program":  {"packaging/released"}, // builds a release
+	"packaging/released/baseline": {},                     // tests that build releases
+	"packaging/released/internal/boxtest": {"node/api", "node/unstable/control", "packaging/internal/testclock", "packaging/released",
+		"packaging/test/ports"}, // runs releases as boxes
 
 	"cmd/fengqiao": {"*"},
 	"packaging/faults": {

@@ -12,27 +12,26 @@ import (
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/unstable/control"
-	"github.com/fengqiao/fengqiao/packaging/released"
-	"github.com/fengqiao/fengqiao/packaging/test/ports"
+	"github.com/fengqiao/fengqiao/packaging/released/internal/boxtest"
 )
 
 // TestReleasedCountyGoesOn: what a township wrote under the release while its
 // line was cut reaches the county after both have today's release, by the
 // line or on a stick that the release wrote.
 func TestReleasedCountyGoesOn(t *testing.T) {
-	eachRelease(t, func(t *testing.T, release released.Release) {
+	eachSample(t, func(t *testing.T, sample boxtest.Sample) {
 		for _, way := range []string{"line", "stick"} {
 			t.Run(way, func(t *testing.T) {
 				t.Parallel()
-				goOn(t, unpack(t, samplesOf(release.Commit)), way == "stick")
+				goOn(t, boxtest.Unpack(t, sample.Name), way == "stick")
 			})
 		}
 	})
 }
 
 func goOn(t *testing.T, dir string, stick bool) {
-	home, clock, place := filepath.Join(dir, "county"), timeOf(t, dir), freeAddress(t)
-	listen(t, home, place)
+	home, clock, place := filepath.Join(dir, "county"), timeOf(t, dir), boxtest.FreeAddress(t)
+	boxtest.Listen(t, home, place)
 	county := open(t, home, clock, nil)
 	defer closed(t, county)
 	if stick {
@@ -50,22 +49,22 @@ func goOn(t *testing.T, dir string, stick bool) {
 
 	server := httptest.NewServer(county.Handler())
 	defer server.Close()
-	officer := released.SignIn(t, server.URL, "duty01", password)
+	officer := boxtest.SignIn(t, server.URL, "duty01", boxtest.Password)
 	var r api.Record
-	for id, matter := range stored(t, filepath.Join(dir, "town")) {
+	for id, matter := range boxtest.Stored(t, filepath.Join(dir, "town")) {
 		if matter.Title == "断线时的示例" {
 			r.ID = id
 		}
 	}
 	read := func() bool { return officer.Try(http.MethodGet, "/records/"+r.ID, nil, &r) == nil }
-	wait(t, "the county has no offer", func() bool { return read() && r.OfferedTo != "" })
-	step(officer, r, "take_over", nil, map[string]any{"offer": r.Timeline[len(r.Timeline)-1].Op}, "")
+	boxtest.Wait(t, "the county has no offer", func() bool { return read() && r.OfferedTo != "" })
+	officer.Step(r, "take_over", nil, map[string]any{"offer": r.Timeline[len(r.Timeline)-1].Op}, "")
 	if stick {
 		comeBack()
 	}
 	defer closed(t, town)
-	wait(t, "the county's officer does not read what was taken over", func() bool { return read() && r.Title == "断线时的示例" })
-	wait(t, "the boxes differ", func() bool {
+	boxtest.Wait(t, "the county's officer does not read what was taken over", func() bool { return read() && r.Title == "断线时的示例" })
+	boxtest.Wait(t, "the boxes differ", func() bool {
 		a, b := status(t, county), status(t, town)
 		return a.WaitsOut+b.WaitsOut+a.WaitsIn+b.WaitsIn == 0 && a.Applied == b.Applied && a.Base == b.Base
 	})
@@ -101,14 +100,4 @@ func closed(t *testing.T, n *node.Node) {
 	if err := n.Close(); err != nil {
 		t.Error(err)
 	}
-}
-
-// freeAddress gives a port of this machine that nobody has.
-func freeAddress(t *testing.T) string {
-	t.Helper()
-	address, err := ports.Free()
-	if err != nil {
-		t.Fatal(err)
-	}
-	return address
 }

@@ -1,5 +1,5 @@
-// Package released knows the releases that are in the field, and builds them
-// from the git history. Tests hold today's code against each of them.
+// Package released knows the releases that are in the field, and builds them from the git history.
+// Its tests open the stored samples of each release with today's code, and need no history.
 package released
 
 import (
@@ -10,10 +10,10 @@ import (
 	"strings"
 )
 
-// Commit is the newest release.
-const Commit = "35a668dc"
+// Baseline is the newest release. Programs, mixed counties and taking an upgrade back are held to it alone.
+const Baseline = "c2a23a44"
 
-// Release is a version whose promises hold.
+// Release is a version whose stored data must open.
 type Release struct {
 	Commit string
 	Level  uint16 // the newest rules level that it knows
@@ -25,6 +25,7 @@ func Releases() []Release {
 		{Commit: "1f844c2", Level: 1},
 		{Commit: "de1ca4a5", Level: 2},
 		{Commit: "35a668dc", Level: 3},
+		{Commit: "c2a23a44", Level: 4},
 	}
 }
 

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # Installs, upgrades and removes the Debian package on this machine and
 # checks that the data stays. It refuses to touch a machine with a box.
-# The arguments are the releases to upgrade from.
+# It upgrades from the baseline, which it takes from the git history.
 set -euo pipefail
 shopt -s inherit_errexit
 cd "$(dirname "$0")/../.."
-: "${1:?usage: deb.sh COMMIT...}"
+baseline=$(sed -n 's/^const Baseline = "\(.*\)"$/\1/p' packaging/released/released.go)
 data=/var/lib/fengqiao
 keys=/etc/fengqiao
 memory=/run/fengqiao-key
@@ -38,7 +38,6 @@ clean() {
 }
 trap clean EXIT
 
-export DEB_COMPRESS=none # for the script of the release
 version="$(packaging/version.sh)"
 new="$(packaging/release/package.sh bin/fengqiao "$version" "$(go env GOARCH)" deb)"
 packed="$(sha256sum "$new")"
@@ -63,50 +62,38 @@ outside() {
 
 # Prints the path of a release's package, made by its own scripts under the version that it had, around today's program.
 package_of() {
-	local tree=$was/$1 file
+	local tree=$was/$1
 	mkdir "$tree"
 	git archive "$1" packaging LICENSE | tar -x -C "$tree"
 	install -D bin/fengqiao "$tree/bin/fengqiao"
 	install -D ui/public/licences.txt "$tree/ui/public/licences.txt"
-	if [ -e "$tree/packaging/deb/build.sh" ]; then
-		file="$("$tree/packaging/deb/build.sh" "$1")"
-	else
-		file="$("$tree/packaging/release/package.sh" bin/fengqiao "$(packaging/version.sh "$1")" "$(go env GOARCH)" deb)"
-	fi
-	echo "$tree/$file"
+	echo "$tree/$("$tree/packaging/release/package.sh" bin/fengqiao "$(packaging/version.sh "$1")" "$(go env GOARCH)" deb)"
 }
 
-for released; do
-	echo "deb: upgrading from $released"
-	uninstall
-	old="$(package_of "$released")"
-	dpkg -i "$old" >/dev/null
-	fengqiao --version | grep -q fengqiao || fail "the installed program does not run"
-	fengqiao init --data "$data" --key-place inside >/dev/null # as root, and with the keys where every release can have them
-	[ -z "$(find "$data" ! -user fengqiao)" ] || fail "init left files of root in $data"
-	systemctl disable fengqiao.service 2>/dev/null # as people do for a box whose seat has moved
-	before="$(sha256sum "$data/identity/box.json")"
-	[ "$(stat -c %a "$data")" = 700 ] || fail "others may read $data"
-	dpkg --refuse-downgrade -i "$new" >/dev/null
-	[ "$(installed)" = "$version" ] || fail "the upgrade did not take"
-	[ "$before" = "$(sha256sum "$data/identity/box.json")" ] || fail "the upgrade touched the data"
-	[ -f /usr/lib/systemd/system/fengqiao.service ] || fail "the unit is gone"
-	enabled && fail "the upgrade enabled what people had disabled"
-	fengqiao key move >/dev/null 2>&1 || fail "the key does not move"
-	said="$(dpkg -i "$old" 2>&1)" || fail "the downgrade: $said"
-	if [ -e "$was/$released/packaging/systemd/fengqiao-key.service" ]; then
-		grep -q 'key move inside' <<<"$said" && fail "a downgrade warns of a key that the release can load"
-		outside "the downgrade"
-	else
-		grep -q 'key move inside' <<<"$said" || fail "a downgrade does not warn of the key"
-	fi
-	dpkg -i "$new" >/dev/null
-	outside "the second upgrade"
-	fengqiao key move inside >/dev/null
-	[ "$before" = "$(sha256sum "$data/identity/box.json")" ] || fail "the move back did not give the same box.json"
-done
+old="$(package_of "$baseline")"
+dpkg -i "$old" >/dev/null
+fengqiao --version | grep -q fengqiao || fail "the installed program does not run"
+fengqiao init --data "$data" --key-place inside >/dev/null # as root
+[ -z "$(find "$data" ! -user fengqiao)" ] || fail "init left files of root in $data"
+systemctl disable fengqiao.service 2>/dev/null # as people do for a box whose seat has moved
+before="$(sha256sum "$data/identity/box.json")"
+[ "$(stat -c %a "$data")" = 700 ] || fail "others may read $data"
+dpkg --refuse-downgrade -i "$new" >/dev/null
+[ "$(installed)" = "$version" ] || fail "the upgrade did not take"
+[ "$before" = "$(sha256sum "$data/identity/box.json")" ] || fail "the upgrade touched the data"
+[ -f /usr/lib/systemd/system/fengqiao.service ] || fail "the unit is gone"
+enabled && fail "the upgrade enabled what people had disabled"
+fengqiao key move >/dev/null 2>&1 || fail "the key does not move"
+said="$(dpkg -i "$old" 2>&1)" || fail "the downgrade: $said"
+grep -q 'is too old' <<<"$said" && fail "the downgrade to the baseline is warned of"
+outside "the downgrade"
+dpkg -i "$new" >/dev/null
+outside "the second upgrade"
+said="$(/var/lib/dpkg/info/fengqiao.prerm upgrade 2026.12.29.1333+g35a668dc 2>&1)" # as dpkg calls it before a downgrade
+grep -q 'is too old' <<<"$said" || fail "a downgrade below the baseline is not warned of"
+fengqiao key move inside >/dev/null
+[ "$before" = "$(sha256sum "$data/identity/box.json")" ] || fail "the move back did not give the same box.json"
 
-# The rest does not depend on the release.
 # Root at the terminal: through the door of the running box, and never into
 # the directory of a stopped one.
 su -s /bin/sh fengqiao -c "exec fengqiao serve --data $data --listen 127.0.0.1:0 --tls" >"$data.out" 2>&1 &
@@ -146,4 +133,4 @@ if command -v systemd-analyze >/dev/null; then
 	[ -z "$said" ] || fail "the units: $said"
 	systemd-analyze security --offline=yes packaging/systemd/fengqiao.service 2>/dev/null | tail -1
 fi
-echo "deb: installed, upgraded from $*, key moved, removed; data kept"
+echo "deb: installed, upgraded from $baseline, key moved, removed; data kept"

@@ -19,6 +19,7 @@ ascending() {
 ascending 1f844c2 "$("$version")"
 ascending '0~de1ca4a5' "$("$version")"
 ascending 2026.12.29.1333+g35a668dc "$("$version")"
+ascending 2027.01.04.2011+gc2a23a44 "$("$version")"
 
 # Twelve commits include several on one day, one from a clock that was behind, and a new year.
 scratch=$(mktemp -d)

@@ -20,7 +20,7 @@ var otherCommands = []string{
 	"node TestI16OnlyVoterFromAnOlderImage",
 	"node/internal/lib/deidentify TestMeasure",
 	"node/internal/lib/onnx TestKernelsAreTheExpectedOnes",
-	"packaging/released TestMakeSamples",
+	"packaging/released/baseline TestMakeSamples",
 	"search TestKilledChild",
 }
 

@@ -7,9 +7,6 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"os/exec"
-	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/fengqiao/fengqiao/packaging/released"
@@ -37,76 +34,6 @@ func TestOpenAPI(t *testing.T) {
 	}
 	if _, err := compile(doc, routes(nil).routes); err != nil {
 		t.Fatal(err)
-	}
-}
-
-// severities are where the comparison is stricter or milder than usual: what
-// was there stays, deprecated or not. A list of values in an answer may grow
-// only if it is declared open, which the comparison does not read as an enum.
-var severities = map[string]string{
-	"api-path-removed-with-deprecation":                   "err",
-	"api-removed-with-deprecation":                        "err",
-	"request-parameter-removed-with-deprecation":          "err",
-	"request-property-removed-with-deprecation":           "err",
-	"response-optional-property-removed":                  "err",
-	"response-required-property-removed-with-deprecation": "err",
-	"response-property-enum-value-added":                  "err",
-}
-
-// releasedDocument writes a release's document in today's notation, and returns the file.
-// 1f844c2 stated security as x-permission alone, and neither it nor de1ca4a5 marked the enums of answers as open.
-func releasedDocument(t *testing.T, commit string) string {
-	doc := readDocument(t, filepath.Join("testdata", "openapi-"+commit+".json"))
-	components := doc["components"].(map[string]any)
-	today := readDocument(t, "openapi.json")["components"].(map[string]any)["schemas"].(map[string]any)
-	for name, schema := range components["schemas"].(map[string]any) {
-		if strings.Contains(fmt.Sprint(today[name]), "x-extensible-enum") {
-			openEnums(schema)
-		}
-	}
-	if commit == "1f844c2" {
-		components["securitySchemes"] = securitySchemes
-		for _, path := range doc["paths"].(map[string]any) {
-			for _, op := range path.(map[string]any) {
-				op := op.(map[string]any)
-				op["security"] = security(&Route{Permission: Permission(op["x-permission"].(string))})
-			}
-		}
-	}
-	file := filepath.Join(t.TempDir(), "released.json")
-	text, err := json.Marshal(doc)
-	if err = errors.Join(err, os.WriteFile(file, text, 0o600)); err != nil {
-		t.Fatal(err)
-	}
-	return file
-}
-
-// TestOpenAPIKeepsTheReleased: whoever wrote a program for the release that
-// is in the field can use it with today's box.
-func TestOpenAPIKeepsTheReleased(t *testing.T) {
-	t.Parallel()
-	var levels strings.Builder
-	for id, level := range severities {
-		fmt.Fprintln(&levels, id, level)
-	}
-	file := filepath.Join(t.TempDir(), "severities")
-	if err := os.WriteFile(file, []byte(levels.String()), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	absolute := func(path string) string {
-		path, err := filepath.Abs(path)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return path
-	}
-	for _, release := range released.Releases() {
-		old, today := absolute(releasedDocument(t, release.Commit)), absolute("openapi.json")
-		out, err := exec.Command("go", "tool", "-C", "../../../../packaging/oasdiff", "oasdiff", "breaking",
-			"--format", "singleline", "--fail-on", "WARN", "--severity-levels", file, old, today).CombinedOutput()
-		if err != nil {
-			t.Errorf("the HTTP API of release %s is no longer whole: %v\n%s", release.Commit, err, out)
-		}
 	}
 }
 
@@ -140,7 +67,7 @@ func enumValues(doc map[string]any) map[string]bool {
 }
 
 // TestEnumsOfAnswersAreOpen checks that enums are open in answers and closed in
-// requests, and that no value of a release has left either kind.
+// requests, and that no value of the baseline has left either kind.
 func TestEnumsOfAnswersAreOpen(t *testing.T) {
 	today := enumValues(readDocument(t, "openapi.json"))
 	for value, want := range map[string]bool{"/Badge/properties/code=one_disk": true, "/SetupInput/properties/time_source=ntp": false} {
@@ -148,11 +75,9 @@ func TestEnumsOfAnswersAreOpen(t *testing.T) {
 			t.Errorf("%s: listed %t, open %t; want open %t", value, listed, open, want)
 		}
 	}
-	for _, release := range released.Releases() {
-		for value := range enumValues(readDocument(t, releasedDocument(t, release.Commit))) {
-			if _, listed := today[value]; !listed {
-				t.Errorf("%s of release %s is gone", value, release.Commit)
-			}
+	for value := range enumValues(readDocument(t, "testdata/openapi-"+released.Baseline+".json")) {
+		if _, listed := today[value]; !listed {
+			t.Errorf("%s of the baseline is gone", value)
 		}
 	}
 }

@@ -1,4 +1,4 @@
-package released_test
+package baseline_test
 
 import (
 	"encoding/json"
@@ -11,9 +11,10 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/packaging/released"
+	"github.com/fengqiao/fengqiao/packaging/released/internal/boxtest"
 )
 
-// TestUpgradeInAStorm upgrades a township under a red warning, while its county goes on with the earlier release.
+// TestUpgradeInAStorm upgrades a township under a red warning. The county's box runs the baseline.
 func TestUpgradeInAStorm(t *testing.T) {
 	eachRelease(t, func(t *testing.T, release released.Release) {
 		if release.Level >= 3 { // Official warnings came with level 3.
@@ -22,13 +23,13 @@ func TestUpgradeInAStorm(t *testing.T) {
 	})
 }
 
-func upgradeInAStorm(t *testing.T, release released.Release) {
-	county, town := mixedCounty(t, release, release.Program(t), release.Program(t))
+// weatherOffice gives a weather office its key, and returns the function with which it sends a message.
+func weatherOffice(t *testing.T, town *boxtest.Box) func(id, kind, refers, headline, advice string) api.Record {
 	var system struct{ Key string }
-	released.SignIn(t, town.URL, "system_admin", password).Do(http.MethodPost, "/systems", map[string]any{"name": "示例气象台",
+	town.SignIn("system_admin").Do(http.MethodPost, "/systems", map[string]any{"name": "示例气象台",
 		"may": []string{"alarms"}, "pace": 600, "until": time.Now().AddDate(1, 0, 0).Format(time.DateOnly)}, &system)
-	warn := func(id, kind, refers, headline, advice string) (event api.Record) {
-		answer := fetch(t, http.MethodPost, town.URL+"/api/v1/door/warnings", fmt.Sprintf(`<alert><identifier>%s</identifier><sender>s</sender>
+	return func(id, kind, refers, headline, advice string) (event api.Record) {
+		answer := boxtest.Fetch(t, http.MethodPost, town.URL+"/api/v1/door/warnings", fmt.Sprintf(`<alert><identifier>%s</identifier><sender>s</sender>
 <status>Actual</status><msgType>%s</msgType><references>%s</references><info><headline>%s</headline><instruction>%s</instruction></info>
 </alert>`, id, kind, refers, headline, advice),
 			map[string]string{"Authorization": "Bearer " + system.Key, "Content-Type": "application/xml"})
@@ -37,16 +38,19 @@ func upgradeInAStorm(t *testing.T, release released.Release) {
 		}
 		return event
 	}
+}
+
+func upgradeInAStorm(t *testing.T, release released.Release) {
+	county, town := mixedCounty(t, release.Level, boxtest.Baseline(t), boxtest.Program(t, release.Commit))
+	warn := weatherOffice(t, town)
 	rain := warn("1", "Alert", "", "暴雨蓝色预警", "暂不需要转移")
 	warn("2", "Update", "1", "暴雨红色预警", "立即转移")
 	warn("3", "Alert", "", "台风红色预警", "停工")
 	warn("4", "Cancel", "3", "解除", "")
 
-	town.Stop()
-	town.Change(today(t))
-	town.Start()
+	town.Restart(boxtest.Today(t))
 	warn("4", "Cancel", "3", "解除", "") // The first message spares the wait for the job.
-	duty := released.SignIn(t, town.URL, "duty01", password)
+	duty := town.SignIn("duty01")
 	var before, after api.Workbench
 	if duty.Do(http.MethodGet, "/workbench", nil, &before); len(before.Warnings) != 1 || before.Warnings[0].Colour != "red" ||
 		!strings.Contains(before.Warnings[0].Text, "立即转移") {
@@ -59,5 +63,5 @@ func upgradeInAStorm(t *testing.T, release released.Release) {
 		slices.ContainsFunc(after.Alarms, func(a api.Alarm) bool { return a.Level == 1 }) {
 		t.Errorf("after the cancellation: %+v, %+v", after.Warnings, after.Alarms)
 	}
-	agree(t, county, town)
+	boxtest.Agree(t, county, town)
 }

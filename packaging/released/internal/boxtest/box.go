@@ -1,4 +1,5 @@
-package released
+// Package boxtest runs the programs of several releases as boxes, and uses them as people do.
+package boxtest
 
 import (
 	"bufio"
@@ -6,76 +7,16 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"regexp"
 	"strings"
-	"sync"
 	"syscall"
 	"testing"
 	"time"
 
 	"github.com/fengqiao/fengqiao/packaging/internal/testclock"
 )
-
-// Program gives the newest release as a program, see Build.
-func Program(t testing.TB) string {
-	t.Helper()
-	return Release{Commit: Commit}.Program(t)
-}
-
-// Program returns the path of the release's binary, see Build.
-func (r Release) Program(t testing.TB) string {
-	t.Helper()
-	built, err := Build(r.Commit)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return built
-}
-
-// building keeps parallel tests from compiling the same release several times.
-var building sync.Mutex
-
-// Build compiles a commit from the git history and returns the path of the
-// binary, which is kept in the user's cache. It has the clock of the package testclock.
-func Build(commit string) (string, error) {
-	building.Lock()
-	defer building.Unlock()
-	cache, err := os.UserCacheDir()
-	if err != nil {
-		return "", err
-	}
-	built := filepath.Join(cache, "fengqiao", "released", commit+"-testclock")
-	if _, err := os.Stat(built); !errors.Is(err, fs.ErrNotExist) {
-		return built, err
-	}
-	if err := os.MkdirAll(filepath.Dir(built), 0o700); err != nil {
-		return "", err
-	}
-	// The binary gets its name only when it is complete, since another process may build it too.
-	dir, err := os.MkdirTemp(filepath.Dir(built), "making-")
-	if err != nil {
-		return "", err
-	}
-	defer os.RemoveAll(dir)
-	if err := Sources(commit, dir); err != nil {
-		return "", err
-	}
-	overlay, err := testclock.Overlay(dir)
-	if err != nil {
-		return "", err
-	}
-	cmd := exec.Command("go", "build", "-buildvcs=false", "-trimpath", "-ldflags", "-s -w -X main.version="+commit,
-		"-overlay", overlay, "-o", "fengqiao", "./cmd/fengqiao")
-	cmd.Dir, cmd.Env = dir, append(os.Environ(), "CGO_ENABLED=0")
-	if out, err := cmd.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("release %s cannot be built: %w\n%s", commit, err, out)
-	}
-	return built, os.Rename(filepath.Join(dir, "fengqiao"), built)
-}
 
 // Box is a box that a program serves, in a process of its own.
 type Box struct {
@@ -100,21 +41,13 @@ func (b *Box) SetClock(now time.Time) {
 	}
 }
 
-func (b *Box) command(args ...string) *exec.Cmd {
-	cmd := exec.Command(b.program, args...)
-	if b.shift != "" {
-		cmd.Env = append(os.Environ(), b.shift)
-	}
-	return cmd
-}
-
 var address = regexp.MustCompile(`^\s+(http://\S+)$`)
 
 // Start serves the box until Stop or the end of the test.
 func (b *Box) Start() {
 	b.t.Helper()
 	b.said = new(bytes.Buffer)
-	b.cmd = b.command("serve", "--data", b.Dir, "--listen", "127.0.0.1:0", "--log", "warn")
+	b.cmd = b.Command("serve", "--data", b.Dir, "--listen", "127.0.0.1:0", "--log", "warn")
 	b.cmd.Stderr = b.said
 	out, err := b.cmd.StdoutPipe()
 	if err == nil {
@@ -160,7 +93,7 @@ func (b *Box) Tool(args ...string) string {
 
 // Try uses the command line, types what it asks for, and gives what it prints.
 func (b *Box) Try(typed string, args ...string) (string, error) {
-	cmd := b.command(append(args, "--data", b.Dir)...)
+	cmd := b.Command(append(args, "--data", b.Dir)...)
 	cmd.Stdin = strings.NewReader(typed)
 	out, err := cmd.CombinedOutput()
 	if err != nil {
@@ -171,3 +104,26 @@ func (b *Box) Try(typed string, args ...string) (string, error) {
 
 // Change has the next start use another program.
 func (b *Box) Change(program string) { b.program = program }
+
+// Command prepares a process of the box's program, with the box's clock.
+func (b *Box) Command(args ...string) *exec.Cmd {
+	cmd := exec.Command(b.program, args...)
+	if b.shift != "" {
+		cmd.Env = append(os.Environ(), b.shift)
+	}
+	return cmd
+}
+
+// Restart stops the box, and starts it with another program.
+func (b *Box) Restart(program string) {
+	b.t.Helper()
+	b.Stop()
+	b.Change(program)
+	b.Start()
+}
+
+// SignIn is the session of one of the box's people.
+func (b *Box) SignIn(name string) *Person {
+	b.t.Helper()
+	return SignIn(b.t, b.URL, name, Password)
+}

@@ -1,8 +1,7 @@
-package released_test
+package boxtest
 
 import (
 	"errors"
-	"flag"
 	"fmt"
 	"log"
 	"os"
@@ -13,24 +12,21 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/packaging/internal/testclock"
+	"github.com/fengqiao/fengqiao/packaging/released"
 )
 
-// testsBegin is the time at which every run of these tests begins: a working day's morning after the newest sample was made.
-var testsBegin = time.Date(2026, time.December, 30, 10, 0, 0, 0, time.FixedZone("Beijing", 8*60*60))
+// Begin is the time at which every run of these tests begins: a working day's morning after the newest sample was made.
+var Begin = time.Date(2027, time.January, 6, 10, 0, 0, 0, time.FixedZone("Beijing", 8*60*60))
 
 // overlayVariable tells the process that runs the tests where the clock's overlay is. Today's binary is built beside it.
 const overlayVariable = "FENGQIAO_RELEASED_OVERLAY"
 
-// TestMain runs the tests in a second process, whose clock starts at testsBegin. Every program that they start inherits
+// Main runs the tests in a second process, whose clock starts at begin. Every program that they start inherits
 // that clock, so no deadline, certificate, key or password of a sample ever expires.
-func TestMain(m *testing.M) {
+func Main(m *testing.M, begin time.Time) {
 	if os.Getenv(overlayVariable) != "" {
 		m.Run()
 		return
-	}
-	begin := testsBegin
-	if flag.Parse(); *makeThem {
-		begin = begin.AddDate(0, 0, -1)
 	}
 	if err := runAt(begin); err != nil {
 		log.Fatal(err)
@@ -73,15 +69,31 @@ func compile(overlay, name, pkg string, command ...string) (string, error) {
 }
 
 var buildToday = sync.OnceValues(func() (string, error) {
-	return compile(os.Getenv(overlayVariable), "fengqiao", "../../cmd/fengqiao", "build")
+	return compile(os.Getenv(overlayVariable), "fengqiao", "github.com/fengqiao/fengqiao/cmd/fengqiao", "build")
 })
 
-// today returns the binary that the working tree builds.
-func today(t *testing.T) string {
+// Today returns the binary that the working tree builds.
+func Today(t *testing.T) string {
 	t.Helper()
 	built, err := buildToday()
 	if err != nil {
 		t.Fatal(err)
 	}
 	return built
+}
+
+// Program returns the binary of a release. It needs the git history.
+func Program(t *testing.T, commit string) string {
+	t.Helper()
+	built, err := released.Build(commit)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return built
+}
+
+// Baseline returns the binary of the newest release.
+func Baseline(t *testing.T) string {
+	t.Helper()
+	return Program(t, released.Baseline)
 }

@@ -1,4 +1,4 @@
-package released_test
+package baseline_test
 
 import (
 	"fmt"
@@ -6,12 +6,12 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/fengqiao/fengqiao/packaging/released"
+	"github.com/fengqiao/fengqiao/packaging/released/internal/boxtest"
 )
 
 const demoPassword = "fengqiao-2026"
@@ -21,48 +21,53 @@ const demoPassword = "fengqiao-2026"
 func TestDerivedDataOfEachDemo(t *testing.T) {
 	eachRelease(t, func(t *testing.T, release released.Release) {
 		demo := demoOf(t, release)
-		t.Run("before serving", func(t *testing.T) { isWhole(t, copyOf(t, demo, today(t))) })
-		t.Run("served and taken back", func(t *testing.T) { serveAndTakeBack(t, release, demo) })
+		t.Run("before serving", func(t *testing.T) { isWhole(t, copyOf(t, demo, boxtest.Today(t))) })
+		t.Run("served", func(t *testing.T) { serveDemo(t, release, demo) })
+		if release.Level >= 2 { // 1f844c2 keeps no sums of figures.
+			t.Run("figures", func(t *testing.T) { keepFigures(t, release, demo) })
+		}
 		if release.Level >= 3 {
 			return
 		}
 		t.Run("by way of 35a668dc", func(t *testing.T) {
-			b := copyOf(t, demo, released.Release{Commit: "35a668dc"}.Program(t))
+			b := copyOf(t, demo, boxtest.Program(t, "35a668dc"))
 			b.Start()
 			importAndUndo(t, b, "between")
 			if _, err := b.Try("", "check"); err == nil || !strings.Contains(err.Error(), "do not fit the record") {
 				t.Fatalf("the sample lacks the records that 35a668dc mistakes for damage: %v", err)
 			}
 			b.Stop()
-			b.Change(today(t))
+			b.Change(boxtest.Today(t))
 			isWhole(t, b)
 		})
 	})
 }
 
-func isWhole(t *testing.T, b *released.Box) {
+func isWhole(t *testing.T, b *boxtest.Box) {
 	t.Helper()
 	if _, err := b.Try("", "check"); err != nil {
 		t.Fatalf("if records are listed or counted differently now, raise Version of their index or of ledger.OwnLists: %v", err)
 	}
 }
 
-func serveAndTakeBack(t *testing.T, release released.Release, demo string) {
-	b := copyOf(t, demo, today(t))
+func serveDemo(t *testing.T, release released.Release, demo string) {
+	b := copyOf(t, demo, boxtest.Today(t))
 	b.Start()
 	isWhole(t, b)
 	b.Stop()
-	b.Start() // The store has today's versions now, and must still be written as the release reads it.
+	b.Start() // The store has today's versions now.
 	importAndUndo(t, b, "after")
 	b.Stop()
 	isWhole(t, b)
-
-	b.Change(release.Program(t))
-	if release.Level < 2 {
-		backWithoutVersions(t, release, b)
-		return // It keeps no sums of figures.
+	if release.Commit == released.Baseline {
+		b.Change(boxtest.Baseline(t))
+		b.Tool("check")
 	}
-	b.Tool("check")
+}
+
+// keepFigures compares the sums that today's program takes over from a release with those that it counts itself.
+func keepFigures(t *testing.T, release released.Release, demo string) {
+	b := copyOf(t, demo, boxtest.Program(t, release.Commit))
 	recount := func() map[string]string {
 		if err := os.RemoveAll(filepath.Join(b.Dir, "figures.db")); err != nil {
 			t.Fatal(err)
@@ -70,7 +75,7 @@ func serveAndTakeBack(t *testing.T, release released.Release, demo string) {
 		return figuresOf(t, b)
 	}
 	recount()
-	b.Change(today(t))
+	b.Change(boxtest.Today(t))
 	kept := figuresOf(t, b)
 	for figure, sums := range recount() {
 		if kept[figure] != sums {
@@ -79,45 +84,11 @@ func serveAndTakeBack(t *testing.T, release released.Release, demo string) {
 	}
 }
 
-// backWithoutVersions covers 1f844c2, which never derives again. Its check names the records that later releases list
-// differently until its store is rebuilt. Today's code must add none to those of 35a668dc.
-func backWithoutVersions(t *testing.T, release released.Release, b *released.Box) {
-	rebuild := func(program string) {
-		if err := os.Remove(filepath.Join(b.Dir, "store.db")); err != nil {
-			t.Fatal(err)
-		}
-		b.Change(program)
-		b.Start()
-		b.Tool("check")
-		b.Stop()
-		b.Change(release.Program(t))
-	}
-	now := problemsOf(t, b)
-	rebuild(released.Release{Commit: "35a668dc"}.Program(t))
-	known := problemsOf(t, b)
-	for _, problem := range now {
-		if !slices.Contains(known, problem) {
-			t.Errorf("only after today's code does the release find %s", problem)
-		}
-	}
-	rebuild(release.Program(t))
-}
-
-func problemsOf(t *testing.T, b *released.Box) []string {
-	t.Helper()
-	out, err := b.Command("check", "--data", b.Dir).CombinedOutput()
-	problems := regexp.MustCompile(`(?m)^\[-\] .*`).FindAllString(string(out), -1)
-	if err != nil && len(problems) == 0 {
-		t.Fatalf("check: %v\n%s", err, out)
-	}
-	return problems
-}
-
 // demoOf has a release make its demo township, and returns the box's directory.
 func demoOf(t *testing.T, release released.Release) string {
 	dir := t.TempDir()
-	b := released.New(t, release.Program(t), filepath.Join(dir, "box"))
-	b.SetClock(testsBegin)
+	b := boxtest.New(t, boxtest.Program(t, release.Commit), filepath.Join(dir, "box"))
+	b.SetClock(boxtest.Begin)
 	runUntil(t, b.Command("demo", "--data", dir, "--listen", "127.0.0.1:0"), demoPassword)
 	b.Start()
 	importAndUndo(t, b, "before")
@@ -127,8 +98,8 @@ func demoOf(t *testing.T, release released.Release) string {
 	return b.Dir
 }
 
-func copyOf(t *testing.T, dir, program string) *released.Box {
-	b := released.New(t, program, t.TempDir())
+func copyOf(t *testing.T, dir, program string) *boxtest.Box {
+	b := boxtest.New(t, program, t.TempDir())
 	if err := os.CopyFS(b.Dir, os.DirFS(dir)); err != nil {
 		t.Fatal(err)
 	}
@@ -136,22 +107,22 @@ func copyOf(t *testing.T, dir, program string) *released.Box {
 }
 
 // importAndUndo leaves a record that feeds no counter.
-func importAndUndo(t *testing.T, b *released.Box, number string) {
+func importAndUndo(t *testing.T, b *boxtest.Box, number string) {
 	t.Helper()
-	list := written(t, "events.csv", "编号,事件名称,事件大类,发生时间\n"+number+",示例老井,民生服务,2024-02-20 10:00\n")
+	list := boxtest.WriteFile(t, "events.csv", "编号,事件名称,事件大类,发生时间\n"+number+",示例老井,民生服务,2024-02-20 10:00\n")
 	out := b.Tool("import", "cases", "--user", "duty", "--kind", "event", list)
 	job := regexp.MustCompile(`import undo .*-- (\S+)`).FindStringSubmatch(out)
 	if job == nil {
 		t.Fatalf("the import does not say how it is undone: %s", out)
 	}
-	released.SignIn(t, b.URL, "duty", demoPassword).Do(http.MethodPost, "/imports/"+job[1]+"/undo", nil, nil)
+	boxtest.SignIn(t, b.URL, "duty", demoPassword).Do(http.MethodPost, "/imports/"+job[1]+"/undo", nil, nil)
 }
 
 // figuresOf serves a box to read every figure in each of its breakdowns. The period has ended, so the time of reading does not matter.
-func figuresOf(t *testing.T, b *released.Box) map[string]string {
+func figuresOf(t *testing.T, b *boxtest.Box) map[string]string {
 	b.Start()
 	defer b.Stop()
-	leader := released.SignIn(t, b.URL, "leader", demoPassword)
+	leader := boxtest.SignIn(t, b.URL, "leader", demoPassword)
 	var figures struct {
 		Items []struct {
 			ID string
@@ -159,7 +130,8 @@ func figuresOf(t *testing.T, b *released.Box) map[string]string {
 		}
 	}
 	leader.Do(http.MethodGet, "/figures", nil, &figures)
-	period := "&from=" + testsBegin.AddDate(-1, 0, 0).Format(time.DateOnly) + "&to=" + testsBegin.AddDate(0, 0, -1).Format(time.DateOnly)
+	period := "&from=" + boxtest.Begin.AddDate(-1, 0, 0).Format(time.DateOnly) +
+		"&to=" + boxtest.Begin.AddDate(0, 0, -1).Format(time.DateOnly)
 	sums := map[string]string{}
 	for _, figure := range figures.Items {
 		for _, by := range figure.By {

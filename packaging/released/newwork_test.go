@@ -1,0 +1,55 @@
+package released_test
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"github.com/fengqiao/fengqiao/packaging/released/internal/boxtest"
+)
+
+// TestReleasedBoxesTakeNewWork has people write on every upgraded box, beside the indexes and counters that its release left.
+func TestReleasedBoxesTakeNewWork(t *testing.T) {
+	eachSample(t, func(t *testing.T, sample boxtest.Sample) {
+		dir := boxtest.Unpack(t, sample.Name)
+		boxtest.Listen(t, filepath.Join(dir, "county"), "127.0.0.1:0")
+		for _, box := range sample.Boxes() {
+			t.Run(box, func(t *testing.T) {
+				t.Parallel()
+				writeOn(t, sample, dir, box)
+				check(t, filepath.Join(dir, box))
+			})
+		}
+	})
+}
+
+func writeOn(t *testing.T, sample boxtest.Sample, dir, box string) {
+	n := open(t, filepath.Join(dir, box), timeOf(t, dir), nil)
+	defer closed(t, n)
+	server := httptest.NewServer(n.Handler())
+	defer server.Close()
+	duty := boxtest.SignIn(t, server.URL, "duty01", boxtest.Password)
+	r := duty.Create("event", "register", map[string]any{"title": "升级后的示例", "type": "01"})
+	duty.Step(r, "note", nil, nil, "升级后的备注")
+	if got := boxtest.Shown(t, server.URL)[r.ID]; !slices.Contains(got.Notes, "升级后的备注") {
+		t.Errorf("the new matter is %+v", got)
+	}
+	if box != "county" { // which has no such desk
+		var callouts struct{ Waits bool }
+		if duty.Do(http.MethodGet, "/callouts", nil, &callouts); callouts.Waits != (sample.Level < 2) {
+			t.Errorf("call-outs need level 2; at level %d the desk is told that they wait: %t", sample.Level, callouts.Waits)
+		}
+	}
+	if box == "lone" || box == "county" { // These keep a calendar.
+		boxtest.Wait(t, "the upgrade does not bring the holidays of 2027", func() bool { return hasHolidays(duty, 2027) })
+	}
+}
+
+func hasHolidays(p *boxtest.Person, year int) bool {
+	type stored struct{ Year, Off int }
+	var calendar struct{ Items []stored }
+	p.Do(http.MethodGet, "/calendar", nil, &calendar)
+	return slices.ContainsFunc(calendar.Items, func(y stored) bool { return y.Year == year && y.Off > 0 })
+}
