@@ -518,6 +518,10 @@ func (m *Member) admit(ctx context.Context, n pki.Newcomer) error {
 	if known, ok := m.order.Member(n.Origin); ok && known.Standing == order.Active && known.Box.Server == j.Member.Server {
 		return nil // the answer to an earlier try was lost
 	}
+	if outdated(j.Member) {
+		m.log.Warn("a box must be upgraded before it joins", "organisation", n.Organisation, "build", j.Member.Build)
+		return pki.OtherVersion // Every release has a sentence for this reason.
+	}
 	command, err := m.Control(envelope.Control{Kind: envelope.ControlJoin, At: m.now(), Join: &j})
 	if err != nil {
 		return err
@@ -557,6 +561,9 @@ var ErrNoSeat = errors.New("cluster: the organisation has no seat in this county
 func (m *Member) MoveSeat(ctx context.Context, custodian string, to envelope.Hash, actor envelope.Actor) error {
 	if m.order.Governs(m.Self()) && m.order.Seat(custodian).Term == 0 {
 		return ErrNoSeat
+	}
+	if err := m.refuseOutdated(to); err != nil {
+		return err
 	}
 	command, err := m.Control(envelope.Control{Kind: envelope.ControlSeat, Actor: actor, At: m.now(),
 		Seat: &envelope.Seating{Custodian: custodian, Origin: to, Term: m.order.Seat(custodian).Term + 1}})

@@ -18,12 +18,15 @@ func Code(err error) string {
 	var refused order.Reason
 	var old *OldError
 	var gap *GapError
+	var outdated *OutdatedError
 	var newer *NewerError
 	switch {
 	case errors.As(err, &old):
 		return "old_boxes"
 	case errors.As(err, &newer):
 		return "older_county"
+	case errors.As(err, &outdated):
+		return "outdated_box"
 	case errors.As(err, &none):
 		return "no_quorum"
 	case errors.Is(err, ErrNotLeader), isNotLeader(err):

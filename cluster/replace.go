@@ -79,6 +79,9 @@ func (m *Member) Retire(ctx context.Context, organisation string, actor envelope
 // Standby names the member that may take a custodian's seat by itself when its
 // box is dead; zero takes the name back.
 func (m *Member) Standby(ctx context.Context, custodian string, by envelope.Hash, actor envelope.Actor) error {
+	if err := m.refuseOutdated(by); err != nil {
+		return err
+	}
 	command, err := m.Control(envelope.Control{Kind: envelope.ControlStandby, Actor: actor, At: m.now(),
 		Standby: &envelope.Seating{Custodian: custodian, Origin: by}})
 	if err != nil {

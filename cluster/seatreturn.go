@@ -71,7 +71,7 @@ func (m *Member) newcomers() map[string]envelope.Hash {
 		first := uint64(0)
 		for _, b := range m.order.Members() {
 			if b.Standing != order.Active || b.Box.Organisation != seat.Custodian || b.Joined < seat.Index ||
-				first > 0 && b.Joined > first {
+				first > 0 && b.Joined > first || outdated(b.Box) {
 				continue
 			}
 			if out == nil {

@@ -39,9 +39,7 @@ func goOn(t *testing.T, dir string, stick bool) {
 	}
 	var town *node.Node
 	comeBack := func() {
-		town = open(t, filepath.Join(dir, "town"), clock, func(ctx context.Context, _ string) (net.Conn, error) {
-			return new(net.Dialer).DialContext(ctx, "tcp", place)
-		})
+		town = open(t, filepath.Join(dir, "town"), clock, lineTo(place))
 	}
 	if !stick {
 		comeBack()
@@ -68,6 +66,13 @@ func goOn(t *testing.T, dir string, stick bool) {
 		a, b := status(t, county), status(t, town)
 		return a.WaitsOut+b.WaitsOut+a.WaitsIn+b.WaitsIn == 0 && a.Applied == b.Applied && a.Base == b.Base
 	})
+}
+
+// lineTo leads every call of a box to one address.
+func lineTo(place string) func(context.Context, string) (net.Conn, error) {
+	return func(ctx context.Context, _ string) (net.Conn, error) {
+		return new(net.Dialer).DialContext(ctx, "tcp", place)
+	}
 }
 
 func carry(t *testing.T, home, stick string) {

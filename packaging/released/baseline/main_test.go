@@ -74,3 +74,14 @@ func standsAt(t *testing.T, b *boxtest.Box) api.County {
 	}
 	return s
 }
+
+// replacementToken waits until the county misses its township, and returns the token for a new box.
+func replacementToken(t *testing.T, county *boxtest.Box) (token string) {
+	t.Helper()
+	boxtest.Wait(t, "the county does not let a new box in", func() bool {
+		out, err := county.Try("", "county", "token", "--for", boxtest.TownCode, "--replace")
+		token = boxtest.TokenOf(out)
+		return err == nil
+	})
+	return token
+}

@@ -132,12 +132,7 @@ func makeCounty(t *testing.T, to string, level uint16) {
 	town.Start()
 	boxtest.Agree(t, county, town)
 	town.Stop()
-	var token string
-	boxtest.Wait(t, "the county does not let a new box in", func() bool {
-		out, err := county.Try("", "county", "token", "--for", boxtest.TownCode, "--replace")
-		token = boxtest.TokenOf(out)
-		return err == nil
-	})
+	token := replacementToken(t, county)
 	replaced := boxtest.New(t, boxtest.Baseline(t), filepath.Join(t.TempDir(), "replaced"))
 	replaced.Tool("init")
 	replaced.Start()

@@ -42,6 +42,8 @@ type CountyLink struct {
 	// milliseconds; 0 when none does. It reads the journal.
 	Oldest func() (int64, error)
 	Copied bool // another box with this one's key runs, and is refused
+	// Outdated means that the county's box runs a release before the baseline.
+	Outdated bool
 }
 
 // CountyAlone is said by a box that is in no county.

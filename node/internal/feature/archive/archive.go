@@ -98,6 +98,9 @@ func (b *Archive) scope() (scope string, active bool, err error) {
 	if !open || err != nil || own == p.Members.County || !b.app.Node.HoldsSeat(own) {
 		return "", false, err
 	}
+	if link, _ := b.app.Node.CountyLink(); link.Outdated { // Its search would show what a mediator has corrected or withheld.
+		return "", false, nil
+	}
 	lags, err := b.countyLags(p)
 	return fmt.Sprint(seatScope(p, own), "/", lags), true, err
 }

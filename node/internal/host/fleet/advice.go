@@ -7,7 +7,7 @@ var graveChecks = []string{"journal", "store", "integrity", "disk", "backup", "s
 
 // gravest orders troubles that are equally grave; the others follow.
 var gravest = []string{"journal", "store", "integrity", "twice", "disk", "line", "backup", "sheet", "recovery",
-	"clock", "silent", "waiting"}
+	"clock", checkOutdated, "silent", "waiting"}
 
 // anyAdvice is for a check that has none of its own, such as one of a later release.
 var anyAdvice = domain.Text{
@@ -66,6 +66,10 @@ var advice = map[string]domain.Text{
 	"closed": {
 		ZH: "该乡镇已撤销。请在“组织机构”中打开它，点“移交给…”查看还剩什么；都移交完并做好备份后，再停用这台机器。",
 		EN: "This township is closed. Under Organisations, Hand over to… shows what is left. Retire the box once that is done and backed up.",
+	},
+	checkOutdated: {
+		ZH: "请用升级文件或安装包升级它。它的工作照常送达；升级之前，不能把席位移给它，也不能让它做备用机。",
+		EN: "Use an upgrade file or the package. Its work still arrives, but until then it gets no seat and cannot become a standby.",
 	},
 	"twice": {
 		ZH: "停掉复制出来的那一份，只留一台运行。",

@@ -34,6 +34,7 @@ type Reporter struct {
 func New(box *assembly.Box, county *membership.County, from Sources) *Reporter {
 	r := &Reporter{box: box, county: county, from: from}
 	county.ReportWith(r)
+	box.Added.Health = append(box.Added.Health, r.outdatedChecks)
 	return r
 }
 
@@ -48,6 +49,8 @@ func (r *Reporter) Upkeep() (cluster.Upkeep, error) {
 // Health is what this box tells the others of its checks.
 func (r *Reporter) Health() cluster.Health {
 	failing := append(r.from.UnservedSeats(), r.box.FailingChecks()...)
+	// That another box is outdated is no failure of this one.
+	failing = slices.DeleteFunc(failing, func(f assembly.FailingCheck) bool { return f.Name == checkOutdated })
 	failing = failing[:min(len(failing), mostChecks)]
 	var names []string
 	for i, check := range failing {

@@ -142,7 +142,7 @@ func (r *Reporter) judged(s cluster.Status, governs bool, lang string) []api.Cou
 			failing = slices.DeleteFunc(failing, isCalendar)
 		}
 		troubles := slices.Concat(troublesOf(box, failing, health.Known, governs, time.Now()),
-			lostVote(box, all, s.County.Organisation), standsIn(box, all, closed))
+			lostVote(box, all, s.County.Organisation), standsIn(box, all, closed), r.outdatedTrouble(b.Box))
 		if only := replaced(box, all, governs); only != nil {
 			troubles = only
 		}

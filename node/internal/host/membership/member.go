@@ -2,6 +2,7 @@ package membership
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -135,6 +136,7 @@ func (c *County) Line() (countylink.CountyLink, bool) {
 		Removed:  b.Removed,
 		Oldest:   m.Oldest,
 		Copied:   time.Since(b.Copied) < TwinFresh,
+		Outdated: slices.ContainsFunc(m.Outdated(), func(box envelope.Member) bool { return m.Order().Governs(box.Origin()) }),
 	}, true
 }
 

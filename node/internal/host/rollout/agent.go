@@ -12,6 +12,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"strings"
 	"sync"
 	"time"
 
@@ -98,12 +99,22 @@ const (
 	nudgeEvery  = 20 * time.Second
 )
 
+// One release before the baseline has an installer, and this release keeps no data fit for it. That installer stays on the machine,
+// and refuses to go back only if the service names a higher rules level than before. So the service names one.
+const (
+	outdatedRelease = "35a668dc"
+	aboveOutdated   = 4
+)
+
 // New reads what an earlier run left.
 func New(o Options) *Agent {
 	a := &Agent{o: o, dir: filepath.Join(o.Data, upgrade.StageDir), spoilt: map[string]int{}, heard: map[envelope.Hash]*visit{}}
 	var before upgrade.Running
 	if err := errors.Join(a.load(upgrade.RunningFile, &before), a.load(planFile, &a.plan)); err != nil {
 		o.Log.Error("the state of upgrades cannot be read", "err", err)
+	}
+	if strings.HasSuffix(before.Version, outdatedRelease) {
+		before.Level = aboveOutdated
 	}
 	a.running = upgrade.Running{Instance: rand.Text(), Level: before.Level}
 	return a

@@ -7,6 +7,7 @@ import (
 	"crypto/rand"
 	"encoding/hex"
 	"errors"
+	"fmt"
 	"io"
 	"log/slog"
 	"net"
@@ -42,6 +43,7 @@ type box struct {
 	w              *world
 	name           string
 	data, programs string
+	packaged       string // the version of the package
 	agent          atomic.Pointer[Agent]
 	stop           func()
 
@@ -65,7 +67,7 @@ func inWorld(t *testing.T, names []string, test func(*world)) {
 		w.check(err)
 		w.key, err = upgrade.PrivateKey(private)
 		for _, name := range names {
-			b := &box{w: w, name: name, data: t.TempDir(), programs: filepath.Join(t.TempDir(), "programs")}
+			b := &box{w: w, name: name, packaged: old, data: t.TempDir(), programs: filepath.Join(t.TempDir(), "programs")}
 			w.check(errors.Join(err, upgrade.Pin(b.programs, public)))
 			w.boxes = append(w.boxes, b)
 		}
@@ -79,7 +81,7 @@ func inWorld(t *testing.T, names []string, test func(*world)) {
 }
 
 func (b *box) installer() *upgrade.Installer {
-	return &upgrade.Installer{Dir: b.programs, Data: b.data, Packaged: old, Systemctl: b.systemctl, Log: io.Discard}
+	return &upgrade.Installer{Dir: b.programs, Data: b.data, Packaged: b.packaged, Systemctl: b.systemctl, Log: io.Discard}
 }
 
 func (b *box) watchRequests() {
@@ -99,8 +101,8 @@ func (b *box) systemctl(_ context.Context, args ...string) error {
 	if b.agent.Swap(nil) != nil {
 		b.stop()
 	}
-	version := old
-	if path, err := upgrade.Successor(b.programs, old); err != nil || path != "" && b.rejects.Load() {
+	version := b.packaged
+	if path, err := upgrade.Successor(b.programs, b.packaged); err != nil || path != "" && b.rejects.Load() {
 		return errors.Join(err, errors.New("the job failed"))
 	} else if path != "" {
 		version = next
@@ -389,6 +391,30 @@ func TestLoneBox(t *testing.T) {
 			w.Fatal(s, b.starts.Load())
 		}
 	})
+}
+
+func TestWayBackEndsAtTheBaseline(t *testing.T) {
+	for packaged, refusal := range map[string]string{"2026.1.1.9+gc2a23a44": "", "2026.1.1.9+g35a668dc": "cannot be taken back"} {
+		inWorld(t, []string{"alone"}, func(w *world) {
+			b := w.boxes[0]
+			b.packaged = packaged
+			w.check(b.systemctl(w.Context(), "restart"))
+			w.check(b.stage(w.file(w.key, next, runtime.GOARCH)))
+			_, err := b.agent.Load().Install()
+			w.check(err)
+			time.Sleep(3 * time.Minute)
+			w.check(b.systemctl(w.Context(), "restart")) // A later start no longer sees which release came before.
+			time.Sleep(time.Minute)
+			err, want := b.installer().Back(w.Context()), packaged
+			if refusal != "" {
+				want = next
+			}
+			running := b.status().Running
+			if running != want || (err == nil) != (refusal == "") || !strings.Contains(fmt.Sprint(err), refusal) {
+				w.Errorf("going back to %s: %v, and %s runs", packaged, err, running)
+			}
+		})
+	}
 }
 
 func TestStoredSample(t *testing.T) {

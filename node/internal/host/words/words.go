@@ -40,6 +40,9 @@ func Explain(err error) error {
 			gap.Has,
 		), true
 	}
+	if old, is := errors.AsType[*cluster.OutdatedError](err); is {
+		text, ok = UpgradeFirst(old.Organisation), true
+	}
 	if reason, refused := strings.CutPrefix(code, "refused_"); !ok && refused {
 		text, ok = domain.Text{
 			ZH: "县里没有接受，没有做任何改动（" + reason + "）",
@@ -50,6 +53,11 @@ func Explain(err error) error {
 		return &policy.CountyError{Code: code, Text: text}
 	}
 	return err
+}
+
+// UpgradeFirst names a box whose release is older than the baseline.
+func UpgradeFirst(organisation string) domain.Text {
+	return Format("请先升级 %s 的机器：它的版本太旧", "upgrade the box of %s first: its release is too old", organisation)
 }
 
 // Describe says an error in a language, or in both for "". It is empty for nil.
