@@ -13,6 +13,7 @@ import (
 // Everything in the samples is invented, and everybody has one password.
 const (
 	CountyCode, TownCode = "330681", "330681109"
+	OtherTownCode        = "330681110" // has no box in a sample
 	Password             = "correct-horse-9"
 )
 
@@ -21,6 +22,8 @@ const divisions = `code,name,level,parent,lng,lat,abbr
 330681109,枫桥镇,township,330681,120.44,29.79,枫
 330681109290,枫源村,village,330681109,120.45,29.80,
 330681109291,示例村,village,330681109,120.46,29.81,
+330681110,赵家镇,township,330681,120.47,29.74,赵
+330681110290,示例山村,village,330681110,120.48,29.75,
 `
 
 // Found sets a box up with any program. It has the account duty01, and in a township also grid01.
@@ -42,8 +45,8 @@ func Found(t *testing.T, program, organisation string, olderCounty bool) (*Box, 
 		Hire(t, b, "duty01", "县示例员", "county_officer", CountyCode)
 		return b, sheet
 	}
-	Hire(t, b, "duty01", "示例值班员", "duty_officer", TownCode)
-	Hire(t, b, "grid01", "示例网格员", "grid_member", TownCode+"290")
+	Hire(t, b, "duty01", "示例值班员", "duty_officer", organisation)
+	Hire(t, b, "grid01", "示例网格员", "grid_member", organisation+"290")
 	return b, sheet
 }
 
