@@ -9,19 +9,6 @@ import (
 
 // Deadlines computes every clock of a record.
 func (b *Ledger) Deadlines(p *policy.Policy, def *domain.Definition, r *domain.Record) ([]policy.Deadline, error) {
-	return b.deadlinesUnder(p.Calendar, def, r)
-}
-
-// storedDeadlines computes the due times for indexes. Earlier releases check those of the versions that they know,
-// and assume no holidays. Such a time is never later than the true one, so no card is missed.
-func (b *Ledger) storedDeadlines(p *policy.Policy, def *domain.Definition, r *domain.Record) ([]policy.Deadline, error) {
-	if def.Level <= 3 {
-		return b.deadlinesUnder(p.Calendars.Entered, def, r)
-	}
-	return b.Deadlines(p, def, r)
-}
-
-func (b *Ledger) deadlinesUnder(calendar *clock.Calendar, def *domain.Definition, r *domain.Record) ([]policy.Deadline, error) {
 	if len(r.Clocks) == 0 {
 		return nil, nil
 	}
@@ -32,7 +19,7 @@ func (b *Ledger) deadlinesUnder(calendar *clock.Calendar, def *domain.Definition
 	var out []policy.Deadline
 	for i := range def.Clocks {
 		id := def.Clocks[i].ID
-		if def.Level > 3 && records.NeedsNoPeriod(r, id) { // Earlier releases check the stored due times of the versions that they know.
+		if records.NeedsNoPeriod(r, id) {
 			continue
 		}
 		events, err := policy.ClockEvents(records.WithDatedClocks(def, r), id)
@@ -42,7 +29,7 @@ func (b *Ledger) deadlinesUnder(calendar *clock.Calendar, def *domain.Definition
 		if r.ClockRunning(id) {
 			events = policy.Lawful(r, events, profiles)
 		}
-		if d, ok := clock.Due(events, calendar, profiles); ok {
+		if d, ok := clock.Due(events, p.Calendar, profiles); ok {
 			out = append(out, policy.Deadline{Clock: id, Deadline: d})
 		}
 	}

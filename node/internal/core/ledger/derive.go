@@ -95,7 +95,7 @@ func CameUp(r *domain.Record) int64 {
 
 // OwnLists stands for what Derive gives without any ability: due times, queues and counters.
 // Code that has a stored record feed them otherwise raises the version.
-var OwnLists = Lists{Part: "ledger", Version: 3}
+var OwnLists = Lists{Part: "ledger", Version: 4}
 
 // An open matter feeds about so many index keys and counters.
 const usualKeys, usualCounters = 12, 8
@@ -128,9 +128,9 @@ func (b *Ledger) Derive(r *domain.Record) (store.Derived, error) {
 		return store.Derived{}, err
 	}
 	if !counts { // nobody meets it, and no card is due
-		return d.result(b.Flow.NilLists), nil
+		return d.result(), nil
 	}
-	deadlines, err := b.storedDeadlines(p, def, r)
+	deadlines, err := b.Deadlines(p, def, r)
 	if err != nil {
 		return store.Derived{}, err
 	}
@@ -149,18 +149,12 @@ func (b *Ledger) Derive(r *domain.Record) (store.Derived, error) {
 	if err := b.persons(d); err != nil {
 		return store.Derived{}, err
 	}
-	return d.result(b.Flow.NilLists), nil
+	return d.result(), nil
 }
 
 // result returns what was collected, in the form in which it is stored.
-func (d *Deriver) result(nilLists bool) store.Derived {
+func (d *Deriver) result() store.Derived {
 	sortDerived(&d.out)
-	if nilLists && len(d.out.Index) == 0 {
-		d.out.Index = nil
-	}
-	if nilLists && len(d.out.Counters) == 0 {
-		d.out.Counters = nil
-	}
 	return d.out
 }
 
@@ -287,12 +281,11 @@ func (d *Deriver) figures() {
 	}
 	village := r.Text(domain.FieldVillage)
 	d.count("s", r.Custodian, kind, r.State)
-	counts := d.Def.Level < 4 || !records.Mistaken(r) // Earlier releases check the counters of the records that they know.
+	counts := !records.Mistaken(r)
 	if d.made > 0 && counts {
 		d.reported(village)
 	}
-	folded := domain.Record{Cards: r.Cards} // Earlier releases check this counter, and know of no card that the box lifted.
-	if c := folded.HighestCard(); c != "" && d.Open {
+	if c := r.HighestCard(); c != "" && d.Open {
 		d.count("card", r.Custodian, r.Holder, c)
 	}
 	if closed := records.ClosedAt(d.Def, r); closed > 0 && counts && !r.Merged() { // what it was merged into counts

@@ -78,8 +78,6 @@ type Flow struct {
 	Carrier  *carrier
 	Hub      *hub
 	Deriving sync.Mutex // what records derive from changes for many at once
-	// NilLists has Derive return nil for an empty list, which the store encodes as null. It is set before the journal is read.
-	NilLists bool
 }
 
 // County is what the box knows of the county's order, and its way there.

@@ -3,6 +3,8 @@ package lookup
 import (
 	"context"
 	"errors"
+	"maps"
+	"math"
 	"slices"
 	"time"
 
@@ -12,15 +14,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
 
-// renewEvery is how soon lists are renewed that could not be at the start.
-const renewEvery = time.Hour
-
-// Releases up to 35a668dc check derived data byte by byte. That release encodes an empty list as an empty array, and those before
-// it as null. A store keeps the encoding of the release that it came from, so that it is whole there if the upgrade is taken back.
-const (
-	emptyArraysSince = 3           // the version of ledger.OwnLists in 35a668dc
-	markNilLists     = "nil lists" // stands among the versions of a store that came from an older release
-)
+// mixedVersion stands for the version of lists that are being derived again. No release has it, so whichever
+// opens the store next derives them again, also if an upgrade is taken back before the work is done.
+const mixedVersion = math.MaxInt32
 
 // parts are all that have lists, in a slice of the caller's own.
 func (b *Lookup) parts() []ledger.Lists {
@@ -33,13 +29,16 @@ func (b *Lookup) versions() map[string]int {
 	for _, l := range b.parts() {
 		out[l.Part] = l.Version
 	}
-	if b.Flow.NilLists {
-		out[markNilLists] = 1
-	}
 	return out
 }
 
-// beginLists: what a new store is made of is derived by today's versions. An existing store keeps its encoding.
+// staleParts returns the parts whose lists the store holds in another version than today's.
+func (b *Lookup) staleParts(held map[string]int) []ledger.Lists {
+	return slices.DeleteFunc(b.parts(), func(l ledger.Lists) bool { return max(held[l.Part], 1) == l.Version })
+}
+
+// beginLists notes the versions of the lists before the first record is derived: today's in a new store, and
+// mixedVersion for those that are stale.
 func (b *Lookup) beginLists() error {
 	digest, err := b.Store.Digest()
 	if err != nil {
@@ -49,13 +48,20 @@ func (b *Lookup) beginLists() error {
 		return b.Store.HoldLists(b.versions())
 	}
 	held, err := b.Store.Lists()
-	b.Flow.NilLists = held[ledger.OwnLists.Part] < emptyArraysSince || held[markNilLists] > 0
-	return err
+	if err != nil || held == nil {
+		return err
+	}
+	mixed := maps.Clone(held)
+	for _, l := range b.staleParts(held) {
+		mixed[l.Part] = mixedVersion
+	}
+	if maps.Equal(mixed, held) {
+		return nil
+	}
+	return b.Store.HoldLists(mixed)
 }
 
-// RenewLists derives those lists again whose version was raised since the store
-// was written, or that an earlier release has left behind. People see the old
-// ones until then.
+// RenewLists derives the stale lists again. People see the old ones until then.
 func (b *Lookup) RenewLists(ctx context.Context) error {
 	b.renewing.Lock()
 	defer b.renewing.Unlock()
@@ -63,7 +69,7 @@ func (b *Lookup) RenewLists(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	stale := slices.DeleteFunc(b.parts(), func(l ledger.Lists) bool { return max(held[l.Part], 1) == l.Version })
+	stale := b.staleParts(held)
 	if held != nil && len(stale) == 0 {
 		return nil
 	}

@@ -283,7 +283,7 @@ func (b *Matters) checkDeadlines(ctx context.Context) error {
 		return err
 	}
 	p := b.Policy.Load()
-	failed := b.superviseAwaited(ctx, p, now) // one record that fails keeps no other from its card
+	var failed error // one record that fails keeps no other from its card
 	for _, custodian := range p.SeatsOf(b.ID.Origin(), b.Organisation()) {
 		failed = errors.Join(failed, b.endAlarms(ctx, custodian), b.runDue(ctx, custodian, now))
 		for _, def := range p.Kinds() {
@@ -361,7 +361,7 @@ func (b *Matters) card(ctx context.Context, def *domain.Definition, r *domain.Re
 	colour := dl.Colour(now)
 	c, ok := def.Clock(dl.Clock)
 	step, issues := records.StepOf(def, domain.IssueCard)
-	if colour == "" || !ok || !c.Cards || !issues || wasIssued(r, dl, colour) ||
+	if colour == "" || !ok || !c.Cards || !issues || records.HasCard(r, dl.Clock, dl.Round, colour) ||
 		dl.Clock == "accept" && records.Responded(r) { // a leader may start a response but not accept its event
 		return nil
 	}

@@ -5,30 +5,23 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
 	"slices"
-	"time"
 
-	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/core/localdb"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
-// bucketAwaitedCards lists in local.db the matters whose lifted card may become due again. The index of next card times lacks
-// them, because earlier releases check that index and take the card for issued.
-var bucketAwaitedCards = localdb.Cache("awaited_cards")
-
-// calendarScope has all cards judged again when the calendar changes or a seat moves.
+// calendarScope has all cards judged again when the calendar changes or a seat moves. It differs from the scope of
+// c2a23a44, which lists lifted cards in local.db and so makes that list again after an upgrade is taken back.
 func (b *Matters) calendarScope() (scope string, active bool, err error) {
 	if _, quality := b.Clock.Now(); b.Organisation() == "" || records.Unsure(quality) {
 		return "", false, nil
 	}
 	p := b.Policy.Load()
-	return fmt.Sprint(p.Calendars.Edition, p.SeatsOf(b.ID.Origin(), b.Organisation())), true, nil
+	return fmt.Sprint("2/", p.Calendars.Edition, p.SeatsOf(b.ID.Origin(), b.Organisation())), true, nil
 }
 
 // liftFalseCards lifts the box's own cards that only a wrong calendar or a cut line made due, and ends their alarms.
@@ -41,7 +34,7 @@ func (b *Matters) liftFalseCards(ctx context.Context, r *domain.Record) error {
 	step, restates := records.StepOf(def, domain.Restate)
 	// A step during an offer would conflict with its acceptance. The matter comes here again when the offer ends.
 	if !restates || !b.Sits(r.Custodian) || r.Erased || r.Refused || r.Merged() || r.Offer != nil {
-		return b.awaitCards(def, r)
+		return nil
 	}
 	for _, card := range r.CardsInForce() {
 		issues := r.IssuesOf(card)
@@ -63,7 +56,7 @@ func (b *Matters) liftFalseCards(ctx context.Context, r *domain.Record) error {
 			return err
 		}
 	}
-	return b.awaitCards(def, r)
+	return nil
 }
 
 // isFalse reports whether a card has never been due under today's calendar, but was under an earlier one,
@@ -121,45 +114,6 @@ func IssuedWithoutCustody(p *policy.Policy, r *domain.Record, op string) bool {
 		}
 	}
 	return custodian != p.TenantOf(r.Appended[i].Actor.Organisation)
-}
-
-// wasIssued reports whether a card stands or a person has lifted it. In both cases the box does not issue it again.
-func wasIssued(r *domain.Record, dl policy.Deadline, colour string) bool {
-	return slices.ContainsFunc(r.Cards, func(c domain.Card) bool {
-		return c.Clock == dl.Clock && c.Round == dl.Round && c.Colour == colour && (c.Lifted || len(r.IssuesOf(c)) > 0)
-	})
-}
-
-// awaitCards keeps a matter's row in bucketAwaitedCards.
-func (b *Matters) awaitCards(def *domain.Definition, r *domain.Record) error {
-	awaits := b.Sits(r.Custodian) && records.IsOpen(def, r) && slices.ContainsFunc(r.Cards, func(c domain.Card) bool {
-		return r.ClockRunning(c.Clock) && len(r.IssuesOf(c)) == 0
-	})
-	switch _, listed, err := b.KV.Get(bucketAwaitedCards, r.ID[:]); {
-	case err != nil || listed == awaits:
-		return err
-	case awaits:
-		return b.KV.Put(bucketAwaitedCards, r.ID[:], []byte{1}, time.Time{})
-	}
-	return b.KV.Delete(bucketAwaitedCards, r.ID[:])
-}
-
-// superviseAwaited issues the lifted cards that have become due.
-func (b *Matters) superviseAwaited(ctx context.Context, p *policy.Policy, now int64) error {
-	rows, failed := b.KV.Scan(bucketAwaitedCards, nil, math.MaxInt32)
-	for _, row := range rows {
-		r, err := b.Record(envelope.RecordID(row.Key))
-		if errors.Is(err, errs.ErrNotFound) { // A rebuilt store has not received it yet.
-			continue
-		}
-		if err == nil {
-			if def, known := p.Definition(r.Definition); known && b.Sits(r.Custodian) && records.IsOpen(def, r) && !r.Erased {
-				err = b.superviseRecord(ctx, p, def, r.ID, now)
-			}
-		}
-		failed = errors.Join(failed, err)
-	}
-	return failed
 }
 
 // redAlarms returns the alarms of a clock's red card: one for each time that the box lifted it, and then the present one.

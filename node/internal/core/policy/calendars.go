@@ -15,8 +15,6 @@ import (
 
 // Calendars are the variants of the work calendar. Deadlines follow Policy.Calendar, which assumes the holidays of unknown years.
 type Calendars struct {
-	// Entered assumes no holidays, like the releases up to 35a668dc.
-	Entered *clock.Calendar
 	// Strictest works on every day on which any version of the calendar did. No deadline was ever earlier than under it.
 	Strictest *clock.Calendar
 	// Edition changes with every day that is entered.
@@ -58,7 +56,7 @@ func (p *Policy) noteVersions(r *domain.Record) error {
 }
 
 // WithCalendarOf returns a policy whose calendar has only what had been entered by a time, and assumes no holidays.
-// A date that it gives on a letter stays the same after corrections, and is the one that earlier releases printed.
+// A date that it gives on a letter stays the same after corrections, and so remains the one that was printed.
 func WithCalendarOf(p *Policy, millis int64) *Policy {
 	years := map[int]clock.Year{}
 	for _, v := range p.Calendars.versions {
@@ -73,14 +71,13 @@ func WithCalendarOf(p *Policy, millis int64) *Policy {
 
 // joinYears makes the calendars from the yearly lists.
 func (p *Policy) joinYears() {
-	p.Calendars.Entered = clock.NewCalendar(slices.Collect(maps.Values(p.Years)), clock.OfficeHours)
 	var worked []clock.Year
 	for _, v := range p.Calendars.versions {
 		worked = append(worked, v.worked)
 	}
 	p.Calendars.Strictest = clock.NewCalendar(worked, clock.OfficeHours)
 	p.Calendars.Edition = fmt.Sprint(envelope.Sum(fmt.Append(nil, p.Years)))
-	p.Calendar = p.Calendars.Entered.Assuming(holidays.IsStatutory)
+	p.Calendar = clock.NewCalendar(slices.Collect(maps.Values(p.Years)), clock.OfficeHours).Assuming(holidays.IsStatutory)
 }
 
 // KeeperOfYear returns the tenant that maintains a year. One that nobody has entered is left to the county, if there is one.

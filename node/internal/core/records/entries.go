@@ -22,13 +22,11 @@ func StepOf(def *domain.Definition, effect domain.Effect) (string, bool) {
 	return "", false
 }
 
+// HasCard reports whether a card stands or a person has lifted it. In both cases the box does not issue it again.
 func HasCard(r *domain.Record, clock string, round int64, colour string) bool {
-	for _, c := range r.Cards {
-		if c.Clock == clock && c.Round == round && c.Colour == colour {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(r.Cards, func(c domain.Card) bool {
+		return c.Clock == clock && c.Round == round && c.Colour == colour && (c.Lifted || len(r.IssuesOf(c)) > 0)
+	})
 }
 
 const (

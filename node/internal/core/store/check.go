@@ -161,7 +161,7 @@ func (c *checker) records(ctx context.Context, total int64, progress func(done, 
 			continue
 		}
 		c.digest.add(raw)
-		// Releases encode an empty list differently, so values are compared, as they are when a record is derived again.
+		// An empty list is stored as null or as an empty array, so values are compared, as they are when a record is derived again.
 		if want, err := c.record(k, raw); err != nil {
 			c.report.problem("%v", err)
 		} else if unreadable == nil && !have.equal(want.Derived) {

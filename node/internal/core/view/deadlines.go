@@ -23,9 +23,6 @@ func (v *Viewer) Clocks(def *domain.Definition, r *domain.Record) ([]api.Clock, 
 	}
 	out := make([]api.Clock, 0, len(deadlines))
 	for _, d := range deadlines {
-		if records.NeedsNoPeriod(r, d.Clock) {
-			continue
-		}
 		c, _ := def.Clock(d.Clock)
 		item := api.Clock{
 			ID:          d.Clock,
