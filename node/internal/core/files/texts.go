@@ -99,7 +99,7 @@ func (b *Files) UnfinishedReading(r *domain.Record, f domain.File) (scan.Reading
 	return loadReading(b, r, f, []string{partialExt}, loadPages)
 }
 
-// FormerText returns the text that a release up to 35a668dc extracted. It is kept until the file has been read in full.
+// FormerText returns the plain text without pages that may lie in texts/HASH. It is searched until the file has been read in full.
 func (b *Files) FormerText(r *domain.Record, f domain.File) (string, error) {
 	text, err := loadReading(b, r, f, []string{""}, io.ReadAll)
 	return string(text), err

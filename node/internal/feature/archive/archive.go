@@ -69,8 +69,7 @@ func New(a *app.App, reg *app.Registry) *Archive {
 	return b
 }
 
-// lists has nothing of cases that nobody read: release 1f844c2 knows no such list, and
-// an upgrade can be taken back.
+// lists lists the cases that somebody has read.
 func lists(d *ledger.Deriver, _ *policy.Policy, _ string) {
 	if d.Def.Family != domain.FamilyMediation {
 		return
@@ -91,7 +90,7 @@ func loans(r *domain.Record) (out []domain.Entry) {
 }
 
 // scope pauses the consumer unless the county keeps an archive and this box holds its township's seat.
-// All cases are looked at again when the seat has come back, or the county has been upgraded.
+// All cases are looked at again when the seat has come back.
 func (b *Archive) scope() (scope string, active bool, err error) {
 	p, own := b.app.Node.Policy(), b.app.Node.Organisation()
 	open, err := b.ArchiveOpen(p)
@@ -101,8 +100,7 @@ func (b *Archive) scope() (scope string, active bool, err error) {
 	if link, _ := b.app.Node.CountyLink(); link.Outdated { // Its search would show what a mediator has corrected or withheld.
 		return "", false, nil
 	}
-	lags, err := b.countyLags(p)
-	return fmt.Sprint(seatScope(p, own), "/", lags), true, err
+	return seatScope(p, own), true, nil
 }
 
 func seatScope(p *policy.Policy, own string) string {
@@ -134,9 +132,6 @@ func (b *Archive) give(ctx context.Context, r *domain.Record) error {
 	def, known := p.Definition(r.Definition)
 	if !known || r.Custodian != b.app.Node.Organisation() || !records.Filed(def, r) || records.InArchive(def, r, p.Members.County) {
 		return nil
-	}
-	if waits, err := b.awaitsCounty(def, r); waits || err != nil {
-		return err
 	}
 	if err := b.yieldToLink(ctx); err != nil {
 		return err

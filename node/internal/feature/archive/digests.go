@@ -115,7 +115,7 @@ func (b *Archive) renewDigest(ctx context.Context, id envelope.RecordID) (made b
 }
 
 // takeBack drafts the steps that end the sharing of a case's present digests.
-func (b *Archive) takeBack(by policy.Caller, r *domain.Record) (drafts []*matter.Draft, err error) {
+func (b *Archive) takeBack(r *domain.Record) (drafts []*matter.Draft, err error) {
 	digests, err := b.digestsOf(r)
 	if err != nil {
 		return nil, err
@@ -129,8 +129,7 @@ func (b *Archive) takeBack(by policy.Caller, r *domain.Record) (drafts []*matter
 			drafts = append(drafts, d)
 		}
 	}
-	placeholder, err := b.placeholder(by, r, digests)
-	return append(drafts, placeholder...), err
+	return drafts, nil
 }
 
 // digestsOf returns the digests that a case's custodian has made of it.
@@ -171,7 +170,8 @@ func (b *Archive) says(digest *domain.Record, wanted map[string]any, sum int64) 
 	return wanted != nil && maps.Equal(has, wanted) && carried == sum, err
 }
 
-// countWithheld counts the digests of a case that were withheld on their own pages. A placeholder has no year and does not count.
+// countWithheld counts the digests of a case that were withheld on their own pages.
+// A stored digest without a year is an empty one that only marked a decision on the case, and does not count.
 func (b *Archive) countWithheld(r *domain.Record) (n int64, err error) {
 	err = b.app.Records.EachCopy(r.ID, func(made *domain.Record) error {
 		if made.Definition.ID == records.KindDigest && made.State == stateWithheld && made.Has("year") {

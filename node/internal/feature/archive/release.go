@@ -126,7 +126,7 @@ func (b *Archive) review(c *route.Call, id envelope.RecordID, in DigestRelease) 
 		drafts = append(drafts, d)
 	}
 	if notes[0].mark != records.MarkDigestRead {
-		back, err := b.takeBack(by, r)
+		back, err := b.takeBack(r)
 		if err != nil {
 			return none, err
 		}

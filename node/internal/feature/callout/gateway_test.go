@@ -73,14 +73,14 @@ func saved(t *testing.T, was Gateway, request string) (Gateway, error) {
 	return g.stored(), g.check()
 }
 
-// TestEarlierReleaseSendsRightlyOrNothing reads what is stored as release de1ca4a5 does after an upgrade is taken back.
-func TestEarlierReleaseSendsRightlyOrNothing(t *testing.T) {
+// TestPlainFormIsUsedWhereItFits reads the settings as a program does that knows only the plain form.
+func TestPlainFormIsUsedWhereItFits(t *testing.T) {
 	type way struct{ Address, Template string }
-	type earlier struct {
+	type plain struct {
 		SMS, Voice   way
 		User, Secret string
 	}
-	for request, want := range map[string]earlier{
+	for request, want := range map[string]plain{
 		storedProviders: {},
 		`{"sms":{"provider":{"preset":"kannel","address":"http://k","account":"u","secret":"s"}}}`: {},
 		`{"sms":{"provider":{"preset":"get","address":"http://g/?n={to}&t={text}"}}}`:              {},
@@ -93,7 +93,7 @@ func TestEarlierReleaseSendsRightlyOrNothing(t *testing.T) {
 	} {
 		g, err := saved(t, Gateway{}, request)
 		text, _ := json.Marshal(g)
-		var got earlier
+		var got plain
 		if err = errors.Join(err, json.Unmarshal(text, &got)); err != nil || got != want {
 			t.Errorf("%s: %+v, %v", request, got, err)
 		}

@@ -14,7 +14,7 @@ import (
 // A robot posts to the township's chat group once for all who are called at the same time. Posts are facts and no steps
 // of the call-out, because the kind of rules level 2 knows no such way.
 
-// groupPost is the fact "CALLOUT/N", from which release 35a668dc knows not to post again. A name here stays.
+// groupPost is the stored fact "CALLOUT/N" of a post that left without a delivery. It is only read. A name here stays.
 type groupPost struct {
 	At     int64 `json:"at"`
 	People []int `json:"people"` // places in the call-out's list of people, which only grows at its end
@@ -88,12 +88,9 @@ func (b *Callouts) tellGroup(ctx context.Context, s *standing) (posted bool, err
 	}
 	m, unread := b.message(s, true, false)
 	m.ID, m.Way, m.Mentions = postKey(r, len(told)), wayGroup, mentions
-	out, err := b.deliver(ctx, r.Custodian, m.ID, post, through, m)
-	if err != nil {
+	if _, err := b.deliver(ctx, r.Custodian, m.ID, post, through, m); err != nil {
 		return true, err
 	}
-	if b.announce(m.ID); out.State != muster.Refused {
-		err = b.posts.Put(ctx, r.Custodian, m.ID, groupPost{out.At, out.People})
-	}
-	return true, errors.Join(unread, err)
+	b.announce(m.ID)
+	return true, unread
 }

@@ -114,7 +114,7 @@ func (b *Callouts) keepBack(ctx context.Context, q queued) error {
 	return err
 }
 
-// sendQueued also notes the try in the record. An earlier release reads only that, and repeats what is marked as failed.
+// sendQueued also notes the try in the record. The history shows it, and it reaches other boxes at every rules level.
 func (b *Callouts) sendQueued(ctx context.Context, q queued, way string, through carrier) error {
 	r := q.of.record
 	m, unread := b.message(q.of, b.hasAccount(q.who), q.of.gateway.Replies)

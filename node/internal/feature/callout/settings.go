@@ -10,8 +10,8 @@ import (
 
 // Gateway is stored as JSON: a name here stays.
 //
-// A way has one of two forms. The plain form is an address and a template with the account below, and release de1ca4a5
-// reads it. Whatever that release would send wrongly is stored as a provider, and it then sees no address and sends nothing.
+// A way has one of two forms, in requests and answers too: a provider, or the plain form, which is an address and a
+// template with the account below.
 type Gateway struct {
 	SMS     GatewayWay       `json:"sms"`
 	Voice   GatewayWay       `json:"voice"`
@@ -121,14 +121,14 @@ func (g *Gateway) keepSecrets(was Gateway) error {
 	return nil
 }
 
-// fitsPlainForm reports whether release de1ca4a5 sends for a provider what this one does.
+// fitsPlainForm reports whether a provider needs nothing but an address and the four basic placeholders.
 func (p GatewayProvider) fitsPlainForm() bool {
 	newer := func(found string) bool { return !slices.Contains([]string{"{id}", "{way}", "{to}", "{text}"}, found) }
 	return (p.Preset == presetPost || p.Preset == presetMail) && !placeholder.MatchString(p.Address) &&
 		!slices.ContainsFunc(placeholder.FindAllString(p.Template, -1), newer)
 }
 
-// stored gives each way the plain form if that can hold it, so that it still works after an upgrade is taken back.
+// stored gives each way the plain form if that can hold it, which is where programs of the API read it.
 func (g Gateway) stored() Gateway {
 	out, shared := Gateway{Group: g.Group, Replies: g.Replies, Root: g.Root}, false
 	for _, name := range g.ways() {

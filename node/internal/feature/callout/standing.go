@@ -63,8 +63,8 @@ func (b *Callouts) standingOf(r *domain.Record) (s *standing, err error) {
 	return s, nil
 }
 
-// reconcile gives a person's last try by a way the state of its delivery. If the record has later tries, an earlier release
-// made them, and they give the delivery: that release asked for no receipts.
+// reconcile gives a person's last try by a way the state of its delivery. If the record has tries that no delivery knows,
+// they give the delivery, which then awaits no receipt.
 func reconcile(p *muster.Person, way string, d delivery) delivery {
 	switch tries := p.By(way); {
 	case d.N < len(tries):

@@ -19,11 +19,10 @@ const (
 	askWithin     = 15 * time.Second // for a box that could as well read the file itself
 )
 
-// leftToOwner reports whether a file waits for another box. That holds only for OCR, and only for
-// the formats that every release reads. An outdated reading that has come is completed here.
+// leftToOwner reports whether a file waits for another box. That holds only for OCR.
+// An outdated reading that has come is completed here.
 func (s *scans) leftToOwner(r *domain.Record, f domain.File, row scanRow) bool {
-	return row.Effort == needsOCR && !s.app.Node.HoldsSeat(r.Custodian) && !s.app.Files.IsRead(f.Hash) &&
-		slices.Contains([]string{mediaPDF, "image/jpeg", "image/png", "image/tiff"}, f.Media)
+	return row.Effort == needsOCR && !s.app.Node.HoldsSeat(r.Custodian) && !s.app.Files.IsRead(f.Hash)
 }
 
 // fetchScans asks for the text of scans that other boxes read. It goes on at once while that brings something.
@@ -48,7 +47,7 @@ func (s *scans) fetchScans(ctx context.Context) error {
 }
 
 // fetchReading reports whether one of the boxes that keep a scan gave its text. A box that
-// does not answer, such as one of an earlier release, is left alone for a minute.
+// does not answer is left alone for a minute.
 func (s *scans) fetchReading(ctx context.Context, r *domain.Record, f domain.File, within time.Duration) bool {
 	others := slices.DeleteFunc(s.app.Files.Holders(r, f), func(box envelope.Hash) bool {
 		until, silent := s.silent.Load(box)

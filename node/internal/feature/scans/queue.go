@@ -16,7 +16,6 @@ import (
 )
 
 // bucketScans has a row for each scan, under its hash. The rows are derived from the records and from texts/.
-// Release 35a668dc has its own bucket, so that it meets no office file after a rollback.
 var bucketScans = localdb.Cache("readings")
 
 // The effort of a file is guessed from its media type, and raised when a picture turns up.

@@ -27,7 +27,7 @@ func New(a *app.App, reg *app.Registry) {
 	s := &scans{app: a, dossiers: d, fetch: make(chan struct{}, 1), queue: scanQueue{local: a.KV, isRead: a.Files.IsRead}}
 	reg.OnOpen(d.sweep)
 	reg.Consumer(jobs.Consumer{Name: "scans.notice", InTrial: true, Rescan: a.Files.EachRecord,
-		Scope:  func() (string, bool, error) { return bucketScans.Name(), true, nil }, // The cursor of 35a668dc passed over office files.
+		Scope:  func() (string, bool, error) { return bucketScans.Name(), true, nil }, // A cursor without it filled another bucket.
 		Handle: func(_ context.Context, r *domain.Record) error { return s.notice(r) }})
 	reg.Job(
 		jobs.Job{Name: "scans.read", InTrial: true, Every: time.Minute, Wake: a.Files.ToRead(), Run: s.readAll, Unchecked: true},

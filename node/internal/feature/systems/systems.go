@@ -177,7 +177,7 @@ func (b *Systems) fieldsOf(id envelope.RecordID, tenant string, in *integration.
 	if err := b.check(id, tenant, in); err != nil {
 		return nil, err
 	}
-	text, err := json.Marshal(integration.Stored(*in, textsWait))
+	text, err := json.Marshal(integration.StoredSettings{SystemSettings: *in, TextsWait: textsWait})
 	return map[string]any{"name": in.Name, "settings": string(text)}, err
 }
 

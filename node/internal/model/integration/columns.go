@@ -73,11 +73,8 @@ func (s *System) In() (columns []Column) {
 }
 
 // KeysIn are what a column of tickets may hold.
-var KeysIn = append([]string{"number", "title", "content", "name", "phone", "idcard", "place", "village", "township", "type", "urgency",
-	"at", "due", "ignore"}, newerKeysIn...)
-
-// newerKeysIn are those that release de1ca4a5 does not know.
-var newerKeysIn = []string{"confidential", "respondent", "people", "state", "return_reason"}
+var KeysIn = []string{"number", "title", "content", "name", "phone", "idcard", "place", "village", "township", "type", "urgency",
+	"at", "due", "ignore", "confidential", "respondent", "people", "state", "return_reason"}
 
 // KeysOut are what may be said of a matter. None names a person.
 var KeysOut = func() (keys []string) {

@@ -90,22 +90,8 @@ type System struct {
 type StoredSettings struct {
 	SystemSettings
 	TextsWait bool `json:"texts_wait,omitempty"`
-	// NewerColumnsIn are the lines of ColumnsIn with which release de1ca4a5 would refuse every ticket.
+	// NewerColumnsIn are further lines of ColumnsIn, which some stored records keep apart. They are only read.
 	NewerColumnsIn []string `json:"newer_columns_in,omitempty"`
-}
-
-// Stored returns settings as they are written to the record.
-func Stored(s SystemSettings, textsWait bool) StoredSettings {
-	out := StoredSettings{SystemSettings: s, TextsWait: textsWait}
-	out.ColumnsIn = nil
-	for _, line := range s.ColumnsIn {
-		if slices.ContainsFunc(ColumnsIn([]string{line}), func(c Column) bool { return slices.Contains(newerKeysIn, c.Key) }) {
-			out.NewerColumnsIn = append(out.NewerColumnsIn, line)
-		} else {
-			out.ColumnsIn = append(out.ColumnsIn, line)
-		}
-	}
-	return out
 }
 
 // Can reports whether the administrator allowed a use.
@@ -136,9 +122,13 @@ func (b *Service) SystemOf(r *domain.Record) (*System, error) {
 	}
 	s := &System{ID: r.ID, Tenant: r.Custodian, Since: r.CreatedAt, Revoked: r.State != "active", Approved: r.Open["approved"] == true,
 		Signing: records.Text(values["signing"]), key: records.Text(values["key"])}
-	var stored StoredSettings
-	err = json.Unmarshal([]byte(records.Text(values["settings"])), &stored)
-	s.SystemSettings, s.TextsWait = stored.SystemSettings, stored.TextsWait
-	s.ColumnsIn = append(s.ColumnsIn, stored.NewerColumnsIn...)
+	s.SystemSettings, s.TextsWait, err = readSettings(records.Text(values["settings"]))
 	return s, err
+}
+
+func readSettings(text string) (settings SystemSettings, textsWait bool, err error) {
+	var stored StoredSettings
+	err = json.Unmarshal([]byte(text), &stored)
+	stored.ColumnsIn = append(stored.ColumnsIn, stored.NewerColumnsIn...)
+	return stored.SystemSettings, stored.TextsWait, err
 }

@@ -2,6 +2,7 @@ package integration
 
 import (
 	"encoding/json"
+	"reflect"
 	"testing"
 )
 
@@ -32,13 +33,13 @@ func TestStoredSampleWithWaitingTexts(t *testing.T) {
 	}
 }
 
-// TestStoredSampleOfAMapping: columns_in holds only the keys that release de1ca4a5 knows.
+// TestStoredSampleOfAMapping: the lines of newer_columns_in belong to the mapping too.
 func TestStoredSampleOfAMapping(t *testing.T) {
 	const stored = `{"name":"12345","may":["tickets"],"until":"2027-12-26","pace":600,"columns_in":["GDBH=number"],"noted_in":["ZXGH"],` +
 		`"words_in":["urgency:2=urgent"],"newer_columns_in":["ZT=state"]}`
 	settings := SystemSettings{Name: "12345", May: []string{Tickets}, Until: "2027-12-26", Pace: 600,
-		ColumnsIn: []string{"ZT=state", "GDBH=number"}, NotedIn: []string{"ZXGH"}, WordsIn: []string{"urgency:2=urgent"}}
-	if got, err := json.Marshal(Stored(settings, false)); err != nil || string(got) != stored {
-		t.Errorf("%s, %v", got, err)
+		ColumnsIn: []string{"GDBH=number", "ZT=state"}, NotedIn: []string{"ZXGH"}, WordsIn: []string{"urgency:2=urgent"}}
+	if got, _, err := readSettings(stored); err != nil || !reflect.DeepEqual(got, settings) {
+		t.Errorf("%+v, %v", got, err)
 	}
 }

@@ -200,6 +200,4 @@ func TestDecisionsOnAFiledDigest(t *testing.T) {
 	justice.must("POST", m.path("/digest"), object{"seen": "stale", "share": false}, nil)
 	w.replicate() // No job has run.
 	expect(m.sharedDigest() == nil, "a withheld digest waits for a job")
-	expect(slices.ContainsFunc(m.digestsAt(justice.box), func(r *domain.Record) bool { return r.State == "withheld" }),
-		"nothing stops release 35a668dc from making another")
 }
