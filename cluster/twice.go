@@ -23,7 +23,7 @@ func (m *Member) tellTwice(first envelope.Hash) {
 		m.log.Debug("a box that runs twice could not be told", "box", first, "err", err)
 		return
 	}
-	_ = conn.Close() // a box of an earlier release does not know the service
+	_ = conn.Close() // opening the stream is the whole message
 }
 
 func (m *Member) hearTwice(envelope.Hash, net.Conn) {

@@ -26,8 +26,7 @@ type Vitals struct {
 	Health      Health `json:",omitzero"`
 }
 
-// Health is what a box says of its own checks. Earlier releases neither say it
-// nor pass it on.
+// Health is what a box says of its own checks.
 type Health struct {
 	Known   bool   // false says nothing, and does not mean that all is well
 	Failing string `json:",omitempty"` // names of the checks that fail, separated by spaces
@@ -42,7 +41,7 @@ type Upkeep struct {
 	Walls  uint16 // displays that are set up
 	Lit    uint16 // those of them that are heard
 	Files  uint32 // attachments that no other box is known to have
-	Spare  int64  // size of the largest attachment of others that it takes now, -1: none; 0: it does not say
+	Spare  int64  // size of the largest attachment of others that it takes now, -1: none
 }
 
 // MarshalBinary makes them JSON on the wire: a county runs two releases for
@@ -63,14 +62,8 @@ func (t Told) full() bool {
 	return time.Since(t.At) < time.Minute && t.Total > 0 && t.Free < orderRoom
 }
 
-// Takes reports whether the box has room for an attachment of others. One of an
-// earlier release does not say, and leaves so many bytes free beside it.
-func (v Vitals) Takes(size, leaves int64) bool {
-	if v.Upkeep.Spare == 0 {
-		return v.Free >= uint64(size+leaves)
-	}
-	return size <= v.Upkeep.Spare
-}
+// Takes reports whether the box has room for an attachment of others.
+func (v Vitals) Takes(size int64) bool { return size <= v.Upkeep.Spare }
 
 const (
 	// serviceVitals answers once, with what the teller knows of itself and

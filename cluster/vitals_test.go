@@ -34,19 +34,17 @@ func TestVitalsOfAnotherRelease(t *testing.T) {
 	}
 }
 
-// TestRoomOfAnotherBox: what a box says of its disk tells whom to ask, also
-// when an earlier release says less.
+// TestRoomOfAnotherBox: what a box says of its disk tells whom to ask.
 func TestRoomOfAnotherBox(t *testing.T) {
 	for _, c := range []struct {
 		vitals Vitals
 		takes  bool
 	}{
-		{Vitals{Free: 90}, false}, // beside it 100 are left free
-		{Vitals{Free: 110}, true},
+		{Vitals{Free: 110, Upkeep: Upkeep{Spare: 9}}, false},
 		{Vitals{Free: 110, Upkeep: Upkeep{Spare: -1}}, false},
 		{Vitals{Free: 90, Upkeep: Upkeep{Spare: 10}}, true},
 	} {
-		if got := c.vitals.Takes(10, 100); got != c.takes {
+		if got := c.vitals.Takes(10); got != c.takes {
 			t.Errorf("%+v: %v", c.vitals, got)
 		}
 	}

@@ -315,11 +315,9 @@ func exportOne(c *cobra.Command, door *control.Client, what control.Export, to s
 		return fmt.Errorf("%s 已经存在，不覆盖 / exists and is not overwritten", to)
 	}
 	what.Format = strings.TrimPrefix(filepath.Ext(to), ".")
-	// A running box of an earlier release does not know this call, and cannot leave accusations out.
 	var accusations int
-	uncounted := door.Call(c.Context(), "count-accusations", control.Name{Name: what.List}, nil, &accusations)
-	if uncounted != nil && what.WithoutAccusations {
-		return uncounted
+	if err := door.Call(c.Context(), "count-accusations", control.Name{Name: what.List}, nil, &accusations); err != nil {
+		return err
 	}
 	err := backup.Save(to, func(w io.Writer) error { return door.Fetch(c.Context(), "export", what, w) })
 	if err != nil {
@@ -327,8 +325,6 @@ func exportOne(c *cobra.Command, door *control.Client, what control.Export, to s
 	}
 	fmt.Fprintf(c.OutOrStdout(), "已导出 / exported: %s\n", to)
 	switch {
-	case uncounted != nil:
-		fmt.Fprintf(c.ErrOrStderr(), "%s：其中可能有检举控告 / it may hold accusations: %v\n", what.List, uncounted)
 	case accusations > 0 && what.WithoutAccusations:
 		fmt.Fprintf(c.ErrOrStderr(), "%s：另有 %d 件检举控告没有导出 / accusations left out: %[2]d\n", what.List, accusations)
 	case accusations > 0:

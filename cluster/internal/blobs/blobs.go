@@ -24,8 +24,8 @@ const Service = "blobs"
 const (
 	kindHas  = 1 // which of the files are here
 	kindSend = 2 // the one file, from a byte on
-	kindKeep = 3 // keep the one file too; earlier releases break the stream
-	kindText = 4 // what was read of the one file, sealed; earlier releases break the stream
+	kindKeep = 3 // keep the one file too
+	kindText = 4 // what was read of the one file, sealed
 )
 
 // name is an attachment as it is asked for. Its size is said by the answer

@@ -134,9 +134,6 @@ func Open(path string, o Options) (*Store, error) {
 			return nil, err
 		}
 	}
-	if err := carry(path); err != nil {
-		return nil, err
-	}
 	s := newStore(path, o)
 	var err error
 	if s.promises, err = readPromises(path); err != nil {
@@ -165,10 +162,8 @@ func logDir(path string) string { return strings.TrimSuffix(path, filepath.Ext(p
 // Remove removes the store at path, its promises first: a crash leaves them
 // with all of their log, or none.
 func Remove(path string) error {
-	for _, file := range []string{path, filepath.Join(filepath.Dir(path), olderFile)} {
-		if err := os.Remove(file); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return err
-		}
+	if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
 	}
 	return errors.Join(disk.SyncDir(filepath.Dir(path)), os.RemoveAll(logDir(path)))
 }

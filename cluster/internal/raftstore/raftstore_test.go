@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
-	"go.etcd.io/bbolt"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope/frame"
 	"github.com/fengqiao/fengqiao/packaging/test/scale"
@@ -638,49 +637,6 @@ func TestDamageIsFoundAndNamed(t *testing.T) {
 		if err := os.WriteFile(path, promises, 0o600); err != nil {
 			t.Fatal(err)
 		}
-	}
-}
-
-// TestOlderFileIsCarriedOver: the log lay in the bbolt file.
-func TestOlderFileIsCarriedOver(t *testing.T) {
-	for _, pageSize := range []int{4 << 10, 16 << 10, 64 << 10} {
-		carryOlderFile(t, pageSize)
-	}
-}
-
-func carryOlderFile(t *testing.T, pageSize int) {
-	path := filepath.Join(scratch(t), "raft.promises")
-	logs := entries(7, 3000, 3, 20)
-	db, err := bbolt.Open(filepath.Join(filepath.Dir(path), olderFile), 0o600, &bbolt.Options{PageSize: pageSize})
-	if err != nil {
-		t.Fatal(err)
-	}
-	err = db.Update(func(tx *bbolt.Tx) error {
-		log, err := tx.CreateBucket([]byte("log"))
-		stable, err2 := tx.CreateBucket([]byte("stable"))
-		err = errors.Join(err, err2)
-		for _, l := range logs {
-			err = errors.Join(err, log.Put(be64(l.Index), appendEntry(nil, l)))
-		}
-		for key, v := range map[string][]byte{"server": []byte(server), "CurrentTerm": be64(9), "vote": append(be64(8), "c"...)} {
-			err = errors.Join(err, stable.Put([]byte(key), append(binary.BigEndian.AppendUint32(nil, sum([]byte(key), v)), v...)))
-		}
-		return err
-	})
-	if err = errors.Join(err, db.Close(), create(path, "")); err != nil { // a crash cut it off before
-		t.Fatal(err)
-	}
-	s := open(t, path, Options{})
-	for range 2 {
-		wantReach(t, s, 7, 3000)
-		var l raft.Log
-		term, err := s.GetUint64([]byte(keyTerm))
-		candidate, err2 := s.Get([]byte(keyVoteCand))
-		if err = errors.Join(err, err2, s.GetLog(1000, &l)); err != nil || term != 9 || string(candidate) != "c" ||
-			!bytes.Equal(l.Data, logs[993].Data) {
-			t.Fatalf("term %d, %s, %+v, %v", term, candidate, l, err)
-		}
-		s = reopen(t, s, path, Options{})
 	}
 }
 

@@ -11,7 +11,6 @@ import (
 	"net/http"
 	"net/url"
 	"strconv"
-	"sync"
 )
 
 // Client speaks through the door of a running box.
@@ -20,9 +19,6 @@ type Client struct {
 	// Progress hears how far a call is, and at its end the zero Progress; nil
 	// hears nothing.
 	Progress func(Progress)
-
-	asking sync.Mutex
-	inBody *bool // the box takes a tool's input in the body; nil: not asked yet
 }
 
 // Dial finds the running box in dir; ErrClosed when there is none.
@@ -45,25 +41,16 @@ func (c *Client) request(ctx context.Context, tool string, in any, body io.Reade
 	if err != nil {
 		return nil, err
 	}
-	inBody, err := c.takesBody(ctx)
-	if err != nil {
-		return nil, err
-	}
-	address := "http://box/" + tool
-	if !inBody {
-		address += "?" + url.Values{argument: {string(args)}}.Encode()
-	} else if body == nil {
+	if body == nil {
 		body = bytes.NewReader(args)
 	} else {
 		body = io.MultiReader(bytes.NewReader(args), body)
 	}
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, address, body)
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://box/"+tool, body)
 	if err != nil {
 		return nil, quiet(err)
 	}
-	if inBody {
-		req.Header.Set(inputLength, strconv.Itoa(len(args)))
-	}
+	req.Header.Set(inputLength, strconv.Itoa(len(args)))
 	res, err := c.http.Do(req)
 	if err == nil && res.StatusCode == http.StatusNotFound {
 		err = errors.Join(fmt.Errorf("正在运行的版本没有这项功能，请先重启服务 / the running release has no %s, restart it first", tool), res.Body.Close())
@@ -71,27 +58,7 @@ func (c *Client) request(ctx context.Context, tool string, in any, body io.Reade
 	return res, quiet(err)
 }
 
-// takesBody asks the running box once, which may be of an earlier release.
-func (c *Client) takesBody(ctx context.Context) (bool, error) {
-	c.asking.Lock()
-	defer c.asking.Unlock()
-	if c.inBody != nil {
-		return *c.inBody, nil
-	}
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://box"+inputPath, nil)
-	if err != nil {
-		return false, err
-	}
-	res, err := c.http.Do(req)
-	if err != nil {
-		return false, quiet(err)
-	}
-	takes := res.StatusCode == http.StatusNoContent
-	c.inBody = &takes
-	return takes, res.Body.Close()
-}
-
-// quiet leaves the request out of an error: the input stands in it.
+// quiet leaves the request out of an error, since its address says nothing to a person.
 func quiet(err error) error {
 	var sent *url.Error
 	if !errors.As(err, &sent) {

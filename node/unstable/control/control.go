@@ -30,7 +30,6 @@ import (
 var ErrClosed = errors.New("control: no box runs here")
 
 const (
-	argument = "in"      // of the query: arguments as JSON, from tools of earlier releases
 	trailer  = "Problem" // of an output: whole, or why it is not
 	whole    = "none"
 	maxBody  = 64 << 20 // of a table
@@ -39,7 +38,7 @@ const (
 	maxStick = 64 << 30
 
 	// Arguments stand at the head of the body; the header says how long they
-	// are. Who asks for the path learns that this box reads them there.
+	// are. The commands and the installer of c2a23a44 ask for inputPath first, and send them there only if it answers.
 	inputLength  = "Fengqiao-Input"
 	inputPath    = "/input"
 	maxArguments = 1 << 20
@@ -197,11 +196,7 @@ func newCall(w http.ResponseWriter, r *http.Request) (*call, error) {
 var errArguments = errors.New("control: arguments that cannot be read")
 
 func arguments(r *http.Request) (json.RawMessage, error) {
-	length := r.Header.Get(inputLength)
-	if length == "" {
-		return json.RawMessage(r.URL.Query().Get(argument)), nil
-	}
-	n, err := strconv.ParseUint(length, 10, 32)
+	n, err := strconv.ParseUint(r.Header.Get(inputLength), 10, 32)
 	if err != nil || n > maxArguments {
 		return nil, errArguments
 	}

@@ -106,10 +106,6 @@ func (r *Watch) Lends(size int64) bool {
 	return err == nil && free-size >= r.Marks.Spend+r.Marks.Ballast
 }
 
-// SpareRoom is what a box of an earlier release leaves free beside an
-// attachment of others, in bytes.
-const SpareRoom = 4 * 320 << 20
-
 func (r *Watch) path() string { return filepath.Join(r.Dir, "ballast") }
 
 // Spend gives the ballast up when little is left.

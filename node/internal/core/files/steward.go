@@ -20,8 +20,7 @@ type Steward interface {
 	// Takes reports whether a box has room for an attachment of so many bytes;
 	// known is false when it did not say lately.
 	Takes(box envelope.Hash, size int64) (takes, known bool)
-	// Entrust asks a box to keep one too. One of an earlier release breaks the
-	// stream instead of an answer.
+	// Entrust asks a box to keep one too.
 	Entrust(ctx context.Context, box envelope.Hash, a envelope.Attachment) (bool, error)
 }
 

@@ -187,7 +187,6 @@ type line struct {
 	ahead  time.Duration // its clock
 	opened bool          // all answers were looked through since the start
 	day    string        // on which enterprises were last told
-	older  atomic.Bool   // the portal opens no links
 
 	start      string                     // of the window, as it last said
 	retell     bool                       // it started anew, perhaps from an older disk

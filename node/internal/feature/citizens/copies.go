@@ -63,8 +63,7 @@ func (l *line) toForget(now time.Time) (matters []envelope.RecordID, queued int)
 	return matters, len(l.erased)
 }
 
-// forget has the window delete the receipts of erased matters, and notes which are gone. One of an earlier release cannot,
-// and the matter's page goes on saying so.
+// forget has the window delete the receipts of erased matters, and notes which are gone.
 func (l *line) forget(ctx context.Context, client *wire.Client, now time.Time) error {
 	erased, queued := l.toForget(now)
 	if len(erased) == 0 {
@@ -75,14 +74,12 @@ func (l *line) forget(ctx context.Context, client *wire.Client, now time.Time) e
 		ids[i] = id.String()
 	}
 	kept, err := client.Forget(ctx, ids)
-	if err != nil && !errors.Is(err, wire.ErrNotOffered) {
+	if err != nil {
 		return err
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.erased = l.erased[queued:]; err != nil {
-		return nil
-	}
+	l.erased = l.erased[queued:]
 	if l.forgotten == nil {
 		l.forgotten = map[envelope.RecordID]bool{}
 	}
@@ -115,11 +112,10 @@ func (b *Citizens) receiptStands(r *domain.Record) ([]domain.Text, error) {
 		texts = append(texts, domain.Text{ZH: "群众窗口上的进度页，要等清除之后的答复用 U 盘带去才删除",
 			EN: "Its page at the portal is deleted when answers taken after the erasure get there on a stick."})
 	default:
-		return []domain.Text{{ZH: "群众窗口还没有确认删除进度页；连上后自动删除，旧版本的窗口要先升级",
-			EN: "The portal has not confirmed that its page is deleted. That happens once it is reached; " +
-				"an older portal needs an upgrade first."}}, nil
+		return []domain.Text{{ZH: "群众窗口还没有确认删除进度页；连上后自动删除",
+			EN: "The portal has not confirmed that its page is deleted. That happens once it is reached."}}, nil
 	}
-	if others != "" && (!gone || b.portalIsOlder(r.Custodian)) { // An older portal does not say what it keeps.
+	if others != "" && !gone {
 		texts = append(texts, domain.Text{ZH: others + "也办过本件；由那里发布的进度页，要等那里的机器连上县里和群众窗口才删除",
 			EN: others + " also worked on it. A page published from there is deleted once that box reaches the county and the portal."})
 	}

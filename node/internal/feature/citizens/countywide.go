@@ -73,8 +73,6 @@ func (b *Citizens) introduce(ctx context.Context, township string, value []byte,
 	keys.Tenant = township // as the line proved it
 	var answer introduced
 	switch err = client.Introduce(ctx, keys); {
-	case errors.Is(err, wire.ErrNotOffered):
-		answer.Problem = &countywide.Problem{ZH: "窗口服务器还是旧版本，请先升级它", EN: "The window runs an earlier release. Upgrade it first."}
 	case errors.Is(err, wire.ErrUnknown):
 		answer.Problem = &countywide.Problem{ZH: "窗口不接受县里代为接入，请为本单位另取一个接入码",
 			EN: "The window does not take the county's word for this organisation. Ask for an invitation of your own."}

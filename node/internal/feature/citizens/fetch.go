@@ -85,7 +85,6 @@ func (b *Citizens) listen(ctx context.Context, tenant string, l *line) error {
 		if err != nil {
 			return err
 		}
-		l.older.Store(!client.OpensLinks())
 		l.note(nil, client.Skew())
 		if l.startedAnew(client.Start()) {
 			compared = false
@@ -211,8 +210,8 @@ func (b *Citizens) hasKey(key string) (bool, error) {
 	return claimed, err
 }
 
-// recognise reports whether a message was entered before. Release de1ca4a5 named the parts of a
-// message by its number, so a message that it entered keeps that name.
+// recognise reports whether a message was entered before. Stored request keys name a message
+// by its hash or by its number, and one that was entered keeps its name.
 func (b *Citizens) recognise(a *arrival) (known bool, err error) {
 	byHash := a.name
 	for _, a.name = range []string{byHash, strconv.FormatUint(a.seq, 10)} {

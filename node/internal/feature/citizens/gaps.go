@@ -79,7 +79,7 @@ func (b *Citizens) compareWithPortal(ctx context.Context, client *wire.Client, c
 	return b.compare(c, released)
 }
 
-// compare notes which of the messages that the portal deleted are not here. released is nil for a portal of an earlier release.
+// compare notes which of the messages that the portal deleted are not here. released is nil for a file that lists none.
 func (b *Citizens) compare(c *chain, released *wire.Released) error {
 	if released == nil {
 		return nil
@@ -153,7 +153,7 @@ func (b *Citizens) dismissGaps(tenant string) error {
 // ranges are numbers of messages, each from the first to the last.
 type ranges [][2]uint64
 
-// parseRanges reads stored ranges. Release de1ca4a5 stored a reversed one, such as "4-3", for a portal with an older disk.
+// parseRanges reads stored ranges. One may be reversed, such as "4-3", after a portal went back to an older disk.
 func parseRanges(text string) (out ranges) {
 	for _, field := range strings.Fields(text) {
 		var r [2]uint64

@@ -47,18 +47,10 @@ func (b *Citizens) linkOf(tenant string, holder *domain.Record) (string, error) 
 		return "", err
 	}
 	at, paired, err := b.pairingOf(tenant)
-	if err != nil || !paired || b.portalIsOlder(tenant) {
+	if err != nil || !paired {
 		return "", err
 	}
 	return wire.Link{Number: number, Key: key}.URL(at.public), nil
-}
-
-// portalIsOlder reports whether a tenant's portal has answered, and is of a release that opens no links.
-func (b *Citizens) portalIsOlder(tenant string) bool {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	l := b.lines[tenant]
-	return l != nil && l.older.Load()
 }
 
 // needsWords reports whether only the four words open a receipt. The link of an automatic receipt may have gone to a

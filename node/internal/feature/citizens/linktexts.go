@@ -43,7 +43,7 @@ func (b *Citizens) SendLinks(reg *app.Registry, gateway LinkGateway) {
 // owed reports whether the link that an entry made can go out from this box, and is still news.
 func (l *linkTexts) owed(r *domain.Record, cause domain.Entry) (bool, error) {
 	if r.Erased || r.Refused || l.now().Sub(time.UnixMilli(cause.At)) > 24*time.Hour || !l.app.Node.HoldsSeat(r.Custodian) ||
-		l.app.Node.Policy().TenantOf(cause.Actor.Organisation) != r.Custodian || l.portalIsOlder(r.Custodian) {
+		l.app.Node.Policy().TenantOf(cause.Actor.Organisation) != r.Custodian {
 		return false, nil
 	}
 	if available, err := l.texts.available(r.Custodian); err != nil || !available {

@@ -59,7 +59,7 @@ func (b *Citizens) receiptPage(r *domain.Record) ([]portalPage, error) {
 		if err != nil {
 			return nil, err
 		}
-		page.answer.AddPart(answer)
+		page.answer.Parts = append(page.answer.Parts, answer)
 		done, changed = done && answer.State == wire.StateDone, max(changed, part.ChangedAt)
 	}
 	if done {
@@ -113,12 +113,11 @@ func (b *Citizens) replacedReceipts(r *domain.Record) (all []replacedReceipt, er
 	return all, nil
 }
 
-// replacedPages overwrite what the earlier receipts showed. The title and the line are for a portal that does not know the state.
+// replacedPages overwrite what the earlier receipts showed.
 func (b *Citizens) replacedPages(r *domain.Record) (pages []portalPage, err error) {
 	replaced, err := b.replacedReceipts(r)
 	for _, old := range replaced {
-		says := domain.Text{ZH: "这张凭证已作废，请用新的凭证查询", EN: "This receipt was replaced. Use the new one."}
-		answer := wire.Answer{Title: "凭证已更换", Matter: r.ID.String(), State: wire.StateReplaced, Lines: []wire.Line{{At: old.at, What: says}}}
+		answer := wire.Answer{Matter: r.ID.String(), State: wire.StateReplaced}
 		pages = append(pages, portalPage{old.Link, answer, old.at + keptFor.Milliseconds()})
 	}
 	return pages, err

@@ -52,9 +52,6 @@ func (b *Citizens) answerOf(r *domain.Record) (a wire.Answer, err error) {
 	if a.Promises, err = b.promises(def, r); err != nil {
 		return a, err
 	}
-	if open := slices.IndexFunc(a.Promises, func(p wire.Promise) bool { return p.Met == 0 }); open >= 0 {
-		a.Due = a.Promises[open].By
-	}
 	if papers := told.Last(outward.Papers); papers != nil && papers.Of.State == papers.Entry.To {
 		a.Todo, err = b.reader().Open(papers)
 	}

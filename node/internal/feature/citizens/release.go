@@ -172,9 +172,6 @@ func (b *Citizens) release(ctx context.Context, tenant string, at pairing, last 
 		return err
 	}
 	defer client.Close()
-	if last, err = last.confirm(ctx, client); err != nil || last.seq == 0 { // A portal of release de1ca4a5 trusts the number alone.
-		return err
-	}
 	return client.Fetched(ctx, last.seq, last.head)
 }
 

@@ -48,9 +48,6 @@ func (b *Citizens) addPortal(v *view.Viewer, f lookup.Found, out *api.Record) er
 }
 
 func (b *Citizens) addQuestions(v *view.Viewer, r *domain.Record, at pairing, out *api.Record) error {
-	if b.portalIsOlder(r.Custodian) {
-		return nil
-	}
 	if i := slices.IndexFunc(out.Actions, func(a api.Action) bool { return a.Step == stepAskNotable }); i >= 0 && !b.isRestricted(r) {
 		out.Actions[i].Note = "optional"
 		out.Actions[i].NoteTitle = v.Say("要请教的问题（乡贤凭链接只看到这段话）", "Your question (the notable's link shows only this)")

@@ -198,12 +198,6 @@ func (v *viewer) ownChoices(f lookup.Found, u ledger.Unapplied) []api.Choice {
 	}
 	by := v.decider(f.Record.Custodian)
 	help := v.view.Say("由"+by+"决定；这里不再提醒", by+" decides; you are not asked again.")
-	if u.Code != envelope.Late { // a box of an earlier release does not show it
-		help = v.view.Say(
-			"由"+by+"决定是否记入，急事请另行告知；这里不再提醒",
-			by+" decides whether to enter it; tell them where it is urgent. You are not asked again.",
-		)
-	}
 	return append(choices, api.Choice{Step: matter.StepPutAside, Title: v.view.Say("知道了", "Dismiss"), Help: help, Inputs: quote})
 }
 

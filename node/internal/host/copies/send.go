@@ -87,7 +87,7 @@ func (k *Keeper) SendCopy(ctx context.Context, path string) error {
 	defer f.Close() // It was only read.
 	county, _ := m.Order().County()
 	seat := m.Order().Seat(county.Organisation).Origin
-	return k.county.CallOptional(ctx, seat, serviceCopies, func(conn net.Conn) error { return offerCopy(conn, f) })
+	return k.county.CallActive(ctx, seat, serviceCopies, func(conn net.Conn) error { return offerCopy(conn, f) })
 }
 
 func offerCopy(conn net.Conn, f *os.File) error {

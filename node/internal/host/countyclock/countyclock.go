@@ -53,8 +53,8 @@ func (c *Comparer) tellTime(_ context.Context, from envelope.Hash, conn net.Conn
 	})
 }
 
-// Run holds the box's clock against the county's for as long as it runs. A county of an earlier release
-// tells its time only when the line comes up, and vouches for nothing.
+// Run holds the box's clock against the county's for as long as it runs.
+// The time that the county tells when the line comes up is a first estimate, and vouches for nothing.
 func (c *Comparer) Run(ctx context.Context) {
 	var asked time.Time
 	var greeted, answered bool

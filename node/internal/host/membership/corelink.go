@@ -7,7 +7,6 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster"
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/internal/core/diskspace"
 	"github.com/fengqiao/fengqiao/node/internal/core/files"
 	"github.com/fengqiao/fengqiao/node/internal/host/words"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -32,7 +31,7 @@ func (c coreLink) connect() {
 	})
 	c.Handle(serviceAudit, c.box.System.Upkeep.ServeAuditCopy)
 	c.box.System.Upkeep.ConnectAuditCopy(func(ctx context.Context, box envelope.Hash, talk func(net.Conn) error) error {
-		return c.CallOptional(ctx, box, serviceAudit, talk)
+		return c.CallActive(ctx, box, serviceAudit, talk)
 	})
 	c.box.Features.Citizens.ConnectRoad(c.road)
 	c.box.ConnectCounty(c.Line)
@@ -166,7 +165,7 @@ func (c coreLink) Takes(box envelope.Hash, size int64) (takes, known bool) {
 		return false, false
 	}
 	v, known := m.Vitals(box, roomKnown)
-	return known && v.Takes(size, diskspace.SpareRoom), known
+	return known && v.Takes(size), known
 }
 
 // Entrust implements service.Steward.

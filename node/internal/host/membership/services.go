@@ -24,23 +24,13 @@ func (c *County) Call(ctx context.Context, box envelope.Hash, service string, ta
 	return m.Call(ctx, box, service, talk)
 }
 
-// CallOptional is Call by an active member for a service that other releases may lack. It then returns errors.ErrUnsupported.
-func (c *County) CallOptional(ctx context.Context, box envelope.Hash, service string, talk func(net.Conn) error) error {
+// CallActive is Call for a box that must be an active member.
+func (c *County) CallActive(ctx context.Context, box envelope.Hash, service string, talk func(net.Conn) error) error {
 	m, err := c.Active()
 	if err != nil {
 		return err
 	}
-	other, _ := m.Order().Member(box)
-	return c.asUnsupported(m.Call(ctx, box, service, talk), other.Box.Build, other.Box.MaxLevel)
-}
-
-// asUnsupported turns the refusal of a service into errors.ErrUnsupported if the other box runs another release.
-// A box of this release refuses too while it is starting, and no upgrade would help.
-func (c *County) asUnsupported(err error, build string, level uint16) error {
-	if errors.Is(err, cluster.ErrNotServed) && (build != c.config.Build || level < envelope.Level) {
-		return errors.ErrUnsupported
-	}
-	return err
+	return m.Call(ctx, box, service, talk)
 }
 
 const (

@@ -93,8 +93,8 @@ func (k *Keeper) servingAt(ctx context.Context, m *cluster.Member, box envelope.
 	}
 	switch err := membership.Ask(ctx, m, box, serviceSeat, organisation, &s); {
 	case errors.Is(err, cluster.ErrNotServed):
-		return serving{Why: words.Format("那台机器是旧版本或正在启动，不知道它是否已接手，请在那里登录试一试",
-			"that box runs an earlier release or is starting, and does not say whether it serves; try to sign in there")}
+		return serving{Why: words.Format("那台机器正在启动，不知道它是否已接手，请在那里登录试一试",
+			"that box is starting, and does not say whether it serves; try to sign in there")}
 	case err != nil:
 		return away
 	}

@@ -153,9 +153,6 @@ func (b *Bundler) ownBundle() ([]byte, error) {
 var (
 	errNotCountys = &policy.CountyError{Code: "not_the_county", Text: words.Format(
 		"只有县中心的机器能取回别的机器的诊断包", "Only the county's box fetches the support bundle of another box.")}
-	errNoBundles = &policy.CountyError{Code: "earlier_release", Text: words.Format(
-		"这台机器还是旧版本，没有诊断包，请先升级；刚启动的请稍后再试",
-		"That box runs an earlier release, which makes no support bundle. Upgrade it first; if it has just started, try again.")}
 	errNoBundle = &policy.CountyError{Code: "no_bundle", Text: words.Format(
 		"没有取到诊断包。线路不通时，请该单位的系统管理员在“运行状态”下载",
 		"The support bundle did not arrive. While the line is down, its system administrator can download it under Health.")}
@@ -189,9 +186,6 @@ func (b *Bundler) SupportBundle(ctx context.Context, box string) (name string, b
 		}
 		return err
 	})
-	if errors.Is(err, cluster.ErrNotServed) {
-		return "", nil, errNoBundles
-	}
 	if err != nil {
 		b.box.Log.Warn("a support bundle did not arrive", "box", origin, "err", err)
 		return "", nil, errNoBundle

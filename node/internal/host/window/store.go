@@ -248,12 +248,12 @@ func (s *store) eachHead(visit func(tenant string, seq uint64)) error {
 }
 
 // isOwnHead reports whether a box names a message that waits here. After the window went back to
-// an older disk, the same number stands for another message. An earlier release names no hash.
+// an older disk, the same number stands for another message.
 func isOwnHead(tx *bbolt.Tx, tenant string, seq uint64, hash string) (bool, error) {
 	var signed wire.Signed
 	waits, err := read(tx, bucketHeads, headKey(tenant, seq), &signed)
 	own := signed.Hash()
-	return waits && (hash == "" || hash == hex.EncodeToString(own[:])), err
+	return waits && hash == hex.EncodeToString(own[:]), err
 }
 
 // fetched forgets what a box has in its journal.

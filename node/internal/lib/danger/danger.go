@@ -12,7 +12,7 @@ import (
 )
 
 // Declared stands before a text whose sender answered that somebody is in danger. The answer travels as words,
-// so that a box of an earlier release shows it too.
+// which stay in the stored text.
 const Declared = "【有人遇险】"
 
 // In reports whether one of the texts says that somebody is in danger.

@@ -25,7 +25,6 @@ type Client struct {
 	http    http.Client
 	skew    time.Duration
 	start   string
-	links   bool
 }
 
 // ErrReplaced: another box has the seat of the organisation.
@@ -36,9 +35,6 @@ var ErrLate = errors.New("wire: the window has read later answers")
 
 // ErrUnknown: the window does not know the organisation, or not by this key.
 var ErrUnknown = errors.New("wire: the window does not know this organisation")
-
-// ErrNotOffered: the window has no such path, as one of an earlier release lacks some.
-var ErrNotOffered = errors.New("wire: the window does not offer this")
 
 // Dial opens a connection to an address.
 type Dial func(ctx context.Context, network, address string) (net.Conn, error)
@@ -64,11 +60,8 @@ func (c *Client) Close() { c.http.CloseIdleConnections() }
 // Skew is how far the clock of the window was ahead of this one.
 func (c *Client) Skew() time.Duration { return c.skew }
 
-// Start names the start of the window that answered last; "" for an earlier release.
+// Start names the start of the window that answered last.
 func (c *Client) Start() string { return c.start }
-
-// OpensLinks reports whether the portal that answered last opens links.
-func (c *Client) OpensLinks() bool { return c.links }
 
 func (c *Client) ask(ctx context.Context, method, path string, body any) (*http.Response, error) {
 	raw, err := json.Marshal(body)
@@ -93,7 +86,7 @@ func (c *Client) send(r *http.Request) (*http.Response, error) {
 	if ms, err := strconv.ParseInt(answer.Header.Get(HeaderClock), 10, 64); err == nil {
 		c.skew = time.Until(time.UnixMilli(ms))
 	}
-	c.start, c.links = answer.Header.Get(HeaderStart), answer.Header.Get(HeaderLinks) != ""
+	c.start = answer.Header.Get(HeaderStart)
 	if answer.StatusCode < http.StatusMultipleChoices {
 		return answer, nil
 	}
@@ -106,8 +99,6 @@ func (c *Client) send(r *http.Request) (*http.Response, error) {
 		err = errors.Join(ErrReplaced, err)
 	case http.StatusPreconditionFailed:
 		err = errors.Join(ErrLate, err)
-	case http.StatusNotFound:
-		err = errors.Join(ErrNotOffered, err)
 	}
 	return nil, errors.Join(err, fmt.Errorf("wire: %s %s: %s %s", r.Method, r.URL.RequestURI(), answer.Status, strings.TrimSpace(string(why))))
 }
@@ -177,18 +168,15 @@ func (c *Client) Fetched(ctx context.Context, upTo uint64, head envelope.Hash) e
 	return c.do(ctx, http.MethodPost, fmt.Sprintf("%s?to=%d&head=%x", PathFetched, upTo, head[:]), nil, nil)
 }
 
-// Released returns what the portal deleted because a box had it, or nil if the portal is of an earlier release.
+// Released returns what the portal deleted because a box had it.
 func (c *Client) Released(ctx context.Context) (released *Released, err error) {
 	ctx, cancel := context.WithTimeout(ctx, soon)
 	defer cancel()
-	if err = c.do(ctx, http.MethodGet, PathReleased, nil, &released); errors.Is(err, ErrNotOffered) {
-		return nil, nil
-	}
+	err = c.do(ctx, http.MethodGet, PathReleased, nil, &released)
 	return released, err
 }
 
 // Forget has the window delete the receipts of erased matters. It returns those that keep one, because another tenant published it.
-// A window of release 35a668dc names none.
 func (c *Client) Forget(ctx context.Context, matters []string) (kept []string, err error) {
 	ctx, cancel := context.WithTimeout(ctx, soon)
 	defer cancel()

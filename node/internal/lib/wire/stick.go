@@ -23,7 +23,7 @@ const (
 type Bundle struct {
 	Tenant string   `json:"tenant"`
 	Heads  []Signed `json:"heads"`
-	// Released is nil in the file of an earlier release.
+	// Released may be missing from a stored file.
 	Released *Released `json:"released,omitempty"`
 }
 

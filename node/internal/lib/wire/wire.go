@@ -172,13 +172,13 @@ type Answer struct {
 	State  string `json:"state"`            // one of the states below
 	Lines  []Line `json:"lines"`            // the oldest first
 	Phone  string `json:"phone,omitempty"`
-	Due    int64  `json:"due,omitempty"` // by when an answer is promised, Unix ms
+	Due    int64  `json:"due,omitempty"` // Unix ms: the end of a question, or the one promise of a stored answer
 	Rates  bool   `json:"rates,omitempty"`
 	Rated  string `json:"rated,omitempty"`
 
-	Promises []Promise `json:"promises,omitempty"` // Due is the first open one, for portals of an earlier release
+	Promises []Promise `json:"promises,omitempty"`
 
-	Todo       string   `json:"todo,omitempty"`        // what the office needs from the citizen; a line repeats it for earlier portals
+	Todo       string   `json:"todo,omitempty"`        // what the office needs from the citizen
 	Files      int      `json:"files,omitempty"`       // how many pictures and films the citizen sent; 0 if that is not known
 	Parts      []Answer `json:"parts,omitempty"`       // further matters from the same call
 	NeedsWords bool     `json:"needs_words,omitempty"` // a link does not open it
@@ -219,7 +219,7 @@ type Line struct {
 	Said string      `json:"said,omitempty"`
 	Read string      `json:"read,omitempty"` // notice that waits for a word that it was read
 
-	OfPart bool `json:"of_part,omitempty"` // see AddPart
+	OfPart bool `json:"of_part,omitempty"` // see OwnLines
 }
 
 // Seal closes an answer under the key of its receipt.
@@ -248,7 +248,7 @@ type Site struct {
 	Offices  []Office  `json:"offices"`
 	News     []News    `json:"news"`            // the newest first
 	Rules    []News    `json:"rules"`           // that villages gave themselves
-	Holds    bool      `json:"holds,omitempty"` // its box keeps a confidential message for the desk; an earlier release does not
+	Holds    bool      `json:"holds,omitempty"` // its box keeps a confidential message for the desk; a stored site may lack it
 
 	Texts      bool      `json:"texts,omitempty"`       // its box can send text messages
 	GreenUntil int64     `json:"green_until,omitempty"` // applications take the green channel until then, Unix ms

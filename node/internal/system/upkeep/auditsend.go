@@ -66,7 +66,7 @@ type auditCopies struct {
 	shelf   auditShelf
 }
 
-// ConnectAuditCopy gives the box its way to the county's. A call returns errors.ErrUnsupported if that keeps no copies.
+// ConnectAuditCopy gives the box its way to the county's.
 func (b *Upkeep) ConnectAuditCopy(call func(ctx context.Context, box envelope.Hash, talk func(net.Conn) error) error) {
 	b.auditCopies.call.Store((*countywide.Call)(&call))
 }
@@ -104,7 +104,7 @@ func (b *Upkeep) copyAudit(ctx context.Context) error {
 		return nil
 	}
 	b.auditCopies.problem.Store(&failed)
-	err = b.keepProgress(keyAuditCopy, was, sent, failed != nil && !errors.Is(failed, errors.ErrUnsupported))
+	err = b.keepProgress(keyAuditCopy, was, sent, failed != nil)
 	if errors.As(failed, new(*audit.DamageError)) {
 		return errors.Join(failed, err)
 	}
@@ -176,11 +176,7 @@ func (b *Upkeep) auditCopyLine() []health.Check {
 	}
 	line := b.progressLine(keyAuditCopy, county.String(), copyPatience)
 	var refusal copyRefusal
-	if last := b.auditCopies.problem.Load(); last == nil {
-		return []health.Check{line}
-	} else if errors.Is(*last, errors.ErrUnsupported) {
-		line.Add(health.Say("；县中心的机器升级以后才能接收", "; the county's box takes them once it is upgraded"))
-	} else if errors.As(*last, &refusal) {
+	if last := b.auditCopies.problem.Load(); last != nil && errors.As(*last, &refusal) {
 		line.OK = false
 		line.Add(copyRefusals[refusal])
 	}

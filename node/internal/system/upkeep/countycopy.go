@@ -25,7 +25,6 @@ import (
 // Copier is an Archivist that also brings a township's archives to the county's box, and keeps those of townships there.
 type Copier interface {
 	// SendCopy returns nil once the county has the whole file. It goes on where an earlier call stopped.
-	// The error is errors.ErrUnsupported if the county's release takes no copies.
 	SendCopy(ctx context.Context, path string) error
 	// Copies lists what this box keeps for townships. An ID is the file's name.
 	Copies() ([]api.StoredBackup, error)
@@ -98,7 +97,7 @@ func (b *Upkeep) sendCopy(ctx context.Context) error {
 		}
 		failed := c.SendCopy(ctx, filepath.Join(p.Dir, next.Sending))
 		b.copying.problem.Store(&failed)
-		if errors.Is(failed, errors.ErrUnsupported) || errors.As(failed, new(*TargetError)) {
+		if errors.As(failed, new(*TargetError)) {
 			return b.keepCopy(p, countyCopy{Arrived: next.Arrived}) // It was refused, so the newest is offered next time.
 		}
 		if failed != nil { // A cut line is no fault of the job. Health says when it lasts.
@@ -141,9 +140,6 @@ func (b *Upkeep) copyLine() []health.Check {
 	}
 	var refusal *TargetError
 	switch {
-	case errors.Is(failed, errors.ErrUnsupported):
-		line.OK = true
-		line.Add(health.Say("；县中心的机器升级以后才能接收", "; the county's box takes copies once it is upgraded"))
 	case errors.As(failed, &refusal):
 		line.OK = false
 		line.Add(domain.Text{ZH: "；" + refusal.Text.ZH, EN: "; " + refusal.Text.EN})

@@ -1,7 +1,6 @@
 // The service worker that opens the page without a signal, and how a new release takes its place:
 // when the person says so, or when the page is opened next.
 import { ref, shallowRef } from 'vue'
-import { waiting } from './post'
 
 /** opensOffline is false over plain HTTP, in apps, and under a certificate that the phone does not trust. */
 export const opensOffline = ref<boolean>()
@@ -16,11 +15,7 @@ export async function keepPage() {
   kept.onupdatefound = () => kept.installing?.addEventListener('statechange', look)
   kept.installing?.addEventListener('statechange', look)
   look()
-  await kept.update().catch(async () => {
-    // A box whose upgrade was taken back has no worker, and a page that knows no outbox.
-    const gone = (await fetch('/m.js', { method: 'HEAD' }).catch(() => undefined))?.status === 404
-    if (gone && !waiting.value.length) await kept.unregister()
-  })
+  await kept.update().catch(() => undefined) // Without a signal the kept page stays.
 }
 
 export function takeNewer() {
