@@ -80,7 +80,7 @@ var backgroundWork = []struct {
 	name     string
 	finished func(*fengqiao) (bool, error)
 }{
-	{"indexes of the store", jobsRan("indexes.rebuild", "records.migrate")},
+	{"indexes of the store", jobsRan("migrations", "records.migrate")},
 	{"mentions", jobsRan("conversation.mentions")},
 	{"figures", (*fengqiao).figuresCounted},
 	{"search index", (*fengqiao).searchIndexed},

@@ -38,8 +38,9 @@ func newBox(o ledger.Options) *Box {
 	if o.Offline { // the layers keep the box's own files; whatever reaches outside is an ability's
 		b.Added.Jobs.Truncate(ofLayers)
 	}
-	b.Added.Health = append(b.Added.Health, b.jobsCheck)
+	b.Added.Health = append(b.Added.Health, b.RegainedCheck, b.jobsCheck)
 	b.Added.Jobs.Add(
+		jobs.Job{Name: "migrations", InTrial: true, Every: time.Minute, Run: b.migrate},
 		jobs.Job{Name: "disk.reserve", InTrial: true, Every: ledger.TendEvery, Run: b.tend},
 		jobs.Job{Name: "journal.archive", InTrial: true, Every: time.Hour, Run: b.housekeep},
 		jobs.Job{Name: "storage.check", Every: scrubLook, Run: b.scrubWhenDue, Unchecked: true},

@@ -179,9 +179,8 @@ func TestUnitLostUnderAnEarlierReleaseIsRegained(t *testing.T) {
 	a.hidesFromMediator(misfiled.ID)
 	b.hidesFromMediator(first.ID)
 
-	if err := errors.Join(a.RegainUnits(t.Context()), b.RegainUnits(t.Context())); err != nil {
-		t.Fatal(err)
-	}
+	a.runNow("migrations")
+	b.runNow("migrations")
 	c.heal()
 	a.keepsCommittee(county, first)
 	b.keepsCommittee(county, vanished)

@@ -37,7 +37,7 @@ func (b *Box) jobsCheck() (checks []health.Check) {
 	var lag uint64
 	for _, s := range b.Added.Jobs.Status() {
 		if s.Failures >= failuresShown || errors.As(s.Err, new(*jobs.Panic)) {
-			failing = append(failing, s.Name)
+			failing = append(failing, s.Name+failedMigrations(s.Err))
 		}
 		if s.Parked > 0 {
 			parking, parked = append(parking, s.Name), parked+s.Parked

@@ -141,7 +141,7 @@ func TestAnUpgradeDerivesOpenMattersFirstAndTheArchiveOnce(t *testing.T) {
 	}}}
 	b.open()
 	b.runNow("records.migrate")
-	b.runNow("indexes.rebuild")
+	b.runNow("migrations")
 	mu.Lock()
 	got := slices.Clone(derived)
 	mu.Unlock()

@@ -83,6 +83,7 @@ type Features struct {
 	Papers     *papers.Papers
 	Reports    *reports.Reports
 	Responses  *responses.Responses
+	Sensors    *sensors.Sensors
 	Wall       *wall.Wall
 }
 
@@ -146,7 +147,7 @@ func (b *Box) addParts() {
 	// These exchange data with other systems.
 	integrations := integration.New(a, reg)
 	systems.New(a, reg, integrations)
-	sensors.New(a, reg, integrations)
+	f.Sensors = sensors.New(a, reg, integrations)
 	tickets.New(a, reg, integrations)
 	outbox.New(a, reg, integrations)
 	telephone.New(a, reg, integrations)

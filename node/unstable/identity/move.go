@@ -31,8 +31,8 @@ var passing = func() {}
 // MoveKey encrypts the box's keys under the storage key at a place, or leaves them plain for the zero Place.
 // The caller must be the only process that has the box open.
 //
-// Replacing box.json decides the move. A PEM file is encrypted only while box.json is, so
-// an earlier release either refuses the box or can read all of it. Tidy finishes a move that was cut off.
+// Replacing box.json decides the move. A PEM file is encrypted only while box.json is.
+// Tidy finishes a move that was cut off.
 func (id *Identity) MoveKey(to Place) error {
 	s, err := storageAt(to)
 	if err != nil {

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
-	"time"
 
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
@@ -41,9 +40,7 @@ func (b *Custody) prepare() {
 			ledger.Signal(rulesCame)
 		}
 	})
-	b.Added.Health = append(b.Added.Health, b.RegainedCheck)
 	b.Added.Jobs.Add(
-		jobs.Job{Name: "organisations.regain", InTrial: true, Every: time.Minute, Run: b.RegainUnits},
 		jobs.Job{Name: "organisations.reindex", InTrial: true, Every: renameEvery, Wake: b.Lifecycle.Renamed, Run: b.listRenamed},
 		jobs.Job{Name: "records.migrate", InTrial: true, Every: newerEvery, Wake: rulesCame, Run: b.KeepNewer},
 	)

@@ -99,7 +99,7 @@ func causeOf(e domain.Entry) string {
 }
 
 // AlarmsCausedBy returns the alarms that the escalations with a cause may have raised over a matter.
-// Release 35a668dc named no cause, so its rises of a matter that nothing was merged into go by the matter's own id.
+// A stored rise may name no cause. On a matter that nothing was merged into, it goes by the matter's own id.
 func AlarmsCausedBy(r *domain.Record, cause string) (alarms []matter.Alarm) {
 	for _, e := range records.AllEntries(r) {
 		if (e.Step == stepChanged || records.MarkOf(e) == records.MarkLevelRose) &&

@@ -26,7 +26,7 @@ type additions struct {
 // Lists are what records feed for one part, at the box of a tenant.
 type Lists struct {
 	Part string
-	// Version is 1 for what release 1f844c2 has. Raised, the lists are derived
+	// Version begins at 1, which a store that names none has too. Raised, the lists are derived
 	// again while the box works.
 	Version int
 	Of      func(d *Deriver, p *policy.Policy, own string) // pure

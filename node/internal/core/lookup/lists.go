@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/store"
 )
 
 // mixedVersion stands for the version of lists that are being derived again. No release has it, so whichever
@@ -58,7 +59,11 @@ func (b *Lookup) beginLists() error {
 	if maps.Equal(mixed, held) {
 		return nil
 	}
-	return b.Store.HoldLists(mixed)
+	if err = b.Store.HoldLists(mixed); errors.Is(err, store.ErrFull) { // People must still be able to read.
+		b.Log.Warn("the disk is full, so stale lists are not marked", "err", err)
+		return nil
+	}
+	return err
 }
 
 // RenewLists derives the stale lists again. People see the old ones until then.

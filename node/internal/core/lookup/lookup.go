@@ -5,7 +5,6 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 )
 
@@ -24,6 +23,5 @@ func New(below *ledger.Ledger) *Lookup {
 	b := &Lookup{Ledger: below}
 	b.Added.Loads = append(b.Added.Loads, b.beginLists)
 	b.Added.Carried = append(b.Added.Carried, b.forgetChangedNames)
-	b.Added.Jobs.Add(jobs.Job{Name: "indexes.rebuild", InTrial: true, Every: renewEvery, Run: b.RenewLists})
 	return b
 }

@@ -129,8 +129,7 @@ const (
 	fieldPetition  = "prevented_petition"
 )
 
-// derivePrevented: what was prevented in particular was prevented in general,
-// which is all that boxes of release 1f844c2 count.
+// derivePrevented: what was prevented in particular was prevented in general.
 func (v *Values) derivePrevented() {
 	if v.Open[fieldCrime] == true || v.Open[fieldPetition] == true {
 		v.Open[fieldPrevented] = true

@@ -45,8 +45,7 @@ func (b *Matters) owesLaterCustodian(p *policy.Policy, r *domain.Record) bool {
 }
 
 // owesLateWords reports whether an undecided step of this box has words under a key that no standing step uses, and the custodian
-// has had no grant since. The box notes that debt when the step is ordered, but a restart forgets it, and 35a668dc overlooked
-// it after a takeover that lost.
+// has had no grant since. The box notes that debt when the step is ordered, but a restart forgets it.
 func (b *Matters) owesLateWords(r *domain.Record) bool {
 	if len(r.Late) == 0 || r.Erased || r.Refused || b.Sits(r.Custodian) {
 		return false

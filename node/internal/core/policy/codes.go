@@ -92,7 +92,7 @@ func (p *Policy) noteClaims(a *Account) {
 }
 
 // BarredFrom returns the tenants whose records a role at a unit must not open, because they use one of its codes for another unit.
-// Only a county that release 35a668dc or an earlier one put together has such codes.
+// Only stored units have such codes, since a new code names its tenant.
 func (p *Policy) BarredFrom(user envelope.RecordID, g domain.Grant) (tenants []string) {
 	if len(p.loose) == 0 {
 		return nil

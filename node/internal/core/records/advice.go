@@ -32,8 +32,7 @@ func AnswerTo(r *domain.Record, question *domain.Entry) *domain.Entry {
 
 // Waits reports whether a copy waits for those to whom it went: nobody has read it, or
 // they have not read the newest question or answer, or not answered what they were
-// asked. Where nobody asked anything, one that was read is listed no more: release
-// 1f844c2 keeps the same list.
+// asked. Where nobody asked anything, one that was read is listed no more.
 func Waits(r *domain.Record, c domain.Copy) bool {
 	asks := func(e domain.Entry) bool { return e.Step == StepConsult }
 	return len(c.ReadBy) == 0 || slices.ContainsFunc(r.Appended, asks) &&

@@ -7,8 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 )
 
-// TestCopiedAgain: a copy that was read and sent once more is listed as release 1f844c2
-// lists it, which may run on the same store again. A question waits for its answer.
+// TestCopiedAgain: a copy that was read and sent once more is listed no more. A question waits for its answer.
 func TestCopiedAgain(t *testing.T) {
 	office, reader := "330681109-S01", envelope.RecordID{1}
 	sent := func(step string, at int64) domain.Entry {

@@ -121,13 +121,13 @@ const (
 	ImportGroup = 200
 )
 
-// mediationOfLevel4 is the first version of the kind that release 35a668dc does not know.
+// mediationOfLevel4 is the first version of the kind that needs rules level 4.
 const mediationOfLevel4 = 8
 
 // Touched: somebody took a step after the import.
 func Touched(r *domain.Record) bool {
 	work := func(e domain.Entry) bool {
-		// The box gives every filed case to the county's archive. On older cases that counts as work, since 35a668dc has kept them for it.
+		// The box gives every filed case to the county's archive. Under older versions that counts as work, so that they stay there.
 		if e.Effect == domain.GrantContent && r.Definition.ID == KindMediation && r.Definition.Version >= mediationOfLevel4 {
 			return false
 		}

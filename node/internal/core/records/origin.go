@@ -132,7 +132,7 @@ func bySensor(r *domain.Record) bool {
 
 // Held reports whether the box restricted a matter on arrival and the desk has not decided yet.
 func Held(def *domain.Definition, r *domain.Record) bool {
-	// A stored index lists held matters, so the source counts as it stands, which is how 35a668dc reads it.
+	// A stored index lists held matters, so the source counts as it stands.
 	return r.Text("source") != SourceSensor && AwaitsDesk(def, r)
 }
 

@@ -52,10 +52,6 @@ type checker struct {
 // digest are what the records give. It reads one state of the store.
 func (s *Store) Check(ctx context.Context, derive func(*domain.Record) (Derived, error), progress func(done, total int64)) (Report, error) {
 	c := &checker{derive: derive, index: newBalance(), counts: newBalance()}
-	// Earlier releases checked a copy, which a crash left behind.
-	if err := os.Remove(s.db.Path() + ".check"); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return c.report, err
-	}
 	err := s.view(func(tx *bbolt.Tx) error {
 		c.tx = tx
 		if err := c.pages(); err != nil {

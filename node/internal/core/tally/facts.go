@@ -95,7 +95,7 @@ func (t *Tally) Case(r *domain.Record) (*report.Case, error) {
 }
 
 // StatisticsOf is the ministry's type of a case. Where people chose none the
-// box has filed it; release 1f844c2 filed as other what was entered by the first
+// box has filed it; a stored case may be filed as other because it was entered by the first
 // level of its type, or as the rest of one, so these are filed again.
 func (t *Tally) StatisticsOf(c *report.Case) string {
 	const other = "99"

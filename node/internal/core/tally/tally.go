@@ -1,6 +1,6 @@
 // Package tally keeps the sums of all figures by day, in a file that follows the changes
 // of the store. It is a file of its own so that no write waits for it, another edition
-// can be counted beside it, and an earlier release finds its store as it knows it.
+// can be counted beside it.
 package tally
 
 import (

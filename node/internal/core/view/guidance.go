@@ -21,7 +21,7 @@ const (
 )
 
 // unreadLists returns the records that may wait for a person to read them. The index of unread copies drops a
-// record at its first reader, and earlier releases check that index. Recent notices therefore come from the index of all copies.
+// record at its first reader. Recent notices therefore come from the index of all copies.
 func (b *Views) unreadLists(c policy.Caller) *lookup.Sweep {
 	p := b.Policy.Load()
 	issued := sync.OnceValues(func() (map[envelope.RecordID]bool, error) { return b.issuedNotices(p) })

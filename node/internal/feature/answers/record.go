@@ -63,7 +63,7 @@ func (s *service) record(p *policy.Policy, d *matter.Draft, r *domain.Record, in
 
 const (
 	fieldMeasures = "measures"
-	noteOfSending = "已核对对外答复。" // Earlier releases show this in place of the text.
+	noteOfSending = "已核对对外答复。" // The answer itself travels in other inputs.
 )
 
 func refuseText(in *matter.Input) error {

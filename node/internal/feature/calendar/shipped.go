@@ -65,7 +65,7 @@ func (b *Calendar) AdoptHolidays(ctx context.Context, c policy.Caller) error {
 const (
 	// extraHolidaysUntil is the last year that shipped with the release that founded the box.
 	extraHolidaysUntil = "holidays_until"
-	// earlierHolidaysUntil applies to boxes of 35a668dc and before, which did not note that year.
+	// earlierHolidaysUntil applies to a box.json that lacks that year.
 	earlierHolidaysUntil = "2026"
 )
 

@@ -15,8 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
-// The matters with news for a target are listed in local.db. An index in the store would not do: after an upgrade
-// is taken back, the earlier release's check reports index keys that it does not know as damage.
+// The matters with news for a target are listed in local.db. A consumer derives them from the change feed.
 var bucketMentions = localdb.Cache("mentions")
 
 const mostMentioning = 5000 // matters that are read for one target

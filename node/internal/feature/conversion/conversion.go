@@ -48,7 +48,7 @@ func New(a *app.App, reg *app.Registry) {
 }
 
 // index lists converted matters under their successor, and the waiting ones under their tenant. Only kinds of rules level 3
-// are converted, so no earlier release meets these keys.
+// are converted.
 func index(d *ledger.Deriver, _ *policy.Policy, _ string) {
 	successor, converted := records.Successor(d.R)
 	if !converted {
@@ -76,7 +76,7 @@ func (s *service) eachSource(r *domain.Record, visit func(*domain.Record) error)
 	return failed
 }
 
-// eachAlongside visits the sources that stayed at work beside a successor. They have no index, which 35a668dc would take for damage.
+// eachAlongside visits the sources that stayed at work beside a successor. They have no index of their own.
 func (s *service) eachAlongside(id envelope.RecordID, visit func(*domain.Record) error) (failed error) {
 	successor, err := s.app.Records.Get(id)
 	if err != nil {

@@ -143,7 +143,7 @@ func (s *service) offerTakingBack(v *view.Viewer, f lookup.Found, successor *dom
 	return &api.NextStep{Step: a.Step, Title: a.Title}
 }
 
-// convertedEmergencies lists the emergencies that wait for a successor. Release 35a668dc converts them, and urgency can rise later.
+// convertedEmergencies lists the emergencies that wait for a successor. Urgency can rise after a conversion.
 func (s *service) convertedEmergencies(_ context.Context, v *view.Viewer) (rows []view.InboxRow, err error) {
 	err = s.app.Records.Each(records.ConvertedKey(v.Policy.TenantOfCaller(v.Caller)), 0, math.MaxInt64, func(r *domain.Record) error {
 		def, known := v.Policy.Definition(r.Definition)

@@ -16,8 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
-// openLists returns the index keys of a tenant's open matters. They are the core's,
-// because an earlier release would report a new index as damage after an upgrade is taken back.
+// openLists returns the index keys of a tenant's open matters.
 func openLists(tenant string, kinds []string) (lists [][]byte) {
 	for _, kind := range kinds {
 		lists = append(lists, records.KeyOf("o", tenant, kind))

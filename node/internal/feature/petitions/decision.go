@@ -169,7 +169,7 @@ func isAnsweredInWords(p *policy.Policy, r *domain.Record, recorded domain.Entry
 		slices.ContainsFunc(r.Appended, func(e domain.Entry) bool { return e.Step == "assist_done" && e.Actor.Organisation == county })
 }
 
-// decisionScope has a version, so that a box looks once more at the petitions whose decision an earlier release skipped.
+// decisionScope has a version, so that a box looks once more at the petitions that a cursor without it has passed over.
 func (b *petitions) decisionScope() (scope string, active bool, err error) {
 	scope, active, err = b.app.Intake.SeatScope()
 	return scope + "/2", active, err

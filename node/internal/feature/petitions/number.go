@@ -16,7 +16,7 @@ import (
 )
 
 // A reviewing organ numbers its letters in series of its own, such as 诸信复查〔2026〕0001号. The number travels in the input "alias",
-// which every release folds. The store has no counter for it, since an earlier release would take one for damage.
+// which every release folds. The store has no counter for it.
 
 // letterNumbers holds the highest number of each series that this box has given or seen.
 type letterNumbers struct {

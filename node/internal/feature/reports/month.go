@@ -57,8 +57,7 @@ func (f *Frozen) Tables() map[string]*report.Table {
 	return out
 }
 
-// disputes lists mediation cases by when they were accepted. Release 1f844c2 makes
-// its report of the other lists too, and an upgrade can be taken back.
+// disputes lists mediation cases by when they were accepted.
 func disputes(d *ledger.Deriver, _ *policy.Policy, _ string) {
 	if d.Apart() {
 		return
@@ -389,7 +388,7 @@ func (f *Frozen) Compare(signed *api.ReportTable, now report.Table) int {
 				is[i] = nil
 				continue
 			}
-			if report.Columns[i].Change && is[i] == nil { // release 1f844c2 signed per cent of few cases too
+			if report.Columns[i].Change && is[i] == nil { // A signed report may have per cent of few cases too.
 				is[i] = was[i]
 			}
 			if (was[i] == nil) != (is[i] == nil) || was[i] != nil && *was[i] != *is[i] {

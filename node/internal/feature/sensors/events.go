@@ -17,7 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
 )
 
-// numberedEvent is the id that release de1ca4a5 gives to a device's events, counted from 1.
+// numberedEvent is the id of a device's stored events that are counted from 1.
 func (s *sensor) numberedEvent(round int) envelope.RecordID {
 	return integration.ID("sensor", s.ID.String(), strconv.Itoa(round))
 }

@@ -26,6 +26,32 @@ func (b *storms) gaugeBulletin(s *sensor, in observation, level int) warning.Bul
 		Title: v.Policy.Name(s.Text(domain.FieldVillage)) + v.FieldText(def, "type", s.Text("type")) + colourWords[level] + "预警"}
 }
 
+// heldLevel is a stored fact of the set sensor_levels: the level at which a device without a state stood. It is only read.
+type heldLevel struct {
+	Level    int   `json:"level"`
+	Measured bool  `json:"measured,omitempty"`
+	Alarming bool  `json:"alarming,omitempty"`
+	At       int64 `json:"at"` // of the signal that last confirmed it, Unix ms
+}
+
+// adoptLevel gives a gauge without a state the level at which it stood, and its last event.
+func (b *storms) adoptLevel(ctx context.Context, w *storm, s *sensor) error {
+	var held heldLevel
+	if _, err := b.levels.Get(w.tenant, s.ID.String(), &held); err != nil || levelCode(held.Level) == "" {
+		return err
+	}
+	events, err := b.eventsOf(s)
+	if len(events) == 0 {
+		return err
+	}
+	w.Take(b.gaugeBulletin(s, observation{at: s.heard}, held.Level), "earlier", held.At)
+	w.stored = w.State
+	if err := b.join(ctx, w, events[0]); err != nil {
+		return err
+	}
+	return b.store(ctx, w)
+}
+
 // takeReading applies the level of a reading to the state of its gauge. One that stays below its thresholds causes no write.
 func (b *storms) takeReading(ctx context.Context, s *sensor, in observation, level int) (*domain.Record, string, error) {
 	b.mu.Lock()

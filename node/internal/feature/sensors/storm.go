@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -33,14 +34,14 @@ type storms struct {
 	integrations *integration.Service
 	states       *facts.Set // a warning.State for each hazard and gauge
 	known        *facts.Set // a knownWarning for each message and event
-	levels       *facts.Set // a heldLevel for each gauge, as release 35a668dc stored it
+	levels       *facts.Set // a heldLevel for each gauge
 
-	mu      sync.Mutex      // held while a state changes
-	adopted map[string]bool // the tenants whose events of release 35a668dc have a state
+	mu      sync.Mutex           // held while a state changes
+	adopted map[string]time.Time // when all stored warnings of a tenant last had a state
 }
 
 func newStorms(a *app.App, reg *app.Registry, integrations *integration.Service) *storms {
-	b := &storms{app: a, integrations: integrations, adopted: map[string]bool{}, states: reg.Facts("warning_states", nil),
+	b := &storms{app: a, integrations: integrations, adopted: map[string]time.Time{}, states: reg.Facts("warning_states", nil),
 		known: reg.Facts("weather_warnings", nil), levels: reg.Facts("sensor_levels", nil)}
 	incident.Warnings.Provide(reg, b.inForce)
 	incident.WarningOf.Provide(reg, b.ofEvent)
@@ -64,7 +65,7 @@ const gaugePrefix = "gauge/"
 
 func (w *storm) isGauge() bool { return strings.HasPrefix(w.key, gaugePrefix) }
 
-// knownWarning is the stored fact that a message, or an event, belongs to a storm. Release 35a668dc stored only the first two fields.
+// knownWarning is the stored fact that a message, or an event, belongs to a storm. A stored one may have only the first two fields.
 type knownWarning struct {
 	Event  string `json:"event"`
 	Plan   string `json:"plan,omitempty"`
@@ -260,7 +261,7 @@ func (b *storms) enter(ctx context.Context, tenant string, rose rise) (*domain.R
 func (b *storms) expire(ctx context.Context, tenant string, _ int64) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	failed := b.adoptEarlier(ctx, tenant)
+	var failed error
 	all, err := b.all(tenant)
 	for _, w := range all {
 		ended := w.Expire(w.now)

@@ -66,7 +66,7 @@ func (b *storms) takeAlert(c integration.Call, file []byte) (out WarningOutcome,
 	}
 	m.Quiet = m.Quiet && !c.System.WakesForAll
 	m.digest = digest(a.Type, a.Sent, a.SendTime, fmt.Sprint(a.Infos))
-	unadopted := b.adoptEarlier(ctx, m.tenant)
+	unadopted := b.adoptWarnings(ctx, m.tenant) // The message may come before the migration has run.
 	if repeat, err := b.resolve(m); err != nil {
 		return out, err
 	} else if repeat != nil {
@@ -81,7 +81,7 @@ func (b *storms) takeAlert(c integration.Call, file []byte) (out WarningOutcome,
 	return out, errors.Join(err, unadopted)
 }
 
-// lookUp returns what is known of a message, or nil. One that release 35a668dc stored belongs to the storm of its event.
+// lookUp returns what is known of a message, or nil. One that was stored without a storm belongs to the storm of its event.
 func (b *storms) lookUp(tenant, key string) (*knownWarning, error) {
 	var known, event knownWarning
 	if found, err := b.known.Get(tenant, key, &known); !found || err != nil {

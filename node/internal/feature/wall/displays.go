@@ -37,9 +37,8 @@ const (
 // somebody brought. What was put in force is never changed, only replaced.
 type Screens struct {
 	Displays map[string]display `json:"displays"`
-	Layouts  *api.WallLayouts   `json:"layouts,omitempty"` // as release 1f844c2 kept them
-	// Arranged stand before those, and apart, since that release cannot draw their panels and may
-	// come back. Before are the ones that they replaced.
+	Layouts  *api.WallLayouts   `json:"layouts,omitempty"` // of a stored file; never changed
+	// Arranged take precedence over those. Before are the ones that they replaced.
 	Arranged *api.WallLayouts `json:"arranged,omitempty"`
 	Before   *api.WallLayouts `json:"before,omitempty"`
 }

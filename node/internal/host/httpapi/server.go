@@ -230,8 +230,8 @@ func (s *Server) guard(c *gin.Context) {
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("X-Frame-Options", "DENY")
 	if s.o.Secure || c.Request.TLS != nil {
-		// Under HSTS nobody could pass the warning about an expired certificate. Browsers remember it for a year from
-		// release 35a668dc, and 0 makes them forget it (RFC 6797, 6.1.1).
+		// Under HSTS nobody could pass the warning about an expired certificate. A browser may have stored it
+		// for a year, and 0 makes it forget that (RFC 6797, 6.1.1).
 		h.Set("Strict-Transport-Security", "max-age=0")
 	}
 	h.Set("Referrer-Policy", "no-referrer")

@@ -7,7 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/ocr"
 )
 
-// Version is that of this reader. Raise it when files should be read again. Release 35a668dc stored none, which loads as 0.
+// Version is that of this reader. Raise it when files should be read again. A reading that was stored without one loads as 0.
 const Version = 1
 
 // Page is what was read on one page. In a format without pages, it is one picture or one stretch of text.

@@ -37,7 +37,7 @@ var MarkTitles = map[string]domain.Text{
 // Agreement is one that the parties concluded.
 type Agreement struct {
 	Step int // its place among the standing steps
-	// Number is empty if it bears the number of the case, as the first does, and any that 35a668dc or an earlier release recorded.
+	// Number is empty if it bears the number of the case, as the first does, and any that was stored without a number.
 	Number   string
 	Oral     bool
 	Typed    bool // its text was in the case when it was signed, and not only on a scan

@@ -29,7 +29,7 @@ type Observation struct {
 	Empty        bool  // nobody else is at home, although fewer have left than are listed
 	At, Arrived  int64
 	Replaces     []string
-	Implicit     bool // its sender does not name what it replaces, as in release 35a668dc
+	Implicit     bool // its sender does not name what it replaces
 	Withdrawn    bool // set by Derive
 }
 

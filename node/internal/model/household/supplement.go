@@ -30,7 +30,7 @@ func Supplement(register string, lists []string) string {
 	}
 	var listed []Row
 	for _, text := range lists {
-		if slices.ContainsFunc(Parse(text), func(r Row) bool { return r.Skipped }) { // Release 35a668dc copied the headings too.
+		if slices.ContainsFunc(Parse(text), func(r Row) bool { return r.Skipped }) { // A stored list may hold the headings too.
 			text = Format(Households(text))
 		}
 		listed = append(listed, ParseList(text)...)

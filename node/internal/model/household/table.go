@@ -81,7 +81,7 @@ func Households(text string) []Row {
 	return slices.DeleteFunc(Parse(text), func(r Row) bool { return r.Skipped })
 }
 
-// Format writes the text of a list. It has one line for each household, which release 35a668dc reads too.
+// Format writes the text of a list. It has one line for each household.
 func Format(rows []Row) string {
 	lines := make([]string, len(rows))
 	plain := strings.NewReplacer(",", " ", "、", " ", `"`, "")

@@ -61,7 +61,7 @@ func (b *Lists) Exports() []string {
 	return append(out, others...)
 }
 
-// addedLists came after release de1ca4a5. They stand last, since the files of an export are numbered and keep their names.
+// addedLists stand last, since the files of an export are numbered and keep their names.
 var addedLists = []string{"service", "goods", "group", "danger_zone", "data_request"}
 
 // exportOf is the list of a kind, with all its fields where no import says which

@@ -21,7 +21,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
-// A tenant's rules are a second record of the kind sign_in, which release de1ca4a5 keeps and never looks at. Facts would
+// A tenant's rules are a second record of the kind sign_in. Facts would
 // not do: below rules level 3 a replacement box lacks them, and the second factor would silently be off.
 
 // extraFoundingRules, in box.json, holds what the wizard chose until the box knows that kind. A box that is founded for

@@ -40,7 +40,7 @@ func (w *world) pagesAgree() {
 }
 
 // hasPartOfAccusation reports whether an open matter is an accusation only through its complaint, a late step or a kind that names
-// no accused. The figures leave it out, but the wall's stored counters have to stay as release 35a668dc checks them.
+// no accused. The figures leave it out, but the wall's stored counters are derived from the bare record, and count it.
 func (w *world) hasPartOfAccusation() bool {
 	return slices.ContainsFunc(w.matters, func(m *matter) bool {
 		r, err := w.box(m.record().Custodian).Record(m.record().ID)

@@ -17,7 +17,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
 
-// Releases up to 35a668dc brought loose codes into a county, where the second unit of a code was refused.
+// A journal may hold units whose codes do not name their tenant. Where two tenants used one code, the county refused the second unit.
+
+// Keys in box.json.
 const (
 	extraRegained   = "units_regained"    // their new codes, one on each line
 	extraRegainedAt = "units_regained_at" // Unix ms

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -15,37 +16,30 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
 )
 
-// Release 35a668dc kept no state of a warning. This file derives one from what it stored, so that an upgrade in a storm loses nothing.
+// The event of an official warning may be stored without a state. This file derives one from the event's history,
+// so that an upgrade in a storm loses nothing.
 
-// heldLevel is the level at which a device stood under that release.
-type heldLevel struct {
-	Level    int   `json:"level"`
-	Measured bool  `json:"measured,omitempty"`
-	Alarming bool  `json:"alarming,omitempty"`
-	At       int64 `json:"at"` // of the signal that last confirmed it, Unix ms
+// adoptAgainAfter is how soon a tenant's warnings are looked through again, since the county may bring further ones.
+const adoptAgainAfter = 10 * time.Minute
+
+// MigrateWarnings gives a state to the stored warnings of each tenant whose seat the box holds.
+// It waits for a sure clock, which alone can tell the warnings that are still in force.
+func (b *Sensors) MigrateWarnings(ctx context.Context) (failed error) {
+	if _, quality := b.app.Node.Now(); records.Unsure(quality) || b.app.Node.Organisation() == "" {
+		return nil
+	}
+	b.storms.mu.Lock()
+	defer b.storms.mu.Unlock()
+	for _, tenant := range b.app.Intake.Seats() {
+		failed = errors.Join(failed, b.storms.adoptWarnings(ctx, tenant))
+	}
+	return failed
 }
 
-// adoptLevel gives a gauge without a state the level at which it stood, and its last event.
-func (b *storms) adoptLevel(ctx context.Context, w *storm, s *sensor) error {
-	var held heldLevel
-	if _, err := b.levels.Get(w.tenant, s.ID.String(), &held); err != nil || levelCode(held.Level) == "" {
-		return err
-	}
-	events, err := b.eventsOf(s)
-	if len(events) == 0 {
-		return err
-	}
-	w.Take(b.gaugeBulletin(s, observation{at: s.heard}, held.Level), "earlier", held.At)
-	w.stored = w.State
-	if err := b.join(ctx, w, events[0]); err != nil {
-		return err
-	}
-	return b.store(ctx, w)
-}
-
-// adoptEarlier gives a state to the official warnings that were heard of in the last three days.
-func (b *storms) adoptEarlier(ctx context.Context, tenant string) error {
-	if b.adopted[tenant] {
+// adoptWarnings gives a state to the official warnings that were heard of in the last three days.
+func (b *storms) adoptWarnings(ctx context.Context, tenant string) error {
+	now := b.integrations.Now()
+	if now.Sub(b.adopted[tenant]).Abs() < adoptAgainAfter {
 		return nil
 	}
 	rows, failed := b.known.Scan(tenant, "")
@@ -56,7 +50,7 @@ func (b *storms) adoptEarlier(ctx context.Context, tenant string) error {
 			continue
 		}
 		r, err := b.find(known.Event)
-		if failed = errors.Join(failed, err); r != nil && !r.Erased && r.ChangedAt+warning.Life > b.integrations.Now().UnixMilli() {
+		if failed = errors.Join(failed, err); r != nil && !r.Erased && r.ChangedAt+warning.Life > now.UnixMilli() {
 			events = append(events, r)
 		}
 	}
@@ -64,7 +58,9 @@ func (b *storms) adoptEarlier(ctx context.Context, tenant string) error {
 	for _, r := range events {
 		failed = errors.Join(failed, b.adoptEvent(ctx, tenant, r))
 	}
-	b.adopted[tenant] = failed == nil
+	if failed == nil {
+		b.adopted[tenant] = now
+	}
 	return failed
 }
 
