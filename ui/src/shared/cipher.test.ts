@@ -17,7 +17,7 @@ test('no changed or shortened sample opens', () => {
   }
 })
 
-test('without a tag it writes what release de1ca4a5 opens: a nonce, then ChaCha20 from block 1', () => {
+test('the form without a tag is a nonce, then ChaCha20 from block 1', () => {
   const plain = Uint8Array.from({ length: 200 }, (_, i) => i)
   const closed = sealBytes(key, plain, false)
   const openssl = createDecipheriv('chacha20', new Uint8Array(32).fill(0x11), Uint8Array.of(1, 0, 0, 0, ...closed.subarray(0, 12)))

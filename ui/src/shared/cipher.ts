@@ -2,8 +2,7 @@
 // to no page that comes without TLS, as most of a township's do. Both formats are stored, and must stay readable:
 //
 //   tagged:   8 bytes of mark, 24 of nonce, XChaCha20-Poly1305 with the mark as associated data
-//   untagged: 12 bytes of nonce, ChaCha20 from block 1. It is all that release de1ca4a5 opens, so it is
-//             written for as long as an upgrade can be taken back.
+//   untagged: 12 bytes of nonce, ChaCha20 from block 1. Only a row that is stored in it is written in it again.
 import { chacha20, xchacha20poly1305 } from '@noble/ciphers/chacha.js'
 import { concatBytes, hexToBytes, randomBytes } from '@noble/ciphers/utils.js'
 
@@ -16,7 +15,7 @@ const stream = (key: string, nonce: Uint8Array, data: Uint8Array) => chacha20(he
 /** Tells the formats apart. An untagged nonce is random, and begins with the mark once in 2^64 times. */
 export const isTagged = (closed: Uint8Array) => mark.every((byte, i) => closed[i] === byte)
 
-export function sealBytes(key: string, plain: Uint8Array, tagged: boolean): Uint8Array {
+export function sealBytes(key: string, plain: Uint8Array, tagged = true): Uint8Array {
   const nonce = randomBytes(tagged ? taggedNonce : untaggedNonce)
   if (!tagged) return concatBytes(nonce, stream(key, nonce, plain))
   return concatBytes(mark, nonce, xchacha20poly1305(hexToBytes(key), nonce, mark).encrypt(plain))
@@ -34,7 +33,7 @@ export function openBytes(key: string, closed: Uint8Array, tagged: boolean): Uin
   }
 }
 
-export const sealValue = (key: string, value: unknown, tagged: boolean) =>
+export const sealValue = (key: string, value: unknown, tagged = true) =>
   sealBytes(key, new TextEncoder().encode(JSON.stringify(value)), tagged)
 
 /** Opens either format, and returns nothing of what another key sealed. */

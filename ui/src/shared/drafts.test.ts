@@ -54,7 +54,7 @@ describe('drafts', () => {
   })
   it('that release de1ca4a5 sealed open beside tagged ones', async () => {
     vi.stubGlobal('fetch', vi.fn(() => Promise.reject(new TypeError('network'))))
-    store.session = { ...person('w'), seal_tagged: true }
+    store.session = person('w')
     const keeper = new DraftKeeper('new', 'kept')
     keeper.save({ title: '新稿' })
     await vi.waitUntil(() => keeper.kept.value)

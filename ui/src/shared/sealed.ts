@@ -8,7 +8,7 @@ import { useSession } from './stores/session'
 export function sealed(value: unknown): Uint8Array {
   const { session } = useSession()
   if (!session?.seal) throw new Error('no key to seal with')
-  return sealValue(session.seal, value, !!session.seal_tagged)
+  return sealValue(session.seal, value)
 }
 /** opened gives what this person sealed, and nothing of anybody else's. */
 export function opened<T>(closed: unknown): T | undefined {

@@ -65,7 +65,8 @@ func (s *service) rescan(_ context.Context, visit func(envelope.RecordID) error)
 		s.app.Records.Each(openApplications(), 0, math.MaxInt64, func(r *domain.Record) error { return visit(r.ID) }))
 }
 
-// grantEarlier gives the county the keys of an application that an earlier release may have passed on without them.
+// grantEarlier gives the county the keys of an application that may have been passed on without them:
+// before the box joined the county, or under an older version of the kind.
 func (s *service) grantEarlier(ctx context.Context, r *domain.Record) error {
 	p := s.app.Node.Policy()
 	def, known := p.Definition(r.Definition)

@@ -33,7 +33,7 @@ func (b *People) DescribeSession(s *Session, c policy.Caller) api.Session {
 		own := seal.Derive(b.ID.BoxKey(), "browser/"+s.User.String()+s.BreakGlass)
 		out.Seal = hex.EncodeToString(own[:])
 	}
-	out.SealTagged = b.Level() >= domain.LevelFacts
+	out.SealTagged = true
 	out.Grants = v.Grants(acc.Grants)
 	return out
 }

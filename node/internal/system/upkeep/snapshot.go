@@ -115,7 +115,7 @@ func (b *Upkeep) keptParts(dir string) (parts []Part, err error) {
 
 // promises are files of the engine that orders the county. What it has voted
 // must never go back in time, so a restored box takes part under a new name.
-var promises = []string{"raft.db", "raft.promises", "raft.log", "snapshot"}
+var promises = []string{"raft.promises", "raft.log", "snapshot"}
 
 // part describes a file. Attachments never change and are many, so they are
 // opened when they are read.

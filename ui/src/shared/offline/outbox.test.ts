@@ -8,10 +8,10 @@ const now = 1_800_000_000_000
 const seal = '11'.repeat(32)
 type Answer = [status: number, body: object]
 
-function phone(database: string, answer: (path: string) => Answer = () => [200, { id: 'r1' }], signedIn = 'p', tagged = true) {
+function phone(database: string, answer: (path: string) => Answer = () => [200, { id: 'r1' }], signedIn = 'p') {
   const sent: { path: string; body: unknown }[] = []
   const outbox = new Outbox({
-    database, person: 'p', seal, tagged: () => tagged, changed: () => undefined,
+    database, person: 'p', seal, changed: () => undefined,
     async fetch(path, { body }) {
       if (body) sent.push({ path, body: typeof body === 'string' ? JSON.parse(body) : [...(body as Uint8Array)] })
       const [status, said] = body ? answer(path) : [200, { user: { id: signedIn }, box: { server_time: now } }]
@@ -85,13 +85,13 @@ test('a picture that release de1ca4a5 stored is sent', async () => {
   expect([sent, await states()]).toEqual([[{ path: '/records/a/files?name=a.jpg', body: [1, 2, 3] }], ['accepted']])
 })
 
-test.each([true, false])('a row is tagged only where the box allows it: %s', async (tagged) => {
-  const { outbox, sent } = phone(`tagged ${tagged}`, undefined, 'p', tagged)
+test('a new row and its files are tagged', async () => {
+  const { outbox, sent } = phone('tagged')
   const { id } = await outbox.add({ title: '', record: 'a' }, [picture(1, 2)], now)
-  const db = await openDB(`tagged ${tagged}`, 1)
-  expect(isTagged(await db.get('files', [id, 0]))).toBe(tagged)
+  const db = await openDB('tagged', 1)
+  expect(isTagged(await db.get('files', [id, 0]))).toBe(true)
   await outbox.drain()
-  expect([isTagged((await db.getAll('items'))[0].item), sent[0].body]).toEqual([tagged, [1, 2]])
+  expect([isTagged((await db.getAll('items'))[0].item), sent[0].body]).toEqual([true, [1, 2]])
 })
 
 test.each([0, 33])('a picture that is damaged at byte %i is named and not sent, and holds up nothing else', async (at) => {

@@ -30,8 +30,6 @@ export interface Surroundings {
   person: string
   /** seal is the person's key: nobody else on this phone reads or sends what is theirs. */
   seal: string
-  /** tagged tells whether new items may be sealed with an authentication tag. */
-  tagged?: () => boolean
   fetch: (path: string, request: RequestInit) => Promise<Response>
   changed: (items: Item[]) => void
   answered?: (item: Item, answer: unknown) => void
@@ -83,7 +81,7 @@ export class Outbox {
       files: files.map(({ name, type }) => ({ name, type })),
       attached: 0,
     }
-    await this.shelf.add(item, files.map((f) => f.bytes), !!this.around.tagged?.())
+    await this.shelf.add(item, files.map((f) => f.bytes))
     await this.list()
     return item
   }

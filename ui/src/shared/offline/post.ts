@@ -29,7 +29,6 @@ async function open(): Promise<Outbox> {
     database: 'outbox',
     person: store.session!.user.id,
     seal: recall<string>('seal') ?? store.session!.seal!,
-    tagged: () => !!store.session?.seal_tagged,
     fetch: (path, request) => fetch(`/api/v1${path}`, { ...request, headers: { ...request.headers, 'Accept-Language': lang.value } }),
     changed: (all) => { items.value = all },
     answered: (item, answer) => listeners.get(item.id)?.(answer),

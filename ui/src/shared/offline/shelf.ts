@@ -41,11 +41,11 @@ export class Shelf<T extends { id: string; loose?: boolean }> {
   }
 
   /** add keeps an item and its files together or not at all. */
-  async add(item: T, files: Uint8Array[], tagged: boolean) {
+  async add(item: T, files: Uint8Array[]) {
     try {
-      const sealed = files.map((f) => sealBytes(this.seal, f, tagged))
+      const sealed = files.map((f) => sealBytes(this.seal, f))
       const tx = await this.write()
-      const row = { id: item.id, person: this.person, item: sealValue(this.seal, item, tagged) }
+      const row = { id: item.id, person: this.person, item: sealValue(this.seal, item) }
       await Promise.all([tx.items.add(row), ...sealed.map((f, n) => tx.files.add(f, [item.id, n])), tx.done])
     } catch {
       this.loose.set(item.id, { item: { ...item, loose: true }, files })
