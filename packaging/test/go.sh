@@ -31,7 +31,7 @@ marked() {
 run_marked() {
 	local tests packages
 	tests=$(marked "$1")
-	packages=$(grep -lE "^func ${tests:1:${#tests}-2}\(" $test_files | sed 's|\(.*\)/.*|./\1|' | sort -ru)
+	packages=$(grep -lE "^func ${tests:1:${#tests}-2}\(" $test_files | sed 's|\(.*\)/.*|./\1|' | sort -u)
 	run "${@:2}" -run "$tests" $packages
 }
 
@@ -48,10 +48,21 @@ timeout=30m
 count=-count=1
 [ "$part" != plain ] || [ -n "${CI:-}${!FENGQIAO_*}" ] || [ "${RAPID_SEED:-}" != 1 ] || count=
 
-# Many tests wait for elections and timers, so more of them run at once than there are cores. `make test` has run vet already.
+# Boxes sync every write, which is slow and proves nothing here: lossy disks test what a sync keeps.
+# So the tests write to memory where there is room. The samples and the browser tests stay on the disk.
+has_memory() { grep -s ' /dev/shm ' /proc/mounts | grep -qv noexec && (($(df --output=avail -BG /dev/shm | tr -dc 0-9) >= 6)); }
+if [[ $part != @(samples|baseline) && -z ${TMPDIR:-}${FENGQIAO_SIZE:-} ]] && has_memory; then
+	export TMPDIR=/dev/shm
+fi
+
+# Many tests wait for elections and timers, so more of them run at once than there are cores. The long ones mostly wait.
+parallel=4
+[[ $part != @(long|check) ]] || parallel=12
+
+# `make test` has run vet already.
 run() {
 	"$gotestsum" --format pkgname --format-hide-empty-pkg --hide-summary skipped --jsonfile "$events" -- \
-		$count -vet=off -p 3 -parallel 4 -timeout "$timeout" "$@"
+		$count -vet=off -p 3 -parallel $parallel -timeout "$timeout" "$@"
 	go run ./packaging/internal/skips -part "$part" -strict=$strict <"$events"
 }
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the Debian packages that `make check` needs, unless the machine has them.
+# Installs the Debian packages that `make check` and `make release-check` need, unless the machine has them.
 set -euo pipefail
 packages=(
 	# Browsers and a CJK font. QtWebEngine keeps the engine of Chromium 87.

@@ -12,6 +12,7 @@ import (
 	"maps"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -34,12 +35,26 @@ type Kind struct {
 // the policy are folded before any definition stands in the order, so a
 // journal can be read only with the versions that it was written under.
 type Catalogue struct {
-	kinds    map[string]*Kind // newest version by id
-	refs     map[envelope.DefinitionRef]*Kind
-	texts    map[string]*Kind // by their YAML
+	kinds    map[string]*Kind     // newest version by id
+	versions map[string][]version // all of them by id, the newest first
+	texts    map[string]version   // by their YAML
 	tables   map[string]*Table
 	mappings map[string]*Mapping
 	papers   []PaperTemplate
+}
+
+// version is one file of a kind. Superseded ones are most of the YAML and most boxes need few, so they are parsed at first use.
+type version struct {
+	number uint32
+	parse  func() (*Kind, error)
+}
+
+func (v version) kind() *Kind {
+	k, err := v.parse()
+	if err != nil {
+		panic(err) // It is embedded, and TestShippedKindsStay parses it.
+	}
+	return k
 }
 
 // Embedded reads the catalogue of the release. It fails only when the
@@ -70,51 +85,76 @@ func Load(files fs.FS) (*Catalogue, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &Catalogue{kinds: map[string]*Kind{}, refs: map[envelope.DefinitionRef]*Kind{}, texts: map[string]*Kind{},
+	c := &Catalogue{kinds: map[string]*Kind{}, versions: map[string][]version{}, texts: map[string]version{},
 		tables: shared.tables, mappings: shared.mappings, papers: shared.papers}
 	return c, c.add(files)
 }
 
 func (c *Catalogue) add(files fs.FS) error {
-	for _, pattern := range []string{"kinds/*.yaml", "kinds/shipped/*.yaml"} {
-		names, err := fs.Glob(files, pattern)
+	if err := eachFile(files, "kinds/*.yaml", c.addNewest); err != nil {
+		return err
+	}
+	return eachFile(files, "kinds/shipped/*.yaml", c.addSuperseded)
+}
+
+func eachFile(files fs.FS, pattern string, do func(name string, data []byte) error) error {
+	names, err := fs.Glob(files, pattern)
+	if err != nil {
+		return err
+	}
+	for _, name := range names {
+		data, err := fs.ReadFile(files, name)
 		if err != nil {
 			return err
 		}
-		for _, name := range names {
-			if err := c.load(files, name); err != nil {
-				return err
-			}
+		if err := do(path.Base(name), data); err != nil {
+			return err
 		}
 	}
 	return nil
 }
 
-func (c *Catalogue) load(files fs.FS, name string) error {
-	data, err := fs.ReadFile(files, name)
+func parseKind(name string, data []byte) (*Kind, error) {
+	def, err := Parse(name, data)
+	if err != nil {
+		return nil, err
+	}
+	return &Kind{Definition: def, Ref: def.Ref(Hash(def)), Source: data}, nil
+}
+
+func (c *Catalogue) addNewest(name string, data []byte) error {
+	k, err := parseKind(name, data)
 	if err != nil {
 		return err
 	}
-	def, err := Parse(path.Base(name), data)
-	if err != nil {
-		return err
+	if _, known := c.kinds[k.Ref.ID]; known {
+		return fmt.Errorf("catalog: %s: kind %s is defined twice", name, k.Ref.ID)
 	}
-	newest, known := c.kinds[def.ID]
-	shipped := path.Dir(name) != "kinds"
-	switch {
-	case !shipped && known:
-		return fmt.Errorf("catalog: %s: kind %s is defined twice", name, def.ID)
-	case shipped && (!known || newest.Definition.Version <= def.Version):
-		return fmt.Errorf("catalog: %s: version %d is not above that which was shipped", name, def.Version)
-	case shipped && path.Base(name) != fmt.Sprintf("%s@%d.yaml", def.ID, def.Version):
-		return fmt.Errorf("catalog: %s holds version %d of %s", name, def.Version, def.ID)
-	}
-	k := &Kind{Definition: def, Ref: def.Ref(Hash(def)), Source: data}
-	c.refs[k.Ref], c.texts[strings.TrimRight(string(data), "\n")] = k, k
-	if !shipped {
-		c.kinds[def.ID] = k
-	}
+	c.kinds[k.Ref.ID] = k
+	c.addVersion(k.Ref.ID, data, version{k.Ref.Version, func() (*Kind, error) { return k, nil }})
 	return nil
+}
+
+func (c *Catalogue) addSuperseded(name string, data []byte) error {
+	id, digits, _ := strings.Cut(strings.TrimSuffix(name, ".yaml"), "@")
+	number, err := strconv.ParseUint(digits, 10, 32)
+	if newest, known := c.kinds[id]; err != nil || !known || uint64(newest.Ref.Version) <= number {
+		return fmt.Errorf("catalog: %s is not named after an earlier version of a kind", name)
+	}
+	c.addVersion(id, data, version{uint32(number), sync.OnceValues(func() (*Kind, error) {
+		k, err := parseKind(name, data)
+		if err == nil && name != fmt.Sprintf("%s@%d.yaml", k.Ref.ID, k.Ref.Version) {
+			return nil, fmt.Errorf("catalog: %s holds version %d of %s", name, k.Ref.Version, k.Ref.ID)
+		}
+		return k, err
+	})})
+	return nil
+}
+
+func (c *Catalogue) addVersion(id string, data []byte, v version) {
+	c.texts[strings.TrimRight(string(data), "\n")] = v
+	c.versions[id] = append(c.versions[id], v)
+	slices.SortFunc(c.versions[id], func(a, b version) int { return cmp.Compare(b.number, a.number) })
 }
 
 // Adopted reads the lines of a kind that was adopted, as Parse does. Most
@@ -122,8 +162,10 @@ func (c *Catalogue) load(files fs.FS, name string) error {
 // the box follows, and a member of a county more than once.
 func Adopted(name string, lines []string) (*domain.Definition, error) {
 	text := strings.Join(lines, "\n")
-	if c, err := embedded(); err == nil && c.texts[text] != nil {
-		return c.texts[text].Definition, nil
+	if c, err := embedded(); err == nil {
+		if v, known := c.texts[text]; known {
+			return v.kind().Definition, nil
+		}
 	}
 	return Parse(name, []byte(text))
 }
@@ -139,13 +181,12 @@ func (c *Catalogue) Kinds() []*Kind {
 
 // KindsAt lists the newest version of each kind that boxes of a level can read.
 func (c *Catalogue) KindsAt(level uint16) (out []*Kind) {
-	for _, k := range c.Versions() {
-		switch last := len(out) - 1; {
-		case k.Definition.Level > level:
-		case last >= 0 && out[last].Ref.ID == k.Ref.ID:
-			out[last] = k
-		default:
-			out = append(out, k)
+	for _, id := range slices.Sorted(maps.Keys(c.versions)) {
+		for _, v := range c.versions[id] {
+			if k := v.kind(); k.Definition.Level <= level {
+				out = append(out, k)
+				break
+			}
 		}
 	}
 	return out
@@ -167,19 +208,23 @@ func (c *Catalogue) Current(id string) (*domain.Definition, envelope.DefinitionR
 }
 
 // Versions lists every version of every kind, in order of id and version.
-func (c *Catalogue) Versions() []*Kind {
-	return slices.SortedFunc(maps.Values(c.refs), func(a, b *Kind) int {
-		return cmp.Or(cmp.Compare(a.Ref.ID, b.Ref.ID), cmp.Compare(a.Ref.Version, b.Ref.Version))
-	})
+func (c *Catalogue) Versions() (out []*Kind) {
+	for _, id := range slices.Sorted(maps.Keys(c.versions)) {
+		for _, v := range slices.Backward(c.versions[id]) {
+			out = append(out, v.kind())
+		}
+	}
+	return out
 }
 
 // ByRef finds exactly the version that an operation names.
 func (c *Catalogue) ByRef(ref envelope.DefinitionRef) (*domain.Definition, bool) {
-	k, ok := c.refs[ref]
-	if !ok {
-		return nil, false
+	for _, v := range c.versions[ref.ID] {
+		if v.number == ref.Version && v.kind().Ref == ref {
+			return v.kind().Definition, true
+		}
 	}
-	return k.Definition, true
+	return nil, false
 }
 
 // Papers lists the printable forms that the release can fill.

@@ -2,6 +2,7 @@ package catalog
 
 import (
 	"encoding/hex"
+	"errors"
 	"flag"
 	"fmt"
 	"maps"
@@ -144,6 +145,8 @@ func TestShippedKindsAreGuarded(t *testing.T) {
 			"columns: [state, created]", "columns: [state]", 1)}, unlisted: 1, wrong: 1},
 		"under another's name": {files: map[string]string{"kinds/outline.yaml": raised, "kinds/shipped/outline@2.yaml": one},
 			refused: true},
+		"holds another version": {files: map[string]string{"kinds/outline.yaml": raised, "kinds/shipped/outline@1.yaml": raised},
+			refused: true},
 		"not above":        {files: map[string]string{"kinds/outline.yaml": one, "kinds/shipped/outline@1.yaml": one}, refused: true},
 		"without a newest": {files: map[string]string{"kinds/shipped/outline@1.yaml": one}, refused: true},
 	} {
@@ -152,6 +155,10 @@ func TestShippedKindsAreGuarded(t *testing.T) {
 			tree[path] = &fstest.MapFile{Data: []byte(text)}
 		}
 		got, err := Load(tree)
+		for _, v := range got.versions["outline"] {
+			_, parsing := v.parse()
+			err = errors.Join(err, parsing)
+		}
 		if (err != nil) != c.refused {
 			t.Errorf("%s: %v", name, err)
 		}

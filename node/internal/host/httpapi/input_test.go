@@ -174,6 +174,14 @@ func permittedRole(route string) string {
 	return duty
 }
 
+// unthrottled returns a client that signs in again before its session has used up the writes that it may send at once.
+func (w *world) unthrottled(user string) *client {
+	if w.clients[user].n >= 500 {
+		return w.signIn(user)
+	}
+	return w.clients[user]
+}
+
 // TestNoBodyBreaksARoute sends every route, as a role that may use it, what
 // no client would send. Nothing is answered by a failure of the box.
 func TestNoBodyBreaksARoute(t *testing.T) {
@@ -195,7 +203,7 @@ func TestNoBodyBreaksARoute(t *testing.T) {
 				if id != "a record" && what != "an object" && what != "nothing" || method == "GET" && body != "" {
 					continue
 				}
-				c := w.clients[role]
+				c := w.unthrottled(role)
 				if strings.Contains(route, "/session") {
 					c = &client{T: t, server: w.server, http: &http.Client{}}
 				}
@@ -224,7 +232,7 @@ func (w *world) mistyped(route, method, path, role string, schema map[string]any
 			if strings.Contains(route, "/session") {
 				continue
 			}
-			if status, answer := w.clients[role].do(method, address, body); status >= 500 {
+			if status, answer := w.unthrottled(role).do(method, address, body); status >= 500 {
 				w.Errorf("%s as %s with %v: %d %.300s", route, role, body, status, answer)
 			}
 		}
@@ -251,7 +259,7 @@ func (w *world) mistyped(route, method, path, role string, schema map[string]any
 			}
 			for _, p := range paths {
 				for _, v := range []any{-1.5, true, []any{"a", 1}, map[string]any{"lng": "x"}} {
-					if status, answer := w.clients[duty].do(method, path,
+					if status, answer := w.unthrottled(duty).do(method, path,
 						map[string]any{"kind": k.ID, "fields": map[string]any{p: v}}); status >= 500 {
 						w.Errorf("%s %s=%v: %d %.300s", k.ID, p, v, status, answer)
 					}
