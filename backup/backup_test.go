@@ -95,8 +95,8 @@ func TestEveryChangeIsFound(t *testing.T) {
 		if _, err := Restore(context.Background(), path, secret, dir, nil, settle); err == nil {
 			t.Fatalf("%s: accepted", name)
 		}
-		if _, err := os.Stat(dir); err == nil {
-			t.Fatalf("%s: something was restored", name)
+		if _, err := os.Stat(dir); !errors.Is(err, fs.ErrNotExist) {
+			t.Fatalf("%s: something was restored: %v", name, err)
 		}
 	}
 	for at := range good {
@@ -117,8 +117,8 @@ func TestCancelledArchiveLeavesNothing(t *testing.T) {
 	err := Save(filepath.Join(dir, "a"+Suffix), func(w io.Writer) error {
 		return Write(ctx, w, Header{Recipient: key.Recipient().String()}, []Member{member("a", "b")}, nil)
 	})
-	if err == nil {
-		t.Fatal("a cancelled archive was made")
+	if !errors.Is(err, context.Canceled) {
+		t.Fatalf("a cancelled archive was made: %v", err)
 	}
 	if left, _ := os.ReadDir(dir); len(left) != 0 {
 		t.Fatalf("left behind: %v", left)

@@ -55,6 +55,8 @@ type Config struct {
 	Again func(forget bool)
 	// Dial opens lines to other boxes; nil is TCP.
 	Dial func(ctx context.Context, address string) (net.Conn, error)
+	// Listen takes lines from other boxes; nil is TCP.
+	Listen func(address string) (net.Listener, error)
 	// Disk gives the space of the box's disk in bytes, for whoever shows the
 	// county.
 	Disk func() (free, total uint64, err error)
@@ -461,6 +463,13 @@ func (c *Config) dial(ctx context.Context, address string) (net.Conn, error) {
 	}
 	var d net.Dialer
 	return d.DialContext(ctx, "tcp", address)
+}
+
+func (c *Config) listen(address string) (net.Listener, error) {
+	if c.Listen != nil {
+		return c.Listen(address)
+	}
+	return net.Listen("tcp", address)
 }
 
 const dialLimit = 10 * time.Second

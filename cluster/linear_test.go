@@ -10,18 +10,19 @@ import (
 	"io/fs"
 	"maps"
 	"math"
-	"net"
 	"os"
 	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/anishathalye/porcupine"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/cluster/internal/order"
+	"github.com/fengqiao/fengqiao/packaging/test/scale"
 )
 
 // rowMachine keeps the order's rows and knows no operations.
@@ -94,18 +95,15 @@ func (none) Holds(envelope.Attachment) (int64, error)                  { return 
 func (none) Lend(envelope.Hash, envelope.Attachment) (*os.File, error) { return nil, fs.ErrNotExist }
 func (none) Met()                                                      {}
 
-// voters is a county of three members that vote, on loopback.
+// voters is a county of three members that vote.
 func voters(t *testing.T) (members []*Member) {
 	t.Helper()
-	ctx := t.Context()
+	ctx, lines := t.Context(), &pipes{}
+	t.Cleanup(func() { time.Sleep(time.Hour) }) // what is left of timers
 	for i := range 3 {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			t.Fatal(err)
-		}
-		address := l.Addr().String()
+		address := fmt.Sprint("box", i, ":1")
 		_, key, err := ed25519.GenerateKey(nil)
-		if err = errors.Join(err, l.Close()); err != nil {
+		if err != nil {
 			t.Fatal(err)
 		}
 		c := Config{
@@ -116,6 +114,8 @@ func voters(t *testing.T) (members []*Member) {
 			Machine:      &rowMachine{rows: map[string][]byte{}},
 			Journal:      mute{},
 			Attachments:  none{},
+			Dial:         lines.dial,
+			Listen:       lines.listen,
 			Fatal:        func(err error) { t.Error(err) },
 			Federate:     func(context.Context, [16]byte, uint32) (*envelope.Continuation, uint32, error) { return nil, 1, nil },
 		}
@@ -212,18 +212,19 @@ func move(t *testing.T, governor, through *Member, members []*Member, to seating
 // was refused for want of a majority had none.
 func TestCountyAgreedOperationsAreLinearizable(t *testing.T) {
 	t.Parallel()
-	members := voters(t)
-	rounds, outage := 3, 300*time.Millisecond
-	if os.Getenv("FENGQIAO_FAULTS") == "full" {
-		rounds, outage = 12, 20*time.Second // long enough for elections
-	}
+	synctest.Test(t, moveOneSeat)
+}
+
+func moveOneSeat(t *testing.T) {
+	members, rounds := voters(t), scale.Pick(3, 12)
+	const outage = 20 * time.Second // long enough for elections
 	// The checker's memory grows with the square of the history. So the clients run freely only around each disturbance,
 	// and in between they all start on the same tick.
-	const edge, tick = 150 * time.Millisecond, 100 * time.Millisecond
+	const edge, tick = 150 * time.Millisecond, 2 * time.Second
 	var calm atomic.Bool
 	wait := func() {
 		time.Sleep(edge)
-		calm.Store(outage > 2*edge)
+		calm.Store(true)
 		time.Sleep(outage - 2*edge)
 		calm.Store(false)
 		time.Sleep(edge)
@@ -237,6 +238,7 @@ func TestCountyAgreedOperationsAreLinearizable(t *testing.T) {
 	for client := range 6 {
 		work.Go(func() {
 			for n := client; ctx.Err() == nil; n++ {
+				time.Sleep(lineDelay) // Some refusals take no time.
 				if calm.Load() {
 					time.Sleep(tick - time.Since(begun)%tick)
 				}
@@ -261,24 +263,16 @@ func TestCountyAgreedOperationsAreLinearizable(t *testing.T) {
 			}
 		})
 	}
-	// A slow machine needs more rounds for a history that is worth checking.
-	const enough = 10
 	disturb(t, members, rounds, wait)
-	for agreed.Load() < enough && time.Since(begun) < 2*time.Minute {
-		disturb(t, members, rounds, wait)
-	}
 	stop()
 	work.Wait()
 	slices.SortFunc(history, func(a, b porcupine.Operation) int { return cmp.Compare(a.Call, b.Call) })
 	done := agreed.Load()
-	if done < enough {
+	if done < 10 {
 		t.Fatalf("only %d of %d moves were agreed on", done, len(history))
 	}
-	switch porcupine.CheckOperationsTimeout(seatModel, history, time.Minute) {
-	case porcupine.Illegal:
+	if !porcupine.CheckOperations(seatModel, history) {
 		t.Fatalf("no order explains the answers to %d moves", len(history))
-	case porcupine.Unknown:
-		t.Fatalf("the checker ran out of time on %d moves", len(history))
 	}
 	t.Logf("%d moves, %d agreed on", len(history), done)
 }
@@ -291,7 +285,7 @@ func disturb(t *testing.T, members []*Member, rounds int, wait func()) {
 		if leader >= 0 {
 			next := members[(leader+1)%len(members)].o.Self.Member.Origin()
 			if err := members[leader].Transfer(t.Context(), next); err != nil {
-				t.Log("the lead stays:", err) // as it may under load
+				t.Log("the lead stays:", err) // as it may during an election
 			}
 		}
 		hit := members[i%len(members)]

@@ -147,7 +147,7 @@ func (m *Member) connect(c *Config, credential *pki.Credential) (err error) {
 		return err
 	}
 	if m.file.Listen != "" {
-		if o.Listener, err = net.Listen("tcp", m.file.Listen); err != nil {
+		if o.Listener, err = c.listen(m.file.Listen); err != nil {
 			return err
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -58,7 +59,9 @@ func TestPeopleTalkOnACase(t *testing.T) {
 			t.Errorf("still asked after the answer: %+v", word)
 		}
 		until(t, "who asked does not hear of the answer", func() bool { return a.word(t, mediator, id).Text == "算数，但要有证据。" })
-		time.Sleep(2 * time.Millisecond) // people read later than it was written
+		for _, b := range []*countyBox{county, a} {
+			b.clock.ahead.Add(1) // People read later than it was written.
+		}
 		say(a, mediator, "receipt", "")
 		if word := a.word(t, mediator, id); word.By != "" {
 			t.Errorf("an answer that was read still waits: %+v", word)
@@ -67,8 +70,8 @@ func TestPeopleTalkOnACase(t *testing.T) {
 
 	id = a.settling(t, mediator, map[string]any{"restricted": "minor"})
 	in := service.Input{Note: "怎么办？", Inputs: map[string]any{"targets": []string{townA}}}
-	if _, err := a.Box.Step(ctx, mediator, id, "consult", "", in); err == nil {
-		t.Error("a whole office is asked on a restricted case")
+	if _, err := a.Box.Step(ctx, mediator, id, "consult", "", in); !fixture.RefusedAs(err, "targets: restricted") {
+		t.Errorf("a whole office is asked on a restricted case: %v", err)
 	}
 	say(a, mediator, "consult", "怎么办？", justice.User.String())
 }

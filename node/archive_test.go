@@ -12,6 +12,8 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -90,8 +92,8 @@ func TestCountyReadsWhatTownshipsFiled(t *testing.T) {
 		t.Error("it is read without a reason")
 	}
 	if _, err := county.Box.Step(ctx, officer, open, "borrow", "", service.Input{Note: "研究同类案件",
-		Inputs: map[string]any{"reader": "别人"}}); err == nil {
-		t.Error("it is read in another's name")
+		Inputs: map[string]any{"reader": "别人"}}); !fixture.RefusedAs(err, "reader: own_name") {
+		t.Errorf("it is read in another's name: %v", err)
 	}
 	mine := county.Box.AccountName(officer.User.String())
 	reason := service.Input{Note: "研究同类案件", Inputs: map[string]any{"reader": mine}}
@@ -101,8 +103,8 @@ func TestCountyReadsWhatTownshipsFiled(t *testing.T) {
 	if facts(officer) != "雨水倒灌进地窖" {
 		t.Errorf("who said why reads %v", facts(officer))
 	}
-	if _, err := county.Box.Step(ctx, officer, hidden, "borrow", "", service.Input{Note: "看看"}); err == nil {
-		t.Error("a restricted case is lent")
+	if _, err := county.Box.Step(ctx, officer, hidden, "borrow", "", service.Input{Note: "看看"}); !errors.Is(err, errs.ErrNotFound) {
+		t.Errorf("a restricted case is lent: %v", err)
 	}
 	until(t, "the township does not see who read its case", func() bool {
 		r, err := a.Box.View(justice, open)

@@ -9,6 +9,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/feature/assessment"
 	"github.com/fengqiao/fengqiao/node/internal/feature/figures"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -72,16 +74,16 @@ func TestATownshipObjectsWhileItIsCutOff(t *testing.T) {
 	sees(a, 2, 95_00, false)
 	a.line.set(false)
 	sees(county, 2, 95_00, false)
-	if try(county, "freezeAssessment", nil, nil) == nil {
-		t.Error("frozen while an objection waits")
+	if err := try(county, "freezeAssessment", nil, nil); !fixture.RefusedAs(err, "version: invalid") {
+		t.Errorf("frozen while an objection waits: %v", err)
 	}
 	must(say(county, "upheld", 300, seen.Entries[1].ID))
-	if say(county, "upheld", 100, seen.Entries[1].ID) == nil {
-		t.Error("decided twice")
+	if err := say(county, "upheld", 100, seen.Entries[1].ID); !errors.Is(err, errs.ErrState) {
+		t.Errorf("decided twice: %v", err)
 	}
 	must(try(county, "freezeAssessment", nil, nil))
 	sees(a, 3, 98_00, true)
-	if say(county, "points", -100, "") == nil {
-		t.Error("points after the freeze")
+	if err := say(county, "points", -100, ""); !fixture.RefusedAs(err, "what: frozen") {
+		t.Errorf("points after the freeze: %v", err)
 	}
 }

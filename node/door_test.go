@@ -49,7 +49,7 @@ func TestTicketGoesOnByOffer(t *testing.T) {
 	must(json.Unmarshal(hotline(county, "POST", "tickets", ticket).Body.Bytes(), &got))
 	id, err := envelope.ParseRecordID(got.Rows[0].ID)
 	must(err)
-	if converge(t, time.Minute, county, a); hotline(a, "POST", "tickets", ticket).Code != 401 {
+	if converge(t, time.Minute, county, a); problemOf(hotline(a, "POST", "tickets", ticket)) != "401 bad_key" {
 		t.Error("the county's key opens a township's box")
 	}
 	offered, err := a.Box.Record(id)

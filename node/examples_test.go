@@ -12,6 +12,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -36,8 +37,8 @@ func TestTypicalCaseReachesTheCounty(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := a.Box.Step(ctx, justice, r.ID, "issue", "", service.Input{}); err == nil {
-		t.Error("whoever wrote it issues it alone")
+	if _, err := a.Box.Step(ctx, justice, r.ID, "issue", "", service.Input{}); !fixture.RefusedAs(err, "step: second_person") {
+		t.Errorf("whoever wrote it issues it alone: %v", err)
 	}
 	source, err := a.Box.Create(ctx, mediator, "mediation", "", service.Input{Fields: map[string]any{
 		"title": "相邻纠纷", "type": "0101", "source": "application", "committee": townA,
@@ -47,8 +48,8 @@ func TestTypicalCaseReachesTheCounty(t *testing.T) {
 	}
 	named := maps.Clone(fields)
 	named["made_from"], named["facts"] = source.ID.String(), "甲的排水沟流向钱美凤的院子"
-	if _, err := a.Box.Create(ctx, mediator, "typical_case", "", service.Input{Fields: named}); err == nil {
-		t.Error("it names a party of the case")
+	if _, err := a.Box.Create(ctx, mediator, "typical_case", "", service.Input{Fields: named}); !fixture.RefusedAs(err, "facts: names") {
+		t.Errorf("it names a party of the case: %v", err)
 	}
 	opinion := map[string]any{"title": "统一处置意见", "class": "guidance", "content": "先看现场", "made_from": source.ID.String()}
 	guidance, err := a.Box.Create(ctx, justice, "notice", "", service.Input{Fields: opinion})
@@ -56,8 +57,8 @@ func TestTypicalCaseReachesTheCounty(t *testing.T) {
 		t.Fatal(err)
 	}
 	again := service.Input{Fields: map[string]any{"content": "先看现场，像钱美凤家那样"}}
-	if _, err := a.Box.Step(ctx, justice, guidance.ID, "amend", "", again); err == nil {
-		t.Error("guidance names a party of the case that it was made from")
+	if _, err := a.Box.Step(ctx, justice, guidance.ID, "amend", "", again); !fixture.RefusedAs(err, "content: names") {
+		t.Errorf("guidance names a party of the case that it was made from: %v", err)
 	}
 	mine, err := a.Box.Create(ctx, mediator, "typical_case", "", service.Input{Fields: fields})
 	if err != nil {

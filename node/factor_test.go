@@ -80,9 +80,9 @@ func TestSecondFactorWithTheLineCutAndAtAStandIn(t *testing.T) {
 	county.again(t)
 	guest := domain.RoleSecurityAdmin + "@" + townA
 	until(t, "the guest cannot sign in", func() bool { return second(signInWithCode(t, county, guest, codes[1])) == nil })
-	for _, spent := range []string{"", codes[0], codes[1]} {
-		if _, err := signInWithCode(t, county, guest, spent); err == nil {
-			t.Errorf("%q signs in at the stand-in", spent)
+	for spent, refusal := range map[string]string{"": "code_required", codes[0]: "bad_code", codes[1]: "bad_code"} {
+		if _, err := signInWithCode(t, county, guest, spent); !fixture.RefusedAs(err, refusal) {
+			t.Errorf("%q signs in at the stand-in: %v", spent, err)
 		}
 	}
 	if s, err := signInWithCode(t, county, domain.RoleAuditAdmin+"@"+townA, ""); err != nil || s.FactorDue != "enrol" {
@@ -108,8 +108,8 @@ func TestSecondFactorAfterARestore(t *testing.T) {
 		t.Fatalf("codes that a restore brought back are kept: %+v, %v", s, err)
 	}
 	renewed := inSession(t, b, s, "renewRecoveryCodes", "{}").(people.RecoveryCodes).Codes
-	if _, err := signInWithCode(t, b, domain.RoleSecurityAdmin, codes[1]); err == nil {
-		t.Error("a replaced code signs in")
+	if _, err := signInWithCode(t, b, domain.RoleSecurityAdmin, codes[1]); !fixture.RefusedAs(err, "bad_code") {
+		t.Errorf("a replaced code signs in: %v", err)
 	}
 	if s, err = signInWithCode(t, b, domain.RoleSecurityAdmin, renewed[0]); err != nil || s.FactorDue != "" {
 		t.Fatalf("%+v, %v", s, err)
@@ -119,8 +119,8 @@ func TestSecondFactorAfterARestore(t *testing.T) {
 	countersign := func() error {
 		return b.Box.System.People.Countersign(t.Context(), b.duty, second, service.Origin{}, "county_code", "")
 	}
-	if countersign() == nil {
-		t.Error("a second person confirms with the password alone")
+	if err := countersign(); !fixture.RefusedAs(err, "code_required") {
+		t.Errorf("a second person confirms with the password alone: %v", err)
 	}
 	second.Code = renewed[1]
 	if err := countersign(); err != nil {

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
@@ -59,7 +58,7 @@ func (c *crowd) write() *written {
 	w := &written{text: c.words(1) + "\n" + c.words(1+c.IntN(12)), names: oneOf(c, persons...), phone: oneOf(c, phones...)}
 	title, content, _ := strings.Cut(w.text, "\n")
 	village := oneOf(c, villageA, villageB)
-	time.Sleep(time.Millisecond) // equal times would leave their order open
+	c.clock.ahead.Add(1) // equal times would leave their order open
 	switch c.IntN(6) {
 	case 0:
 		w.record = c.report(

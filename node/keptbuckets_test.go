@@ -3,6 +3,7 @@ package node_test
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"os"
 	"path/filepath"
 	"slices"
@@ -16,6 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/feature/inbox"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
 // importQuestions uploads a table with an unknown type of dispute, and returns what the box still asks after the answers.
@@ -86,8 +88,9 @@ func TestRestoreBringsBackPeoplesWorkButNoApproval(t *testing.T) {
 		if again := b.importQuestions(t, nil); len(again) > 0 {
 			t.Errorf("%s: the import asks again for %s", way, again[0].Value)
 		}
-		if b.Box.Call(t.Context(), b.duty, "getFullExportFile", map[string]string{"id": export.ID}, nil, nil) == nil {
-			t.Errorf("%s: the approval came back", way)
+		err := b.Box.Call(t.Context(), b.duty, "getFullExportFile", map[string]string{"id": export.ID}, nil, nil)
+		if !errors.Is(err, errs.ErrForbidden) {
+			t.Errorf("%s: the approval came back: %v", way, err)
 		}
 		b.invoke(t, leader, "decideFullExport", export.ID, object{"agree": true}, nil)
 		b.invoke(t, b.duty, "getFullExportFile", export.ID, nil, nil)

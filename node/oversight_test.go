@@ -2,7 +2,12 @@ package node_test
 
 import (
 	"context"
+	"encoding/json"
+	"errors"
 	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -16,6 +21,21 @@ func boxOf(t *testing.T, at *countyBox, organisation string) api.CountyBox {
 	return boxes[slices.IndexFunc(boxes, func(b api.CountyBox) bool { return b.Organisation == organisation })]
 }
 
+// notedSilence reports whether the box has saved that a line, last heard at that time, is lost.
+func (b *countyBox) notedSilence(t *testing.T, heard int64) bool {
+	saved, err := os.ReadFile(filepath.Join(b.dir, "county", "heard.json"))
+	if errors.Is(err, fs.ErrNotExist) {
+		return false
+	}
+	type line struct {
+		Lost  bool
+		Heard time.Time
+	}
+	var lines []line
+	succeed(t, errors.Join(err, json.Unmarshal(saved, &lines)))
+	return slices.ContainsFunc(lines, func(l line) bool { return l.Lost && l.Heard.UnixMilli() == heard })
+}
+
 //test:long
 func TestCountyRemembersASilentBox(t *testing.T) {
 	t.Parallel()
@@ -24,8 +44,8 @@ func TestCountyRemembersASilentBox(t *testing.T) {
 	until(t, "the township does not report", func() bool { return boxOf(t, county, townA).Vitals != nil })
 	town.stop(t)
 	until(t, "the line stays", func() bool { return boxOf(t, county, townA).Route == "lost" })
-	time.Sleep(3 * time.Second) // The county looks at its lines once a second.
 	before := boxOf(t, county, townA)
+	until(t, "the county does not note the silence", func() bool { return county.notedSilence(t, before.Heard) })
 	for range 2 {
 		county.stop(t)
 		county.start(t)

@@ -11,6 +11,8 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -93,8 +95,8 @@ func TestCountyReviewsAPetitionOverACutLine(t *testing.T) {
 	t.Parallel()
 	a := newAppeal(t, envelope.Level)
 	converge(t, time.Minute, a.county, a.town)
-	if a.decide("decide_review") == nil {
-		t.Fatal("the county decides before it was asked")
+	if err := a.decide("decide_review"); !errors.Is(err, errs.ErrNotFound) {
+		t.Fatalf("the county decides before it was asked: %v", err)
 	}
 	a.town.line.set(true)
 	if page := a.says(a.town, a.officer, "还没有报诸暨市复查"); page.Next.Step != "refer_review" {
@@ -112,8 +114,8 @@ func TestCountyReviewsAPetitionOverACutLine(t *testing.T) {
 		t.Fatal(err)
 	}
 	a.printed(a.county, a.reviewer, "review", "楼金花", "予以支持", "应当补发", "诸暨市人民政府（印章）")
-	if a.decide("decide_review") == nil {
-		t.Error("the county decides twice")
+	if err := a.decide("decide_review"); !fixture.RefusedAs(err, "step: not_reviewer") {
+		t.Errorf("the county decides twice: %v", err)
 	}
 	if page := a.reaches("reviewed"); page.Fields["review_organ"].V != "诸暨市人民政府" || page.Fields["review_text"].V != "应当补发" ||
 		page.Next.Step != "serve" {
@@ -122,8 +124,8 @@ func TestCountyReviewsAPetitionOverACutLine(t *testing.T) {
 	a.step("request_rereview", nil)
 	a.says(a.town, a.officer, "由上一级机关复核")
 	converge(t, time.Minute, a.county, a.town)
-	if a.decide("decide_rereview") == nil {
-		t.Error("the county reviews its own review")
+	if err := a.decide("decide_rereview"); !fixture.RefusedAs(err, "step: own_review") {
+		t.Errorf("the county reviews its own review: %v", err)
 	}
 	a.step("rereview", map[string]any{"rereview_organ": "绍兴市人民政府", "rereview_decision": "support", "rereview_text": "维持"})
 	a.step("close", map[string]any{"close_reason": "final"})

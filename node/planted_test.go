@@ -210,16 +210,12 @@ func inClear(t *testing.T, dir string) (places []string) {
 // expectLeft waits until a search finds exactly the wanted places.
 func expectLeft(t *testing.T, search func() map[string][]string, want map[string][]string) {
 	t.Helper()
-	for end := time.Now().Add(patience); ; time.Sleep(100 * time.Millisecond) {
-		got := search()
+	var got map[string][]string
+	until(t, fmt.Sprintf("the person is not left in just %q", want), func() bool {
+		got = search()
 		maps.DeleteFunc(got, func(_ string, found []string) bool { return len(found) == 0 })
-		if maps.EqualFunc(got, want, slices.Equal) {
-			return
-		}
-		if time.Now().After(end) {
-			t.Fatalf("the person is in\n%q\nwant\n%q", got, want)
-		}
-	}
+		return maps.EqualFunc(got, want, slices.Equal)
+	}, &got)
 }
 
 // A person is in ten matters of two townships at rules level 2, and asks both to see and then to erase their data.

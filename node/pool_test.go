@@ -15,6 +15,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/feature/archive"
 	"github.com/fengqiao/fengqiao/node/internal/feature/registers"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -144,15 +146,16 @@ func TestMediatorBorrowsAnotherTownshipsFile(t *testing.T) {
 
 	refused, err := p.ask(hits[0].Row.ID)
 	p.must(err)
-	if _, err := p.ask(hits[0].Row.ID); err == nil {
-		t.Error("one file is asked for twice at once")
+	if _, err := p.ask(hits[0].Row.ID); !errors.Is(err, errs.ErrState) {
+		t.Errorf("one file is asked for twice at once: %v", err)
 	}
 	p.settle()
 	if asked := p.state(p.owner, p.justice).Requests; len(asked) != 1 || !asked[0].Decides || asked[0].Purpose != "办同类案件" {
 		t.Fatalf("the owner has %+v", asked)
 	}
-	if err := p.owner.Box.Call(t.Context(), p.justice, "decideFileRequest", refused, archive.FileDecision{}, nil); err == nil {
-		t.Error("a request is refused without a reason")
+	err = p.owner.Box.Call(t.Context(), p.justice, "decideFileRequest", refused, archive.FileDecision{}, nil)
+	if !fixture.RefusedAs(err, "reason: required") {
+		t.Errorf("a request is refused without a reason: %v", err)
 	}
 	neighbour := p.other.person(t, "sifa2", domain.Grant{Role: domain.RoleJusticeOfficer, Organisation: townB})
 	err = p.other.Box.Call(t.Context(), neighbour, "decideFileRequest", refused, archive.FileDecision{Lend: true}, nil)
@@ -341,16 +344,16 @@ func TestPrivateDigestWaitsForItsRelease(t *testing.T) {
 			t.Fatalf("the page shows %+v", page.HeldDigest)
 		}
 		forged := service.Input{Note: page.HeldDigest.Seen, Inputs: map[string]any{"relation": records.MarkDigestRead}}
-		if _, err := p.owner.Box.Step(t.Context(), p.justice, id, "note", "", forged); err == nil {
-			t.Error("an ordinary note releases the digest")
+		if _, err := p.owner.Box.Step(t.Context(), p.justice, id, "note", "", forged); !fixture.RefusedAs(err, "relation: own_route") {
+			t.Errorf("an ordinary note releases the digest: %v", err)
 		}
 		p.must(release(page.HeldDigest.Seen))
 		isFound("抑郁症", true)
 
 		correct(id, map[string]any{"facts": "陈水根因漏水患上抑郁症，曾经住院。"})
 		isFound("抑郁症", false)
-		if release(page.HeldDigest.Seen) == nil {
-			t.Error("a text is released that nobody read")
+		if err := release(page.HeldDigest.Seen); !errors.As(err, new(*errs.Changed)) {
+			t.Errorf("a text is released that nobody read: %v", err)
 		}
 		correct(other, map[string]any{"type": "0103"})
 		isFound("滴水檐", false)

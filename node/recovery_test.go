@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -26,7 +27,7 @@ func (b *countyBox) again(t *testing.T) {
 	select {
 	case err := <-b.failed:
 		t.Log("the process ended:", err)
-	case <-time.After(patience):
+	case <-time.After(fixture.Patience):
 		t.Fatal("the box does not begin anew")
 	}
 	b.stop(t)
@@ -48,9 +49,7 @@ func TestI22MajorityIsLostForGood(t *testing.T) {
 	old, code := printed(t, county), printed(t, county)
 	records := []*domain.Record{a.report(t, "之前"), b.report(t, "之前")}
 	converge(t, time.Minute, county, a, b)
-	if _, err := a.County().Recover(ctx, code, true); err == nil {
-		t.Fatal("a county that can agree is recovered")
-	}
+	refused(t, "agrees", second(a.County().Recover(ctx, code, true)))
 	for _, box := range []*countyBox{county, a, b} { // the county's box dials too
 		box.line.set(true)
 	}
@@ -141,7 +140,7 @@ func TestI22TwoOperatorsRecoverAtOnce(t *testing.T) {
 		b.failed <- err
 		b.again(t)
 		records = append(records, b.report(t, "并过去以后"))
-	case <-time.After(patience):
+	case <-time.After(fixture.Patience):
 		t.Fatal("none of the two moves over")
 	}
 	converge(t, time.Minute, a, b)

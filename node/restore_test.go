@@ -22,6 +22,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -191,7 +192,8 @@ func TestTrialCopyContactsNobody(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := trial.Box.Features.Citizens.ConnectWindow(t.Context(), trial.Box.Technician(), invitation); err == nil || calls.Load() > 0 {
+	err = trial.Box.Features.Citizens.ConnectWindow(t.Context(), trial.Box.Technician(), invitation)
+	if !fixture.RefusedAs(err, "trial_copy") || calls.Load() > 0 {
 		t.Errorf("the window: %v, %d calls", err, calls.Load())
 	}
 }

@@ -23,6 +23,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/internal/core/files"
 	"github.com/fengqiao/fengqiao/node/internal/feature/scans"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/ocr"
 	"github.com/fengqiao/fengqiao/node/internal/lib/pdf"
 	"github.com/fengqiao/fengqiao/node/internal/lib/sample"
@@ -138,8 +139,8 @@ func TestScansAreSearched(t *testing.T) {
 			}
 			if may {
 				names = append(names, who)
-			} else if page, err := show(who, "南宫"); err == nil || page.Text != "" {
-				t.Errorf("%s is shown the page", who)
+			} else if page, err := show(who, "南宫"); !errors.Is(err, errs.ErrNotFound) || page.Text != "" {
+				t.Errorf("%s is shown the page: %v", who, err)
 			}
 			for what, known := range knows {
 				if known != may {

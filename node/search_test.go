@@ -3,6 +3,7 @@ package node_test
 import (
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -124,20 +125,16 @@ func (w *town) report(who, kind string, fields map[string]any) *domain.Record {
 	return r
 }
 
-func (w *town) search(who string, q service.SearchQuery) api.SearchResult {
+func (w *town) search(who string, q service.SearchQuery) (out api.SearchResult) {
 	w.t.Helper()
-	for end := time.Now().Add(time.Minute); ; { // a busy machine's index may need more than one wait
-		out, err := w.node.Box.Search(w.t.Context(), w.people[who], q)
-		if err != nil {
+	until(w.t, "the index stays behind for "+q.Text, func() bool { // A busy machine's index may need more than one wait.
+		var err error
+		if out, err = w.node.Box.Search(w.t.Context(), w.people[who], q); err != nil {
 			w.t.Fatalf("%q by %s: %v", q.Text, who, err)
 		}
-		if out.IndexedTo >= out.Head && !out.Partial {
-			return out
-		}
-		if time.Now().After(end) {
-			w.t.Fatalf("%q: the index stands at %d of %d; out of time: %t", q.Text, out.IndexedTo, out.Head, out.Partial)
-		}
-	}
+		return out.IndexedTo >= out.Head && !out.Partial
+	}, &out)
+	return out
 }
 
 func found(out api.SearchResult) []string {
@@ -304,7 +301,7 @@ func TestSearchFollows(t *testing.T) {
 	t.Parallel()
 	w := newTown(t)
 	r := w.report("duty", "event", map[string]any{"title": "河道垃圾", "type": "01", "village": villageA, "content": "桥下堆放"})
-	time.Sleep(2 * time.Millisecond) // a later time of creation
+	w.clock.ahead.Add(1) // a later time of creation
 	other := w.report("duty", "event", map[string]any{"title": "河道淤塞", "type": "01", "village": villageB})
 	if out := w.search("duty", service.SearchQuery{Text: "河道"}); out.Total != 2 || !out.Exact {
 		t.Fatalf("%d found", out.Total)
@@ -381,9 +378,10 @@ func TestSearchOfAttachments(t *testing.T) {
 		t.Fatal(err)
 	}
 	var out api.SearchResult
-	for end := time.Now().Add(time.Minute); out.Total == 0 && time.Now().Before(end); time.Sleep(5 * time.Millisecond) {
+	until(t, "the text of the file is not found", func() bool {
 		out = w.search("duty", service.SearchQuery{Text: "屋檐滴水"})
-	}
+		return out.Total > 0
+	})
 	if out.Total != 1 || out.Items[0].Snippets[0].Field != "谈话笔录.txt" || strings.Contains(fmt.Sprint(out.Items), phone) {
 		t.Fatalf("%+v", out)
 	}
@@ -422,11 +420,7 @@ func TestSearchOfAttachments(t *testing.T) {
 		}
 		return n
 	}
-	for end := time.Now().Add(time.Minute); left() > 0; time.Sleep(5 * time.Millisecond) {
-		if time.Now().After(end) {
-			t.Fatal("the text of an erased record is still there")
-		}
-	}
+	until(t, "the text of an erased record is still there", func() bool { return left() == 0 })
 }
 
 // TestRenamedVillageIsFound by its new name soon, by the former one still,
@@ -441,15 +435,10 @@ func TestRenamedVillageIsFound(t *testing.T) {
 		[]service.Division{{Code: villageA, Name: "杜黄新村", Level: domain.LevelVillage, Parent: township}}); err != nil {
 		t.Fatal(err)
 	}
-	named := func(word string) []string {
+	named := func(word string) (ids []string) {
 		t.Helper()
-		for range 500 {
-			if ids := found(w.search("duty", service.SearchQuery{Text: word})); len(ids) > 0 {
-				return ids
-			}
-			time.Sleep(10 * time.Millisecond)
-		}
-		return nil
+		until(t, "nothing is found by "+word, func() bool { ids = found(w.search("duty", service.SearchQuery{Text: word})); return len(ids) > 0 })
+		return ids
 	}
 	for _, word := range []string{"杜黄新村", "枫源村"} {
 		if ids := named(word); len(ids) != 1 || ids[0] != here.ID.String() {
@@ -651,27 +640,26 @@ func TestSearchRebuilds(t *testing.T) {
 	}
 	whole := func(what string) {
 		t.Helper()
-		for end := time.Now().Add(time.Minute); ; time.Sleep(5 * time.Millisecond) {
-			out, err := w.node.Box.Search(t.Context(), w.people["duty"], service.SearchQuery{Text: "路灯"})
-			if err != nil {
+		var out api.SearchResult
+		until(t, what+": not all are found", func() bool {
+			var err error
+			if out, err = w.node.Box.Search(t.Context(), w.people["duty"], service.SearchQuery{Text: "路灯"}); err != nil {
 				t.Fatalf("%s: %v", what, err)
 			}
 			if out.Total > 30 || out.Rebuilding == (out.Percent == 100) {
 				t.Fatalf("%s: %+v", what, out)
 			}
-			if out.Total == 30 && !out.Rebuilding {
-				return
-			}
-			if time.Now().After(end) {
-				t.Fatalf("%s: %d found, %d %%", what, out.Total, out.Percent)
-			}
-		}
+			return out.Total == 30 && !out.Rebuilding
+		}, &out)
 	}
 	whole("at first")
+	// The old index answers until the new one takes its place. Only that removes a file from the old one's directory.
+	mark := filepath.Join(w.dir, "index", "old")
+	succeed(t, os.WriteFile(mark, nil, 0o600))
 	if err := assembly.Of(w.node.Box).System.Search.RebuildIndex(w.people["duty"]); err != nil {
 		t.Fatal(err)
 	}
-	time.Sleep(600 * time.Millisecond) // Follow looks twice a second
+	until(t, "the old index stays", func() bool { return errors.Is(second(os.Stat(mark)), fs.ErrNotExist) })
 	whole("rebuilt")
 	w.close()
 	if err := os.RemoveAll(filepath.Join(w.dir, "index")); err != nil {

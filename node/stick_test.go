@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -46,8 +47,8 @@ func TestWindowByStick(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if _, err := node.WindowStick(ctx, w.dir, w.boxes, filepath.Join(stick, "none")); err == nil {
-		t.Error("messages are written to a stick that is not there")
+	if _, err := node.WindowStick(ctx, w.dir, w.boxes, filepath.Join(stick, "none")); !errors.Is(err, fs.ErrNotExist) {
+		t.Errorf("messages are written to a stick that is not there: %v", err)
 	}
 	text, err := node.InviteToWindow(w.dir, townA, w.boxes, "http://"+w.people)
 	if err != nil {
@@ -92,7 +93,8 @@ func TestWindowByStick(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	time.Sleep(2 * time.Millisecond) // two files are told apart by when they were written
+	written := time.Now().UnixMilli() // Two files are told apart by the machine's time of writing.
+	until(t, "time stands still", func() bool { return time.Now().UnixMilli() > written })
 	box.acceptAll(t)
 	box.backUpAndKeep(t)
 	answer()

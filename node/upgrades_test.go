@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strconv"
 	"testing"
+	"time"
 
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
@@ -41,7 +42,7 @@ func TestUpgradeTravelsToATownship(t *testing.T) {
 		check(err)
 	}
 	federate(t, county, town)
-	converge(t, patience, county, town)
+	converge(t, time.Minute, county, town)
 	check(town.Box.NoteBackup("just now"))
 
 	var file bytes.Buffer

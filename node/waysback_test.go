@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"crypto/rand"
 	"encoding/json"
+	"fmt"
 	"io"
 	"log/slog"
 	"net"
@@ -79,6 +80,15 @@ func (b *countyBox) warns(t *testing.T, words string) bool {
 		slices.ContainsFunc(b.Box.Readiness("zh"), func(c api.Check) bool { return !c.OK && strings.Contains(c.Text, words) })
 }
 
+// problemOf gives the status of an answer, and behind it the code of a refusal.
+func problemOf(w *httptest.ResponseRecorder) string {
+	var p api.Problem
+	if w.Code < 400 || json.Unmarshal(w.Body.Bytes(), &p) != nil {
+		return fmt.Sprint(w.Code)
+	}
+	return fmt.Sprint(w.Code, " ", p.Code)
+}
+
 // TestCountyWithoutRecoveryCode: it is told so, gets its sheets on the page, and hears whom they do not cover.
 //
 //test:long
@@ -90,8 +100,8 @@ func TestCountyWithoutRecoveryCode(t *testing.T) {
 	if !county.warns(t, "county code") || !a.warns(t, "county code") {
 		t.Error("nobody is told that there is no code")
 	}
-	if w := a.browser(t, domain.RoleSystemAdmin).do("POST", "/county/code", struct{}{}, nil); w.Code < 400 {
-		t.Error("a township makes the county's code")
+	if w := a.browser(t, domain.RoleSystemAdmin).do("POST", "/county/code", struct{}{}, nil); problemOf(w) != "409 no_authority" {
+		t.Errorf("a township makes the county's code: %s", problemOf(w))
 	}
 	a.stop(t)
 	admin := county.browser(t, domain.RoleSystemAdmin)
@@ -103,12 +113,13 @@ func TestCountyWithoutRecoveryCode(t *testing.T) {
 	a.start(t)
 	until(t, "the red line stays", func() bool { return len(status(t, county).RecoveryProblems)+len(status(t, a).RecoveryProblems) == 0 })
 
-	for user, want := range map[string]int{"": 403, domain.RoleSystemAdmin: 403, domain.RoleSecurityAdmin: 201} {
+	for user, want := range map[string]string{"": "403 countersign", domain.RoleSystemAdmin: "403 countersign",
+		domain.RoleSecurityAdmin: "201"} {
 		var in api.CountyCodeRequest
 		if user != "" {
 			in.Countersign = &api.Credentials{Username: user, Password: fixture.Password}
 		}
-		if w := admin.do("POST", "/county/code", in, nil); w.Code != want {
+		if w := admin.do("POST", "/county/code", in, nil); problemOf(w) != want {
 			t.Errorf("a new code with the consent of %q: %d, want %d", user, w.Code, want)
 		}
 	}

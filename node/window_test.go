@@ -27,6 +27,8 @@ import (
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/host/window"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -34,7 +36,13 @@ import (
 type publicWindow struct {
 	dir, people, boxes string
 	stop               func()
+	ahead              atomic.Int64 // of its clock, as a time.Duration
 }
+
+func (w *publicWindow) now() time.Time { return time.Now().Add(time.Duration(w.ahead.Load())) }
+
+// fillIn lets the time pass that a person needs for a form. One that is sent sooner is refused.
+func (w *publicWindow) fillIn() { w.ahead.Add(int64(2 * time.Second)) }
 
 func (w *publicWindow) start(t *testing.T) {
 	t.Helper()
@@ -50,8 +58,8 @@ func (w *publicWindow) start(t *testing.T) {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
-	o := node.WindowOptions{Dir: w.dir, Log: slog.New(slog.DiscardHandler), People: listen(&w.people), Boxes: listen(&w.boxes)}
-	go func() { ended <- node.ServeWindow(ctx, o) }()
+	o := window.Options{Dir: w.dir, Log: slog.New(slog.DiscardHandler), People: listen(&w.people), Boxes: listen(&w.boxes)}
+	go func() { ended <- window.ServeWithClock(ctx, o, w.now) }()
 	w.stop = func() {
 		cancel()
 		if err := <-ended; err != nil && !errors.Is(err, context.DeadlineExceeded) {
@@ -94,6 +102,7 @@ func (w *publicWindow) report(t *testing.T, org, text string) (receipt map[strin
 	at := "http://" + w.people + "/" + org + "/send"
 	fields := map[string]string{"text": text, "wish": "hazard"}
 	until(t, "the window has no form", func() bool { fields["form"] = ticketOf(t, at); return fields["form"] != "" })
+	w.fillIn()
 	until(t, "the window takes no form", func() bool { return sent(t, at, fields) })
 	page, _ := answered(t, at, fields) // a bad line sends it twice
 	receipt = map[string]string{}
@@ -338,7 +347,7 @@ func TestFaultManyReports(t *testing.T) {
 	for i := range tickets {
 		until(t, "the window has no form", func() bool { tickets[i] = ticketOf(t, at); return tickets[i] != "" })
 	}
-	time.Sleep(2 * time.Second) // a form that is sent sooner is no person's
+	w.fillIn()
 	var all sync.WaitGroup
 	var failed atomic.Int64
 	for worker := range 16 {
@@ -456,14 +465,14 @@ func TestPublishedByTwo(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := box.Box.Step(ctx, leader, r.ID, "publish", "", service.Input{}); err == nil {
-		t.Error("published though nobody asked for it")
+	if _, err := box.Box.Step(ctx, leader, r.ID, "publish", "", service.Input{}); !fixture.RefusedAs(err, "not_asked") {
+		t.Errorf("published though nobody asked for it: %v", err)
 	}
 	if _, err := box.Box.Step(ctx, box.duty, r.ID, "ask_public", "", service.Input{Fields: map[string]any{"stage": "plan"}}); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := box.Box.Step(ctx, box.duty, r.ID, "publish", "", service.Input{}); err == nil {
-		t.Error("one person alone publishes")
+	if _, err := box.Box.Step(ctx, box.duty, r.ID, "publish", "", service.Input{}); !fixture.RefusedAs(err, "another_person") {
+		t.Errorf("one person alone publishes: %v", err)
 	}
 	if _, err := box.Box.Step(ctx, leader, r.ID, "publish", "", service.Input{}); err != nil {
 		t.Fatal(err)

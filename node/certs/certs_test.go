@@ -77,7 +77,7 @@ func TestBrowserTrustsIt(t *testing.T) {
 	for name, want := range map[string]bool{"127.0.0.1": true, "localhost": true, "box.local": true, "zz-box": true, "other.lan": false,
 		"8.8.8.8": false} {
 		c, err := tls.Dial("tcp", l.Addr().String(), &tls.Config{RootCAs: roots, ServerName: name, NextProtos: []string{"h2"}})
-		if (err == nil) != want {
+		if want && err != nil || !want && !errors.As(err, new(x509.HostnameError)) {
 			t.Errorf("%s: %v", name, err)
 		}
 		if err == nil {
@@ -87,8 +87,8 @@ func TestBrowserTrustsIt(t *testing.T) {
 			c.Close()
 		}
 	}
-	if _, err := tls.Dial("tcp", l.Addr().String(), &tls.Config{ServerName: "localhost"}); err == nil {
-		t.Error("trusted without its root")
+	if _, err := tls.Dial("tcp", l.Addr().String(), &tls.Config{ServerName: "localhost"}); !errors.As(err, new(x509.UnknownAuthorityError)) {
+		t.Errorf("trusted without its root: %v", err)
 	}
 }
 
@@ -109,8 +109,9 @@ func TestStolenKeyVouchesForNobodyElse(t *testing.T) {
 		"www.example.com": must(t, a, []string{"www.example.com"}, nil),
 		"8.8.8.8":         must(t, a, nil, []net.IP{net.ParseIP("8.8.8.8")}),
 	} {
-		if trusted(t, a.Root(), c, name, time.Now()) == nil {
-			t.Errorf("%s: trusted", name)
+		err := trusted(t, a.Root(), c, name, time.Now())
+		if invalid, _ := errors.AsType[x509.CertificateInvalidError](err); invalid.Reason != x509.CANotAuthorizedForThisName {
+			t.Errorf("%s: trusted: %v", name, err)
 		}
 	}
 }

@@ -2,6 +2,7 @@ package link
 
 import (
 	"crypto/tls"
+	"errors"
 	"io"
 	"net"
 	"testing"
@@ -132,8 +133,8 @@ func TestHubCannotSpeakForAnother(t *testing.T) {
 				w.setMember(3, nil)
 				a := w.box(2, "", append(county("county:1"), Target{Origin: originOf(3)}), nil)
 				time.Sleep(time.Second)
-				if _, err := a.Open(t.Context(), originOf(3), "echo"); err == nil {
-					t.Fatal("the hub spoke as another box")
+				if _, err := a.Open(t.Context(), originOf(3), "echo"); !errors.Is(err, pki.NoRoute) {
+					t.Fatalf("the hub spoke as another box: %v", err)
 				}
 				if b := <-heard; len(b) > 0 {
 					t.Fatalf("the township told it %q", b)
@@ -230,8 +231,8 @@ func TestJoinIsNotServedThroughAHub(t *testing.T) {
 		noError(t, err)
 		s, err := a.direct(originOf(1)).open(a.self, spliceService+Addr(originOf(3)).String())
 		noError(t, err)
-		if _, err := pki.Join(t.Context(), s, token, keyOf(4), nil); err == nil {
-			t.Fatal("joined through a hub")
+		if _, err := pki.Join(t.Context(), s, token, keyOf(4), nil); !errors.Is(err, io.EOF) {
+			t.Fatalf("joined through a hub: %v", err)
 		}
 	})
 }

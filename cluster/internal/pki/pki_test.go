@@ -9,6 +9,8 @@ import (
 	"encoding/hex"
 	"errors"
 	"flag"
+	"fmt"
+	"io/fs"
 	"log/slog"
 	"net"
 	"os"
@@ -72,8 +74,8 @@ func TestAuthorityIsKeptUnderTheBoxKey(t *testing.T) {
 	is(t, err, ErrDamaged)
 	_, err = OpenAuthority(t.TempDir(), boxes)
 	is(t, err, ErrNone)
-	if _, err := CreateAuthority(dir, boxes, cluster, today); err == nil {
-		t.Fatal("a second authority replaced the first")
+	if _, err := CreateAuthority(dir, boxes, cluster, today); !errors.Is(err, fs.ErrExist) {
+		t.Fatalf("a second authority replaced the first: %v", err)
 	}
 	path := filepath.Join(dir, authorityFile)
 	whole := must(os.ReadFile(path))(t)
@@ -535,8 +537,8 @@ func TestRenewalServerAsksForTheAuthority(t *testing.T) {
 	conn := tls.Client(c.dial(t, RenewProtocol), config)
 	defer conn.Close()
 	var a answer
-	if err := errors.Join(conn.Handshake(), Receive(conn, &a, maxAnswer)); err == nil {
-		t.Fatalf("answered %+v", a)
+	if err := errors.Join(conn.Handshake(), Receive(conn, &a, maxAnswer)); !strings.Contains(fmt.Sprint(err), "bad certificate") {
+		t.Fatalf("answered %+v: %v", a, err)
 	}
 }
 

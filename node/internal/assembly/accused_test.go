@@ -13,7 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
-	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 // accusation is a matter that somebody brought against others.
@@ -97,19 +97,13 @@ func TestNobodyIsNamedBeforeTheAccused(t *testing.T) {
 			in.Inputs = nil
 		}
 		_, err := b.Step(context.Background(), b.people["petition"], r.ID, c.step, "", in)
-		if c.refused != refusedFor(err, "assigned") || !c.refused && err != nil {
+		if c.refused != fixture.RefusedAs(err, "assigned: not_asked") || !c.refused && err != nil {
 			t.Errorf("%s: %v", c.step, err)
 		}
 		if sees := b.whoSees(r.ID); !slices.Equal(sees, c.sees) {
 			t.Errorf("after %s it is seen by %v, want %v", c.step, sees, c.sees)
 		}
 	}
-}
-
-// refusedFor reports whether a step was refused with a sentence at a field.
-func refusedFor(err error, path string) bool {
-	var wrong *errs.InputError
-	return errors.As(err, &wrong) && slices.ContainsFunc(wrong.Fields, func(f errs.FieldError) bool { return f.Path == path })
 }
 
 // TestNobodyHandsAnAccusationToTheAccused: whatever the step.
@@ -142,29 +136,30 @@ func TestNobodyHandsAnAccusationToTheAccused(t *testing.T) {
 	for _, c := range []struct {
 		who, step string
 		in        matter.Input
-		path      string // "" where it is done
+		refusal   string // "" where it is done
 	}{
 		{"petition", "transfer",
-			matter.Input{Inputs: map[string]any{"to": station}, Fields: map[string]any{"assigned": []any{me, b.who("station")}}}, "to"},
-		{"petition", "transfer", matter.Input{Inputs: map[string]any{"to": village}}, "assigned"},
+			matter.Input{Inputs: map[string]any{"to": station}, Fields: map[string]any{"assigned": []any{me, b.who("station")}}}, "to: accused"},
+		{"petition", "transfer", matter.Input{Inputs: map[string]any{"to": village}}, "assigned: nobody_there"},
 		{"petition", "transfer", matter.Input{Inputs: map[string]any{"to": village}, Fields: map[string]any{"assigned": []any{me, him}}},
-			"assigned"},
-		{"petition", "name", matter.Input{Fields: map[string]any{"assigned": []any{me, b.who("station")}}}, "assigned"},
-		{"petition", "name", matter.Input{Fields: map[string]any{"assigned": []any{}}}, "assigned"},
-		{"petition", "name", matter.Input{Fields: map[string]any{"accused": ""}}, "accused"},
-		{"petition", "name", matter.Input{Fields: map[string]any{"accused": []any{me}, "assigned": []any{me}}}, "assigned"},
+			"assigned: accused"},
+		{"petition", "name", matter.Input{Fields: map[string]any{"assigned": []any{me, b.who("station")}}}, "assigned: accused"},
+		{"petition", "name", matter.Input{Fields: map[string]any{"assigned": []any{}}}, "assigned: required"},
+		{"petition", "name", matter.Input{Fields: map[string]any{"accused": ""}}, "accused: accused"},
+		{"petition", "name", matter.Input{Fields: map[string]any{"accused": []any{me}, "assigned": []any{me}}}, "assigned: accused"},
 		{"petition", "amend", matter.Input{Fields: map[string]any{"assigned": []any{him}}, Inputs: map[string]any{"reason": "typo"}},
-			"assigned"},
+			"assigned: accused"},
 		{"petition", "amend", matter.Input{Fields: map[string]any{"responsible": []any{him}}, Inputs: map[string]any{"reason": "typo"}},
-			"responsible"},
-		{"petition", "amend", matter.Input{Fields: map[string]any{"class": "claim"}, Inputs: map[string]any{"reason": "typo"}}, "accused"},
-		{"petition", "copy", matter.Input{Inputs: map[string]any{"targets": []any{station}}}, "targets"},
-		{"petition", "offer", matter.Input{Inputs: map[string]any{"to": other, "reason": "place"}}, "assigned"},
-		{"petition", "merge_into", matter.Input{Inputs: map[string]any{"record": plain.ID.String(), "reason": "same_matter"}}, "record"},
+			"responsible: not_named"},
+		{"petition", "amend", matter.Input{Fields: map[string]any{"class": "claim"}, Inputs: map[string]any{"reason": "typo"}},
+			"accused: accused"},
+		{"petition", "copy", matter.Input{Inputs: map[string]any{"targets": []any{station}}}, "targets: accused"},
+		{"petition", "offer", matter.Input{Inputs: map[string]any{"to": other, "reason": "place"}}, "assigned: nobody_there"},
+		{"petition", "merge_into", matter.Input{Inputs: map[string]any{"record": plain.ID.String(), "reason": "same_matter"}}, "record: accused"},
 		{"petition", "transfer",
 			matter.Input{Inputs: map[string]any{"to": village}, Fields: map[string]any{"assigned": []any{me, b.who("cadre")}}}, ""},
-		{"duty", "dispatch", matter.Input{Inputs: map[string]any{"to": station}}, "to"},
-		{"duty", "assist", matter.Input{Inputs: map[string]any{"targets": []any{village}}}, "targets"},
+		{"duty", "dispatch", matter.Input{Inputs: map[string]any{"to": station}}, "to: accused"},
+		{"duty", "assist", matter.Input{Inputs: map[string]any{"targets": []any{village}}}, "targets: accused"},
 		{"duty", "dispatch", matter.Input{Inputs: map[string]any{"to": village},
 			Fields: map[string]any{"assigned": []any{b.who("duty"), b.who("cadre")}}}, ""},
 	} {
@@ -173,8 +168,8 @@ func TestNobodyHandsAnAccusationToTheAccused(t *testing.T) {
 			r = event
 		}
 		_, err := b.Step(ctx, b.people[c.who], r.ID, c.step, "", c.in)
-		if c.path == "" && err != nil || c.path != "" && !refusedFor(err, c.path) {
-			t.Errorf("%s %v: %v, want it refused at %q", c.step, c.in, err, c.path)
+		if c.refusal == "" && err != nil || c.refusal != "" && !fixture.RefusedAs(err, c.refusal) {
+			t.Errorf("%s %v: %v, want %q", c.step, c.in, err, c.refusal)
 		}
 	}
 	if sees := b.whoSees(petition.ID); !slices.Equal(sees, []string{"cadre", "petition"}) {
@@ -344,7 +339,7 @@ func TestAccusationGoesPastTheAccused(t *testing.T) {
 			return err
 		}
 		err = to("own")
-		if c.own && err != nil || !c.own && !refusedFor(err, "forwarded_to") {
+		if c.own && err != nil || !c.own && !fixture.RefusedAs(err, "forwarded_to: accused") {
 			t.Errorf("%s: to its own level: %v", name, err)
 		}
 		if !c.own && to("above") != nil {

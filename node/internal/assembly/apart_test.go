@@ -53,8 +53,8 @@ func TestAccountsKeptApart(t *testing.T) {
 	c.seat(township, a, 3)
 	c.heal()
 	for _, b := range []*testBox{a, countyBox} {
-		if err := signs(b, "ended", "correct-horse-ended"); err == nil {
-			t.Error("whom one box shut out signs in")
+		if err := signs(b, "ended", "correct-horse-ended"); !errors.Is(err, errs.ErrDisabled) {
+			t.Errorf("whom one box shut out signs in: %v", err)
 		}
 	}
 	if err := signs(a, "wang", "correct-horse-wang"); err != nil {

@@ -20,6 +20,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 // carriage is the way to the attachments of the other boxes of a test.
@@ -153,9 +154,9 @@ func (b *testBox) file(who string, r *domain.Record, f domain.File) api.File {
 // travel in goroutines of their own and are retried by the machine's clock.
 func (c *county) comes(what string, done func() bool) {
 	c.t.Helper()
-	for end := time.Now().Add(time.Minute); !done(); time.Sleep(20 * time.Millisecond) {
-		if time.Now().After(end) {
-			c.t.Fatal(what)
+	fixture.Until(c.t, what, func() bool {
+		if done() {
+			return true
 		}
 		for _, b := range c.boxes {
 			if b.Box != nil {
@@ -164,7 +165,8 @@ func (c *county) comes(what string, done func() bool) {
 				b.idle()
 			}
 		}
-	}
+		return false
+	})
 }
 
 func (b *testBox) read(who string, r *domain.Record, f domain.File) ([]byte, error) {

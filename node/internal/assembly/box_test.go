@@ -154,9 +154,7 @@ func (b *testBox) openAs(o ledger.Options) {
 func (b *testBox) idle() {
 	b.t.Helper()
 	// On a busy machine one transaction can take longer than a reader waits for it.
-	for end := time.Now().Add(time.Minute); time.Now().Before(end) && errors.Is(b.Settled(context.Background()), errs.ErrBehind); {
-		b.t.Log("the store is catching up")
-	}
+	fixture.Until(b.t, "the store stays behind", func() bool { return !errors.Is(b.Settled(context.Background()), errs.ErrBehind) })
 	if err := b.Added.Jobs.RunUntilIdle(context.Background()); err != nil {
 		b.t.Fatal(err)
 	}
@@ -263,15 +261,10 @@ func TestLostStoreIsRebuilt(t *testing.T) {
 	}
 	b.open()
 	b.check()
-	for range 500 { // it goes once the carrier is through
-		if _, err = os.Stat(file + ".old"); err != nil {
-			break
-		}
-		time.Sleep(10 * time.Millisecond)
-	}
-	if !errors.Is(err, fs.ErrNotExist) {
-		t.Fatalf("the store that was set aside is still there (%v)", err)
-	}
+	fixture.Until(t, "the store that was set aside is still there", func() bool { // It goes once the carrier is through.
+		_, err := os.Stat(file + ".old")
+		return errors.Is(err, fs.ErrNotExist)
+	})
 	again, err := b.Store.Digest()
 	if err != nil || string(again) != string(digest) {
 		t.Fatalf("the rebuilt store differs (%v)", err)
@@ -351,8 +344,9 @@ func TestBadInputIsNamed(t *testing.T) {
 		}
 	}
 	future := map[string]any{"title": "事", "type": "01", "village": village, "occurred_at": b.clock.now.Load() + 3*86400_000}
-	if _, err := b.Create(context.Background(), b.people["duty"], "event", "", matter.Input{Fields: future}); err == nil {
-		t.Error("a date in the future was accepted")
+	_, err := b.Create(context.Background(), b.people["duty"], "event", "", matter.Input{Fields: future})
+	if !fixture.RefusedAs(err, "occurred_at: in_future") {
+		t.Errorf("a date in the future was accepted: %v", err)
 	}
 }
 

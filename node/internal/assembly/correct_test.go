@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 // TestClosedMatterIsCorrected by those who worked on it, with a reason; the value
@@ -79,14 +80,17 @@ func TestClosedMatterIsCorrected(t *testing.T) {
 			t.Errorf("%s: %v\n%s", paper, err, page)
 		}
 	}
-	for name, c := range map[string]struct {
-		who string
-		in  matter.Input
-	}{"no reason": {"duty", matter.Input{Fields: map[string]any{"type": "01"}}}, "nothing": {"duty", matter.Input{Inputs: in.Inputs}},
-		"not theirs": {"grid", in}, "no such field": {"duty", matter.Input{Fields: map[string]any{"x": 1}, Inputs: in.Inputs}}} {
-		if _, err := b.Step(ctx, b.people[c.who], r.ID, matter.StepCorrect, "", c.in); err == nil {
-			t.Errorf("%s: taken", name)
+	for refusal, wrong := range map[string]matter.Input{
+		"reason: required": {Fields: map[string]any{"type": "01"}},
+		"fields: nothing":  {Inputs: in.Inputs},
+		"x: unknown_field": {Fields: map[string]any{"x": 1}, Inputs: in.Inputs},
+	} {
+		if _, err := b.Step(ctx, b.people["duty"], r.ID, matter.StepCorrect, "", wrong); !fixture.RefusedAs(err, refusal) {
+			t.Errorf("%v, want %s", err, refusal)
 		}
+	}
+	if _, err := b.Step(ctx, b.people["grid"], r.ID, matter.StepCorrect, "", in); !errors.Is(err, errs.ErrForbidden) {
+		t.Errorf("a grid member corrects it: %v", err)
 	}
 	b.check()
 }
@@ -104,8 +108,8 @@ func TestArchivedMatterIsCorrected(t *testing.T) {
 	r := b.closed("路灯")
 	r = b.step("duty", r, "archive", matter.Input{Fields: map[string]any{"retention": "y10"}})
 	b.clock.advance(time.Hour)
-	for who, may := range map[string]bool{"station": false, "cadre": false, "leader": true, "duty": true} {
-		if _, err := b.Step(ctx, b.people[who], r.ID, matter.StepCorrect, "", in); (err == nil) != may {
+	for who, refusal := range map[string]error{"station": errs.ErrForbidden, "cadre": errs.ErrForbidden, "leader": nil, "duty": nil} {
+		if _, err := b.Step(ctx, b.people[who], r.ID, matter.StepCorrect, "", in); !errors.Is(err, refusal) {
 			t.Errorf("%s: %v", who, err)
 		}
 	}

@@ -165,8 +165,9 @@ func TestHandover(t *testing.T) {
 	if r.Epoch != 2 || len(r.Clocks) == 0 || r.Clocks[0].Kind != domain.ClockStart {
 		t.Errorf("epoch %d, clocks %v", r.Epoch, r.Clocks)
 	}
-	if _, err := a.Step(context.Background(), a.people["duty"], r.ID, "accept", lookup.Version(r), matter.Input{}); err == nil {
-		t.Error("the former custodian works on")
+	_, err := a.Step(context.Background(), a.people["duty"], r.ID, "accept", lookup.Version(r), matter.Input{})
+	if !errors.Is(err, errs.ErrForbidden) {
+		t.Errorf("the former custodian works on: %v", err)
 	}
 	b.step("duty", r, "dispatch", matter.Input{Inputs: map[string]any{"to": other + "001"}})
 	c.heal()
@@ -249,8 +250,8 @@ func TestRecall(t *testing.T) {
 	) {
 		t.Errorf("a box recalls alone: %v", err)
 	}
-	if _, err := a.Decide(ctx, a.people["duty"], r.ID, "recall", "", in); err == nil {
-		t.Error("a township recalls")
+	if _, err := a.Decide(ctx, a.people["duty"], r.ID, "recall", "", in); !errors.Is(err, errs.ErrForbidden) {
+		t.Errorf("a township recalls: %v", err)
 	}
 	if _, err := countyBox.Decide(ctx, countyBox.people["officer"], r.ID, "note", "", matter.Input{Note: "看看"}); !errors.Is(
 		err,
@@ -311,8 +312,8 @@ func TestRecall(t *testing.T) {
 		r = countyBox.step("duty", now, "adopt", in)
 	}
 	if _, err := countyBox.Step(ctx, countyBox.people["duty"], r.ID, "adopt", lookup.Version(r),
-		matter.Input{Inputs: map[string]any{"quote": domain.OpText(late[0].Op), "step": "close"}}); err == nil {
-		t.Error("adopted as another step")
+		matter.Input{Inputs: map[string]any{"quote": domain.OpText(late[0].Op), "step": "close"}}); !fixture.RefusedAs(err, "input_not_valid") {
+		t.Errorf("adopted as another step: %v", err)
 	}
 	adopt(late[1], "amend")
 	if r.Text("urgency") != "urgent" {
@@ -378,9 +379,10 @@ func TestSeatMoves(t *testing.T) {
 		}
 		return after
 	}
-	if _, err := countyBox.Step(ctx, officer, stub.ID, "adopt", lookup.Version(stub),
-		matter.Input{Inputs: map[string]any{"quote": domain.OpText(stub.Late[1].Op), "step": "accept"}}); err == nil {
-		t.Error("a step was adopted before what it was taken on")
+	_, err = countyBox.Step(ctx, officer, stub.ID, "adopt", lookup.Version(stub),
+		matter.Input{Inputs: map[string]any{"quote": domain.OpText(stub.Late[1].Op), "step": "accept"}})
+	if !fixture.RefusedAs(err, "not_in_this_state") {
+		t.Errorf("a step was adopted before what it was taken on: %v", err)
 	}
 	countyBox.clock.advance(time.Hour)
 	meanwhile, err := countyBox.Create(
@@ -405,8 +407,8 @@ func TestSeatMoves(t *testing.T) {
 		t.Errorf("the former seat may not append: %v", err)
 	}
 	if _, err := a.Create(context.Background(), a.people["grid"], "event", "",
-		matter.Input{Fields: map[string]any{"title": "t", "type": "01", "village": township + "001"}}); err == nil {
-		t.Error("the former seat reports on")
+		matter.Input{Fields: map[string]any{"title": "t", "type": "01", "village": township + "001"}}); !fixture.RefusedAs(err, "not_the_seat") {
+		t.Errorf("the former seat reports on: %v", err)
 	}
 	c.heal()
 	c.converged()
@@ -440,8 +442,8 @@ func TestMergeStandsWhole(t *testing.T) {
 		t.Error("the child is merged")
 	}
 	if _, err := a.Step(context.Background(), a.people["duty"], child.ID, "merge_into", "",
-		matter.Input{Inputs: map[string]any{"record": parent.ID.String(), "reason": reason}}); err == nil {
-		t.Error("merged across custodians")
+		matter.Input{Inputs: map[string]any{"record": parent.ID.String(), "reason": reason}}); !errors.Is(err, errs.ErrForbidden) {
+		t.Errorf("merged across custodians: %v", err)
 	}
 
 	again := a.step("duty", a.reportHere("又一件"), "accept", matter.Input{})
@@ -452,8 +454,8 @@ func TestMergeStandsWhole(t *testing.T) {
 		t.Errorf("the parent has %d children", len(r.Children))
 	}
 	if _, err := countyBox.Decide(context.Background(), countyBox.people["officer"], again.ID, "recall", "",
-		matter.Input{Inputs: map[string]any{"to": "330681"}, Note: "x"}); err == nil {
-		t.Error("a merged record is recalled without its parent")
+		matter.Input{Inputs: map[string]any{"to": "330681"}, Note: "x"}); !fixture.RefusedAs(err, "record_merged") {
+		t.Errorf("a merged record is recalled without its parent: %v", err)
 	}
 	c.heal()
 	c.converged()
@@ -545,8 +547,9 @@ func TestAfterTheDisabling(t *testing.T) {
 		list.After[0].Actor != a.people["duty"].User.String() {
 		t.Errorf("the security administrator is shown %+v, %v", list.After, err)
 	}
-	if _, err := a.Step(context.Background(), a.people["duty"], r.ID, "note", "", matter.Input{Note: "已知道"}); err == nil {
-		t.Error("a disabled account works on")
+	_, err := a.Step(context.Background(), a.people["duty"], r.ID, "note", "", matter.Input{Note: "已知道"})
+	if !errors.Is(err, errs.ErrForbidden) {
+		t.Errorf("a disabled account works on: %v", err)
 	}
 	if _, err := countyBox.System.People.Enable(context.Background(), a.people["security"], a.people["duty"].User); err != nil {
 		t.Fatal(err)
@@ -738,7 +741,8 @@ func TestAccusationGoesUp(t *testing.T) {
 		t.Fatal(err)
 	}
 	officer := countyBox.who("officer")
-	if _, err := a.Step(t.Context(), a.people["duty"], r.ID, "offer", "", offerTo("330681")); !refusedFor(err, "assigned") {
+	_, err = a.Step(t.Context(), a.people["duty"], r.ID, "offer", "", offerTo("330681"))
+	if !fixture.RefusedAs(err, "assigned: nobody_there") {
 		t.Errorf("offered to nobody: %v", err)
 	}
 	r = a.step("duty", r, matter.StepName, matter.Input{Fields: map[string]any{"assigned": []any{a.who("duty"), officer}}})
@@ -844,8 +848,9 @@ func TestWaiting(t *testing.T) {
 	c.live(a)
 	c.everywhere()
 	verdict(third, envelope.Waiting, domain.ReasonDependency)
-	if err := b.DeclareOpLost(context.Background(), b.people["duty"], r.ID, domain.InQuote, domain.OpText(never)); err == nil {
-		t.Error("a stranger declares it lost")
+	err := b.DeclareOpLost(context.Background(), b.people["duty"], r.ID, domain.InQuote, domain.OpText(never))
+	if !errors.Is(err, errs.ErrNotFound) {
+		t.Errorf("a stranger declares it lost: %v", err)
 	}
 	if err := a.DeclareOpLost(context.Background(), a.people["duty"], r.ID, domain.InQuote, domain.OpText(never)); err != nil {
 		t.Fatal(err)

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/system/people"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 // hosts has a box stand in for the tenant of another, as with the recovery
@@ -115,8 +116,8 @@ func TestStandInKeepsTheHousesAccounts(t *testing.T) {
 			Grants: []domain.Grant{{Role: domain.RoleDutyOfficer, Organisation: township}}})
 		return r, err
 	}
-	if _, err := named("grid01"); err == nil {
-		t.Error("two of the township's people have one name")
+	if _, err := named("grid01"); !fixture.RefusedAs(err, "username: taken") {
+		t.Errorf("two of the township's people have one name: %v", err)
 	}
 	r, err := named("officer01") // the county's own people have one too
 	if err != nil {

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/files"
 	"github.com/fengqiao/fengqiao/node/internal/lib/media"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 // TestDownload: what leaves the box tells neither in its name nor beside its
@@ -102,7 +103,7 @@ func TestMediaByContent(t *testing.T) {
 		{"数据.bin", "application/pdf", "\x00\x01\x02\x03", ""},
 	} {
 		got, err := media.MediaOf(c.name, c.claimed, []byte(c.head))
-		if got != c.want || (err == nil) != (c.want != "") {
+		if got != c.want || c.want != "" && err != nil || c.want == "" && !fixture.RefusedAs(err, "file: bad_type") {
 			t.Errorf("%s: %q %v, want %q", c.name, got, err, c.want)
 		}
 	}

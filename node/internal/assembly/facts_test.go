@@ -119,8 +119,8 @@ func TestFactsConverge(t *testing.T) {
 	c.raise()
 	fixture.Must(t, here.Put(ctx, township, "alone", 2))
 	c.heal()
-	if err := neighbour.Put(ctx, township, "alone", 9); err == nil {
-		t.Error("a neighbour wrote a fact of the township")
+	if err := neighbour.Put(ctx, township, "alone", 9); !fixture.RefusedAs(err, "not_the_seat") {
+		t.Errorf("a neighbour wrote a fact of the township: %v", err)
 	}
 
 	c.seat(township, top, 2)

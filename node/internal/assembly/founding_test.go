@@ -47,8 +47,8 @@ func TestFoundingCutOff(t *testing.T) {
 	if s := b.SetupState("zh"); !s.Needed || len(s.Organisations) != 1 || s.Organisations[0].Code != township {
 		t.Fatalf("%+v", s)
 	}
-	if _, err := b.FoundFrom(ctx, wizard(b, other)); err == nil {
-		t.Fatal("it went on for another township")
+	if _, err := b.FoundFrom(ctx, wizard(b, other)); !errors.Is(err, errs.ErrState) {
+		t.Fatalf("it went on for another township: %v", err)
 	}
 	sheet, err := b.FoundFrom(ctx, wizard(b, township))
 	if err != nil || b.System.Upkeep.Recipient() != sheet.Recipient || b.SetupNeeded() {

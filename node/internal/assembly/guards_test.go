@@ -2,12 +2,11 @@ package assembly
 
 import (
 	"context"
-	"errors"
 	"testing"
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
-	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 func TestRedCardVoidsAnExtension(t *testing.T) {
@@ -25,12 +24,8 @@ func TestRedCardVoidsAnExtension(t *testing.T) {
 	if err := b.Supervise(context.Background()); err != nil {
 		t.Fatal(err)
 	}
-	var wrong *errs.InputError
 	if _, err := b.Step(context.Background(), b.people["leader"], r.ID, "extend", "",
-		matter.Input{Inputs: map[string]any{"clock": "handle", "limit": "3wd"}}); !errors.As(
-		err,
-		&wrong,
-	) {
+		matter.Input{Inputs: map[string]any{"clock": "handle", "limit": "3wd"}}); !fixture.RefusedAs(err, "clock: red_card") {
 		t.Fatalf("extended after a red card: %v", err)
 	}
 }

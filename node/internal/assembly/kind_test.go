@@ -41,8 +41,8 @@ func TestManualKindIsAdoptedAndWalked(t *testing.T) {
 			t.Fatalf("dry %v: %+v %v", dry, out, err)
 		}
 	}
-	var wrong *errs.InputError
-	if _, err := b.Features.MasterData.PutDefinition(ctx, admin, api.DefinitionInput{YAML: text}); !errors.As(err, &wrong) {
+	_, err := b.Features.MasterData.PutDefinition(ctx, admin, api.DefinitionInput{YAML: text})
+	if !fixture.RefusedAs(err, "version: old_version") {
 		t.Fatalf("the same version twice: %v", err)
 	}
 	if _, err := b.Features.MasterData.PutDefinition(ctx, b.people["duty"],
@@ -66,7 +66,7 @@ func TestManualKindIsAdoptedAndWalked(t *testing.T) {
 		t.Errorf("view %+v %v", view.Fields, err)
 	}
 	fields["damage"] = "roof"
-	if _, err := b.Create(ctx, b.people["grid"], kind, "", matter.Input{Fields: fields}); !errors.As(err, &wrong) {
+	if _, err := b.Create(ctx, b.people["grid"], kind, "", matter.Input{Fields: fields}); !fixture.RefusedAs(err, "damage: unknown_code") {
 		t.Errorf("a code of no table: %v", err)
 	}
 	b.clock.advance(30 * 24 * time.Hour)

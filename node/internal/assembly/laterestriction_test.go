@@ -1,11 +1,13 @@
 package assembly
 
 import (
+	"errors"
 	"strings"
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
@@ -27,8 +29,8 @@ func TestARestrictionWithoutEffectHoldsUntilItIsDecided(t *testing.T) {
 				Fields: map[string]any{"restricted": "informer", "accused": []string{mayor}, "assigned": []string{a.who("duty")}}})
 			keptOut := func(when string) {
 				t.Helper()
-				if _, err := a.View(a.people["mayor"], r.ID); err == nil || a.decision("mayor", r.ID) != nil {
-					t.Errorf("%s the accused has the matter or its card", when)
+				if _, err := a.View(a.people["mayor"], r.ID); !errors.Is(err, errs.ErrNotFound) || a.decision("mayor", r.ID) != nil {
+					t.Errorf("%s the accused has the matter or its card: %v", when, err)
 				}
 			}
 			c.everywhere()

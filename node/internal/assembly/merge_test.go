@@ -2,13 +2,12 @@ package assembly
 
 import (
 	"context"
-	"errors"
 	"testing"
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
-	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 // TestMergeHasBothHalves: the parent takes the child's earlier deadline,
@@ -45,8 +44,8 @@ func TestMergeHasBothHalves(t *testing.T) {
 	own := due("before")
 	reason := firstCode(t, b, "merge_reason")
 	if _, err := b.Step(context.Background(), b.people["duty"], child.ID, "merge_into", "",
-		matter.Input{Inputs: map[string]any{"record": "没有这件", "reason": reason}}); err == nil {
-		t.Fatal("merged into nothing")
+		matter.Input{Inputs: map[string]any{"record": "没有这件", "reason": reason}}); !fixture.RefusedAs(err, "record: unknown_record") {
+		t.Fatalf("merged into nothing: %v", err)
 	}
 	b.step("duty", child, "merge_into", matter.Input{Inputs: map[string]any{"record": parent.Number, "reason": reason}})
 	merged, err := b.Record(child.ID)
@@ -59,12 +58,8 @@ func TestMergeHasBothHalves(t *testing.T) {
 	if p, _ := b.Record(parent.ID); len(p.Children) != 1 {
 		t.Fatal("the parent does not know its child")
 	}
-	var refusal *errs.Refusal
 	if _, err := b.Step(context.Background(), b.people["duty"], child.ID, "resolve", "",
-		matter.Input{Fields: map[string]any{"result": "x"}}); !errors.As(
-		err,
-		&refusal,
-	) {
+		matter.Input{Fields: map[string]any{"result": "x"}}); !fixture.RefusedAs(err, "record_merged") {
 		t.Fatalf("worked on a merged record: %v", err)
 	}
 	b.check()
@@ -93,8 +88,8 @@ func TestMergeByShortNumber(t *testing.T) {
 	reason := firstCode(t, b, "merge_reason")
 	for _, none := range []string{"", "9", "2"} { // 2 is the matter itself
 		if _, err := b.Step(context.Background(), b.people["duty"], child.ID, "merge_into", "",
-			matter.Input{Inputs: map[string]any{"record": none, "reason": reason}}); err == nil {
-			t.Errorf("merged into %q", none)
+			matter.Input{Inputs: map[string]any{"record": none, "reason": reason}}); !fixture.RefusedAs(err, "record: unknown_record") {
+			t.Errorf("merged into %q: %v", none, err)
 		}
 	}
 	if child = b.step("duty", child, "merge_into",

@@ -275,8 +275,8 @@ func TestRecallSentAgain(t *testing.T) {
 			t.Errorf("%+v, %v", now, err)
 		}
 	}
-	if _, err := recall(r, "recall-2"); err == nil {
-		t.Error("recalled twice")
+	if _, err := recall(r, "recall-2"); !errors.As(err, new(*errs.Changed)) {
+		t.Errorf("recalled twice: %v", err)
 	}
 
 	town := map[string]any{"code": "330681900", "name": "新设镇", "level": domain.LevelTownship, "parent": "330681"}
@@ -300,9 +300,8 @@ func TestRecallSentAgain(t *testing.T) {
 	b.step("duty", offered, "take_over", quoting(offered))
 	countyBox.ConnectLog(&behind{countyLog{county: c}, b})
 	for range 2 {
-		var refusal *errs.Refusal
 		if _, err := countyBox.Step(ctx, countyBox.keyed("officer", "recall-3"), offered.ID, "recall", lookup.Version(offered),
-			matter.Input{Inputs: map[string]any{"to": other}, Note: "请邻镇办"}); !errors.As(err, &refusal) {
+			matter.Input{Inputs: map[string]any{"to": other}, Note: "请邻镇办"}); !fixture.RefusedAs(err, "custody_changed") {
 			t.Errorf("a recall that came too late is answered %v", err)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 // TestEscalationOpensAnEvent: the risk of violence reaches the police as an
@@ -193,8 +194,7 @@ func TestManualCardAfterRedIsRefused(t *testing.T) {
 	if err := card("red"); err != nil {
 		t.Fatal(err)
 	}
-	var wrong *errs.InputError
-	if err := card("yellow"); !errors.As(err, &wrong) {
+	if err := card("yellow"); !fixture.RefusedAs(err, "colour: red_card") {
 		t.Fatalf("a yellow card after the red one: %v", err)
 	}
 }

@@ -1,12 +1,15 @@
 package assembly
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 // TestProtectionTravels to what a restricted matter opens, is merged with or
@@ -190,7 +193,7 @@ func TestProtectedPetition(t *testing.T) {
 	}
 	for who, sees := range map[string]bool{"petition": true, "leader": true, "duty": false, "cadre": false, "grid": false,
 		"station": false} {
-		if _, err := b.View(b.people[who], r.ID); (err == nil) != sees {
+		if _, err := b.View(b.people[who], r.ID); !errors.Is(err, fixture.Unless(sees, errs.ErrNotFound)) {
 			t.Errorf("%s: %v", who, err)
 		}
 	}

@@ -333,7 +333,7 @@ func TestSentToPeopleWhoCanWorkOnIt(t *testing.T) {
 					"",
 					matter.Input{Fields: planFor(sends), Inputs: map[string]any{"to": office}},
 				)
-				if refusedFor(err, "to") {
+				if fixture.RefusedAs(err, "to: nobody_reads") || fixture.RefusedAs(err, "to: nobody_works") {
 					t.Logf("%s %s to %s: %v", def.ID, sends.ID, office, err)
 					continue
 				}
@@ -512,7 +512,8 @@ func TestNeighboursOpenWhatIsSentToThem(t *testing.T) {
 						t.Errorf("%s, %s: %s there has it in no list", s.def.ID, s.how, who)
 					}
 				}
-				if v, err := b.View(b.people["grid"], s.r.ID); err == nil != (s.def.Family == domain.FamilyNotice) {
+				refusal := fixture.Unless(s.def.Family == domain.FamilyNotice, errs.ErrNotFound)
+				if v, err := b.View(b.people["grid"], s.r.ID); !errors.Is(err, refusal) {
 					t.Errorf("%s, %s: a grid member there reads %q, %v", s.def.ID, s.how, v.Title, err)
 				}
 			}
@@ -577,7 +578,7 @@ func TestNeighboursOpenItInEveryState(t *testing.T) {
 		if err != nil || !strings.Contains(v.Title+fmt.Sprint(v.Fields), "内情") {
 			t.Errorf("%s, %s, %s: the leader there reads %q, %v", m.def.ID, m.State, m.how, v.Title, err)
 		}
-		if _, err := b.View(b.people["grid"], m.ID); (err == nil) != (m.def.Family == domain.FamilyNotice) {
+		if _, err := b.View(b.people["grid"], m.ID); !errors.Is(err, fixture.Unless(m.def.Family == domain.FamilyNotice, errs.ErrNotFound)) {
 			t.Errorf("%s, %s, %s: a grid member there: %v", m.def.ID, m.State, m.how, err)
 		}
 	}
@@ -699,10 +700,7 @@ func TestNobodyThere(t *testing.T) {
 	ctx := context.Background()
 	_, log := b.begun(b.Policy.Load().Definitions[b.Policy.Load().Current[records.KindDutyLog]])
 	if _, err := b.Step(ctx, b.people["sender"], log.ID, "copy", "",
-		matter.Input{Inputs: map[string]any{"targets": []string{fixture.OtherVillage}}}); !refusedFor(
-		err,
-		"targets",
-	) {
+		matter.Input{Inputs: map[string]any{"targets": []string{fixture.OtherVillage}}}); !fixture.RefusedAs(err, "targets: nobody_reads") {
 		t.Errorf("a village is told of the duty log: %v", err)
 	}
 	empty := b.Policy.Load().ByCode[other]
@@ -850,10 +848,7 @@ func TestWhoHandedItOverFollowsIt(t *testing.T) {
 		t.Fatal(err)
 	}
 	if _, err := top.Step(ctx, top.people["officer"], own.ID, "dispatch", "",
-		matter.Input{Inputs: map[string]any{"to": township}}); !refusedFor(
-		err,
-		"to",
-	) {
+		matter.Input{Inputs: map[string]any{"to": township}}); !fixture.RefusedAs(err, "to: another_house") {
 		t.Errorf("the county dispatches to a township that cannot sign for it: %v", err)
 	}
 	c.converged()

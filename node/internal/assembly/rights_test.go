@@ -1,6 +1,8 @@
 package assembly
 
 import (
+	"errors"
+	"os"
 	"path/filepath"
 	"testing"
 
@@ -27,7 +29,7 @@ func TestRevealIsLoggedFirst(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, path := range []string{"people/0/name", "people/0/phone"} {
-		if got, err := b.Reveal(b.people["duty"], r.ID, path, "contact", ""); err == nil || got.Value != "" {
+		if got, err := b.Reveal(b.people["duty"], r.ID, path, "contact", ""); !errors.Is(err, os.ErrClosed) || got.Value != "" {
 			t.Errorf("%s is shown without a witness: %+v %v", path, got, err)
 		}
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/timesource"
 	"github.com/fengqiao/fengqiao/node/internal/lib/dial"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 // timeServer answers SNTP with the test's clock and a difference.
@@ -132,12 +133,9 @@ func TestTimeSource(t *testing.T) {
 	if s := b.System.Upkeep.ClockState("zh"); s.Source != "ntp" || s.Server != server.address {
 		t.Errorf("after a restart: %+v", s)
 	}
-	for end := time.Now().Add(time.Minute); server.asked.Load() == asked ||
-		b.System.Upkeep.ClockState("zh").Measured == nil; time.Sleep(5 * time.Millisecond) {
-		if time.Now().After(end) {
-			t.Fatal("a start does not ask the source")
-		}
-	}
+	fixture.Until(t, "a start does not ask the source", func() bool {
+		return server.asked.Load() != asked && b.System.Upkeep.ClockState("zh").Measured != nil
+	})
 
 	if _, err := b.System.Upkeep.SetClock(ctx, b.admin(domain.RoleSystemAdmin),
 		api.ClockInput{Source: "own", Compared: true, BrowserTime: 1}); err != nil {

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 func nextOf(t *testing.T, b *testBox, who string, id envelope.RecordID) string {
@@ -41,8 +42,8 @@ func TestUndo(t *testing.T) {
 	if view, _ := b.View(b.people["leader"], r.ID); view.Undo != nil {
 		t.Error("somebody else is offered to take it back")
 	}
-	if err := b.Undo(ctx, b.people["leader"], r.ID, lookup.Version(accepted)); err == nil {
-		t.Error("somebody else took it back")
+	if err := b.Undo(ctx, b.people["leader"], r.ID, lookup.Version(accepted)); !fixture.RefusedAs(err, "nothing_to_do") {
+		t.Errorf("somebody else took it back: %v", err)
 	}
 	for range 2 { // the answer was lost: asking again is harmless
 		if err := b.Undo(ctx, b.people["duty"], r.ID, lookup.Version(accepted)); err != nil {

@@ -195,8 +195,8 @@ func TestNoEntryIsATail(t *testing.T) {
 	if err := os.WriteFile(file, bad, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := Open(dir); err == nil {
-		t.Fatal("an entry before another was cut")
+	if _, err := Open(dir); !errors.As(err, new(*DamageError)) {
+		t.Fatalf("an entry before another was cut: %v", err)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -377,8 +378,8 @@ func TestErasedKeysAreGone(t *testing.T) {
 	if err := s.EraseKeysOf([]Erasing{{Record: recordID(0)}}); err != nil {
 		t.Fatal(err)
 	}
-	if err := s.EraseKeysOf([]Erasing{{Record: recordID(1)}}); err == nil {
-		t.Fatal("keys of a record that is not erased were removed")
+	if err := s.EraseKeysOf([]Erasing{{Record: recordID(1)}}); !strings.Contains(fmt.Sprint(err), "is not being erased") {
+		t.Fatalf("keys of a record that is not erased were removed: %v", err)
 	}
 	if !holds(t, s, "secret of a") {
 		t.Fatal("the file never held the key, or bbolt cleans up by itself: Scrub proves nothing")

@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/model/outward"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 )
@@ -104,8 +105,9 @@ func TestUnitsWordsWaitForTheDesk(t *testing.T) {
 	o.take("duty", id, "send_answer", matter.Input{Answer: new("")})
 	o.take("station", id, "resolve", result("弄好了，这人天天投诉", nil))
 	o.expect(id, false) // The row that asks to verify it is enough.
-	if _, err := o.Step(t.Context(), o.People["station"], id, "send_answer", "", matter.Input{Answer: new("好了")}); err == nil {
-		t.Error("a unit checked its own answer")
+	_, err := o.Step(t.Context(), o.People["station"], id, "send_answer", "", matter.Input{Answer: new("好了")})
+	if !errors.Is(err, errs.ErrForbidden) {
+		t.Errorf("a unit checked its own answer: %v", err)
 	}
 	if a := o.declared(id, "verify"); a.Text != "弄好了，这人天天投诉" || !a.Alone {
 		t.Errorf("the check begins with %+v", a)

@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/tally"
 	"github.com/fengqiao/fengqiao/node/internal/feature/figures"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 // The backlog is ten batches more than readers wait for. If each reader waited for one batch, the eleventh would find all counted.
@@ -36,11 +37,7 @@ func TestReadersDoNotWaitForALongRecount(t *testing.T) {
 			t.Fatalf("reader %d waited for the recount", reader)
 		}
 	}
-	for end := time.Now().Add(5 * time.Minute); !current(); time.Sleep(50 * time.Millisecond) {
-		if time.Now().After(end) {
-			t.Fatal("the recount does not go on by itself")
-		}
-	}
+	fixture.Until(t, "the recount does not go on by itself", current)
 	if got := apptest.Call[figures.FigureParts](c.Box, "leader", "getFigure", "from=2020-01-01&figure=lamps", nil).Total.N; got != matters {
 		t.Errorf("%d of %d are counted", got, matters)
 	}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 // TestStoredSample: a gateway as it stands in journals keeps every name.
@@ -123,8 +124,8 @@ func TestSecretsStayWithTheirServer(t *testing.T) {
 		`{"sms":{"provider":{"preset":"kannel","address":"http://a","account":"u"}}}`,
 		`{"group":{"preset":"dingtalk","address":"https://elsewhere/robot/send"}}`,
 	} {
-		if _, err := saved(t, was, moved); err == nil {
-			t.Errorf("%s was taken without its secret", moved)
+		if _, err := saved(t, was, moved); !fixture.RefusedAs(err, "secret: required") {
+			t.Errorf("%s was taken without its secret: %v", moved, err)
 		}
 	}
 }

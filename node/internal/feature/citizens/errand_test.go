@@ -24,8 +24,9 @@ func TestErrand(t *testing.T) {
 	r = b.Take("cadre", r, "lack", matter.Input{Note: "缺身份证复印件"})
 	r = b.Take("cadre", r, "carry", matter.Input{Fields: map[string]any{"window": "民政窗口", "promised": promised}})
 	r = b.Take("cadre", r, "finish", matter.Input{Fields: map[string]any{"result": "证已领到"}})
-	if _, err := b.Step(t.Context(), b.People["cadre"], r.ID, "hand_back", "", matter.Input{}); err == nil {
-		t.Error("closed with somebody's original")
+	_, err = b.Step(t.Context(), b.People["cadre"], r.ID, "hand_back", "", matter.Input{})
+	if !fixture.RefusedAs(err, "papers/0/back: condition_not_met") {
+		t.Errorf("closed with somebody's original: %v", err)
 	}
 	r = b.Take("cadre", r, "hand_back", matter.Input{Fields: map[string]any{"papers/0/back": true, "rating": "satisfied"}})
 	if r.State != "closed" {

@@ -79,11 +79,7 @@ func (w *linkedTown) must(err error) {
 
 func (w *linkedTown) await(what string, holds func() bool) {
 	w.T.Helper()
-	for end := time.Now().Add(time.Minute); !holds(); time.Sleep(20 * time.Millisecond) {
-		if time.Now().After(end) {
-			w.T.Fatal("waited in vain until " + what)
-		}
-	}
+	fixture.Until(w.T, "waited in vain until "+what, holds)
 }
 
 // pass moves the box's clock, publishes, and returns the text messages that went out.

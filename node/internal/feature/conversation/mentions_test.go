@@ -81,6 +81,9 @@ func TestAMentionReachesExactlyThoseWhoMayRead(t *testing.T) {
 		}
 		for _, who := range []string{"leader", "station", "cadre", "grid", "mediator"} {
 			page, err := b.View(b.People[who], r.ID)
+			if !errors.Is(err, errs.ErrNotFound) {
+				fixture.Must(t, err)
+			}
 			reads, id, before := err == nil && page.Sight != "summary", b.People[who].User.String(), mentioned(b, who)
 			told := write(b, "duty", r, id)
 			if offered[id] != reads || (len(told.Reached) == 1) != reads || (mentioned(b, who) > before) != reads {

@@ -270,8 +270,8 @@ func TestASplitMakesOnePartWithTheCaller(t *testing.T) {
 		t.Errorf("a unit splits its matter: %v", err)
 	}
 	typed := matter.Input{Note: "备注", Inputs: values{"relation": records.MarkSplit, "record": call(b, nil).ID.String()}}
-	if after, err := b.Step(t.Context(), b.People["station"], r.ID, "note", "", typed); err == nil && len(records.Parts(after)) > 0 {
-		t.Error("a typed note makes a part")
+	if after, err := b.Step(t.Context(), b.People["station"], r.ID, "note", "", typed); err != nil || len(records.Parts(after)) > 0 {
+		t.Errorf("a typed note makes a part, or is refused: %v", err)
 	}
 	b.Verify()
 }

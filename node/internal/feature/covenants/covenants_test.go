@@ -61,8 +61,8 @@ func TestFilingEndsTheEarlierVersion(t *testing.T) {
 	filing := matter.Input{Fields: map[string]any{"filed_on": "2026-03-02"}}
 	first, late := b.Take("duty", passed(1), "file", filing), passed(2)
 	third := b.Take("leader", passed(3), "file", filing)
-	if _, err := b.Step(t.Context(), b.People["duty"], late.ID, "file", "", filing); err == nil {
-		t.Error("an older version was filed over a newer one")
+	if _, err := b.Step(t.Context(), b.People["duty"], late.ID, "file", "", filing); !fixture.RefusedAs(err, "later_in_force") {
+		t.Errorf("an older version was filed over a newer one: %v", err)
 	}
 	if states := b.MustRecord(first.ID).State + " " + b.MustRecord(third.ID).State; states != "closed active" {
 		t.Error(states)

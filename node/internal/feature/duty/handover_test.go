@@ -2,15 +2,14 @@ package duty_test
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
-	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 func TestHandoverIsMeasuredAndSignedByAnother(t *testing.T) {
@@ -39,8 +38,8 @@ func TestHandoverIsMeasuredAndSignedByAnother(t *testing.T) {
 		t.Fatal(err)
 	}
 	over := matter.Input{Fields: map[string]any{"open_items": int64(0), "open_alarms": int64(0), "equipment_ok": true, "summary": "无"}}
-	if _, err := b.Step(ctx, b.People["duty"], shift.ID, "hand_over", "", over); err == nil {
-		t.Fatal("signed over while an alarm rings, by writing zero")
+	if _, err := b.Step(ctx, b.People["duty"], shift.ID, "hand_over", "", over); !fixture.RefusedAs(err, "open_alarms: condition_not_met") {
+		t.Fatalf("signed over while an alarm rings, by writing zero: %v", err)
 	}
 	list, err := b.Alarms(b.People["duty"])
 	if err != nil || len(list.Items) != 1 {
@@ -66,15 +65,11 @@ func TestHandoverIsMeasuredAndSignedByAnother(t *testing.T) {
 	}
 	shift = b.Take("duty", shift, "hand_over", over)
 	if _, err := b.Step(ctx, b.People["leader"], shift.ID, "take_over", "",
-		matter.Input{Inputs: map[string]any{"equipment_ok": true}}); err == nil {
-		t.Fatal("signed over a matter that was not taken over by name")
+		matter.Input{Inputs: map[string]any{"equipment_ok": true}}); !fixture.RefusedAs(err, "items: not_taken") {
+		t.Fatalf("signed over a matter that was not taken over by name: %v", err)
 	}
-	var wrong *errs.InputError
 	if _, err := b.Step(ctx, b.People["duty"], shift.ID, "take_over", "",
-		matter.Input{Inputs: map[string]any{"equipment_ok": true}}); !errors.As(
-		err,
-		&wrong,
-	) {
+		matter.Input{Inputs: map[string]any{"equipment_ok": true}}); !fixture.RefusedAs(err, "note: same_person") {
 		t.Fatalf("the same person took over: %v", err)
 	}
 	next, err := b.Create(

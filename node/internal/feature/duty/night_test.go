@@ -271,8 +271,8 @@ func TestToldAfterwards(t *testing.T) {
 	b.Advance(38 * time.Minute)
 	typed, _ := b.Time.Now()
 	if _, err := b.Step(context.Background(), b.People["duty"], crew.ID, "note", "",
-		matter.Input{Note: "县里来电", Inputs: map[string]any{"start": typed + 60_000}}); err == nil {
-		t.Error("it is yet to happen")
+		matter.Input{Note: "县里来电", Inputs: map[string]any{"start": typed + 60_000}}); !fixture.RefusedAs(err, "start: in_future") {
+		t.Errorf("it is yet to happen: %v", err)
 	}
 	if _, err := b.Step(context.Background(), b.People["duty"], crew.ID, "note", "",
 		matter.Input{Note: "县里来电", Inputs: map[string]any{"start": float64(called)}}); err != nil {

@@ -27,8 +27,8 @@ func TestColleagueTakesOver(t *testing.T) {
 	b.NewEmergency()
 	b.Advance(time.Second)
 	if _, err := b.Step(ctx, b.People["duty"], shift.ID, records.StepRelieve, "",
-		matter.Input{Inputs: map[string]any{"reason": "ill"}}); err == nil {
-		t.Fatal("took over from oneself")
+		matter.Input{Inputs: map[string]any{"reason": "ill"}}); !fixture.RefusedAs(err, "from: same_person") {
+		t.Fatalf("took over from oneself: %v", err)
 	}
 	shift = b.Take("colleague", shift, records.StepRelieve, matter.Input{Inputs: map[string]any{"reason": "ill"}})
 	if staff := shift.List(domain.FieldAssigned); shift.State != "on" || !slices.Equal(staff, []string{b.UserID("colleague")}) {
@@ -44,8 +44,8 @@ func TestColleagueTakesOver(t *testing.T) {
 		t.Errorf("the leader is told: %+v, %+v", a, a.Call)
 	}
 	for _, who := range []string{"colleague", "duty"} {
-		if _, err := b.Step(ctx, b.People[who], ring.ID, "acknowledge", "", matter.Input{}); err == nil {
-			t.Errorf("%s took note of it for the leader", who)
+		if _, err := b.Step(ctx, b.People[who], ring.ID, "acknowledge", "", matter.Input{}); !fixture.RefusedAs(err, "note: for_leader") {
+			t.Errorf("%s took note of it for the leader: %v", who, err)
 		}
 	}
 	if err := b.AcknowledgeAll(ctx, b.People["colleague"], list.AsOf); err != nil {

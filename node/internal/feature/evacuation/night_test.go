@@ -115,8 +115,8 @@ func TestWhoStaysRingsAndIsHandedOn(t *testing.T) {
 		t.Errorf("the situation says %q", row.Underway)
 	}
 	end := matter.Input{Fields: map[string]any{"result": "水已退去。", "tasks/0/left_to": "村主任"}}
-	if _, err := n.Step(t.Context(), n.People["leader"], n.response.ID, "end", "", end); err == nil {
-		t.Fatal("the response ends although nobody looks after those who stay")
+	if _, err := n.Step(t.Context(), n.People["leader"], n.response.ID, "end", "", end); !fixture.RefusedAs(err, "unsettled") {
+		t.Fatalf("the response ends although nobody looks after those who stay: %v", err)
 	}
 	end.Fields["people_to"] = "村主任"
 	n.Take("leader", n.MustRecord(n.response.ID), "end", end)

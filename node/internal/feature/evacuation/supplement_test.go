@@ -83,7 +83,8 @@ func TestOneResponseAtATimeEvacuatesAZone(t *testing.T) {
 	zone := n.evacuate("1号，3")
 	second := night{n.Box, n.MustCreate("duty", "incident", "", map[string]any{"title": "山洪", "plan": "flood", "level": "3"})}
 	err := second.begin(zone)
-	if seen := second.seenBy("duty"); err == nil || len(seen.Items)+len(seen.Zones) > 0 || seen.Elsewhere[0].Record != n.response.ID.String() {
+	if seen := second.seenBy("duty"); !fixture.RefusedAs(err, "zones: evacuating") || len(seen.Items)+len(seen.Zones) > 0 ||
+		seen.Elsewhere[0].Record != n.response.ID.String() {
 		t.Fatalf("the second response has %+v: %v", seen, err)
 	}
 	n.Take("leader", n.MustRecord(n.response.ID), "end",

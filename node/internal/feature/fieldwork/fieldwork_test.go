@@ -178,13 +178,14 @@ func TestBackwardPlanAndCheckInWithoutAVisitAreRefused(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	for _, c := range []struct {
-		who, kind string
-		fields    values
+		who, kind, refusal string
+		fields             values
 	}{
-		{"duty", "work_plan", values{"title": "倒着", "type": "patrol", "rhythm": "daily", "from": "2030-02-01", "until": "2030-01-01"}},
-		{"grid", "check_in", values{"title": "没去", "period": "2026-01-01", "at": int64(1_700_000_000_000)}},
+		{"duty", "work_plan", "until: before_start",
+			values{"title": "倒着", "type": "patrol", "rhythm": "daily", "from": "2030-02-01", "until": "2030-01-01"}},
+		{"grid", "check_in", "step: own_page", values{"title": "没去", "period": "2026-01-01", "at": int64(1_700_000_000_000)}},
 	} {
-		if _, err := b.Create(t.Context(), b.People[c.who], c.kind, "", matter.Input{Fields: c.fields}); !errors.As(err, new(*errs.InputError)) {
+		if _, err := b.Create(t.Context(), b.People[c.who], c.kind, "", matter.Input{Fields: c.fields}); !fixture.RefusedAs(err, c.refusal) {
 			t.Errorf("%s: %v", c.kind, err)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"crypto/sha1"
 	"crypto/subtle"
 	"encoding/binary"
+	"errors"
 	"io"
 	"os"
 	"os/exec"
@@ -17,6 +18,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 const testPassword = "Feng-qiao#2026"
@@ -99,8 +102,9 @@ func TestRealProgramsOpenAnEncryptedPackage(t *testing.T) {
 				t.Errorf("%d of %d bytes, %v", len(got), len(content), err)
 			}
 			if program == "7zz" { // After a wrong password, bsdtar asks at the terminal.
-				if _, err := open(testPassword + "x"); err == nil {
-					t.Error("a wrong password opens it")
+				var exit *exec.ExitError
+				if _, err := open(testPassword + "x"); !errors.As(err, &exit) || !bytes.Contains(exit.Stderr, []byte("Wrong password")) {
+					t.Errorf("a wrong password opens it: %v", err)
 				}
 			}
 		})
@@ -113,7 +117,7 @@ func TestPackagePassword(t *testing.T) {
 		"": false, "elevenchars": false, "twelve-chars": true, "twelve chars": false, "枫桥镇人民政府": false,
 		strings.Repeat("a", 64): true, strings.Repeat("a", 65): false,
 	} {
-		if err := checkPassword(password); (err == nil) != taken {
+		if err := checkPassword(password); taken && err != nil || !taken && !fixture.RefusedAs(err, "password: invalid") {
 			t.Errorf("%q: %v", password, err)
 		}
 	}

@@ -2,6 +2,7 @@ package inbox_test
 
 import (
 	"encoding/json"
+	"errors"
 	"slices"
 	"strings"
 	"testing"
@@ -12,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/feature/inbox"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
@@ -162,7 +164,7 @@ func TestTheVillageCanBeMentionedOnItsEmergency(t *testing.T) {
 		r := register(b, fields)
 		offered := slices.ContainsFunc(look(b, "duty", r).Mentionable, func(m api.Mentionable) bool { return m.ID == b.UserID("cadre") })
 		say(b, "duty", r, "请先去看看", b.UserID("cadre"))
-		if _, err := b.View(b.People["cadre"], r.ID); offered != (i == 0) || (err == nil) != offered {
+		if _, err := b.View(b.People["cadre"], r.ID); offered != (i == 0) || !errors.Is(err, fixture.Unless(offered, errs.ErrNotFound)) {
 			t.Fatalf("%v: offered %v, opening: %v", fields, offered, err)
 		}
 		if offered {

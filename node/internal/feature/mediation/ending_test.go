@@ -140,9 +140,11 @@ func TestAnEndingThatIsUntrueIsRefused(t *testing.T) {
 	d := register(apptest.New(t)).accept()
 	d.refuses("step", "endMediation", nil, values{"step": "agree_oral"})
 	d.refuses("end_reason", "endMediation", nil, values{"step": "terminate"})
-	for _, step := range []string{"send_back", "cancel"} { // Nobody referred it, and then the parties have met.
-		if err := d.Try("mediator", "endMediation", "id="+d.id.String(), endingForm(step, ""), nil); err == nil {
-			t.Fatalf("%s was taken", step)
+	// Nobody referred it, and then the parties have met.
+	for _, c := range [][2]string{{"send_back", "step: no_referrer"}, {"cancel", "step: mediated"}} {
+		step, refusal := c[0], c[1]
+		if err := d.Try("mediator", "endMediation", "id="+d.id.String(), endingForm(step, ""), nil); !fixture.RefusedAs(err, refusal) {
+			t.Fatalf("%s was taken: %v", step, err)
 		}
 		d.take("session", matter.Input{Fields: d.meeting(records.Itoa(int64(len(d.MustRecord(d.id).Items("sessions")))), "none")})
 	}

@@ -213,9 +213,9 @@ func TestAFormIsTakenOnceAndOnlyByThoseWhoMay(t *testing.T) {
 	t.Parallel()
 	d := register(apptest.New(t)).accept()
 	in := api.StepInput{Seen: d.page.Version, Fields: d.agreement(), Inputs: confirmed}
-	for _, who := range []string{"duty", "leader", "grid"} {
+	for who, refusal := range map[string]error{"duty": errs.ErrForbidden, "leader": errs.ErrForbidden, "grid": errs.ErrNotFound} {
 		err := d.Try(who, "recordMediationSession", "id="+d.id.String(), in, nil)
-		if !errors.Is(err, errs.ErrForbidden) && !errors.Is(err, errs.ErrNotFound) {
+		if !errors.Is(err, refusal) {
 			t.Errorf("%s records a meeting: %v", who, err)
 		}
 	}
@@ -334,8 +334,8 @@ func TestBothApplicantsApplyToTheCourt(t *testing.T) {
 	}
 	in := matter.Input{Fields: values{"confirmation_applied_on": "2026-03-02", "confirmation_scope": true},
 		Inputs: values{"scope_checked": false, "joint": true}}
-	var wrong *errs.InputError
-	if _, err := d.Step(t.Context(), d.People["mediator"], d.id, "apply_confirmation", "", in); !errors.As(err, &wrong) {
+	_, err := d.Step(t.Context(), d.People["mediator"], d.id, "apply_confirmation", "", in)
+	if !fixture.RefusedAs(err, "scope_checked: required") {
 		t.Errorf("an application whose scope nobody checked: %v", err)
 	}
 }

@@ -31,10 +31,11 @@ func (d *dispute) workers(n int, sums bool) values {
 
 var signedByElected = with(signed.Fields, values{"parties/2/signed": true, "parties/3/signed": true, "authority_signed": true})
 
-func (d *dispute) cannotSign(why string, fields values) {
+func (d *dispute) cannotSign(why, refusal string, fields values) {
 	d.T.Helper()
-	if _, err := d.Step(d.T.Context(), d.People["mediator"], d.id, "agree_written", "", matter.Input{Fields: fields}); err == nil {
-		d.T.Fatalf("the agreement stands although %s", why)
+	_, err := d.Step(d.T.Context(), d.People["mediator"], d.id, "agree_written", "", matter.Input{Fields: fields})
+	if !fixture.RefusedAs(err, refusal) {
+		d.T.Fatalf("the agreement stands although %s: %v", why, err)
 	}
 }
 
@@ -49,8 +50,10 @@ func TestRepresentativesSignForTheirGroup(t *testing.T) {
 		if papers, electors := strings.Count(all, "<h1>"), strings.Count(all, "<span>推选人 "); papers != 7 || electors != n-3 {
 			t.Errorf("%d workers sign %d papers, and %d of them elect", n, papers, electors)
 		}
-		d.cannotSign("the authority is unsigned", with(signedByElected, values{"authority_signed": false}))
-		d.cannotSign("a representative has not signed", with(signedByElected, values{"parties/3/signed": false}))
+		d.cannotSign("the authority is unsigned", "authority_signed: condition_not_met",
+			with(signedByElected, values{"authority_signed": false}))
+		d.cannotSign("a representative has not signed", "parties/3/signed: condition_not_met",
+			with(signedByElected, values{"parties/3/signed": false}))
 		d.take("agree_written", matter.Input{Fields: signedByElected})
 		paper := d.prints("agreement.0", "统一社会信用代码"+creditCode, "法定代表人（负责人）吴厂长", "申请人代表 周小一")
 		if places, sums := strings.Count(paper, "<i></i>"), strings.Count(paper, "000.00 元</td>"); places != 5 || sums != n+1 {
@@ -67,13 +70,13 @@ func TestAnAuthorityCoversOnlyThoseWhomItNames(t *testing.T) {
 	d := register(apptest.New(t))
 	d.send("acceptMediation", d.workers(6, false), nil).send("recordMediationSession", d.agreement(), confirmed)
 	d.take("parties", matter.Input{Fields: values{"parties/5/name": "郑后来"}})
-	d.cannotSign("a member was replaced", signedByElected)
+	d.cannotSign("a member was replaced", "authority_signed: outdated", signedByElected)
 	d.send("draftMediationAgreement", values{"parties/6/represented": false}, nil)
 	d.prints("authority", "推选人 郑后来", "以下共5人")
 	if r := d.MustRecord(d.id); r.Filed("authority") != 1 || r.Filed("power_of_attorney") != 1 {
 		t.Errorf("after the revision: %+v", r.Documents)
 	}
-	d.cannotSign("one who gave no authority has not signed", signedByElected)
+	d.cannotSign("one who gave no authority has not signed", "parties/6/signed: condition_not_met", signedByElected)
 	d.take("agree_written", matter.Input{Fields: with(signedByElected, values{"parties/6/signed": true})})
 }
 

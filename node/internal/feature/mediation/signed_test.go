@@ -81,8 +81,7 @@ func (d *dispute) pays(item, yuan int) *dispute {
 
 func (d *dispute) refusesStep(code, step string, in matter.Input) {
 	d.T.Helper()
-	var wrong *errs.InputError
-	if _, err := d.Step(d.T.Context(), d.People["mediator"], d.id, step, "", in); !errors.As(err, &wrong) || wrong.Fields[0].Code != code {
+	if _, err := d.Step(d.T.Context(), d.People["mediator"], d.id, step, "", in); !fixture.RefusedAs(err, code) {
 		d.T.Errorf("%s: %v, want the refusal %s", step, err, code)
 	}
 }
@@ -172,8 +171,9 @@ func TestASecondAgreementKeepsTheFirstAndItsPayments(t *testing.T) {
 		d.refusesStep("no_draft", "agree_written", signed)
 		d.refuses(terms, "recordMediationSession", d.meeting("1", "agreed"), nil)
 		d.send("recordMediationSession", with(d.meeting("1", "agreed"), repayment(12000)), nil).expect("mediating", "agree_written")
-		if _, err := d.Step(t.Context(), d.People["mediator"], d.id, "agree_written", "", matter.Input{}); err == nil {
-			t.Fatal("the signatures of the first agreement count for the second")
+		_, err := d.Step(t.Context(), d.People["mediator"], d.id, "agree_written", "", matter.Input{})
+		if !fixture.RefusedAs(err, "parties/0/signed: condition_not_met") {
+			t.Fatalf("the signatures of the first agreement count for the second: %v", err)
 		}
 		draft := d.wording("agreement")
 		d.take("agree_written", signed).hasAgreements("已另订协议，法院已确认", "之二现行，未经司法确认")

@@ -11,6 +11,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 func TestDeliveryGoesOnAfterAPanic(t *testing.T) {
@@ -29,10 +30,8 @@ func TestDeliveryGoesOnAfterAPanic(t *testing.T) {
 	apptest.Call[any](b, "leader", "approveSystem", "id="+system.ID, map[string]any{"agreed": true, "seen": system.Version})
 	b.Time.PanicIn("(*Service).Used") // That is after the post, and before its outcome is stored.
 	b.NewEvent("duty", "路灯不亮")
-	for limit := time.Now().Add(time.Minute); posts.Load() < 2 && time.Now().Before(limit); {
-		b.Advance(time.Second)
-	}
-	if got := b.Added.Jobs.Panicked(); posts.Load() < 2 || !slices.Equal(got, []string{"outbox.deliver"}) {
+	fixture.Until(t, "it is not posted again", func() bool { b.Advance(time.Second); return posts.Load() >= 2 })
+	if got := b.Added.Jobs.Panicked(); !slices.Equal(got, []string{"outbox.deliver"}) {
 		t.Errorf("%d posts, and the panic is reported as %v", posts.Load(), got)
 	}
 }

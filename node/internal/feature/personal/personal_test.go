@@ -175,8 +175,12 @@ func TestNothingLeavesUnreviewed(t *testing.T) {
 	b.decide(request, in)
 	b.expect(b.answer(request), []string{"路灯不亮"}, []string{"看见", "老桥东头", "草稿"})
 	for who := range b.People {
+		refusal := errs.ErrNotFound
+		if who == "duty" { // The desk took the request, and still sees it.
+			refusal = errs.ErrForbidden
+		}
 		for _, operation := range []string{"getDataReview", "getDataAnswer"} {
-			if err := b.Try(who, operation, about(request), nil, nil); (err == nil) != (who == "leader") {
+			if err := b.Try(who, operation, about(request), nil, nil); !errors.Is(err, fixture.Unless(who == "leader", refusal)) {
 				t.Errorf("%s as %s: %v", operation, who, err)
 			}
 		}

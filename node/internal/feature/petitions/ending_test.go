@@ -1,6 +1,7 @@
 package petitions_test
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -8,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
@@ -131,7 +133,7 @@ func TestMediationKeepsThePetitionsProtection(t *testing.T) {
 	c := o.mediate(r)
 	o.page("mediator", c)
 	o.step(r, "register", values{"class": "accusation", "accused": []string{o.UserID("mediator")}})
-	if _, err := o.View(o.People["mediator"], c.ID); err == nil {
-		t.Error("the accused still reads the case")
+	if _, err := o.View(o.People["mediator"], c.ID); !errors.Is(err, errs.ErrNotFound) {
+		t.Errorf("the accused still reads the case: %v", err)
 	}
 }

@@ -104,10 +104,7 @@ func TestPetitionersHaveThirtyDaysFromReceipt(t *testing.T) {
 	}
 	later(29*day, "replied")
 	if _, err := b.Step(ctx, b.People["petition"], made[0].ID, "close", "",
-		matter.Input{Fields: map[string]any{"close_reason": "no_review"}}); !fixture.RefusedAs(
-		err,
-		"too_early",
-	) {
+		matter.Input{Fields: map[string]any{"close_reason": "no_review"}}); !fixture.RefusedAs(err, "close_reason: too_early") {
 		t.Errorf("closed by hand before the time was over: %v", err)
 	}
 	later(5*day, "closed") // the last day may be one off
@@ -118,10 +115,16 @@ func TestPetitionersHaveThirtyDaysFromReceipt(t *testing.T) {
 		if r.ClockRunning("ask_rereview") {
 			t.Error("the time to ask again runs before the opinion was received")
 		}
-		for name, of := range map[string]matter.Input{"the first answer's day": {},
-			"before the reply": {Fields: map[string]any{policy.FieldServed: "2026-03-01"}}} {
-			if _, err := b.Step(ctx, b.People["petition"], r.ID, policy.StepServe, "", of); err == nil {
-				t.Errorf("%s counts", name)
+		for name, c := range map[string]struct {
+			fields  map[string]any
+			refusal string
+		}{
+			"the first answer's day": {nil, policy.FieldServed + ": required"},
+			"before the reply":       {map[string]any{policy.FieldServed: "2026-03-01"}, policy.FieldServed + ": too_early"},
+		} {
+			of := matter.Input{Fields: c.fields}
+			if _, err := b.Step(ctx, b.People["petition"], r.ID, policy.StepServe, "", of); !fixture.RefusedAs(err, c.refusal) {
+				t.Errorf("%s counts: %v", name, err)
 			}
 		}
 		made[i] = r

@@ -190,8 +190,7 @@ func TestCameras(t *testing.T) {
 		in.Entry = near.Items[0].ID
 		return put[registers.OpenedPicture](b, "duty", "openPicture", in)
 	}
-	var wrong *errs.InputError
-	if _, err := look(registers.PictureInput{}); !errors.As(err, &wrong) {
+	if _, err := look(registers.PictureInput{}); !fixture.RefusedAs(err, "reason: required") {
 		t.Errorf("opened for nothing: %v", err)
 	}
 	if got, err := look(registers.PictureInput{Record: r.ID.String()}); err != nil || got.Link != link {

@@ -358,8 +358,7 @@ func TestAGridChangesHands(t *testing.T) {
 	to := func(who string) matter.Input {
 		return matter.Input{Fields: map[string]any{"account": b.UserID(who), "phone": "13800001235"}}
 	}
-	var wrong *errs.InputError
-	if _, err := b.Step(t.Context(), b.People["cadre"], team.ID, "hand_over", "", to("station")); !errors.As(err, &wrong) {
+	if _, err := b.Step(t.Context(), b.People["cadre"], team.ID, "hand_over", "", to("station")); !fixture.RefusedAs(err, "member: no_role") {
 		t.Errorf("handed to somebody who cannot see its matters: %v", err)
 	}
 	b.Take("cadre", team, "hand_over", to("next"))
@@ -375,8 +374,9 @@ func TestAVolunteerFromConsentToErasure(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	club := b.MustCreate("duty", "association", "", map[string]any{"title": "救援队", "type": "rescue", "phone": "13800001234"})
-	if enter(b, "duty", "volunteer", map[string]any{"title": "赵小满", "phone": "13800001230"}) == nil {
-		t.Error("listed without having agreed")
+	err := enter(b, "duty", "volunteer", map[string]any{"title": "赵小满", "phone": "13800001230"})
+	if !fixture.RefusedAs(err, "agreed_on: value_missing") {
+		t.Errorf("listed without having agreed: %v", err)
 	}
 	var twice, activities []*domain.Record
 	for i := range int64(2) {

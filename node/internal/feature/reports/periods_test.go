@@ -1,7 +1,6 @@
 package reports_test
 
 import (
-	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -12,7 +11,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/feature/reports"
-	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/report"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
@@ -102,8 +100,8 @@ func TestLongerReportsAreOnlyReadBelowLevel4(t *testing.T) {
 	if r := expectTotals(t, b, "2026", map[string]int64{"new": 1}); !r.AwaitsLevel || r.MayBegin || r.Record != "" {
 		t.Errorf("%+v", r)
 	}
-	var refusal *errs.InputError
-	if _, err := b.Features.Reports.BeginReport(t.Context(), b.People["duty"], "2026-Q4"); !errors.As(err, &refusal) {
+	_, err := b.Features.Reports.BeginReport(t.Context(), b.People["duty"], "2026-Q4")
+	if !fixture.RefusedAs(err, "month: level_not_in_force") {
 		t.Errorf("begun at level 3: %v", err)
 	}
 	if err := b.RaiseLevel(t.Context(), 4); err != nil {

@@ -62,8 +62,7 @@ func TestMonthlyReport(t *testing.T) {
 	if _, err := b.Features.Reports.SignReport(ctx, duty, "2026-03", march.Version); !errors.Is(err, errs.ErrForbidden) {
 		t.Errorf("signed by a duty officer: %v", err)
 	}
-	var wrong *errs.InputError
-	if _, err := b.Features.Reports.SignReport(ctx, leader, "2026-03", march.Version); !errors.As(err, &wrong) {
+	if _, err := b.Features.Reports.SignReport(ctx, leader, "2026-03", march.Version); !fixture.RefusedAs(err, "measures: required") {
 		t.Errorf("signed without measures: %v", err)
 	}
 	r, err := b.Record(reports.ReportID(fixture.Fengqiao, report.MonthOf(b.Time.Millis()).Add(-1)))

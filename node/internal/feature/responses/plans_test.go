@@ -2,6 +2,7 @@ package responses_test
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"strings"
 	"testing"
@@ -13,8 +14,10 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/model/incident"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 // TestOwnPlans: the newest plan of the tenant goes before the proposal of the
@@ -43,8 +46,8 @@ func TestOwnPlans(t *testing.T) {
 			},
 		}
 	}
-	if _, err := b.Create(context.Background(), b.People["duty"], records.KindPlan, "", adopt("打开水闸")); err == nil {
-		t.Error("a duty officer changed the plan")
+	if _, err := b.Create(context.Background(), b.People["duty"], records.KindPlan, "", adopt("打开水闸")); !errors.Is(err, errs.ErrForbidden) {
+		t.Errorf("a duty officer changed the plan: %v", err)
 	}
 	for _, task := range []string{"打开水闸", "转移低洼处住户"} {
 		r, err := b.Create(context.Background(), b.People["leader"], records.KindPlan, "", adopt(task))
@@ -63,8 +66,8 @@ func TestOwnPlans(t *testing.T) {
 		t.Errorf("after withdrawing the newest: %+v", p)
 	}
 	if _, err := b.Create(context.Background(), b.People["leader"], records.KindPlan, "",
-		matter.Input{Fields: map[string]any{"plan": "flood"}}); err == nil {
-		t.Error("a plan without actions")
+		matter.Input{Fields: map[string]any{"plan": "flood"}}); !fixture.RefusedAs(err, "actions: condition_not_met") {
+		t.Errorf("a plan without actions: %v", err)
 	}
 }
 
@@ -79,15 +82,15 @@ func TestOwnPlanTypes(t *testing.T) {
 		return b.Create(ctx, b.People["duty"], records.KindIncident, "", matter.Input{Fields: map[string]any{
 			"title": "枫源水库漫坝", "plan": dam, "level": "2"}})
 	}
-	if _, err := start(); err == nil {
-		t.Error("a response under a plan that nobody has")
+	if _, err := start(); !fixture.RefusedAs(err, "plan: unknown_code") {
+		t.Errorf("a response under a plan that nobody has: %v", err)
 	}
 	adopt := func(name string) (*domain.Record, error) {
 		return b.Create(ctx, b.People["leader"], records.KindPlan, "", matter.Input{Fields: map[string]any{
 			"plan": name, "actions/0/task": "下游各村撤到高处", "actions/0/who": "村", "actions/0/within": int64(10), "actions/0/from": "4"}})
 	}
-	if _, err := adopt(strings.Repeat("长", 31)); err == nil {
-		t.Error("a name that fits nowhere")
+	if _, err := adopt(strings.Repeat("长", 31)); !fixture.RefusedAs(err, "plan: too_long") {
+		t.Errorf("a name that fits nowhere: %v", err)
 	}
 	plan, err := adopt(dam)
 	if err != nil {
@@ -107,7 +110,7 @@ func TestOwnPlanTypes(t *testing.T) {
 		t.Errorf("%q %v", seen.Heading, err)
 	}
 	b.Take("leader", plan, "withdraw", matter.Input{})
-	if _, err := start(); err == nil {
-		t.Error("a response under a plan that was withdrawn")
+	if _, err := start(); !fixture.RefusedAs(err, "plan: unknown_code") {
+		t.Errorf("a response under a plan that was withdrawn: %v", err)
 	}
 }

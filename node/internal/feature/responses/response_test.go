@@ -70,11 +70,10 @@ func TestResponseReachesItsUnits(t *testing.T) {
 	if got := next(); got != "" {
 		t.Errorf("on site, and next is %q", got)
 	}
-	for n, in := range map[string]matter.Input{"another's": item(1), "none": item(9),
-		"with changes": {Inputs: map[string]any{"item": int64(0)}, Fields: map[string]any{"tasks/1/task": "休息"}}} {
-		var wrong *errs.InputError
-		if _, err := b.Step(ctx, b.People["station"], r.ID, "finish", "", in); !errors.As(err, &wrong) {
-			t.Errorf("%s: %v", n, err)
+	for refusal, in := range map[string]matter.Input{"item: not_yours": item(1), "item: no_task": item(9),
+		"item: only_done": {Inputs: map[string]any{"item": int64(0)}, Fields: map[string]any{"tasks/1/task": "休息"}}} {
+		if _, err := b.Step(ctx, b.People["station"], r.ID, "finish", "", in); !fixture.RefusedAs(err, refusal) {
+			t.Errorf("%v, want %s", err, refusal)
 		}
 	}
 	b.Advance(time.Minute)

@@ -9,7 +9,6 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
-	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
@@ -43,8 +42,7 @@ func TestUnitToldByTelephone(t *testing.T) {
 	call := func(unit string) matter.Input {
 		return matter.Input{Inputs: map[string]any{"unit": unit}, Note: "王队长"}
 	}
-	var wrong *errs.InputError
-	if _, err := b.Step(ctx, b.People["duty"], r.ID, "told", "", call(fixture.Fengqiao+"-S09")); !errors.As(err, &wrong) {
+	if _, err := b.Step(ctx, b.People["duty"], r.ID, "told", "", call(fixture.Fengqiao+"-S09")); !fixture.RefusedAs(err, "unit: not_asked") {
 		t.Errorf("a unit without the task: %v", err)
 	}
 	b.Take("duty", r, "told", call(fixture.Station))

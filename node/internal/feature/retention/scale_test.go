@@ -1,6 +1,7 @@
 package retention_test
 
 import (
+	"errors"
 	"slices"
 	"testing"
 	"time"
@@ -9,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
@@ -75,8 +77,8 @@ func TestALargeReviewRepeatsNoWork(t *testing.T) {
 		if _, done, err := b.Store.Erased(r.ID); err != nil || !done {
 			t.Fatalf("%s is not destroyed (%v)", r.Number, err)
 		}
-		if _, err := b.Open(r, r.Sealed[0]); err == nil {
-			t.Fatalf("%s can still be decrypted", r.Number)
+		if _, err := b.Open(r, r.Sealed[0]); !errors.Is(err, errs.ErrErased) {
+			t.Fatalf("%s can still be decrypted: %v", r.Number, err)
 		}
 	}
 	entries, err := b.Storage.Audit.Read(audit.Filter{Action: "erase_done", Limit: 1000})

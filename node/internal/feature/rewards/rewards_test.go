@@ -56,8 +56,9 @@ func TestRewardsFromReportToTreasury(t *testing.T) {
 	if err != nil || len(hits) != 1 {
 		t.Fatal(hits, err)
 	}
-	if _, err := b.Step(context.Background(), b.People["leader"], hits[0].ID, "publish", "", matter.Input{}); err == nil {
-		t.Error("the steps of a record lead past the checks")
+	_, err = b.Step(context.Background(), b.People["leader"], hits[0].ID, "publish", "", matter.Input{})
+	if !fixture.RefusedAs(err, "step: own_page") {
+		t.Errorf("the steps of a record lead past the checks: %v", err)
 	}
 	if err := b.Try("grid", "getRewards", month, nil, nil); !errors.Is(err, errs.ErrNotFound) {
 		t.Errorf("read before it is published: %v", err)

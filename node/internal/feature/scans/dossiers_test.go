@@ -97,9 +97,9 @@ func (c clerk) confirm(w scans.WaitingDossier, values scans.DossierValues) {
 func (c clerk) bringConfirmed() []scans.WaitingDossier {
 	c.Helper()
 	rest := apptest.Call[scans.Dossiers](c.box, "duty", "commitWaitingDossiers", "", nil).Items
-	for slices.ContainsFunc(rest, func(w scans.WaitingDossier) bool { return w.State == "importing" }) {
-		time.Sleep(10 * time.Millisecond)
-		rest = c.waiting()
+	importing := func(w scans.WaitingDossier) bool { return w.State == "importing" }
+	if slices.ContainsFunc(rest, importing) {
+		fixture.Until(c, "the import does not end", func() bool { rest = c.waiting(); return !slices.ContainsFunc(rest, importing) })
 	}
 	return rest
 }

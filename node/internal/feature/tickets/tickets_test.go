@@ -372,8 +372,8 @@ func TestMappingByExample(t *testing.T) {
 	const one = `{"orderId":1872345678901234561,"detail":{"desc":"反映邻居王小二占用楼道堆放杂物"},"caller":{"name":"李小三","tel":"13800000601"},` +
 		`"createTime":1772327400000,"files":[{"url":"a.jpg"},{"url":"b.jpg"}]}`
 	body := `{"code":0,"data":{"list":[` + one + `,` + strings.Replace(one, "561", "562", 1) + `]}}`
-	if _, err := h.post(body); err == nil {
-		t.Fatal("a request without a mapping is taken")
+	if _, err := h.post(body); !fixture.RefusedAs(err, "unreadable") {
+		t.Fatalf("a request without a mapping is taken: %v", err)
 	}
 	var seen tickets.TicketMapping
 	h.asAdmin("previewTickets", tickets.TicketTrial{From: "latest"}, &seen)
@@ -408,8 +408,8 @@ func TestMappingByExample(t *testing.T) {
 		}
 	}
 	for _, refused := range []string{`{"tickets":[]}`, "[" + strings.Repeat(one+",", 500) + one + "]", "<xml/>"} {
-		if _, err := h.post(refused); err == nil {
-			t.Errorf("%.20s is taken", refused)
+		if _, err := h.post(refused); !fixture.RefusedAs(err, "unreadable") {
+			t.Errorf("%.20s is taken: %v", refused, err)
 		}
 	}
 

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 // TestLayouts: the release's until others are brought, one mistake refuses
@@ -92,8 +93,8 @@ func TestDisplays(t *testing.T) {
 	if check := b.Features.Wall.WallCheck(); len(check) != 1 || check[0].OK || !strings.Contains(check[0].Text.ZH, "大厅 10.0.0.9") {
 		t.Errorf("nobody hears of a wall without sound: %+v", check)
 	}
-	var wrong *errs.InputError
-	if _, err := b.Features.Wall.ChangeDisplay(admin, d.ID, api.DisplayInput{Name: "大厅", Address: "大厅"}); !errors.As(err, &wrong) {
+	_, err = b.Features.Wall.ChangeDisplay(admin, d.ID, api.DisplayInput{Name: "大厅", Address: "大厅"})
+	if !fixture.RefusedAs(err, "address: address") {
 		t.Errorf("bound to no address: %v", err)
 	}
 	if d, err = b.Features.Wall.ChangeDisplay(admin, d.ID, api.DisplayInput{Name: "大厅", Address: "10.0.0.9"}); err != nil ||

@@ -117,7 +117,7 @@ func (d doorway) auditedRefusals() {
 	}
 	got = d.traces(member, func(c *client) {
 		for range 25 {
-			c.want(403, "GET", "/audit", nil, nil)
+			c.refused(403, "forbidden", "GET", "/audit", nil)
 		}
 	})
 	if want := strings.Repeat("refused rights, ", 20) + "refused_often"; got != want {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -159,7 +160,7 @@ func (d doorway) refusalInSuccess() {
 	m := d.connect(values{"sends": "reported", "kinds": []string{"event"}, "address": platform.URL})
 	d.create(duty, "event", values{"title": "甲", "type": "01"})
 	d.approve(m)
-	eventually(d.T, "the refusal is taken for success", func() bool {
+	fixture.Until(d.T, "the refusal is taken for success", func() bool {
 		_, state := d.clients[duty].do("GET", "/systems/"+m.ID+"/outbox", nil)
 		return bytes.Contains(state, []byte("缺少网格编码"))
 	})
@@ -173,7 +174,7 @@ func (d doorway) unsentAnswer() {
 	if d.resolve(id, "已修好"); !strings.Contains(d.note(duty, id, "answer_waits").Text, "还没有送出") {
 		d.Error("an answer that has not left looks finished")
 	}
-	eventually(d.T, "an answer that waits for a person does not ring", func() bool {
+	fixture.Until(d.T, "an answer that waits for a person does not ring", func() bool {
 		d.later(time.Minute)
 		_, alarms := d.clients[duty].do("GET", "/alarms", nil)
 		return bytes.Contains(alarms, []byte(`"answer_waits"`))
@@ -207,7 +208,7 @@ func (d doorway) scene() {
 	id := d.create(duty, "event", values{"title": "西门有人持刀", "type": "01", "urgency": "emergency", "village": village})
 	shows := func(browser string) bool {
 		var body []byte
-		eventually(d.T, "the emergency is not on the wall", func() bool {
+		fixture.Until(d.T, "the emergency is not on the wall", func() bool {
 			cookies := map[string]string{"Cookie": "fq_display=" + token + "; fq_browser=" + browser}
 			_, body = d.screen().with("GET", "/wall/snapshot?room=true", nil, cookies)
 			return bytes.Contains(body, []byte(`"incident":{"id":"`+id))
@@ -217,14 +218,14 @@ func (d doorway) scene() {
 	if shows(wallBrowser) {
 		d.Error("the title is on the wall unasked")
 	}
-	d.clients[cadre].want(404, "POST", "/records/"+id+"/steps/on_wall", values{}, nil)
+	d.clients[cadre].refused(404, "not_found", "POST", "/records/"+id+"/steps/on_wall", values{})
 	d.clients[duty].want(200, "POST", "/records/"+id+"/steps/"+d.note(duty, id, "wall").Button.Step, values{}, nil)
-	eventually(d.T, "the desk's word does not reach the wall", func() bool { return shows(wallBrowser) })
+	fixture.Until(d.T, "the desk's word does not reach the wall", func() bool { return shows(wallBrowser) })
 	if shows(strings.Repeat("b", len(wallBrowser))) {
 		d.Error("another browser with the display's address sees the title")
 	}
 	d.step(duty, id, "amend", service.Input{Fields: values{"restricted": "minor"}, Inputs: values{"reason": "typo"}})
-	eventually(d.T, "a restricted matter stays on the wall", func() bool {
+	fixture.Until(d.T, "a restricted matter stays on the wall", func() bool {
 		_, body := d.seenBy(token, "/wall/snapshot?room=true")
 		return !bytes.Contains(body, []byte("西门有人持刀"))
 	})

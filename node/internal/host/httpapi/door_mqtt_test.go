@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/eclipse/paho.mqtt.golang/packets"
+
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 // brokerSide is the broker's end of one connection. `make judges` tries the box against mosquitto.
@@ -127,7 +129,7 @@ func (d doorway) broker() {
 	m := d.connect(values{"may": []string{"alarms"}, "mqtt_address": address, "mqtt_topics": []string{"river/+/level", "secret"},
 		"mqtt_user": "box", "mqtt_password": "open-sesame"})
 	refused := acceptBox(d.T, l, packets.ErrRefusedNotAuthorised)
-	eventually(d.T, "a refused password is not shown", func() bool { return d.troubled(m, "不接受用户名或密码") })
+	fixture.Until(d.T, "a refused password is not shown", func() bool { return d.troubled(m, "不接受用户名或密码") })
 
 	b := acceptBox(d.T, l, packets.Accepted)
 	if h := b.hello; h.ProtocolVersion != 4 || h.CleanSession || h.ClientIdentifier != refused.hello.ClientIdentifier ||
@@ -135,7 +137,7 @@ func (d doorway) broker() {
 		d.Errorf("it connects with %v", h)
 	}
 	b.grant()
-	eventually(d.T, "a refused topic is not shown", func() bool { return d.troubled(m, "不允许订阅 secret") })
+	fixture.Until(d.T, "a refused topic is not shown", func() bool { return d.troubled(m, "不允许订阅 secret") })
 	b.publish("river/M-1/level", "14", true)
 	paths := []string{"topic#2=device", "payload=value"}
 	if got := d.previewSignals(m, paths...).Signals; !slices.Equal(got, []string{"设备 M-1 · 读数 14"}) {

@@ -15,6 +15,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 	"github.com/fengqiao/fengqiao/packaging/test/ports"
 )
@@ -54,7 +55,7 @@ func (d doorway) sip() {
 	}
 	m := d.connect(values{"may": []string{"calls"}, "sip_listen": listen, "from": []string{"127.0.0.1"}})
 	invite := func(from, caller string) (answer string) {
-		eventually(d.T, "the box does not answer", func() bool {
+		fixture.Until(d.T, "the box does not answer", func() bool {
 			line, err := (&net.Dialer{LocalAddr: &net.UDPAddr{IP: net.ParseIP(from)}}).Dial("udp", listen)
 			if err != nil {
 				d.Fatal(err)
@@ -78,7 +79,7 @@ func (d doorway) sip() {
 		d.Errorf("%s %v", got, d.calls())
 	}
 	d.clients[system].want(200, "DELETE", "/systems/"+m.ID+"/key", nil, nil)
-	eventually(d.T, "the port stays open", func() bool {
+	fixture.Until(d.T, "the port stays open", func() bool {
 		socket, err := net.ListenPacket("udp", listen)
 		return err == nil && socket.Close() == nil
 	})
@@ -154,12 +155,12 @@ func (d doorway) handoff() {
 		d.clients[justice].want(200, "PUT", "/records/"+id+"/files?name="+url.QueryEscape(name), body, nil)
 	}
 	to := values{"to": "court", "office": "枫桥人民法庭", "why": "申请司法确认"}
-	d.clients[cadre].want(404, "POST", "/handoffs?record="+id, to, nil)
+	d.clients[cadre].refused(404, "not_found", "POST", "/handoffs?record="+id, to)
 	var made struct{ ID, State string }
 	d.clients[justice].want(201, "POST", "/handoffs?record="+id, to, &made)
-	d.clients["mediator2"].want(404, "GET", "/handoffs/"+made.ID+"/package", nil, nil)
+	d.clients["mediator2"].refused(404, "not_found", "GET", "/handoffs/"+made.ID+"/package", nil)
 	password := values{"password": "Feng-qiao#2026"}
-	d.clients["mediator2"].want(404, "POST", "/handoffs/"+made.ID+"/package", password, nil)
+	d.clients["mediator2"].refused(404, "not_found", "POST", "/handoffs/"+made.ID+"/package", password)
 	d.clients[justice].want(422, "POST", "/handoffs/"+made.ID+"/package", values{"password": "short"}, nil)
 	if status, file := d.clients[justice].do("POST", "/handoffs/"+made.ID+"/package", password); status != 200 ||
 		!bytes.HasPrefix(file, []byte("PK")) || bytes.Contains(file, []byte("SHA256SUMS")) {

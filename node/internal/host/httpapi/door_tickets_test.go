@@ -22,6 +22,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/assembly"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -139,7 +140,7 @@ func (d doorway) petitions() {
 		}
 	}
 	accusation := m.brings("new", values{"信访编号": "XF-2", "信访内容": "某干部收钱", "信访目的": "检举控告"})
-	d.clients[cadre].want(404, "GET", "/records/"+accusation, nil, nil)
+	d.clients[cadre].refused(404, "not_found", "GET", "/records/"+accusation, nil)
 	if err := assembly.Of(d.node.Box).KeepNamed(d.Context()); err != nil {
 		d.Fatal(err)
 	}
@@ -165,7 +166,7 @@ func (d doorway) folder() {
 		found, _ := filepath.Glob(filepath.Join(dir, pattern))
 		return found
 	}
-	eventually(d.T, "the files are not taken", func() bool {
+	fixture.Until(d.T, "the files are not taken", func() bool {
 		d.change(m, nil) // wakes the look
 		return len(has("*.csv")) == 0
 	})
@@ -174,7 +175,7 @@ func (d doorway) folder() {
 		d.Fatalf("%v %v", again, has("*/*"))
 	}
 	d.resolve(again.Rows[0].ID, "=已清运")
-	eventually(d.T, "no answer is written", func() bool { return len(has("out/*.csv")) == 1 })
+	fixture.Until(d.T, "no answer is written", func() bool { return len(has("out/*.csv")) == 1 })
 	if text, err := os.ReadFile(has("out/*.csv")[0]); err != nil || !bytes.Contains(text, []byte("F-1,")) ||
 		bytes.Contains(text, []byte(",=已")) {
 		d.Errorf("%s %v", text, err)
@@ -193,7 +194,9 @@ type fetched struct {
 func (d doorway) answers() {
 	m := d.connect(values{"may": []string{"tickets"}, "source": "department", "sends": "answers",
 		"columns_out": []string{"gdbh=outer_number", "dfnr=result", `dw="枫桥"`}})
-	m.call(403, "GET", "/door/outbox", nil)
+	if answer := m.call(403, "GET", "/door/outbox", nil); code(answer) != "not_approved" {
+		d.Errorf("answers leave before a leader has agreed: %s", answer)
+	}
 	d.approve(m)
 	waiting := func() (rows []string) {
 		for _, it := range read[fetched](d.T, m.call(200, "GET", "/door/outbox", nil)).Items {
@@ -300,7 +303,7 @@ func (d doorway) platform() {
 	decide := func(what values) { d.clients[duty].want(200, "POST", "/systems/"+m.ID+"/outbox", what, &state) }
 	for _, status := range []int{500, 307} {
 		a.now(status)
-		eventually(d.T, "nobody is told that nothing goes out", func() bool {
+		fixture.Until(d.T, "nobody is told that nothing goes out", func() bool {
 			decide(values{"do": "again"})
 			return d.troubled(m, fmt.Sprint("HTTP ", status))
 		})
@@ -310,7 +313,7 @@ func (d doorway) platform() {
 	}
 	a.now(0)
 	d.later(24 * time.Hour)
-	eventually(d.T, "it does not go on by itself", func() bool {
+	fixture.Until(d.T, "it does not go on by itself", func() bool {
 		d.clients[duty].want(200, "GET", "/systems/"+m.ID+"/outbox", nil, &state)
 		return state.Waiting == 0 && !d.troubled(m, "送不出去")
 	})
@@ -320,7 +323,7 @@ func (d doorway) platform() {
 	for _, id := range []string{first, homeless} {
 		d.step(duty, id, "amend", service.Input{Fields: values{"village": village2}, Inputs: values{"reason": "typo"}})
 	}
-	eventually(d.T, "what was put right does not go", func() bool {
+	fixture.Until(d.T, "what was put right does not go", func() bool {
 		decide(values{"do": "again"})
 		return state.Waiting+len(state.Refused) == 0
 	})
@@ -328,7 +331,7 @@ func (d doorway) platform() {
 		d.Errorf("it has %q", took)
 	}
 	given := event("丁", "", "")
-	eventually(d.T, "it is not refused", func() bool { decide(values{"do": "again"}); return len(state.Refused) == 1 })
+	fixture.Until(d.T, "it is not refused", func() bool { decide(values{"do": "again"}); return len(state.Refused) == 1 })
 	decide(values{"do": "give_up", "matter": given})
 	if d.change(m, values{"address": server.URL + "/elsewhere"}); cmp.Or(len(state.Refused), state.Waiting) != 0 ||
 		d.shown(m).State != "unapproved" {

@@ -10,6 +10,7 @@ import (
 	"golang.org/x/text/encoding/simplifiedchinese"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -97,7 +98,7 @@ func (d doorway) unheardAlarm() {
 	if d.later(2 * time.Minute); r.got() != 0 {
 		d.Fatal("the desk did not have its three minutes")
 	}
-	eventually(d.T, "the messages go on", func() bool {
+	fixture.Until(d.T, "the messages do not go on", func() bool {
 		d.later(3 * time.Minute)
 		return r.got("特急告警") >= 2
 	})
@@ -109,5 +110,5 @@ func (d doorway) unheardAlarm() {
 	for _, alarm := range alarms.Items {
 		d.clients[duty].want(200, "POST", "/records/"+alarm.ID+"/steps/acknowledge", values{}, nil)
 	}
-	eventually(d.T, "the call-out ends", func() bool { return !d.calledOut("").Running })
+	fixture.Until(d.T, "the call-out does not end", func() bool { return !d.calledOut("").Running })
 }

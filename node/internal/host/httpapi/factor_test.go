@@ -44,13 +44,6 @@ func (w *world) browser() *client {
 	return &client{T: w.T, server: w.server, http: &http.Client{Jar: &jar{}}}
 }
 
-func (c *client) refused(want, method, path string, body any) {
-	c.Helper()
-	if status, answer := c.do(method, path, body); status < 400 || code(answer) != want {
-		c.Fatalf("%s %s: %d %s, want %s", method, path, status, answer, want)
-	}
-}
-
 func (c *client) appCode(secret string, at time.Time) string {
 	c.Helper()
 	digits, err := totp.GenerateCode(secret, at)
@@ -86,7 +79,7 @@ func TestSecondFactorByRole(t *testing.T) {
 	t.Parallel()
 	w, clock := worldWithClock(t)
 	rules := values{"second_factor": []string{leader}, "password_days": 0}
-	w.clients[system].want(403, "PUT", "/sign-in/rules", rules, nil)
+	w.clients[system].refused(403, "forbidden", "PUT", "/sign-in/rules", rules)
 	w.clients[security].want(422, "PUT", "/sign-in/rules", values{"second_factor": []string{"nobody"}, "password_days": 0}, nil)
 	w.clients[security].want(200, "PUT", "/sign-in/rules", rules, nil)
 	w.signIn(duty).want(200, "GET", "/records", nil, nil)
@@ -95,31 +88,31 @@ func TestSecondFactorByRole(t *testing.T) {
 	if s := c.enter(leader, ""); s.SecondFactorDue != "enrol" {
 		t.Fatalf("due is %q", s.SecondFactorDue)
 	}
-	c.refused("second_factor_required", "GET", "/records", nil)
+	c.refused(403, "second_factor_required", "GET", "/records", nil)
 	secret, recovery := c.enrol(clock.after(0))
 	c.want(200, "GET", "/records", nil, nil)
-	c.refused("second_factor_required", "DELETE", "/session/second-factor", nil)
-	earlier.want(401, "GET", "/records", nil, nil)
+	c.refused(403, "second_factor_required", "DELETE", "/session/second-factor", nil)
+	earlier.refused(401, "session_expired", "GET", "/records", nil)
 
 	c = w.browser()
-	c.refused("code_required", "POST", "/session", withCode(leader, ""))
-	c.refused("code_spent", "POST", "/session", withCode(leader, c.appCode(secret, clock.after(0))))
-	c.want(401, "POST", "/session", values{"username": leader, "password": "a wrong one", "code": recovery[0]}, nil)
-	c.want(401, "GET", "/session", nil, nil)
+	c.refused(403, "code_required", "POST", "/session", withCode(leader, ""))
+	c.refused(403, "code_spent", "POST", "/session", withCode(leader, c.appCode(secret, clock.after(0))))
+	c.refused(401, "bad_credentials", "POST", "/session", values{"username": leader, "password": "a wrong one", "code": recovery[0]})
+	c.refused(401, "session_expired", "GET", "/session", nil)
 	c.enter(leader, c.appCode(secret, clock.after(time.Minute)))
 
 	// The box's clock is an hour ahead of the phone's.
 	phone := clock.after(time.Minute)
 	clock.after(time.Hour)
-	c.refused("code_clock", "POST", "/session", withCode(leader, c.appCode(secret, phone)))
+	c.refused(403, "code_clock", "POST", "/session", withCode(leader, c.appCode(secret, phone)))
 	c.enter(leader, " "+strings.ToUpper(recovery[0]))
-	c.refused("bad_code", "POST", "/session", withCode(leader, recovery[0]))
+	c.refused(403, "bad_code", "POST", "/session", withCode(leader, recovery[0]))
 
 	// Wrong codes pause the app's codes, and never the recovery codes.
 	for range 4 {
-		w.browser().refused("code_clock", "POST", "/session", withCode(leader, c.appCode(secret, phone)))
+		w.browser().refused(403, "code_clock", "POST", "/session", withCode(leader, c.appCode(secret, phone)))
 	}
-	c.refused("codes_paused", "POST", "/session", withCode(leader, c.appCode(secret, clock.after(time.Minute))))
+	c.refused(403, "codes_paused", "POST", "/session", withCode(leader, c.appCode(secret, clock.after(time.Minute))))
 	c.enter(leader, recovery[1])
 	w.clients[security].want(200, "POST", "/accounts/"+c.user+"/unlock", nil, nil)
 	c.enter(leader, c.appCode(secret, clock.after(time.Minute)))
@@ -137,10 +130,10 @@ func TestSecondFactorByRole(t *testing.T) {
 	var reset api.Account
 	w.clients[security].want(200, "POST", "/accounts/"+c.user+"/password", nil, &reset)
 	first := values{"username": leader, "password": reset.Initial}
-	c.refused("code_required", "POST", "/session", first)
+	c.refused(403, "code_required", "POST", "/session", first)
 
 	// Phone and codes are both lost.
-	w.clients[security].want(403, "POST", "/accounts/"+w.clients[security].user+"/reset-second-factor", nil, nil)
+	w.clients[security].refused(403, "forbidden", "POST", "/accounts/"+w.clients[security].user+"/reset-second-factor", nil)
 	w.clients[security].want(200, "POST", "/accounts/"+c.user+"/reset-second-factor", nil, nil)
 	var s api.Session
 	if c.want(200, "POST", "/session", first, &s); s.SecondFactorDue != "enrol" || !s.MustChange {
@@ -172,9 +165,9 @@ func TestPasswordsAgeOnlyWhenSet(t *testing.T) {
 	}
 	w.clients[security].want(200, "PUT", "/sign-in/rules", values{"second_factor": []string{}, "password_days": 90}, nil)
 	c.enter(duty, recovery[1])
-	c.refused("password_change_required", "GET", "/records", nil)
+	c.refused(403, "password_change_required", "GET", "/records", nil)
 	for _, weak := range []string{password, "password1", "zhuji@2026"} {
-		c.refused("weak_password", "POST", "/session/password", values{"old": password, "new": weak})
+		c.refused(422, "weak_password", "POST", "/session/password", values{"old": password, "new": weak})
 	}
 	const phrase = "correcthorsebatterystaple"
 	c.want(204, "POST", "/session/password", values{"old": password, "new": phrase}, nil)
@@ -200,14 +193,12 @@ func TestSessionsEnd(t *testing.T) {
 	old.http.Jar.SetCookies(nil, c.http.Jar.Cookies(nil))
 	old.want(200, "GET", "/session", nil, nil)
 	c.enter(duty, "")
-	old.want(401, "GET", "/session", nil, nil)
+	old.refused(401, "session_expired", "GET", "/session", nil)
 
 	c.want(200, "PUT", "/session/lock", values{"locked": true}, nil)
 	c.want(200, "PUT", "/session/lock", values{"locked": false, "password": password, "new_pin": "7294"}, nil)
 	c.want(200, "PUT", "/session/lock", values{"locked": true}, nil)
-	if status, _ := c.do("PUT", "/session/lock", values{"locked": false, "pin": "7295"}); status < 400 {
-		t.Fatal("a wrong PIN opens")
-	}
+	c.refused(401, "bad_pin", "PUT", "/session/lock", values{"locked": false, "pin": "7295"})
 	c.want(200, "PUT", "/session/lock", values{"locked": false, "pin": "7294"}, nil)
 	var log struct{ Items []json.RawMessage }
 	w.clients[auditor].want(200, "GET", "/audit?action=open_session", nil, &log)
@@ -217,7 +208,7 @@ func TestSessionsEnd(t *testing.T) {
 	}
 
 	w.clients[security].want(200, "POST", "/accounts/"+c.user+"/sign-out", nil, nil)
-	c.want(401, "GET", "/session", nil, nil)
+	c.refused(401, "session_expired", "GET", "/session", nil)
 	c.enter(duty, "")
 }
 

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -104,18 +105,18 @@ func (d doorway) callout() {
 		d.Fatalf("%+v", c)
 	}
 	answer := "/callouts/" + c.ID + "/answer"
-	d.clients[officer].want(403, "POST", answer, values{"answer": "coming"}, nil)
-	d.clients[member].want(403, "POST", answer, values{"answer": "coming", "who": people[1]}, nil)
+	d.clients[officer].refused(403, "forbidden", "POST", answer, values{"answer": "coming"})
+	d.clients[member].refused(403, "forbidden", "POST", answer, values{"answer": "coming", "who": people[1]})
 	d.clients[member].want(422, "POST", "/records/"+c.ID+"/steps/answer", values{"inputs": values{"who": people[1], "answer": "there"}}, nil)
 	d.clients[member].want(200, "POST", answer, values{"answer": "cannot"}, nil)
-	eventually(d.T, "the second gets a message", func() bool { return r.got("13900000001", `"sms"`, "这是演练", "人员走失") == 1 })
-	eventually(d.T, "it is noted", func() bool {
+	fixture.Until(d.T, "the second gets no message", func() bool { return r.got("13900000001", `"sms"`, "这是演练", "人员走失") == 1 })
+	fixture.Until(d.T, "it is not noted", func() bool {
 		_, body := d.clients[duty].do("GET", "/callouts", nil)
 		return strings.Contains(string(body), `"way":"sms","at"`)
 	})
 	d.create("cadre2", "event", values{"title": "不必叫醒", "type": "01"})
 	d.clock.by.Add((3 * time.Minute).Milliseconds())
-	eventually(d.T, "a voice, and the third", func() bool { return r.got("13900000001", `"voice"`) == 1 && r.got("13900000002") == 1 })
+	fixture.Until(d.T, "no voice, or no third", func() bool { return r.got("13900000001", `"voice"`) == 1 && r.got("13900000002") == 1 })
 	if heard := pocket.until(c.ID); len(heard) > 1 || r.got("13900000003") != 0 || r.got("张家") != 0 {
 		d.Errorf("a phone in a pocket heard %v; the gateway %q", heard, r.bodies)
 	}
@@ -123,7 +124,7 @@ func (d doorway) callout() {
 	m.call(200, "POST", "/door/replies", values{"phone": "13900000002", "text": "啥"})
 	byAddress := "/door/replies?phone=+8613900000002&text=" + url.QueryEscape("收到") + "&key="
 	for key, want := range map[string]int{"": 401, m.Key + "x": 401, m.Key: 200} {
-		if status, said := m.do("GET", byAddress+key, nil); status != want {
+		if status, said := m.do("GET", byAddress+key, nil); status != want || want == 401 && code(said) != "bad_key" {
 			d.Errorf("a reply by address: %d %s", status, said)
 		}
 	}
@@ -186,16 +187,16 @@ func (d doorway) calledToTasks() {
 	id := d.create(duty, "incident", values{"title": "进水", "plan": "flood", "level": "3", "village": village,
 		"tasks/0/task": "转移", "tasks/0/units": []string{village}, "tasks/1/task": "封路", "tasks/1/units": []string{station}})
 	now := func() calledOut { return d.calledOut("?record=" + id) }
-	eventually(d.T, "one of each unit is called", func() bool { return now().Turnout.Silent == 2 })
+	fixture.Until(d.T, "not one of each unit is called", func() bool { return now().Turnout.Silent == 2 })
 	answer := "/callouts/" + now().ID + "/answer"
 	d.clients[cadre].want(200, "POST", answer, values{"answer": "cannot"}, nil)
-	eventually(d.T, "the grid member is next", func() bool { return now().Turnout == api.Turnout{Cannot: 1, Silent: 2} })
+	fixture.Until(d.T, "the grid member is not next", func() bool { return now().Turnout == api.Turnout{Cannot: 1, Silent: 2} })
 	d.clients[member].want(200, "POST", answer, values{"answer": "there"}, nil)
 	if u := d.record(duty, id).Response.Tasks[0].Units[0]; u.SignedAt == 0 || u.ArrivedAt == 0 {
 		d.Errorf("%+v", u)
 	}
 	d.step(officer, id, "sign", service.Input{Inputs: values{"item": 1}})
-	eventually(d.T, "who signed is coming", func() bool { return now().Turnout == api.Turnout{Coming: 1, There: 1, Cannot: 1} })
+	fixture.Until(d.T, "who signed is not coming", func() bool { return now().Turnout == api.Turnout{Coming: 1, There: 1, Cannot: 1} })
 	d.step(leader, id, "end", service.Input{Fields: values{"result": "退水", "tasks/0/left_to": "村", "tasks/1/left_to": "所"}})
-	eventually(d.T, "it ends with the response", func() bool { return !now().Running })
+	fixture.Until(d.T, "it outlasts the response", func() bool { return !now().Running })
 }

@@ -404,7 +404,7 @@ func TestDivisionsAndCalendarUnderRights(t *testing.T) {
 	year := `{"year":2027,"papers":["国办发明电〔2026〕1号"],"days":[{"name":"元旦","date":"2027-01-01","isOffDay":true}]}`
 	for _, role := range []string{duty, leader, security, auditor} {
 		for path, body := range map[string]string{"/divisions": list, "/calendar": year} {
-			if status, answer := w.clients[role].do("POST", path, body); status != http.StatusForbidden {
+			if status, answer := w.clients[role].do("POST", path, body); status != http.StatusForbidden || code(answer) != "forbidden" {
 				t.Errorf("%s by %s: %d %s", path, role, status, answer)
 			}
 		}

@@ -16,6 +16,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 // looks are the requests that list, count, find or suggest (I23): whatever
@@ -64,7 +65,7 @@ func TestI23Isolation(t *testing.T) {
 // indexed waits until the index has every object.
 func (w *world) indexed() {
 	w.Helper()
-	eventually(w.T, "the index", func() bool {
+	fixture.Until(w.T, "the index stays behind", func() bool {
 		var found api.SearchResult
 		w.clients[leader].want(200, "GET", "/search?sort=time", nil, &found)
 		return found.IndexedTo >= found.Head && !found.Rebuilding
@@ -77,7 +78,7 @@ func (w *world) isolated(t *testing.T, role string) {
 	answers := map[string]string{}
 	for _, path := range looks() {
 		status, body := c.do("GET", path, nil)
-		if status != http.StatusOK && status != http.StatusForbidden {
+		if status != http.StatusOK && code(body) != "forbidden" {
 			t.Fatalf("%s: %d %s", path, status, body)
 		}
 		answers[path] = string(body)
@@ -346,7 +347,7 @@ func TestStreamsAreCounted(t *testing.T) {
 	}
 	w.clients[duty].listen("/events", "") // others are not concerned
 	open[0].res.Body.Close()
-	eventually(t, "a place becomes free", func() bool {
+	fixture.Until(t, "no place becomes free", func() bool {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
 		req, err := http.NewRequestWithContext(ctx, "GET", w.server.URL+"/api/v1/events", nil)
@@ -452,7 +453,7 @@ func TestImportsAskForTheRole(t *testing.T) {
 	} {
 		for _, kind := range kinds {
 			status, body := w.clients[role].do("POST", "/imports?kind="+kind+"&name=a.csv", "编号,名称\n1,x\n")
-			if status != http.StatusForbidden && status != http.StatusNotFound {
+			if status != http.StatusForbidden || code(body) != "forbidden" {
 				t.Errorf("%s brings %s: %d %s", role, kind, status, body)
 			}
 		}
@@ -568,7 +569,7 @@ func TestSecurityAdministratorOnThemselves(t *testing.T) {
 			township}}},
 		"/records/" + c.user + "/steps/set_password": map[string]any{"fields": map[string]any{"password": "x"}},
 	} {
-		if status, answer := c.do("POST", path, body); status != http.StatusForbidden {
+		if status, answer := c.do("POST", path, body); status != http.StatusForbidden || code(answer) != "forbidden" {
 			t.Errorf("%s: %d %s", path, status, answer)
 		}
 	}

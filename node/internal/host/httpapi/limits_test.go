@@ -18,6 +18,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/testutil/promlint"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 // TestEveryWriteRepeats: the document says of every write how it repeats,
@@ -467,7 +468,7 @@ func TestWildPageIsHeldBack(t *testing.T) {
 		t.Errorf("the person's other page: %d %s", status, what)
 	}
 	wild.want(200, "GET", "/records", nil, nil) // it may look
-	eventually(t, "the page may write again", func() bool {
+	fixture.Until(t, "the page may not write again", func() bool {
 		status, _, _ := write(wild)
 		return status == 400
 	})
@@ -505,9 +506,7 @@ func TestFirstPassword(t *testing.T) {
 	c.want(204, "POST", "/session/password", map[string]any{"old": made.Initial, "new": password}, nil)
 	c.want(200, "GET", "/records", nil, nil)
 	w.clients[security].want(200, "POST", "/accounts/"+made.ID+"/disable", map[string]any{}, nil)
-	if status, body := c.do("GET", "/records", nil); status != 401 {
-		t.Errorf("a disabled account goes on: %d %s", status, body)
-	}
+	c.refused(401, "session_expired", "GET", "/records", nil) // Disabling ends the session.
 }
 
 // TestCursor walks a list in small pages: everything once, nothing twice.
@@ -554,7 +553,7 @@ func TestSettingsByStep(t *testing.T) {
 			case system:
 				want = http.StatusForbidden
 			}
-			if status != want {
+			if status != want || want == http.StatusForbidden && code(body) != "forbidden" {
 				t.Errorf("%s of an account as %s: %d, want %d: %.300s", step, role, status, want, body)
 			}
 		}

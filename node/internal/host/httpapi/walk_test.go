@@ -429,6 +429,9 @@ func (w *world) walkObject(route, name string, o *object) {
 			want = "forbidden"
 		}
 		got := map[int]string{http.StatusForbidden: "forbidden", http.StatusNotFound: "unknown"}[status]
+		if got != "" && code(body) != "forbidden" && code(body) != "not_found" {
+			got = code(body) // It is refused, but not for want of a right.
+		}
 		if got == "" {
 			got = "passes"
 		}

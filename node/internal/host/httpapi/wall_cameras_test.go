@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -59,7 +60,7 @@ func (d doorway) cameras() {
 		return status == 200
 	}
 	var list []byte
-	eventually(d.T, "the two nearest cameras are not listed", func() bool {
+	fixture.Until(d.T, "the two nearest cameras are not listed", func() bool {
 		_, list = d.seenBy(room, "/wall/cameras?record="+flood)
 		items := read[struct{ Items []struct{ ID string } }](d.T, list).Items
 		return len(items) == 2 && items[0].ID == first && items[1].ID == second

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 // screen is a browser in which nobody signed in.
@@ -37,11 +38,11 @@ func (d doorway) pairing() {
 	if again, other := ask(200, 1).Code, ask(200, 2).Code; len(shown) != 6 || again != shown || other == shown {
 		d.Fatalf("codes %s, %s, %s", shown, again, other)
 	}
-	if status, _ := d.seenBy(fmt.Sprintf("%032x", 1), "/wall/snapshot"); status != 401 {
-		d.Errorf("a screen that only waits gets %d", status)
+	if status, body := d.seenBy(fmt.Sprintf("%032x", 1), "/wall/snapshot"); status != 401 || code(body) != "session_expired" {
+		d.Errorf("a screen that only waits gets %d %s", status, body)
 	}
 	typed := values{"name": "大厅", "code": shown[:3] + "　" + shown[3:]}
-	d.clients[duty].want(403, "POST", "/displays", typed, nil)
+	d.clients[duty].refused(403, "forbidden", "POST", "/displays", typed)
 	d.clients[system].want(201, "POST", "/displays", typed, nil)
 	d.clients[system].want(422, "POST", "/displays", typed, nil)
 	if status, _ := d.seenBy(fmt.Sprintf("%032x", 1), "/wall/snapshot"); status != 200 || !ask(200, 1).Paired || ask(200, 2).Paired {
@@ -78,7 +79,7 @@ func (d doorway) room() {
 		d.clients[system].want(201, "POST", "/displays", values{"name": "墙", "room": c.room}, &display)
 		d.clients[duty].want(204, "PUT", "/displays/"+display.ID+"/layout", values{"layout": c.layout}, nil)
 		_, token, _ := strings.Cut(display.URL, "token=")
-		eventually(d.T, "the emergency on a wall", func() bool {
+		fixture.Until(d.T, "the emergency is on no wall", func() bool {
 			_, body := d.seenBy(token, "/wall/snapshot")
 			return c.layout == "visitor" || strings.Contains(string(body), `"incident":{"id":"`+id)
 		})
@@ -86,7 +87,8 @@ func (d doorway) room() {
 		if strings.Contains(string(body), "桥头起火") != c.told || strings.Contains(string(body), "13905850123") {
 			d.Errorf("%+v sees %s", c, body)
 		}
-		if status, _ := d.seenBy(token, "/wall/picture?record="+id); (status == 200) != (c.room && c.layout == "normal") {
+		status, body := d.seenBy(token, "/wall/picture?record="+id)
+		if shown := c.room && c.layout == "normal"; shown && status != 200 || !shown && code(body) != "not_found" {
 			d.Errorf("%+v: the picture gives %d", c, status)
 		}
 	}
@@ -94,7 +96,7 @@ func (d doorway) room() {
 
 func (d doorway) outlook() {
 	d.create(duty, "event", values{"title": "路灯", "type": "01", "village": village})
-	eventually(d.T, "hours and week count what the wall's counter does", func() bool {
+	fixture.Until(d.T, "hours and week differ from the wall's counter", func() bool {
 		var w api.WallSnapshot
 		if d.clients[duty].want(200, "GET", "/wall/snapshot", nil, &w); w.Outlook == nil || len(w.Outlook.Week) == 0 {
 			return false
@@ -120,7 +122,7 @@ func (d doorway) layoutsBack() {
 		own.Layouts[0].Seconds = n
 		admin.want(200, "PUT", "/wall/layouts", own, nil)
 	}
-	d.clients[duty].want(403, "POST", "/wall/layouts/back", nil, nil)
+	d.clients[duty].refused(403, "forbidden", "POST", "/wall/layouts/back", nil)
 	for _, query := range []string{"", "", "?release=true", ""} {
 		admin.want(200, "POST", "/wall/layouts/back"+query, nil, nil)
 		_, n := seconds()

@@ -293,6 +293,14 @@ func (c *client) want(status int, method, path string, body, into any) {
 	}
 }
 
+// refused wants a status with its code.
+func (c *client) refused(status int, want, method, path string, body any) {
+	c.Helper()
+	if got, answer := c.do(method, path, body); got != status || code(answer) != want {
+		c.Fatalf("%s %s: %d %s, want %d %s", method, path, got, answer, status, want)
+	}
+}
+
 func code(body []byte) string {
 	var p api.Problem
 	if json.Unmarshal(body, &p) != nil {
@@ -342,19 +350,6 @@ func (j *jar) Cookies(*url.URL) []*http.Cookie {
 		}
 	}
 	return out
-}
-
-var errNever = errors.New("did not happen in time")
-
-// eventually waits for something that the box does behind its answers.
-func eventually(t *testing.T, what string, f func() bool) {
-	t.Helper()
-	for end := time.Now().Add(time.Minute); time.Now().Before(end); time.Sleep(20 * time.Millisecond) {
-		if f() {
-			return
-		}
-	}
-	t.Fatalf("%s: %v", what, errNever)
 }
 
 // makeFresh is a box that is not set up, and somebody in front of it.

@@ -332,8 +332,8 @@ func TestOnlyTheCountyMakesOffers(t *testing.T) {
 			w.Fatal("a township was answered:", r)
 		}
 		w.check(w.boxes[1].stage(w.file(w.key, next, runtime.GOARCH)))
-		if _, err := one.Plan(api.UpgradePlan{First: to.id()}); err == nil {
-			w.Fatal("a township made a plan")
+		if _, err := one.Plan(api.UpgradePlan{First: to.id()}); !strings.Contains(fmt.Sprint(err), "Only the county's box") {
+			w.Fatalf("a township made a plan: %v", err)
 		}
 	})
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"maps"
+	"net/http"
 	"regexp"
 	"strings"
 	"testing"
@@ -44,7 +45,7 @@ func TestPicturesOutliveFormError(t *testing.T) {
 	fields := map[string]string{"form": d.ticket(t, sendPath), "wish": "hazard", "text": "桥栏杆断了", "phone": "没有"}
 	status, page := d.post(t, sendPath, fields, picture)
 	kept := regexp.MustCompile(`name="kept" value="([^"]+)"`).FindStringSubmatch(page)
-	if status == 200 || kept == nil || !strings.Contains(page, "IMG_1.jpg") {
+	if status != http.StatusUnprocessableEntity || kept == nil || !strings.Contains(page, "IMG_1.jpg") {
 		t.Fatalf("%d: %s", status, page)
 	}
 	fields["phone"], fields["kept"] = "13800001234", kept[1]
@@ -62,7 +63,7 @@ func TestOneSenderStopsNobodyElse(t *testing.T) {
 	for i := range maxParts {
 		large[fmt.Sprint("x", i)] = "1"
 	}
-	if status, page := d.post(t, sendPath, large); status == 200 || !strings.Contains(page, "内容太多") {
+	if status, page := d.post(t, sendPath, large); status != http.StatusUnprocessableEntity || !strings.Contains(page, "内容太多") {
 		t.Errorf("an oversized form gets %d", status)
 	}
 	_, page := d.post(t, sendPath, fields)

@@ -16,6 +16,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -34,7 +35,13 @@ type desk struct {
 	keys   wire.Keys
 	client *wire.Client
 	key    []byte
+	ahead  atomic.Int64 // of the window's clock, as a time.Duration
 }
+
+func (d *desk) now() time.Time { return time.Now().Add(time.Duration(d.ahead.Load())) }
+
+// fillIn lets the time pass that a person needs for a form.
+func (d *desk) fillIn() { d.ahead.Add(int64(quickest)) }
 
 func listen(t *testing.T) net.Listener {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
@@ -52,9 +59,9 @@ func open(t *testing.T, dir string) *desk {
 		t.Fatal(err)
 	}
 	ctx, stop := context.WithCancel(t.Context())
-	ended := make(chan error, 1)
+	d, ended := &desk{url: "http://" + people.Addr().String()}, make(chan error, 1)
 	go func() {
-		ended <- Serve(ctx, Options{Dir: dir, Log: slog.New(slog.DiscardHandler), People: people, Boxes: boxes})
+		ended <- ServeWithClock(ctx, Options{Dir: dir, Log: slog.New(slog.DiscardHandler), People: people, Boxes: boxes}, d.now)
 	}()
 	t.Cleanup(func() {
 		stop()
@@ -70,7 +77,7 @@ func open(t *testing.T, dir string) *desk {
 	if err != nil {
 		t.Fatal(err)
 	}
-	d := &desk{url: "http://" + people.Addr().String(), keys: keys, key: again.Key}
+	d.keys, d.key = keys, again.Key
 	if d.client, err = wire.NewClient(again.Address, keys, again.Key, (&net.Dialer{}).DialContext); err != nil {
 		t.Fatal(err)
 	}
@@ -112,7 +119,7 @@ func (d *desk) ticket(t *testing.T, path string) string {
 	if m == nil {
 		t.Fatalf("%s has no form", path)
 	}
-	time.Sleep(quickest + 50*time.Millisecond)
+	d.fillIn()
 	return m[1]
 }
 
@@ -249,7 +256,7 @@ func TestFromReportToRating(t *testing.T) {
 		t.Errorf("the answer is not there: %s", page)
 	}
 	form := ticketIn.FindStringSubmatch(page)
-	time.Sleep(quickest)
+	d.fillIn()
 	status, page = d.post(t, "/receipt", map[string]string{"number": number, "words": words, "form": form[1], "act": "rate", "rating": "fair"})
 	if status != http.StatusOK || strings.Contains(page, `value="dissatisfied"`) {
 		t.Errorf("%d: rated, and asked again", status)

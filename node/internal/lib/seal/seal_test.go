@@ -34,16 +34,16 @@ func TestFieldOpensInItsPlaceAlone(t *testing.T) {
 		"another kind": func() (string, error) { return c.Open("petition", f) },
 		"another key":  func() (string, error) { return other.Open("event", f) },
 	} {
-		if _, err := open(); err == nil {
-			t.Errorf("%s: opened", name)
+		if _, err := open(); !errors.Is(err, ErrUnreadable) {
+			t.Errorf("%s: opened: %v", name, err)
 		}
 	}
 	for i := range f.Box {
 		bad := f
 		bad.Box = bytes.Clone(f.Box)
 		bad.Box[i] ^= 1
-		if _, err := c.Open("event", bad); err == nil {
-			t.Fatalf("byte %d changed: opened", i)
+		if _, err := c.Open("event", bad); !errors.Is(err, ErrUnreadable) {
+			t.Fatalf("byte %d changed: opened: %v", i, err)
 		}
 	}
 }
@@ -73,12 +73,12 @@ func TestFramesReachTheirReaderAlone(t *testing.T) {
 			t.Fatal(got, err)
 		}
 		again.Reader = "330681104"
-		if _, err := Unwrap(again, data, private); err == nil {
-			t.Fatal("a frame for another reader opened")
+		if _, err := Unwrap(again, data, private); !errors.Is(err, ErrUnreadable) {
+			t.Fatalf("a frame for another reader opened: %v", err)
 		}
 	}
-	if _, err := Unwrap(symmetric, NewKey(), private); err == nil {
-		t.Fatal("opened with another data key")
+	if _, err := Unwrap(symmetric, NewKey(), private); !errors.Is(err, ErrUnreadable) {
+		t.Fatalf("opened with another data key: %v", err)
 	}
 	if got, err := FromStored(box, c.ID, record, "330681109", Masked, c.Stored(box)); err != nil || got != c {
 		t.Fatal(got, err)
@@ -113,14 +113,14 @@ func TestBlob(t *testing.T) {
 		bad := bytes.Clone(sealed.Bytes())
 		bad[rapid.IntRange(0, len(bad)-1).Draw(t, "at")] ^= 1
 		if r, err := OpenBlob(bytes.NewReader(bad), key); err == nil {
-			if _, err := io.ReadAll(r); err == nil {
-				t.Fatal("a changed file was read")
+			if _, err := io.ReadAll(r); !errors.Is(err, ErrUnreadable) {
+				t.Fatalf("a changed file was read: %v", err)
 			}
 		}
 		cut := sealed.Bytes()[:rapid.IntRange(0, sealed.Len()-1).Draw(t, "cut")]
 		if r, err := OpenBlob(bytes.NewReader(cut), key); err == nil {
-			if _, err := io.ReadAll(r); err == nil {
-				t.Fatal("a cut file was read to its end")
+			if _, err := io.ReadAll(r); !errors.Is(err, ErrUnreadable) {
+				t.Fatalf("a cut file was read to its end: %v", err)
 			}
 		}
 	})
@@ -219,8 +219,8 @@ func TestBlobIsReadAnywhere(t *testing.T) {
 			if err == nil {
 				_, err = b.ReadAt(make([]byte, b.Size()), 0)
 			}
-			if err == nil {
-				t.Errorf("%d bytes, spoilt: read", size)
+			if !errors.Is(err, ErrUnreadable) {
+				t.Errorf("%d bytes, spoilt: read: %v", size, err)
 			}
 		}
 	}

@@ -15,7 +15,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"golang.org/x/text/encoding/simplifiedchinese"
 
@@ -27,6 +26,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/system/lists"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 // entry is a file of an archive; raw sets what its header says.
@@ -95,14 +95,8 @@ func beginWith(b *apptest.Box, who, list string, archive []byte) (api.Import, er
 func commit1(b *apptest.Box, id string) api.Import {
 	b.T.Helper()
 	job, err := b.CommitImport(context.Background(), b.People["duty"], id)
-	for err == nil && job.State == "running" {
-		time.Sleep(10 * time.Millisecond)
-		job, err = b.System.Lists.ImportJob(b.People["duty"], id)
-	}
-	if err != nil {
-		b.T.Fatal(err)
-	}
-	return job
+	fixture.Must(b.T, err)
+	return importEnded(b, b.People["duty"], job)
 }
 
 // TestScansComeWithTheList: named by file, path, folder or without ending,

@@ -1,12 +1,14 @@
 package lists_test
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
@@ -26,7 +28,7 @@ func TestImportsForgetTheirCells(t *testing.T) {
 	}
 	c.box.EraseNow(c.box.Take("duty", c.box.NewEvent("duty", "路灯不亮"), "file_only", matter.Input{}))
 	c.box.RunUntilIdle()
-	if _, err := c.box.MapImport(c.who, abandoned.ID, nil); err == nil || quotes(abandoned) {
-		t.Error("an abandoned upload outlives an erasure")
+	if _, err := c.box.MapImport(c.who, abandoned.ID, nil); !errors.Is(err, errs.ErrState) || quotes(abandoned) {
+		t.Errorf("an abandoned upload outlives an erasure: %v", err)
 	}
 }

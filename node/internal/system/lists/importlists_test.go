@@ -215,7 +215,8 @@ func TestOneValueForATable(t *testing.T) {
 		t.Fatal(err)
 	}
 	job, err = b.MapImport(duty, job.ID, nil)
-	if err == nil || len(job.Questions) != 1 || job.Questions[0].Field != "committee" || job.Questions[0].Value != "" {
+	if !fixture.RefusedAs(err, "committee: required") || len(job.Questions) != 1 ||
+		job.Questions[0].Field != "committee" || job.Questions[0].Value != "" {
 		t.Fatalf("%+v %v", job.Questions, err)
 	}
 	job, err = b.System.Lists.CheckImport(duty, job.ID,
@@ -225,8 +226,8 @@ func TestOneValueForATable(t *testing.T) {
 	}
 	if again, err := b.BeginImport(duty, records.KindMediation, "台账.csv", []byte(table)); err != nil {
 		t.Fatal(err)
-	} else if _, err := b.MapImport(duty, again.ID, nil); err == nil {
-		t.Error("the next table is taken for the same committee's")
+	} else if _, err := b.MapImport(duty, again.ID, nil); !fixture.RefusedAs(err, "committee: required") {
+		t.Errorf("the next table is taken for the same committee's: %v", err)
 	}
 }
 

@@ -46,15 +46,22 @@ func bring(b *apptest.Box, c policy.Caller, id, name, data string) api.Import {
 	if job, err = b.CommitImport(context.Background(), c, job.ID); err != nil {
 		b.T.Fatalf("%s: %v", id, err)
 	}
-	for job.State == "running" {
-		time.Sleep(10 * time.Millisecond)
-		if job, err = b.System.Lists.ImportJob(c, job.ID); err != nil {
-			b.T.Fatal(err)
-		}
-	}
+	job = importEnded(b, c, job)
 	if job.State != "done" {
 		b.T.Fatalf("%s: %s %+v", id, job.State, job.Errors)
 	}
+	return job
+}
+
+// importEnded waits for an import that runs.
+func importEnded(b *apptest.Box, c policy.Caller, job api.Import) api.Import {
+	b.T.Helper()
+	fixture.Until(b.T, "the import does not end", func() bool {
+		var err error
+		job, err = b.System.Lists.ImportJob(c, job.ID)
+		fixture.Must(b.T, err)
+		return job.State != "running"
+	})
 	return job
 }
 

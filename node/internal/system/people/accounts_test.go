@@ -226,7 +226,7 @@ func treeStaysATree(t *testing.T, b *apptest.Box) {
 	}
 	if _, err := b.Create(ctx, system, records.KindOrganisation, "",
 		matter.Input{Fields: map[string]any{"code": fixture.Village, "name": "第二个", "level": "village",
-			"parent": fixture.Fengqiao}}); err == nil {
-		t.Error("a code stands twice")
+			"parent": fixture.Fengqiao}}); !fixture.RefusedAs(err, "code: taken") {
+		t.Errorf("a code stands twice: %v", err)
 	}
 }

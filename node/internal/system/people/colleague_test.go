@@ -5,7 +5,6 @@ import (
 	"regexp"
 	"slices"
 	"testing"
-	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -15,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/printing"
 	"github.com/fengqiao/fengqiao/node/internal/system/people"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 func managedBox(t *testing.T) *apptest.Box {
@@ -86,11 +86,10 @@ func TestNameChangedByAnyStepIsShown(t *testing.T) {
 	b.StaffName(duty)
 	b.Take("security", b.MustRecord(duty), "amend", matter.Input{Fields: map[string]any{"name": "王小梅"}})
 	// The box forgets the old name just after the store's commit.
-	for end := time.Now().Add(time.Minute); b.StaffName(duty) != "王小梅"; time.Sleep(time.Millisecond) {
-		if err := b.Settled(t.Context()); err != nil || time.Now().After(end) {
-			t.Fatalf("the name is still %q: %v", b.StaffName(duty), err)
-		}
-	}
+	fixture.Until(t, "the old name stays", func() bool {
+		fixture.Must(t, b.Settled(t.Context()))
+		return b.StaffName(duty) == "王小梅"
+	})
 }
 
 func TestSlipCodeHoldsOnlyThePhonesAddress(t *testing.T) {

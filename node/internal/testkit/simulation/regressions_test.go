@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/host/indexing"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 // endedAccusation leaves an open errand that only the reader of a closed accusation can finish.
@@ -666,8 +667,8 @@ func TestAWrongClockDoesNotDecideWhichTextALateErasureDestroyed(t *testing.T) {
 			if stranger.RequireKeys(r.ID, r.Sealed) != nil {
 				t.Errorf("with the clock of %s ahead, a box waits for keys that are destroyed", ahead)
 			}
-			if stranger.RequireKeys(r.ID, notes[len(notes)-1].Sealed) == nil {
-				t.Errorf("with the clock of %s ahead, a box takes a later note for destroyed", ahead)
+			if err := stranger.RequireKeys(r.ID, notes[len(notes)-1].Sealed); !fixture.RefusedAs(err, "key_awaited") {
+				t.Errorf("with the clock of %s ahead, a box takes a later note for destroyed: %v", ahead, err)
 			}
 		})
 		if len(o.failures) > 0 {
@@ -692,8 +693,8 @@ func TestACaseThatWasErasedLateCanBeWorkedOnAndErasedAgain(t *testing.T) {
 		w.playAll(t, "c.justice note m1")
 		r, stranger := m.record(), w.person("b.duty").box
 		note := first(r.Appended, func(e domain.Entry) bool { return e.Step == "note" && e.Actor.Organisation == r.Custodian }).Sealed
-		if stranger.RequireKeys(r.ID, slices.Concat(r.Sealed, note)) == nil {
-			t.Error("a box without the key to a later note takes it for destroyed")
+		if err := stranger.RequireKeys(r.ID, slices.Concat(r.Sealed, note)); !fixture.RefusedAs(err, "key_awaited") {
+			t.Errorf("a box without the key to a later note takes it for destroyed: %v", err)
 		}
 		w.playAll(t, "c.justice adopt m1; c.justice adopt m1; c.leader erase m1; c.justice agree_to_erase m1; time pass 192h")
 		erasedAt := m.record().Steps[len(m.record().Steps)-1].At
