@@ -21,6 +21,7 @@ func (n *Node) loops(log *slog.Logger) []jobs.Job {
 		{Name: "search.follow", InTrial: true, Run: untilStopped(follow)},
 		{Name: "county.clock", InTrial: true, Run: untilStopped(n.county.clock.Run)},
 		{Name: "county.join", Run: untilStopped(n.county.Joiner.Run)},
+		n.county.Raiser.Job(),
 		{Name: "backup.nightly", Run: untilStopped(n.core.System.Upkeep.KeepNightly)},
 	}
 }

@@ -13,11 +13,15 @@ import (
 
 // laterClock is the machine's, and ahead of it where a test says so.
 type laterClock struct {
-	ahead  atomic.Int64
-	byHand atomic.Bool // No time server keeps it.
+	ahead   atomic.Int64
+	byHand  atomic.Bool // No time server keeps it.
+	suspect atomic.Bool
 }
 
 func (c *laterClock) Now() (int64, envelope.TimeQuality) {
+	if c.suspect.Load() {
+		return time.Now().UnixMilli() + c.ahead.Load(), envelope.TimeSuspect
+	}
 	if c.byHand.Load() {
 		return time.Now().UnixMilli() + c.ahead.Load(), envelope.TimeSet
 	}

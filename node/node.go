@@ -24,6 +24,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/host/httpserve"
 	"github.com/fengqiao/fengqiao/node/internal/host/indexing"
 	"github.com/fengqiao/fengqiao/node/internal/host/membership"
+	"github.com/fengqiao/fengqiao/node/internal/host/raising"
 	"github.com/fengqiao/fengqiao/node/internal/host/restore"
 	"github.com/fengqiao/fengqiao/node/internal/host/rollout"
 	"github.com/fengqiao/fengqiao/node/internal/host/support"
@@ -117,6 +118,9 @@ func New(o Options) (*Node, error) {
 	if err := restore.DropUpload(o.Dir); err != nil {
 		return nil, errors.Join(err, box.Close())
 	}
+	if err := control.AfterEarlierRelease(o.Dir, raising.BeginAgain); err != nil {
+		return nil, errors.Join(err, box.Close())
+	}
 	index, err := search.Open(box.System.Search.IndexDir())
 	if err != nil {
 		return nil, errors.Join(err, box.Close())
@@ -156,6 +160,7 @@ func New(o Options) (*Node, error) {
 	n := &Node{Box: public, core: box, handler: server.Handler(), index: index, county: part, tls: o.TLS}
 	part.upgrades = upgrades.NewAgent(box, part.membership, n.handler,
 		rollout.Options{Data: o.Dir, Programs: o.Programs, Version: o.Version, Log: log})
+	part.Raiser = raising.Connect(box.Ledger, part.membership, part.Governor, part.upgrades.Busy)
 	if err := part.membership.Open(); err != nil {
 		return nil, errors.Join(err, l.Close(), index.Close(), box.Close())
 	}

@@ -13,7 +13,7 @@ import (
 // rules that it knows. Both only grow.
 const (
 	Format = 1
-	Level  = 4
+	Level  = 5
 )
 
 // Limits of one operation. They bound memory and log entries; longer

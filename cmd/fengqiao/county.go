@@ -377,7 +377,7 @@ func countyLevel() *cobra.Command {
 	var in control.Raising
 	c := &cobra.Command{
 		Use:   "level N",
-		Short: "全县升级后启用新一级规则 / bring newer rules into force once all boxes are updated",
+		Short: "不等七天，现在启用新一级规则 / bring newer rules into force now, without waiting seven days",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			n, err := strconv.ParseUint(args[0], 10, 16)
@@ -390,6 +390,28 @@ func countyLevel() *cobra.Command {
 	}
 	dataFlag(c, &dir)
 	c.Flags().BoolVar(&in.Insist, "force", false, "还有机器没有升级，仍然启用 / even if some boxes are not upgraded")
+	c.AddCommand(countyLevelPostpone())
+	return c
+}
+
+func countyLevelPostpone() *cobra.Command {
+	var dir string
+	c := &cobra.Command{
+		Use:   "postpone",
+		Short: "把自动启用推迟一周 / put the automatic raise off by one week",
+		Args:  cobra.NoArgs,
+		RunE: func(c *cobra.Command, _ []string) error {
+			return throughDoor(c, dir, func(door *control.Client) error {
+				if err := door.Call(c.Context(), "county-level-postpone", struct{}{}, nil, &struct{}{}); err != nil {
+					return err
+				}
+				s, err := freshStatus(c.Context(), door, false)
+				printLevel(c.OutOrStdout(), s, dir)
+				return err
+			})
+		},
+	}
+	dataFlag(c, &dir)
 	return c
 }
 

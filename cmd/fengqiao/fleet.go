@@ -38,29 +38,26 @@ func freshStatus(ctx context.Context, door *control.Client, wait bool) (api.Coun
 	}
 }
 
-// printLevel names the rules in force, and the command that raises them or the boxes that it waits for.
-// It says nothing while no box knows newer ones.
+// printLevel says when newer rules come into force, what they wait for, and the commands that change the time.
+// It says nothing while the newest rules are in force.
 func printLevel(out io.Writer, s api.County, dir string) {
-	newer := slices.ContainsFunc(s.Boxes, func(b api.CountyBox) bool { return b.Standing == "active" && b.MaxLevel > s.Level })
-	if s.Level == 0 || s.NextLevel == 0 && !newer { // A newcomer has not read the level yet.
+	plan := s.LevelPlan
+	if plan == nil && s.NextLevel == 0 {
 		return
 	}
 	fmt.Fprintf(out, "现用第 %d 级规则 / rules level %d is in force\n", s.Level, s.Level)
-	if s.NextLevel != 0 {
-		fmt.Fprintf(out, "可以启用新一级规则，启用后不能退回旧版本 / newer rules can be brought into force, after which no upgrade can be taken back: %s\n",
-			commandLine(dir, "county level", fmt.Sprint(s.NextLevel)))
-		return
-	}
-	var behind []string
-	for _, b := range s.Boxes {
-		if b.Standing == "active" && b.MaxLevel <= s.Level {
-			behind = append(behind, b.Organisation)
+	if plan != nil {
+		fmt.Fprintln(out, plan.Text)
+		for _, wait := range plan.Waits {
+			fmt.Fprintln(out, "  "+wait.Text)
+		}
+		if plan.MayPostpone {
+			fmt.Fprintln(out, "推迟一周 / to put it off by a week:", commandLine(dir, "county level postpone"))
 		}
 	}
-	if len(behind) > 0 {
-		fmt.Fprintf(out, "这些机器升级后才能启用新一级规则 / newer rules wait until these are upgraded: %s\n", strings.Join(behind, " "))
-	} else {
-		fmt.Fprintln(out, "可以在县中心的机器上启用新一级规则 / newer rules can be brought into force at the county's box")
+	if s.NextLevel != 0 {
+		fmt.Fprintln(out, "现在启用，此后不能退回旧版本 / to raise it now, after which no upgrade can be taken back:",
+			commandLine(dir, "county level", fmt.Sprint(s.NextLevel)))
 	}
 }
 

@@ -11,7 +11,9 @@ type County struct {
 	// NextLevel could be brought into force now, since all who read this box's
 	// work know it; 0 when there is none, or another box decides on it.
 	NextLevel uint16 `json:"next_level,omitempty"`
-	Leads     string `json:"leads,omitempty"` // organisation of the box that leads, "" when nobody is known to
+	// LevelPlan says when the newest level comes into force by itself; absent once it is.
+	LevelPlan *LevelPlan `json:"level_plan,omitempty"`
+	Leads     string     `json:"leads,omitempty"` // organisation of the box that leads, "" when nobody is known to
 	// State says how the box stands to the county, in the words of every screen;
 	// when it is Well nobody need look. Waits says what is not yet where it shall
 	// be, or that nothing is.
@@ -176,6 +178,22 @@ type CountyVote struct {
 // LevelRaise names the level whose rules come into force.
 type LevelRaise struct {
 	Level uint16 `json:"level"`
+}
+
+// LevelPlan says when a level comes into force by itself.
+type LevelPlan struct {
+	Level       uint16      `json:"level"`
+	At          int64       `json:"at"` // Unix ms; the earliest time while anything is in Waits
+	Text        string      `json:"text"`
+	Waits       []LevelWait `json:"waits"`
+	MayPostpone bool        `json:"may_postpone"` // on this box
+}
+
+// LevelWait is something that holds a level up.
+type LevelWait struct {
+	Reason        string   `json:"reason" enum:"older_county,not_upgraded,silent,upgrading,clock"`
+	Organisations []string `json:"organisations"` // whose boxes it concerns
+	Text          string   `json:"text"`
 }
 
 // CountySeat names the organisation whose seat a box is to hold.

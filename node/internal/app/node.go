@@ -30,9 +30,6 @@ func (n Node) Origin() envelope.Hash { return n.core.ID.Origin() }
 // HoldsSeat reports whether this box writes for a tenant.
 func (n Node) HoldsSeat(tenant string) bool { return n.core.Sits(tenant) }
 
-// Level returns the rules level in force.
-func (n Node) Level() uint16 { return n.core.Level() }
-
 // Now returns the time in Unix milliseconds, and how far the box trusts its clock.
 func (n Node) Now() (int64, envelope.TimeQuality) { return n.core.Clock.Now() }
 

@@ -79,7 +79,7 @@ func TestUpgradeCanBeTakenBack(t *testing.T) {
 	newer := strings.Replace(fixture.ManualKind(t), "\nlevel: 1\n", "\nlevel: 2\n", 1)
 	var wrong *errs.InputError
 	if _, err := b.AdoptDefinition(ctx, b.admin(domain.RoleSystemAdmin), []byte(newer)); !errors.As(err, &wrong) ||
-		wrong.Fields[0].Code != "level_not_in_force" {
+		wrong.Fields[0].Code != "newer_rules" {
 		t.Fatalf("a kind that needs the next level: %v", err)
 	}
 	if r := b.report("duty", "升级之后登记"); r.Definition != before {

@@ -28,6 +28,7 @@ type County interface {
 	Drill(ctx context.Context, box string, length time.Duration, progress func(back bool, lasts time.Duration)) (api.CountyDrill, error)
 	EndDrill() error
 	RaiseLevel(ctx context.Context, level uint16, insist bool) error
+	PostponeLevel() (until string, err error)
 	Standby(ctx context.Context, custodian, box string) error
 	StandIn(ctx context.Context, organisation, code string) error
 	Retire(ctx context.Context, organisation string) error
@@ -185,6 +186,10 @@ func (t tools) county() map[string]func(*call) (any, error) {
 		"county-drill-end": with(t, func(_ *call, o County, _ struct{}) (any, error) { return done("county_drill_end", "", o.EndDrill()) }),
 		"county-level": with(t, func(c *call, o County, in Raising) (any, error) {
 			return done("county_level", strconv.Itoa(int(in.Level)), o.RaiseLevel(c.ctx, in.Level, in.Insist))
+		}),
+		"county-level-postpone": with(t, func(_ *call, o County, _ struct{}) (any, error) {
+			until, err := o.PostponeLevel()
+			return done("county_level_postpone", until, err)
 		}),
 		"county-seat": with(t, func(c *call, o County, in Standing) (any, error) {
 			return done("county_seat", in.Custodian+" "+in.Box, o.MoveSeat(c.ctx, in.Custodian, in.Box))

@@ -12,7 +12,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
-	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
 // ErrLevel means that a level is in force already, or beyond this release.
@@ -44,18 +43,6 @@ func (b *Custody) AdoptsKinds() bool {
 	}
 	members := b.Policy.Load().Members
 	return members != nil && members.Seat(members.County).Origin == b.ID.Origin()
-}
-
-// CheckLevel refuses a kind that other boxes could not read yet.
-func (b *Custody) CheckLevel(def *domain.Definition) error {
-	if def.Level <= b.Level() {
-		return nil
-	}
-	level := strconv.Itoa(int(def.Level))
-	return &errs.InputError{Fields: []errs.FieldError{{Path: "level", Code: "level_not_in_force", Message: domain.Text{
-		ZH: "这一种类用到第 " + level + " 级规则，现在还没有启用；启用以后再提交（见“县级联网”页）",
-		EN: "The kind needs the rules of level " + level + ", which are not in force yet. " +
-			"Submit it again when they are (see the page County)."}}}}
 }
 
 // What a release knows better about deadlines holds for matters that are there

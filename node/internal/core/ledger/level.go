@@ -4,13 +4,14 @@ import (
 	"strconv"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 )
 
 // The level in force says by which rules everybody who reads an operation can
 // judge it. What a release brings beyond that stays in the release: kinds
 // wait, and operations are written as the older one would. So an upgrade can
-// be taken back until a person brings the next level into force, and boxes of
+// be taken back until the next level comes into force, and boxes of
 // two releases live in one county.
 
 // ExtraLevel is where a box that lives alone keeps its level.
@@ -33,6 +34,14 @@ func (b *Ledger) Level() uint16 {
 		return max((*of)(), level)
 	}
 	return level
+}
+
+// LevelPlan says when the newest level comes into force by itself. It is nil if that is not planned.
+func (b *Ledger) LevelPlan(lang string) *api.LevelPlan {
+	if ask := b.County.LevelPlan.Load(); ask != nil {
+		return (*ask)(lang)
+	}
+	return nil
 }
 
 // extraJoined is where the box keeps the level that its county had when it joined.
@@ -106,11 +115,10 @@ func (b *Ledger) levelFor(def *domain.Definition) uint16 {
 // levelLoneUnmerge is the level from which a county lets a duplicate leave an erased matter, which cannot take its half of the step.
 const levelLoneUnmerge = 4
 
-// KeepsDuplicates says why the duplicates of an erased matter cannot be released yet. It is empty if they can.
-func (b *Ledger) KeepsDuplicates() domain.Text {
-	if !b.InCounty() || b.Level() >= levelLoneUnmerge {
-		return domain.Text{}
+// MayReleaseDuplicates refuses while the duplicates of an erased matter cannot be released yet.
+func (b *Ledger) MayReleaseDuplicates() error {
+	if !b.InCounty() {
+		return nil
 	}
-	return domain.Text{ZH: "它并入的那一件已清除，县里启用第 4 级规则后才能取消归并",
-		EN: "The matter that it was merged into is erased. Undoing that merge needs rules level 4."}
+	return b.Policy.Load().NeedLevel(levelLoneUnmerge)
 }

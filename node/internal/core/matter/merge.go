@@ -1,6 +1,7 @@
 package matter
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"regexp"
@@ -51,10 +52,8 @@ func (b *Matters) otherHalf(c policy.Caller, d *Draft, r *domain.Record) (*Draft
 			return nil, nil // the fold says so
 		}
 		if parent, err := b.Record(r.Parent); err != nil || parent.Erased {
-			if why := b.KeepsDuplicates(); err == nil && why.ZH != "" {
-				err = errs.Wrong("step", "level_not_in_force", why.ZH, why.EN)
-			}
-			return nil, err // An erased matter takes no step, and its duplicates must get free to be erased too.
+			// An erased matter takes no step, and its duplicates must get free to be erased too.
+			return nil, cmp.Or(err, b.MayReleaseDuplicates())
 		}
 		return b.half(c, r.Parent, domain.UnmergeChild, map[string]any{domain.InRecord: d.Record.String()})
 	}

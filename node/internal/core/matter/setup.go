@@ -86,7 +86,7 @@ func (b *Matters) AdoptDefinition(ctx context.Context, c policy.Caller, yaml []b
 		return nil, &errs.InputError{Fields: []errs.FieldError{{Path: "version", Code: "old_version", Message: domain.Text{
 			ZH: fmt.Sprintf("版本号应大于现用的 %d", cur.Version), EN: fmt.Sprintf("The version must be above %d, which is in use.", cur.Version)}}}}
 	}
-	if err := b.CheckLevel(def); err != nil {
+	if err := b.Policy.Load().NeedLevel(def.Level); err != nil {
 		return nil, err
 	}
 	return def, b.Adopt(ctx, c, def, string(yaml))

@@ -116,6 +116,18 @@ func (k *Timekeeper) Now() (int64, envelope.TimeQuality) {
 	return now, envelope.TimeSet
 }
 
+// Elapsed is for measuring durations within one process. It does not jump when the machine's clock is set.
+func (k *Timekeeper) Elapsed() time.Duration {
+	if c, ok := k.Clock.(*MachineClock); ok {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		_, running := c.read()
+		return running
+	}
+	now, _ := k.Clock.Now()
+	return time.Duration(now) * time.Millisecond
+}
+
 // fresh is the newest measurement while it is believed.
 func (k *Timekeeper) fresh(now int64) *api.ClockMeasure {
 	if k.Source != SourceServer || k.Newest == nil || now-k.Newest.At > freshFor.Milliseconds() {

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
 
@@ -180,7 +181,10 @@ func excludedByOffer(def *domain.Definition, step *domain.Step) bool {
 // keepsMerged says why a merge cannot be undone, or returns "". Undoing it also takes a step on the other matter.
 func (v *Viewer) keepsMerged(r *domain.Record) string {
 	if parent, err := v.Box.Record(r.Parent); err == nil && parent.Erased {
-		return v.Box.KeepsDuplicates().In(v.Lang) // An erased matter releases its duplicates without a step.
+		if v.Box.MayReleaseDuplicates() != nil {
+			return policy.NewerRules.In(v.Lang)
+		}
+		return "" // An erased matter releases its duplicates without a step.
 	}
 	parent, def, err := v.Box.Visible(v.Policy, v.Caller.Subject, r.Parent)
 	if err != nil {

@@ -83,7 +83,7 @@ func (b *Views) NoteShown(c policy.Caller, def *domain.Definition, r *domain.Rec
 		return nil // The seat has left this box, and the reader's session ends with it.
 	}
 	entries := []facts.Entry{{Key: key, Value: s}}
-	if read && b.receipts.InJournal() {
+	if read {
 		entries = append(entries, facts.Entry{Key: key + readSuffix, Value: s})
 	}
 	err = b.receipts.PutAll(context.Background(), tenant, entries)

@@ -69,8 +69,8 @@ func (b *Callouts) showGateway(c *route.Call, _ route.None) (Gateway, error) {
 
 func (b *Callouts) putGateway(c *route.Call, in Gateway) (Gateway, error) {
 	p := b.app.Node.Policy()
-	if _, _, known := p.Kind(kindGateway); !known {
-		return Gateway{}, errNewerRules
+	if err := p.NeedKind(kindGateway); err != nil {
+		return Gateway{}, err
 	}
 	tenant := p.TenantOfCaller(c.Caller)
 	was, err := b.ownGateway(tenant)
@@ -96,8 +96,6 @@ func aboutGroupAlone(was, now Gateway) bool {
 	was.Group = now.Group
 	return reflect.DeepEqual(was.stored(), now)
 }
-
-var errNewerRules = errs.Wrong("", "newer_rules", "请先在“县级联网”页启用新规则", "Bring the newer rules into force first, on the page County.")
 
 func (b *Callouts) keepGateway(ctx context.Context, tenant string, g Gateway) error {
 	text, err := json.Marshal(g)

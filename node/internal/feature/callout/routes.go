@@ -56,8 +56,8 @@ func (b *Callouts) routes() []route.Route {
 
 func (b *Callouts) begin(c *route.Call, in CalloutInput) (Callout, error) {
 	p, open := b.app.Node.Policy(), matter.Vouched()
-	if _, _, known := p.Kind(muster.Kind); !known {
-		return Callout{}, errNewerRules
+	if err := p.NeedKind(muster.Kind); err != nil {
+		return Callout{}, err
 	}
 	if in.Record != "" {
 		id, _ := envelope.ParseRecordID(in.Record) // what is none is not found

@@ -237,10 +237,10 @@ func publishedAt(r *domain.Record) (at int64) {
 
 // asksApproval rings for whoever may approve what somebody wants the public to read.
 func (b *Citizens) asksApproval(c policy.Caller, d *matter.Draft, r *domain.Record) ([]*matter.Draft, error) {
-	if d.Def.ID != kindNotice || !slices.Contains(asking, d.Step.ID) || b.app.Node.Level() < levelWindow {
+	p := b.app.Node.Policy()
+	if d.Def.ID != kindNotice || !slices.Contains(asking, d.Step.ID) || p.NeedKind(kindWindow) != nil {
 		return nil, nil
 	}
-	p := b.app.Node.Policy()
 	custodian := p.TenantOf(p.Creator(c, d.Step).Organisation)
 	if r != nil {
 		custodian = r.Custodian
@@ -249,9 +249,6 @@ func (b *Citizens) asksApproval(c policy.Caller, d *matter.Draft, r *domain.Reco
 	alarm, err := b.app.Commands.DraftCreate(b.app.Commands.SystemCaller(custodian), ring.ID(), records.KindAlarm, "", ring.Input())
 	return []*matter.Draft{alarm}, err
 }
-
-// levelWindow is the level from which boxes know windows, and why they ring.
-const levelWindow = 2
 
 // anotherApproves: nothing is shown to the public by one person alone.
 func anotherApproves(_ *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {

@@ -117,9 +117,9 @@ func (v *viewer) warnOfLifting(f lookup.Found, u ledger.Unapplied, choices []api
 func (v *viewer) lateChoices(f lookup.Found, u ledger.Unapplied) []api.Choice {
 	choices := []api.Choice{}
 	quote := domain.OpText(u.Op)
-	step, own := domain.AdoptStepAt(f.Def, v.view.Policy.Box.Level(f.Def))
-	adoptable := !f.Record.Merged() && (own || v.view.Policy.Box.Level(f.Def) >= domain.LevelWords) // A merged matter takes only notes.
-	if u.Code == envelope.Late && f.Record.KeepsLate(u.Op) && adoptable {
+	step, _ := domain.AdoptStepAt(f.Def, v.view.Policy.Box.Level(f.Def))
+	_, adoptable := v.view.Policy.StepNamed(f.Def, step.ID)
+	if u.Code == envelope.Late && f.Record.KeepsLate(u.Op) && adoptable && !f.Record.Merged() { // A merged matter takes only notes.
 		if !policy.MayTake(v.view.Policy, v.view.Caller, f.Def, step, f.Record) {
 			return choices
 		}

@@ -36,8 +36,8 @@ func (f evacuations) begin(c *route.Call, in EvacuationInput) (Evacuations, erro
 	if err != nil || !p.Runs(c.Caller, response.Custodian) {
 		return Evacuations{}, cmp.Or(err, errs.ErrNotFound)
 	}
-	if _, _, known := p.Kind(household.Kind); !known {
-		return Evacuations{}, errs.Wrong("", "newer_rules", "启用第 3 级规则后才能逐户勾选", "Evacuation lists need rules level 3.")
+	if err := p.NeedKind(household.Kind); err != nil {
+		return Evacuations{}, err
 	}
 	if response.State != "active" {
 		return Evacuations{}, errs.Wrong("record", "closed", "响应已经终止", "This response has ended.")

@@ -112,7 +112,7 @@ type referral struct {
 func (b *petitions) referralOf(p *policy.Policy, def *domain.Definition, r *domain.Record, s stage) (referral, error) {
 	out, county := referral{stage: s}, p.AboveTenant(decider(p, r))
 	if county == r.Custodian || !slices.Contains(p.MemberTenants(), county) || domain.Accuses(def, r) ||
-		b.app.Node.Level() < domain.LevelWords {
+		p.NeedLevel(domain.LevelWords) != nil {
 		return out, nil
 	}
 	if s == rereview {

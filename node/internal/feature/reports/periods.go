@@ -36,14 +36,12 @@ func periodOf(r *domain.Record) report.Period {
 	return first
 }
 
-// canDraft reports whether the kind in force can hold a period. Earlier releases would take a longer one for its first month.
-func canDraft(p *policy.Policy, period report.Period) bool {
-	def, _, known := p.Kind(records.KindReport)
-	if !known {
-		return false
+// needDraft refuses a period that the kind in force cannot hold.
+func needDraft(p *policy.Policy, period report.Period) error {
+	if period.Months() == 1 {
+		return p.NeedKind(records.KindReport)
 	}
-	_, hasLength := def.FieldAt("months")
-	return hasLength || period.Months() == 1
+	return p.NeedKind(records.KindReport, "months")
 }
 
 // BeginMonthly begins the report of the month that is over, and in January that of the year.
@@ -60,7 +58,7 @@ func (b *Reports) BeginMonthly(ctx context.Context, custodian string, now int64)
 		return err
 	}
 	for _, period := range report.PeriodsOf(last.From()) {
-		if (period == last || period.IsYear() && period.To() == last.To()) && canDraft(p, period) {
+		if (period == last || period.IsYear() && period.To() == last.To()) && needDraft(p, period) == nil {
 			err = errors.Join(err, b.draftReport(ctx, custodian, period))
 		}
 	}
@@ -159,10 +157,8 @@ func (b *Reports) BeginReport(ctx context.Context, c policy.Caller, month string
 	if !m.over(v.view.Now) {
 		return api.Report{}, errs.ErrState
 	}
-	if !canDraft(v.view.Policy, m.month) {
-		var wrong errs.InputError
-		wrong.Add("month", "level_not_in_force", "启用第 4 级规则后才能撰写季报、半年报和年报", "Only months can be written below rules level 4.")
-		return api.Report{}, &wrong
+	if err := needDraft(v.view.Policy, m.month); err != nil {
+		return api.Report{}, err
 	}
 	if err := b.draftReport(ctx, m.org, m.month); err != nil {
 		return api.Report{}, err

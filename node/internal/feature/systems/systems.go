@@ -157,8 +157,8 @@ func (b *Systems) show(c *route.Call, id envelope.RecordID) (out OtherSystem, er
 }
 
 func (b *Systems) create(c *route.Call, in integration.SystemSettings) (out SystemKey, err error) {
-	if _, _, ready := b.app.Node.Policy().Kind(integration.KindSystem); !ready {
-		return out, errs.Wrong("", "newer_rules", "请先在“县级联网”页启用新规则", "Bring the newer rules into force first, on the page County.")
+	if err := b.app.Node.Policy().NeedKind(integration.KindSystem); err != nil {
+		return out, err
 	}
 	id := matter.NewRecordID()
 	fields, err := b.fieldsOf(id, b.home(c), &in, true)

@@ -75,8 +75,7 @@ func (b *Wall) withFacts(s *Screens) (*Screens, error) {
 	return next, next.apply(rows)
 }
 
-// replicate stores what a change touched, and at level 3 whatever has no fact yet. Below that level it stores only
-// revocations, because an earlier release may come back and change the file.
+// replicate stores what a change touched, and whatever has no fact yet.
 func (b *Wall) replicate(ctx context.Context, before, next *Screens) error {
 	var entries []facts.Entry
 	for hash := range before.Displays {
@@ -90,14 +89,14 @@ func (b *Wall) replicate(ctx context.Context, before, next *Screens) error {
 		if err != nil {
 			return err
 		}
-		if exists && !reflect.DeepEqual(old[key], value) || !exists && b.replicated.InJournal() {
+		if !exists || !reflect.DeepEqual(old[key], value) {
 			entries = append(entries, facts.Entry{Key: key, Value: value})
 		}
 	}
 	return b.replicated.PutAll(ctx, b.app.Node.Organisation(), entries)
 }
 
-// reconcile puts in force what the journal brought, and replicates what was set up below level 3.
+// reconcile puts in force what the journal brought, and replicates what only the file has.
 func (b *Wall) reconcile(ctx context.Context) error {
 	if b.app.Node.Organisation() == "" {
 		return nil

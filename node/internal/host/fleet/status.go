@@ -37,6 +37,7 @@ func (r *Reporter) Status(lang string) (api.County, error) {
 		Organisation: s.County.Organisation,
 		Generation:   s.County.Generation,
 		Level:        s.County.Level,
+		LevelPlan:    r.box.LevelPlan(lang),
 		Applied:      s.Place.Index.N,
 		Voters:       s.Voters,
 		Tolerance:    s.Tolerance,
@@ -84,7 +85,8 @@ func (r *Reporter) Status(lang string) (api.County, error) {
 
 // alone is what there is to say of a box in no county.
 func (r *Reporter) alone(lang string) api.County {
-	out := api.County{State: words.In(countylink.CountyAlone, lang), Boxes: []api.CountyBox{}, Level: r.box.Level()}
+	out := api.County{State: words.In(countylink.CountyAlone, lang), Boxes: []api.CountyBox{}, Level: r.box.Level(),
+		LevelPlan: r.box.LevelPlan(lang)}
 	if state := r.from.JoinState(); state.ZH != "" {
 		out.Problem = words.In(state, lang)
 	}

@@ -119,6 +119,22 @@ func countyRoutes(g *registry) {
 			return c.agreed("county_level", strconv.Itoa(int(in.Level)), err)
 		},
 	)
+	add(
+		g,
+		Route{
+			Method:     post,
+			Path:       "/county/level/postpone",
+			ID:         "postponeLevel",
+			Summary:    "Put off by one week the time at which the newest rules come into force by themselves",
+			Permission: PermSystem,
+			Status:     204,
+			Repeat:     RepeatAnswer,
+		},
+		func(c *call, _ none) (none, error) {
+			until, err := c.server.o.County.PostponeLevel()
+			return c.agreed("county_level_postpone", until, err)
+		},
+	)
 	// A box is named by its organisation's code or the beginning of its number.
 	add(
 		g,

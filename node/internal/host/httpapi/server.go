@@ -50,6 +50,7 @@ type County interface {
 	Transfer(ctx context.Context, box string) error
 	MoveSeat(ctx context.Context, custodian, box string) error
 	Remove(ctx context.Context, box string, revoked bool) error
+	PostponeLevel() (until string, err error)
 	// Lost lists what was decided here about the county and does not hold any
 	// more since a recovery; Settle strikes one off that people looked at.
 	Lost(lang string) ([]api.LostDecision, error)

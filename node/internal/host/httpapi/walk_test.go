@@ -53,6 +53,7 @@ var permitted = map[string][]string{
 	"POST /county/code":             {system},
 	"POST /county/join":             {system},
 	"PUT /county/level":             {system},
+	"POST /county/level/postpone":   {system},
 	"GET /upgrade":                  {system},
 	"POST /upgrade":                 {system},
 	"PUT /upgrade/file":             {system},

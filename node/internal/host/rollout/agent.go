@@ -272,6 +272,13 @@ func (a *Agent) state() (s upgrade.State, busy bool, err error) {
 	return s, s.Busy(), err
 }
 
+// Busy reports whether an upgrade is being installed or taken back, or that cannot be told.
+func (a *Agent) Busy() bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return a.idle() != nil
+}
+
 func (a *Agent) idle() error {
 	_, busy, err := a.state()
 	if busy {

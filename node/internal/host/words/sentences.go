@@ -85,10 +85,13 @@ var sentences = map[string]domain.Text{
 		EN: "some boxes do not know these rules yet (see county status), update them first; " +
 			"with --force they stop applying the county's order until they are updated",
 	},
+	"nothing_to_postpone": {ZH: "没有等待自动启用的规则级别", EN: "no rules level is waiting to come into force by itself"},
+	"county_postpones":    {ZH: "请在县中心的机器上推迟", EN: "put it off on the county's box"},
 	"older_county": {
-		ZH: "本机已用上新一级规则，县里还没有启用，本机的内容进不去，没有做任何改动；请县里先升级各机并启用新规则（“县级联网”页，或 county level），再加入",
+		ZH: "本机已用上新一级规则，县里还没有启用，本机的内容进不去，没有做任何改动；" +
+			"请县里先升级各机。满七天后新规则自动启用，也可以在县里的“县级联网”页提前启用；之后再加入",
 		EN: "this box uses newer rules than the county has in force, so its records could not come in; nothing was changed. " +
-			"Update the county's boxes and bring the rules into force there first (the county's page, or county level)",
+			"Upgrade the county's boxes. The rules come into force there after seven days, or earlier on its page County; then join again",
 	},
 	"no_answer":       {ZH: "入网码中的地址都没有应答，请检查线路和县中心的端口", EN: "no address in the token answers; check the line and the county's port"},
 	"token_group":     {ZH: "这串码有一组打错了，请对照原文再输一遍", EN: "one group of the code is mistyped, compare it with the original"},

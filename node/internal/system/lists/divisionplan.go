@@ -162,7 +162,7 @@ func (b *Lists) explainPlan(plan *divisionPlan, lang string) api.DivisionCounts 
 	}
 	switch {
 	case counts.Sent == 0:
-	case b.countyList.InJournal():
+	case b.Policy.Load().NeedLevel(domain.LevelFacts) == nil:
 		note("其中 %d 个村（社区）交给所属乡镇的机器录入：在线的随即录入，其余的在加入或恢复联网时录入，之后才在这里显示。",
 			"Villages that go to their townships' boxes: %d. Each box enters them as soon as it has joined and is on the line, "+
 				"and then they appear here.", counts.Sent)

@@ -83,8 +83,8 @@ func (b *People) putRules(c *route.Call, in SignInRules) (SignInRules, error) {
 		return in, errs.Wrong("password_days", "invalid", "密码有效期为 30 到 730 天，不限期则不填",
 			"A password lasts 30 to 730 days. Leave it empty for no limit.")
 	}
-	if _, _, known := p.Kind(kindSignIn); !known {
-		return in, errs.Wrong("", "newer_rules", "请先在“县级联网”页启用新规则", "Bring the newer rules into force first, on the page County.")
+	if err := p.NeedKind(kindSignIn); err != nil {
+		return in, err
 	}
 	b.factors.Lock()
 	defer b.factors.Unlock()

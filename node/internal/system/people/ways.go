@@ -108,11 +108,11 @@ func (b *People) prepareWays(c *route.Call, in *SignInWays) error {
 		return errs.ErrForbidden // a guest's
 	}
 	in.tidy()
-	// Release de1ca4a5 would bind with the empty Entry, which some servers accept with any password.
-	if _, _, known := p.Kind(kindSignIn); !known || in.Base != "" && b.Level() < domain.LevelFacts {
-		return errs.Wrong("", "newer_rules", "请先在“县级联网”页启用新规则", "Bring the newer rules into force first, on the page County.")
+	waits := p.NeedKind(kindSignIn)
+	if in.Base != "" { // A box of level 2 that stands in would bind with the empty Entry, which some servers accept with any password.
+		waits = cmp.Or(waits, p.NeedLevel(domain.LevelFacts))
 	}
-	if err := b.Dialer().Refusal(); err != nil {
+	if err := cmp.Or(waits, b.Dialer().Refusal()); err != nil {
 		return err
 	}
 	was, err := b.ownWays()

@@ -47,7 +47,9 @@ func (b *Upkeep) prepare() {
 		jobs.Job{Name: "backup.watch", Every: nightlyLook, Run: b.WatchNightly},
 	)
 	b.ViewHooks.Inbox = append(b.ViewHooks.Inbox,
-		view.InboxSource{ID: "clock", Title: domain.Text{ZH: "时钟", EN: "Clock"}, Who: route.Desk.Who, Read: b.clockRows})
+		view.InboxSource{ID: "clock", Title: domain.Text{ZH: "时钟", EN: "Clock"}, Who: route.Desk.Who, Read: b.clockRows},
+		view.InboxSource{ID: "level", Title: domain.Text{ZH: "规则级别", EN: "Rules level"}, Who: []string{domain.RoleSystemAdmin},
+			Read: b.levelRows})
 	b.ViewHooks.BackupFails = func() bool { return b.nightlyPlan().Alarm != 0 }
 	b.ViewHooks.Inbox = append(b.ViewHooks.Inbox,
 		view.Endings(domain.Text{ZH: "证书和工作日历", EN: "Certificates and the calendar"}, view.AdminsAndLeaders, b.endings))

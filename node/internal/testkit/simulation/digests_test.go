@@ -159,7 +159,7 @@ func (m *matter) sharedDigest() *domain.Record {
 
 func TestDecisionsOnAFiledDigest(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := newWorld(t, envelope.Level)
 	m, mediator, justice := w.filedCase("m1", "被骆德胜堵塞。"), w.person("a.mediator"), w.person("a.justice")
 	decide := func(p *person, body object) bool {
 		defer w.settle()

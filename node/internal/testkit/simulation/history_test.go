@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 )
 
 // move is one line of a history, such as "a.duty dispatch m1 to=A.station".
@@ -77,9 +79,13 @@ func (o *outcome) failure(name string) failure {
 }
 
 // run plays in a new county, heals it and judges it.
-func run(t *testing.T, name string, routes routeSet, play func(*world)) (o outcome) {
+func run(t *testing.T, name string, routes routeSet, play func(*world)) outcome {
+	return runAt(t, name, envelope.Level, routes, play)
+}
+
+func runAt(t *testing.T, name string, level uint16, routes routeSet, play func(*world)) (o outcome) {
 	t.Run(name, func(t *testing.T) {
-		w := newWorld(t)
+		w := newWorld(t, level)
 		play(w)
 		if !w.whole() {
 			w.play(move{who: "line", verb: "heal", matter: "all"})

@@ -23,6 +23,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/host/httpapi"
 	"github.com/fengqiao/fengqiao/node/internal/host/indexing"
+	"github.com/fengqiao/fengqiao/node/internal/host/raising"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/system/lists"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
@@ -60,6 +61,7 @@ type world struct {
 
 	t        *testing.T
 	log      *fixture.Log
+	level    uint16 // of the rules in force
 	boxes    []*box
 	people   []*person
 	portal   *portal
@@ -78,6 +80,7 @@ type box struct {
 	name, code string
 	handler    http.Handler
 	index      *search.Index
+	raiser     *raising.Raiser // Only TestLevelRises runs its job.
 	cut        bool
 	hotline    *person // the 12345 system, once it is connected
 }
@@ -93,12 +96,12 @@ type person struct {
 func (p *person) isAdmin() bool { return slices.Contains(domain.AdminRoles(), p.role) }
 func (p *person) inUnit() bool  { return p.org != p.box.code }
 
-// founded is the log of the county that every history copies.
-var founded *fixture.Log
+// founded has, for each rules level, the log of the county that histories copy.
+var founded [envelope.Level + 1]*fixture.Log
 
-func newWorld(t *testing.T) *world {
-	dir, _ := fixture.Clone(t, "county", func(dir string) fixture.People { foundCounty(t, dir); return nil })
-	w := &world{t: t, log: founded.Clone(t), symbols: map[string]string{}, pages: map[string]*page{}}
+func newWorld(t *testing.T, level uint16) *world {
+	dir, _ := fixture.Clone(t, fmt.Sprint("county ", level), func(dir string) fixture.People { foundCounty(t, dir, level); return nil })
+	w := &world{t: t, log: founded[level].Clone(t), level: level, symbols: map[string]string{}, pages: map[string]*page{}}
 	w.reached = map[string]bool{}
 	for _, tenant := range tenants {
 		b := w.connect(apptest.Open(t, filepath.Join(dir, tenant.name), start, nil), tenant.name)
@@ -120,10 +123,10 @@ func newWorld(t *testing.T) *world {
 	return w
 }
 
-func foundCounty(t *testing.T, dir string) {
-	w := &world{t: t, log: fixture.NewLog(t)}
+func foundCounty(t *testing.T, dir string, level uint16) {
+	w := &world{t: t, log: fixture.NewLog(t), level: level}
 	for _, tenant := range tenants {
-		spec := fixture.Spec{Organisation: tenant.code, Divisions: fixture.Divisions()}
+		spec := fixture.Spec{Organisation: tenant.code, Divisions: fixture.Divisions(), Level: level}
 		for _, u := range units {
 			if tenant.code != fixture.County {
 				u.Code, u.Parent, u.Abbr = tenant.code+u.Code, tenant.code+u.Parent, tenant.name
@@ -151,7 +154,7 @@ func foundCounty(t *testing.T, dir string) {
 	for _, b := range w.boxes {
 		b.Stop()
 	}
-	founded = w.log
+	founded[level] = w.log
 }
 
 // check ends a history that cannot go on.
@@ -164,7 +167,8 @@ func (w *world) check(err error) {
 
 func (w *world) connect(opened *apptest.Box, name string) *box {
 	b := &box{Box: opened, w: w, name: name, code: opened.Organisation()}
-	b.ConnectLevel(func() uint16 { return envelope.Level })
+	b.ConnectLevel(func() uint16 { return w.level })
+	b.raiser = raising.New(b.Ledger, b)
 	b.ConnectLog(b)
 	w.boxes = append(w.boxes, b)
 	return b
@@ -176,13 +180,18 @@ func (b *box) serve() {
 	b.w.t.Cleanup(func() { b.w.check(index.Close()) })
 	indexing.Connect(b.Inside(), index)
 	log := slog.New(slog.NewTextHandler(b.w.t.Output(), &slog.HandlerOptions{Level: slog.LevelError}))
-	server, err := httpapi.New(httpapi.Options{Box: b.Inside(), Log: log, County: steadyCounty{}})
+	server, err := httpapi.New(httpapi.Options{Box: b.Inside(), Log: log, County: steadyCounty{raiser: b.raiser}})
 	b.w.check(err)
 	b.index, b.handler = index, server.Handler()
 }
 
-// steadyCounty answers for a cluster that has never been recovered. Nobody in a history administers it.
-type steadyCounty struct{ httpapi.County }
+// steadyCounty answers for a cluster that has never been recovered.
+type steadyCounty struct {
+	httpapi.County
+	raiser *raising.Raiser
+}
+
+func (c steadyCounty) PostponeLevel() (string, error) { return c.raiser.PostponeLevel() }
 
 func (steadyCounty) Status(string) (api.County, error)       { return api.County{Joined: true}, nil }
 func (steadyCounty) Lost(string) ([]api.LostDecision, error) { return nil, nil }

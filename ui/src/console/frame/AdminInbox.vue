@@ -1,5 +1,6 @@
 <script setup lang="ts">
-// Administrators have no workbench, so their inbox stands above every page. It holds what runs out, and what waits to be handed over.
+// Administrators have no workbench, so their inbox stands above every page.
+// It holds what runs out, what waits to be handed over, and the day on which newer rules come into force.
 import { computed, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import { isHandOver } from '../../inbox/rows'

@@ -1,38 +1,51 @@
 <script setup lang="ts">
-// Newer rules that every box knows by now: a person brings them into force,
-// since from then on no box goes back to the release before.
+// Says when newer rules come into force by themselves, and lets the administrator put that off or do it now.
 import { computed, ref } from 'vue'
 import { api } from '../../shared/api'
 import { useTask } from '../../shared/resource'
+import { useWorkbench } from '../../shared/stores/workbench'
 import type { County } from '../../shared/types'
 import { t } from './words'
 
 const props = defineProps<{ county: County }>()
-const emit = defineEmits<{ done: [] }>()
+const workbench = useWorkbench()
 const sure = ref(false)
 const { busy, problem, run } = useTask()
-const newest = computed(() => Math.max(...props.county.boxes.map((b) => b.max_level), 0))
-const behind = computed(() => props.county.governs && !props.county.next_level && newest.value > props.county.level
-  ? props.county.boxes.filter((b) => b.standing === 'active' && b.max_level < newest.value) : [])
-const gained = computed(() => ([2, 3, 4] as const).filter((n) => n > props.county.level && n <= (props.county.next_level ?? 0)))
-const raise = () => run(async () => {
-  await api.put('/county/level', { body: { level: props.county.next_level! } })
-  emit('done')
+const plan = computed(() => props.county.level_plan)
+const target = computed(() => plan.value?.level ?? props.county.next_level ?? 0)
+const gained = computed(() => ([2, 3, 4] as const).filter((n) => n > props.county.level && n <= target.value))
+const change = (request: () => Promise<unknown>) => run(async () => {
+  await request()
+  sure.value = false
+  workbench.tick++ // The page and the line above it load again.
 })
+const raise = () => change(() => api.put('/county/level', { body: { level: props.county.next_level! } }))
+const postpone = () => change(() => api.post('/county/level/postpone'))
 </script>
 
 <template>
-  <section v-if="county.next_level" class="card level">
+  <section v-if="target" class="card level">
     <h2>{{ t('newrules.title') }}</h2>
-    <p>{{ t(county.joined ? 'newrules.county' : 'newrules.alone', { n: county.next_level }) }}</p>
+    <template v-if="plan">
+      <p aria-live="polite"><b>{{ plan.text }}</b></p>
+      <p v-for="wait in plan.waits" :key="wait.reason" class="amber">▲ {{ wait.text }}</p>
+      <p class="soft">{{ t(county.joined ? 'newrules.county' : 'newrules.alone') }}</p>
+    </template>
     <p v-for="n in gained" :key="n">{{ t(`newrules.${n}`) }}</p>
-    <label class="sure"><input v-model="sure" type="checkbox"> {{ t('newrules.sure') }}</label>
+    <p v-if="plan?.may_postpone">
+      <button type="button" class="btn" :disabled="busy" @click="postpone">{{ t('newrules.postpone') }}</button>
+    </p>
+    <p v-else-if="plan" class="soft">{{ t('newrules.elsewhere') }}</p>
+    <template v-if="county.next_level">
+      <label class="sure"><input v-model="sure" type="checkbox"> {{ t('newrules.sure') }}</label>
+      <p>
+        <button type="button" class="btn main" :disabled="!sure || busy" @click="raise">
+          {{ t('newrules.raise', { n: county.next_level }) }}
+        </button>
+      </p>
+    </template>
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
-    <p><button type="button" class="btn main" :disabled="!sure || busy" @click="raise">{{ t('newrules.raise') }}</button></p>
   </section>
-  <p v-else-if="behind.length" class="card soft">
-    {{ t('newrules.behind', { n: behind.length, names: behind.map((b) => b.organisation_name).join(t('mark.and')) }) }}
-  </p>
 </template>
 
 <style scoped>

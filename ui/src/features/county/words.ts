@@ -47,8 +47,11 @@ export const t = dictionary({
     en: 'Voting boxes: {voters}. If any of them is down the county has no quorum, but townships keep working',
   },
   'county.rare': { zh: '高级', en: 'Advanced' },
-  'newrules.title': { zh: '可以启用新一级规则', en: 'Newer rules can come into force' },
-  'newrules.county': { zh: '全县每台机器都已升级，可以启用第 {n} 级规则。', en: 'Every box of the county is updated, so rules level {n} can come into force.' },
+  'newrules.title': { zh: '新一级规则', en: 'Newer rules' },
+  'newrules.county': {
+    zh: '全县每台机器都用新版本运行满七天后自动启用。在此之前，新旧版本照常一起工作。',
+    en: 'They come into force once every box of the county has run the new release for seven days. Until then old and new work together.',
+  },
   'newrules.2': {
     zh: '第 2 级：可以使用台账、外部系统、短信语音网关、统一登录和考核；移交前后写下的备注和附件随事项走，迟到的办理都能采纳。',
     en:
@@ -73,18 +76,17 @@ export const t = dictionary({
       'Open matters follow within ten minutes.',
   },
   'newrules.alone': {
-    zh: '本机已升级。启用后可以使用新版本的全部事项种类。',
-    en: 'This box is updated. With the newer rules it can use all kinds of matter of this release.',
+    zh: '本机用新版本运行满七天后自动启用。如果本机还要加入尚未升级的县级联网，请先加入，或者推迟。',
+    en: 'They come into force once this box has run the new release for seven days. ' +
+      'If it is to join a county that is not upgraded yet, join first or put this off.',
   },
+  'newrules.postpone': { zh: '推迟一周', en: 'Put off by a week' },
+  'newrules.elsewhere': { zh: '要推迟或提前，请联系县里的系统管理员。', en: 'To change the time, ask the county’s system administrator.' },
   'newrules.sure': {
     zh: '我知道：启用后不能再退回升级前的版本，没有升级的机器也不能加入',
-    en: 'I know that no box goes back to the release before then, and that none of it can join',
+    en: 'I know that the upgrade cannot be taken back afterwards, and that no box of an earlier release can join',
   },
-  'newrules.raise': { zh: '启用', en: 'Bring into force' },
-  'newrules.behind': {
-    zh: '还有 {n} 台没有升级：{names}。全部升级后可以启用新一级规则；在此之前新旧版本照常一起工作',
-    en: '{n} not updated yet: {names}. When all are, newer rules can come into force; until then old and new releases work together',
-  },
+  'newrules.raise': { zh: '现在启用第 {n} 级', en: 'Bring level {n} into force now' },
   'county.found': { zh: '本机是县中心：建立县级联网', en: 'This is the county’s box: make the county' },
   'county.address': { zh: '乡镇从哪里接入本机', en: 'Where townships reach this box' },
   'county.addressHint': {

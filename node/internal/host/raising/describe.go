@@ -1,0 +1,60 @@
+package raising
+
+import (
+	"strings"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/host/words"
+)
+
+// reasons are told in this order. {} stands for the names of the boxes.
+var reasons = []struct {
+	Reason
+	domain.Text
+}{
+	{olderCounty, domain.Text{
+		ZH: "本机要与较早版本的机器联网，联网后再按全县的情况启用。不再联网的，请现在手动启用。",
+		EN: "This box is to share a county with boxes of an earlier release, and waits for that county. " +
+			"If it will stay alone, raise the level by hand."}},
+	{notUpgraded, domain.Text{ZH: "还没有升级：{}。", EN: "Not upgraded yet: {}."}},
+	{silent, domain.Text{
+		ZH: "联系不上：{}。不再使用的机器，请移出县级联网。",
+		EN: "Cannot be reached: {}. Remove a box from the county if it is no longer used."}},
+	{upgrading, domain.Text{ZH: "正在升级或退回：{}。", EN: "Installing a release or going back: {}."}},
+	{clockUnsure, domain.Text{ZH: "时钟需要核对：{}。", EN: "The clock must be checked: {}."}},
+}
+
+func stamp(ms int64) string { return time.UnixMilli(ms).In(words.ChinaTime).Format("2006-01-02 15:04") }
+
+// describe puts a plan into words. name gives the name of an organisation.
+func describe(plan Plan, mayPostpone bool, name func(string) string, lang string) *api.LevelPlan {
+	out := &api.LevelPlan{Level: envelope.Level, At: plan.At, Waits: []api.LevelWait{}, MayPostpone: mayPostpone}
+	for _, reason := range reasons {
+		organisations := plan.Waits[reason.Reason]
+		if len(organisations) == 0 {
+			continue
+		}
+		var names []string
+		for _, code := range organisations {
+			names = append(names, name(code))
+		}
+		text := domain.Text{
+			ZH: strings.Replace(reason.ZH, "{}", strings.Join(names, "、"), 1),
+			EN: strings.Replace(reason.EN, "{}", strings.Join(names, ", "), 1),
+		}
+		out.Waits = append(out.Waits, api.LevelWait{Reason: string(reason.Reason), Organisations: organisations, Text: words.In(text, lang)})
+	}
+	when := stamp(plan.At)
+	text := words.Format("第 %d 级规则将于 %s 自动启用。此后不能再退回升级前的版本。",
+		"Rules level %d comes into force by itself on %s. After that the upgrade cannot be taken back.", out.Level, when)
+	if len(plan.Waits) > 0 {
+		text = words.Format("第 %d 级规则还在等待，条件具备后自动启用，最早在 %s。此后不能再退回升级前的版本。",
+			"Rules level %d is waiting, and then comes into force by itself, on %s at the earliest. "+
+				"After that the upgrade cannot be taken back.", out.Level, when)
+	}
+	out.Text = words.In(text, lang)
+	return out
+}

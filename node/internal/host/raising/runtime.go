@@ -1,0 +1,95 @@
+package raising
+
+import (
+	"encoding/json"
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope/disk"
+)
+
+const (
+	// runFile is in no backup, so a restored box begins its week again.
+	runFile = "level.json"
+	// longestPause is how much counts of a time in which the box was off or its clock was in doubt. A restart or a
+	// night without power then leaves the date as it is, and a wrong clock gains little.
+	longestPause = 24 * time.Hour
+	saveEvery    = time.Hour
+)
+
+// run is the content of runFile.
+type run struct {
+	Release string `json:"release"`
+	Ran     int64  `json:"ran_ms"`
+	At      int64  `json:"at"` // when it was counted, Unix ms
+}
+
+// stopwatch counts for how long a box has run its release.
+type stopwatch struct {
+	run
+	path    string
+	saved   run
+	running bool          // The last reading was taken in this process, and the clock was believed since.
+	elapsed time.Duration // at that reading
+}
+
+// loadStopwatch goes on from what the same release counted. Otherwise, also after an error, it begins at zero.
+func loadStopwatch(dir, release string) (*stopwatch, error) {
+	s := &stopwatch{run: run{Release: release}, path: filepath.Join(dir, runFile)}
+	raw, err := os.ReadFile(s.path)
+	if errors.Is(err, fs.ErrNotExist) {
+		return s, nil
+	}
+	var kept run
+	if err == nil {
+		err = json.Unmarshal(raw, &kept)
+	}
+	switch {
+	case err != nil:
+		return s, err
+	case kept.Release != release:
+		return s, BeginAgain(dir) // Otherwise that release would go on from its count if the box went back at once.
+	}
+	s.run, s.saved = kept, kept
+	return s, nil
+}
+
+// BeginAgain drops the count of the box in dir, which is not being counted at the moment.
+func BeginAgain(dir string) error {
+	if err := os.Remove(filepath.Join(dir, runFile)); !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	return nil
+}
+
+// read takes a reading of a clock that is believed. elapsed is from a clock that nobody can set.
+func (s *stopwatch) read(now int64, elapsed time.Duration) {
+	var passed int64
+	switch {
+	case s.running:
+		passed = elapsed.Milliseconds() - s.elapsed.Milliseconds()
+	case s.At != 0:
+		passed = min(now-s.At, longestPause.Milliseconds())
+	}
+	s.Ran = min(s.Ran+max(passed, 0), Week.Milliseconds())
+	s.At, s.elapsed, s.running = now, elapsed, true
+}
+
+// save writes the count at its beginning, every hour and at its end. What a crash loses is made up for as a pause.
+func (s *stopwatch) save() error {
+	full := Week.Milliseconds()
+	if s.At == 0 || s.saved.At != 0 && s.Ran < min(s.saved.Ran+saveEvery.Milliseconds(), full) || s.saved.Ran >= full {
+		return nil
+	}
+	raw, err := json.Marshal(s.run)
+	if err == nil {
+		err = disk.WriteFile(s.path, raw)
+	}
+	if err == nil {
+		s.saved = s.run
+	}
+	return err
+}

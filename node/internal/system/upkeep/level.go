@@ -1,0 +1,22 @@
+package upkeep
+
+import (
+	"context"
+	"strings"
+
+	"github.com/fengqiao/fengqiao/node/internal/core/view"
+)
+
+// levelRows tells when the rules level rises by itself, or what it waits for.
+func (b *Upkeep) levelRows(_ context.Context, v *view.Viewer) ([]view.InboxRow, error) {
+	plan := b.LevelPlan(v.Lang)
+	if plan == nil {
+		return nil, nil
+	}
+	var waits []string
+	for _, w := range plan.Waits {
+		waits = append(waits, w.Text)
+	}
+	return []view.InboxRow{{Key: "level", Group: view.GroupOther, Title: plan.Text, Progress: strings.Join(waits, " "),
+		Page: "admin/county", Action: view.InboxAction{Title: v.Say("查看", "Open")}}}, nil
+}
