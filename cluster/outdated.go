@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/cluster/order"
+	"github.com/fengqiao/fengqiao/cluster/internal/order"
 )
 
 // baselineLevel is the newest rules level of the baseline, which is the oldest release that this one is tested to share a county with.

@@ -103,7 +103,7 @@ func (b *countyBox) planned(t *testing.T, in time.Duration, waits ...string) boo
 // expectPlan waits until b announces a plan. deciding is the box that asks the others.
 func (b *countyBox) expectPlan(t *testing.T, deciding *countyBox, in time.Duration, waits ...string) {
 	t.Helper()
-	for end := time.Now().Add(patience); ; time.Sleep(50 * time.Millisecond) {
+	for end := time.Now().Add(fixture.Patience); ; time.Sleep(50 * time.Millisecond) {
 		if deciding.look(t); b.planned(t, in, waits...) {
 			return
 		}

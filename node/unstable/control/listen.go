@@ -50,7 +50,7 @@ func Listen(dir string) (net.Listener, error) {
 		return nil, err
 	}
 	l.(*net.UnixListener).SetUnlinkOnClose(false) // its path may be a borrowed one
-	if !earlier { // Otherwise the trace stays for AfterEarlierRelease.
+	if !earlier {                                 // Otherwise the trace stays for AfterEarlierRelease.
 		if err := os.Chtimes(filepath.Join(dir, socketName), socketTime, socketTime); err != nil {
 			return nil, errors.Join(err, l.Close())
 		}

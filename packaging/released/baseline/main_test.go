@@ -49,10 +49,17 @@ func atLevels(t *testing.T, test func(t *testing.T, level uint16), levels ...uin
 func mixedCounty(t *testing.T, level uint16, countyProgram, townProgram string) (county, town *boxtest.Box) {
 	t.Helper()
 	county, _ = foundCounty(t, level, countyProgram, boxtest.FreeAddress(t))
-	town, _ = boxtest.Found(t, townProgram, boxtest.TownCode, true)
-	town.Tool("join", boxtest.TokenOf(county.Tool("county", "token", "--for", boxtest.TownCode)))
+	town = joined(t, county, townProgram, boxtest.TownCode)
 	boxtest.Agree(t, county, town)
 	return county, town
+}
+
+// joined sets a township's box up, and has it join the county.
+func joined(t *testing.T, county *boxtest.Box, program, organisation string) *boxtest.Box {
+	t.Helper()
+	town, _ := boxtest.Found(t, program, organisation, true)
+	town.Tool("join", boxtest.TokenOf(county.Tool("county", "token", "--for", organisation)))
+	return town
 }
 
 // foundCounty makes a county of one box, and returns its recovery code too.

@@ -1488,6 +1488,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/county/level/postpone": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Put off by one week the time at which the newest rules come into force by themselves
+         * @description Put off by one week the time at which the newest rules come into force by themselves. For system_admin.
+         */
+        post: operations["postponeLevel"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/county/stick": {
         parameters: {
             query?: never;
@@ -7042,6 +7062,7 @@ export interface components {
             joined: boolean;
             leads?: string;
             level: number;
+            level_plan?: components["schemas"]["LevelPlan"];
             log_bytes: number;
             next_level?: number;
             organisation: string;
@@ -8225,8 +8246,21 @@ export interface components {
             served_how?: string;
             served_on?: string;
         };
+        LevelPlan: {
+            at: number;
+            level: number;
+            may_postpone: boolean;
+            text: string;
+            waits: components["schemas"]["LevelWait"][];
+        };
         LevelRaise: {
             level?: number;
+        };
+        LevelWait: {
+            organisations: string[];
+            /** @enum {string} */
+            reason: "older_county" | "not_upgraded" | "silent" | "upgrading" | "clock";
+            text: string;
         };
         Link: {
             heading?: string;
@@ -14092,6 +14126,44 @@ export interface operations {
                 "application/json": components["schemas"]["LevelRaise"];
             };
         };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    postponeLevel: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
         responses: {
             /** @description No Content */
             204: {

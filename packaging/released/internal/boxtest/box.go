@@ -11,6 +11,7 @@ import (
 	"os/exec"
 	"regexp"
 	"strings"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"time"
@@ -26,6 +27,7 @@ type Box struct {
 	program string
 	shift   string // the environment's entry for the clock; empty for that of this process
 	cmd     *exec.Cmd
+	pid     atomic.Int32  // of cmd, for other goroutines
 	said    *bytes.Buffer // complaints; to be read when it has ended
 }
 
@@ -56,6 +58,7 @@ func (b *Box) Start() {
 	if err != nil {
 		b.t.Fatal(err)
 	}
+	b.pid.Store(int32(b.cmd.Process.Pid))
 	b.t.Cleanup(b.Stop)
 	b.URL = ""
 	for lines := bufio.NewScanner(out); b.URL == "" && lines.Scan(); {
