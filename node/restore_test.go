@@ -214,6 +214,7 @@ func TestRestoreOnTheFirstRunPage(t *testing.T) {
 	if b.Node, err = node.New(node.Options{Dir: b.dir, Restart: func(why error) { restart <- why }}); err != nil {
 		t.Fatal(err)
 	}
+	b.Box = whole.Of(b.Node.Box)
 	t.Cleanup(func() { b.stop(t) })
 	code := b.Box.SetupCode()
 	post := func(path, code string, body []byte, status int, says string) []byte {

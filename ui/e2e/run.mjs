@@ -27,9 +27,9 @@ const allWalks = [
   'signin', 'inbox', 'menu', 'audit', 'list', 'conversation', 'dispatch', 'staff', 'tickets', 'manual',
   'citizens', 'weather', 'conversion', 'settle', 'workers', 'knowledge', 'papers', 'personal', 'dossiers', 'watched',
 ]
-// These work in real time and fail on a busy processor, so they run one by one after the others.
+// These work in real time and fail on a busy processor. They run only by name or in `make test-full`, one by one after the others.
 const soloWalks = ['film']
-const chosen = process.env.WALKS?.split(',') ?? allWalks
+const chosen = process.env.WALKS?.split(',') ?? allWalks.filter((walk) => process.env.FENGQIAO_SIZE === 'full' || !soloWalks.includes(walk))
 const queue = chosen.filter((walk) => !soloWalks.includes(walk))
 const unknown = chosen.filter((walk) => !allWalks.includes(walk))
 if (unknown.length) throw new Error(`there is no walk ${unknown.join(', ')}; there are ${allWalks.join(', ')}`)

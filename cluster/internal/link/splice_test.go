@@ -3,8 +3,10 @@ package link
 import (
 	"crypto/tls"
 	"errors"
+	"fmt"
 	"io"
 	"net"
+	"strings"
 	"testing"
 	"time"
 
@@ -231,7 +233,7 @@ func TestJoinIsNotServedThroughAHub(t *testing.T) {
 		noError(t, err)
 		s, err := a.direct(originOf(1)).open(a.self, spliceService+Addr(originOf(3)).String())
 		noError(t, err)
-		if _, err := pki.Join(t.Context(), s, token, keyOf(4), nil); !errors.Is(err, io.EOF) {
+		if _, err := pki.Join(t.Context(), s, token, keyOf(4), nil); !strings.Contains(fmt.Sprint(err), "no application protocol") {
 			t.Fatalf("joined through a hub: %v", err)
 		}
 	})

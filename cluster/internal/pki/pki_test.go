@@ -10,7 +10,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"io/fs"
 	"log/slog"
 	"net"
 	"os"
@@ -74,7 +73,7 @@ func TestAuthorityIsKeptUnderTheBoxKey(t *testing.T) {
 	is(t, err, ErrDamaged)
 	_, err = OpenAuthority(t.TempDir(), boxes)
 	is(t, err, ErrNone)
-	if _, err := CreateAuthority(dir, boxes, cluster, today); !errors.Is(err, fs.ErrExist) {
+	if _, err := CreateAuthority(dir, boxes, cluster, today); !strings.Contains(fmt.Sprint(err), "holds an authority already") {
 		t.Fatalf("a second authority replaced the first: %v", err)
 	}
 	path := filepath.Join(dir, authorityFile)

@@ -139,7 +139,8 @@ func TestNobodyHandsAnAccusationToTheAccused(t *testing.T) {
 		refusal   string // "" where it is done
 	}{
 		{"petition", "transfer",
-			matter.Input{Inputs: map[string]any{"to": station}, Fields: map[string]any{"assigned": []any{me, b.who("station")}}}, "to: accused"},
+			matter.Input{Inputs: map[string]any{"to": station}, Fields: map[string]any{"assigned": []any{me, b.who("station")}}},
+			"assigned: accused"},
 		{"petition", "transfer", matter.Input{Inputs: map[string]any{"to": village}}, "assigned: nobody_there"},
 		{"petition", "transfer", matter.Input{Inputs: map[string]any{"to": village}, Fields: map[string]any{"assigned": []any{me, him}}},
 			"assigned: accused"},
@@ -150,7 +151,7 @@ func TestNobodyHandsAnAccusationToTheAccused(t *testing.T) {
 		{"petition", "amend", matter.Input{Fields: map[string]any{"assigned": []any{him}}, Inputs: map[string]any{"reason": "typo"}},
 			"assigned: accused"},
 		{"petition", "amend", matter.Input{Fields: map[string]any{"responsible": []any{him}}, Inputs: map[string]any{"reason": "typo"}},
-			"responsible: not_named"},
+			"responsible: accused"},
 		{"petition", "amend", matter.Input{Fields: map[string]any{"class": "claim"}, Inputs: map[string]any{"reason": "typo"}},
 			"accused: accused"},
 		{"petition", "copy", matter.Input{Inputs: map[string]any{"targets": []any{station}}}, "targets: accused"},
@@ -338,8 +339,11 @@ func TestAccusationGoesPastTheAccused(t *testing.T) {
 			_, err := b.Step(t.Context(), b.people["petition"], r.ID, "forward", "", forwarded(level, "当面交接"))
 			return err
 		}
-		err = to("own")
-		if c.own && err != nil || !c.own && !fixture.RefusedAs(err, "forwarded_to: accused") {
+		refusal := "forwarded_to: accused"
+		if c.against == nil {
+			refusal = "forwarded_to: not_asked"
+		}
+		if err = to("own"); c.own && err != nil || !c.own && !fixture.RefusedAs(err, refusal) {
 			t.Errorf("%s: to its own level: %v", name, err)
 		}
 		if !c.own && to("above") != nil {

@@ -89,7 +89,7 @@ func TestClosedMatterIsCorrected(t *testing.T) {
 			t.Errorf("%v, want %s", err, refusal)
 		}
 	}
-	if _, err := b.Step(ctx, b.people["grid"], r.ID, matter.StepCorrect, "", in); !errors.Is(err, errs.ErrForbidden) {
+	if _, err := b.Step(ctx, b.people["grid"], r.ID, matter.StepCorrect, "", in); !errors.Is(err, errs.ErrNotFound) {
 		t.Errorf("a grid member corrects it: %v", err)
 	}
 	b.check()
@@ -108,7 +108,7 @@ func TestArchivedMatterIsCorrected(t *testing.T) {
 	r := b.closed("路灯")
 	r = b.step("duty", r, "archive", matter.Input{Fields: map[string]any{"retention": "y10"}})
 	b.clock.advance(time.Hour)
-	for who, refusal := range map[string]error{"station": errs.ErrForbidden, "cadre": errs.ErrForbidden, "leader": nil, "duty": nil} {
+	for who, refusal := range map[string]error{"station": errs.ErrNotFound, "cadre": errs.ErrNotFound, "leader": nil, "duty": nil} {
 		if _, err := b.Step(ctx, b.people[who], r.ID, matter.StepCorrect, "", in); !errors.Is(err, refusal) {
 			t.Errorf("%s: %v", who, err)
 		}

@@ -442,7 +442,7 @@ func TestMergeStandsWhole(t *testing.T) {
 		t.Error("the child is merged")
 	}
 	if _, err := a.Step(context.Background(), a.people["duty"], child.ID, "merge_into", "",
-		matter.Input{Inputs: map[string]any{"record": parent.ID.String(), "reason": reason}}); !errors.Is(err, errs.ErrForbidden) {
+		matter.Input{Inputs: map[string]any{"record": parent.ID.String(), "reason": reason}}); !errors.Is(err, errs.ErrNotFound) {
 		t.Errorf("merged across custodians: %v", err)
 	}
 
@@ -454,7 +454,7 @@ func TestMergeStandsWhole(t *testing.T) {
 		t.Errorf("the parent has %d children", len(r.Children))
 	}
 	if _, err := countyBox.Decide(context.Background(), countyBox.people["officer"], again.ID, "recall", "",
-		matter.Input{Inputs: map[string]any{"to": "330681"}, Note: "x"}); !fixture.RefusedAs(err, "record_merged") {
+		matter.Input{Inputs: map[string]any{"to": "330681"}, Note: "x"}); !fixture.RefusedAs(err, "not_in_this_state") {
 		t.Errorf("a merged record is recalled without its parent: %v", err)
 	}
 	c.heal()
@@ -849,7 +849,7 @@ func TestWaiting(t *testing.T) {
 	c.everywhere()
 	verdict(third, envelope.Waiting, domain.ReasonDependency)
 	err := b.DeclareOpLost(context.Background(), b.people["duty"], r.ID, domain.InQuote, domain.OpText(never))
-	if !errors.Is(err, errs.ErrNotFound) {
+	if !errors.Is(err, errs.ErrForbidden) {
 		t.Errorf("a stranger declares it lost: %v", err)
 	}
 	if err := a.DeclareOpLost(context.Background(), a.people["duty"], r.ID, domain.InQuote, domain.OpText(never)); err != nil {

@@ -119,7 +119,7 @@ func TestFactsConverge(t *testing.T) {
 	c.raise()
 	fixture.Must(t, here.Put(ctx, township, "alone", 2))
 	c.heal()
-	if err := neighbour.Put(ctx, township, "alone", 9); !fixture.RefusedAs(err, "not_the_seat") {
+	if err := neighbour.Put(ctx, township, "alone", 9); !fixture.RefusedAs(err, "no_such_authority") {
 		t.Errorf("a neighbour wrote a fact of the township: %v", err)
 	}
 

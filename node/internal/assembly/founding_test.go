@@ -16,6 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/system/lists"
 	"github.com/fengqiao/fengqiao/node/internal/system/people"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 func unfounded(t *testing.T) *testBox {
@@ -47,7 +48,7 @@ func TestFoundingCutOff(t *testing.T) {
 	if s := b.SetupState("zh"); !s.Needed || len(s.Organisations) != 1 || s.Organisations[0].Code != township {
 		t.Fatalf("%+v", s)
 	}
-	if _, err := b.FoundFrom(ctx, wizard(b, other)); !errors.Is(err, errs.ErrState) {
+	if _, err := b.FoundFrom(ctx, wizard(b, other)); !fixture.RefusedAs(err, "organisation: begun") {
 		t.Fatalf("it went on for another township: %v", err)
 	}
 	sheet, err := b.FoundFrom(ctx, wizard(b, township))

@@ -275,7 +275,7 @@ func TestRecallSentAgain(t *testing.T) {
 			t.Errorf("%+v, %v", now, err)
 		}
 	}
-	if _, err := recall(r, "recall-2"); !errors.As(err, new(*errs.Changed)) {
+	if _, err := recall(r, "recall-2"); !fixture.RefusedAs(err, domain.ReasonInput) {
 		t.Errorf("recalled twice: %v", err)
 	}
 
@@ -301,7 +301,7 @@ func TestRecallSentAgain(t *testing.T) {
 	countyBox.ConnectLog(&behind{countyLog{county: c}, b})
 	for range 2 {
 		if _, err := countyBox.Step(ctx, countyBox.keyed("officer", "recall-3"), offered.ID, "recall", lookup.Version(offered),
-			matter.Input{Inputs: map[string]any{"to": other}, Note: "请邻镇办"}); !fixture.RefusedAs(err, "custody_changed") {
+			matter.Input{Inputs: map[string]any{"to": other}, Note: "请邻镇办"}); !fixture.RefusedAs(err, domain.ReasonInput) {
 			t.Errorf("a recall that came too late is answered %v", err)
 		}
 	}

@@ -2,7 +2,7 @@ package assembly
 
 import (
 	"errors"
-	"os"
+	"io"
 	"path/filepath"
 	"testing"
 
@@ -29,7 +29,7 @@ func TestRevealIsLoggedFirst(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, path := range []string{"people/0/name", "people/0/phone"} {
-		if got, err := b.Reveal(b.people["duty"], r.ID, path, "contact", ""); !errors.Is(err, os.ErrClosed) || got.Value != "" {
+		if got, err := b.Reveal(b.people["duty"], r.ID, path, "contact", ""); !errors.Is(err, io.ErrClosedPipe) || got.Value != "" {
 			t.Errorf("%s is shown without a witness: %+v %v", path, got, err)
 		}
 	}

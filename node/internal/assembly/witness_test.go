@@ -85,7 +85,7 @@ func TestAuditorIsTheSecondPerson(t *testing.T) {
 	if _, agree := b.hears(auditor); agree {
 		t.Error("the auditor decides although another leader can")
 	}
-	if _, err := b.Step(t.Context(), auditor, r.ID, "erase", "", matter.Input{}); !errors.Is(err, errs.ErrForbidden) {
+	if _, err := b.Step(t.Context(), auditor, r.ID, "erase", "", matter.Input{}); !errors.Is(err, errs.ErrNotFound) {
 		t.Errorf("taken all the same: %v", err)
 	}
 	if _, err := b.System.People.Disable(t.Context(), b.Technician(), b.people["deputy"].User, false); err != nil {

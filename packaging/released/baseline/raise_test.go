@@ -6,7 +6,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -56,7 +55,7 @@ func TestUpgradedCountyRaisesItself(t *testing.T) {
 	remote.SignIn("duty01").Do(http.MethodGet, "/records/"+written.ID, nil, &here)
 	county.SignIn("duty01").Do(http.MethodGet, "/records/"+written.ID, nil, &there)
 	for _, r := range []api.Record{here, there} {
-		notes := slices.DeleteFunc(r.Timeline, func(e api.TimelineEntry) bool { return !strings.Contains(e.Note, "断线时的备注") })
+		notes := slices.DeleteFunc(r.Timeline, func(e api.TimelineEntry) bool { return e.Note == nil || e.Note.V != "断线时的备注" })
 		if len(notes) != 1 {
 			t.Errorf("the note that was written behind the cut stands %d times", len(notes))
 		}

@@ -17,7 +17,9 @@ func init() {
 			panic("no ability brings kinds")
 		}
 		for _, dir := range found {
-			Bring(os.DirFS(filepath.Dir(dir)))
+			if part := filepath.Dir(dir); filepath.Base(part) != "catalog" {
+				Bring(os.DirFS(part))
+			}
 		}
 		return read()
 	})

@@ -119,12 +119,12 @@ func TestSecretsStayWithTheirServer(t *testing.T) {
 	if err != nil || g.provider("sms").Secret != "word-1" || g.provider("voice").Secret != "" || g.Group.Secret != "" {
 		t.Errorf("%+v, %v", g, err)
 	}
-	for _, moved := range []string{
-		`{"sms":{"provider":{"preset":"post","address":"http://b","account":"u"}}}`,
-		`{"sms":{"provider":{"preset":"kannel","address":"http://a","account":"u"}}}`,
-		`{"group":{"preset":"dingtalk","address":"https://elsewhere/robot/send"}}`,
+	for moved, refusal := range map[string]string{
+		`{"sms":{"provider":{"preset":"post","address":"http://b","account":"u"}}}`:   "sms/provider/secret: required",
+		`{"sms":{"provider":{"preset":"kannel","address":"http://a","account":"u"}}}`: "sms/provider/secret: invalid",
+		`{"group":{"preset":"dingtalk","address":"https://elsewhere/robot/send"}}`:    "group/address: invalid",
 	} {
-		if _, err := saved(t, was, moved); !fixture.RefusedAs(err, "secret: required") {
+		if _, err := saved(t, was, moved); !fixture.RefusedAs(err, refusal) {
 			t.Errorf("%s was taken without its secret: %v", moved, err)
 		}
 	}

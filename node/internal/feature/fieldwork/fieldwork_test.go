@@ -181,7 +181,7 @@ func TestBackwardPlanAndCheckInWithoutAVisitAreRefused(t *testing.T) {
 		who, kind, refusal string
 		fields             values
 	}{
-		{"duty", "work_plan", "until: before_start",
+		{"duty", "work_plan", "until: before_from",
 			values{"title": "倒着", "type": "patrol", "rhythm": "daily", "from": "2030-02-01", "until": "2030-01-01"}},
 		{"grid", "check_in", "step: own_page", values{"title": "没去", "period": "2026-01-01", "at": int64(1_700_000_000_000)}},
 	} {

@@ -175,9 +175,9 @@ func TestNothingLeavesUnreviewed(t *testing.T) {
 	b.decide(request, in)
 	b.expect(b.answer(request), []string{"路灯不亮"}, []string{"看见", "老桥东头", "草稿"})
 	for who := range b.People {
-		refusal := errs.ErrNotFound
-		if who == "duty" { // The desk took the request, and still sees it.
-			refusal = errs.ErrForbidden
+		refusal := errs.ErrForbidden
+		if who == "justice" || who == "petition" { // They may review requests, but do not see this one.
+			refusal = errs.ErrNotFound
 		}
 		for _, operation := range []string{"getDataReview", "getDataAnswer"} {
 			if err := b.Try(who, operation, about(request), nil, nil); !errors.Is(err, fixture.Unless(who == "leader", refusal)) {

@@ -358,7 +358,7 @@ func TestAGridChangesHands(t *testing.T) {
 	to := func(who string) matter.Input {
 		return matter.Input{Fields: map[string]any{"account": b.UserID(who), "phone": "13800001235"}}
 	}
-	if _, err := b.Step(t.Context(), b.People["cadre"], team.ID, "hand_over", "", to("station")); !fixture.RefusedAs(err, "member: no_role") {
+	if _, err := b.Step(t.Context(), b.People["cadre"], team.ID, "hand_over", "", to("station")); !fixture.RefusedAs(err, "account: no_role") {
 		t.Errorf("handed to somebody who cannot see its matters: %v", err)
 	}
 	b.Take("cadre", team, "hand_over", to("next"))

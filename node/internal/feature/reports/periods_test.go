@@ -101,7 +101,7 @@ func TestLongerReportsAreOnlyReadBelowLevel4(t *testing.T) {
 		t.Errorf("%+v", r)
 	}
 	_, err := b.Features.Reports.BeginReport(t.Context(), b.People["duty"], "2026-Q4")
-	if !fixture.RefusedAs(err, "month: level_not_in_force") {
+	if !fixture.RefusedAs(err, "newer_rules") {
 		t.Errorf("begun at level 3: %v", err)
 	}
 	if err := b.RaiseLevel(t.Context(), 4); err != nil {

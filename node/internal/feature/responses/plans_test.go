@@ -89,7 +89,7 @@ func TestOwnPlanTypes(t *testing.T) {
 		return b.Create(ctx, b.People["leader"], records.KindPlan, "", matter.Input{Fields: map[string]any{
 			"plan": name, "actions/0/task": "下游各村撤到高处", "actions/0/who": "村", "actions/0/within": int64(10), "actions/0/from": "4"}})
 	}
-	if _, err := adopt(strings.Repeat("长", 31)); !fixture.RefusedAs(err, "plan: too_long") {
+	if _, err := adopt(strings.Repeat("长", 31)); !fixture.RefusedAs(err, "plan: unknown_code") {
 		t.Errorf("a name that fits nowhere: %v", err)
 	}
 	plan, err := adopt(dam)

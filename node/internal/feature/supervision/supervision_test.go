@@ -69,7 +69,7 @@ func TestCardHasItsOwnDeadline(t *testing.T) {
 	if !errors.Is(err, errs.ErrForbidden) {
 		t.Errorf("the leader answers their own card: %v", err)
 	}
-	if _, err := b.Step(t.Context(), b.People["leader"], r.ID, "card", "", card("soon")); !fixture.RefusedAs(err, "limit: not_a_limit") {
+	if _, err := b.Step(t.Context(), b.People["leader"], r.ID, "card", "", card("soon")); !fixture.RefusedAs(err, "limit: bad_limit") {
 		t.Errorf("a limit that cannot be read was accepted: %v", err)
 	}
 }

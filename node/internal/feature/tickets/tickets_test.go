@@ -407,8 +407,9 @@ func TestMappingByExample(t *testing.T) {
 			t.Errorf("%.20s: %+v, %v", other, batch, err)
 		}
 	}
-	for _, refused := range []string{`{"tickets":[]}`, "[" + strings.Repeat(one+",", 500) + one + "]", "<xml/>"} {
-		if _, err := h.post(refused); !fixture.RefusedAs(err, "unreadable") {
+	tooMany := "[" + strings.Repeat(one+",", 500) + one + "]"
+	for refused, code := range map[string]string{`{"tickets":[]}`: "unreadable", tooMany: "unreadable", "<xml/>": "bad_json"} {
+		if _, err := h.post(refused); !fixture.RefusedAs(err, code) {
 			t.Errorf("%.20s is taken: %v", refused, err)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -13,6 +14,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 // TestBadInput: every wrong request gets a stable code, a sentence that
@@ -185,7 +187,13 @@ func (w *world) unthrottled(user string) *client {
 // TestNoBodyBreaksARoute sends every route, as a role that may use it, what
 // no client would send. Nothing is answered by a failure of the box.
 func TestNoBodyBreaksARoute(t *testing.T) {
-	w := theWorld(t)
+	w := makeWorld(t, filepath.Join(t.TempDir(), "box")) // Signing in again and again would end the shared world's sessions.
+	t.Cleanup(func() {
+		w.server.CloseClientConnections()
+		w.server.Close()
+		fixture.Must(t, w.node.Close())
+	})
+	w.makeObjects()
 	schemaOf := w.bodySchemas()
 	long := strings.Repeat("长", 200_000)
 	bodies := map[string]string{

@@ -447,9 +447,9 @@ func TestForeignDraftsAndImports(t *testing.T) {
 func TestImportsAskForTheRole(t *testing.T) {
 	w := theWorld(t)
 	for role, kinds := range map[string][]string{
-		system: {"event", "mediation", "petition", "account", "shift"}, security: {"event", "mediation", "shift", "organisation"},
-		duty: {"account", "organisation"}, leader: {"account", "organisation"}, justice: {"account", "organisation", "petition"},
-		petition: {"account", "organisation", "event", "mediation"},
+		system: {"event", "mediation", "petition", "people", "rosters"}, security: {"event", "mediation", "rosters", "stations"},
+		duty: {"people", "stations"}, leader: {"people", "stations"}, justice: {"people", "stations", "petition"},
+		petition: {"people", "stations", "event", "mediation"},
 	} {
 		for _, kind := range kinds {
 			status, body := w.clients[role].do("POST", "/imports?kind="+kind+"&name=a.csv", "编号,名称\n1,x\n")

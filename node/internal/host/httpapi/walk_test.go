@@ -291,7 +291,7 @@ const unlisted = "%s is in no table of this test. Write down by hand who may use
 // role, and those about one record on every object, own and foreign.
 func TestEveryRouteAndRole(t *testing.T) {
 	w := theWorld(t)
-	for _, r := range assembly.Of((*service.Box)(nil)).Routes() { // abilities say it beside their routes
+	for _, r := range assembly.Of(w.node.Box).Routes() { // abilities say it beside their routes
 		if _, twice := permitted[r.Method+" "+r.Path]; twice {
 			t.Errorf("%s %s says beside its route who may take it, and in the table too", r.Method, r.Path)
 		}

@@ -57,9 +57,11 @@ func bring(b *apptest.Box, c policy.Caller, id, name, data string) api.Import {
 func importEnded(b *apptest.Box, c policy.Caller, job api.Import) api.Import {
 	b.T.Helper()
 	fixture.Until(b.T, "the import does not end", func() bool {
-		var err error
-		job, err = b.System.Lists.ImportJob(c, job.ID)
-		fixture.Must(b.T, err)
+		if job.State == "running" { // First passwords are shown only once.
+			var err error
+			job, err = b.System.Lists.ImportJob(c, job.ID)
+			fixture.Must(b.T, err)
+		}
 		return job.State != "running"
 	})
 	return job

@@ -39,9 +39,7 @@ const postpone = () => change(() => api.post('/county/level/postpone'))
     <template v-if="county.next_level">
       <label class="sure"><input v-model="sure" type="checkbox"> {{ t('newrules.sure') }}</label>
       <p>
-        <button type="button" class="btn main" :disabled="!sure || busy" @click="raise">
-          {{ t('newrules.raise', { n: county.next_level }) }}
-        </button>
+        <button type="button" class="btn main" :disabled="!sure || busy" @click="raise">{{ t('newrules.raise') }}</button>
       </p>
     </template>
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>

@@ -86,7 +86,7 @@ export const t = dictionary({
     zh: '我知道：启用后不能再退回升级前的版本，没有升级的机器也不能加入',
     en: 'I know that the upgrade cannot be taken back afterwards, and that no box of an earlier release can join',
   },
-  'newrules.raise': { zh: '现在启用第 {n} 级', en: 'Bring level {n} into force now' },
+  'newrules.raise': { zh: '现在启用', en: 'Bring into force now' },
   'county.found': { zh: '本机是县中心：建立县级联网', en: 'This is the county’s box: make the county' },
   'county.address': { zh: '乡镇从哪里接入本机', en: 'Where townships reach this box' },
   'county.addressHint': {

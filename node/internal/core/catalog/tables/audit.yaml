@@ -77,6 +77,7 @@ tables:
       - {code: county_address, zh: 设置本机接入地址, en: Address of the box set}
       - {code: county_remove, zh: 移出县级联网, en: Box removed from the county}
       - {code: county_level, zh: 启用新规则级别, en: Newer rules in force}
+      - {code: county_level_postpone, zh: 推迟启用新规则, en: Newer rules put off}
       - {code: county_drill, zh: 断网演练, en: Planned outage}
       - {code: county_drill_end, zh: 提前结束断网演练, en: Planned outage ended early}
       - {code: support_bundle, zh: 取出诊断包, en: Support bundle taken}
