@@ -3,7 +3,6 @@ package node_test
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"os"
 	"path/filepath"
 	"slices"
@@ -17,7 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/feature/inbox"
-	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 // importQuestions uploads a table with an unknown type of dispute, and returns what the box still asks after the answers.
@@ -89,7 +88,7 @@ func TestRestoreBringsBackPeoplesWorkButNoApproval(t *testing.T) {
 			t.Errorf("%s: the import asks again for %s", way, again[0].Value)
 		}
 		err := b.Box.Call(t.Context(), b.duty, "getFullExportFile", map[string]string{"id": export.ID}, nil, nil)
-		if !errors.Is(err, errs.ErrForbidden) {
+		if !fixture.RefusedAs(err, "id: not_agreed") {
 			t.Errorf("%s: the approval came back: %v", way, err)
 		}
 		b.invoke(t, leader, "decideFullExport", export.ID, object{"agree": true}, nil)

@@ -23,6 +23,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/whole"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -203,7 +204,7 @@ func TestRestoreOnTheFirstRunPage(t *testing.T) {
 	old := newCountyBox(t, townA)
 	matter := old.report(t, "备份之前")
 	archive, key := archiveOf(t, old)
-	whole, err := os.ReadFile(archive)
+	complete, err := os.ReadFile(archive)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -232,13 +233,13 @@ func TestRestoreOnTheFirstRunPage(t *testing.T) {
 		body, _ := json.Marshal(upkeep.RestoreInput{Code: code, Backup: id, Key: key})
 		return body
 	}
-	post("upload", "WRONG", whole, 403, "bad_setup_code")
+	post("upload", "WRONG", complete, 403, "bad_setup_code")
 	post("upload", code, []byte("a table"), 422, "no_backup")
-	if err := json.Unmarshal(post("upload", code, whole[:len(whole)-9], 200, townA), &kept); err != nil {
+	if err := json.Unmarshal(post("upload", code, complete[:len(complete)-9], 200, townA), &kept); err != nil {
 		t.Fatal(err)
 	}
 	post("restore", "", choose(code, kept.ID, key), 422, "damaged")
-	post("upload", code, whole, 200, townA)
+	post("upload", code, complete, 200, townA)
 	post("backups", "", []byte(`{"code":"`+code+`"}`), 200, kept.ID)
 	post("restore", "", choose("WRONG", kept.ID, key), 403, "bad_setup_code")
 	post("restore", "", choose(code, archive, key), 422, "not_there")

@@ -28,6 +28,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/pdf"
 	"github.com/fengqiao/fengqiao/node/internal/lib/sample"
 	"github.com/fengqiao/fengqiao/node/internal/lib/scan"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/whole"
 	"github.com/fengqiao/fengqiao/node/service"
 )
@@ -126,6 +127,14 @@ func TestScansAreSearched(t *testing.T) {
 		t.Errorf("the text lies open on the disk, or not at all: %v", err)
 	}
 
+	// Who sees the matter but not its files is forbidden, and who may read an erased one finds no page.
+	refused := func(who string, hidden error) bool {
+		page, err := show(who, "南宫")
+		if hidden != nil {
+			return errors.Is(err, errs.ErrNotFound) && page.Text == ""
+		}
+		return (errors.Is(err, errs.ErrForbidden) || fixture.RefusedAs(err, "page: not_read")) && page.Text == ""
+	}
 	readers := func() (names []string) {
 		for who, c := range w.people {
 			view, err := box.View(c, r.ID)
@@ -139,8 +148,8 @@ func TestScansAreSearched(t *testing.T) {
 			}
 			if may {
 				names = append(names, who)
-			} else if page, err := show(who, "南宫"); !errors.Is(err, errs.ErrNotFound) || page.Text != "" {
-				t.Errorf("%s is shown the page: %v", who, err)
+			} else if !refused(who, err) {
+				t.Errorf("%s is not refused the page", who)
 			}
 			for what, known := range knows {
 				if known != may {

@@ -112,7 +112,7 @@ func TestSecondFactorByRole(t *testing.T) {
 	for range 4 {
 		w.browser().refused(403, "code_clock", "POST", "/session", withCode(leader, c.appCode(secret, phone)))
 	}
-	c.refused(403, "codes_paused", "POST", "/session", withCode(leader, c.appCode(secret, clock.after(time.Minute))))
+	c.refused(429, "codes_paused", "POST", "/session", withCode(leader, c.appCode(secret, clock.after(time.Minute))))
 	c.enter(leader, recovery[1])
 	w.clients[security].want(200, "POST", "/accounts/"+c.user+"/unlock", nil, nil)
 	c.enter(leader, c.appCode(secret, clock.after(time.Minute)))

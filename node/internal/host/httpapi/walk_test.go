@@ -478,7 +478,8 @@ func (w *world) routes() []string {
 func (w *world) makeObjects() {
 	w.Helper()
 	n := 0
-	for name, o := range objects {
+	for name, described := range objects {
+		o := new(*described) // Each world has its own.
 		n++
 		o.word = string([]rune{rune(0x6001 + 40*n), rune(0x6005 + 40*n), rune(0x6009 + 40*n), rune(0x600d + 40*n)})
 		o.phone = fmt.Sprintf("1380571%04d", n)

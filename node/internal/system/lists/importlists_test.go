@@ -215,7 +215,7 @@ func TestOneValueForATable(t *testing.T) {
 		t.Fatal(err)
 	}
 	job, err = b.MapImport(duty, job.ID, nil)
-	if !fixture.RefusedAs(err, "committee: required") || len(job.Questions) != 1 ||
+	if !fixture.RefusedAs(err, "columns: bad_mapping") || len(job.Questions) != 1 ||
 		job.Questions[0].Field != "committee" || job.Questions[0].Value != "" {
 		t.Fatalf("%+v %v", job.Questions, err)
 	}
@@ -226,7 +226,7 @@ func TestOneValueForATable(t *testing.T) {
 	}
 	if again, err := b.BeginImport(duty, records.KindMediation, "台账.csv", []byte(table)); err != nil {
 		t.Fatal(err)
-	} else if _, err := b.MapImport(duty, again.ID, nil); !fixture.RefusedAs(err, "committee: required") {
+	} else if _, err := b.MapImport(duty, again.ID, nil); !fixture.RefusedAs(err, "columns: bad_mapping") {
 		t.Errorf("the next table is taken for the same committee's: %v", err)
 	}
 }
