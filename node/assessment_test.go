@@ -74,7 +74,7 @@ func TestATownshipObjectsWhileItIsCutOff(t *testing.T) {
 	sees(a, 2, 95_00, false)
 	a.line.set(false)
 	sees(county, 2, 95_00, false)
-	if err := try(county, "freezeAssessment", nil, nil); !fixture.RefusedAs(err, "version: invalid") {
+	if err := try(county, "freezeAssessment", nil, nil); !fixture.RefusedAs(err, "version: refused") {
 		t.Errorf("frozen while an objection waits: %v", err)
 	}
 	must(say(county, "upheld", 300, seen.Entries[1].ID))

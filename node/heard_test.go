@@ -31,6 +31,7 @@ func TestPublicIsHeard(t *testing.T) {
 	w.connect(t, box)
 	publish := func(r *domain.Record) {
 		t.Helper()
+		box.clock.ahead.Add(1) // Only a step that is later than an alarm ends it.
 		if _, err := box.Box.Step(ctx, leader, r.ID, "publish", "", service.Input{}); err != nil {
 			t.Fatal(err)
 		}

@@ -161,6 +161,7 @@ func New(o Options) (*Node, error) {
 	part.upgrades = upgrades.NewAgent(box, part.membership, n.handler,
 		rollout.Options{Data: o.Dir, Programs: o.Programs, Version: o.Version, Log: log})
 	part.Raiser = raising.Connect(box.Ledger, part.membership, part.Governor, part.upgrades.Busy)
+	box.System.Upkeep.ConnectLevelPlan(part.Raiser.LevelPlan)
 	if err := part.membership.Open(); err != nil {
 		return nil, errors.Join(err, l.Close(), index.Close(), box.Close())
 	}

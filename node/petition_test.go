@@ -95,7 +95,7 @@ func TestCountyReviewsAPetitionOverACutLine(t *testing.T) {
 	t.Parallel()
 	a := newAppeal(t, envelope.Level)
 	converge(t, time.Minute, a.county, a.town)
-	if err := a.decide("decide_review"); !errors.Is(err, errs.ErrNotFound) {
+	if err := a.decide("decide_review"); !errors.Is(err, errs.ErrForbidden) {
 		t.Fatalf("the county decides before it was asked: %v", err)
 	}
 	a.town.line.set(true)

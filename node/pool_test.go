@@ -15,7 +15,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/feature/archive"
 	"github.com/fengqiao/fengqiao/node/internal/feature/registers"
-	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 )
@@ -146,7 +145,7 @@ func TestMediatorBorrowsAnotherTownshipsFile(t *testing.T) {
 
 	refused, err := p.ask(hits[0].Row.ID)
 	p.must(err)
-	if _, err := p.ask(hits[0].Row.ID); !errors.Is(err, errs.ErrState) {
+	if _, err := p.ask(hits[0].Row.ID); !fixture.RefusedAs(err, "asked_already") {
 		t.Errorf("one file is asked for twice at once: %v", err)
 	}
 	p.settle()
@@ -352,7 +351,7 @@ func TestPrivateDigestWaitsForItsRelease(t *testing.T) {
 
 		correct(id, map[string]any{"facts": "陈水根因漏水患上抑郁症，曾经住院。"})
 		isFound("抑郁症", false)
-		if err := release(page.HeldDigest.Seen); !errors.As(err, new(*errs.Changed)) {
+		if err := release(page.HeldDigest.Seen); !fixture.RefusedAs(err, "digest_changed") {
 			t.Errorf("a text is released that nobody read: %v", err)
 		}
 		correct(other, map[string]any{"type": "0103"})

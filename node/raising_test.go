@@ -252,6 +252,7 @@ func TestBoxesForAnOlderCountyWaitForIt(t *testing.T) {
 	expectRaise(t, county, a)
 }
 
+//test:long
 func TestBoxThatRaisedItselfJoinsOnceItsCountyHas(t *testing.T) {
 	t.Parallel()
 	county, a := upgradedBox(t, countyCode, 3), upgradedBox(t, townA, 3)
@@ -272,6 +273,7 @@ func TestBoxThatRaisedItselfJoinsOnceItsCountyHas(t *testing.T) {
 	converge(t, time.Minute, county, a)
 }
 
+//test:long
 func TestCountyRaisesItselfOnlyOnWhatItHears(t *testing.T) {
 	t.Parallel()
 	county, a, b := upgradedBox(t, countyCode, 3), upgradedBox(t, townA, 3), upgradedBox(t, townB, 3)
@@ -304,6 +306,8 @@ func TestCountyRaisesItselfOnlyOnWhatItHears(t *testing.T) {
 }
 
 // Level 2 has no facts in the journal, so only the boxes' own memory can carry the postponement.
+//
+//test:long
 func TestPostponementOutlivesTheCountysBox(t *testing.T) {
 	t.Parallel()
 	county, a := upgradedBox(t, countyCode, 2), upgradedBox(t, townA, 2)

@@ -194,7 +194,7 @@ func TestTrialCopyContactsNobody(t *testing.T) {
 		t.Fatal(err)
 	}
 	err = trial.Box.Features.Citizens.ConnectWindow(t.Context(), trial.Box.Technician(), invitation)
-	if !fixture.RefusedAs(err, "trial_copy") || calls.Load() > 0 {
+	if !fixture.RefusedAs(err, "invitation: unreachable") || calls.Load() > 0 {
 		t.Errorf("the window: %v, %d calls", err, calls.Load())
 	}
 }

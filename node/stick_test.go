@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -13,6 +12,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -47,7 +47,7 @@ func TestWindowByStick(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if _, err := node.WindowStick(ctx, w.dir, w.boxes, filepath.Join(stick, "none")); !errors.Is(err, fs.ErrNotExist) {
+	if _, err := node.WindowStick(ctx, w.dir, w.boxes, filepath.Join(stick, "none")); !fixture.RefusedAs(err, "stick") {
 		t.Errorf("messages are written to a stick that is not there: %v", err)
 	}
 	text, err := node.InviteToWindow(w.dir, townA, w.boxes, "http://"+w.people)

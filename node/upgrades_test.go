@@ -13,7 +13,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/host/rollout"
 	"github.com/fengqiao/fengqiao/node/unstable/upgrade"
@@ -38,8 +37,8 @@ func TestUpgradeTravelsToATownship(t *testing.T) {
 	county, town := newCountyBox(t, countyCode), newCountyBox(t, townA)
 	for _, b := range []*countyBox{county, town} {
 		b.stop(t)
-		b.Node, err = node.New(node.Options{Dir: b.dir, Clock: &b.clock, Dial: b.line.dial, Version: "1.1", Programs: programs})
-		check(err)
+		b.version, b.programs = "1.1", programs
+		b.start(t)
 	}
 	federate(t, county, town)
 	converge(t, time.Minute, county, town)

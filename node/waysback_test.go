@@ -100,7 +100,7 @@ func TestCountyWithoutRecoveryCode(t *testing.T) {
 	if !county.warns(t, "county code") || !a.warns(t, "county code") {
 		t.Error("nobody is told that there is no code")
 	}
-	if w := a.browser(t, domain.RoleSystemAdmin).do("POST", "/county/code", struct{}{}, nil); problemOf(w) != "409 no_authority" {
+	if w := a.browser(t, domain.RoleSystemAdmin).do("POST", "/county/code", struct{}{}, nil); problemOf(w) != "409 refused_not_allowed" {
 		t.Errorf("a township makes the county's code: %s", problemOf(w))
 	}
 	a.stop(t)

@@ -138,15 +138,15 @@ var kindsInCore = map[string]struct{ kinds, reason string }{
 	"core/route/rights.go":  {"system", "is the name of a right, which is spelled like the record type"},
 
 	// What releases stored, or every box must derive alike.
-	"core/custody/kinds.go":    {"mediation petition", "migrates open matters to newer versions of their kinds"},
-	"core/ledger/dossiers.go":  {"mediation", "numbers dossiers in the writer's turn"},
-	"core/ledger/late.go":      {"petition", "keeps a refused creation while the county's log is applied"},
-	"core/ledger/lostunits.go": {"mediation", "skips case numbers that are on paper already"},
-	"core/records/archive.go":  {"case_digest mediation", "decides which cases are in the archive, and so their index keys"},
-	"core/records/endings.go":  {"mediation petition", "decides which matters and deadlines the stored counters leave out"},
-	"core/records/entries.go":  {"incident mediation", "counts an open response as an emergency, and decides what an undone import keeps"},
-	"core/view/guidance.go":    {"notice", "reads notices from the released index of copies, and hides their drafts"},
-	"core/view/query.go":       {"notice petition", "filters the released indexes by reader and by source"},
+	"core/custody/kinds.go":        {"mediation petition", "migrates open matters to newer versions of their kinds"},
+	"core/ledger/dossiers.go":      {"mediation", "numbers dossiers in the writer's turn"},
+	"core/ledger/late.go":          {"petition", "keeps a refused creation while the county's log is applied"},
+	"core/ledger/migrate_units.go": {"mediation", "skips case numbers that are on paper already"},
+	"core/records/archive.go":      {"case_digest mediation", "decides which cases are in the archive, and so their index keys"},
+	"core/records/endings.go":      {"mediation petition", "decides which matters and deadlines the stored counters leave out"},
+	"core/records/entries.go":      {"incident mediation", "counts an open response as an emergency, and decides what an undone import keeps"},
+	"core/view/guidance.go":        {"notice", "reads notices from the released index of copies, and hides their drafts"},
+	"core/view/query.go":           {"notice petition", "filters the released indexes by reader and by source"},
 
 	// Statistics.
 	"core/figure/figure.go":   {"mediation", "makes a metric of each column of the monthly table"},
@@ -198,7 +198,7 @@ func TestCoreNamesNoKindOfAFeature(t *testing.T) {
 	named := map[string][]string{}
 	inspect(t, core, func(p typedPackage, node ast.Node) {
 		expr, ok := node.(ast.Expr)
-		if !ok {
+		if !ok || p.name == "core/catalog" { // It reads the YAML of every kind.
 			return
 		}
 		if value := p.info.Types[expr].Value; value != nil && value.Kind() == constant.String &&

@@ -41,7 +41,7 @@ var (
 		"node":                  {"core", "assembly", "host"},
 		"node/service":          {"lib", "core", "model", "system", "assembly", "host"},
 		"node/unstable/control": {"lib", "core", "model", "system", "assembly", "host"},
-		"node/unstable/demo":    {"assembly"},
+		"node/unstable/demo":    {"core", "system", "assembly"},
 		"node/unstable/harness": {"core", "assembly"},
 	}
 )

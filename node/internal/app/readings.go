@@ -38,6 +38,11 @@ func (f Files) Unfinished(r *domain.Record, file domain.File) (scan.Reading, err
 // IsRead reports whether a file has a finished reading.
 func (f Files) IsRead(file envelope.Hash) bool { return f.core.IsRead(file) }
 
+// FormerText returns the text that a release up to 35a668dc extracted.
+func (f Files) FormerText(r *domain.Record, file domain.File) (string, error) {
+	return f.core.FormerText(r, file)
+}
+
 // DropFormerText removes that text.
 func (f Files) DropFormerText(file domain.File) error {
 	return files.Removed(f.core.TextPath(file.Hash))

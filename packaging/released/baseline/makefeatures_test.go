@@ -74,7 +74,8 @@ func addLevel3(t *testing.T, b *boxtest.Box) boxtest.Level3 {
 	converted := duty.Create("event", "register", map[string]any{"title": "示例地界争议", "type": "01", "village": boxtest.TownCode + "290"})
 	duty.Step(converted, "to_mediation", nil, nil, "")
 	mentioned := duty.Create("event", "register", map[string]any{"title": "示例噪声", "type": "01"})
-	leader.Do(http.MethodPost, "/records/"+mentioned.ID+"/messages", map[string]any{"note": "请核实", "mentions": []string{boxtest.TownCode}}, nil)
+	leader.Do(http.MethodPost, "/records/"+mentioned.ID+"/messages",
+		map[string]any{"note": "请核实", "mentions": []string{boxtest.TownCode}}, nil)
 	duty.Create("phrase", "add", map[string]any{"title": boxtest.Phrase})
 	duty.Do(http.MethodPut, "/lists/views/sample", map[string]any{"name": boxtest.View, "query": map[string]any{"sort": "due"}}, nil)
 	request := duty.Create("data_request", "receive",

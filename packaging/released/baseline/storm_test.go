@@ -29,7 +29,8 @@ func weatherOffice(t *testing.T, town *boxtest.Box) func(id, kind, refers, headl
 	town.SignIn("system_admin").Do(http.MethodPost, "/systems", map[string]any{"name": "示例气象台",
 		"may": []string{"alarms"}, "pace": 600, "until": time.Now().AddDate(1, 0, 0).Format(time.DateOnly)}, &system)
 	return func(id, kind, refers, headline, advice string) (event api.Record) {
-		answer := boxtest.Fetch(t, http.MethodPost, town.URL+"/api/v1/door/warnings", fmt.Sprintf(`<alert><identifier>%s</identifier><sender>s</sender>
+		answer := boxtest.Fetch(t, http.MethodPost, town.URL+"/api/v1/door/warnings",
+			fmt.Sprintf(`<alert><identifier>%s</identifier><sender>s</sender>
 <status>Actual</status><msgType>%s</msgType><references>%s</references><info><headline>%s</headline><instruction>%s</instruction></info>
 </alert>`, id, kind, refers, headline, advice),
 			map[string]string{"Authorization": "Bearer " + system.Key, "Content-Type": "application/xml"})

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
@@ -91,7 +90,6 @@ type County struct {
 	Log       atomic.Pointer[CountyLog]
 	Joining   atomic.Pointer[func() domain.Text] // says that joining has not finished, or nothing
 	Level     atomic.Pointer[func() uint16]
-	LevelPlan atomic.Pointer[func(lang string) *api.LevelPlan] // says when the level rises by itself, or nothing
 	Reach     atomic.Pointer[CountyReach]
 	Held      []waiting                       // in the order, for operations that have no place yet; the writer's
 	Reissued  map[envelope.Hash]envelope.OpID // see issuedBefore; the writer's

@@ -4,7 +4,6 @@ import (
 	"strconv"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 )
 
@@ -34,14 +33,6 @@ func (b *Ledger) Level() uint16 {
 		return max((*of)(), level)
 	}
 	return level
-}
-
-// LevelPlan says when the newest level comes into force by itself. It is nil if that is not planned.
-func (b *Ledger) LevelPlan(lang string) *api.LevelPlan {
-	if ask := b.County.LevelPlan.Load(); ask != nil {
-		return (*ask)(lang)
-	}
-	return nil
 }
 
 // extraJoined is where the box keeps the level that its county had when it joined.

@@ -42,7 +42,8 @@ func TestUnitToldByTelephone(t *testing.T) {
 	call := func(unit string) matter.Input {
 		return matter.Input{Inputs: map[string]any{"unit": unit}, Note: "王队长"}
 	}
-	if _, err := b.Step(ctx, b.People["duty"], r.ID, "told", "", call(fixture.Fengqiao+"-S09")); !fixture.RefusedAs(err, "_unit: unknown_code") {
+	if _, err := b.Step(ctx, b.People["duty"], r.ID, "told", "",
+		call(fixture.Fengqiao+"-S09")); !fixture.RefusedAs(err, "_unit: unknown_code") {
 		t.Errorf("a unit without the task: %v", err)
 	}
 	b.Take("duty", r, "told", call(fixture.Station))

@@ -59,22 +59,31 @@ func (s *scans) readTurn(ctx context.Context, row scanRow) error {
 		return err
 	}
 	reading, err := s.app.Files.Reading(r, f)
+	var former scan.Reading
 	switch {
 	case err != nil:
 		return err
 	case reading.Done() && reading.Summary("").Outdated():
+		former = reading
 		if reading, err = s.app.Files.Unfinished(r, f); err != nil {
 			return err
 		}
 	case reading.Done(), len(reading.Pages) == 0 && s.fetchReading(ctx, r, f, askWithin):
 		return s.noteReading(r, f)
 	}
-	pages := pagesInTurn
+	reading, pages := reuse(former, reading, f.Media)
 	if row.Effort != needsOCR {
 		pages = 1 // The first picture sends the file behind those that are only text.
 	}
 	if reading, err = s.readOn(ctx, r, f, reading, pages); err != nil {
 		return err
+	}
+	if reading.Done() {
+		text, err := s.app.Files.FormerText(r, f)
+		if err != nil {
+			return err
+		}
+		keepWords(former, reading, text)
 	}
 	if err := s.app.Files.KeepReading(r, f, reading); err != nil {
 		return err
@@ -86,9 +95,6 @@ func (s *scans) readTurn(ctx context.Context, row scanRow) error {
 	}
 	return s.noteReading(r, f)
 }
-
-// recognised reports whether OCR has looked at a page.
-func recognised(p scan.Page) bool { return p.Problem == "" && (p.Width > 0 || len(p.Lines) > 0) }
 
 func (s *scans) readOn(ctx context.Context, r *domain.Record, f domain.File, reading scan.Reading, pages int) (scan.Reading, error) {
 	if reading.Done() {

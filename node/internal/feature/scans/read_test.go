@@ -73,8 +73,13 @@ func TestAFileBeyondTheTextOfOneRecordIsNamed(t *testing.T) {
 	c.expectStates(r, 0, 1, "read", "unread")
 }
 
-func TestAnOutdatedReadingIsMadeAgain(t *testing.T) {
+func TestAnUpgradeReusesRecognisedPagesAndReadsTheOthers(t *testing.T) {
 	scanner(t)
+	t.Run("some", func(t *testing.T) { upgradeThreePages(t, 1) })
+	t.Run("all", func(t *testing.T) { upgradeThreePages(t, 3) })
+}
+
+func upgradeThreePages(t *testing.T, recognised int) {
 	c, doc := newClerk(t), pdf.Document{Fonts: pdf.SystemFonts()}
 	defer doc.Close()
 	for range 3 {
@@ -86,14 +91,17 @@ func TestAnOutdatedReadingIsMadeAgain(t *testing.T) {
 	}
 	r := c.attach(sample.File{Path: "a.pdf", Data: data})
 	former, want := scan.Reading{Total: 3, Pages: make([]scan.Page, 3)}, slices.Repeat([]string{"双方握手言和"}, 3)
-	former.Pages[0].Lines = []ocr.Line{{Text: "早先读过"}}
+	for i := range recognised {
+		former.Pages[i].Lines, want[i] = []ocr.Line{{Text: "早先读过"}}, "早先读过"
+	}
 	if err := c.box.KeepReading(r, r.Files[0], former); err != nil {
 		t.Fatal(err)
 	}
 	c.box.RunUntilIdle()
 	got, err := c.box.SummaryOf(r, r.Files[0])
 	text := strings.Fields(strings.Join(got.Texts, " "))
-	if err != nil || got.Outdated() || got.State() != scan.StateRead || !slices.Equal(text, want) || got.Total != 3 {
+	if err != nil || got.Outdated() || got.State() != scan.StateRead ||
+		!slices.Equal(text, want) || got.Total != 3 || got.Plain[0] || got.Plain[1] != (recognised == 1) {
 		t.Errorf("the reading is %+v: %v", got, err)
 	}
 }

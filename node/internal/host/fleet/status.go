@@ -37,7 +37,7 @@ func (r *Reporter) Status(lang string) (api.County, error) {
 		Organisation: s.County.Organisation,
 		Generation:   s.County.Generation,
 		Level:        s.County.Level,
-		LevelPlan:    r.box.LevelPlan(lang),
+		LevelPlan:    r.box.System.Upkeep.LevelPlan(lang),
 		Applied:      s.Place.Index.N,
 		Voters:       s.Voters,
 		Tolerance:    s.Tolerance,
@@ -86,7 +86,7 @@ func (r *Reporter) Status(lang string) (api.County, error) {
 // alone is what there is to say of a box in no county.
 func (r *Reporter) alone(lang string) api.County {
 	out := api.County{State: words.In(countylink.CountyAlone, lang), Boxes: []api.CountyBox{}, Level: r.box.Level(),
-		LevelPlan: r.box.LevelPlan(lang)}
+		LevelPlan: r.box.System.Upkeep.LevelPlan(lang)}
 	if state := r.from.JoinState(); state.ZH != "" {
 		out.Problem = words.In(state, lang)
 	}

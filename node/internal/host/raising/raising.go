@@ -81,16 +81,13 @@ type Raiser struct {
 	toldAt  time.Duration             // see Timekeeper.Elapsed
 }
 
-// New returns the raiser of a box, and lets its inbox show the plan.
+// New returns the raiser of a box.
 func New(box *ledger.Ledger, county County) *Raiser {
 	watch, err := loadStopwatch(box.Opts.Dir, box.Opts.Version)
 	if err != nil {
 		box.Log.Warn("the week before the rules level rises begins again", "err", err)
 	}
-	r := &Raiser{box: box, county: county, watch: watch, wake: make(chan struct{}, 1)}
-	describe := r.LevelPlan
-	box.County.LevelPlan.Store(&describe)
-	return r
+	return &Raiser{box: box, county: county, watch: watch, wake: make(chan struct{}, 1)}
 }
 
 // Job returns the job. It does not run in a trial copy.

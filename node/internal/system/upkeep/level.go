@@ -4,8 +4,22 @@ import (
 	"context"
 	"strings"
 
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
+
+// ConnectLevelPlan names the source of LevelPlan.
+func (b *Upkeep) ConnectLevelPlan(source func(lang string) *api.LevelPlan) {
+	b.levelPlan.Store(&source)
+}
+
+// LevelPlan says when the newest level comes into force by itself. It is nil if that is not planned.
+func (b *Upkeep) LevelPlan(lang string) *api.LevelPlan {
+	if source := b.levelPlan.Load(); source != nil {
+		return (*source)(lang)
+	}
+	return nil
+}
 
 // levelRows tells when the rules level rises by itself, or what it waits for.
 func (b *Upkeep) levelRows(_ context.Context, v *view.Viewer) ([]view.InboxRow, error) {

@@ -5,6 +5,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/countywide"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
@@ -27,6 +28,7 @@ type Upkeep struct {
 	auditCopies auditCopies
 	syslog      syslogSender
 	sure        sure // read at the start, and by rounds of Supervise
+	levelPlan   atomic.Pointer[func(lang string) *api.LevelPlan]
 	recovery    atomic.Pointer[func() ([]domain.Text, error)]
 }
 

@@ -169,6 +169,7 @@ func (w *world) connect(opened *apptest.Box, name string) *box {
 	b := &box{Box: opened, w: w, name: name, code: opened.Organisation()}
 	b.ConnectLevel(func() uint16 { return w.level })
 	b.raiser = raising.New(b.Ledger, b)
+	b.System.Upkeep.ConnectLevelPlan(b.raiser.LevelPlan)
 	b.ConnectLog(b)
 	w.boxes = append(w.boxes, b)
 	return b
