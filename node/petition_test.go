@@ -114,7 +114,7 @@ func TestCountyReviewsAPetitionOverACutLine(t *testing.T) {
 		t.Fatal(err)
 	}
 	a.printed(a.county, a.reviewer, "review", "楼金花", "予以支持", "应当补发", "诸暨市人民政府（印章）")
-	if err := a.decide("decide_review"); !fixture.RefusedAs(err, "step: not_reviewer") {
+	if err := a.decide("decide_review"); !fixture.RefusedAs(err, "decision: not_reviewer") {
 		t.Errorf("the county decides twice: %v", err)
 	}
 	if page := a.reaches("reviewed"); page.Fields["review_organ"].V != "诸暨市人民政府" || page.Fields["review_text"].V != "应当补发" ||
@@ -124,7 +124,7 @@ func TestCountyReviewsAPetitionOverACutLine(t *testing.T) {
 	a.step("request_rereview", nil)
 	a.says(a.town, a.officer, "由上一级机关复核")
 	converge(t, time.Minute, a.county, a.town)
-	if err := a.decide("decide_rereview"); !fixture.RefusedAs(err, "step: own_review") {
+	if err := a.decide("decide_rereview"); !fixture.RefusedAs(err, "decision: not_reviewer") {
 		t.Errorf("the county reviews its own review: %v", err)
 	}
 	a.step("rereview", map[string]any{"rereview_organ": "绍兴市人民政府", "rereview_decision": "support", "rereview_text": "维持"})

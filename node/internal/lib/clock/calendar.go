@@ -6,6 +6,7 @@ package clock
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -112,7 +113,7 @@ func ParseYear(data []byte) (Year, error) {
 	if err := dec.Decode(&f); err != nil {
 		return Year{}, fmt.Errorf("clock: not a calendar file: %w", err)
 	}
-	if _, err := dec.Token(); err != io.EOF {
+	if _, err := dec.Token(); !errors.Is(err, io.EOF) {
 		return Year{}, fmt.Errorf("clock: more follows after the calendar")
 	}
 	if f.Year == nil || *f.Year < 2000 || *f.Year > 2200 {
