@@ -33,13 +33,13 @@ func addLevel4Steps(b *boxtest.Box) []boxtest.Answer {
 		"committee":      boxtest.TownCode + "-C01",
 		"parties/0/name": "己示例", "parties/0/role": "applicant", "parties/0/amount": 123400,
 		"parties/1/name": "示例公司", "parties/1/role": "respondent", "parties/1/legal_rep": "庚示例"})
-	mediator.Step(dispute, "send_back", nil, nil, "不属本会")
+	mediator.Step(dispute, "cancel", nil, nil, "登记错了")
 
 	petition := petitions.Create("petition", "receive",
 		map[string]any{"title": "示例撤回的来信", "channel": "letter", "class": "suggestion", "content": "反映示例情况"})
 	petitions.Step(petition, "withdraw", nil, map[string]any{"consent": "written"}, "本人来信撤回")
 
-	hazard := inspector.Create("hazard", "found", map[string]any{"title": "示例通道堵塞", "type": "fire", "village": village})
+	hazard := inspector.Create("hazard", "found", map[string]any{"title": "示例通道堵塞", "type": "fire", "grade": "general", "village": village})
 	inspector.Step(hazard, "order_own",
 		map[string]any{"measures": "清理通道", "rectify_by": time.Now().AddDate(0, 2, 0).Format(time.DateOnly)}, nil, "")
 
@@ -49,7 +49,7 @@ func addLevel4Steps(b *boxtest.Box) []boxtest.Answer {
 
 	return []boxtest.Answer{
 		recordHas("duty01", event, `"state":"accepted"`, `"step":"sign"`, "派错了"),
-		recordHas("med01", dispute, `"state":"sent_back"`, "123400", "/legal_rep"),
+		recordHas("med01", dispute, `"state":"cancelled"`, "123400", "/legal_rep"),
 		recordHas("pet01", petition, `"state":"withdrawn"`, "本人来信撤回"),
 		recordHas("sta01", hazard, `"state":"rectifying"`, "清理通道"),
 		recordHas("duty01", aid, `"state":"withdrawn"`),
@@ -67,15 +67,19 @@ func addDigestDecision(t *testing.T, county, town *boxtest.Box) boxtest.Answer {
 		return r.HeldDigest != nil
 	})
 	mediator.Do(http.MethodPost, "/records/"+r.ID+"/digest", map[string]any{"seen": r.HeldDigest.Seen, "share": false,
-		"correction": map[string]any{"title": "更正后的示例摘要"}}, nil)
-	return recordHas("med01", r, `"title":"更正后的示例摘要"`, `"state":"withheld"`)
+		"correction": map[string]any{"title": "更正后的摘要"}}, nil)
+	return recordHas("med01", r, `"title":"更正后的摘要"`, `"state":"withheld"`)
 }
 
 func addQuarterlyReport(b *boxtest.Box) []boxtest.Answer {
 	const path = "/reports/2026-Q4"
 	leader := b.SignIn("lead01")
-	var report struct{ Version, Hash string }
+	var report struct{ Record, Version, Hash string }
 	leader.Do(http.MethodPost, path, nil, &report)
+	var draft api.Record
+	leader.Do(http.MethodGet, "/records/"+report.Record, nil, &draft)
+	leader.Step(draft, "write", map[string]any{"measures": "逐村走访。"}, nil, "")
+	leader.Do(http.MethodGet, path, nil, &report)
 	leader.Do(http.MethodPost, path+"/sign", map[string]any{"version": report.Version}, &report)
 	return []boxtest.Answer{{User: "lead01", Path: path, Words: []string{`"state":"signed"`, `"hash":"` + report.Hash + `"`}}}
 }
