@@ -116,10 +116,9 @@ func TestWindowThroughTheCounty(t *testing.T) {
 	converge(t, time.Minute, county, town)
 	until(t, "the county does not go by the new rules", func() bool { return atNewestLevel(county, town) })
 	w.connect(t, county)
-	hidden := *w
-	hidden.boxes = freeAddress(t) // where nobody listens
+	hidden := freeAddress(t) // where nobody listens
 	until(t, "the town does not come in", func() bool {
-		text, err := node.InviteToWindow(w.dir, townA, hidden.boxes, "http://"+w.people)
+		text, err := node.InviteToWindow(w.dir, townA, hidden, "http://"+w.people)
 		if err != nil {
 			t.Fatal(err)
 		}

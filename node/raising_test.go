@@ -174,6 +174,7 @@ func TestWhatCountsAsSevenDays(t *testing.T) {
 	b.clock.suspect.Store(true)
 	runFor(t, 40*oneDay, b)
 	expect(4, "clock "+townA)
+	refused(t, "clock_before_postponing", second(b.County().PostponeLevel()))
 	b.clock.suspect.Store(false)
 	expect(3)
 
@@ -238,6 +239,19 @@ func TestAdministratorPutsTheRaiseOff(t *testing.T) {
 	runFor(t, 11*oneDay, b)
 	expectRaise(t, b)
 	refused(t, "nothing_to_postpone", second(b.County().PostponeLevel()))
+}
+
+func TestSwitchingOnLeavesTimeToPutTheRaiseOff(t *testing.T) {
+	t.Parallel()
+	b := upgradedBox(t, townA, 4)
+	succeed(t, second(b.County().PostponeLevel()))
+	runFor(t, 12*oneDay, b)
+	b.restartAfter(t, time.Minute)
+	b.expectPlan(t, b, 2*oneDay)
+	b.restartAfter(t, 3*oneDay) // The date passes while it is off.
+	b.expectPlan(t, b, 2*time.Hour)
+	runFor(t, 2*time.Hour, b)
+	expectRaise(t, b)
 }
 
 func TestBoxesForAnOlderCountyWaitForIt(t *testing.T) {

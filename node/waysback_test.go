@@ -120,7 +120,7 @@ func TestCountyWithoutRecoveryCode(t *testing.T) {
 			in.Countersign = &api.Credentials{Username: user, Password: fixture.Password}
 		}
 		if w := admin.do("POST", "/county/code", in, nil); problemOf(w) != want {
-			t.Errorf("a new code with the consent of %q: %d, want %d", user, w.Code, want)
+			t.Errorf("a new code with the consent of %q: %s, want %s", user, problemOf(w), want)
 		}
 	}
 }

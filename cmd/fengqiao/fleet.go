@@ -38,15 +38,13 @@ func freshStatus(ctx context.Context, door *control.Client, wait bool) (api.Coun
 	}
 }
 
-// printLevel says when newer rules come into force, what they wait for, and the commands that change the time.
-// It says nothing while the newest rules are in force.
+// printLevel names the rules in force. Of newer ones it says when they come, what they wait for, and how to change the time.
 func printLevel(out io.Writer, s api.County, dir string) {
-	plan := s.LevelPlan
-	if plan == nil && s.NextLevel == 0 {
+	if s.Level == 0 { // A newcomer has not read the level yet.
 		return
 	}
 	fmt.Fprintf(out, "现用第 %d 级规则 / rules level %d is in force\n", s.Level, s.Level)
-	if plan != nil {
+	if plan := s.LevelPlan; plan != nil {
 		fmt.Fprintln(out, plan.Text)
 		for _, wait := range plan.Waits {
 			fmt.Fprintln(out, "  "+wait.Text)

@@ -38,6 +38,9 @@ func TestUpgradedCountyRaisesItself(t *testing.T) {
 	for day := 1; day <= 8; day++ {
 		restartAt(t, time.Now().AddDate(0, 0, day), all...)
 	}
+	for _, later := range []time.Duration{90 * time.Minute, 3 * time.Hour} { // The last two hours must follow without a long pause.
+		restartAt(t, time.Now().AddDate(0, 0, 8).Add(later), all...)
+	}
 	expectWait(t, county, boxtest.OtherTownCode)
 	for _, b := range all {
 		if level := standsAt(t, b).Level; level != 3 {
@@ -51,14 +54,11 @@ func TestUpgradedCountyRaisesItself(t *testing.T) {
 	}
 	handOver(t, county, town, "自动启用之后")
 	boxtest.Agree(t, all...)
-	var here, there api.Record
-	remote.SignIn("duty01").Do(http.MethodGet, "/records/"+written.ID, nil, &here)
-	county.SignIn("duty01").Do(http.MethodGet, "/records/"+written.ID, nil, &there)
-	for _, r := range []api.Record{here, there} {
-		notes := slices.DeleteFunc(r.Timeline, func(e api.TimelineEntry) bool { return e.Note == nil || e.Note.V != "断线时的备注" })
-		if len(notes) != 1 {
-			t.Errorf("the note that was written behind the cut stands %d times", len(notes))
-		}
+	if notes := notesOf(remote, written.ID); len(notes) != 1 || notes[0].V != "断线时的备注" {
+		t.Errorf("the township has the notes %+v", notes)
+	}
+	if notes := notesOf(county, written.ID); len(notes) != 1 { // Its text stays with the township.
+		t.Errorf("the county has the notes %+v", notes)
 	}
 	for _, b := range all {
 		b.Tool("check", "--deep")
@@ -89,8 +89,18 @@ func restartAt(t *testing.T, later time.Time, boxes ...*boxtest.Box) {
 		counted := count(b)
 		b.SetClock(later)
 		b.Start()
-		boxtest.Wait(t, "the box does not count the day", func() bool {
-			return !bytes.Equal(count(b), counted) || bytes.Contains(counted, []byte(`"ran_ms":604800000`))
-		})
+		boxtest.Wait(t, "the box does not count the pause", func() bool { return !bytes.Equal(count(b), counted) })
 	}
+}
+
+// notesOf returns the notes on a matter, as the desk of a box sees them.
+func notesOf(b *boxtest.Box, id string) (notes []api.Value) {
+	var r api.Record
+	b.SignIn("duty01").Do(http.MethodGet, "/records/"+id, nil, &r)
+	for _, e := range r.Timeline {
+		if e.Step == "note" && e.Note != nil {
+			notes = append(notes, *e.Note)
+		}
+	}
+	return notes
 }

@@ -21,8 +21,8 @@ var reasons = []struct {
 			"If it will stay alone, raise the level by hand."}},
 	{notUpgraded, domain.Text{ZH: "还没有升级：{}。", EN: "Not upgraded yet: {}."}},
 	{silent, domain.Text{
-		ZH: "联系不上：{}。不再使用的机器，请移出县级联网。",
-		EN: "Cannot be reached: {}. Remove a box from the county if it is no longer used."}},
+		ZH: "联系不上：{}。请打电话问明；确实不再使用的机器，可以移出县级联网。",
+		EN: "Cannot be reached: {}. Telephone and ask. A box that is no longer used can be removed from the county."}},
 	{upgrading, domain.Text{ZH: "正在升级或退回：{}。", EN: "Installing a release or going back: {}."}},
 	{clockUnsure, domain.Text{ZH: "时钟需要核对：{}。", EN: "The clock must be checked: {}."}},
 }
@@ -30,7 +30,7 @@ var reasons = []struct {
 func stamp(ms int64) string { return time.UnixMilli(ms).In(words.ChinaTime).Format("2006-01-02 15:04") }
 
 // describe puts a plan into words. name gives the name of an organisation.
-func describe(plan Plan, mayPostpone bool, name func(string) string, lang string) *api.LevelPlan {
+func describe(plan Plan, now int64, mayPostpone bool, name func(string) string, lang string) *api.LevelPlan {
 	out := &api.LevelPlan{Level: envelope.Level, At: plan.At, Waits: []api.LevelWait{}, MayPostpone: mayPostpone}
 	for _, reason := range reasons {
 		organisations := plan.Waits[reason.Reason]
@@ -47,10 +47,15 @@ func describe(plan Plan, mayPostpone bool, name func(string) string, lang string
 		}
 		out.Waits = append(out.Waits, api.LevelWait{Reason: string(reason.Reason), Organisations: organisations, Text: words.In(text, lang)})
 	}
-	when := stamp(plan.At)
-	text := words.Format("第 %d 级规则将于 %s 自动启用。此后不能再退回升级前的版本。",
-		"Rules level %d comes into force by itself on %s. After that the upgrade cannot be taken back.", out.Level, when)
-	if len(plan.Waits) > 0 {
+	var text domain.Text
+	switch when := stamp(plan.At); {
+	case len(plan.Waits) == 0:
+		text = words.Format("第 %d 级规则将于 %s 自动启用。此后不能再退回升级前的版本。",
+			"Rules level %d comes into force by itself on %s. After that the upgrade cannot be taken back.", out.Level, when)
+	case plan.At <= now:
+		text = words.Format("第 %d 级规则还在等待，条件一具备就会自动启用。此后不能再退回升级前的版本。",
+			"Rules level %d comes into force by itself as soon as nothing holds it up. After that the upgrade cannot be taken back.", out.Level)
+	default:
 		text = words.Format("第 %d 级规则还在等待，条件具备后自动启用，最早在 %s。此后不能再退回升级前的版本。",
 			"Rules level %d is waiting, and then comes into force by itself, on %s at the earliest. "+
 				"After that the upgrade cannot be taken back.", out.Level, when)

@@ -98,7 +98,7 @@ func TestStopwatchIsNotFooledByTheClock(t *testing.T) {
 			if err := s.save(); err != nil {
 				t.Fatal(err)
 			}
-			if least := min(ran, 7*day) - starts*saveEvery.Milliseconds(); s.Ran < least || s.Ran > ran+starts*day {
+			if least := min(ran, 7*day-notice.Milliseconds()) - starts*saveEvery.Milliseconds(); s.Ran < least || s.Ran > ran+starts*day {
 				t.Fatalf("it ran for %d ms in %d processes, and counted %d", ran, starts+1, s.Ran)
 			}
 			wall += r.Int64N(200*day) - 100*day

@@ -296,6 +296,8 @@ func (r *Raiser) PostponeLevel() (until string, err error) {
 		return "", words.Refusal("nothing_to_postpone")
 	case !self.Governs:
 		return "", words.Refusal("county_postpones")
+	case r.report().Unsure: // A postponement only grows, so a wrong date would stay.
+		return "", words.Refusal("clock_before_postponing")
 	}
 	at := plan.At + Week.Milliseconds()
 	if err := r.keepNotBefore(at); err != nil {
@@ -325,5 +327,6 @@ func (r *Raiser) LevelPlan(lang string) *api.LevelPlan {
 	if !found {
 		return nil
 	}
-	return describe(plan, self.Governs, r.box.Policy.Load().Name, lang)
+	now, _ := r.box.Clock.Now()
+	return describe(plan, now, self.Governs, r.box.Policy.Load().Name, lang)
 }

@@ -17,7 +17,10 @@ const (
 	// longestPause is how much counts of a time in which the box was off or its clock was in doubt. A restart or a
 	// night without power then leaves the date as it is, and a wrong clock gains little.
 	longestPause = 24 * time.Hour
-	saveEvery    = time.Hour
+	// notice is how much of the week is left at least after a longer pause than that. The date may have passed while the
+	// box was off, and its administrator must still be able to put it off.
+	notice    = 2 * time.Hour
+	saveEvery = time.Hour
 )
 
 // run is the content of runFile.
@@ -67,21 +70,23 @@ func BeginAgain(dir string) error {
 
 // read takes a reading of a clock that is believed. elapsed is from a clock that nobody can set.
 func (s *stopwatch) read(now int64, elapsed time.Duration) {
-	var passed int64
+	passed, most := int64(0), Week
 	switch {
 	case s.running:
 		passed = elapsed.Milliseconds() - s.elapsed.Milliseconds()
 	case s.At != 0:
 		passed = min(now-s.At, longestPause.Milliseconds())
+		if passed > notice.Milliseconds() {
+			most -= notice
+		}
 	}
-	s.Ran = min(s.Ran+max(passed, 0), Week.Milliseconds())
+	s.Ran = min(s.Ran+max(passed, 0), most.Milliseconds())
 	s.At, s.elapsed, s.running = now, elapsed, true
 }
 
-// save writes the count at its beginning, every hour and at its end. What a crash loses is made up for as a pause.
+// save writes the count at its beginning and every hour. What a crash loses is made up for as a pause.
 func (s *stopwatch) save() error {
-	full := Week.Milliseconds()
-	if s.At == 0 || s.saved.At != 0 && s.Ran < min(s.saved.Ran+saveEvery.Milliseconds(), full) || s.saved.Ran >= full {
+	if unsaved := max(s.Ran-s.saved.Ran, s.At-s.saved.At, s.saved.At-s.At); unsaved < saveEvery.Milliseconds() {
 		return nil
 	}
 	raw, err := json.Marshal(s.run)

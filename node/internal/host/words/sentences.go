@@ -87,6 +87,10 @@ var sentences = map[string]domain.Text{
 	},
 	"nothing_to_postpone": {ZH: "没有等待自动启用的规则级别", EN: "no rules level is waiting to come into force by itself"},
 	"county_postpones":    {ZH: "请在县中心的机器上推迟", EN: "put it off on the county's box"},
+	"clock_before_postponing": {
+		ZH: "请先核对本机的时钟。核对之前，新规则不会自动启用",
+		EN: "check this box's clock first; until then the level does not rise by itself",
+	},
 	"older_county": {
 		ZH: "本机已用上新一级规则，县里还没有启用，本机的内容进不去，没有做任何改动；" +
 			"请县里先升级各机。满七天后新规则自动启用，也可以在县里的“县级联网”页提前启用；之后再加入",

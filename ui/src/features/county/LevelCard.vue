@@ -44,6 +44,7 @@ const postpone = () => change(() => api.post('/county/level/postpone'))
     </template>
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
   </section>
+  <p v-else-if="county.level" class="soft" role="status">{{ t('newrules.inForce', { n: county.level }) }}</p>
 </template>
 
 <style scoped>

@@ -49,8 +49,9 @@ export const t = dictionary({
   'county.rare': { zh: '高级', en: 'Advanced' },
   'newrules.title': { zh: '新一级规则', en: 'Newer rules' },
   'newrules.county': {
-    zh: '全县每台机器都用新版本运行满七天后自动启用。在此之前，新旧版本照常一起工作。',
-    en: 'They come into force once every box of the county has run the new release for seven days. Until then old and new work together.',
+    zh: '全县每台机器都用新版本运行满七天后自动启用，有机器长时间关机的，日期顺延。在此之前，新旧版本照常一起工作。',
+    en: 'They come into force once every box of the county has run the new release for seven days, so a box that stays off moves the date. ' +
+      'Until then old and new work together.',
   },
   'newrules.2': {
     zh: '第 2 级：可以使用台账、外部系统、短信语音网关、统一登录和考核；移交前后写下的备注和附件随事项走，迟到的办理都能采纳。',
@@ -80,6 +81,7 @@ export const t = dictionary({
     en: 'They come into force once this box has run the new release for seven days. ' +
       'If it is to join a county that is not upgraded yet, join first or put this off.',
   },
+  'newrules.inForce': { zh: '现用第 {n} 级规则，是本版本最新的一级。', en: 'Rules level {n} is in force. It is the newest of this release.' },
   'newrules.postpone': { zh: '推迟一周', en: 'Put off by a week' },
   'newrules.elsewhere': { zh: '要推迟或提前，请联系县里的系统管理员。', en: 'To change the time, ask the county’s system administrator.' },
   'newrules.sure': {
