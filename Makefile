@@ -13,8 +13,9 @@ UISRC   := $(filter-out ui/manual/% ui/e2e/% ui/pages.zip %.new %.go %.md,$(filt
 DEMO    ?= tmp/demo
 
 # The binary, the tests and the linters use one build setting, so that they share Go's build cache.
+# Each is linked without debugging information, so the compiler writes none.
 export CGO_ENABLED := 0
-export GOFLAGS     += -trimpath -tags=nomsgpack
+export GOFLAGS     += -trimpath -tags=nomsgpack -gcflags=all=-dwarf=false
 
 # Compilers, linters and Go tests may use more memory, to collect garbage less often. The demo and the benchmarks run without this.
 LESS_GC := GOGC=400 GOMEMLIMIT=1500MiB

@@ -7,7 +7,7 @@ shift
 rm -rf dist
 for arch; do
 	program=bin/$arch/fengqiao
-	CGO_ENABLED=0 GOOS=linux GOARCH=$arch go build -trimpath -buildvcs=false -tags nomsgpack,builtpages \
+	GOFLAGS= CGO_ENABLED=0 GOOS=linux GOARCH=$arch go build -trimpath -buildvcs=false -tags nomsgpack,builtpages \
 		-ldflags "-s -w -X main.version=$version" -o "$program" ./cmd/fengqiao
 	packaging/release/package.sh "$program" "$version" "$arch" tar.gz deb rpm
 done

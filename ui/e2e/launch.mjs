@@ -21,9 +21,11 @@ const flags = [
 ]
 /** installed finds a program wherever a system keeps it. */
 const installed = (name) => process.env.PATH.split(delimiter).map((dir) => join(dir, name)).find(existsSync)
+// A test's page closes before optimised code has repaid its compilation.
+const shortLived = ['--js-flags=--no-maglev --no-opt --min-semi-space-size=16', '--in-process-gpu']
 const browsers = {
   // Chromium without its own window. The full browser spends most of a short test on setting one up for each context.
-  shell: () => chromium.launch({ executablePath: installed('chromium-headless-shell'), args: flags }),
+  shell: () => chromium.launch({ executablePath: installed('chromium-headless-shell'), args: [...flags, ...shortLived] }),
   chromium: () => chromium.launch({ executablePath: installed('chromium'), args: flags }),
   cached: () => chromium.launch({ executablePath: installed('chromium'), args: flags,
     ignoreDefaultArgs: ['--disable-back-forward-cache'] }),

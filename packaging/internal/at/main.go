@@ -49,7 +49,10 @@ func run(args []string) error {
 		return fmt.Errorf("go env GOFLAGS: %w", err)
 	}
 	cmd := exec.Command(args[1], args[2:]...)
-	cmd.Env = append(os.Environ(), testclock.Shift(shift), "GOFLAGS="+strings.TrimSpace(string(flags))+" -overlay="+overlay)
+	cmd.Env = append(os.Environ(), "GOFLAGS="+strings.TrimSpace(string(flags))+" -overlay="+overlay)
+	if shift != 0 { // With +0d, the command may shift the clock itself.
+		cmd.Env = append(cmd.Env, testclock.Shift(shift))
+	}
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, os.Stdout, os.Stderr
 	return cmd.Run()
 }

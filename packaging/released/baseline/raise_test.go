@@ -85,11 +85,14 @@ func restartAt(t *testing.T, later time.Time, boxes ...*boxtest.Box) {
 		boxtest.Wait(t, "the box does not count its days", func() bool { return count(b) != nil })
 		b.Stop()
 	}
+	counted := map[*boxtest.Box][]byte{}
 	for _, b := range boxes {
-		counted := count(b)
+		counted[b] = count(b)
 		b.SetClock(later)
 		b.Start()
-		boxtest.Wait(t, "the box does not count the pause", func() bool { return !bytes.Equal(count(b), counted) })
+	}
+	for _, b := range boxes {
+		boxtest.Wait(t, "the box does not count the pause", func() bool { return !bytes.Equal(count(b), counted[b]) })
 	}
 }
 
