@@ -2,14 +2,13 @@ package matter
 
 import (
 	"context"
-	"crypto/rand"
-	"encoding/binary"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
 	"slices"
-	"time"
+
+	"github.com/google/uuid"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -62,15 +61,10 @@ func (b *Matters) Technician() policy.Caller {
 	return policy.Caller{Subject: domain.Subject{Grants: []domain.Grant{{Role: domain.RoleTechnician, Organisation: b.ID.Organisation()}}}}
 }
 
-// NewRecordID is a UUID of version 7 (RFC 9562): milliseconds, then 74 random
-// bits. Records made one after another lie side by side in the store, so that
-// a transaction touches few pages. Nothing reads the time back.
-func NewRecordID() (id envelope.RecordID) {
-	rand.Read(id[6:])
-	now := binary.BigEndian.AppendUint64(nil, uint64(time.Now().UnixMilli()))
-	copy(id[:6], now[2:])
-	id[6], id[8] = 0x70|id[6]&0x0f, 0x80|id[8]&0x3f
-	return id
+// NewRecordID is a UUID of version 7 (RFC 9562). Records made one after another lie side by side in the store, so that
+// a transaction touches few pages, and keep their order within a millisecond. Nothing reads the time back.
+func NewRecordID() envelope.RecordID {
+	return envelope.RecordID(uuid.Must(uuid.NewV7())) // It fails only if crypto/rand does, which never returns an error.
 }
 
 // Draft is a step that was read and sealed and waits for the writer.

@@ -87,6 +87,9 @@ func (b *Sensors) preview(c integration.Call, in integration.SignalMapping) (Sig
 	}
 	out.Sample, out.Samples = shown.ID, describeSamples(choices)
 	out.At, out.Columns = shown.At.UnixMilli(), append(out.Columns, r.columns(body.Items(r.list()))...)
+	if err := b.catchUp(c.Context); err != nil {
+		return out, err
+	}
 	sensors, err := b.of(c.System.Tenant)
 	entries, refused := r.read(body)
 	problems := &receipt{lang: lang}

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
@@ -98,6 +99,24 @@ type stranger struct {
 	device string
 }
 
+// catchUp makes the next list of sensors hold every entry that was acknowledged.
+func (b *Sensors) catchUp(ctx context.Context) error {
+	if err := b.app.Records.Sync(ctx); err != nil {
+		return err
+	}
+	head, err := b.app.Records.Head()
+	if err == nil && b.looked.Swap(head) != head {
+		b.stale.Store(true) // the store has an entry before its followers hear of it
+	}
+	return err
+}
+
+func (b *Sensors) isListed(entry envelope.RecordID) bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.states[entry] != nil
+}
+
 // find also waits for an entry that was made a moment ago.
 func (b *Sensors) find(ctx context.Context, system *integration.System, device string) (*sensor, error) {
 	for range 2 {
@@ -105,15 +124,8 @@ func (b *Sensors) find(ctx context.Context, system *integration.System, device s
 		if s := all[deviceKey(device)]; err != nil || s != nil {
 			return s, err
 		}
-		if err := b.app.Records.Sync(ctx); err != nil {
+		if err := b.catchUp(ctx); err != nil {
 			return nil, err
-		}
-		head, err := b.app.Records.Head()
-		if err != nil {
-			return nil, err
-		}
-		if b.looked.Swap(head) != head {
-			b.stale.Store(true) // the store has an entry before its followers hear of it
 		}
 	}
 	why := health.Say("设备 %s 不在“感知设备”台账里，它的信号没有人收到", "The device %s is not in the register of sensors: nobody hears it.",

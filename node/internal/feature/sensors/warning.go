@@ -52,6 +52,11 @@ func (b *Sensors) about(c *route.Call) (*domain.Record, *sensor, error) {
 			id = l.Record
 		}
 	}
+	if r.Definition.ID == kindSensor && !b.isListed(id) { // Its page opens as soon as it is saved.
+		if err := b.catchUp(c.Context); err != nil {
+			return nil, nil, err
+		}
+	}
 	all, err := b.of(r.Custodian)
 	for _, s := range all {
 		if s.ID == id && domain.SightOf(p, c.Caller.Subject, def, r) >= domain.SightText {
