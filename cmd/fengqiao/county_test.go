@@ -84,7 +84,7 @@ func TestStandInFromTheTerminal(t *testing.T) {
 		t.Fatalf("the township's people are not served at once: %d %v", status, session)
 	}
 	if out := mustTool(t, "county", "status", "--data", dir); !strings.Contains(out, town) ||
-		regexp.MustCompile("表决|牵头|级规则").MatchString(out) {
+		!strings.Contains(out, "级规则") || regexp.MustCompile("表决|牵头|启用").MatchString(out) {
 		t.Errorf("the status of a new county: %s", out)
 	}
 }

@@ -50,8 +50,8 @@ export const t = dictionary({
   'newrules.title': { zh: '新一级规则', en: 'Newer rules' },
   'newrules.county': {
     zh: '全县每台机器都用新版本运行满七天后自动启用，有机器长时间关机的，日期顺延。在此之前，新旧版本照常一起工作。',
-    en: 'They come into force once every box of the county has run the new release for seven days, so a box that stays off moves the date. ' +
-      'Until then old and new work together.',
+    en: 'They come into force once every box of the county has run the new release for seven days, ' +
+      'so a box that stays off moves the date. Until then old and new work together.',
   },
   'newrules.2': {
     zh: '第 2 级：可以使用台账、外部系统、短信语音网关、统一登录和考核；移交前后写下的备注和附件随事项走，迟到的办理都能采纳。',
