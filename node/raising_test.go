@@ -295,6 +295,7 @@ func TestCountyRaisesItselfOnlyOnWhatItHears(t *testing.T) {
 	runFor(t, 2*oneDay, county, a)
 	b.restartAfter(t, 2*oneDay, func() { b.version = "2" })
 	comeIn(t, county, b) // The newcomer's seven days count too.
+	converge(t, time.Minute, county, a, b)
 	a.expectPlan(t, county, 7*oneDay)
 	refused(t, "county_postpones", second(a.County().PostponeLevel()))
 

@@ -56,7 +56,7 @@ func (a *arriving) Read(p []byte) (int, error) {
 	}
 	n, err := a.ReadCloser.Read(p)
 	a.left -= n
-	if err != io.EOF {
+	if !errors.Is(err, io.EOF) {
 		return n, err
 	}
 	// What is done with it may take longer; a limit that ran out would end it.
