@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"time"
@@ -151,10 +152,17 @@ func TestFaultHangingWrite(t *testing.T) {
 		t.Fatalf("the child did not start: %s", c.stderr.String())
 	}
 	time.Sleep(100 * time.Millisecond)
-	disk.Hang(hang)
 	late := time.AfterFunc(hang/2, func() { c.cmd.Process.Kill() })
-	c.heard("")
-	if c.cmd.Wait(); !late.Stop() {
+	var ended atomic.Bool
+	go func() {
+		defer ended.Store(true)
+		c.heard("")
+		c.cmd.Wait()
+	}()
+	for ; !ended.Load(); time.Sleep(ceiling / 4) { // The first write to hang may be an attachment's, which holds up nobody else.
+		disk.Hang(hang)
+	}
+	if disk.Hang(0); !late.Stop() {
 		t.Fatal("the child waited for the disk")
 	}
 	disk.Cut(random.Int64())
