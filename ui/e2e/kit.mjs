@@ -32,8 +32,14 @@ export const settled = (p) => until('nothing is pending', () => p.evaluate(async
  * Intercepts requests of a page that is already open, with the arguments of `page.route`. That call returns before a busy page
  * has switched over, so a key or a click can overtake it. This one waits until a request of the page has been intercepted.
  */
-export async function intercept(p, ...route) {
-  await p.route(...route)
+export async function intercept(p, url, handle, options) {
+  await p.route(url, async (...request) => {
+    try {
+      await handle(...request)
+    } catch (e) {
+      if (!/has been (disposed|closed)|context disposed/.test(e.message)) throw e // The test may close the page during a request.
+    }
+  }, options)
   await p.route('**/intercepted', (request) => request.fulfill({ body: 'yes' }))
   await until('requests are intercepted', () => p.evaluate(async () => (await (await fetch('/intercepted')).text()) === 'yes'))
   await p.unroute('**/intercepted')
