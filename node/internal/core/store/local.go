@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"go.etcd.io/bbolt"
@@ -25,6 +26,7 @@ type Local struct {
 	db      *boltfile.File
 	path    string
 	copying sync.RWMutex // Scrub waits for CopyTo, which may read for long.
+	readers atomic.Int64 // bbolt's own count misses a reader for a moment after it has chosen its pages.
 	// Ceiling begins the time that the disk has for one write, and gives what
 	// ends it; nil: no limit.
 	Ceiling func() (stop func())
@@ -90,6 +92,8 @@ func (l *Local) ReplacedAt() (last time.Time, err error) {
 func (l *Local) Close() error { return l.db.Close() }
 
 func (l *Local) view(f func(*bbolt.Tx) error) error {
+	l.readers.Add(1)
+	defer l.readers.Add(-1)
 	return guarded(func() error { return l.db.View(f) })
 }
 
@@ -178,7 +182,7 @@ func (l *Local) Scrub() error {
 	if err != nil {
 		return err
 	}
-	for end := time.Now().Add(time.Second); l.db.Stats().OpenTxN > 0; time.Sleep(time.Millisecond) {
+	for end := time.Now().Add(time.Second); l.readers.Load() > 0; time.Sleep(time.Millisecond) {
 		if time.Now().After(end) {
 			return errors.Join(errors.New("store: somebody reads for long"), tx.Rollback())
 		}
