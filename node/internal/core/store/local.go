@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"go.etcd.io/bbolt"
@@ -26,7 +25,7 @@ type Local struct {
 	db      *boltfile.File
 	path    string
 	copying sync.RWMutex // Scrub waits for CopyTo, which may read for long.
-	readers atomic.Int64 // bbolt's own count misses a reader for a moment after it has chosen its pages.
+	readers sync.Map     // a channel for each, closed when it ends; bbolt counts a reader only after it has chosen its pages
 	// Ceiling begins the time that the disk has for one write, and gives what
 	// ends it; nil: no limit.
 	Ceiling func() (stop func())
@@ -92,8 +91,10 @@ func (l *Local) ReplacedAt() (last time.Time, err error) {
 func (l *Local) Close() error { return l.db.Close() }
 
 func (l *Local) view(f func(*bbolt.Tx) error) error {
-	l.readers.Add(1)
-	defer l.readers.Add(-1)
+	done := make(chan struct{})
+	l.readers.Store(done, nil)
+	defer close(done)
+	defer l.readers.Delete(done)
 	return guarded(func() error { return l.db.View(f) })
 }
 
@@ -182,8 +183,11 @@ func (l *Local) Scrub() error {
 	if err != nil {
 		return err
 	}
-	for end := time.Now().Add(time.Second); l.readers.Load() > 0; time.Sleep(time.Millisecond) {
-		if time.Now().After(end) {
+	limit := time.After(time.Second)
+	for done := range l.readers.Range { // Readers that begin from now on use no free page.
+		select {
+		case <-done.(chan struct{}):
+		case <-limit:
 			return errors.Join(errors.New("store: somebody reads for long"), tx.Rollback())
 		}
 	}
