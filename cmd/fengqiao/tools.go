@@ -244,7 +244,7 @@ func importUndo() *cobra.Command {
 
 func exportCommand() *cobra.Command {
 	var dir, kind, to, reason string
-	var book, withoutAccusations bool
+	var book, withAccusations bool
 	c := &cobra.Command{
 		Use:   "export",
 		Short: "导出全部清单，可再导入 / export every list, full values, to be imported again",
@@ -254,7 +254,7 @@ func exportCommand() *cobra.Command {
 				fmt.Fprintln(c.ErrOrStderr(), "没有写明原因，审计中将留空；请用 --reason 写明 / no reason given, the audit will lack it: use --reason")
 			}
 			return throughDoor(c, dir, func(door *control.Client) error {
-				what := control.Export{List: kind, Reason: reason, WithoutAccusations: withoutAccusations}
+				what := control.Export{List: kind, Reason: reason, WithoutAccusations: !withAccusations}
 				if kind != "" {
 					return exportOne(c, door, what, to)
 				}
@@ -267,8 +267,10 @@ func exportCommand() *cobra.Command {
 		StringVar(&kind, "kind", "", "只导一种清单：divisions、stations、committees、people、rosters、event、mediation 等 / "+
 			"one list: divisions, stations, committees, people, rosters, event, mediation, …")
 	c.Flags().StringVar(&reason, "reason", "", "导出原因，记入审计 / why it is exported, for the audit")
-	c.Flags().BoolVar(&withoutAccusations, "without-accusations", false, "不导出检举控告，其中有检举人的姓名和电话 / "+
-		"leave out accusations, which hold their informers' names and telephones")
+	c.Flags().BoolVar(&withAccusations, "with-accusations", false, "同时导出检举控告，其中有检举人的姓名和电话 / "+
+		"include accusations, which hold their informers' names and telephones")
+	c.Flags().Bool("without-accusations", false, "不导出检举控告；不写也是这样 / leave accusations out, which is the default")
+	c.MarkFlagsMutuallyExclusive("with-accusations", "without-accusations")
 	c.Flags().
 		StringVar(&to, "to", "", "全部导出时写新目录；与 --kind 合用时写文件：.csv 供程序用，.xlsx 供人用 / "+
 			"new directory for everything; with --kind a file, .csv for programs or .xlsx for people")
@@ -326,10 +328,11 @@ func exportOne(c *cobra.Command, door *control.Client, what control.Export, to s
 	fmt.Fprintf(c.OutOrStdout(), "已导出 / exported: %s\n", to)
 	switch {
 	case accusations > 0 && what.WithoutAccusations:
-		fmt.Fprintf(c.ErrOrStderr(), "%s：另有 %d 件检举控告没有导出 / accusations left out: %[2]d\n", what.List, accusations)
+		fmt.Fprintf(c.ErrOrStderr(), "%s：另有 %d 件检举控告及相关记录没有导出，迁往新机器时请加 --with-accusations / "+
+			"accusations left out: %[2]d, related records counted; a move to a new box needs --with-accusations\n", what.List, accusations)
 	case accusations > 0:
-		fmt.Fprintf(c.ErrOrStderr(), "%s：其中有 %d 件检举控告，交给他人的文件请加 --without-accusations 导出 / "+
-			"accusations included: %[2]d; use --without-accusations for a file that others get\n", what.List, accusations)
+		fmt.Fprintf(c.ErrOrStderr(), "%s：其中有 %d 件检举控告及相关记录，请勿交给他人 / "+
+			"accusations included: %[2]d, related records counted; give this file to nobody else\n", what.List, accusations)
 	}
 	return nil
 }

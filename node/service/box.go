@@ -241,9 +241,14 @@ func (b Box) UndoImport(ctx context.Context, c Caller, id string) (api.Import, e
 // Exports lists the IDs that Export takes, in the order in which an empty box can import them.
 func (b Box) Exports() []string { return b.core.System.Lists.Exports() }
 
-// Export returns a list as a table that an import can read again.
+// Export returns a list as a table that an import can read again. It leaves accusations out, and Table.LeftOut counts them.
 func (b Box) Export(ctx context.Context, id string) (Table, error) {
 	return b.core.System.Lists.Export(ctx, id)
+}
+
+// ExportWithAccusations is Export with every record, informers' names and telephones included. The audit keeps the reason.
+func (b Box) ExportWithAccusations(ctx context.Context, id, reason string) (Table, error) {
+	return b.core.System.Lists.ExportWithAccusations(ctx, id, reason)
 }
 
 // Organisation returns the code of the organisation that owns the box, or "" before setup.

@@ -63,6 +63,7 @@ type promised interface {
 	UndoImport(context.Context, service.Caller, string) (api.Import, error)
 	Exports() []string
 	Export(context.Context, string) (service.Table, error)
+	ExportWithAccusations(context.Context, string, string) (service.Table, error)
 	Organisation() string
 	Dir() string
 	Level() uint16

@@ -12,7 +12,7 @@
 //   - Reading matters: View, List, Records, Reveal, OpenFile, Search, Similar, Catalogue
 //   - Following changes: Subscribe, EventsAfter
 //   - Desk and reports: Workbench, Duty, Alarms, Overview, Reports, Report, Paper
-//   - Lists in and out: BeginImport, MapImport, CommitImport, UndoImport, Exports, Export
+//   - Lists in and out: BeginImport, MapImport, CommitImport, UndoImport, Exports, Export, ExportWithAccusations
 //   - Operating the box: Organisation, Dir, Level, Health, Check, Close
 //   - Features without a method of their own, by OpenAPI operation: Call
 //

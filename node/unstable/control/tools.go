@@ -60,7 +60,7 @@ type Search struct{ User, Text string }
 type Export struct {
 	List, Format string
 	Reason       string `json:",omitempty"`
-	// WithoutAccusations leaves them out. A program that does not know this field gets the whole list, as it always did.
+	// WithoutAccusations leaves them out. The command sets it unless they are asked for.
 	WithoutAccusations bool `json:",omitempty"`
 }
 
@@ -266,9 +266,9 @@ func (t tools) export(c *call, w io.Writer) error {
 	if err := json.Unmarshal(c.args, &in); err != nil {
 		return err
 	}
-	export := t.o.Box.System.Lists.ExportFor
+	export := t.o.Box.System.Lists.ExportWithAccusations
 	if in.WithoutAccusations {
-		export = t.o.Box.System.Lists.ExportWithoutAccusations
+		export = t.o.Box.System.Lists.ExportFor
 	}
 	table, err := export(c.ctx, in.List, in.Reason)
 	if err != nil {

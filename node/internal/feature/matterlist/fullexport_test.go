@@ -153,12 +153,12 @@ func TestTechniciansExportCountsAccusations(t *testing.T) {
 	b := apptest.New(t)
 	b.NewEvent("duty", "路灯不亮")
 	accuse(b, "cadre")
-	whole, err := b.System.Lists.ExportFor(context.Background(), "event", "迁移")
+	whole, err := b.System.Lists.ExportWithAccusations(context.Background(), "event", "迁移")
 	if log := exports(b); err != nil || len(whole.Rows) != 2 || log[0].Details["accusations"] != "1" {
 		t.Errorf("%d rows, %+v, %v", len(whole.Rows), log, err)
 	}
-	part, err := b.System.Lists.ExportWithoutAccusations(context.Background(), "event", "移交")
-	if err != nil || len(part.Rows) != 1 || strings.Contains(fmt.Sprint(part.Rows), "黄小芳") {
+	part, err := b.System.Lists.ExportFor(context.Background(), "event", "移交")
+	if err != nil || len(part.Rows) != 1 || part.LeftOut != 1 || strings.Contains(fmt.Sprint(part.Rows), "黄小芳") {
 		t.Errorf("%v, %v", part.Rows, err)
 	}
 	if n, err := b.System.Lists.CountAccusations("event"); n != 1 || err != nil {

@@ -24,6 +24,8 @@ type Table struct {
 	List   string
 	Header []string
 	Rows   [][]sheet.Cell
+	// LeftOut counts the records that are missing because they belong to an accusation or repeat its words.
+	LeftOut int
 }
 
 // Output gives the rows to a writer.
@@ -86,33 +88,57 @@ func (b *Lists) Export(ctx context.Context, id string) (Table, error) {
 // reason in the audit. Values of persons are in full: only root at the
 // terminal, who holds the keys anyway, may. The rows are in the order of their
 // content, so that the same records give the same bytes whatever box holds
-// them.
-func (b *Lists) ExportFor(ctx context.Context, id, reason string) (Table, error) {
-	return b.export(id, reason, true)
-}
-
-// ExportWithoutAccusations is ExportFor, but leaves accusations out.
-func (b *Lists) ExportWithoutAccusations(_ context.Context, id, reason string) (Table, error) {
+// them. Accusations are left out.
+func (b *Lists) ExportFor(_ context.Context, id, reason string) (Table, error) {
 	return b.export(id, reason, false)
 }
 
-// CountAccusations returns how many accusations a list holds.
+// ExportWithAccusations is ExportFor with every record, as a move to another box needs it.
+func (b *Lists) ExportWithAccusations(_ context.Context, id, reason string) (Table, error) {
+	return b.export(id, reason, true)
+}
+
+// CountAccusations returns how many records of a list ExportFor leaves out.
 func (b *Lists) CountAccusations(id string) (n int, err error) {
-	p := b.Policy.Load()
-	def, _, known := p.Kind(id)
-	if !known || !policy.IsMatter(def) {
+	def, _, known := b.Policy.Load().Kind(id)
+	if !known {
 		return 0, nil
 	}
 	if err := b.Listed(); err != nil {
 		return 0, err
 	}
 	err = b.eachOf(id, func(r *domain.Record) error {
-		if domain.Accuses(def, r) {
+		reveals, err := b.revealsAccusation(def, r)
+		if reveals {
 			n++
 		}
-		return nil
+		return err
 	})
 	return n, err
+}
+
+// revealsAccusation reports whether a record belongs to an accusation's complaint, or is a copy with text from one that does.
+func (b *Lists) revealsAccusation(def *domain.Definition, r *domain.Record) (bool, error) {
+	if domain.Accuses(def, r) {
+		return true, nil
+	}
+	_, excerpts, err := b.ExcerptsOf(r)
+	if err != nil {
+		return false, err
+	}
+	for _, excerpt := range excerpts {
+		origin, err := b.Record(excerpt.From)
+		if errors.Is(err, errs.ErrNotFound) {
+			continue // The matter has not reached this box.
+		}
+		if err != nil {
+			return false, err
+		}
+		if def, known := b.Policy.Load().Definition(origin.Definition); !known || domain.Accuses(def, origin) {
+			return true, nil
+		}
+	}
+	return false, nil
 }
 
 func (b *Lists) export(id, reason string, withAccusations bool) (Table, error) {
@@ -155,10 +181,13 @@ func (b *Lists) exportList(out *Table, withAccusations bool) (accusations int, e
 	var records []*domain.Record
 	header := []string{}
 	err = b.eachOf(l.Def.ID, func(r *domain.Record) error {
-		if domain.Accuses(l.Def, r) {
-			if !withAccusations {
-				return nil
-			}
+		switch reveals, err := b.revealsAccusation(l.Def, r); {
+		case err != nil:
+			return err
+		case reveals && !withAccusations:
+			out.LeftOut++
+			return nil
+		case reveals:
 			accusations++
 		}
 		records = append(records, r)
