@@ -118,7 +118,7 @@ func (s speech) command(t *testing.T, out *strings.Builder, c *cobra.Command) {
 func (s speech) flagsOf(t *testing.T, out *strings.Builder, c *cobra.Command) {
 	head := "\n" + s.flags
 	c.Flags().VisitAll(func(f *pflag.Flag) {
-		if f.Name == "data" || f.Name == "help" { // the page begins with them
+		if f.Name == "data" || f.Name == "help" || f.Hidden { // the page begins with the first two
 			return
 		}
 		left := strings.Trim(f.DefValue, "[]")

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	"net"
 	"os"
@@ -21,7 +22,38 @@ import (
 )
 
 // windowFlags say where a window listens.
-type windowFlags struct{ dir, people, boxes, cert, key, icp, police string }
+type windowFlags struct {
+	dir, people, boxes, cert, key, icp, police string
+
+	proxied bool // A TLS proxy stands in front of the pages.
+	inLAN   bool // It was started by "serve --window", which takes only a private address.
+}
+
+// proxyVariable stands for --behind-tls-proxy. Unlike a flag it stops no program that does not know it,
+// so a service can have it before an upgrade and keep it when that is taken back.
+const proxyVariable = "FENGQIAO_BEHIND_TLS_PROXY"
+
+const plainOnlyOnLoopback = "没有证书时，群众窗口的网页只在本机回环地址上提供。请加上 --cert 和 --key；前面另有 TLS 代理的，加上 --behind-tls-proxy / " +
+	"without a certificate the window serves its pages only on loopback: add --cert and --key, " +
+	"or --behind-tls-proxy if a TLS proxy on another machine stands in front of it"
+
+// keepPlainOnLoopback prevents that what citizens write crosses a network unencrypted.
+// An address that somebody chose is refused, and the default one is replaced.
+func (f *windowFlags) keepPlainOnLoopback(chosen bool, notes io.Writer) error {
+	if f.cert != "" || f.proxied {
+		return nil
+	}
+	at, err := net.ResolveTCPAddr("tcp", f.people)
+	if err != nil || at.IP.IsLoopback() || f.inLAN && at.IP.IsPrivate() {
+		return err
+	}
+	if chosen {
+		return errors.New(plainOnlyOnLoopback)
+	}
+	f.people = net.JoinHostPort("127.0.0.1", strconv.Itoa(at.Port))
+	fmt.Fprintln(notes, plainOnlyOnLoopback)
+	return nil
+}
 
 func windowCommand() *cobra.Command {
 	var f windowFlags
@@ -30,6 +62,9 @@ func windowCommand() *cobra.Command {
 		Short: "群众窗口，放在防火墙前，里面没有能打开来件的密钥 / run the public window outside the firewall; it cannot decrypt messages",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
+			if err := f.keepPlainOnLoopback(c.Flags().Changed("listen"), c.ErrOrStderr()); err != nil {
+				return err
+			}
 			return f.serve(c.Context(), logger("info"), func(people, boxes net.Addr) {
 				scheme := "http://"
 				if f.cert != "" {
@@ -46,7 +81,12 @@ func windowCommand() *cobra.Command {
 	}
 	c.Flags().StringVar(&f.dir, "data", "", "窗口自己的目录 / directory of the window")
 	needsData(c)
-	c.Flags().StringVar(&f.people, "listen", "0.0.0.0:8090", "网页的监听地址和端口 / address of the pages")
+	c.Flags().StringVar(&f.people, "listen", "0.0.0.0:8090", "网页的监听地址和端口；既没有证书也没有 --behind-tls-proxy 时只能是回环地址，缺省为 127.0.0.1:8090 / "+
+		"address of the pages; with neither a certificate nor --behind-tls-proxy only loopback, by default 127.0.0.1:8090")
+	c.Flags().BoolVar(&f.proxied, "behind-tls-proxy", os.Getenv(proxyVariable) == "1", "前面有 TLS 代理，可以在任何地址上提供明文 HTTP / "+
+		"a TLS proxy stands in front, so plain HTTP may be served on any address")
+	c.Flags().BoolVar(&f.inLAN, "beside-box", false, "")
+	c.Flags().Lookup("beside-box").Hidden = true
 	c.Flags().StringVar(&f.boxes, "boxes", "0.0.0.0:8091", "各单位主机接入的地址和端口 / address that boxes dial")
 	c.Flags().StringVar(&f.cert, "cert", "", "网页的证书链（PEM）；代理后面可以不写 / certificate chain of the pages (PEM); none behind a proxy")
 	c.Flags().StringVar(&f.key, "key", "", "该证书的密钥（PEM） / its key (PEM)")
@@ -170,7 +210,7 @@ func (f *windowFlags) child(ctx context.Context, log *slog.Logger) {
 	program, err := os.Executable()
 	for ctx.Err() == nil {
 		if err == nil {
-			run := exec.CommandContext(ctx, program, "window", "--data", f.dir, "--listen", f.people, "--boxes", f.boxes)
+			run := exec.CommandContext(ctx, program, "window", "--beside-box", "--data", f.dir, "--listen", f.people, "--boxes", f.boxes)
 			run.Stderr = os.Stderr
 			run.Cancel = func() error { return run.Process.Signal(syscall.SIGTERM) }
 			run.WaitDelay = 15 * time.Second
