@@ -29,7 +29,7 @@ func Archive(ctx context.Context, box *service.Box, version string, w io.Writer)
 
 // Restore unpacks an archive into a directory that is empty, or holds a stopped box that was never set up. It begins
 // a new incarnation there: the old box may have written on after the archive was made, and must never be mistaken for
-// this one.
+// this one. The keys lie where the blank box had them, or else in dir, as after Init.
 func Restore(ctx context.Context, path, secret, dir string, progress func(done, total int64)) (backup.Report, error) {
 	return restore.Into(ctx, path, secret, dir, progress, false)
 }

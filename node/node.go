@@ -95,7 +95,8 @@ type Node struct {
 	stop    func() error // ends the jobs that run beside the box
 }
 
-// Init makes a new box in dir.
+// Init makes a new box in dir, and writes nowhere else. Its keys therefore lie in dir, and a copy of dir reveals everything.
+// A box for real data is made with "fengqiao init" or protected with "fengqiao key move"; New opens it all the same.
 func Init(dir string) error { return ledger.Init(dir) }
 
 // New opens the box and starts following it.

@@ -38,7 +38,12 @@ func TestMain(m *testing.M) {
 		main()
 		return
 	}
-	os.Exit(m.Run())
+	config, err := os.MkdirTemp("", "fengqiao-keys-") // New boxes must not put their keys into the real home directory.
+	if err = errors.Join(err, os.Setenv("XDG_CONFIG_HOME", config)); err != nil {
+		panic(err)
+	}
+	defer os.RemoveAll(config)
+	m.Run()
 }
 
 func program(args ...string) *exec.Cmd {

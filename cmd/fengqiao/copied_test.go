@@ -82,7 +82,7 @@ func TestWhatACopiedDirectoryReveals(t *testing.T) {
 	const name, phone, card, oldCard = "太叔文渊", "13412340005", "330681198001011232", "330681800101123"
 	const abroad, landline, local, account = "13512340006", "057587041234", "87045678", "6222020200112233"
 	dir, stick := filepath.Join(t.TempDir(), "box"), t.TempDir()
-	mustTool(t, "init", "--data", dir)
+	mustTool(t, "init", "--data", dir, "--key-place", placeInside)
 	s := serve(t, dir, "--tls")
 	mustTool(t, "import", "divisions", "--data", dir, file(t, "d.csv", divisionsCSV))
 	s.foundAs(s.code, "330681", "诸暨市") // The county's box also holds the county's authority.

@@ -99,7 +99,7 @@ func TestRootHandsOver(t *testing.T) {
 		t.Skip("only root can give files away")
 	}
 	dir := filepath.Join(place, "box")
-	if out := mustTool(t, "init", "--data", dir); !strings.Contains(out, "runuser -u ") {
+	if out := mustTool(t, "init", "--data", dir, "--key-place", placeInside); !strings.Contains(out, "runuser -u ") {
 		t.Errorf("the next step is not for that user: %s", out)
 	}
 	err := filepath.WalkDir(dir, func(path string, _ fs.DirEntry, err error) error {

@@ -73,6 +73,7 @@ func printPlace(out io.Writer, p identity.Place) {
 			"storage key: a systemd credential without a TPM, which a copy of the whole system disk reveals:", p.Credential)
 	default:
 		fmt.Fprintln(out, "存储密钥：文件，复制它所在的盘就能得到 / storage key: a file, which a copy of its drive reveals:", p.Path)
+		fmt.Fprintln(out, "没有这个文件，数据目录只能凭密钥封存单打开 / without this file, only the emergency sheet opens the data directory")
 	}
 }
 
@@ -191,14 +192,6 @@ func loadKey(c *cobra.Command, dir, _ string) error {
 	return thisMachine.load(c.Context(), place, k)
 }
 
-// usualPlace is where a new or restored box keeps its key when nobody says otherwise.
-func usualPlace(dir string) string {
-	if meansPackageDir(dir) && os.Geteuid() == 0 {
-		return placeMachine
-	}
-	return placeInside
-}
-
 // bulkFolders hold many files, and no key.
 var bulkFolders = []string{"blobs", "texts", "index", "journal", "history", "audit"}
 
@@ -254,15 +247,17 @@ func keySentence(e *identity.KeyError) string {
 		fmt.Sprintf("cannot be read (%v). Check its drive, and that the service's user may read it.", e.Err)
 	switch missing := errors.Is(e.Err, fs.ErrNotExist); {
 	case missing && e.Place.Credential != "":
-		zh, en = "开机后还没有解开。请以 root 执行 fengqiao key load，它会说明原因。",
-			"has not been decrypted since the boot. As root run fengqiao key load, which says why."
+		zh, en = "开机后还没有解开，或者数据目录是从别的机器搬来的。请以 root 执行 fengqiao key load，它会说明原因。",
+			"has not been decrypted since the boot, or the data came from another machine. As root run fengqiao key load, which says why."
 	case missing:
-		zh, en = "不存在。请插好并挂载存放它的盘。", "is missing. Plug in and mount its drive."
+		zh, en = "不存在。请插好并挂载存放它的盘；数据目录是从别的机器搬来的，请把这个文件也复制到同一路径。",
+			"is missing. Plug in and mount its drive. If the data directory came from another machine, copy that file to the same path here."
 	case errors.Is(e.Err, identity.ErrOtherKey):
 		zh, en = "已损坏，或者不是本机的。请放回原来的文件。", "is damaged or belongs to another box. Put the right file back."
 	}
-	backZH, backEN := "密钥确实丢了，就取出密钥封存单，以 root 执行 fengqiao key recover。",
-		"If the key is lost, fetch the emergency sheet and run as root: fengqiao key recover"
+	command := commandLine(filepath.Dir(e.Dir), "key recover")
+	backZH, backEN := "密钥确实丢了，就取出密钥封存单，执行（安装包的机器以 root 执行）："+command,
+		"If the key is lost, fetch the emergency sheet and run this, for the package's box as root: "+command
 	if !e.HasSheet {
 		backZH, backEN = "本机还没有密钥封存单；密钥确实丢了，只能移走数据目录，按手册的“机器损坏”一页当作新机处理。",
 			"This box has no emergency sheet yet. If the key is lost, move the data directory aside and see \"When machines are lost\"."

@@ -69,13 +69,12 @@ func says(t *testing.T, out string, words ...string) {
 func TestKeyOnAnotherDrive(t *testing.T) {
 	t.Parallel()
 	dir, stick, archives := filepath.Join(t.TempDir(), "box"), t.TempDir(), t.TempDir()
-	mustTool(t, "init", "--data", dir)
+	mustTool(t, "init", "--data", dir, "--key-place", placeInside)
 	s := serve(t, dir, "--tls")
 	mustTool(t, "import", "divisions", "--data", dir, file(t, "d.csv", divisionsCSV))
 	sheet := s.found(s.code)
 	says(t, s.readyz(), "[+]storage_key in the data directory", "[+]disk_encryption ")
-	for place, why := range map[string]string{filepath.Join(dir, "identity"): "lies in the data directory", stick + "/none": "that exists",
-		placeMachine: "only the package's box"} {
+	for place, why := range map[string]string{filepath.Join(dir, "identity"): "lies in the data directory", stick + "/none": "that exists"} {
 		out, _ := tool(t, "key", "move", "--data", dir, place)
 		says(t, out, why)
 	}

@@ -15,6 +15,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"github.com/fengqiao/fengqiao/cluster/envelope/disk"
 	"github.com/fengqiao/fengqiao/node/unstable/identity"
 )
@@ -24,6 +26,12 @@ const (
 	placeMachine = "machine"
 	placeInside  = "inside"
 )
+
+// keyPlaceFlag is for the commands that make a box.
+func keyPlaceFlag(c *cobra.Command, place *string) {
+	c.Flags().StringVar(place, "key-place", "", "存储密钥放在哪里：machine（本机的数据目录之外，缺省）、一个目录，或 inside（数据目录里） / "+
+		"place of the storage key: machine (the default, outside the data directory), a directory, or inside")
+}
 
 // machine is where the package keeps storage keys. The service cannot reach the TPM and reads
 // only a file, which root's unit decrypts into memory. So can a command of the service's user.
@@ -49,19 +57,52 @@ func newKey(ctx context.Context, dir, place string, notes io.Writer) (identity.P
 		return identity.Place{}, err
 	}
 	name, key := "fengqiao-"+strings.ToLower(rand.Text()[:12])+".key", identity.NewStorageKey()
-	if place == placeMachine {
-		if !meansPackageDir(dir) {
-			return identity.Place{}, errors.New("只有安装包的数据目录可以用 machine；请写明另一块盘上的目录 / " +
-				"only the package's box can use \"machine\": name a directory on another drive")
-		}
+	if place == placeMachine && meansPackageDir(dir) && (os.Geteuid() == 0 || k.name() == packageUser) {
 		p, err := thisMachine.store(ctx, name, key, k, notes)
 		return p, asRoot(err)
 	}
-	if place, err = keyDirectory(dir, place); err != nil {
+	if place == placeMachine {
+		place, err = thisMachine.directoryFor(dir, k)
+	} else {
+		place, err = keyDirectory(dir, place)
+	}
+	if err != nil {
 		return identity.Place{}, err
 	}
 	p := identity.Place{Kind: identity.InFile, Path: filepath.Join(place, name)}
 	return p, asRoot(writeKey(p.Path, key, k))
+}
+
+// directoryFor makes the directory for the key of a box that the package does not run: that of the user's configuration.
+// Root takes the package's if it has no home, or acts for another user, who could not read there.
+func (m machine) directoryFor(dir string, k keeper) (string, error) {
+	config, err := os.UserConfigDir()
+	if os.Geteuid() == 0 && (k.uid != 0 || err != nil) {
+		return m.keys, openDirectory(m.keys)
+	}
+	place := filepath.Join(config, "fengqiao")
+	if err == nil && isBelow(place, dir) {
+		err = errKeyInData
+	}
+	if err == nil {
+		err = disk.MkdirAll(place)
+	}
+	if err != nil {
+		return "", fmt.Errorf("这个用户没有可以存放存储密钥的主目录。请指定数据目录之外的一个目录，或者 inside（init 和 backup restore 用 --key-place） / "+
+			"this user has no home directory that can hold the storage key: name a directory outside the data directory, "+
+			"or \"inside\" (for init and backup restore with --key-place): %w", err)
+	}
+	return place, nil
+}
+
+// discardKey removes a key that no box came to use.
+func discardKey(p identity.Place) (err error) {
+	for _, path := range []string{p.Path, p.Credential} {
+		if path != "" {
+			err = errors.Join(err, os.Remove(path))
+		}
+	}
+	return err
 }
 
 // meansPackageDir also knows the package's directory before it exists.
@@ -70,6 +111,8 @@ func meansPackageDir(dir string) bool { return filepath.Clean(dir) == packageDir
 // unfitForUnit are hidden from the package's service, or emptied by a reboot.
 var unfitForUnit = []string{"/home", "/root", "/tmp", "/var/tmp", "/run", "/dev"}
 
+var errKeyInData = errors.New("这个目录就在数据目录里，请换一个 / this directory lies in the data directory: name another")
+
 // keyDirectory returns the real path of a directory that may hold the key of the box in dir.
 func keyDirectory(dir, place string) (string, error) {
 	place, err := realPath(place)
@@ -77,15 +120,31 @@ func keyDirectory(dir, place string) (string, error) {
 		return "", fmt.Errorf("存放密钥的位置只能是 machine、inside 或一个已有的目录 / "+
 			"the key's place is \"machine\", \"inside\" or a directory that exists: %w", err)
 	}
-	below := func(top string) bool { return place == top || strings.HasPrefix(place, top+"/") }
-	if data, err := realPath(dir); err == nil && below(data) {
-		return "", errors.New("这个目录就在数据目录里，请换一个 / this directory lies in the data directory: name another")
+	if isBelow(place, dir) {
+		return "", errKeyInData
 	}
-	if meansPackageDir(dir) && slices.ContainsFunc(unfitForUnit, below) {
+	if meansPackageDir(dir) && slices.ContainsFunc(unfitForUnit, func(top string) bool { return isBelow(place, top) }) {
 		return "", fmt.Errorf("服务读不到 %s，或者它重启后就清空；请用 /media、/mnt 或 /srv 下的目录 / "+
 			"the service cannot see %[1]s, or a reboot empties it: name a directory below /media, /mnt or /srv", place)
 	}
 	return place, nil
+}
+
+// isBelow reports whether path is top or lies in it. Neither has to exist yet.
+func isBelow(path, top string) bool {
+	rest, err := filepath.Rel(futurePath(top), futurePath(path))
+	return err == nil && filepath.IsLocal(rest)
+}
+
+// futurePath is realPath for a path whose last parts may be missing.
+func futurePath(path string) string {
+	if found, err := realPath(path); err == nil {
+		return found
+	}
+	if parent := filepath.Dir(filepath.Clean(path)); parent != path {
+		return filepath.Join(futurePath(parent), filepath.Base(path))
+	}
+	return path
 }
 
 func realPath(path string) (string, error) {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,7 +16,7 @@ import (
 )
 
 func backupRestore() *cobra.Command {
-	var dir string
+	var dir, place string
 	var trial bool
 	c := &cobra.Command{
 		Use:   "restore FILE",
@@ -29,20 +30,31 @@ func backupRestore() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			// A blank box hands its own key on, unless another place is named. A place that is unfit fails before the long work.
+			_, noBox := identity.PlaceOf(identityDir(dir))
+			needsKey := errors.Is(noBox, identity.ErrNone) || place != ""
+			var key identity.Place
+			if needsKey {
+				if key, err = newKey(c.Context(), dir, cmp.Or(place, placeMachine), c.ErrOrStderr()); err != nil {
+					return err
+				}
+			}
 			restore := node.Restore
 			if trial {
 				restore = node.RestoreTrial
 			}
 			var r backup.Report
 			var unmoved error
-			_, blank := identity.PlaceOf(identityDir(dir)) // A blank box hands its own key on.
 			_, err = handOver(dir, func() (err error) {
 				r, err = restore(c.Context(), args[0], secret, dir, percent("恢复 / restore"))
 				statusLine("")
-				if err == nil && errors.Is(blank, identity.ErrNone) {
-					unmoved = placeRestoredKey(c, dir)
+				if err != nil {
+					return errors.Join(err, discardKey(key))
 				}
-				return err
+				if needsKey {
+					unmoved = placeRestoredKey(c, dir, key)
+				}
+				return nil
 			})
 			if err != nil {
 				return err
@@ -51,27 +63,21 @@ func backupRestore() *cobra.Command {
 		},
 	}
 	dataFlag(c, &dir)
+	keyPlaceFlag(c, &place)
 	c.Flags().BoolVar(&trial, "trial", false, "演练副本：不与外界联系，也不制作备份 / a copy for trials and training that contacts nobody and makes no backups")
 	return c
 }
 
-// placeRestoredKey gives a box that was restored into an empty directory the protection of a new one.
-func placeRestoredKey(c *cobra.Command, dir string) error {
-	if usualPlace(dir) == placeInside {
-		return nil
-	}
+// placeRestoredKey gives a restored box the protection of a new one.
+func placeRestoredKey(c *cobra.Command, dir string, to identity.Place) error {
 	id, err := identity.Load(identityDir(dir))
-	if err != nil {
-		return err
-	}
-	to, err := newKey(c.Context(), dir, usualPlace(dir), c.ErrOrStderr())
 	if err == nil {
 		err = id.MoveKey(to)
 	}
 	if err != nil {
 		return fmt.Errorf("已恢复，但密钥没能移出数据目录，请执行 / restored, but the keys were not moved out; run fengqiao key move: %w", err)
 	}
-	printPlace(c.OutOrStdout(), to)
+	printPlace(c.ErrOrStderr(), to)
 	return nil
 }
 

@@ -33,7 +33,7 @@ func initCommand() *cobra.Command {
 			if err := checkMachine(c.Context(), dir, c.ErrOrStderr()); err != nil {
 				return err
 			}
-			if key, err = newKey(c.Context(), dir, cmp.Or(place, usualPlace(dir)), c.ErrOrStderr()); err != nil {
+			if key, err = newKey(c.Context(), dir, cmp.Or(place, placeMachine), c.ErrOrStderr()); err != nil {
 				return err
 			}
 			_, err = identity.CreateWithKey(identityDir(dir), key)
@@ -45,17 +45,14 @@ func initCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		if key.Outside() || meansPackageDir(dir) {
-			printPlace(c.OutOrStdout(), key)
-		}
+		printPlace(c.ErrOrStderr(), key) // Also whoever discards the output has to learn of this file.
 		fmt.Fprintf(c.OutOrStdout(), "已在 %s 新建。下一步 / next: %s\n", dir, next)
 		fmt.Fprintf(c.OutOrStdout(), "然后在浏览器打开 / then open in a browser: https://%s/setup\n它要的设置码 / for the code that it asks for: %s\n",
 			reachable(":"+pagesPort), commandLine(dir, "setup-code"))
 		return nil
 	}}
 	dataFlag(c, &dir)
-	c.Flags().StringVar(&place, "key-place", "", "存储密钥放在哪里：machine、inside 或一个目录；以 root 新建安装包的数据目录时缺省为 machine，其余为 inside / "+
-		"place of the storage key: machine, inside or a directory; the default is machine when root makes the package's box, else inside")
+	keyPlaceFlag(c, &place)
 	return c
 }
 

@@ -59,7 +59,7 @@ func (t *technician) checkAndArchive(ctx context.Context) (err error) {
 	if err := t.newSheet(ctx, box); err != nil {
 		return err
 	}
-	if err := t.run(ctx, "`check`", "check", "--data", box); err != nil {
+	if err := t.run(ctx, "`check`", "check", "--data", box, "--key-place", t.scratch); err != nil {
 		return err
 	}
 	if err := t.run(ctx, "`check --deep`", "check", "--deep", "--data", box); err != nil {

@@ -67,7 +67,7 @@ func (w *world) openReleased(b *box) error {
 		err = b.install(program)
 	}
 	if err == nil {
-		_, err = b.tool("init")
+		_, err = b.tool("init", "--key-place", "inside")
 	}
 	if err != nil {
 		return err

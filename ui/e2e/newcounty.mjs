@@ -38,7 +38,7 @@ export default async function ({ root, port, context, test }) {
     const urls = dirs.map((_, i) => `http://127.0.0.1:${port + i}`)
     const browser = await context({ viewport: { width: 1366, height: 768 } })
     const [county, town, admin] = [await browser.newPage(), await browser.newPage(), await browser.newPage()]
-    for (const dir of dirs) tool(dir, 'init')
+    for (const dir of dirs) tool(dir, 'init', '--key-place', root)
     const boxes = dirs.map((dir, i) => startBox(['serve', '--data', dir, '--log', 'error'], port + i))
     try {
       await found(county, urls[0], boxes[0], async () => {

@@ -222,7 +222,7 @@ export default async function ({ root, port, context, test }) {
     const boxes = []
     try {
       for (const [i, dir] of [countyDir, townDir].entries()) {
-        tool(dir, 'init')
+        tool(dir, 'init', '--key-place', root)
         boxes.push(startBox(['serve', '--data', dir, '--log', 'error'], port + 1 + i))
         await until('the box runs', () => boxes[i].output().includes('setup code'))
       }

@@ -38,6 +38,7 @@ func (p Place) Outside() bool { return p != Place{} }
 // KeyError means that box.json is encrypted and its storage key is not to be had.
 // It does not unwrap, so that nobody takes a missing key for a missing box.
 type KeyError struct {
+	Dir      string // holds box.json
 	Place    Place
 	HasSheet bool  // the emergency sheet opens box.json too
 	Err      error // ErrOtherKey, or why the file cannot be read
@@ -157,19 +158,19 @@ func sheetOf(recipient string) (age.Recipient, bool) {
 	return r, err == nil
 }
 
-func (e encrypted) storage() (storage, error) {
+func (e encrypted) storage(dir string) (storage, error) {
 	s, err := storageAt(e.place())
 	if err == nil && s.mark() != e.Extra.Mark {
 		err = ErrOtherKey
 	}
 	if err != nil {
-		return s, &KeyError{Place: e.place(), HasSheet: e.Extra.ForSheet != "", Err: err}
+		return s, &KeyError{Dir: dir, Place: e.place(), HasSheet: e.Extra.ForSheet != "", Err: err}
 	}
 	return s, nil
 }
 
 func (e encrypted) open(dir string) (*Identity, error) {
-	s, err := e.storage()
+	s, err := e.storage(dir)
 	if err != nil {
 		return nil, err
 	}

@@ -155,6 +155,7 @@ func finish(t *testing.T, to, name string, b *boxtest.Box, answers ...boxtest.An
 	writeJSON(t, filepath.Join(to, name+"-answers.json"), answers)
 	writeJSON(t, filepath.Join(to, name+".json"), boxtest.Shown(t, b.URL))
 	b.Tool("export", "--to", filepath.Join(to, name+"-lists"))
+	b.Tool("key", "move", "inside") // A sample has to open on any machine.
 	b.Stop()
 	removeTransient(t, b.Dir)
 	if err := os.CopyFS(filepath.Join(to, name), os.DirFS(b.Dir)); err != nil {

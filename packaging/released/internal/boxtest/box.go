@@ -25,6 +25,7 @@ type Box struct {
 
 	t       testing.TB
 	program string
+	config  string // takes the storage key of a new box, instead of the real home directory
 	shift   string // the environment's entry for the clock; empty for that of this process
 	cmd     *exec.Cmd
 	pid     atomic.Int32  // of cmd, for other goroutines
@@ -32,7 +33,9 @@ type Box struct {
 }
 
 // New is a box that does not run.
-func New(t testing.TB, program, dir string) *Box { return &Box{t: t, program: program, Dir: dir} }
+func New(t testing.TB, program, dir string) *Box {
+	return &Box{t: t, program: program, config: t.TempDir(), Dir: dir}
+}
 
 // SetClock sets the clock of every process that the box starts from now on. It runs on from that instant.
 func (b *Box) SetClock(now time.Time) {
@@ -111,8 +114,9 @@ func (b *Box) Change(program string) { b.program = program }
 // Command prepares a process of the box's program, with the box's clock.
 func (b *Box) Command(args ...string) *exec.Cmd {
 	cmd := exec.Command(b.program, args...)
+	cmd.Env = append(os.Environ(), "XDG_CONFIG_HOME="+b.config)
 	if b.shift != "" {
-		cmd.Env = append(os.Environ(), b.shift)
+		cmd.Env = append(cmd.Env, b.shift)
 	}
 	return cmd
 }
