@@ -59,7 +59,7 @@ func (t *technician) checkAndArchive(ctx context.Context) (err error) {
 	if err := t.newSheet(ctx, box); err != nil {
 		return err
 	}
-	if err := t.run(ctx, "`check`", "check", "--data", box, "--key-place", t.scratch); err != nil {
+	if err := t.run(ctx, "`check`", "check", "--data", box); err != nil {
 		return err
 	}
 	if err := t.run(ctx, "`check --deep`", "check", "--deep", "--data", box); err != nil {
@@ -87,7 +87,7 @@ func (t *technician) restore(ctx context.Context, archive string) error {
 	if err := t.run(ctx, "`backup verify`", "backup", "verify", archive); err != nil {
 		return err
 	}
-	if err := t.run(ctx, "`backup restore`", "backup", "restore", archive, "--data", box); err != nil {
+	if err := t.run(ctx, "`backup restore`", "backup", "restore", archive, "--data", box, "--key-place", t.scratch); err != nil {
 		return err
 	}
 	// An archive holds no store, so a restore is over only when the first start has made one.
