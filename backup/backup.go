@@ -161,6 +161,12 @@ func syncDir(dir string) error {
 	return errors.Join(d.Sync(), d.Close())
 }
 
+// IsRecipient reports whether an archive can be sealed to a key.
+func IsRecipient(key string) bool {
+	_, err := age.ParseX25519Recipient(key)
+	return err == nil
+}
+
 // Write writes an archive. A member that says fs.ErrNotExist was erased
 // meanwhile and is left out.
 func Write(ctx context.Context, out io.Writer, h Header, members []Member, progress func(done, total int)) error {

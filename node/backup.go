@@ -15,6 +15,9 @@ import (
 
 // connectBackups lets a running box make archives, restore one on its first-run page, and exchange them with its county.
 func connectBackups(box *assembly.Box, county *membership.County, o Options) {
+	if !o.Demo { // Invented data does not belong on the machine's backup drive.
+		box.System.Upkeep.ConnectLabelledDrive(box.System.Upkeep.FindLabelledDrive)
+	}
 	box.System.Upkeep.ConnectArchivist(struct {
 		backups.Archivist
 		restore.FirstRun

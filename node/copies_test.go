@@ -29,12 +29,13 @@ func TestTownshipArchiveGoesToTheCounty(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	stick, shelf := t.TempDir(), filepath.Join(county.dir, "township-backups")
+	stick, shelf := filepath.Join(town.dir, upkeep.LocalBackups), filepath.Join(county.dir, "township-backups")
+	settings := api.NightlyInput{Keep: 5}
 	night := func() (name string, whole []byte) {
 		t.Helper()
 		before := town.Box.System.Upkeep.Nightly("en")
 		until(t, "archives are named by the second", func() bool { return time.Now().Unix() > before.MadeAt/1000 })
-		if _, err := town.Box.System.Upkeep.SetNightly(town.Box.Technician(), api.NightlyInput{Dir: stick, Keep: 5, OwnDisk: true}); err != nil {
+		if _, err := town.Box.System.Upkeep.SetNightly(town.Box.Technician(), settings); err != nil {
 			t.Fatal(err)
 		}
 		until(t, "no archive is made", func() bool { name = town.Box.System.Upkeep.Nightly("en").Name; return name != before.Name })
@@ -52,8 +53,14 @@ func TestTownshipArchiveGoesToTheCounty(t *testing.T) {
 			return err == nil && bytes.Equal(got, whole) && len(files) == 1
 		})
 	}
+	town.line.set(true)
 	name, whole := night()
+	if line := healthLine(town, "backup"); line.OK {
+		t.Errorf("an archive that has not left the box's own disk counts: %+v", line)
+	}
+	town.line.set(false)
 	arrives(name, whole)
+	until(t, "the county's copy does not count as a backup", func() bool { return healthLine(town, "backup").OK })
 	if line := healthLine(town, "backup_copy"); !line.OK || !strings.Contains(line.Text, "has reached the county") {
 		t.Errorf("%+v", line)
 	}
@@ -68,9 +75,9 @@ func TestTownshipArchiveGoesToTheCounty(t *testing.T) {
 		arrives(name, whole)
 	}
 
-	town.line.set(true)
+	stick = t.TempDir()
+	settings.Dir, settings.OwnDisk = stick, true
 	name, whole = night()
-	town.line.set(false)
 	arrives(name, whole)
 	if _, err := backup.Verify(t.Context(), filepath.Join(shelf, name), strings.Join(sheet.Secret, ""), nil); err != nil {
 		t.Error(err)

@@ -63,34 +63,30 @@ func backupCreate() *cobra.Command {
 	return c
 }
 
-// backupSchedule has the box make archives by itself, or says how that goes.
+// backupSchedule changes the settings of the nightly backup, or says how it goes.
 func backupSchedule() *cobra.Command {
 	var dir string
-	var off bool
+	var auto bool
 	var in api.NightlyInput
 	c := &cobra.Command{
 		Use:   "schedule",
-		Short: "每夜自动备份；不带 --to 时显示现状 / set up the nightly backup; without --to, show its status",
+		Short: "每夜备份的现状；用 --to 或 --auto 更改设置 / show the nightly backup's status, or change it with --to or --auto",
 		Args:  cobra.NoArgs,
-		RunE: func(c *cobra.Command, _ []string) error {
-			return throughDoor(c, dir, func(door *control.Client) error {
-				if off {
-					return door.Call(c.Context(), "end-nightly", nil, nil, &struct{}{})
+		RunE: func(c *cobra.Command, _ []string) (err error) {
+			if in.Dir != "" {
+				if in.Dir, err = filepath.Abs(in.Dir); err != nil {
+					return err
 				}
+			}
+			return throughDoor(c, dir, func(door *control.Client) (err error) {
 				var n api.Nightly
-				if in.Dir == "" {
-					if err := door.Call(c.Context(), "nightly", nil, nil, &n); err != nil {
-						return err
-					}
+				if in.Dir != "" || auto {
+					err = door.Call(c.Context(), "set-nightly", in, nil, &n)
 				} else {
-					to, err := filepath.Abs(in.Dir)
-					if err != nil {
-						return err
-					}
-					in.Dir = to
-					if err := door.Call(c.Context(), "set-nightly", in, nil, &n); err != nil {
-						return err
-					}
+					err = door.Call(c.Context(), "nightly", nil, nil, &n)
+				}
+				if err != nil {
+					return err
 				}
 				fmt.Fprintln(c.OutOrStdout(), n.Text)
 				return nil
@@ -102,7 +98,8 @@ func backupSchedule() *cobra.Command {
 	c.Flags().IntVar(&in.Hour, "hour", 2, "几点开始，北京时间 / hour of the night, Beijing time")
 	c.Flags().IntVar(&in.Keep, "keep", 14, "保留几份 / number of backups to keep")
 	c.Flags().BoolVar(&in.OwnDisk, "own-disk", false, "明知与数据在同一块盘上，仍然写入 / allow backups on the same disk as the data")
-	c.Flags().BoolVar(&off, "off", false, "停止自动备份，已有的备份保留 / turn it off and keep the existing backups")
+	c.Flags().BoolVar(&auto, "auto", false, "由本机选择写到哪里，这是默认的做法 / let the box choose where to write, as it does by default")
+	c.MarkFlagsMutuallyExclusive("to", "auto")
 	return c
 }
 

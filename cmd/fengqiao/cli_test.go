@@ -340,7 +340,7 @@ func TestProgramInATechniciansHand(t *testing.T) {
 	restored(t, stick, sheet, running)
 }
 
-// schedules has the box make archives by itself.
+// schedules chooses where the nightly backup goes.
 func schedules(t *testing.T, dir string) {
 	t.Helper()
 	nights := t.TempDir()
@@ -349,6 +349,9 @@ func schedules(t *testing.T, dir string) {
 	}
 	mustTool(t, "backup", "schedule", "--data", dir, "--to", nights, "--own-disk")
 	if out := mustTool(t, "backup", "schedule", "--data", dir); !strings.Contains(out, nights) {
+		t.Fatal(out)
+	}
+	if out := mustTool(t, "backup", "schedule", "--data", dir, "--auto", "--hour", "3"); !strings.Contains(out, "every night at 3") {
 		t.Fatal(out)
 	}
 }

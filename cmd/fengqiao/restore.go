@@ -97,8 +97,8 @@ func printRestored(out io.Writer, r backup.Report, dir string, trial bool) error
 	fmt.Fprintf(out, "下一步 / next:\n  1. %s\n", start)
 	fmt.Fprintf(out, "  2. 用浏览器打开，用原来的账号登录 / open it and sign in as before: https://%s/app\n", reachable(":"+port))
 	if !trial {
-		fmt.Fprintln(out, "  3. 系统管理员在“运行状态”页逐项核对，并重新设置每夜备份 / "+
-			"as system administrator, go through the list on the page Health, and set the nightly backup again")
+		fmt.Fprintln(out, "  3. 系统管理员在“运行状态”页逐项核对 / "+
+			"as system administrator, go through the list on the page Health")
 	}
 	return nil
 }

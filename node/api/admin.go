@@ -512,7 +512,7 @@ type Backup struct {
 
 // Nightly is the backup that the box makes by itself each night.
 type Nightly struct {
-	Dir     string   `json:"dir"` // "": none is made
+	Dir     string   `json:"dir"` // what a person chose; "": the labelled drive, or else the box's own disk
 	Hour    int      `json:"hour"`
 	Keep    int      `json:"keep"`
 	OwnDisk bool     `json:"own_disk"` // a person was warned and wants it
@@ -521,6 +521,7 @@ type Nightly struct {
 	Running bool     `json:"running"`
 	MadeAt  int64    `json:"made_at,omitempty"` // the newest that was proved
 	Name    string   `json:"name,omitempty"`
+	Where   string   `json:"where,omitempty"` // its directory
 	Bytes   int64    `json:"bytes,omitempty"`
 	NextAt  int64    `json:"next_at,omitempty"`
 	Places  []string `json:"places"` // sticks and disks that stand ready
@@ -528,7 +529,7 @@ type Nightly struct {
 
 // NightlyInput chooses it.
 type NightlyInput struct {
-	Dir     string `json:"dir"`
+	Dir     string `json:"dir"`  // "": the box chooses
 	Hour    int    `json:"hour"` // 0 to 23
 	Keep    int    `json:"keep"` // archives that stay
 	OwnDisk bool   `json:"own_disk,omitempty"`

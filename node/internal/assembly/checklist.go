@@ -24,7 +24,6 @@ func (b *Box) Checklist(county api.County, lang string) (api.Checklist, error) {
 	year := time.UnixMilli(now).In(records.Local).Year()
 	_, holidays := p.Years[year]
 	displays, _ := b.Features.Wall.DisplaysHeard()
-	nightly := b.System.Upkeep.Nightly(lang)
 	units := unitsByLevel(p, own)
 
 	var list api.Checklist
@@ -55,8 +54,8 @@ func (b *Box) Checklist(county api.County, lang string) (api.Checklist, error) {
 		say("排好今后几天的班，告警才知道找谁。", "Plan the coming shifts, so that the box knows who is on duty."))
 	add("holidays", holidays, system, "admin/calendar", say("%d 年节假日", "Holidays of %d", year),
 		say("没有放假安排，时限只能估算。联网的乡镇用县里的日历。", "Without them, deadlines are estimates. In a county, the county's calendar counts."))
-	add("backup", nightly.Dir != "" && nightly.MadeAt > 0, system, "admin/health", say("每夜备份", "Nightly backup"),
-		say("插上备份盘，设好每夜备份，并做成第一份。", "Plug in a drive, set up the nightly backup, and let it make the first archive."))
+	add("backup", b.System.Upkeep.NightlyWorks(), system, "admin/health", say("每夜备份", "Nightly backup"),
+		say("插上卷标为 FENGQIAO 的备份盘，本机随即做第一份。", "Plug in a drive with the label FENGQIAO, and the box makes the first archive."))
 	if county.Joined || b.IsCounty(own) { // A township that works alone has no recovery code.
 		add("recovery", county.CodeVersion > 0, system, "admin/county", say("恢复码", "Recovery code"),
 			say("在县中心的机器上建立县级联网并打印恢复码。", "On the county's box, make the county and print its recovery code."))

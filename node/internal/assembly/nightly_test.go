@@ -24,9 +24,13 @@ type sticks struct {
 	problem error
 }
 
-func (*sticks) Take(string) error { return nil }
+func (*sticks) Ready() error           { return nil }
+func (*sticks) Take(string) error      { return nil }
+func (*sticks) TidyLocal(string) error { return nil }
 
-func (s *sticks) Make(context.Context, string, int) (string, int64, error) {
+func (*sticks) MakeLocal(context.Context) (string, int64, error) { return "local.fqb", 1 << 20, nil }
+
+func (s *sticks) Make(context.Context, upkeep.Drive) (string, int64, error) {
 	if s.problem != nil {
 		return "", 0, s.problem
 	}
@@ -114,9 +118,6 @@ func TestBackupOfTheNight(t *testing.T) {
 	b.turn()
 	if left := b.backupAlarms(); s.made != 2 || len(left) > 0 {
 		t.Errorf("%d made, and %+v", s.made, left)
-	}
-	if err := b.System.Upkeep.EndNightly(b.Technician()); err != nil || b.System.Upkeep.Nightly("zh").Dir != "" {
-		t.Errorf("it goes on: %v", err)
 	}
 }
 

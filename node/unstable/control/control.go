@@ -159,7 +159,7 @@ func Handler(o Options) http.Handler {
 		"upgrade": t.upgrading("", nil), "upgrade-file": t.upgrading("upgrade_file", stageUpgrade),
 		"upgrade-install": t.upgrading("upgrade_install", installUpgrade),
 
-		"nightly": t.nightly, "set-nightly": t.setNightly, "end-nightly": t.endNightly, "move-key": t.moveKey,
+		"nightly": t.nightly, "set-nightly": t.setNightly, "move-key": t.moveKey,
 	} {
 		mux.HandleFunc("POST /"+name, func(w http.ResponseWriter, r *http.Request) { answer(w, r, f) })
 	}

@@ -436,10 +436,6 @@ func (t tools) setNightly(c *call) (any, error) {
 	return t.inBoth(n), err
 }
 
-func (t tools) endNightly(*call) (any, error) {
-	return struct{}{}, t.o.Box.System.Upkeep.EndNightly(t.o.Box.Technician())
-}
-
 func (t tools) backup(c *call, w io.Writer) error {
 	if err := t.o.Archive(c.ctx, w); err != nil {
 		return fmt.Errorf("backup: %w", err)

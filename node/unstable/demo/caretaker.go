@@ -44,7 +44,7 @@ func (c Caretaker) Run(ctx context.Context, failed func(error)) {
 	}
 }
 
-// backUp makes an archive as "backup create" does from a timer. The nightly schedule needs a second disk, which a demo lacks.
+// backUp makes an archive as "backup create" does from a timer. A demo has no drive, and would warn of that.
 func (c Caretaker) backUp(ctx context.Context) error {
 	last, err := assembly.Of(c.Box).LastBackup()
 	if err != nil || time.Since(time.UnixMilli(last)) < backupEvery {

@@ -63,10 +63,10 @@ export const t = dictionary({
   'restore.running': { zh: '正在核对并恢复，请不要关闭本页……', en: 'Checking and restoring. Keep this page open…' },
   'restore.done': { zh: '已恢复 {time} 的备份', en: 'The backup of {time} is restored' },
   'restore.next': {
-    zh: '本机正在重新启动，数据多时需要几分钟。之后请系统管理员用原来的账号登录，在“运行状态”页逐项核对，并重新设置每夜备份。',
+    zh: '本机正在重新启动，数据多时需要几分钟。之后请系统管理员用原来的账号登录，在“运行状态”页逐项核对。',
     en:
       'The box is starting again, which takes some minutes with much data. The system administrator then signs in as before, ' +
-      'goes through the list on the page Health, and sets the nightly backup again.',
+      'and goes through the list on the page Health.',
   },
   'restore.certificate': {
     zh: '本机改用原来那台机器的根证书，装过它的电脑和手机不用重装。',

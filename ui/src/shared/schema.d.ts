@@ -857,8 +857,8 @@ export interface paths {
          */
         get: operations["getNightly"];
         /**
-         * Name where the backup of each night goes; the first is made at once
-         * @description Name where the backup of each night goes; the first is made at once. For system_admin.
+         * Set the nightly backup, and make one at once; with an empty dir the box chooses where
+         * @description Set the nightly backup, and make one at once; with an empty dir the box chooses where. For system_admin.
          */
         put: operations["setNightly"];
         /**
@@ -867,8 +867,8 @@ export interface paths {
          */
         post: operations["hurryNightly"];
         /**
-         * Make no backup by night any more; the archives stay
-         * @description Make no backup by night any more; the archives stay. For system_admin.
+         * Return the nightly backup to its defaults; it goes on
+         * @description Return the nightly backup to its defaults; it goes on. For system_admin.
          */
         delete: operations["endNightly"];
         options?: never;
@@ -8562,6 +8562,7 @@ export interface components {
             places: string[];
             running: boolean;
             text: string;
+            where?: string;
         };
         NightlyInput: {
             dir?: string;

@@ -32,15 +32,31 @@ type Archive struct {
 	At   int64 // Unix ms
 }
 
-// NoteBackup remembers that a whole archive was made.
-func (b *Custody) NoteBackup(name string) error {
+// NoteArchive remembers that a whole archive was made, which may hold what is erased later.
+func (b *Custody) NoteArchive(name string) error {
 	now, _ := b.Clock.Now()
-	at := binary.BigEndian.AppendUint64(nil, uint64(now))
 	return errors.Join(
-		b.KV.Put(records.BucketBox, []byte(archivePrefix+name), at, time.Time{}),
-		b.KV.Put(records.BucketBox, []byte(keyBackup), at, time.Time{}),
+		b.putTime(archivePrefix+name, now),
 		b.NoteFor(envelope.RecordID{}, audit.Entry{Action: "backup", Object: name, Result: "ok"}),
 	)
+}
+
+// NoteBackup is NoteArchive for one that counts as the box's last backup.
+func (b *Custody) NoteBackup(name string) error {
+	now, _ := b.Clock.Now()
+	return errors.Join(b.NoteArchive(name), b.putTime(keyBackup, now))
+}
+
+// NoteCopyElsewhere counts an archive of the box's own disk as a backup, now that another box has it.
+func (b *Custody) NoteCopyElsewhere(made int64) error {
+	if last, err := b.LastBackup(); err != nil || last >= made {
+		return err
+	}
+	return b.putTime(keyBackup, made)
+}
+
+func (b *Custody) putTime(key string, at int64) error {
+	return b.KV.Put(records.BucketBox, []byte(key), binary.BigEndian.AppendUint64(nil, uint64(at)), time.Time{})
 }
 
 // JournalEnd returns the newest operation of a box. A snapshot that is taken afterwards contains it.
@@ -93,8 +109,8 @@ func (b *Custody) NoteArchivesGone(names []string) error {
 	return nil
 }
 
-// LastBackup is when the newest archive was made, in Unix milliseconds; 0
-// when none was, or the box was restored since.
+// LastBackup is when the newest archive that counts was made, in Unix milliseconds; 0 when none was, or the box was
+// restored since. One that the box keeps on its own disk for want of a drive does not count.
 func (b *Custody) LastBackup() (int64, error) {
 	v, ok, err := b.KV.Get(records.BucketBox, []byte(keyBackup))
 	if !ok || len(v) != 8 {

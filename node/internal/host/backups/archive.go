@@ -1,11 +1,10 @@
-// Package backups writes the archives of a box: on a technician's request, and each night onto a drive.
+// Package backups writes the archives of a box: on a technician's request, and each night onto a drive or its own disk.
 package backups
 
 import (
 	"context"
 	"errors"
 	"io"
-	"strings"
 	"time"
 
 	"github.com/fengqiao/fengqiao/backup"
@@ -15,14 +14,21 @@ import (
 	"github.com/fengqiao/fengqiao/node/unstable/control"
 )
 
-// Archivist writes the archives of one box. It implements service.Archivist.
+// Archivist writes the archives of one box. It implements upkeep.Archivist.
 type Archivist struct {
 	box     *assembly.Box
 	version string
+	now     func() time.Time
+	free    func() (int64, error) // bytes on the disk of the data
 }
 
 // New returns the archivist of a box that runs the given release.
-func New(box *assembly.Box, version string) Archivist { return Archivist{box, version} }
+func New(box *assembly.Box, version string) Archivist {
+	return Archivist{box, version, time.Now, box.Storage.Space.Free}
+}
+
+// Ready implements upkeep.Archivist.
+func (a Archivist) Ready() error { return targetError("", recipientOf(a.box)) }
 
 // Plan returns the name and the size of the archive that Archive would write.
 func (a Archivist) Plan() (control.ArchivePlan, error) {
@@ -30,7 +36,7 @@ func (a Archivist) Plan() (control.ArchivePlan, error) {
 	if err != nil {
 		return control.ArchivePlan{}, err
 	}
-	h, err := header(a.box, parts, a.version)
+	h, err := a.header(parts)
 	return control.ArchivePlan{Name: backup.Name(h), Bytes: h.Bytes}, errors.Join(err, release())
 }
 
@@ -42,7 +48,7 @@ func (a Archivist) Archive(ctx context.Context, w io.Writer) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, release()) }()
-	h, err := header(a.box, parts, a.version)
+	h, err := a.header(parts)
 	if err != nil {
 		return err
 	}
@@ -72,19 +78,19 @@ func members(parts []upkeep.Part) []backup.Member {
 // overhead of the archive's own frames, per file and in all.
 const overhead = 1 << 10
 
-func header(box *assembly.Box, parts []upkeep.Part, version string) (backup.Header, error) {
+func (a Archivist) header(parts []upkeep.Part) (backup.Header, error) {
 	h := backup.Header{
-		Box:          box.Origin(),
-		Organisation: box.Organisation(),
-		Created:      time.Now().UTC().Truncate(time.Second),
-		Recipient:    box.System.Upkeep.Recipient(),
-		Version:      version,
+		Box:          a.box.Origin(),
+		Organisation: a.box.Organisation(),
+		Created:      a.now().UTC().Truncate(time.Second),
+		Recipient:    a.box.System.Upkeep.Recipient(),
+		Version:      a.version,
 		Bytes:        overhead * int64(len(parts)+64),
 	}
 	for _, p := range parts {
 		h.Bytes += p.Size
 	}
-	return h, recipientOf(box)
+	return h, recipientOf(a.box)
 }
 
 // recipientOf refuses where nobody could open an archive: a box without an
@@ -93,7 +99,7 @@ func recipientOf(box *assembly.Box) error {
 	if err := box.RefuseTrial(); err != nil { // Its archives would pass for those of the real box.
 		return control.Explain(err)
 	}
-	if !strings.HasPrefix(box.System.Upkeep.Recipient(), "age1") {
+	if !backup.IsRecipient(box.System.Upkeep.Recipient()) {
 		return errNoRecipient
 	}
 	return nil

@@ -20,69 +20,47 @@ import (
 	"github.com/fengqiao/fengqiao/node/unstable/control"
 )
 
-// mark is the file by which a target is known again. Where a stick lost its
-// mount, or another one was put in, it is missing.
-func (a Archivist) mark(dir string) string {
-	return filepath.Join(dir, fmt.Sprintf("fengqiao-%.12s.txt", a.box.Origin()))
-}
-
-const markText = "枫桥：每夜的备份写在这里，请保留这个文件。\r\nFengqiao: the backups of each night are written here. Please keep this file.\r\n"
-
-// Take implements service.Archivist.
-func (a Archivist) Take(dir string) error {
-	if info, err := os.Stat(dir); err != nil {
-		return targetError(dir, err)
-	} else if !info.IsDir() {
-		return targetError(dir, syscall.ENOTDIR)
-	}
-	if err := recipientOf(a.box); err != nil {
-		return targetError(dir, err)
-	}
-	return targetError(dir, backup.Save(a.mark(dir), func(w io.Writer) error {
-		_, err := io.WriteString(w, markText)
-		return err
-	}))
-}
-
-// Make implements service.Archivist.
-func (a Archivist) Make(ctx context.Context, dir string, keep int) (string, int64, error) {
-	if _, err := os.Stat(a.mark(dir)); errors.Is(err, fs.ErrNotExist) {
-		return "", 0, unmarked(dir)
-	} else if err != nil {
-		return "", 0, targetError(dir, err)
+// Make implements upkeep.Archivist.
+func (a Archivist) Make(ctx context.Context, to upkeep.Drive) (string, int64, error) {
+	if err := a.claim(to); err != nil {
+		return "", 0, targetError(to.Dir, err)
 	}
 	complete := a.box.BeginBackup()
-	path, err := a.write(ctx, dir)
+	name, size, err := a.write(ctx, to.Dir, a.mark(to.Dir)+partial, func(size int64) error { return backup.Room(to.Dir, size) })
 	if err != nil {
-		return "", 0, targetError(dir, err)
+		return "", 0, targetError(to.Dir, err)
 	}
-	name := filepath.Base(path)
-	info, err := os.Stat(path)
-	if err != nil {
-		return "", 0, targetError(dir, err)
-	}
-	err = errors.Join(a.box.NoteBackup(name), complete(), a.tidy(dir, keep, name))
-	return name, info.Size(), targetError(dir, err)
+	return name, size, targetError(to.Dir, errors.Join(a.box.NoteBackup(name), complete(), a.tidy(to, name)))
 }
 
-// write makes an archive that has its name only once it was read back.
-func (a Archivist) write(ctx context.Context, dir string) (path string, err error) {
+const partial = ".partial"
+
+// write makes an archive that has its name only once it was read back. room may refuse its greatest possible size.
+func (a Archivist) write(ctx context.Context, dir, unfinished string, room func(size int64) error) (name string, size int64, err error) {
 	parts, release, err := a.box.System.Upkeep.Snapshot()
 	if err != nil {
-		return "", err
+		return "", 0, err
 	}
 	defer func() { err = errors.Join(err, release()) }()
-	h, err := header(a.box, parts, a.version)
+	h, err := a.header(parts)
 	if err != nil {
-		return "", err
+		return "", 0, err
 	}
-	if err := backup.Room(dir, h.Bytes); err != nil {
-		return "", err
+	if err := room(h.Bytes); err != nil {
+		return "", 0, err
 	}
-	path = filepath.Join(dir, backup.Name(h))
-	return path, backup.SaveProved(path, a.mark(dir)+".partial", func(w io.Writer) error {
+	path := filepath.Join(dir, backup.Name(h))
+	err = backup.SaveProved(path, unfinished, func(w io.Writer) error {
 		return backup.Write(ctx, stoppable{ctx, w}, h, members(parts), nil)
 	})
+	if err != nil {
+		return "", 0, err
+	}
+	info, err := os.Stat(path)
+	if err != nil {
+		return "", 0, err
+	}
+	return info.Name(), info.Size(), nil
 }
 
 // stoppable ends a long file too when the box stops.
@@ -100,19 +78,37 @@ func (s stoppable) Write(p []byte) (int, error) {
 
 // tidy removes what the box has there beyond the newest archives, and what is too old, now that one
 // more is proved.
-func (a Archivist) tidy(dir string, keep int, last string) error {
-	all, err := backup.List(dir)
+func (a Archivist) tidy(d upkeep.Drive, last string) error {
+	all, err := backup.List(d.Dir)
 	if err != nil {
-		return untidy(dir, err)
+		return untidy(d.Dir, err)
 	}
-	old := backup.Surplus(all, a.box.Origin(), keep, last)
+	known, err := a.box.Archives()
+	if err != nil {
+		return err
+	}
+	counted := slices.Clone(all)
+	if d.OwnSince != 0 { // A restored box has the name of the box that it came from, whose archives stay until they expire.
+		counted = slices.DeleteFunc(counted, func(f backup.Found) bool {
+			return !slices.ContainsFunc(known, func(k custody.Archive) bool { return k.Name == filepath.Base(f.Path) && k.At >= d.OwnSince })
+		})
+	}
+	old := backup.Surplus(counted, a.box.Origin(), d.Keep, last)
 	for _, f := range a.expired(all) {
 		if filepath.Base(f.Path) != last && !slices.ContainsFunc(old, func(o backup.Found) bool { return o.Path == f.Path }) {
 			old = append(old, f)
 		}
 	}
-	if err := backup.Remove(old); err != nil {
-		return untidy(dir, err)
+	if err := a.remove(old); err != nil {
+		return untidy(d.Dir, err)
+	}
+	return nil
+}
+
+// remove deletes archives, and takes them off the box's list.
+func (a Archivist) remove(old []backup.Found) error {
+	if err := backup.Remove(old); err != nil || len(old) == 0 {
+		return err
 	}
 	known, err := a.box.Archives()
 	if err != nil {
@@ -137,13 +133,6 @@ func (a Archivist) expired(all []backup.Found) []backup.Found {
 	}
 	from := min(now, own[len(own)-2].Header.Created.AddDate(0, 0, 1).UnixMilli())
 	return backup.Expired(all, a.box.Origin(), time.UnixMilli(from).Add(-custody.ArchiveLife))
-}
-
-func unmarked(dir string) error {
-	return &upkeep.TargetError{Text: domain.Text{
-		ZH: dir + " 不是设置时的那个目录：U 盘没有接上或没有挂载，或者换了一个。没有备份；要用现在这一个，请重新保存设置",
-		EN: dir + " is not the one that was named: the stick is not in, not mounted, or another one. " +
-			"Nothing was made; to use this one, save the setting again"}}
 }
 
 func untidy(dir string, err error) error {

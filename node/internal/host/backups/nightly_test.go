@@ -11,6 +11,7 @@ import (
 	"filippo.io/age"
 
 	"github.com/fengqiao/fengqiao/backup"
+	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 )
 
@@ -31,7 +32,7 @@ func TestNightlyArchivesGoByAge(t *testing.T) {
 		if err := backup.Save(filepath.Join(dir, name), write); err != nil {
 			t.Fatal(err)
 		}
-		if err := New(b.Inside(), "").tidy(dir, 14, name); err != nil {
+		if err := New(b.Inside(), "").tidy(upkeep.Drive{Dir: dir, Keep: 14}, name); err != nil {
 			t.Fatal(err)
 		}
 		if all, err := backup.List(dir); err != nil || len(all) != night.left {

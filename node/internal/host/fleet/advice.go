@@ -100,8 +100,8 @@ var advice = map[string]domain.Text{
 		EN: "Have a technician free space or fit a larger disk. A full box saves nothing new.",
 	},
 	"backup": {
-		ZH: "请该单位插好备份盘，在“运行状态”设置每夜备份，并马上备份一次。",
-		EN: "Have them plug the backup drive in, set the nightly backup under Health, and make one now.",
+		ZH: "请该单位插好卷标为 FENGQIAO 的备份盘，再到“运行状态”确认备份已经做成。",
+		EN: "Have them plug in a backup drive with the label FENGQIAO, and see under Health that a backup is made.",
 	},
 	"sheet": {
 		ZH: "在该机执行 fengqiao new-sheet，打印并封存；没有它就不能备份。",

@@ -65,11 +65,11 @@ func newMetrics(box *assembly.Box) *metrics {
 			func() float64 { return float64(box.Figures().Lag) },
 		),
 		gauge("fengqiao_records", "Records in the store.", func() float64 { return float64(box.Figures().Records) }),
-		gauge("fengqiao_backup_last_timestamp_seconds", "When the newest archive was made, 0 for never.", func() float64 {
+		gauge("fengqiao_backup_last_timestamp_seconds", "When the newest backup was made, 0 for never.", func() float64 {
 			last, _ := box.LastBackup() // 0 where it cannot be read
 			return float64(last) / 1000
 		}),
-		gauge("fengqiao_backup_ok", "1 while the backup of each night is set and well, as the line backup of /readyz.", func() float64 {
+		gauge("fengqiao_backup_ok", "1 while the backup of each night is well, as the line backup of /readyz.", func() float64 {
 			if box.System.Upkeep.NightlyWell() {
 				return 1
 			}

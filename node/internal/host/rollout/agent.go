@@ -215,14 +215,9 @@ func (a *Agent) begin(id string) error {
 	if err := a.installable(); err != nil {
 		return err
 	}
-	if !a.backedUp() {
-		if a.o.Box.Nightly("").Dir == "" {
-			return upgrade.Refuse("升级前必须先备份，而本机还没有设置每夜备份。请先设置。",
-				"A backup comes before an upgrade, and this box has no nightly backup. Set that up first.")
-		}
-		if err := a.o.Box.HurryNightly(); err != nil {
-			return err
-		}
+	if !a.backedUp() && a.o.Box.HurryNightly() != nil {
+		return upgrade.Refuse("升级前必须先备份：%[1]s", "A backup comes before an upgrade, but %[2]s",
+			a.o.Box.Nightly("zh").Text, a.o.Box.Nightly("en").Text)
 	}
 	a.try = attempt{id, backingUp, time.Now(), health.Say("正在做升级前的备份。", "The backup before the upgrade is being made.")}
 	return nil

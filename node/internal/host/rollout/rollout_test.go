@@ -47,7 +47,7 @@ type box struct {
 	agent          atomic.Pointer[Agent]
 	stop           func()
 
-	cut, released, rejects, full, noDrive, driveOut, noInstaller atomic.Bool
+	cut, released, rejects, full, noSheet, driveOut, noInstaller atomic.Bool
 
 	backup, starts, carried, cutAfter atomic.Int64
 }
@@ -136,6 +136,9 @@ func (b *box) Room(int64) error {
 }
 
 func (b *box) HurryNightly() error {
+	if b.noSheet.Load() {
+		return errs.ErrState
+	}
 	if !b.driveOut.Load() {
 		b.backup.Store(time.Now().UnixMilli())
 	}
@@ -143,8 +146,8 @@ func (b *box) HurryNightly() error {
 }
 
 func (b *box) Nightly(string) api.Nightly {
-	if b.noDrive.Load() {
-		return api.Nightly{}
+	if b.noSheet.Load() {
+		return api.Nightly{Text: "the box has no emergency sheet"}
 	}
 	return api.Nightly{Dir: "/media/backup", Text: "the drive is not in"}
 }
@@ -372,9 +375,9 @@ func TestLoneBox(t *testing.T) {
 			w.Fatal("a refused file displaced the good one:", s)
 		}
 
-		b.noDrive.Store(true)
-		refused("no nightly backup", install())
-		b.noDrive.Store(false)
+		b.noSheet.Store(true)
+		refused("no emergency sheet", install())
+		b.noSheet.Store(false)
 		b.driveOut.Store(true)
 		w.check(install())
 		refused("under way", b.stage(good))

@@ -100,6 +100,12 @@ func (b upgradedBox) Call(ctx context.Context, box envelope.Hash, talk func(net.
 	return err
 }
 
+// LastBackup also counts an archive on the box's own disk, since an upgrade puts the data at risk and not the disk.
+func (b upgradedBox) LastBackup() (int64, error) {
+	last, err := b.Box.LastBackup()
+	return max(last, b.System.Upkeep.NewestNightly()), err
+}
+
 func (b upgradedBox) HurryNightly() error { return b.System.Upkeep.HurryNightly() }
 
 func (b upgradedBox) Nightly(lang string) api.Nightly { return b.System.Upkeep.Nightly(lang) }

@@ -1,10 +1,10 @@
 package upkeep
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -41,6 +41,7 @@ const (
 // countyCopy is the part of backup.json that concerns the county. Times say when an archive was made.
 type countyCopy struct {
 	Sending   string `json:"sending,omitempty"` // is finished before a newer one begins, or a thin line would finish none
+	From      string `json:"from,omitempty"`    // where it lies
 	SendingAt int64  `json:"sending_at,omitempty"`
 	Arrived   int64  `json:"arrived,omitempty"`
 }
@@ -74,52 +75,53 @@ func (b *Upkeep) copier() Copier {
 	return c
 }
 
-// owesCopy reports whether the box has an archive and a county seat on another box.
-func (b *Upkeep) owesCopy(p nightlyPlan) bool {
+// hasCountyElsewhere reports whether the box has a county whose seat is on another box.
+func (b *Upkeep) hasCountyElsewhere() bool {
 	policy := b.Policy.Load()
-	return p.Dir != "" && p.Name != "" && b.InCounty() && policy.Members != nil && !b.Sits(policy.CountyOf(b.Organisation()))
+	return b.InCounty() && policy.Members != nil && !b.Sits(policy.CountyOf(b.Organisation()))
 }
+
+func (b *Upkeep) owesCopy(p nightlyPlan) bool { return p.Name != "" && b.hasCountyElsewhere() }
 
 func (b *Upkeep) sendCopy(ctx context.Context) error {
 	for {
 		p, c := b.nightlyPlan(), b.copier()
-		if c == nil || !b.owesCopy(p) || b.damaged() { // A damaged archive must not replace the county's good one.
+		if c == nil || !b.owesCopy(p) || b.Damaged() { // A damaged archive must not replace the county's good one.
 			return nil
 		}
 		next := p.Copy
-		if _, err := os.Stat(filepath.Join(p.Dir, next.Sending)); next.Sending == "" || errors.Is(err, fs.ErrNotExist) {
-			next.Sending, next.SendingAt = p.Name, p.Made
+		if _, err := os.Stat(filepath.Join(b.folderOf(next.From), next.Sending)); next.Sending == "" || err != nil {
+			next.Sending, next.From, next.SendingAt = p.Name, cmp.Or(p.Where, p.Dir), p.Made
 		}
 		if next.Arrived != next.SendingAt {
-			if err := b.keepCopy(p, next); err != nil {
+			if err := b.keepCopy(next); err != nil {
 				return err
 			}
 		}
-		failed := c.SendCopy(ctx, filepath.Join(p.Dir, next.Sending))
+		failed := c.SendCopy(ctx, filepath.Join(b.folderOf(next.From), next.Sending))
 		b.copying.problem.Store(&failed)
 		if errors.As(failed, new(*TargetError)) {
-			return b.keepCopy(p, countyCopy{Arrived: next.Arrived}) // It was refused, so the newest is offered next time.
+			return b.keepCopy(countyCopy{Arrived: next.Arrived}) // It was refused, so the newest is offered next time.
 		}
 		if failed != nil { // A cut line is no fault of the job. Health says when it lasts.
 			b.Log.Debug("the archive has not reached the county yet", "err", failed)
 			return nil
 		}
-		if err := b.keepCopy(p, countyCopy{Arrived: next.SendingAt}); err != nil || next.Sending == p.Name {
+		err := b.keepCopy(countyCopy{Arrived: next.SendingAt})
+		if next.From == LocalBackups {
+			err = errors.Join(err, b.NoteCopyElsewhere(next.SendingAt))
+		}
+		if err != nil || next.Sending == p.Name {
 			return err
 		}
 	}
 }
 
-// keepCopy stores a change, unless a person has chosen another directory since p was read.
-func (b *Upkeep) keepCopy(p nightlyPlan, state countyCopy) error {
+func (b *Upkeep) keepCopy(state countyCopy) error {
 	if b.nightlyPlan().Copy == state {
 		return nil
 	}
-	return b.changeNightly(func(next *nightlyPlan) {
-		if next.Dir == p.Dir {
-			next.Copy = state
-		}
-	})
+	return b.changeNightly(func(p *nightlyPlan) { p.Copy = state })
 }
 
 func (b *Upkeep) copyLine() []health.Check {
@@ -128,7 +130,7 @@ func (b *Upkeep) copyLine() []health.Check {
 		return nil
 	}
 	now, _ := b.Clock.Now()
-	line := health.Check{Name: "backup_copy", OK: now-max(p.Copy.Arrived, p.Chosen) < copyLate.Milliseconds(),
+	line := health.Check{Name: "backup_copy", OK: now-max(p.Copy.Arrived, p.Chosen, p.Since) < copyLate.Milliseconds(),
 		Text: health.Say("还没有送到县里", "none has reached the county yet")}
 	if p.Copy.Arrived != 0 {
 		line.Text = health.Say("已把 %s 的备份送到县里", "the backup of %s has reached the county",

@@ -39,8 +39,8 @@ func (b *Upkeep) NoteCheck(damaged bool) error {
 	return b.KV.Put(records.BucketBox, []byte(keyLastCheck), raw, time.Time{})
 }
 
-// damaged also counts a result that cannot be read.
-func (b *Upkeep) damaged() bool {
+// Damaged also counts a result that cannot be read.
+func (b *Upkeep) Damaged() bool {
 	last, err := b.LastCheck()
 	return err != nil || last.Damaged
 }

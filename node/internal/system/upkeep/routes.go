@@ -25,11 +25,14 @@ func (b *Upkeep) routes() []route.Route {
 			Summary: "The backup of each night, and how the last one went"},
 			func(c *route.Call, _ route.None) (api.Nightly, error) { return b.Nightly(c.Caller.Lang), nil }),
 		route.New(route.Route{Right: route.System, Method: route.Put, Path: "/backup", ID: "setNightly", Repeat: route.Harmless,
-			Summary: "Name where the backup of each night goes; the first is made at once"},
+			Summary: "Set the nightly backup, and make one at once; with an empty dir the box chooses where"},
 			func(c *route.Call, in api.NightlyInput) (api.Nightly, error) { return b.SetNightly(c.Caller, in) }),
 		route.New(route.Route{Right: route.System, Method: route.Delete, Path: "/backup", ID: "endNightly",
-			Status: http.StatusNoContent, Repeat: route.Harmless, Summary: "Make no backup by night any more; the archives stay"},
-			func(c *route.Call, _ route.None) (route.None, error) { return route.None{}, b.EndNightly(c.Caller) }),
+			Status: http.StatusNoContent, Repeat: route.Harmless, Summary: "Return the nightly backup to its defaults; it goes on"},
+			func(c *route.Call, _ route.None) (route.None, error) {
+				_, err := b.SetNightly(c.Caller, api.NightlyInput{Hour: usualHour, Keep: usualKept})
+				return route.None{}, err
+			}),
 		route.New(route.Route{Right: route.System, Method: route.Post, Path: "/backup", ID: "hurryNightly",
 			Status: http.StatusNoContent, Repeat: route.Harmless, Summary: "Make the next backup now"},
 			func(c *route.Call, _ route.None) (route.None, error) { return route.None{}, b.HurryNightly() }),

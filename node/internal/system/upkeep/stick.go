@@ -31,7 +31,7 @@ const (
 )
 
 // ErrNoStick means that a file was not made by relay export, or that it is
-// damaged or sealed to another county.
+// Damaged or sealed to another county.
 var ErrNoStick = errors.New("service: not a file of this county's relay")
 
 // SealForCounty begins a file that every box of the county can open.

@@ -18,7 +18,7 @@ const same = ref(false)
 let touched = false
 const { data, problem, trace, load } = useResource(async () => {
   const n = await api.get('/backup')
-  if (!touched) Object.assign(form, { dir: n.dir || (n.places[0] ?? ''), hour: n.hour, keep: n.keep, own_disk: n.own_disk })
+  if (!touched) Object.assign(form, { dir: n.dir, hour: n.hour, keep: n.keep, own_disk: n.own_disk })
   if (!touched) same.value = n.own_disk
   return n
 })
@@ -50,7 +50,7 @@ const now = () => run(async () => {
   await api.post('/backup')
   await refresh()
 })
-const end = () => run(async () => {
+const reset = () => run(async () => {
   await api.del('/backup')
   touched = same.value = false
   await refresh()
@@ -66,10 +66,12 @@ const end = () => run(async () => {
         <b :class="data.ok ? 'green' : 'amber'"><span aria-hidden="true">{{ data.ok ? '✓' : '▲' }}</span> {{ data.text }}</b>
         <span v-if="data.running"> {{ t('backup.running') }}</span>
       </p>
-      <p v-if="data.name" class="soft small">{{ t('backup.last', { name: data.name, size: size(data.bytes ?? 0) }) }}</p>
+      <p v-if="data.name" class="soft small">
+        {{ t('backup.last', { name: data.name, size: size(data.bytes ?? 0), dir: data.where ?? data.dir }) }}
+      </p>
       <div class="row fields">
         <label for="backup-dir">{{ t('backup.dir') }}</label>
-        <el-input id="backup-dir" v-model="form.dir" class="dir" placeholder="/media/fengqiao" />
+        <el-input id="backup-dir" v-model="form.dir" class="dir" :placeholder="t('backup.auto')" />
         <label for="backup-hour">{{ t('backup.hour') }}</label>
         <el-input-number id="backup-hour" v-model="form.hour" :min="0" :max="23" controls-position="right" @change="touched = true" />
         <label for="backup-keep">{{ t('backup.keep') }}</label>
@@ -82,13 +84,11 @@ const end = () => run(async () => {
       <el-checkbox v-if="same" v-model="form.own_disk" @change="touched = true">{{ t('backup.ownDisk') }}</el-checkbox>
       <p v-if="refused" class="error" role="alert">{{ refused }}</p>
       <p class="row">
-        <button type="submit" class="btn main" :disabled="busy || !form.dir.trim()">{{ t('backup.save') }}</button>
-        <template v-if="data.dir">
-          <button type="button" class="btn" :disabled="busy || data.running" @click="now">{{ t('backup.now') }}</button>
-          <el-popconfirm :title="t('backup.endSure')" width="260" @confirm="end">
-            <template #reference><button type="button" class="btn" :disabled="busy">{{ t('backup.end') }}</button></template>
-          </el-popconfirm>
-        </template>
+        <button type="submit" class="btn main" :disabled="busy">{{ t('backup.save') }}</button>
+        <button type="button" class="btn" :disabled="busy || data.running" @click="now">{{ t('backup.now') }}</button>
+        <el-popconfirm v-if="data.dir" :title="t('backup.resetSure')" width="300" @confirm="reset">
+          <template #reference><button type="button" class="btn" :disabled="busy">{{ t('backup.reset') }}</button></template>
+        </el-popconfirm>
       </p>
       <p class="soft small">{{ t('backup.hint') }}</p>
     </form>

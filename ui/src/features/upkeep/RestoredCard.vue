@@ -34,7 +34,6 @@ const finish = () => run(async () => {
       </li>
       <li><b>{{ t('restored.erased') }}</b> {{ t('restored.erased.todo') }}</li>
       <li><b>{{ t('restored.numbers') }}</b> {{ t('restored.gap', { n: data.gap }) }}</li>
-      <li><b>{{ t('restored.backup') }}</b> {{ t('restored.backup.todo') }}</li>
     </ol>
     <p v-if="refused" class="error" role="alert">{{ refused }}</p>
     <el-popconfirm v-if="session.has('system_admin')" :title="t('restored.sure')" width="300" @confirm="finish">

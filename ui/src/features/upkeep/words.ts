@@ -142,7 +142,8 @@ export const t = dictionary({
   'org.openAsk': { zh: '恢复{name}？', en: 'Open {name} again?' },
   'backup.title': { zh: '每夜备份', en: 'Backup every night' },
   'backup.running': { zh: '正在备份……', en: 'One is being made…' },
-  'backup.last': { zh: '最近一份：{name}，{size}', en: 'The newest: {name}, {size}' },
+  'backup.last': { zh: '最近一份：{name}，{size}，在 {dir}', en: 'The newest: {name}, {size}, in {dir}' },
+  'backup.auto': { zh: '不填则自动选择', en: 'Leave empty, and the box chooses' },
   'backup.dir': { zh: '备份到', en: 'Write to' },
   'backup.hour': { zh: '每天几点', en: 'Hour' },
   'backup.keep': { zh: '保留份数', en: 'Archives kept' },
@@ -153,13 +154,16 @@ export const t = dictionary({
   'backup.places': { zh: '已接上的盘：', en: 'Plugged in:' },
   'backup.save': { zh: '保存并立即备份', en: 'Save and make one now' },
   'backup.now': { zh: '现在备份一次', en: 'Make one now' },
-  'backup.end': { zh: '停止每夜备份', en: 'End it' },
-  'backup.endSure': { zh: '以后不再自动备份？已有的备份保留。', en: 'Make no backup by night any more? The archives stay.' },
+  'backup.reset': { zh: '恢复默认设置', en: 'Use the defaults' },
+  'backup.resetSure': {
+    zh: '不再写到这个目录，改由本机自动选择？已有的备份保留。',
+    en: 'Stop writing to this directory, and let the box choose? The archives stay.',
+  },
   'backup.hint': {
-    zh: '把 U 盘或移动硬盘（exFAT，本机不认时用 FAT32）命名为 FENGQIAO，接在本机上，在这里指定一次即可。' +
+    zh: '把 U 盘或移动硬盘（exFAT，本机不认时用 FAT32）命名为 FENGQIAO，接在本机上，就会自动使用。' +
       '每份写完后读回核对，之后才清理多出的旧备份。备份是加密的，只有密钥封存单上的密钥能打开。',
     en:
-      'Plug in an exFAT stick or disk (FAT32 if the box does not see it) with the label FENGQIAO, and choose it here once. ' +
+      'Plug in an exFAT stick or disk (FAT32 if the box does not see it) with the label FENGQIAO, and the box uses it. ' +
       'Each archive is read back after writing, and only then do ' +
       'old ones go. Archives are sealed: only the key on the emergency sheet opens them.',
   },
@@ -257,11 +261,6 @@ export const t = dictionary({
   'restored.gap': {
     zh: '每类编号自动跳过 {n} 个，以免与已经发出的重复。',
     en: 'Each series skips {n} {n|number|numbers}, so that those which were given out are not given again.',
-  },
-  'restored.backup': { zh: '每夜备份', en: 'Nightly backup' },
-  'restored.backup.todo': {
-    zh: '恢复以后不会自动继续，请系统管理员在本页重新设置。',
-    en: 'It does not resume by itself. The system administrator sets it on this page.',
   },
   'restored.finish': { zh: '都已核对', en: 'All of it is checked' },
   'restored.sure': { zh: '各页上方的提示和这份清单将不再显示。', en: 'This list and the notice on every page will go.' },
