@@ -178,7 +178,8 @@ type Account struct {
 	Phone    string  `json:"phone,omitempty"`
 	SignIn   string  `json:"sign_in,omitempty"` // the name to sign in with, while another organisation's box stands in
 
-	SecondFactor bool `json:"second_factor,omitempty"` // the person has set one up
+	SecondFactor bool   `json:"second_factor,omitempty"` // the person has set one up
+	Version      string `json:"version,omitempty"`       // for If-Match
 }
 
 // AccountList is every account of the box.

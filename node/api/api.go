@@ -162,7 +162,8 @@ type Organisation struct {
 	Lat      int64  `json:"lat,omitempty"`
 	Pinyin   string `json:"pinyin,omitempty"`
 	Initials string `json:"initials,omitempty"`
-	Closed   bool   `json:"closed,omitempty"` // nothing new is sent there
+	Closed   bool   `json:"closed,omitempty"`  // nothing new is sent there
+	Version  string `json:"version,omitempty"` // of the record, for the "seen" of a step
 }
 
 // OrganisationInput is a new organisation.

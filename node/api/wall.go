@@ -14,6 +14,7 @@ type Display struct {
 	Address   string   `json:"address,omitempty"` // from which alone it may call
 	Refused   *Refused `json:"refused,omitempty"` // when it last called from elsewhere
 	Room      bool     `json:"room,omitempty"`
+	Version   string   `json:"version,omitempty"` // for If-Match
 }
 
 // Mute is how long a wall keeps quiet, and at whose word. Emergencies that

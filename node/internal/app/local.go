@@ -1,6 +1,8 @@
 package app
 
 import (
+	"context"
+
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
@@ -29,16 +31,16 @@ func (a Audit) Search(c policy.Caller, kind, typed string) error {
 func (a Audit) Export(paper string, r route.Route) route.Route { return a.core.Audited(paper, r) }
 
 // Each visits the whole log of this box, the oldest entry first.
-func (a Audit) Each(visit func(audit.Entry)) error {
-	return a.core.Storage.Audit.Each(audit.Filter{}, func(e audit.Entry) error {
+func (a Audit) Each(ctx context.Context, visit func(audit.Entry)) error {
+	return a.core.Storage.Audit.Each(ctx, audit.Filter{}, func(e audit.Entry) error {
 		visit(e)
 		return nil
 	})
 }
 
 // Openings returns, by record ID, who opened a running emergency between two times.
-func (a Audit) Openings(from, to int64) (map[string][]view.Opening, error) {
-	return a.core.Openings(from, to)
+func (a Audit) Openings(ctx context.Context, from, to int64) (map[string][]view.Opening, error) {
+	return a.core.Openings(ctx, from, to)
 }
 
 // Sessions tells where people are signed in, and signs them out.

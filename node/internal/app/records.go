@@ -79,6 +79,9 @@ func (r Records) Deadlines(p *policy.Policy, def *domain.Definition, record *dom
 // InEffect is false for a record that the county refused or whose import has not finished.
 func (r Records) InEffect(record *domain.Record) (bool, error) { return r.core.Imported(record) }
 
+// VersionOf returns the version of a record that holds a setting, also before it exists.
+func (r Records) VersionOf(id envelope.RecordID) (string, error) { return r.core.VersionOf(id) }
+
 // ParseVersion reads a record version that a client sent back.
 func (r Records) ParseVersion(version string) (*envelope.OpID, error) {
 	return r.core.ParseVersion(version)

@@ -344,6 +344,8 @@ func (t tools) setClock(c *call) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	t.o.Box.System.Upkeep.ClockSetting.Writing.Lock()
+	defer t.o.Box.System.Upkeep.ClockSetting.Writing.Unlock()
 	return t.o.Box.System.Upkeep.SetClock(c.ctx, caller, in)
 }
 

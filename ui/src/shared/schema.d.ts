@@ -6331,6 +6331,7 @@ export interface components {
             sign_in?: string;
             status: string;
             username: string;
+            version?: string;
         };
         AccountApart: {
             disable?: string;
@@ -7344,6 +7345,7 @@ export interface components {
             room?: boolean;
             tried?: number;
             url?: string;
+            version?: string;
             wall?: components["schemas"]["Wall"];
         };
         DisplayInput: {
@@ -8595,6 +8597,7 @@ export interface components {
             phone?: string;
             pinyin?: string;
             record: string;
+            version?: string;
         };
         OrganisationInput: {
             abbr?: string;
@@ -10978,6 +10981,8 @@ export interface operations {
             header: {
                 "Idempotency-Key": string;
                 "X-CSRF-Token": string;
+                /** @description The version on which the change is based: the ETag of a read, or the version of an item in a list. If it is out of date, nothing is saved and the answer is 409 changed_meanwhile. Without it nothing is checked. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -10993,6 +10998,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -11115,6 +11122,8 @@ export interface operations {
             header: {
                 "Idempotency-Key": string;
                 "X-CSRF-Token": string;
+                /** @description The version on which the change is based: the ETag of a read, or the version of an item in a list. If it is out of date, nothing is saved and the answer is 409 changed_meanwhile. Without it nothing is checked. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -11130,6 +11139,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -12332,6 +12343,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -12358,6 +12371,8 @@ export interface operations {
             header: {
                 "Idempotency-Key": string;
                 "X-CSRF-Token": string;
+                /** @description The version on which the change is based: the ETag of a read, or the version of an item in a list. If it is out of date, nothing is saved and the answer is 409 changed_meanwhile. Without it nothing is checked. */
+                "If-Match"?: string;
             };
             path?: never;
             cookie?: never;
@@ -12371,6 +12386,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -13041,6 +13058,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -13067,6 +13086,8 @@ export interface operations {
             header: {
                 "Idempotency-Key": string;
                 "X-CSRF-Token": string;
+                /** @description The version on which the change is based: the ETag of a read, or the version of an item in a list. If it is out of date, nothing is saved and the answer is 409 changed_meanwhile. Without it nothing is checked. */
+                "If-Match"?: string;
             };
             path?: never;
             cookie?: never;
@@ -13080,6 +13101,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -13601,6 +13624,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -13627,6 +13652,8 @@ export interface operations {
             header: {
                 "Idempotency-Key": string;
                 "X-CSRF-Token": string;
+                /** @description The version on which the change is based: the ETag of a read, or the version of an item in a list. If it is out of date, nothing is saved and the answer is 409 changed_meanwhile. Without it nothing is checked. */
+                "If-Match"?: string;
             };
             path?: never;
             cookie?: never;
@@ -13640,6 +13667,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -14800,6 +14829,8 @@ export interface operations {
             header: {
                 "Idempotency-Key": string;
                 "X-CSRF-Token": string;
+                /** @description The version on which the change is based: the ETag of a read, or the version of an item in a list. If it is out of date, nothing is saved and the answer is 409 changed_meanwhile. Without it nothing is checked. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -14815,6 +14846,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -16525,6 +16558,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -16551,6 +16586,8 @@ export interface operations {
             header: {
                 "Idempotency-Key": string;
                 "X-CSRF-Token": string;
+                /** @description The version on which the change is based: the ETag of a read, or the version of an item in a list. If it is out of date, nothing is saved and the answer is 409 changed_meanwhile. Without it nothing is checked. */
+                "If-Match"?: string;
             };
             path?: never;
             cookie?: never;
@@ -16564,6 +16601,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -16688,6 +16727,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -16714,6 +16755,8 @@ export interface operations {
             header: {
                 "Idempotency-Key": string;
                 "X-CSRF-Token": string;
+                /** @description The version on which the change is based: the ETag of a read, or the version of an item in a list. If it is out of date, nothing is saved and the answer is 409 changed_meanwhile. Without it nothing is checked. */
+                "If-Match"?: string;
             };
             path?: never;
             cookie?: never;
@@ -16727,6 +16770,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -20621,6 +20666,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -20648,6 +20695,8 @@ export interface operations {
             header: {
                 "Idempotency-Key": string;
                 "X-CSRF-Token": string;
+                /** @description The version on which the change is based: the ETag of a read, or the version of an item in a list. If it is out of date, nothing is saved and the answer is 409 changed_meanwhile. Without it nothing is checked. */
+                "If-Match"?: string;
             };
             path?: never;
             cookie?: never;
@@ -20661,6 +20710,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -22829,6 +22880,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -22855,6 +22908,8 @@ export interface operations {
             header: {
                 "Idempotency-Key": string;
                 "X-CSRF-Token": string;
+                /** @description The version on which the change is based: the ETag of a read, or the version of an item in a list. If it is out of date, nothing is saved and the answer is 409 changed_meanwhile. Without it nothing is checked. */
+                "If-Match"?: string;
             };
             path?: never;
             cookie?: never;
@@ -22868,6 +22923,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -22981,6 +23038,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -23007,6 +23066,8 @@ export interface operations {
             header: {
                 "Idempotency-Key": string;
                 "X-CSRF-Token": string;
+                /** @description The version on which the change is based: the ETag of a read, or the version of an item in a list. If it is out of date, nothing is saved and the answer is 409 changed_meanwhile. Without it nothing is checked. */
+                "If-Match"?: string;
             };
             path?: never;
             cookie?: never;
@@ -23020,6 +23081,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -23329,6 +23392,8 @@ export interface operations {
             header: {
                 "Idempotency-Key": string;
                 "X-CSRF-Token": string;
+                /** @description The version on which the change is based: the ETag of a read, or the version of an item in a list. If it is out of date, nothing is saved and the answer is 409 changed_meanwhile. Without it nothing is checked. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -23344,6 +23409,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -24552,6 +24619,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -24578,6 +24647,8 @@ export interface operations {
             header: {
                 "Idempotency-Key": string;
                 "X-CSRF-Token": string;
+                /** @description The version on which the change is based: the ETag of a read, or the version of an item in a list. If it is out of date, nothing is saved and the answer is 409 changed_meanwhile. Without it nothing is checked. */
+                "If-Match"?: string;
             };
             path?: never;
             cookie?: never;
@@ -24591,6 +24662,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -24624,6 +24697,8 @@ export interface operations {
             header: {
                 "Idempotency-Key": string;
                 "X-CSRF-Token": string;
+                /** @description The version on which the change is based: the ETag of a read, or the version of an item in a list. If it is out of date, nothing is saved and the answer is 409 changed_meanwhile. Without it nothing is checked. */
+                "If-Match"?: string;
             };
             path?: never;
             cookie?: never;
@@ -24633,6 +24708,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {

@@ -44,7 +44,7 @@ func bodiesOf(batch []Stored) (bodies [][]byte) {
 }
 
 func objects(t *testing.T, l *Log, f Filter) (out []string) {
-	if err := l.Each(f, func(e Entry) error { out = append(out, e.Object); return nil }); err != nil {
+	if err := l.Each(t.Context(), f, func(e Entry) error { out = append(out, e.Object); return nil }); err != nil {
 		t.Fatal(err)
 	}
 	return out

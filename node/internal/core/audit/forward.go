@@ -1,6 +1,8 @@
 package audit
 
 import (
+	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -117,13 +119,13 @@ func (l *Log) Has(h Head) (bool, error) {
 }
 
 // Each visits the matching entries, oldest first, until visit fails. Limit and Soon do not apply.
-func (l *Log) Each(f Filter, visit func(Entry) error) error {
+func (l *Log) Each(ctx context.Context, f Filter, visit func(Entry) error) error {
 	for _, b := range l.blocksAfter(f.After) {
 		if f.From != 0 && b.latest < f.From || f.To != 0 && b.earliest >= f.To {
 			continue
 		}
 		entries, err := b.read(l.dir)
-		if err != nil {
+		if err = cmp.Or(err, ctx.Err()); err != nil {
 			return err
 		}
 		for _, s := range entries {

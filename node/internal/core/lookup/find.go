@@ -166,6 +166,18 @@ func (b *Lookup) Workable(p *policy.Policy, s domain.Subject, id envelope.Record
 // Version is what clients send back as `seen`.
 func Version(r *domain.Record) string { return domain.OpText(r.LastA) }
 
+// VersionOf is the version of a record that holds a setting. It is "none" until the setting is first saved.
+func (b *Lookup) VersionOf(id envelope.RecordID) (string, error) {
+	r, err := b.Record(id)
+	if errors.Is(err, errs.ErrNotFound) {
+		return "none", nil
+	}
+	if err != nil {
+		return "", err
+	}
+	return Version(r), nil
+}
+
 // ParseVersion reads what a client sends back. What has been said again since
 // is known by its new name.
 func (b *Lookup) ParseVersion(s string) (*envelope.OpID, error) {

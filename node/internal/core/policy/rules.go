@@ -42,6 +42,7 @@ func (a *Account) Holds(g domain.Grant) bool { return slices.Contains(a.Grants, 
 type Organisation struct {
 	domain.Organisation
 	Record   envelope.RecordID
+	Version  string // of the record
 	Name     string
 	Abbr     string
 	Phone    string // for citizens
@@ -333,7 +334,7 @@ func (p *Policy) absorbOrganisation(r *domain.Record) {
 	o := &Organisation{Organisation: domain.Organisation{Code: r.Text("code"), Parent: r.Text("parent"), Level: r.Text("level")},
 		Record: r.ID, Name: r.Text("name"), Abbr: r.Text("abbr"), Phone: r.Text("phone"), Lng: r.Int("point/lng"), Lat: r.Int("point/lat"),
 		Aliases: r.List("aliases"), Closed: r.State == organisationRetired, custodian: r.Custodian, renamings: renamings(r),
-		closure: closureOf(r), predecessor: r.Text("predecessor")}
+		closure: closureOf(r), predecessor: r.Text("predecessor"), Version: domain.OpText(r.LastA)}
 	rivals := slices.DeleteFunc(slices.Clone(p.rivals[o.Code]), func(other *Organisation) bool { return other.Record == o.Record })
 	at, _ := slices.BinarySearchFunc(rivals, o, p.compareRivals)
 	p.rivals[o.Code] = slices.Insert(rivals, at, o)

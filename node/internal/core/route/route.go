@@ -59,6 +59,8 @@ type Param struct {
 	Max      int // characters, or the greatest number
 	Enum     []string
 	Required bool
+	// Longest, on the Instant "to", limits the period that begins at the Instant "from".
+	Longest time.Duration
 }
 
 // Kind is what a parameter holds.
@@ -68,7 +70,16 @@ const (
 	Text    Kind = "string"
 	Whole   Kind = "integer"
 	Boolean Kind = "boolean"
+	Instant Kind = "instant" // in Unix milliseconds; one after LargestNumber is read as that
 )
+
+// LargestNumber bounds every number in a query or a body. JSON keeps it exact, and no sum of a few such overflows.
+const LargestNumber = 1 << 53
+
+// Period describes the parameters "from" and "to". With longest 0, the work must not grow with the length of the period.
+func Period(longest time.Duration) []Param {
+	return []Param{{Name: "from", Kind: Instant}, {Name: "to", Kind: Instant, Longest: longest}}
+}
 
 // File is an answer that is no JSON; with a name it is saved, else shown.
 type File struct {
@@ -109,6 +120,8 @@ type Call struct {
 	Context context.Context
 	Caller  policy.Caller
 	Session *sessions.Session
+	// Seen is the version of the route's State on which a write was based, or "". Version is the one to answer with.
+	Seen, Version string
 	Request
 }
 
@@ -135,7 +148,7 @@ func (c *Call) Record() (envelope.RecordID, error) {
 // Whole reads a number of the query, 0 where it is not given.
 func (c *Call) Whole(name string) int64 {
 	n, _ := strconv.ParseInt(c.Query(name), 10, 64) // the transport refused what is none
-	return n
+	return min(n, LargestNumber)
 }
 
 // Route is one operation.
@@ -147,6 +160,7 @@ type Route struct {
 	Status       int    // 200 where it is not said
 	Repeat       Repeat // of a write
 	Query        []Param
+	State        *State // that it reads for a form, or replaces
 	Locked       bool   // answers a session that is locked, too
 	Packed       bool   // long, and without any secret that its compressed length could tell
 	Accepts      string // media type of a body that is a file
@@ -169,7 +183,14 @@ func New[In, Out any](r Route, take func(*Call, In) (Out, error)) Route {
 				return nil, err
 			}
 		}
-		return take(c, in)
+		handle := func() (any, error) { return take(c, in) }
+		switch {
+		case r.State == nil:
+			return handle()
+		case r.Method == Get:
+			return r.State.read(c, handle)
+		}
+		return r.State.write(c, handle)
 	}
 	return r
 }

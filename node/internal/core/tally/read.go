@@ -21,6 +21,7 @@ type Reader struct {
 	AsOf    int64
 	Current bool // it has all that was answered
 
+	ctx     context.Context // of the one call to Read
 	file    store.AnnexView
 	counted []string
 	heard   map[string]int64
@@ -51,7 +52,7 @@ func (t *Tally) Read(ctx context.Context, heard map[string]int64, read func(*Rea
 	}
 	err = t.shown.View(func(file store.AnnexView) error {
 		var h head
-		r := &Reader{Catalogue: e.Catalogue, file: file, heard: heard}
+		r := &Reader{Catalogue: e.Catalogue, ctx: ctx, file: file, heard: heard}
 		r.err = decode(file, []byte(headKey), &h)
 		r.AsOf, r.counted = h.AsOf, h.Figures
 		r.all = !slices.ContainsFunc(h.Tenants, func(tenant string) bool { return !r.reads(tenant) })
@@ -225,6 +226,8 @@ func (r *Reader) Each(q Query, visit func(Cell)) {
 func (r *Reader) find(q Query) *figure.Figure {
 	switch f := r.Figure(q.Figure); {
 	case r.err != nil:
+	case r.ctx.Err() != nil:
+		r.err = r.ctx.Err()
 	case f == nil || !f.Has(q.By):
 		r.err = errs.ErrNotFound
 	case !slices.Contains(r.counted, f.ID):

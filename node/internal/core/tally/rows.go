@@ -105,6 +105,6 @@ func (r *Reader) listed(tenant string, from, to int64, bits uint64) (out []liste
 }
 
 func (r *Reader) facts(id envelope.RecordID) (x figure.Facts) {
-	r.keep(decode(r.file, factsKey(id), &x))
+	r.keep(cmp.Or(decode(r.file, factsKey(id), &x), r.ctx.Err()))
 	return x
 }

@@ -33,6 +33,7 @@ func Describe(p *policy.Policy, code string) api.Organisation {
 	full, initials := catalog.Spell(o.Name)
 	return api.Organisation{
 		Record:   o.Record.String(),
+		Version:  o.Version,
 		Closed:   o.Closed,
 		Code:     o.Code,
 		Name:     o.Name,

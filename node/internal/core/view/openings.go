@@ -154,8 +154,8 @@ func (v *Viewer) noteSighting(f lookup.Found, newest int64) error {
 }
 
 // Openings lists by emergency who had it open between two times, the earliest first.
-func (b *Views) Openings(from, to int64) (map[string][]Opening, error) {
-	all, err := b.sightingsBetween(from, to)
+func (b *Views) Openings(ctx context.Context, from, to int64) (map[string][]Opening, error) {
+	all, err := b.sightingsBetween(ctx, from, to)
 	if err != nil {
 		return nil, err
 	}
@@ -185,11 +185,11 @@ func (b *Views) Openings(from, to int64) (map[string][]Opening, error) {
 	return out, nil
 }
 
-func (b *Views) sightingsBetween(from, to int64) (out []sighting, err error) {
+func (b *Views) sightingsBetween(ctx context.Context, from, to int64) (out []sighting, err error) {
 	for _, tenant := range b.Policy.Load().SeatsOf(b.ID.Origin(), b.Organisation()) {
 		for day := startOfDay(from); day.UnixMilli() < to; day = day.AddDate(0, 0, 1) {
 			rows, err := b.sightings.Scan(tenant, records.DayOf(day.UnixMilli())+"/")
-			if err != nil {
+			if err = cmp.Or(err, ctx.Err()); err != nil {
 				return nil, err
 			}
 			for _, row := range rows {

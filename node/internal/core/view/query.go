@@ -89,7 +89,7 @@ func (b *Views) Records(ctx context.Context, c policy.Caller, q Query) (Page, er
 	}
 	rows := b.narrowest(c, q)
 	rows.Seek(after)
-	for scanned := 1; ; scanned++ {
+	for scanned := 1; ctx.Err() == nil; scanned++ {
 		hit, ok, err := rows.Next()
 		if err != nil || !ok || rows.Over != nil && rows.Over(ledger.DueOfKey(hit.Key)) {
 			return page, err
@@ -106,6 +106,7 @@ func (b *Views) Records(ctx context.Context, c policy.Caller, q Query) (Page, er
 			return page, nil
 		}
 	}
+	return page, ctx.Err()
 }
 
 // personal gives the lists of a queue that follows a person; nil for others.

@@ -17,14 +17,15 @@ type Calendar struct{ app *app.App }
 func New(a *app.App, reg *app.Registry) *Calendar {
 	b := &Calendar{app: a}
 	reg.Job(jobs.Job{Name: "calendar.extend", Every: ledger.TendEvery, Run: b.addNewHolidays})
+	years := &route.State{Version: func(*route.Call) (string, error) { return route.Fingerprint(b.CalendarYears().Items), nil }}
 	reg.Routes(
 		route.New(route.Route{Right: route.Anybody, Method: route.Get, Path: "/calendar", ID: "listCalendar",
-			Summary: "Years of the work calendar"},
+			State: years, Summary: "Years of the work calendar"},
 			func(c *route.Call, _ route.None) (api.CalendarList, error) { return b.CalendarYears(), nil }),
 		b.holidayRoute(),
 		b.noticeRoute(),
 		route.New(route.Route{Right: route.System, Method: route.Post, Path: "/calendar", ID: "importCalendar", Repeat: route.Answer,
-			Accepts: "application/json", Summary: "Import a year (holiday-cn JSON)"},
+			Accepts: "application/json", State: years, Summary: "Import a year (holiday-cn JSON)"},
 			func(c *route.Call, data []byte) (api.CalendarList, error) {
 				if err := b.ImportCalendar(c.Context, c.Caller, data); err != nil {
 					return api.CalendarList{}, err

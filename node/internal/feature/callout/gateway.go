@@ -41,11 +41,14 @@ type GatewayTrials struct {
 }
 
 func (b *Callouts) gatewayRoutes() []route.Route {
+	gateway := &route.State{Version: func(c *route.Call) (string, error) {
+		return b.app.Records.VersionOf(integration.ID(kindGateway, b.app.Node.Policy().TenantOfCaller(c.Caller)))
+	}}
 	return []route.Route{
 		route.New(route.Route{Right: route.System, Method: route.Get, Path: "/gateway", ID: "getGateway",
-			Summary: "The gateway by which closed pages are reached"}, b.showGateway),
+			State: gateway, Summary: "The gateway by which closed pages are reached"}, b.showGateway),
 		route.New(route.Route{Right: route.System, Method: route.Put, Path: "/gateway", ID: "putGateway", Repeat: route.Harmless,
-			Summary: "Set it"}, b.putGateway),
+			State: gateway, Summary: "Set it"}, b.putGateway),
 		route.New(route.Route{Right: route.System, Method: route.Post, Path: "/gateway/trial", ID: "tryGateway", Repeat: route.Answer,
 			Summary: "Send a message or a call through it"}, b.tryGateway),
 		route.New(route.Route{Right: route.System, Method: route.Get, Path: "/gateway/trial", ID: "listGatewayTrials",

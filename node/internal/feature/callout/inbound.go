@@ -50,8 +50,8 @@ type replier struct {
 }
 
 // repliers finds a telephone on every running call-out to which its owner was called, or else on their last one.
-func (b *Callouts) repliers(tenant, phone string) (found []replier, err error) {
-	all, err := b.latest(tenant, "")
+func (b *Callouts) repliers(ctx context.Context, tenant, phone string) (found []replier, err error) {
+	all, err := b.latest(ctx, tenant, "")
 	for _, r := range all { // Those that run come first.
 		if r.State != "active" && (len(found) > 0 || b.integrations.Now().UnixMilli()-r.ChangedAt > day.Milliseconds()) {
 			break
@@ -70,7 +70,7 @@ func (b *Callouts) repliers(tenant, phone string) (found []replier, err error) {
 // reply keeps a reply with its sender's call-outs. Free text may be about any of them, so it stays with a restricted one if there is one.
 func (b *Callouts) reply(c integration.Call, in CalloutReply) (out CalloutReplied, err error) {
 	text := cmp.Or(integration.Plain(in.Text, longestReply), "（空）")
-	found, err := b.repliers(c.System.Tenant, in.Phone)
+	found, err := b.repliers(c.Context, c.System.Tenant, in.Phone)
 	restricted := slices.IndexFunc(found, func(p replier) bool { return p.restricted })
 	if danger.In(text) {
 		// If the call-outs could not be read, one of them may be restricted.

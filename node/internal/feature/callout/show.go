@@ -2,6 +2,7 @@ package callout
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"strings"
 
@@ -237,7 +238,7 @@ func (b *Callouts) list(c *route.Call, _ route.None) (CalloutList, error) {
 	p := b.app.Node.Policy()
 	_, _, known := p.Kind(muster.Kind)
 	out := CalloutList{Items: []Callout{}, Waits: !known}
-	all, err := b.latest(p.TenantOfCaller(c.Caller), c.Query("record"))
+	all, err := b.latest(c.Context, p.TenantOfCaller(c.Caller), c.Query("record"))
 	for _, r := range all {
 		one, failed := b.show(c.Caller, r)
 		out.Items, err = append(out.Items, one), cmp.Or(err, failed)
@@ -250,7 +251,7 @@ func (b *Callouts) list(c *route.Call, _ route.None) (CalloutList, error) {
 }
 
 // latest are all that run and those that ended last: for one matter, or for any. A call-out's own ID finds that one.
-func (b *Callouts) latest(tenant, about string) ([]*domain.Record, error) {
+func (b *Callouts) latest(ctx context.Context, tenant, about string) ([]*domain.Record, error) {
 	beside := func(r *domain.Record) bool {
 		return r.Erased || about != "" && about != muster.About(r).String() && about != r.ID.String()
 	}
@@ -264,7 +265,7 @@ func (b *Callouts) latest(tenant, about string) ([]*domain.Record, error) {
 		return nil, err
 	}
 	most := len(out) + mostEnded
-	err = b.integrations.Each(tenant, muster.Kind, func(r *domain.Record) (bool, error) {
+	err = b.integrations.Each(ctx, tenant, muster.Kind, func(r *domain.Record) (bool, error) {
 		if !beside(r) && !slices.ContainsFunc(out, func(have *domain.Record) bool { return have.ID == r.ID }) {
 			out = append(out, r)
 		}

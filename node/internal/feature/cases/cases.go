@@ -41,7 +41,7 @@ func New(a *app.App, reg *app.Registry) {
 		Summary: "How townships settled disputes of one type: figures alone",
 		Query: []route.Param{
 			{Name: "type", Kind: route.Text, Max: 8, Required: true},
-			{Name: "since", Kind: route.Whole},
+			{Name: "since", Kind: route.Instant},
 		}}, b.practice))
 	reg.Routes(route.New(route.Route{Right: compares, Method: route.Get, Path: "/examples/orphans", ID: "listOrphans",
 		Summary: "Typical cases of the caller whose original was erased or restricted, to keep or withdraw"}, b.orphans))

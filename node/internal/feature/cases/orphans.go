@@ -1,6 +1,7 @@
 package cases
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -43,7 +44,7 @@ func (b *Cases) orphans(c *route.Call, _ route.None) (OrphanList, error) {
 	rows := b.app.Records.Merge(false, records.KeyOf("s", p.HomeOf(c.Caller, b.app.Node.Organisation()), kindExample, stateIssued))
 	for {
 		hit, more, err := rows.Next()
-		if err != nil || !more {
+		if err = cmp.Or(err, c.Context.Err()); err != nil || !more {
 			return out, err
 		}
 		r, err := b.app.Records.Get(hit.ID)

@@ -147,7 +147,7 @@ func TestAnInquiryKnowsEachVersionThatSomebodySaw(t *testing.T) {
 	b.Start()
 	b.Time.Add(time.Minute)
 	open(b, "leader", r)
-	openings, err := b.Openings(began, b.Time.Millis()+1)
+	openings, err := b.Openings(t.Context(), began, b.Time.Millis()+1)
 	seen := openings[r.ID.String()]
 	if err != nil || len(openings) != 1 || len(seen) != 2 || seen[0].Newest != first || seen[1].Newest != r.ChangedAt {
 		t.Errorf("%+v, %v", openings, err)

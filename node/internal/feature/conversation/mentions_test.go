@@ -122,7 +122,7 @@ func TestStoredSampleOfReadings(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	openings, err := b.Openings(1772413200000, 1772413200001)
+	openings, err := b.Openings(t.Context(), 1772413200000, 1772413200001)
 	if mentioned(b, "leader") != 0 || err != nil || len(openings["x"]) != 1 || openings["x"][0].Newest != 7 {
 		t.Errorf("%+v, %v", openings, err)
 	}

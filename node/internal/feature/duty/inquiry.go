@@ -35,7 +35,7 @@ func (b *Duty) Inquire(ctx context.Context, c policy.Caller, asked Hours) (api.T
 	v := b.viewer(c)
 	from, to := v.period(asked.From, asked.To)
 	var err error
-	if v.opened, err = b.app.Audit.Openings(from, to); err != nil {
+	if v.opened, err = b.app.Audit.Openings(ctx, from, to); err != nil {
 		return api.Timeline{}, err
 	}
 	every := func(lookup.Found) bool { return true }

@@ -25,7 +25,7 @@ func (b *Duty) Knew(ctx context.Context, c policy.Caller, at int64) (api.Knew, e
 		at = v.view.Now
 	}
 	out := api.Knew{At: at, Matters: []api.KnownMatter{}}
-	opened, err := b.app.Audit.Openings(at-longestNight.Milliseconds(), at+1)
+	opened, err := b.app.Audit.Openings(ctx, at-longestNight.Milliseconds(), at+1)
 	if err != nil {
 		return out, err
 	}

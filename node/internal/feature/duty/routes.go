@@ -3,20 +3,16 @@ package duty
 import (
 	"bytes"
 	"net/http"
-	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 )
 
-// period bounds what is asked for.
-var period = []route.Param{{Name: "from", Kind: route.Whole}, {Name: "to", Kind: route.Whole}}
-
 const mediaExcel = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
 // hours bound a timeline, and say what of them is asked for.
-var hours = append(slices.Clone(period),
+var hours = append(route.Period(longestNight),
 	route.Param{Name: "grave", Kind: route.Boolean}, route.Param{Name: "record", Kind: route.Text, Max: 32})
 
 func hoursOf(c *route.Call) Hours {
@@ -47,7 +43,7 @@ func (b *Duty) routes() []route.Route {
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/duty", ID: "getDuty", Summary: "Who is on duty"},
 			func(c *route.Call, _ route.None) (api.DutyNow, error) { return b.Duty(c.Caller) }),
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/duty/roster", ID: "getRoster",
-			Query: period, Summary: "Shifts of a period"},
+			Query: route.Period(0), Summary: "Shifts of a period"},
 			func(c *route.Call, _ route.None) (api.Roster, error) {
 				return b.Roster(c.Caller, c.Whole("from"), c.Whole("to"))
 			}),
@@ -73,7 +69,7 @@ func (b *Duty) routes() []route.Route {
 		route.New(route.Route{Right: route.Desk, Method: route.Get, Path: "/duty/timeline/sheet", ID: "exportTimeline",
 			Answers: mediaExcel, Query: hours, Summary: "The same as a workbook"}, b.nightSheet),
 		route.New(route.Route{Right: route.Desk, Method: route.Get, Path: "/duty/knew", ID: "getKnew",
-			Query:   []route.Param{{Name: "at", Kind: route.Whole}},
+			Query:   []route.Param{{Name: "at", Kind: route.Instant}},
 			Summary: "Who knew what at a moment, of the emergencies and responses that ran"},
 			func(c *route.Call, _ route.None) (api.Knew, error) { return b.Knew(c.Context, c.Caller, c.Whole("at")) }),
 		route.New(route.Route{Right: route.Matters, Method: route.Put, Path: "/duty/position", ID: "sharePosition",

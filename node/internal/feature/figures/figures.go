@@ -39,11 +39,15 @@ func texts(names ...string) (out []route.Param) {
 
 func (b *Figures) routes() []route.Route {
 	query := texts("figure", "of", "tenant", "kind", "from", "to", "by")
+	own := &route.State{Version: func(*route.Call) (string, error) {
+		text, _, err := b.app.Views.Metrics().Own()
+		return route.Fingerprint(text), err
+	}}
 	return []route.Route{
 		route.New(route.Route{Right: catalogues, Method: route.Get, Path: "/figures", ID: "listFigures",
-			Summary: "What each figure counts"}, b.catalogue),
+			State: own, Summary: "What each figure counts"}, b.catalogue),
 		route.New(route.Route{Right: route.System, Method: route.Post, Path: "/figures", ID: "adoptFigures", Repeat: route.Answer,
-			Summary: "Replace the county's own figures by a YAML text"}, b.adopt),
+			State: own, Summary: "Replace the county's own figures by a YAML text"}, b.adopt),
 		route.New(route.Route{Right: route.Reports, Method: route.Get, Path: "/figures/parts", ID: "getFigure", Query: query,
 			Summary: "One figure in some days, and its parts"}, b.parts),
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/figures/rows", ID: "listFigureRows",

@@ -323,7 +323,7 @@ func (b *Handoffs) remind(ctx context.Context, tenant string, now int64) error {
 	if last, _ := b.reminded.Swap(tenant, hour); last == hour {
 		return nil
 	}
-	return b.integrations.Each(tenant, kind, func(h *domain.Record) (bool, error) {
+	return b.integrations.Each(ctx, tenant, kind, func(h *domain.Record) (bool, error) {
 		if h.State != stateSent || now < h.CreatedAt+receiptDue.Milliseconds() {
 			return true, nil
 		}

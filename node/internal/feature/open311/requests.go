@@ -177,7 +177,7 @@ func (b *Open311) eachOwn(a *asking, since int64, named []string, visit func(*do
 	if err := b.app.Records.Sync(a.Context); err != nil {
 		return err
 	}
-	return b.integrations.Each(a.tenant, records.KindEvent, func(r *domain.Record) (bool, error) {
+	return b.integrations.Each(a.Context, a.tenant, records.KindEvent, func(r *domain.Record) (bool, error) {
 		err := ifOwn(r)
 		for _, id := range records.Duplicates(r) {
 			child, failed := b.integrations.Find(id)

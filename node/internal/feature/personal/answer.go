@@ -2,6 +2,7 @@ package personal
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"maps"
 	"slices"
@@ -47,7 +48,7 @@ func (s *service) answerPage(c *route.Call, id envelope.RecordID, _ route.None) 
 	case !q.isReviewer():
 		return f, errs.ErrForbidden
 	default:
-		body, form.Draft, err = q.answered(asked)
+		body, form.Draft, err = q.answered(c.Context, asked)
 	}
 	if err != nil {
 		return f, err
@@ -82,12 +83,12 @@ func (q *request) refused(asked string) ([]printing.Block, error) {
 }
 
 // answered composes the answer from the records as they are now. It is a draft while a record is not as it was decided.
-func (q *request) answered(asked string) (out []printing.Block, draft bool, err error) {
+func (q *request) answered(ctx context.Context, asked string) (out []printing.Block, draft bool, err error) {
 	review, step, err := q.decisions(q.record)
 	if err != nil {
 		return nil, false, err
 	}
-	readers, err := q.readers(review)
+	readers, err := q.readers(ctx, review)
 	if err != nil {
 		return nil, false, err
 	}
@@ -193,7 +194,7 @@ func pairs(passages []DataPassage, d DataDecision, words []string, offices []Dat
 }
 
 // readers returns, by record and organisation, when somebody last read the records that the person is given.
-func (q *request) readers(review decided) (map[string]map[string]int64, error) {
+func (q *request) readers(ctx context.Context, review decided) (map[string]map[string]int64, error) {
 	out := map[string]map[string]int64{}
 	for _, d := range review.Items {
 		if d.Choice == chooseGrant && q.asks() == typeSee {
@@ -203,7 +204,7 @@ func (q *request) readers(review decided) (map[string]map[string]int64, error) {
 	if len(out) == 0 {
 		return out, nil
 	}
-	return out, q.app.Audit.Each(func(e audit.Entry) {
+	return out, q.app.Audit.Each(ctx, func(e audit.Entry) {
 		if offices, wanted := out[e.Object]; wanted && e.Result == "ok" && slices.Contains(reading, e.Action) {
 			office := cmp.Or(e.Organisation, q.record.Custodian)
 			offices[office] = max(offices[office], e.At)

@@ -151,6 +151,17 @@ func (b *Registers) form(c *route.Call, _ route.None) (RegisterForm, error) {
 	return formOf(def, c.Caller.Lang), nil
 }
 
+// formsVersion changes with every register, since a form names its own only in the body.
+func (b *Registers) formsVersion(*route.Call) (string, error) {
+	versions := map[string]uint32{}
+	for _, def := range b.app.Node.Policy().Kinds() {
+		if policy.IsRegister(def) {
+			versions[def.ID] = def.Version
+		}
+	}
+	return route.Fingerprint(versions), nil
+}
+
 // putForm makes a definition of the form, and puts it in force unless dry.
 func (b *Registers) putForm(c *route.Call, in FormInput) (out FormResult, err error) {
 	p := b.app.Node.Policy()

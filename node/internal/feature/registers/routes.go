@@ -74,6 +74,7 @@ func (b *Registers) routes() []route.Route {
 		}
 		return r
 	}
+	forms := &route.State{Version: b.formsVersion}
 	return []route.Route{
 		route.New(forStaff(route.Route{Path: "/registers", ID: "listRegisters",
 			Summary: "The registers that one reads, and how many entries are to be looked at again"}), b.list),
@@ -119,10 +120,10 @@ func (b *Registers) routes() []route.Route {
 			Summary: "Matters that chose an entry, newest first, as far as one reads them",
 			Query:   []route.Param{{Name: "entry", Kind: route.Text, Max: 80, Required: true}}}), b.uses),
 		route.New(route.Route{Right: route.System, Method: route.Get, Path: "/registers/form", ID: "getRegisterForm",
-			Summary: "A register as a form, to change it or to begin another one",
-			Query:   []route.Param{{Name: "register", Kind: route.Text, Max: 80, Required: true}}}, b.form),
+			State: forms, Summary: "A register as a form, to change it or to begin another one",
+			Query: []route.Param{{Name: "register", Kind: route.Text, Max: 80, Required: true}}}, b.form),
 		route.New(route.Route{Right: route.System, Method: route.Post, Path: "/registers/form", ID: "putRegisterForm", Repeat: route.Answer,
-			Summary: "Check a form, or make a register of it"}, b.putForm),
+			State: forms, Summary: "Check a form, or make a register of it"}, b.putForm),
 	}
 }
 

@@ -1,6 +1,7 @@
 package registers
 
 import (
+	"cmp"
 	"errors"
 	"strings"
 
@@ -58,7 +59,7 @@ func (b *Registers) uses(c *route.Call, _ route.None) (UseList, error) {
 	}
 	for {
 		hit, more, err := rows.Next()
-		if err != nil || !more {
+		if err = cmp.Or(err, c.Context.Err()); err != nil || !more {
 			return out, err
 		}
 		r, def, err := b.app.Records.Visible(viewer.Policy, c.Caller.Subject, hit.ID)

@@ -44,7 +44,7 @@ func (m *month) step(in RewardStep) (out route.None, err error) {
 	case m.record.State == statePaid, m.record.State == stateNone && in.Step != "draw":
 		err = errs.ErrState
 	case m.record.State != stateNone && in.Version != lookup.Version(m.record):
-		err = errs.Wrong("version", "changed", "名单刚被别人改过，请看过再办", "Somebody has just changed the list. Look at it again.")
+		err = &errs.Changed{Version: lookup.Version(m.record)}
 	case in.Step == "draw":
 		fields, err = m.draw(l, in.Tariff)
 	case in.Step == "strike":

@@ -3,6 +3,7 @@
 package sensors
 
 import (
+	"context"
 	"embed"
 	"sync"
 	"sync/atomic"
@@ -149,7 +150,7 @@ func (b *Sensors) of(tenant string) (map[string]*sensor, error) {
 		return b.listed[tenant], nil
 	}
 	all := map[string]*sensor{}
-	err := b.integrations.Each(tenant, kindSensor, func(r *domain.Record) (bool, error) {
+	err := b.integrations.Each(context.Background(), tenant, kindSensor, func(r *domain.Record) (bool, error) {
 		values, err := b.app.Records.Entry(r).Values(
 			append([]string{"title", "device", "place", "unit", "advice", "contact", "phone"}, numberPaths(r)...)...)
 		if b.states[r.ID] == nil {

@@ -63,7 +63,7 @@ func (b *Sharing) duty(c integration.Call, _ route.None) (route.File, error) {
 // mediations name nobody and no subject: calendars are copied to many places.
 func (b *Sharing) mediations(c integration.Call, _ route.None) (route.File, error) {
 	out, since, p := b.calendar(c.System, "调解"), b.integrations.Now().AddDate(0, 0, -daysAhead).UnixMilli(), b.app.Node.Policy()
-	err := b.integrations.Each(c.System.Tenant, records.KindMediation, func(r *domain.Record) (bool, error) {
+	err := b.integrations.Each(c.Context, c.System.Tenant, records.KindMediation, func(r *domain.Record) (bool, error) {
 		def, _ := p.Definition(r.Definition)
 		if at := arranged(r); at != 0 && !integration.Withheld(def, r) && !(b.integrations.Done(r) && at > b.integrations.Now().UnixMilli()) {
 			from := time.UnixMilli(at)

@@ -140,7 +140,7 @@ func (b *Sharing) export(c integration.Call, _ route.None) (route.File, error) {
 	var file bytes.Buffer
 	set, n, since := sets[at], 0, b.integrations.Now().AddDate(0, 0, -int(cmp.Or(c.Whole("days"), usualDays))).UnixMilli()
 	err = sheet.WriteCSV(&file, set.header(), func(yield func([]sheet.Cell, error) bool) {
-		err := b.integrations.Each(c.System.Tenant, set.Kind, func(r *domain.Record) (bool, error) {
+		err := b.integrations.Each(c.Context, c.System.Tenant, set.Kind, func(r *domain.Record) (bool, error) {
 			def, _ := b.app.Node.Policy().Definition(r.Definition)
 			if !policy.IsRegister(def) && r.ChangedAt < since {
 				return false, nil

@@ -33,6 +33,9 @@ const mostSystems = 200
 func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Systems {
 	b := &Systems{app: a, integrations: integrations}
 	leader := route.Right{Permission: "approve_systems", Who: []string{domain.RoleLeader}}
+	system := &route.State{Version: func(c *route.Call) (string, error) {
+		return integration.About(integrations, b.version)(c, route.None{})
+	}}
 	b.joinInbox(reg)
 	reg.Routes(
 		route.New(route.Route{Right: integration.Sees, Method: route.Get, Path: "/systems", ID: "listSystems",
@@ -40,6 +43,7 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Syst
 		route.New(route.Route{Right: route.System, Method: route.Post, Path: "/systems", ID: "createSystem", Status: http.StatusCreated,
 			Repeat: route.Harmless, Summary: "Connect a system; its key is shown this once"}, b.create),
 		route.New(route.Route{Right: route.System, Method: route.Put, Path: "/systems/:id", ID: "changeSystem", Repeat: route.Harmless,
+			State:   system,
 			Summary: "Change what it may do; what goes out otherwise wants a leader's word again"}, integration.About(b.integrations, b.change)),
 		route.New(route.Route{Right: route.System, Method: route.Post, Path: "/systems/:id/key", ID: "renewSystemKey", Repeat: route.Harmless,
 			Summary: "Give it a new key, which ends the old one"}, integration.About(b.integrations, b.renew)),
@@ -156,6 +160,10 @@ func (b *Systems) show(c *route.Call, id envelope.RecordID) (out OtherSystem, er
 	return out, err
 }
 
+func (b *Systems) version(c integration.Call, _ route.None) (string, error) {
+	return b.app.Records.VersionOf(c.System.ID)
+}
+
 func (b *Systems) create(c *route.Call, in integration.SystemSettings) (out SystemKey, err error) {
 	if err := b.app.Node.Policy().NeedKind(integration.KindSystem); err != nil {
 		return out, err
@@ -203,7 +211,7 @@ func (b *Systems) change(c integration.Call, in integration.SystemSettings) (Oth
 		return OtherSystem{}, err
 	}
 	fields["approved"] = c.System.Approved && reflect.DeepEqual(outward(in), outward(c.System.SystemSettings))
-	return b.step(c, "change", "", "system_change", fields)
+	return b.step(c, "change", c.Seen, "system_change", fields)
 }
 
 // outward is what a leader agrees to: what goes out, and where.
@@ -233,11 +241,10 @@ func (b *Systems) revoke(c integration.Call, _ route.None) (OtherSystem, error) 
 
 func (b *Systems) approve(c integration.Call, in SystemApproval) (OtherSystem, error) {
 	action := map[bool]string{true: "system_approve", false: "system_withhold"}[in.Agreed]
-	if now, err := b.show(c.Call, c.System.ID); err != nil || now.Version != in.Seen && in.Agreed {
-		return OtherSystem{}, cmp.Or(err, errs.Wrong("seen", "changed", "设置刚被改过，请看过之后再同意", "It was changed just now. Read it again."))
-	}
 	if !in.Agreed {
 		in.Seen = ""
+	} else if now, err := b.version(c, route.None{}); err != nil || now != in.Seen {
+		return OtherSystem{}, cmp.Or[error](err, &errs.Changed{Version: now})
 	}
 	return b.step(c, "change", in.Seen, action, map[string]any{"approved": in.Agreed})
 }

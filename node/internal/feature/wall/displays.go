@@ -12,6 +12,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -24,6 +25,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/passwords"
 	"github.com/fengqiao/fengqiao/node/internal/lib/screen"
@@ -162,7 +164,18 @@ func (b *Wall) publicDisplay(d display) api.Display {
 		Address:   d.Address,
 		Room:      d.Room,
 		Refused:   b.walls.refusedOf(d),
+		Version:   route.Fingerprint(d.Name, d.Layout, d.Geometry, d.Address, d.Room),
 	}
+}
+
+// displayVersion is that of the display which the path names.
+func (b *Wall) displayVersion(c *route.Call) (string, error) {
+	for _, d := range b.Displays().Items {
+		if d.ID == c.Param("id") {
+			return d.Version, nil
+		}
+	}
+	return "", errs.ErrNotFound
 }
 
 // muteOf is nil for a display that may be heard, also where the clock was
@@ -355,7 +368,6 @@ func builtin() api.WallLayouts {
 // of screen.Check.
 var layoutMistakes = map[string]domain.Text{
 	"format":        {ZH: "这个文件来自更新的版本，请先升级本机程序", EN: "The file is of a newer release. Update this box first."},
-	"version":       {ZH: "布局刚被其他人改过，请刷新后重做", EN: "Somebody has just changed the layouts. Reload and do it again."},
 	"layouts":       {ZH: "须有平时、应急、会议、参观四个布局", EN: "All four layouts are needed: normal, emergency, meeting, visitor."},
 	"layout":        {ZH: "布局重复，或不是四个之一", EN: "The layout stands twice, or is none of the four."},
 	"seconds":       {ZH: "每页停留 10–3600 秒", EN: "A page stands for 10 to 3600 seconds."},
@@ -371,7 +383,7 @@ var layoutMistakes = map[string]domain.Text{
 // refused whole.
 func (b *Wall) SetLayouts(c policy.Caller, in api.WallLayouts) (api.WallLayouts, error) {
 	err := b.furnish(c, "change_layouts", "", func(s *Screens) error {
-		if err := b.CheckLayouts(in, s.layouts().Version); err != nil {
+		if err := cmp.Or(b.CheckLayouts(in), route.Unchanged(layoutsVersion(in), layoutsVersion(s.layouts()))); err != nil {
 			return err
 		}
 		in = s.arrange(in)
@@ -379,6 +391,8 @@ func (b *Wall) SetLayouts(c policy.Caller, in api.WallLayouts) (api.WallLayouts,
 	})
 	return in, err
 }
+
+func layoutsVersion(l api.WallLayouts) string { return strconv.FormatInt(l.Version, 10) }
 
 func (s *Screens) arrange(next api.WallLayouts) api.WallLayouts {
 	before := s.layouts()
@@ -400,7 +414,7 @@ func (b *Wall) goBack(c policy.Caller, release bool) (out api.WallLayouts, err e
 	return out, err
 }
 
-func (b *Wall) CheckLayouts(in api.WallLayouts, version int64) error {
+func (b *Wall) CheckLayouts(in api.WallLayouts) error {
 	layouts := make([]screen.Layout, len(in.Layouts))
 	for i, l := range in.Layouts {
 		layouts[i] = screen.Layout{ID: l.ID, Seconds: l.Seconds}
@@ -411,8 +425,6 @@ func (b *Wall) CheckLayouts(in api.WallLayouts, version int64) error {
 	problems := screen.Check(layouts, b.app.Node.Policy().IsCasework)
 	if in.Format != screen.Format {
 		problems = []screen.Problem{{Path: "format", Code: "format"}}
-	} else if in.Version != version {
-		problems = []screen.Problem{{Path: "version", Code: "version"}}
 	}
 	wrong := &errs.InputError{}
 	for _, p := range problems {

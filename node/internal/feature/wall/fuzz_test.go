@@ -22,6 +22,6 @@ func FuzzLayouts(f *testing.F) {
 		if json.Unmarshal(data, &in) != nil {
 			return
 		}
-		fixture.WantSentence(t, b.Features.Wall.CheckLayouts(in, 0))
+		fixture.WantSentence(t, b.Features.Wall.CheckLayouts(in))
 	})
 }

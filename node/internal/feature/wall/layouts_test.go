@@ -44,7 +44,10 @@ func TestLayouts(t *testing.T) {
 	if err != nil || own.Version != 1 {
 		t.Fatalf("%+v %v", own, err)
 	}
-	refused("version", func(l *api.WallLayouts) { l.Version = 0 })
+	own.Version = 0
+	if _, err := b.Features.Wall.SetLayouts(admin, own); !errors.As(err, new(*errs.Changed)) {
+		t.Errorf("layouts that were based on an older version: %v", err)
+	}
 	b.Stop()
 	b.Start()
 	if s := b.Features.Wall.Screen("", ""); s.Layout != "normal" || s.Seconds != 45 || len(s.Pages) == 0 {

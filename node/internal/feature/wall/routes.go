@@ -19,6 +19,7 @@ var (
 )
 
 func (b *Wall) routes() []route.Route {
+	layouts := &route.State{Version: func(*route.Call) (string, error) { return layoutsVersion(b.Layouts()), nil }}
 	return []route.Route{
 		route.New(route.Route{Right: walls, Method: route.Get, Path: "/wall/snapshot", ID: "getWall",
 			Query: []route.Param{{Name: "of", Kind: route.Text, Max: 32},
@@ -40,7 +41,8 @@ func (b *Wall) routes() []route.Route {
 		route.New(route.Route{Right: route.Strangers, Method: route.Post, Path: "/wall/pairing", ID: "pairDisplay", Repeat: route.Harmless,
 			Summary: "A screen asks for the code by which an administrator makes it a display, and whether that has happened"}, b.pair),
 		route.New(route.Route{Right: route.System, Method: route.Post, Path: "/wall/layouts/back", ID: "restoreLayouts", Repeat: route.Answer,
-			Query: []route.Param{{Name: "release", Kind: route.Boolean}}, Summary: "Go back to the layouts before, or to those of the release"},
+			Query: []route.Param{{Name: "release", Kind: route.Boolean}},
+			State: layouts, Summary: "Go back to the layouts before, or to those of the release"},
 			func(c *route.Call, _ route.None) (api.WallLayouts, error) {
 				return b.goBack(c.Caller, c.Query("release") == "true")
 			}),
@@ -86,10 +88,10 @@ func (b *Wall) routes() []route.Route {
 			Status: http.StatusNoContent, Repeat: route.Answer, Summary: "Draw without a base map again"},
 			func(c *route.Call, _ route.None) (route.None, error) { return route.None{}, b.RemoveBaseMap(c.Caller) }),
 		route.New(route.Route{Right: screens, Method: route.Get, Path: "/wall/layouts", ID: "getLayouts",
-			Summary: "What walls show in each layout"},
+			State: layouts, Summary: "What walls show in each layout"},
 			func(c *route.Call, _ route.None) (api.WallLayouts, error) { return b.Layouts(), nil }),
 		route.New(route.Route{Right: route.System, Method: route.Put, Path: "/wall/layouts", ID: "setLayouts", Repeat: route.Answer,
-			Summary: "Put other layouts in force; one mistake refuses all"},
+			State: layouts, Summary: "Put other layouts in force; one mistake refuses all"},
 			func(c *route.Call, in api.WallLayouts) (api.WallLayouts, error) { return b.SetLayouts(c.Caller, in) }),
 		route.New(route.Route{Right: screens, Method: route.Get, Path: "/displays", ID: "listDisplays",
 			Summary: "Displays that may show the wall"},
@@ -98,7 +100,8 @@ func (b *Wall) routes() []route.Route {
 			Status: http.StatusCreated, Repeat: route.Answer, Summary: "Allow a display; gives its address once"},
 			func(c *route.Call, in api.DisplayInput) (api.Display, error) { return b.CreateDisplay(c.Caller, in) }),
 		route.New(route.Route{Right: route.System, Method: route.Put, Path: "/displays/:id", ID: "changeDisplay",
-			Repeat: route.Harmless, Summary: "Name a display, say what it shows and how it is built"},
+			Repeat: route.Harmless,
+			State:  &route.State{Version: b.displayVersion}, Summary: "Name a display, say what it shows and how it is built"},
 			func(c *route.Call, in api.DisplayInput) (api.Display, error) {
 				return b.ChangeDisplay(c.Caller, c.Param("id"), in)
 			}),

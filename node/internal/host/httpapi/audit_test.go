@@ -28,7 +28,7 @@ func (d doorway) traces(who string, requests func(*client)) string {
 	log, actions := assembly.Of(d.node.Box).Storage.Audit, []string{}
 	before := log.Head().Seq
 	requests(d.clients[who])
-	err := log.Each(audit.Filter{After: before, Actor: d.clients[who].user}, func(e audit.Entry) error {
+	err := log.Each(d.Context(), audit.Filter{After: before, Actor: d.clients[who].user}, func(e audit.Entry) error {
 		actions = append(actions, strings.TrimSpace(e.Action+" "+e.Details["paper"]+e.Details["guard"]))
 		return nil
 	})

@@ -218,7 +218,7 @@ func (d doorway) keys() {
 	seen := d.shown(m).Version
 	d.change(m, values{"from": []string{"192.0.2.0/24"}})
 	refused(m, 403, "key_elsewhere", "POST", "/door/calls", ring)
-	d.clients[leader].want(422, "PUT", "/systems/"+m.ID+"/approval", values{"agreed": true, "seen": seen}, nil)
+	d.clients[leader].want(409, "PUT", "/systems/"+m.ID+"/approval", values{"agreed": true, "seen": seen}, nil)
 	d.change(m, values{"from": []string{}})
 	d.approve(m)
 	d.change(m, values{"pace": 3})

@@ -93,6 +93,11 @@ func (d *documentBuilder) operation(r *Route, params []string) (map[string]any, 
 			list = append(list, header("X-CSRF-Token", map[string]any{"type": "string"}))
 		}
 	}
+	if r.versioned && r.writes() {
+		list = append(list, map[string]any{"name": "If-Match", "in": "header", "schema": map[string]any{"type": "string"},
+			"description": "The version on which the change is based: the ETag of a read, or the version of an item in a list. " +
+				"If it is out of date, nothing is saved and the answer is 409 changed_meanwhile. Without it nothing is checked."})
+	}
 	if list != nil {
 		op["parameters"] = list
 	}
@@ -107,6 +112,10 @@ func (d *documentBuilder) operation(r *Route, params []string) (map[string]any, 
 		op["requestBody"] = map[string]any{"required": true, "content": map[string]any{"application/json": map[string]any{"schema": ref}}}
 	}
 	answer := map[string]any{"description": http.StatusText(r.Status)}
+	if r.versioned {
+		answer["headers"] = map[string]any{
+			"ETag": map[string]any{"description": "The version to send as If-Match.", "schema": map[string]any{"type": "string"}}}
+	}
 	if r.Answers != "" {
 		answer["content"] = binary(r.Answers)
 	}
@@ -141,11 +150,14 @@ func describe(p Param) map[string]any {
 		if p.Enum != nil {
 			schema["enum"] = append([]string{""}, p.Enum...)
 		}
-	case p.Kind == whole:
-		schema["minimum"] = 0
-		if p.Max > 0 {
-			schema["maximum"] = p.Max
+	case p.Kind == instant:
+		schema["type"], schema["minimum"] = string(whole), 0
+		schema["description"] = fmt.Sprintf("Unix milliseconds. A value above %d is read as that.", int64(route.LargestNumber))
+		if p.Longest > 0 {
+			schema["description"] = fmt.Sprintf("Unix milliseconds, at most %d days after from, or without from after now.", days(p.Longest))
 		}
+	case p.Kind == whole:
+		schema["minimum"], schema["maximum"] = 0, p.Max
 	}
 	return map[string]any{"name": p.Name, "in": "query", "required": p.Required, "schema": schema}
 }

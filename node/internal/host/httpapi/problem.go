@@ -457,6 +457,11 @@ func (c *call) refused(r *errs.Refusal) problem {
 
 // changed tells the second officer what the first one did.
 func (c *call) changed(e *errs.Changed) problem {
+	if e.Record == nil {
+		return problem{status: http.StatusConflict, code: "changed_meanwhile", changes: &api.Changes{Version: e.Version},
+			zh: "这里刚被其他人改过，本次没有保存。请查看现在的内容，再决定是否重新提交",
+			en: "Somebody else has just changed this, so nothing was saved. Look at it as it is now, then decide whether to submit again."}
+	}
 	p := problem{status: http.StatusConflict, code: "changed_meanwhile",
 		zh: "这件事刚被其他人办理过。请查看变化，再决定是否重新提交",
 		en: "Somebody else has just worked on this. Look at the change, then decide whether to submit again."}

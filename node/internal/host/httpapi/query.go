@@ -5,9 +5,12 @@ import (
 	"net/http"
 	"slices"
 	"strconv"
+	"time"
 	"unicode/utf8"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
 // checkQuery holds the parameters in the address to what the route says of
@@ -24,7 +27,7 @@ func (c *call) checkQuery() error {
 		}
 	}
 	if wrong == nil {
-		return nil
+		return c.checkPeriod()
 	}
 	return problem{
 		status: http.StatusUnprocessableEntity,
@@ -35,6 +38,25 @@ func (c *call) checkQuery() error {
 	}
 }
 
+// checkPeriod refuses a period that is longer than the route's limit.
+func (c *call) checkPeriod() error {
+	at := slices.IndexFunc(c.route.Query, func(p Param) bool { return p.Longest > 0 })
+	if at < 0 {
+		return nil
+	}
+	longest, from, to := c.route.Query[at].Longest, c.int("from"), c.int("to")
+	if c.Query("from") == "" {
+		from, _ = c.server.box.Clock.Now()
+	}
+	if to-from <= longest.Milliseconds() && to < route.LargestNumber {
+		return nil
+	}
+	return errs.Wrong("to", "period_too_long", fmt.Sprintf("一次最多查看 %d 天，请缩短起止时间", days(longest)),
+		fmt.Sprintf("A period has at most %d days. Choose a shorter one.", days(longest)))
+}
+
+func days(d time.Duration) int { return int(d / (24 * time.Hour)) }
+
 func check(p Param, values []string) (code, zh, en string) {
 	if len(values) != 1 {
 		return "required", "条件 " + p.Name + " 应给出一次", "Give " + p.Name + " once."
@@ -42,8 +64,13 @@ func check(p Param, values []string) (code, zh, en string) {
 	v := values[0]
 	switch p.Kind {
 	case whole:
-		if n, err := strconv.ParseInt(v, 10, 64); err != nil || n < 0 || p.Max > 0 && n > int64(p.Max) {
-			return "out_of_range", "条件 " + p.Name + " 应为有效的整数", p.Name + " must be a whole number in range."
+		if n, err := strconv.ParseInt(v, 10, 64); err != nil || n < 0 || n > int64(p.Max) {
+			return "out_of_range", fmt.Sprintf("条件 %s 应为 0 到 %d 的整数", p.Name, p.Max),
+				fmt.Sprintf("%s must be a whole number from 0 to %d.", p.Name, p.Max)
+		}
+	case instant:
+		if n, err := strconv.ParseInt(v, 10, 64); err != nil || n < 0 {
+			return "out_of_range", "条件 " + p.Name + " 应为 1970 年以来的毫秒数", p.Name + " must be the milliseconds since 1970."
 		}
 	case boolean:
 		if v != "true" && v != "false" {
@@ -78,5 +105,5 @@ var unitParams = []string{"holder", "village", "unit", "place", "committee"}
 // int reads a number, 0 where it is not given.
 func (c *call) int(name string) int64 {
 	n, _ := strconv.ParseInt(c.Query(name), 10, 64) // checked by checkQuery
-	return n
+	return min(n, route.LargestNumber)
 }

@@ -97,6 +97,7 @@ type Route struct {
 	Limit      int64  // bytes of the body; 0 is a megabyte
 	offered    bool   // by an ability, to the roles of who alone
 	who        []string
+	versioned  bool // has a route.State: answers with an ETag, and a write takes If-Match
 	foreign    bool // speaks a protocol of others, and reads the request itself
 	in, out    reflect.Type
 	handler    func(*call) (any, error)
@@ -116,6 +117,7 @@ const (
 	text    = route.Text
 	whole   = route.Whole
 	boolean = route.Boolean
+	instant = route.Instant
 )
 
 const jsonLimit = 1 << 20
@@ -160,7 +162,7 @@ func raw(g *registry, r Route, h func(*call) error) {
 func offer(g *registry, o route.Route) {
 	r := Route{Method: o.Method, Path: o.Path, ID: o.ID, Summary: o.Summary, Permission: o.Permission, Status: o.Status,
 		Repeat: o.Repeat, Query: o.Query, Locked: o.Locked, Packed: o.Packed, Accepts: o.Accepts, Limit: o.Limit, Answers: o.Answers,
-		in: o.In, out: o.Out, offered: true, who: o.Who}
+		in: o.In, out: o.Out, offered: true, who: o.Who, versioned: o.State != nil}
 	if r.foreign = o.In == reflect.TypeFor[*http.Request](); r.foreign || o.Accepts != "" {
 		r.in = reflect.TypeFor[none]()
 	}
@@ -168,9 +170,13 @@ func offer(g *registry, o route.Route) {
 		r.out = reflect.TypeFor[none]()
 	}
 	r.handler = func(c *call) (any, error) {
-		out, err := o.Take(&route.Call{Context: c.ctx(), Caller: c.caller, Session: c.session, Request: c}, c.into)
+		call := &route.Call{Context: c.ctx(), Caller: c.caller, Session: c.session, Seen: c.ifMatch(), Request: c}
+		out, err := o.Take(call, c.into)
 		if err != nil {
 			return nil, err
+		}
+		if call.Version != "" {
+			c.Header("ETag", `"`+call.Version+`"`)
 		}
 		switch out := out.(type) {
 		case route.File:
@@ -183,6 +189,15 @@ func offer(g *registry, o route.Route) {
 		return out, nil
 	}
 	g.register(r)
+}
+
+// ifMatch is the version on which a request was based, or "". A gateway that compresses marks the ETag as weak.
+func (c *call) ifMatch() string {
+	tag := c.GetHeader("If-Match")
+	if tag == "*" {
+		return ""
+	}
+	return strings.Trim(strings.TrimPrefix(tag, "W/"), `"`)
 }
 
 // into reads the body as what an ability takes: a file whole or as it comes,
@@ -320,7 +335,14 @@ func (c *call) body(into any) error {
 	return nil
 }
 
-func badJSON(error) error {
+var errLargeNumber = problem{status: http.StatusBadRequest, code: "bad_json",
+	zh: fmt.Sprintf("数字或时间太大，最大为 %d", int64(route.LargestNumber)),
+	en: fmt.Sprintf("A number or a time is too large. The limit is %d.", int64(route.LargestNumber))}
+
+func badJSON(err error) error {
+	if named, ok := errors.AsType[problem](err); ok {
+		return named
+	}
 	return problem{
 		status: http.StatusBadRequest,
 		code:   "bad_json",
@@ -420,8 +442,8 @@ func colons(data []byte) (n int) {
 // cost memory.
 func plainNumber(n json.Number) error {
 	f, err := n.Float64()
-	if err != nil || len(n) > 24 || math.Abs(f) > 1<<53 {
-		return errors.New("number out of range")
+	if err != nil || len(n) > 24 || math.Abs(f) > route.LargestNumber {
+		return errLargeNumber
 	}
 	return nil
 }

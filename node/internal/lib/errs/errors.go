@@ -94,10 +94,12 @@ func (r *Refusal) Error() string {
 	return "service: " + r.Verdict.Code.String() + ": " + r.Verdict.Reason
 }
 
-// Changed says that the record moved on since the caller saw it.
+// Changed says that a record or a setting moved on since the caller saw it.
 type Changed struct {
 	Record *domain.Record
 	Since  envelope.OpID
+	// Version is the present one where Record is nil.
+	Version string
 }
 
 func (*Changed) Error() string { return "service: the record changed meanwhile" }

@@ -4,6 +4,7 @@ package integration
 
 import (
 	"cmp"
+	"context"
 	"embed"
 	"slices"
 	"sync"
@@ -103,7 +104,7 @@ func (b *Service) Systems() ([]*System, error) {
 
 func (b *Service) readSystems(p *policy.Policy) (all []*System, err error) {
 	for _, tenant := range p.SeatsOf(b.app.Node.Origin(), b.app.Node.Organisation()) {
-		err := b.Each(tenant, KindSystem, func(r *domain.Record) (bool, error) {
+		err := b.Each(context.Background(), tenant, KindSystem, func(r *domain.Record) (bool, error) {
 			s, err := b.SystemOf(r)
 			if s != nil {
 				all = append(all, s)
@@ -126,14 +127,14 @@ func (b *Service) Working(wanted func(*System) bool) ([]*System, error) {
 }
 
 // Each visits a tenant's records of a kind, what changed last first, while visit wants more.
-func (b *Service) Each(tenant, kind string, visit func(*domain.Record) (bool, error)) error {
+func (b *Service) Each(ctx context.Context, tenant, kind string, visit func(*domain.Record) (bool, error)) error {
 	if err := b.app.Records.Refresh(); err != nil {
 		return err
 	}
 	rows := b.app.Records.Merge(false, records.KeyOf("c", tenant, kind))
 	for {
 		hit, more, err := rows.Next()
-		if err != nil || !more {
+		if err = cmp.Or(err, ctx.Err()); err != nil || !more {
 			return err
 		}
 		r, err := b.app.Records.Get(hit.ID)

@@ -11,9 +11,11 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/passwords"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
@@ -68,7 +70,7 @@ func (b *People) Account(c policy.Caller, id envelope.RecordID) (api.Account, er
 			Grants:   []api.Grant{},
 		}, nil
 	}
-	acc, _, err := b.visibleAccount(c, id)
+	acc, r, err := b.visibleAccount(c, id)
 	if err != nil {
 		return api.Account{}, err
 	}
@@ -94,7 +96,18 @@ func (b *People) Account(c policy.Caller, id envelope.RecordID) (api.Account, er
 		Grants:   b.viewer(c).Grants(acc.Grants),
 
 		SecondFactor: f.Secret != "",
+		Version:      lookup.Version(r),
 	}, nil
+}
+
+// accountVersion is that of the account which the path names.
+func (b *People) accountVersion(c *route.Call) (string, error) {
+	id, err := c.Record()
+	if err != nil {
+		return "", err
+	}
+	a, err := b.Account(c.Caller, id)
+	return a.Version, err
 }
 
 // CreateAccount makes an account and gives its first password when none
@@ -169,7 +182,13 @@ func (b *People) accountInput(tenant string, a policy.NewAccount, mustChange boo
 
 // SetGrants replaces an account's roles.
 func (b *People) SetGrants(ctx context.Context, c policy.Caller, id envelope.RecordID, grants []domain.Grant) (*domain.Record, error) {
-	r, err := b.Step(ctx, c.One(), id, "grant", "", matter.Input{Fields: map[string]any{"grants": policy.GrantTexts(grants)}})
+	return b.replaceGrants(ctx, c, id, "", grants)
+}
+
+func (b *People) replaceGrants(
+	ctx context.Context, c policy.Caller, id envelope.RecordID, seen string, grants []domain.Grant,
+) (*domain.Record, error) {
+	r, err := b.Step(ctx, c.One(), id, "grant", seen, matter.Input{Fields: map[string]any{"grants": policy.GrantTexts(grants)}})
 	if err != nil {
 		return nil, err
 	}
@@ -270,13 +289,16 @@ func (b *People) endSessions(c policy.Caller, id envelope.RecordID) error {
 
 // visibleAccount finds an account that the caller manages.
 func (b *People) visibleAccount(c policy.Caller, id envelope.RecordID) (*policy.Account, *domain.Record, error) {
-	p := b.Policy.Load()
+	r, def, err := b.Visible(b.Policy.Load(), c.Subject, id)
+	if err != nil {
+		return nil, nil, err
+	}
+	p := b.Policy.Load() // after the record, whose version must not be newer than the roles
 	acc, ok := p.Accounts[id]
 	if !ok {
 		return nil, nil, errs.ErrNotFound
 	}
-	r, def, err := b.Visible(p, c.Subject, id)
-	if err == nil && !policy.IsMachine(c.Subject) && domain.SightOf(p, c.Subject, def, r) < domain.SightTeam {
+	if !policy.IsMachine(c.Subject) && domain.SightOf(p, c.Subject, def, r) < domain.SightTeam {
 		err = errs.ErrForbidden
 	}
 	return acc, r, err

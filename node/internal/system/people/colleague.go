@@ -44,7 +44,9 @@ func (b *People) colleagueRoutes() []route.Route {
 		route.New(route.Route{Right: managers, Method: route.Post, Path: "/accounts/username", ID: "proposeUsername",
 			Repeat: route.Harmless, Summary: "Propose a free user name from the pinyin of a name"}, b.proposeUsername),
 		route.New(route.Route{Right: managers, Method: route.Post, Path: "/accounts/:id/details", ID: "amendAccount",
-			Repeat: route.Answer, Summary: "Change the name or the mobile number of an account"}, route.About(b.amend)),
+			Repeat:  route.Answer,
+			State:   &route.State{Version: b.accountVersion},
+			Summary: "Change the name or the mobile number of an account"}, route.About(b.amend)),
 		route.New(route.Route{Right: managers, Method: route.Get, Path: "/accounts/address", ID: "getSlipAddress",
 			Query:   []route.Param{{Name: "origin", Kind: route.Text, Max: 200}},
 			Summary: "The addresses and the QR code for a sign-in slip, given the origin under which people reach the box"}, slipAddress),
@@ -78,7 +80,7 @@ func (b *People) amend(c *route.Call, id envelope.RecordID, in ColleagueDetails)
 	if len(fields) == 0 {
 		return old, nil
 	}
-	if _, err := b.Step(c.Context, c.Caller.One(), id, "amend", "", matter.Input{Fields: fields}); err != nil {
+	if _, err := b.Step(c.Context, c.Caller.One(), id, "amend", c.Seen, matter.Input{Fields: fields}); err != nil {
 		return api.Account{}, err
 	}
 	b.Names.Delete(id) // The answer must not wait for the store's commit.

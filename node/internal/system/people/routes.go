@@ -30,9 +30,9 @@ func (b *People) routes() []route.Route {
 				return a, err
 			}),
 		route.New(route.Route{Right: managers, Method: route.Post, Path: "/accounts/:id/grants", ID: "setGrants",
-			Repeat: route.Answer, Summary: "Replace an account's roles"},
+			Repeat: route.Answer, State: &route.State{Version: b.accountVersion}, Summary: "Replace an account's roles"},
 			route.About(func(c *route.Call, id envelope.RecordID, in api.GrantsInput) (api.Account, error) {
-				if _, err := b.SetGrants(c.Context, c.Caller, id, grants(in.Grants)); err != nil {
+				if _, err := b.replaceGrants(c.Context, c.Caller, id, c.Seen, grants(in.Grants)); err != nil {
 					return api.Account{}, err
 				}
 				return b.Account(c.Caller, id)

@@ -41,14 +41,17 @@ func (r SignInRules) asksFactorOf(acc *policy.Account) bool {
 }
 
 func (b *People) ruleRoutes() []route.Route {
+	rules := &route.State{Version: func(c *route.Call) (string, error) {
+		return b.VersionOf(rulesID(b.Policy.Load().TenantOfCaller(c.Caller)))
+	}}
 	return []route.Route{
 		route.New(route.Route{Right: managers, Method: route.Get, Path: "/sign-in/rules", ID: "getSignInRules",
-			Summary: "Which roles need a second factor, and how long a password lasts"},
+			State: rules, Summary: "Which roles need a second factor, and how long a password lasts"},
 			func(c *route.Call, _ route.None) (SignInRules, error) {
 				return b.rulesOf(b.Policy.Load().TenantOfCaller(c.Caller))
 			}),
 		route.New(route.Route{Right: managers, Method: route.Put, Path: "/sign-in/rules", ID: "putSignInRules", Repeat: route.Harmless,
-			Summary: "Set them; they hold from each person's next sign-in"}, b.putRules),
+			State: rules, Summary: "Set them; they hold from each person's next sign-in"}, b.putRules),
 	}
 }
 

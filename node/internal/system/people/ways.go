@@ -64,11 +64,12 @@ type SignInWays struct {
 
 func (b *People) wayRoutes() []route.Route {
 	security := route.Right{Permission: "accounts", Who: []string{domain.RoleSecurityAdmin}}
+	ways := &route.State{Version: func(*route.Call) (string, error) { return b.VersionOf(b.waysID()) }}
 	return []route.Route{
 		route.New(route.Route{Right: security, Method: route.Get, Path: "/sign-in", ID: "getSignInWays",
-			Summary: "The OpenID provider and the directory by which people may sign in"}, b.showWays),
+			State: ways, Summary: "The OpenID provider and the directory by which people may sign in"}, b.showWays),
 		route.New(route.Route{Right: security, Method: route.Put, Path: "/sign-in", ID: "putSignInWays", Repeat: route.Harmless,
-			Summary: "Set them; both are tried first"}, b.putWays),
+			State: ways, Summary: "Set them; both are tried first"}, b.putWays),
 		route.New(route.Route{Right: security, Method: route.Post, Path: "/sign-in/trial", ID: "trySignIn", Repeat: route.Harmless,
 			Summary: "Try a person against a directory, without saving or signing in"}, b.tryDirectory),
 	}

@@ -48,7 +48,7 @@ var boxParam = route.Param{Name: "box", Kind: route.Text, Max: 100}
 
 func (b *Upkeep) auditRoutes() []route.Route {
 	filters := []route.Param{{Name: "actor", Kind: route.Text, Max: 64}, {Name: "action", Kind: route.Text, Max: 64},
-		{Name: "object", Kind: route.Text, Max: 64}, {Name: "from", Kind: route.Whole}, {Name: "to", Kind: route.Whole},
+		{Name: "object", Kind: route.Text, Max: 64}, {Name: "from", Kind: route.Instant}, {Name: "to", Kind: route.Instant},
 		{Name: "cursor", Kind: route.Text, Max: 40}}
 	asked := func(c *route.Call) AuditQuery {
 		return AuditQuery{Actor: c.Query("actor"), Action: c.Query("action"), Object: c.Query("object"),

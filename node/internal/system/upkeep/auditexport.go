@@ -79,11 +79,8 @@ func (b *Upkeep) exportAudit(c *route.Call, in AuditExport) (route.File, error) 
 }
 
 func addEntries(ctx context.Context, v *view.Viewer, log *audit.Log, f audit.Filter, rows *auditRows) error {
-	return log.Each(f, func(e audit.Entry) error {
+	return log.Each(ctx, f, func(e audit.Entry) error {
 		item, err := describeEntry(v, e)
-		if err == nil {
-			err = ctx.Err()
-		}
 		if err != nil {
 			return err
 		}

@@ -74,11 +74,12 @@ func (b *Upkeep) joinSyslog() {
 	})
 	b.Added.Health = append(b.Added.Health, b.syslogLine)
 	b.Added.Jobs.Add(jobs.Job{Name: "audit.send", Every: sendAuditEvery, Wake: b.syslog.wake, Run: b.sendSyslog})
+	setting := &route.State{Version: func(*route.Call) (string, error) { return route.Fingerprint(b.ID.Extra(keySyslog)), nil }}
 	b.Routes = append(b.Routes,
 		route.New(route.Route{Right: auditors, Method: route.Get, Path: "/audit/syslog", ID: "getSyslog",
-			Summary: "The syslog server that gets the audit, and how far it has it"}, b.showSyslog),
+			State: setting, Summary: "The syslog server that gets the audit, and how far it has it"}, b.showSyslog),
 		route.New(route.Route{Right: auditors, Method: route.Put, Path: "/audit/syslog", ID: "putSyslog", Repeat: route.Harmless,
-			Summary: "Set the syslog server (RFC 5424 over TLS), or end the sending"}, b.putSyslog))
+			State: setting, Summary: "Set the syslog server (RFC 5424 over TLS), or end the sending"}, b.putSyslog))
 	b.Routes = append(b.Routes, b.syslog.county.Routes()...)
 }
 

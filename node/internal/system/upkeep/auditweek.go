@@ -2,6 +2,7 @@ package upkeep
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"strconv"
@@ -150,13 +151,13 @@ func (w *weeklyThings) unusual(rule unusualRule) bool {
 	return n >= rule.least && !(rule.compared && slices.ContainsFunc(w[1:], asUsual))
 }
 
-func unusualLines(v *view.Viewer, log *audit.Log, monday time.Time) ([]UnusualLine, error) {
+func unusualLines(ctx context.Context, v *view.Viewer, log *audit.Log, monday time.Time) ([]UnusualLine, error) {
 	counted := make([]map[doer]*weeklyThings, len(unusualRules))
 	for i := range counted {
 		counted[i] = map[doer]*weeklyThings{}
 	}
 	end := monday.Add(week).UnixMilli()
-	err := log.Each(audit.Filter{From: monday.Add(-usualWeeks * week).UnixMilli(), To: end}, func(e audit.Entry) error {
+	err := log.Each(ctx, audit.Filter{From: monday.Add(-usualWeeks * week).UnixMilli(), To: end}, func(e audit.Entry) error {
 		ago, who := (end-1-e.At)/week.Milliseconds(), doerOf(e)
 		for i, rule := range unusualRules {
 			thing := rule.thing(e)
@@ -210,10 +211,10 @@ func mondayOf(v *view.Viewer, day string) (time.Time, error) {
 }
 
 func (b *Upkeep) showWeek(c *route.Call, _ route.None) (AuditWeek, error) {
-	return b.auditWeek(b.Viewer(c.Caller), c.Query("box"), c.Query("day"))
+	return b.auditWeek(c.Context, b.Viewer(c.Caller), c.Query("box"), c.Query("day"))
 }
 
-func (b *Upkeep) auditWeek(v *view.Viewer, box, day string) (out AuditWeek, err error) {
+func (b *Upkeep) auditWeek(ctx context.Context, v *view.Viewer, box, day string) (out AuditWeek, err error) {
 	monday, err := mondayOf(v, day)
 	if err != nil {
 		return out, err
@@ -224,11 +225,11 @@ func (b *Upkeep) auditWeek(v *view.Viewer, box, day string) (out AuditWeek, err 
 	}
 	end := monday.Add(week).UnixMilli()
 	out = AuditWeek{First: monday.Format(time.DateOnly), Last: monday.AddDate(0, 0, 6).Format(time.DateOnly), Over: v.Now >= end}
-	if out.Lines, err = unusualLines(v, log, monday); err != nil {
+	if out.Lines, err = unusualLines(ctx, v, log, monday); err != nil {
 		return out, err
 	}
 	reviews := audit.Filter{Action: "audit_reviewed", Object: b.reviewedAs(box), From: end}
-	err = b.Storage.Audit.Each(reviews, func(e audit.Entry) error {
+	err = b.Storage.Audit.Each(ctx, reviews, func(e audit.Entry) error {
 		if who, when := actorName(v, e.Actor), records.ClockTime(e.At); e.Details["week"] == out.First {
 			out.Reviewed = v.Say(fmt.Sprintf("%s 于 %s 已阅", who, when), fmt.Sprintf("Reviewed by %s on %s", who, when))
 		}
@@ -245,7 +246,7 @@ func (b *Upkeep) reviewedAs(box string) string {
 
 func (b *Upkeep) reviewWeek(c *route.Call, in WeekReview) (AuditWeek, error) {
 	v := b.Viewer(c.Caller)
-	shown, err := b.auditWeek(v, in.Box, in.Day)
+	shown, err := b.auditWeek(c.Context, v, in.Box, in.Day)
 	if err != nil {
 		return shown, err
 	}
@@ -257,5 +258,5 @@ func (b *Upkeep) reviewWeek(c *route.Call, in WeekReview) (AuditWeek, error) {
 	if err != nil {
 		return shown, err
 	}
-	return b.auditWeek(v, in.Box, in.Day)
+	return b.auditWeek(c.Context, v, in.Box, in.Day)
 }

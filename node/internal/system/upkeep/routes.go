@@ -12,12 +12,16 @@ import (
 var auditors = route.Right{Permission: "audit", Who: []string{domain.RoleAuditAdmin}}
 
 func (b *Upkeep) routes() []route.Route {
+	b.ClockSetting.Version = func(c *route.Call) (string, error) {
+		now := b.ClockState(c.Caller.Lang)
+		return route.Fingerprint(now.Source, now.Server), nil
+	}
 	return []route.Route{
 		route.New(route.Route{Right: route.System, Method: route.Get, Path: "/clock", ID: "getClock",
-			Summary: "The time source and how the clock stands to it"},
+			State: &b.ClockSetting, Summary: "The time source and how the clock stands to it"},
 			func(c *route.Call, _ route.None) (api.ClockState, error) { return b.ClockState(c.Caller.Lang), nil }),
 		route.New(route.Route{Right: route.System, Method: route.Put, Path: "/clock", ID: "setClock", Repeat: route.Harmless,
-			Summary: "Choose the time source, or say that a person compared the clock"},
+			State: &b.ClockSetting, Summary: "Choose the time source, or say that a person compared the clock"},
 			func(c *route.Call, in api.ClockInput) (api.ClockState, error) {
 				return b.SetClock(c.Context, c.Caller, in)
 			}),

@@ -19,6 +19,8 @@ type Upkeep struct {
 	*view.Views
 
 	Night Nightly
+	// ClockSetting is the choice of the time source.
+	ClockSetting route.State
 
 	certificate Certificates
 	lineEnds    atomic.Pointer[func() time.Time]
