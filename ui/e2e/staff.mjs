@@ -82,6 +82,27 @@ export default async function ({ url, context, signIn, test }) {
     await phone.context().close()
   })
 
+  await test('a form that was open meanwhile gives back no role, and keeps what was typed', async () => {
+    const other = await signIn(await office(), 'secadmin', '/app/admin/accounts')
+    const open = (p) => p.locator('table.data tr', { hasText: 'duty2' }).getByRole('button', { name: '修改' }).click()
+    await open(security)
+    await open(other)
+    await choose(other, 'colleague-role-0', '信访')
+    await other.keyboard.press('Control+Enter')
+    await other.getByRole('dialog').waitFor({ state: 'detached' })
+    await other.context().close()
+
+    await security.getByRole('button', { name: '兼任其他角色' }).click()
+    await choose(security, 'colleague-role-1', '领导')
+    await security.keyboard.press('Control+Enter')
+    await security.getByText('这里刚被其他人改过').waitFor()
+    await accessible(security)
+    await security.keyboard.press('Control+Enter')
+    await row('duty2').getByText('领导').waitFor()
+    const roles = await row('duty2').innerText()
+    assert(roles.includes('信访') && !roles.includes('值班员'), roles)
+  })
+
   await test('a namesake gets another user name, and a wrong form says what is wrong', async () => {
     await security.getByRole('button', { name: '添加同事' }).click()
     await security.fill('#colleague-name', '单小明')

@@ -126,6 +126,8 @@ export interface Options<Body = unknown> {
   bearer?: string
   /** anonymous requests are never held back for a sign-in. */
   anonymous?: boolean
+  /** version is the one on which a write is based. The answer's version takes its place. See basis.ts. */
+  version?: { value: string }
   signal?: AbortSignal
 }
 
@@ -145,10 +147,11 @@ async function call<P extends keyof paths, M extends Method>(method: M, path: P,
   const headers: Record<string, string> = method === 'get' ? {} : { 'Idempotency-Key': key }
   if (o.anonymous) headers['X-Anonymous'] = '1'
   if (o.bearer) headers.Authorization = `Bearer ${o.bearer}`
+  if (o.version?.value && method !== 'get') headers['If-Match'] = `"${o.version.value}"`
   if (o.file) headers['Content-Type'] = o.file.type
   const end = beginWork(`${method} ${path}`)
   try {
-    const { data } = await client.request(method, path as never, {
+    const { data, response } = await client.request(method, path as never, {
       params: { path: o.path, query: o.query },
       body: o.file?.data ?? o.body,
       bodySerializer: o.file ? (x: unknown) => x : undefined,
@@ -156,6 +159,7 @@ async function call<P extends keyof paths, M extends Method>(method: M, path: P,
       signal: o.signal,
     } as never)
     doubtful.delete(said)
+    if (o.version) o.version.value = response.headers.get('ETag')?.replace(/^W\/|"/g, '') ?? o.version.value
     return data as Answer<P, M>
   } catch (e) {
     if (answered(e)) doubtful.delete(said)

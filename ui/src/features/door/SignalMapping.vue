@@ -8,15 +8,19 @@ import { shortTime } from '../../shared/format'
 import { useResource, useTask } from '../../shared/resource'
 import LinesField from './LinesField.vue'
 import type { System } from './presets'
+import { useSystemSave } from './stored'
 import { t } from './words'
 
 const props = defineProps<{ system: System; tick: number }>()
 const emit = defineEmits<{ close: []; saved: [] }>()
 const path = { id: props.system.id }
-const stored = props.system.settings
-const paths = ref(stored.signal_paths ?? [])
-const alarmWords = ref(stored.alarm_words ?? [])
-const normalWords = ref(stored.normal_words ?? [])
+const settings = ref({ ...props.system.settings })
+const change = useSystemSave(props.system, settings)
+const list = (key: 'signal_paths' | 'alarm_words' | 'normal_words') =>
+  computed({ get: () => settings.value[key] ?? [], set: (to) => { settings.value[key] = to } })
+const paths = list('signal_paths')
+const alarmWords = list('alarm_words')
+const normalWords = list('normal_words')
 const mapping = () => ({ signal_paths: paths.value, alarm_words: alarmWords.value, normal_words: normalWords.value })
 // A busy platform keeps sending, so the rows and their preview stay those of one message until the person asks for another.
 let wanted: string | undefined
@@ -55,7 +59,7 @@ function choose(column: Column, field = '') {
 const errors = ref<Record<string, string>>({})
 const { busy, problem, run } = useTask()
 const save = () => run(async () => {
-  await api.put('/systems/{id}', { path, body: { ...props.system.settings, ...mapping() } }).catch((e: unknown) => {
+  await change().catch((e: unknown) => {
     errors.value = fieldErrors(e)
     throw e
   })

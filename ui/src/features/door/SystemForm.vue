@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // What a system may do. Only what belongs to the ticked uses is asked for.
 import { computed, ref } from 'vue'
-import { fieldErrors } from '../../shared/api'
+import { api, fieldErrors } from '../../shared/api'
 import { say } from '../../shared/i18n'
 import { useTask } from '../../shared/resource'
 import type { components } from '../../shared/schema'
@@ -9,6 +9,7 @@ import { useReference } from '../../shared/stores/reference'
 import LinesField from './LinesField.vue'
 import OutColumns from './OutColumns.vue'
 import { outgoing, sources, uses, type Settings } from './presets'
+import { useSystemSave } from './stored'
 import BrokerFields from './BrokerFields.vue'
 import TextField from '../../forms/TextField.vue'
 import { t } from './words'
@@ -19,9 +20,10 @@ const props = defineProps<{
   settings: Settings
   list: Schemas['SystemList']
   sets: Schemas['DataSet'][]
-  save: (settings: Settings) => Promise<void>
+  /** system is missing for a new one. */
+  system?: Schemas['OtherSystem']
 }>()
-const emit = defineEmits<{ close: [] }>()
+const emit = defineEmits<{ close: []; saved: [key?: Schemas['SystemKey']] }>()
 const s = ref<Settings>({ kinds: [], sets: [], sends: '', ...JSON.parse(JSON.stringify(props.settings)) })
 const errors = ref<Record<string, string>>({})
 const { busy, problem, run } = useTask()
@@ -29,7 +31,13 @@ const reference = useReference()
 const kinds = computed(() => reference.catalogue?.kinds.filter((k) => ['event', 'mediation', 'petition'].includes(k.family)) ?? [])
 const may = (use: string) => s.value.may.includes(use)
 
-const submit = () => run(() => props.save(s.value).catch((e: unknown) => {
+const change = props.system && useSystemSave(props.system, s)
+async function save() {
+  if (!change) return emit('saved', await api.post('/systems', { body: s.value }))
+  await change()
+  emit('saved')
+}
+const submit = () => run(() => save().catch((e: unknown) => {
   errors.value = fieldErrors(e)
   throw e
 }))

@@ -24,14 +24,12 @@ const { data, problem, trace, load } = useResource(() => Promise.all([api.get('/
 const list = computed(() => data.value?.[0])
 const sets = computed(() => data.value?.[1].items ?? [])
 const systems = computed(() => [...list.value?.items ?? []].sort((a, b) => Number(a.state === 'revoked') - Number(b.state === 'revoked')))
-const editing = ref<{ id?: string; settings: Settings }>()
+const editing = ref<{ system?: components['schemas']['OtherSystem']; settings: Settings }>()
 const given = ref<components['schemas']['SystemKey']>()
 const signs = computed(() => !!systems.value.find((s) => s.id === given.value?.id)?.settings.address)
 
-async function save(body: Settings) {
-  const id = editing.value?.id
-  if (id) await api.put('/systems/{id}', { path: { id }, body })
-  else given.value = await api.post('/systems', { body })
+function saved(key?: components['schemas']['SystemKey']) {
+  given.value = key ?? given.value
   editing.value = undefined
   tick.value++
 }
@@ -45,7 +43,7 @@ function show(key: components['schemas']['SystemKey']) {
   <PageHead :hint="t('hint')" />
   <div v-if="!list" class="card"><LoadState :problem="problem" :trace="trace" @retry="load" /></div>
   <EmptyState v-else-if="!list.ready" class="card" :text="t('later')" />
-  <SystemForm v-else-if="editing" :settings="editing.settings" :list="list" :sets="sets" :save="save" @close="editing = undefined" />
+  <SystemForm v-else-if="editing" v-bind="editing" :list="list" :sets="sets" @saved="saved" @close="editing = undefined" />
   <div v-else class="pile">
     <KeyCard v-if="given" :given="given" :signs="signs" @close="given = undefined" />
     <p v-else-if="session.has('system_admin')" class="card chips">
@@ -56,7 +54,7 @@ function show(key: components['schemas']['SystemKey']) {
     <EmptyState v-if="!systems.length" class="card" :text="t('none')" />
     <SystemCard
       v-for="s in systems" :key="s.id" :system="s" :sets="sets" :tick="tick"
-      @changed="tick++" @edit="editing = { id: s.id, settings: s.settings }" @key="show"
+      @changed="tick++" @edit="editing = { system: s, settings: s.settings }" @key="show"
     />
     <section class="card pile">
       <h2>{{ t('catalogue') }}</h2>

@@ -11,14 +11,17 @@ import type { components } from '../../shared/schema'
 import { ticketFiles } from './exchange'
 import { choose, linesOf, settled, stored, withMeaning } from './mapping'
 import type { System } from './presets'
+import { useSystemSave } from './stored'
 import { t } from './words'
 
 const props = defineProps<{ system: System; tick: number }>()
 const emit = defineEmits<{ close: []; saved: [] }>()
 const path = { id: props.system.id }
 const from = ref<'upload' | 'latest'>('latest')
-const columns = ref(linesOf(props.system.settings))
-const words = ref(props.system.settings.words_in ?? [])
+const settings = ref({ ...props.system.settings })
+const saveSettings = useSystemSave(props.system, settings)
+const columns = computed({ get: () => linesOf(settings.value), set: (to) => Object.assign(settings.value, stored(to)) })
+const words = computed({ get: () => settings.value.words_in ?? [], set: (to) => { settings.value.words_in = to } })
 const read = ref<components['schemas']['TicketMapping']>()
 const { busy, problem, run } = useTask()
 
@@ -47,8 +50,10 @@ const acceptAll = () => change(() => {
   columns.value = proposed.value.reduce((lines, c) => withMeaning(lines, c.header, c.proposed!), columns.value)
 })
 const save = () => run(async () => {
-  const body = { ...props.system.settings, ...stored(settled(columns.value, read.value!.columns)), words_in: words.value }
-  await api.put('/systems/{id}', { path, body })
+  await saveSettings(() => ({ ...settings.value, ...stored(settled(columns.value, read.value!.columns)) })).catch(async (e: unknown) => {
+    await preview() // It may show somebody else's changes now.
+    throw e
+  })
   emit('saved')
   emit('close')
 })

@@ -3,26 +3,29 @@
 import { ref } from 'vue'
 import PageHead from '../../kit/PageHead.vue'
 import { api } from '../../shared/api'
+import { useBasis } from '../../shared/basis'
 import LoadState from '../../kit/LoadState.vue'
 import { useResource, useTask } from '../../shared/resource'
 import { example, t } from './words'
 
 // Administrators have no drafts at the box; the text is public, so the tab may keep it.
-const draft = 'figures'
+const draft = 'own-figures'
 const text = ref('')
+const basis = useBasis(text, async (version) => (await api.get('/figures', { version })).own)
 const { data, problem, load } = useResource(async () => {
-  const all = await api.get('/figures')
-  text.value = sessionStorage.getItem(draft) ?? all.own
-  return all
+  const kept = sessionStorage.getItem(draft)
+  if (kept) [text.value, basis.base.value, basis.version.value] = JSON.parse(kept)
+  else await basis.load()
+  return api.get('/figures')
 })
 const adopted = ref(false)
 function typed() {
   adopted.value = false
-  sessionStorage.setItem(draft, text.value)
+  sessionStorage.setItem(draft, JSON.stringify([text.value, basis.base.value, basis.version.value]))
 }
 const { busy, problem: refused, run } = useTask()
 const adopt = () => run(async () => {
-  data.value = await api.post('/figures', { body: { text: text.value } })
+  data.value = await basis.save((version) => api.post('/figures', { body: { text: text.value }, version }))
   adopted.value = true
   sessionStorage.removeItem(draft)
 })

@@ -5,6 +5,7 @@ import ChoiceSelect from '../../forms/ChoiceSelect.vue'
 import { useSubmitKey } from '../../forms/submitkey'
 import ModalDialog from '../../kit/ModalDialog.vue'
 import { api, fieldErrors, newKey, sentence } from '../../shared/api'
+import { same, useBasis } from '../../shared/basis'
 import { useTask } from '../../shared/resource'
 import { optionText, useReference } from '../../shared/stores/reference'
 import { useSession } from '../../shared/stores/session'
@@ -18,10 +19,9 @@ const reference = useReference()
 const session = useSession().session!
 const home = session.grants[0]?.organisation ?? session.box.organisation
 const own = props.account?.id === session.user.id
-const before = props.account?.grants.map((g) => ({ role: g.role, organisation: g.organisation }))
 const name = ref(props.account?.name ?? '')
 const phone = ref(props.account?.phone ?? '')
-const grants = reactive<GrantDraft[]>(before?.map((g) => ({ ...g })) ?? [{}])
+const grants = reactive<GrantDraft[]>(props.account?.grants.map(({ role, organisation }) => ({ role, organisation })) ?? [{}])
 const errors = ref<Record<string, string>>({})
 const { busy, problem, run } = useTask()
 const key = newKey()
@@ -33,6 +33,21 @@ const roles = computed(() => {
 // These roles work for the whole township. The others get no default, because the township would give them too much.
 const townshipRoles = ['duty_officer', 'leader', 'petition_officer', 'county_officer', 'system_admin', 'security_admin', 'audit_admin']
 const unitOf = (g: GrantDraft) => g.organisation || (townshipRoles.includes(g.role ?? '') ? home : undefined)
+
+// Each role is one word here, so that those which two people added or removed are merged one by one.
+const wordOf = (g: GrantDraft) => `${g.role}@${unitOf(g)}`
+const values = computed({
+  get: () => ({ name: name.value, phone: phone.value, grants: grants.map(wordOf) }),
+  set(to) {
+    name.value = to.name
+    phone.value = to.phone
+    grants.splice(0, grants.length, ...to.grants.map((word) => ({ role: word.split('@')[0], organisation: word.split('@')[1] })))
+  },
+})
+const basis = useBasis(values, async () => {
+  const stored = (await api.get('/accounts')).items.find((a) => a.id === props.account?.id) ?? props.account!
+  return { name: stored.name, phone: stored.phone ?? '', grants: stored.grants.map(wordOf) }
+}, props.account?.version)
 
 // The user name follows the name until somebody types one.
 const username = ref('')
@@ -64,12 +79,14 @@ async function send(): Promise<Account> {
     return api.post('/accounts', { body, key })
   }
   const path = { id: props.account.id }
-  const changed = (now: string, old = '') => (now === old ? undefined : now)
-  const body = { name: changed(name.value, props.account.name), phone: changed(phone.value, props.account.phone) }
-  const amended = await api.post('/accounts/{id}/details', { path, body })
-  // New roles sign the colleague out, so they are sent only if they changed.
-  if (JSON.stringify(wanted) === JSON.stringify(before)) return amended
-  return api.post('/accounts/{id}/grants', { path, body: { grants: wanted }, key })
+  return basis.save(async (version) => {
+    const changed = (field: 'name' | 'phone') => (values.value[field] === basis.base.value[field] ? undefined : values.value[field])
+    const body = { name: changed('name'), phone: changed('phone') }
+    const amended = await api.post('/accounts/{id}/details', { path, body, version })
+    // New roles sign the colleague out, so they are sent only if they changed.
+    if (same(values.value.grants, basis.base.value.grants)) return amended
+    return api.post('/accounts/{id}/grants', { path, body: { grants: wanted }, key, version })
+  })
 }
 const save = () => run(async () => {
   await proposing

@@ -1,9 +1,10 @@
 <script setup lang="ts">
 // A register of the township's own: begun as a copy of one that exists, and
 // described in a form. The box writes the definition.
-import { computed, reactive, ref } from 'vue'
+import { computed, ref, type Ref } from 'vue'
 import PageHead from '../../kit/PageHead.vue'
 import { api, fieldErrors } from '../../shared/api'
+import { useBasis } from '../../shared/basis'
 import { say } from '../../shared/i18n'
 import { useTask } from '../../shared/resource'
 import type { components } from '../../shared/schema'
@@ -31,11 +32,14 @@ const desk = ['duty_officer', 'leader'] // see to every register
 const office = (role: string) => !role.endsWith('_admin') && role !== 'county_officer'
 const roles = computed(() => reference.table('role').filter((r) => office(r.code)))
 
+let register = ''
+const basis = useBasis(form, (version) => api.get('/registers/form', { query: { register }, version }))
+
 /** begin opens a register: to change it, or as the beginning of another one. */
 const begin = (id: string, copy: boolean) => run(async () => {
-  const f = await api.get('/registers/form', { query: { register: id } })
-  if (copy) Object.assign(f, { id: undefined, title: '', beside: f.beside || id })
-  form.value = reactive(f)
+  register = id
+  const f = await basis.load()
+  if (copy && f) form.value = { ...f, id: undefined, title: '', beside: f.beside || id }
   text.value = done.value = ''
   errors.value = {}
 })
@@ -43,7 +47,10 @@ const put = (dry: boolean) => run(async () => {
   if (!form.value) return
   errors.value = {}
   try {
-    const made = await api.post('/registers/form', { body: { form: form.value, dry } })
+    const body = { form: form.value, dry }
+    const send = (version?: Ref<string>) => api.post('/registers/form', { body, version })
+    const replaces = form.value.id && !dry
+    const made = await (replaces ? basis.save(send) : send())
     text.value = dry ? made.yaml : ''
     if (!made.adopted) return
     await reference.loadCatalogue()
@@ -57,8 +64,9 @@ const put = (dry: boolean) => run(async () => {
 const retired = (k: Kind) => !k.steps.some((s) => s.effect === 'create' && s.roles.some((r) => r !== 'box'))
 /** retire ends a register, or brings it back: its entries stay as they are. */
 const retire = (k: Kind, ends: boolean) => run(async () => {
-  const f = await api.get('/registers/form', { query: { register: k.id } })
-  await api.post('/registers/form', { body: { form: { ...f, retired: ends }, dry: false } })
+  const version = ref('')
+  const f = await api.get('/registers/form', { query: { register: k.id }, version })
+  await api.post('/registers/form', { body: { form: { ...f, retired: ends }, dry: false }, version })
   await reference.loadCatalogue()
 })
 function move(i: number, by: number) {

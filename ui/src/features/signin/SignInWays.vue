@@ -4,6 +4,7 @@ import { ref, watch } from 'vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
 import { api, fieldErrors, type Answer } from '../../shared/api'
+import { useBasis } from '../../shared/basis'
 import CountySetting from '../../shared/admin/CountySetting.vue'
 import { useResource, useTask } from '../../shared/resource'
 import TextField from '../../forms/TextField.vue'
@@ -12,7 +13,8 @@ import SignInRules from './SignInRules.vue'
 import { t } from './words'
 
 const ways = ref<Answer<'/sign-in', 'get'>>({})
-const { data: read, problem: unread, trace, load } = useResource(async () => (ways.value = await api.get('/sign-in')))
+const basis = useBasis(ways, (version) => api.get('/sign-in', { version }))
+const { data: read, problem: unread, trace, load } = useResource(basis.load)
 const { busy, problem, run } = useTask()
 const errors = ref<Record<string, string>>({})
 const saved = ref(false)
@@ -33,7 +35,7 @@ function edited() {
 }
 const save = () => run(async () => {
   errors.value = {}
-  ways.value = await api.put('/sign-in', { body: chosen() }).catch((e: unknown) => {
+  await basis.save(async (version) => { ways.value = await api.put('/sign-in', { body: chosen(), version }) }).catch((e: unknown) => {
     errors.value = fieldErrors(e)
     throw e
   })

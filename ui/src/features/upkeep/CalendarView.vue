@@ -6,7 +6,8 @@ import FilePick from '../../forms/FilePick.vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
 import TabBar from '../../kit/TabBar.vue'
-import { api } from '../../shared/api'
+import { api, type Answer } from '../../shared/api'
+import { useBasis } from '../../shared/basis'
 import { useResource, useTask } from '../../shared/resource'
 import { useWorkbench } from '../../shared/stores/workbench'
 import { fileOf, toggled, type Draft } from './calendar'
@@ -15,7 +16,7 @@ import NoticeDialog from './NoticeDialog.vue'
 import { t } from './words'
 
 const route = useRoute()
-const { data: calendar, problem, trace, load } = useResource(() => api.get('/calendar'))
+const { data: calendar, problem, trace, load } = useResource(read)
 const shipped = computed(() => calendar.value?.shipped?.join(t('mark.and')))
 const { busy, problem: refused, run } = useTask()
 const drafts = reactive(new Map<number, Draft>())
@@ -35,6 +36,21 @@ const shown = computed<Draft>(() => drafts.get(year.value) ?? { year: year.value
 const count = (kind: string) => shown.value.days.filter((line) => line.split(' ')[1] === kind).length
 const tabs = computed(() => years.value.map((n) => ({ id: `${n}`, text: drafts.has(n) ? t('calendar.unsaved', { year: n }) : `${n}` })))
 
+// The days of every year, as drafted or else as saved. A draft takes over the days that somebody else has changed meanwhile.
+const daysOf = (list: { year: number; days: string[] }[]) => Object.fromEntries(list.map((y) => [y.year, y.days]))
+const days = computed({
+  get: () => daysOf([...all.value, ...drafts.values()]),
+  set: (to) => drafts.forEach((draft) => { draft.days = [...to[draft.year]].sort() }),
+})
+const basis = useBasis(days, async (version) => {
+  calendar.value = await api.get('/calendar', { version })
+  return daysOf(all.value)
+})
+
+function read(): Promise<Answer<'/calendar', 'get'>> {
+  return api.get('/calendar', { version: basis.version })
+}
+
 function propose(draft: Draft) {
   drafts.set(draft.year, draft)
   picked.value = draft.year
@@ -51,7 +67,10 @@ const change = (send: () => Promise<NonNullable<typeof calendar.value>>) => run(
   done.value = true
   useWorkbench().tick++ // The inbox may have asked for this year.
 })
-const post = (data: File) => api.post('/calendar', { file: { data, type: 'application/json' } })
+function post(data: File) {
+  basis.base.value = daysOf(all.value)
+  return basis.save((version) => api.post('/calendar', { file: { data, type: 'application/json' }, version }))
+}
 const bring = ([file]: File[]) => change(() => post(file))
 const adopt = () => change(() => api.post('/calendar/shipped'))
 async function save() {

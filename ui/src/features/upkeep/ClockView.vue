@@ -1,9 +1,10 @@
 <script setup lang="ts">
 // The time source of the box, and how its clock stands to it.
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
 import { api } from '../../shared/api'
+import { useBasis } from '../../shared/basis'
 import { offset } from '../../shared/clock'
 import ClockCompare from '../../shared/ClockCompare.vue'
 import ClockSource from '../../shared/ClockSource.vue'
@@ -16,10 +17,17 @@ import { t } from './words'
 const source = ref<'' | 'ntp' | 'own'>('')
 const server = ref('')
 const compared = ref(false)
+const choice = computed({
+  get: () => ({ source: source.value, server: server.value.trim() }),
+  set: (to) => { ({ source: source.value, server: server.value } = to) },
+})
+const basis = useBasis(choice, async (version) => {
+  const s = await api.get('/clock', { version })
+  return { source: s.source as typeof source.value, server: s.server }
+})
 const { data, problem, trace, load } = useResource(async () => {
+  await basis.load()
   const s = await api.get('/clock')
-  source.value = s.source as '' | 'ntp' | 'own'
-  server.value = s.server
   setServerTime(s.server_time)
   return s
 })
@@ -27,9 +35,8 @@ const { busy, problem: refused, run } = useTask()
 const save = () =>
   run(async () => {
     if (!source.value) return
-    await api.put('/clock', {
-      body: { source: source.value, server: server.value.trim(), compared: compared.value, browser_time: Date.now() },
-    })
+    const body = { source: source.value, server: server.value.trim(), compared: compared.value, browser_time: Date.now() }
+    await basis.save((version) => api.put('/clock', { body, version }))
     compared.value = false
     await load()
   })

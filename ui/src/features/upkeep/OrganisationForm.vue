@@ -4,6 +4,7 @@
 import { computed, ref, watch } from 'vue'
 import ChoiceSelect from '../../forms/ChoiceSelect.vue'
 import { api, fieldErrors, newKey } from '../../shared/api'
+import { useBasis } from '../../shared/basis'
 import { useTask } from '../../shared/resource'
 import { optionText, useReference } from '../../shared/stores/reference'
 import { useSession } from '../../shared/stores/session'
@@ -19,16 +20,21 @@ const levels = ['village', 'grid', 'station', 'committee', 'township'] as const
 const reference = useReference()
 const old = props.organisation
 const shown = (n?: number) => (n ? String(n / degree) : '')
-const form = ref({
-  code: old?.code ?? '',
-  level: (old?.level ?? 'station') as (typeof levels)[number],
-  name: old?.name ?? '',
-  abbr: old?.abbr ?? '',
-  phone: old?.phone ?? '',
-  parent: old?.parent ?? props.parent ?? '',
-  lng: shown(old?.lng),
-  lat: shown(old?.lat),
+const formOf = (o?: Organisation) => ({
+  code: o?.code ?? '',
+  level: (o?.level ?? 'station') as (typeof levels)[number],
+  name: o?.name ?? '',
+  abbr: o?.abbr ?? '',
+  phone: o?.phone ?? '',
+  parent: o?.parent ?? props.parent ?? '',
+  lng: shown(o?.lng),
+  lat: shown(o?.lat),
 })
+const form = ref(formOf(old))
+const basis = useBasis(form, async () => {
+  await reference.loadOrganisations()
+  return formOf(reference.organisations.find((o) => o.record === old?.record) ?? old)
+}, old?.version)
 /** keeper is the other organisation that alone may change it: in a county the tree
  *  of townships is the county's, and what lies below a township its own. */
 const keeper = computed(() => {
@@ -61,10 +67,10 @@ watch(proposedAbbr, (now, before) => {
 
 /** changed are the fields that differ from what stands. */
 function changed(): Record<string, unknown> {
-  const f = form.value
+  const [f, was] = [form.value, basis.base.value]
   const fields: Record<string, unknown> = {}
-  for (const k of ['name', 'abbr', 'phone', 'parent'] as const) if (f[k].trim() !== (old?.[k] ?? '')) fields[k] = f[k].trim()
-  if (placed.value && (f.lng !== shown(old?.lng) || f.lat !== shown(old?.lat)))
+  for (const k of ['name', 'abbr', 'phone', 'parent'] as const) if (f[k].trim() !== was[k]) fields[k] = f[k].trim()
+  if (placed.value && (f.lng !== was.lng || f.lat !== was.lat))
     fields.point = { lng: millionths(f.lng), lat: millionths(f.lat) }
   return fields
 }
@@ -90,8 +96,9 @@ const attempt = (what: () => Promise<unknown>) =>
     await reference.loadOrganisations()
     emit('done', form.value.code)
   })
-const save = () =>
-  attempt(() => (old ? step('amend', { fields: changed(), inputs: reason.value ? { reason: reason.value } : {} }) : create()))
+const amend = () =>
+  basis.save((version) => step('amend', { seen: version.value, fields: changed(), inputs: reason.value ? { reason: reason.value } : {} }))
+const save = () => attempt(old ? amend : create)
 const reopen = () => attempt(() => step('restore', { inputs: { reason: reason.value } }))
 const handover = ref<'' | 'open' | 'done'>('')
 /** The form begins anew only after the result of a handover has been read. */

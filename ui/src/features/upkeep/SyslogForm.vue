@@ -1,23 +1,27 @@
 <script setup lang="ts">
 // The syslog server that gets the audit, and how far it has it.
-import { onBeforeUnmount, ref, watch } from 'vue'
+import { onBeforeUnmount, ref } from 'vue'
 import LoadState from '../../kit/LoadState.vue'
 import CountySetting from '../../shared/admin/CountySetting.vue'
 import { api } from '../../shared/api'
+import { useBasis } from '../../shared/basis'
 import { useResource, useTask } from '../../shared/resource'
 import { t } from './words'
 
 const round = ref(0)
-const { data, problem, trace, load } = useResource(() => api.get('/audit/syslog'), [round])
+const setting = ref<{ address: string; authority: string }>()
+const basis = useBasis(setting, async (version) => (await api.get('/audit/syslog', { version })).setting)
+const { data, problem, trace, load } = useResource(async () => {
+  if (!setting.value) await basis.load()
+  return api.get('/audit/syslog')
+}, [round])
 const looking = setInterval(() => { if (!document.hidden) round.value++ }, 2_000)
 onBeforeUnmount(() => clearInterval(looking))
 
-const setting = ref<{ address: string; authority: string }>()
-watch(data, (state) => { if (state) setting.value ??= { ...state.setting } })
 const saves = ref(0)
 const { busy, problem: refused, run } = useTask()
 const save = () => run(async () => {
-  setting.value = (await api.put('/audit/syslog', { body: setting.value })).setting
+  await basis.save(async (version) => { setting.value = (await api.put('/audit/syslog', { body: setting.value, version })).setting })
   saves.value++
   await load()
 })

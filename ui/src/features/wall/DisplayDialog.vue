@@ -4,6 +4,7 @@
 import { computed, reactive } from 'vue'
 import ModalDialog from '../../kit/ModalDialog.vue'
 import { api } from '../../shared/api'
+import { useBasis } from '../../shared/basis'
 import { useTask } from '../../shared/resource'
 import type { Display } from '../../shared/types'
 import { fontFor } from '../../wall/sight'
@@ -12,12 +13,11 @@ import { t } from './words'
 const props = defineProps<{ display: Display }>()
 const emit = defineEmits<{ done: []; close: [] }>()
 const { busy, problem, run } = useTask()
-const g = props.display.geometry
 /** In the units that people read off a data sheet. */
-const form = reactive({
-  name: props.display.name,
-  address: props.display.address ?? '',
-  room: !!props.display.room,
+const formOf = ({ name, address, room, geometry: g }: Display) => ({
+  name,
+  address: address ?? '',
+  room: !!room,
   columns: g.columns || 1,
   rows: g.rows || 1,
   bezel: g.bezel_um / 1000,
@@ -25,6 +25,10 @@ const form = reactive({
   seat: g.seat_cm / 100,
   wide: (g.wide_pm || 1000) / 1000,
 })
+const form = reactive(formOf(props.display))
+const values = computed({ get: () => ({ ...form }), set: (to) => Object.assign(form, to) })
+const stored = async () => (await api.get('/displays')).items.find((d) => d.id === props.display.id) ?? props.display
+const basis = useBasis(values, async () => formOf(await stored()), props.display.version)
 const geometry = computed(() => ({
   columns: form.columns,
   rows: form.rows,
@@ -41,10 +45,8 @@ const fields = [
 ] as const
 const save = () =>
   run(async () => {
-    await api.put('/displays/{id}', {
-      path: { id: props.display.id },
-      body: { name: form.name, address: form.address, room: form.room, geometry: geometry.value },
-    })
+    const body = { name: form.name, address: form.address, room: form.room, geometry: geometry.value }
+    await basis.save((version) => api.put('/displays/{id}', { path: { id: props.display.id }, body, version }))
     emit('done')
   })
 </script>

@@ -169,7 +169,7 @@ const columns = computed<Column<Display>[]>(() => [
         </DataTable>
       </template>
     </section>
-    <LayoutsCard v-if="data && mayBuild" :key="data.layouts.version" :layouts="data.layouts" @saved="load" />
+    <LayoutsCard v-if="data && mayBuild" :layouts="data.layouts" @saved="load" />
     <section v-if="data?.outlines" class="card map">
       <h2>{{ t('admin.outlines') }}</h2>
       <p class="soft">{{ t('admin.outlinesHint') }}</p>

@@ -1,10 +1,11 @@
 <script setup lang="ts">
 // The layouts of the walls: pages in their order, each with its panels. The
 // document can be taken to another box. Rules are the server's.
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import FilePick from '../../forms/FilePick.vue'
 import TabBar from '../../kit/TabBar.vue'
 import { api } from '../../shared/api'
+import { same, useBasis } from '../../shared/basis'
 import { say } from '../../shared/i18n'
 import { useTask } from '../../shared/resource'
 import { useReference } from '../../shared/stores/reference'
@@ -30,7 +31,12 @@ const copy = (l: WallLayouts): WallLayouts => JSON.parse(JSON.stringify(l), (key
 const edited = ref(copy(props.layouts))
 const at = ref(edited.value.layouts[0].id)
 const layout = computed(() => edited.value.layouts.find((l) => l.id === at.value)!)
-const changed = computed(() => JSON.stringify(edited.value) !== JSON.stringify(copy(props.layouts)))
+const byId = (l: WallLayouts) => Object.fromEntries(l.layouts.map((one) => [one.id, one]))
+const values = computed({ get: () => byId(edited.value), set: (to) => { edited.value.layouts = Object.values(to) } })
+const basis = useBasis(values, async (version) => byId(copy(await api.get('/wall/layouts', { version }))), `${props.layouts.version}`)
+const changed = computed(() => !same(values.value, basis.base.value))
+const discard = () => run(basis.load)
+watch(() => props.layouts.version, () => { if (!changed.value) void discard() })
 const pages = computed(() => [...fixed.map((id) => ({ id: id as string, title: t(`screen.page.${id}`) })),
   ...(reference.catalogue?.kinds ?? []).filter((k) => counted.includes(k.family)).map((k) => ({ id: k.id, title: say(k.title) }))])
 
@@ -43,11 +49,12 @@ function add() {
   layout.value.pages.push(chosen.value)
 }
 const back = (release?: boolean) => run(async () => {
-  await api.post('/wall/layouts/back', { query: { release } })
+  await api.post('/wall/layouts/back', { query: { release }, version: ref(`${props.layouts.version}`) })
+  await basis.load()
   emit('saved')
 })
 const save = () => run(async () => {
-  await api.put('/wall/layouts', { body: edited.value })
+  await basis.save((version) => api.put('/wall/layouts', { body: { ...edited.value, version: Number(version.value) }, version }))
   emit('saved')
 })
 const bring = ([file]: File[]) => run(async () => {
@@ -60,6 +67,7 @@ const bring = ([file]: File[]) => run(async () => {
     throw new Error(t('screen.notJSON'))
   }
   await api.put('/wall/layouts', { body: { format: brought.format, layouts: brought.layouts, version: props.layouts.version } })
+  await basis.load()
   emit('saved')
 })
 const file = computed(() => `data:application/json;charset=utf-8,${encodeURIComponent(JSON.stringify(props.layouts, null, 2))}`)
@@ -106,7 +114,7 @@ const file = computed(() => `data:application/json;charset=utf-8,${encodeURIComp
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <p class="row">
       <button type="button" class="btn main" :disabled="!changed || busy" @click="save">{{ t('screen.save') }}</button>
-      <button v-if="changed" type="button" class="btn" @click="edited = copy(layouts)">{{ t('screen.discard') }}</button>
+      <button v-if="changed" type="button" class="btn" @click="discard">{{ t('screen.discard') }}</button>
       <button v-else type="button" class="btn" :disabled="!layouts.back || busy" @click="back()">{{ t('screen.back') }}</button>
       <button type="button" class="btn" :disabled="!layouts.version || busy" @click="back(true)">{{ t('screen.release') }}</button>
       <a class="btn" :href="file" download="fengqiao-wall.json">{{ t('screen.take') }}</a>

@@ -35,6 +35,8 @@ const en: Record<keyof typeof zh, string> = {
   'error.part': 'A part of this page could not be loaded. Reload it when the network is back.',
   'error.offline': 'The box cannot be reached; what you typed is still here. Check the network and try again.',
   'error.silent': 'The box does not answer. Nothing you typed is lost, and it is safe to try again.',
+  'error.changedOther': 'Not saved: somebody has just changed this. The form now has their changes and yours. Check it and save again.',
+  'error.changedSame': 'Not saved: somebody has just changed what you changed. Your entries are kept. Saving again replaces theirs there.',
   'error.unreadable': 'The answer cannot be read. Try again later.',
   'file.noText': 'This is not a text file. Choose the one that was exported or written.',
   'error.trace': 'request ID',

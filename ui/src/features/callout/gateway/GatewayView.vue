@@ -5,6 +5,7 @@ import TextField from '../../../forms/TextField.vue'
 import LoadState from '../../../kit/LoadState.vue'
 import PageHead from '../../../kit/PageHead.vue'
 import { api, fieldErrors } from '../../../shared/api'
+import { useBasis } from '../../../shared/basis'
 import CountySetting from '../../../shared/admin/CountySetting.vue'
 import { useResource, useTask } from '../../../shared/resource'
 import { formOf, none, settingsOf, ways, type Way } from './presets'
@@ -14,7 +15,8 @@ import { t } from './words'
 
 type Trial = Way | 'citizen'
 const form = ref(formOf({ sms: {}, voice: {} }))
-const { data: read, problem: unread, trace, load } = useResource(async () => (form.value = formOf(await api.get('/gateway'))))
+const basis = useBasis(form, async (version) => formOf(await api.get('/gateway', { version })))
+const { data: read, problem: unread, trace, load } = useResource(basis.load)
 const { busy, problem, run } = useTask()
 const errors = ref<Record<string, string>>({})
 const marked = computed(() => Object.keys(errors.value).some((field) => field.includes('/') || field === 'root'))
@@ -33,7 +35,9 @@ const save = (trial?: Trial) => run(async () => {
   done.value = answer.value = ''
   errors.value = {}
   try {
-    if (!trial || !throughCounty(trial)) form.value = formOf(await api.put('/gateway', { body: settingsOf(form.value) }))
+    if (!trial || !throughCounty(trial)) {
+      await basis.save(async (version) => { form.value = formOf(await api.put('/gateway', { body: settingsOf(form.value), version })) })
+    }
     if (trial) {
       const body = { way: trial === 'citizen' ? ('sms' as const) : trial, citizen: trial === 'citizen', phone: phone.value }
       answer.value = (await api.post('/gateway/trial', { body })).answer
