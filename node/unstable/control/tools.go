@@ -258,7 +258,7 @@ func (t tools) countAccusations(c *call) (any, error) {
 	if _, err := c.read(&in); err != nil {
 		return nil, err
 	}
-	return t.o.Box.System.Lists.CountAccusations(in.Name)
+	return t.o.Box.System.Lists.CountAccusations(c.ctx, in.Name)
 }
 
 func (t tools) export(c *call, w io.Writer) error {
@@ -434,6 +434,8 @@ func (t tools) setNightly(c *call) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	t.o.Box.System.Upkeep.NightlySetting.Writing.Lock()
+	defer t.o.Box.System.Upkeep.NightlySetting.Writing.Unlock()
 	n, err := t.o.Box.System.Upkeep.SetNightly(caller, in)
 	return t.inBoth(n), err
 }

@@ -40,12 +40,15 @@ export function useBasis<F>(values: Ref<F>, read: (version: Ref<string>) => Prom
   const version = ref(opened)
   const base = shallowRef(copy(values.value))
 
+  function fill(stored: F, itsVersion: string) {
+    values.value = stored
+    base.value = copy(values.value)
+    version.value = itsVersion
+  }
   async function load() {
     const fetched = ref('')
     const stored = await read(fetched)
-    values.value = stored
-    base.value = copy(values.value)
-    version.value = fetched.value
+    fill(stored, fetched.value)
     return stored
   }
 
@@ -67,5 +70,5 @@ export function useBasis<F>(values: Ref<F>, read: (version: Ref<string>) => Prom
       throw new ApiError({ ...e.problem, detail: t(clashed ? 'error.changedSame' : 'error.changedOther') })
     }
   }
-  return { version, base, load, save }
+  return { version, base, fill, load, save }
 }

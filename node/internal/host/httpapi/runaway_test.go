@@ -239,6 +239,12 @@ func TestLoopsEndHalfWay(t *testing.T) {
 			_, err := box.Every(ctx, caller, view.Query{}, func(lookup.Found) bool { return true })
 			return err
 		},
+		"export": func(ctx context.Context) (err error) {
+			for range 3 { // This world's list is read in one turn.
+				_, err = box.System.Lists.Export(ctx, "event")
+			}
+			return err
+		},
 		"days": func(ctx context.Context) error {
 			_, err := box.Openings(ctx, 0, time.Now().UnixMilli())
 			return err

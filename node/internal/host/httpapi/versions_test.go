@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -28,7 +29,6 @@ var unversioned = map[string][]string{
 	"it is one person's own":                        {"saveDraft", "sharePosition", "putOffInboxRows", "saveView", "lockSession"},
 	"it prepares an import, and stores nothing yet": {"mapImport", "confirmWaitingDossier"},
 	"its body names the version":                    {"approveSystem", "putDefinition"},
-	"its page sends no version yet":                 {"setNightly"},
 }
 
 func (op operation) takesVersion() bool {
@@ -109,6 +109,8 @@ func TestNoStaleFormWins(t *testing.T) {
 				return values{"address": []string{w.server.Listener.Addr().String(), "", ""}[n], "authority": ""}
 			}},
 		"PUT /clock":         {system, "/clock", "", func(int) any { return values{"source": "own"} }},
+		"PUT /backup":        {system, "/backup", "", func(n int) any { return values{"dir": "", "hour": 5 + n, "keep": 3} }},
+		"DELETE /backup":     {system, "/backup", "", func(int) any { return nil }},
 		"PUT /displays/{id}": {system, "/displays", display.ID, func(n int) any { return values{"name": fmt.Sprint("大厅", n)} }},
 		"PUT /systems/{id}":  {system, "/systems", other.ID, hotline},
 		"PUT /wall/layouts": {system, "/wall/layouts", "", func(int) any {
@@ -125,7 +127,9 @@ func TestNoStaleFormWins(t *testing.T) {
 			return values{"form": register}
 		}},
 	}
-	for route, op := range w.operations() {
+	operations := w.operations()
+	for _, route := range slices.Backward(slices.Sorted(maps.Keys(operations))) { // PUT comes before the DELETE that takes it back.
+		op := operations[route]
 		form, known := forms[route]
 		if known != op.takesVersion() {
 			t.Errorf("%s: takes a version %t, is tried here %t", route, op.takesVersion(), known)
@@ -137,7 +141,7 @@ func TestNoStaleFormWins(t *testing.T) {
 		method, path, _ := strings.Cut(strings.Replace(route, "{id}", form.id, 1), " ")
 		opened := c.versionOf(form.read, form.id)
 		status, saved, answer := c.versioned(method, path, form.body(0), opened)
-		if status != 200 || saved == opened || saved != c.versionOf(form.read, form.id) {
+		if status >= 300 || saved == opened || saved != c.versionOf(form.read, form.id) {
 			t.Errorf("%s: the first save gives %d, and version %s after %s: %.300s", route, status, saved, opened, answer)
 			continue
 		}
@@ -146,7 +150,7 @@ func TestNoStaleFormWins(t *testing.T) {
 			t.Errorf("%s: the stale save gives %d %.300s", route, status, answer)
 		}
 		for n, seen := range []string{"W/" + told, ""} {
-			if status, _, answer := c.versioned(method, path, form.body(1+n), seen); status != 200 {
+			if status, _, answer := c.versioned(method, path, form.body(1+n), seen); status >= 300 {
 				t.Errorf("%s: a save with version %q gives %d %.300s", route, seen, status, answer)
 			}
 		}

@@ -1,6 +1,7 @@
 package lists
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -89,17 +90,17 @@ func (b *Lists) Export(ctx context.Context, id string) (Table, error) {
 // terminal, who holds the keys anyway, may. The rows are in the order of their
 // content, so that the same records give the same bytes whatever box holds
 // them. Accusations are left out.
-func (b *Lists) ExportFor(_ context.Context, id, reason string) (Table, error) {
-	return b.export(id, reason, false)
+func (b *Lists) ExportFor(ctx context.Context, id, reason string) (Table, error) {
+	return b.export(ctx, id, reason, false)
 }
 
 // ExportWithAccusations is ExportFor with every record, as a move to another box needs it.
-func (b *Lists) ExportWithAccusations(_ context.Context, id, reason string) (Table, error) {
-	return b.export(id, reason, true)
+func (b *Lists) ExportWithAccusations(ctx context.Context, id, reason string) (Table, error) {
+	return b.export(ctx, id, reason, true)
 }
 
 // CountAccusations returns how many records of a list ExportFor leaves out.
-func (b *Lists) CountAccusations(id string) (n int, err error) {
+func (b *Lists) CountAccusations(ctx context.Context, id string) (n int, err error) {
 	def, _, known := b.Policy.Load().Kind(id)
 	if !known {
 		return 0, nil
@@ -107,7 +108,7 @@ func (b *Lists) CountAccusations(id string) (n int, err error) {
 	if err := b.Listed(); err != nil {
 		return 0, err
 	}
-	err = b.eachOf(id, func(r *domain.Record) error {
+	err = b.eachOf(ctx, id, func(r *domain.Record) error {
 		reveals, err := b.revealsAccusation(def, r)
 		if reveals {
 			n++
@@ -141,7 +142,7 @@ func (b *Lists) revealsAccusation(def *domain.Definition, r *domain.Record) (boo
 	return false, nil
 }
 
-func (b *Lists) export(id, reason string, withAccusations bool) (Table, error) {
+func (b *Lists) export(ctx context.Context, id, reason string, withAccusations bool) (Table, error) {
 	out, accusations := Table{List: id}, 0
 	err := b.Listed()
 	if err != nil {
@@ -150,7 +151,7 @@ func (b *Lists) export(id, reason string, withAccusations bool) (Table, error) {
 	if id == ListDivisions {
 		b.exportDivisions(&out)
 	} else {
-		accusations, err = b.exportList(&out, withAccusations)
+		accusations, err = b.exportList(ctx, &out, withAccusations)
 	}
 	if err != nil {
 		return out, err
@@ -171,7 +172,7 @@ func compareRows(a, b []sheet.Cell) int {
 }
 
 // exportList fills a table, and returns how many accusations it holds.
-func (b *Lists) exportList(out *Table, withAccusations bool) (accusations int, err error) {
+func (b *Lists) exportList(ctx context.Context, out *Table, withAccusations bool) (accusations int, err error) {
 	p := b.Policy.Load()
 	l, err := b.exportOf(p, out.List, nil)
 	if err != nil {
@@ -180,7 +181,7 @@ func (b *Lists) exportList(out *Table, withAccusations bool) (accusations int, e
 	// A first walk finds how many entries the largest group has.
 	var records []*domain.Record
 	header := []string{}
-	err = b.eachOf(l.Def.ID, func(r *domain.Record) error {
+	err = b.eachOf(ctx, l.Def.ID, func(r *domain.Record) error {
 		switch reveals, err := b.revealsAccusation(l.Def, r); {
 		case err != nil:
 			return err
@@ -247,11 +248,11 @@ func groupColumns(def *domain.Definition, r *domain.Record) []string {
 }
 
 // eachOf visits the counted records of a kind.
-func (b *Lists) eachOf(kind string, visit func(*domain.Record) error) error {
+func (b *Lists) eachOf(ctx context.Context, kind string, visit func(*domain.Record) error) error {
 	var after []byte
 	for {
 		hits, err := b.Store.Scan(records.KeyOf("k", kind), after, false, 500)
-		if err != nil {
+		if err = cmp.Or(err, ctx.Err()); err != nil {
 			return err
 		}
 		for _, h := range hits {

@@ -19,8 +19,8 @@ type Upkeep struct {
 	*view.Views
 
 	Night Nightly
-	// ClockSetting is the choice of the time source.
-	ClockSetting route.State
+	// The command line changes these two settings as well as their pages.
+	ClockSetting, NightlySetting route.State
 
 	certificate Certificates
 	lineEnds    atomic.Pointer[func() time.Time]

@@ -1,9 +1,10 @@
 <script setup lang="ts">
 // The backup that the box makes every night: where to, when, how many stay,
 // and how the last one went.
-import { onBeforeUnmount, onMounted, reactive, ref } from 'vue'
+import { computed, onBeforeUnmount, onMounted, reactive, ref } from 'vue'
 import LoadState from '../../kit/LoadState.vue'
 import { api, fieldErrors } from '../../shared/api'
+import { useBasis } from '../../shared/basis'
 import { size } from '../../shared/i18n'
 import { useResource, useTask } from '../../shared/resource'
 import TownshipBackups from './TownshipBackups.vue'
@@ -16,9 +17,13 @@ const form = reactive({ dir: '', hour: 2, keep: 14, own_disk: false })
 /** same tells that the directory is on the disk of the data. */
 const same = ref(false)
 let touched = false
+const formOf = ({ dir, hour, keep, own_disk }: typeof form) => ({ dir, hour, keep, own_disk })
+const values = computed({ get: () => formOf(form), set: (to) => Object.assign(form, to) })
+const basis = useBasis(values, async (version) => formOf(await api.get('/backup', { version })))
 const { data, problem, trace, load } = useResource(async () => {
-  const n = await api.get('/backup')
-  if (!touched) Object.assign(form, { dir: n.dir, hour: n.hour, keep: n.keep, own_disk: n.own_disk })
+  const version = ref('')
+  const n = await api.get('/backup', { version })
+  if (!touched) basis.fill(formOf(n), version.value)
   if (!touched) same.value = n.own_disk
   return n
 })
@@ -39,8 +44,8 @@ function choose(place: string) {
   touched = true
 }
 const save = () => run(async () => {
-  await api.put('/backup', { body: { ...form, dir: form.dir.trim() } }).catch((e: unknown) => {
-    same.value ||= 'own_disk' in fieldErrors(e)
+  await basis.save((version) => api.put('/backup', { body: { ...form, dir: form.dir.trim() }, version })).catch((e: unknown) => {
+    same.value ||= form.own_disk || 'own_disk' in fieldErrors(e)
     throw e
   })
   touched = false
