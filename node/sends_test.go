@@ -16,6 +16,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/backup"
 	"github.com/fengqiao/fengqiao/node"
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
@@ -128,6 +129,12 @@ func (b *countyBox) backUp(t *testing.T) (restore func()) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	return b.backUpTo(t, sheet)
+}
+
+// backUpTo is backUp for a box whose sheet the test has.
+func (b *countyBox) backUpTo(t *testing.T, sheet api.Sheet) (restore func()) {
+	t.Helper()
 	archive := filepath.Join(t.TempDir(), "box.fqb")
 	if err := backup.Save(archive, func(w io.Writer) error { return node.Archive(t.Context(), b.Box.Box, "1", w) }); err != nil {
 		t.Fatal(err)
@@ -249,6 +256,7 @@ func TestLoneBoxHoldsOlderSendsUntilAPersonResumes(t *testing.T) {
 	b.clock.ahead.Add((2 * time.Minute).Milliseconds())
 	b.start(t)
 
+	succeed(t, second(takeRoute(t, b, "answerRestoreReview", `{"revoke":[]}`)))
 	b.register(t, "新事")
 	b.callOut(t, people[2])
 	out.await(t, "新事")

@@ -20,7 +20,8 @@ import (
 
 func backupCommand() *cobra.Command {
 	c := &cobra.Command{Use: "backup", Short: "备份 / archives"}
-	c.AddCommand(backupCreate(), backupVerify(), backupRestore(), backupSchedule(), backupList(), backupExpire(), backupGone())
+	c.AddCommand(backupCreate(), backupVerify(), backupRestore(), backupConfirm(),
+		backupSchedule(), backupList(), backupExpire(), backupGone())
 	return c
 }
 

@@ -435,6 +435,21 @@ func takeBack(t *testing.T, first map[string][]byte) {
 	}
 }
 
+// confirmAccess answers the question of a restored box that is not running.
+func confirmAccess(t *testing.T, dir string) {
+	t.Helper()
+	if out, code := tool(t, "backup", "confirm", "--data", dir, "--revoke", "mistyped"); code != 1 || !strings.Contains(out, "清单上没有") {
+		t.Fatalf("a wrong id: %d %s", code, out)
+	}
+	if out := mustTool(t, "backup", "confirm", "--data", dir); !strings.Contains(out, "break-glass  应急码") {
+		t.Fatalf("the question: %s", out)
+	}
+	mustTool(t, "backup", "confirm", "--data", dir, "--revoke", "break-glass")
+	if out := mustTool(t, "backup", "confirm", "--data", dir); !strings.Contains(out, "nothing to confirm") {
+		t.Fatalf("after the answer: %s", out)
+	}
+}
+
 var digestLine = regexp.MustCompile(`digest: (\w+)`)
 
 // restored proves an archive with the sheet's key and compares the box with
@@ -460,6 +475,7 @@ func restored(t *testing.T, stick string, sheet api.Sheet, before string) {
 	if digest := digestLine.FindString(after); digest == "" || !strings.Contains(before, digest) {
 		t.Fatalf("before %s, after %s", before, after)
 	}
+	confirmAccess(t, dir)
 	serve(t, dir).stop(syscall.SIGTERM)
 	segments, err := filepath.Glob(filepath.Join(dir, "*", "0000000001", "*.seg")) // journal or history
 	if err != nil || len(segments) == 0 {

@@ -4,9 +4,22 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
 
-// Revivable adds a kind of access to the list that administrators review after a restore.
-// names returns those that were made before a time and work now.
-func (r *Registry) Revivable(id string, names func(before int64) ([]string, error)) {
+// Revivable adds a kind of access to what administrators are asked about after a restore.
+func (r *Registry) Revivable(kind view.Revivable) {
 	hooks := &r.open().ViewHooks
-	hooks.Revivable = append(hooks.Revivable, view.Revivable{ID: id, Names: names})
+	hooks.Revivable = append(hooks.Revivable, kind)
 }
+
+// AccessUnconfirmed reports whether the box was restored, and does not know yet what was revoked after its backup.
+func (n Node) AccessUnconfirmed() bool { return n.core.AccessUnconfirmed() }
+
+// ConfirmAccessFromCounty ends that state if caughtUp says that the box has what its county knows.
+func (n Node) ConfirmAccessFromCounty(caughtUp func() bool) error {
+	if !n.core.CountyCanConfirm() || !caughtUp() {
+		return nil
+	}
+	return n.core.Confirm(func(c *view.Confirmation) { c.CaughtUp = true })
+}
+
+// IsTrial reports whether the box is a trial copy.
+func (n Node) IsTrial() bool { return n.core.IsTrial() }

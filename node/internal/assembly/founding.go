@@ -102,8 +102,9 @@ func (b *Box) takeSeat(f policy.Founding) error {
 // one.
 func (b *Box) foundAccounts(ctx context.Context, admins []policy.NewAccount) ([]string, error) {
 	codes, hashes := newCodes()
-	inputs := []matter.Input{{Fields: map[string]any{"username": records.BreakGlassUser, "name": "应急登录", records.FieldPassword: hashes,
-		"grants": []string{policy.GrantText(domain.Grant{Role: domain.RoleDutyOfficer, Organisation: b.Organisation()})}}}}
+	inputs := []matter.Input{{Fields: map[string]any{"username": records.BreakGlassUser, "name": "应急登录",
+		records.FieldPassword: strings.Join(hashes, "\n"),
+		"grants":              []string{policy.GrantText(domain.Grant{Role: domain.RoleDutyOfficer, Organisation: b.Organisation()})}}}}
 	for _, a := range admins {
 		in, _, err := b.System.People.AccountInput(a, false)
 		if err != nil {
@@ -213,12 +214,12 @@ func (b *Box) foundOrganisations(ctx context.Context, f policy.Founding) error {
 }
 
 // newCodes draws break-glass codes and what is kept of them.
-func newCodes() (codes []string, hashes string) {
-	kept := make([]string, breakGlassKeys)
+func newCodes() (codes, hashes []string) {
+	hashes = make([]string, breakGlassKeys)
 	codes = make([]string, breakGlassKeys)
 	for i := range codes {
 		codes[i] = rand.Text()[:12]
-		kept[i] = passwords.HashPassword(codes[i])
+		hashes[i] = passwords.HashPassword(codes[i])
 	}
-	return codes, strings.Join(kept, "\n")
+	return codes, hashes
 }

@@ -105,7 +105,8 @@ func TestStoredSampleOfARestore(t *testing.T) {
 	plan := `{"dir":"/media/fengqiao","hour":2,"keep":14,"chosen":1,"county":{"sending":"a.fqb","sending_at":3,"arrived":2}}`
 	if err := errors.Join(os.WriteFile(filepath.Join(b.dir, "backup.json"), []byte(plan), 0o600), b.ID.SetExtra(map[string]string{
 		"restored":         `{"backup":1798308000000,"at":1798394400000,"incarnation":2,"recipient":"age1old"}`,
-		"restored_numbers": `{"event|2026":741}`, "restored_checked": "", "trial": ""})); err != nil {
+		"restored_numbers": `{"event|2026":741}`, "restored_checked": "", "trial": "",
+		"restored_access": `{"restore":1798394400000,"caught_up":true,"answered":true}`})); err != nil {
 		t.Fatal(err)
 	}
 	b.close()
@@ -115,6 +116,9 @@ func TestStoredSampleOfARestore(t *testing.T) {
 	}
 	if r, open := b.Unreviewed(); !open || r.Hour() != "2026-12-27 02:00" || r.Gap() != 740 || r.Recipient != "age1old" {
 		t.Errorf("%+v at %s", r, r.Hour())
+	}
+	if c := b.Confirmation(); !c.CaughtUp || !c.Answered {
+		t.Errorf("%+v", c)
 	}
 	if err := b.Local.Put("box", []byte("last_check"), []byte(`{"at":1798308000000,"damaged":true}`), time.Time{}); err != nil {
 		t.Fatal(err)

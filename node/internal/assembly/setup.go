@@ -11,9 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
-	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/timesource"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -127,12 +125,7 @@ func (b *Box) NewSheet(ctx context.Context) (api.Sheet, error) {
 		return api.Sheet{}, err
 	}
 	codes, hashes := newCodes()
-	id := b.Policy.Load().Usernames[records.BreakGlassUser]
-	if _, err := b.Step(ctx, b.BoxCaller(), id, "set_password", "",
-		matter.Input{Fields: map[string]any{records.FieldPassword: hashes}}); err != nil {
-		return api.Sheet{}, err
-	}
-	if err := b.ID.SetRecipient(key.Recipient().String()); err != nil {
+	if err := b.System.People.ReplaceSheet(ctx, hashes, key.Recipient().String()); err != nil {
 		return api.Sheet{}, err
 	}
 	return b.sheet(key, codes), b.NoteFor(envelope.RecordID{}, audit.Entry{Action: "new_sheet", Result: "ok"})

@@ -36,7 +36,8 @@ var systemRoutes = map[string]struct {
 	"search": {func(core *view.Views) { search.New(core) }, `
 		search searchFor listDuplicates findSimilar listSimilarCases rebuildIndex`},
 	"upkeep": {func(core *view.Views) { upkeep.New(core) }, `
-		getCountyClock switchCountyClock getRestoreReview finishRestoreReview listBackupCopies getBackupCopy listAuditCopies getSyslog
+		getCountyClock switchCountyClock getRestoreReview answerRestoreReview finishRestoreReview
+		listBackupCopies getBackupCopy listAuditCopies getSyslog
 		putSyslog getCountySyslog switchCountySyslog findBackups uploadBackup restoreBackup getClock setClock getNightly setNightly
 		endNightly hurryNightly listAudit searchAudit listWrites listAuditPeople exportAudit getAuditWeek reviewAuditWeek`},
 }

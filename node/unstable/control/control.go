@@ -156,6 +156,7 @@ func Handler(o Options) http.Handler {
 		"confirm-clock":       t.confirmClock, "clock": t.clock, "set-clock": t.setClock, "certificate": t.certificate,
 		"renew-certificate": t.renewCertificate, "switch-certificate": t.switchCertificate, "check": t.check, "backup-plan": t.backupPlan,
 		"townships": t.townships, "archives": t.archives, "archives-gone": t.archivesGone,
+		"review-restore": t.reviewRestore, "answer-restore": t.answerRestore,
 		"upgrade": t.upgrading("", nil), "upgrade-file": t.upgrading("upgrade_file", stageUpgrade),
 		"upgrade-install": t.upgrading("upgrade_install", installUpgrade),
 

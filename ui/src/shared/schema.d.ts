@@ -4707,10 +4707,30 @@ export interface paths {
         put?: never;
         post?: never;
         /**
-         * Say that all of it was looked at, which ends the notice
-         * @description Say that all of it was looked at, which ends the notice. For system_admin.
+         * End the notice, and confirm all access that still works
+         * @description End the notice, and confirm all access that still works. For system_admin.
          */
         delete: operations["finishRestoreReview"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/restore-review/answer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Revoke the named keys, displays and codes, and confirm the others
+         * @description Revoke the named keys, displays and codes, and confirm the others. For system_admin.
+         */
+        post: operations["answerRestoreReview"];
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -9362,6 +9382,9 @@ export interface components {
             units: components["schemas"]["TaskUnit"][];
             who?: string;
         };
+        RestoreAnswer: {
+            revoke: string[];
+        };
         RestoreInput: {
             backup: string;
             code: string;
@@ -9369,6 +9392,7 @@ export interface components {
         };
         RestoreReview: {
             backup_at: number;
+            caught_up: boolean;
             gap: number;
             old_sheet: boolean;
             open: boolean;
@@ -9419,6 +9443,7 @@ export interface components {
         };
         RevivedAccess: {
             id: string;
+            ids?: string[];
             names: string[];
         };
         RewardLine: {
@@ -21355,6 +21380,48 @@ export interface operations {
             cookie?: never;
         };
         requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    answerRestoreReview: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RestoreAnswer"];
+            };
+        };
         responses: {
             /** @description No Content */
             204: {

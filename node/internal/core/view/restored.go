@@ -8,13 +8,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 )
 
-// Revivable is a kind of access that a restore brings back if it was withdrawn after the backup.
-type Revivable struct {
-	ID string // such as "displays"
-	// Names lists those that were made before a time and work now.
-	Names func(before int64) ([]string, error)
-}
-
 // RestoredText says what a restored box lacks.
 func (b *Views) RestoredText(r ledger.Restoration) domain.Text {
 	if b.InCounty() {

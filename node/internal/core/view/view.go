@@ -2,6 +2,7 @@
 package view
 
 import (
+	"sync"
 	"sync/atomic"
 
 	"github.com/fengqiao/fengqiao/node/api"
@@ -39,6 +40,8 @@ type Views struct {
 	readings
 	asides     *facts.Set
 	shortlists shortlists
+
+	confirming sync.Mutex // orders the changes of the Confirmation
 }
 
 // New stands on the layer below, and adds its work there.

@@ -137,10 +137,13 @@ func (b *Open311) admit(a *asking) (err error) {
 	}
 	key := cmp.Or(a.form.FormValue("api_key"), a.Credential())
 	if key != "" || a.form.Method != http.MethodGet {
-		if a.system, err = b.integrations.Admit(key, a.Address(), integration.Open311); err == nil {
-			a.tenant = a.system.Tenant
+		if a.system, err = b.integrations.Admit(key, a.Address(), integration.Open311); err != nil {
+			return err
 		}
-		return err
+		if a.tenant = a.system.Tenant; a.form.Method == http.MethodGet {
+			return b.integrations.HandsOut(a.system)
+		}
+		return nil
 	}
 	some, err := b.integrations.Working(func(s *integration.System) bool { return s.Tenant == a.tenant && s.Can(integration.Open311) })
 	if err == nil && len(some) == 0 {

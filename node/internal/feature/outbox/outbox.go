@@ -105,7 +105,9 @@ func (b *Outbox) work(ctx context.Context) error {
 	systems, err := b.integrations.Working(sends)
 	for _, s := range systems {
 		err = errors.Join(err, b.gather(ctx, s))
-		b.deliver(ctx, s)
+		if b.integrations.HandsOut(s) == nil { // Waiting is no failure of the line.
+			b.deliver(ctx, s)
+		}
 	}
 	return err
 }
@@ -336,6 +338,9 @@ func (b *Outbox) queueItem(ctx context.Context, s *integration.System, it *item)
 
 // next are items that wait, as they are now, without those that the send gate holds. What is not to go out any more is dropped.
 func (b *Outbox) next(s *integration.System, most int) (out []*item, err error) {
+	if err := b.integrations.HandsOut(s); err != nil {
+		return nil, err
+	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	hold, err := b.integrations.SendHold(s.Tenant)

@@ -86,11 +86,12 @@ type OutboxDecision struct {
 	Matter string `json:"matter,omitempty" maxLength:"40"` // that was refused; without one, again tries at once
 }
 
+// current brings the queue up to date, and returns its first items.
 func (b *Outbox) current(c integration.Call, most int) ([]*item, error) {
 	if !sends(c.System) || c.System.Revoked {
 		return nil, nil
 	}
-	if err := errors.Join(b.app.Records.Sync(c.Context), b.gather(c.Context, c.System)); err != nil {
+	if err := errors.Join(b.app.Records.Sync(c.Context), b.gather(c.Context, c.System)); err != nil || most == 0 {
 		return nil, err
 	}
 	return b.next(c.System, most)

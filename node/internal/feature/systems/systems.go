@@ -229,14 +229,19 @@ func (b *Systems) renew(c integration.Call, _ route.None) (SystemKey, error) {
 	if _, err := b.step(c, "renew", "", "system_key", fields); err != nil {
 		return SystemKey{}, err
 	}
-	return out, nil
+	return out, b.integrations.EndKey(c.Context, c.System)
 }
 
 func (b *Systems) revoke(c integration.Call, _ route.None) (OtherSystem, error) {
-	if c.System.Revoked {
-		return b.show(c.Call, c.System.ID)
+	if !c.System.Revoked {
+		if err := b.integrations.Revoke(c.Context, c.System); err != nil {
+			return OtherSystem{}, err
+		}
+		if err := b.noted(c.Call, c.System.ID, "system_revoke"); err != nil {
+			return OtherSystem{}, err
+		}
 	}
-	return b.step(c, "revoke", "", "system_revoke", map[string]any{"approved": false}) // a new key wants a new word
+	return b.show(c.Call, c.System.ID)
 }
 
 func (b *Systems) approve(c integration.Call, in SystemApproval) (OtherSystem, error) {

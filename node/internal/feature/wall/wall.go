@@ -46,7 +46,7 @@ func (b *Wall) register(reg *app.Registry) {
 	reg.Job(jobs.Job{Name: "wall.figures", InTrial: true, Every: outlookEvery, Wake: b.outlooks.asked, Run: b.renewOutlooks})
 	b.countyMap = reg.CountyWide(b.countyBaseMap())
 	reg.Health(b.WallCheck)
-	reg.Revivable("displays", b.displaysBefore)
+	reg.Revivable(view.Revivable{ID: "displays", List: b.displaysBefore, Revoke: b.revokeRevived})
 	reg.Kind(records.KindOutline, view.KindRules{OnWall: true})
 	reg.Kind(records.KindDisplay, view.KindRules{OnWall: true})
 	reg.RecordSection(b.annotateScene)

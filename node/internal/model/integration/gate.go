@@ -257,11 +257,17 @@ func (b *Service) heldForDesk(c policy.Caller) (string, error) {
 	if err != nil || list.ZH == "" {
 		return "", err
 	}
+	unconfirmed, err := b.Working(func(s *System) bool { return s.Tenant == tenant && s.Sends != "" && s.unconfirmed })
+	rest := domain.Text{ZH: "新的事项照常发送。", EN: "New work is sent as usual."}
+	if len(unconfirmed) > 0 {
+		rest = domain.Text{ZH: "新的短信和电话照常发出；送往外部系统的，还要等系统管理员确认密钥。",
+			EN: "New messages and calls go out as usual. Other systems also wait until the system administrator has confirmed their keys."}
+	}
 	return domain.Text{
-		ZH: "恢复备份或换机后，以前的内容暂停发送：" + list.ZH + "。它们可能已经发过或已经结束，请核对后再继续。" + b.untilCounty().ZH + "新的事项照常发送。",
+		ZH: "恢复备份或换机后，以前的内容暂停发送：" + list.ZH + "。它们可能已经发过或已经结束，请核对后再继续。" + b.untilCounty().ZH + rest.ZH,
 		EN: "Older work is held since a restore or a change of box: " + list.EN + ". It may have been sent or have ended already, " +
-			"so check before you resume. " + b.untilCounty().EN + "New work is sent as usual.",
-	}.In(c.Lang), nil
+			"so check before you resume. " + b.untilCounty().EN + rest.EN,
+	}.In(c.Lang), err
 }
 
 func (b *Service) resume(c *route.Call, _ route.None) (route.None, error) {

@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
+	"github.com/fengqiao/fengqiao/node/internal/core/facts"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
@@ -47,20 +48,22 @@ type Service struct {
 	mu      sync.Mutex
 	systems []*System
 	listed  *policy.Policy // under which they were read
+	doubted bool           // whether access was unconfirmed then
 	stale   atomic.Bool
 
-	gate gate
+	gate      gate
+	endedKeys *facts.Set // see EndKey
 }
 
 // New registers the health check, the usage log of API keys and the send gate.
 func New(a *app.App, reg *app.Registry) *Service {
-	b := &Service{app: a}
+	b := &Service{app: a, endedKeys: reg.Facts("ended_keys", nil)}
 	reg.OnCommit(b.carried)
 	reg.Health(b.check)
-	reg.Revivable("keys", b.keysBefore)
 	reg.Receivers(b.receivers)
 	reg.Job(jobs.Job{Name: "integrations.log", InTrial: true, Every: 5 * time.Second, Run: b.keepUses})
 	b.registerGate(reg)
+	b.registerRestore(reg)
 	return b
 }
 
@@ -92,20 +95,21 @@ func (b *Service) Changed() {
 func (b *Service) Systems() ([]*System, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if p := b.app.Node.Policy(); b.stale.Swap(false) || b.listed != p {
-		all, err := b.readSystems(p)
+	doubted := b.app.Node.AccessUnconfirmed() // before the records, so that none from before the catch-up counts as confirmed
+	if p := b.app.Node.Policy(); b.stale.Swap(false) || b.listed != p || b.doubted != doubted {
+		all, err := b.readSystems(p, doubted)
 		if b.listed = nil; err != nil {
 			return nil, err
 		}
-		b.systems, b.listed = all, p
+		b.systems, b.listed, b.doubted = all, p, doubted
 	}
 	return b.systems, nil
 }
 
-func (b *Service) readSystems(p *policy.Policy) (all []*System, err error) {
+func (b *Service) readSystems(p *policy.Policy, doubted bool) (all []*System, err error) {
 	for _, tenant := range p.SeatsOf(b.app.Node.Origin(), b.app.Node.Organisation()) {
 		err := b.Each(context.Background(), tenant, KindSystem, func(r *domain.Record) (bool, error) {
-			s, err := b.SystemOf(r)
+			s, err := b.systemOf(r, doubted)
 			if s != nil {
 				all = append(all, s)
 			}

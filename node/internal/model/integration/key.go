@@ -35,6 +35,22 @@ func hashOf(key string) string {
 	return hex.EncodeToString(sum[:])
 }
 
+// Revoke ends a system's key. A new key needs a leader's approval again.
+func (b *Service) Revoke(ctx context.Context, s *System) error {
+	if _, err := b.app.Commands.Step(ctx, b.app.Commands.SystemCaller(s.Tenant), s.ID, "revoke", "",
+		matter.Input{Fields: map[string]any{"approved": false}}); err != nil {
+		return err
+	}
+	return b.EndKey(ctx, s)
+}
+
+// EndKey records that the key in s was revoked or replaced. The step that did so may lose against one that a restored
+// box has forgotten. A fact cannot, so the key stays ended.
+func (b *Service) EndKey(ctx context.Context, s *System) error {
+	defer b.Changed()
+	return b.endedKeys.Put(context.WithoutCancel(ctx), s.Tenant, hashOf(s.key), true)
+}
+
 func turnedAway(status int, code, zh, en string) *route.TurnedAway {
 	return &route.TurnedAway{Status: status, Code: code, ZH: zh, EN: en}
 }
@@ -73,6 +89,7 @@ func (b *Service) Admit(key, address, use string) (*System, error) {
 
 // Allows holds a system that is known to its limits, and counts the request.
 func (b *Service) Allows(s *System, address, use string) error {
+	reads := slices.Contains([]string{DataSets, Calendars, Outbox}, use)
 	switch {
 	case s.Revoked:
 		return errRevoked
@@ -82,10 +99,12 @@ func (b *Service) Allows(s *System, address, use string) error {
 		return errPlace
 	case !s.Can(use):
 		return errUse
-	case !s.Approved && slices.Contains([]string{DataSets, Calendars, Outbox}, use):
+	case !s.Approved && reads:
 		return errApproval
 	case b.paces.Take(s.ID, ratelimit.Limit{Burst: s.Pace, Refill: time.Minute}, b.app.Node.JobTime()) > 0:
 		return errPace
+	case reads:
+		return b.HandsOut(s)
 	}
 	return nil
 }

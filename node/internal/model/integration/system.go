@@ -84,6 +84,8 @@ type System struct {
 	// TextsWait: a matter's texts go after it was accepted, and without its people's names. It is
 	// set when a system is connected, so that those of earlier releases keep their behaviour.
 	TextsWait bool
+
+	unconfirmed bool // see HandsOut
 }
 
 // StoredSettings is the JSON in the record of a system.
@@ -116,12 +118,22 @@ func (b *Service) System(id envelope.RecordID) (*System, error) {
 
 // SystemOf is nil while the box lacks the keys of the record.
 func (b *Service) SystemOf(r *domain.Record) (*System, error) {
+	return b.systemOf(r, b.app.Node.AccessUnconfirmed())
+}
+
+func (b *Service) systemOf(r *domain.Record, doubted bool) (*System, error) {
 	values, err := b.app.Records.Entry(r).Values("settings", "key", "signing")
 	if err != nil || len(values) < 3 {
 		return nil, err
 	}
 	s := &System{ID: r.ID, Tenant: r.Custodian, Since: r.CreatedAt, Revoked: r.State != "active", Approved: r.Open["approved"] == true,
 		Signing: records.Text(values["signing"]), key: records.Text(values["key"])}
+	ended, err := b.endedKeys.Get(s.Tenant, hashOf(s.key), nil)
+	if err != nil {
+		return nil, err
+	}
+	s.Revoked = s.Revoked || ended
+	s.unconfirmed = doubted && !b.connectedSinceRestore(r)
 	s.SystemSettings, s.TextsWait, err = readSettings(records.Text(values["settings"]))
 	return s, err
 }

@@ -184,6 +184,10 @@ func (b *Service) Troubles(s *System) (out []domain.Text, err error) {
 		}
 	}
 	slices.SortFunc(out, func(x, y domain.Text) int { return strings.Compare(x.ZH, y.ZH) })
+	if errors.Is(b.HandsOut(s), errUnconfirmed) && (s.Reads() || s.Can(Open311)) {
+		out = append(out, health.Say("恢复备份后暂不向它送出数据，请系统管理员在“运行状态”页确认密钥仍然有效",
+			"Nothing is handed out to it since the restore. The system administrator confirms its key on the page Health."))
+	}
 	if s.Over(now.AddDate(0, 0, warnDays)) {
 		out = append(out, health.Say("密钥 %s 到期", "The key runs out on %s.", s.Until))
 	}
@@ -204,9 +208,10 @@ const refusalsShown = 12 * time.Hour
 // refusedSince counts the requests with the right key that brought something and were refused.
 // An unknown device has a trouble of its own, which ends when it is entered.
 func refusedSince(used []SystemUse, since int64) (n int64) {
+	uncounted := []string{"ok", errKey.Code, errRevoked.Code, errOver.Code, errUnconfirmed.Code, "unknown_device"}
 	for _, u := range used {
 		brings := slices.Contains([]string{Alarms, Tickets, Calls, Receipts, Open311}, u.Use)
-		if brings && u.At >= since && !slices.Contains([]string{"ok", errKey.Code, errRevoked.Code, errOver.Code, "unknown_device"}, u.Result) {
+		if brings && u.At >= since && !slices.Contains(uncounted, u.Result) {
 			n += u.Count
 		}
 	}

@@ -3,7 +3,6 @@ package people
 import (
 	"context"
 	"errors"
-	"fmt"
 	"net/http"
 	"time"
 
@@ -18,6 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/passwords"
 	"github.com/fengqiao/fengqiao/node/internal/lib/printing"
@@ -270,7 +270,7 @@ func (b *People) ResetSecondFactor(ctx context.Context, c policy.Caller, id enve
 }
 
 // revivedFactors names, for the review of a restore, those who still have the recovery codes of the backup.
-func (b *People) revivedFactors(int64) (names []string, err error) {
+func (b *People) revivedFactors(int64) (all []view.Access, err error) {
 	p := b.Policy.Load()
 	for _, id := range p.People(b.Organisation()) {
 		f, err := b.factorOf(id)
@@ -278,8 +278,8 @@ func (b *People) revivedFactors(int64) (names []string, err error) {
 			return nil, err
 		}
 		if acc := p.Accounts[id]; acc.Active() && b.revived(acc, f) {
-			names = append(names, fmt.Sprintf("%s (%s)", b.StaffName(id), acc.Username))
+			all = append(all, b.AccessOf(acc))
 		}
 	}
-	return names, nil
+	return all, nil
 }

@@ -23,6 +23,8 @@ type People struct {
 	directoryTrouble atomic.Pointer[directoryTrouble] // nil since it last judged a password
 
 	factors sync.Mutex // orders the uses and changes of second factors, so that no code counts twice
+
+	sheet sheet
 }
 
 // New stands on the layer below, and adds its work there.
@@ -40,7 +42,8 @@ func (b *People) prepare() {
 	b.Routes = append(b.Routes, b.wayRoutes()...)
 	b.Routes = append(b.Routes, b.ruleRoutes()...)
 	b.Routes = append(b.Routes, b.factorRoutes()...)
-	b.ViewHooks.Revivable = append(b.ViewHooks.Revivable, view.Revivable{ID: "second_factors", Names: b.revivedFactors})
+	b.ViewHooks.Revivable = append(b.ViewHooks.Revivable, view.Revivable{ID: "second_factors", List: b.revivedFactors})
+	b.prepareSheet()
 	b.Added.Jobs.Add(jobs.Job{Name: "sign_in.rules", Every: time.Minute, Run: b.storeFoundingRules})
 	b.countySignIn = b.Shared.Add(b.countyWays())
 	b.Routes = append(b.Routes, b.countySignIn.Routes()...)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"slices"
 	"strings"
 	"time"
 
@@ -276,17 +275,13 @@ func (b *People) BreakGlass(ctx context.Context, code, name string, from Origin)
 	if acc == nil || !acc.Active() {
 		return nil, errs.ErrCredentials
 	}
-	rest, ok, err := b.spendCode(acc.ID, code)
+	ok, err := b.spendCode(ctx, code)
 	if err != nil {
 		return nil, err
 	}
 	if !ok {
 		b.Guard.Fail(visit, time.Now())
 		return nil, errors.Join(errs.ErrCredentials, b.Note(audit.Entry{Action: "break_glass", Result: "failed", Address: from.Address}))
-	}
-	if _, err := b.Step(ctx, b.BoxCaller(), acc.ID, "set_password", "",
-		matter.Input{Fields: map[string]any{records.FieldPassword: strings.Join(rest, "\n")}}); err != nil {
-		return nil, err
 	}
 	if err := b.Raise(ctx, matter.Alarm{Reason: "break_glass", Level: 1, Round: time.Now().UnixMilli()}); err != nil {
 		return nil, err
@@ -300,24 +295,4 @@ func (b *People) BreakGlass(ctx context.Context, code, name string, from Origin)
 		acc.ID,
 		audit.Entry{Action: "break_glass", Result: "ok", Address: from.Address, Details: map[string]string{"name": name}},
 	)
-}
-
-// spendCode finds the code among the unused ones and gives the others.
-func (b *People) spendCode(id envelope.RecordID, code string) ([]string, bool, error) {
-	stored, err := b.AccountSecret(id)
-	if err != nil || stored == "" {
-		return nil, false, err
-	}
-	hashes := strings.Split(stored, "\n")
-	code = domain.NormalNumber(code)
-	for i, h := range hashes {
-		if passwords.CheckPassword(code, h) {
-			rest := slices.Delete(slices.Clone(hashes), i, i+1)
-			if len(rest) == 0 {
-				rest = []string{"used"}
-			}
-			return rest, true, nil
-		}
-	}
-	return nil, false, nil
 }

@@ -3,13 +3,15 @@ package upkeep
 import (
 	"context"
 	"errors"
-	"fmt"
 	"net/http"
+	"slices"
+	"strings"
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
@@ -24,6 +26,7 @@ type RestoreReview struct {
 	BackupAt int64           `json:"backup_at"`
 	Gap      int64           `json:"gap"`       // how many numbers each series skips
 	OldSheet bool            `json:"old_sheet"` // emergency codes that were used after the backup work again
+	CaughtUp bool            `json:"caught_up"` // the box has learnt from its county what was revoked, so the question needs no answer
 	Revived  []RevivedAccess `json:"revived"`
 }
 
@@ -31,19 +34,32 @@ type RestoreReview struct {
 type RevivedAccess struct {
 	ID    string   `json:"id"`
 	Names []string `json:"names"`
+	// IDs stand in the order of Names. Only the kinds that the system administrator is asked about have them.
+	IDs []string `json:"ids,omitempty"`
+}
+
+// RestoreAnswer names the keys, displays and codes that no longer hold. All others do.
+type RestoreAnswer struct {
+	Revoke []string `json:"revoke" required:"true" maxItems:"1000"`
 }
 
 var reviewers = route.Right{Permission: "restore_review", Who: []string{domain.RoleSystemAdmin, domain.RoleSecurityAdmin}}
 
 func (b *Upkeep) joinRestored() {
-	b.ViewHooks.Revivable = append([]view.Revivable{{ID: "accounts", Names: b.accountsBefore}}, b.ViewHooks.Revivable...)
+	b.ViewHooks.Revivable = append([]view.Revivable{{ID: "accounts", List: b.accountsBefore}}, b.ViewHooks.Revivable...)
 	b.Added.Health = append(b.Added.Health, b.restoredLine)
 	b.Added.Jobs.Add(jobs.Job{Name: "restore.alarm", Every: nightlyLook, Run: b.raiseRestored})
 	b.Routes = append(b.Routes,
 		route.New(route.Route{Right: reviewers, Method: route.Get, Path: "/restore-review", ID: "getRestoreReview",
-			Summary: "What is missing since a restore, and what may have come back"}, b.review),
+			Summary: "What is missing since a restore, and what may have come back"},
+			func(c *route.Call, _ route.None) (RestoreReview, error) { return b.ReviewRestore(c.Caller.Lang) }),
+		route.New(route.Route{Right: route.System, Method: route.Post, Path: "/restore-review/answer", ID: "answerRestoreReview",
+			Status: http.StatusNoContent, Repeat: route.Answer, Summary: "Revoke the named keys, displays and codes, and confirm the others"},
+			func(c *route.Call, in RestoreAnswer) (route.None, error) {
+				return route.None{}, b.AnswerRestore(c.Context, c.Caller, c.Address(), in)
+			}),
 		route.New(route.Route{Right: route.System, Method: route.Delete, Path: "/restore-review", ID: "finishRestoreReview",
-			Status: http.StatusNoContent, Repeat: route.Harmless, Summary: "Say that all of it was looked at, which ends the notice"},
+			Status: http.StatusNoContent, Repeat: route.Harmless, Summary: "End the notice, and confirm all access that still works"},
 			b.finishReview))
 }
 
@@ -69,25 +85,75 @@ func (b *Upkeep) restoredLine() []health.Check {
 	return []health.Check{line}
 }
 
-func (b *Upkeep) review(c *route.Call, _ route.None) (RestoreReview, error) {
+// ReviewRestore lists what may have come back. Once the question is answered, it leaves out what that was about.
+func (b *Upkeep) ReviewRestore(lang string) (RestoreReview, error) {
 	out := RestoreReview{Revived: []RevivedAccess{}}
 	r, open := b.Unreviewed()
 	if !open {
 		return out, nil
 	}
-	out.Open, out.Text, out.BackupAt, out.Gap = true, b.RestoredText(r).In(c.Caller.Lang), r.Backup, r.Gap()
-	out.OldSheet = b.ID.Recipient() == r.Recipient
+	out.Open, out.Text, out.BackupAt, out.Gap = true, b.RestoredText(r).In(lang), r.Backup, r.Gap()
+	confirmed := b.Confirmation()
+	out.OldSheet, out.CaughtUp = b.ID.Recipient() == r.Recipient, confirmed.CaughtUp
 	for _, kind := range b.ViewHooks.Revivable {
-		names, err := kind.Names(r.Backup + 1000) // An archive knows its time to the second.
+		asked := kind.Revoke != nil
+		if asked && confirmed.Answered {
+			continue
+		}
+		all, err := kind.List(r.Backup + 1000) // An archive knows its time to the second.
 		if err != nil {
 			return out, err
 		}
-		out.Revived = append(out.Revived, RevivedAccess{ID: kind.ID, Names: append([]string{}, names...)})
+		revived := RevivedAccess{ID: kind.ID, Names: []string{}}
+		for _, access := range all {
+			if revived.Names = append(revived.Names, access.Name); asked {
+				revived.IDs = append(revived.IDs, access.ID)
+			}
+		}
+		out.Revived = append(out.Revived, revived)
 	}
 	return out, nil
 }
 
-func (b *Upkeep) accountsBefore(before int64) (names []string, err error) {
+// AnswerRestore revokes what no longer holds, and only then confirms the rest. A wrong id changes nothing.
+func (b *Upkeep) AnswerRestore(ctx context.Context, by policy.Caller, address string, in RestoreAnswer) error {
+	review, err := b.ReviewRestore(by.Lang)
+	if err != nil {
+		return err
+	}
+	if !review.Open || b.Confirmation().Answered {
+		return errs.Wrong("revoke", "answered", "现在没有要确认的内容。要吊销密钥或移除大屏，请到各自的页面办理",
+			"There is nothing to confirm now. Revoke a key or remove a display on its own page.")
+	}
+	kindOf := map[string]string{}
+	for _, revived := range review.Revived {
+		for _, id := range revived.IDs {
+			kindOf[id] = revived.ID
+		}
+	}
+	revoked := slices.Compact(slices.Sorted(slices.Values(in.Revoke)))
+	for _, id := range revoked {
+		if kindOf[id] == "" {
+			return errs.Wrong("revoke", "unknown", "清单上没有 "+id+"，请重新查看清单", id+" is not on the list. Read the list again.")
+		}
+	}
+	for _, id := range revoked {
+		at := slices.IndexFunc(b.ViewHooks.Revivable, func(kind view.Revivable) bool { return kind.ID == kindOf[id] })
+		if err := b.ViewHooks.Revivable[at].Revoke(ctx, by, id); err != nil {
+			return err
+		}
+	}
+	entry := audit.Entry{Action: "restore_reviewed", Result: "ok", Address: address}
+	if len(revoked) > 0 {
+		entry.Details = map[string]string{"revoked": strings.Join(revoked, " ")}
+	}
+	if err := b.NoteFor(by.User, entry); err != nil {
+		return err
+	}
+	return b.Confirm(func(c *view.Confirmation) { c.Answered = true })
+}
+
+func (b *Upkeep) accountsBefore(before int64) (all []view.Access, err error) {
 	p := b.Policy.Load()
 	for _, id := range p.People(b.Organisation()) {
 		account := p.Accounts[id]
@@ -99,10 +165,10 @@ func (b *Upkeep) accountsBefore(before int64) (names []string, err error) {
 			return nil, err
 		}
 		if r.CreatedAt < before {
-			names = append(names, fmt.Sprintf("%s (%s)", b.StaffName(id), account.Username))
+			all = append(all, b.AccessOf(account))
 		}
 	}
-	return names, nil
+	return all, nil
 }
 
 func (b *Upkeep) finishReview(c *route.Call, _ route.None) (route.None, error) {

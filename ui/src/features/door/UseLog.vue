@@ -12,6 +12,7 @@ const { data, problem } = useResource(() => api.get('/systems/{id}/uses', { path
 const named: Record<string, Word> = {
   ok: 'ok', bad_key: 'badKey', key_revoked: 'revoked', key_over: 'over', key_elsewhere: 'elsewhere', key_not_for: 'notFor',
   not_approved: 'unapproved', too_fast: 'tooFast', invalid_input: 'invalid', bad_json: 'invalid', unknown_device: 'unknownDevice',
+  key_unconfirmed: 'unconfirmed',
 }
 </script>
 

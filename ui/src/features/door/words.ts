@@ -103,6 +103,7 @@ export const t = dictionary({
   badKey: { zh: '密钥不对', en: 'Wrong key' },
   elsewhere: { zh: '不是限定的地址', en: 'Address not allowed' },
   notFor: { zh: '没有这项权限', en: 'Not allowed' },
+  unconfirmed: { zh: '恢复后还没有确认', en: 'Not confirmed since the restore' },
   tooFast: { zh: '太频繁', en: 'Too fast' },
   invalid: { zh: '内容不符合要求', en: 'Not valid' },
   unknownDevice: { zh: '设备不在台账里', en: 'Unknown device' },
