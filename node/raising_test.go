@@ -226,10 +226,8 @@ func TestAdministratorPutsTheRaiseOff(t *testing.T) {
 	b.expectPlan(t, b, 11*oneDay)
 
 	archive, key := archiveOf(t, b)
-	restored := comeBack(t, node.Restore, b, archive, key)
-	restored.expectPlan(t, restored, 21*oneDay)
-	restored.restartAfter(t, 20*oneDay) // It has run for a day now, whatever the box had before.
-	restored.expectPlan(t, restored, 6*oneDay)
+	restored := restoreLater(t, b, archive, key, false)
+	restored.expectPlan(t, restored, 11*oneDay, "restored "+townA)
 	trial := comeBack(t, node.RestoreTrial, b, archive, key)
 	if plan := status(t, trial).LevelPlan; plan != nil ||
 		slices.ContainsFunc(trial.Box.Jobs(), func(job api.Job) bool { return job.Name == raising.JobName }) {
@@ -239,6 +237,20 @@ func TestAdministratorPutsTheRaiseOff(t *testing.T) {
 	runFor(t, 11*oneDay, b)
 	expectRaise(t, b)
 	refused(t, "nothing_to_postpone", second(b.County().PostponeLevel()))
+}
+
+func TestRestoreLeavesTheDateOfTheRaiseAlone(t *testing.T) {
+	t.Parallel()
+	b := upgradedBox(t, townA, 4)
+	runFor(t, 2*oneDay, b)
+	archive, key := archiveOf(t, b)
+	runFor(t, 3*oneDay, b)
+	restored := restoreLater(t, b, archive, key, false)
+	restored.expectPlan(t, restored, 2*oneDay, "restored "+townA)
+	runFor(t, 2*oneDay, restored) // A postponement may have been lost, so the raise waits for the administrator's check.
+	restored.expectPlan(t, restored, 0, "restored "+townA)
+	succeed(t, restored.Box.MarkReviewed())
+	expectRaise(t, restored)
 }
 
 func TestSwitchingOnLeavesTimeToPutTheRaiseOff(t *testing.T) {

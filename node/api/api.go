@@ -641,7 +641,7 @@ type Erasing struct {
 	Until    int64  `json:"until,omitempty"`
 	MayAgree bool   `json:"may_agree"` // the reader, by taking the step erase
 	MayStop  bool   `json:"may_stop"`
-	Why      string `json:"why,omitempty"` // what keeps the reader from agreeing
+	Why      string `json:"why,omitempty"` // what keeps the reader from agreeing, or the box from erasing
 	// Expired says that it is a matter whose retention is over, and so stands in the yearly review.
 	Expired bool `json:"expired,omitempty"`
 }

@@ -191,7 +191,7 @@ type LevelPlan struct {
 
 // LevelWait is something that holds a level up.
 type LevelWait struct {
-	Reason        string   `json:"reason" enum:"older_county,not_upgraded,silent,upgrading,clock"`
+	Reason        string   `json:"reason" enum:"older_county,not_upgraded,silent,upgrading,clock,restored"`
 	Organisations []string `json:"organisations"` // whose boxes it concerns
 	Text          string   `json:"text"`
 }

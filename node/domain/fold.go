@@ -243,7 +243,7 @@ func (f *folding) prepareClassA(r *Record) *envelope.Verdict {
 	switch {
 	case f.op.LastA == nil || *f.op.LastA != r.LastA:
 		return &envelope.Verdict{Code: envelope.Conflict, Reason: ReasonOrder, With: r.LastA}
-	case r.Merged() && f.step.Effect != UnmergeFrom && !f.renumbers():
+	case r.Merged() && f.step.Effect != UnmergeFrom && !f.renumbers() && !f.erasesMerged():
 		return verdict(envelope.Invalid, ReasonMerged)
 	}
 	return nil

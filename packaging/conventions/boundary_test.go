@@ -260,6 +260,7 @@ var inspecting = map[string]string{
 	"feature/mediation/signed.go":    "compares a party's new name with the one that signed",
 	"feature/open311/requests.go":    "gives a system its own ticket number",
 	"feature/outbox/item.go":         "gives a system its own ticket number",
+	"feature/personal/reasons.go":    "compares the reasons in the audit with the person whose records are erased",
 	"feature/personal/decided.go":    "reads the reviewer's stored choices",
 	"feature/registers/proposals.go": "matches keywords",
 	"feature/succession/fitness.go":  "compares the parties with the next mediator",

@@ -41,16 +41,7 @@ func (n Node) InCounty() bool { return n.core.InCounty() }
 
 // CatchUp waits until the box has everything that its county agreed on. It returns false for a box that works alone.
 func (n Node) CatchUp(ctx context.Context) (caughtUp bool, err error) {
-	log := n.core.County.Log.Load()
-	if log == nil || !n.InCounty() {
-		return false, nil
-	}
-	county, ok := (*log).(interface{ CatchUp(context.Context) error })
-	if !ok {
-		return false, nil
-	}
-	err = county.CatchUp(ctx)
-	return err == nil, err
+	return n.core.CatchUp(ctx)
 }
 
 // LastWrite returns the incarnation of the box, which a restore raises, and the number of its newest operation.

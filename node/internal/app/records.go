@@ -102,6 +102,16 @@ func (r Records) Erasure(record *domain.Record, lang string) (*api.Erasure, erro
 	return r.core.Erasure(record, lang)
 }
 
+// ErasingHeld says why an agreed erasure is not carried out even when its waiting period is over.
+func (r Records) ErasingHeld(record *domain.Record, c records.Consent) (domain.Text, error) {
+	return r.core.ErasingHeld(record, c)
+}
+
+// Lead returns the matter that a record was merged into, or else the record itself.
+func (r Records) Lead(record *domain.Record) (*domain.Definition, *domain.Record, error) {
+	return r.core.LeadOf(record)
+}
+
 // RetentionRuns says until when a record has to be kept. It is empty once that time is over.
 func (r Records) RetentionRuns(def *domain.Definition, record *domain.Record) domain.Text {
 	return r.core.RetentionRuns(def, record)

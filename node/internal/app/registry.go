@@ -96,6 +96,12 @@ func (r *Registry) OnErase(forget func(envelope.RecordID) error) {
 	core.Added.Erasing = append(core.Added.Erasing, forget)
 }
 
+// OnErasePeople says whom an erasure is for. The reasons in the audit that name them are erased with the records.
+func (r *Registry) OnErasePeople(people func(erased map[envelope.RecordID]bool) (names func(text string) bool, err error)) {
+	core := r.open()
+	core.ErasedPeople = append(core.ErasedPeople, people)
+}
+
 // OnDeadlineCheck runs for each tenant of the box whenever the core checks deadlines.
 func (r *Registry) OnDeadlineCheck(run func(ctx context.Context, tenant string, now int64) error) {
 	hooks := &r.open().StepHooks

@@ -145,28 +145,6 @@ func TestErasingOutlastsWhatHappens(t *testing.T) {
 	}
 }
 
-// TestRestoredBoxWaitsAnew: it may not know that the erasing was stopped.
-func TestRestoredBoxWaitsAnew(t *testing.T) {
-	t.Parallel()
-	b := newTestBox(t)
-	r := b.closed("待清除")
-	b.eraseBoth(r)
-	if err := b.Local.Delete("box", []byte(matter.KeySince)); err != nil { // no archive holds it
-		t.Fatal(err)
-	}
-	b.close()
-	b.clock.advance(3 * matter.ErasingWait)
-	b.open()
-	b.clock.advance(matter.ErasingWait - time.Hour)
-	if b.afterWait(r).Erased {
-		t.Fatal("erased within a week of the restore")
-	}
-	b.clock.advance(time.Hour)
-	if !b.afterWait(r).Erased {
-		t.Fatal("forgotten over a restore")
-	}
-}
-
 // TestWhoHearsOfErasing: who may agree, who registered it, the auditor.
 func TestWhoHearsOfErasing(t *testing.T) {
 	t.Parallel()

@@ -7245,6 +7245,7 @@ export interface components {
         DataFinding: {
             corrected: string;
             kept: string;
+            linked?: boolean;
             /** @enum {string} */
             match: "number" | "name" | "mention";
             passages: components["schemas"]["DataPassage"][];
@@ -8281,7 +8282,7 @@ export interface components {
         LevelWait: {
             organisations: string[];
             /** @enum {string} */
-            reason: "older_county" | "not_upgraded" | "silent" | "upgrading" | "clock";
+            reason: "older_county" | "not_upgraded" | "silent" | "upgrading" | "clock" | "restored";
             text: string;
         };
         Link: {

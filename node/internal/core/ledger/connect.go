@@ -93,6 +93,20 @@ type CountyLog interface {
 // ConnectLog gives the box its way to the county's log.
 func (b *Ledger) ConnectLog(l CountyLog) { b.County.Log.Store(&l) }
 
+// CatchUp waits until the box has all that its county has agreed on. A box that stands alone never has.
+func (b *Ledger) CatchUp(ctx context.Context) (caughtUp bool, err error) {
+	log := b.County.Log.Load()
+	if log == nil || !b.InCounty() {
+		return false, nil
+	}
+	county, ok := (*log).(interface{ CatchUp(context.Context) error })
+	if !ok {
+		return false, nil
+	}
+	err = county.CatchUp(ctx)
+	return err == nil, err
+}
+
 // Grants are the content keys of a record for whom the operation hands it
 // to: the addressee of an offer, those whom it tells or puts to work, the new
 // custodian of a recall. What the box cannot open itself it cannot grant.

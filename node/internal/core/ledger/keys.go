@@ -248,7 +248,11 @@ func (b *Ledger) Open(r *domain.Record, f envelope.SealedField) (string, error) 
 	if id, chosen := r.Open[f.Path+domain.RefID].(string); chosen && b.erased(id) {
 		return "", errs.ErrErased // the name of an entry goes with it, wherever it was chosen
 	}
-	return c.Open(r.Definition.ID, f)
+	text, err := c.Open(r.Definition.ID, f)
+	if err != nil || f.Path != domain.InNote {
+		return text, err
+	}
+	return b.withoutErasedAddition(r, text)
 }
 
 // erased is false for an entry that this box does not have.

@@ -83,10 +83,16 @@ func (t *Turn) levelOf(ref envelope.DefinitionRef) uint16 {
 func (t *Turn) levelTo(op *envelope.Operation, r *domain.Record) uint16 {
 	level, p := t.levelOf(op.Definition), t.Policy()
 	def, known := p.Definition(op.Definition)
-	if r == nil || !known || level >= domain.LevelWords || t.Box.Level() < domain.LevelWords {
+	if r == nil || !known {
 		return level
 	}
-	if step, ok := p.StepNamed(def, op.Step); !ok || domain.MayStepAt(level, p, op.Actor, def, step, r) {
+	step, ok := p.StepNamed(def, op.Step)
+	switch {
+	case !ok:
+		return level
+	case r.Merged() && domain.ServesErasure(step, op.Open) && t.Box.Level() >= domain.LevelEraseMerged:
+		return max(level, domain.LevelEraseMerged)
+	case level >= domain.LevelWords || t.Box.Level() < domain.LevelWords || domain.MayStepAt(level, p, op.Actor, def, step, r):
 		return level
 	}
 	return domain.LevelWords

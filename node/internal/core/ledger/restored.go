@@ -65,6 +65,17 @@ func (b *Ledger) Unreviewed() (Restoration, bool) {
 	return r, restored && !b.IsTrial() && b.ID.Extra(extraReviewed) == ""
 }
 
+// restoreNotice covers a weekend.
+const restoreNotice = 3 * 24 * time.Hour
+
+// JustRestored reports whether people still need time to say again what they called off after the backup. A box that has
+// no other box to ask does nothing irreversible meanwhile. That ends when an administrator has checked the restore.
+func (b *Ledger) JustRestored() bool {
+	r, unreviewed := b.Unreviewed()
+	now, _ := b.Clock.Now()
+	return unreviewed && now < max(r.At, r.Backup)+restoreNotice.Milliseconds()
+}
+
 // MarkReviewed ends what Unreviewed reports.
 func (b *Ledger) MarkReviewed() error {
 	now, _ := b.Clock.Now()

@@ -1,8 +1,8 @@
 package matter
 
 import (
+	"cmp"
 	"context"
-	"encoding/binary"
 	"errors"
 	"slices"
 	"strconv"
@@ -19,15 +19,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
-const (
-	ErasingWait = 7 * 24 * time.Hour
-	// AfterAbsence is how long what ran out while the box was off can still be
-	// stopped: a working day.
-	AfterAbsence = 8 * time.Hour
-	// keptAtLeast is the retention, in years, of what has none of its own.
-	keptAtLeast = 10
-	KeySince    = "erasing_since"
-)
+// keptAtLeast is the retention, in years, of what has none of its own.
+const keptAtLeast = 10
 
 // ConsentOn reads who wants a record erased. Who may not erase it any more
 // does not count, so somebody else has to agree.
@@ -55,35 +48,6 @@ func ConsentOn(p *policy.Policy, def *domain.Definition, r *domain.Record) (c re
 		}
 	}
 	return c
-}
-
-// ErasingUntil is when nobody can stop it any more. The week counts from when
-// this box began to watch, so that one which was restored, or stands in for
-// another, gives people the time to say again what it did not hear.
-func (b *Matters) ErasingUntil(c records.Consent) int64 {
-	return max(max(c.Agreed.At, b.watches.since)+ErasingWait.Milliseconds(), b.watches.began+AfterAbsence.Milliseconds())
-}
-
-// Watches is since when the box can hear that an erasure is stopped: in its
-// whole life, and since its last start.
-type Watches struct{ since, began int64 }
-
-// loadWatches reads, or begins, the box's watch. Its row in local.db goes into
-// no backup, and so begins anew with a restored box.
-func (b *Matters) loadWatches() error {
-	now, _ := b.Clock.Now()
-	b.watches = Watches{since: now, began: now}
-	v, ok, err := b.KV.Get(records.BucketBox, []byte(KeySince))
-	if err != nil {
-		return err
-	}
-	if ok && len(v) == 8 {
-		if since := int64(binary.BigEndian.Uint64(v)); since <= now {
-			b.watches.since = since
-			return nil
-		}
-	}
-	return b.KV.Put(records.BucketBox, []byte(KeySince), binary.BigEndian.AppendUint64(nil, uint64(now)), time.Time{})
 }
 
 // wantErased says on the record that the caller wants it erased: the first
@@ -165,11 +129,11 @@ func (b *Matters) sayOfErasing(ctx context.Context, d *Draft, what string, c rec
 // GuardConsent refuses who may not want a record erased now, with the reason.
 func (b *Matters) GuardConsent(c policy.Caller, def *domain.Definition, r *domain.Record, reason string) error {
 	var wrong errs.InputError
-	switch {
-	case r.Merged():
-		wrong.Add("step", "merged", "已归并到另一件，请先取消归并", "It was merged into another matter. Undo the merge first.")
-		return &wrong
-	case records.IsOpen(def, r):
+	leadDef, lead, err := b.LeadOf(r)
+	if err != nil {
+		return err
+	}
+	if records.IsOpen(leadDef, lead) {
 		wrong.Add("step", "still_open", "还没有办结，不能清除", "It is still open and cannot be erased.")
 		return &wrong
 	}
@@ -197,7 +161,7 @@ func (b *Matters) GuardConsent(c policy.Caller, def *domain.Definition, r *domai
 	case asked.Asked != nil && asked.Asked.Actor.User == c.User:
 		wrong.Add("step", "second_person", "您已提请，须由另一人同意", "You asked for it. Another person has to agree.")
 	case asked.Asked == nil && reason == records.ReasonRetention:
-		b.guardRetention(def, r, &wrong)
+		b.guardRetention(leadDef, lead, &wrong)
 	}
 	return wrong.OrNil()
 }
@@ -282,11 +246,19 @@ func (t *Turn) guardErasing(d *Draft, r *domain.Record) error {
 	case slices.Equal(d.Step.Roles, []string{domain.RoleBox}) && policy.IsMachine(d.Caller.Subject):
 		return nil // The kind has the box purge its records after a time.
 	}
-	now, _ := t.Box.Clock.Now()
-	if c := ConsentOn(t.Policy(), d.Def, r); c.Agreed == nil || now < t.Box.ErasingUntil(c) {
-		return errs.ErrForbidden
+	if due, err := t.Box.isDue(r, ConsentOn(t.Policy(), d.Def, r)); !due {
+		return cmp.Or(err, errs.ErrForbidden)
 	}
 	return nil
+}
+
+// isDue reports whether a record is to be erased now.
+func (b *Matters) isDue(r *domain.Record, c records.Consent) (bool, error) {
+	if now, _ := b.Clock.Now(); c.Agreed == nil || now < b.ErasingUntil(c) {
+		return false, nil
+	}
+	held, err := b.ErasingHeld(r, c)
+	return err == nil && held.ZH == "", err
 }
 
 // eraseDue takes the step on what two people want erased and nobody stopped.
@@ -310,7 +282,9 @@ func (b *Matters) eraseDue(ctx context.Context) error {
 			if !known {
 				return nil
 			}
-			if c := ConsentOn(p, def, r); c.Agreed != nil && now >= b.ErasingUntil(c) {
+			c := ConsentOn(p, def, r)
+			due, err := b.isDue(r, c)
+			if failed = append(failed, err); due {
 				tried = true
 				if err := b.eraseAgreed(ctx, def, r, c); !errors.Is(err, errs.ErrForbidden) || b.stillAgreed(def, r.ID) {
 					failed = append(failed, err)

@@ -172,9 +172,14 @@ func (b *Matters) leftAfterErasure(r *domain.Record, relatives []*domain.Record)
 		}
 	}
 	for _, other := range relatives {
-		if other.Merged() {
-			name(other, "是同一件事，没有跟着清除；需要的请取消归并，办结后清除",
-				"is the same complaint and was not erased. If needed, undo its merge, close it and erase it.")
+		hides, err := b.HidesAdditions(other, r)
+		if err != nil {
+			return nil, err
+		}
+		if hides {
+			name(other, "是同一件事，没有跟着清除。其中取自本件的补充文字已不再显示，随附的照片仍在，要到清除那一件时才销毁",
+				"is the same complaint and was not erased. It no longer shows the additions that were copied from this matter, "+
+					"but still has their pictures. Both are destroyed only when it is erased.")
 		} else {
 			name(other, "是同一件事，没有跟着清除；需要的请另行清除", "is the same complaint and was not erased. Erase it there if needed.")
 		}

@@ -30,11 +30,13 @@ const eraseEvery = time.Minute
 // erasedTogether bounds one transaction of the store, for which the commit of other writes waits.
 const erasedTogether = 200
 
+const actionErased = "erase_done"
+
 // erasureStage is a part of destroying what erased records held. Each can be
 // done again: a row of the store stands until the last one is done.
 type erasureStage struct {
 	Name string
-	do   func(*Matters, []store.Erasing) error
+	do   func(*Matters, context.Context, []store.Erasing) error
 }
 
 var ErasureStages = []erasureStage{
@@ -42,6 +44,7 @@ var ErasureStages = []erasureStage{
 	{"keys", (*Matters).eraseKeys},
 	{"copies", (*Matters).scrubKeys},
 	{"files", (*Matters).removeFiles},
+	{"reasons", (*Matters).eraseReasons},
 	{"local", (*Matters).forgetErased},
 	{"done", (*Matters).finishErasing},
 }
@@ -72,7 +75,7 @@ func (b *Matters) DestroyErased(ctx context.Context) error {
 		if err := errors.Join(ctx.Err(), err); err != nil {
 			return err
 		}
-		if err := stage.do(b, pending); err != nil {
+		if err := stage.do(b, ctx, pending); err != nil {
 			return err
 		}
 	}
@@ -88,7 +91,7 @@ func recordsOf(pending []store.Erasing) map[envelope.RecordID]bool {
 }
 
 // zeroFrames destroys the keys in journal and history, in one walk.
-func (b *Matters) zeroFrames(pending []store.Erasing) error {
+func (b *Matters) zeroFrames(_ context.Context, pending []store.Erasing) error {
 	records := recordsOf(pending)
 	var through envelope.Position
 	for _, e := range pending {
@@ -111,7 +114,7 @@ func (b *Matters) zeroFrames(pending []store.Erasing) error {
 	return b.Opts.Journals.ZeroAgreed(agreed, match)
 }
 
-func (b *Matters) eraseKeys(pending []store.Erasing) error {
+func (b *Matters) eraseKeys(_ context.Context, pending []store.Erasing) error {
 	for some := range slices.Chunk(pending, erasedTogether) {
 		if err := b.Store.EraseKeysOf(some); err != nil {
 			return err
@@ -131,7 +134,7 @@ func (b *Matters) eraseKeys(pending []store.Erasing) error {
 
 // scrubKeys destroys copies of the keys in free pages of the store, and in
 // whole stores that lie beside it.
-func (b *Matters) scrubKeys([]store.Erasing) error {
+func (b *Matters) scrubKeys(context.Context, []store.Erasing) error {
 	return errors.Join(b.removeBeside("store.db"), b.Store.Scrub())
 }
 
@@ -147,7 +150,7 @@ func (b *Matters) removeBeside(name string) error {
 
 // removeFiles frees the room of attachments that nobody can open any more.
 // One that another record names too is that record's.
-func (b *Matters) removeFiles(pending []store.Erasing) error {
+func (b *Matters) removeFiles(_ context.Context, pending []store.Erasing) error {
 	for _, e := range pending {
 		r, err := b.StoredRecord(e.Record)
 		if err != nil {
@@ -166,9 +169,34 @@ func (b *Matters) removeFiles(pending []store.Erasing) error {
 	return nil
 }
 
+// eraseReasons erases what was typed into the audit about the records: by a link, by their numbers or by the person's name.
+func (b *Matters) eraseReasons(ctx context.Context, pending []store.Erasing) error {
+	var numbers []string
+	for _, e := range pending {
+		r, err := b.StoredRecord(e.Record)
+		if err != nil {
+			return err
+		}
+		if r.Number != "" {
+			numbers = append(append(numbers, r.Number), records.OtherNumbers(r)...)
+		}
+	}
+	tests := []func(string) bool{wordset.Of(numbers).AnyIn}
+	for _, people := range b.ErasedPeople {
+		names, err := people(recordsOf(pending))
+		if err != nil {
+			return err
+		}
+		tests = append(tests, names)
+	}
+	return b.EraseTyped(ctx, func(text string) bool {
+		return slices.ContainsFunc(tests, func(has func(string) bool) bool { return has(text) })
+	})
+}
+
 // forgetErased drops drafts and kept answers that name an erased record,
 // earlier versions too.
-func (b *Matters) forgetErased(pending []store.Erasing) error {
+func (b *Matters) forgetErased(_ context.Context, pending []store.Erasing) error {
 	ids := make([]string, len(pending))
 	for i, e := range pending {
 		ids[i] = e.Record.String()
@@ -194,7 +222,11 @@ func (b *Matters) forgetErased(pending []store.Erasing) error {
 }
 
 // finishErasing notes the end in the audit, and then in the store.
-func (b *Matters) finishErasing(pending []store.Erasing) error {
+func (b *Matters) finishErasing(ctx context.Context, pending []store.Erasing) error {
+	pending, err := b.finishRestored(ctx, pending)
+	if err != nil {
+		return err
+	}
 	for some := range slices.Chunk(pending, erasedTogether) {
 		if err := b.finishTogether(some); err != nil {
 			return err
@@ -203,8 +235,38 @@ func (b *Matters) finishErasing(pending []store.Erasing) error {
 	return nil
 }
 
+// finishRestored finishes the erasures that were done before the backup from which the box came, and returns the others.
+// The store of a restored box is rebuilt and repeats them. They keep their date, by which the older backups must be gone.
+func (b *Matters) finishRestored(ctx context.Context, pending []store.Erasing) (others []store.Erasing, err error) {
+	restoration, restored := b.RestorationOf()
+	if !restored {
+		return pending, nil
+	}
+	doneAt := map[string]int64{}
+	before := audit.Filter{Action: actionErased, To: max(restoration.At, restoration.Backup)}
+	err = b.Storage.Audit.Each(ctx, before, func(e audit.Entry) error {
+		doneAt[e.Object] = e.At
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	for _, e := range pending {
+		r, err := b.StoredRecord(e.Record)
+		if err != nil {
+			return nil, err
+		}
+		at, done := doneAt[e.Record.String()]
+		if !done || at < r.Steps[len(r.Steps)-1].At { // An earlier date is that of an erasure that lost in the county's order.
+			others = append(others, e)
+		} else if err := b.finishAt([]store.Erasing{e}, at); err != nil {
+			return nil, err
+		}
+	}
+	return others, nil
+}
+
 func (b *Matters) finishTogether(some []store.Erasing) error {
-	b.Keys.Forget(recordsOf(some)) // a reader may have brought one back that it had read before
 	for _, e := range some {
 		r, err := b.StoredRecord(e.Record)
 		if err != nil {
@@ -212,14 +274,19 @@ func (b *Matters) finishTogether(some []store.Erasing) error {
 		}
 		err = b.NoteFor(
 			envelope.RecordID{},
-			audit.Entry{Action: "erase_done", ObjectKind: r.Definition.ID, Object: r.ID.String(), Result: "ok"},
+			audit.Entry{Action: actionErased, ObjectKind: r.Definition.ID, Object: r.ID.String(), Result: "ok"},
 		)
 		if err != nil {
 			return err
 		}
 	}
 	now, _ := b.Clock.Now()
-	if err := b.Store.FinishErasings(some, now); err != nil {
+	return b.finishAt(some, now)
+}
+
+func (b *Matters) finishAt(some []store.Erasing, at int64) error {
+	b.Keys.Forget(recordsOf(some)) // a reader may have brought one back that it had read before
+	if err := b.Store.FinishErasings(some, at); err != nil {
 		return err
 	}
 	for _, e := range some {

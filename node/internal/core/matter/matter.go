@@ -28,11 +28,15 @@ type Matters struct {
 	FoundMu   sync.Mutex
 	Notified  atomic.Uint32 // incarnation of which people were told
 
+	// ErasedPeople each return a test of whether a text names a person for whose sake these records are erased.
+	ErasedPeople []func(erased map[envelope.RecordID]bool) (names func(text string) bool, err error)
+
 	declaredCopies []Copy
 
 	running   sync.Map // idempotency keys whose request is being done
 	underway  underway
-	watches   Watches
+	startedAt int64         // Unix ms
+	caughtUp  atomic.Bool   // with the county, since the start
 	arrived   chan struct{} // something of other boxes came
 	unhandled chan struct{} // a step left an accusation with nobody who can move it on
 
@@ -60,7 +64,7 @@ func (b *Matters) prepare() {
 	b.StepHooks.Alarms = map[string]AlarmRule{}
 	b.StepHooks.Codes = map[string]func(*domain.Definition, string) (bool, error){}
 	b.arrived, b.unhandled = make(chan struct{}, 1), make(chan struct{}, 1)
-	b.Added.Loads = append(b.Added.Loads, b.loadWatches)
+	b.Added.Loads = append(b.Added.Loads, b.noteStart)
 	b.Added.Lists = append(b.Added.Lists, originIndex)
 	b.Added.Carried = append(b.Added.Carried, b.arrive)
 	b.Added.Guards = append(b.Added.Guards, b.guardSent)
@@ -68,6 +72,7 @@ func (b *Matters) prepare() {
 	b.Added.Jobs.Add(
 		jobs.Job{Name: deadlinesJob, InTrial: true, Every: superviseEvery, Run: b.checkDeadlines},
 		jobs.Job{Name: erasuresJob, InTrial: true, Every: superviseEvery, Run: b.eraseDue},
+		jobs.Job{Name: "erasing.catch_up", Every: superviseEvery, Run: b.catchUpForErasures},
 		jobs.Job{Name: "erasing.destroy", InTrial: true, Every: eraseEvery, Wake: b.Lifecycle.Erased, Run: b.DestroyErased},
 		jobs.Job{Name: inboxJob, InTrial: true, Every: attendEvery, Wake: b.arrived, Run: b.processInbox},
 		jobs.Job{Name: "accusations.readers", InTrial: true, Every: namedEvery, Wake: b.unhandled, Run: b.KeepNamed},

@@ -278,6 +278,9 @@ func (b *Matters) witness(
 	if may, err := b.Witnesses(p, c.User, def, r, said.Asked.Actor.User); err != nil || !may {
 		return nil, err != nil, err
 	}
+	if err := mayEraseMerged(p, r); err != nil {
+		return nil, true, err
+	}
 	restate, _ := records.StepOf(def, domain.Restate)
 	own, _ := def.Step(restate)
 	d := &Draft{Caller: b.BoxCallerFor(r.Custodian), Def: def, Ref: r.Definition, Step: own, Record: id, mac: mac, Open: map[string]any{

@@ -22,10 +22,18 @@ func CopiedAddition(from, lead *domain.Record, text string) string {
 	return copiedFromDuplicate + from.Number + copiedAddition + text
 }
 
+// CutCopiedAddition takes such a note apart. isCopy is false for any other note.
+func CutCopiedAddition(note string) (number, words string, isCopy bool) {
+	for _, prefix := range []string{copiedFromDuplicate, copiedFromSource} {
+		if rest, found := strings.CutPrefix(note, prefix); found {
+			return strings.Cut(rest, copiedAddition)
+		}
+	}
+	return "", "", false
+}
+
 // IsCopiedAddition reports whether a note is such a copy from a record, under any number that the record has had.
 func IsCopiedAddition(note string, from *domain.Record) bool {
-	return slices.ContainsFunc(append([]string{from.Number}, OtherNumbers(from)...), func(number string) bool {
-		return strings.HasPrefix(note, copiedFromDuplicate+number+copiedAddition) ||
-			strings.HasPrefix(note, copiedFromSource+number+copiedAddition)
-	})
+	number, _, isCopy := CutCopiedAddition(note)
+	return isCopy && (number == from.Number || slices.Contains(OtherNumbers(from), number))
 }

@@ -48,7 +48,7 @@ const StepStopErasing = "erase_stop"
 // same words.
 const (
 	ErasingAsked   = "erase_asked"
-	ErasingAgreed  = "erase_agreed"
+	ErasingAgreed  = domain.ErasingAgreed
 	ErasingStopped = "erase_stopped"
 )
 

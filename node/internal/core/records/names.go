@@ -17,6 +17,9 @@ const (
 
 func IsEmergency(r *domain.Record) bool { return r.Text(FieldUrgency) == UrgencyEmergency }
 
+// LevelFile, in the data directory, counts for how long the box has run its release.
+const LevelFile = "level.json"
+
 // BucketBox holds single values of many owners. Most describe the store, the clock or the backups of this life of the box.
 var BucketBox = localdb.PartlyKept("box", func(key string) bool { return strings.HasPrefix(key, AsidePrefix) || key == KeyOutage })
 

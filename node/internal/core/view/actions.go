@@ -199,7 +199,8 @@ func (v *Viewer) keepsMerged(r *domain.Record) string {
 
 // structural says why the step's effect is impossible on the record, or returns "".
 func (v *Viewer) structural(def *domain.Definition, step *domain.Step, r *domain.Record) string {
-	if class, _ := domain.ClassOf(step.Effect); r.Merged() && class != envelope.ClassB && step.Effect != domain.UnmergeFrom {
+	class, _ := domain.ClassOf(step.Effect)
+	if r.Merged() && class != envelope.ClassB && step.Effect != domain.UnmergeFrom && step.Effect != domain.Erase {
 		return v.Say("已归并到另一件，请先取消归并", "It was merged into another matter. Undo the merge first.")
 	}
 	if r.Offer != nil && excludedByOffer(def, step) {

@@ -72,6 +72,9 @@ func (v *Viewer) erasing(f lookup.Found, c records.Consent) (*api.Erasing, error
 	out.MayStop = takes || policy.Knows(f.Def, f.Record, v.Caller.User)
 	switch {
 	case c.Agreed != nil:
+		held, err := v.Box.ErasingHeld(f.Record, c)
+		out.Why = held.In(v.Lang)
+		return out, err
 	case takes:
 		out.Why = v.keepsFromErasing(f.Def, f.Record)
 		out.MayAgree = out.Why == ""

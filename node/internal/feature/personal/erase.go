@@ -17,7 +17,7 @@ import (
 
 // kept says why a request cannot be granted for a record, whatever the reviewer wants. It is empty if it can.
 func (q *request) kept(h *holding) (why domain.Text) {
-	r := h.Record
+	r, lead := h.Record, h.lead // A duplicate is open and is retained as long as its lead.
 	switch {
 	case r.Custodian != q.record.Custodian:
 		name := q.view.Policy.Name(r.Custodian)
@@ -26,18 +26,16 @@ func (q *request) kept(h *holding) (why domain.Text) {
 		return health.Say("审核人无权查看全部内容，请向承办单位申请", "The reviewer may not read all of it. The person has to ask its office.")
 	case q.asks() != typeErase:
 		return why
-	case records.IsOpen(h.Def, r) && h.Def.Family == domain.FamilyRegister:
+	case records.IsOpen(lead.Def, lead.Record) && h.Def.Family == domain.FamilyRegister:
 		return health.Say("仍在使用，停用后才能删除", "It is in use, and can be erased once it is closed.")
-	case records.IsOpen(h.Def, r):
+	case records.IsOpen(lead.Def, lead.Record):
 		return health.Say("仍在办理，办结后可再申请", "It is still open. The person can ask again once it is closed.")
 	case q.hasOthers(h):
 		return health.Say("还有其他当事人，须为他们保存", "It has other parties, for whom it must be kept.")
-	case r.Merged() || len(r.Children) > 0:
-		return health.Say("已与其他事项归并，不能单独删除", "It is merged with another matter, and cannot be erased alone.")
 	case !q.view.Policy.Erases(q.view.Caller, h.Def, r):
 		return health.Say("属于工作记录，不能单独删除", "It is a working record that cannot be erased alone.")
-	case r.Has("retention") || r.State == "archived":
-		return q.app.Records.RetentionRuns(h.Def, r)
+	case !lead.Record.Erased && (lead.Record.Has("retention") || lead.Record.State == "archived"):
+		return q.app.Records.RetentionRuns(lead.Def, lead.Record)
 	}
 	return why
 }
@@ -120,12 +118,18 @@ func (s *service) awaited(request *domain.Record) (why domain.Text, again bool, 
 		return why, false, err
 	}
 	var stopped, unagreed, waiting int
+	var held domain.Text
 	err = s.each(review, func(d DataDecision, def *domain.Definition, r *domain.Record) error {
 		erasure, err := s.app.Records.Erasure(r, "zh")
 		switch consent := matter.ConsentOn(s.app.Node.Policy(), def, r); {
 		case d.Choice != chooseGrant || erasure != nil && erasure.State == "done":
-		case r.Erased || consent.Agreed != nil:
+		case r.Erased:
 			waiting++
+		case consent.Agreed != nil:
+			waiting++
+			if held.ZH == "" {
+				held, err = s.app.Records.ErasingHeld(r, consent)
+			}
 		case consent.Asked != nil:
 			unagreed++
 		default:
@@ -138,6 +142,8 @@ func (s *service) awaited(request *domain.Record) (why domain.Text, again bool, 
 		why = health.Say("有 %d 件的清除已停止，请领导重新审核", "Erasures stopped: %d. A leader has to review again.", stopped)
 	case unagreed > 0:
 		why = health.Say("有 %d 件等另一人同意清除", "Erasures that await a second person: %d.", unagreed)
+	case held.ZH != "":
+		why = held
 	case waiting > 0:
 		why = health.Say("有 %d 件已同意清除，七日期满并清除后再答复", "Erasures in their seven days of waiting: %d. Answer afterwards.", waiting)
 	}

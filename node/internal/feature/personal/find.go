@@ -42,7 +42,44 @@ func (q *request) find(ctx context.Context) (found []*holding, more bool, err er
 			found, more = found[:mostFound], true
 		}
 	}
-	return found, more, nil
+	if q.asks() != typeErase {
+		return found, more, nil
+	}
+	linked, err := q.linked(found)
+	found = append(found, linked...)
+	return found[:min(len(found), mostFound)], more || len(found) > mostFound, err
+}
+
+// linked returns the other records of the person's complaints: duplicates, and the other half of a conversion.
+func (q *request) linked(found []*holding) (linked []*holding, err error) {
+	listed, gathered := map[envelope.RecordID]bool{}, map[envelope.RecordID]bool{}
+	for _, h := range found {
+		listed[h.Record.ID] = true
+	}
+	for _, own := range found {
+		if !own.isOwn() || gathered[own.Record.ID] {
+			continue
+		}
+		relatives, err := q.app.Records.Relatives(own.Record)
+		if err != nil {
+			return nil, err
+		}
+		for _, r := range relatives {
+			if gathered[r.ID] = true; listed[r.ID] {
+				continue
+			}
+			h, err := q.examine(r.ID)
+			if err != nil {
+				return nil, err
+			}
+			if listed[r.ID] = true; h != nil {
+				h.match, h.linked = byMention, true
+				linked = append(linked, h)
+			}
+		}
+	}
+	slices.SortFunc(linked, surestFirst)
+	return linked, nil
 }
 
 func surestFirst(a, b *holding) int {

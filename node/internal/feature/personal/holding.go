@@ -19,6 +19,10 @@ type holding struct {
 	parties map[string]party
 	// attached lists the attachments whose text has the person.
 	attached []string
+	// linked is set if the person is not in it, but in another record of the same complaint.
+	linked bool
+	// lead is the matter that it was merged into, or else the record itself.
+	lead lookup.Found
 }
 
 // value is one text of a record.
@@ -65,6 +69,9 @@ func (q *request) examine(id envelope.RecordID) (*holding, error) {
 		return nil, nil
 	}
 	if secret, err := q.isSecret(q.view.Policy, r); secret || err != nil {
+		return nil, err
+	}
+	if h.lead.Def, h.lead.Record, err = q.app.Records.Lead(r); err != nil {
 		return nil, err
 	}
 	if err := q.decrypt(h); err != nil {
@@ -179,8 +186,13 @@ func (h *holding) isOwn() bool {
 	return false
 }
 
-// hasOthers reports whether somebody else is a party of the record.
+// hasOthers reports whether somebody else is a party of the record. Where the person is none, a number is enough for that.
 func (q *request) hasOthers(h *holding) bool {
+	for _, t := range h.parties {
+		if !h.isOwn() && (t.otherPhone || t.otherIDCard) {
+			return true
+		}
+	}
 	names := records.PathsOf(h.Record, h.Def.Search.Names)
 	return slices.ContainsFunc(h.values, func(v value) bool {
 		return v.entry == nil && slices.Contains(names, v.path) && isName(v.text) && !q.person.hasName(v.text) &&

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
+	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/deidentify"
 )
 
@@ -24,14 +26,16 @@ type person struct {
 	phones       []string
 }
 
-func newPerson(name, idcard string, phones ...string) person {
-	p := person{name: strings.TrimSpace(name), idcard: domain.NormalIDCard(idcard)}
-	for _, phone := range phones {
-		if phone != "" {
+// personOf reads the person from a request.
+func personOf(request app.Text) (person, error) {
+	values, err := request.Values("reporter_name", "idcard", "reporter_phone", "former_phone")
+	p := person{name: strings.TrimSpace(records.Text(values["reporter_name"])), idcard: domain.NormalIDCard(records.Text(values["idcard"]))}
+	for _, field := range []string{"reporter_phone", "former_phone"} {
+		if phone := records.Text(values[field]); phone != "" {
 			p.phones = append(p.phones, domain.SoughtNumber(phone))
 		}
 	}
-	return p
+	return p, err
 }
 
 func (p person) hasName(name string) bool {
@@ -60,7 +64,7 @@ func (p person) linesOf(text string) string {
 }
 
 // party is what the fields of a record say of one human being.
-type party struct{ name, otherName, idcard, otherIDCard, phone bool }
+type party struct{ name, otherName, idcard, otherIDCard, phone, otherPhone bool }
 
 // partyOf names whom a field describes: "parties/0/" for parties/0/phone, "reporter" for reporter_phone.
 func partyOf(field string) string {
@@ -84,6 +88,7 @@ func (t *party) add(p person, mask domain.Mask, text string) {
 		t.otherIDCard = t.otherIDCard || !p.hasNumber(text)
 	case domain.MaskPhone, domain.MaskLandline:
 		t.phone = t.phone || p.hasNumber(text)
+		t.otherPhone = t.otherPhone || !p.hasNumber(text)
 	}
 }
 

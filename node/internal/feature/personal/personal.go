@@ -69,6 +69,7 @@ func New(a *app.App, reg *app.Registry) {
 	)
 	reg.StepHook(app.StepHook{Compute: s.guardDelivery, Validate: guardRequest})
 	reg.RecordSection(s.annotate)
+	reg.OnErasePeople(s.erasedPeople)
 	reg.Inbox(view.InboxSource{ID: "data_requests", Title: domain.Text{ZH: "个人信息申请", EN: "Personal data requests"},
 		Who: []string{domain.RoleLeader}, Read: s.inboxRows})
 	reg.Job(jobs.Job{Name: "personal.purge", Every: time.Hour, Run: s.purge})
@@ -99,12 +100,9 @@ func (s *service) open(c policy.Caller, id envelope.RecordID) (*request, error) 
 	if domain.SightOf(q.view.Policy, c.Subject, q.def, q.record) < domain.SightTeam {
 		return nil, errs.ErrForbidden
 	}
-	values, err := s.app.Records.Show(q.view, q.record).Values("reporter_name", "idcard", "reporter_phone", "former_phone")
-	if err != nil {
+	if q.person, err = personOf(s.app.Records.Show(q.view, q.record)); err != nil {
 		return nil, err
 	}
-	q.person = newPerson(records.Text(values["reporter_name"]), records.Text(values["idcard"]),
-		records.Text(values["reporter_phone"]), records.Text(values["former_phone"]))
 	var numbers []string
 	err = s.app.Records.Each(records.KeyOf("g", q.record.Custodian), 0, math.MaxInt64, func(r *domain.Record) error {
 		if r.Number != "" {

@@ -317,6 +317,69 @@ func TestErasureTakesTwoPeopleAndAWeek(t *testing.T) {
 	b.Verify()
 }
 
+func (b office) merged(lead *domain.Record, more object) *domain.Record {
+	b.T.Helper()
+	into := object{"record": lead.ID.String(), "reason": "same_matter"}
+	return b.step("duty", b.event("又来电", more), "merge_into", matter.Input{Inputs: into})
+}
+
+func TestReviewListsTheWholeComplaint(t *testing.T) {
+	b := newOffice(t)
+	first, open, archived := b.event("路灯不亮", nil), b.event("水管漏水", nil), b.event("危房", nil)
+	type verdict struct {
+		linked bool
+		kept   string
+	}
+	want := map[*domain.Record]verdict{first: {}, b.merged(first, nil): {},
+		b.merged(first, object{"people/0/name": nil, "people/0/idcard": nil}):                                  {linked: true},
+		b.merged(first, object{"people/0/name": "端木长青", "people/0/idcard": nil}):                               {true, "其他当事人"},
+		b.merged(first, object{"people/0/name": nil, "people/0/idcard": nil, "reporter_phone": "13905750002"}): {true, "其他当事人"},
+		open: {kept: "仍在办理"}, b.merged(open, nil): {kept: "仍在办理"},
+		archived: {kept: "2057-01-01"}, b.merged(archived, nil): {kept: "2057-01-01"},
+	}
+	b.step("duty", first, "file_only", matter.Input{})
+	b.step("duty", b.step("duty", archived, "file_only", matter.Input{}), "archive", matter.Input{Fields: object{"retention": "y30"}})
+	items := b.find(b.request("erase")).Items
+	for r, w := range want {
+		at := slices.IndexFunc(items, func(f personal.DataFinding) bool { return f.Record.ID == r.ID.String() })
+		if at < 0 {
+			t.Errorf("%s is not listed", r.Number)
+		} else if got := items[at]; got.Linked != w.linked || !strings.Contains(got.Kept, w.kept) || w.kept == "" && got.Kept != "" {
+			t.Errorf("%s: linked %v, kept %q, want %+v", r.Number, got.Linked, got.Kept, w)
+		}
+	}
+	if seen := b.find(b.request("see")).Items; len(items) != len(want) || len(seen) != len(want)-3+1 { // It finds the first request too.
+		t.Errorf("%d records are listed to erase, and %d to see", len(items), len(seen))
+	}
+}
+
+func TestDuplicateIsErasedWithOneLeaderAndNotWhileItsLeadIsOpen(t *testing.T) {
+	b := newOffice(t)
+	lead := b.event("路灯不亮", object{"people/0/name": "端木长青", "people/0/idcard": nil})
+	duplicate := b.merged(lead, nil)
+	b.expect(b.try("leader", duplicate, "erase", fixture.ByRequest), []string{"still_open"}, nil)
+	finish := func() {
+		b.step("duty", lead, "resolve", matter.Input{Fields: object{"result": "已修好"}})
+		b.step("duty", lead, "verify", matter.Input{})
+		b.step("duty", lead, "close", matter.Input{})
+	}
+	finish()
+	request := b.request("erase")
+	b.decide(request, granting(b.find(request)))
+	b.People["auditor"] = b.Admin(domain.RoleAuditAdmin)
+	b.step("auditor", duplicate, "erase", fixture.ByRequest)
+	b.step("duty", lead, "call_back", matter.Input{Inputs: object{"reason": b.FirstCode("reopen_reason")}, Note: "又坏了"})
+	b.Advance(matter.ErasingWait)
+	b.expect(b.try("duty", request, "deliver", byHand), []string{"又在办理"}, nil)
+	finish()
+	b.Advance(time.Minute)
+	b.step("duty", request, "deliver", byHand)
+	if !b.MustRecord(duplicate.ID).Erased || b.MustRecord(lead.ID).Erased {
+		t.Error("the duplicate alone should be erased")
+	}
+	b.Verify()
+}
+
 func TestLongestReview(t *testing.T) {
 	b := newOffice(t)
 	b.closed(name+"家门口的路灯", object{"people/0/name": nil, "people/0/idcard": nil}) // It is read first, and gives way to surer ones.

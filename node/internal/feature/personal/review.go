@@ -42,6 +42,8 @@ type DataReview struct {
 type DataFinding struct {
 	Record api.RecordRow `json:"record"`
 	Match  string        `json:"match" enum:"number,name,mention"`
+	// Linked is set if the record does not name the person, but holds the same complaint as one that does. It counts as a mention.
+	Linked bool `json:"linked,omitempty"`
 	// Kept says why the request cannot be granted for this record. The answer gives that reason.
 	Kept     string        `json:"kept"`
 	Passages []DataPassage `json:"passages"`
@@ -133,7 +135,7 @@ func (d DataDecisions) on(id envelope.RecordID) (DataDecision, bool) {
 }
 
 func (q *request) finding(h *holding) DataFinding {
-	out := DataFinding{Match: h.match, Kept: q.kept(h).In(q.lang), Passages: []DataPassage{}}
+	out := DataFinding{Match: h.match, Linked: h.linked, Kept: q.kept(h).In(q.lang), Passages: []DataPassage{}}
 	switch {
 	case out.Kept != "":
 	case q.asks() == typeSee:

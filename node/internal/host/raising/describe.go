@@ -19,6 +19,10 @@ var reasons = []struct {
 		ZH: "本机要与较早版本的机器联网，联网后再按全县的情况启用。不再联网的，请现在手动启用。",
 		EN: "This box is to share a county with boxes of an earlier release, and waits for that county. " +
 			"If it will stay alone, raise the level by hand."}},
+	{restored, domain.Text{
+		ZH: "本机刚从备份恢复，备份之后推迟过的请再推迟一次。管理员核对完或恢复满三日后才启用。",
+		EN: "This box was just restored. If the raise was put off after the backup, put it off again. " +
+			"It waits until an administrator has checked the restore, or for three days."}},
 	{notUpgraded, domain.Text{ZH: "还没有升级：{}。", EN: "Not upgraded yet: {}."}},
 	{silent, domain.Text{
 		ZH: "联系不上：{}。请打电话问明；确实不再使用的机器，可以移出县级联网。",

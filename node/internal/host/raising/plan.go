@@ -22,6 +22,7 @@ const (
 	upgrading   Reason = "upgrading"
 	clockUnsure Reason = "clock"
 	olderCounty Reason = "older_county"
+	restored    Reason = "restored"
 )
 
 // Plan says when the level rises. Other releases read it too.
@@ -37,6 +38,7 @@ type standing struct {
 	Member
 	report       *Report // nil if it has not answered just now
 	awaitsCounty bool    // the boxes that it is to share a county with are not there yet
+	justRestored bool    // it may have lost a postponement, and has no other box to ask
 }
 
 // decide is the rule for raising the level. now is the time of the box that decides.
@@ -63,6 +65,8 @@ func (b standing) holdsUp() Reason {
 	switch {
 	case b.awaitsCounty:
 		return olderCounty
+	case b.justRestored:
+		return restored
 	case !b.Upgraded:
 		return notUpgraded
 	case b.report == nil:

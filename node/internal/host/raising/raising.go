@@ -87,6 +87,8 @@ func New(box *ledger.Ledger, county County) *Raiser {
 	if err != nil {
 		box.Log.Warn("the week before the rules level rises begins again", "err", err)
 	}
+	restoration, _ := box.RestorationOf()
+	watch.restored, watch.Incarnation = watch.Incarnation < restoration.Incarnation, box.ID.Incarnation()
 	return &Raiser{box: box, county: county, watch: watch, wake: make(chan struct{}, 1)}
 }
 
@@ -236,7 +238,9 @@ func (r *Raiser) plan() (plan Plan, self Member, found bool) {
 		switch {
 		case m == self:
 			m.Upgraded = m.Upgraded || !m.Decides // A township that is cut off could not tell the order yet.
-			boxes = append(boxes, standing{Member: m, report: &own, awaitsCounty: len(members) == 1 && r.awaitsCounty()})
+			alone := len(members) == 1
+			boxes = append(boxes, standing{Member: m, report: &own,
+				awaitsCounty: alone && r.awaitsCounty(), justRestored: alone && r.box.JustRestored()})
 		case self.Decides || m.Decides || !m.Upgraded: // A township does not hear the other townships.
 			boxes = append(boxes, standing{Member: m, report: r.answers[m.Origin]})
 		}

@@ -9,11 +9,10 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope/disk"
+	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
 
 const (
-	// runFile is in no backup, so a restored box begins its week again.
-	runFile = "level.json"
 	// longestPause is how much counts of a time in which the box was off or its clock was in doubt. A restart or a
 	// night without power then leaves the date as it is, and a wrong clock gains little.
 	longestPause = 24 * time.Hour
@@ -23,11 +22,12 @@ const (
 	saveEvery = time.Hour
 )
 
-// run is the content of runFile.
+// run is the content of records.LevelFile.
 type run struct {
-	Release string `json:"release"`
-	Ran     int64  `json:"ran_ms"`
-	At      int64  `json:"at"` // when it was counted, Unix ms
+	Release     string `json:"release"`
+	Ran         int64  `json:"ran_ms"`
+	At          int64  `json:"at"`                    // when it was counted, Unix ms
+	Incarnation uint32 `json:"incarnation,omitempty"` // of the box then
 }
 
 // stopwatch counts for how long a box has run its release.
@@ -37,11 +37,13 @@ type stopwatch struct {
 	saved   run
 	running bool          // The last reading was taken in this process, and the clock was believed since.
 	elapsed time.Duration // at that reading
+	// restored is set until the first reading if the count came from a backup. The box has run on since, so all that time counts.
+	restored bool
 }
 
 // loadStopwatch goes on from what the same release counted. Otherwise, also after an error, it begins at zero.
 func loadStopwatch(dir, release string) (*stopwatch, error) {
-	s := &stopwatch{run: run{Release: release}, path: filepath.Join(dir, runFile)}
+	s := &stopwatch{run: run{Release: release}, path: filepath.Join(dir, records.LevelFile)}
 	raw, err := os.ReadFile(s.path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return s, nil
@@ -62,7 +64,7 @@ func loadStopwatch(dir, release string) (*stopwatch, error) {
 
 // BeginAgain drops the count of the box in dir, which is not being counted at the moment.
 func BeginAgain(dir string) error {
-	if err := os.Remove(filepath.Join(dir, runFile)); !errors.Is(err, fs.ErrNotExist) {
+	if err := os.Remove(filepath.Join(dir, records.LevelFile)); !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	return nil
@@ -75,13 +77,15 @@ func (s *stopwatch) read(now int64, elapsed time.Duration) {
 	case s.running:
 		passed = elapsed.Milliseconds() - s.elapsed.Milliseconds()
 	case s.At != 0:
-		passed = min(now-s.At, longestPause.Milliseconds())
+		if passed = now - s.At; !s.restored {
+			passed = min(passed, longestPause.Milliseconds())
+		}
 		if passed > notice.Milliseconds() {
 			most -= notice
 		}
 	}
 	s.Ran = min(s.Ran+max(passed, 0), most.Milliseconds())
-	s.At, s.elapsed, s.running = now, elapsed, true
+	s.At, s.elapsed, s.running, s.restored = now, elapsed, true, false
 }
 
 // save writes the count at its beginning and every hour. What a crash loses is made up for as a pause.

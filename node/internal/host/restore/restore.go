@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/journal"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/assembly"
+	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/host/membership"
 	"github.com/fengqiao/fengqiao/node/unstable/control"
 	"github.com/fengqiao/fengqiao/node/unstable/identity"
@@ -83,7 +84,8 @@ const (
 )
 
 // blankFiles are what a box has before it is set up. Its identity goes last, so that no rest is taken for a box.
-var blankFiles = []string{"store.db", "local.db", "index", "journal", "history", "audit", "blobs", "wall", membership.Dir, "identity"}
+var blankFiles = []string{"store.db", "local.db", "index", "journal", "history", "audit", "blobs", "wall", records.LevelFile,
+	membership.Dir, "identity"}
 
 // ErrRestored is why a node asks to be restarted after a restore on its first-run page.
 var ErrRestored = errors.New("node: a backup was restored, and the box starts again from it")

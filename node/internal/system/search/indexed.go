@@ -59,14 +59,25 @@ func (b *Search) SearchChanges(ctx context.Context, after uint64, limit, size in
 		if err != nil {
 			return nil, after, err
 		}
-		text, err := b.SearchText(policy.Caller{}, r)
-		if err != nil {
-			return nil, after, err
+		changed := []*domain.Record{r}
+		if r.Erased { // The others hide what was copied from it, and must do so before the index is purged.
+			relatives, err := b.Relatives(r)
+			if err != nil {
+				return nil, after, err
+			}
+			changed = append(relatives, r)
 		}
-		out, after = append(out, text), c.N
-		for _, t := range text.Texts {
-			size -= len(t)
+		for _, r := range changed {
+			text, err := b.SearchText(policy.Caller{}, r)
+			if err != nil {
+				return nil, after, err
+			}
+			out = append(out, text)
+			for _, t := range text.Texts {
+				size -= len(t)
+			}
 		}
+		after = c.N
 		if size < 0 || ctx.Err() != nil {
 			break
 		}

@@ -1,6 +1,7 @@
 package upkeep
 
 import (
+	"errors"
 	"strconv"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -160,9 +161,13 @@ func readLog(v *view.Viewer, log *audit.Log, f audit.Filter, cursor string, wind
 }
 
 func describeEntry(v *view.Viewer, e audit.Entry) (item api.AuditEntry, err error) {
-	e, opened := v.Box.OpenTyped(e)
-	if !opened {
+	switch e, err = v.Box.OpenTyped(e); {
+	case errors.Is(err, errs.ErrErased):
+		e.Reason = v.Say("（已随个人信息清除）", "(erased with the personal data)")
+	case errors.Is(err, errs.ErrNotGranted):
 		e.Reason = v.Say("（已加密，请在该单位的机器上查看）", "(encrypted; read it on that organisation's box)")
+	case err != nil:
+		return item, err
 	}
 	item = api.AuditEntry{
 		Seq: e.Seq, At: e.At, Actor: e.Actor, Role: v.Label("role", e.Role), OrganisationName: v.Policy.Name(e.Organisation),

@@ -60,7 +60,7 @@ func (b *Upkeep) Snapshot() (parts []Part, release func() error, err error) {
 	b.Storage.Segments.Lock() // segments stay where they are until they are open
 	defer b.Storage.Segments.Unlock()
 	segment, end := b.Storage.Journal.End()
-	for _, dir := range []string{"identity", "county", "history", "journal", "audit", "blobs", records.WallDir} {
+	for _, dir := range []string{"identity", "county", "history", "journal", "audit", "blobs", records.WallDir, records.LevelFile} {
 		err := filepath.WalkDir(filepath.Join(b.Opts.Dir, dir), func(path string, d fs.DirEntry, err error) error {
 			if errors.Is(err, fs.ErrNotExist) {
 				return nil

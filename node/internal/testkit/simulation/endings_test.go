@@ -40,6 +40,17 @@ func TestCountyReleasesTheDuplicateOfAnErasedMatter(t *testing.T) {
 	})
 }
 
+func TestErasedDuplicateStaysMerged(t *testing.T) {
+	t.Parallel()
+	run(t, "erased", everydayRoutes, func(w *world) {
+		w.playAll(t, `citizen report m1; a.duty event.register m2; a.duty merge_into m1; citizen follow m1; a.duty file_only m2
+			a.leader erase m1 _reason=request; a.mayor agree_to_erase m1; time pass 192h`)
+		if r := w.matter("m1").at(w.box("C")); !r.Erased || !r.Merged() {
+			t.Errorf("at the county the duplicate is erased: %v, merged: %v", r.Erased, r.Merged())
+		}
+	})
+}
+
 func TestAReceiptStaysFollowed(t *testing.T) {
 	t.Parallel()
 	o := replay(t, parse(t, "citizen report m1; a.duty amend m1 followed=false"), everydayRoutes)

@@ -23,7 +23,7 @@ const shown = (p: Finding['passages'][number], n: number) =>
     </h3>
     <p class="row small">
       <span class="tag quiet">{{ finding.record.state_title }}</span>
-      <span :class="finding.match === 'number' ? 'soft' : 'amber'">{{ t(finding.match as 'number') }}</span>
+      <span :class="finding.match === 'number' ? 'soft' : 'amber'">{{ t(finding.linked ? 'linked' : finding.match) }}</span>
       <b v-if="finding.record.restricted" class="amber">▲ {{ t('restricted') }}</b>
     </p>
     <div class="row choices" role="radiogroup" :aria-label="`${finding.record.kind_title} ${finding.record.number}`">

@@ -19,6 +19,10 @@ export const t = dictionary({
   number: { zh: '证件号或电话相符', en: 'ID card or telephone matches' },
   name: { zh: '只有姓名或电话相符，可能是别人', en: 'Only the name or the telephone matches. It may be somebody else.' },
   mention: { zh: '正文或附件里提到', en: 'Mentioned in a text or an attachment' },
+  linked: {
+    zh: '没有写明本人，但与本人的记录是同一件事，可能是别人反映的',
+    en: 'It does not name the person, but is the same complaint as one of their records. Somebody else may have reported it.',
+  },
   restricted: { zh: '限制知悉：先想清楚答复会不会危及他人', en: 'Restricted: consider whether the answer endangers somebody' },
   give: { zh: '提供', en: 'Give' },
   withhold: { zh: '不提供', en: 'Withhold' },

@@ -269,8 +269,9 @@ export const t = dictionary({
   'restored.displays': { zh: '大屏', en: 'Displays' },
   'restored.erased': { zh: '已清除的事项', en: 'Erased matters' },
   'restored.erased.todo': {
-    zh: '此后清除过个人信息的事项，请查看内容是否又在；在的话请重新提请清除。',
-    en: 'Look whether matters that were erased since then have their content again, and if so ask for erasing again.',
+    zh: '此后清除过个人信息的事项，请查看内容是否又在；在的话请重新提请清除。此后停止过的清除，请领导再停止一次。',
+    en: 'Look whether matters that were erased since then have their content again, and if so ask for erasing again. ' +
+      'Have a leader stop again any erasure that was stopped since then.',
   },
   'restored.numbers': { zh: '编号', en: 'Numbers' },
   'restored.gap': {

@@ -1,0 +1,60 @@
+package ledger
+
+import (
+	"slices"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/records"
+)
+
+// What the reporter of a duplicate adds is copied to the matter that people work on, and sealed under that matter's key.
+// Erasing the duplicate cannot destroy that key, so the box no longer gives out the copy.
+
+const erasedAddition = "（已随该件清除）"
+
+// mostWithNumber bounds the records that share a number, as after two boxes gave it during a cut.
+const mostWithNumber = 100
+
+// withoutErasedAddition returns a note of a record, without its words if they were copied from a duplicate that is erased.
+func (b *Ledger) withoutErasedAddition(r *domain.Record, note string) (string, error) {
+	number, words, isCopy := records.CutCopiedAddition(note)
+	if !isCopy {
+		return note, nil
+	}
+	hits, err := b.Store.Scan(records.KeyOf("n", records.FoldNumber(number)), nil, false, mostWithNumber)
+	if err != nil {
+		return "", err
+	}
+	for _, hit := range hits {
+		from, err := b.bareRecord(hit.ID)
+		if err != nil {
+			return "", err
+		}
+		if takesCopiesAlong(from, r) {
+			return note[:len(note)-len(words)] + erasedAddition, nil
+		}
+	}
+	return note, nil
+}
+
+// takesCopiesAlong is false for the matter that from was converted into: the copies belong to that file, which is kept or erased whole.
+func takesCopiesAlong(from, holder *domain.Record) bool {
+	successor, _ := records.AnySuccessor(from)
+	return from.Erased && successor != holder.ID
+}
+
+// HidesAdditions reports whether a record has copies of what was added to an erased one.
+func (b *Ledger) HidesAdditions(holder, erased *domain.Record) (bool, error) {
+	var notes []string
+	for _, e := range holder.Appended {
+		if sealed := records.FullValue(e.Sealed, domain.InNote); sealed != nil && e.Step == records.StepSignal {
+			note, err := b.Open(holder, *sealed)
+			if err != nil && !Unreadable(err) {
+				return false, err
+			}
+			notes = append(notes, note)
+		}
+	}
+	isCopy := func(note string) bool { return records.IsCopiedAddition(note, erased) }
+	return takesCopiesAlong(erased, holder) && slices.ContainsFunc(notes, isCopy), nil
+}
