@@ -12,6 +12,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"reflect"
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -69,6 +70,8 @@ type Config struct {
 	// Federate ends the box's life alone and gives what it closed, and the
 	// incarnation under which it goes on. It may be called again.
 	Federate func(ctx context.Context, cluster [16]byte, generation uint32) (*envelope.Continuation, uint32, error)
+	// Standalone reports whether Federate was never called, as far as the box remembers. It may be nil.
+	Standalone func() bool
 	// Needs is the level that the box's own work asks of whoever reads it; nil
 	// is the first.
 	Needs func() uint16
@@ -332,6 +335,9 @@ func Join(ctx context.Context, c Config, t Token, listen string, addresses []str
 	if err != nil {
 		return nil, err
 	}
+	if told.Member != "" && c.Standalone != nil && c.Standalone() { // admit would find that too, but only after the box has federated.
+		return nil, pki.JoinedBefore
+	}
 	back := m.Started
 	if back {
 		if told.Member != "" {
@@ -524,8 +530,13 @@ func (m *Member) admit(ctx context.Context, n pki.Newcomer) error {
 	if err := envelope.Unmarshal(n.Body, &j); err != nil || j.Member.Origin() != n.Origin || j.Member.Organisation != n.Organisation {
 		return pki.Malformed
 	}
-	if known, ok := m.order.Member(n.Origin); ok && known.Standing == order.Active && known.Box.Server == j.Member.Server {
+	known, ok := m.order.Member(n.Origin)
+	if ok && known.Standing == order.Active && known.Box.Server == j.Member.Server {
 		return nil // the answer to an earlier try was lost
+	}
+	// Such a box has used operation numbers that the order has for other work, and has restated outdated records.
+	if ok && (known.Incarnation != j.Incarnation || !reflect.DeepEqual(known.Old, j.Old)) {
+		return pki.JoinedBefore
 	}
 	if outdated(j.Member) {
 		m.log.Warn("a box must be upgraded before it joins", "organisation", n.Organisation, "build", j.Member.Build)

@@ -114,5 +114,5 @@ var reasonCodes = map[pki.Reason]string{
 	pki.SecondInstance: "second_instance", pki.OtherVersion: "other_version", pki.TokenUnknown: "token_unknown",
 	pki.TokenUsed:    "token_used",
 	pki.TokenExpired: "token_expired", pki.TokenOrganisation: "token_organisation", pki.TooMany: "too_many", pki.Unavailable: "no_quorum",
-	pki.NoRoute: "no_route",
+	pki.NoRoute: "no_route", pki.JoinedBefore: "refused_joined_before",
 }

@@ -324,6 +324,8 @@ func (m *Member) survive(r recovery, decided func()) error {
 		return order.ReasonMalformed
 	case m.reached():
 		return ErrAgrees
+	case m.running() == nil: // A restored box has no engine files to recover from before its engine has started.
+		return ErrCatchingUp
 	}
 	var signed envelope.SignedControl
 	if err := envelope.Unmarshal(r.Control, &signed); err != nil {

@@ -43,6 +43,7 @@ const (
 	Unavailable       Reason = 14
 	NoRoute           Reason = 15
 	NoService         Reason = 16
+	JoinedBefore      Reason = 17
 )
 
 var reasonTexts = [...]string{
@@ -62,6 +63,7 @@ var reasonTexts = [...]string{
 	Unavailable:       "the county cannot do it now; try again",
 	NoRoute:           "there is no way to that box now",
 	NoService:         "the box does not offer this",
+	JoinedBefore:      "the box was restored from a backup that is older than its joining; replace it with a new box",
 }
 
 // Error is the sentence for people who read logs.

@@ -157,12 +157,21 @@ func (b *Box) checkStore(ctx context.Context, r *CheckReport, o CheckOptions) (e
 	r.problem(err)
 	r.Store, err = b.Store.Check(ctx, b.Derive, func(done, total int64) { o.Progress("store", done, total) })
 	r.Problems = append(r.Problems, r.Store.Problems...)
+	unfolded, foldsErr := b.Store.CheckFolds(ctx, b.untraced)
+	r.Problems, err = append(r.Problems, unfolded...), errors.Join(err, foldsErr)
 	r.problem(b.missingBlobs(ctx, r))
 	r.problem(b.System.Upkeep.CheckOrder(ctx))
 	if err == nil && o.Deep {
 		err = b.checkSealed(ctx, r, o.Progress)
 	}
 	return err
+}
+
+// untraced reports whether an operation on a record may be applied without an entry in its timeline.
+// A fact keeps only its newest write, and a kind or calendar that several boxes entered only the first.
+func (b *Box) untraced(r *domain.Record) bool {
+	def, known := b.Policy.Load().Definition(r.Definition)
+	return r.IsFact() || known && def.Family == domain.FamilySettings
 }
 
 // reaches finds a journal that ends early: opening reads only what the
@@ -366,7 +375,11 @@ func (b *Box) missingBlobs(ctx context.Context, r *CheckReport) error {
 			if err != nil {
 				return err
 			}
-			if f.Op.Origin != p.Box.Origin && !known.On(p.Box.Origin) {
+			elsewhere, err := b.FromElsewhere(f.Op)
+			if err != nil {
+				return err
+			}
+			if elsewhere && !known.On(p.Box.Origin) {
 				r.Awaited++
 				continue
 			}

@@ -28,6 +28,7 @@ func (b *Box) migrations() []migration {
 		{"warning_states", b.Features.Sensors.MigrateWarnings}, // lacking in 35a668dc
 		{"lost_units", b.RegainUnits},                          // refused by counties up to 35a668dc
 		{"indexes", b.RenewLists},                              // of any release with other versions of ledger.Lists
+		{"doubled_operations", b.RepairDoubled},                // after a restore up to c2a23a44; the indexes find them
 	}
 }
 

@@ -579,6 +579,9 @@ func (id *Identity) Forks() []Fork {
 func (id *Identity) Federate(cluster [16]byte, generation uint32, ended envelope.Head) error {
 	id.mu.Lock()
 	defer id.mu.Unlock()
+	if c := id.f.Continues.envelope(); ended.Seq == 0 && c != nil { // The box has written nothing since its restore.
+		ended = envelope.Head{Incarnation: c.Incarnation, Seq: c.Seq, Hash: c.Head}
+	}
 	id.f.Cluster, id.f.Generation, id.f.Federated = cluster, generation, id.f.Incarnation+1
 	id.f.Alone = &continuation{Incarnation: ended.Incarnation, Seq: ended.Seq, Head: ended.Hash[:]}
 	return id.rebirth(ended)

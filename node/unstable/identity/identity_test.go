@@ -127,3 +127,17 @@ func settled(t *testing.T, dir, organisation string) *Identity {
 	}
 	return id
 }
+
+func TestJoiningRightAfterARestoreContinuesTheLastOperation(t *testing.T) {
+	id := settled(t, t.TempDir(), "330681109")
+	last := envelope.Continuation{Incarnation: id.Incarnation(), Seq: 7, Head: envelope.Sum([]byte("last"))}
+	if err := id.Rebirth(envelope.Head{Incarnation: last.Incarnation, Seq: last.Seq, Hash: last.Head}); err != nil {
+		t.Fatal(err)
+	}
+	if err := id.Federate([16]byte{1}, 1, envelope.Head{Incarnation: id.Incarnation()}); err != nil {
+		t.Fatal(err)
+	}
+	if *id.Continues() != last || *id.Alone() != last {
+		t.Errorf("the box continues %+v, and worked alone until %+v", id.Continues(), id.Alone())
+	}
+}

@@ -174,19 +174,23 @@ func (b *Files) inspect(ctx context.Context, id envelope.RecordID) error {
 	return err
 }
 
-// EachFile visits the records that name files, once for each.
+// EachFile visits each record that names files once.
 func (b *Files) EachFile(ctx context.Context, visit func(envelope.RecordID) error) error {
 	const page = 500
+	seen := map[envelope.RecordID]bool{} // The index is sorted by file.
 	for after := []byte(nil); ; {
 		hits, err := b.Store.Scan(records.KeyOf("f"), after, false, page)
 		if err != nil {
 			return err
 		}
 		for _, h := range hits {
+			if after = h.Key; seen[h.ID] {
+				continue
+			}
+			seen[h.ID] = true
 			if err := errors.Join(ctx.Err(), visit(h.ID)); err != nil {
 				return err
 			}
-			after = h.Key
 		}
 		if len(hits) < page {
 			return nil

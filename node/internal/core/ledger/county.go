@@ -325,9 +325,6 @@ func (t *orderTurn) enter(j *judgement, waited bool) error {
 			return err
 		}
 	}
-	if err := t.endOfOld(e); err != nil {
-		return err
-	}
 	if j.verdict.Code == envelope.Applied {
 		if err := t.lose(e.Op); err != nil {
 			return err
@@ -433,7 +430,6 @@ func (t *orderTurn) noteDisabling(op *envelope.Operation, r *domain.Record) erro
 // rebase brings view and shadow of a record behind its new base.
 func (t *orderTurn) rebase(j *judgement) error {
 	e, view, before, base, shadow := j.entry, j.view, j.before, j.base, j.shadow
-	mine := e.Author == t.Box.ID.Origin() && e.Op.Class != envelope.ClassC
 	next := store.Shadow{Base: base}
 	if shadow != nil {
 		next.Pending, next.Moved, next.Old, next.Refused = shadow.Pending, shadow.Moved, shadow.Old, shadow.Refused
@@ -459,23 +455,17 @@ func (t *orderTurn) rebase(j *judgement) error {
 		}
 	}
 	moved := base != before
-	if base != nil && base.Restated != nil {
-		next.Old = false
-	}
-	switch {
-	case mine && e.Op.Incarnation < t.Box.ID.Federated():
-		return t.rebaseOld(view, next)
-	case pendingAt(next.Pending, e.Bytes) >= 0:
-		at := pendingAt(next.Pending, e.Bytes)
+	next.Old = next.Old && !t.endsOld(e, view, base)
+	if at := pendingAt(next.Pending, e.Bytes); at >= 0 {
 		next.Pending = slices.Delete(slices.Clone(next.Pending), at, at+1)
 		next.Moved = next.Moved || at > 0
-		if at == 0 && moved && !next.Moved && (shadow == nil || !shadow.Old) && len(next.Pending) > 0 && len(next.Foreign) == 0 {
+		if at == 0 && moved && !next.Moved && !shadow.Old && len(next.Pending) > 0 && len(next.Foreign) == 0 {
 			return t.keep(e.Op.Record, view, view, next) // the view had it like this
 		}
-	default:
+	} else {
 		next.Moved = next.Moved || moved
 	}
-	after, err := t.refoldPending(view, next, e)
+	after, err := t.viewAfter(e, view, next)
 	if err != nil {
 		return err
 	}
@@ -519,58 +509,6 @@ func pendingAt(pending [][]byte, raw []byte) int {
 	return slices.IndexFunc(pending, func(b []byte) bool { return bytes.Equal(b, raw) })
 }
 
-// rebaseOld: the view has what the box did alone already. The base takes
-// its place when it has come as far.
-func (t *orderTurn) rebaseOld(view *domain.Record, next store.Shadow) error {
-	after := view
-	if len(next.Pending) == 0 {
-		next.Old = next.Base == nil || next.Base.LastA != view.LastA || len(next.Base.Appended) < len(view.Appended)
-		if !next.Old {
-			var err error
-			if after, err = t.foldPending(next); err != nil {
-				return err
-			}
-		}
-	}
-	return t.keep(view.ID, view, after, next)
-}
-
-// endOfOld: all that the box did alone has its place. Where the county
-// judged otherwise than the box alone, its view counts from now on.
-func (t *orderTurn) endOfOld(e *envelope.Entry) error {
-	c := t.Box.ID.Alone()
-	if e.Author != t.Box.ID.Origin() || c == nil || e.Op.Seq != c.Seq || e.Op.Incarnation != c.Incarnation {
-		return nil
-	}
-	ids, err := t.shadowed()
-	if err != nil {
-		return err
-	}
-	for _, id := range ids {
-		s, _, err := t.shadow(id)
-		if err != nil {
-			return err
-		}
-		if s == nil || !s.Old || len(s.Pending) > 0 {
-			continue
-		}
-		view, err := t.Record(id)
-		if err != nil {
-			return err
-		}
-		next := *s
-		next.Old = false
-		after, err := t.foldPending(next)
-		if err != nil {
-			return err
-		}
-		if err := t.keep(id, view, after, next); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
 // shadowed lists the records with a shadow at this turn, in order.
 func (t *orderTurn) shadowed() ([]envelope.RecordID, error) {
 	ids := map[envelope.RecordID]bool{}
@@ -602,17 +540,6 @@ func equalRecords(a, b *domain.Record) (bool, error) {
 	return slices.Equal(left, right), err
 }
 
-// refoldPending folds what is pending on the base. While old history is
-// still to come the base knows less than the view, and what others append
-// goes onto the view itself.
-func (t *orderTurn) refoldPending(view *domain.Record, s store.Shadow, e *envelope.Entry) (*domain.Record, error) {
-	if s.Old && len(s.Pending) == 0 && view != nil && e.Op.Class == envelope.ClassB {
-		after, _ := domain.Fold(view, e.Op, t.Policy())
-		return after, nil
-	}
-	return t.foldPending(s)
-}
-
 // foldPending gives a record's view: its base, and what is pending on it.
 func (t *orderTurn) foldPending(s store.Shadow) (*domain.Record, error) {
 	pending := make([]*envelope.Operation, 0, len(s.Foreign)+len(s.Pending))
@@ -637,15 +564,15 @@ func (t *orderTurn) foldPending(s store.Shadow) (*domain.Record, error) {
 	return r, nil
 }
 
-// keep notes the new view and shadow of a record.
+// keep notes the new view and shadow of a record. A base with doubled operations stays in the shadow, since the view lacks them.
 func (t *orderTurn) keep(id envelope.RecordID, before, after *domain.Record, s store.Shadow) error {
-	t.Own.shadows[id] = nil
+	t.Own.shadows[id], after = nil, after.Once()
 	waits := len(s.Pending) > 0 || s.Old
 	if gone := after == nil && before != nil && !waits; gone {
 		after = before.Clone()
 		after.Refused = true
 	}
-	if waits || len(s.Foreign)+len(s.Refused) > 0 || s.Base == nil && after != nil {
+	if waits || len(s.Foreign)+len(s.Refused) > 0 || s.Base == nil && after != nil || s.Base.Doubled() {
 		t.Own.shadows[id] = &s
 	}
 	if after == nil {
@@ -743,20 +670,6 @@ func (t *Turn) BaseOf(id envelope.RecordID, view *domain.Record) (*domain.Record
 	return view, nil, err
 }
 
-// unordered reports whether the history of a record, made alone, is still to
-// come to its place altogether.
-func (b *Ledger) unordered(r *domain.Record) (bool, error) {
-	if r.Restated != nil || len(r.Steps) == 0 {
-		return false, nil
-	}
-	first := r.Steps[0].Op
-	if first.Origin != b.ID.Origin() || first.Incarnation >= b.ID.Federated() {
-		return false, nil
-	}
-	row, _, err := b.Store.Verdict(first)
-	return row.Hash.IsZero(), err
-}
-
 // keepPending notes that an operation of the box's own waits for its place.
 func (t *Turn) keepPending(op *envelope.Operation, raw []byte, before *domain.Record) error {
 	if !t.Box.InCounty() || op.Incarnation < t.Box.ID.Federated() {
@@ -790,35 +703,4 @@ func (t *Turn) foldOnto(view *domain.Record, op *envelope.Operation) (*domain.Re
 	}
 	after, v := domain.Fold(view, op, t.Policy())
 	return after, v, nil
-}
-
-// restateOld restates a record whose history was made alone and is still to
-// come, so that the county can work with the step that follows.
-func (t *Turn) restateOld(op *envelope.Operation, before *domain.Record) (*domain.Record, error) {
-	if before == nil || !t.Box.InCounty() || domain.IsRestatement(op) || before.IsFact() {
-		return before, nil
-	}
-	_, s, err := t.BaseOf(op.Record, before)
-	if err != nil || s == nil || !s.Old || len(s.Pending) > 0 {
-		return before, err
-	}
-	after, err := t.restate(before)
-	if err == nil && op.LastA != nil && *op.LastA == before.LastA {
-		op.LastA = &after.LastA // it is what the person saw
-	}
-	return after, err
-}
-
-// restate stages the operation that carries the folded record.
-func (t *Turn) restate(r *domain.Record) (*domain.Record, error) {
-	open, err := domain.Restatement(r)
-	if errors.Is(err, domain.ErrTooLarge) {
-		return nil, errs.ErrHistoryFirst
-	}
-	if err != nil {
-		return nil, err
-	}
-	op := &envelope.Operation{Record: r.ID, Class: envelope.ClassA, Step: domain.StepRestate, Definition: r.Definition,
-		Actor: envelope.Actor{Organisation: t.Box.ID.Organisation(), Role: domain.RoleBox}, Open: open}
-	return t.Stage(op, nil)
 }

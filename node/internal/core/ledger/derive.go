@@ -43,9 +43,6 @@ const (
 
 // asks lists a record under what it asks of this box.
 func (d *Deriver) asks(p *policy.Policy, own string) {
-	if own == "" || p.Members == nil {
-		return
-	}
 	if o := d.R.Offer; d.Open && o != nil && o.To == own {
 		d.Key(records.KeyOf("q", AskedOffer), d.R.ChangedAt)
 		d.Key(records.KeyOf("h", own), d.due)
@@ -115,6 +112,9 @@ func (b *Ledger) Derive(r *domain.Record) (store.Derived, error) {
 	if r.Import != "" {
 		d.Key(records.KeyOf("i", r.Import), 0)
 	}
+	if r.Doubled() {
+		d.Key(doubledRecords, 0)
+	}
 	if !r.Erased {
 		for _, f := range r.Files {
 			d.Key(records.KeyOf("f", string(f.Hash[:])), 0)
@@ -141,7 +141,9 @@ func (b *Ledger) Derive(r *domain.Record) (store.Derived, error) {
 		}
 	}
 	d.lists()
-	d.asks(p, b.Organisation())
+	if b.InCounty() { // Also before the order has reached this box's joining: a replacement reads its township's past there.
+		d.asks(p, b.Organisation())
+	}
 	for _, lists := range b.Added.Lists {
 		lists.Of(d, p, b.Organisation())
 	}

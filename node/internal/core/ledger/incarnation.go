@@ -119,6 +119,19 @@ func (b *Ledger) HashAt(incarnation uint32, seq uint64) (hash envelope.Hash, err
 	return hash, err
 }
 
+// FromElsewhere reports whether an operation came from the county: it is another box's, or a restore has made this one forget it.
+func (b *Ledger) FromElsewhere(id envelope.OpID) (bool, error) {
+	if id.Origin != b.ID.Origin() {
+		return true, nil
+	}
+	placed, found, err := b.OperationHash(id)
+	if !found || err != nil {
+		return false, err
+	}
+	own, err := b.HashAt(id.Incarnation, id.Seq)
+	return own != placed, err
+}
+
 // lost is the fork that the present incarnation began with; ok is false when
 // there was none, or all of it is said again.
 func (w *Writer) lost() (f identity.Fork, ok bool) {

@@ -130,10 +130,12 @@ func (t *orderTurn) pendingOf(id envelope.RecordID, change func([][]byte) [][]by
 		return nil
 	}
 	after := view
-	if !next.Old || len(next.Pending) > 0 { // else the base lacks history that the view has
-		if after, err = t.foldPending(next); err != nil {
-			return err
-		}
+	lags, err := baseLags(&next)
+	if err == nil && !lags {
+		after, err = t.foldPending(next)
+	}
+	if err != nil {
+		return err
 	}
 	return t.keep(id, view, after, next)
 }

@@ -62,7 +62,7 @@ func (g *Group) put(r *domain.Record) {
 	if _, seen := g.Records[r.ID]; !seen {
 		g.order = append(g.order, r.ID)
 	}
-	g.Records[r.ID] = r
+	g.Records[r.ID] = r.Once() // A restatement in the journal may hold an operation twice.
 }
 
 // weight is how many operations the group holds.
@@ -376,7 +376,7 @@ func (t *Turn) Stage(op *envelope.Operation, frames []*envelope.KeyFrame) (*doma
 	if err != nil && !errors.Is(err, errs.ErrNotFound) {
 		return nil, err
 	}
-	if before, err = t.restateOld(op, before); err != nil {
+	if before, err = t.bridgeOld(op, before); err != nil {
 		return nil, err
 	}
 	t.recodeWaiting(op)

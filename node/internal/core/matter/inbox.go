@@ -85,7 +85,12 @@ func (b *Matters) ringFor(ctx context.Context, r *domain.Record) (err error) {
 	return err
 }
 
+// EachAsked visits the records of a list. It waits until the order has reached this box's joining, since what was asked
+// before that may have been answered since.
 func (b *Matters) EachAsked(what string, do func(*domain.Record) error) error {
+	if b.InCounty() && b.Policy.Load().Members == nil {
+		return nil
+	}
 	hits, err := b.Store.Scan(records.KeyOf("q", what), nil, true, 1000)
 	if err != nil {
 		return err

@@ -189,6 +189,9 @@ func (c *checker) record(k, raw []byte) (Row, error) {
 	if r.Erased && c.tx.Bucket(bucketErasing).Get(k) == nil && c.tx.Bucket(bucketErased).Get(k) == nil {
 		c.report.problem("record %s is erased, but neither destroyed nor about to be", r.ID)
 	}
+	if ops := slices.SortedFunc(r.Operations(), envelope.OpID.Compare); len(slices.Compact(ops)) < len(ops) {
+		c.report.problem("record %s %s: an operation stands twice in its timeline", r.ID, r.Number)
+	}
 	want, err := c.derive(r)
 	if err != nil {
 		return Row{}, fmt.Errorf("record %s: %w", r.ID, err)

@@ -118,19 +118,25 @@ func (s *Store) Verdict(id envelope.OpID) (v VerdictRow, found bool, err error) 
 			return nil
 		}
 		found = true
-		row, err := unwrap(bucketVerdict, key, raw)
-		if err != nil {
-			return err
-		}
-		var value verdictValue
-		v = VerdictRow{ID: id}
-		if err := decode(bucketVerdict, key, &value)(row); err != nil {
-			return err
-		}
-		v.Index, v.Verdict, v.Record, v.Hash = value.Index, value.Verdict, value.Record, value.Hash
-		return nil
+		v, err = decodeVerdict(key, raw)
+		return err
 	})
 	return v, found, err
+}
+
+func decodeVerdict(key, stored []byte) (VerdictRow, error) {
+	raw, err := unwrap(bucketVerdict, key, stored)
+	if err != nil {
+		return VerdictRow{}, err
+	}
+	var v verdictValue
+	if err := decode(bucketVerdict, key, &v)(raw); err != nil {
+		return VerdictRow{}, err
+	}
+	var id envelope.OpID
+	rest := key[copy(id.Origin[:], key):]
+	id.Incarnation, id.Seq = binary.BigEndian.Uint32(rest), binary.BigEndian.Uint64(rest[4:])
+	return VerdictRow{ID: id, Index: v.Index, Verdict: v.Verdict, Record: v.Record, Hash: v.Hash}, nil
 }
 
 // VerdictsBefore lists what became of the operations of an origin, newest
@@ -143,28 +149,11 @@ func (s *Store) VerdictsBefore(id envelope.OpID, limit int) (rows []VerdictRow, 
 			newest = c.Last
 		}
 		for k, raw := newest(); bytes.HasPrefix(k, id.Origin[:]) && len(rows) < limit; k, raw = c.Prev() {
-			v, err := unwrap(bucketVerdict, k, raw)
+			row, err := decodeVerdict(k, raw)
 			if err != nil {
 				return err
 			}
-			var value verdictValue
-			if err := decode(bucketVerdict, k, &value)(v); err != nil {
-				return err
-			}
-			of := k[len(id.Origin):]
-			rows = append(
-				rows,
-				VerdictRow{
-					ID: envelope.OpID{
-						Origin:      id.Origin,
-						Incarnation: binary.BigEndian.Uint32(of),
-						Seq:         binary.BigEndian.Uint64(of[4:]),
-					},
-					Index:   value.Index,
-					Verdict: value.Verdict,
-					Record:  value.Record,
-				},
-			)
+			rows = append(rows, row)
 		}
 		return nil
 	})

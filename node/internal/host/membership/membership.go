@@ -63,6 +63,7 @@ func New(box *assembly.Box, o Options) *County {
 		Log:         o.Log,
 		Fatal:       box.Fail,
 		Federate:    box.Federate,
+		Standalone:  func() bool { return !box.InCounty() },
 		Reborn:      box.Reborn,
 		SayAgain:    box.Reissue,
 		Repeats:     box.RepeatsDone,

@@ -152,7 +152,7 @@ var sentences = map[string]domain.Text{
 		ZH: "县级联网在断网期间恢复过，U 盘带不过来；请接通一次线路",
 		EN: "the county was recovered while this box was cut off; that takes a line, once",
 	},
-	"catching_up": {ZH: "本机还在整理已有的数据，请过几分钟再读入", EN: "this box is still reading what it has, take the file in a few minutes"},
+	"catching_up": {ZH: "本机还在整理已有的数据，请过一会儿再试", EN: "this box is still reading what it has, try again in a moment"},
 	"alive": {
 		ZH: "该单位的机器还在线，不能当作损坏替换或代管；要移走席位用 fengqiao county seat move",
 		EN: "the organisation's box is connected, so it is neither replaced nor stood in for as a dead one; " +
@@ -167,6 +167,13 @@ var sentences = map[string]domain.Text{
 		ZH: "该单位已有另一台在用，本机不能作为第二台加入。如果那台已损坏：在县里执行 fengqiao county token --for 单位 --replace，再用一台没有做过首次设置的新机执行 fengqiao join --replace",
 		EN: "the organisation has another box already, this one cannot come in beside it. " +
 			"If that one is dead: at the county run \"fengqiao county token --for ORGANISATION --replace\", " +
+			"then \"fengqiao join --replace\" on a box that was never set up",
+	},
+	"refused_joined_before": {
+		ZH: "本机是用入网之前的备份恢复的，县里有它入网以后的工作，再次入网会把这些工作覆盖掉。请改用入网以后的备份恢复；" +
+			"没有这样的备份，就在县里执行 fengqiao county token --for 单位 --replace，再用一台没有做过首次设置的新机执行 fengqiao join --replace",
+		EN: "this box was restored from a backup that is older than its joining, and would overwrite its later work at the county. " +
+			"Restore a newer backup. If there is none: at the county run \"fengqiao county token --for ORGANISATION --replace\", " +
 			"then \"fengqiao join --replace\" on a box that was never set up",
 	},
 	"refused_not_allowed": {
