@@ -12647,6 +12647,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -12673,6 +12675,8 @@ export interface operations {
             header: {
                 "Idempotency-Key": string;
                 "X-CSRF-Token": string;
+                /** @description The version on which the change is based: the ETag of a read, or the version of an item in a list. If it is out of date, nothing is saved and the answer is 409 changed_meanwhile. Without it nothing is checked. */
+                "If-Match"?: string;
             };
             path?: never;
             cookie?: never;
@@ -12686,6 +12690,8 @@ export interface operations {
             /** @description OK */
             200: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -12755,6 +12761,8 @@ export interface operations {
             header: {
                 "Idempotency-Key": string;
                 "X-CSRF-Token": string;
+                /** @description The version on which the change is based: the ETag of a read, or the version of an item in a list. If it is out of date, nothing is saved and the answer is 409 changed_meanwhile. Without it nothing is checked. */
+                "If-Match"?: string;
             };
             path?: never;
             cookie?: never;
@@ -12764,6 +12772,8 @@ export interface operations {
             /** @description No Content */
             204: {
                 headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content?: never;
