@@ -29,7 +29,7 @@ func TestAnExportLeavesOutTheWholeComplaintAndItsCopies(t *testing.T) {
 	for _, list := range o.System.Lists.Exports() {
 		part, errPart := o.System.Lists.Export(t.Context(), list)
 		all, errAll := o.System.Lists.ExportWithAccusations(t.Context(), list, "迁移")
-		counted, err := o.System.Lists.CountAccusations(list)
+		counted, err := o.System.Lists.CountAccusations(t.Context(), list)
 		if err := errors.Join(errPart, errAll, err); err != nil {
 			t.Fatal(err)
 		}

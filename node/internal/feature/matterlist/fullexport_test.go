@@ -161,7 +161,7 @@ func TestTechniciansExportCountsAccusations(t *testing.T) {
 	if err != nil || len(part.Rows) != 1 || part.LeftOut != 1 || strings.Contains(fmt.Sprint(part.Rows), "黄小芳") {
 		t.Errorf("%v, %v", part.Rows, err)
 	}
-	if n, err := b.System.Lists.CountAccusations("event"); n != 1 || err != nil {
+	if n, err := b.System.Lists.CountAccusations(t.Context(), "event"); n != 1 || err != nil {
 		t.Errorf("%d accusations, %v", n, err)
 	}
 }

@@ -29,6 +29,7 @@ var unversioned = map[string][]string{
 	"it is one person's own":                        {"saveDraft", "sharePosition", "putOffInboxRows", "saveView", "lockSession"},
 	"it prepares an import, and stores nothing yet": {"mapImport", "confirmWaitingDossier"},
 	"its body names the version":                    {"approveSystem", "putDefinition"},
+	"it is answered once, and a second is refused":  {"answerRestoreReview"},
 }
 
 func (op operation) takesVersion() bool {
