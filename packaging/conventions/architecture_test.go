@@ -154,6 +154,7 @@ var pure = []string{
 	"errors",
 	"fmt",
 	"io",
+	"iter",
 	"maps",
 	"slices",
 	"sort",
