@@ -15,6 +15,17 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
+const (
+	keptInUse  = "仍在使用，停用后才能删除"
+	keptOpen   = "仍在办理，办结后可再申请"
+	keptMerged = "已与其他事项归并，不能单独删除" // in reviews of releases up to c2a23a44
+)
+
+// lapsedReason reports whether an earlier review kept a record for a reason that the box gave then, and no longer gives.
+func lapsedReason(before DataDecision, now DataFinding) bool {
+	return now.Kept == "" && slices.Contains([]string{keptInUse, keptOpen, keptMerged}, before.Reason)
+}
+
 // kept says why a request cannot be granted for a record, whatever the reviewer wants. It is empty if it can.
 func (q *request) kept(h *holding) (why domain.Text) {
 	r, lead := h.Record, h.lead // A duplicate is open and is retained as long as its lead.
@@ -27,9 +38,9 @@ func (q *request) kept(h *holding) (why domain.Text) {
 	case q.asks() != typeErase:
 		return why
 	case records.IsOpen(lead.Def, lead.Record) && h.Def.Family == domain.FamilyRegister:
-		return health.Say("仍在使用，停用后才能删除", "It is in use, and can be erased once it is closed.")
+		return health.Say(keptInUse, "It is in use, and can be erased once it is closed.")
 	case records.IsOpen(lead.Def, lead.Record):
-		return health.Say("仍在办理，办结后可再申请", "It is still open. The person can ask again once it is closed.")
+		return health.Say(keptOpen, "It is still open. The person can ask again once it is closed.")
 	case q.hasOthers(h):
 		return health.Say("还有其他当事人，须为他们保存", "It has other parties, for whom it must be kept.")
 	case !q.view.Policy.Erases(q.view.Caller, h.Def, r):

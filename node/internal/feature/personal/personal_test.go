@@ -353,6 +353,17 @@ func TestReviewListsTheWholeComplaint(t *testing.T) {
 	}
 }
 
+func TestSecondReviewForgetsThatAMatterWasOpen(t *testing.T) {
+	b := newOffice(t)
+	closing, open := b.event("路灯不亮", nil), b.event("水管漏水", nil)
+	request := b.request("erase")
+	b.decide(request, granting(b.find(request)))
+	b.step("duty", closing, "file_only", matter.Input{})
+	if last := b.find(request).Last.Items; len(last) != 1 || last[0].ID != open.ID.String() {
+		t.Errorf("the review begins with %+v", last)
+	}
+}
+
 func TestDuplicateIsErasedWithOneLeaderAndNotWhileItsLeadIsOpen(t *testing.T) {
 	b := newOffice(t)
 	lead := b.event("路灯不亮", object{"people/0/name": "端木长青", "people/0/idcard": nil})

@@ -112,7 +112,7 @@ func (s *service) showReview(c *route.Call, id envelope.RecordID, _ route.None) 
 		if len(item.Passages) > 0 {
 			read = append(read, h.Record)
 		}
-		if before, ok := last.on(h.Record.ID); ok {
+		if before, ok := last.on(h.Record.ID); ok && !lapsedReason(before, item) {
 			out.Last.Items = append(out.Last.Items, before)
 		}
 		out.Items = append(out.Items, item)
