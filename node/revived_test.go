@@ -191,6 +191,30 @@ func TestLoneBoxAsksWhichAccessStillHolds(t *testing.T) {
 	k.wantRead(kept, "")
 }
 
+func TestKeysThatAreNewerThanTheBackup(t *testing.T) {
+	t.Parallel()
+	k := newKeyed(t)
+	old := k.connect("热线")
+	renew := func() (made systemKey) {
+		k.invoke(t, k.admin, "renewSystemKey", old.ID, nil, &made)
+		return made
+	}
+	restore := k.backUp(t)
+	replaced, later := renew(), k.connect("后来接入")
+	restore()
+	k.wantRead(replaced, "key_unconfirmed")
+	k.wantRead(later, "key_unconfirmed")
+
+	k.wantRead(renew(), "")
+	k.wantRead(replaced, "bad_key")
+	if slices.ContainsFunc(k.review().Revived, func(r upkeep.RevivedAccess) bool { return slices.Contains(r.IDs, old.ID) }) {
+		t.Error("the administrator is asked about a key that was given just now")
+	}
+	k.invoke(t, k.admin, "finishRestoreReview", "", nil, nil)
+	k.wantRead(later, "bad_key")
+	until(t, "a backup follows the review", func() bool { return k.Box.System.Upkeep.NewestNightly() != 0 })
+}
+
 func TestTrialCopyHandsNothingToKeysOfItsBackup(t *testing.T) {
 	t.Parallel()
 	k := newKeyed(t)

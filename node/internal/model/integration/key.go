@@ -78,11 +78,11 @@ func (b *Service) Admit(key, address, use string) (*System, error) {
 	s, err := b.System(envelope.RecordID(id))
 	switch {
 	case errors.Is(err, errs.ErrNotFound):
-		return nil, errKey
+		return nil, b.unknownKey(b.app.Node.AccessUnconfirmed())
 	case err != nil:
 		return nil, err
 	case subtle.ConstantTimeCompare([]byte(hashOf(key)), []byte(s.key)) != 1:
-		return s, errKey
+		return s, b.unknownKey(s.unconfirmed)
 	}
 	return s, b.Allows(s, address, use)
 }

@@ -23,6 +23,19 @@ var errUnconfirmed = &route.TurnedAway{Status: http.StatusServiceUnavailable, Co
 	EN: "This box was restored from a backup, and hands nothing out to this key until it knows that the key still holds. " +
 		"The system administrator confirms that on the page Health. What waits goes out then."}
 
+var errNewerKey = &route.TurnedAway{Status: http.StatusServiceUnavailable, Code: errUnconfirmed.Code, Retry: 60,
+	ZH: "本机从备份恢复，备份里没有这把密钥。请稍后重发，并告知系统管理员",
+	EN: "This box was restored from a backup that lacks this key. Send it again later, and tell the system administrator."}
+
+// unknownKey is the refusal of a key that the box does not know. One that may be newer than the backup is told to try again,
+// since senders drop what was refused for good.
+func (b *Service) unknownKey(unconfirmed bool) error {
+	if unconfirmed && !b.app.Node.IsTrial() {
+		return errNewerKey
+	}
+	return errKey
+}
+
 func (b *Service) registerRestore(reg *app.Registry) {
 	reg.Revivable(view.Revivable{ID: "keys", List: b.keysBefore, Revoke: b.revokeRevived})
 	reg.Job(jobs.Job{Name: "restore.confirm", Every: gateEvery, Run: func(ctx context.Context) error {
@@ -41,15 +54,20 @@ func (b *Service) HandsOut(s *System) error {
 	return errUnconfirmed
 }
 
-// connectedSinceRestore reports whether the present incarnation of the box connected a system, and so knows all about it.
-func (b *Service) connectedSinceRestore(r *domain.Record) bool {
+// keyedSinceRestore reports whether the present incarnation of the box gave a system its key, the first or a new one.
+func (b *Service) keyedSinceRestore(r *domain.Record) bool {
 	incarnation, _ := b.app.Node.LastWrite()
-	return len(r.Steps) > 0 && r.Steps[0].Op.Origin == b.app.Node.Origin() && r.Steps[0].Op.Incarnation == incarnation
+	for i, e := range r.Steps {
+		if (i == 0 || e.Step == "renew") && e.Op.Origin == b.app.Node.Origin() && e.Op.Incarnation == incarnation {
+			return true
+		}
+	}
+	return false
 }
 
 // keysBefore lists the box's own systems that were connected before a time and whose keys work.
 func (b *Service) keysBefore(before int64) (all []view.Access, err error) {
-	systems, err := b.Working(func(s *System) bool { return s.Tenant == b.app.Node.Organisation() && s.Since < before })
+	systems, err := b.Working(func(s *System) bool { return s.Tenant == b.app.Node.Organisation() && s.Since < before && !s.newKey })
 	for _, s := range systems {
 		all = append(all, view.Access{ID: s.ID.String(), Name: s.Name})
 	}

@@ -86,6 +86,7 @@ type System struct {
 	TextsWait bool
 
 	unconfirmed bool // see HandsOut
+	newKey      bool // given since the last restore
 }
 
 // StoredSettings is the JSON in the record of a system.
@@ -133,7 +134,8 @@ func (b *Service) systemOf(r *domain.Record, doubted bool) (*System, error) {
 		return nil, err
 	}
 	s.Revoked = s.Revoked || ended
-	s.unconfirmed = doubted && !b.connectedSinceRestore(r)
+	s.newKey = b.keyedSinceRestore(r)
+	s.unconfirmed = doubted && !s.newKey
 	s.SystemSettings, s.TextsWait, err = readSettings(records.Text(values["settings"]))
 	return s, err
 }

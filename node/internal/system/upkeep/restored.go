@@ -180,5 +180,12 @@ func (b *Upkeep) finishReview(c *route.Call, _ route.None) (route.None, error) {
 	if err := errors.Join(b.clearAlarm(c.Context, b.RestoredAlarm(r)), b.NoteFor(c.Caller.User, entry)); err != nil {
 		return route.None{}, err
 	}
-	return route.None{}, b.MarkReviewed()
+	if err := b.MarkReviewed(); err != nil {
+		return route.None{}, err
+	}
+	// The newest archive still has what was revoked just now. A box that can make none says so on the page Health.
+	if err := b.HurryNightly(); !errors.Is(err, errs.ErrState) {
+		return route.None{}, err
+	}
+	return route.None{}, nil
 }
