@@ -38,6 +38,9 @@ type Replayed struct {
 // written; the same group may be tried again.
 var ErrFull = errors.New("journal: the disk is full")
 
+// ErrNotInJournal is the answer to a read of an operation that lies beyond the end of its incarnation.
+var ErrNotInJournal = errors.New("journal: the operation is not there")
+
 // A journal that is kept on two disks is opened with both of them, or with
 // none but the first when a person decides so.
 var (

@@ -68,7 +68,7 @@ func (f *Follower) goOn() error {
 		return err
 	}
 	if f.open.seg.first == before {
-		return fmt.Errorf("journal: operation %d of incarnation %d is not there", f.next, f.incarnation)
+		return fmt.Errorf("%w: %d of incarnation %d", envelope.ErrNotInJournal, f.next, f.incarnation)
 	}
 	return nil
 }
@@ -107,7 +107,7 @@ func (f *Follower) find() error {
 		f.end = limit(segments, i)
 		return err
 	}
-	return fmt.Errorf("journal: no segment of incarnation %d has operation %d", f.incarnation, f.next)
+	return fmt.Errorf("%w: no segment of incarnation %d has %d", envelope.ErrNotInJournal, f.incarnation, f.next)
 }
 
 // Close closes the file that is being read.

@@ -154,7 +154,7 @@ export default async function ({ data, port, password, context, test }) {
       async () => (await admin.locator('tr.box').allInnerTexts()).filter((r) => /\d+ %/.test(r)).length === 5,
       slow,
     )
-    await admin.getByRole('list', { name: '牌头镇' }).getByText('插好备份盘').waitFor() // the demo makes no backups
+    await admin.getByRole('list', { name: '牌头镇' }).getByText('插好卷标为 FENGQIAO 的备份盘').waitFor() // the demo makes no backups
     await admin.getByRole('button', { name: '操作 牌头镇' }).click()
     const [bundle] = await Promise.all([admin.waitForEvent('download'), admin.getByRole('button', { name: '取回诊断包' }).click()])
     assert(/^fengqiao-support-330681\d{3}-.*zip$/.test(bundle.suggestedFilename()), bundle.suggestedFilename())

@@ -129,6 +129,9 @@ func (b *Ledger) FromElsewhere(id envelope.OpID) (bool, error) {
 		return false, err
 	}
 	own, err := b.HashAt(id.Incarnation, id.Seq)
+	if errors.Is(err, envelope.ErrNotInJournal) {
+		return true, nil
+	}
 	return own != placed, err
 }
 

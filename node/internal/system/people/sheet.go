@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/facts"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -116,7 +117,7 @@ func (b *People) ReplaceSheet(ctx context.Context, hashes []string, recipient st
 	b.sheet.replacing.Lock()
 	defer b.sheet.replacing.Unlock()
 	before, err := b.unusedCodes()
-	if err != nil {
+	if err != nil && !ledger.Unreadable(err) { // A box that is catching up may lack their key. The step replaces them all the same.
 		return err
 	}
 	if err := b.replaceCodes(ctx, before, hashes); err != nil {
