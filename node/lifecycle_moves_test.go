@@ -137,7 +137,7 @@ func (w *lifecycle) step() {
 		step, in.Fields, in.Inputs = "reopen", nil, map[string]any{"reason": "relapse"}
 	}
 	_, err := w.box.Box.Step(w.t.Context(), w.box.duty, r.ID, step, domain.OpText(r.LastA), in)
-	if now, _ := w.box.Box.Record(r.ID); err != nil && now.LastA != r.LastA {
+	if now, _ := w.box.Box.Record(r.ID); errors.As(err, new(*errs.Changed)) || err != nil && now.LastA != r.LastA {
 		return // The county has just brought a step back.
 	}
 	succeed(w.t, err)
@@ -221,10 +221,14 @@ func (w *lifecycle) restoreCounty() {
 	w.settle()
 	w.county = w.successor(w.county, w.unpacking(w.ofCounty[w.random.IntN(len(w.ofCounty))]))
 	w.until("the county is not recovered", func() error {
-		if plan, err := w.county.County().Recover(w.t.Context(), "", false); err != nil || len(plan.Reached) < 2 {
+		at := w.county
+		if at.Box.Policy.Load().Members == nil { // It has heard of two recoveries since its backup, and has given up its order.
+			at = w.box
+		}
+		if plan, err := at.County().Recover(w.t.Context(), "", false); err != nil || len(plan.Reached) < 2 {
 			return fmt.Errorf("%+v, %w", plan, err)
 		}
-		return second(w.county.County().Recover(w.t.Context(), w.code, false))
+		return second(at.County().Recover(w.t.Context(), w.code, false))
 	})
 	w.until("the county does not get its vote back, as the manual says", func() error {
 		if leader := status(w.t, w.county).Leads; leader == "" {
