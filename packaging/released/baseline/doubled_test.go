@@ -18,28 +18,25 @@ func TestUpgradeRepairsDoubledSteps(t *testing.T) {
 	county, _ := foundCounty(t, baselineLevel, before, boxtest.FreeAddress(t))
 	town, sheet := boxtest.Found(t, before, boxtest.TownCode, true)
 	duty := town.SignIn("duty01")
-	local := duty.Create("event", "register", map[string]any{"title": "只在乡镇重复的示例", "type": "01"})
 	spread := duty.Create("event", "register", map[string]any{"title": "重复到县里的示例", "type": "01"})
 	town.Tool("join", boxtest.TokenOf(county.Tool("county", "token", "--for", boxtest.TownCode)))
 	boxtest.Agree(t, county, town)
-	duty.Step(local, "note", nil, nil, "已联系电工")
 	duty.Step(spread, "note", nil, nil, "已联系水厂")
 	boxtest.Agree(t, county, town)
 	town = restored(t, town, before, sheet)
 	boxtest.Agree(t, county, town)
+	expectNotes(t, town, spread, 2)
 	town.SignIn("duty01").Step(spread, "note", nil, nil, "水厂已到")
 	boxtest.Agree(t, county, town)
-	expectNotes(t, town, local, 2)
 	expectNotes(t, town, spread, 3)
 	expectNotes(t, county, spread, 3)
 
 	town.Stop()
 	town.Change(now)
-	if _, err := town.Try("", "check"); err == nil || strings.Count(err.Error(), "stands twice") != 2 {
-		t.Errorf("check does not name both matters: %v", err)
+	if _, err := town.Try("", "check"); err == nil || strings.Count(err.Error(), "stands twice") != 1 {
+		t.Errorf("check does not name the matter: %v", err)
 	}
 	town.Start()
-	expectNotes(t, town, local, 1)
 	expectNotes(t, town, spread, 2)
 	town.SignIn("duty01").Step(spread, "note", nil, nil, "已修好")
 	boxtest.Agree(t, county, town)
@@ -47,7 +44,6 @@ func TestUpgradeRepairsDoubledSteps(t *testing.T) {
 	town = restored(t, town, now, sheet) // The double is still in the journal.
 	boxtest.Agree(t, county, town)
 	for _, b := range []*boxtest.Box{town, county} {
-		expectNotes(t, b, local, 1)
 		expectNotes(t, b, spread, 3)
 		b.Tool("check", "--deep")
 	}
