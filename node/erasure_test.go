@@ -165,6 +165,7 @@ func TestErasureCoversTheComplaint(t *testing.T) {
 	if err != nil || strings.Contains(string(lead), "摔了一跤") || !strings.Contains(string(lead), "已随该件清除") {
 		t.Errorf("the neighbour's matter shows %s, %v", lead, err)
 	}
+	until(t, "the keys that came back in the county's order stay", func() bool { return !strings.Contains(p.answer(request), "正在删除") })
 	if answer := p.answer(request); !strings.Contains(answer, "补充文字已不再显示") || !strings.Contains(answer, "还有其他当事人") {
 		t.Errorf("the answer does not say what stays: %s", answer)
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/custody"
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/localdb"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/store"
@@ -294,6 +295,7 @@ func (b *Matters) finishAt(some []store.Erasing, at int64) error {
 			if err := b.Store.EraseAgain(e.Record); err != nil {
 				return err
 			}
+			ledger.Signal(b.Lifecycle.Erased)
 		}
 	}
 	return nil

@@ -169,8 +169,10 @@ func (q *request) erased(def *domain.Definition, r *domain.Record) (lines []stri
 		return nil, false, err
 	case erasure == nil && matter.ConsentOn(q.view.Policy, def, r).Asked == nil:
 		return []string{"尚未删除：删除已停止，须重新审核。"}, false, nil
-	case erasure == nil || erasure.State != "done":
+	case erasure == nil:
 		return []string{"尚未删除：须经两人同意，并等待七日。"}, false, nil
+	case erasure.State != "done":
+		return []string{"正在删除。"}, false, nil
 	}
 	elsewhere, err := q.unconfirmed(r)
 	lines = []string{fmt.Sprintf("已于 %s 删除。", day(erasure.At))}
