@@ -65,6 +65,26 @@ func (g *registry) document() ([]byte, error) {
 	return out.Bytes(), err
 }
 
+// openPath writes a path and its parameters in OpenAPI's form.
+func openPath(path string) (string, []string) {
+	var params []string
+	out := make([]byte, 0, len(path)+4)
+	for i := 0; i < len(path); i++ {
+		if path[i] != ':' {
+			out = append(out, path[i])
+			continue
+		}
+		j := i + 1
+		for j < len(path) && path[j] != '/' {
+			j++
+		}
+		params = append(params, path[i+1:j])
+		out = append(out, "{"+path[i+1:j]+"}"...)
+		i = j - 1
+	}
+	return string(out), params
+}
+
 type documentBuilder struct {
 	types   map[string]reflect.Type
 	schemas map[string]any

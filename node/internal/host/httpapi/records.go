@@ -259,16 +259,3 @@ func getFile(c *call) error {
 		"Content-Disposition": "attachment; filename*=UTF-8''" + escape(f.Name), "Cache-Control": "no-store"})
 	return nil
 }
-
-// escape writes a file name for Content-Disposition (RFC 8187).
-func escape(name string) string {
-	var b strings.Builder
-	for _, c := range []byte(name) {
-		if c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c == '.' || c == '-' || c == '_' {
-			b.WriteByte(c)
-			continue
-		}
-		b.WriteString("%" + strings.ToUpper(hex.EncodeToString([]byte{c})))
-	}
-	return b.String()
-}
