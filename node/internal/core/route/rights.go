@@ -9,6 +9,9 @@ import (
 // Permission is the capability that a route asks for, as the document names it.
 type Permission string
 
+// Public is the permission of routes that need neither a session nor a key.
+const Public Permission = "none"
+
 // Session is asked for by what everybody may do who is signed in, also before
 // they have changed their first password.
 const Session Permission = "session"
@@ -24,10 +27,15 @@ type Right struct {
 	Who        []string
 }
 
+// Allows reports whether one of the grants is for a role that has the right.
+func (r Right) Allows(grants []domain.Grant) bool {
+	return slices.ContainsFunc(grants, func(g domain.Grant) bool { return slices.Contains(r.Who, g.Role) })
+}
+
 // Rights that several abilities ask for; others stand beside their routes.
 var (
 	// Strangers need no session.
-	Strangers = Right{"none", domain.Roles()}
+	Strangers = Right{Public, domain.Roles()}
 	// Anybody who is signed in.
 	Anybody = Right{Session, domain.Roles()}
 	// Matters: whoever works on them.
@@ -50,6 +58,8 @@ var (
 	Reports = Right{"reports", []string{domain.RoleDutyOfficer, domain.RoleLeader, domain.RoleCountyOfficer}}
 	// System: whoever manages the box.
 	System = Right{"system", []string{domain.RoleSystemAdmin}}
+	// Wall: whoever may show the wall. A paired display is admitted too, by its token.
+	Wall = Right{"wall", []string{domain.RoleDutyOfficer, domain.RoleLeader, domain.RoleSystemAdmin}}
 )
 
 // A box that stands in for another organisation has that one's people as guests. They do their own work

@@ -170,6 +170,12 @@ type Route struct {
 	Take         func(c *Call, body func(any) error) (any, error)
 }
 
+// Writes reports whether the route may change anything.
+func (r *Route) Writes() bool { return r.Method != Get }
+
+// MaxBody is the largest request body that the route accepts, in bytes.
+func (r *Route) MaxBody() int64 { return max(r.Limit, 1<<20) }
+
 // New makes a route whose document follows from the types of its handler. One
 // that takes a file has it whole as []byte or as it comes as io.Reader, one
 // of a foreign protocol the *http.Request;

@@ -47,9 +47,9 @@ func (b *Wall) registerCameras(reg *app.Registry) {
 	about := []route.Param{{Name: "record", Kind: route.Text, Max: 40, Required: true}}
 	reg.StepHook(app.StepHook{Validate: guardCamera})
 	reg.Routes(
-		route.New(route.Route{Right: walls, Method: route.Get, Path: "/wall/cameras", ID: "listWallCameras", Query: about,
+		route.New(route.Route{Right: route.Wall, Method: route.Get, Path: "/wall/cameras", ID: "listWallCameras", Query: about,
 			Summary: "The cameras near an emergency that runs, for the command room"}, b.listCameras),
-		route.New(route.Route{Right: walls, Method: route.Get, Path: "/wall/cameras/:id", ID: "getWallStill", Query: about,
+		route.New(route.Route{Right: route.Wall, Method: route.Get, Path: "/wall/cameras/:id", ID: "getWallStill", Query: about,
 			Answers: "image/jpeg", Summary: "A still picture from one of them; logged"}, route.About(b.wallStill)),
 		route.New(route.Route{Right: route.Desk, Method: route.Get, Path: "/cameras/:id/still", ID: "tryCamera", Answers: "image/jpeg",
 			Summary: "One still picture, to try a camera's snapshot address; logged"}, route.About(b.tryCamera)),

@@ -6,22 +6,17 @@ import (
 	"net/http"
 
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/lib/screen"
 )
 
-var (
-	// walls are shown to a session, or to a display by its token.
-	walls = route.Right{Permission: "wall", Who: []string{domain.RoleDutyOfficer, domain.RoleLeader, domain.RoleSystemAdmin}}
-	// screens: who picks what the walls show.
-	screens = route.Right{Permission: "screens", Who: walls.Who}
-)
+// screens: who picks what the walls show.
+var screens = route.Right{Permission: "screens", Who: route.Wall.Who}
 
 func (b *Wall) routes() []route.Route {
 	layouts := &route.State{Version: func(*route.Call) (string, error) { return layoutsVersion(b.Layouts()), nil }}
 	return []route.Route{
-		route.New(route.Route{Right: walls, Method: route.Get, Path: "/wall/snapshot", ID: "getWall",
+		route.New(route.Route{Right: route.Wall, Method: route.Get, Path: "/wall/snapshot", ID: "getWall",
 			Query: []route.Param{{Name: "of", Kind: route.Text, Max: 32},
 				{Name: "layout", Kind: route.Text, Max: 32, Enum: screen.IDs()}, {Name: "room", Kind: route.Boolean}},
 			Summary: "Everything that the wall shows of the box's house, or of a township below it; no personal data unless room is asked for " +
@@ -35,7 +30,7 @@ func (b *Wall) routes() []route.Route {
 				b.Fit(&w, c.Display(), c.Query("layout"))
 				return w, nil
 			}),
-		route.New(route.Route{Right: walls, Method: route.Get, Path: "/wall/picture", ID: "getWallPicture", Answers: "image/jpeg",
+		route.New(route.Route{Right: route.Wall, Method: route.Get, Path: "/wall/picture", ID: "getWallPicture", Answers: "image/jpeg",
 			Query:   []route.Param{{Name: "record", Kind: route.Text, Max: 40, Required: true}},
 			Summary: "The picture of an emergency that runs, for the command room; logged"}, b.picture),
 		route.New(route.Route{Right: route.Strangers, Method: route.Post, Path: "/wall/pairing", ID: "pairDisplay", Repeat: route.Harmless,
@@ -46,16 +41,16 @@ func (b *Wall) routes() []route.Route {
 			func(c *route.Call, _ route.None) (api.WallLayouts, error) {
 				return b.goBack(c.Caller, c.Query("release") == "true")
 			}),
-		route.New(route.Route{Right: walls, Method: route.Get, Path: "/wall/outlines", ID: "getWallOutlines",
+		route.New(route.Route{Right: route.Wall, Method: route.Get, Path: "/wall/outlines", ID: "getWallOutlines",
 			Answers: "application/geo+json", Summary: "Outlines of villages and grids (GeoJSON)"}, b.readOutlineFile),
-		route.New(route.Route{Right: walls, Method: route.Get, Path: "/wall/basemap", ID: "readBaseMap",
+		route.New(route.Route{Right: route.Wall, Method: route.Get, Path: "/wall/basemap", ID: "readBaseMap",
 			Answers: "application/octet-stream", Summary: "The base map (PMTiles), read in ranges"},
 			b.readBaseMap),
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/map/outlines", ID: "getMapOutlines",
 			Answers: "application/geo+json", Summary: "The same outlines for the map of a phone"}, b.readOutlineFile),
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/map/base", ID: "readMapBase",
 			Answers: "application/octet-stream", Summary: "The same base map for it"}, b.readBaseMap),
-		route.New(route.Route{Right: walls, Method: route.Post, Path: "/wall/beat", ID: "wallBeat", Status: http.StatusNoContent,
+		route.New(route.Route{Right: route.Wall, Method: route.Post, Path: "/wall/beat", ID: "wallBeat", Status: http.StatusNoContent,
 			Repeat: route.Harmless, Summary: "What a wall says of itself"},
 			func(c *route.Call, in api.WallBeat) (route.None, error) {
 				b.WallBeat(c.Display(), c.Address(), in)
