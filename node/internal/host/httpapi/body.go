@@ -12,6 +12,17 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 )
 
+// requestType is the type of a route's JSON request body, or nil if it takes none.
+func requestType(r *route.Route) reflect.Type {
+	if r.Accepts != "" || r.In == reflect.TypeFor[route.None]() || readsOwnRequest(r) {
+		return nil
+	}
+	return r.In
+}
+
+// readsOwnRequest reports whether the route implements a third-party protocol and parses the HTTP request itself.
+func readsOwnRequest(r *route.Route) bool { return r.In == reflect.TypeFor[*http.Request]() }
+
 // into reads the body as what an ability takes: a file whole or as it comes,
 // else JSON.
 func (c *call) into(v any) (err error) {
@@ -20,14 +31,14 @@ func (c *call) into(v any) (err error) {
 		*v, err = c.read()
 		return err
 	case **http.Request:
-		c.Request.Body = http.MaxBytesReader(c.Writer, c.Request.Body, c.route.limit())
+		c.Request.Body = http.MaxBytesReader(c.Writer, c.Request.Body, c.route.MaxBody())
 		*v = c.Request
 		return nil
 	case *io.Reader:
-		if c.Request.ContentLength > c.route.limit() {
+		if c.Request.ContentLength > c.route.MaxBody() {
 			return c.tooLarge()
 		}
-		*v = io.LimitReader(c.Request.Body, c.route.limit()+1)
+		*v = io.LimitReader(c.Request.Body, c.route.MaxBody()+1)
 		return nil
 	}
 	return c.body(v)
@@ -35,10 +46,10 @@ func (c *call) into(v any) (err error) {
 
 // read takes the whole body, up to the route's limit.
 func (c *call) read() ([]byte, error) {
-	if c.Request.ContentLength > c.route.limit() {
+	if c.Request.ContentLength > c.route.MaxBody() {
 		return nil, c.tooLarge()
 	}
-	data, err := io.ReadAll(http.MaxBytesReader(c.Writer, c.Request.Body, c.route.limit()))
+	data, err := io.ReadAll(http.MaxBytesReader(c.Writer, c.Request.Body, c.route.MaxBody()))
 	var tooLarge *http.MaxBytesError
 	switch {
 	case errors.As(err, &tooLarge):
@@ -51,13 +62,13 @@ func (c *call) read() ([]byte, error) {
 
 func (c *call) tooLarge() error {
 	if c.route.Accepts != "" {
-		n := c.route.limit() >> 20
+		n := c.route.MaxBody() >> 20
 		return problem{status: http.StatusRequestEntityTooLarge, code: "file_too_large",
 			zh: fmt.Sprintf("文件超过 %d MB，请压缩或拆分后再传", n), en: fmt.Sprintf("The file exceeds %d MB. Compress or split it.", n)}
 	}
-	size := fmt.Sprintf("%d KB", c.route.limit()>>10)
-	if c.route.limit() >= 1<<20 {
-		size = fmt.Sprintf("%d MB", c.route.limit()>>20)
+	size := fmt.Sprintf("%d KB", c.route.MaxBody()>>10)
+	if c.route.MaxBody() >= 1<<20 {
+		size = fmt.Sprintf("%d MB", c.route.MaxBody()>>20)
 	}
 	return problem{status: http.StatusRequestEntityTooLarge, code: "body_too_large",
 		zh: fmt.Sprintf("内容超过 %s，请缩短、分批或改用附件", size), en: fmt.Sprintf("The content exceeds %s. Shorten or split it, or attach a file.", size)}

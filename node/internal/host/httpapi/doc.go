@@ -1,4 +1,4 @@
-// Package httpapi is the HTTP interface of a box: one registry of routes
-// yields the handlers, the OpenAPI document and the validators of request
-// bodies. It holds no rules; who may do what is decided by the service.
+// Package httpapi is the HTTP interface of a box. Every operation is declared as a route.Route, here or in a feature.
+// The declarations yield the handlers, the OpenAPI document and the validators of request bodies.
+// This package checks the roles that a route names; which records a caller may see or change is decided by the core.
 package httpapi

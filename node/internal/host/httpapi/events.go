@@ -6,18 +6,21 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
-func streamRoutes(g *registry) {
-	raw(g, Route{Method: get, Path: "/events", ID: "streamEvents", Permission: PermAlarms, Status: 200,
-		Query: []Param{{Name: "quiet", Kind: boolean}}, Answers: "text/event-stream", Locked: true,
-		Summary: "Changes as they happen (SSE); quiet, for a phone in a pocket, has only what calls its person"},
-		func(c *call) error { return c.events(false) })
-	raw(g, Route{Method: get, Path: "/wall/events", ID: "streamWall", Permission: PermWall, Status: 200,
-		Answers: "text/event-stream", Summary: "Changes for the wall (SSE)"},
-		func(c *call) error { return c.events(true) })
+func streamRoutes() []route.Route {
+	return []route.Route{
+		route.New(route.Route{Right: route.Alarms, Method: route.Get, Path: "/events", ID: "streamEvents", Locked: true,
+			Answers: "text/event-stream", Query: []route.Param{{Name: "quiet", Kind: route.Boolean}},
+			Summary: "Changes as they happen (SSE); quiet, for a phone in a pocket, has only what calls its person"},
+			rawHandler(func(c *call) error { return c.events(false) })),
+		route.New(route.Route{Right: route.Wall, Method: route.Get, Path: "/wall/events", ID: "streamWall", Answers: "text/event-stream",
+			Summary: "Changes for the wall (SSE)"},
+			rawHandler(func(c *call) error { return c.events(true) })),
+	}
 }
 
 // liveEvent is one change on a stream: which record, never what.

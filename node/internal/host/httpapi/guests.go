@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -19,20 +20,19 @@ var errGuest = problem{
 // permitted refuses a caller whose roles do not open the route.
 func (c *call) permitted() error {
 	switch {
-	case !c.route.allows(c.caller.Grants):
+	case !c.route.Allows(c.caller.Grants):
 		return errs.ErrForbidden
-	case !route.ForGuests(c.route.Permission, c.route.ID) && !c.route.allows(c.hostGrants()):
+	case !route.ForGuests(c.route.Permission, c.route.ID) && !c.route.Allows(c.server.hostGrants(c.caller)):
 		return errGuest
 	}
 	return nil
 }
 
 // hostGrants are the caller's roles in the box's own organisation. A box that lives alone has no guests.
-func (c *call) hostGrants() []domain.Grant {
-	box := c.server.box
-	if !box.InCounty() {
-		return c.caller.Grants
+func (s *Server) hostGrants(caller policy.Caller) []domain.Grant {
+	if !s.box.InCounty() {
+		return caller.Grants
 	}
-	p, own := box.Policy.Load(), box.Organisation()
-	return slices.DeleteFunc(slices.Clone(c.caller.Grants), func(g domain.Grant) bool { return p.TenantOf(g.Organisation) != own })
+	p, own := s.box.Policy.Load(), s.box.Organisation()
+	return slices.DeleteFunc(slices.Clone(caller.Grants), func(g domain.Grant) bool { return p.TenantOf(g.Organisation) != own })
 }

@@ -22,12 +22,12 @@ import (
 
 // document builds the OpenAPI 3.1 document from the routes. Schemas come
 // from the Go types by reflection, inputs are closed to unknown fields.
-func (g *registry) document() ([]byte, error) {
+func document(routes []route.Route) ([]byte, error) {
 	d := &documentBuilder{schemas: map[string]any{}, types: map[string]reflect.Type{}, inputs: map[string]bool{}}
 	paths := map[string]map[string]any{}
-	for _, r := range g.routes {
+	for _, r := range routes {
 		path, params := openPath(r.Path)
-		op, err := d.operation(r, params)
+		op, err := d.operation(&r, params)
 		if err != nil {
 			return nil, fmt.Errorf("httpapi: %s: %w", r.ID, err)
 		}
@@ -54,7 +54,7 @@ func (g *registry) document() ([]byte, error) {
 		},
 		"paths":      paths,
 		"servers":    []any{map[string]any{"url": apiBase}},
-		"tags":       tags(g.routes),
+		"tags":       tags(routes),
 		"components": map[string]any{"schemas": d.schemas, "securitySchemes": securitySchemes, "responses": problemAnswers()},
 	}
 	var out bytes.Buffer
@@ -91,7 +91,7 @@ type documentBuilder struct {
 	inputs  map[string]bool // the schemas that some request uses
 }
 
-func (d *documentBuilder) operation(r *Route, params []string) (map[string]any, error) {
+func (d *documentBuilder) operation(r *route.Route, params []string) (map[string]any, error) {
 	op := map[string]any{"operationId": r.ID, "summary": r.Summary, "x-permission": string(r.Permission)}
 	var list []any
 	for _, p := range params {
@@ -101,19 +101,19 @@ func (d *documentBuilder) operation(r *Route, params []string) (map[string]any, 
 		list = append(list, describe(p))
 	}
 	op["security"], op["tags"] = security(r), []string{strings.Split(r.Path, "/")[1]}
-	if r.writes() {
+	if r.Writes() {
 		op["x-repeat"] = string(r.Repeat)
 	}
-	if r.writes() && r.Permission != route.Key {
+	if r.Writes() && r.Permission != route.Key {
 		list = append(
 			list,
 			header("Idempotency-Key", map[string]any{"type": "string", "minLength": 8, "maxLength": 64, "pattern": "^[A-Za-z0-9_-]+$"}),
 		)
-		if r.Permission != PermNone {
+		if r.Permission != route.Public {
 			list = append(list, header("X-CSRF-Token", map[string]any{"type": "string"}))
 		}
 	}
-	if r.versioned && r.writes() {
+	if r.State != nil && r.Writes() {
 		list = append(list, map[string]any{"name": "If-Match", "in": "header", "schema": map[string]any{"type": "string"},
 			"description": "The version on which the change is based: the ETag of a read, or the version of an item in a list. " +
 				"If it is out of date, nothing is saved and the answer is 409 changed_meanwhile. Without it nothing is checked."})
@@ -124,23 +124,23 @@ func (d *documentBuilder) operation(r *Route, params []string) (map[string]any, 
 	if r.Accepts != "" {
 		op["requestBody"] = map[string]any{"required": true, "content": binary(r.Accepts)}
 	}
-	if r.in != reflect.TypeFor[none]() {
-		ref, err := d.ref(r.in, true)
+	if in := requestType(r); in != nil {
+		ref, err := d.ref(in, true)
 		if err != nil {
 			return nil, err
 		}
 		op["requestBody"] = map[string]any{"required": true, "content": map[string]any{"application/json": map[string]any{"schema": ref}}}
 	}
 	answer := map[string]any{"description": http.StatusText(r.Status)}
-	if r.versioned {
+	if r.State != nil {
 		answer["headers"] = map[string]any{
 			"ETag": map[string]any{"description": "The version to send as If-Match.", "schema": map[string]any{"type": "string"}}}
 	}
 	if r.Answers != "" {
 		answer["content"] = binary(r.Answers)
 	}
-	if r.out != reflect.TypeFor[none]() {
-		ref, err := d.ref(r.out, false)
+	if out := responseType(r); out != nil {
+		ref, err := d.ref(out, false)
 		if err != nil {
 			return nil, err
 		}
@@ -154,6 +154,14 @@ func (d *documentBuilder) operation(r *Route, params []string) (map[string]any, 
 	return op, nil
 }
 
+// responseType is the type from which the schema of a route's JSON response is derived, or nil if it has none.
+func responseType(r *route.Route) reflect.Type {
+	if r.Answers != "" || r.Out == reflect.TypeFor[route.None]() || r.Out.Kind() == reflect.Interface {
+		return nil
+	}
+	return r.Out
+}
+
 func header(name string, schema map[string]any) map[string]any {
 	return map[string]any{"name": name, "in": "header", "required": true, "schema": schema}
 }
@@ -162,21 +170,21 @@ func binary(media string) map[string]any {
 	return map[string]any{media: map[string]any{"schema": map[string]any{"type": "string", "format": "binary"}}}
 }
 
-func describe(p Param) map[string]any {
+func describe(p route.Param) map[string]any {
 	schema := map[string]any{"type": string(p.Kind)}
 	switch {
-	case p.Kind == text:
+	case p.Kind == route.Text:
 		schema["maxLength"] = p.Max
 		if p.Enum != nil {
 			schema["enum"] = append([]string{""}, p.Enum...)
 		}
-	case p.Kind == instant:
-		schema["type"], schema["minimum"] = string(whole), 0
+	case p.Kind == route.Instant:
+		schema["type"], schema["minimum"] = string(route.Whole), 0
 		schema["description"] = fmt.Sprintf("Unix milliseconds. A value above %d is read as that.", int64(route.LargestNumber))
 		if p.Longest > 0 {
 			schema["description"] = fmt.Sprintf("Unix milliseconds, at most %d days after from, or without from after now.", days(p.Longest))
 		}
-	case p.Kind == whole:
+	case p.Kind == route.Whole:
 		schema["minimum"], schema["maximum"] = 0, p.Max
 	}
 	return map[string]any{"name": p.Name, "in": "query", "required": p.Required, "schema": schema}
@@ -269,7 +277,7 @@ type schemas struct {
 	byRoute map[string]*jsonschema.Schema
 }
 
-func compile(document []byte, routes []*Route) (*schemas, error) {
+func compile(document []byte, routes []route.Route) (*schemas, error) {
 	doc, err := jsonschema.UnmarshalJSON(bytes.NewReader(document))
 	if err != nil {
 		return nil, err
@@ -281,10 +289,11 @@ func compile(document []byte, routes []*Route) (*schemas, error) {
 	}
 	s := &schemas{byRoute: map[string]*jsonschema.Schema{}}
 	for _, r := range routes {
-		if r.in == reflect.TypeFor[none]() {
+		in := requestType(&r)
+		if in == nil {
 			continue
 		}
-		if s.byRoute[r.ID], err = c.Compile("openapi.json#/components/schemas/" + r.in.Name()); err != nil {
+		if s.byRoute[r.ID], err = c.Compile("openapi.json#/components/schemas/" + in.Name()); err != nil {
 			return nil, err
 		}
 	}
@@ -361,13 +370,14 @@ func pointerOf(tokens ...string) string {
 	return b.String()
 }
 
-// pointer says where in the body the service's path of a value stands.
-func (r *Route) pointer(path string) string {
+// bodyPointer translates the service's path of a value into a JSON pointer into the route's request body.
+func bodyPointer(r *route.Route, path string) string {
+	in := requestType(r)
 	input, isInput := strings.CutPrefix(path, "_")
 	switch {
-	case path == "" || r.in == nil || r.in == reflect.TypeFor[none]():
+	case path == "" || in == nil:
 		return ""
-	case !hasFields(r.in) || path == "note" || path == "seen":
+	case !hasFields(in) || path == "note" || path == "seen":
 		return pointerOf(strings.Split(path, "/")...)
 	case isInput:
 		return pointerOf("inputs", input)

@@ -16,7 +16,7 @@ var update = flag.Bool("update", false, "write openapi.json")
 
 // TestOpenAPI: the committed document is what the routes give.
 func TestOpenAPI(t *testing.T) {
-	doc, err := routes(nil).document()
+	doc, err := document(new(Server).routes())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -32,7 +32,7 @@ func TestOpenAPI(t *testing.T) {
 	if !bytes.Equal(committed, doc) {
 		t.Fatal("openapi.json is not what the routes give: run `make api`")
 	}
-	if _, err := compile(doc, routes(nil).routes); err != nil {
+	if _, err := compile(doc, new(Server).routes()); err != nil {
 		t.Fatal(err)
 	}
 }

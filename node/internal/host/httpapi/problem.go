@@ -389,7 +389,7 @@ func (c *call) answer(err error) problem {
 		for _, f := range wrong.Fields {
 			p.fields = append(
 				p.fields,
-				api.FieldProblem{Field: f.Path, Pointer: c.route.pointer(f.Path), Code: f.Code, Message: f.Message.In(c.lang())},
+				api.FieldProblem{Field: f.Path, Pointer: bodyPointer(c.route, f.Path), Code: f.Code, Message: f.Message.In(c.lang())},
 			)
 		}
 		return p
@@ -449,7 +449,7 @@ func (c *call) refused(r *errs.Refusal) problem {
 	}
 	for _, f := range r.Failed {
 		if msg := f.Condition.Message.In(c.lang()); msg != "" {
-			p.fields = append(p.fields, api.FieldProblem{Field: f.Path, Pointer: c.route.pointer(f.Path), Code: "condition", Message: msg})
+			p.fields = append(p.fields, api.FieldProblem{Field: f.Path, Pointer: bodyPointer(c.route, f.Path), Code: "condition", Message: msg})
 		}
 	}
 	return p

@@ -40,11 +40,12 @@ func (c *call) checkQuery() error {
 
 // checkPeriod refuses a period that is longer than the route's limit.
 func (c *call) checkPeriod() error {
-	at := slices.IndexFunc(c.route.Query, func(p Param) bool { return p.Longest > 0 })
+	at := slices.IndexFunc(c.route.Query, func(p route.Param) bool { return p.Longest > 0 })
 	if at < 0 {
 		return nil
 	}
-	longest, from, to := c.route.Query[at].Longest, c.int("from"), c.int("to")
+	rc := c.routeCall()
+	longest, from, to := c.route.Query[at].Longest, rc.Whole("from"), rc.Whole("to")
 	if c.Query("from") == "" {
 		from, _ = c.server.box.Clock.Now()
 	}
@@ -57,22 +58,22 @@ func (c *call) checkPeriod() error {
 
 func days(d time.Duration) int { return int(d / (24 * time.Hour)) }
 
-func check(p Param, values []string) (code, zh, en string) {
+func check(p route.Param, values []string) (code, zh, en string) {
 	if len(values) != 1 {
 		return "required", "条件 " + p.Name + " 应给出一次", "Give " + p.Name + " once."
 	}
 	v := values[0]
 	switch p.Kind {
-	case whole:
+	case route.Whole:
 		if n, err := strconv.ParseInt(v, 10, 64); err != nil || n < 0 || n > int64(p.Max) {
 			return "out_of_range", fmt.Sprintf("条件 %s 应为 0 到 %d 的整数", p.Name, p.Max),
 				fmt.Sprintf("%s must be a whole number from 0 to %d.", p.Name, p.Max)
 		}
-	case instant:
+	case route.Instant:
 		if n, err := strconv.ParseInt(v, 10, 64); err != nil || n < 0 {
 			return "out_of_range", "条件 " + p.Name + " 应为 1970 年以来的毫秒数", p.Name + " must be the milliseconds since 1970."
 		}
-	case boolean:
+	case route.Boolean:
 		if v != "true" && v != "false" {
 			return "not_bool", "条件 " + p.Name + " 应为 true 或 false", p.Name + " must be true or false."
 		}
@@ -90,7 +91,7 @@ func check(p Param, values []string) (code, zh, en string) {
 // Query reads a parameter that the route describes; any other is a mistake
 // of the route.
 func (c *call) Query(name string) string {
-	if !slices.ContainsFunc(c.route.Query, func(p Param) bool { return p.Name == name }) {
+	if !slices.ContainsFunc(c.route.Query, func(p route.Param) bool { return p.Name == name }) {
 		panic("httpapi: " + c.route.ID + " does not describe the parameter " + name)
 	}
 	if slices.Contains(unitParams, name) {
@@ -101,9 +102,3 @@ func (c *call) Query(name string) string {
 
 // unitParams take the code of a unit, also the one that it was given before its box joined a county.
 var unitParams = []string{"holder", "village", "unit", "place", "committee"}
-
-// int reads a number, 0 where it is not given.
-func (c *call) int(name string) int64 {
-	n, _ := strconv.ParseInt(c.Query(name), 10, 64) // checked by checkQuery
-	return min(n, route.LargestNumber)
-}

@@ -1,63 +1,44 @@
 package httpapi
 
 import (
-	"net/http"
-	"strconv"
+	"fmt"
+	"slices"
 
-	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/internal/assembly"
+	"github.com/fengqiao/fengqiao/node/internal/core/route"
 )
 
-const (
-	get  = http.MethodGet
-	post = http.MethodPost
-	put  = http.MethodPut
-	del  = http.MethodDelete
-)
-
-// routes is the whole interface; without a box it describes only.
-func routes(box *assembly.Box) *registry {
-	g := &registry{}
-	sessionRoutes(g)
-	recordRoutes(g)
-	streamRoutes(g)
-	boxRoutes(g)
-	countyRoutes(g)
-	stickRoutes(g)
-	upgradeRoutes(g)
-	supportRoutes(g)
-	for _, r := range box.Routes() {
-		offer(g, r)
-	}
-	return g
+// routes lists every route of the API: those that need the server or the county, then those of the box's features.
+// On a zero Server the routes only describe the API and must not be called.
+func (s *Server) routes() []route.Route {
+	all := slices.Concat(
+		s.sessionRoutes(),
+		s.setupRoutes(),
+		s.recordRoutes(),
+		s.attachmentRoutes(),
+		s.draftRoutes(),
+		streamRoutes(),
+		s.decisionRoutes(),
+		s.healthRoutes(),
+		s.countyRoutes(),
+		stickRoutes(),
+		s.upgradeRoutes(),
+		s.supportRoutes(),
+		s.box.Routes(),
+	)
+	mustBeValid(all)
+	return all
 }
 
-// boxRoutes need what the server or the county knows, beside the box.
-func boxRoutes(g *registry) {
-	add(g, Route{Method: get, Path: "/decisions", ID: "listDecisions", Permission: PermMatters, Status: 200,
-		Summary: "What boxes did apart and a person must decide"},
-		func(c *call, _ none) (api.DecisionList, error) {
-			list, err := c.server.box.Features.Conflicts.Decisions(c.caller)
-			for _, d := range list.Items {
-				for i := range d.Steps {
-					d.Steps[i].Why = why(d.Steps[i].Reason).In(c.lang())
-				}
-			}
-			if err == nil && Allowed(c.hostGrants(), PermDesk) {
-				list.County, err = c.server.o.County.Lost(c.lang())
-			}
-			return list, err
-		})
-	add(g, Route{Method: post, Path: "/decisions/:id", ID: "settleLostDecision", Permission: PermDesk, Status: 204,
-		Repeat: RepeatHarmless, Summary: "Say that one looked at what the county does not hold to any more since a recovery"},
-		func(c *call, _ none) (none, error) { return c.toBox("county_settle", "", c.server.o.County.Settle) })
-	add(g, Route{Method: get, Path: "/health", ID: "getHealth", Permission: PermHealth, Status: 200, Summary: "How the box is"},
-		func(c *call, _ none) (api.Health, error) {
-			h, err := c.server.box.Health(c.lang())
-			f := c.server.metrics.host.read()
-			h.Version, h.DiskFree, h.DiskTotal, h.MemoryUsed, h.MemoryAll = c.server.o.Version, f.DiskFree, f.DiskTotal,
-				f.MemoryUsed, f.MemoryAll
-			h.Load = strconv.FormatFloat(f.Load, 'f', 2, 64)
-			return h, err
-		})
+// mustBeValid panics if a declaration is incomplete or an operation ID is used twice.
+func mustBeValid(routes []route.Route) {
+	seen := map[string]bool{}
+	for _, r := range routes {
+		if r.ID == "" || r.Permission == "" || r.Status == 0 || r.Method == "" || r.Writes() != (r.Repeat != "") {
+			panic(fmt.Sprintf("httpapi: route %s %s is incomplete", r.Method, r.Path))
+		}
+		if seen[r.ID] {
+			panic("httpapi: operation " + r.ID + " stands twice")
+		}
+		seen[r.ID] = true
+	}
 }

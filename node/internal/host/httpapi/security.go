@@ -18,11 +18,11 @@ var securitySchemes = map[string]any{
 	"basicKey": map[string]any{"type": "http", "scheme": "basic", "description": "The same key as the password, with any name."},
 }
 
-func security(r *Route) []map[string][]string {
+func security(r *route.Route) []map[string][]string {
 	switch r.Permission {
-	case PermNone:
+	case route.Public:
 		return []map[string][]string{}
-	case PermWall:
+	case route.Wall.Permission:
 		return []map[string][]string{{"session": {}}, {"display": {}}}
 	case route.Key:
 		return []map[string][]string{{"key": {}}, {"basicKey": {}}}
@@ -30,18 +30,16 @@ func security(r *Route) []map[string][]string {
 	return []map[string][]string{{"session": {}}}
 }
 
-func whoMay(r *Route) string {
+func whoMay(r *route.Route) string {
 	switch {
-	case r.Permission == PermNone:
+	case r.Permission == route.Public:
 		return "For anybody."
 	case r.Permission == route.Key:
 		return "For a system whose key allows it."
-	case r.Permission == PermSession:
+	case r.Permission == route.Session:
 		return "For whoever is signed in."
-	case r.offered:
-		return "For " + strings.Join(r.who, ", ") + "."
 	}
-	return "For " + strings.Join(holders[r.Permission], ", ") + "."
+	return "For " + strings.Join(r.Who, ", ") + "."
 }
 
 var refusalsMean = map[int]string{
@@ -57,18 +55,18 @@ var refusalsMean = map[int]string{
 }
 
 // refusals are the statuses that follow from the form of a route.
-func refusals(r *Route, named bool) []int {
+func refusals(r *route.Route, named bool) []int {
 	out := []int{http.StatusServiceUnavailable}
 	add := func(when bool, statuses ...int) {
 		if when {
 			out = append(out, statuses...)
 		}
 	}
-	add(r.Permission != PermNone, http.StatusUnauthorized, http.StatusForbidden)
+	add(r.Permission != route.Public, http.StatusUnauthorized, http.StatusForbidden)
 	add(named, http.StatusNotFound)
-	add(r.writes() || len(r.Query) > 0, http.StatusUnprocessableEntity)
-	add(r.writes() || r.Permission == route.Key, http.StatusTooManyRequests)
-	add(r.writes(), http.StatusBadRequest, http.StatusConflict, http.StatusRequestEntityTooLarge)
+	add(r.Writes() || len(r.Query) > 0, http.StatusUnprocessableEntity)
+	add(r.Writes() || r.Permission == route.Key, http.StatusTooManyRequests)
+	add(r.Writes(), http.StatusBadRequest, http.StatusConflict, http.StatusRequestEntityTooLarge)
 	return out
 }
 
@@ -86,7 +84,7 @@ func problemAnswers() map[string]any {
 }
 
 // tags group routes by how their path begins.
-func tags(routes []*Route) (out []map[string]string) {
+func tags(routes []route.Route) (out []map[string]string) {
 	var names []string
 	for _, r := range routes {
 		names = append(names, strings.Split(r.Path, "/")[1])

@@ -14,7 +14,7 @@ var servedDocument []byte
 
 // requestSchemas compiles the schemas of request bodies once for all servers of the process.
 var requestSchemas = sync.OnceValues(func() (*schemas, error) {
-	compiled, err := compile(servedDocument, routes(nil).routes)
+	compiled, err := compile(servedDocument, new(Server).routes())
 	if err != nil {
 		return nil, fmt.Errorf("httpapi: openapi.json does not match the routes; run `make api`: %w", err)
 	}

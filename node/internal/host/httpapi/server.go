@@ -89,16 +89,15 @@ type Options struct {
 
 // Server answers HTTP for one box.
 type Server struct {
-	box      *assembly.Box
-	log      *slog.Logger
-	o        Options
-	registry *registry
-	schemas  *schemas
-	engine   *gin.Engine
-	metrics  *metrics
-	origins  *http.CrossOriginProtection
-	streams  *streams
-	pace     *pace
+	box     *assembly.Box
+	log     *slog.Logger
+	o       Options
+	schemas *schemas
+	engine  *gin.Engine
+	metrics *metrics
+	origins *http.CrossOriginProtection
+	streams *streams
+	pace    *pace
 }
 
 // New builds the server. It fails only when a route is described wrongly.
@@ -115,13 +114,12 @@ func New(o Options) (*Server, error) {
 		}
 	}
 	s := &Server{
-		box:      o.Box,
-		log:      o.Log,
-		o:        o,
-		registry: routes(o.Box),
-		origins:  http.NewCrossOriginProtection(),
-		streams:  &streams{open: map[string]int{}},
-		pace:     new(pace),
+		box:     o.Box,
+		log:     o.Log,
+		o:       o,
+		origins: http.NewCrossOriginProtection(),
+		streams: &streams{open: map[string]int{}},
+		pace:    new(pace),
 	}
 	var err error
 	if s.schemas, err = requestSchemas(); err != nil {
@@ -132,8 +130,8 @@ func New(o Options) (*Server, error) {
 	s.engine = gin.New()
 	s.engine.HandleMethodNotAllowed = true
 	s.engine.Use(s.guard, s.sameOrigin)
-	for _, r := range s.registry.routes {
-		s.engine.Handle(r.Method, apiBase+r.Path, s.handle(r))
+	for _, r := range s.routes() {
+		s.engine.Handle(r.Method, apiBase+r.Path, s.handle(&r))
 	}
 	s.outside()
 	return s, nil
@@ -159,7 +157,7 @@ var errOrigin = problem{
 
 // refuse answers a request that no route takes.
 func (s *Server) refuse(g *gin.Context, p error) {
-	c := &call{Context: g, server: s, route: &Route{ID: "none"}, requestID: g.GetString("request_id")}
+	c := &call{Context: g, server: s, route: &route.Route{ID: "none"}, requestID: g.GetString("request_id")}
 	c.fail(p)
 }
 
@@ -167,7 +165,7 @@ func (s *Server) refuse(g *gin.Context, p error) {
 type call struct {
 	*gin.Context
 	server    *Server
-	route     *Route
+	route     *route.Route
 	requestID string
 	session   *people.Session
 	caller    policy.Caller
@@ -274,7 +272,7 @@ func (s *Server) guard(c *gin.Context) {
 }
 
 // handle runs a route: session, permission, CSRF, key, handler, answer.
-func (s *Server) handle(r *Route) gin.HandlerFunc {
+func (s *Server) handle(r *route.Route) gin.HandlerFunc {
 	return func(g *gin.Context) {
 		c := &call{Context: g, server: s, route: r, requestID: g.GetString("request_id")}
 		if err := c.admit(); err != nil {
@@ -285,18 +283,18 @@ func (s *Server) handle(r *Route) gin.HandlerFunc {
 			c.fail(err)
 			return
 		}
-		if r.Repeat == RepeatAnswer {
+		if r.Repeat == route.Answer {
 			c.once()
 			return
 		}
-		out, err := r.handler(c)
+		out, err := c.runHandler()
 		if err != nil {
 			if !g.Writer.Written() {
 				c.fail(err)
 			}
 			return
 		}
-		if r.Raw || g.Writer.Written() {
+		if g.Writer.Written() {
 			return
 		}
 		body, err := encode(r, out)
@@ -322,7 +320,7 @@ func (c *call) pack(body []byte) []byte {
 	return out.Bytes()
 }
 
-func encode(r *Route, out any) ([]byte, error) {
+func encode(r *route.Route, out any) ([]byte, error) {
 	if r.Status == http.StatusNoContent {
 		return nil, nil
 	}
@@ -350,7 +348,7 @@ func (c *call) once() {
 	c.Request.Body = io.NopCloser(bytes.NewReader(data))
 	request := append([]byte(c.Request.Method+" "+c.Request.URL.RequestURI()+"\n"), data...)
 	a, replayed, err := c.server.box.Once(c.caller, key, request, func() (matter.Answer, error) {
-		out, err := c.route.handler(c)
+		out, err := c.runHandler()
 		if err != nil {
 			return matter.Answer{}, err
 		}
@@ -390,12 +388,12 @@ var (
 
 func (c *call) admit() error {
 	if c.route.Permission == route.Key {
-		if c.caller.Lang = c.lang(); c.route.foreign {
+		if c.caller.Lang = c.lang(); readsOwnRequest(c.route) {
 			return nil
 		}
 		return c.checkQuery()
 	}
-	if c.route.Permission == PermNone || c.route.Permission == PermWall && c.renewDisplay() {
+	if c.route.Permission == route.Public || c.route.Permission == route.Wall.Permission && c.renewDisplay() {
 		c.caller.Lang = c.lang()
 		return c.form()
 	}
@@ -408,19 +406,19 @@ func (c *call) admit() error {
 		return err
 	}
 	c.caller.Lang, c.caller.Away = c.lang(), c.session.Locked
-	if c.session.Locked && !c.route.Locked && c.route.Permission != PermWall { // a wall shows nothing personal
+	if c.session.Locked && !c.route.Locked && c.route.Permission != route.Wall.Permission { // a wall shows nothing personal
 		return errs.ErrAsleep
 	}
 	if err := c.permitted(); err != nil {
 		return err
 	}
-	if c.session.MustChange && c.route.Permission != PermSession {
+	if c.session.MustChange && c.route.Permission != route.Session {
 		return problem{status: http.StatusForbidden, code: "password_change_required", zh: "请先修改密码", en: "Change your password first."}
 	}
 	if c.awaitsSecondFactor() {
 		return errFactorDue
 	}
-	if c.route.writes() && subtle.ConstantTimeCompare([]byte(c.GetHeader("X-CSRF-Token")), []byte(c.session.CSRF)) != 1 {
+	if c.route.Writes() && subtle.ConstantTimeCompare([]byte(c.GetHeader("X-CSRF-Token")), []byte(c.session.CSRF)) != 1 {
 		return errCSRF
 	}
 	return c.form()
@@ -428,7 +426,7 @@ func (c *call) admit() error {
 
 // form checks what needs no body: the pace, the conditions and the key.
 func (c *call) form() error {
-	if c.route.writes() && c.route.Permission != PermNone && !c.server.pace.take(c.listener(), time.Now()) {
+	if c.route.Writes() && c.route.Permission != route.Public && !c.server.pace.take(c.listener(), time.Now()) {
 		return errPace
 	}
 	if err := c.checkQuery(); err != nil {
@@ -439,7 +437,7 @@ func (c *call) form() error {
 
 // writeKey takes the idempotency key that every write needs.
 func (c *call) writeKey() error {
-	if !c.route.writes() {
+	if !c.route.Writes() {
 		return nil
 	}
 	key := c.GetHeader("Idempotency-Key")

@@ -4,69 +4,66 @@ import (
 	"net/http"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/system/people"
 )
 
-func sessionRoutes(g *registry) {
-	add(g, Route{Method: get, Path: "/box", ID: "getBox", Permission: PermNone, Status: 200,
-		Summary: "Which box answers, and whether it is set up"},
-		func(c *call, _ none) (b api.Box, err error) {
-			b = c.Box()
-			b.Provider, err = c.server.box.System.People.ProviderName()
-			return b, err
-		})
-	add(g, Route{Method: get, Path: "/session", ID: "getSession", Permission: PermSession, Status: 200, Locked: true,
-		Summary: "Who is signed in"},
-		func(c *call, _ none) (api.Session, error) { return c.describe(), nil })
-	add(g, Route{Method: post, Path: "/session", ID: "signIn", Permission: PermNone, Status: 200, Repeat: RepeatHarmless,
-		Summary: "Sign in; a person with a second factor who gives no code is refused with code_required"},
-		func(c *call, in api.Credentials) (api.Session, error) {
-			return c.begin(c.server.box.System.People.SignInWithCode(c.ctx(), in, c.origin()))
-		})
-	add(g, Route{Method: post, Path: "/session/break-glass", ID: "breakGlass", Permission: PermNone, Status: 200,
-		Repeat: RepeatHarmless, Summary: "Sign in with a code of the emergency sheet"},
-		func(c *call, in api.BreakGlass) (api.Session, error) {
-			return c.begin(c.server.box.System.People.BreakGlass(c.ctx(), in.Code, in.Name, c.origin()))
-		})
-	raw(g, Route{Method: get, Path: "/session/provider", ID: "goToProvider", Permission: PermNone, Status: 302,
-		Query: []Param{{Name: "page", Kind: text, Max: 3, Enum: []string{"app", "m"}}}, Summary: "Begin to sign in by OpenID Connect"},
-		(*call).toProvider)
-	raw(g, Route{Method: get, Path: providerReturn, ID: "returnFromProvider", Permission: PermNone, Status: 302,
-		Query:   []Param{{Name: "code", Kind: text, Max: 4000}, {Name: "state", Kind: text, Max: 100}},
-		Summary: "Where the provider sends people back to"}, (*call).fromProvider)
-	add(g, Route{Method: post, Path: providerCode, ID: "giveCodeAfterProvider", Permission: PermNone, Status: 200, Repeat: RepeatHarmless,
-		Summary: "Give the second factor after the provider has vouched"}, (*call).codeAfterProvider)
-	add(g, Route{Method: del, Path: "/session", ID: "signOut", Permission: PermSession, Status: 204, Repeat: RepeatHarmless,
-		Locked: true, Summary: "Sign out"},
-		func(c *call, _ none) (none, error) {
-			c.clearSession()
-			return none{}, c.server.box.System.People.SignOut(c.session)
-		})
-	add(g, Route{Method: post, Path: "/session/password", ID: "changePassword", Permission: PermSession, Status: 204,
-		Repeat: RepeatAnswer, Summary: "Change one's own password"},
-		func(c *call, in api.PasswordChange) (none, error) {
-			return none{}, c.server.box.System.People.ChangePassword(c.ctx(), c.session, c.caller, in.Old, in.New)
-		})
-	add(g, Route{Method: put, Path: "/session/lock", ID: "lockSession", Permission: PermSession, Status: 200,
-		Repeat: RepeatHarmless, Locked: true, Summary: "Lock the session of a PC that nobody sits at, or open it again"},
-		func(c *call, in api.LockInput) (api.Session, error) {
-			if err := c.server.box.System.People.SetLock(c.ctx(), c.session, in); err != nil {
-				return api.Session{}, err
-			}
-			return c.describe(), nil
-		})
-	add(g, Route{Method: get, Path: "/setup", ID: "getSetup", Permission: PermNone, Status: 200,
-		Summary: "What the first-run wizard needs"},
-		func(c *call, _ none) (api.SetupState, error) { return c.server.box.SetupState(c.lang()), nil })
-	add(g, Route{Method: post, Path: "/setup", ID: "found", Permission: PermNone, Status: 201, Repeat: RepeatHarmless,
-		Summary: "Found the box"},
-		(*call).setUp)
-	add(g, Route{Method: post, Path: "/setup/clock", ID: "probeClock", Permission: PermNone, Status: 200, Repeat: RepeatHarmless,
-		Summary: "Ask a time server, before the box is founded"},
-		func(c *call, in api.ClockProbe) (api.ClockMeasure, error) {
-			return c.server.box.System.Upkeep.ProbeClock(c.ctx(), in)
-		})
-	firstDayRoutes(g)
+func (s *Server) sessionRoutes() []route.Route {
+	return []route.Route{
+		route.New(route.Route{Right: route.Strangers, Method: route.Get, Path: "/box", ID: "getBox",
+			Summary: "Which box answers, and whether it is set up"},
+			func(c *route.Call, _ route.None) (b api.Box, err error) {
+				b = c.Box()
+				b.Provider, err = s.box.System.People.ProviderName()
+				return b, err
+			}),
+		route.New(route.Route{Right: route.Anybody, Method: route.Get, Path: "/session", ID: "getSession", Locked: true,
+			Summary: "Who is signed in"},
+			func(c *route.Call, _ route.None) (api.Session, error) { return httpCall(c).describe(), nil }),
+		route.New(route.Route{Right: route.Strangers, Method: route.Post, Path: "/session", ID: "signIn", Repeat: route.Harmless,
+			Summary: "Sign in; a person with a second factor who gives no code is refused with code_required"},
+			func(c *route.Call, in api.Credentials) (api.Session, error) {
+				h := httpCall(c)
+				return h.begin(s.box.System.People.SignInWithCode(c.Context, in, h.origin()))
+			}),
+		route.New(route.Route{Right: route.Strangers, Method: route.Post, Path: "/session/break-glass", ID: "breakGlass",
+			Repeat: route.Harmless, Summary: "Sign in with a code of the emergency sheet"},
+			func(c *route.Call, in api.BreakGlass) (api.Session, error) {
+				h := httpCall(c)
+				return h.begin(s.box.System.People.BreakGlass(c.Context, in.Code, in.Name, h.origin()))
+			}),
+		route.New(route.Route{Right: route.Strangers, Method: route.Get, Path: "/session/provider", ID: "goToProvider",
+			Status: http.StatusFound, Query: []route.Param{{Name: "page", Kind: route.Text, Max: 3, Enum: []string{"app", "m"}}},
+			Summary: "Begin to sign in by OpenID Connect"},
+			rawHandler((*call).toProvider)),
+		route.New(route.Route{Right: route.Strangers, Method: route.Get, Path: providerReturn, ID: "returnFromProvider",
+			Status:  http.StatusFound,
+			Query:   []route.Param{{Name: "code", Kind: route.Text, Max: 4000}, {Name: "state", Kind: route.Text, Max: 100}},
+			Summary: "Where the provider sends people back to"},
+			rawHandler((*call).fromProvider)),
+		route.New(route.Route{Right: route.Strangers, Method: route.Post, Path: providerCode, ID: "giveCodeAfterProvider",
+			Repeat: route.Harmless, Summary: "Give the second factor after the provider has vouched"},
+			func(c *route.Call, in api.SecondCode) (api.Session, error) { return httpCall(c).codeAfterProvider(in) }),
+		route.New(route.Route{Right: route.Anybody, Method: route.Delete, Path: "/session", ID: "signOut", Status: http.StatusNoContent,
+			Repeat: route.Harmless, Locked: true, Summary: "Sign out"},
+			func(c *route.Call, _ route.None) (route.None, error) {
+				httpCall(c).clearSession()
+				return route.None{}, s.box.System.People.SignOut(c.Session)
+			}),
+		route.New(route.Route{Right: route.Anybody, Method: route.Post, Path: "/session/password", ID: "changePassword",
+			Status: http.StatusNoContent, Repeat: route.Answer, Summary: "Change one's own password"},
+			func(c *route.Call, in api.PasswordChange) (route.None, error) {
+				return route.None{}, s.box.System.People.ChangePassword(c.Context, c.Session, c.Caller, in.Old, in.New)
+			}),
+		route.New(route.Route{Right: route.Anybody, Method: route.Put, Path: "/session/lock", ID: "lockSession", Repeat: route.Harmless,
+			Locked: true, Summary: "Lock the session of a PC that nobody sits at, or open it again"},
+			func(c *route.Call, in api.LockInput) (api.Session, error) {
+				if err := s.box.System.People.SetLock(c.Context, c.Session, in); err != nil {
+					return api.Session{}, err
+				}
+				return httpCall(c).describe(), nil
+			}),
+	}
 }
 
 // Box is which box answers.
@@ -103,5 +100,5 @@ var errFactorDue = problem{status: http.StatusForbidden, code: "second_factor_re
 // The wizard joins the county in the name of an administrator who has not yet had the chance.
 func (c *call) awaitsSecondFactor() bool {
 	wizard := c.session.FactorDue == "enrol" && (c.route.ID == "getCounty" || c.route.ID == "joinCounty")
-	return c.session.FactorDue != "" && c.route.Permission != PermSession && !wizard
+	return c.session.FactorDue != "" && c.route.Permission != route.Session && !wizard
 }

@@ -6,6 +6,8 @@ import (
 	"net/http"
 	"os"
 	"time"
+
+	"github.com/fengqiao/fengqiao/node/internal/core/route"
 )
 
 // When the line is down at night, nobody in the room has the technician's
@@ -16,35 +18,15 @@ import (
 // takes any.
 const maxStick = 2 << 30
 
-func stickRoutes(g *registry) {
-	raw(
-		g,
-		Route{
-			Method:     get,
-			Path:       "/county/stick",
-			ID:         "getStick",
-			Summary:    "What the county lacks as one sealed file, to be carried there",
-			Permission: PermDesk,
-			Status:     200,
-			Answers:    "application/octet-stream",
-		},
-		getStick,
-	)
-	raw(
-		g,
-		Route{
-			Method:     post,
-			Path:       "/county/stick",
-			ID:         "putStick",
-			Summary:    "Take in such a file; it may be taken again, and anywhere",
-			Permission: PermDesk,
-			Status:     200,
-			Accepts:    "application/octet-stream",
-			Limit:      maxStick,
-			Repeat:     RepeatHarmless,
-		},
-		putStick,
-	)
+func stickRoutes() []route.Route {
+	return []route.Route{
+		route.New(route.Route{Right: route.Desk, Method: route.Get, Path: "/county/stick", ID: "getStick",
+			Answers: "application/octet-stream", Summary: "What the county lacks as one sealed file, to be carried there"},
+			rawHandler(getStick)),
+		route.New(route.Route{Right: route.Desk, Method: route.Post, Path: "/county/stick", ID: "putStick", Repeat: route.Harmless,
+			Accepts: "application/octet-stream", Limit: maxStick, Summary: "Take in such a file; it may be taken again, and anywhere"},
+			rawHandler(putStick)),
+	}
 }
 
 // getStick writes the file down before it sends it, so that one which cannot be

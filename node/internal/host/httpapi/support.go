@@ -1,30 +1,30 @@
 package httpapi
 
 import (
-	"net/http"
 	"unicode/utf8"
 
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
-func supportRoutes(g *registry) {
-	raw(g, Route{Method: get, Path: "/support-bundle", ID: "getSupportBundle", Permission: PermSystem, Status: 200, Answers: "application/zip",
-		Summary: "Figures and the newest log lines of this box for a technician, without personal data or secrets"},
-		func(c *call) error { return c.sendBundle("") })
-	raw(g, Route{Method: get, Path: "/county/boxes/:id/support-bundle", ID: "getCountySupportBundle", Permission: PermSystem, Status: 200,
-		Answers: "application/zip", Summary: "The support bundle of another box, fetched by the county's box over the line"},
-		func(c *call) error { return c.sendBundle(c.Param("id")) })
+func (s *Server) supportRoutes() []route.Route {
+	return []route.Route{
+		route.New(route.Route{Right: route.System, Method: route.Get, Path: "/support-bundle", ID: "getSupportBundle",
+			Answers: "application/zip",
+			Summary: "Figures and the newest log lines of this box for a technician, without personal data or secrets"},
+			func(c *route.Call, _ route.None) (route.File, error) { return s.supportBundle(c, "") }),
+		route.New(route.Route{Right: route.System, Method: route.Get, Path: "/county/boxes/:id/support-bundle",
+			ID: "getCountySupportBundle", Answers: "application/zip",
+			Summary: "The support bundle of another box, fetched by the county's box over the line"},
+			func(c *route.Call, _ route.None) (route.File, error) { return s.supportBundle(c, c.Param("id")) }),
+	}
 }
 
-func (c *call) sendBundle(box string) error {
+// supportBundle fetches the bundle of the named box, or of this one if box is empty.
+func (s *Server) supportBundle(c *route.Call, box string) (route.File, error) {
 	if len(box) > longestBox || !utf8.ValidString(box) {
-		return errs.ErrNotFound
+		return route.File{}, errs.ErrNotFound
 	}
-	name, bundle, err := c.server.o.County.SupportBundle(c.ctx(), box)
-	if err := c.server.box.NoteCounty(c.caller.User, "support_bundle", box, err); err != nil {
-		return err
-	}
-	c.send(route.File{Name: name, Body: bundle, Status: http.StatusOK})
-	return nil
+	name, bundle, err := s.o.County.SupportBundle(c.Context, box)
+	return route.File{Name: name, Body: bundle}, s.audit(c, "support_bundle", box, err)
 }
