@@ -14,6 +14,7 @@ func (c *call) ranges(f route.Content) error {
 	defer f.Close()
 	c.Header("Content-Type", c.route.Answers)
 	http.ServeContent(c.Writer, c.Request, "", f.Changed, f)
+	c.Writer.WriteHeaderNow() // A 304 has no body, which would otherwise count as no response.
 	return nil
 }
 
