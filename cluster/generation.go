@@ -10,6 +10,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/engine"
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/cluster/history"
 	"github.com/fengqiao/fengqiao/cluster/internal/link"
 	"github.com/fengqiao/fengqiao/cluster/internal/order"
 	"github.com/fengqiao/fengqiao/cluster/internal/pki"
@@ -70,7 +71,7 @@ func (m *Member) met(peer envelope.Hash, h link.Hello) {
 	}
 	m.generations.Store(peer, theirs)
 	if known := m.heard.Load(); err == nil && m.generation.before(theirs) && (known == nil || known.generation.before(theirs)) {
-		m.heard.Store(&heard{theirs, begins, h.Recovery})
+		m.heard.Store(&heard{theirs, begins, h.Recovery, peer})
 	}
 	m.outbox.wake()
 	m.reach.Lock()
@@ -84,6 +85,7 @@ type heard struct {
 	generation generation
 	begins     *envelope.Recover
 	signed     []byte
+	from       envelope.Hash // a box of that generation
 }
 
 // fits reports whether a box is of the same generation: only then may the
@@ -96,8 +98,8 @@ func (m *Member) fits(peer envelope.Hash) bool {
 // moveOver has the box go on in another generation: its engine's promises are
 // forgotten, and so is what the new order may not have. What the box said
 // itself is kept and comes in again.
-func (m *Member) moveOver(to *heard) {
-	forget := !m.within(to.begins)
+func (m *Member) moveOver(ctx context.Context, to *heard) {
+	forget := !m.within(ctx, to)
 	m.log.Warn("the county goes on in a new generation; this box moves over", "generation", to.generation.number, "from the beginning", forget)
 	var lost [][]byte
 	var err error
@@ -121,10 +123,38 @@ func (m *Member) moveOver(to *heard) {
 
 // within reports whether all that was applied here is in the order from which
 // a recovery goes on.
-func (m *Member) within(r *envelope.Recover) bool {
+func (m *Member) within(ctx context.Context, to *heard) bool {
 	county, known := m.order.County()
-	at := m.applier.Place().Index.N
-	return at <= r.Applied && (!known || county.Generation+1 == r.Generation && county.Recovery.Control == r.Before)
+	place, at := m.applier.both()
+	switch {
+	case place.Index.N > to.begins.Applied:
+		return false
+	case !known:
+		return true
+	case county.Generation+1 == to.begins.Generation:
+		return county.Recovery.Control == to.begins.Before
+	}
+	// The recoveries in between are unknown here, as after a restore from an old backup.
+	next, err := m.entryAfter(ctx, to.from, at)
+	if err != nil {
+		m.log.Warn("cannot compare this box's history with the new generation's", "err", err)
+	}
+	return next > place.Index.N
+}
+
+// entryAfter returns the index of the entry that follows a position in another box's history.
+// It is zero if that history does not go through the position, or ends there.
+func (m *Member) entryAfter(ctx context.Context, box envelope.Hash, at history.Position) (index uint64, err error) {
+	ctx, cancel := context.WithTimeout(ctx, surveyLimit)
+	defer cancel()
+	err = m.withHistoryOf(ctx, box, func(conn net.Conn) error {
+		p, err := ask(conn, wish{After: at})
+		if err == nil && len(p.Records) > 0 {
+			index = p.Records[0].Index.N
+		}
+		return err
+	})
+	return index, err
 }
 
 // streams are those of the engine, to and from boxes of its generation alone.

@@ -72,7 +72,7 @@ func (m *Member) lead(ctx context.Context) {
 		}
 		m.look()
 		if to := m.heard.Load(); to != nil {
-			m.turning.Do(func() { m.moveOver(to) })
+			m.turning.Do(func() { m.moveOver(ctx, to) })
 			continue
 		}
 		if m.forgot() {

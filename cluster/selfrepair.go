@@ -5,6 +5,8 @@ import (
 	"errors"
 	"net"
 	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 )
 
 // A box that came to another state than the county has a store, or a history,
@@ -60,11 +62,16 @@ func (m *Member) compare(ctx context.Context) error {
 }
 
 // withHistory opens a stream to the history of whoever leads.
-func (m *Member) withHistory(ctx context.Context, use func(net.Conn) error) (err error) {
+func (m *Member) withHistory(ctx context.Context, use func(net.Conn) error) error {
 	source := (&caller{m: m}).leader()
 	if source.IsZero() {
 		return ErrNobodyLeads
 	}
+	return m.withHistoryOf(ctx, source, use)
+}
+
+// withHistoryOf opens a stream to one box's history. It is closed when the context ends.
+func (m *Member) withHistoryOf(ctx context.Context, source envelope.Hash, use func(net.Conn) error) (err error) {
 	conn, err := m.o.Link.Open(ctx, source, serviceHistory)
 	if err != nil {
 		return err

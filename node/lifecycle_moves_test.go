@@ -221,14 +221,10 @@ func (w *lifecycle) restoreCounty() {
 	w.settle()
 	w.county = w.successor(w.county, w.unpacking(w.ofCounty[w.random.IntN(len(w.ofCounty))]))
 	w.until("the county is not recovered", func() error {
-		at := w.county
-		if at.Box.Policy.Load().Members == nil { // It has heard of two recoveries since its backup, and has given up its order.
-			at = w.box
-		}
-		if plan, err := at.County().Recover(w.t.Context(), "", false); err != nil || len(plan.Reached) < 2 {
+		if plan, err := w.county.County().Recover(w.t.Context(), "", false); err != nil || len(plan.Reached) < 2 {
 			return fmt.Errorf("%+v, %w", plan, err)
 		}
-		return second(at.County().Recover(w.t.Context(), w.code, false))
+		return second(w.county.County().Recover(w.t.Context(), w.code, false))
 	})
 	w.until("the county does not get its vote back, as the manual says", func() error {
 		if leader := status(w.t, w.county).Leads; leader == "" {
