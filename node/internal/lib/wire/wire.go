@@ -13,6 +13,8 @@ import (
 	"io"
 	"time"
 
+	"github.com/google/uuid"
+
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
@@ -346,11 +348,12 @@ func KeysOf(secret seal.Key) (Keys, error) {
 	return Keys{ed25519.NewKeyFromSeed(sign[:]), private}, err
 }
 
-// RecordID is the matter that a message begins, for ever: brought in twice it meets
-// itself.
-func RecordID(window, number string) (id envelope.RecordID) {
-	sum := sha256.Sum256([]byte("fengqiao/window/record/1\x00" + window + "\x00" + number))
-	copy(id[:], sum[:])
-	id[6], id[8] = 0x80|id[6]&0x0f, 0x80|id[8]&0x3f // UUID of version 8 (RFC 9562)
-	return id
+// recordNamespace is the UUID namespace of RecordID. Stored matters depend on it.
+var recordNamespace = uuid.UUID([]byte("fengqiao/window/"))
+
+// RecordID derives the ID of the matter that a message begins, so that a message which is brought in twice makes one matter.
+// It is a name-based UUID of version 8 (RFC 9562).
+func RecordID(window, number string) envelope.RecordID {
+	name := "record/1\x00" + window + "\x00" + number
+	return envelope.RecordID(uuid.NewHash(sha256.New(), recordNamespace, []byte(name), 8))
 }
