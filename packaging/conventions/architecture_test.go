@@ -52,12 +52,13 @@ var doors = map[string][]string{
 	"cluster/envelope/frame":     {},
 	"search":                     {"search/fold", "search/internal/numbers", "search/internal/synonyms"},
 	"search/fold":                {"search/internal/synonyms"},
+	"search/numerals":            {},
 	"search/passages":            {},
 	"backup":                     {},
 	"ui":                         {},
 	"ui/manual":                  {"search/passages"},
 
-	"search/internal/numbers":  {},
+	"search/internal/numbers":  {"search/numerals"},
 	"search/internal/synonyms": {},
 
 	"node/api":     {},

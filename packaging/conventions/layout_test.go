@@ -14,7 +14,7 @@ type group struct {
 
 var (
 	// forLibraries are the packages outside node/internal that know no box.
-	forLibraries = []string{"cluster/envelope", "cluster/envelope/disk", "node/domain", "search/fold"}
+	forLibraries = []string{"cluster/envelope", "cluster/envelope/disk", "node/domain", "search/fold", "search/numerals"}
 	// belowCore adds those on which the core is built.
 	belowCore = slices.Concat(forLibraries,
 		[]string{"cluster/envelope/frame", "node/api", "node/certs", "node/unstable/identity", "node/unstable/upgrade"})

@@ -3,6 +3,8 @@ package numbers
 import (
 	"strconv"
 	"strings"
+
+	"github.com/fengqiao/fengqiao/search/numerals"
 )
 
 // dateAt reads 2018年9月17日, 二〇一八年九月十七日, 2018-09-17, 2018.9.17 or 20180917, also without the day or, in words, the year.
@@ -64,8 +66,8 @@ func yearAt(s string) (year int, rest string) {
 			year, rest = year*10+int(r-'0'), rest[1:]
 		case r == 'o':
 			year, rest = year*10, rest[1:]
-		case digitOf(r) >= 0:
-			year, rest = year*10+digitOf(r), rest[hanBytes:]
+		case numerals.Digit(r) >= 0:
+			year, rest = year*10+numerals.Digit(r), rest[hanBytes:]
 		default:
 			return 0, s
 		}
@@ -93,9 +95,9 @@ func monthAt(s string) (month, day int, rest string) {
 // smallAt reads a number from 1 to most, or returns 0.
 func smallAt(s string, most int) (n int, rest string) {
 	digits, rest := cutDigits(s)
-	value, _ := figureAt(digits)
+	value, _ := numerals.CutFigure(digits)
 	if digits == "" {
-		value, rest = valueAt(s)
+		value, rest = numerals.Cut(s)
 	}
 	if len(digits) > 2 || value < 1 || value > float64(most) {
 		return 0, s

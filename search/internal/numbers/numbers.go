@@ -5,6 +5,8 @@ import (
 	"iter"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/fengqiao/fengqiao/search/numerals"
 )
 
 // Number is a sum, a date, or a number with 号 or 条.
@@ -20,7 +22,7 @@ func All(folded string) iter.Seq[Number] {
 		before := ' '
 		for at := 0; at < len(folded); {
 			r, size := utf8.DecodeRuneInString(folded[at:])
-			if isDigit(r) && !isLatin(before) || digitOf(r) > 0 || unitOf(r) == 10 {
+			if isDigit(r) && !isLatin(before) || numerals.Digit(r) > 0 || numerals.Unit(r) == 10 {
 				n, ok := dateAt(folded[at:])
 				if !ok {
 					n, ok = quantityAt(folded[at:], before == '第')
@@ -65,47 +67,3 @@ func cutAny(s string, words ...string) (rest string, ok bool) {
 
 // hanBytes is the length of every Chinese numeral.
 const hanBytes = 3
-
-// digitOf returns the value of a Chinese digit, or -1.
-func digitOf(r rune) int {
-	switch r {
-	case '零', '〇', '○':
-		return 0
-	case '一', '壹':
-		return 1
-	case '二', '两', '贰':
-		return 2
-	case '三', '叁':
-		return 3
-	case '四', '肆':
-		return 4
-	case '五', '伍':
-		return 5
-	case '六', '陆':
-		return 6
-	case '七', '柒':
-		return 7
-	case '八', '捌':
-		return 8
-	case '九', '玖':
-		return 9
-	}
-	return -1
-}
-
-// unitOf returns what a character multiplies by, or 0.
-func unitOf(r rune) float64 {
-	switch r {
-	case '十', '拾':
-		return 10
-	case '百', '佰':
-		return 100
-	case '千', '仟':
-		return 1000
-	case '万':
-		return 1e4
-	case '亿':
-		return 1e8
-	}
-	return 0
-}

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
+	"github.com/fengqiao/fengqiao/search/numerals"
 )
 
 // This file reads when a ticket began and when it is due.
@@ -60,26 +61,16 @@ func periodOf(value string) (period, bool) {
 	}
 	n, err := strconv.ParseFloat(m[1], 64)
 	if err != nil {
-		n = float64(chineseNumber(m[1]))
+		whole, ok := numerals.Parse(m[1])
+		if !ok {
+			return period{}, false
+		}
+		n = float64(whole)
 	}
 	if strings.HasPrefix(m[2], "工作") {
 		return period{workdays: int(n)}, n >= 1 && n == float64(int(n))
 	}
 	return period{length: time.Duration(n * float64(cmp.Or(unitLengths[strings.ToLower(m[2])], 24*time.Hour)))}, n > 0
-}
-
-// chineseNumber reads 一 to 九十九, and returns 0 for anything else.
-func chineseNumber(word string) int {
-	digit := func(s string) int {
-		if len(s) != len("一") {
-			return 0
-		}
-		return strings.Index("〇一二三四五六七八九", strings.Replace(s, "两", "二", 1)) / len("一")
-	}
-	if tens, ones, has := strings.Cut(word, "十"); has {
-		return 10*cmp.Or(digit(tens), 1) + digit(ones)
-	}
-	return digit(word)
 }
 
 // Shapes of times about which the administrator can say more than that they are none.

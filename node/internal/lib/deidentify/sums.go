@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/fengqiao/fengqiao/search/numerals"
 )
 
 const (
@@ -24,10 +26,12 @@ const (
 var (
 	// numberLike has the groups: sign of the currency, number, end of the number, currency.
 	numberLike = regexp.MustCompile(`约?((?:人民币|rmb|[¥￥]) ?)*(` + withUnits + `|` + figures + `|[〇零一二三四五六七八九]{4,})(` + currency + `)?`)
-	numberPart = regexp.MustCompile(`[\d.]+|.`)
-	inFigures  = strings.NewReplacer(append(strings.Fields(`〇 0 零 0 一 1 二 2 两 2 三 3 四 4 五 5 六 6 七 7 八 8 九 9
-		壹 1 贰 2 叁 3 参 3 肆 4 伍 5 陆 6 柒 7 捌 8 玖 9 点 .`), ",", "", " ", "", "余", "", "多", "")...)
-	unitValues = map[string]float64{"十": 10, "拾": 10, "百": 100, "佰": 100, "千": 1e3, "仟": 1e3, "万": 1e4, "亿": 1e8}
+	// plainNumber drops separators and the words for "more than", and mends 参 for 叁.
+	plainNumber = strings.NewReplacer(",", "", " ", "", "余", "", "多", "", "参", "叁")
+	// spokenDecimal matches 一点五.
+	spokenDecimal = regexp.MustCompile(`.点[零一二三四五六七八九]+`)
+	// longDecimal matches more decimals than the parser takes. Rounding drops them anyway.
+	longDecimal = regexp.MustCompile(`(\.\d{4})\d+`)
 
 	moneyBefore = regexp.MustCompile(`(?:[赔偿付欠借还退款费金资租价额计礼]|损失|利息)[了给为:#]*$`)
 	rangeAfter  = regexp.MustCompile(`^[-—~至到]` + figures + `元`)
@@ -61,27 +65,14 @@ func About(fen int64) string {
 
 // fenOf reads a number of yuan that numberLike matched.
 func fenOf(number string) int64 {
-	var total, section, pending, lastUnit float64
-	parts := numberPart.FindAllString(inFigures.Replace(number), -1)
-	for i, part := range parts {
-		unit := unitValues[part]
-		switch {
-		case unit == 0:
-			pending, _ = strconv.ParseFloat(part, 64) // It can only be too large, and is limited below.
-			if i > 0 && i == len(parts)-1 && len(part) == 1 {
-				pending *= lastUnit / 10 // 一万二
-			}
-			continue
-		case unit >= 1e4:
-			total, section = total+(section+pending)*unit, 0
-		case pending == 0:
-			section += unit
-		default:
-			section += pending * unit
-		}
-		pending, lastUnit = 0, unit
+	number = spokenDecimal.ReplaceAllStringFunc(plainNumber.Replace(number), func(decimal string) string {
+		return strings.Replace(numerals.ReplaceDigits(decimal), "点", ".", 1)
+	})
+	yuan, err := strconv.ParseFloat(numerals.ReplaceDigits(number), 64)
+	if err != nil { // It has units.
+		yuan, _ = numerals.Cut(longDecimal.ReplaceAllString(number, "$1"))
 	}
-	return int64(math.Round(100 * min(total+section+pending, mostYuan)))
+	return int64(math.Round(100 * min(yuan, mostYuan)))
 }
 
 // sums finds the sums of money in a folded text. One that names no currency is given none.

@@ -33,3 +33,14 @@ func TestRecheckFindsOnlyWhatIsKnown(t *testing.T) {
 		}
 	}
 }
+
+func TestSumsInEverySpelling(t *testing.T) {
+	for number, yuan := range map[string]int64{
+		"一万二": 12_000, "一点零五万": 10_500, "三百余万": 3_000_000, "1,200万": 12_000_000, "参万": 30_000,
+		"二〇〇〇〇": 20_000, "壹万零伍佰": 10_500, "1.234567万": 12_345,
+	} {
+		if got := fenOf(number); got != 100*yuan {
+			t.Errorf("%s is %d fen, want %d yuan", number, got, yuan)
+		}
+	}
+}

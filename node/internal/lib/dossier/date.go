@@ -6,12 +6,14 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/fengqiao/fengqiao/search/numerals"
 )
 
 const (
 	firstYear = 1949
-	numerals  = `[\d〇○◯零OoQ口一二三四五六七八九十廿卅lI—-]`
-	someDate  = `(?:(` + numerals + `{2,4})年(` + numerals + `{1,2})月(` + numerals + `{1,3})[日号曰]?|(\d{4})[-./](\d\d?)[-./](\d\d?))`
+	numeral   = `[\d〇○◯零OoQ口一二三四五六七八九十廿卅lI—-]`
+	someDate  = `(?:(` + numeral + `{2,4})年(` + numeral + `{1,2})月(` + numeral + `{1,3})[日号曰]?|(\d{4})[-./](\d\d?)[-./](\d\d?))`
 )
 
 var (
@@ -20,8 +22,8 @@ var (
 	laterDate    = regexp.MustCompile(`(?:调解|协议|签订|结案|立卷|归档)(?:日期|时间):?` + someDate)
 	signedDate   = regexp.MustCompile(`^(?:日期:?|时间:?)?` + someDate + `$`)
 	anyDate      = regexp.MustCompile(someDate)
-	asNumerals   = strings.NewReplacer("〇", "0", "○", "0", "◯", "0", "零", "0", "O", "0", "o", "0", "Q", "0", "口", "0",
-		"一", "1", "—", "1", "-", "1", "l", "1", "I", "1", "二", "2", "三", "3", "四", "4", "五", "5", "六", "6", "七", "7", "八", "8", "九", "9",
+	// misread replaces what OCR makes of 〇 and 一, and the short forms of 20 and 30.
+	misread = strings.NewReplacer("◯", "0", "O", "0", "o", "0", "Q", "0", "口", "0", "—", "1", "-", "1", "l", "1", "I", "1",
 		"廿", "2十", "卅", "3十")
 )
 
@@ -64,7 +66,7 @@ func dateIn(r row, pattern *regexp.Regexp, numbered int, today string) Value {
 	if m == nil {
 		return Value{}
 	}
-	year, mended := wholeYear(asNumerals.Replace(m[1]+m[4]), numbered)
+	year, mended := wholeYear(inFigures(m[1]+m[4]), numbered)
 	text := fmt.Sprintf("%04d-%02d-%02d", year, count(m[2]+m[5]), count(m[3]+m[6]))
 	if _, err := time.Parse(time.DateOnly, text); err != nil || year < firstYear || text > today {
 		return Value{}
@@ -95,10 +97,11 @@ func wholeYear(digits string, numbered int) (year int, mended bool) {
 
 // count reads a month or a day, such as 03, 十 or 二十一. It returns 0 for anything else.
 func count(text string) int {
-	text = asNumerals.Replace(text)
-	if tens, ones, found := strings.Cut(text, "十"); found {
-		text = ("1" + tens)[len(tens):] + (ones + "0")[:1]
+	value, rest := numerals.Cut(inFigures(text))
+	if rest != "" {
+		return 0
 	}
-	n, _ := strconv.Atoi(text)
-	return n
+	return int(value)
 }
+
+func inFigures(text string) string { return numerals.ReplaceDigits(misread.Replace(text)) }

@@ -3,10 +3,11 @@ package sheet
 import (
 	"math"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/fengqiao/fengqiao/search/numerals"
 )
 
 // Forms in which dates leave this package.
@@ -175,15 +176,7 @@ func chineseDate(s string) string {
 	if !okMonth || !okDay {
 		return s
 	}
-	year := strings.Map(func(r rune) rune {
-		if i := slices.Index([]rune("〇一二三四五六七八九"), r); i >= 0 {
-			return rune('0' + i)
-		}
-		if strings.ContainsRune("零○Oo", r) {
-			return '0'
-		}
-		return r
-	}, m[1])
+	year := strings.NewReplacer("O", "0", "o", "0").Replace(numerals.ReplaceDigits(m[1]))
 	return year + "年" + strconv.FormatInt(month, 10) + "月" + strconv.FormatInt(day, 10) + m[4]
 }
 

@@ -5,28 +5,22 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
+
+	"golang.org/x/text/width"
+
+	"github.com/fengqiao/fengqiao/search/numerals"
 )
 
 const numeral = `[〇零一二三四五六七八九十百千0-9０-９]{1,8}`
 
 // number reads 二百八十八, 一千零四十二, 二八八 or 288.
-func number(text string) (n int) {
-	digits := 0
-	for _, r := range text {
-		switch at := strings.IndexRune("零一二三四五六七八九", r); {
-		case r == '十' || r == '百' || r == '千':
-			n, digits = n+max(digits, 1)*map[rune]int{'十': 10, '百': 100, '千': 1000}[r], 0
-		case at >= 0:
-			digits = 10*digits + at/len("一")
-		case r == '〇':
-			digits *= 10
-		case r >= '０':
-			digits = 10*digits + int(r-'０')
-		default:
-			digits = 10*digits + int(r-'0')
-		}
+func number(text string) int {
+	text = width.Narrow.String(text)
+	if n, err := strconv.Atoi(numerals.ReplaceDigits(text)); err == nil {
+		return n
 	}
-	return n + digits
+	value, _ := numerals.Cut(text)
+	return int(value)
 }
 
 var citation = regexp.MustCompile(`[》\s]*第(` + numeral + `)条`)
