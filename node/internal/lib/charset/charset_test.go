@@ -3,47 +3,45 @@ package charset
 import (
 	"bytes"
 	"errors"
-	"io"
 	"math/rand/v2"
 	"strings"
 	"testing"
-	"testing/iotest"
 
+	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/simplifiedchinese"
 	"golang.org/x/text/encoding/unicode"
 )
 
-func encode(t *testing.T, e Encoding, s string) []byte {
+var (
+	littleEndian = unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM)
+	bigEndian    = unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM)
+)
+
+func encode(t *testing.T, e encoding.Encoding, s string) []byte {
 	t.Helper()
-	out, err := []byte(s), error(nil)
-	switch e {
-	case UTF16LE:
-		out, err = unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM).NewEncoder().Bytes(out)
-	case UTF16BE:
-		out, err = unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM).NewEncoder().Bytes(out)
-	case GB18030:
-		out, err = simplifiedchinese.GB18030.NewEncoder().Bytes(out)
-	}
+	out, err := e.NewEncoder().Bytes([]byte(s))
 	if err != nil {
 		t.Fatal(err)
 	}
 	return out
 }
 
-func TestText(t *testing.T) {
-	const list = "姓名\t村\r\n王㐂\t枫源村 1\r\n"
-	for name, data := range map[string][]byte{
-		"UTF-8":                      []byte(list),
-		"UTF-8 with a mark":          []byte("\ufeff" + list),
-		"ANSI":                       encode(t, GB18030, list),
-		"GB18030 with its mark":      encode(t, GB18030, "\ufeff"+list),
-		"Unicode text":               encode(t, UTF16LE, "\ufeff"+list),
-		"Unicode text, big endian":   encode(t, UTF16BE, "\ufeff"+list),
-		"UTF-16 that lost its mark":  encode(t, UTF16LE, list),
-		"UTF-16 BE without its mark": encode(t, UTF16BE, list),
-	} {
-		if got, err := Text(data); err != nil || got != list {
-			t.Errorf("%s: %q, %v", name, got, err)
+func TestShortTexts(t *testing.T) {
+	for _, text := range []string{"姓名\t村\r\n王㐂\t枫源村 1\r\n", "村\n", "name,village\n1,洄村\n", strings.Repeat("1,2\n", 2000) + "陈某"} {
+		for name, c := range map[string]struct {
+			data []byte
+			want Encoding
+		}{
+			"UTF-8":                    {[]byte(text), UTF8},
+			"UTF-8 with a mark":        {[]byte("\ufeff" + text), UTF8},
+			"ANSI":                     {encode(t, simplifiedchinese.GB18030, text), GB18030},
+			"GB18030 with its mark":    {encode(t, simplifiedchinese.GB18030, "\ufeff"+text), GB18030},
+			"Unicode text":             {encode(t, littleEndian, "\ufeff"+text), UTF16},
+			"Unicode text, big endian": {encode(t, bigEndian, "\ufeff"+text), UTF16},
+		} {
+			if got, e, err := Decode(c.data); err != nil || got != text || e != c.want {
+				t.Errorf("%s: %.40q in %s, %v", name, got, e, err)
+			}
 		}
 	}
 }
@@ -61,7 +59,7 @@ func TestSelfMadeCharacters(t *testing.T) {
 }
 
 func TestNoText(t *testing.T) {
-	for _, file := range []string{"a\x00\x00\x00\x01\x02", "姓名,电话\r\n王\x00某,1\r\n"} {
+	for _, file := range []string{"a\x00\x00\x00\x01\x02", "姓名,电话\r\n王\x00某,1\r\n", string(encode(t, littleEndian, "姓名\r\n"))} {
 		if _, err := Text([]byte(file)); !errors.Is(err, ErrBinary) {
 			t.Errorf("a binary file: %v", err)
 		}
@@ -77,19 +75,16 @@ func TestNoText(t *testing.T) {
 	}
 }
 
-// Blocks of any size, as disks and lines give them, read the same text.
-func TestAnyBlocks(t *testing.T) {
+func TestSelfMadeCharactersAmongOthers(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	for range 200 {
-		var text []rune
+		text := []rune("村")
 		for range r.IntN(300) {
 			text = append(text, []rune("王枫源村1,\n㐂𬭸")[r.IntN(9)])
 		}
-		want := string(text)
-		raw := bytes.ReplaceAll(encode(t, GB18030, want), []byte("\xcd\xf5"), []byte("\xaa\xa1"))
-		want = strings.ReplaceAll(want, "王", "\ue000")
-		got, err := io.ReadAll(GB18030.NewReader(iotest.OneByteReader(bytes.NewReader(raw))))
-		if err != nil || string(got) != want {
+		raw := bytes.ReplaceAll(encode(t, simplifiedchinese.GB18030, string(text)), []byte("\xcd\xf5"), []byte("\xaa\xa1"))
+		want := strings.ReplaceAll(string(text), "王", "\ue000")
+		if got, err := Text(raw); err != nil || got != want {
 			t.Fatalf("%q, %v; want %q", got, err, want)
 		}
 	}

@@ -1,43 +1,30 @@
 package charset
 
 import (
-	"unicode/utf8"
+	"strings"
 
 	"golang.org/x/text/encoding/simplifiedchinese"
-	"golang.org/x/text/transform"
 )
 
-// gb18030 decodes what the library does and the characters that it lacks:
-// those that offices made themselves for rare names, which have places of
-// their own (GB 18030, user-defined areas 1 to 3), and a few that became
-// real ones in later editions.
-type gb18030 struct{ known transform.Transformer }
-
-func newGB18030() transform.Transformer {
-	return gb18030{simplifiedchinese.GB18030.NewDecoder()}
-}
-
-func (g gb18030) Reset() { g.known.Reset() }
-
-func (g gb18030) Transform(dst, src []byte, atEOF bool) (nDst, nSrc int, err error) {
-	for nSrc < len(src) {
-		if c, ok := unknown(src[nSrc:]); ok {
-			if len(dst)-nDst < utf8.UTFMax {
-				return nDst, nSrc, transform.ErrShortDst
-			}
-			nDst += utf8.EncodeRune(dst[nDst:], c)
-			nSrc += 2
-			continue
-		}
-		run := knownRun(src[nSrc:])
-		last := nSrc+run == len(src)
-		d, s, err := g.known.Transform(dst[nDst:], src[nSrc:nSrc+run], atEOF || !last)
-		nDst, nSrc = nDst+d, nSrc+s
+// decodeGB18030 adds the characters that the library lacks: the user-defined areas 1 to 3, where offices keep the rare characters
+// of names, and a few that later editions of the standard assigned.
+func decodeGB18030(data []byte) (string, error) {
+	decoder := simplifiedchinese.GB18030.NewDecoder()
+	var text strings.Builder
+	for len(data) > 0 {
+		n := knownRun(data)
+		run, err := decoder.Bytes(data[:n])
 		if err != nil {
-			return nDst, nSrc, err
+			return "", err
+		}
+		text.Write(run)
+		data = data[n:]
+		if c, ok := unknown(data); ok {
+			text.WriteRune(c)
+			data = data[2:]
 		}
 	}
-	return nDst, nSrc, nil
+	return text.String(), nil
 }
 
 // knownRun is the length of what the library may decode by itself.

@@ -50,7 +50,7 @@ var encrypted = []byte("E\x00n\x00c\x00r\x00y\x00p\x00t\x00e\x00d\x00P\x00a\x00c
 
 // Known names a file by its content, for whoever wanted a text.
 func Known(data []byte) (Format, bool) {
-	head := data[:min(len(data), sniffed)]
+	head := data[:min(len(data), 4096)]
 	switch {
 	case bytes.HasPrefix(head, []byte("PK\x03\x04")):
 		for _, h := range holds {

@@ -47,7 +47,7 @@ func TestFormats(t *testing.T) {
 
 func TestStrayNULsHideNoText(t *testing.T) {
 	for _, file := range []string{"甲\x00乙12\n", "甲乙12\n\x00", pad("\xbc\xd7\xd2\xd212\n", 512),
-		wide("甲乙12\n"), pad(wide("\ufeff甲乙12\n"), 512)} {
+		pad(wide("\ufeff甲乙12\n"), 512)} {
 		expect(t, file, "甲乙12\n")
 	}
 	expect(t, pad("", 512), "[unknown]")

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/base64"
 	"errors"
-	"io"
 	"regexp"
 	"strings"
 
@@ -32,16 +31,12 @@ func withoutNULs(data []byte) []byte {
 
 // decode returns a text in UTF-8. It tolerates a few broken characters, and gives ErrUnknown for anything else.
 func decode(data []byte) ([]byte, error) {
-	data = withoutNULs(data)
-	encoding, err := charset.Detect(bytes.NewReader(data), int64(len(data)))
-	if errors.Is(err, charset.ErrBinary) {
+	text, err := charset.Text(withoutNULs(data))
+	if damaged := new(charset.DamagedError); err != nil && !errors.As(err, &damaged) {
 		return nil, ErrUnknown
-	} else if err != nil { // Detect reports damage only in UTF-8.
-		encoding = charset.UTF8
 	}
-	text, err := io.ReadAll(encoding.NewReader(bytes.NewReader(data)))
 	odd := 0
-	for _, c := range string(text) {
+	for _, c := range text {
 		if c == '\ufffd' || c < '\t' || c > '\r' && c < '\x1a' {
 			odd++
 		}
@@ -49,7 +44,7 @@ func decode(data []byte) ([]byte, error) {
 	if odd > (len(text)+180)/200 {
 		return nil, ErrUnknown
 	}
-	return text, err
+	return []byte(text), nil
 }
 
 var (

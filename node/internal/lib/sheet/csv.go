@@ -1,9 +1,11 @@
 package sheet
 
 import (
-	"bufio"
+	"bytes"
+	"encoding/csv"
 	"errors"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -11,43 +13,29 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/charset"
 )
 
-// csvSource reads RFC 4180 with what Excel and WPS write. The standard
-// library's reader is not used: it drops carriage returns inside cells and
-// bounds neither cells nor rows.
+// csvSource reads a decoded CSV file.
 type csvSource struct {
-	r      io.ReaderAt
-	size   int64
-	enc    charset.Encoding
-	comma  rune
-	limits Limits
+	text    string // with \n as its only line end
+	comma   rune
+	damaged bool // U+FFFD in the text stands for bytes that could not be decoded
+	limits  Limits
 }
 
-func openCSV(r io.ReaderAt, size int64, o Options) (*Table, error) {
-	enc, err := charset.Detect(r, size)
-	if err != nil {
-		return nil, textError(err)
+var lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n")
+
+func openCSV(data []byte, o Options) (*Table, error) {
+	text, encoding, err := charset.Decode(data)
+	if errors.Is(err, charset.ErrBinary) {
+		return nil, errBinary()
 	}
-	s := &csvSource{r: r, size: size, enc: enc, limits: o.Limits}
-	if s.comma, err = s.findComma(); err != nil {
+	var damaged *charset.DamagedError
+	if err != nil && !errors.As(err, &damaged) {
 		return nil, err
 	}
-	return &Table{Format: CSV, Encoding: string(enc), src: s}, nil
-}
-
-// textError says of a file that is no text what it may be.
-func textError(err error) error {
-	var damaged *charset.DamagedError
-	switch {
-	case errors.As(err, &damaged):
-		return errEncoding(damaged.Line)
-	case errors.Is(err, charset.ErrBinary):
-		return errBinary()
-	}
-	return err
-}
-
-func (s *csvSource) text() *bufio.Reader {
-	return s.enc.NewReader(io.NewSectionReader(s.r, 0, s.size))
+	text = lineEnds.Replace(text)
+	comma := findComma(text)
+	s := &csvSource{text: trimPadding(text, comma), comma: comma, damaged: damaged != nil, limits: o.Limits}
+	return &Table{Format: CSV, Encoding: string(encoding), src: s}, nil
 }
 
 // commaLines is how many lines decide the separator: a title without any
@@ -57,20 +45,11 @@ const commaLines = 10
 // findComma takes the separator that stands most often in the first lines,
 // outside quotes. A tab before a comma or the end of a line is none: many
 // systems put one behind each value, so that Excel leaves it alone.
-func (s *csvSource) findComma() (rune, error) {
-	text := s.text()
+func findComma(text string) rune {
 	lines, line := []map[rune]int{}, map[rune]int{}
 	quoted, last := false, rune(0)
-	for len(lines) < commaLines {
-		c, _, err := text.ReadRune()
-		if errors.Is(err, io.EOF) {
-			lines = append(lines, line)
-			break
-		}
-		if err != nil {
-			return 0, err
-		}
-		if last == '\t' && (c == ',' || c == '\r' || c == '\n') {
+	for _, c := range text {
+		if last == '\t' && (c == ',' || c == '\n') {
 			line['\t']--
 		}
 		last = c
@@ -84,8 +63,11 @@ func (s *csvSource) findComma() (rune, error) {
 		default:
 			line[c]++
 		}
+		if len(lines) == commaLines {
+			break
+		}
 	}
-	return separator(lines), nil
+	return separator(append(lines, line))
 }
 
 // separator prefers what programs write to what people type, which also
@@ -110,54 +92,103 @@ func separator(lines []map[rune]int) rune {
 	return ','
 }
 
+// trimPadding removes the blanks that some systems put behind a closing quote, and that encoding/csv would take for more of the cell.
+func trimPadding(text string, comma rune) string {
+	separator, blanks := regexp.QuoteMeta(string(comma)), `[ \t]+`
+	if comma == '\t' {
+		blanks = ` +`
+	}
+	if !regexp.MustCompile(`(?m)"` + blanks + `(?:` + separator + `|$)`).MatchString(text) {
+		return text // The replacement is slow.
+	}
+	quotedField := `(?m)((?:^|` + separator + `)"(?:[^"]|"")*")`
+	return regexp.MustCompile(quotedField+`(?:`+blanks+`)?`).ReplaceAllString(text, "$1")
+}
+
+// rows numbers the rows as Excel does: an empty line is a row, and a line break inside a cell begins none.
 func (s *csvSource) rows(yield func(Row) bool) error {
-	l := lexer{text: s.text(), comma: s.comma, limits: s.limits, decoded: s.enc != charset.UTF8}
-	for {
-		cells, err := l.record()
+	input := &separatorLimit{r: strings.NewReader(s.text), comma: []byte(string(s.comma))}
+	reader := csv.NewReader(input)
+	reader.Comma, reader.FieldsPerRecord, reader.ReuseRecord = s.comma, -1, true
+	reader.LazyQuotes = true // People type quotes in cells that are not quoted.
+	for row := 1; ; row++ {
+		input.seen = 0
+		start := reader.InputOffset()
+		fields, err := reader.Read()
 		if errors.Is(err, io.EOF) {
 			return nil
 		}
+		lines := s.text[start:reader.InputOffset()]
+		record := strings.TrimLeft(lines, "\n")
+		row += len(lines) - len(record)
+		switch {
+		case s.damaged && strings.ContainsRune(record, utf8.RuneError):
+			return errEncoding(row)
+		case errors.Is(err, errSeparatorLimit) && len(fields) > s.limits.Columns:
+			return tooManyColumns(row, s.limits.Columns)
+		case errors.Is(err, errSeparatorLimit), !quotesMatch(record, fields, s.comma):
+			return errOpenQuote(row)
+		case err != nil:
+			return err
+		}
+		cells, err := s.cells(row, fields)
 		if err != nil {
 			return err
 		}
-		if !blank(cells) && !yield(Row{Number: l.row, Cells: cells}) {
+		if !blank(cells) && !yield(Row{Number: row, Cells: cells}) {
 			return nil
 		}
 	}
 }
 
-// lexer splits text into records. row is the number of the record, which is
-// the row that Excel shows.
-type lexer struct {
-	text    *bufio.Reader
-	comma   rune
-	limits  Limits
-	decoded bool // U+FFFD then means that the decoder met what is not text
-	row     int
+// quotesMatch reports whether each quoted field of a record was closed properly.
+// With LazyQuotes, one that was not would silently take in the cells and rows after it.
+func quotesMatch(record string, fields []string, comma rune) bool {
+	for _, field := range fields {
+		if strings.HasPrefix(record, `"`) {
+			field = `"` + strings.ReplaceAll(field, `"`, `""`) + `"`
+		}
+		rest, ok := strings.CutPrefix(record, field)
+		if !ok {
+			return false
+		}
+		record = strings.TrimPrefix(rest, string(comma))
+	}
+	return true
 }
 
-// record gives io.EOF after the last one.
-func (l *lexer) record() ([]Cell, error) {
-	if _, err := l.text.Peek(1); err != nil {
-		return nil, err
-	}
-	l.row++
+func (s *csvSource) cells(row int, fields []string) ([]Cell, error) {
 	var cells []Cell
-	for column := 1; ; column++ {
-		cell, more, err := l.field(column)
-		if err != nil {
-			return nil, err
-		}
-		switch {
-		case column <= l.limits.Columns:
-			cells = append(cells, cell)
-		case !isBlank(cell.Text):
-			return nil, tooManyColumns(l.row, l.limits.Columns)
-		}
-		if !more {
-			return cutTail(cells), nil
+	for i, field := range fields {
+		if i < s.limits.Columns {
+			text := cellText{limit: s.limits.Chars}
+			text.addString(field)
+			cells = append(cells, text.cell(row, i+1))
+		} else if !isBlank(field) {
+			return nil, tooManyColumns(row, s.limits.Columns)
 		}
 	}
+	return cutTail(cells), nil
+}
+
+// separatorLimit ends a record after maxSeparators. encoding/csv has no limit, and needs 40 bytes for each field.
+type separatorLimit struct {
+	r     io.Reader
+	comma []byte
+	seen  int
+}
+
+const maxSeparators = 1 << 18
+
+var errSeparatorLimit = errors.New("sheet: too many separators in a record")
+
+func (l *separatorLimit) Read(p []byte) (int, error) {
+	if l.seen > maxSeparators {
+		return 0, errSeparatorLimit
+	}
+	n, err := l.r.Read(p)
+	l.seen += bytes.Count(p[:n], l.comma)
+	return n, err
 }
 
 // cutTail drops empty cells at the end, so that a row is as wide as its
@@ -167,86 +198,6 @@ func cutTail(cells []Cell) []Cell {
 		cells = cells[:len(cells)-1]
 	}
 	return slices.Clip(cells)
-}
-
-// field reads one cell and the separator behind it; more says that another
-// cell follows in the record.
-func (l *lexer) field(column int) (cell Cell, more bool, err error) {
-	value := cellText{limit: l.limits.Chars}
-	quoted, first := false, true
-	for {
-		c, err := l.next()
-		switch {
-		case errors.Is(err, io.EOF) && quoted:
-			return cell, false, errOpenQuote(l.row)
-		case errors.Is(err, io.EOF):
-			return value.cell(l.row, column), false, nil
-		case err != nil:
-			return cell, false, err
-		case first && c == '"':
-			quoted = true
-		case quoted && c == '"':
-			if quoted, err = l.doubled(); err != nil {
-				return cell, false, err
-			}
-			if quoted {
-				value.add('"')
-			}
-		case !quoted && c == l.comma:
-			return value.cell(l.row, column), true, nil
-		case !quoted && c == '\n':
-			return value.cell(l.row, column), false, nil
-		case !quoted && c == '\r':
-			return value.cell(l.row, column), false, l.skipNewline()
-		default:
-			value.add(c)
-		}
-		first = false
-	}
-}
-
-func (l *lexer) next() (rune, error) {
-	c, _, err := l.text.ReadRune()
-	if err == nil && c == utf8.RuneError && l.decoded {
-		return c, errEncoding(l.row)
-	}
-	return c, err
-}
-
-// doubled tells a doubled quote, which stands for one, from the closing one.
-// Behind a closing quote only a separator may stand, and blanks that keep Excel
-// from changing a value: anything else means that the quotes of the row cannot
-// be trusted.
-func (l *lexer) doubled() (bool, error) {
-	c, _, err := l.text.ReadRune()
-	for err == nil && (c == '\t' || c == ' ') && c != l.comma {
-		c, _, err = l.text.ReadRune()
-		if c == '"' {
-			return false, errOpenQuote(l.row)
-		}
-	}
-	switch {
-	case errors.Is(err, io.EOF):
-		return false, nil
-	case err != nil:
-		return false, err
-	case c == '"':
-		return true, nil
-	case c == l.comma || c == '\n' || c == '\r':
-		return false, l.text.UnreadRune()
-	}
-	return false, errOpenQuote(l.row)
-}
-
-func (l *lexer) skipNewline() error {
-	c, err := l.text.Peek(1)
-	if err == nil && c[0] == '\n' {
-		_, err = l.text.Discard(1)
-	}
-	if errors.Is(err, io.EOF) {
-		return nil
-	}
-	return err
 }
 
 // cellText collects a cell up to the limit and remembers that there was more.

@@ -40,7 +40,11 @@ func open(r io.ReaderAt, size int64, o Options) (*Table, error) {
 	if bytes.HasPrefix(head, zipMagic) {
 		return openXLSX(r, size, o)
 	}
-	return openCSV(r, size, o)
+	data := make([]byte, size)
+	if _, err := io.ReadFull(io.NewSectionReader(r, 0, size), data); err != nil {
+		return nil, err
+	}
+	return openCSV(data, o)
 }
 
 // refuseByName answers the formats that people bring by mistake.

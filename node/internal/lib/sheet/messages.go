@@ -58,8 +58,8 @@ func errEncoding(row int) *FileError {
 }
 
 func errBinary() *FileError {
-	return refuse("not_text", "文件不是文本，也不是 XLSX 表格，请导入 CSV 或 XLSX 文件",
-		"The file is neither text nor an XLSX workbook. Import a CSV or XLSX file.")
+	return refuse("not_text", "文件不是文本，也不是 XLSX 表格，请导入 CSV 或 XLSX 文件。没有 BOM 的 UTF-16 文本请另存为 UTF-8",
+		"The file is neither text nor an XLSX workbook. Import a CSV or XLSX file. Save UTF-16 without a byte order mark as UTF-8.")
 }
 
 func errOldExcel() *FileError {

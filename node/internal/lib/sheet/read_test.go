@@ -28,7 +28,7 @@ func encoded(t *testing.T, e textenc.Encoding, s string) []byte {
 }
 
 func TestCSVInEveryEncodingOfChina(t *testing.T) {
-	want := [][]string{{"姓名", "村社", "备注"}, {"张三", "枫源村", "两行\r\n文字"}, {"李四", "洄村", `说"好"`}}
+	want := [][]string{{"姓名", "村社", "备注"}, {"张三", "枫源村", "两行\n文字"}, {"李四", "洄村", `说"好"`}}
 	for _, c := range []struct {
 		name, encoding string
 		data           []byte
@@ -52,11 +52,37 @@ func TestCSVInEveryEncodingOfChina(t *testing.T) {
 
 // "Unicode text" is what Excel's own menu writes.
 func TestUnicodeText(t *testing.T) {
-	for _, b := range []unicode.BOMPolicy{unicode.UseBOM, unicode.IgnoreBOM} {
-		for _, e := range []unicode.Endianness{unicode.LittleEndian, unicode.BigEndian} {
-			table := mustRead(t, encoded(t, unicode.UTF16(e, b), "姓名\t村社\r\n王某甲\t枫源村\r\n"), Options{Name: "a.txt"})
-			equal(t, texts(t, table)[1:], [][]string{{"王某甲", "枫源村"}})
-		}
+	const text = "姓名\t村社\r\n王某甲\t枫源村\r\n"
+	for _, e := range []unicode.Endianness{unicode.LittleEndian, unicode.BigEndian} {
+		table := mustRead(t, encoded(t, unicode.UTF16(e, unicode.UseBOM), text), Options{Name: "a.txt"})
+		equal(t, texts(t, table)[1:], [][]string{{"王某甲", "枫源村"}})
+		_, err := readBytes(encoded(t, unicode.UTF16(e, unicode.IgnoreBOM), text), Options{Name: "a.txt"})
+		wantRefused(t, err, "not_text")
+	}
+}
+
+func TestBlanksBehindQuotes(t *testing.T) {
+	file := "\"姓名\"\t,\"电话\" ,\"备注\"\t\n\"张三\"\t,\"\"\t,\"说\"\"好\"\" ,走了\"\t"
+	equal(t, texts(t, mustRead(t, []byte(file), Options{})), [][]string{{"姓名", "电话", "备注"}, {"张三", "", `说"好" ,走了`}})
+}
+
+// Empty lines count as rows, and line breaks inside a cell do not.
+func TestCSVRefusalsNameTheRow(t *testing.T) {
+	before := string(encoded(t, simplifiedchinese.GBK, "姓名,备注\r\n\r\n张三,\"两行\r\n文字\"\r\n\r\n"))
+	for name, c := range map[string]struct{ last, code string }{
+		"undecodable":             {"a,\xff\n", "bad_encoding"},
+		"closed by the next row":  {"a,\"b\nc,\"d\"\n", "open_quote"},
+		"open in a long file":     {"a,\"b\n" + strings.Repeat("c,d\n", 2*maxSeparators), "open_quote"},
+		"nothing but separators":  {strings.Repeat(",", 4*maxSeparators), "too_many_columns"},
+		"wide over several lines": {strings.Repeat("\"\n\",,,,", maxSeparators), "too_many_columns"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, err := readBytes([]byte(before+c.last), Options{})
+			var refused *FileError
+			if !errors.As(err, &refused) || refused.Code != c.code || refused.Row != 5 {
+				t.Fatalf("got %v, want %s in row 5", err, c.code)
+			}
+		})
 	}
 }
 

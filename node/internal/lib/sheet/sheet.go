@@ -116,7 +116,7 @@ type Row struct {
 // Table is a checked file whose rows can be read, repeatedly.
 type Table struct {
 	Format   Format
-	Encoding string   // of a CSV: UTF-8 or GB18030
+	Encoding string   // of a CSV: UTF-8, UTF-16 or GB18030
 	Sheet    string   // of a workbook
 	Sheets   []string // all visible ones
 	Header   []string // one per column, "" where there is none

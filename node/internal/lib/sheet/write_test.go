@@ -102,7 +102,11 @@ func TestRoundTrip(t *testing.T) {
 						t.Fatal(err)
 					}
 					for i, c := range r.Cells {
-						if want := rows[n][i].Text; c.Text != want || c.Err != nil {
+						want := rows[n][i].Text
+						if table.Format == CSV {
+							want = lineEnds.Replace(want)
+						}
+						if c.Text != want || c.Err != nil {
 							t.Fatalf("row %d, column %d: got %q (%v), want %q", n, i, c.Text, c.Err, want)
 						}
 					}
