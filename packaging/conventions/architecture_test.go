@@ -132,6 +132,7 @@ var owners = map[string][]string{
 	"github.com/pquerna/otp":        {"node/internal/system/people", "packaging/released"},
 	"github.com/go-ldap":            {"node/internal/system/people"},
 	"github.com/yuin/goldmark":      {"ui/manual"},
+	"github.com/gabriel-vasile":     {"node/internal/lib/media"},
 	"github.com/klippa-app":         {"node/internal/lib/extract"},
 	"github.com/tetratelabs/wazero": {"node/internal/lib/extract"},
 }

@@ -20,6 +20,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/holidays"
+	"github.com/fengqiao/fengqiao/node/internal/lib/media"
 )
 
 // CalendarYears lists the years that were imported.
@@ -48,7 +49,7 @@ func (b *Calendar) CalendarYears() api.CalendarList {
 // ImportCalendar brings a year's list of days off and make-up days, and
 // derives every due time again.
 func (b *Calendar) ImportCalendar(ctx context.Context, c policy.Caller, data []byte) error {
-	if format, known := charset.Known(data); known {
+	if format, known := media.Detect(data).Format(); known {
 		zh, en := format.Is()
 		return &errs.InputError{Fields: []errs.FieldError{{Path: "file", Code: "other_format", Message: domain.Text{
 			ZH: zh + "。放假安排要一年一个的 JSON 文件，含 year、papers 和 days",

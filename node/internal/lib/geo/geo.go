@@ -18,6 +18,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/lib/charset"
+	"github.com/fengqiao/fengqiao/node/internal/lib/media"
 )
 
 // Limits of one file.
@@ -208,7 +209,7 @@ func parse(data []byte) (*collection, error) {
 
 // foreign names a file of another format.
 func foreign(data []byte) *Problem {
-	format, known := charset.Known(data)
+	format, known := media.Detect(data).Format()
 	if !known {
 		return nil
 	}

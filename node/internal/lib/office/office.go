@@ -8,9 +8,10 @@ import (
 	"fmt"
 	"io"
 	"iter"
-	"net/http"
 	"path"
 	"strings"
+
+	"github.com/fengqiao/fengqiao/node/internal/lib/media"
 )
 
 // These errors say why a file, or a piece of it, was not read.
@@ -78,16 +79,16 @@ func classify(err error) error {
 }
 
 func (r *reader) file(data []byte) error {
-	switch {
-	case starts(data, "PK\x03\x04", "PK\x05\x06", "PK\x07\x08"):
+	switch content := media.Detect(data); {
+	case content.Is(media.MediaZIP):
 		return r.zip(data)
-	case starts(data, "\xd0\xcf\x11\xe0"):
+	case content.Is(media.MediaOLE):
 		return r.compound(data)
-	case starts(data, `{\rtf`):
+	case content.Is(media.MediaRTF):
 		return r.rtf(data)
 	case starts(data, "\x09\x00\x04\x00", "\x09\x02\x06\x00", "\x09\x04\x06\x00", "\xdb\xa5\x2d\x00"):
 		return fmt.Errorf("%w: Excel 4 or Word 2", ErrUnsupported)
-	case bytes.Contains(data[:min(len(data), 1024)], []byte("%PDF-")), isPicture(data), starts(data, "#!AMR"):
+	case bytes.Contains(data[:min(len(data), 1024)], []byte("%PDF-")), content.IsPicture(), content.Is("audio/amr"):
 		return ErrUnknown
 	}
 	return r.textual(data)
@@ -135,20 +136,13 @@ func (r *reader) skip(err error) {
 }
 
 func (r *reader) picture(data []byte, err error) {
-	if err == nil && !isPicture(data) {
+	if err == nil && !media.Detect(data).IsPicture() {
 		err = fmt.Errorf("%w: a picture such as EMF or JBIG2", ErrUnsupported)
 	}
 	if r.skip(err); err == nil {
 		r.flush()
 		r.emit(Part{Data: data, Picture: true})
 	}
-}
-
-func isPicture(data []byte) bool {
-	if starts(data, "BM") { // A text can begin with these letters too.
-		return len(data) > 26 && u32(data, 14) < 256
-	}
-	return starts(data, "II*\x00", "MM\x00*") || strings.HasPrefix(http.DetectContentType(data), "image/")
 }
 
 func (r *reader) write(s string) {

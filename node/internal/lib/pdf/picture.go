@@ -16,6 +16,8 @@ import (
 
 	"codeberg.org/go-pdf/fpdf"
 	"github.com/hhrutter/tiff"
+
+	"github.com/fengqiao/fengqiao/node/internal/lib/media"
 )
 
 const (
@@ -38,7 +40,7 @@ func (p Picture) Size() int { return len(p.data) }
 
 // EachPicture calls use with the picture in a file, or with each page of a TIFF scan, and stops at its first error.
 func EachPicture(file []byte, use func(Picture) error) error {
-	if bytes.HasPrefix(file, []byte("II*\x00")) || bytes.HasPrefix(file, []byte("MM\x00*")) {
+	if media.Detect(file).Is("image/tiff") {
 		return eachFrame(file, use)
 	}
 	config, format, err := image.DecodeConfig(bytes.NewReader(file))

@@ -40,16 +40,14 @@ const (
 // formatOf tells a file by its first bytes.
 func formatOf(file []byte) format {
 	head := file[:min(len(file), 1024)]
-	begins := func(marks ...string) bool {
-		return slices.ContainsFunc(marks, func(mark string) bool { return bytes.HasPrefix(head, []byte(mark)) })
-	}
+	content := media.Detect(head)
 	kind, refused := media.MediaOf("", "", head)
 	switch {
-	case begins("Rar!\x1a", "7z\xbc\xaf", "\x1f\x8b"):
+	case content.OtherArchive() != "":
 		return formatArchive
-	case kind == "image/heic", bytes.Index(head, []byte("ftypavi")) == 4:
+	case kind == "image/heic", content.Is("image/avif"):
 		return formatHEIC
-	case Silent(kind), begins("fLaC", "FLV\x01", "#!SILK", "\x02#!SILK"):
+	case Silent(kind), content.Is("audio/flac", "video/x-flv"), isSILK(head):
 		return formatSilent
 	case kind == mediaTIFF:
 		return formatTIFF
@@ -61,4 +59,9 @@ func formatOf(file []byte) format {
 		return formatPDF // Some servers put blank lines or a byte order mark before it.
 	}
 	return formatOther
+}
+
+// isSILK recognises a voice message of WeChat, which package media does not know.
+func isSILK(head []byte) bool {
+	return bytes.HasPrefix(bytes.TrimPrefix(head, []byte{2}), []byte("#!SILK"))
 }

@@ -5,15 +5,14 @@ import (
 	"errors"
 	"io"
 
-	"github.com/fengqiao/fengqiao/node/internal/lib/charset"
+	"github.com/fengqiao/fengqiao/node/internal/lib/media"
 )
 
-const sniffed = 4096
+// sniffed is more than media.Detect reads, also after a byte order mark is taken off.
+const sniffed = 8192
 
 var (
-	zipMagic = []byte("PK\x03\x04")
-	oleMagic = []byte{0xd0, 0xcf, 0x11, 0xe0, 0xa1, 0xb1, 0x1a, 0xe1}
-	utf8BOM  = []byte{0xef, 0xbb, 0xbf}
+	utf8BOM = []byte{0xef, 0xbb, 0xbf}
 	// encryptedPackage is the stream of an encrypted workbook (MS-OFFCRYPTO
 	// 2.3.4.4), its name in UTF-16 as the directory of the container has it.
 	encryptedPackage = utf16le("EncryptedPackage")
@@ -34,11 +33,13 @@ func open(r io.ReaderAt, size int64, o Options) (*Table, error) {
 	if _, err := r.ReadAt(head, 0); err != nil && !errors.Is(err, io.EOF) {
 		return nil, err
 	}
-	if err := refuseByName(head, r, size); err != nil {
-		return nil, err
-	}
-	if bytes.HasPrefix(head, zipMagic) {
+	head = bytes.TrimPrefix(head, utf8BOM)
+	content := media.Detect(head)
+	if content.Is(media.MediaZIP) {
 		return openXLSX(r, size, o)
+	}
+	if err := refuseOtherFormat(content, head, r, size); err != nil {
+		return nil, err
 	}
 	data := make([]byte, size)
 	if _, err := io.ReadFull(io.NewSectionReader(r, 0, size), data); err != nil {
@@ -47,10 +48,13 @@ func open(r io.ReaderAt, size int64, o Options) (*Table, error) {
 	return openCSV(data, o)
 }
 
-// refuseByName answers the formats that people bring by mistake.
-func refuseByName(head []byte, r io.ReaderAt, size int64) error {
+// refuseOtherFormat names the formats that people bring by mistake. A table may begin with the signature of a binary format,
+// so that counts only in a file that is no text.
+func refuseOtherFormat(content media.Type, head []byte, r io.ReaderAt, size int64) error {
+	format, known := content.Format()
+	binary := bytes.IndexByte(head, 0) >= 0
 	switch {
-	case bytes.HasPrefix(head, oleMagic):
+	case content.Is(media.MediaOLE):
 		encrypted, err := contains(r, size, encryptedPackage)
 		if err != nil {
 			return err
@@ -59,19 +63,19 @@ func refuseByName(head []byte, r io.ReaderAt, size int64) error {
 			return errPassword()
 		}
 		return errOldExcel()
-	case bytes.HasPrefix(bytes.TrimLeft(bytes.TrimPrefix(head, utf8BOM), " \t\r\n"), []byte("{")):
-		return errNotWorkbook(charset.Format{ZH: "JSON 数据文件", EN: "a JSON file"})
-	case isHTML(head) && !bytes.Contains(head, []byte("<kml")):
+	case known && binary, content.Is(media.MediaPDF, media.MediaKML, media.MediaICS):
+		return errNotWorkbook(format)
+	case content.Is("application/json", "application/x-ndjson"):
+		return errNotWorkbook(media.Format{ZH: "JSON 数据文件", EN: "a JSON file"})
+	case isHTML(head):
 		return errHTML()
-	}
-	if f, known := charset.Known(head); known && !bytes.HasPrefix(head, zipMagic) {
-		return errNotWorkbook(f)
 	}
 	return nil
 }
 
+// isHTML knows how exported pages begin. The detected type would miss <meta and include a heading such as <b>.
 func isHTML(head []byte) bool {
-	start := bytes.ToLower(bytes.TrimLeft(bytes.TrimPrefix(head, utf8BOM), " \t\r\n"))
+	start := bytes.ToLower(bytes.TrimLeft(head, " \t\r\n"))
 	for _, tag := range []string{"<!doctype html", "<html", "<table", "<meta", "<?xml"} {
 		if bytes.HasPrefix(start, []byte(tag)) {
 			return true

@@ -155,7 +155,9 @@ func TestSeparatorsOfAnyKind(t *testing.T) {
 
 // BM begins a picture, and the header of many an old system.
 func TestColumnsCalledAsFormats(t *testing.T) {
-	equal(t, texts(t, mustRead(t, []byte("BM,MC\n01,枫源村\n"), Options{})), [][]string{{"BM", "MC"}, {"01", "枫源村"}})
+	for _, first := range []string{"BM", "MZ", "GIF89a", "AC1015", "{编号}", "<b>", "见%PDF-"} {
+		equal(t, texts(t, mustRead(t, []byte(first+",MC\n01,枫源村\n"), Options{})), [][]string{{first, "MC"}, {"01", "枫源村"}})
+	}
 }
 
 func TestUnfold(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/lib/charset"
+	"github.com/fengqiao/fengqiao/node/internal/lib/media"
 )
 
 func itoa(n int) string { return strconv.Itoa(n) }
@@ -77,7 +77,7 @@ func errHTML() *FileError {
 		"This is really a web page (some systems export such files as .xls). Open it in Excel, save it as .xlsx and import that.")
 }
 
-func errNotWorkbook(what charset.Format) *FileError {
+func errNotWorkbook(what media.Format) *FileError {
 	zh, en := what.Is()
 	return refuse("not_a_workbook", zh+"，不是 XLSX 表格，请导入 CSV 或 XLSX 文件", en+", not an XLSX workbook. Import a CSV or XLSX file.")
 }

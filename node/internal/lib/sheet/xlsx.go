@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/fengqiao/fengqiao/node/internal/lib/charset"
+	"github.com/fengqiao/fengqiao/node/internal/lib/media"
 )
 
 // An XLSX is read by this package, not by excelize: that one inflates all
@@ -172,9 +172,9 @@ func partName(name string) string {
 func (w *workbook) mainPart() (string, error) {
 	if w.parts["[content_types].xml"] == nil {
 		if w.parts["mimetype"] != nil {
-			return "", errNotWorkbook(charset.Format{ZH: "开放文档（.ods）", EN: "an OpenDocument table"})
+			return "", errNotWorkbook(media.Format{ZH: "开放文档（.ods）", EN: "an OpenDocument table"})
 		}
-		return "", errNotWorkbook(charset.Format{ZH: "压缩文件", EN: "an archive"})
+		return "", errNotWorkbook(media.Format{ZH: "压缩文件", EN: "an archive"})
 	}
 	rels, err := w.relations("")
 	if err != nil {
@@ -185,9 +185,9 @@ func (w *workbook) mainPart() (string, error) {
 	case main == "" || w.parts[main] == nil:
 		return "", errDamaged()
 	case strings.HasPrefix(main, "word/"):
-		return "", errNotWorkbook(charset.Format{ZH: "Word 文档", EN: "a Word document"})
+		return "", errNotWorkbook(media.Format{ZH: "Word 文档", EN: "a Word document"})
 	case strings.HasPrefix(main, "ppt/"):
-		return "", errNotWorkbook(charset.Format{ZH: "演示文稿", EN: "a presentation"})
+		return "", errNotWorkbook(media.Format{ZH: "演示文稿", EN: "a presentation"})
 	case strings.HasSuffix(main, ".bin") || w.parts["xl/vbaproject.bin"] != nil:
 		return "", errMacro()
 	}
