@@ -52,12 +52,13 @@ var doors = map[string][]string{
 	"cluster/envelope/frame":     {},
 	"search":                     {"search/fold", "search/internal/numbers", "search/internal/synonyms"},
 	"search/fold":                {"search/internal/synonyms"},
+	"search/numerals":            {},
 	"search/passages":            {},
 	"backup":                     {},
 	"ui":                         {},
 	"ui/manual":                  {"search/passages"},
 
-	"search/internal/numbers":  {},
+	"search/internal/numbers":  {"search/numerals"},
 	"search/internal/synonyms": {},
 
 	"node/api":     {},
@@ -131,6 +132,7 @@ var owners = map[string][]string{
 	"github.com/pquerna/otp":        {"node/internal/system/people", "packaging/released"},
 	"github.com/go-ldap":            {"node/internal/system/people"},
 	"github.com/yuin/goldmark":      {"ui/manual"},
+	"github.com/gabriel-vasile":     {"node/internal/lib/media"},
 	"github.com/klippa-app":         {"node/internal/lib/extract"},
 	"github.com/tetratelabs/wazero": {"node/internal/lib/extract"},
 }
