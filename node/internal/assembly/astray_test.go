@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -241,7 +242,7 @@ func TestWordsAreLeft(t *testing.T) {
 	if card = countyBox.decision("duty", r.ID); card == nil || len(card.Steps) != 1 {
 		t.Fatalf("one is left: %+v", card)
 	}
-	if _, err := a.Step(context.Background(), a.people["grid"], r.ID, matter.StepPutAside, "",
+	if _, err := a.Step(context.Background(), a.people["grid"], r.ID, view.StepPutAside, "",
 		matter.Input{Inputs: map[string]any{"quote": card.Steps[0].Said.Op}}); !errors.Is(
 		err,
 		errs.ErrNotFound,

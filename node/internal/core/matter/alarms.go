@@ -383,7 +383,7 @@ func (b *Matters) watch(ctx context.Context, def *domain.Definition, r *domain.R
 		return nil
 	}
 	last := r.Steps[len(r.Steps)-1]
-	if records.IsEmergency(r) && grewGrave(def, last) {
+	if records.IsEmergency(r) && grewGrave(def, last) && !Corrects(&last) { // Only a closed matter is corrected.
 		if err := b.Raise(ctx, graveAlarm(r, last)); err != nil {
 			return err
 		}

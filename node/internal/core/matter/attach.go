@@ -110,6 +110,7 @@ func (b *Matters) DraftFile(d *Draft, s *custody.Sealer, u files.Upload) (envelo
 	if err := s.Add(domain.InName, files.CleanName(u.Name), ""); err != nil {
 		return envelope.Hash{}, errors.Join(err, os.Remove(b.BlobPath(file.Hash)))
 	}
+	d.Values.Text = append(d.Values.Text, TextValue{Path: domain.InName, Value: files.CleanName(u.Name)})
 	d.Fields, d.Frames = s.Fields, s.Frames
 	s.Fields, s.Frames = nil, nil // of the next one
 	d.mac = b.requestMAC(d.Record.String(), records.StepAttach, file.Plain, u.Name, u.Document)

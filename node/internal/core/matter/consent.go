@@ -11,7 +11,6 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -48,82 +47,6 @@ func ConsentOn(p *policy.Policy, def *domain.Definition, r *domain.Record) (c re
 		}
 	}
 	return c
-}
-
-// wantErased says on the record that the caller wants it erased: the first
-// asks, the second agrees.
-func (b *Matters) wantErased(ctx context.Context, d *Draft) (*domain.Record, error) {
-	r, err := b.Record(d.Record)
-	if err != nil {
-		return nil, err
-	}
-	if err := b.GuardConsent(d.Caller, d.Def, r, records.Text(d.Values.Open[domain.InReason])); err != nil {
-		return nil, err
-	}
-	c := ConsentOn(b.Policy.Load(), d.Def, r)
-	if c.Asked == nil {
-		return b.sayOfErasing(ctx, d, records.ErasingAsked, c)
-	}
-	return b.sayOfErasing(ctx, d, records.ErasingAgreed, c)
-}
-
-// stopErasing takes back what the record's erasing waits for. Whoever could
-// agree to it can stop it.
-func (b *Matters) stopErasing(ctx context.Context, c policy.Caller, id envelope.RecordID, in Input) (*domain.Record, error) {
-	p := b.Policy.Load()
-	r, def, err := b.Visible(p, c.Subject, id)
-	if err != nil {
-		return nil, err
-	}
-	erase, ok := records.StepOf(def, domain.Erase)
-	if !ok {
-		return nil, errs.ErrNotFound
-	}
-	step, _ := def.Step(erase)
-	if !policy.MayTake(p, c, def, step, r) && !policy.Knows(def, r, c.User) {
-		return nil, errs.ErrForbidden
-	}
-	now := ConsentOn(p, def, r)
-	if now.Asked == nil {
-		var wrong errs.InputError
-		wrong.Add("step", "nothing_asked", "没有待执行的清除申请", "Nobody asked to erase this matter.")
-		return nil, &wrong
-	}
-	note, _ := records.StepOf(def, domain.Note)
-	if in.Note == "" {
-		in.Note = "停止清除"
-	}
-	d, err := b.DraftStep(c, id, note, "", Input{Note: in.Note})
-	if err != nil {
-		return nil, err
-	}
-	d.mac = b.requestMAC(id.String(), records.StepStopErasing, in.Note)
-	return b.sayOfErasing(ctx, d, records.ErasingStopped, now)
-}
-
-// sayOfErasing turns a draft into the note that says so, and has the auditor
-// hear of it, with the reason.
-func (b *Matters) sayOfErasing(ctx context.Context, d *Draft, what string, c records.Consent) (*domain.Record, error) {
-	id, ok := records.StepOf(d.Def, domain.Note)
-	if !ok {
-		return nil, errs.ErrForbidden
-	}
-	d.Step, _ = d.Def.Step(id)
-	d.seen = nil
-	d.Open = map[string]any{domain.InStep: string(domain.Erase), domain.InRelation: what}
-	reason := records.Text(d.Values.Open[domain.InReason])
-	if c.Asked != nil {
-		reason = records.Text(c.Asked.Inputs["reason"])
-		d.Open[domain.InReason], d.Open[domain.InOffer] = reason, domain.OpText(c.Asked.Op)
-	}
-	r, err := b.Submit(ctx, d)
-	if err != nil {
-		return nil, err
-	}
-	return r, b.NoteFor(
-		d.Caller.User,
-		audit.Entry{Action: what, ObjectKind: d.Def.ID, Object: d.Record.String(), Reason: reason, Result: "ok"},
-	)
 }
 
 // GuardConsent refuses who may not want a record erased now, with the reason.
@@ -345,13 +268,7 @@ func (b *Matters) eraseAgreed(ctx context.Context, def *domain.Definition, r *do
 	if err != nil {
 		return err
 	}
-	if b.countyAgrees(d, r) {
-		_, err = b.agree(ctx, d)
-		return err
-	}
-	copies, err := b.eraseCopies(caller, r.ID, in)
-	if err == nil {
-		_, err = b.SubmitAll(ctx, append([]*Draft{d}, copies...))
-	}
+	d.completer = b.unlessCountyDecides(func(context.Context, *write, *Draft) ([]*Draft, error) { return b.eraseCopies(caller, r.ID, in) })
+	_, err = b.Submit(ctx, d)
 	return err
 }

@@ -3,13 +3,11 @@ package matter
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
-	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -67,49 +65,40 @@ func archiving(def *domain.Definition) (files *domain.Step) {
 	return files
 }
 
-// correct takes the step for a person. Like any other step, it may leave an accusation in need of another reader.
-func (b *Matters) correct(
-	ctx context.Context,
-	c policy.Caller,
-	id envelope.RecordID,
-	seen string,
-	in Input,
-	mac []byte,
-) (*domain.Record, error) {
+// planCorrection is the Taker of StepCorrect. The input is parsed as that of the kind's own amending step.
+func (b *Matters) planCorrection(_ context.Context, q Request) (plan Plan, err error) {
+	if q.Step != StepCorrect {
+		return plan, nil
+	}
 	p := b.Policy.Load()
-	r, def, err := b.Visible(p, c.Subject, id)
+	r, def, err := b.Visible(p, q.Caller.Subject, q.Record)
 	if err != nil {
-		return nil, err
+		return plan, err
 	}
-	amend := b.Correction(p, c, def, r)
+	amend := b.Correction(p, q.Caller, def, r)
 	if amend == nil {
-		return nil, errs.ErrForbidden
+		return plan, errs.ErrForbidden
 	}
-	d := &Draft{Caller: c, Def: def, Ref: r.Definition, Step: amend, Record: id, mac: mac}
-	if seen != "" {
-		if d.seen, err = b.ParseVersion(seen); err != nil {
-			return nil, err
-		}
+	d := &Draft{Caller: q.Caller, Def: def, Ref: r.Definition, Step: amend, Record: r.ID,
+		before: r, input: &q.Input, completer: b.completeCorrection}
+	if q.Seen != "" {
+		d.seen, err = b.ParseVersion(q.Seen)
 	}
-	if err := b.Fill(p, d, r, in); err != nil {
+	entry := audit.Entry{Action: StepCorrect, ObjectKind: def.ID, Object: r.ID.String(), Result: "ok"}
+	return Plan{Drafts: []*Draft{d}, Audit: &entry}, err
+}
+
+// completeCorrection turns the parsed amendment into the box's restatement, which names the person who asked for it.
+func (b *Matters) completeCorrection(_ context.Context, w *write, d *Draft) ([]*Draft, error) {
+	p, r := b.Policy.Load(), d.before
+	if err := cmp.Or(lacksOf(d.Step, d, w.Input), guardMeasured(p, d, r)); err != nil {
 		return nil, err
 	}
-	if err := cmp.Or(lacksOf(amend, d, in), guardMeasured(p, d, r)); err != nil {
-		return nil, err
-	}
-	restate, _ := records.StepOf(def, domain.Restate)
-	d.Step, _ = def.Step(restate)
+	restate, _ := records.StepOf(d.Def, domain.Restate)
+	d.Step, _ = d.Def.Step(restate)
 	d.Caller = b.BoxCallerFor(r.Custodian)
-	d.Open = map[string]any{domain.InTargets: []string{c.User.String(), p.OfficeOf(c, r)}}
-	if r, err = b.submitFor(ctx, d, ledger.RequestKey(c)); err != nil {
-		return nil, err
-	}
-	err = b.NoteFor(c.User, audit.Entry{Action: StepCorrect, ObjectKind: def.ID, Object: id.String(), Result: "ok"})
-	protected, failed := b.Protect(r)
-	if failed == nil {
-		failed = b.callForHandler(def, protected)
-	}
-	return r, errors.Join(err, failed)
+	d.Open = map[string]any{domain.InTargets: []string{w.Caller.User.String(), p.OfficeOf(w.Caller, r)}}
+	return nil, nil
 }
 
 // lacksOf names what a correction has to say, which the fold asks of the kind's
@@ -125,27 +114,6 @@ func lacksOf(amend *domain.Step, d *Draft, in Input) error {
 		}
 	}
 	return wrong.OrNil()
-}
-
-// submitFor has the writer decide a step of the box that answers the request of
-// a person.
-func (b *Matters) submitFor(ctx context.Context, d *Draft, key string) (r *domain.Record, err error) {
-	if err := errors.Join(b.Storage.Space.Take(0), b.notAnswered(key)); err != nil {
-		return nil, err
-	}
-	d.n, d.m = 1, 1
-	err = b.Do(ctx, func(t *Turn) error {
-		done, replayed, err := t.Claim(key, d.Step.ID, d.mac)
-		switch {
-		case err != nil:
-		case replayed:
-			r, err = t.Record(done.Record)
-		default:
-			r, err = t.Decide(d, key)
-		}
-		return err
-	})
-	return r, err
 }
 
 // Corrects reports whether a line of the timeline is a correction.

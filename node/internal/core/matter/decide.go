@@ -23,18 +23,15 @@ func (b *Matters) Decide(ctx context.Context, c policy.Caller, id envelope.Recor
 	if !b.InCounty() {
 		return nil, errs.ErrNoCounty
 	}
-	if _, done, err := b.repeated(c, step, b.requestMAC(id.String(), step, seen, in)); done || err != nil {
+	w := &write{Request: Request{Caller: c, Step: step}, mac: b.requestMAC(id.String(), step, seen, in)}
+	if err := b.replay(ctx, w); w.finished || err != nil {
 		return nil, err
 	}
 	d, err := b.DraftStep(c, id, step, seen, in)
 	if err != nil {
 		return nil, err
 	}
-	r, err := b.Record(id)
-	if err != nil {
-		return nil, err
-	}
-	if !b.countyAgrees(d, r) {
+	if !b.countyAgrees(d, d.before) {
 		return nil, errs.ErrNotAgreed
 	}
 	if seen != "" {
@@ -174,14 +171,8 @@ func (t *Turn) decision(d *Draft) (*envelope.Decision, error) {
 	if err != nil && (d.Step.Effect != domain.Create || !errors.Is(err, errs.ErrNotFound)) {
 		return nil, err
 	}
-	if err := t.current(d, r); err != nil {
-		return nil, err
-	}
-	actor, ok := t.actor(d, r)
-	if !ok {
-		return nil, errs.ErrForbidden
-	}
-	if err := t.guard(d, r); err != nil {
+	actor, err := t.admit(d, r)
+	if err != nil {
 		return nil, err
 	}
 	op := &envelope.Operation{Record: d.Record, Class: envelope.ClassC, Step: d.Step.ID, Definition: d.Ref, Actor: actor,

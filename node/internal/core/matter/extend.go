@@ -2,8 +2,6 @@ package matter
 
 import (
 	"maps"
-
-	"github.com/fengqiao/fengqiao/cluster/envelope"
 )
 
 // ExtendCreation adds fields to the draft of a new record that only its tenant reads, and seals the draft again.
@@ -20,16 +18,5 @@ func (b *Matters) ExtendCreation(d *Draft, fields map[string]any) error {
 	}
 	maps.Copy(d.Values.Open, added.Open)
 	d.Values.Text = append(d.Values.Text, added.Text...)
-	s, err := b.SealerFor(d.Record, d.Def.ID, nil, p.TenantOf(p.Creator(d.Caller, d.Step).Organisation))
-	if err != nil {
-		return err
-	}
-	for _, t := range d.Values.Text {
-		if err := s.Add(t.Path, t.Value, t.mask); err != nil {
-			return err
-		}
-	}
-	envelope.SortSealed(s.Fields)
-	d.Fields, d.Frames = s.Fields, s.Frames
-	return nil
+	return b.encrypt(d, nil, p.TenantOf(p.Creator(d.Caller, d.Step).Organisation))
 }

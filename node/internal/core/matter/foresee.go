@@ -106,7 +106,7 @@ func (b *Matters) Destinations(
 			continue // The writer accepts this, but nobody at the centre could sign for it.
 		}
 		x.draft.Values.Open = map[string]any{domain.InTo: to, domain.InTargets: []string{to}}
-		wrong, err := refusals(cmp.Or(x.guard(x.draft, r), x.guardResult(x.by, r, after, staffed)))
+		wrong, err := refusals(cmp.Or(x.validate(x.draft, r), x.guardResult(x.by, r, after, staffed)))
 		if err != nil {
 			return nil, err
 		}
@@ -174,5 +174,5 @@ func (b *Matters) CanAdopt(p *policy.Policy, c policy.Caller, def *domain.Defini
 	op := b.TrialOperation(p, x.draft, x.by)
 	ledger.QuoteLate(r, op)
 	after, folds := x.preview(r, op)
-	return folds && x.guard(x.draft, r) == nil && x.guardResult(x.by, r, after, p.Staffed) == nil
+	return folds && x.validate(x.draft, r) == nil && x.guardResult(x.by, r, after, p.Staffed) == nil
 }

@@ -26,18 +26,21 @@ type Hooks struct {
 	CurrentShift func(tenant string) (*domain.Record, error)
 }
 
-// StepHook takes part in every step on every record. Its fields are the stages of a request in their order, and any may be nil.
-// The first two do not run for a creation, and the others then get a nil record.
+// StepHook lets a feature take part in the write pipeline. Its functions run in this order, and any may be nil.
+// The first three do not run for a creation, and the others then get a nil record. Drafts that are submitted meet only Validate.
 type StepHook struct {
 	// Choose may replace the step that was asked for by another one. StepWith skips it.
 	Choose func(id envelope.RecordID, step string, in Input) string
-	// Take may carry out the request in place of the core, which ends it. See Action and Planned.
+	// Take runs in the stage authorise, and may plan the request in place of the core. The first hook that does decides.
 	Take Taker
-	// Compute returns values that the box knows better than the person does. The first hook that returns any decides.
+	// Rewrite may change a request that no hook has taken.
+	Rewrite func(*Request) error
+	// Compute runs in the stage complete, and returns values that only the box may set. The first hook that returns any decides.
 	Compute func(context.Context, *Draft, *domain.Record) (map[string]any, error)
-	// Companions returns further steps that are written together with this one.
+	// Companions runs in the same stage, and returns further steps that are written together with this one.
 	Companions func(policy.Caller, *Draft, *domain.Record) ([]*Draft, error)
-	// Validate runs in the writer's turn, and refuses the step by adding to the error.
+	// Validate runs in the writer's turn, and refuses the step by adding to the error. It is not asked about accounts and
+	// organisations, nor about the creation of anything but a register's entry: see guardByKind.
 	Validate func(*Turn, *Draft, *domain.Record, *errs.InputError)
 }
 

@@ -27,7 +27,7 @@ type Input struct {
 	// Answer is the step's text for outsiders. If it is nil, the box chooses a safe default.
 	Answer *string `json:",omitempty"`
 
-	Said string `json:"-"` // words of others, which follow the note: see enters
+	Said string `json:"-"` // words of others, which follow the note: see view.quoteUnapplied
 }
 
 const (

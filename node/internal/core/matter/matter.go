@@ -1,6 +1,5 @@
-// Package matter takes the steps of people on matters: it reads, checks and seals
-// what they give, guards what the rules of a record alone cannot know, and raises
-// and ends the alarms that follow.
+// Package matter writes records. Every write passes the stages that pipeline.go lists.
+// The package also runs the jobs that follow from writes: alarms, deadlines and erasures.
 package matter
 
 import (
@@ -22,7 +21,6 @@ type Matters struct {
 
 	Orphans   atomic.Int64 // accusations that nobody may handle
 	StepHooks Hooks
-	Late      LateWords
 	SetupMu   sync.Mutex
 	Setup     Setup
 	FoundMu   sync.Mutex
@@ -61,6 +59,7 @@ func New(below *files.Files) *Matters {
 }
 
 func (b *Matters) prepare() {
+	b.StepHooks.Steps = []StepHook{{Take: b.planErasureStop}, {Take: b.planCorrection}, {Take: b.planSecondConsent}}
 	b.StepHooks.Alarms = map[string]AlarmRule{}
 	b.StepHooks.Codes = map[string]func(*domain.Definition, string) (bool, error){}
 	b.arrived, b.unhandled = make(chan struct{}, 1), make(chan struct{}, 1)

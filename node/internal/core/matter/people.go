@@ -1,13 +1,11 @@
 package matter
 
 import (
-	"context"
 	"slices"
 	"strconv"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -251,53 +249,4 @@ func (b *Matters) anotherLeads(p *policy.Policy, def *domain.Definition, r *doma
 		}
 	}
 	return false, nil
-}
-
-// witness has the caller agree to what somebody asked for; false where that is not
-// what the step would be.
-func (b *Matters) witness(
-	ctx context.Context,
-	c policy.Caller,
-	id envelope.RecordID,
-	step string,
-	mac []byte,
-) (after *domain.Record, is bool, err error) {
-	r, err := b.Record(id)
-	if err != nil {
-		return nil, false, nil // for the step itself to say
-	}
-	p := b.Policy.Load()
-	def, known := p.Definition(r.Definition)
-	if !known || policy.EraseStep(def) == nil || step != policy.EraseStep(def).ID || policy.IsMachine(c.Subject) || p.Erases(c, def, r) {
-		return nil, false, nil
-	}
-	said := ConsentOn(p, def, r)
-	if said.Asked == nil || said.Agreed != nil {
-		return nil, false, nil
-	}
-	if may, err := b.Witnesses(p, c.User, def, r, said.Asked.Actor.User); err != nil || !may {
-		return nil, err != nil, err
-	}
-	if err := mayEraseMerged(p, r); err != nil {
-		return nil, true, err
-	}
-	restate, _ := records.StepOf(def, domain.Restate)
-	own, _ := def.Step(restate)
-	d := &Draft{Caller: b.BoxCallerFor(r.Custodian), Def: def, Ref: r.Definition, Step: own, Record: id, mac: mac, Open: map[string]any{
-		domain.InRelation: records.ErasingAgreed, domain.InOffer: domain.OpText(said.Asked.Op),
-		domain.InReason:  said.Asked.Inputs["reason"],
-		domain.InTargets: []string{c.User.String(), p.OfficeOf(c, r)}}}
-	if after, err = b.submitFor(ctx, d, ledger.RequestKey(c)); err != nil {
-		return nil, true, err
-	}
-	return after, true, b.NoteFor(
-		c.User,
-		audit.Entry{
-			Action:     records.ErasingAgreed,
-			ObjectKind: def.ID,
-			Object:     id.String(),
-			Reason:     records.Text(said.Asked.Inputs["reason"]),
-			Result:     "ok",
-		},
-	)
 }

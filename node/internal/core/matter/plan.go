@@ -5,29 +5,28 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
-	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
-// request is a step that somebody asked for.
-type request struct {
-	box        *Matters
-	caller     policy.Caller
-	record     envelope.RecordID
-	step, seen string
-	input      Input
+// Plan is what a Taker makes of a request. The zero Plan leaves the request to others.
+type Plan struct {
+	Drafts   []*Draft       // are written in place of the step, all or none
+	Requires string         // a version that the record must still have, or ""
+	Audit    *audit.Entry   // is written after the drafts
+	Done     *domain.Record // the result of a request that the Taker has carried out by itself
 }
 
-// Taker carries out a request and returns the record after it. With neither a record nor an error it leaves the request to others.
-type Taker func(context.Context, request) (*domain.Record, error)
+// Taker takes over requests for a step that no kind has, or that needs other drafts than its own. It checks the caller's right.
+type Taker func(context.Context, Request) (Plan, error)
 
-// Action takes a step that no kind has. The function checks the caller's right and writes by itself.
+// Action is the Taker of a step that a function carries out with writes of its own.
 func Action(step string, run func(context.Context, policy.Caller, envelope.RecordID) (*domain.Record, error)) Taker {
-	return func(ctx context.Context, q request) (*domain.Record, error) {
-		if q.step != step {
-			return nil, nil
+	return func(ctx context.Context, q Request) (plan Plan, err error) {
+		if q.Step == step {
+			plan.Done, err = run(ctx, q.Caller, q.Record)
 		}
-		return run(ctx, q.caller, q.record)
+		return plan, err
 	}
 }
 
@@ -35,37 +34,10 @@ func Action(step string, run func(context.Context, policy.Caller, envelope.Recor
 // caller's own on the same record. Without any draft the step is taken as usual.
 type Planner func(c policy.Caller, id envelope.RecordID, step string, in Input) ([]*Draft, error)
 
-// Planned writes what a feature plans for a request, all or nothing, unless the record has changed since the person saw it.
-func Planned(plan Planner) Taker {
-	return func(ctx context.Context, q request) (*domain.Record, error) {
-		drafts, err := plan(q.caller, q.record, q.step, q.input)
-		if err != nil || len(drafts) == 0 {
-			return nil, err
-		}
-		if err := q.box.requireVersion(q.record, q.seen); err != nil {
-			return nil, err
-		}
-		drafts[0].mac = q.box.requestMAC(q.record.String(), q.step, q.seen, q.input)
-		written, err := q.box.SubmitAll(ctx, drafts)
-		if err != nil {
-			return nil, err
-		}
-		return newestOf(written), nil
+// Planned is the Taker that writes a Planner's drafts, unless the record has changed since the caller saw it.
+func Planned(planner Planner) Taker {
+	return func(_ context.Context, q Request) (Plan, error) {
+		drafts, err := planner(q.Caller, q.Record, q.Step, q.Input)
+		return Plan{Drafts: drafts, Requires: q.Seen}, err
 	}
-}
-
-// requireVersion returns *errs.Changed if a record has moved on since the person saw it.
-func (b *Matters) requireVersion(id envelope.RecordID, seen string) error {
-	if seen == "" {
-		return nil
-	}
-	version, err := b.ParseVersion(seen)
-	if err != nil {
-		return err
-	}
-	r, err := b.Record(id)
-	if err == nil && b.NameNow(*version) != r.LastA {
-		return &errs.Changed{Record: r, Since: *version}
-	}
-	return err
 }

@@ -91,3 +91,8 @@ func (b *Matters) AdoptDefinition(ctx context.Context, c policy.Caller, yaml []b
 	}
 	return def, b.Adopt(ctx, c, def, string(yaml))
 }
+
+// Technician returns the caller that stands for root at the box's own terminal.
+func (b *Matters) Technician() policy.Caller {
+	return policy.Caller{Subject: domain.Subject{Grants: []domain.Grant{{Role: domain.RoleTechnician, Organisation: b.ID.Organisation()}}}}
+}

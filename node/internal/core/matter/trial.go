@@ -14,7 +14,7 @@ import (
 func (b *Matters) TryGuards(p *policy.Policy, d *Draft, r *domain.Record) error {
 	d.Trial = true
 	t := &Turn{b.IdleTurnUnder(p), b}
-	return t.guard(d, r)
+	return t.validate(d, r)
 }
 
 // TryAmend tries a change of a record that is to be written without companion steps, and writes nothing.
@@ -39,7 +39,7 @@ func (b *Matters) TryAmend(p *policy.Policy, c policy.Caller, r *domain.Record, 
 	if err := b.TryGuards(p, d, r); err != nil {
 		return err
 	}
-	others, err := b.alongside(c, d, r)
+	others, err := b.featureCompanions(d, r)
 	if err != nil {
 		return err
 	}

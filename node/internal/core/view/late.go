@@ -22,6 +22,14 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
+// takeDismissal is the hook that carries out StepPutAside.
+func (b *Views) takeDismissal(_ context.Context, q matter.Request) (plan matter.Plan, err error) {
+	if q.Step == StepPutAside {
+		plan.Done, err = b.putAside(q.Caller, q.Record, records.Text(q.Input.Inputs["quote"]))
+	}
+	return plan, err
+}
+
 // putAside ends the asking about words of one's own, or of one's tenant.
 func (b *Views) putAside(c policy.Caller, id envelope.RecordID, quote string) (*domain.Record, error) {
 	v := b.Viewer(c)
@@ -97,53 +105,46 @@ func (v *Viewer) AnswersFor(f lookup.Found, u ledger.Unapplied) bool {
 	})
 }
 
-// enters turns a step that quotes words without effect, and names their step,
-// into one that says them: in the name of whoever enters them, with who wrote
-// them and when. It gives what the box adds to it; an adoption needs nothing.
-func (b *Views) enters(
-	c policy.Caller,
-	id envelope.RecordID,
-	step string,
-	in *matter.Input,
-) (open map[string]any, sealed []envelope.SealedField, err error) {
-	quote, _ := in.Inputs["quote"].(string)
-	of, _ := in.Inputs["step"].(string)
+// quoteUnapplied rewrites a request that names a step without effect into one that repeats its content, with its author and time.
+// An adoption stays as it is.
+func (b *Views) quoteUnapplied(q *matter.Request) error {
+	quote, of := records.Text(q.Input.Inputs["quote"]), records.Text(q.Input.Inputs["step"])
 	if quote == "" || of == "" {
-		return nil, nil, nil
+		return nil
 	}
-	v := b.Viewer(c)
-	f, err := v.Found(id)
+	v := b.Viewer(q.Caller)
+	f, err := v.Found(q.Record)
 	if err != nil {
-		return nil, nil, err
+		return err
 	}
-	taken, ok := f.Def.Step(step)
+	taken, ok := f.Def.Step(q.Step)
 	if !ok || taken.Effect == domain.Adopt {
-		return nil, nil, nil
+		return nil
 	}
-	s, err := b.Shadow(id)
+	s, err := b.Shadow(q.Record)
 	if err != nil {
-		return nil, nil, err
+		return err
 	}
 	theirs, _, err := b.UnappliedOn(v.Policy, f.Record, s)
 	if err != nil {
-		return nil, nil, err
+		return err
 	}
 	at := slices.IndexFunc(theirs, func(u ledger.Unapplied) bool { return domain.OpText(u.Op) == quote && u.Step == of })
 	if at < 0 || f.Sight < domain.SightText {
-		return nil, nil, errs.ErrNotFound
+		return errs.ErrNotFound
 	}
 	u := theirs[at]
 	said, err := v.words(f, u)
 	if err != nil {
-		return nil, nil, err
+		return err
 	}
-	open = map[string]any{domain.InQuote: quote}
+	q.System = map[string]any{domain.InQuote: quote}
 	if taken.Effect != domain.Note {
-		maps.Copy(open, u.Open)
-		sealed = slices.DeleteFunc(slices.Clone(u.Sealed), func(s envelope.SealedField) bool { return s.Path == domain.InNote })
+		maps.Copy(q.System, u.Open)
+		q.Sealed = slices.DeleteFunc(slices.Clone(u.Sealed), func(s envelope.SealedField) bool { return s.Path == domain.InNote })
 	}
-	in.Inputs, in.Note, in.Said = nil, v.author(u), said
-	return open, sealed, nil
+	q.Input.Inputs, q.Input.Note, q.Input.Said = nil, v.author(u), said
+	return nil
 }
 
 // repeatsUnapplied reports whether an entry quotes a step that had no effect. Its note then holds somebody else's words.

@@ -59,7 +59,7 @@ func (b *Views) prepare() {
 	b.Added.Health = append(b.Added.Health, b.CalendarCheck, func() []health.Check { return []health.Check{b.CountyCheck()} })
 	b.Added.Carried = append(b.Added.Carried, b.shortlists.noteCommit)
 	b.Sessions.KV = &b.KV
-	b.Late = matter.LateWords{Enter: b.enters, PutAside: b.putAside, IsAside: b.isAside}
+	b.StepHooks.Steps = append(b.StepHooks.Steps, matter.StepHook{Take: b.takeDismissal, Rewrite: b.quoteUnapplied})
 	b.receipts = facts.New(b.Ledger, "receipts", &facts.Legacy{Bucket: bucketShown, Life: shownLife, Tenant: b.receiptTenant})
 	b.sightings = facts.New(b.Ledger, "sightings", nil)
 	b.asides = facts.New(b.Ledger, "asides", &facts.Legacy{Bucket: records.BucketBox, Prefix: records.AsidePrefix,

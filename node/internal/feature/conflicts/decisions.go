@@ -9,7 +9,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
-	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
@@ -142,7 +141,7 @@ func (v *viewer) lateChoices(f lookup.Found, u ledger.Unapplied) []api.Choice {
 	if f.Record.Refused && !f.Record.KeepsLate(u.Op) {
 		return append(
 			choices,
-			api.Choice{Step: matter.StepPutAside, Title: v.view.Say("知道了", "Dismiss"), Inputs: map[string]string{"quote": quote},
+			api.Choice{Step: view.StepPutAside, Title: v.view.Say("知道了", "Dismiss"), Inputs: map[string]string{"quote": quote},
 				Help: v.view.Say("这一件没有登记成功，需要时请照此重新登记", "The matter was not taken in; report it anew from here where it is needed.")},
 		)
 	}
@@ -198,7 +197,7 @@ func (v *viewer) ownChoices(f lookup.Found, u ledger.Unapplied) []api.Choice {
 	}
 	by := v.decider(f.Record.Custodian)
 	help := v.view.Say("由"+by+"决定；这里不再提醒", by+" decides; you are not asked again.")
-	return append(choices, api.Choice{Step: matter.StepPutAside, Title: v.view.Say("知道了", "Dismiss"), Help: help, Inputs: quote})
+	return append(choices, api.Choice{Step: view.StepPutAside, Title: v.view.Say("知道了", "Dismiss"), Help: help, Inputs: quote})
 }
 
 // decider names a tenant and the box that stands in for it, if one does.

@@ -2,7 +2,6 @@ package matter
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -11,20 +10,28 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
-// guards are what a step needs beyond its own record, which a fold must not
-// look at: they are decided once, before the operation is written.
+// validate refuses a draft that breaks a rule which the fold cannot check, because it needs a text or a second record.
+// Every draft passes it, in the writer's turn or in a dry run, so a rule for all writes is one more guard in this list.
+// A guard finds the texts in d.Values.Text and gets a nil record for a creation. It must not block or change anything.
+func (t *Turn) validate(d *Draft, r *domain.Record) error {
+	p := t.Policy()
+	if err := cmp.Or(
+		t.guardErasing(d, r),
+		t.guardServed(d, r),
+		t.guardAdoption(d, r),
+		guardPause(d, r),
+		guardAcceptance(d, r),
+		guardMeasured(p, d, r),
+		guardClosed(p, d, r),
+		guardTownship(p, d, r),
+	); err != nil {
+		return err
+	}
+	return t.guardByKind(d, r)
+}
 
-// guard refuses what two records or two persons forbid together.
-func (t *Turn) guard(d *Draft, r *domain.Record) error {
-	if err := errors.Join(t.guardErasing(d, r), t.guardServed(d, r), t.guardAdoption(d, r)); err != nil {
-		return err
-	}
-	if err := cmp.Or(guardPause(d, r), guardAcceptance(d, r)); err != nil {
-		return err
-	}
-	if err := cmp.Or(guardMeasured(t.Policy(), d, r), guardClosed(t.Policy(), d, r), guardTownship(t.Policy(), d, r)); err != nil {
-		return err
-	}
+// guardByKind applies the rules of single kinds and steps, among them those of the features.
+func (t *Turn) guardByKind(d *Draft, r *domain.Record) error {
 	var wrong errs.InputError
 	if r != nil {
 		if t.guardElsewhere(d, r, &wrong); len(wrong.Fields) > 0 {
