@@ -10,7 +10,6 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
-	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
@@ -154,9 +153,9 @@ func (in Intake) cryRows(_ context.Context, v *view.Viewer) (rows []view.InboxRo
 			row.Progress = v.Say("事项在"+name+"，请电话告知", name+" has the matter. Telephone them")
 		}
 		if c.about != nil {
-			r, def, err := in.matters.Visible(v.Policy, v.Caller.Subject, c.about.ID)
+			f, err := v.Read(c.about.ID)
 			if err == nil {
-				row.Key, row.Matter = r.ID.String(), &lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)}
+				row.Key, row.Matter = f.Record.ID.String(), &f
 				rows = append(rows, row)
 			}
 			if err == nil || unlessMissing(err) != nil || row.Progress == "" { // The bar of alarms names the readers of a held matter.

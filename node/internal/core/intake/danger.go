@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -84,7 +85,7 @@ func (in Intake) ringForAddition(ctx context.Context, box policy.Caller, r, lead
 	p := in.matters.Policy.Load()
 	desk := domain.Subject{Grants: []domain.Grant{{Role: domain.RoleDutyOfficer, Organisation: lead.Custodian}}}
 	def, known := p.Definition(lead.Definition)
-	if !known || def.ID == records.KindEvent || domain.Accuses(def, lead) || domain.SightOf(p, desk, def, lead) >= domain.SightText {
+	if !known || def.ID == records.KindEvent || domain.Accuses(def, lead) || lookup.See(p, desk, def, lead).Sight >= domain.SightText {
 		return in.Ring(ctx, Cry{Key: a.Key, Tenant: p.TenantOfCaller(box), About: lead})
 	}
 	a.Key, a.Step, a.Fields = a.Key+"/danger", StepSignal, map[string]any{domain.FieldTitle: wire.TitleOf(a.text())}

@@ -23,7 +23,7 @@ const (
 // decidesOnHold reports whether a matter is held and the caller is one of those who confirm or lift that.
 func (in Intake) decidesOnHold(c policy.Caller, def *domain.Definition, r *domain.Record) bool {
 	p := in.matters.Policy.Load()
-	return records.Held(def, r) && in.matters.Sits(r.Custodian) && domain.SightOf(p, c.Subject, def, r) == domain.SightTeam &&
+	return records.Held(def, r) && in.matters.Sits(r.Custodian) && lookup.See(p, c.Subject, def, r).Sight == domain.SightTeam &&
 		(domain.Accuses(def, r.Bare()) || policy.KeepsReporter(c, r))
 }
 

@@ -64,7 +64,7 @@ func (in Intake) release(ctx context.Context, c policy.Caller, id envelope.Recor
 	if err != nil {
 		return nil, err
 	}
-	if !policy.KeepsReporter(c, r) || domain.SightOf(p, c.Subject, def, r) < domain.SightTeam || !named {
+	if !policy.KeepsReporter(c, r) || lookup.See(p, c.Subject, def, r).Sight < domain.SightTeam || !named {
 		return nil, errs.ErrForbidden
 	}
 	worked, err := in.workedOn(r, find)
@@ -130,7 +130,7 @@ func (in Intake) awaitedReporters(_ context.Context, v *view.Viewer) (rows []vie
 	m := in.matters
 	err = in.eachConverted(v.Policy, v.Policy.HomeOf(v.Caller, m.Organisation()), func(r *domain.Record) error {
 		def, known := v.Policy.Definition(r.Definition)
-		if !known || !records.FromOutside(r) || domain.SightOf(v.Policy, v.Caller.Subject, def, r) < domain.SightTeam {
+		if !known || !records.FromOutside(r) || v.See(def, r).Sight < domain.SightTeam {
 			return nil
 		}
 		successor, err := in.workedOn(r, records.AnySuccessor)
@@ -140,7 +140,7 @@ func (in Intake) awaitedReporters(_ context.Context, v *view.Viewer) (rows []vie
 		named, err := m.NamesReporter(def, r)
 		if named && len(unreleased(v.Policy, successor)) > 0 {
 			rows = append(rows, view.InboxRow{Key: "reporter/" + r.ID.String(), Group: view.GroupApprove,
-				Matter:   &lookup.Found{Record: r, Def: def, Sight: domain.SightTeam},
+				Matter:   new(v.See(def, r)),
 				Progress: v.Say("承办方还没有反映人的姓名和电话", "Its handlers lack the reporter's name and telephone"),
 				Action:   view.InboxAction{Title: v.Say("去决定", "Decide")}})
 		}

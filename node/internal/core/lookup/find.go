@@ -3,7 +3,6 @@ package lookup
 import (
 	"encoding/binary"
 	"errors"
-	"fmt"
 	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -26,7 +25,7 @@ func (b *Lookup) ImportRows(id string, want func(*domain.Record) bool) ([]Found,
 				return err
 			}
 			if def, ok := p.Definition(r.Definition); ok && want(r) {
-				out = append(out, Found{Record: r, Def: def, Sight: domain.SightTeam})
+				out = append(out, WithoutSight(def, r))
 			}
 		}
 		return nil
@@ -83,16 +82,6 @@ func (b *Lookup) PlainValues(r *domain.Record, keys ...string) (map[string]any, 
 	return v, nil
 }
 
-// Found is one record of a list with what the asker may see of it.
-type Found struct {
-	Record *domain.Record
-	Def    *domain.Definition
-	Sight  domain.Sight
-	// Withheld is counted in a figure that the asker reads, and may be seen by its
-	// number, type, state and clock alone.
-	Withheld bool
-}
-
 // Count adds counters below a prefix.
 func (b *Lookup) Count(parts ...string) (int64, error) {
 	return b.Store.SumPrefix(records.KeyOf(parts...))
@@ -127,26 +116,6 @@ func (b *Lookup) Overdue(tenant, kind string, now int64) (int64, error) {
 	}
 }
 
-// Visible finds a record that the subject may see at all. Others get
-// ErrNotFound, as if it did not exist.
-func (b *Lookup) Visible(p *policy.Policy, s domain.Subject, id envelope.RecordID) (*domain.Record, *domain.Definition, error) {
-	r, err := b.Record(id)
-	if err != nil {
-		return nil, nil, err
-	}
-	def, ok := p.Definition(r.Definition)
-	if !ok {
-		return nil, nil, fmt.Errorf("service: record %s follows an unknown definition", id)
-	}
-	if counts, err := b.Imported(r); err != nil || !counts {
-		return nil, nil, errors.Join(errs.ErrNotFound, err)
-	}
-	if policy.IsMachine(s) || domain.SightOf(p, s, def, r) > domain.SightNone {
-		return r, def, nil
-	}
-	return nil, nil, errs.ErrNotFound
-}
-
 // Workable also finds what nobody meets until somebody adopts it.
 func (b *Lookup) Workable(p *policy.Policy, s domain.Subject, id envelope.RecordID) (*domain.Record, *domain.Definition, error) {
 	r, def, err := b.Visible(p, s, id)
@@ -157,7 +126,7 @@ func (b *Lookup) Workable(p *policy.Policy, s domain.Subject, id envelope.Record
 		return nil, nil, err
 	}
 	def, ok := p.Definition(r.Definition)
-	if !ok || !r.Refused || len(r.OpenLate()) == 0 || domain.SightOf(p, s, def, r) == domain.SightNone {
+	if !ok || !r.Refused || len(r.OpenLate()) == 0 || See(p, s, def, r).Sight == domain.SightNone {
 		return nil, nil, errs.ErrNotFound
 	}
 	return r, def, nil

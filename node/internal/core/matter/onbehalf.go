@@ -5,6 +5,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
@@ -47,7 +48,7 @@ func (t *Turn) keepDeskOnTeam(d *Draft, r *domain.Record, op *envelope.Operation
 	for id, account := range p.Accounts {
 		if account.Active() && policy.HasRole(account.Grants, domain.RoleDutyOfficer) &&
 			p.Runs(policy.Caller{Subject: domain.Subject{User: id, Grants: account.Grants}}, r.Custodian) &&
-			domain.SightOf(p, domain.Subject{User: id, Grants: account.Grants}, d.Def, r) == domain.SightTeam {
+			lookup.See(p, domain.Subject{User: id, Grants: account.Grants}, d.Def, r).Sight == domain.SightTeam {
 			desk = append(desk, id.String())
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -58,7 +59,7 @@ func (rd *Reader) entry(f *domain.Field, id envelope.RecordID) (envelope.RecordI
 	}
 	def, known := rd.P.Definition(r.Definition)
 	if !known || !slices.Contains(rd.P.Offered(f.From), def.ID) || !records.IsOpen(def, r) || r.Erased ||
-		domain.SightOf(rd.P, rd.By.Subject, def, r) < domain.SightText {
+		lookup.See(rd.P, rd.By.Subject, def, r).Sight < domain.SightText {
 		return id, "", errs.ErrNotFound
 	}
 	values, err := rd.Box.PlainValues(r, domain.FieldTitle)

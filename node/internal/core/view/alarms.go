@@ -89,13 +89,14 @@ func (v *Viewer) nameMatter(a *api.Alarm, source, unit string) error {
 	if err != nil {
 		return nil // about no matter
 	}
-	r, def, err := v.Box.Visible(v.Policy, v.Caller.Subject, id)
+	f, err := v.Read(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return v.nameReaders(a, id)
 	}
 	if err != nil {
 		return err
 	}
+	r, def := f.Record, f.Def
 	a.Record = source
 	if v.Caller.Away {
 		return nil
@@ -107,7 +108,6 @@ func (v *Viewer) nameMatter(a *api.Alarm, source, unit string) error {
 	if !domain.Restricted(def, r) && !domain.Accuses(def, r) {
 		a.PlaceName = v.Policy.Name(r.Text(domain.FieldVillage))
 	}
-	f := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)}
 	if a.Matter, err = v.CalledMatter(f); err != nil {
 		return err
 	}
@@ -282,7 +282,7 @@ func (b *Views) standing(p *policy.Policy) (hits []store.Hit, err error) {
 }
 
 func (v *Viewer) hears(def *domain.Definition, r *domain.Record) bool {
-	if domain.SightOf(v.Policy, v.Caller.Subject, def, r) > domain.SightNone {
+	if v.See(def, r).Sight > domain.SightNone {
 		return true
 	}
 	admin := slices.ContainsFunc(v.Caller.Grants, func(g domain.Grant) bool {

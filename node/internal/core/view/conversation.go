@@ -27,20 +27,6 @@ func (v Viewer) Conversation(id envelope.RecordID) (lookup.Found, api.Record, er
 	return f, page, v.tellHistory(f, page.Timeline)
 }
 
-// open finds a matter for somebody who is about to read it, and reports whether the audit log has the opening.
-func (v *Viewer) open(id envelope.RecordID) (f lookup.Found, noted bool, err error) {
-	r, def, err := v.Box.Visible(v.Policy, v.Caller.Subject, id)
-	if err != nil {
-		return f, false, err
-	}
-	if err := v.Box.NoteShown(v.Caller, def, r, true); err != nil {
-		return f, false, err
-	}
-	f = lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)}
-	noted, err = v.noteOpened(f)
-	return f, noted, err
-}
-
 // holds reports whether an open matter is the viewer's to look after: it is their turn, they were asked to help,
 // or they run the desk that answers for it.
 func (v *Viewer) holds(f lookup.Found) bool {

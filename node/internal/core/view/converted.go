@@ -16,18 +16,14 @@ func (v *Viewer) titleOfSource(f lookup.Found) (string, error) {
 	if relation != records.RelationConvertedFrom || f.Record.Erased || domain.Restricted(f.Def, f.Record) {
 		return "", nil
 	}
-	source, def, err := v.Box.Visible(v.Policy, v.Caller.Subject, id)
-	if errors.Is(err, errs.ErrNotFound) || err == nil && def.ID == f.Def.ID {
+	source, err := v.Read(id)
+	if errors.Is(err, errs.ErrNotFound) || err == nil && source.Def.ID == f.Def.ID {
 		return "", nil
 	}
-	if err != nil {
+	if err != nil || source.Sight < domain.SightText {
 		return "", err
 	}
-	sight := domain.SightOf(v.Policy, v.Caller.Subject, def, source)
-	if sight < domain.SightText {
-		return "", nil
-	}
-	return v.title(lookup.Found{Record: source, Def: def, Sight: sight})
+	return v.title(source)
 }
 
 // returnedToViewer reports whether an entry gave a case back to the viewer or their desk, who may then read why.

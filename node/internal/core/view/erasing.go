@@ -129,7 +129,7 @@ func (b *Views) Erasings(c policy.Caller) (api.ErasingList, error) {
 		if hears, err := v.hearsOfErasing(def, r, said); err != nil || !hears {
 			return false, err
 		}
-		f := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, c.Subject, def, r)}
+		f := v.See(def, r)
 		row, err := v.Row(f)
 		if err != nil {
 			return false, err

@@ -8,7 +8,6 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/tally"
 )
@@ -38,8 +37,8 @@ func (v *Viewer) Behind(id envelope.RecordID) (*api.RecordRow, error) {
 	if !known || domain.Accuses(def, r) {
 		return nil, nil
 	}
-	f := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)}
-	if f.Withheld = f.Sight == domain.SightNone; f.Withheld && !countedAbove(v.Policy, v.Caller, def, r) {
+	f, listed := seeInFigure(v.Policy, v.Caller, def, r)
+	if !listed {
 		return nil, nil
 	}
 	row, err := v.Row(f)

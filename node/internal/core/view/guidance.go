@@ -67,5 +67,5 @@ func (v *Viewer) HidesDraft(def *domain.Definition, r *domain.Record, e domain.E
 	}
 	unsent := *r
 	unsent.Copies = nil
-	return domain.SightOf(v.Policy, v.Caller.Subject, def, &unsent) < domain.SightText
+	return v.See(def, &unsent).Sight < domain.SightText
 }

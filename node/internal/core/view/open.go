@@ -41,7 +41,7 @@ func (v *Viewer) NoteRead(r *domain.Record) error {
 	if !known {
 		return errs.ErrUnknownKind
 	}
-	f := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)}
+	f := v.See(def, r)
 	if f.Sight < domain.FullSight(def) {
 		return errs.ErrForbidden
 	}
@@ -112,5 +112,5 @@ func (v *Viewer) sawBefore(def *domain.Definition, r *domain.Record) bool {
 			before.Open[path] = r.Steps[len(r.Steps)-1].Was[path]
 		}
 	}
-	return domain.SightOf(v.Policy, v.Caller.Subject, def, before) > domain.SightNone
+	return v.See(def, before).Sight > domain.SightNone
 }

@@ -264,9 +264,12 @@ func (b *Views) Find(c policy.Caller, q Query, id envelope.RecordID) (lookup.Fou
 	if q.figure() && q.counts() && domain.Accuses(def, r.Bare()) && domain.AsksAccused(def) {
 		return lookup.Found{}, false, nil // it is in no figure; the list of matters has it
 	}
-	sight := domain.SightOf(p, c.Subject, def, r)
-	withheld := sight == domain.SightNone && q.figure() && countedAbove(p, c, def, r)
-	return lookup.Found{Record: r, Def: def, Sight: sight, Withheld: withheld}, sight > domain.SightNone || withheld, nil
+	if q.figure() {
+		f, listed := seeInFigure(p, c, def, r)
+		return f, listed, nil
+	}
+	f := lookup.See(p, c.Subject, def, r)
+	return f, f.Sight > domain.SightNone, nil
 }
 
 // isFirst: a first petition that nobody has answered yet, or not to the end. An
@@ -374,5 +377,5 @@ func (v *Viewer) Rows(found []lookup.Found) ([]api.RecordRow, error) {
 func (v *Viewer) SeesKind(kind string) bool {
 	def, _, ok := v.Policy.Kind(kind)
 	org := v.Box.Organisation()
-	return ok && domain.SightOf(v.Policy, v.Caller.Subject, def, &domain.Record{Custodian: org, Holder: org}) > domain.SightNone
+	return ok && v.See(def, &domain.Record{Custodian: org, Holder: org}).Sight > domain.SightNone
 }

@@ -422,16 +422,6 @@ func (v *Viewer) maskedValue(def *domain.Definition, field *domain.Field, s enve
 	return domain.MaskValue(field.Mask, full), err
 }
 
-// Record gives one record as the caller may see it.
-func (b *Views) View(c policy.Caller, id envelope.RecordID) (api.Record, error) {
-	v := b.Viewer(c)
-	f, _, err := v.open(id)
-	if err != nil {
-		return api.Record{}, err
-	}
-	return v.Page(f)
-}
-
 // Page composes the page of a record, without the audit entry for opening it.
 func (v *Viewer) Page(f lookup.Found) (out api.Record, err error) {
 	r, def := f.Record, f.Def
@@ -895,7 +885,7 @@ func (v *Viewer) linked(def *domain.Definition, r *domain.Record) string {
 	if domain.Restricted(def, r) || domain.Accuses(def, r) {
 		return v.Heading(def, r)
 	}
-	title, err := v.title(lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)})
+	title, err := v.title(v.See(def, r))
 	switch titled := err == nil && title != "" && !v.onErased; {
 	case titled && r.Number == "":
 		return def.Title.In(v.Lang) + " · " + title

@@ -24,17 +24,17 @@ const revealLife = time.Minute
 // Reveal gives the full value of a masked field to the case team. The
 // reading is on disk before the value is answered.
 func (b *Views) Reveal(c policy.Caller, id envelope.RecordID, path, reason, address string) (api.Revealed, error) {
-	p := b.Policy.Load()
-	r, def, err := b.Visible(p, c.Subject, id)
+	v := b.Viewer(c)
+	found, err := v.Read(id)
 	if err != nil {
 		return api.Revealed{}, err
 	}
+	r, def := found.Record, found.Def
 	field, ok := def.FieldAt(path)
 	if !ok || field.Mask == "" {
 		return api.Revealed{}, errs.ErrNotFound
 	}
-	found := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(p, c.Subject, def, r)}
-	if v := b.Viewer(c); !v.reveals(found, field) || v.withholds(def, r, path) {
+	if !v.reveals(found, field) || v.withholds(def, r, path) {
 		return api.Revealed{}, errs.ErrForbidden
 	}
 	if !b.HasCode(nil, "reveal_reason", reason) {

@@ -10,7 +10,6 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/localdb"
-	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
@@ -91,7 +90,7 @@ func (s *service) inboxRows(_ context.Context, v *view.Viewer) (rows []view.Inbo
 			continue
 		}
 		rows = append(rows, view.InboxRow{Key: "answer/" + m.r.ID.String(), Group: view.GroupVerify,
-			Matter:   &lookup.Found{Record: m.r, Def: m.def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, m.def, m.r)},
+			Matter:   new(v.See(m.def, m.r)),
 			Progress: v.Say("答复还没发出", "The answer has not left"), Action: view.InboxAction{Title: m.sendTitle(v), Step: stepSend}})
 	}
 	return rows, err

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/model/outward"
@@ -94,7 +95,7 @@ func (m *situation) speaksForOffice(p *policy.Policy, c policy.Caller) bool {
 func (m *situation) maySend(p *policy.Policy, c policy.Caller) bool {
 	note, known := m.def.Step(stepNote)
 	if !known || !m.hasReaders() || !m.told.Owed() && m.told.Ending == nil && !m.firm || !m.speaksForOffice(p, c) ||
-		domain.SightOf(p, c.Subject, m.def, m.r) < domain.SightText || !policy.MayTake(p, c, m.def, note, m.r) {
+		lookup.See(p, c.Subject, m.def, m.r).Sight < domain.SightText || !policy.MayTake(p, c, m.def, note, m.r) {
 		return false
 	}
 	step, answers := records.AnswerStep(m.def)

@@ -78,7 +78,7 @@ func (s *service) proposal(v *view.Viewer, m *situation) (text string, err error
 	}
 	r, def := m.r, m.def
 	if r.Merged() {
-		if r, def, err = s.reader.Find(r.Parent); r == nil || domain.SightOf(v.Policy, v.Caller.Subject, def, r) < domain.SightText ||
+		if r, def, err = s.reader.Find(r.Parent); r == nil || v.See(def, r).Sight < domain.SightText ||
 			outward.IsRestricted(def, r) {
 			return "", err
 		}

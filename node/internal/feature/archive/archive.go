@@ -263,14 +263,14 @@ func (b *Archive) addBorrowed(v *view.Viewer, home string, out *ArchiveState) er
 		if err != nil || !more {
 			return err
 		}
-		r, def, err := b.app.Records.Visible(v.Policy, v.Caller.Subject, hit.ID)
+		f, err := v.Read(hit.ID)
 		if errors.Is(err, errs.ErrNotFound) {
 			continue
 		}
 		if err != nil {
 			return err
 		}
-		some, err := b.loansOf(v, lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)})
+		some, err := b.loansOf(v, f)
 		if err != nil {
 			return err
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/files"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -199,7 +200,7 @@ func (b *Archive) copyFile(c *route.Call, q request) (id, hash string, err error
 	if open, err := b.ArchiveOpen(p); err != nil || !open || !q.lendable() {
 		return "", "", cmp.Or(err, errNotOffered)
 	}
-	if domain.SightOf(p, c.Caller.Subject, q.fileDef, q.file) < domain.SightTeam {
+	if lookup.See(p, c.Caller.Subject, q.fileDef, q.file).Sight < domain.SightTeam {
 		return "", "", errs.ErrForbidden
 	}
 	contents := copyContents{Sections: map[string][]FileSection{}, Scans: []FileScan{}}

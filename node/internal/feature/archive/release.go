@@ -52,7 +52,7 @@ func reviewer(v *view.Viewer, def *domain.Definition, r *domain.Record) (policy.
 		for _, g := range v.Caller.Grants {
 			c.Grants = []domain.Grant{g}
 			if g.Role == role && v.Policy.TenantOf(g.Organisation) == r.Custodian &&
-				domain.SightOf(v.Policy, c.Subject, def, r) >= domain.SightText &&
+				lookup.See(v.Policy, c.Subject, def, r).Sight >= domain.SightText &&
 				(role != domain.RoleMediator || known && policy.MayTake(v.Policy, c, def, files, r)) {
 				return c, true
 			}

@@ -194,7 +194,7 @@ func (b *Archive) nameCase(v *view.Viewer, q request, out *FileRequest) error {
 	if q.file == nil {
 		return nil
 	}
-	if domain.SightOf(v.Policy, v.Caller.Subject, q.fileDef, q.file) >= domain.SightText {
+	if v.See(q.fileDef, q.file).Sight >= domain.SightText {
 		out.Case, out.Title = q.file.ID.String(), cmp.Or(q.file.Number, v.Heading(q.fileDef, q.file))
 	}
 	return b.app.Records.EachCopy(q.file.ID, func(made *domain.Record) error {

@@ -46,7 +46,7 @@ func (b *Callouts) handlerPhones(f lookup.Found) map[string]string {
 				atDesk := slices.ContainsFunc(person.Grants, func(g domain.Grant) bool {
 					return g.Role == domain.RoleDutyOfficer || g.Role == domain.RoleCountyOfficer
 				})
-				if (target != r.Custodian || atDesk) && domain.SightOf(p, person, f.Def, r) >= domain.SightText {
+				if (target != r.Custodian || atDesk) && lookup.See(p, person, f.Def, r).Sight >= domain.SightText {
 					add(person.User.String(), b.app.Directory.OfficePhone(person.User))
 				}
 			}
@@ -76,7 +76,7 @@ func (b *Callouts) owedTexts(tenant string, rule textRule) (owed []handlerText, 
 			if !known || !records.IsOpen(def, r) {
 				continue
 			}
-			f := lookup.Found{Record: r, Def: def}
+			f := lookup.WithoutSight(def, r)
 			for _, cause := range rule(f) {
 				for phone, owner := range b.handlerPhones(f) {
 					t := handlerText{about: f, cause: cause, key: "handler/" + domain.OpText(cause) + "/" + owner, phone: phone}

@@ -10,7 +10,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
-	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/lib/deidentify"
@@ -78,27 +77,28 @@ var parts = []struct {
 }
 
 func (b *Cases) draft(c *route.Call, id envelope.RecordID, _ route.None) (out Example, err error) {
-	p := b.app.Node.Policy()
-	r, def, err := b.app.Records.Visible(p, c.Caller.Subject, id)
+	v := b.app.Views.For(c.Caller)
+	f, err := v.Read(id)
 	if err != nil {
 		return out, err
 	}
+	r, def := f.Record, f.Def
 	advice := c.Query("advice")
-	if _, _, known := p.Kind(kindExample); !known || def.Family != domain.FamilyMediation ||
+	if _, _, known := v.Policy.Kind(kindExample); !known || def.Family != domain.FamilyMediation ||
 		advice == "" && r.Text(def.Search.Outcome) == "" {
 		return out, errs.ErrNotFound
 	}
-	if domain.Restricted(def, r) || domain.SightOf(p, c.Caller.Subject, def, r) < domain.FullSight(def) {
+	if domain.Restricted(def, r) || f.Sight < domain.FullSight(def) {
 		return out, errs.ErrForbidden
 	}
-	shown := b.app.Records.Show(b.app.Views.For(c.Caller), r)
+	shown := b.app.Records.Show(v, r)
 	secrets, err := b.secretsOf(shown, def, r)
 	if err != nil {
 		return out, err
 	}
 	out.Type = r.Text(def.Search.Type)
 	if advice != "" {
-		out.Parts, err = b.guidance(c.Caller, lookup.Found{Record: r, Def: def, Sight: domain.SightTeam}, advice, secrets)
+		out.Parts, err = b.guidance(c.Caller, f, advice, secrets)
 		return out, err
 	}
 	for _, part := range parts {

@@ -156,7 +156,7 @@ func (b *Citizens) inboxRows(_ context.Context, v *view.Viewer) (rows []view.Inb
 		if !known || r.Erased || r.Merged() || !r.Has(fieldReceipt) || isUnread(def, r) {
 			return nil
 		}
-		f := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)}
+		f := v.See(def, r)
 		row, owed, err := b.owedRow(v, f)
 		if owed && f.Sight >= domain.SightText {
 			rows = append(rows, row)

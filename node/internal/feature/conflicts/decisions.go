@@ -52,7 +52,7 @@ func (v *viewer) card(
 	if f.Sight == domain.SightNone && domain.Accuses(f.Def, f.Record) {
 		unseen = nil
 	}
-	f.Sight = max(f.Sight, domain.SightSummary)
+	f = f.AtLeast(domain.SightSummary)
 	row, err := v.view.Row(f)
 	if err != nil {
 		return err
@@ -62,8 +62,7 @@ func (v *viewer) card(
 		return err
 	}
 	for _, u := range said {
-		own := f
-		own.Sight = v.view.Reads(f, u)
+		own := f.AtLeast(v.view.Reads(f, u))
 		step, err := v.view.DecidedStep(own, f, u, d.Theirs)
 		if err != nil {
 			return err

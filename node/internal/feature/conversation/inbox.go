@@ -48,7 +48,6 @@ func (b *conversations) showNews(v *view.Viewer, row *view.InboxRow) error {
 
 // summary says whether a matter has unread news for one person.
 type summary struct {
-	sight  domain.Sight
 	latest *newsRef // It is nil unless some of the news is addressed to the person.
 	// The summary holds while the person's mark is the same, and oldestNews stays between from and until.
 	mark        string
@@ -69,8 +68,8 @@ func (b *conversations) summaryOf(
 	if s, known := memos.Get(r); err != nil || known && s.mark == string(mark) && s.from <= oldest && oldest <= s.until {
 		return s, err
 	}
-	f := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)}
-	s := summary{sight: f.Sight, mark: string(mark), from: oldest, until: math.MaxInt64}
+	f := v.See(def, r)
+	s := summary{mark: string(mark), from: oldest, until: math.MaxInt64}
 	unread, addressed, err := b.waiting(v, f, newsFor(v, f), marks)
 	if addressed {
 		latest := unread[len(unread)-1]
@@ -96,7 +95,7 @@ func (b *conversations) inboxRows(_ context.Context, v *view.Viewer) (rows []vie
 		if err != nil || s.latest == nil {
 			return err
 		}
-		f, latest := lookup.Found{Record: r, Def: def, Sight: s.sight}, *s.latest
+		f, latest := v.See(def, r), *s.latest
 		row := view.InboxRow{Key: "mention/" + r.ID.String(), Group: view.GroupMention, Stamp: records.Itoa(latest.At), OnlyNews: true}
 		if f.Sight > domain.SightNone {
 			row.Matter = &f

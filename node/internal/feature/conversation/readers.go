@@ -34,7 +34,7 @@ func audienceOf(p *policy.Policy, def *domain.Definition, r *domain.Record, writ
 	}
 	for id, account := range p.Accounts {
 		if id != writer && account.Active() && account.Username != records.BreakGlassUser && slices.Contains(tenants, account.Tenant) &&
-			domain.SightOf(p, domain.Subject{User: id, Grants: account.Grants}, def, r) >= domain.SightText {
+			lookup.See(p, domain.Subject{User: id, Grants: account.Grants}, def, r).Sight >= domain.SightText {
 			a.people = append(a.people, account)
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
@@ -25,7 +26,7 @@ func invitable(v *view.Viewer, def *domain.Definition, r *domain.Record) audienc
 	cadre := domain.Grant{Role: domain.RoleVillageCadre, Organisation: r.Text(domain.FieldVillage)}
 	for id, account := range v.Policy.Accounts {
 		if account.Active() && account.Tenant == r.Custodian && slices.Contains(account.Grants, cadre) &&
-			domain.SightOf(v.Policy, domain.Subject{User: id, Grants: account.Grants}, def, r) < domain.SightText {
+			lookup.See(v.Policy, domain.Subject{User: id, Grants: account.Grants}, def, r).Sight < domain.SightText {
 			a.people = append(a.people, account)
 		}
 	}

@@ -150,9 +150,9 @@ func (s *service) convertedEmergencies(_ context.Context, v *view.Viewer) (rows 
 		if !known || !records.Runs(def, r) {
 			return nil
 		}
-		if sight := domain.SightOf(v.Policy, v.Caller.Subject, def, r); sight >= domain.SightText {
+		if f := v.See(def, r); f.Sight >= domain.SightText {
 			rows = append(rows, view.InboxRow{Key: r.ID.String(), Group: view.GroupEmergency, Pinned: true,
-				Matter: &lookup.Found{Record: r, Def: def, Sight: sight}, Progress: v.Say("已转办，没有单位在处置", "Converted, and no unit has it"),
+				Matter: &f, Progress: v.Say("已转办，没有单位在处置", "Converted, and no unit has it"),
 				Action: view.InboxAction{Title: v.Say("处置", "Open")}})
 		}
 		return nil

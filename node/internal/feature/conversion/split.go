@@ -43,7 +43,7 @@ func (s *service) maySplit(c policy.Caller, def *domain.Definition, r *domain.Re
 	})
 	return def.ID == records.KindEvent && atDesk && !isPart && records.IsOpen(def, r) && !intake.Over(def, r.State) && !r.Refused &&
 		!domain.Accuses(def, r) && r.Text("source") != records.SourceSensor && len(records.Parts(r)) < mostParts &&
-		s.app.Node.HoldsSeat(r.Custodian) && domain.SightOf(p, c.Subject, def, r) == domain.SightTeam
+		s.app.Node.HoldsSeat(r.Custodian) && lookup.See(p, c.Subject, def, r).Sight == domain.SightTeam
 }
 
 func (s *service) split(c policy.Caller, def *domain.Definition, r *domain.Record, in matter.Input) ([]*matter.Draft, error) {

@@ -195,7 +195,7 @@ func (v *viewer) loads(to int64) ([]api.DutyLoad, error) {
 // ChangesSince tells what happened to a record after a version.
 func (b *Duty) ChangesSince(c policy.Caller, id envelope.RecordID, since string) (api.Changes, error) {
 	v := b.viewer(c)
-	r, def, err := b.app.Records.Visible(v.view.Policy, c.Subject, id)
+	f, err := v.view.Read(id)
 	if err != nil {
 		return api.Changes{}, err
 	}
@@ -203,11 +203,11 @@ func (b *Duty) ChangesSince(c policy.Caller, id envelope.RecordID, since string)
 	if err != nil {
 		return api.Changes{}, err
 	}
-	entries := r.Steps
+	r, entries := f.Record, f.Record.Steps
 	if i := slices.IndexFunc(r.Steps, func(e domain.Entry) bool { return e.Op == *seen }); i >= 0 {
 		entries = r.Steps[i+1:]
 	}
-	timeline, err := v.view.Timeline(lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.view.Policy, c.Subject, def, r)}, entries)
+	timeline, err := v.view.Timeline(f, entries)
 	return api.Changes{Changes: timeline, Version: lookup.Version(r)}, err
 }
 
@@ -223,8 +223,7 @@ func (b *Duty) ViewAfter(c policy.Caller, id envelope.RecordID) (api.Record, err
 	if err != nil {
 		return out, err
 	}
-	f.Sight = domain.SightNone
-	out.RecordRow, err = v.view.Row(f)
+	out.RecordRow, err = v.view.Row(lookup.WithoutSight(f.Def, f.Record))
 	out.Version = lookup.Version(f.Record)
 	return out, err
 }
@@ -233,7 +232,7 @@ func (b *Duty) ViewAfter(c policy.Caller, id envelope.RecordID) (api.Record, err
 func (b *Duty) Registered(c policy.Caller, r *domain.Record) (out api.Registered, err error) {
 	v := b.viewer(c)
 	def, _ := v.view.Policy.Definition(r.Definition)
-	out.RecordRow, err = v.view.Row(lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.view.Policy, c.Subject, def, r)})
+	out.RecordRow, err = v.view.Row(v.view.See(def, r))
 	out.Version = lookup.Version(r)
 	return out, err
 }

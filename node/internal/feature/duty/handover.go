@@ -220,7 +220,7 @@ func guardItems(t *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.I
 			continue // erased meanwhile
 		}
 		def, known := t.Policy().Definition(matter.Definition)
-		if known && records.IsOpen(def, matter) && domain.SightOf(t.Policy(), d.Caller.Subject, def, matter) > domain.SightNone {
+		if known && records.IsOpen(def, matter) && lookup.See(t.Policy(), d.Caller.Subject, def, matter).Sight > domain.SightNone {
 			left++
 		}
 	}

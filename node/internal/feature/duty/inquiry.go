@@ -75,12 +75,12 @@ func (v *viewer) onlyOpened(told map[string]bool, visit func(lookup.Found) error
 		if err != nil || told[record] {
 			continue
 		}
-		r, def, err := v.app.Records.Visible(v.view.Policy, v.view.Caller.Subject, id)
+		f, err := v.view.Read(id)
 		if errors.Is(err, errs.ErrNotFound) {
 			continue
 		}
 		if err == nil {
-			err = visit(lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.view.Policy, v.view.Caller.Subject, def, r)})
+			err = visit(f)
 		}
 		if err != nil {
 			return err

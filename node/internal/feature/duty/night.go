@@ -70,16 +70,15 @@ func (v *viewer) runningFirst(page []lookup.Found) ([]lookup.Found, error) {
 		if seen[id] {
 			continue
 		}
-		r, def, err := v.app.Records.Visible(v.view.Policy, v.view.Caller.Subject, id)
+		f, err := v.view.Read(id)
 		if errors.Is(err, errs.ErrNotFound) {
 			continue
 		}
 		if err != nil {
 			return nil, err
 		}
-		f := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.view.Policy, v.view.Caller.Subject, def, r)}
 		switch queued := i >= len(ids)-len(page); {
-		case records.Runs(def, r) && (queued || v.view.Mine(r)):
+		case records.Runs(f.Def, f.Record) && (queued || v.view.Mine(f.Record)):
 			first = append(first, f)
 		case queued:
 			rest = append(rest, f)

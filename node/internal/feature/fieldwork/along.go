@@ -3,9 +3,7 @@ package fieldwork
 import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
-	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 )
 
@@ -15,16 +13,16 @@ const fieldPlace = "place"
 // is gets its place in full, since they have to find it without a signal. The audit has both.
 func (b Fieldwork) TakeAlong(c policy.Caller, id envelope.RecordID) (out api.Record, err error) {
 	v := b.app.Views.For(c)
-	r, def, err := b.app.Records.Visible(v.Policy, c.Subject, id)
+	f, err := v.Read(id)
 	if err != nil {
 		return out, err
 	}
-	if out, err = v.Page(lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, c.Subject, def, r)}); err != nil {
+	if out, err = v.Page(f); err != nil {
 		return out, err
 	}
-	entry := audit.Entry{Action: "take_along", ObjectKind: def.ID, Object: id.String(), Result: "ok"}
+	entry := audit.Entry{Action: "take_along", ObjectKind: f.Def.ID, Object: id.String(), Result: "ok"}
 	if out.Mine && out.Fields[fieldPlace].Revealable {
-		place, err := v.Plain(def, r, fieldPlace)
+		place, err := v.Plain(f.Def, f.Record, fieldPlace)
 		if err != nil {
 			return out, err
 		}

@@ -151,15 +151,16 @@ func (b Fieldwork) finding(c policy.Caller, text string) (Finding, bool, error) 
 		return Finding{}, false, err
 	}
 	v := b.app.Views.For(c)
-	r, def, err := b.app.Records.Visible(v.Policy, c.Subject, id)
+	f, err := v.Read(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return Finding{}, false, nil
 	}
 	if err != nil {
 		return Finding{}, false, err
 	}
+	r, def := f.Record, f.Def
 	out := Finding{text, v.Heading(def, r), v.StateTitle(def, r.State), records.IsOpen(def, r)}
-	if domain.SightOf(v.Policy, c.Subject, def, r) >= domain.SightText && !r.Erased {
+	if f.Sight >= domain.SightText && !r.Erased {
 		out.Title, err = v.Plain(def, r, domain.FieldTitle)
 	}
 	return out, err == nil, err

@@ -83,7 +83,7 @@ func (r *reading) aims(q tally.Query) (map[string]*aim, error) {
 }
 
 func (r *reading) target(def *domain.Definition, record *domain.Record) (string, error) {
-	if domain.SightOf(r.view.Policy, r.view.Caller.Subject, def, record) < domain.SightTeam {
+	if r.view.See(def, record).Sight < domain.SightTeam {
 		return "", nil
 	}
 	values, err := r.app.Records.Inspect(record).Values("respondent")

@@ -20,6 +20,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -148,7 +149,7 @@ func (b *Handoffs) teamReads(c policy.Caller, name string) (*domain.Record, *dom
 	}
 	p := b.app.Node.Policy()
 	r, def, err := b.app.Records.Visible(p, c.Subject, id)
-	if err == nil && (domain.SightOf(p, c.Subject, def, r) < domain.SightTeam || !p.IsCasework(def.ID) || len(def.Papers) == 0) {
+	if err == nil && (lookup.See(p, c.Subject, def, r).Sight < domain.SightTeam || !p.IsCasework(def.ID) || len(def.Papers) == 0) {
 		err = errs.ErrForbidden
 	}
 	return r, def, err

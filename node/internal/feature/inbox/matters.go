@@ -36,14 +36,6 @@ type reader struct {
 	nextSteps  view.Memos[*domain.Step]
 }
 
-func (b *service) visible(v *view.Viewer, id envelope.RecordID) (lookup.Found, error) {
-	r, def, err := b.app.Records.Visible(v.Policy, v.Caller.Subject, id)
-	if err != nil {
-		return lookup.Found{}, err
-	}
-	return lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)}, nil
-}
-
 // matters returns a row for each matter in which the viewer has something to do. The rows found before an error are kept.
 func (b *service) matters(ctx context.Context, v *view.Viewer) (rows []view.InboxRow, err error) {
 	m := &reader{ctx: ctx, app: b.app, view: v, tenant: v.Policy.TenantOfCaller(v.Caller)}
@@ -75,7 +67,7 @@ func (b *service) matters(ctx context.Context, v *view.Viewer) (rows []view.Inbo
 		if byTelephone, _ := m.byTelephone(r); !byTelephone && (!watched(r) || r.Custodian != m.tenant) && !m.keepsStray(r) {
 			return nil
 		}
-		f, err := b.visible(v, r.ID)
+		f, err := v.Read(r.ID)
 		if err == nil {
 			take(f)
 		}

@@ -96,7 +96,7 @@ func (b *service) meetings(v *view.Viewer) ([]InboxMeeting, error) {
 		if at := records.Meeting(r); at < from.UnixMilli() || at >= from.AddDate(0, 0, 1).UnixMilli() {
 			return nil
 		}
-		f, err := b.visible(v, r.ID)
+		f, err := v.Read(r.ID)
 		if errors.Is(err, errs.ErrNotFound) {
 			return nil
 		}

@@ -96,7 +96,7 @@ func isOfficeWork(def *domain.Definition, r *domain.Record) bool {
 
 // keepers returns those to whom a matter falls, or nobody if it is somebody's turn.
 func (m *reader) keepers(def *domain.Definition, r *domain.Record) []envelope.RecordID {
-	f, p := lookup.Found{Record: r, Def: def}, m.view.Policy
+	f, p := lookup.WithoutSight(def, r), m.view.Policy
 	places := slices.Concat(r.List(domain.FieldAssigned), []string{r.Holder, r.Custodian, r.Text(domain.FieldCommittee), r.Reporter})
 	if r.Offer != nil {
 		places = append(places, r.Offer.To)
@@ -126,7 +126,7 @@ func (m *reader) keepers(def *domain.Definition, r *domain.Record) []envelope.Re
 				absent = append(absent, other)
 				continue
 			}
-			if other.ownTurn(f).Group != "" && domain.SightOf(p, person, def, r) > domain.SightNone {
+			if other.ownTurn(f).Group != "" && lookup.See(p, person, def, r).Sight > domain.SightNone {
 				return nil
 			}
 			people = append(people, other)

@@ -37,8 +37,11 @@ func New(a *app.App, reg *app.Registry) {
 func (s *service) eachReadable(v *view.Viewer, index []byte, visit func(lookup.Found)) error {
 	return s.app.Records.Each(index, 0, math.MaxInt64, func(r *domain.Record) error {
 		def, known := v.Policy.Definition(r.Definition)
-		if known && !r.Erased && domain.SightOf(v.Policy, v.Caller.Subject, def, r) == domain.SightTeam {
-			visit(lookup.Found{Record: r, Def: def, Sight: domain.SightTeam})
+		if !known || r.Erased {
+			return nil
+		}
+		if f := v.See(def, r); f.Sight == domain.SightTeam {
+			visit(f)
 		}
 		return nil
 	})

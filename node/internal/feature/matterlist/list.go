@@ -127,14 +127,11 @@ func (s *selection) found(text string) (lookup.Found, bool, error) {
 	if s.search != nil {
 		return s.search.Visible(text)
 	}
-	r, def, err := s.app.Records.Visible(s.view.Policy, s.view.Caller.Subject, id)
+	f, err := s.view.Read(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return s.app.Search.One(s.view.Caller, s.query, id) // It may be a withheld row of this list.
 	}
-	if err != nil {
-		return lookup.Found{}, false, err
-	}
-	return lookup.Found{Record: r, Def: def, Sight: domain.SightOf(s.view.Policy, s.view.Caller.Subject, def, r)}, true, nil
+	return f, err == nil, err
 }
 
 // hitOf makes a row, with the passages that hold the words if there are any.

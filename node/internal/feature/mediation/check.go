@@ -47,7 +47,7 @@ func mayCheck(p *policy.Policy, c policy.Caller, def *domain.Definition, r *doma
 	mediated := func(user envelope.RecordID) bool {
 		return slices.Contains(slices.Concat(r.List(domain.FieldAssigned), records.Mediators(r)), user.String())
 	}
-	if mediated(c.User) || domain.SightOf(p, c.Subject, def, r) < domain.SightTeam {
+	if mediated(c.User) || lookup.See(p, c.Subject, def, r).Sight < domain.SightTeam {
 		return false
 	}
 	if p.IsJusticeOfficer(c, r.Custodian) {

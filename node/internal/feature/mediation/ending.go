@@ -40,7 +40,7 @@ func (p *plan) ending() {
 
 // giveUp ends the mediation with its notice. A case that has ended already gets the notice alone.
 func (p *plan) giveUp(id string) {
-	readsNames := domain.SightOf(p.view.Policy, p.view.Caller.Subject, p.def, p.record) == domain.SightTeam
+	readsNames := p.view.See(p.def, p.record).Sight == domain.SightTeam
 	if met := firstMeeting(p.record); met != 0 && readsNames {
 		p.noticeAndIdentity(day(met), false)
 	}

@@ -73,7 +73,7 @@ func (s *service) form(name, id string, fill func(*plan), summary string) route.
 				if def.ID != records.KindMediation {
 					return nil, errs.ErrNotFound
 				}
-				if name != formEnding && domain.SightOf(v.Policy, c.Caller.Subject, def, r) < domain.SightTeam { // They read names in full.
+				if name != formEnding && v.See(def, r).Sight < domain.SightTeam { // They read names in full.
 					return nil, errs.ErrForbidden
 				}
 				p := newPlan(s.app, v, def, r, in)

@@ -169,7 +169,7 @@ func (b *Outbox) stopDeadline(ctx context.Context, r *domain.Record) error {
 }
 
 func answersSource(p *policy.Policy, c policy.Caller, def *domain.Definition, r *domain.Record) bool {
-	return p.Runs(c, r.Custodian) && domain.SightOf(p, c.Subject, def, r) == domain.SightTeam
+	return p.Runs(c, r.Custodian) && lookup.See(p, c.Subject, def, r).Sight == domain.SightTeam
 }
 
 func (b *Outbox) planInterim(c policy.Caller, id envelope.RecordID, step string, _ matter.Input) ([]*matter.Draft, error) {
@@ -224,7 +224,7 @@ func (b *Outbox) interimRows(_ context.Context, v *view.Viewer) (rows []view.Inb
 			return nil // An emergency has a row already.
 		}
 		row := view.InboxRow{Key: r.ID.String(), Group: view.GroupVerify,
-			Matter:   &lookup.Found{Record: r, Def: def, Sight: domain.SightTeam},
+			Matter:   new(v.See(def, r)),
 			Progress: v.Say("已转办，工单还没答复", "Converted, and not answered yet")}
 		if records.Interim(r) != nil {
 			if _, unsent, err := b.delivery(r); err != nil || !unsent {

@@ -63,10 +63,10 @@ func (b *Papers) dossierFile(c *route.Call, id envelope.RecordID, _ route.None) 
 func (b *Papers) Dossier(ctx context.Context, c policy.Caller, id envelope.RecordID) (out route.File, err error) {
 	c.Lang = "zh"
 	d := &dossier{viewer: b.viewer(c)}
-	if d.Record, d.Def, err = b.app.Records.Visible(d.view.Policy, c.Subject, id); err != nil {
+	if d.Found, err = d.view.Read(id); err != nil {
 		return out, err
 	}
-	if d.Sight = domain.SightOf(d.view.Policy, c.Subject, d.Def, d.Record); d.Sight < domain.SightTeam || len(d.Def.Papers) == 0 {
+	if d.Sight < domain.SightTeam || len(d.Def.Papers) == 0 {
 		return out, errs.ErrNotFound // for them there is none
 	}
 	ctx, stop := context.WithTimeout(ctx, bindingTime)

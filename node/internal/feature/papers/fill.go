@@ -40,11 +40,11 @@ func (b *Papers) Paper(c policy.Caller, id envelope.RecordID, paper string) ([]b
 func (b *Papers) printout(c policy.Caller, id envelope.RecordID, paper string) (out printing.Printout, err error) {
 	v := b.viewer(c)
 	v.view.Lang = "zh" // papers are Chinese whatever the screen speaks
-	r, def, err := b.app.Records.Visible(v.view.Policy, c.Subject, id)
+	f, err := v.view.Read(id)
 	if err != nil {
 		return out, err
 	}
-	f := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.view.Policy, c.Subject, def, r)}
+	r, def := f.Record, f.Def
 	if f.Sight < domain.SightText {
 		return out, errs.ErrForbidden
 	}

@@ -25,7 +25,7 @@ func (v *viewer) letter(f lookup.Found, id string) ([]printing.Form, error) {
 	}
 	l := issued[at]
 	if v.view.IsProxy(f) && (l.Served || l.Paper == "mandate") { // The proxy takes these to the petitioner.
-		f.Sight = domain.SightTeam
+		f = f.AtLeast(domain.SightTeam)
 	}
 	f.Record = l.Record
 	filling := v.asOf(l.Entry)

@@ -64,7 +64,7 @@ func (q *request) examine(id envelope.RecordID) (*holding, error) {
 	if !known || r.Erased || !holdsPeople(def) {
 		return nil, nil
 	}
-	h := &holding{Found: lookup.Found{Record: r, Def: def, Sight: domain.SightOf(q.view.Policy, q.view.Caller.Subject, def, r)}}
+	h := &holding{Found: q.view.See(def, r)}
 	if h.Sight < domain.SightText {
 		return nil, nil
 	}

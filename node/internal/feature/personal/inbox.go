@@ -5,7 +5,6 @@ import (
 	"math"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
@@ -18,7 +17,7 @@ func (s *service) inboxRows(_ context.Context, v *view.Viewer) (rows []view.Inbo
 		if !known || r.State != stateVerified && r.State != stateReviewed {
 			return nil
 		}
-		f := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)}
+		f := v.See(def, r)
 		if f.Sight < domain.SightTeam {
 			return nil
 		}

@@ -97,7 +97,7 @@ func (s *service) open(c policy.Caller, id envelope.RecordID) (*request, error) 
 	if q.def.ID != kindRequest || q.record.Erased {
 		return nil, errs.ErrNotFound
 	}
-	if domain.SightOf(q.view.Policy, c.Subject, q.def, q.record) < domain.SightTeam {
+	if q.view.See(q.def, q.record).Sight < domain.SightTeam {
 		return nil, errs.ErrForbidden
 	}
 	if q.person, err = personOf(s.app.Records.Show(q.view, q.record)); err != nil {

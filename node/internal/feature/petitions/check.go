@@ -83,14 +83,14 @@ func (b *petitions) checkRows(_ context.Context, v *view.Viewer) (rows []view.In
 		return nil, err
 	}
 	for _, row := range listed {
-		r, def, err := b.app.Records.Visible(v.Policy, v.Caller.Subject, envelope.RecordID(row.Key))
+		f, err := v.Read(envelope.RecordID(row.Key))
 		if errors.Is(err, errs.ErrNotFound) {
 			continue
 		} else if err != nil {
 			return nil, err
 		}
-		if open := openCheck(v.Policy, r); open != nil && open.author != v.Caller.User && answersFor(v.Policy, v.Caller, def, r) {
-			f := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)}
+		r := f.Record
+		if open := openCheck(v.Policy, r); open != nil && open.author != v.Caller.User && answersFor(v.Policy, v.Caller, f.Def, r) {
 			group := view.GroupApprove
 			if open.author.IsZero() {
 				group = view.GroupConflict

@@ -40,7 +40,7 @@ func (b *petitions) tellProxy(c policy.Caller, d *matter.Draft, r *domain.Record
 		return nil, nil // The petition has no proxy, or the step does not change it.
 	}
 	if !account.Active() || !after.Has("mandate_on") || domain.Restricted(d.Def, after) || !policy.MayTake(p, c, d.Def, step, r) ||
-		domain.SightOf(p, domain.Subject{User: id, Grants: account.Grants}, d.Def, after) >= domain.SightText {
+		lookup.See(p, domain.Subject{User: id, Grants: account.Grants}, d.Def, after).Sight >= domain.SightText {
 		return nil, nil
 	}
 	told, err := b.app.Commands.DraftStep(c, r.ID, step.ID, "", matter.Input{Inputs: map[string]any{"targets": []string{id.String()}}})
@@ -55,7 +55,7 @@ func mayServe(v *view.Viewer, f lookup.Found) bool {
 // guardService refuses the service of a letter that does not exist, or on a day before it was issued.
 func (b *petitions) guardService(d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
 	v := b.app.Views.For(d.Caller)
-	if !mayServe(v, lookup.Found{Record: r, Def: d.Def, Sight: domain.SightOf(v.Policy, d.Caller.Subject, d.Def, r)}) {
+	if !mayServe(v, v.See(d.Def, r)) {
 		wrong.Add("step", "not_proxy", "送达由承办人或信访代理员登记", "Those who handle the petition, or its proxy, enter the service.")
 		return
 	}

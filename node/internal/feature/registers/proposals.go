@@ -54,13 +54,14 @@ func (b *Registers) proposals(c *route.Call, _ route.None) (ProposalList, error)
 	if err != nil {
 		return out, errs.ErrNotFound
 	}
-	p := b.app.Node.Policy()
-	r, def, err := b.app.Records.Visible(p, c.Caller.Subject, id)
-	if err != nil || domain.SightOf(p, c.Caller.Subject, def, r) < domain.SightText || domain.Accuses(def, r) {
+	v := b.app.Views.For(c.Caller)
+	f, err := v.Read(id)
+	r, def := f.Record, f.Def
+	if err != nil || f.Sight < domain.SightText || domain.Accuses(def, r) {
 		return out, err
 	}
 	asked := strings.Split(c.Query("asks"), ",")
-	m, err := b.match(b.app.Views.For(c.Caller), def, r, asked, true)
+	m, err := b.match(v, def, r, asked, true)
 	if err != nil {
 		return out, err
 	}

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
@@ -131,7 +132,7 @@ func callerOf(lang string) policy.Caller { return policy.Caller{Lang: lang} }
 
 // reads reports whether a person reads a register of a tenant.
 func (b *Registers) reads(c policy.Caller, def *domain.Definition, custodian string) bool {
-	return domain.SightOf(b.app.Node.Policy(), c.Subject, def, &domain.Record{Custodian: custodian}) >= domain.SightText && !c.Away
+	return lookup.See(b.app.Node.Policy(), c.Subject, def, &domain.Record{Custodian: custodian}).Sight >= domain.SightText && !c.Away
 }
 
 func (b *Registers) list(c *route.Call, _ route.None) (RegisterList, error) {

@@ -62,20 +62,20 @@ func (b *Registers) uses(c *route.Call, _ route.None) (UseList, error) {
 		if err = cmp.Or(err, c.Context.Err()); err != nil || !more {
 			return out, err
 		}
-		r, def, err := b.app.Records.Visible(viewer.Policy, c.Caller.Subject, hit.ID)
+		f, err := viewer.Read(hit.ID)
 		if errors.Is(err, errs.ErrNotFound) {
 			continue
 		}
 		if err != nil {
 			return out, err
 		}
-		if def.ID == kindActivity && records.IsOpen(def, r) {
-			out.Hours += r.Int("hours")
+		if f.Def.ID == kindActivity && records.IsOpen(f.Def, f.Record) {
+			out.Hours += f.Record.Int("hours")
 		}
 		if out.More = len(out.Items) == mostUses; out.More {
 			continue
 		}
-		row, err := viewer.Row(lookup.Found{Record: r, Def: def, Sight: domain.SightOf(viewer.Policy, c.Caller.Subject, def, r)})
+		row, err := viewer.Row(f)
 		if err != nil {
 			return out, err
 		}

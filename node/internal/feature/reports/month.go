@@ -257,7 +257,7 @@ func (v *viewer) report(m *monthly) (api.Report, error) {
 	written := map[string]any{}
 	if m.record != nil {
 		forJustice := m.signed != nil && v.view.Policy.IsJusticeOfficer(v.view.Caller, m.org) // A draft stays with its authors.
-		if forJustice || domain.SightOf(v.view.Policy, v.view.Caller.Subject, m.def, m.record) >= domain.SightText {
+		if forJustice || v.view.See(m.def, m.record).Sight >= domain.SightText {
 			var err error
 			if written, err = v.app.Records.Entry(m.record).Values("reasons", "shortcomings", "measures"); err != nil {
 				return out, err
@@ -424,14 +424,14 @@ func (b *Reports) ReportCases(c policy.Caller, month, table, row, column string)
 		if err != nil {
 			return out, err
 		}
-		r, def, err := b.app.Records.Visible(v.view.Policy, c.Subject, id)
+		f, err := v.view.Read(id)
 		if errors.Is(err, errs.ErrNotFound) {
 			continue
 		}
 		if err != nil {
 			return out, err
 		}
-		line, err := v.view.Row(lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.view.Policy, c.Subject, def, r)})
+		line, err := v.view.Row(f)
 		if err != nil {
 			return out, err
 		}

@@ -54,8 +54,7 @@ func (b *Responses) carryFacts(
 	c policy.Caller, responseDef *domain.Definition, response *domain.Record, def *domain.Definition, event *domain.Record,
 ) ([]*matter.Draft, error) {
 	v := b.app.Views.For(c)
-	if domain.Restricted(def, event) || !b.app.Node.HoldsSeat(response.Custodian) ||
-		domain.SightOf(v.Policy, c.Subject, def, event) < domain.SightTeam {
+	if domain.Restricted(def, event) || !b.app.Node.HoldsSeat(response.Custodian) || v.See(def, event).Sight < domain.SightTeam {
 		return nil, nil
 	}
 	fields, err := b.app.Records.Carry(event, b.responses).Values("content", "place", domain.FieldVillage, "occurred_at")

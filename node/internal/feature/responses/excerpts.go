@@ -6,6 +6,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -64,5 +65,5 @@ func (b *Responses) needsPlace(c policy.Caller, response *domain.Record, path st
 	}
 	unreported := response.Clone()
 	unreported.Copies = nil
-	return domain.SightOf(p, c.Subject, def, unreported) >= domain.SightText
+	return lookup.See(p, c.Subject, def, unreported).Sight >= domain.SightText
 }

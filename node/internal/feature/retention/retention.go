@@ -195,7 +195,7 @@ func leads(v *view.Viewer, def *domain.Definition, tenant string) bool {
 }
 
 func found(v *view.Viewer, e *entry) lookup.Found {
-	return lookup.Found{Record: e.record, Def: e.def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, e.def, e.record)}
+	return v.See(e.def, e.record)
 }
 
 // inboxRows has one row while the viewer can decide on a matter of this year's proposal.

@@ -72,9 +72,9 @@ func (m *month) name(p *RewardPerson) {
 func (m *month) addTitles(lines []RewardLine) error {
 	for i := range lines {
 		id, _ := envelope.ParseRecordID(lines[i].Matter) // What is none is not found.
-		r, def, err := m.app.Records.Visible(m.view.Policy, m.view.Caller.Subject, id)
-		if err == nil && !r.Erased && domain.SightOf(m.view.Policy, m.view.Caller.Subject, def, r) >= domain.SightText {
-			lines[i].Title, err = m.view.Plain(def, r, domain.FieldTitle)
+		f, err := m.view.Read(id)
+		if err == nil && !f.Record.Erased && f.Sight >= domain.SightText {
+			lines[i].Title, err = m.view.Plain(f.Def, f.Record, domain.FieldTitle)
 		}
 		if err != nil && !errors.Is(err, errs.ErrNotFound) {
 			return err

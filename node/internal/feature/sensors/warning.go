@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
@@ -59,12 +60,12 @@ func (b *Sensors) about(c *route.Call) (*domain.Record, *sensor, error) {
 	}
 	all, err := b.of(r.Custodian)
 	for _, s := range all {
-		if s.ID == id && domain.SightOf(p, c.Caller.Subject, def, r) >= domain.SightText {
+		if s.ID == id && lookup.See(p, c.Caller.Subject, def, r).Sight >= domain.SightText {
 			return r, s, nil
 		}
 	}
 	known, _, unread := b.storms.knownEvent(r)
-	if known.Event != "" && domain.SightOf(p, c.Caller.Subject, def, r) >= domain.SightText {
+	if known.Event != "" && lookup.See(p, c.Caller.Subject, def, r).Sight >= domain.SightText {
 		return r, nil, nil
 	}
 	return nil, nil, cmp.Or(err, unread, errs.ErrNotFound)

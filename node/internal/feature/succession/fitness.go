@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
@@ -93,7 +94,7 @@ func (o *office) replaces(w work, at place, who domain.Subject) bool {
 }
 
 func (o *office) reads(w work, who domain.Subject) bool {
-	return domain.SightOf(o.p, who, w.def, w.Record) >= domain.SightTeam
+	return lookup.See(o.p, who, w.def, w.Record).Sight >= domain.SightTeam
 }
 
 // barred reports whether a person is accused, or may be because nobody has said who is.

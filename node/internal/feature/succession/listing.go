@@ -109,9 +109,9 @@ func (h *handing) list(out *Succession, w work, why obstacle) error {
 
 // item describes a record as far as the caller may see it.
 func (h *handing) item(def *domain.Definition, r *domain.Record, why obstacle) (item HeldItem, err error) {
-	f := lookup.Found{Record: r, Def: def}
+	var f lookup.Found
 	if r != nil {
-		f.Sight = domain.SightOf(h.p, h.v.Caller.Subject, def, r)
+		f = lookup.See(h.p, h.v.Caller.Subject, def, r)
 	}
 	if why == namesParty && f.Sight < domain.SightTeam {
 		why = needsReader

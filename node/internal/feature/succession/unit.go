@@ -179,8 +179,8 @@ func whyNot(v *view.Viewer, err error) (string, error) {
 }
 
 func (s *service) showParcel(v *view.Viewer, x parcel) (item HeldItem, err error) {
-	f := x.Found
-	switch f.Sight = domain.SightOf(v.Policy, v.Caller.Subject, f.Def, f.Record); {
+	f := v.See(x.Def, x.Record)
+	switch {
 	case f.Sight == domain.SightNone:
 	case f.Def.ID == records.KindOrganisation:
 		item.Title = f.Record.Text("name")

@@ -108,7 +108,7 @@ func (s *service) followRecord(ctx context.Context, p *policy.Policy, from strin
 	if counts, err := s.app.Records.InEffect(r); err != nil || !counts {
 		return err
 	}
-	switch f := (lookup.Found{Record: r, Def: def}); {
+	switch f := lookup.WithoutSight(def, r); {
 	case p.TenantOf(from) != from:
 		return moveByBox(ctx, s.parcelsIn(p, from, f))
 	case s.app.Node.HoldsSeat(r.Custodian):

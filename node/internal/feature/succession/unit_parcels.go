@@ -72,7 +72,7 @@ func (s *service) eachFound(p *policy.Policy, index []byte, visit func(lookup.Fo
 			return err
 		}
 		if def, known := p.Definition(r.Definition); known && !r.Erased && !r.Merged() {
-			visit(lookup.Found{Record: r, Def: def})
+			visit(lookup.WithoutSight(def, r))
 		}
 	}
 }
@@ -142,7 +142,7 @@ func (s *service) parcelsIn(p *policy.Policy, from string, f lookup.Found) (all 
 	default:
 		x.waits = domain.Text{ZH: "保密事项，由领导在待办中确认移交", EN: "Restricted: a leader hands it over from the inbox"}
 		x.needs = func(c policy.Caller) bool {
-			return holdsOver(p, c, r.Custodian, domain.RoleLeader) && domain.SightOf(p, c.Subject, f.Def, r) == domain.SightTeam
+			return holdsOver(p, c, r.Custodian, domain.RoleLeader) && lookup.See(p, c.Subject, f.Def, r).Sight == domain.SightTeam
 		}
 	}
 	return append(all, x)

@@ -122,19 +122,19 @@ func show(v *view.Viewer, f lookup.Found, out *api.Record) error {
 func (s *service) rows(_ context.Context, v *view.Viewer) (rows []view.InboxRow, err error) {
 	ids, err := v.Supervised(v.Policy.TenantOfCaller(v.Caller))
 	for _, id := range ids {
-		r, def, err := s.app.Records.Visible(v.Policy, v.Caller.Subject, id)
+		f, err := v.Read(id)
 		if errors.Is(err, errs.ErrNotFound) {
 			continue
 		}
 		if err != nil {
 			return rows, err
 		}
+		r, def := f.Record, f.Def
 		card, due := pending(v.Policy, def, r)
 		if due == 0 || records.Runs(def, r) {
 			continue
 		}
-		row := view.InboxRow{Key: id.String(), Group: view.GroupMention, DueAt: due, Stamp: fmt.Sprint(v.Now > due),
-			Matter: &lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)}}
+		row := view.InboxRow{Key: id.String(), Group: view.GroupMention, DueAt: due, Stamp: fmt.Sprint(v.Now > due), Matter: &f}
 		switch {
 		case owes(v, r) && mayAnswer(v, def, r):
 			row.Progress = v.Say("督办待答复", "A card awaits its answer")

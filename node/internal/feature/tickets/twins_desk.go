@@ -41,7 +41,7 @@ func (b *Tickets) registerTwins(reg *app.Registry) {
 func (b *Tickets) decidesTwins(c policy.Caller, def *domain.Definition, r *domain.Record) bool {
 	p := b.app.Node.Policy()
 	handles := b.restricted(r) || def.ID == records.KindPetition && policy.HasRole(c.Grants, domain.RolePetitionOfficer)
-	return !r.Erased && domain.SightOf(p, c.Subject, def, r) == domain.SightTeam &&
+	return !r.Erased && lookup.See(p, c.Subject, def, r).Sight == domain.SightTeam &&
 		(p.Runs(c, r.Custodian) || handles && p.HomeOf(c, b.app.Node.Organisation()) == r.Custodian)
 }
 
@@ -98,7 +98,7 @@ func (b *Tickets) twinRows(_ context.Context, v *view.Viewer) (rows []view.Inbox
 			continue
 		}
 		rows = append(rows, view.InboxRow{Key: "twin/" + r.ID.String(), Group: view.GroupConflict,
-			Matter:   &lookup.Found{Record: r, Def: def, Sight: domain.SightTeam},
+			Matter:   new(v.See(def, r)),
 			Progress: v.Say("同一单号收到两次", "Received twice"), Action: view.InboxAction{Title: v.Say("去核对", "Check")}})
 	}
 	return rows, err
@@ -107,7 +107,7 @@ func (b *Tickets) twinRows(_ context.Context, v *view.Viewer) (rows []view.Inbox
 // hidden reports whether a viewer may not know how another ticket stands.
 func (b *Tickets) hidden(v *view.Viewer, other *domain.Record) bool {
 	def, known := v.Policy.Definition(other.Definition)
-	return !known || b.restricted(other) && domain.SightOf(v.Policy, v.Caller.Subject, def, other) == domain.SightNone
+	return !known || b.restricted(other) && v.See(def, other).Sight == domain.SightNone
 }
 
 // describeTwin says where the other ticket is, so that the desk can ask there.

@@ -74,7 +74,7 @@ func (v *wallView) responses() (out []lookup.Found, err error) {
 			return nil, err
 		}
 		if ok && len(out) < WallRows && slices.ContainsFunc(v.tenants, func(h view.Tenant) bool { return h.Code == r.Custodian }) {
-			out = append(out, lookup.Found{Record: r, Def: def})
+			out = append(out, lookup.WithoutSight(def, r))
 		}
 	}
 	return out, nil

@@ -6,7 +6,6 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/classify"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -150,11 +149,11 @@ func (b *Precedents) reasons(
 		if !usable || r.ID == self || labelsOf(def, r)[question] != choice.Label {
 			continue
 		}
-		sight := domain.SightOf(v.Policy, v.Caller.Subject, def, r)
-		if stands = true; sight < domain.SightText || v.Caller.Away {
+		f := v.See(def, r)
+		if stands = true; f.Sight < domain.SightText || v.Caller.Away {
 			continue
 		}
-		name, err := v.NameOf(lookup.Found{Record: r, Def: def, Sight: sight})
+		name, err := v.NameOf(f)
 		if err != nil {
 			return nil, false, err
 		}

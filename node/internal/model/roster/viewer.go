@@ -135,7 +135,7 @@ func (v *Viewer) SeesShift(r *domain.Record) bool {
 	def, ok := v.view.Policy.Definition(r.Definition)
 	me := v.view.Caller.User.String()
 	return ok &&
-		(domain.SightOf(v.view.Policy, v.view.Caller.Subject, def, r) > domain.SightNone || r.Text("leader") == me ||
+		(v.view.See(def, r).Sight > domain.SightNone || r.Text("leader") == me ||
 			slices.Contains(r.List(domain.FieldAssigned), me))
 }
 

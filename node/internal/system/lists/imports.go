@@ -630,8 +630,8 @@ func (b *Lists) UndoImport(ctx context.Context, c policy.Caller, id string) (api
 	}
 	touched = append(touched, overtaken...)
 	v := b.viewer(c)
-	for i := range touched {
-		touched[i].Sight = domain.SightOf(v.Policy, c.Subject, touched[i].Def, touched[i].Record)
+	for i, f := range touched {
+		touched[i] = v.See(f.Def, f.Record)
 	}
 	kept := len(touched)
 	touched = slices.DeleteFunc(touched, func(f lookup.Found) bool { return f.Sight == domain.SightNone })

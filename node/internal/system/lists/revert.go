@@ -31,7 +31,7 @@ func (b *Lists) revertUpdates(ctx context.Context, job *domain.Record) (kept []l
 			switch change, overtaken := changeBy(r, id); {
 			case change == nil || !known:
 			case overtaken || r.Merged():
-				kept = append(kept, lookup.Found{Record: r, Def: def})
+				kept = append(kept, lookup.WithoutSight(def, r))
 			default:
 				drafts = append(drafts, b.draftRevert(def, r, change))
 			}

@@ -298,7 +298,7 @@ func (b *People) visibleAccount(c policy.Caller, id envelope.RecordID) (*policy.
 	if !ok {
 		return nil, nil, errs.ErrNotFound
 	}
-	if !policy.IsMachine(c.Subject) && domain.SightOf(p, c.Subject, def, r) < domain.SightTeam {
+	if !policy.IsMachine(c.Subject) && lookup.See(p, c.Subject, def, r).Sight < domain.SightTeam {
 		err = errs.ErrForbidden
 	}
 	return acc, r, err

@@ -60,11 +60,11 @@ func (s *searching) repeatsOwnCase(f lookup.Found) (bool, error) {
 	if slices.Contains(s.listed, id.String()) {
 		return true, nil
 	}
-	r, def, err := s.Box.Visible(s.Policy, s.Caller.Subject, id)
+	own, err := s.Read(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return false, nil
 	}
-	return err == nil && domain.SightOf(s.Policy, s.Caller.Subject, def, r) >= domain.SightText, err
+	return err == nil && own.Sight >= domain.SightText, err
 }
 
 const (

@@ -41,16 +41,16 @@ const (
 // SimilarCases lists ended matters like one that exists.
 func (b *Search) SimilarCases(ctx context.Context, c policy.Caller, id envelope.RecordID) (out api.SimilarCases, err error) {
 	v := b.viewer(c)
-	r, def, err := b.Visible(v.Policy, c.Subject, id)
+	f, err := v.Read(id)
 	if err != nil {
 		return out, err
 	}
-	texts, err := v.fieldTexts(lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, c.Subject, def, r)})
+	texts, err := v.fieldTexts(f)
 	if err != nil {
 		return out, err
 	}
-	l := texts.likened(def, id.String())
-	if out, err = v.cases(ctx, l); err != nil || !v.compares(def) || l.Type == "" {
+	l := texts.likened(f.Def, id.String())
+	if out, err = v.cases(ctx, l); err != nil || !v.compares(f.Def) || l.Type == "" {
 		return out, err
 	}
 	library, err := v.library(ctx, l)

@@ -59,14 +59,14 @@ func (s *searching) visibleHit(text string) (lookup.Found, bool, error) {
 	if err != nil {
 		return lookup.Found{}, false, err
 	}
-	r, def, err := s.Box.Visible(s.Policy, s.Caller.Subject, id)
+	f, err := s.Read(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return lookup.Found{}, false, nil
 	}
-	if err != nil || !Searchable(def) && !isDigest(def) || r.Erased || !s.fits(def, r) {
+	if err != nil || !Searchable(f.Def) && !isDigest(f.Def) || f.Record.Erased || !s.fits(f.Def, f.Record) {
 		return lookup.Found{}, false, err
 	}
-	return lookup.Found{Record: r, Def: def, Sight: domain.SightOf(s.Policy, s.Caller.Subject, def, r)}, true, nil
+	return f, true, nil
 }
 
 // fits: the record, which may be newer than the index, passes the filters.

@@ -146,8 +146,9 @@ func (b *Search) Duplicates(ctx context.Context, c policy.Caller, id envelope.Re
 		return out, err
 	}
 	v := b.viewer(c)
-	r, def, err := b.Visible(v.Policy, c.Subject, id)
-	if err != nil || domain.SightOf(v.Policy, c.Subject, def, r) < domain.SightText || r.Merged() || r.State == domain.StateConverted {
+	f, err := v.Read(id)
+	r, def := f.Record, f.Def
+	if err != nil || f.Sight < domain.SightText || r.Merged() || r.State == domain.StateConverted {
 		return out, err
 	}
 	fields, err := b.PlainValues(r, slices.Concat([]string{domain.FieldVillage}, def.Search.Text, records.PathsOf(r, def.Search.Hashes))...)
@@ -419,14 +420,14 @@ func (v *viewer) candidate(id envelope.RecordID, s sought) (*candidate, error) {
 	if id.String() == s.self {
 		return nil, nil
 	}
-	r, def, err := v.Box.Visible(v.Policy, v.Caller.Subject, id)
+	f, err := v.Read(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return nil, nil
 	}
 	if err != nil {
 		return nil, err
 	}
-	f := lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)}
+	r, def := f.Record, f.Def
 	paths := s.paths
 	if def.ID != s.kind {
 		paths = teamText(def)

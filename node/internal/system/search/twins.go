@@ -23,7 +23,7 @@ func (v *viewer) isHiddenTwin(r *domain.Record) bool {
 	if !known || def.ID != records.KindEvent || r.Erased || domain.Restricted(def, r) {
 		return false
 	}
-	sight := domain.SightOf(v.Policy, v.Caller.Subject, def, r)
+	sight := v.See(def, r).Sight
 	if sight == domain.SightTeam || sight >= domain.SightText && v.Policy.WithholdsReporter(v.Caller, r) {
 		return false // In the second case the match would name the author of a text that the viewer reads.
 	}
@@ -82,7 +82,7 @@ func (v *viewer) hiddenTwin(id envelope.RecordID, s sought) (*api.Duplicate, err
 	if alike := s.told.Alike(told); alike.Other || !alike.Same && domain.Resemblance(s.text, text) < alikeAtLeast {
 		return nil, nil
 	}
-	row, err := v.Row(lookup.Found{Record: r, Def: def, Withheld: true})
+	row, err := v.Row(lookup.Withheld(def, r))
 	row.Restricted, row.CreatedAt, row.HolderName = false, r.CreatedAt, v.Policy.Name(r.Holder)
 	row.Heading = cmp.Or(v.FieldText(def, "source", r.Text("source")), row.KindTitle) + " " + r.Number
 	// The score is fixed, since an exact one would let somebody guess the text word by word.
