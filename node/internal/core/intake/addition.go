@@ -106,7 +106,7 @@ func (in Intake) Holds(r *domain.Record, a Addition) (bool, error) {
 // MayArriveAs reports whether a kind can protect a text from outside. What accuses somebody has to be an event, which the desk holds.
 func (in Intake) MayArriveAs(def *domain.Definition, tenant, text string, confidential bool) (bool, error) {
 	reason, err := in.reasonToHold(tenant, text, confidential)
-	return reason == "" || reason != matter.Informed && matter.MayRestrict(def, reason), err
+	return reason == "" || reason != matter.Informed && records.MayRestrict(def, reason), err
 }
 
 // write adds the texts to a matter and, if that was merged, to the one that people work on.

@@ -14,29 +14,10 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/custody"
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
-	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
-	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
-
-// AccusedOf opens who is accused in a complaint. Where the content is another tenant's it
-// counts as not asked, so that the matter goes to nobody.
-func (b *Matters) AccusedOf(r *domain.Record) (policy.Accused, error) {
-	if inherited := domain.ProtectionOf(r); inherited.Accuses {
-		return inherited.Accused, nil
-	}
-	f, ok := r.SealedAt(domain.FieldAccused, seal.Full)
-	if !ok {
-		return nil, nil
-	}
-	text, err := b.Open(r, f)
-	if ledger.Unreadable(err) {
-		return nil, nil
-	}
-	return policy.AccusedIn(b.Policy.Load(), r, text), err
-}
 
 // KeptFrom reports whether an accusation is kept from everybody whom a form names as accused.
 // It is not if the form does not say who that is, or names somebody unknown.

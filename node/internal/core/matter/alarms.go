@@ -51,16 +51,6 @@ func crewLevel(r *domain.Record) int64 {
 	return 2
 }
 
-// LastRaised is since when an alarm rings, or rang last.
-func LastRaised(ring *domain.Record) int64 {
-	for _, e := range slices.Backward(ring.Steps) {
-		if e.To == "raised" {
-			return e.At
-		}
-	}
-	return ring.CreatedAt
-}
-
 // rungOver reports whether an emergency that nobody has taken up rings already, and
 // will again: another alarm over it would only say the same.
 func (b *Matters) rungOver(def *domain.Definition, r *domain.Record) bool {

@@ -10,10 +10,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/cluster/envelope/disk"
-	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
-	"github.com/fengqiao/fengqiao/node/internal/core/custody"
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/localdb"
@@ -299,59 +297,6 @@ func (b *Matters) finishAt(some []store.Erasing, at int64) error {
 		}
 	}
 	return nil
-}
-
-// Erasure says how far the destruction of an erased record has got and
-// what is still to confirm, nil for any other.
-func (b *Matters) Erasure(r *domain.Record, lang string) (*api.Erasure, error) {
-	if !r.Erased {
-		return nil, nil
-	}
-	at, done, err := b.Store.Erased(r.ID)
-	if err != nil {
-		return nil, err
-	}
-	if !done {
-		return &api.Erasure{State: "running", Confirm: []api.Unconfirmed{
-			{What: "box", Text: health.Say("本机正在销毁内容", "this box is destroying the content").In(lang)},
-			{
-				What: "archives",
-				Text: health.Say("销毁完成前的备份仍含有内容，日期在本机销毁后给出", "backups made before it is done hold the content; the date is given then").
-					In(lang),
-			}}}, nil
-	}
-	out := &api.Erasure{State: "done", At: at, Until: at + custody.ArchiveLife.Milliseconds(), Confirm: []api.Unconfirmed{}}
-	archives, err := b.Archives()
-	if err != nil {
-		return nil, err
-	}
-	held := 0
-	for _, a := range archives {
-		if a.At < at {
-			held++
-		}
-	}
-	now, _ := b.Clock.Now()
-	until := time.UnixMilli(out.Until).In(records.Local).Format(time.DateOnly)
-	switch {
-	case held > 0:
-		out.Confirm = append(out.Confirm, api.Unconfirmed{What: "archives", Count: held,
-			Text: health.Say("销毁前制作的 %d 份备份仍含有内容，应于 %s 前清除并登记",
-				"%d backups made before hold the content; they are to be removed and noted by %s", held, until).
-				In(lang),
-		})
-	case now < out.Until:
-		out.Confirm = append(out.Confirm, api.Unconfirmed{What: "archives",
-			Text: health.Say("本机没有未登记清除的旧备份；其他地方的备份至迟于 %s 到期",
-				"the box knows of no backup from before; any kept elsewhere expires by %s", until).
-				In(lang),
-		})
-	}
-	outside, err := b.CopiesOutside(r)
-	for _, text := range outside {
-		out.Confirm = append(out.Confirm, api.Unconfirmed{What: "copies", Text: text.In(lang)})
-	}
-	return out, err
 }
 
 // RetentionRuns says until when a record has to be kept. It is empty once that time is over.

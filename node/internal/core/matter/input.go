@@ -250,15 +250,6 @@ func (rd *Reader) code(path string, f *domain.Field, s string) bool {
 	return known
 }
 
-func (b *Matters) HasCode(def *domain.Definition, table, code string) bool {
-	t, ok := b.Kinds.Embedded.TableOf(def, table)
-	if !ok {
-		return false
-	}
-	_, ok = t.Row(code)
-	return ok
-}
-
 func (rd *Reader) isAccount(s string) bool {
 	id, err := envelope.ParseRecordID(s)
 	_, ok := rd.P.Accounts[id]

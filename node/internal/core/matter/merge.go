@@ -186,7 +186,7 @@ func (b *Matters) opening(c policy.Caller, d *Draft, r *domain.Record) ([]*Draft
 		}
 	}
 	reason := b.RestrictedFor(d.Def, from)
-	if def, _, ok := b.Policy.Load().Kind(o.Kind); ok && MayRestrict(def, reason) && in.Fields[records.FieldRestricted] == nil {
+	if def, _, ok := b.Policy.Load().Kind(o.Kind); ok && records.MayRestrict(def, reason) && in.Fields[records.FieldRestricted] == nil {
 		in.Fields[records.FieldRestricted] = reason
 	}
 	if in.Fields[records.FieldRestricted] == Informed { // whoever opens it asks for help: the desk has to know

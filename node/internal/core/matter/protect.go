@@ -13,10 +13,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
-const (
-	reasonsTable = "restricted_reason"
-)
-
 // samePeople are the relations of matters that concern the same people.
 var samePeople = []string{"same", "repeat", "follows", "causes", "review", "rereview"}
 
@@ -36,25 +32,11 @@ func (b *Matters) RestrictedFor(def *domain.Definition, r *domain.Record) string
 	}
 	for i := range def.Fields {
 		f := &def.Fields[i]
-		if m, ok := b.Kinds.Embedded.Mapping(f.Table + "_to_" + reasonsTable); ok && m.Map(r.Text(f.Key)) != "" {
+		if m, ok := b.Kinds.Embedded.Mapping(f.Table + "_to_" + records.TableRestrictedReason); ok && m.Map(r.Text(f.Key)) != "" {
 			return m.Map(r.Text(f.Key))
 		}
 	}
 	return ""
-}
-
-// MayRestrict reports whether matters of a kind can be restricted for a reason.
-// A kind whose own table lacks it says it otherwise.
-func MayRestrict(def *domain.Definition, reason string) bool {
-	f, ok := def.FieldAt(records.FieldRestricted)
-	if !ok {
-		return false
-	}
-	if own, is := def.Table(f.Table); is {
-		_, known := own.Code(reason)
-		return known
-	}
-	return f.Table == reasonsTable
 }
 
 // WithValues is a record as it will be with the values of a draft.
@@ -115,14 +97,9 @@ func shutsOut(p *policy.Policy, c policy.Caller, restriction *Draft, r *domain.R
 // the one step that the box may take on every matter, in every state.
 func (b *Matters) restrict(def *domain.Definition, r *domain.Record, reason string) (*Draft, error) {
 	step, ok := records.StepOf(def, domain.Restate)
-	if reason == "" || reason == Informed || !ok || !MayRestrict(def, reason) || domain.Restricted(def, r) || r.Merged() || r.Erased ||
+	if reason == "" || reason == Informed || !ok || !records.MayRestrict(def, reason) || domain.Restricted(def, r) || r.Merged() || r.Erased ||
 		!b.Sits(r.Custodian) {
 		return nil, nil
 	}
 	return b.DraftStep(b.BoxCallerFor(r.Custodian), r.ID, step, "", Input{Fields: map[string]any{records.FieldRestricted: reason}})
-}
-
-// Restricts reports whether a line of the timeline is such a step.
-func Restricts(e domain.Entry) bool {
-	return e.Effect == domain.Restate && slices.Equal(e.Changed, []string{records.FieldRestricted})
 }

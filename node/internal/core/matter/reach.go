@@ -5,44 +5,13 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
 // A matter goes to people, not to names on a list. What nobody at an office could
 // open is not sent there; where nobody has an account yet it may go, and whoever
 // sends it is told to telephone.
-
-// addressee is an office or a person to whom a matter goes, and the input that
-// names them.
-type addressee struct {
-	path, Target string
-	next         domain.Effect // of the steps that wait for somebody there; "" where they only read
-}
-
-// Addressees are those with whom an open matter lies or who were told of it and
-// have not read it.
-func Addressees(r *domain.Record) (out []addressee) {
-	if r.Holder != r.Custodian {
-		out = append(out, addressee{"to", r.Holder, domain.Move})
-	}
-	if r.Offer != nil {
-		out = append(out, addressee{"to", r.Offer.To, domain.TakeOver})
-	}
-	for _, a := range r.Assists {
-		if !a.Done {
-			out = append(out, addressee{"targets", a.Organisation, ""})
-		}
-	}
-	for _, c := range r.Copies {
-		if len(c.ReadBy) == 0 {
-			out = append(out, addressee{"targets", c.Target, ""})
-		}
-	}
-	for _, id := range r.List(domain.FieldAssigned) {
-		out = append(out, addressee{domain.FieldAssigned, id, ""})
-	}
-	return out
-}
 
 // staffTest is Policy.Staffed, or the same over an index where many offices are tried.
 type staffTest func(family domain.Family, target string, pass func(domain.Subject) bool) bool
@@ -58,20 +27,20 @@ func (t *Turn) guardReach(by envelope.Actor, before, after *domain.Record, staff
 		def.Family == domain.FamilyNotice {
 		return nil // see guardAccused; a notice is for everybody
 	}
-	had := Addressees(before)
+	had := records.Addressees(before)
 	var wrong errs.InputError
-	for _, a := range Addressees(after) {
-		able := func(s domain.Subject) bool { return p.GoesOn(s, def, after, a.next) }
+	for _, a := range records.Addressees(after) {
+		able := func(s domain.Subject) bool { return p.GoesOn(s, def, after, a.Next) }
 		if slices.Contains(had, a) || staffed(def.Family, a.Target, able) || !staffed(def.Family, a.Target, anybodyAt) {
 			continue
 		}
 		name := t.Box.TargetName(p, a.Target)
-		if a.next == "" {
-			wrong.Add(a.path, "nobody_reads", name+"没有人能看到“"+def.Title.ZH+"”，请换一个单位或人员",
+		if a.Next == "" {
+			wrong.Add(a.Path, "nobody_reads", name+"没有人能看到“"+def.Title.ZH+"”，请换一个单位或人员",
 				"Nobody there could read this kind of matter. Choose another office or person.")
 			continue
 		}
-		wrong.Add(a.path, "nobody_works", name+"没有人能办理这一步的“"+def.Title.ZH+"”，请换一个单位",
+		wrong.Add(a.Path, "nobody_works", name+"没有人能办理这一步的“"+def.Title.ZH+"”，请换一个单位",
 			"Nobody there could go on with this matter. Choose another office.")
 	}
 	return wrong.OrNil()

@@ -1,6 +1,10 @@
 package records
 
-import "github.com/fengqiao/fengqiao/node/domain"
+import (
+	"slices"
+
+	"github.com/fengqiao/fengqiao/node/domain"
+)
 
 // ReasonDanger rings for a report of danger to life that nobody has verified yet.
 const ReasonDanger = "danger"
@@ -32,4 +36,14 @@ func AlarmReason(alarm *domain.Record) string {
 		}
 	}
 	return alarm.Text("reason")
+}
+
+// LastRaised returns when an alarm was last raised.
+func LastRaised(alarm *domain.Record) int64 {
+	for _, e := range slices.Backward(alarm.Steps) {
+		if e.To == "raised" {
+			return e.At
+		}
+	}
+	return alarm.CreatedAt
 }

@@ -72,7 +72,7 @@ func (t *Tally) With(text string) (*figure.Catalogue, error) {
 		def, _, _ := p.Kind(id)
 		casework = append(casework, def)
 	}
-	return shipped.With([]byte(text), casework, t.box.HasCode)
+	return shipped.With([]byte(text), casework, t.box.Kinds.Embedded.HasCode)
 }
 
 // Catalogue is the figures in force.

@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -91,10 +92,10 @@ func (v *Viewer) Protect(def *domain.Definition, fields map[string]any) (*api.Pr
 // markOf is the value by which matters of a kind are restricted for a reason,
 // "" where they cannot be. An informer's petition is marked by its purpose.
 func markOf(def *domain.Definition, reason string) (path, code string) {
-	if matter.MayRestrict(def, reason) {
+	if records.MayRestrict(def, reason) {
 		return records.FieldRestricted, reason
 	}
-	if c := def.Restricted; c != nil && reason == matter.Informed {
+	if c := def.Restricted; c != nil && reason == lookup.Informed {
 		for _, by := range append([]domain.Condition{*c}, c.Any...) {
 			if by.Field != records.FieldRestricted && len(by.In) == 1 {
 				return by.Field, by.In[0]

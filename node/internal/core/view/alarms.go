@@ -26,7 +26,7 @@ func (v *Viewer) Alarm(r *domain.Record) (api.Alarm, error) {
 		return api.Alarm{}, err
 	}
 	a := api.Alarm{ID: r.ID.String(), Level: r.Int("level"), Reason: records.AlarmReason(r), Title: title,
-		RaisedAt: matter.LastRaised(r), State: r.State, Version: lookup.Version(r)}
+		RaisedAt: records.LastRaised(r), State: r.State, Version: lookup.Version(r)}
 	if def, known := v.Policy.Definition(r.Definition); known && a.Reason != r.Text("reason") && r.Has("text") && !v.Caller.Away {
 		detail, err := v.Plain(def, r, "text")
 		if err != nil {
@@ -167,7 +167,7 @@ func CallOver(alarm *domain.Record, second *api.User) *api.Call {
 	if second == nil || alarm.Int("level") != 1 || alarm.State != "raised" {
 		return nil
 	}
-	since := matter.LastRaised(alarm)
+	since := records.LastRaised(alarm)
 	return &api.Call{
 		ID:     second.ID,
 		Name:   second.Name,

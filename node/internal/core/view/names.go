@@ -9,7 +9,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
-	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -76,7 +75,7 @@ func (v *Viewer) nameOf(r *domain.Record) string {
 // unreached names those to whom an open matter went and where nobody can see it
 // here yet, with the telephone.
 func (v *Viewer) unreached(f lookup.Found) (out []api.Unreached) {
-	sent := matter.Addressees(f.Record)
+	sent := records.Addressees(f.Record)
 	if len(sent) == 0 || !records.IsOpen(f.Def, f.Record) || domain.IsResponse(f.Def) && !v.Policy.Runs(v.Caller, f.Record.Custodian) {
 		return nil // a unit that was sent has its own task to think of
 	}

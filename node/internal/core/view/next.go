@@ -17,7 +17,7 @@ func (v *Viewer) next(def *domain.Definition, r *domain.Record) *api.NextStep {
 	if r.Erased || def.Family == domain.FamilyRegister {
 		return nil
 	}
-	if step, ok := def.Step(matter.StepName); ok && domain.Accuses(def, r.Bare()) && !r.Has(domain.FieldAccused) &&
+	if step, ok := def.Step(records.StepName); ok && domain.Accuses(def, r.Bare()) && !r.Has(domain.FieldAccused) &&
 		v.Offers(def, step, r) {
 		return &api.NextStep{Step: step.ID, Title: step.Title.In(v.Lang)} // until then it goes to nobody
 	}

@@ -561,15 +561,15 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 		t.Title, e.Inputs = title.In(v.Lang), nil
 	} else if passed, is := records.SuccessionOf(e); is {
 		t.Title, e.Inputs = v.successionTitle(passed), nil
-	} else if matter.Restricts(e) {
+	} else if restricts(e) {
 		t.Title = v.Say("随相关事项限制知悉", "Restricted as a matter that belongs to it")
 	}
-	if mark := records.MarkOf(e); mark != "" && v.Box.HasCode(nil, "step_mark", mark) {
+	if mark := records.MarkOf(e); mark != "" && v.Box.Kinds.Embedded.HasCode(nil, "step_mark", mark) {
 		t.Title, e.Inputs = v.Label("step_mark", mark), nil
 	} else if mark == domain.MarkCardNotDue {
 		card := cardTitles[records.Text(e.Inputs["colour"])]
 		t.Title = v.Say("按放假安排重算时限，取消"+card.ZH, card.EN+" lifted: the holidays moved the deadline")
-		if matter.IssuedWithoutCustody(v.Policy, f.Record, records.Text(e.Inputs["quote"])) {
+		if lookup.IssuedWithoutCustody(v.Policy, f.Record, records.Text(e.Inputs["quote"])) {
 			t.Title = v.Say("断网期间此件不归发牌单位办理，取消"+card.ZH, card.EN+" lifted: another office had the matter while the line was cut")
 		}
 		e.Inputs = nil
@@ -704,7 +704,7 @@ func (v *Viewer) inputText(def *domain.Definition, step *domain.Step, name strin
 		if text == records.ReasonTwice {
 			return v.Say("编号与别的事项重复", "Another matter had the number already")
 		}
-		if v.Box.HasCode(nil, "merge_reason", text) { // A merge across kinds becomes a step that does not declare the input.
+		if v.Box.Kinds.Embedded.HasCode(nil, "merge_reason", text) { // A merge across kinds becomes a step that does not declare the input.
 			return v.Label("merge_reason", text)
 		}
 	case domain.InRecord:
@@ -943,4 +943,9 @@ func (v *Viewer) dossier(f lookup.Found, out *api.Record) {
 		out.Dossier.Complete = false
 		out.Dossier.Missing = append(out.Dossier.Missing, api.Missing{Path: failed.Path, Message: failed.Condition.Message.In(v.Lang)})
 	}
+}
+
+// restricts reports whether an entry is the step by which the box restricted a matter because of a related one.
+func restricts(e domain.Entry) bool {
+	return e.Effect == domain.Restate && slices.Equal(e.Changed, []string{records.FieldRestricted})
 }

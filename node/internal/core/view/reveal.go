@@ -37,7 +37,7 @@ func (b *Views) Reveal(c policy.Caller, id envelope.RecordID, path, reason, addr
 	if !v.reveals(found, field) || v.withholds(def, r, path) {
 		return api.Revealed{}, errs.ErrForbidden
 	}
-	if !b.HasCode(nil, "reveal_reason", reason) {
+	if !b.Kinds.Embedded.HasCode(nil, "reveal_reason", reason) {
 		return api.Revealed{}, &errs.InputError{
 			Fields: []errs.FieldError{{Path: "reason", Code: "unknown_code", Message: domain.Text{ZH: "请选择查看原因", EN: "Choose a reason."}}},
 		}

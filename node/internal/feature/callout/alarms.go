@@ -41,7 +41,7 @@ func heard(r *domain.Record) bool { return r.Definition.ID == records.KindAlarm 
 
 // roundID names the nth call-out since an alarm was last raised.
 func roundID(alarm *domain.Record, n int) envelope.RecordID {
-	return integration.ID("alarm round", alarm.ID.String(), fmt.Sprint(matter.LastRaised(alarm)), fmt.Sprint(n))
+	return integration.ID("alarm round", alarm.ID.String(), fmt.Sprint(records.LastRaised(alarm)), fmt.Sprint(n))
 }
 
 // rankOf returns the rank of a call-out. about may be nil.
@@ -118,7 +118,7 @@ func (b *Callouts) nextRound(alarms []*domain.Record) (_ *domain.Record, n int, 
 		if err != nil {
 			return nil, 0, err
 		}
-		if last == nil || alarm != alarms[0] && last.CreatedAt < matter.LastRaised(alarms[0]) {
+		if last == nil || alarm != alarms[0] && last.CreatedAt < records.LastRaised(alarms[0]) {
 			continue
 		}
 		return b.laterRound(alarm, last)
@@ -195,7 +195,7 @@ func (b *Callouts) unheardAlarms(tenant string) (map[rank][]*domain.Record, erro
 				unheard[rank] = slices.DeleteFunc(unheard[rank], func(other *domain.Record) bool {
 					return rank != rankNewAlarm || other.CreatedAt < r.CreatedAt+alarmWait.Milliseconds()
 				})
-			case !heard(r) && matter.LastRaised(r) <= since && !hold.Holds(r.LastA):
+			case !heard(r) && records.LastRaised(r) <= since && !hold.Holds(r.LastA):
 				unheard[rank] = append(unheard[rank], r)
 			}
 		}
@@ -205,7 +205,7 @@ func (b *Callouts) unheardAlarms(tenant string) (map[rank][]*domain.Record, erro
 		}
 	}
 	for _, alarms := range unheard {
-		slices.SortStableFunc(alarms, func(x, y *domain.Record) int { return cmp.Compare(matter.LastRaised(y), matter.LastRaised(x)) })
+		slices.SortStableFunc(alarms, func(x, y *domain.Record) int { return cmp.Compare(records.LastRaised(y), records.LastRaised(x)) })
 	}
 	return unheard, nil
 }

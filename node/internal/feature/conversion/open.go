@@ -142,7 +142,7 @@ func (s *service) fieldsOf(r *domain.Record, from, to *domain.Definition, o *dom
 		}
 	}
 	if reason := r.Text(records.FieldRestricted); reason != "" {
-		if !matter.MayRestrict(to, reason) {
+		if !records.MayRestrict(to, reason) {
 			return nil, errs.Wrong("", "restricted", "限制知悉的事项不能转为"+to.Title.ZH, "A restricted matter cannot become this kind.")
 		}
 		fields[records.FieldRestricted] = reason

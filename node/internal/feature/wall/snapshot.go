@@ -13,7 +13,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
-	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
@@ -621,7 +620,7 @@ func (v *viewer) wallAlarm(alarm *domain.Record) (api.WallAlarm, error) {
 		return api.WallAlarm{}, err
 	}
 	a := api.WallAlarm{ID: alarm.ID.String(), Level: alarm.Int("level"), Title: title,
-		RaisedAt: matter.LastRaised(alarm), Village: alarm.Text(domain.FieldVillage)}
+		RaisedAt: records.LastRaised(alarm), Village: alarm.Text(domain.FieldVillage)}
 	if t := alarm.Text("target"); t != "" {
 		a.TargetName = v.view.Policy.Name(t)
 	}
