@@ -422,16 +422,6 @@ func (v *Viewer) maskedValue(def *domain.Definition, field *domain.Field, s enve
 	return domain.MaskValue(field.Mask, full), err
 }
 
-// Record gives one record as the caller may see it.
-func (b *Views) View(c policy.Caller, id envelope.RecordID) (api.Record, error) {
-	v := b.Viewer(c)
-	f, _, err := v.open(id)
-	if err != nil {
-		return api.Record{}, err
-	}
-	return v.Page(f)
-}
-
 // Page composes the page of a record, without the audit entry for opening it.
 func (v *Viewer) Page(f lookup.Found) (out api.Record, err error) {
 	r, def := f.Record, f.Def
@@ -571,15 +561,15 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 		t.Title, e.Inputs = title.In(v.Lang), nil
 	} else if passed, is := records.SuccessionOf(e); is {
 		t.Title, e.Inputs = v.successionTitle(passed), nil
-	} else if matter.Restricts(e) {
+	} else if restricts(e) {
 		t.Title = v.Say("随相关事项限制知悉", "Restricted as a matter that belongs to it")
 	}
-	if mark := records.MarkOf(e); mark != "" && v.Box.HasCode(nil, "step_mark", mark) {
+	if mark := records.MarkOf(e); mark != "" && v.Box.Kinds.Embedded.HasCode(nil, "step_mark", mark) {
 		t.Title, e.Inputs = v.Label("step_mark", mark), nil
 	} else if mark == domain.MarkCardNotDue {
 		card := cardTitles[records.Text(e.Inputs["colour"])]
 		t.Title = v.Say("按放假安排重算时限，取消"+card.ZH, card.EN+" lifted: the holidays moved the deadline")
-		if matter.IssuedWithoutCustody(v.Policy, f.Record, records.Text(e.Inputs["quote"])) {
+		if lookup.IssuedWithoutCustody(v.Policy, f.Record, records.Text(e.Inputs["quote"])) {
 			t.Title = v.Say("断网期间此件不归发牌单位办理，取消"+card.ZH, card.EN+" lifted: another office had the matter while the line was cut")
 		}
 		e.Inputs = nil
@@ -714,7 +704,7 @@ func (v *Viewer) inputText(def *domain.Definition, step *domain.Step, name strin
 		if text == records.ReasonTwice {
 			return v.Say("编号与别的事项重复", "Another matter had the number already")
 		}
-		if v.Box.HasCode(nil, "merge_reason", text) { // A merge across kinds becomes a step that does not declare the input.
+		if v.Box.Kinds.Embedded.HasCode(nil, "merge_reason", text) { // A merge across kinds becomes a step that does not declare the input.
 			return v.Label("merge_reason", text)
 		}
 	case domain.InRecord:
@@ -895,7 +885,7 @@ func (v *Viewer) linked(def *domain.Definition, r *domain.Record) string {
 	if domain.Restricted(def, r) || domain.Accuses(def, r) {
 		return v.Heading(def, r)
 	}
-	title, err := v.title(lookup.Found{Record: r, Def: def, Sight: domain.SightOf(v.Policy, v.Caller.Subject, def, r)})
+	title, err := v.title(v.See(def, r))
 	switch titled := err == nil && title != "" && !v.onErased; {
 	case titled && r.Number == "":
 		return def.Title.In(v.Lang) + " · " + title
@@ -953,4 +943,9 @@ func (v *Viewer) dossier(f lookup.Found, out *api.Record) {
 		out.Dossier.Complete = false
 		out.Dossier.Missing = append(out.Dossier.Missing, api.Missing{Path: failed.Path, Message: failed.Condition.Message.In(v.Lang)})
 	}
+}
+
+// restricts reports whether an entry is the step by which the box restricted a matter because of a related one.
+func restricts(e domain.Entry) bool {
+	return e.Effect == domain.Restate && slices.Equal(e.Changed, []string{records.FieldRestricted})
 }
