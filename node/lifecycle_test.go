@@ -31,7 +31,7 @@ func TestWrittenLifecycles(t *testing.T) {
 		"the county's box is restored":                  "report join settle backup-county note instruct restore-county note instruct",
 		"a photo that the backup lacks":                 "report join settle backup photo settle restore",
 		"an instruction, then a replacement":            "report join settle instruct replace",
-		"the county's backup is two recoveries old":     "report join settle backup-county note restore-county restore-county note restore-county",
+		"a county's backup two recoveries old":          "report join backup-county note restore-county restore-county restore-county",
 		"one backup restored twice":                     "report join settle backup restore note settle restore settle note",
 	} {
 		t.Run(name, func(t *testing.T) {

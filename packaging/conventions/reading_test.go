@@ -18,7 +18,6 @@ var ownSights = map[string]string{
 	"core/policy":              "It lies below lookup, and decides who may act. It shows nothing.",
 	"core/complaint":           "It lies below lookup, and computes the readers that See then heeds.",
 	"core/view.Page":           "It copies the level into the response.",
-	"core/view.Found":          "It also finds a record whose creation was refused.",
 	"core/view.Reads":          "A step without effect is for its author, and for those who saw the matter when it was written.",
 	"core/view.words":          "The box copies a step without effect into a note, which is then read like any other.",
 	"feature/conflicts.card":   "Whoever decides on a step without effect needs a summary, and reads the step as Viewer.Reads allows.",

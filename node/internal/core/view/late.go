@@ -168,7 +168,7 @@ func (v *Viewer) words(f lookup.Found, u ledger.Unapplied) (string, error) {
 			return "", err
 		}
 	}
-	f.Sight = domain.SightTeam
+	f = f.AtLeast(domain.SightTeam)
 	said, err := v.DecidedStep(f, f, u, nil)
 	if err != nil {
 		return "", err
@@ -289,8 +289,7 @@ func (v *Viewer) Found(id envelope.RecordID) (f lookup.Found, err error) {
 	if !ok {
 		return f, errs.ErrNotFound
 	}
-	f.Def, f.Sight = def, domain.SightOf(v.Policy, v.Caller.Subject, def, f.Record)
-	return f, nil
+	return v.See(def, f.Record), nil
 }
 
 // DecidedStep says what was said, as far as the reader may read it, beside what
